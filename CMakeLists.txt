@@ -1,10 +1,10 @@
 cmake_minimum_required(VERSION 3.25)
-project(paxledger LANGUAGES C CXX)
+project(paxledger VERSION 0.9.0 LANGUAGES C CXX)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
-set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
+set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 option(PAXLEDGER_FUZZ "Build the fuzz targets" OFF)
 option(PAXLEDGER_WERROR "Treat warnings as errors" OFF)
 
@@ -14,18 +14,22 @@ find_package(Protobuf REQUIRED)
 find_package(RocksDB REQUIRED CONFIG)
 find_package(Threads REQUIRED)
 find_package(Boost 1.81 REQUIRED COMPONENTS url json)
-find_package(GTest REQUIRED)
+if(PROJECT_IS_TOP_LEVEL)
+  find_package(GTest REQUIRED)
+endif()
 
 # One place for the flags of our own code; generated and foreign code does not link it.
 add_library(paxledger_options INTERFACE)
-target_include_directories(paxledger_options INTERFACE ${CMAKE_SOURCE_DIR})
+target_include_directories(paxledger_options INTERFACE ${PROJECT_SOURCE_DIR})
 target_compile_options(paxledger_options INTERFACE
   -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow -Wnon-virtual-dtor
   $<$<BOOL:${PAXLEDGER_WERROR}>:-Werror>)
 target_compile_definitions(paxledger_options INTERFACE BOOST_ASIO_NO_DEPRECATED OPENSSL_SUPPRESS_DEPRECATED)
 
-enable_testing()
-include(GoogleTest)
+if(PROJECT_IS_TOP_LEVEL)
+  enable_testing()
+  include(GoogleTest)
+endif()
 
 # Which tests this build tree registers; the presets choose. Unit tests run under the sanitizers of `dev`; what starts
 # processes, opens sockets or simulates for long runs the code of `release`.
@@ -54,8 +58,15 @@ add_subdirectory(cluster)
 add_subdirectory(txn)
 add_subdirectory(audit)
 add_subdirectory(api)
-add_subdirectory(ops)
-add_subdirectory(tests)
+# Who builds a program against the client library needs no more than that.
+if(PROJECT_IS_TOP_LEVEL)
+  add_subdirectory(ops)
+  add_subdirectory(tests)
+endif()
+include(ops/package/client_library.cmake)
+if(PROJECT_IS_TOP_LEVEL)
+  include(ops/package/install.cmake)
+endif()
 
 option(PAXLEDGER_PRECOMPILE "Read foreign headers once for all files" OFF)
 if(PAXLEDGER_PRECOMPILE)

@@ -360,7 +360,8 @@ paths:
         several about in the order of their commits. An event appears when the shard has finished the transaction,
         some milliseconds after the client was answered. The cursor names a place in every shard's journal, so it goes on in any
         data centre, after any crash, without a gap or a repetition. A shard keeps its newest 1,048,576 events at least; a
-        cursor older than what is kept is a 410 `cursor_expired`.
+        cursor older than what is kept is a 410 `cursor_expired`. After the books were restored from a backup, a cursor that lies behind them
+        is a 410 `books_restored`: what came after the place of its `next_cursor` is not in the books any more, and `next_cursor` goes on there.
 
         `wait` holds the answer back until there is an event, for so many seconds at most. With `Accept: text/event-stream` the
         events are streamed (Server-Sent Events) until the client or the server ends it, with the cursor after each event as
@@ -2035,6 +2036,7 @@ components:
         - account_exists_with_other_fields
         - idempotency_conflict
         - cursor_expired
+        - books_restored
         - precondition_failed
         - cluster_change_refused
         - body_too_large
@@ -2086,6 +2088,7 @@ components:
         code: {$ref: "#/components/schemas/Code"}
         retryable: {description: Nothing happened; the same request may be sent again, type: boolean}
         errors: {type: array, items: {$ref: "#/components/schemas/FieldError"}}
+        next_cursor: {description: "Of `books_restored`: where to go on instead", type: string}
     Totals:
       type: object
       required: [asset, debits_posted, credits_posted, debits_pending, credits_pending]

@@ -1,19 +1,19 @@
 # Documents of the cluster and of one node. Their Protobuf types stay inside the sources.
-set(cluster_pb ${CMAKE_BINARY_DIR}/gen/cluster)
-file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/gen)
+set(cluster_pb ${PROJECT_BINARY_DIR}/gen/cluster)
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/gen)
 foreach(document genesis node_config)
   list(APPEND cluster_generated ${cluster_pb}/${document}.pb.cc ${cluster_pb}/${document}.pb.h)
 endforeach()
 add_custom_command(
   OUTPUT ${cluster_generated}
-  COMMAND protobuf::protoc --cpp_out ${CMAKE_BINARY_DIR}/gen -I ${CMAKE_SOURCE_DIR} cluster/genesis.proto
+  COMMAND protobuf::protoc --cpp_out ${PROJECT_BINARY_DIR}/gen -I ${PROJECT_SOURCE_DIR} cluster/genesis.proto
           cluster/node_config.proto
   DEPENDS genesis.proto node_config.proto
-  WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
   VERBATIM)
 add_library(cluster_proto ${cluster_generated})
 target_link_libraries(cluster_proto PUBLIC protobuf::libprotobuf)
-target_include_directories(cluster_proto PUBLIC ${CMAKE_BINARY_DIR}/gen)
+target_include_directories(cluster_proto PUBLIC ${PROJECT_BINARY_DIR}/gen)
 
 # Who is in the cluster and what is wanted of it: pure, or over the engine port.
 add_library(cluster_directory

@@ -29,9 +29,12 @@ add_executable(ledgerctl
   ledgerctl/audit_export.cc
   ledgerctl/audit_reconcile.cc
   ledgerctl/audit_proof.cc
+  ledgerctl/backup_books.cc
   ledgerctl/backup_command.cc
   ledgerctl/backup_door.cc
+  ledgerctl/backup_read.cc
   ledgerctl/backup_run.cc
+  ledgerctl/backup_verify.cc
   ledgerctl/cluster_command.cc
   ledgerctl/events_command.cc
   ledgerctl/import_command.cc
@@ -42,7 +45,9 @@ add_executable(ledgerctl
   ledgerctl/status_command.cc
   ledgerctl/transfer_command.cc
   ledgerctl/transfer_writes.cc)
-target_link_libraries(ledgerctl PRIVATE tools_core audit_core audit_documents audit_scratch backup_stores)
+target_link_libraries(ledgerctl PRIVATE tools_core audit_core audit_documents audit_scratch backup_builder backup_stores)
+
+target_include_directories(ledgerctl PRIVATE ${PROJECT_BINARY_DIR}/gen)
 
 add_executable(ledger-bench
   bench/event_log.cc

@@ -297,7 +297,7 @@ absl::StatusOr<RecoveredLog> LogStore::Recover(ShardId shard, Known known) const
   if (!members.ok()) return members.status();
   absl::StatusOr<Configuration> newest = ReadConfiguration(shard, known.chosen, *members);
   if (!newest.ok()) return newest.status();
-  if (newest->since > log.chosen) {
+  if (newest->since != members->since) {
     // The entries that made it are learned anew, but a snapshot may have left out the configurations between.
     return Damaged(shard, known.chosen, "all entries since the members changed cannot be read");
   }

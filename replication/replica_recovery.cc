@@ -76,10 +76,12 @@ absl::Status Replica::State::RecoverShard(ShardReplica& shard, Forgotten forgott
       store_.Recover(shard.id, {replayed, chosen, shard.gap, options.genesis, first});
   if (!log.ok()) return log.status();
   journal.NoteDamage(shard.id, log->damaged);
-  // Rules 16 and 19: silent up to where it left once, and up to where something that it knew cannot be read.
+  // Rules 16 and 19: silent up to where it left once, and up to where something that it knew cannot be read; likewise up to where the books of a
+  // restored cluster begin, which are chosen wherever they are.
   shard.log = std::make_unique<ShardLog>(
       ShardLogOptions{shard.id, options.self, lineage.incarnation, first.members, options.genesis,
-                      std::max(LogIndex{*left_at}, log->damaged), std::move(forgotten), first.since},
+                      std::max({LogIndex{*left_at}, log->damaged, first.since}), std::move(forgotten),
+                      first.since},
       *ports.random);
   // Drawn, so that no late answer to a request of an earlier process counts for one of this (consensus.md rule 9).
   shard.barrier = std::make_unique<Barrier>(shard.id, ports.random->Next() >> 1);

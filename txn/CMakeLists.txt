@@ -4,6 +4,7 @@ add_library(txn_core
   shard/account_cache.cc
   shard/account_list.cc
   shard/applier.cc
+  shard/audit_pages.cc
   shard/body_judge.cc
   shard/books.cc
   shard/checkpoint.cc

@@ -1,15 +1,15 @@
 # What nodes say to each other about transactions.
-set(node_proto ${CMAKE_BINARY_DIR}/gen/txn/context/node.pb)
-file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/gen)
+set(node_proto ${PROJECT_BINARY_DIR}/gen/txn/context/node.pb)
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/gen)
 add_custom_command(
   OUTPUT ${node_proto}.cc ${node_proto}.h
-  COMMAND protobuf::protoc --cpp_out ${CMAKE_BINARY_DIR}/gen -I ${CMAKE_SOURCE_DIR} txn/context/node.proto
+  COMMAND protobuf::protoc --cpp_out ${PROJECT_BINARY_DIR}/gen -I ${PROJECT_SOURCE_DIR} txn/context/node.proto
   DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/context/node.proto
-  WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
   VERBATIM)
 add_library(txn_proto ${node_proto}.cc ${node_proto}.h)
 target_link_libraries(txn_proto PUBLIC protobuf::libprotobuf)
-target_include_directories(txn_proto PUBLIC ${CMAKE_BINARY_DIR}/gen)
+target_include_directories(txn_proto PUBLIC ${PROJECT_BINARY_DIR}/gen)
 
 add_library(txn_messages ${CMAKE_CURRENT_SOURCE_DIR}/context/node_messages.cc ${CMAKE_CURRENT_SOURCE_DIR}/context/node_values.cc)
 target_link_libraries(txn_messages PUBLIC txn_core PRIVATE txn_proto)

@@ -186,6 +186,7 @@ EventsQuery ReadEventsQuery(const Call& call, uint32_t shards) {
   } else {
     request.start = EventsRequest::Start::kPositions;
     request.from = std::move(cursor->positions);
+    query.era = cursor->era;
   }
   return query;
 }

@@ -37,7 +37,8 @@ TransfersQuery ReadTransfersQuery(const Call& call);
 
 struct EventsQuery {
   EventsRequest request;
-  int64_t wait_us = 0;  // for the first event
+  int64_t wait_us = 0;          // for the first event
+  std::optional<uint32_t> era;  // of the books that the cursor is of; nullopt: there is none
   std::vector<FieldError> errors;
 };
 /// `shards`: of the cluster; a cursor has a position for each.

@@ -93,7 +93,8 @@ HttpResponse RenderEvents(const std::string& ledger, const EventsPage& page) {
   {
     JsonFields to(&response.body);
     to.List("data", page.events, AppendEvent);
-    to.Flag("has_more", page.has_more).TextOrNull("next_cursor", EncodeEventsCursor({ledger, page.next}));
+    to.Flag("has_more", page.has_more)
+        .TextOrNull("next_cursor", EncodeEventsCursor({ledger, page.next, page.era}));
   }
   return response;
 }
@@ -102,10 +103,10 @@ std::string RenderEventStream(const std::string& ledger, const EventsPage& page)
   std::string out;
   if (page.events.empty()) {
     // Its place moves on all the same, past the events of other ledgers.
-    out.append(": still here\nid: ").append(EncodeEventsCursor({ledger, page.next})).append("\n\n");
+    out.append(": still here\nid: ").append(EncodeEventsCursor({ledger, page.next, page.era})).append("\n\n");
     return out;
   }
-  EventsCursor cursor{ledger, page.from};
+  EventsCursor cursor{ledger, page.from, page.era};
   for (const CommittedEvent& event : page.events) {
     // Behind this event: who saw it last goes on there.
     cursor.positions[event.shard.value] = {event.at.batch, event.at.item + 1};

@@ -34,6 +34,28 @@ HttpResponse EventsProblem(const absl::Status& status, std::string_view path) {
   return ReadProblem(status, ApiCode::kNotFound, path);
 }
 
+/// Where the books went back to, a cursor of before may be behind them. nullopt: it is not.
+std::optional<HttpResponse> BehindTheBooks(const ApiContext& context, const EventsQuery& query,
+                                           std::string_view path) {
+  if (!query.era.has_value() || *query.era == context.era) return std::nullopt;
+  Problem problem{KindOf(ApiCode::kBooksRestored), "", std::string(path), {}};
+  if (*query.era != context.era_before || context.begun_at.size() != query.request.from.size()) {
+    problem.detail =
+        "the cursor is of books that were restored more than once since, or not yet: begin again with "
+        "start=oldest";
+    return RenderProblem(problem);
+  }
+  std::vector<QueuePosition> there = query.request.from;
+  for (size_t shard = 0; shard < there.size(); ++shard)
+    there[shard] = std::min(there[shard], QueuePosition{Next(context.begun_at[shard]), 0});
+  if (there == query.request.from) return std::nullopt;
+  problem.detail =
+      "some events before this cursor are not in the books any more: take back what came of them, and go on "
+      "with next_cursor";
+  problem.next_cursor = EncodeEventsCursor({query.request.ledger, std::move(there), context.era});
+  return RenderProblem(problem);
+}
+
 /// One page, for which it waits up to `wait_us`. nullopt: the server stops.
 Task<std::optional<absl::StatusOr<EventsPage>>> AwaitEvents(ApiContext& context, EventsRequest request,
                                                             int64_t wait_us) {
@@ -47,6 +69,7 @@ Task<std::optional<absl::StatusOr<EventsPage>>> AwaitEvents(ApiContext& context,
     const bool over = !page.has_value() || !page->ok() || !(*page)->events.empty() ||
                       context.draining.load(std::memory_order_relaxed) ||
                       context.clock.MonotonicMicros() >= until_us;
+    if (page.has_value() && page->ok()) (*page)->era = context.era;
     if (over) co_return page;
     request.start = EventsRequest::Start::kPositions;
     request.from = std::move((*page)->next);
@@ -117,6 +140,8 @@ Task<HttpResponse> GetPostings(ApiContext& context, Call call) {
 Task<HttpResponse> GetEvents(ApiContext& context, Call call) {
   EventsQuery query = ReadEventsQuery(call, context.service.shards());
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
+  if (std::optional<HttpResponse> behind = BehindTheBooks(context, query, call.path); behind.has_value())
+    co_return *std::move(behind);
   if (!call.wants_event_stream) {
     std::optional<absl::StatusOr<EventsPage>> page =
         co_await AwaitEvents(context, std::move(query.request), query.wait_us);

@@ -16,6 +16,7 @@ namespace {
 constexpr uint8_t kStatementVersion = 2;
 constexpr uint8_t kEventsVersion = 3;
 constexpr uint8_t kTransfersVersion = 4;
+constexpr uint8_t kEventsOfRestoredVersion = 5;
 constexpr size_t kSumBytes = 4;
 
 std::string Seal(std::string bytes) {
@@ -114,10 +115,15 @@ std::optional<TransferListRequest> DecodeTransfersCursor(std::string_view text) 
   return request;
 }
 
+uint32_t EraOf(std::string_view cluster_id, std::string_view books) {
+  return cluster_id == books ? 0 : std::max(static_cast<uint32_t>(Checksum64(cluster_id)), uint32_t{1});
+}
+
 std::string EncodeEventsCursor(const EventsCursor& cursor) {
   std::string bytes;
   ByteWriter out(&bytes);
-  out.U8(kEventsVersion);
+  out.U8(cursor.era == 0 ? kEventsVersion : kEventsOfRestoredVersion);
+  if (cursor.era > 0) out.Varint(cursor.era);
   out.Bytes(cursor.ledger);
   out.Varint(cursor.positions.size());
   for (const QueuePosition& position : cursor.positions) {
@@ -128,10 +134,17 @@ std::string EncodeEventsCursor(const EventsCursor& cursor) {
 }
 
 std::optional<EventsCursor> DecodeEventsCursor(std::string_view text) {
-  const std::optional<std::string> bytes = Unseal(text, kEventsVersion);
+  std::optional<std::string> bytes = Unseal(text, kEventsVersion);
+  const bool restored = !bytes.has_value();
+  if (restored) bytes = Unseal(text, kEventsOfRestoredVersion);
   if (!bytes.has_value()) return std::nullopt;
   ByteReader in(*bytes);
   EventsCursor cursor;
+  if (restored) {
+    const uint64_t era = in.Varint();
+    if (era == 0 || era > UINT32_MAX) in.Fail();
+    cursor.era = static_cast<uint32_t>(era);
+  }
   cursor.ledger = in.Bytes();
   const uint64_t count = in.Varint();
   if (count > limits::kShardsMax) return std::nullopt;

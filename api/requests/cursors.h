@@ -33,7 +33,10 @@ std::optional<TransferListRequest> DecodeTransfersCursor(std::string_view text);
 struct EventsCursor {
   std::string ledger;
   std::vector<QueuePosition> positions;
+  uint32_t era = 0;  // of the books in which those are: see EraOf
 };
+/// By this a cursor is known again after the books were taken over by another cluster; 0: of the cluster in which they began.
+uint32_t EraOf(std::string_view cluster_id, std::string_view books);
 std::string EncodeEventsCursor(const EventsCursor& cursor);
 std::optional<EventsCursor> DecodeEventsCursor(std::string_view text);
 

@@ -157,6 +157,9 @@ class ApiLoop {
     shared_.date = HttpDate(clock.WallMicros());
     shared_.api.reports = options.reports;
     shared_.api.cluster_id = options.cluster_id;
+    shared_.api.era = options.era;
+    shared_.api.era_before = options.era_before;
+    shared_.api.begun_at = options.begun_at;
     shared_.api.signing_key = options.signing_key.get();
     shared_.api.aside = std::make_shared<WorkThread>();
   }
@@ -272,6 +275,7 @@ class ApiServer::State {
     absl::Status certificate = ReadCertificate(options_, &tls_);
     if (!certificate.ok()) return certificate;
     Harden(&tls_);
+    SSL_CTX_set_cert_cb(tls_.native_handle(), ShowNewest, this);
     for (size_t i = 0; i < options_.threads; ++i) {
       loops_.push_back(std::make_unique<ApiLoop>(options_, service_, clock_, metrics_, jobs_, authenticator_,
                                                  draining_, tls_, room_, i));
@@ -282,6 +286,14 @@ class ApiServer::State {
   uint16_t port() const { return port_; }
 
   absl::Status ReplaceKeys(const std::vector<ApiKey>& keys) { return authenticator_.Replace(keys); }
+
+  absl::Status RenewCertificate() {
+    auto fresh = std::make_shared<asio::ssl::context>(asio::ssl::context::tls_server);
+    if (absl::Status read = ReadCertificate(options_, fresh.get()); !read.ok()) return read;
+    std::lock_guard lock(renewed_mutex_);
+    renewed_ = std::move(fresh);
+    return absl::OkStatus();
+  }
 
   void Start() {
     Check(acceptor_.has_value(), "the server listens before it starts");
@@ -405,6 +417,25 @@ class ApiServer::State {
   audit::JobTable jobs_;
   Authenticator authenticator_;
   DoorRoom room_;
+  /// Called as a handshake chooses its certificate, on any thread.
+  static int ShowNewest(SSL* connection, void* self) {
+    std::shared_ptr<asio::ssl::context> renewed;
+    {
+      auto& state = *static_cast<State*>(self);
+      std::lock_guard lock(state.renewed_mutex_);
+      renewed = state.renewed_;
+    }
+    if (renewed == nullptr) return 1;
+    SSL_CTX* from = renewed->native_handle();
+    STACK_OF(X509)* chain = nullptr;
+    SSL_CTX_get0_chain_certs(from, &chain);
+    return SSL_use_cert_and_key(connection, SSL_CTX_get0_certificate(from), SSL_CTX_get0_privatekey(from),
+                                chain, 1);
+  }
+
+  std::mutex renewed_mutex_;
+  std::shared_ptr<asio::ssl::context>
+      renewed_;  // whose certificate is shown; null: that of `tls_`. Guarded by renewed_mutex_
   asio::ssl::context tls_{asio::ssl::context::tls_server};
   std::atomic<bool> draining_{false};
   std::vector<std::unique_ptr<ApiLoop>> loops_;
@@ -425,6 +456,7 @@ absl::Status ApiServer::Listen() { return state_->Listen(); }
 uint16_t ApiServer::port() const { return state_->port(); }
 void ApiServer::Start() { state_->Start(); }
 absl::Status ApiServer::ReplaceKeys(const std::vector<ApiKey>& keys) { return state_->ReplaceKeys(keys); }
+absl::Status ApiServer::RenewCertificate() { return state_->RenewCertificate(); }
 absl::Status ApiServer::Drain(absl::Duration timeout) { return state_->Drain(timeout); }
 void ApiServer::Stop() { state_->Stop(); }
 

@@ -23,11 +23,14 @@ class ReportDesk;
 
 struct ApiServerOptions {
   std::string address = "127.0.0.1";
-  uint16_t port = 0;             // 0: any free one
-  std::string certificate_path;  // PEM, the chain
-  std::string key_path;          // PEM
-  std::string data_centre;       // shown on the front page
-  std::string cluster_id = {};   // in which the books began, as what is signed names it
+  uint16_t port = 0;                    // 0: any free one
+  std::string certificate_path;         // PEM, the chain
+  std::string key_path;                 // PEM
+  std::string data_centre;              // shown on the front page
+  std::string cluster_id = {};          // in which the books began, as what is signed names it
+  uint32_t era = 0;                     // see ApiContext
+  uint32_t era_before = 0;              // likewise
+  std::vector<LogIndex> begun_at = {};  // likewise
   std::shared_ptr<const audit::SigningKey> signing_key = {};  // the data centre's, for what it vouches for
   std::vector<ApiKey> keys;
   audit::ReportDesk* reports = nullptr;  // must outlive the server; null: it makes none
@@ -68,6 +71,9 @@ class ApiServer {
   /// From now on these keys are known. What streams to one that is gone ends, and its connections with it. After Listen; any thread.
   /// Errors: kInvalidArgument  a key cannot be used; then all stays as it is
   [[nodiscard]] absl::Status ReplaceKeys(const std::vector<ApiKey>& keys);
+  /// Reads the certificate and its key again, for all connections from now on. After Listen; any thread.
+  /// Errors: kInvalidArgument  they cannot be used; then all stays as it is
+  [[nodiscard]] absl::Status RenewCertificate();
   /// Accepts nobody new, says "not ready", closes idle connections and waits until the requests in flight are
   /// answered.
   /// Errors: kDeadlineExceeded  some were still open after `timeout`; `Stop` cuts them off

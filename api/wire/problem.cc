@@ -59,6 +59,9 @@ ProblemKind KindOf(ApiCode code) {
       return {"cluster_change_refused", 409, "The cluster cannot be changed in this way", false};
     case ApiCode::kCursorExpired:
       return {"cursor_expired", 410, "The cursor is too old", false};
+    case ApiCode::kBooksRestored:
+      return {"books_restored", 410, "The books were restored from a backup, and the cursor lies behind them",
+              false};
     case ApiCode::kPreconditionFailed:
       return {"precondition_failed", 412, "The resource has changed", false};
     case ApiCode::kBodyTooLarge:
@@ -149,6 +152,7 @@ HttpResponse RenderProblem(const Problem& problem) {
     to.Text("instance", problem.instance).Text("code", problem.kind.code);
     to.Flag("retryable", problem.kind.retryable);
     AppendFieldErrors(to.Value("errors"), problem.errors);
+    to.TextIfAny("next_cursor", problem.next_cursor);
   }
   if (problem.kind.status == 429 || problem.kind.status == 503) response.AddHeader("Retry-After", "1");
   return response;

@@ -28,6 +28,7 @@ enum class ApiCode : uint8_t {
   kIdempotencyConflict,
   kClusterChangeRefused,
   kCursorExpired,
+  kBooksRestored,
   kPreconditionFailed,
   kBodyTooLarge,
   kUnsupportedMediaType,
@@ -68,6 +69,7 @@ struct Problem {
   std::string detail;
   std::string instance;            // the path that it is about
   std::vector<FieldError> errors;  // where fields are at fault
+  std::string next_cursor{};  // where a list is to be gone on with, if the one that was given is of no use
 };
 
 /// A problem document (RFC 9457) with all its headers: Retry-After where the same may be tried again.

@@ -8,6 +8,7 @@
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_format.h"
+#include "absl/strings/str_join.h"
 #include "absl/strings/str_split.h"
 #include "base/bytes.h"
 
@@ -98,46 +99,61 @@ int64_t ArchiveView::complete_at_us() const {
   return has_hole() ? 0 : at;
 }
 
+std::vector<SliceObject> SlicesOf(const std::vector<StoredObject>& objects) {
+  std::vector<SliceObject> slices;
+  for (const StoredObject& object : objects) {
+    SliceObject slice{0, 0, object.bytes};
+    if (ReadNumbers(absl::string_view(object.name).substr(object.name.rfind('/') + 1), &slice))
+      slices.push_back(slice);
+  }
+  std::sort(slices.begin(), slices.end(),
+            [](const SliceObject& a, const SliceObject& b) { return a.first < b.first; });
+  return slices;
+}
+
 absl::StatusOr<ArchiveView> ReadArchive(Store& store, const std::string& cluster_id) {
-  const absl::StatusOr<std::vector<StoredObject>> objects = store.List(cluster_id + "/");
-  if (!objects.ok()) return objects.status();
   ArchiveView archive;
   archive.cluster_id = cluster_id;
-  std::map<std::string, WriterView> writers;
-  std::set<std::string> begun;
+  absl::StatusOr<std::vector<StoredObject>> objects = store.List(cluster_id + "/");
+  if (!objects.ok()) return objects.status();
   for (const StoredObject& object : *objects) {
     const std::vector<std::string> parts = absl::StrSplit(object.name, '/');
-    if (parts.size() != 3) continue;
-    archive.bytes += object.bytes;
-    WriterView& writer = writers[parts[1]];
-    SliceObject slice{0, 0, object.bytes};
-    if (parts[2] == kNewest) begun.insert(parts[1]);
-    if (ReadNumbers(parts[2], &slice)) writer.slices.push_back(slice);
-  }
-  for (auto& [name, writer] : writers) {
-    if (!begun.contains(name)) continue;  // it ended before its first slice
-    writer.writer = name;
+    if (parts.size() != 3 || parts[2] != kNewest) continue;
+    const std::string& name = parts[1];
     absl::StatusOr<Standing> start = ReadDocument(store, StartName(cluster_id, name));
     absl::StatusOr<Standing> newest = ReadDocument(store, NewestName(cluster_id, name));
-    if (!start.ok()) return start.status();
-    if (!newest.ok()) return newest.status();
-    writer.start = *std::move(start);
-    writer.newest = *std::move(newest);
-    std::sort(writer.slices.begin(), writer.slices.end(),
-              [](const SliceObject& a, const SliceObject& b) { return a.first < b.first; });
+    const absl::Status read = start.ok() ? newest.status() : start.status();
+    const bool unknown = absl::IsNotFound(read) || absl::IsDataLoss(read);
+    if (!read.ok() && !unknown) return read;
+    const size_t shards = archive.newest.empty() && read.ok() ? start->shards.size() : archive.newest.size();
+    const bool fits = read.ok() && start->shards.size() == shards && newest->shards.size() == shards &&
+                      (newest->checked.empty() || newest->checked.size() == shards);
+    if (!fits) {
+      archive.damaged.push_back(
+          absl::StrCat(name, ": ", read.ok() ? "its documents do not belong together" : read.message()));
+      continue;
+    }
+    archive.newest.resize(shards);
+    archive.writers.push_back({name, *std::move(start), *std::move(newest), {}, 0});
+  }
+  // Listed once more: a writer goes on meanwhile, and what it says that it has is there by now.
+  objects = store.List(cluster_id + "/");
+  if (!objects.ok()) return objects.status();
+  std::map<std::string, std::vector<StoredObject>> by_writer;
+  for (StoredObject& object : *objects) {
+    const std::vector<std::string> parts = absl::StrSplit(object.name, '/');
+    archive.bytes += object.bytes;
+    if (parts.size() == 3) by_writer[parts[1]].push_back(std::move(object));
+  }
+  for (WriterView& writer : archive.writers) {
+    writer.slices = SlicesOf(by_writer[writer.writer]);
     writer.first_missing = FirstMissing(writer.slices, writer.newest.slice.number);
-    const size_t shards = writer.start.shards.size();
-    if (archive.newest.empty()) archive.newest.resize(shards);
-    if (shards != archive.newest.size() || writer.newest.shards.size() != shards ||
-        (!writer.newest.checked.empty() && writer.newest.checked.size() != shards))
-      return absl::DataLossError(absl::StrCat("the documents of writer ", name, " do not belong together"));
-    for (size_t shard = 0; shard < shards; ++shard) {
+    for (size_t shard = 0; shard < archive.newest.size(); ++shard) {
       if (writer.newest.shards[shard].index > archive.newest[shard].index)
         archive.newest[shard] = writer.newest.shards[shard];
     }
-    archive.books = writer.newest.books;
+    if (!writer.newest.books.id.empty()) archive.books = writer.newest.books;
     if (!writer.newest.main_ledger.empty()) archive.main_ledger = writer.newest.main_ledger;
-    archive.writers.push_back(std::move(writer));
   }
   archive.whole.resize(archive.newest.size());
   for (size_t shard = 0; shard < archive.whole.size(); ++shard) {
@@ -156,6 +172,18 @@ absl::StatusOr<std::vector<std::string>> ListArchives(Store& store) {
     if (parts.size() == 3 && parts[2] == kNewest) clusters.insert(parts[0]);
   }
   return std::vector<std::string>(clusters.begin(), clusters.end());
+}
+
+absl::StatusOr<std::string> ChooseArchive(Store& store, const std::string& wanted) {
+  const absl::StatusOr<std::vector<std::string>> clusters = ListArchives(store);
+  if (!clusters.ok()) return clusters.status();
+  if (clusters->empty()) return absl::NotFoundError("there is no backup");
+  if (wanted.empty() && clusters->size() == 1) return clusters->front();
+  for (const std::string& cluster : *clusters) {
+    if (cluster == wanted) return cluster;
+  }
+  return absl::InvalidArgumentError(
+      absl::StrCat("--cluster must be one of those whose books are there: ", absl::StrJoin(*clusters, ", ")));
 }
 
 }  // namespace paxledger::backup

@@ -13,7 +13,7 @@
 namespace paxledger::backup {
 
 // Names in a store, of docs/formats.md#archive: `{cluster}/{writer}/start.json`, `…/newest.json`, and slices as `…/{number}`, or `…/{first}-{last}`
-// where several were joined.
+// where several were joined. `{cluster}/drills/{time}.json` says how a drill ended.
 
 std::string StartName(std::string_view cluster_id, std::string_view writer);
 std::string NewestName(std::string_view cluster_id, std::string_view writer);
@@ -25,6 +25,9 @@ struct SliceObject {
   uint64_t last = 0;
   uint64_t bytes = 0;
 };
+
+/// Those among the objects of a writer, by number.
+std::vector<SliceObject> SlicesOf(const std::vector<StoredObject>& objects);
 
 /// What one process wrote.
 struct WriterView {
@@ -40,9 +43,10 @@ struct WriterView {
 /// What a store has of a cluster.
 struct ArchiveView {
   std::string cluster_id;
-  std::vector<WriterView> writers;  // by name, so by age
-  std::vector<Mark> whole;          // by shard: all entries up to there are in it
-  std::vector<Mark> newest;         // by shard: the last one that any writer had
+  std::vector<WriterView> writers;   // by name, so by age, as far as their clocks agree
+  std::vector<std::string> damaged;  // writers of which nobody knows what they have, and why
+  std::vector<Mark> whole;           // by shard: all entries up to there are in it
+  std::vector<Mark> newest;          // by shard: the last one that any writer had
   BooksId books;
   std::string main_ledger;  // see Standing
   uint64_t bytes = 0;
@@ -52,9 +56,12 @@ struct ArchiveView {
 };
 
 /// Reads names and documents in the clear, no slice.
-/// Errors: those of the store; kDataLoss  a document is damaged, or two writers saw different histories
+/// Errors: those of the store; kDataLoss  two writers saw different histories
 [[nodiscard]] absl::StatusOr<ArchiveView> ReadArchive(Store& store, const std::string& cluster_id);
 /// The ids of all clusters that have one.
 [[nodiscard]] absl::StatusOr<std::vector<std::string>> ListArchives(Store& store);
+/// The one that is wanted; the only one where that is empty.
+/// Errors: kNotFound  there is none; kInvalidArgument  not of that id, or there are several
+[[nodiscard]] absl::StatusOr<std::string> ChooseArchive(Store& store, const std::string& wanted);
 
 }  // namespace paxledger::backup

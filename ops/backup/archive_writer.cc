@@ -6,6 +6,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/check.h"
+#include "base/planted.h"
 
 namespace paxledger::backup {
 
@@ -72,7 +73,14 @@ absl::StatusOr<bool> ArchiveWriter::CheckStored() {
   if (!objects.ok()) return objects.status();
   std::map<std::string, uint64_t> bytes;
   for (const StoredObject& object : *objects) bytes[object.name] = object.bytes;
+  stored_ = SlicesOf(*objects);
+  // The newest document and slices were written again since.
+  const bool none_left = stored_.empty() || stored_.front().first > standing_.checked_number;
+  if (standing_.checked_number > 0 && none_left)
+    return absl::UnavailableError("all that was stored is gone: is this the right disk, and is it mounted?");
+  if (!bytes.contains(StartName(cluster_id_, writer_))) return false;
   for (const Stored& slice : unchecked_) {
+    if (Bug("backup.loss_unseen")) break;
     const auto found = bytes.find(SliceName(cluster_id_, writer_, slice.number, slice.number));
     if (found == bytes.end() || found->second != slice.bytes) return false;
   }

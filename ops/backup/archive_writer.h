@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -12,6 +13,14 @@
 #include "ops/backup/store.h"
 
 namespace paxledger::backup {
+
+/// Makes one object of `at_once` small neighbours of a writer, and later one of so many of those, up to the slice `last`: stored, read back and compared
+/// before they go. False: there was nothing to join.
+/// Errors: those of the store; kDataLoss  a slice is missing or damaged; what was damaged is missing now
+[[nodiscard]] absl::StatusOr<bool> JoinSlices(Store& store, const std::string& cluster_id,
+                                              const std::string& writer,
+                                              const std::vector<SliceObject>& slices, uint64_t last,
+                                              size_t at_once = 64);
 
 /// Writes the slices of one process. Whatever failed may be called again with the same.
 /// Borrows: the store.
@@ -33,7 +42,12 @@ class ArchiveWriter {
   [[nodiscard]] absl::Status NoteComplete(int64_t at_us);
 
   /// Looks whether the store still has what it took. False: not all of it; begin anew with another writer, from where the archive is whole.
+  /// Errors: kUnavailable  it has nothing at all any more, as where the disk of a folder is not mounted
   [[nodiscard]] absl::StatusOr<bool> CheckStored();
+  /// After a check: see JoinSlices.
+  [[nodiscard]] absl::StatusOr<bool> Join() const {
+    return JoinSlices(store_, cluster_id_, writer_, stored_, standing_.checked_number);
+  }
 
   void set_books(BooksId books) { standing_.books = std::move(books); }
   void set_main_ledger(const std::string& placement) { standing_.main_ledger = placement; }
@@ -51,18 +65,12 @@ class ArchiveWriter {
   std::string cluster_id_;
   std::string writer_;
   std::vector<Recipient> recipients_;
-  Standing standing_;              // as it was said last, or will be by `Finish`
-  std::string object_;             // sealed, and not stored yet
-  bool said_ = true;               // `standing_` is in the store
-  std::vector<Stored> unchecked_;  // since the last check
+  Standing standing_;                // as it was said last, or will be by `Finish`
+  std::string object_;               // sealed, and not stored yet
+  bool said_ = true;                 // `standing_` is in the store
+  std::vector<SliceObject> stored_;  // as they were found at the last check
+  std::vector<Stored> unchecked_;    // since the last check
   uint64_t stored_bytes_ = 0;
 };
-
-/// Makes one object of many small ones of a writer, up to the slice `last`: stored, read back and compared before they go. False: there was
-/// nothing to join.
-/// Errors: those of the store; kDataLoss  a slice is missing or damaged
-[[nodiscard]] absl::StatusOr<bool> JoinSlices(Store& store, const std::string& cluster_id,
-                                              const std::string& writer,
-                                              const std::vector<SliceObject>& slices, uint64_t last);
 
 }  // namespace paxledger::backup

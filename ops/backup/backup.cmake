@@ -1,15 +1,15 @@
 # Backups: the format, what writes it and where it is kept. The writer is ledgerctl.
-set(backup_pb ${CMAKE_BINARY_DIR}/gen/ops/backup/archive.pb)
-file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/gen)
+set(backup_pb ${PROJECT_BINARY_DIR}/gen/ops/backup/archive.pb)
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/gen)
 add_custom_command(
   OUTPUT ${backup_pb}.cc ${backup_pb}.h
-  COMMAND protobuf::protoc --cpp_out ${CMAKE_BINARY_DIR}/gen -I ${CMAKE_SOURCE_DIR} ops/backup/archive.proto
+  COMMAND protobuf::protoc --cpp_out ${PROJECT_BINARY_DIR}/gen -I ${PROJECT_SOURCE_DIR} ops/backup/archive.proto
   DEPENDS backup/archive.proto
-  WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
   VERBATIM)
 add_library(backup_proto ${backup_pb}.cc ${backup_pb}.h)
 target_link_libraries(backup_proto PUBLIC protobuf::libprotobuf)
-target_include_directories(backup_proto PUBLIC ${CMAKE_BINARY_DIR}/gen)
+target_include_directories(backup_proto PUBLIC ${PROJECT_BINARY_DIR}/gen)
 
 find_library(ZSTD_LIBRARY zstd REQUIRED)
 add_library(backup_core
@@ -29,3 +29,7 @@ target_link_libraries(backup_core PUBLIC audit_core cluster_core PRIVATE audit_t
 find_package(CURL REQUIRED)
 add_library(backup_stores backup/open_store.cc backup/s3_store.cc)
 target_link_libraries(backup_stores PUBLIC backup_core PRIVATE Boost::url CURL::libcurl)
+
+# Books that are made anew from their journal.
+add_library(backup_builder backup/book_builder.cc backup/built_books.cc)
+target_link_libraries(backup_builder PUBLIC backup_core base_io replication_store replication_driver txn_core)

@@ -1,15 +1,13 @@
-#include "ops/ledgerd/book_builder.h"
+#include "ops/backup/book_builder.h"
 
-#include <algorithm>
+#include <chrono>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "cluster/genesis.h"
-#include "ops/ledgerd/disk_end.h"
-#include "ops/ledgerd/memory_shares.h"
 #include "replication/log_store.h"
+#include "txn/shard/state_memory.h"
 
-namespace paxledger {
+namespace paxledger::backup {
 namespace {
 
 constexpr size_t kBatchBytes = 1 << 20;
@@ -17,36 +15,38 @@ constexpr int kWaitingMax = 4;
 
 }  // namespace
 
-BookBuilder::BookBuilder(const NodeSetup& setup) : level_(setup.genesis.level) {}
 BookBuilder::~BookBuilder() = default;
 
-absl::StatusOr<std::unique_ptr<BookBuilder>> BookBuilder::Open(const NodeSetup& setup) {
-  std::unique_ptr<BookBuilder> builder(new BookBuilder(setup));
-  const MemoryShares memory = ShareMemory(setup.config);
+absl::StatusOr<std::unique_ptr<BookBuilder>> BookBuilder::Open(BuildOptions options) {
+  std::unique_ptr<BookBuilder> builder(new BookBuilder(options.level));
   absl::StatusOr<std::unique_ptr<RocksEngine>> engine =
-      RocksEngine::Open({.path = setup.config.data_dir,
-                         .memory_budget_bytes = memory.engine,
-                         .min_free_bytes = setup.config.min_free_bytes,
-                         .stop = EndOnDiskFailure},
+      RocksEngine::Open({.path = std::move(options.data_dir),
+                         .memory_budget_bytes = options.engine_memory_bytes,
+                         .min_free_bytes = options.min_free_bytes,
+                         .stop = std::move(options.stop)},
                         builder->executor_, builder->metrics_);
   if (!engine.ok()) return engine.status();
   builder->engine_ = *std::move(engine);
-  auto shared = std::make_shared<StateMemory>(memory.accounts, memory.id_filters, builder->metrics_);
-  const std::vector<std::vector<ReplicaId>> placement = CreationPlacement(setup.genesis);
-  for (uint32_t shard = 0; shard < setup.genesis.shards; ++shard) {
-    const std::vector<ReplicaId>& members = placement[shard];
-    if (std::find(members.begin(), members.end(), setup.self.replica) == members.end()) continue;
-    ShardMachineOptions options;
-    options.shard = ShardId{shard};
-    options.shards = setup.genesis.shards;
-    options.cluster_id = setup.genesis.books().id;
-    options.memory = shared;
-    ShardObserver& observer = *builder;
-    auto machine = std::make_unique<ShardMachine>(std::move(options), *builder->engine_, observer);
+  auto memory = std::make_shared<StateMemory>(options.accounts_memory_bytes, options.id_filters_memory_bytes,
+                                              builder->metrics_);
+  ShardObserver& observer = *builder;
+  for (ShardId shard : options.hosted) {
+    ShardMachineOptions machine_options;
+    machine_options.shard = shard;
+    machine_options.shards = options.shards;
+    machine_options.cluster_id = options.books;
+    machine_options.memory = memory;
+    auto machine = std::make_unique<ShardMachine>(std::move(machine_options), *builder->engine_, observer);
     if (absl::Status recovered = machine->Recover(); !recovered.ok()) return recovered;
-    builder->machines_[ShardId{shard}] = std::move(machine);
+    builder->machines_[shard] = std::move(machine);
   }
   return builder;
+}
+
+absl::StatusOr<std::string> BookBuilder::ReadValue(ShardId shard, LogIndex index) const {
+  const absl::StatusOr<SharedBytes> value = LogStore(*engine_).ReadValue(shard, index);
+  if (!value.ok()) return value.status();
+  return **value;
 }
 
 absl::Status BookBuilder::Add(ShardId shard, std::string_view value) {
@@ -98,4 +98,4 @@ size_t BookBuilder::in_doubt() const {
   return count;
 }
 
-}  // namespace paxledger
+}  // namespace paxledger::backup

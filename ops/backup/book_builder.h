@@ -1,9 +1,13 @@
 #pragma once
 
 #include <boost/asio/io_context.hpp>
+#include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
+#include <set>
+#include <string>
 #include <string_view>
 
 #include "absl/status/status.h"
@@ -12,35 +16,49 @@
 #include "base/digest.h"
 #include "base/metrics.h"
 #include "base/strong_id.h"
-#include "cluster/node_config.h"
 #include "replication/store/rocks_engine.h"
 #include "txn/shard/shard_machine.h"
-#include "txn/shard/state_memory.h"
 
-namespace paxledger {
+namespace paxledger::backup {
+
+struct BuildOptions {
+  std::string data_dir;  // empty, or not there
+  uint32_t shards = 0;
+  std::set<ShardId> hosted;  // the only ones that are built
+  std::string books;         // id of the cluster in which they began: keys the state digests
+  uint32_t level = 1;
+  size_t engine_memory_bytes = 0;
+  size_t accounts_memory_bytes = 0;
+  size_t id_filters_memory_bytes = 0;
+  uint64_t min_free_bytes = 0;
+  std::function<void(DiskFailure)> stop;  // see RocksEngineOptions
+};
 
 /// Makes the data of a node from journals, without a network: what is added counts as chosen.
-/// Owns:    the database in the node's data directory.
+/// Owns:    the database in the data directory.
 /// Threads: one.
 class BookBuilder : private ShardObserver {
  public:
   /// Errors: as of RocksEngine::Open
-  [[nodiscard]] static absl::StatusOr<std::unique_ptr<BookBuilder>> Open(const NodeSetup& setup);
+  [[nodiscard]] static absl::StatusOr<std::unique_ptr<BookBuilder>> Open(BuildOptions options);
   ~BookBuilder() override;
 
   bool Hosts(ShardId shard) const { return machines_.contains(shard); }
   /// The next entry of a shard that is hosted.
   /// Errors: kDataLoss  the value cannot be read
   [[nodiscard]] absl::Status Add(ShardId shard, std::string_view value);
-  /// Of the shard as it is now (docs/formats.md#state-digest).
-  Digest StateOf(ShardId shard) const { return machines_.at(shard)->digests().state; }
   /// Makes all durable. Nothing can be added any more.
   void Finish();
   /// Transactions whose outcome the cluster will decide when it runs.
   size_t in_doubt() const;
 
+  // What was built, of a shard that is hosted.
+  ShardMachine& machine(ShardId shard) { return *machines_.at(shard); }
+  /// Errors: kDataLoss  its row is damaged
+  absl::StatusOr<std::string> ReadValue(ShardId shard, LogIndex index) const;
+
  private:
-  BookBuilder(const NodeSetup& setup);
+  explicit BookBuilder(uint32_t level) : level_(level) {}
   void Write(Durability durability);
   /// Lets the engine do what it has to, until at most so many of our writes wait.
   void Pump(int waiting_max);
@@ -63,4 +81,4 @@ class BookBuilder : private ShardObserver {
   int waiting_ = 0;  // batches that are being written
 };
 
-}  // namespace paxledger
+}  // namespace paxledger::backup

@@ -14,9 +14,9 @@ constexpr int64_t kSecondUs = 1'000'000;
 constexpr size_t kSliceBytes = 16 << 20;
 constexpr int64_t kRestUs = kSecondUs;        // for a door or a store that did not help
 constexpr int64_t kDoubtUs = 10 * kSecondUs;  // then the history was changed
+constexpr int64_t kHeadsEveryUs = 60 * kSecondUs;
 constexpr int64_t kNoteEveryUs = 10 * kSecondUs;
 constexpr int64_t kCheckEveryUs = 10 * kSecondUs;
-constexpr int64_t kJoinEveryUs = 3600 * kSecondUs;
 
 bool MayPass(const absl::Status& status) {
   return absl::IsUnavailable(status) || absl::IsDeadlineExceeded(status);
@@ -28,7 +28,8 @@ Copier::Copier(JournalDoor& door, Store& store, Clock& clock, CopierOptions opti
     : door_(door), store_(store), clock_(clock), options_(std::move(options)) {}
 
 absl::StatusOr<int64_t> Copier::WaitForDoor(const absl::Status& why) {
-  if (!MayPass(why)) return why;
+  // A node that is being stopped may say anything; keys that never were let in will not be later.
+  if (!MayPass(why) && complete_at_us_ == 0) return why;
   trouble_ = std::string(why.message());
   if (copy_.has_value()) copy_->Pause();
   door_.TakeAnother();
@@ -88,7 +89,6 @@ absl::StatusOr<int64_t> Copier::Begin() {
   round_whole_ = false;
   round_began_us_ = clock_.MonotonicMicros() - options_.every_us;
   checked_us_ = clock_.MonotonicMicros();
-  joined_us_ = checked_us_;
   return 0;
 }
 
@@ -96,7 +96,9 @@ absl::StatusOr<int64_t> Copier::ReadNext() {
   const ShardId shard{shard_};
   absl::StatusOr<std::string> page = door_.ReadPage(shard, copy_->next(shard));
   if (!page.ok()) {
+    // The others are copied all the same.
     round_whole_ = false;
+    ++shard_;
     return WaitForDoor(page.status());
   }
   const size_t bytes = page->size();
@@ -150,11 +152,18 @@ absl::StatusOr<int64_t> Copier::EndRound() {
     }
     complete_at_us_ = round_at_us_;
     trouble_.clear();
+  } else if (copy_->gathered_bytes() > 0) {
+    if (absl::Status cut = Cut(complete_at_us_); !cut.ok()) return WaitForStore(cut);
   }
   const int64_t next_us = round_began_us_ + options_.every_us;
   if (now_us < next_us) {
     round_whole_ = false;  // said once
     return next_us - now_us;
+  }
+  if (heads_us_ == 0 || now_us - heads_us_ >= kHeadsEveryUs) {
+    absl::StatusOr<std::string> heads = door_.ReadTreeHeads();
+    if (heads.ok()) copy_->Keep(*std::move(heads));
+    heads_us_ = now_us;
   }
   copy_->Pause();
   shard_ = 0;
@@ -170,24 +179,13 @@ absl::Status Copier::Cut(int64_t complete_at_us) {
 }
 
 absl::StatusOr<bool> Copier::LookAfter(int64_t now_us) {
-  if (now_us - checked_us_ >= kCheckEveryUs) {
-    const absl::StatusOr<bool> stored = writer_->CheckStored();
-    if (!stored.ok() || !*stored) return stored;
-    checked_us_ = now_us;
-  }
-  if (now_us - joined_us_ < kJoinEveryUs) return true;
-  const absl::StatusOr<ArchiveView> archive = ReadArchive(store_, cluster_id_);
-  if (!archive.ok()) return archive.status();
-  for (const WriterView& writer : archive->writers) {
-    // Another process may still write; what it has checked it does not look for again.
-    const absl::StatusOr<bool> joined =
-        JoinSlices(store_, cluster_id_, writer.writer, writer.slices, writer.newest.checked_number);
-    if (absl::IsDataLoss(joined.status())) return false;
-    if (!joined.ok()) return joined.status();
-    if (*joined) return true;
-  }
-  joined_us_ = now_us;
-  return true;
+  if (now_us - checked_us_ < kCheckEveryUs) return true;
+  const absl::StatusOr<bool> stored = writer_->CheckStored();
+  if (!stored.ok() || !*stored) return stored;
+  checked_us_ = now_us;
+  const absl::StatusOr<bool> joined = writer_->Join();
+  // All else can wait: small slices are as good, where nothing may be deleted too.
+  return !absl::IsDataLoss(joined.status());
 }
 
 }  // namespace paxledger::backup

@@ -26,6 +26,9 @@ class JournalDoor {
   [[nodiscard]] virtual absl::StatusOr<std::string> ReadPage(ShardId shard, LogIndex from) = 0;
   /// Errors: as of `ReadPage`
   [[nodiscard]] virtual absl::StatusOr<BooksId> ReadBooks() = 0;
+  /// What `GET /v1/audit/tree-heads` answers.
+  /// Errors: as of `ReadPage`
+  [[nodiscard]] virtual absl::StatusOr<std::string> ReadTreeHeads() = 0;
   /// From now on asks the next one.
   virtual void TakeAnother() = 0;
   /// What all of its replicas that can be asked say of the last entry that was copied.
@@ -95,9 +98,9 @@ class Copier {
   int64_t round_began_us_ = 0;       // the same by the monotonic clock, like all below
   bool round_whole_ = true;          // every shard so far was read to its end
   std::vector<int64_t> doubted_us_;  // by shard, since when; 0: not
+  int64_t heads_us_ = 0;             // when tree heads were read last
   int64_t noted_us_ = 0;
   int64_t checked_us_ = 0;
-  int64_t joined_us_ = 0;
   int64_t complete_at_us_ = 0;
   uint64_t copied_entries_ = 0;
   uint64_t copied_bytes_ = 0;

@@ -1,15 +1,18 @@
 #include "ops/backup/cut.h"
 
 #include <algorithm>
+#include <iterator>
 #include <limits>
 #include <map>
 #include <set>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "absl/time/time.h"
 #include "audit/fold/journal_format.h"
 #include "audit/report/text.h"
 #include "base/bytes.h"
+#include "base/planted.h"
 #include "ops/backup/journal_feed.h"
 
 namespace paxledger::backup {
@@ -19,7 +22,7 @@ namespace {
 constexpr int64_t kClocksDifferUs = 10'000'000;
 // Nearly every transaction is finished sooner. Who takes longer is cut off, which loses no consistency.
 constexpr int64_t kInFlightUs = 10'000'000;
-constexpr size_t kHeadBytes = 256 << 10;
+constexpr size_t kHeadBytes = 1 << 20;
 
 /// A try of a transaction.
 using TryKey = std::string;
@@ -54,44 +57,81 @@ class TailReader {
 
   /// By shard: the entries later than `from_us` up to the first later than `until_us`, and some more on both sides.
   absl::StatusOr<std::vector<Tail>> Read(int64_t from_us, int64_t until_us) {
+    from_us = std::max<int64_t>(from_us, 0);
     std::vector<Mark> at = archive_.whole;
     std::vector<std::string> names;
-    for (auto writer = archive_.writers.rbegin(); writer != archive_.writers.rend(); ++writer) {
-      for (auto object = writer->slices.rbegin(); object != writer->slices.rend(); ++object) {
-        const bool there =
-            std::any_of(at.begin(), at.end(), [&](const Mark& mark) { return mark.clock_us > from_us; });
-        if (!there) return Open(names, at);
-        const std::string name = SliceName(archive_.cluster_id, writer->writer, object->first, object->last);
-        const absl::StatusOr<std::string> start = store_.GetStart(name, kHeadBytes);
-        if (!start.ok()) return start.status();
-        const absl::StatusOr<SliceHead> head = ReadSliceHead(*start);
-        if (!head.ok()) return absl::DataLossError(absl::StrCat(name, ": ", head.status().message()));
-        bool needed = false;
-        for (const ShardPart& part : head->parts) {
-          Mark& mark = at[part.shard.value];
-          if (mark.clock_us <= from_us || part.from.index >= mark.index) continue;
-          mark = part.from;
-          needed = needed || part.from.clock_us <= until_us;
+    // Several writers may have written at once, each a part that the other lacks.
+    for (bool moved = true; moved;) {
+      moved = false;
+      for (auto writer = archive_.writers.rbegin(); writer != archive_.writers.rend(); ++writer) {
+        for (auto object = writer->slices.rbegin(); object != writer->slices.rend(); ++object) {
+          const bool all_there =
+              std::none_of(at.begin(), at.end(), [&](const Mark& mark) { return mark.clock_us > from_us; });
+          if (all_there) return Open(names, at, until_us);
+          const std::string name =
+              SliceName(archive_.cluster_id, writer->writer, object->first, object->last);
+          const absl::StatusOr<SliceHead*> head = HeadOf(name);
+          if (!head.ok()) return head.status();
+          bool needed = false;
+          for (const ShardPart& part : (*head)->parts) {
+            if (part.shard.value >= at.size())
+              return absl::DataLossError(absl::StrCat(name, " names a shard that the cluster did not have"));
+            Mark& mark = at[part.shard.value];
+            if (mark.clock_us <= from_us || part.from.index >= mark.index || part.to.index < mark.index)
+              continue;
+            mark = part.from;
+            moved = true;
+            needed = needed || part.from.clock_us <= until_us;
+          }
+          if (needed) names.push_back(name);
         }
-        if (needed) names.push_back(name);
       }
     }
-    return Open(names, at);
+    for (size_t shard = 0; shard < at.size(); ++shard) {
+      if (at[shard].clock_us > from_us)
+        return absl::DataLossError(
+            absl::StrCat("entry ", at[shard].index.value, " of shard ", shard, " is missing in the backup"));
+    }
+    return Open(names, at, until_us);
   }
 
+  /// Of the tries whose Prepare was read.
+  const std::map<TryKey, std::vector<ShardId>>& participants() const { return participants_; }
+
  private:
-  absl::StatusOr<std::vector<Tail>> Open(std::vector<std::string> names, std::vector<Mark> at) {
+  absl::StatusOr<SliceHead*> HeadOf(const std::string& name) {
+    const auto known = heads_.find(name);
+    if (known != heads_.end()) return &known->second;
+    const absl::StatusOr<std::string> start = store_.GetStart(name, kHeadBytes);
+    if (!start.ok()) return start.status();
+    absl::StatusOr<SliceHead> head = ReadSliceHead(*start);
+    if (!head.ok()) return absl::DataLossError(absl::StrCat(name, ": ", head.status().message()));
+    return &heads_.emplace(name, *std::move(head)).first->second;
+  }
+
+  absl::StatusOr<std::vector<Tail>> Open(const std::vector<std::string>& names, std::vector<Mark> at,
+                                         int64_t until_us) {
     for (size_t shard = 0; shard < at.size(); ++shard) tails_[shard].from = at[shard];
-    std::reverse(names.begin(), names.end());
-    for (const std::string& name : names) {
-      const absl::StatusOr<std::vector<Slice>> slices = ReadSlices(store_, name, identities_);
-      if (!slices.ok()) return slices.status();
-      for (const Slice& slice : *slices) {
+    std::vector<Slice> slices;
+    for (auto name = names.rbegin(); name != names.rend(); ++name) {
+      absl::StatusOr<std::vector<Slice>> read = ReadSlices(store_, *name, identities_);
+      if (!read.ok()) return read.status();
+      std::move(read->begin(), read->end(), std::back_inserter(slices));
+    }
+    // What one writer has may go on from what is in a later name.
+    for (std::vector<Mark> before; before != at;) {
+      before = at;
+      for (const Slice& slice : slices) {
         if (absl::Status read =
                 ReadEntries(slice, &at, [&](const CopiedEntry& entry) { return Take(entry); });
             !read.ok())
           return read;
       }
+    }
+    for (size_t shard = 0; shard < at.size(); ++shard) {
+      if (at[shard].index < archive_.whole[shard].index && at[shard].clock_us <= until_us)
+        return absl::DataLossError(absl::StrCat("entry ", at[shard].index.value + 1, " of shard ", shard,
+                                                " is missing in the backup"));
     }
     return std::move(tails_);
   }
@@ -118,9 +158,9 @@ class TailReader {
   const ArchiveView& archive_;
   const std::vector<Identity>& identities_;
   audit::JournalValue value_;
+  std::map<std::string, SliceHead> heads_;
   std::vector<Tail> tails_;
 
- public:
   std::map<TryKey, std::vector<ShardId>> participants_;
 };
 
@@ -168,12 +208,27 @@ Cut CutOf(const ArchiveView& archive, const std::vector<Tail>& tails, int64_t at
 
 }  // namespace
 
-int64_t RestorableUntil(const ArchiveView& archive) {
-  if (archive.whole.empty()) return 0;
+namespace {
+
+/// Up to there nothing is missing, whatever the clock of who copied it says.
+int64_t SureUntil(const ArchiveView& archive) {
   const auto earliest =
       std::min_element(archive.whole.begin(), archive.whole.end(),
                        [](const Mark& a, const Mark& b) { return a.clock_us < b.clock_us; });
-  return std::max(earliest->clock_us, archive.complete_at_us() - kClocksDifferUs);
+  return earliest == archive.whole.end() ? 0 : earliest->clock_us;
+}
+
+/// The time of the last entry of all.
+int64_t LastOf(const ArchiveView& archive) {
+  int64_t last_us = 0;
+  for (const Mark& mark : archive.whole) last_us = std::max(last_us, mark.clock_us);
+  return last_us;
+}
+
+}  // namespace
+
+int64_t RestorableUntil(const ArchiveView& archive) {
+  return std::max(SureUntil(archive), archive.complete_at_us() - kClocksDifferUs);
 }
 
 absl::StatusOr<Cut> CutAt(Store& store, const ArchiveView& archive, const std::vector<Identity>& identities,
@@ -186,11 +241,14 @@ absl::StatusOr<Cut> CutAt(Store& store, const ArchiveView& archive, const std::v
                                      "; without one all that is there is restored"));
   }
   TailReader reader(store, archive, identities);
-  absl::StatusOr<std::vector<Tail>> tails = reader.Read(at_us, at_us);
+  const bool sure = at_us <= SureUntil(archive);
+  absl::StatusOr<std::vector<Tail>> tails =
+      reader.Read(sure ? at_us : std::min(at_us, LastOf(archive)) - kInFlightUs, at_us);
   if (!tails.ok()) return tails.status();
   for (Tail& tail : *tails) {
     std::erase_if(tail.entries, [&](const Tail::Entry& entry) { return entry.mark.clock_us > at_us; });
   }
+  if (!sure) CutUnfounded(&*tails, reader.participants());
   return CutOf(archive, *tails, at_us);
 }
 
@@ -202,10 +260,21 @@ absl::StatusOr<Cut> NewestCut(Store& store, const ArchiveView& archive,
         "the first copy was not finished: there is nothing that could be restored");
   TailReader reader(store, archive, identities);
   absl::StatusOr<std::vector<Tail>> tails =
-      reader.Read(until_us - kInFlightUs, std::numeric_limits<int64_t>::max());
+      reader.Read(std::min(until_us, LastOf(archive)) - kInFlightUs, std::numeric_limits<int64_t>::max());
   if (!tails.ok()) return tails.status();
-  CutUnfounded(&*tails, reader.participants_);
+  if (!Bug("backup.finish_without_votes")) CutUnfounded(&*tails, reader.participants());
   return CutOf(archive, *tails, until_us);
+}
+
+absl::StatusOr<int64_t> ReadMoment(const std::string& text) {
+  absl::Time at;
+  for (const char* format : {absl::RFC3339_full, "%Y-%m-%d %H:%M:%E*S%Ez", "%Y-%m-%d %H:%M:%E*S %Ez",
+                             "%Y-%m-%d %H:%M%Ez", "%Y-%m-%dT%H:%M%Ez"}) {
+    if (absl::ParseTime(format, text, &at, nullptr)) return absl::ToUnixMicros(at);
+  }
+  return absl::InvalidArgumentError(absl::StrCat(
+      "\"", text,
+      "\" is no moment with its time zone, such as 2026-12-19T11:59:00Z or 2026-12-19 12:59:00+01:00"));
 }
 
 }  // namespace paxledger::backup

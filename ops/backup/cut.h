@@ -32,6 +32,10 @@ struct Cut {
 [[nodiscard]] absl::StatusOr<Cut> NewestCut(Store& store, const ArchiveView& archive,
                                             const std::vector<Identity>& identities);
 
+/// A moment as people type it, with its time zone, in microseconds since the Unix epoch.
+/// Errors: kInvalidArgument  it is none
+[[nodiscard]] absl::StatusOr<int64_t> ReadMoment(const std::string& text);
+
 /// Until when any moment can be restored; 0: there is none.
 int64_t RestorableUntil(const ArchiveView& archive);
 

@@ -77,6 +77,7 @@ Slice JournalCopy::Cut() {
       slice.head.parts.push_back({ShardId{shard}, cut_[shard], marks_[shard]});
   }
   slice.pages = std::exchange(pages_, {});
+  slice.tree_heads = std::exchange(tree_heads_, {});
   bytes_ = 0;
   cut_ = marks_;
   return slice;

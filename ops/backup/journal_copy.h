@@ -37,6 +37,8 @@ class JournalCopy {
   size_t gathered_bytes() const { return bytes_; }
   const std::string& main_ledger() const { return main_ledger_; }
 
+  /// Tree heads that were read before all pages since the last cut, or in the place of such.
+  void Keep(std::string tree_heads) { tree_heads_ = std::move(tree_heads); }
   /// What was taken since the last call, as parts and pages; the rest of the head is the writer's.
   Slice Cut();
 
@@ -57,6 +59,7 @@ class JournalCopy {
   std::vector<Mark> cut_;  // as they were at the last cut
   std::vector<Link> links_;
   std::vector<std::string> pages_;
+  std::string tree_heads_;
   size_t bytes_ = 0;
 };
 

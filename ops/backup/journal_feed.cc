@@ -1,6 +1,9 @@
 #include "ops/backup/journal_feed.h"
 
-#include <algorithm>
+#include <chrono>
+#include <future>
+#include <optional>
+#include <thread>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
@@ -8,6 +11,9 @@
 
 namespace paxledger::backup {
 namespace {
+
+constexpr int kTriesMax = 60;
+constexpr std::chrono::seconds kPause{5};
 
 absl::Status Named(const std::string& name, const absl::Status& status) {
   return absl::Status(status.code(), absl::StrCat(name, ": ", status.message()));
@@ -20,6 +26,48 @@ bool GoesOn(const std::vector<Mark>& covered, const std::vector<Mark>& marks, co
   }
   return false;
 }
+
+/// The objects of a writer up to the first that is missing, each slice once.
+std::vector<std::string> NamesOf(const ArchiveView& archive, const WriterView& writer) {
+  std::vector<std::string> names;
+  uint64_t next = 1;
+  for (const SliceObject& object : writer.slices) {
+    if (object.last < next) continue;  // in a joined one too
+    if (object.first > next) break;
+    next = object.last + 1;
+    names.push_back(SliceName(archive.cluster_id, writer.writer, object.first, object.last));
+  }
+  return names;
+}
+
+/// Fetches and opens an object while the one before it is worked on.
+class AheadReader {
+ public:
+  AheadReader(Store& store, std::vector<std::string> names, const std::vector<Identity>& identities)
+      : store_(store), names_(std::move(names)), identities_(identities) {
+    Begin();
+  }
+  /// Nothing: that was all.
+  std::optional<absl::StatusOr<std::vector<Slice>>> Next() {
+    if (!slices_.valid()) return std::nullopt;
+    absl::StatusOr<std::vector<Slice>> slices = slices_.get();
+    Begin();
+    return slices;
+  }
+
+ private:
+  void Begin() {
+    if (next_ == names_.size()) return;
+    slices_ = std::async(std::launch::async,
+                         [this, name = names_[next_++]] { return ReadSlices(store_, name, identities_); });
+  }
+
+  Store& store_;
+  std::vector<std::string> names_;
+  const std::vector<Identity>& identities_;
+  size_t next_ = 0;
+  std::future<absl::StatusOr<std::vector<Slice>>> slices_;  // waited for before all else goes
+};
 
 }  // namespace
 
@@ -51,7 +99,12 @@ absl::Status ReadEntries(const Slice& slice, std::vector<Mark>* marks,
 
 absl::StatusOr<std::vector<Slice>> ReadSlices(Store& store, const std::string& name,
                                               const std::vector<Identity>& identities) {
-  const absl::StatusOr<std::string> object = store.Get(name);
+  absl::StatusOr<std::string> object = store.Get(name);
+  // A restore of an hour is not given up for a store that is busy for a moment.
+  for (int tries = 1; tries < kTriesMax && absl::IsUnavailable(object.status()); ++tries) {
+    std::this_thread::sleep_for(kPause);  // tidy:allow(sleep) there is nothing to wait for
+    object = store.Get(name);
+  }
   if (!object.ok()) return object.status();
   const absl::StatusOr<std::vector<std::string_view>> parts = SplitObject(*object);
   if (!parts.ok()) return Named(name, parts.status());
@@ -65,8 +118,7 @@ absl::StatusOr<std::vector<Slice>> ReadSlices(Store& store, const std::string& n
 }
 
 absl::Status FeedJournal(Store& store, const ArchiveView& archive, const std::vector<Identity>& identities,
-                         const std::vector<Mark>& cut,
-                         absl::FunctionRef<absl::Status(const CopiedEntry&)> take) {
+                         const std::vector<Mark>& cut, JournalSink& sink) {
   std::vector<Mark> marks(cut.size());
   auto take_until_cut = [&](const CopiedEntry& entry) {
     const Mark& end = cut[entry.shard.value];
@@ -74,27 +126,42 @@ absl::Status FeedJournal(Store& store, const ArchiveView& archive, const std::ve
     if (entry.mark.index == end.index && entry.mark.chain != end.chain)
       return absl::DataLossError(absl::StrCat("the journal of shard ", entry.shard.value,
                                               " leads to another checksum than the cut has"));
-    return take(entry);
+    return sink.Take(entry);
   };
-  for (const WriterView& writer : archive.writers) {
-    uint64_t next = 1;
-    for (const SliceObject& object : writer.slices) {
-      if (!GoesOn(writer.newest.shards, marks, cut)) break;
-      if (object.last < next || object.first > next) continue;  // in a joined one too, or behind a hole
-      next = object.last + 1;
-      const std::string name = SliceName(archive.cluster_id, writer.writer, object.first, object.last);
-      const absl::StatusOr<std::vector<Slice>> slices = ReadSlices(store, name, identities);
-      if (!slices.ok()) return slices.status();
-      for (const Slice& slice : *slices) {
-        if (absl::Status read = ReadEntries(slice, &marks, take_until_cut); !read.ok())
-          return Named(name, read);
+  int looks_again = 10;
+  ArchiveView now = archive;
+  absl::Status fault = absl::OkStatus();  // the last; it counts only if no other writer has what is behind it
+  for (std::vector<Mark> before; before != marks;) {
+    before = marks;
+    for (const WriterView& writer : now.writers) {
+      AheadReader ahead(store, NamesOf(now, writer), identities);
+      while (GoesOn(writer.newest.shards, marks, cut)) {
+        const std::optional<absl::StatusOr<std::vector<Slice>>> slices = ahead.Next();
+        if (!slices.has_value()) break;
+        if (!slices->ok()) {
+          fault = slices->status();
+          if (!absl::IsDataLoss(fault) && !absl::IsNotFound(fault)) return fault;
+          break;
+        }
+        for (const Slice& slice : **slices) {
+          if (absl::Status begun = sink.Begin(slice); !begun.ok()) return begun;
+          if (absl::Status read = ReadEntries(slice, &marks, take_until_cut); !read.ok()) return read;
+        }
       }
     }
+    // Whoever still writes joins small objects to one meanwhile.
+    if (!absl::IsNotFound(fault) || --looks_again < 0) continue;
+    absl::StatusOr<ArchiveView> again = ReadArchive(store, archive.cluster_id);
+    if (!again.ok()) return again.status();
+    now = *std::move(again);
+    fault = absl::OkStatus();
+    before.clear();
   }
   for (size_t shard = 0; shard < cut.size(); ++shard) {
     if (marks[shard].index < cut[shard].index)
       return absl::DataLossError(absl::StrCat("entry ", marks[shard].index.value + 1, " of shard ", shard,
-                                              " is missing in the backup"));
+                                              " is missing in the backup", fault.ok() ? "" : "; ",
+                                              fault.message()));
   }
   return absl::OkStatus();
 }

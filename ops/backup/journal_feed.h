@@ -22,18 +22,27 @@ struct CopiedEntry {
   Digest state;            // of the replica that was read, behind this entry; none: it was not told there
 };
 
+/// Takes what an archive has.
+class JournalSink {
+ public:
+  virtual ~JournalSink() = default;
+  /// Before the entries of a slice.
+  virtual absl::Status Begin(const Slice& /*slice*/) { return absl::OkStatus(); }
+  virtual absl::Status Take(const CopiedEntry& entry) = 0;
+};
+
 /// The entries in a slice that go on from `marks`, which it takes along; others are left out.
 /// Errors: kDataLoss  a page cannot be read; those of `take`
 [[nodiscard]] absl::Status ReadEntries(const Slice& slice, std::vector<Mark>* marks,
                                        absl::FunctionRef<absl::Status(const CopiedEntry&)> take);
 
 /// Gives all entries of an archive up to `cut`, each shard's in their order, the shards' mixed.
-/// Errors: those of the store and of `take`
+/// Errors: those of the store and of `sink`
 ///         kPermissionDenied  it was written for other keys
-///         kDataLoss          something is missing, damaged, or leads elsewhere than to `cut`
+///         kDataLoss          something is missing or damaged in all writers, or leads elsewhere than to `cut`
 [[nodiscard]] absl::Status FeedJournal(Store& store, const ArchiveView& archive,
                                        const std::vector<Identity>& identities, const std::vector<Mark>& cut,
-                                       absl::FunctionRef<absl::Status(const CopiedEntry&)> take);
+                                       JournalSink& sink);
 
 /// Reads an object of a writer. As the errors of `FeedJournal`, with its name.
 [[nodiscard]] absl::StatusOr<std::vector<Slice>> ReadSlices(Store& store, const std::string& name,

@@ -1,6 +1,7 @@
 #include "ops/backup/s3_store.h"
 
 #include <curl/curl.h>
+#include <openssl/evp.h>
 
 #include <algorithm>
 #include <boost/property_tree/ptree.hpp>
@@ -11,6 +12,7 @@
 #include <sstream>
 #include <utility>
 
+#include "absl/strings/escaping.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/strip.h"
 #include "base/bytes.h"
@@ -57,6 +59,14 @@ int GoBack(void* from, curl_off_t offset, int origin) {
   if (origin != SEEK_SET) return CURL_SEEKFUNC_CANTSEEK;
   static_cast<Upload*>(from)->sent = static_cast<size_t>(offset);
   return CURL_SEEKFUNC_OK;
+}
+
+std::string Md5(std::string_view bytes) {
+  std::string digest(16, '\0');
+  Check(EVP_Digest(bytes.data(), bytes.size(), reinterpret_cast<unsigned char*>(digest.data()), nullptr,
+                   EVP_md5(), nullptr) == 1,
+        "MD5 works");
+  return digest;
 }
 
 /// As a path or a query may have it.
@@ -137,6 +147,9 @@ absl::StatusOr<std::string> S3Store::Send(const Request& request) {
   Headers headers;
   // Given here, else an upload would be signed as if it were empty.
   headers.Add(absl::StrCat("x-amz-content-sha256: ", Sha256(request.body).hex()));
+  // Buckets with a lock against deletion want it.
+  if (!request.body.empty())
+    headers.Add(absl::StrCat("Content-MD5: ", absl::Base64Escape(Md5(request.body))));
   if (!options_.session.empty()) headers.Add(absl::StrCat("x-amz-security-token: ", options_.session));
   std::string answer;
   Upload upload{request.body};

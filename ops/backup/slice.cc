@@ -142,6 +142,7 @@ std::string SealSlice(const Slice& slice, std::span<const Recipient> recipients)
   // So that nobody gives it another head.
   const std::string without = WithHead(kOne, slice.head, "");
   out.Raw(Sha256(ToStd(Divide(without)->head)).view());
+  out.Bytes(slice.tree_heads);
   for (const std::string& page : slice.pages) out.Bytes(page);
   return absl::StrCat(without, Encrypt(Packed(plain), recipients));
 }
@@ -164,7 +165,7 @@ absl::StatusOr<Slice> OpenSlice(std::string_view object, std::span<const Identit
   if (!plain.ok()) return plain.status();
   ByteReader in(*plain);
   if (in.Raw(32) != Sha256(ToStd(parts->head)).view()) return absl::DataLossError("its head was changed");
-  Slice slice{*std::move(head), {}};
+  Slice slice{*std::move(head), {}, std::string(in.Bytes())};
   while (in.ok() && in.remaining() > 0) slice.pages.emplace_back(in.Bytes());
   if (!in.ok()) return absl::DataLossError("what it holds is damaged");
   return slice;

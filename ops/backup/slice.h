@@ -45,6 +45,8 @@ struct SliceHead {
 struct Slice {
   SliceHead head;
   std::vector<std::string> pages;  // of journals, as they were answered (docs/formats.md#audit-pages)
+  /// What `GET /v1/audit/tree-heads` answered before the pages were read; empty: it was not asked.
+  std::string tree_heads{};
 };
 
 /// How far a writer is, or where it began.

@@ -14,6 +14,7 @@
 #include "ops/backup/age.h"
 #include "ops/backup/archive.h"
 #include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/table.h"
 #include "ops/ledgerctl/terminal.h"
 
@@ -98,8 +99,34 @@ uint64_t EntriesOf(const std::vector<backup::Mark>& marks) {
   return entries;
 }
 
-void AppendArchive(const backup::ArchiveView& archive, std::string* out) {
+/// A cluster's books in the store, and how their last drill ended.
+struct Shelf {
+  backup::ArchiveView archive;
+  std::string drill_at;  // empty: there was none
+  std::string drill_verdict;
+};
+
+absl::StatusOr<Shelf> ReadShelf(backup::Store& store, const std::string& cluster) {
+  absl::StatusOr<backup::ArchiveView> archive = backup::ReadArchive(store, cluster);
+  if (!archive.ok()) return archive.status();
+  Shelf shelf{*std::move(archive), "", ""};
+  const absl::StatusOr<std::vector<backup::StoredObject>> drills = store.List(cluster + "/drills/");
+  if (!drills.ok()) return drills.status();
+  if (drills->empty()) return shelf;
+  const absl::StatusOr<std::string> record = store.Get(drills->back().name);
+  if (!record.ok()) return record.status();
+  const absl::StatusOr<boost::json::object> read = ParseJsonObject(*record);
+  if (!read.ok()) return absl::DataLossError(absl::StrCat(drills->back().name, " is damaged"));
+  const boost::json::object& drill = JsonObject(*read, "drill");
+  shelf.drill_at = JsonText(drill, "at");
+  shelf.drill_verdict = JsonText(drill, "verdict");
+  return shelf;
+}
+
+void AppendArchive(const Shelf& shelf, std::string* out) {
+  const backup::ArchiveView& archive = shelf.archive;
   JsonFields to(out);
+  to.TextOrNull("last_drill_at", shelf.drill_at).TextOrNull("last_drill", shelf.drill_verdict);
   to.Text("cluster_id", archive.cluster_id)
       .Flag("whole", !archive.has_hole())
       .Number("shards", archive.whole.size());
@@ -109,9 +136,16 @@ void AppendArchive(const backup::ArchiveView& archive, std::string* out) {
   to.Number("bytes", archive.bytes).Number("writers", archive.writers.size());
 }
 
-void Print(const backup::ArchiveView& archive) {
+void Print(const Shelf& shelf) {
+  const backup::ArchiveView& archive = shelf.archive;
   Say("cluster %s: %s entries of %d shards, %s MiB\n", archive.cluster_id, Grouped(EntriesOf(archive.whole)),
       archive.whole.size(), Grouped(archive.bytes >> 20));
+  for (const std::string& writer : archive.damaged) Say("  nobody knows what this writer has: %s\n", writer);
+  if (shelf.drill_at.empty()) {
+    Say("  it was never restored: `ledgerctl backup verify` tries it\n");
+  } else {
+    Say("  last drill: %s at %s\n", shelf.drill_verdict, shelf.drill_at);
+  }
   if (!archive.has_hole()) {
     const int64_t at_us = archive.complete_at_us();
     if (at_us > 0)
@@ -136,13 +170,13 @@ ExitCode ShowStatus(const Arguments& arguments) {
   if (!store.ok()) return ReportUsage(kStatusName, store.status());
   const absl::StatusOr<std::vector<std::string>> clusters = backup::ListArchives(**store);
   if (!clusters.ok()) return ReportFailure(kStatusName, clusters.status());
-  std::vector<backup::ArchiveView> archives;
+  std::vector<Shelf> archives;
   bool whole = !clusters->empty();
   for (const std::string& cluster : *clusters) {
-    absl::StatusOr<backup::ArchiveView> archive = backup::ReadArchive(**store, cluster);
-    if (!archive.ok()) return ReportFailure(kStatusName, archive.status());
-    whole = whole && !archive->has_hole();
-    archives.push_back(*std::move(archive));
+    absl::StatusOr<Shelf> shelf = ReadShelf(**store, cluster);
+    if (!shelf.ok()) return ReportFailure(kStatusName, shelf.status());
+    whole = whole && !shelf->archive.has_hole();
+    archives.push_back(*std::move(shelf));
   }
   if (arguments.Given("json")) {
     std::string out;
@@ -150,13 +184,15 @@ ExitCode ShowStatus(const Arguments& arguments) {
     WriteJson(out);
   } else {
     if (archives.empty()) Say("there is no backup\n");
-    for (const backup::ArchiveView& archive : archives) Print(archive);
+    for (const Shelf& shelf : archives) Print(shelf);
   }
   return whole ? ExitCode::kOk : ExitCode::kUnfinished;
 }
 
 constexpr char kHelp[] = R"(ledgerctl backup run       copies the books to a store, and goes on with it
 ledgerctl backup status    what a store has, until when, and whether anything is missing
+ledgerctl backup verify    restores a backup to a folder, audits it, and throws it away
+ledgerctl backup read      shows a ledger as it was at a moment, without a cluster
 ledgerctl backup key       makes the key that it takes to read them
 
 `ledgerctl backup VERB --help` explains the flags.
@@ -170,6 +206,8 @@ ExitCode RunBackup(const Words& words) {
   const Flag json = {"json", "", "", "write JSON for programs"};
   const Flag help = {"help", "", "", "explain"};
   if (verb == "run") return RunBackupRun(rest);
+  if (verb == "verify") return RunBackupVerify(rest);
+  if (verb == "read") return RunBackupRead(rest);
   if (verb == "key")
     return RunCommand({kKeyName,
                        kKeyHelp,

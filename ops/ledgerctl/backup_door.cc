@@ -32,19 +32,23 @@ absl::Status HttpsJournalDoor::FindDoors() {
   return absl::InvalidArgumentError(absl::StrCat("no endpoint is in a data centre ", data_centre_));
 }
 
-absl::StatusOr<std::string> HttpsJournalDoor::ReadPage(ShardId shard, LogIndex from) {
+absl::StatusOr<std::string> HttpsJournalDoor::Get(const std::string& target) {
   if (doors_.empty()) {
     if (absl::Status found = FindDoors(); !found.ok()) return found;
   }
-  const ClientAnswer answer =
-      client_.Call({.target = absl::StrCat("/v1/audit/journal/", shard.value, "?from=", from.value,
-                                           "&limit=", kPageEntries),
-                    .timeout = absl::Seconds(30),
-                    .server_deadline = absl::Seconds(20),
-                    .only = doors_[next_ % doors_.size()]});
+  const ClientAnswer answer = client_.Call({.target = target,
+                                            .timeout = absl::Seconds(30),
+                                            .server_deadline = absl::Seconds(20),
+                                            .only = doors_[next_ % doors_.size()]});
   if (absl::Status status = AnswerStatus(answer); !status.ok()) return status;
   return answer.body;
 }
+
+absl::StatusOr<std::string> HttpsJournalDoor::ReadPage(ShardId shard, LogIndex from) {
+  return Get(absl::StrCat("/v1/audit/journal/", shard.value, "?from=", from.value, "&limit=", kPageEntries));
+}
+
+absl::StatusOr<std::string> HttpsJournalDoor::ReadTreeHeads() { return Get("/v1/audit/tree-heads"); }
 
 absl::StatusOr<BooksId> HttpsJournalDoor::ReadBooks() {
   absl::Status failure = absl::UnavailableError("no data centre answers");

@@ -20,10 +20,12 @@ class HttpsJournalDoor : public backup::JournalDoor {
       : client_(client), data_centre_(std::move(data_centre)) {}
   absl::StatusOr<std::string> ReadPage(ShardId shard, LogIndex from) override;
   absl::StatusOr<BooksId> ReadBooks() override;
+  absl::StatusOr<std::string> ReadTreeHeads() override;
   void TakeAnother() override;
   std::optional<Hearsay> AskAll(ShardId shard, const backup::Mark& last) override;
 
  private:
+  absl::StatusOr<std::string> Get(const std::string& target);
   /// Whom the data centre's name stands for.
   absl::Status FindDoors();
 

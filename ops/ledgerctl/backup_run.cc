@@ -1,6 +1,7 @@
 #include <signal.h>
 
 #include <algorithm>
+#include <atomic>
 #include <memory>
 #include <random>
 #include <string>
@@ -118,12 +119,12 @@ class Display {
         changed_(metrics.gauge("paxledger_backup_history_changed")),
         entries_(metrics.gauge("paxledger_backup_copied_entries")),
         bytes_(metrics.gauge("paxledger_backup_stored_bytes")),
-        started_us_(clock_.WallMicros()) {}
+        complete_at_us_(SystemClock().WallMicros()) {}
 
   void Show() {
     const int64_t now_us = clock_.WallMicros();
-    const int64_t since_us = copier_.complete_at_us() > 0 ? copier_.complete_at_us() : started_us_;
-    age_.Set(std::max<int64_t>(now_us - since_us, 0) / 1'000'000);
+    if (copier_.complete_at_us() > 0)
+      complete_at_us_.store(copier_.complete_at_us(), std::memory_order_relaxed);
     entries_.Set(static_cast<int64_t>(copier_.copied_entries()));
     bytes_.Set(static_cast<int64_t>(copier_.stored_bytes()));
     const bool up_to_date = copier_.complete_at_us() > 0 && now_us - copier_.complete_at_us() < kLateUs;
@@ -145,6 +146,11 @@ class Display {
     }
   }
   void NoteChanged() { changed_.Set(1); }
+  /// On any thread: a store that hangs must not hide how old the backup is.
+  void RefreshAge() {
+    const int64_t since_us = complete_at_us_.load(std::memory_order_relaxed);
+    age_.Set(std::max<int64_t>(SystemClock().WallMicros() - since_us, 0) / 1'000'000);
+  }
 
  private:
   static constexpr int64_t kLateUs = 10'000'000;
@@ -156,7 +162,7 @@ class Display {
   Gauge& entries_;
   Gauge& bytes_;
   SystemClock clock_;
-  int64_t started_us_;
+  std::atomic<int64_t> complete_at_us_;  // until the first copy is complete: when it began
   int64_t said_us_ = 0;
   bool up_to_date_ = false;
   std::string trouble_;
@@ -190,20 +196,20 @@ ExitCode Run(const Arguments& arguments) {
   if (!store.ok()) return ReportUsage(kName, store.status());
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 2);
   if (!client.ok()) return ReportUsage(kName, client.status());
-  Metrics metrics;
-  std::unique_ptr<MetricsDoor> door;
-  if (arguments.Given("metrics")) {
-    absl::StatusOr<std::unique_ptr<MetricsDoor>> opened =
-        MetricsDoor::Open(arguments.Get("metrics"), metrics);
-    if (!opened.ok()) return ReportUsage(kName, opened.status());
-    door = *std::move(opened);
-  }
   StopOnSignal();
   HttpsJournalDoor journals(**client, arguments.Get("data-centre"));
   SystemClock clock;
   backup::Copier copier(journals, **store, clock,
                         {*std::move(recipients), absl::ToInt64Microseconds(*every), *rate << 20, NameWriter});
+  Metrics metrics;
   Display display(copier, metrics);
+  std::unique_ptr<MetricsDoor> door;
+  if (arguments.Given("metrics")) {
+    absl::StatusOr<std::unique_ptr<MetricsDoor>> opened =
+        MetricsDoor::Open(arguments.Get("metrics"), metrics, [&display] { display.RefreshAge(); });
+    if (!opened.ok()) return ReportUsage(kName, opened.status());
+    door = *std::move(opened);
+  }
   const bool once = arguments.Given("once");
   int64_t helped_us = clock.MonotonicMicros();  // when it last had no trouble
   while (stopped == 0) {

@@ -23,8 +23,10 @@ ExitCode RunAuditReport(const Words& words);
 ExitCode RunAuditWatch(const Words& words);
 ExitCode RunAuditExport(const Words& words);
 ExitCode RunAuditReconcile(const Words& words);
-ExitCode RunBackup(const Words& words);  // status, key, and the verb below
+ExitCode RunBackup(const Words& words);  // status, key, and the verbs below
 ExitCode RunBackupRun(const Words& words);
+ExitCode RunBackupVerify(const Words& words);
+ExitCode RunBackupRead(const Words& words);
 ExitCode RunProof(const Words& words);  // get, heads, verify
 
 }  // namespace paxledger

@@ -3,6 +3,7 @@
 
 #include "ops/ledgerctl/commands.h"
 #include "ops/ledgerctl/terminal.h"
+#include "ops/version.h"
 
 namespace {
 
@@ -24,9 +25,11 @@ constexpr char kHelp[] = R"(ledgerctl: works on a PaxLedger cluster over its HTT
   ledgerctl audit proof       get|heads|verify: proofs that transfers are in the books
   ledgerctl backup run        copies the books to a store, and goes on with it
   ledgerctl backup status     what a store has, until when, and whether anything is missing
+  ledgerctl backup verify     restores a backup to a folder, audits it, and throws it away
+  ledgerctl backup read       shows a ledger as it was at a moment, without a cluster
   ledgerctl backup key        makes the key that it takes to read them
 
-`ledgerctl COMMAND --help` explains the flags. All take --endpoints, --ca, --api-key-file, --ledger and --json.
+`ledgerctl COMMAND --help` explains the flags, `ledgerctl --version` says which release this is. Those that ask a cluster take --endpoints, --ca, --api-key-file and --ledger; all take --json.
 
 Exit codes: 0 ok; 1 refused; 2 wrong usage; 3 outcome not known yet, or audit incomplete: run it again (a transfer with the same --id);
             4 no data centre answers; 5 an audit found a difference
@@ -40,6 +43,10 @@ int main(int argc, char** argv) {
   const std::string command = words.empty() ? "" : words[0];
   if (command == "--help" || command == "help" || command == "-h") {
     WriteDocument(kHelp);
+    return 0;
+  }
+  if (command == "--version") {
+    Say("ledgerctl %s\n", kRelease);
     return 0;
   }
   if (!words.empty()) words.erase(words.begin());

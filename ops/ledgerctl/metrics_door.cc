@@ -16,7 +16,7 @@ namespace beast = boost::beast;
 namespace http = boost::beast::http;
 
 struct MetricsDoor::Listener {
-  explicit Listener(const Metrics& m) : metrics(m) {}
+  Listener(const Metrics& m, std::function<void()> r) : metrics(m), refresh(std::move(r)) {}
 
   /// One after the other: who asks is a machine that comes every few seconds.
   void Accept() {
@@ -43,6 +43,7 @@ struct MetricsDoor::Listener {
           if (error) return;
           visit->response.set(http::field::content_type, "text/plain; version=0.0.4");
           visit->response.keep_alive(false);
+          refresh();
           visit->response.body() = metrics.Render();
           visit->response.prepare_payload();
           http::async_write(visit->stream, visit->response, [visit](const beast::error_code&, size_t) {});
@@ -51,6 +52,7 @@ struct MetricsDoor::Listener {
 
  public:
   const Metrics& metrics;
+  std::function<void()> refresh;
   asio::io_context context;
   asio::ip::tcp::acceptor acceptor{context};
   std::thread thread;
@@ -67,10 +69,11 @@ MetricsDoor::~MetricsDoor() {
 }
 
 absl::StatusOr<std::unique_ptr<MetricsDoor>> MetricsDoor::Open(const std::string& address,
-                                                               const Metrics& metrics) {
+                                                               const Metrics& metrics,
+                                                               std::function<void()> refresh) {
   const absl::StatusOr<HostPort> place = HostPort::Parse(address);
   if (!place.ok()) return place.status();
-  auto listener = std::make_unique<Listener>(metrics);
+  auto listener = std::make_unique<Listener>(metrics, std::move(refresh));
   boost::system::error_code error;
   asio::ip::tcp::resolver resolver(listener->context);
   const auto found =

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 
@@ -13,9 +14,11 @@ namespace paxledger {
 /// Borrows: the metrics.
 class MetricsDoor {
  public:
+  /// `refresh` is called before each answer, on the door's thread.
   /// Errors: kInvalidArgument  not HOST:PORT, or the port is taken
   [[nodiscard]] static absl::StatusOr<std::unique_ptr<MetricsDoor>> Open(const std::string& address,
-                                                                         const Metrics& metrics);
+                                                                         const Metrics& metrics,
+                                                                         std::function<void()> refresh);
   ~MetricsDoor();
   MetricsDoor(const MetricsDoor&) = delete;
   MetricsDoor& operator=(const MetricsDoor&) = delete;

@@ -17,8 +17,13 @@
 #include "ops/ledgerd/node_exit.h"
 #include "ops/ledgerd/restore_command.h"
 #include "ops/ledgerd/run_command.h"
+#include "ops/version.h"
 
 namespace paxledger {
+
+/// Generated from cluster/node_config.proto.
+const char* ConfigHelp();
+
 namespace {
 
 constexpr char kInitHelp[] = R"(
@@ -39,7 +44,7 @@ constexpr char kRunHelp[] = R"(
   ledgerd run --config FILE
       Runs a node until SIGTERM, SIGINT or SIGQUIT; then it finishes the requests in progress, hands over to the other nodes
       and ends. SIGHUP, which a closed terminal sends too, makes it read log_level again.
-      FILE is JSON; its keys are described in cluster/node_config.proto. The log goes to standard error.
+      FILE is JSON; `ledgerd --help-config` describes its keys. The log goes to standard error.
       A node that was added to the cluster later (ledgerctl cluster add-node) asks the others for its number first.
 )";
 
@@ -64,6 +69,12 @@ constexpr char kRestoreHelp[] = R"(
   ledgerd restore --config FILE --from URL --identity KEY
       Fills the data directory of a node of that cluster, which must be empty. Every node needs it before `ledgerd run`. It can be
       interrupted and run again.
+)";
+
+constexpr char kOtherHelp[] = R"(
+  ledgerd --help-config
+      Says what the configuration file can hold.
+  ledgerd --version
 )";
 
 constexpr char kExitCodes[] = R"(
@@ -119,8 +130,16 @@ bool AsksForHelp(const std::string& word) { return word == "--help" || word == "
 }
 
 int Main(const std::vector<std::string>& words) {
+  if (!words.empty() && words[0] == "--help-config") {
+    std::fputs(ConfigHelp(), stdout);
+    return static_cast<int>(NodeExit::kOk);
+  }
+  if (!words.empty() && words[0] == "--version") {
+    std::printf("ledgerd %s\n", kRelease);
+    return static_cast<int>(NodeExit::kOk);
+  }
   if (!words.empty() && (AsksForHelp(words[0]) || words[0] == "help"))
-    return WriteHelp({kInitHelp, kRunHelp, kRejoinHelp, kRestoreHelp});
+    return WriteHelp({kInitHelp, kRunHelp, kRejoinHelp, kRestoreHelp, kOtherHelp});
   if (words.empty() ||
       (words[0] != "init" && words[0] != "run" && words[0] != "rejoin" && words[0] != "restore")) {
     std::fputs("usage: ledgerd init ... | ledgerd run|rejoin|restore --config FILE ...; see ledgerd --help\n",

@@ -14,6 +14,7 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "absl/strings/str_cat.h"
+#include "api/requests/cursors.h"
 #include "api/server/server.h"
 #include "audit/jobs/report_desk.h"
 #include "audit/proof/signing.h"
@@ -25,11 +26,13 @@
 #include "base/random.h"
 #include "base/system_clock.h"
 #include "base/turn_meter.h"
+#include "ops/ledgerd/certificate_watch.h"
 #include "ops/ledgerd/clock_alarm.h"
 #include "ops/ledgerd/descriptors.h"
 #include "ops/ledgerd/disk_end.h"
 #include "ops/ledgerd/key_watch.h"
 #include "ops/ledgerd/memory_shares.h"
+#include "ops/ledgerd/service_notify.h"
 #include "replication/net/tls_transport.h"
 #include "replication/store/rocks_engine.h"
 #include "replication/store/tmpfs_memory.h"
@@ -82,14 +85,19 @@ std::vector<ReplicaId> MemberIds(const Genesis& genesis) {
   return ids;
 }
 
+/// By shard: the last entry that came from a backup; empty: none did.
+std::vector<LogIndex> BegunAt(const Genesis& genesis) {
+  std::vector<LogIndex> begun_at;
+  if (!genesis.restored.has_value()) return begun_at;
+  for (const RestoredBooks::Shard& shard : genesis.restored->shards) begun_at.push_back(shard.index);
+  return begun_at;
+}
+
 NodeOptions NodeOptionsOf(const NodeSetup& setup) {
   NodeOptions options;
   options.cluster_id = setup.genesis.cluster_id;
   options.books = setup.genesis.books();
-  if (setup.genesis.restored.has_value()) {
-    for (const RestoredBooks::Shard& shard : setup.genesis.restored->shards)
-      options.begun_at.push_back(shard.index);
-  }
+  options.begun_at = BegunAt(setup.genesis);
   options.data_centre = setup.self.data_centre;
   options.self = setup.self.replica;
   options.members = MemberIds(setup.genesis);
@@ -133,6 +141,10 @@ ApiServerOptions ApiOptionsOf(const NodeSetup& setup) {
   options.key_path = setup.config.https.private_key_path;
   options.data_centre = setup.self.data_centre;
   options.cluster_id = setup.genesis.books().id;
+  options.era = EraOf(setup.genesis.cluster_id, setup.genesis.books().id);
+  if (setup.genesis.restored.has_value())
+    options.era_before = EraOf(setup.genesis.restored->from_cluster, setup.genesis.books().id);
+  options.begun_at = BegunAt(setup.genesis);
   options.threads = setup.config.api_threads;
   for (const ApiKeyConfig& key : setup.config.api_keys) {
     options.keys.push_back(ApiKey{key.name, key.sha256, key.scopes});
@@ -166,6 +178,9 @@ class NodeProcess::Parts {
   std::optional<Failure> TakePorts();
   std::optional<Failure> Recover();
   void GiveUp(Failure failure);
+  void WatchCertificates();
+  /// Says now and then that the strand lives.
+  void TellWatchdog();
   void ShareDescriptors(ApiServerOptions* options);
 
   NodeSetup setup_;
@@ -189,6 +204,8 @@ class NodeProcess::Parts {
   std::unique_ptr<audit::ReportDesk> reports_;
   std::unique_ptr<ApiServer> api_;
   std::unique_ptr<KeyWatch> keys_;
+  std::unique_ptr<CertificateWatch> certificates_;
+  ServiceNotify service_;
   std::thread strand_;  // runs `context_`, from the end of the recovery to Stop
 
   mutable std::mutex mutex_;
@@ -345,8 +362,34 @@ std::optional<Failure> NodeProcess::Parts::Start() {
   return failure;
 }
 
+void NodeProcess::Parts::WatchCertificates() {
+  const NodeConfig& config = setup_.config;
+  auto renew_peers = [this] {
+    std::promise<absl::Status> renewed;
+    executor_.Post([&] { renewed.set_value(transport_->RenewCertificates()); });
+    return renewed.get_future().get();
+  };
+  std::vector<WatchedCertificate> certificates;
+  certificates.push_back({"https", {config.https.certificate_path, config.https.private_key_path}, [this] {
+                            return api_->RenewCertificate();
+                          }});
+  certificates.push_back({"peers",
+                          {config.peers.certificate_path, config.peers.private_key_path, config.peer_ca_path},
+                          std::move(renew_peers)});
+  certificates_ = std::make_unique<CertificateWatch>(std::move(certificates), metrics_);
+  certificates_->Start();
+}
+
+void NodeProcess::Parts::TellWatchdog() {
+  service_.Tell("WATCHDOG=1");
+  executor_.After(service_.watchdog() / 3, [this] { TellWatchdog(); });
+}
+
 void NodeProcess::Parts::Open() {
   api_->Start();
+  WatchCertificates();
+  service_.Tell("READY=1");
+  if (service_.watchdog() > absl::ZeroDuration()) executor_.Post([this] { TellWatchdog(); });
   Log(LogLevel::kInfo, "ledgerd", "serving")
       .With("data_centre", setup_.self.data_centre)
       .With("node", setup_.self.name)
@@ -374,6 +417,7 @@ void NodeProcess::Parts::GiveUp(Failure failure) {
 }
 
 void NodeProcess::Parts::Drain() {
+  service_.Tell("STOPPING=1");
   if (absl::Status drained = api_->Drain(kDoorDrain); !drained.ok()) {
     Log(LogLevel::kWarn, "ledgerd",
         "shutting down before all requests were answered: who got no answer must ask again with the same id")
@@ -389,6 +433,7 @@ void NodeProcess::Parts::Drain() {
 }
 
 void NodeProcess::Parts::Stop() {
+  certificates_.reset();
   keys_.reset();
   if (api_ != nullptr) api_->Stop();
   if (strand_.joinable()) {

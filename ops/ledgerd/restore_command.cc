@@ -1,8 +1,16 @@
 #include "ops/ledgerd/restore_command.h"
 
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
 #include <chrono>
 #include <cstdio>
+#include <cstring>
 #include <filesystem>
+#include <map>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -14,11 +22,14 @@
 #include "base/log.h"
 #include "cluster/json_document.h"
 #include "cluster/node_config.h"
+#include "cluster/node_identity.h"
 #include "ops/backup/archive.h"
+#include "ops/backup/book_builder.h"
 #include "ops/backup/journal_feed.h"
 #include "ops/backup/store.h"
 #include "ops/ledgerctl/arguments.h"
-#include "ops/ledgerd/book_builder.h"
+#include "ops/ledgerd/disk_end.h"
+#include "ops/ledgerd/memory_shares.h"
 
 namespace paxledger {
 namespace fs = std::filesystem;
@@ -56,28 +67,117 @@ class RestoreLog {
   std::chrono::steady_clock::time_point said_ = started_;
 };
 
-/// An empty directory with the mark that it is being filled. What an interrupted restore left goes; nothing else ever does.
-absl::Status BeginDirectory(const std::string& data_dir) {
-  std::error_code error;
-  if (!fs::exists(data_dir, error)) {
-    if (absl::Status made = MakeFolder(data_dir, 0700); !made.ok()) return made;
+/// A data directory while it is filled: it has a mark, by which `run` refuses it.
+/// Owns:    a lock on the mark.
+class Filling {
+ public:
+  Filling() = default;
+  ~Filling() {
+    if (mark_ >= 0) ::close(mark_);
   }
-  const bool begun = fs::exists(MarkOf(data_dir), error);
-  for (const fs::directory_entry& entry : fs::directory_iterator(data_dir, error)) {
-    if (entry.path() == MarkOf(data_dir)) continue;
-    if (!begun) {
+  Filling(const Filling&) = delete;
+  Filling& operator=(const Filling&) = delete;
+
+  /// The directory is empty then. What an interrupted restore left goes; nothing else ever does.
+  absl::Status Begin(const std::string& data_dir) {
+    std::error_code error;
+    if (!fs::exists(data_dir, error)) {
+      if (absl::Status made = MakeFolder(data_dir, 0700); !made.ok()) return made;
+    }
+    const bool begun = fs::exists(MarkOf(data_dir), error);
+    if (!begun && !IsEmpty(data_dir)) {
       return absl::FailedPreconditionError(
           absl::StrCat("data directory ", data_dir,
                        " is not empty, and nothing is ever written over: move away what is there"));
     }
-    fs::remove_all(entry.path(), error);
-    if (error)
-      return absl::InternalError(
-          absl::StrCat("cannot remove ", entry.path().string(), ": ", error.message()));
+    mark_ = ::open(MarkOf(data_dir).c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    if (mark_ < 0)
+      return absl::InternalError(absl::StrCat("cannot write ", MarkOf(data_dir), ": ", std::strerror(errno)));
+    if (::flock(mark_, LOCK_EX | LOCK_NB) != 0)
+      return absl::FailedPreconditionError(absl::StrCat("another restore fills ", data_dir));
+    for (const fs::path& left : EntriesOf(data_dir)) {
+      fs::remove_all(left, error);
+      if (error)
+        return absl::InternalError(absl::StrCat("cannot remove ", left.string(), ": ", error.message()));
+    }
+    return SyncFolder(data_dir);
   }
-  if (error) return absl::InternalError(absl::StrCat("cannot read ", data_dir, ": ", error.message()));
-  return ReplaceFile(MarkOf(data_dir), "", 0600);
+  static absl::Status End(const std::string& data_dir) {
+    std::error_code error;
+    if (!fs::remove(MarkOf(data_dir), error))
+      return absl::InternalError(absl::StrCat("cannot remove ", MarkOf(data_dir)));
+    return SyncFolder(data_dir);
+  }
+
+ private:
+  /// Without the mark, and what a disk of its own has from the beginning.
+  static std::vector<fs::path> EntriesOf(const std::string& data_dir) {
+    std::vector<fs::path> entries;
+    std::error_code error;
+    for (const fs::directory_entry& entry : fs::directory_iterator(data_dir, error)) {
+      if (entry.path() != MarkOf(data_dir) && entry.path().filename() != "lost+found")
+        entries.push_back(entry.path());
+    }
+    return entries;
+  }
+  static bool IsEmpty(const std::string& data_dir) { return EntriesOf(data_dir).empty(); }
+
+  int mark_ = -1;
+};
+
+backup::BuildOptions BuildOptionsOf(const NodeSetup& setup) {
+  const MemoryShares memory = ShareMemory(setup.config);
+  backup::BuildOptions options{.data_dir = setup.config.data_dir,
+                               .shards = setup.genesis.shards,
+                               .hosted = {},
+                               .books = setup.genesis.books().id,
+                               .level = setup.genesis.level,
+                               .engine_memory_bytes = memory.engine,
+                               .accounts_memory_bytes = memory.accounts,
+                               .id_filters_memory_bytes = memory.id_filters,
+                               .min_free_bytes = setup.config.min_free_bytes,
+                               .stop = EndOnDiskFailure};
+  const std::vector<std::vector<ReplicaId>> placement = CreationPlacement(setup.genesis);
+  for (uint32_t shard = 0; shard < setup.genesis.shards; ++shard) {
+    const std::vector<ReplicaId>& members = placement[shard];
+    if (std::find(members.begin(), members.end(), setup.self.replica) != members.end())
+      options.hosted.insert(ShardId{shard});
+  }
+  return options;
 }
+
+/// Builds the shards that are hosted here, and says how far it is.
+class Filler : public backup::JournalSink {
+ public:
+  Filler(backup::BookBuilder& builder, uint64_t entries) : builder_(builder), log_(entries) {}
+  absl::Status Take(const backup::CopiedEntry& entry) override {
+    log_.Count();
+    if (!builder_.Hosts(entry.shard)) return absl::OkStatus();
+    if (absl::Status added = builder_.Add(entry.shard, entry.value); !added.ok()) return added;
+    if (entry.state.none()) return absl::OkStatus();
+    if (entry.state == builder_.machine(entry.shard).digests().state) {
+      others_.erase(entry.shard);
+    } else {
+      others_.emplace(entry.shard, entry.mark.index);
+    }
+    return absl::OkStatus();
+  }
+  /// A replica may have been wrong as it was copied, and right later: what counts is the last that was said of each shard.
+  absl::Status CheckStates() const {
+    if (others_.empty()) return absl::OkStatus();
+    return absl::DataLossError(
+        absl::StrCat("shard ", others_.begin()->first.value,
+                     " has another state than the replica had that was copied, since entry ",
+                     others_.begin()->second.value,
+                     ": `ledgerctl backup verify` tells more, and another release may do better"));
+  }
+  const RestoreLog& log() const { return log_; }
+
+ private:
+  backup::BookBuilder& builder_;
+  RestoreLog log_;
+  std::map<ShardId, LogIndex> others_;  // shards whose state is another than was said last, since when
+};
 
 absl::Status Fill(const NodeSetup& setup, backup::Store& store,
                   const std::vector<backup::Identity>& identities) {
@@ -92,25 +192,17 @@ absl::Status Fill(const NodeSetup& setup, backup::Store& store,
     cut.push_back({shard.index, shard.chain, {}, 0});
     entries += shard.index.value;
   }
-  absl::StatusOr<std::unique_ptr<BookBuilder>> builder = BookBuilder::Open(setup);
+  absl::StatusOr<std::unique_ptr<backup::BookBuilder>> builder =
+      backup::BookBuilder::Open(BuildOptionsOf(setup));
   if (!builder.ok()) return builder.status();
-  RestoreLog log(entries);
-  const absl::Status fed =
-      backup::FeedJournal(store, *archive, identities, cut, [&](const backup::CopiedEntry& entry) {
-        log.Count();
-        if (!(*builder)->Hosts(entry.shard)) return absl::OkStatus();
-        if (absl::Status added = (*builder)->Add(entry.shard, entry.value); !added.ok()) return added;
-        if (entry.state.none() || entry.state == (*builder)->StateOf(entry.shard)) return absl::OkStatus();
-        return absl::DataLossError(absl::StrCat(
-            "shard ", entry.shard.value, " has another state after entry ", entry.mark.index.value,
-            " than the replica had that was copied: do not use this release to restore"));
-      });
-  if (!fed.ok()) return fed;
+  Filler filler(**builder, entries);
+  if (absl::Status fed = backup::FeedJournal(store, *archive, identities, cut, filler); !fed.ok()) return fed;
+  if (absl::Status states = filler.CheckStates(); !states.ok()) return states;
   (*builder)->Finish();
   Log(LogLevel::kInfo, "restore", "restored: all other nodes need it too, then `ledgerd run` starts them")
-      .With("entries", log.done())
+      .With("entries", filler.log().done())
       .With("in_doubt", (*builder)->in_doubt())
-      .With("seconds", log.seconds());
+      .With("seconds", filler.log().seconds());
   return absl::OkStatus();
 }
 
@@ -149,21 +241,31 @@ absl::Status Restore(const Arguments& line) {
   const absl::StatusOr<std::unique_ptr<backup::Store>> store = backup::OpenStore(line.Get("from"));
   if (!store.ok()) return store.status();
   const std::string& data_dir = setup->config.data_dir;
-  if (absl::Status begun = BeginDirectory(data_dir); !begun.ok()) return begun;
+  Filling filling;
+  if (absl::Status begun = filling.Begin(data_dir); !begun.ok()) return begun;
   if (absl::Status filled = Fill(*setup, **store, *identities); !filled.ok()) return filled;
-  std::error_code error;
-  if (!fs::remove(MarkOf(data_dir), error))
-    return absl::InternalError(absl::StrCat("cannot remove ", MarkOf(data_dir)));
-  return SyncFolder(data_dir);
+  const NodeIdentity identity{setup->genesis.cluster_id, setup->self.name, "", setup->self.replica};
+  if (absl::Status written = WriteNodeIdentity(data_dir, identity); !written.ok()) return written;
+  return Filling::End(data_dir);
 }
 
 }  // namespace
 
-absl::Status CheckRestored(const std::string& data_dir) {
+absl::Status CheckRestored(const NodeSetup& setup) {
+  const std::string& data_dir = setup.config.data_dir;
   std::error_code ignored;
-  if (!fs::exists(MarkOf(data_dir), ignored)) return absl::OkStatus();
-  return absl::FailedPreconditionError(absl::StrCat(
-      "the restore into ", data_dir, " was not finished: run `ledgerd restore` again, which begins anew"));
+  if (fs::exists(MarkOf(data_dir), ignored)) {
+    return absl::FailedPreconditionError(absl::StrCat(
+        "the restore into ", data_dir, " was not finished: run `ledgerd restore` again, which begins anew"));
+  }
+  // Who joined or rejoined has an identity too. Data without one are of the cluster before, or of another restore.
+  const absl::StatusOr<std::optional<NodeIdentity>> identity = ReadNodeIdentity(data_dir);
+  const bool founder = setup.genesis.restored.has_value() && setup.self.replica != ReplicaId{};
+  if (!founder || !identity.ok() || identity->has_value()) return identity.status();
+  return absl::FailedPreconditionError(
+      absl::StrCat("the books of this cluster come from a backup, and ", data_dir,
+                   HoldsDatabase(data_dir) ? " holds others: move them away, then run `ledgerd restore`"
+                                           : " has none of them: run `ledgerd restore` first"));
 }
 
 NodeExit RunRestore(const std::vector<std::string>& words) {

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "absl/status/status.h"
+#include "cluster/node_config.h"
 #include "ops/ledgerd/node_exit.h"
 
 namespace paxledger {
@@ -11,8 +12,9 @@ namespace paxledger {
 /// `ledgerd restore`: fills the empty data directory of a node of a restored cluster from the backup.
 NodeExit RunRestore(const std::vector<std::string>& words);
 
-/// Of a directory that a restore has begun to fill, and not finished.
-/// Errors: kFailedPrecondition  it is one
-[[nodiscard]] absl::Status CheckRestored(const std::string& data_dir);
+/// Whether a node may run from its data directory, as far as a restore is concerned.
+/// Errors: kFailedPrecondition  a restore was not finished there, or the cluster needs one and it has none
+///         others               as of ReadNodeIdentity
+[[nodiscard]] absl::Status CheckRestored(const NodeSetup& setup);
 
 }  // namespace paxledger

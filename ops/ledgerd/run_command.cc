@@ -70,8 +70,8 @@ NodeExit RunNode(Entry entry, const std::vector<std::string>& words) {
   const absl::Status own = ReadNodeIdentity(setup->config.data_dir).status();
   if (absl::IsUnavailable(own)) return Fail({NodeExit::kMachine, std::string(own.message())});
   if (entry == Entry::kRejoin && line->Given("keep-data")) entry = Entry::kRejoinWithData;
-  if (absl::Status restored = CheckRestored(setup->config.data_dir); !restored.ok())
-    return Fail({NodeExit::kData, std::string(restored.message())});
+  const absl::Status restored = entry == Entry::kRun ? CheckRestored(*setup) : absl::OkStatus();
+  if (!restored.ok()) return Fail({CodeOfEntry(restored), std::string(restored.message())});
   absl::StatusOr<Directory> heard = FindIdentity(entry, *setup);
   if (!heard.ok()) return Fail({CodeOfEntry(heard.status()), std::string(heard.status().message())});
 

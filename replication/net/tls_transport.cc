@@ -43,11 +43,16 @@ size_t FrameBytesMax(const Connection& connection) {
 
 }  // namespace
 
-absl::Status TlsTransport::State::Listen() {
+absl::Status TlsTransport::State::ReadCertificates() {
   absl::StatusOr<TlsContext> tls =
       MakePeerTlsContext(options_.files, PeerCertificateName(options_.name, options_.cluster_id));
   if (!tls.ok()) return tls.status();
   tls_.emplace(tls->release());
+  return absl::OkStatus();
+}
+
+absl::Status TlsTransport::State::Listen() {
+  if (absl::Status read = ReadCertificates(); !read.ok()) return read;
   ErrorCode error;
   asio::ip::address address =
       asio::ip::make_address(std::string(WithoutBrackets(options_.listen_host)), error);
@@ -410,6 +415,7 @@ TlsTransport::TlsTransport(TlsTransportOptions options, asio::io_context& contex
     : state_(std::make_shared<State>(std::move(options), context, clock, metrics)) {}
 TlsTransport::~TlsTransport() { state_->Stop(); }
 absl::Status TlsTransport::Listen() { return state_->Listen(); }
+absl::Status TlsTransport::RenewCertificates() { return state_->ReadCertificates(); }
 uint16_t TlsTransport::port() const { return state_->port(); }
 void TlsTransport::Start(Lineage self, TransportListener& listener) {
   state_->Start(std::move(self), listener);

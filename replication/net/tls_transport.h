@@ -70,6 +70,9 @@ class TlsTransport : public Transport {
   /// Errors: kInvalidArgument  a certificate, key or address is bad; the message names it
   ///         kUnavailable      the port is taken
   [[nodiscard]] absl::Status Listen();
+  /// Reads the certificates again, for all connections from now on. On the thread of the context.
+  /// Errors: kInvalidArgument  they cannot be used; then all stays as it is
+  [[nodiscard]] absl::Status RenewCertificates();
   /// The port that was taken.
   uint16_t port() const;
   /// Accepts and dials from now on. `Listen` must have succeeded.

@@ -139,6 +139,7 @@ class TlsTransport::State : public std::enable_shared_from_this<TlsTransport::St
     SetPeers(options_.peers);
   }
 
+  absl::Status ReadCertificates();
   absl::Status Listen();
   uint16_t port() const {
     ErrorCode error;

@@ -41,10 +41,11 @@ class Warnings : public rocksdb::Logger {
 /// Where all cores are busy, payments go before compactions; not far before, as writes wait for those in the end.
 class CompactionsYield : public rocksdb::EventListener {
  public:
-  void OnCompactionBegin(rocksdb::DB* /*db*/, const rocksdb::CompactionJobInfo& /*job*/) override {
+  void OnCompactionBegin(rocksdb::DB* /*db*/, const rocksdb::CompactionJobInfo& job) override {
     constexpr int kNiceness = 5;
+    constexpr size_t kBehindFiles = 24;  // twice what begins a compaction of ingested files
     // Of this thread alone: Linux keeps a niceness for each. Flushes have another one.
-    (void)::setpriority(PRIO_PROCESS, 0, kNiceness);
+    (void)::setpriority(PRIO_PROCESS, 0, job.input_files.size() < kBehindFiles ? kNiceness : 0);
   }
 };
 

@@ -185,7 +185,8 @@ absl::StatusOr<EnginePage> RocksReader::ReadPage(const Request& request) const {
   rocksdb::ReadOptions options;
   options.snapshot = request.snapshot->get();
   options.fill_cache = false;  // what is read once must not push out what is read often
-  options.readahead_size = kReadAheadBytes;
+  // Of each file that may hold a part. Ingested ones lie there by the dozen, and RocksDB finds by itself where reading goes on.
+  if (request.table == Table::kLog) options.readahead_size = kReadAheadBytes;
   RocksCursor rows(request.begin, db_, family(request.table), options, deletions_.of(request.table),
                    request.end);
   EnginePage page;

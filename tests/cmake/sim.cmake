@@ -23,10 +23,10 @@ target_compile_definitions(core_trace_test PRIVATE
 
 # The git revision and the names of the marks; one small file, so that a commit does not rebuild more than that.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
-set(build_facts ${CMAKE_BINARY_DIR}/gen/tests/sim/build_facts.cc)
-file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/gen/tests/sim)
+set(build_facts ${PROJECT_BINARY_DIR}/gen/tests/sim/build_facts.cc)
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/gen/tests/sim)
 add_custom_target(sim_build_facts_now
-  COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/sim/build_facts.py ${CMAKE_SOURCE_DIR} ${build_facts}
+  COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/sim/build_facts.py ${PROJECT_SOURCE_DIR} ${build_facts}
   BYPRODUCTS ${build_facts})
 add_library(sim_build_facts ${build_facts})
 target_link_libraries(sim_build_facts PRIVATE paxledger_options)
@@ -35,6 +35,7 @@ add_dependencies(sim_build_facts sim_build_facts_now)
 add_library(sim_world
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/absent_witnesses.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/audit_checker.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/sim/backup_checker.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/barrier_probe.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/client_calls.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/faults.cc
@@ -62,7 +63,7 @@ add_library(sim_world
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/workload.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/workload_follow_ups.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/world.cc)
-target_link_libraries(sim_world PUBLIC audit_core txn_shell api_handlers replication_codec sim_build_facts)
+target_link_libraries(sim_world PUBLIC audit_core backup_core txn_shell api_handlers replication_codec sim_build_facts)
 
 add_executable(ledger-sim ${CMAKE_CURRENT_SOURCE_DIR}/sim/main.cc)
 target_link_libraries(ledger-sim PRIVATE sim_world sim_core)

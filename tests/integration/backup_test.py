@@ -92,6 +92,35 @@ class BackupTest(unittest.TestCase):
         self.assertEqual(opened.stdout[:4], b"\x28\xb5\x2f\xfd")  # zstd
         self.assertNotIn(b"alice", sealed)
 
+    def drill(self, folder, *more):
+        scratch = self.folder(os.path.basename(folder) + "-scratch-" + str(len(os.listdir(self.cluster.folder))))
+        done = self.cluster.run("ledgerctl", "backup", "verify", "--from", folder, "--identity", self.key, "--scratch", scratch, "--json", *more,
+                                check=False)
+        self.assertEqual(os.listdir(scratch), [])
+        return done.returncode, json.loads(done.stdout)
+
+    def test_a_drill_restores_it_and_finds_what_was_damaged(self):
+        folder = self.folder("drilled")
+        self.pay()
+        subprocess.run(self.arguments("file:" + folder, "--once"), check=True, capture_output=True)
+        signing_key = os.path.join(self.cluster.folder, "auditor.key")
+        code, drill = self.drill(folder, "--signing-key", signing_key)
+        self.assertEqual((code, drill["verdict"]), (0, "pass"), drill)
+        self.assertGreaterEqual(drill["transfers"], 10)
+        self.assertGreater(drill["states_compared"], 0)
+        self.assertGreater(drill["tree_heads_compared"], 0)
+        self.assertEqual(self.status(folder)[0]["last_drill"], "pass")
+        for root, _, names in os.walk(folder):
+            for name in names:
+                if name.isdigit():
+                    with open(os.path.join(root, name), "r+b") as file:
+                        file.seek(-100, os.SEEK_END)
+                        byte = file.read(1)
+                        file.seek(-100, os.SEEK_END)
+                        file.write(bytes([byte[0] ^ 1]))
+        code, drill = self.drill(folder)
+        self.assertEqual((code, drill["verdict"]), (3, "incomplete"), drill)
+
     def test_an_object_store_that_refuses_stalls_and_loses(self):
         with S3Store() as store, self.writer(store.url, environment=store.environment) as (process, metrics):
             until(lambda: any(name.endswith("newest.json") for name in store.objects), 30, "the writer began")

@@ -57,6 +57,9 @@ class RestoreTest(unittest.TestCase):
         cluster = Cluster(restore=["--restore", url, "--identity", key, *flags])
         cluster.__enter__()
         self.addCleanup(cluster.__exit__)
+        cluster.start("dc1")
+        self.assertEqual(cluster.end_of("dc1"), 65, "nobody begins without the books")
+        self.assertIn("run `ledgerd restore` first", cluster.log("dc1"))
         cluster.start(entry=f"restore --from {url} --identity {key}")
         for name in cluster.names:
             self.assertEqual(cluster.end_of(name, 60), 0, cluster.log(name)[-2000:])
@@ -70,6 +73,17 @@ class RestoreTest(unittest.TestCase):
             return done.returncode == 0 or (done.returncode == 5 and self.fail(done.stdout[-2000:]))
         until(passes, 60, "the audit of the restored books passes")
         self.assertEqual(cluster.ledgerctl("audit", "quick", check=False).returncode, 0)
+
+    def check_events(self, cluster, seen):
+        """Who had seen events that are no more hears of it, and misses none that come."""
+        status, problem = cluster.call("dc1", "GET", f"/v1/ledgers/main/events?cursor={seen}")
+        self.assertEqual((status, problem["code"]), (410, "books_restored"), problem)
+        status, answer = cluster.call("dc3", "POST", "/v1/ledgers/main/transfers",
+                                      {"id": "after", "debit_account": "payer", "credit_account": "payee", "amount": "1"})
+        self.assertEqual(status, 201, answer)
+        status, page = cluster.call("dc1", "GET", f"/v1/ledgers/main/events?cursor={problem['next_cursor']}&wait=5")
+        self.assertEqual(status, 200, page)
+        self.assertIn("after", json.dumps(page["data"]))
 
     def test_all_disks_are_lost_under_load(self):
         with Cluster() as old:
@@ -102,6 +116,9 @@ class RestoreTest(unittest.TestCase):
             time.sleep(12)  # so that a moment can be named at which payments ran
             named = time.time() - 11
             time.sleep(2)
+            status, page = old.call("dc1", "GET", "/v1/ledgers/main/events?start=newest")
+            self.assertEqual(status, 200, page)
+            seen = page["next_cursor"]
             lost_at = time.time()
             for name in old.names:
                 old.kill(name)
@@ -129,6 +146,11 @@ class RestoreTest(unittest.TestCase):
                     status, answer = new.call("dc2", "POST", f"/v1/ledgers/{ledger}/transfers", body, connection)
                     self.assertIn(status, (200, 201), answer)
                 self.assertEqual(sum(self.balances(new).values()), len(sent))
+                # A disk is lost in the new cluster too.
+                new.kill("dc3")
+                subprocess.run(["rm", "-rf", new.data_dir("dc3")], check=True)
+                new.start("dc3", entry="rejoin")
+                new.wait_ready("dc3")
                 self.check_audit(new)
 
             with self.subTest("a moment that was named"):
@@ -140,6 +162,7 @@ class RestoreTest(unittest.TestCase):
                 # A payment of that moment may lie on either side of it.
                 self.assertGreaterEqual(there, sum(at < named - 1 for at in confirmed.values()))
                 self.assertLessEqual(there, sum(at < named for at in confirmed.values()) + PAYERS)
+                self.check_events(new, seen)
 
 
 if __name__ == "__main__":

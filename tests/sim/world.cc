@@ -13,6 +13,7 @@
 #include "base/mark.h"
 #include "tests/sim/altered_state.h"
 #include "tests/sim/audit_checker.h"
+#include "tests/sim/backup_checker.h"
 #include "tests/sim/barrier_probe.h"
 #include "tests/sim/faults.h"
 #include "tests/sim/feed_checker.h"
@@ -266,6 +267,7 @@ class World {
     if (!order_.failure.empty()) Fail(order_.failure);
     if (!failure_.empty()) return;
     std::string finding = CheckAudit(cluster_);
+    if (finding.empty()) finding = CheckBackup(cluster_, options_.seed);
     if (!finding.empty()) Fail(std::move(finding));
   }
 

@@ -114,10 +114,10 @@ TEST_F(Archive, TwoHistoriesAreNoticed) {
 TEST_F(Archive, SmallSlicesAreJoinedAndTheSame) {
   ArchiveWriter writer = Begin("a", 0);
   Write(writer, 6);
-  EXPECT_TRUE(*JoinSlices(store_, kCluster, "a", Read().writers[0].slices, 5));
+  EXPECT_TRUE(*JoinSlices(store_, kCluster, "a", Read().writers[0].slices, 5, 5));
   EXPECT_TRUE(store_.objects.contains(SliceName(kCluster, "a", 1, 5)));
   EXPECT_FALSE(store_.objects.contains(SliceName(kCluster, "a", 3, 3)));
-  EXPECT_FALSE(*JoinSlices(store_, kCluster, "a", Read().writers[0].slices, 6));
+  EXPECT_FALSE(*JoinSlices(store_, kCluster, "a", Read().writers[0].slices, 6, 5));
   EXPECT_FALSE(Read().has_hole());
   const absl::StatusOr<std::vector<std::string_view>> slices =
       SplitObject(store_.objects[SliceName(kCluster, "a", 1, 5)]);
@@ -130,20 +130,50 @@ TEST_F(Archive, AJoinThatWasInterruptedIsFinished) {
   ArchiveWriter writer = Begin("a", 0);
   Write(writer, 4);
   const std::map<std::string, std::string> before = store_.objects;
-  EXPECT_TRUE(*JoinSlices(store_, kCluster, "a", Read().writers[0].slices, 3));
+  EXPECT_TRUE(*JoinSlices(store_, kCluster, "a", Read().writers[0].slices, 3, 3));
   store_.objects.insert(before.begin(), before.end());
-  EXPECT_TRUE(*JoinSlices(store_, kCluster, "a", Read().writers[0].slices, 4));
+  EXPECT_TRUE(*JoinSlices(store_, kCluster, "a", Read().writers[0].slices, 4, 3));
   EXPECT_FALSE(store_.objects.contains(SliceName(kCluster, "a", 2, 2)));
   EXPECT_TRUE(store_.objects.contains(SliceName(kCluster, "a", 4, 4)));
   EXPECT_FALSE(Read().has_hole());
 }
 
-TEST_F(Archive, ADamagedSliceIsNotJoined) {
+TEST_F(Archive, ADamagedSliceIsMissedThen) {
   ArchiveWriter writer = Begin("a", 0);
   Write(writer, 3);
   store_.objects[SliceName(kCluster, "a", 2, 2)].back() ^= 1;
-  EXPECT_TRUE(absl::IsDataLoss(JoinSlices(store_, kCluster, "a", Read().writers[0].slices, 3).status()));
+  EXPECT_TRUE(absl::IsDataLoss(JoinSlices(store_, kCluster, "a", Read().writers[0].slices, 3, 3).status()));
   EXPECT_TRUE(store_.objects.contains(SliceName(kCluster, "a", 1, 1)));
+  EXPECT_TRUE(Read().has_hole());
+}
+
+TEST_F(Archive, JoinedOnesAreJoinedOnceMore) {
+  ArchiveWriter writer = Begin("a", 0);
+  Write(writer, 9);
+  for (int i = 0; i < 4; ++i)
+    EXPECT_TRUE(*JoinSlices(store_, kCluster, "a", Read().writers[0].slices, 9, 3)) << i;
+  EXPECT_TRUE(store_.objects.contains(SliceName(kCluster, "a", 1, 9)));
+  EXPECT_EQ(Read().writers[0].slices.size(), 1U);
+  EXPECT_FALSE(Read().has_hole());
+}
+
+TEST_F(Archive, ADiskThatIsNotMountedIsNoEmptyStore) {
+  ArchiveWriter writer = Begin("a", 0);
+  Write(writer, 3);
+  EXPECT_TRUE(*writer.CheckStored());
+  store_.objects.clear();
+  Write(writer, 4);
+  EXPECT_TRUE(absl::IsUnavailable(writer.CheckStored().status()));
+}
+
+TEST_F(Archive, ADamagedDocumentIsNamedAndTheOthersAreRead) {
+  ArchiveWriter first = Begin("a", 0);
+  Write(first, 3);
+  ArchiveWriter second = Begin("b", 0);
+  Write(second, 5);
+  store_.objects[NewestName(kCluster, "a")] = "{";
+  EXPECT_EQ(Read().whole, std::vector<Mark>{At(5)});
+  EXPECT_EQ(Read().damaged.size(), 1U);
 }
 
 }  // namespace

@@ -145,7 +145,7 @@ TEST_F(CopierTest, AReplicaThatIsLateIsNoChangeOfHistory) {
 TEST_F(CopierTest, BooksThatWentBackStopIt) {
   cluster_.Append(0, 10);
   ASSERT_TRUE(Run(2).ok());
-  cluster_.journals[0].resize(7);
+  cluster_.GoBack(0, 7);
   const absl::Status ended = Run(60);
   EXPECT_TRUE(absl::IsAborted(ended)) << ended;
   EXPECT_THAT(ended.ToString(), HasSubstr("the backup has 10 entries of shard 0"));
@@ -156,7 +156,7 @@ TEST_F(CopierTest, BooksThatWentBackAndOnStopIt) {
   ASSERT_TRUE(Run(2).ok());
   const auto before = cluster_.journals;
   // Far more than a page, so that no checksum is seen before they would be taken.
-  cluster_.journals[0].resize(7);
+  cluster_.GoBack(0, 7);
   cluster_.Append(0, 100, "another ");
   EXPECT_TRUE(absl::IsAborted(Run(60)));
   EXPECT_EQ(Stored(), before);
@@ -166,7 +166,7 @@ TEST_F(CopierTest, TheSameWhileItWasNotWatching) {
   cluster_.Append(0, 10);
   ASSERT_TRUE(Run(2).ok());
   const auto before = cluster_.journals;
-  cluster_.journals[0].resize(7);
+  cluster_.GoBack(0, 7);
   cluster_.Append(0, 100, "another ");
   Start();
   EXPECT_TRUE(absl::IsAborted(Run(60)));
@@ -176,7 +176,7 @@ TEST_F(CopierTest, TheSameWhileItWasNotWatching) {
 TEST_F(CopierTest, WithoutAMajorityNothingIsSaidOfTheHistory) {
   cluster_.Append(0, 10);
   ASSERT_TRUE(Run(2).ok());
-  cluster_.journals[0].resize(7);
+  cluster_.GoBack(0, 7);
   cluster_.has_majority = false;
   EXPECT_TRUE(Run(60).ok());
   cluster_.has_majority = true;

@@ -32,9 +32,20 @@ class CutTest : public testing::Test {
   CutTest() : cluster_(2) { clock_.now_us = 100 * kSecondUs; }
 
   ArchiveView Copy() {
-    Copier copier(cluster_, store_, clock_,
-                  {{key_.recipient()}, kSecondUs, 32 << 20, [this] { return std::to_string(++writers_); }});
-    while (copier.complete_at_us() == 0) EXPECT_TRUE(copier.Turn().ok());
+    Copier copier = NewCopier(std::to_string(++writers_));
+    return Run(copier);
+  }
+  Copier NewCopier(const std::string& name) {
+    return Copier(cluster_, store_, clock_,
+                  {{key_.recipient()}, kSecondUs, 32 << 20, [name] { return name; }});
+  }
+  ArchiveView Run(Copier& copier) {
+    const int64_t begun_us = clock_.WallMicros();
+    while (copier.complete_at_us() < begun_us) {
+      const absl::StatusOr<int64_t> wait_us = copier.Turn();
+      EXPECT_TRUE(wait_us.ok()) << wait_us.status();
+      clock_.now_us += *wait_us;
+    }
     return *ReadArchive(store_, kCluster);
   }
   std::vector<uint64_t> Indexes(const absl::StatusOr<Cut>& cut) {
@@ -96,6 +107,19 @@ TEST_F(CutTest, AShardThatWentOnBehindACommitHasItsVote) {
   EXPECT_EQ(Indexes(NewestCut(store_, Copy(), keys_)), (std::vector<uint64_t>{1, 2}));
 }
 
+TEST_F(CutTest, AWriterThatStoppedEarlierHidesNothing) {
+  cluster_.journals[0] = {Entry(90), Entry(91)};
+  Copier stopped = NewCopier("later name");
+  Copier going_on = NewCopier("a name");
+  Run(stopped);
+  Run(going_on);
+  cluster_.journals[0].push_back(Entry(92));
+  cluster_.journals[0].push_back(Entry(93));
+  clock_.now_us += kSecondUs;
+  const ArchiveView archive = Run(going_on);
+  EXPECT_EQ(Indexes(NewestCut(store_, archive, keys_)), (std::vector<uint64_t>{4, 0}));
+}
+
 TEST_F(CutTest, TheFeedGivesTheEntriesUpToTheCutAndNoOthers) {
   cluster_.journals[0] = {Entry(10), Entry(20), Entry(30)};
   cluster_.journals[1] = {Entry(15), Entry(16)};
@@ -105,18 +129,20 @@ TEST_F(CutTest, TheFeedGivesTheEntriesUpToTheCutAndNoOthers) {
   const ArchiveView archive = Copy();
   const absl::StatusOr<Cut> cut = CutAt(store_, archive, keys_, kBeganUs + 16 * kSecondUs);
   ASSERT_TRUE(cut.ok()) << cut.status();
-  std::vector<std::vector<std::string>> fed(2);
-  auto take = [&](const CopiedEntry& entry) {
-    fed[entry.shard.value].emplace_back(entry.value);
-    return absl::OkStatus();
-  };
-  ASSERT_TRUE(FeedJournal(store_, archive, keys_, cut->shards, take).ok());
-  EXPECT_EQ(fed[0], std::vector<std::string>{Entry(10)});
-  EXPECT_EQ(fed[1], (std::vector<std::string>{Entry(15), Entry(16)}));
+  struct : JournalSink {
+    absl::Status Take(const CopiedEntry& entry) override {
+      fed[entry.shard.value].emplace_back(entry.value);
+      return absl::OkStatus();
+    }
+    std::vector<std::vector<std::string>> fed{2};
+  } sink;
+  ASSERT_TRUE(FeedJournal(store_, archive, keys_, cut->shards, sink).ok());
+  EXPECT_EQ(sink.fed[0], std::vector<std::string>{Entry(10)});
+  EXPECT_EQ(sink.fed[1], (std::vector<std::string>{Entry(15), Entry(16)}));
   std::vector<Mark> another = cut->shards;
   another[0].chain = Sha256("another");
-  EXPECT_TRUE(absl::IsDataLoss(FeedJournal(store_, archive, keys_, another, take)));
-  EXPECT_TRUE(absl::IsPermissionDenied(FeedJournal(store_, archive, {Identity::Make()}, cut->shards, take)));
+  EXPECT_TRUE(absl::IsDataLoss(FeedJournal(store_, archive, keys_, another, sink)));
+  EXPECT_TRUE(absl::IsPermissionDenied(FeedJournal(store_, archive, {Identity::Make()}, cut->shards, sink)));
 }
 
 }  // namespace

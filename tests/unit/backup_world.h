@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -71,7 +72,8 @@ class FakeCluster : public JournalDoor {
     ++reads;
     if (!failure.ok()) return failure;
     const std::vector<std::string>& journal = journals[shard.value];
-    const uint64_t applied = journal.size() - std::min<uint64_t>(journal.size(), late_by);
+    const uint64_t there = seen.empty() ? journal.size() : seen[shard.value];
+    const uint64_t applied = there - std::min<uint64_t>(there, late_by);
     std::string page;
     ByteWriter out(&page);
     out.U8(1);
@@ -92,6 +94,7 @@ class FakeCluster : public JournalDoor {
     return page;
   }
   absl::StatusOr<BooksId> ReadBooks() override { return BooksId{kCluster, 0}; }
+  absl::StatusOr<std::string> ReadTreeHeads() override { return std::string("heads"); }
   void TakeAnother() override { ++moves; }
   std::optional<Hearsay> AskAll(ShardId shard, const Mark& last) override {
     if (!has_majority) return std::nullopt;
@@ -101,10 +104,16 @@ class FakeCluster : public JournalDoor {
   }
 
   Digest ChainAt(ShardId shard, uint64_t index) const {
-    Digest chain;
-    for (uint64_t i = 0; i < index; ++i)
-      chain = Sha256(chain.view(), Sha256(journals[shard.value][i]).view());
-    return chain;
+    std::vector<Digest>& chains = chains_[shard.value];
+    const std::vector<std::string>& journal = journals[shard.value];
+    if (chains.empty()) chains.emplace_back();
+    while (chains.size() <= index)
+      chains.push_back(Sha256(chains.back().view(), Sha256(journal[chains.size() - 1]).view()));
+    return chains[index];
+  }
+  void GoBack(uint32_t shard, size_t entries) {
+    journals[shard].resize(entries);
+    chains_.erase(shard);
   }
   void Append(uint32_t shard, size_t count, const std::string& what = "entry ") {
     for (size_t i = 0; i < count; ++i)
@@ -112,19 +121,24 @@ class FakeCluster : public JournalDoor {
   }
 
   std::vector<std::vector<std::string>> journals;
+  std::vector<uint64_t> seen;  // by shard, how many entries there are by now; empty: all
   uint64_t entries_per_page = 3;
   uint64_t late_by = 0;  // how many entries the replica that answers does not have yet
   bool has_majority = true;
   absl::Status failure = absl::OkStatus();
   int reads = 0;
   int moves = 0;
+
+ private:
+  mutable std::map<uint32_t, std::vector<Digest>> chains_;  // by shard, as far as they were asked for
 };
 
 class ManualClock : public Clock {
  public:
-  int64_t WallMicros() override { return 1'700'000'000'000'000 + now_us; }
+  int64_t WallMicros() override { return wall_us.value_or(1'700'000'000'000'000 + now_us); }
   int64_t MonotonicMicros() override { return now_us; }
   int64_t now_us = 1'000'000;
+  std::optional<int64_t> wall_us;  // else it goes with `now_us`
 };
 
 }  // namespace paxledger::backup

@@ -249,6 +249,7 @@ struct EventsPage {
   std::vector<QueuePosition> from;  // one per shard: where it began...
   std::vector<QueuePosition> next;  // ...and where to go on
   bool has_more = false;
+  uint32_t era = 0;  // of the books, as the door knows it (api/requests/cursors.h)
 };
 
 /// One shard as this node sees it.

@@ -9,6 +9,7 @@
 #include "txn/context/node_context.h"
 #include "txn/context/node_messages.h"
 #include "txn/context/requests.h"
+#include "txn/shard/audit_pages.h"
 
 namespace paxledger {
 
@@ -29,8 +30,7 @@ class JournalReader {
  private:
   /// Of a shard that is hosted elsewhere.
   Task<absl::StatusOr<AuditPage>> Ask(AuditPageRequest request, Deadline deadline);
-  void AppendHead(const AuditPageRequest& request, std::string* page);
-  AuditPage AccountsHere(const AuditPageRequest& request);
+  PageOrigin OriginOf(ShardId shard) const;
 
   NodeContext& node_;
   const Registrar& registrar_;

@@ -1,0 +1,58 @@
+#pragma once
+
+#include <condition_variable>
+#include <cstdint>
+#include <functional>
+#include <mutex>
+#include <stop_token>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include "absl/status/status.h"
+#include "base/metrics.h"
+
+namespace paxledger {
+
+/// Files that belong together; the first has the certificate.
+struct WatchedCertificate {
+  std::string door;  // "https" or "peers", for logs and metrics
+  std::vector<std::string> files;
+  /// Takes the files as they are now for all connections from then on, or says what is wrong with them.
+  std::function<absl::Status()> renew;
+};
+
+/// Takes over certificates that were renewed while the node runs: open connections go on with the old one. Files that cannot be used, or of which only one
+/// was written yet, change nothing: the log says why, and `paxledger_certificates_unread` is 1 until that is mended. Says when one is about to expire.
+/// Owns:    its thread, from `Start` on. Borrows the metrics.
+class CertificateWatch {
+ public:
+  CertificateWatch(std::vector<WatchedCertificate> certificates, Metrics& metrics);
+  /// Looks each second.
+  void Start();
+  /// One look at all files; `now_s`: seconds since the Unix epoch. Not beside `Start`.
+  void Look(int64_t now_s);
+
+ private:
+  struct Watched {
+    WatchedCertificate certificate;
+    Gauge* expires;     // seconds since the Unix epoch
+    std::string seen;   // the files as they were when they were taken over
+    std::string wrong;  // what the log was told last; empty: all is well
+    int64_t warned_s = 0;
+  };
+  void Run(const std::stop_token& stop);
+  absl::Status Follow(Watched& watched);
+  static void WarnOfExpiry(Watched& watched, int64_t now_s);
+
+  std::vector<Watched> watched_;
+  Gauge& unread_;
+  std::mutex mutex_;
+  std::condition_variable_any stopped_;
+  std::jthread thread_;
+};
+
+/// When the first certificate in a PEM text expires, in seconds since the Unix epoch; 0: there is none.
+int64_t ExpiryOf(const std::string& pem);
+
+}  // namespace paxledger

@@ -1,0 +1,83 @@
+#!/usr/bin/env python3
+"""Lists the parts of our programs as SPDX 2.3 (JSON): each Debian package whose library a program loads, or whose headers went into it.
+
+usage: parts.py --version VERSION PROGRAM... > paxledger.spdx.json
+"""
+from __future__ import annotations
+
+import argparse
+import datetime
+import hashlib
+import json
+import os
+import re
+import subprocess
+
+# Whose code is compiled in, without a library of their own.
+HEADERS = ["libboost1.81-dev", "libabsl-dev"]
+
+
+def run(*command: str) -> str:
+    return subprocess.run(command, capture_output=True, text=True, check=True).stdout
+
+
+def packages_of(program: str) -> set[str]:
+    libraries = re.findall(r"=> (/\S+)", run("ldd", program))
+    found = set()
+    for library in libraries:
+        # Debian names files by where they were before /lib became /usr/lib.
+        for path in (os.path.realpath(library), os.path.realpath(library).removeprefix("/usr")):
+            done = subprocess.run(["dpkg-query", "--search", path], capture_output=True, text=True, check=False)
+            if done.returncode == 0:
+                found.add(done.stdout.split(":")[0])
+                break
+    return found
+
+
+def describe(package: str) -> dict[str, object]:
+    said = run("dpkg-query", "--show", "--showformat", "${Version}\t${source:Package}\t${Homepage}\n", package)
+    version, source, homepage = said.splitlines()[0].split("\t")
+    return {
+        "SPDXID": "SPDXRef-" + re.sub(r"[^A-Za-z0-9.-]", "-", package),
+        "name": package,
+        "versionInfo": version,
+        "supplier": "Organization: Debian",
+        "downloadLocation": homepage or "NOASSERTION",
+        "filesAnalyzed": False,
+        "licenseConcluded": "NOASSERTION",
+        "licenseDeclared": "NOASSERTION",
+        "copyrightText": "NOASSERTION",
+        "externalRefs": [{"referenceCategory": "PACKAGE-MANAGER", "referenceType": "purl",
+                          "referenceLocator": f"pkg:deb/debian/{source}@{version.replace('+', '%2B')}?distro=debian-12"}],
+    }
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--version", required=True)
+    parser.add_argument("programs", nargs="+")
+    options = parser.parse_args()
+    parts = [describe(package) for package in sorted(set(HEADERS).union(*map(packages_of, options.programs)))]
+    digest = hashlib.sha256(json.dumps(parts).encode()).hexdigest()
+    own = {"SPDXID": "SPDXRef-paxledger", "name": "paxledger", "versionInfo": options.version, "supplier": "NOASSERTION",
+           "downloadLocation": "NOASSERTION", "filesAnalyzed": False, "licenseConcluded": "Apache-2.0", "licenseDeclared": "Apache-2.0",
+           "copyrightText": "NOASSERTION"}
+    # The time of the release where the build says it, so that the same build gives the same file.
+    epoch = int(os.environ.get("SOURCE_DATE_EPOCH", datetime.datetime.now(datetime.timezone.utc).timestamp()))
+    print(json.dumps({
+        "spdxVersion": "SPDX-2.3",
+        "dataLicense": "CC0-1.0",
+        "SPDXID": "SPDXRef-DOCUMENT",
+        "name": f"paxledger-{options.version}",
+        "documentNamespace": f"https://spdx.org/spdxdocs/paxledger-{options.version}-{digest}",
+        "creationInfo": {"created": datetime.datetime.fromtimestamp(epoch, datetime.timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ"),
+                         "creators": ["Tool: paxledger-parts"]},
+        "packages": [own, *parts],
+        "relationships": [{"spdxElementId": "SPDXRef-DOCUMENT", "relationshipType": "DESCRIBES", "relatedSpdxElement": "SPDXRef-paxledger"},
+                          *({"spdxElementId": "SPDXRef-paxledger", "relationshipType": "DEPENDS_ON", "relatedSpdxElement": part["SPDXID"]}
+                            for part in parts)],
+    }, indent=1))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,2 @@
+paxledger_process_test(integration/package_test.py)
+paxledger_process_test(integration/certificates_test.py)

@@ -1,0 +1,115 @@
+"""What is installed: programs, what runs them as a service, and a client library that others build against."""
+import json
+import os
+import socket
+import subprocess
+import tempfile
+import unittest
+
+from cluster import BIN, ROOT, Cluster, until
+
+BUILD = os.path.dirname(BIN)
+
+PROGRAM = r"""
+#include <cstdio>
+#include "api/client.h"
+
+int main(int, char** argv) {
+  auto client = paxledger::Client::Create({.endpoints = {argv[1]}, .ca_file = argv[2], .api_key = argv[3]});
+  if (!client.ok()) return 2;
+  const paxledger::ClientAnswer answer = (*client)->Call(
+      {.method = paxledger::HttpMethod::kPost,
+       .target = "/v1/ledgers/main/transfers",
+       .body = R"({"id": "from-outside", "debit_account": "alice", "credit_account": "bob", "amount": "5"})"});
+  std::puts(answer.body.c_str());
+  return answer.http_status == 201 ? 0 : 1;
+}
+"""
+
+
+class PackageTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        folder = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(folder.cleanup)
+        cls.prefix = os.path.join(folder.name, "usr")
+        subprocess.run(["cmake", "--install", BUILD, "--prefix", cls.prefix, "--strip"], check=True, stdout=subprocess.DEVNULL)
+
+    def installed(self, *path):
+        return os.path.join(self.prefix, *path)
+
+    def test_programs_run_and_hold_no_path_of_the_build(self):
+        for name in ("ledgerd", "ledgerctl"):
+            said = subprocess.run([self.installed("bin", name), "--version"], capture_output=True, text=True, check=True).stdout
+            self.assertRegex(said, rf"^{name} \d+\.\d+\.\d+\n$")
+        for folder, _, names in os.walk(self.prefix):
+            for name in names:
+                with open(os.path.join(folder, name), "rb") as file:
+                    self.assertNotIn(ROOT.encode(), file.read(), os.path.join(folder, name))
+
+    def test_units_are_sound(self):
+        units = []
+        for name in ("paxledger.service", "paxledger-backup.service"):
+            path = self.installed("lib", "systemd", "system", name)
+            with open(path, encoding="utf-8") as file:
+                self.assertIn(f"ExecStart={self.prefix}/bin/", file.read())
+            units.append(path)
+        done = subprocess.run(["systemd-analyze", "verify", "--man=no", *units], capture_output=True, text=True, check=False)
+        self.assertEqual((done.returncode, done.stderr), (0, ""))
+
+    def test_texts_have_every_command(self):
+        with open(self.installed("share", "man", "man1", "ledgerctl.1"), encoding="utf-8") as file:
+            page = file.read()
+        for heading in ("LEDGERCTL AUDIT RUN", "LEDGERCTL BACKUP VERIFY", "LEDGERCTL TRANSFER"):
+            self.assertIn(heading, page)
+        completion = self.installed("share", "bash-completion", "completions", "ledgerctl")
+        for words, expected in ((["ledgerctl", "au"], "audit"), (["ledgerctl", "backup", "ver"], "verify"),
+                                (["ledgerctl", "backup", "run", "--rec"], "--recipient"), (["ledgerctl", "account", "op"], "open")):
+            script = f'source "$0"; COMP_WORDS=({" ".join(words)}); COMP_CWORD={len(words) - 1}; _ledgerctl; echo "${{COMPREPLY[*]}}"'
+            done = subprocess.run(["bash", "-c", script, completion], capture_output=True, text=True, check=True)
+            self.assertEqual(done.stdout.strip(), expected, done.stderr)
+
+    def test_a_program_outside_posts_a_transfer(self):
+        with tempfile.TemporaryDirectory() as folder, Cluster() as cluster:
+            with open(os.path.join(folder, "main.cc"), "w", encoding="utf-8") as file:
+                file.write(PROGRAM)
+            with open(os.path.join(folder, "CMakeLists.txt"), "w", encoding="utf-8") as file:
+                file.write("cmake_minimum_required(VERSION 3.25)\nproject(outside CXX)\nfind_package(paxledger 0.9 REQUIRED)\n"
+                           "add_executable(outside main.cc)\ntarget_link_libraries(outside PRIVATE paxledger::client)\n")
+            build = os.path.join(folder, "build")
+            for command in (["cmake", "-S", folder, "-B", build, f"-DCMAKE_PREFIX_PATH={self.prefix}", "-DCMAKE_CXX_COMPILER=clang++-19"],
+                            ["cmake", "--build", build]):
+                done = subprocess.run(command, capture_output=True, text=True, check=False)
+                self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+            cluster.start()
+            cluster.wait_ready()
+            for account in ("alice", "bob"):
+                cluster.open_account(account)
+            with open(cluster.key_file, encoding="utf-8") as file:
+                key = file.read().strip()
+            done = subprocess.run([os.path.join(build, "outside"), f"https://127.0.0.1:{cluster.https['dc1']}", cluster.ca, key],
+                                  capture_output=True, text=True, check=False)
+            self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+            self.assertEqual(json.loads(done.stdout)["id"], "from-outside")
+            self.assertEqual(cluster.balance("dc2", "bob"), 5)
+
+
+class ServiceTest(unittest.TestCase):
+    def test_the_service_manager_hears_how_it_is(self):
+        with Cluster(names=("dc1",)) as cluster, socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
+            path = os.path.join(cluster.folder, "notify")
+            manager.bind(path)
+            manager.settimeout(20)
+            cluster.environment["dc1"] = {"NOTIFY_SOCKET": path, "WATCHDOG_USEC": "3000000"}
+            cluster.start()
+            self.assertEqual(manager.recv(4096), b"READY=1")
+            cluster.wait_ready()
+            for _ in range(3):
+                self.assertEqual(manager.recv(4096), b"WATCHDOG=1")
+            self.assertEqual(cluster.stop("dc1")[0], 0)
+            said = []
+            until(lambda: said.append(manager.recv(4096)) or said[-1] == b"STOPPING=1", 10, "it says that it stops")
+
+
+if __name__ == "__main__":
+    unittest.main()

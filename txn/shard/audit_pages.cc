@@ -1,0 +1,63 @@
+#include "txn/shard/audit_pages.h"
+
+#include <vector>
+
+#include "base/bytes.h"
+#include "ledger/encoding.h"
+
+namespace paxledger {
+namespace {
+
+constexpr uint8_t kVersion = 1;
+enum class Part : uint8_t { kJournal = 0, kAccounts = 1 };
+
+void AppendHead(const PageOrigin& origin, const ShardMachine& machine, Part part, std::string* page) {
+  const DigestsAtIndex digests = machine.digests();
+  ByteWriter out(page);
+  out.U8(kVersion);
+  out.U8(static_cast<uint8_t>(part));
+  out.Bytes(origin.cluster_id);
+  out.Bytes(origin.data_centre);
+  out.Varint(origin.shards);
+  out.Varint(origin.shard.value);
+  out.Varint(digests.index.value);
+  out.Varint(static_cast<uint64_t>(machine.clock().value));
+  out.Raw(digests.journal.view());
+  out.Raw(digests.state.view());
+}
+
+}  // namespace
+
+void AppendJournalHead(const PageOrigin& origin, const ShardMachine& machine, LogIndex first,
+                       std::string* page) {
+  AppendHead(origin, machine, Part::kJournal, page);
+  ByteWriter(page).Varint(first.value);
+}
+
+void AppendJournalEntry(std::string_view value, std::string_view row, std::string* page) {
+  ByteWriter out(page);
+  out.Bytes(value);
+  out.Bytes(row);
+}
+
+std::string AccountsPage(const PageOrigin& origin, ShardMachine& machine, std::string_view after,
+                         size_t limit) {
+  std::string page;
+  AppendHead(origin, machine, Part::kAccounts, &page);
+  ByteWriter out(&page);
+  const std::vector<AccountRow> rows = machine.ListAllAccounts(after, limit);
+  out.U8(rows.size() == limit ? 1 : 0);
+  std::string bytes;
+  for (const AccountRow& row : rows) {
+    bytes.clear();
+    AppendLedgerKey(&bytes, row.key.ledger, row.key.id);
+    out.Bytes(bytes);
+    bytes.clear();
+    ByteWriter account(&bytes);
+    WriteAccount(account, row.account);
+    out.Bytes(bytes);
+  }
+  return page;
+}
+
+}  // namespace paxledger
