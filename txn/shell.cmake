@@ -38,6 +38,7 @@ add_library(txn_shell
   write/account_changer.cc
   write/account_opener.cc
   write/body_reader.cc
+  write/convoys.cc
   write/coordinator.cc
   write/dry_run.cc
   write/follow_ups.cc

@@ -65,8 +65,11 @@ add_library(sim_world
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/world.cc)
 target_link_libraries(sim_world PUBLIC audit_core backup_core txn_shell api_handlers replication_codec sim_build_facts)
 
+add_library(sim_equivalence ${CMAKE_CURRENT_SOURCE_DIR}/sim/batch_equivalence.cc)
+target_link_libraries(sim_equivalence PUBLIC txn_shell_cluster)
+
 add_executable(ledger-sim ${CMAKE_CURRENT_SOURCE_DIR}/sim/main.cc)
-target_link_libraries(ledger-sim PRIVATE sim_world sim_core)
+target_link_libraries(ledger-sim PRIVATE sim_world sim_core sim_equivalence)
 # As ledgerd; a fifth of the simulator's time was glibc's allocator. The sanitizers bring their own.
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_link_libraries(ledger-sim PRIVATE jemalloc)
@@ -103,6 +106,10 @@ if("integration" IN_LIST PAXLEDGER_LAYERS)
   set_tests_properties(Simulator.SeedsOfOldCopies PROPERTIES LABELS integration TIMEOUT 600 PROCESSORS 2)
   add_test(NAME Simulator.SeedsOfAbsentWitnesses COMMAND ledger-sim --seeds 1..60 --profile absent --seconds 20 --jobs 2)
   set_tests_properties(Simulator.SeedsOfAbsentWitnesses PROPERTIES LABELS integration TIMEOUT 600 PROCESSORS 2)
+  add_test(NAME Simulator.SeedsOfBatches COMMAND ledger-sim --seeds 1..40 --profile batches --seconds 15 --transfers 150 --jobs 2)
+  set_tests_properties(Simulator.SeedsOfBatches PROPERTIES LABELS integration TIMEOUT 600 PROCESSORS 2)
+  add_test(NAME Simulator.BothFormsOfABatchAreTheSame COMMAND ledger-sim --equivalence 100)
+  set_tests_properties(Simulator.BothFormsOfABatchAreTheSame PROPERTIES LABELS integration TIMEOUT 300)
   # A shard gets a member while another one is asked about: after the next start nobody is missed there.
   add_test(NAME Simulator.OnlyWhoWasNotAskedIsAsked COMMAND ledger-sim --seed 6001698 --seconds 15 --transfers 150)
   set_tests_properties(Simulator.OnlyWhoWasNotAskedIsAsked PROPERTIES LABELS integration TIMEOUT 120)

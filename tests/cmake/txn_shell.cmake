@@ -1,6 +1,6 @@
 # Whole nodes over the simulator's ports, in virtual time.
 add_library(txn_shell_cluster STATIC EXCLUDE_FROM_ALL ${CMAKE_CURRENT_SOURCE_DIR}/unit/txn_shell_cluster.cc)
-target_link_libraries(txn_shell_cluster PUBLIC sim_world txn_proto GTest::gmock)
+target_link_libraries(txn_shell_cluster PUBLIC sim_world txn_proto)
 
 # The shell of `txn` on them.
 paxledger_test(txn_shell_test

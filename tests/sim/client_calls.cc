@@ -38,14 +38,21 @@ Task<absl::StatusOr<TransactionResult>> ClientCalls::Execute(uint32_t machine, T
     absl::StatusOr<TransactionResult> result = co_await FollowUp(machine, std::move(transaction));
     co_return result;
   }
-  Door::Send<std::vector<TransactionResult>> send = [transaction](SimCluster::Gate gate, Deadline deadline,
-                                                                  auto done) {
-    gate.service.Execute({transaction}, LogTime{}, deadline, std::move(done));
+  std::vector<Transaction> one = {std::move(transaction)};
+  absl::StatusOr<std::vector<TransactionResult>> results = co_await ExecuteAll(machine, std::move(one));
+  if (!results.ok()) co_return results.status();
+  co_return results->front();
+}
+
+Task<absl::StatusOr<std::vector<TransactionResult>>> ClientCalls::ExecuteAll(
+    uint32_t machine, std::vector<Transaction> transactions) {
+  Door::Send<std::vector<TransactionResult>> send = [transactions](SimCluster::Gate gate, Deadline deadline,
+                                                                   auto done) {
+    gate.service.Execute(transactions, LogTime{}, deadline, std::move(done));
   };
   absl::StatusOr<std::vector<TransactionResult>> results = co_await door_.Call(machine, std::move(send));
-  if (!results.ok()) co_return results.status();
-  Check(results->size() == 1, "one result for each transaction");
-  co_return results->front();
+  Check(!results.ok() || results->size() == transactions.size(), "one result for each transaction");
+  co_return results;
 }
 
 Task<absl::StatusOr<TransactionResult>> ClientCalls::FollowUp(uint32_t machine, Transaction transaction) {

@@ -26,6 +26,9 @@ class ClientCalls {
 
   /// Also what follows up a transfer: the client makes the same body of it as the cluster does.
   Task<absl::StatusOr<TransactionResult>> Execute(uint32_t machine, Transaction transaction);
+  /// Of which none follows up a transfer. Always to the node itself.
+  Task<absl::StatusOr<std::vector<TransactionResult>>> ExecuteAll(uint32_t machine,
+                                                                  std::vector<Transaction> transactions);
   Task<absl::StatusOr<ChangeAnswer>> ChangeSettings(uint32_t machine, LedgerKey key,
                                                     AccountSettings settings);
   Task<absl::StatusOr<std::vector<OpenAccountResult>>> OpenAccounts(uint32_t machine,

@@ -14,6 +14,7 @@
 #include "absl/strings/str_split.h"
 #include "base/bytes.h"
 #include "base/log.h"
+#include "tests/sim/batch_equivalence.h"
 #include "tests/sim/build_facts.h"
 #include "tests/sim/core_commands.h"
 #include "tests/sim/runner.h"
@@ -27,13 +28,16 @@ constexpr char kUsage[] =
     "  --dcs 3|5            data centres; drawn where it is left out\n"
     "  --nodes-per-dc 1..4  machines in each (1), of which one hosts each shard\n"
     "  --shards N           1..64; drawn where it is left out\n"
-    "  --profile NAME       chaos (default), calm, disk, network, duel, rot, reads, copies, holds\n"
+    "  --profile NAME       chaos (default), calm, disk, network, duel, rot, reads, copies, absent, holds, "
+    "batches\n"
     "  --seconds S          of virtual time under faults, at least (60)\n"
     "  --transfers T        begun in that time, at least (500)\n"
     "  --jobs N             seeds that run beside each other (1)\n"
     "  --report FILE        writes the summary as JSON\n"
     "  --marks all          a coverage mark that no seed hit is a failure\n"
     "  --verbose            every event on stderr\n"
+    "ledger-sim --equivalence N [--seed FIRST]  N histories of batches, in convoys and each transaction "
+    "alone\n"
     "ledger-sim --revision  prints the git revision it was built from\n"
     "ledger-sim-bugs: likewise, with --bug NAME (tests/sim/planted_bugs.txt)\n"
     "exit code: 0 all held, 1 a seed failed or a mark was missed, 2 wrong usage\n";
@@ -42,6 +46,7 @@ struct Arguments {
   RunOptions run;
   std::string report_path;
   bool all_marks = false;
+  uint64_t histories = 0;  // of --equivalence
 };
 
 template <class Number>
@@ -70,6 +75,7 @@ bool ReadArgument(std::string_view name, std::string_view value, Arguments* argu
   SimOptions& sim = arguments->run.sim;
   if (name == "--seed" || name == "--seeds") return ReadSeeds(value, &arguments->run);
   if (name == "--fresh") return DrawSeeds(value, &arguments->run);
+  if (name == "--equivalence") return ReadNumber<uint64_t>(value, 1, 1'000'000'000, &arguments->histories);
   if (name == "--seconds") return ReadNumber<int64_t>(value, 1, 100'000, &sim.seconds);
   if (name == "--transfers") return ReadNumber<uint64_t>(value, 1, 1'000'000, &sim.transfers);
   if (name == "--nodes-per-dc") return ReadNumber<uint32_t>(value, 1, 4, &sim.nodes_per_data_centre);
@@ -146,5 +152,7 @@ int main(int argc, char** argv) {
   }
   bool verbose = arguments->run.verbosity == paxledger::sim::Verbosity::kEveryEvent;
   if (!verbose) paxledger::SetLogLevel(paxledger::LogLevel::kError);
+  if (arguments->histories > 0)
+    return paxledger::sim::CompareBatchForms(arguments->run.first_seed, arguments->histories);
   return paxledger::sim::RunAndReport(*arguments, argc, argv);
 }

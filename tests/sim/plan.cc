@@ -6,9 +6,9 @@
 namespace paxledger::sim {
 namespace {
 
-constexpr Profile kProfiles[] = {Profile::kChaos,  Profile::kCalm, Profile::kDisk,  Profile::kNetwork,
-                                 Profile::kDuel,   Profile::kRot,  Profile::kReads, Profile::kCopies,
-                                 Profile::kAbsent, Profile::kHolds};
+constexpr Profile kProfiles[] = {Profile::kChaos,  Profile::kCalm,  Profile::kDisk,   Profile::kNetwork,
+                                 Profile::kDuel,   Profile::kRot,   Profile::kReads,  Profile::kCopies,
+                                 Profile::kAbsent, Profile::kHolds, Profile::kBatches};
 
 /// On in `per_hundred` of 100 seeds, then every `low`..`high` seconds.
 int64_t DrawInterval(Random& random, uint64_t per_hundred, int64_t low_s, int64_t high_s) {
@@ -139,6 +139,15 @@ void DrawHolds(Plan& plan, Random& random) {
   DrawClientTrouble(plan, random);
   plan.shards = 2 + static_cast<uint32_t>(random.Below(3));
   plan.accounts = 3 + static_cast<uint32_t>(random.Below(8));
+}
+
+void DrawBatches(Plan& plan, Random& random) {
+  DrawLinkTrouble(plan, random);
+  DrawProcessTrouble(plan, random);
+  DrawDiskTrouble(plan, random, 20);
+  DrawClientTrouble(plan, random);
+  plan.shards = 1 + static_cast<uint32_t>(random.Below(2));  // so that many stay within one
+  plan.batch_max = 2 + static_cast<uint32_t>(random.Below(14));
 }
 
 /// Others take over and start anew while one of them forgets.
@@ -288,6 +297,9 @@ void DrawTrouble(Plan& plan, const SimOptions& options, Random& random) {
     case Profile::kHolds:
       DrawHolds(plan, random);
       break;
+    case Profile::kBatches:
+      DrawBatches(plan, random);
+      break;
   }
 }
 
@@ -315,6 +327,8 @@ std::string_view ProfileName(Profile profile) {
       return "absent";
     case Profile::kHolds:
       return "holds";
+    case Profile::kBatches:
+      return "batches";
   }
   return "?";
 }

@@ -23,6 +23,7 @@ enum class Profile : uint8_t {
   kCopies,   // one machine's disk goes back in time again and again, while others take shards over and reboot
   kAbsent,   // an older copy of a disk starts where nobody is who heard its last votes
   kHolds,    // mostly holds, reversals and what needs exact balances, on few accounts, under crashes and cuts
+  kBatches,  // clients send many transactions at once, new and known ones, under crashes and cuts
 };
 std::string_view ProfileName(Profile profile);
 std::optional<Profile> ProfileFromName(std::string_view name);
@@ -126,6 +127,7 @@ struct Plan {
   /// Operations that are more than a transfer: holds and what becomes of them, reversals, conditions, changes of accounts.
   uint32_t richer_per_thousand = 0;
   uint32_t duplicates_per_thousand = 60;
+  uint32_t batch_max = 0;  // transactions in one request; 0: no client sends batches
   uint32_t other_bodies_per_thousand = 30;
   uint32_t clients_die_per_thousand = 10;
   /// A machine dies just after it has ingested a file: what names the rows in it may not be there then.

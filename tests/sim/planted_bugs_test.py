@@ -70,6 +70,8 @@ def commands_of(row, limit, seed=1):
         seed, more = int(more[1]), more[2:]
     if driver[0] == "core":
         yield ["--core", "--replicas", driver[1], *more, "--steps", str(limit), "--seed", str(seed)], limit
+    elif driver[0] == "equivalence":
+        yield ["--equivalence", str(limit)], limit
     elif driver[0] == "cluster":
         for number in range(seed, seed + limit):
             yield ["--seed", str(number), "--dcs", driver[1], *SEED_ARGUMENTS, *more], number - seed + 1

@@ -192,8 +192,34 @@ Task<void> Workload::OneOperation(uint32_t home) {
     co_await Drive(home, Begin(std::move(other)));
   } else if (random_.Chance(plan_.richer_per_thousand, 1000)) {
     co_await RicherOperation(home);
+  } else if (plan_.batch_max > 0 && random_.Chance(1, 2)) {
+    co_await SendBatch(home);
   } else {
     co_await Drive(home, Begin(NewTransaction()));
+  }
+}
+
+// Once as a whole; what has no outcome then is sent again by itself.
+Task<void> Workload::SendBatch(uint32_t home) {
+  std::vector<History::BodyId> bodies;
+  std::vector<Transaction> transactions;
+  for (const uint64_t count = 2 + random_.Below(plan_.batch_max - 1); bodies.size() < count;) {
+    const bool known = random_.Chance(plan_.duplicates_per_thousand, 1000) && history_.ids() > 0;
+    const History::BodyId body = known ? AnyKnownBody() : Begin(NewTransaction());
+    if (FollowsUp(history_.BodyOf(body).transfers.front().kind)) continue;
+    history_.Asked(body);
+    bodies.push_back(body);
+    transactions.push_back(history_.BodyOf(body));
+  }
+  ++requests_;
+  const bool dies = on_request(home);
+  absl::StatusOr<std::vector<TransactionResult>> results =
+      co_await calls_.ExecuteAll(home, std::move(transactions));
+  if (dies) co_return;
+  for (size_t i = 0; i < bodies.size(); ++i) {
+    std::string token;
+    if (!results.ok() || NoteResult(bodies[i], (*results)[i], &token) == Fate::kUndecided)
+      tasks_.Spawn(Drive(OtherMachine(home), bodies[i]));
   }
 }
 

@@ -56,6 +56,7 @@ class Workload {
   Task<void> OneOperation(uint32_t home);
   Task<void> Drive(uint32_t home, History::BodyId body);
   Task<Fate> OneTry(uint32_t machine, History::BodyId body, std::string* token);
+  Task<void> SendBatch(uint32_t home);
   Task<void> DenseReader();
   /// Whether it was answered.
   Task<bool> ReadAnAccount(uint32_t machine, std::string account);

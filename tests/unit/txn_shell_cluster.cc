@@ -82,6 +82,7 @@ NodeOptions ShellCluster::OptionsOf(uint32_t id) {
   options.self = ReplicaId{static_cast<uint16_t>(id)};
   options.catch_up = catch_up;
   options.level_max = level_max;
+  options.convoys = convoys;
   options.shards = shards_;
   options.routing = routing_;
   options.genesis = Sha256("genesis");

@@ -73,6 +73,8 @@ class ShellCluster {
   void ForgetDisk(uint32_t id) { machines_[id].memory.Forget(); }
   /// Of the releases of nodes that are started from now on.
   uint32_t level_max = kLevelMax;
+  /// Likewise: see NodeOptions.
+  bool convoys = true;
   /// What is left of the node when it is dead.
   sim::SimDisk& disk(uint32_t id) { return machines_[id].disk; }
   /// The process dies, and its memory with it; the disk keeps what was durable.

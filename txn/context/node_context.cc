@@ -137,6 +137,11 @@ int64_t NodeContext::WallOf(int64_t monotonic_us) {
   return wall_us() + std::min(monotonic_us - now_us(), limits::kRequestTimeoutMaxUs);
 }
 
+int64_t NodeContext::DrawPatienceMicros(uint32_t tries) {
+  const int64_t patience_us = PatienceMicros() << std::min(tries, 3u);
+  return patience_us + static_cast<int64_t>(ports_.random->Below(static_cast<uint64_t>(patience_us) / 4));
+}
+
 int64_t NodeContext::PatienceMicros() {
   return std::max(5 * absl::ToInt64Microseconds(replica_.TypicalCommit()), kPatienceMinUs);
 }

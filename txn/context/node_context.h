@@ -46,6 +46,7 @@ struct NodeOptions {
   uint32_t level_max = kLevelMax;                        // that this release knows
   std::function<void(uint32_t level)> on_unknown_level;  // see RegistrarOptions
   int64_t stop_note_us = limits::kStopNoteUs;
+  bool convoys = true;  // false: each transaction of a batch goes alone, which must come to the same
 };
 
 /// Answers questions about the shards that are hosted here.
@@ -112,6 +113,8 @@ class NodeContext {
   /// After how long a command that was not seen applied is submitted again: as long as several commits
   /// usually take.
   int64_t PatienceMicros();
+  /// The same after `tries` in vain, and a little more by chance, so that not all send again at once.
+  int64_t DrawPatienceMicros(uint32_t tries);
   /// Grows when a peer is lost or falls silent, or a machine here is distrusted: what waits for them is submitted again at once, routed
   /// anew, and asked of others. All waits end then.
   uint64_t peer_losses() const { return peer_losses_; }

@@ -27,6 +27,7 @@ void VoteBoard::Forget(ShardId shard) {
 void VoteBoard::OnVote(ShardId shard, const Vote& vote) {
   if (!trusts_(shard)) return;
   if (relay_ != nullptr) relay_->OnVote(shard, vote);
+  if (convoys_ != nullptr) convoys_->OnVote(shard, vote);
   if (tallies_.empty()) return;
   auto it = tallies_.find(vote.of.digest);
   if (it == tallies_.end()) return;
@@ -34,6 +35,7 @@ void VoteBoard::OnVote(ShardId shard, const Vote& vote) {
 }
 
 bool VoteBoard::Awaits(const Digest& digest) const {
+  if (convoys_ != nullptr && convoys_->Awaits(digest)) return true;
   return (!tallies_.empty() && tallies_.contains(digest)) || (relay_ != nullptr && relay_->Awaits(digest));
 }
 

@@ -17,7 +17,7 @@ namespace paxledger {
 
 class VoteSource;
 
-/// Hears of every vote of the shards that are hosted here, for the gateways of other nodes.
+/// Hears of every vote of the shards that are hosted here, for the gateways of other nodes or for convoys.
 class VoteRelay {
  public:
   virtual ~VoteRelay() = default;
@@ -45,6 +45,7 @@ class VoteBoard : public ShardObserver {
       : source_(source), trusts_(std::move(trusts)), clock_watches_(shards) {}
   /// Null: nobody.
   void set_relay(VoteRelay* relay) { relay_ = relay; }
+  void set_convoys(VoteRelay* convoys) { convoys_ = convoys; }
 
   /// The state of the machine of `shard` was found to be wrong: what it voted on tries that are open is forgotten. Its clock follows from
   /// the journal alone, and is still right.
@@ -60,6 +61,7 @@ class VoteBoard : public ShardObserver {
  private:
   VoteSource& source_;
   VoteRelay* relay_ = nullptr;
+  VoteRelay* convoys_ = nullptr;
   std::function<bool(ShardId)> trusts_;
   absl::flat_hash_map<Digest, TallyWatch*> tallies_;  // the digest holds the id (transactions.md, Words)
   absl::flat_hash_map<LedgerKey, OpenWatch*> opens_;

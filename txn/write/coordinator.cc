@@ -63,27 +63,6 @@ TransactionState StateOf(const absl::Status& not_submitted) {
 
 }  // namespace
 
-/// One call of Execute.
-struct Coordinator::Batch {
-  std::vector<TransactionResult> results;
-  std::vector<uint8_t> answered;
-  size_t open = 0;
-  absl::AnyInvocable<void(std::vector<TransactionResult>)> done;
-
-  /// The first answer to an item counts.
-  void Answer(size_t item, TransactionResult result) {
-    if (answered[item] != 0) return;
-    answered[item] = 1;
-    results[item] = std::move(result);
-    if (--open == 0) done(std::move(results));
-  }
-};
-
-struct Coordinator::Caller {
-  std::shared_ptr<Batch> batch;
-  size_t item;
-};
-
 /// What is left of a call with many transactions.
 struct Coordinator::Waiting {
   std::shared_ptr<Batch> batch;
@@ -128,12 +107,14 @@ struct Coordinator::Run {
   absl::Status not_submitted;   // of the last Submit that failed
   std::vector<ShardId> unsent;  // participants whose last Submit failed
   bool begun_before = false;    // the id's home had voted on the attempt before it was sent from here
+  std::optional<Sending> sent;  // the first attempt, by a convoy, until votes are collected
   uint32_t aborts = 0;
 };
 
 Coordinator::Coordinator(NodeContext& node, Settler& settler)
     : node_(node),
       settler_(settler),
+      convoys_(node, *this),
       again_(kSentAgainBurst, kSentAgainPerSecond, kSentAgainPerAnswer),
       attempts_(node.counter("paxledger_transaction_attempts_total")),
       resubmissions_(node.counter("paxledger_transaction_resubmissions_total")),
@@ -194,6 +175,7 @@ void Coordinator::StartNext() {
     weight_begun += weight;
     Start({call->batch, item}, std::move(body), call->after, call->deadline, weight);
   }
+  convoys_.Depart();
   starting_ = false;
   waiting_gauge_.Set(static_cast<int64_t>(waiting_transactions_));
   StartSoon();
@@ -233,6 +215,7 @@ void Coordinator::GiveUpWaiting() {
 void Coordinator::Start(Caller caller, Transaction body, LogTime after, Deadline deadline, size_t weight) {
   const auto& [batch, item] = caller;
   Digest digest = TransactionDigest(body);
+  convoys_.Release(digest);
   auto it = running_.find(digest);
   if (it != running_.end()) return Join(*it->second, batch, item, deadline);
   int64_t now_us = node_.now_us();
@@ -241,19 +224,39 @@ void Coordinator::Start(Caller caller, Transaction body, LogTime after, Deadline
   }
   if (deadline.Passed(now_us)) return batch->Answer(item, NothingHappened(TransactionState::kUnavailable));
 
-  Try of{LedgerKey{body.ledger, body.id}, digest, 1};
-  auto run = std::make_unique<Run>(node_, std::move(of), Participants(body, node_.shards()));
-  run->body = std::move(body);
-  run->after = after;
-  run->began_us = now_us;
-  run->deadline_us = std::min(deadline.monotonic_us, now_us + limits::kRequestTimeoutMaxUs);
-  run->wall_deadline_us = node_.WallOf(run->deadline_us);
-  run->first = std::move(caller);
-  run->weight = weight;
+  const bool in_company = batch->results.size() > 1 && node_.options().convoys;
+  std::vector<ShardId> participants = Participants(body, node_.shards());
+  const int64_t deadline_us = std::min(deadline.monotonic_us, now_us + limits::kRequestTimeoutMaxUs);
+  TransactionOrder order{std::move(caller), std::move(body), digest, std::move(participants), after, now_us,
+                         deadline_us,       weight};
   pace_.Begin(weight);
-  running_.emplace(digest, run.get());
   ++in_flight_;
+  if (!in_company || !convoys_.Take(order)) RunAlone(std::move(order), std::nullopt);
+}
+
+void Coordinator::RunAlone(TransactionOrder order, std::optional<Sending> sent) {
+  Try of{LedgerKey{order.body.ledger, order.body.id}, order.digest, 1};
+  auto run = std::make_unique<Run>(node_, std::move(of), std::move(order.participants));
+  run->body = std::move(order.body);
+  run->after = order.after;
+  run->began_us = order.began_us;
+  run->deadline_us = order.deadline_us;
+  run->wall_deadline_us = node_.WallOf(run->deadline_us);
+  run->first = std::move(order.caller);
+  run->weight = order.weight;
+  run->sent = sent;
+  run->may_have_proposed = sent.has_value() && !Bug("txn.convoy_forgets_it_sent");
+  running_.emplace(order.digest, run.get());
   node_.tasks().Spawn(Drive(std::move(run)));
+}
+
+void Coordinator::OnLeft(TransactionOrder order, Sending sending) { RunAlone(std::move(order), sending); }
+
+void Coordinator::OnArrived(TransactionOrder order, TransactionResult result) {
+  attempts_.Add();
+  Count(result, 1, order.began_us, order.weight);
+  --in_flight_;
+  order.caller.batch->Answer(order.caller.item, std::move(result));
 }
 
 void Coordinator::Join(Run& run, const std::shared_ptr<Batch>& batch, size_t item, Deadline deadline) {
@@ -275,7 +278,9 @@ Task<void> Coordinator::Drive(std::unique_ptr<Run> owned) {
   if (run.watch.asks_hosts()) {
     co_await HearHosts(run);
   }
-  if (run.may_have_proposed && BoundElsewhere(run)) {
+  if (run.sent.has_value()) {
+    run.begun_before = false;  // the convoy looked before it sent
+  } else if (run.may_have_proposed && BoundElsewhere(run)) {
     // Rule 1: for ever, so nothing is proposed, and no shard keeps a record of yet another body. What another
     // gateway proposed of this one cannot commit, and is finished by it or by recovery.
     TransactionResult conflict = NothingHappened(TransactionState::kConflict);
@@ -370,6 +375,7 @@ Task<void> Coordinator::HearHosts(Run& run) {
 bool Coordinator::BoundElsewhere(Run& run) { return run.tally().IsConflictAt(run.watch.home()); }
 
 Task<Coordinator::Collected> Coordinator::Collect(Run& run) {
+  const std::optional<Sending> sent = std::exchange(run.sent, std::nullopt);
   attempts_.Add();
   uint32_t tries =
       0;  // that were given their time: a lost peer is no reason for more patience with the others
@@ -385,11 +391,13 @@ Task<Coordinator::Collected> Coordinator::Collect(Run& run) {
       AskHere(run, Whom::kOthers);
     }
     if (round > 0 && Bug("txn.next_attempt_on_timeout")) run.tally().Restart(run.tally().of().attempt + 1);
-    Send(run, run.tally().Missing(), tries);
+    const bool was_sent = round == 0 && sent.has_value();
+    if (!was_sent) Send(run, run.tally().Missing(), tries);
     if (!run.may_have_proposed) co_return Collected::kNothingProposed;
-    int64_t patience_us = node_.PatienceMicros() << std::min(tries, 3u);
-    patience_us += static_cast<int64_t>(node_.ports().random->Below(static_cast<uint64_t>(patience_us) / 4));
-    int64_t until_us = std::min(run.deadline_us, now_us + patience_us);
+    const Sending sending = was_sent ? *sent : Sending{now_us, losses, node_.DrawPatienceMicros(tries)};
+    losses = sending.peer_losses;
+    const int64_t patience_us = sending.patience_us;
+    int64_t until_us = std::min(run.deadline_us, sending.at_us + patience_us);
     int64_t again_us = kSubmitAgainUs;
     int64_t again_at_us = now_us + again_us;
     while (run.open() && node_.peer_losses() == losses) {
@@ -583,19 +591,22 @@ Task<void> Coordinator::Linger(Run& run) {
   }
 }
 
-void Coordinator::Answer(Run& run, TransactionResult result) {
-  run.answered = true;
+void Coordinator::Count(const TransactionResult& result, uint32_t attempts, int64_t began_us, size_t weight) {
   if (result.state != TransactionState::kInDoubt) again_.OnAnswer();
   outcomes_[static_cast<size_t>(result.state)]->Add();
   const int64_t now_us = node_.now_us();
-  latency_.Record(now_us - run.began_us);
-  if (run.weight > 0) {
-    if (result.state == TransactionState::kCommitted && !result.replayed)
-      pace_.Committed(now_us - run.began_us);
-    pace_.End(run.weight, run.began_us, now_us);
+  latency_.Record(now_us - began_us);
+  if (weight > 0) {
+    if (result.state == TransactionState::kCommitted && !result.replayed) pace_.Committed(now_us - began_us);
+    pace_.End(weight, began_us, now_us);
     StartSoon();
   }
-  attempts_needed_[std::min(run.tally().of().attempt, kAttemptsCounted) - 1]->Add();
+  attempts_needed_[std::min(attempts, kAttemptsCounted) - 1]->Add();
+}
+
+void Coordinator::Answer(Run& run, TransactionResult result) {
+  run.answered = true;
+  Count(result, run.tally().of().attempt, run.began_us, run.weight);
   run.result = result;
   Caller first = std::exchange(run.first, Caller{});
   first.batch->Answer(first.item, std::move(result));

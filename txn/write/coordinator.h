@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <deque>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
@@ -15,15 +16,17 @@
 #include "txn/context/batch_pace.h"
 #include "txn/context/node_context.h"
 #include "txn/context/requests.h"
+#include "txn/write/convoys.h"
+#include "txn/write/order.h"
 #include "txn/write/settler.h"
 
 namespace paxledger {
 
 /// Runs transactions to their outcome: Execute or Prepare to all participants at once, votes, decision,
 /// answer, Finish (transactions.md rules 2-4, 7, 17). Calls for one body on one node share one run. Of calls with many transactions
-/// some are begun at a time, in turn and in their order (`BatchPace`); a call with one never waits for them.
+/// some are begun at a time, in turn and in their order (`BatchPace`), the plain ones in `Convoys`; a call with one never waits for them.
 /// Threads: the node's strand.
-class Coordinator {
+class Coordinator : private Convoys::Owner {
  public:
   Coordinator(NodeContext& node, Settler& settler);
   Coordinator(const Coordinator&) = delete;
@@ -36,8 +39,8 @@ class Coordinator {
   size_t in_flight() const { return in_flight_ + waiting_transactions_; }
 
  private:
-  struct Batch;
-  struct Caller;
+  using Batch = CallAnswers;
+  using Caller = AnswerPlace;
   struct Run;
   struct Waiting;
   using Whom = VoteBoard::TallyWatch::Whom;
@@ -45,6 +48,8 @@ class Coordinator {
 
   /// `weight`: in `pace_`; 0 of what does not wait for its turn.
   void Start(Caller caller, Transaction body, LogTime after, Deadline deadline, size_t weight);
+  /// `sent`: its first attempt, by a convoy.
+  void RunAlone(TransactionOrder order, std::optional<Sending> sent);
   void StartNext();
   void StartSoon();
   void GiveUpWaiting();
@@ -76,9 +81,16 @@ class Coordinator {
   void AnswerDecided(Run& run);
   void AnswerInDoubt(Run& run);
   void Leave(Run& run);
+  /// Tells metrics and pace of an answer.
+  void Count(const TransactionResult& result, uint32_t attempts, int64_t began_us, size_t weight);
+
+  // Convoys::Owner
+  void OnArrived(TransactionOrder order, TransactionResult result) override;
+  void OnLeft(TransactionOrder order, Sending sending) override;
 
   NodeContext& node_;
   Settler& settler_;
+  Convoys convoys_;
   absl::flat_hash_map<Digest, Run*> running_;
   size_t in_flight_ = 0;
   BatchPace pace_;

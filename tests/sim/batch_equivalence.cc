@@ -1,0 +1,168 @@
+#include "tests/sim/batch_equivalence.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
+#include "base/bytes.h"
+#include "tests/unit/txn_shell_cluster.h"
+#include "txn/shard/placement.h"
+
+namespace paxledger::sim {
+namespace {
+
+constexpr uint32_t kShards = 2;
+constexpr uint64_t kAccounts = 6;
+constexpr int kRounds = 4;
+constexpr const char* kWays[] = {"txn.convoy_arrived", "txn.convoy_left_for_a_vote",
+                                 "txn.convoy_left_for_the_same_body", "txn.convoy_dissolved"};
+
+enum class Form : uint8_t { kConvoys, kAlone };
+/// All that can be seen of a history, by what it is.
+using Seen = std::map<std::string, std::string>;
+
+std::string Describe(const TransactionResult& result) {
+  return absl::StrCat("state ", result.state, ", refusal ", result.refusal, " of ", result.transfer, ", at ",
+                      result.committed_at.value, ", moved ", static_cast<uint64_t>(result.moved), ", shards ",
+                      result.shards.size(), result.replayed ? ", replayed" : "", ", assets ",
+                      absl::StrJoin(result.assets, " "), ", token ", result.recovery_token, ", ",
+                      result.reason);
+}
+
+class Play {
+ public:
+  Play(uint64_t seed, Form form)
+      : random_(seed),
+        ledger_(seed % 4 == 0 ? "main" : TogetherName("main", kShards)),
+        cluster_(seed, 1, ShellCluster::Founders::kAll, kShards) {
+    cluster_.convoys = form == Form::kConvoys;
+    for (uint32_t node = 1; node <= cluster_.nodes(); ++node) {
+      cluster_.Kill(node);
+      cluster_.StartNode(node);
+    }
+    cluster_.FixTimes(absl::Milliseconds(3), absl::Microseconds(500));
+    cluster_.RunFor(absl::Seconds(1));
+  }
+
+  Seen Run() {
+    OpenAccounts();
+    for (int round = 0; round < kRounds; ++round) {
+      for (uint64_t batches = 1 + random_.Below(3); batches > 0; --batches) {
+        SendBatch();
+        cluster_.RunFor(absl::Microseconds(random_.Between(1, 5'000)));
+      }
+      cluster_.RunFor(absl::Milliseconds(100));
+    }
+    while (unanswered_ > 0 || !cluster_.Settled()) cluster_.RunFor(absl::Milliseconds(500));
+    NoteRows();
+    return std::move(seen_);
+  }
+  uint64_t Hits(const char* mark) const { return cluster_.Hits(mark); }
+
+ private:
+  void OpenAccounts() {
+    std::vector<OpenAccountRequest> accounts;
+    for (uint64_t i = 0; i < kAccounts; ++i) {
+      accounts.push_back({{ledger_, absl::StrCat("a", i)}, {}});
+      accounts.back().spec.asset = "USD/2";
+      accounts.back().spec.limit = i < 2 ? LimitRule::kNone : LimitRule::kDebitsMustNotExceedCredits;
+    }
+    cluster_.node(1).OpenAccounts(std::move(accounts), cluster_.In(1, absl::Seconds(5)),
+                                  [](const std::vector<OpenAccountResult>& results) {
+                                    for (const OpenAccountResult& result : results)
+                                      Check(result.failure.ok(), "accounts are opened");
+                                  });
+    cluster_.RunFor(absl::Milliseconds(300));
+  }
+
+  Transaction DrawTransaction() {
+    const size_t back = sent_.empty() ? 0 : 1 + random_.Below(std::min<size_t>(sent_.size(), 60));
+    if (back > 0 && random_.Chance(1, 8)) return sent_[sent_.size() - back];
+    std::string id =
+        back > 0 && random_.Chance(1, 12) ? sent_[sent_.size() - back].id : absl::StrCat("t", sent_.size());
+    std::string debit = absl::StrCat("a", random_.Below(kAccounts));
+    std::string credit = absl::StrCat("a", random_.Below(kAccounts + 1));  // the last is not there
+    Transaction transaction =
+        Payment(std::move(id), std::move(debit), std::move(credit), 1 + random_.Below(100));
+    transaction.ledger = ledger_;
+    Transfer& transfer = transaction.transfers.front();
+    transfer.asset = random_.Chance(1, 2) ? "USD/2" : "";
+    if (random_.Chance(1, 5)) transfer.reference = absl::StrCat("order ", random_.Below(4));
+    const uint64_t kind = random_.Below(12);
+    if (kind == 0) transfer.kind = TransferKind::kHold;
+    if (kind == 1) transfer.amount_mode = AmountMode::kUpTo;
+    return transaction;
+  }
+
+  void SendBatch() {
+    const size_t first = sent_.size();
+    for (uint64_t count = 2 + random_.Below(30); count > 0; --count) sent_.push_back(DrawTransaction());
+    const auto via = static_cast<uint32_t>(1 + random_.Below(cluster_.nodes()));
+    const absl::Duration time = random_.Chance(1, 8) ? absl::Milliseconds(1) : absl::Seconds(5);
+    ++unanswered_;
+    cluster_.node(via).Execute(
+        {sent_.begin() + static_cast<std::ptrdiff_t>(first), sent_.end()}, LogTime{}, cluster_.In(via, time),
+        [this, first](const std::vector<TransactionResult>& results) {
+          --unanswered_;
+          for (size_t i = 0; i < results.size(); ++i)
+            seen_[absl::StrCat("answer ", absl::Dec(first + i, absl::kZeroPad3))] = Describe(results[i]);
+        });
+  }
+
+  void NoteRows() {
+    uint32_t written = 0;
+    for (uint32_t shard = 0; shard < kShards; ++shard)
+      cluster_.node(1).machine(ShardId{shard}).Checkpoint([&written] { ++written; });
+    Check(cluster_.RunUntil([&] { return written == kShards; }), "checkpoints end");
+    for (Table table : {Table::kState, Table::kTables, Table::kQueues}) {
+      for (const auto& [key, value] : cluster_.disk(1).rows(table))
+        seen_[absl::StrCat("row ", ToHex(key), " of ", ToAbsl(TableName(table)))] = ToHex(value);
+    }
+  }
+
+  Random random_;
+  std::string ledger_;
+  ShellCluster cluster_;
+  std::vector<Transaction> sent_;
+  size_t unanswered_ = 0;
+  Seen seen_;
+};
+
+}  // namespace
+
+int CompareBatchForms(uint64_t first_seed, uint64_t histories) {
+  std::map<std::string, uint64_t> ways;
+  size_t compared = 0;
+  for (uint64_t seed = first_seed; seed < first_seed + histories; ++seed) {
+    const Seen alone = Play(seed, Form::kAlone).Run();
+    Play play(seed, Form::kConvoys);
+    const Seen convoys = play.Run();
+    for (const char* way : kWays) ways[way] += play.Hits(way);
+    compared += alone.size();
+    if (alone == convoys) continue;
+    const auto [left, right] = std::mismatch(alone.begin(), alone.end(), convoys.begin(), convoys.end());
+    const auto show = [](const Seen& seen, Seen::const_iterator at) {
+      return at == seen.end() ? "nothing" : at->first + ": " + at->second;
+    };
+    std::puts(absl::StrCat("FAILED: the two forms of a batch differ\n  alone:      ", show(alone, left),
+                           "\n  in convoys: ", show(convoys, right),
+                           "\nreplay: ledger-sim --equivalence 1 --seed ", seed)
+                  .c_str());
+    return 1;
+  }
+  std::puts(absl::StrCat(histories, " histories, ", compared, " answers and rows, all the same; ",
+                         absl::StrJoin(ways, ", ", absl::PairFormatter(" ")))
+                .c_str());
+  constexpr uint64_t kEnoughForAllWays = 20;
+  const bool all_ways = std::all_of(ways.begin(), ways.end(), [](const auto& way) { return way.second > 0; });
+  if (all_ways || histories < kEnoughForAllWays) return 0;
+  std::puts("FAILED: a way of a convoy was never gone");
+  return 1;
+}
+
+}  // namespace paxledger::sim

@@ -1,0 +1,58 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "absl/functional/any_invocable.h"
+#include "base/digest.h"
+#include "ledger/transfer.h"
+#include "txn/context/requests.h"
+
+namespace paxledger {
+
+/// The answers to one call of Coordinator::Execute, given to `done` when the last is there.
+struct CallAnswers {
+  std::vector<TransactionResult> results;
+  std::vector<uint8_t> answered;
+  size_t open = 0;
+  absl::AnyInvocable<void(std::vector<TransactionResult>)> done;
+
+  /// The first answer to an item counts.
+  void Answer(size_t item, TransactionResult result) {
+    if (answered[item] != 0) return;
+    answered[item] = 1;
+    results[item] = std::move(result);
+    if (--open == 0) done(std::move(results));
+  }
+};
+
+/// Who waits for a transaction.
+struct AnswerPlace {
+  std::shared_ptr<CallAnswers> batch;
+  size_t item = 0;
+};
+
+/// A transaction that a gateway has taken on.
+/// Units:   times are of the monotonic clock.
+struct TransactionOrder {
+  AnswerPlace caller;
+  Transaction body;
+  Digest digest;
+  std::vector<ShardId> participants;
+  LogTime after;
+  int64_t began_us = 0;
+  int64_t deadline_us = 0;
+  size_t weight = 0;  // in the pace of batches; 0: it did not wait for its turn
+};
+
+/// When the commands of an attempt were handed over, and for how long that is enough.
+struct Sending {
+  int64_t at_us = 0;
+  uint64_t peer_losses = 0;  // see NodeContext
+  int64_t patience_us = 0;
+};
+
+}  // namespace paxledger
