@@ -2149,7 +2149,17 @@ components:
               required: [id, generation]
               properties:
                 id: {description: Of the cluster in which they began, type: string}
-                generation: {description: How many restores they went through, type: integer}
+                generation: {description: 0 where they were never restored; each restore has a higher one, type: integer}
+                drill: {description: They were restored to be read, type: boolean}
+                restores:
+                  type: array
+                  items:
+                    type: object
+                    required: [generation, log_indexes, complete_until]
+                    properties:
+                      generation: {type: integer}
+                      log_indexes: {description: Of the last entry of each shard that was taken over, type: array, items: {type: integer}}
+                      complete_until: {description: All that was confirmed until then was taken over, type: string, format: date-time}
             disk_standing: {$ref: "#/components/schemas/DiskStanding"}
             disk_waits_for: {description: "Nodes that must answer before it votes, or before all that is open can be decided", type: array, items: {type: string}}
             trusted_disks: {$ref: "#/components/schemas/TrustedDisks"}
@@ -2268,6 +2278,17 @@ components:
         log_index: {description: Of the newest entry that is in it, type: integer}
         time: {description: Of the shard's clock there, type: string, format: date-time}
         signature: {description: Ed25519 in hexadecimal; null where the data centre has no key, type: [string, "null"]}
+        restores:
+          description: The restores from a backup that the books went through, oldest first; absent where there was none (docs/proofs.md)
+          type: array
+          items:
+            type: object
+            required: [generation, log_index, complete_until, signature]
+            properties:
+              generation: {type: integer}
+              log_index: {description: Of the last entry of the shard that was taken over, type: integer}
+              complete_until: {description: All that was confirmed until then was taken over, type: string, format: date-time}
+              signature: {description: As that of the head, type: [string, "null"]}
     TreeHeads:
       type: object
       required: [data, public_key]

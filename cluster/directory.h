@@ -12,10 +12,20 @@
 
 namespace paxledger {
 
+/// Where books were cut when they were taken over from a backup.
+struct BooksCut {
+  uint32_t generation = 0;        // that began there
+  int64_t complete_until_us = 0;  // all that was confirmed until then was taken over
+  std::vector<LogIndex> last;     // by shard: the last entry that was
+  friend bool operator==(const BooksCut&, const BooksCut&) = default;
+};
+
 /// Which books a cluster has. They outlive it: a restore takes them over from a backup.
 struct BooksId {
-  std::string id;           // of the cluster in which they began
-  uint32_t generation = 0;  // how many restores they went through
+  std::string id;                // of the cluster in which they began
+  uint32_t generation = 0;       // 0: never restored; each restore has a higher one
+  std::vector<BooksCut> cuts{};  // of the restores that they went through, oldest first
+  bool drill = false;            // a copy to look at: it takes no writes, and is not backed up
   friend bool operator==(const BooksId&, const BooksId&) = default;
 };
 

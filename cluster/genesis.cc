@@ -9,6 +9,7 @@
 #include "base/host_port.h"
 #include "base/level.h"
 #include "base/limits.h"
+#include "cluster/books_cuts.h"
 #include "cluster/genesis.pb.h"
 #include "cluster/json_document.h"
 #include "cluster/placement.h"
@@ -161,12 +162,17 @@ absl::Status ReadRestored(const cluster::GenesisDocument& document, Genesis& gen
     return absl::InvalidArgumentError("restored: must be there in format 3, and in no other");
   if (!document.has_restored()) return absl::OkStatus();
   const cluster::RestoredBooks& from = document.restored();
-  RestoredBooks restored{{from.books(), from.generation()}, from.from_cluster(), {}};
+  RestoredBooks restored{
+      {from.books(), from.generation(), ReadCuts(from), from.drill()}, from.from_cluster(), {}};
   if (!IsClusterId(restored.books.id) || !IsClusterId(restored.from_cluster) ||
       restored.books.generation == 0)
     return absl::InvalidArgumentError("restored: books, from_cluster and generation must be there");
   if (static_cast<uint32_t>(from.shards_size()) != genesis.shards)
     return absl::InvalidArgumentError("restored.shards: must be one for each shard");
+  for (const BooksCut& cut : restored.books.cuts) {
+    if (cut.last.size() != genesis.shards)
+      return absl::InvalidArgumentError("restored.cuts: must have an index for each shard");
+  }
   for (const cluster::RestoredShard& shard : from.shards()) {
     const std::string chain = absl::HexStringToBytes(shard.journal_hash());
     if (shard.journal_hash().size() != (shard.index() == 0 ? 0 : 64))
@@ -259,6 +265,8 @@ std::string FormatGenesis(const Genesis& genesis) {
     cluster::RestoredBooks& restored = *document.mutable_restored();
     restored.set_books(genesis.restored->books.id);
     restored.set_generation(genesis.restored->books.generation);
+    WriteCuts(genesis.restored->books.cuts, restored);
+    restored.set_drill(genesis.restored->books.drill);
     restored.set_from_cluster(genesis.restored->from_cluster);
     for (const RestoredBooks::Shard& shard : genesis.restored->shards) {
       cluster::RestoredShard& one = *restored.add_shards();
@@ -334,6 +342,12 @@ Digest GenesisDigest(const Genesis& genesis) {
     for (const RestoredBooks::Shard& shard : genesis.restored->shards) {
       out.Varint(shard.index.value);
       out.Raw(shard.chain.view());
+    }
+    out.U8(genesis.restored->books.drill ? 1 : 0);
+    for (const BooksCut& cut : genesis.restored->books.cuts) {
+      out.Varint(cut.generation);
+      out.I64(cut.complete_until_us);
+      for (LogIndex index : cut.last) out.Varint(index.value);
     }
   }
   return Sha256(bytes);

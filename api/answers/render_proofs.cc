@@ -4,9 +4,17 @@ namespace paxledger {
 
 namespace {
 
-void AppendHead(const audit::TreeHead& head, std::string* out) {
+void AppendRestore(const audit::RestoreRecord& restore, std::string* out) {
   JsonFields(out)
-      .Text("cluster_id", head.cluster_id)
+      .Number("generation", restore.generation)
+      .Number("log_index", restore.log_index)
+      .Text("complete_until", restore.complete_until)
+      .TextOrNull("signature", ToHex(restore.signature));
+}
+
+void AppendHead(const audit::TreeHead& head, std::string* out) {
+  JsonFields to(out);
+  to.Text("cluster_id", head.cluster_id)
       .TextOrNull("data_centre", head.data_centre)
       .Number("shard", head.shard)
       .Number("tree_size", head.tree.size)
@@ -14,6 +22,7 @@ void AppendHead(const audit::TreeHead& head, std::string* out) {
       .Number("log_index", head.log_index)
       .Text("time", head.time)
       .TextOrNull("signature", ToHex(head.signature));
+  if (!head.restores.empty()) to.List("restores", head.restores, AppendRestore);
 }
 
 void AddPath(JsonFields& to, const merkle::Path& path) {

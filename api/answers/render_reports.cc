@@ -102,7 +102,15 @@ HttpResponse RenderAuditStatus(const NodeReport& report) {
   {
     JsonFields to(&response.body);
     to.Text("cluster_id", report.cluster_id).Text("data_centre", report.data_centre);
-    JsonFields(to.Value("books")).Text("id", report.books.id).Number("generation", report.books.generation);
+    JsonFields(to.Value("books"))
+        .Text("id", report.books.id)
+        .Number("generation", report.books.generation)
+        .Flag("drill", report.books.drill)
+        .List("restores", report.books.cuts, [](const BooksCut& cut, std::string* out) {
+          JsonFields one(out);
+          AddTime(one.Number("generation", cut.generation).IdList("log_indexes", cut.last), "complete_until",
+                  cut.complete_until_us);
+        });
     to.Number("replica", report.self.value).Flag("has_quorum", report.has_quorum);
     to.Text("disk_standing", DiskStandingName(report.disk_standing));
     to.List("disk_waits_for", report.disk_waits_for,

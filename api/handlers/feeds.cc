@@ -37,9 +37,9 @@ HttpResponse EventsProblem(const absl::Status& status, std::string_view path) {
 /// Where the books went back to, a cursor of before may be behind them. nullopt: it is not.
 std::optional<HttpResponse> BehindTheBooks(const ApiContext& context, const EventsQuery& query,
                                            std::string_view path) {
-  if (!query.era.has_value() || *query.era == context.era) return std::nullopt;
+  if (!query.era.has_value() || *query.era == context.origin.era) return std::nullopt;
   Problem problem{KindOf(ApiCode::kBooksRestored), "", std::string(path), {}};
-  if (*query.era != context.era_before || context.begun_at.size() != query.request.from.size()) {
+  if (*query.era != context.origin.era_before || context.origin.cuts.empty()) {
     problem.detail =
         "the cursor is of books that were restored more than once since, or not yet: begin again with "
         "start=oldest";
@@ -47,12 +47,12 @@ std::optional<HttpResponse> BehindTheBooks(const ApiContext& context, const Even
   }
   std::vector<QueuePosition> there = query.request.from;
   for (size_t shard = 0; shard < there.size(); ++shard)
-    there[shard] = std::min(there[shard], QueuePosition{Next(context.begun_at[shard]), 0});
+    there[shard] = std::min(there[shard], QueuePosition{Next(context.origin.cuts.back().last[shard]), 0});
   if (there == query.request.from) return std::nullopt;
   problem.detail =
       "some events before this cursor are not in the books any more: take back what came of them, and go on "
       "with next_cursor";
-  problem.next_cursor = EncodeEventsCursor({query.request.ledger, std::move(there), context.era});
+  problem.next_cursor = EncodeEventsCursor({query.request.ledger, std::move(there), context.origin.era});
   return RenderProblem(problem);
 }
 
@@ -69,7 +69,7 @@ Task<std::optional<absl::StatusOr<EventsPage>>> AwaitEvents(ApiContext& context,
     const bool over = !page.has_value() || !page->ok() || !(*page)->events.empty() ||
                       context.draining.load(std::memory_order_relaxed) ||
                       context.clock.MonotonicMicros() >= until_us;
-    if (page.has_value() && page->ok()) (*page)->era = context.era;
+    if (page.has_value() && page->ok()) (*page)->era = context.origin.era;
     if (over) co_return page;
     request.start = EventsRequest::Start::kPositions;
     request.from = std::move((*page)->next);

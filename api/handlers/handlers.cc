@@ -144,6 +144,12 @@ Task<HttpResponse> Handle(ApiContext& context, Call call) {
     co_return ProblemAt(
         ApiCode::kOverloaded, call.path,
         "the server has more requests than it can answer in time; nothing was booked: send the same again");
+  const Scope scope = call.spec->scope;
+  if (context.origin.drill &&
+      (scope == Scope::kLedgersWrite || scope == Scope::kAccountsWrite || scope == Scope::kTransfersWrite))
+    co_return ProblemAt(
+        ApiCode::kForbidden, call.path,
+        "these books were restored as a drill, to be read; nothing was booked: send it to the real cluster");
   if (std::optional<HttpResponse> refused = RefuseDryRun(call)) co_return *std::move(refused);
   if (!call.ledger.empty() && !context.ledgers.contains(call.ledger)) {
     absl::StatusOr<bool> known = co_await KnowsLedger(context, call.ledger, call.deadline);

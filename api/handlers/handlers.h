@@ -13,6 +13,7 @@
 #include "api/admission/intake.h"
 #include "api/admission/slots.h"
 #include "api/admission/tokens.h"
+#include "api/handlers/books_origin.h"
 #include "api/requests/parse.h"
 #include "api/wire/json.h"
 #include "api/wire/message.h"
@@ -49,9 +50,7 @@ struct ApiContext {
   absl::flat_hash_set<std::string> ledgers = {"main"};  // that are known to exist
   audit::ReportDesk* reports = nullptr;                 // null: this server makes none
   std::string cluster_id = {};
-  uint32_t era = 0;                                // of the books (EraOf), and...
-  uint32_t era_before = 0;                         // ...of those from which they were taken over
-  std::vector<LogIndex> begun_at = {};             // where they were taken over from a backup, by shard
+  BooksOrigin origin = {};
   const audit::SigningKey* signing_key = nullptr;  // the data centre's; nullptr: it has none
   std::shared_ptr<WorkThread> aside = nullptr;     // reads long batches; null: this thread does
 };

@@ -27,6 +27,13 @@ audit::TreeHead SignedHead(const ApiContext& context, ShardId shard, const TreeR
   head.log_index = read.index.value;
   AppendTime(&head.time, read.at.value);
   if (context.signing_key != nullptr) head.signature = context.signing_key->Sign(audit::SignedText(head));
+  for (const BooksCut& cut : context.origin.cuts) {
+    audit::RestoreRecord restore{cut.generation, "", cut.last[shard.value].value, ""};
+    AppendTime(&restore.complete_until, cut.complete_until_us);
+    if (context.signing_key != nullptr)
+      restore.signature = context.signing_key->Sign(audit::SignedText(head, restore));
+    head.restores.push_back(std::move(restore));
+  }
   return head;
 }
 

@@ -157,9 +157,7 @@ class ApiLoop {
     shared_.date = HttpDate(clock.WallMicros());
     shared_.api.reports = options.reports;
     shared_.api.cluster_id = options.cluster_id;
-    shared_.api.era = options.era;
-    shared_.api.era_before = options.era_before;
-    shared_.api.begun_at = options.begun_at;
+    shared_.api.origin = options.origin;
     shared_.api.signing_key = options.signing_key.get();
     shared_.api.aside = std::make_shared<WorkThread>();
   }

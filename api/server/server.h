@@ -9,6 +9,7 @@
 #include "absl/status/status.h"
 #include "absl/time/time.h"
 #include "api/admission/auth.h"
+#include "api/handlers/books_origin.h"
 #include "audit/proof/signing.h"
 #include "base/clock.h"
 #include "base/limits.h"
@@ -23,14 +24,12 @@ class ReportDesk;
 
 struct ApiServerOptions {
   std::string address = "127.0.0.1";
-  uint16_t port = 0;                    // 0: any free one
-  std::string certificate_path;         // PEM, the chain
-  std::string key_path;                 // PEM
-  std::string data_centre;              // shown on the front page
-  std::string cluster_id = {};          // in which the books began, as what is signed names it
-  uint32_t era = 0;                     // see ApiContext
-  uint32_t era_before = 0;              // likewise
-  std::vector<LogIndex> begun_at = {};  // likewise
+  uint16_t port = 0;             // 0: any free one
+  std::string certificate_path;  // PEM, the chain
+  std::string key_path;          // PEM
+  std::string data_centre;       // shown on the front page
+  std::string cluster_id = {};   // in which the books began, as what is signed names it
+  BooksOrigin origin = {};
   std::shared_ptr<const audit::SigningKey> signing_key = {};  // the data centre's, for what it vouches for
   std::vector<ApiKey> keys;
   audit::ReportDesk* reports = nullptr;  // must outlive the server; null: it makes none

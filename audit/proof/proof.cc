@@ -28,6 +28,23 @@ std::string SignedText(const TreeHead& head) {
                       head.tree.root.hex(), "\nlog_index ", head.log_index, "\ntime ", head.time, "\n");
 }
 
+std::string SignedText(const TreeHead& head, const RestoreRecord& restore) {
+  return absl::StrCat("paxledger restore 1\ncluster_id ", head.cluster_id, "\ndata_centre ", head.data_centre,
+                      "\nshard ", head.shard, "\ngeneration ", restore.generation, "\nlog_index ",
+                      restore.log_index, "\ncomplete_until ", restore.complete_until, "\n");
+}
+
+std::vector<RestoreRecord> CutsBetween(const TreeHead& older, const TreeHead& newer) {
+  std::vector<RestoreRecord> cuts;
+  if (older.cluster_id != newer.cluster_id || older.shard != newer.shard) return cuts;
+  // A restore that the older head knew of excuses nothing that it vouched for.
+  const uint32_t known = older.restores.empty() ? 0 : older.restores.back().generation;
+  for (const RestoreRecord& restore : newer.restores) {
+    if (restore.generation > known && restore.log_index < older.log_index) cuts.push_back(restore);
+  }
+  return cuts;
+}
+
 absl::Status CheckInclusion(const TransferProof& proof) {
   const Digest leaf = merkle::LeafHash(LeafBytes(proof.transfer));
   const std::optional<Digest> root =

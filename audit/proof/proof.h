@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "absl/status/status.h"
 #include "base/bytes.h"
@@ -30,6 +31,14 @@ struct ProvenTransfer {
   Digest transaction_digest;
 };
 
+/// What a data centre says of a restore that the books went through.
+struct RestoreRecord {
+  uint32_t generation = 0;     // that began with it
+  std::string complete_until;  // all that was confirmed until then was taken over; as in JSON
+  uint64_t log_index = 0;      // of the last entry of the head's shard that was
+  std::string signature;       // as of a head
+};
+
 /// What a data centre says of the tree of transfers of one shard.
 struct TreeHead {
   std::string cluster_id;
@@ -37,8 +46,9 @@ struct TreeHead {
   uint32_t shard = 0;
   merkle::Tree tree;
   uint64_t log_index = 0;
-  std::string time;       // of the shard's clock at that index, as in JSON
-  std::string signature;  // 64 bytes; empty: the data centre has no key
+  std::string time;                       // of the shard's clock at that index, as in JSON
+  std::string signature;                  // 64 bytes; empty: the data centre has no key
+  std::vector<RestoreRecord> restores{};  // oldest first
 };
 
 /// That a transfer is in the tree of a head.
@@ -53,6 +63,10 @@ struct TransferProof {
 std::string LeafBytes(const ProvenTransfer& transfer);
 /// What a data centre signs of a head: PublicKey::Verifies(SignedText(head), head.signature).
 std::string SignedText(const TreeHead& head);
+/// Likewise of one of its records.
+std::string SignedText(const TreeHead& head, const RestoreRecord& restore);
+/// The restores between two heads of one tree that left out entries which `older` covers, oldest first.
+std::vector<RestoreRecord> CutsBetween(const TreeHead& older, const TreeHead& newer);
 
 /// The transfer is in the tree of the head. Whose head it is the signature says, which is not looked at here.
 /// Errors: kInvalidArgument  that is not proven; the text says why

@@ -72,6 +72,9 @@ absl::StatusOr<int64_t> Copier::Begin() {
     return absl::DataLossError(absl::StrCat("no cluster has ", page->head.shards, " shards"));
   const absl::StatusOr<BooksId> books = door_.ReadBooks();
   if (!books.ok()) return WaitForDoor(books.status());
+  if (books->drill)
+    return absl::FailedPreconditionError(
+        "this cluster was restored as a drill, and is not backed up: name the doors of the real one");
   cluster_id_ = page->head.cluster_id;
   absl::StatusOr<ArchiveView> archive = ReadArchive(store_, cluster_id_);
   if (!archive.ok()) return WaitForStore(archive.status());

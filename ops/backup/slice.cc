@@ -12,6 +12,7 @@
 #include "absl/strings/strip.h"
 #include "base/bytes.h"
 #include "base/check.h"
+#include "cluster/books_cuts.h"
 #include "cluster/json_document.h"
 #include "ops/backup/archive.pb.h"
 
@@ -205,6 +206,7 @@ std::string StandingJson(const Standing& standing) {
   if (standing.slice.number > 0) Write(standing.slice, document.mutable_slice());
   document.set_books(standing.books.id);
   document.set_generation(standing.books.generation);
+  WriteCuts(standing.books.cuts, document);
   document.set_main_ledger(standing.main_ledger);
   document.set_slice_hash(HashText(standing.slice_hash));
   document.set_complete_at_us(standing.complete_at_us);
@@ -221,7 +223,7 @@ absl::StatusOr<Standing> ReadStanding(std::string_view json, std::string_view so
   Standing standing;
   for (const proto::Mark& mark : document.shards()) standing.shards.push_back(Read(mark));
   standing.slice = Read(document.slice());
-  standing.books = {document.books(), document.generation()};
+  standing.books = {document.books(), document.generation(), ReadCuts(document)};
   standing.main_ledger = document.main_ledger();
   standing.slice_hash = ReadHash(document.slice_hash());
   standing.complete_at_us = document.complete_at_us();

@@ -17,21 +17,24 @@ constexpr std::string_view kName = "ledgerctl audit proof";
 constexpr char kHelp[] = R"(ledgerctl audit proof get LEDGER TRANSFER [--since FILE] > PROOF
 ledgerctl audit proof heads > HEADS
 ledgerctl audit proof verify PROOF [--key KEYS.pem]      also: ledgerctl proof verify ...
+ledgerctl audit proof recheck PROOF [--key KEYS.pem]
 
 `get` asks for the proof that a transfer is in the books; with --since, also that no earlier transfer was changed since FILE was
-written, which is an older proof or what `heads` wrote. `verify` checks it without a network. docs/proofs.md has the exact bytes.
+written, which is an older proof or what `heads` wrote. `verify` checks it without a network. `recheck` asks the cluster what became of
+the transfer: it is still in the books, or lay behind the cut of a restore. docs/proofs.md has the exact bytes.
 
 Flags:
 )";
 constexpr char kExitCodes[] = R"(
-Exit codes: 0 done, or proven; 1 refused, not found, or a file cannot be read; 2 wrong usage; 4 no data centre answers; 5 NOT proven
+Exit codes: 0 done, or proven; 1 refused, not found, or a file cannot be read; 2 wrong usage; 3 a restore left it out;
+            4 no data centre answers; 5 NOT proven
 )";
 
 std::vector<Flag> ProofFlags() {
   return WithConnectionFlags(
       {{"since", "FILE", "", "get: an older proof, or what `heads` wrote"},
        {"key", "FILE", "",
-        "verify: public keys of the data centres, PEM; else those in the proof, unchecked"}});
+        "verify, recheck: public keys of the data centres, PEM; else those in the proof, unchecked"}});
 }
 
 absl::StatusOr<boost::json::object> ReadJsonFile(const std::string& path) {
@@ -61,9 +64,13 @@ absl::Status AddOlder(Client& client, const std::string& path, boost::json::obje
   const int64_t from = JsonInteger(older->head, "tree_size");
   if (from == 0)
     return absl::InvalidArgumentError(absl::StrCat(path, ": there was no transfer yet when it was written"));
-  absl::StatusOr<boost::json::object> grown =
-      Ask(client, absl::StrCat("/v1/audit/tree-heads/consistency?shard=", shard, "&from=", from,
-                               "&to=", JsonInteger(JsonObject(*proof, "head"), "tree_size")));
+  const boost::json::object& head = JsonObject(*proof, "head");
+  const int64_t to = JsonInteger(head, "tree_size");
+  absl::StatusOr<boost::json::object> grown = boost::json::object();
+  // After a restore the tree may be the smaller one: no path leads there, and its record says why.
+  if (from <= to || JsonArray(head, "restores").empty())
+    grown = Ask(client,
+                absl::StrCat("/v1/audit/tree-heads/consistency?shard=", shard, "&from=", from, "&to=", to));
   if (!grown.ok()) return grown.status();
   boost::json::object& member = (*proof)["older"].emplace_object();
   member["head"] = std::move(older->head);
@@ -104,23 +111,84 @@ void Print(const Proven& proven) {
       proven.older->data_centre, proven.older->time);
 }
 
+absl::StatusOr<std::vector<audit::PublicKey>> TrustedKeys(const Arguments& arguments) {
+  if (!arguments.Given("key")) return std::vector<audit::PublicKey>();
+  absl::StatusOr<std::string> pem = ReadFile(arguments.Get("key"));
+  if (!pem.ok()) return pem.status();
+  return ReadKeys(*pem);
+}
+
+ExitCode NotProven(const absl::Status& why) {
+  Say("NOT proven: %s\n", why.message());
+  return ExitCode::kDifference;
+}
+
+/// The proof of the same transfer as the books are now; nullopt: they have none of its id.
+absl::StatusOr<std::optional<boost::json::object>> AskAgain(Client& client,
+                                                            const audit::ProvenTransfer& transfer) {
+  // A leaf does not say whether its transaction had more transfers.
+  std::vector<std::string> ids = {absl::StrCat(transfer.transaction_id, "~", transfer.number)};
+  if (transfer.number == 0) ids.push_back(transfer.transaction_id);
+  for (const std::string& id : ids) {
+    const ClientAnswer answer =
+        client.Call({.target = absl::StrCat("/v1/audit/proofs/transfers/", UrlEncode(transfer.ledger), "/",
+                                            UrlEncode(id))});
+    if (answer.http_status == 404) continue;
+    absl::StatusOr<boost::json::object> proof = ReadObject(answer);
+    if (!proof.ok()) return proof.status();
+    return std::optional<boost::json::object>(*std::move(proof));
+  }
+  return std::optional<boost::json::object>();
+}
+
+/// Says what became of a transfer that was proven once.
+ExitCode Recheck(const Arguments& arguments, const audit::TransferProof& old,
+                 const std::vector<audit::PublicKey>& trusted) {
+  absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
+  if (!client.ok()) return ReportUsage(kName, client.status());
+  const absl::StatusOr<boost::json::object> heads =
+      Ask(**client, absl::StrCat("/v1/audit/tree-heads?shard=", old.head.shard));
+  if (!heads.ok()) return ReportFailure(kName, heads.status());
+  const absl::StatusOr<audit::TreeHead> head =
+      CheckHead(FindHead(*heads, old.head.shard).value_or(KeptHead{}), trusted);
+  if (!head.ok()) return NotProven(head.status());
+  if (head->cluster_id != old.head.cluster_id)
+    return NotProven(absl::InvalidArgumentError("the proof is of other books than this cluster has"));
+  const absl::StatusOr<std::optional<boost::json::object>> again = AskAgain(**client, old.transfer);
+  if (!again.ok()) return ReportFailure(kName, again.status());
+  bool posted_again = false;
+  if (again->has_value()) {
+    const absl::StatusOr<Proven> now = CheckProofFile(**again, trusted);
+    if (!now.ok()) return NotProven(now.status());
+    audit::ProvenTransfer transfer = now->proof.transfer;
+    const bool same_time =
+        std::exchange(transfer.committed_at_us, old.transfer.committed_at_us) == old.transfer.committed_at_us;
+    posted_again = audit::LeafBytes(transfer) == audit::LeafBytes(old.transfer);
+    if (posted_again && same_time) {
+      Say("it is still in the books, as %s vouches at %s\n", now->proof.head.data_centre,
+          now->proof.head.time);
+      return ExitCode::kOk;
+    }
+  }
+  const std::optional<audit::RestoreRecord> cut = CutOf(old, *head);
+  if (!cut.has_value())
+    return NotProven(absl::InvalidArgumentError("it is not in the books as it was, and no restore says why"));
+  Say("it %s\n%s\n", BehindText(*cut),
+      posted_again ? "it was posted again since, and is in the books"
+                   : "it is NOT in the books: send it again");
+  return posted_again ? ExitCode::kOk : ExitCode::kUnfinished;
+}
+
 ExitCode Verify(const Arguments& arguments) {
   absl::StatusOr<boost::json::object> file = ReadJsonFile(arguments.positional()[1]);
   if (!file.ok()) return ReportFailure(kName, file.status());
-  std::vector<audit::PublicKey> trusted;
-  if (arguments.Given("key")) {
-    absl::StatusOr<std::string> pem = ReadFile(arguments.Get("key"));
-    if (!pem.ok()) return ReportFailure(kName, pem.status());
-    absl::StatusOr<std::vector<audit::PublicKey>> keys = ReadKeys(*pem);
-    if (!keys.ok()) return ReportFailure(kName, keys.status());
-    trusted = *std::move(keys);
-  }
+  const absl::StatusOr<std::vector<audit::PublicKey>> keys = TrustedKeys(arguments);
+  if (!keys.ok()) return ReportFailure(kName, keys.status());
+  const std::vector<audit::PublicKey>& trusted = *keys;
   absl::StatusOr<Proven> proven = CheckProofFile(*file, trusted);
-  if (!proven.ok()) {
-    Say("NOT proven: %s\n", proven.status().message());
-    return ExitCode::kDifference;
-  }
+  if (!proven.ok()) return NotProven(proven.status());
   Print(*proven);
+  if (arguments.positional()[0] == "recheck") return Recheck(arguments, proven->proof, trusted);
   Say("proven%s\n",
       trusted.empty()
           ? ", if the key in the file is really that of the data centre: compare it, or give --key"
@@ -131,10 +199,10 @@ ExitCode Verify(const Arguments& arguments) {
 ExitCode Run(const Arguments& arguments) {
   const std::vector<std::string>& given = arguments.positional();
   const std::string verb = given.empty() ? "" : given[0];
-  if (verb == "verify" && given.size() == 2) return Verify(arguments);
+  if ((verb == "verify" || verb == "recheck") && given.size() == 2) return Verify(arguments);
   if ((verb == "get" && given.size() == 3) || (verb == "heads" && given.size() == 1)) return Get(arguments);
-  return ReportUsage(kName,
-                     absl::InvalidArgumentError("'get LEDGER TRANSFER', 'heads' or 'verify FILE' is needed"));
+  return ReportUsage(kName, absl::InvalidArgumentError(
+                                "'get LEDGER TRANSFER', 'heads', 'verify FILE' or 'recheck FILE' is needed"));
 }
 
 }  // namespace

@@ -61,4 +61,11 @@ const json::object& JsonObject(const json::object& object, std::string_view name
   return value != nullptr && value->is_object() ? value->get_object() : kEmpty;
 }
 
+std::vector<LogIndex> JsonIndexes(const boost::json::object& object, std::string_view name) {
+  std::vector<LogIndex> indexes;
+  for (const boost::json::value& index : JsonArray(object, name))
+    indexes.push_back(LogIndex{index.is_int64() ? static_cast<uint64_t>(index.get_int64()) : 0});
+  return indexes;
+}
+
 }  // namespace paxledger

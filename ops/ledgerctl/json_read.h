@@ -4,10 +4,12 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "absl/status/statusor.h"
 #include "api/client.h"
 #include "base/bytes.h"
+#include "base/strong_id.h"
 
 /// Reads members of answers. What is absent or of another type reads as empty or zero: answers may grow, and
 /// the callers print what is there.
@@ -27,6 +29,7 @@ int64_t JsonInteger(const boost::json::object& object, std::string_view name);
 Uint128 JsonAmount(const boost::json::object& object, std::string_view name);
 /// Empty ones where the member is absent.
 const boost::json::array& JsonArray(const boost::json::object& object, std::string_view name);
+std::vector<LogIndex> JsonIndexes(const boost::json::object& object, std::string_view name);
 const boost::json::object& JsonObject(const boost::json::object& object, std::string_view name);
 
 }  // namespace paxledger

@@ -22,7 +22,7 @@ constexpr char kHelp[] = R"(ledgerctl: works on a PaxLedger cluster over its HTT
   ledgerctl audit watch       compares the copies in all data centres, again and again
   ledgerctl audit export      the books for hledger, ledger and beancount, or as camt.053
   ledgerctl audit reconcile   matches a bank's statement with an account's
-  ledgerctl audit proof       get|heads|verify: proofs that transfers are in the books
+  ledgerctl audit proof       get|heads|verify|recheck: proofs that transfers are in the books
   ledgerctl backup run        copies the books to a store, and goes on with it
   ledgerctl backup status     what a store has, until when, and whether anything is missing
   ledgerctl backup verify     restores a backup to a folder, audits it, and throws it away

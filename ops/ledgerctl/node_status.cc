@@ -11,6 +11,21 @@
 
 namespace paxledger {
 namespace json = boost::json;
+
+BooksId ReadBooks(const json::object& from) {
+  BooksId books{JsonText(from, "id"),
+                static_cast<uint32_t>(JsonInteger(from, "generation")),
+                {},
+                JsonTrue(from, "drill")};
+  for (const json::value& value : JsonArray(from, "restores")) {
+    if (!value.is_object()) continue;
+    const json::object& one = value.get_object();
+    books.cuts.push_back({static_cast<uint32_t>(JsonInteger(one, "generation")),
+                          ParseTime(JsonText(one, "complete_until")).value_or(0),
+                          JsonIndexes(one, "log_indexes")});
+  }
+  return books;
+}
 namespace {
 
 Totals ReadTotals(const json::object& object) {
@@ -89,8 +104,7 @@ absl::StatusOr<NodeStatus> ParseNodeStatus(std::string_view text) {
   if (!object.ok()) return object.status();
   NodeStatus status;
   status.cluster_id = JsonText(*object, "cluster_id");
-  const json::object& books = JsonObject(*object, "books");
-  status.books = {JsonText(books, "id"), static_cast<uint32_t>(JsonInteger(books, "generation"))};
+  status.books = ReadBooks(JsonObject(*object, "books"));
   status.data_centre = JsonText(*object, "data_centre");
   status.has_quorum = JsonTrue(*object, "has_quorum");
   status.clock_offset_us = JsonInteger(*object, "clock_offset_us");

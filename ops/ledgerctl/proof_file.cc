@@ -1,5 +1,6 @@
 #include "ops/ledgerctl/proof_file.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "absl/strings/escaping.h"
@@ -42,6 +43,13 @@ audit::TreeHead ReadHead(const json::object& from) {
   head.log_index = static_cast<uint64_t>(JsonInteger(from, "log_index"));
   head.time = JsonText(from, "time");
   head.signature = HexBytes(JsonText(from, "signature"));
+  for (const json::value& value : JsonArray(from, "restores")) {
+    if (!value.is_object()) continue;
+    const json::object& one = value.get_object();
+    head.restores.push_back(
+        {static_cast<uint32_t>(JsonInteger(one, "generation")), JsonText(one, "complete_until"),
+         static_cast<uint64_t>(JsonInteger(one, "log_index")), HexBytes(JsonText(one, "signature"))});
+  }
   return head;
 }
 
@@ -79,7 +87,12 @@ absl::Status CheckSignature(const audit::TreeHead& head, const std::vector<audit
   }
   const std::string text = audit::SignedText(head);
   for (const audit::PublicKey& key : keys) {
-    if (key.Verifies(text, head.signature)) return absl::OkStatus();
+    const auto is_signed = [&](const audit::RestoreRecord& restore) {
+      return key.Verifies(audit::SignedText(head, restore), restore.signature);
+    };
+    if (key.Verifies(text, head.signature) &&
+        std::all_of(head.restores.begin(), head.restores.end(), is_signed))
+      return absl::OkStatus();
   }
   return absl::InvalidArgumentError(
       absl::StrCat("the signature of the head of ", head.data_centre, " does not fit the key"));
@@ -122,9 +135,32 @@ absl::StatusOr<Proven> CheckProofFile(const json::object& file,
   if (older.empty()) return proven;
   proven.older = ReadHead(JsonObject(older, "head"));
   checked = CheckSignature(*proven.older, trusted, JsonText(older, "public_key"));
-  if (checked.ok()) checked = audit::CheckConsistency(*proven.older, proven.proof.head, ReadPath(older));
   if (!checked.ok()) return checked;
-  return proven;
+  checked = audit::CheckConsistency(*proven.older, proven.proof.head, ReadPath(older));
+  if (checked.ok()) return proven;
+  const std::vector<audit::RestoreRecord> cuts = audit::CutsBetween(*proven.older, proven.proof.head);
+  if (cuts.empty()) return checked;
+  return absl::InvalidArgumentError(
+      absl::StrCat("the transfer is in the books, but the older head ", BehindText(cuts.front())));
+}
+
+absl::StatusOr<audit::TreeHead> CheckHead(const KeptHead& kept,
+                                          const std::vector<audit::PublicKey>& trusted) {
+  audit::TreeHead head = ReadHead(kept.head);
+  if (absl::Status checked = CheckSignature(head, trusted, kept.public_key); !checked.ok()) return checked;
+  return head;
+}
+
+std::optional<audit::RestoreRecord> CutOf(const audit::TransferProof& proof, const audit::TreeHead& now) {
+  for (const audit::RestoreRecord& cut : audit::CutsBetween(proof.head, now)) {
+    if (ParseTime(cut.complete_until).value_or(INT64_MAX) < proof.transfer.committed_at_us) return cut;
+  }
+  return std::nullopt;
+}
+
+std::string BehindText(const audit::RestoreRecord& cut) {
+  return absl::StrCat("lay behind the cut of generation ", cut.generation,
+                      ": the books were restored from a backup, complete until ", cut.complete_until);
 }
 
 }  // namespace paxledger

@@ -35,4 +35,12 @@ struct Proven {
 [[nodiscard]] absl::StatusOr<Proven> CheckProofFile(const boost::json::object& file,
                                                     const std::vector<audit::PublicKey>& trusted);
 
+/// Errors: kInvalidArgument  it is not signed by one of `trusted`, as above
+[[nodiscard]] absl::StatusOr<audit::TreeHead> CheckHead(const KeptHead& kept,
+                                                        const std::vector<audit::PublicKey>& trusted);
+/// The restore that says why a transfer that was proven once is not in the books of `now`; nullopt: none does.
+std::optional<audit::RestoreRecord> CutOf(const audit::TransferProof& proof, const audit::TreeHead& now);
+/// "lay behind the cut of ...", for people.
+std::string BehindText(const audit::RestoreRecord& cut);
+
 }  // namespace paxledger

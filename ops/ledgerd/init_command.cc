@@ -82,6 +82,7 @@ absl::StatusOr<InitOptions> ReadOptions(const std::vector<std::string>& words) {
                                                      {"identity", "FILE", "", ""},
                                                      {"at", "TIME", "", ""},
                                                      {"cluster", "ID", "", ""},
+                                                     {"drill", "", "", ""},
                                                      {"out", "FILE", "genesis.json", ""}},
                                                     words);
   if (!line.ok()) return line.status();
@@ -104,8 +105,10 @@ absl::StatusOr<InitOptions> ReadOptions(const std::vector<std::string>& words) {
   if (main_ledger != "together" && main_ledger != "spread")
     return absl::InvalidArgumentError("--main-ledger must be together or spread");
   const bool restores = line->Given("restore");
-  if (restores != line->Given("identity") || (!restores && (line->Given("at") || line->Given("cluster"))))
-    return absl::InvalidArgumentError("--restore goes with --identity, and --at and --cluster with both");
+  if (restores != line->Given("identity") ||
+      (!restores && (line->Given("at") || line->Given("cluster") || line->Given("drill"))))
+    return absl::InvalidArgumentError(
+        "--restore goes with --identity, and --at, --cluster and --drill with both");
   if (restores && (line->Given("shards") || line->Given("main-ledger")))
     return absl::InvalidArgumentError("--shards and --main-ledger are those of the books that are restored");
   return InitOptions{*std::move(members),
@@ -113,7 +116,8 @@ absl::StatusOr<InitOptions> ReadOptions(const std::vector<std::string>& words) {
                      *mode,
                      main_ledger == "together",
                      line->Get("out"),
-                     {line->Get("restore"), line->Get("identity"), line->Get("at"), line->Get("cluster")}};
+                     {line->Get("restore"), line->Get("identity"), line->Get("at"), line->Get("cluster"),
+                      line->Given("drill")}};
 }
 
 // Fails where there is a file `path`.

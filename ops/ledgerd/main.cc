@@ -60,11 +60,11 @@ constexpr char kRejoinHelp[] = R"(
 )";
 
 constexpr char kRestoreHelp[] = R"(
-  ledgerd init --restore URL --identity KEY [--at TIME] [--cluster ID]
+  ledgerd init --restore URL --identity KEY [--at TIME] [--cluster ID] [--drill]
                --data-centres dc1,dc2,dc3 --peers dc1=host:port,dc2=host:port,dc3=host:port [--out genesis.json]
       Describes a new cluster that goes on with the books of a backup (ledgerctl backup run): as they were at TIME, or with all that is
       there. KEY is the file with the private key of the backup. The new cluster has an id of its own, so that it cannot be mistaken for the
-      old one, and its backup goes to a place of its own.
+      old one, and its backup goes to a place of its own. With --drill it is one to look at: it refuses all writes, signs nothing and is not backed up.
 
   ledgerd restore --config FILE --from URL --identity KEY
       Fills the data directory of a node of that cluster, which must be empty. Every node needs it before `ledgerd run`. It can be

@@ -141,10 +141,11 @@ ApiServerOptions ApiOptionsOf(const NodeSetup& setup) {
   options.key_path = setup.config.https.private_key_path;
   options.data_centre = setup.self.data_centre;
   options.cluster_id = setup.genesis.books().id;
-  options.era = EraOf(setup.genesis.cluster_id, setup.genesis.books().id);
-  if (setup.genesis.restored.has_value())
-    options.era_before = EraOf(setup.genesis.restored->from_cluster, setup.genesis.books().id);
-  options.begun_at = BegunAt(setup.genesis);
+  if (const std::optional<RestoredBooks>& restored = setup.genesis.restored; restored.has_value()) {
+    const BooksId& books = restored->books;
+    options.origin = {EraOf(setup.genesis.cluster_id, books.id), EraOf(restored->from_cluster, books.id),
+                      books.cuts, books.drill};
+  }
   options.threads = setup.config.api_threads;
   for (const ApiKeyConfig& key : setup.config.api_keys) {
     options.keys.push_back(ApiKey{key.name, key.sha256, key.scopes});
@@ -293,7 +294,8 @@ std::optional<Failure> NodeProcess::Parts::TakePorts() {
       executor_, [this] { return node_->replica().ClockOffsetMicros(); }, metrics_);
   ApiServerOptions api_options = ApiOptionsOf(setup_);
   ShareDescriptors(&api_options);
-  if (!setup_.config.signing_key_path.empty()) {
+  // What a drill signed would pass for the word of the real books.
+  if (!setup_.config.signing_key_path.empty() && !setup_.genesis.books().drill) {
     absl::StatusOr<audit::SigningKey> key = audit::SigningKey::Read(setup_.config.signing_key_path);
     if (!key.ok()) return FailureOf(key.status(), NodeExit::kConfiguration);
     api_options.signing_key = std::make_shared<const audit::SigningKey>(*std::move(key));

@@ -46,7 +46,9 @@ absl::StatusOr<BooksFound> FindBooks(const RestoreWish& wish) {
       generation = std::max(generation, books->books.generation);
   }
   BooksFound found;
-  found.books = {{archive->books.id, generation + 1}, *cluster, {}};
+  found.books = {{archive->books.id, generation + 1, archive->books.cuts, wish.drill}, *cluster, {}};
+  BooksCut& here = found.books.books.cuts.emplace_back(BooksCut{generation + 1, cut->at_us, {}});
+  for (const backup::Mark& mark : cut->shards) here.last.push_back(mark.index);
   for (const backup::Mark& mark : cut->shards) found.books.shards.push_back({mark.index, mark.chain});
   found.main_together = archive->main_ledger != "spread";
   found.at_us = cut->at_us;

@@ -12,6 +12,7 @@ struct RestoreWish {
   std::string identity;  // file with the private key
   std::string at;        // a moment; empty: as much as there is
   std::string cluster;   // whose books, where the store has several
+  bool drill = false;
 };
 
 struct BooksFound {

@@ -198,6 +198,8 @@ TEST(Genesis, OfARestoredClusterNamesItsBooks) {
   RestoredBooks restored{{std::string(32, 'b'), 2}, std::string(32, 'c'), {}};
   for (uint32_t shard = 0; shard < genesis.shards; ++shard)
     restored.shards.push_back({LogIndex{shard}, shard == 0 ? Digest{} : Sha256(std::to_string(shard))});
+  restored.books.cuts = {{2, 1'000'000, std::vector<LogIndex>(genesis.shards, LogIndex{3})}};
+  restored.books.drill = true;
   genesis.restored = restored;
   EXPECT_EQ(*ParseGenesis(FormatGenesis(genesis), "g"), genesis);
   const Digest digest = GenesisDigest(genesis);
