@@ -25,12 +25,13 @@ constexpr uint32_t kConnectionsMost = 1 << 20;
 /// Collects the first thing that is wrong, so that the reader below stays a list of keys.
 class Findings {
  public:
-  Findings(std::string source, std::filesystem::path folder)
-      : source_(std::move(source)), folder_(std::move(folder)) {}
+  Findings(std::string source, std::string_view json, std::filesystem::path folder)
+      : source_(std::move(source)), json_(json), folder_(std::move(folder)) {}
 
   void Wrong(std::string_view key, std::string_view why) {
     if (!status_.ok()) return;
-    status_ = absl::InvalidArgumentError(absl::StrCat(source_, ": ", ToAbsl(key), ": ", ToAbsl(why)));
+    status_ = absl::InvalidArgumentError(
+        absl::StrCat(source_, ": ", ToAbsl(key), ": ", ToAbsl(why), LineOfKey(json_, key)));
   }
   std::string Text(std::string_view key, const std::string& value) {
     if (value.empty()) Wrong(key, "must be there");
@@ -54,6 +55,7 @@ class Findings {
 
  private:
   std::string source_;
+  std::string_view json_;
   std::filesystem::path folder_;
   absl::Status status_;
 };
@@ -166,13 +168,39 @@ absl::StatusOr<std::pair<std::string, uint16_t>> ParseHostPort(std::string_view 
   return std::pair(std::string(host), static_cast<uint16_t>(port));
 }
 
+std::string KeysThatNeedARestart(const NodeConfig& started, const NodeConfig& now) {
+  std::string keys;
+  const auto note = [&](const char* key, const auto& before, const auto& after) {
+    if (before != after) absl::StrAppend(&keys, keys.empty() ? "" : " ", key);
+  };
+  const auto of = [](const DoorConfig& door) {
+    return std::tie(door.host, door.port, door.certificate_path, door.private_key_path);
+  };
+  note("genesis", started.genesis_path, now.genesis_path);
+  note("node", started.node, now.node);
+  note("data_centre", started.data_centre, now.data_centre);
+  note("data_dir", started.data_dir, now.data_dir);
+  note("https", of(started.https), of(now.https));
+  note("peers", of(started.peers), of(now.peers));
+  note("peers.ca", started.peer_ca_path, now.peer_ca_path);
+  note("signing_key", started.signing_key_path, now.signing_key_path);
+  note("memory_mib", started.memory_bytes, now.memory_bytes);
+  note("memory_budget_mib", started.memory_budget_bytes, now.memory_budget_bytes);
+  note("memory_dir", started.memory_dir, now.memory_dir);
+  note("min_free_mib", started.min_free_bytes, now.min_free_bytes);
+  note("api_threads", started.api_threads, now.api_threads);
+  return keys;
+}
+
 absl::StatusOr<NodeSetup> LoadNodeSetup(const std::string& path) {
   absl::StatusOr<std::string> json = ReadTextFile(path);
   if (!json.ok()) return json.status();
   cluster::NodeDocument document;
-  if (absl::Status parsed = ParseJsonDocument(*json, path, document); !parsed.ok()) return parsed;
+  if (absl::Status parsed = ParseJsonDocument(*json, path, document); !parsed.ok())
+    return absl::InvalidArgumentError(
+        absl::StrCat(parsed.message(), "; `ledgerd --help-config` says what the file can hold"));
 
-  Findings findings(path, std::filesystem::path(path).parent_path());
+  Findings findings(path, *json, std::filesystem::path(path).parent_path());
   NodeSetup setup;
   setup.config_path = path;
   setup.config = ReadConfig(document, findings);

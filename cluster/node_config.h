@@ -70,4 +70,7 @@ absl::StatusOr<NodeSetup> LoadNodeSetup(const std::string& path);
 /// Errors: kInvalidArgument
 absl::StatusOr<std::pair<std::string, uint16_t>> ParseHostPort(std::string_view address);
 
+/// The keys in which `now` differs from what a node was started with, and which it cannot take over, with blanks between.
+std::string KeysThatNeedARestart(const NodeConfig& started, const NodeConfig& now);
+
 }  // namespace paxledger

@@ -34,8 +34,9 @@ HttpResponse Refuse(Access access, const RouteSpec& route, std::string_view path
                        absl::StrCat("Bearer error=\"insufficient_scope\", scope=\"", ToAbsl(scope), "\""));
     return response;
   }
-  HttpResponse response =
-      ProblemAt(ApiCode::kUnauthenticated, path, "send a valid API key as Authorization: Bearer");
+  HttpResponse response = ProblemAt(ApiCode::kUnauthenticated, path,
+                                    "send a valid API key as Authorization: Bearer; if this one worked "
+                                    "before, it was revoked: ask the operator for a new one");
   response.AddHeader("WWW-Authenticate", "Bearer realm=\"paxledger\"");
   return response;
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ssl/context.hpp>
 #include <cstddef>
@@ -16,7 +17,7 @@ namespace paxledger {
 class DoorRefusals {
  public:
   /// `places`: of clients who are served. Of the others `told_max` at a time are answered, and the rest closed at once.
-  DoorRefusals(boost::asio::ssl::context& tls, size_t places, size_t told_max)
+  DoorRefusals(boost::asio::ssl::context& tls, const std::atomic<size_t>& places, size_t told_max)
       : tls_(tls), places_(places), told_max_(told_max) {}
 
   /// `date` and `request_id` are for the answer's head.
@@ -28,7 +29,7 @@ class DoorRefusals {
   class Client;
 
   boost::asio::ssl::context& tls_;
-  const size_t places_;
+  const std::atomic<size_t>& places_;
   const size_t told_max_;
   std::vector<std::weak_ptr<Client>> told_;  // each lives as long as an operation of it is under way
 };

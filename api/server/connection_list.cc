@@ -58,7 +58,8 @@ void ConnectionList::Settle(Entry& entry, int64_t now_us) {
 }
 
 void ConnectionList::MakeRoom(size_t looked_at, int64_t now_us) {
-  const size_t most = room_.max - SparePlaces(room_.max);
+  const size_t max = room_.max;
+  const size_t most = max - SparePlaces(max);
   const size_t open = room_.open;
   const size_t leaving = room_.leaving;
   if (open <= most + leaving) return;

@@ -13,7 +13,7 @@ class HttpConnection;
 /// Threads: any.
 struct DoorRoom {
   explicit DoorRoom(size_t most) : max(most) {}
-  const size_t max;
+  std::atomic<size_t> max;
   std::atomic<size_t> open{0};
   std::atomic<size_t> leaving{0};  // of these, asked to leave a moment ago
 };

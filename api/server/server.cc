@@ -285,6 +285,11 @@ class ApiServer::State {
 
   absl::Status ReplaceKeys(const std::vector<ApiKey>& keys) { return authenticator_.Replace(keys); }
 
+  void LimitConnections(size_t connections_max) {
+    room_.max = connections_max;
+    metrics_.gauge("paxledger_http_connections_max").Set(static_cast<int64_t>(connections_max));
+  }
+
   absl::Status RenewCertificate() {
     auto fresh = std::make_shared<asio::ssl::context>(asio::ssl::context::tls_server);
     if (absl::Status read = ReadCertificate(options_, fresh.get()); !read.ok()) return read;
@@ -455,6 +460,7 @@ uint16_t ApiServer::port() const { return state_->port(); }
 void ApiServer::Start() { state_->Start(); }
 absl::Status ApiServer::ReplaceKeys(const std::vector<ApiKey>& keys) { return state_->ReplaceKeys(keys); }
 absl::Status ApiServer::RenewCertificate() { return state_->RenewCertificate(); }
+void ApiServer::LimitConnections(size_t connections_max) { state_->LimitConnections(connections_max); }
 absl::Status ApiServer::Drain(absl::Duration timeout) { return state_->Drain(timeout); }
 void ApiServer::Stop() { state_->Stop(); }
 

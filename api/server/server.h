@@ -73,6 +73,8 @@ class ApiServer {
   /// Reads the certificate and its key again, for all connections from now on. After Listen; any thread.
   /// Errors: kInvalidArgument  they cannot be used; then all stays as it is
   [[nodiscard]] absl::Status RenewCertificate();
+  /// From now on there is room for so many clients; where more are there, idle ones are asked to leave. Any thread.
+  void LimitConnections(size_t connections_max);
   /// Accepts nobody new, says "not ready", closes idle connections and waits until the requests in flight are
   /// answered.
   /// Errors: kDeadlineExceeded  some were still open after `timeout`; `Stop` cuts them off

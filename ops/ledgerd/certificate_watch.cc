@@ -63,7 +63,7 @@ void CertificateWatch::Run(const std::stop_token& stop) {
 void CertificateWatch::Look(int64_t now_s) {
   bool all_read = true;
   for (Watched& watched : watched_) {
-    const absl::Status followed = Follow(watched);
+    const absl::Status followed = Follow(watched, now_s);
     all_read = all_read && followed.ok();
     WarnOfExpiry(watched, now_s);
     const std::string wrong(followed.message());
@@ -76,7 +76,7 @@ void CertificateWatch::Look(int64_t now_s) {
   unread_.Set(all_read ? 0 : 1);
 }
 
-absl::Status CertificateWatch::Follow(Watched& watched) {
+absl::Status CertificateWatch::Follow(Watched& watched, int64_t now_s) {
   std::string text;
   for (const std::string& path : watched.certificate.files) {
     const absl::StatusOr<std::string> file = ReadTextFile(path);
@@ -84,11 +84,15 @@ absl::Status CertificateWatch::Follow(Watched& watched) {
     absl::StrAppend(&text, *file, "\n");
   }
   if (text == watched.seen) return absl::OkStatus();
+  const int64_t expires_s = ExpiryOf(text);
+  if (!watched.seen.empty() && expires_s != 0 && expires_s <= now_s)
+    return absl::InvalidArgumentError(
+        absl::StrCat(watched.certificate.files.front(), " has expired: write a valid one to this file"));
   // At the first look too: a start may have taken minutes since the files were read.
   if (absl::Status renewed = watched.certificate.renew(); !renewed.ok()) return renewed;
   if (!watched.seen.empty())
     Log(LogLevel::kInfo, "ledgerd", "the certificate was renewed").With("door", watched.certificate.door);
-  watched.expires->Set(ExpiryOf(text));
+  watched.expires->Set(expires_s);
   watched.seen = std::move(text);
   return absl::OkStatus();
 }

@@ -42,7 +42,7 @@ class CertificateWatch {
     int64_t warned_s = 0;
   };
   void Run(const std::stop_token& stop);
-  absl::Status Follow(Watched& watched);
+  absl::Status Follow(Watched& watched, int64_t now_s);
   static void WarnOfExpiry(Watched& watched, int64_t now_s);
 
   std::vector<Watched> watched_;

@@ -76,6 +76,7 @@ absl::Status KeyWatch::Follow() {
   keys.reserve(setup->config.api_keys.size());
   for (const ApiKeyConfig& key : setup->config.api_keys) keys.push_back({key.name, key.sha256, key.scopes});
   if (absl::Status replaced = replace_(keys); !replaced.ok()) return replaced;
+  if (on_change_ != nullptr) on_change_(setup->config);
   NoteChange(std::move(keys));
   // Where it was written again meanwhile, the next look finds another text.
   seen_ = *std::move(text);

@@ -11,11 +11,12 @@
 #include "absl/status/status.h"
 #include "api/admission/auth.h"
 #include "base/metrics.h"
+#include "cluster/node_config.h"
 
 namespace paxledger {
 
 /// Follows `api_keys` in a node's configuration file while the node runs, so that a key that is taken out is refused a second later.
-/// Nothing else of the file is taken over before a restart. A file that cannot be read, is wrong or half written changes nothing: the keys
+/// Other settings go to `set_on_change`. A file that cannot be read, is wrong or half written changes nothing: the keys
 /// that were known stay, the log says why, and `paxledger_api_keys_unread` is 1 until it is mended.
 /// Owns:    its thread, from `Start` on. Borrows the metrics.
 class KeyWatch {
@@ -24,6 +25,8 @@ class KeyWatch {
   using Replace = std::function<absl::Status(const std::vector<ApiKey>&)>;
 
   KeyWatch(std::string config_path, Replace replace, Metrics& metrics);
+  /// Told of each text of the file that is sound, on the watch's thread. Before `Start`.
+  void set_on_change(std::function<void(const NodeConfig&)> on_change) { on_change_ = std::move(on_change); }
   /// Looks each second.
   void Start();
   /// One look at the file. Not beside `Start`.
@@ -36,6 +39,7 @@ class KeyWatch {
 
   const std::string config_path_;
   const Replace replace_;
+  std::function<void(const NodeConfig&)> on_change_;
   Gauge& known_;
   Gauge& unread_;
   Counter& changes_;

@@ -43,7 +43,8 @@ constexpr char kInitHelp[] = R"(
 constexpr char kRunHelp[] = R"(
   ledgerd run --config FILE
       Runs a node until SIGTERM, SIGINT or SIGQUIT; then it finishes the requests in progress, hands over to the other nodes
-      and ends. SIGHUP, which a closed terminal sends too, makes it read log_level again.
+      and ends. SIGHUP, which a closed terminal sends too, does not end it. It takes over api_keys, log_level, connections_max and renewed
+      certificates within a second of a change.
       FILE is JSON; `ledgerd --help-config` describes its keys. The log goes to standard error.
       A node that was added to the cluster later (ledgerctl cluster add-node) asks the others for its number first.
 )";

@@ -179,6 +179,8 @@ class NodeProcess::Parts {
   std::optional<Failure> TakePorts();
   std::optional<Failure> Recover();
   void GiveUp(Failure failure);
+  /// What of the configuration can change while the node runs, besides keys and certificates.
+  void TakeOver(const NodeConfig& config);
   void WatchCertificates();
   /// Says now and then that the strand lives.
   void TellWatchdog();
@@ -314,8 +316,20 @@ std::optional<Failure> NodeProcess::Parts::TakePorts() {
   keys_ = std::make_unique<KeyWatch>(
       setup_.config_path, [this](const std::vector<ApiKey>& keys) { return api_->ReplaceKeys(keys); },
       metrics_);
+  keys_->set_on_change([this](const NodeConfig& config) { TakeOver(config); });
   keys_->Start();
   return std::nullopt;
+}
+
+void NodeProcess::Parts::TakeOver(const NodeConfig& config) {
+  SetLogLevel(config.log_level);
+  const size_t wanted = config.connections_max == 0 ? limits::kConnectionsMax : config.connections_max;
+  api_->LimitConnections(
+      DescriptorPlan::Of(descriptors_max_, wanted, setup_.genesis.members.size()).connections);
+  const std::string waiting = KeysThatNeedARestart(setup_.config, config);
+  if (!waiting.empty())
+    Log(LogLevel::kWarn, "ledgerd", "changed settings come into force only at the next start")
+        .With("keys", waiting);
 }
 
 void NodeProcess::Parts::ShareDescriptors(ApiServerOptions* options) {

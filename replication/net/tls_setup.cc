@@ -38,7 +38,8 @@ absl::Status CheckOwnCertificate(SSL_CTX* context, const TlsFiles& files, std::s
   if (X509_verify_cert(check.get()) != 1) {
     return Bad("certificate", files.certificate,
                absl::StrCat("not valid under ", files.ca, ": ",
-                            X509_verify_cert_error_string(X509_STORE_CTX_get_error(check.get()))));
+                            X509_verify_cert_error_string(X509_STORE_CTX_get_error(check.get())),
+                            ": write a valid one to this file"));
   }
   if (!CertificateCarries(own, own_name)) {
     return Bad("certificate", files.certificate, absl::StrCat("is not of ", ToAbsl(own_name)));

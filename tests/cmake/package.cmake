@@ -1,2 +1,3 @@
 paxledger_process_test(integration/package_test.py)
 paxledger_process_test(integration/certificates_test.py)
+paxledger_process_test(integration/configuration_test.py)
