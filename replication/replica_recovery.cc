@@ -85,6 +85,9 @@ absl::Status Replica::State::RecoverShard(ShardReplica& shard, Forgotten forgott
       *ports.random);
   // Drawn, so that no late answer to a request of an earlier process counts for one of this (consensus.md rule 9).
   shard.barrier = std::make_unique<Barrier>(shard.id, ports.random->Next() >> 1);
+  // The owner of the last entry of a backup was a node of another cluster, whoever has its number here.
+  if (log->chosen == first.since && first.since != LogIndex{})
+    log->owner = Bug("restore.owner_kept") ? Owner{log->owner.replica, lineage.incarnation} : Owner{};
   shard.log->RestoreChosen(log->chosen, log->owner, log->digest, std::move(log->members));
   shard.NoteStored(log->chosen);
   shard.members_since = shard.log->configuration().since;

@@ -77,6 +77,7 @@ Moment Replica::State::Now(const ShardReplica& shard) const {
   moment.wall_us = ports.clock->WallMicros();
   moment.stamp_max_us = moment.wall_us + peers.clock_offset_us() + limits::kClockSkewMaxUs;
   moment.level = lineage.levels.min;
+  if (Bug("level.raised_by_clock") && moment.now_us > 5'000'000) moment.level = lineage.levels.max;
   moment.round_trip_us = std::max(commit_us, router.MajorityRoundTrip(shard.log->configuration()));
   return moment;
 }

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "absl/strings/str_cat.h"
+#include "base/planted.h"
 #include "cluster/placement.h"
 
 namespace paxledger {
@@ -46,7 +47,9 @@ absl::Status NodeCluster::ShardZero::Reload(RowsCheck* seen) {
 NodeCluster::NodeCluster(NodeContext& node)
     : node_(node),
       machine_(CreationOf(node.options()), node.shards(), *node.ports().engine,
-               node.options().begun_at.empty() ? LogIndex{} : node.options().begun_at.front()),
+               node.options().begun_at.empty() || Bug("restore.old_identity")
+                   ? LogIndex{}
+                   : node.options().begun_at.front()),
       shard_zero_(machine_),
       registrar_(RegistrarOptions{.self = node.options().self,
                                   .creation = CreationOf(node.options()),

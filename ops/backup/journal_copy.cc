@@ -5,6 +5,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "audit/fold/journal_format.h"
+#include "base/planted.h"
 
 namespace paxledger::backup {
 
@@ -77,6 +78,7 @@ Slice JournalCopy::Cut() {
       slice.head.parts.push_back({ShardId{shard}, cut_[shard], marks_[shard]});
   }
   slice.pages = std::exchange(pages_, {});
+  if (Bug("backup.slice_skipped") && cut_.front().index.value > 0) slice.pages.clear();
   slice.tree_heads = std::exchange(tree_heads_, {});
   bytes_ = 0;
   cut_ = marks_;

@@ -50,6 +50,7 @@ add_library(sim_world
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/operators.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/order_graph.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/plan.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/sim/restored_cluster.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/resumed_machine.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/runner.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/scheduler.cc

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <limits>
-#include <memory>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -18,9 +16,8 @@
 #include "ops/backup/copier.h"
 #include "ops/backup/cut.h"
 #include "ops/backup/journal_feed.h"
-#include "tests/unit/audit_books.h"
+#include "tests/sim/restored_cluster.h"
 #include "tests/unit/backup_world.h"
-#include "tests/unit/test_shard.h"
 
 namespace paxledger::sim {
 namespace {
@@ -29,8 +26,6 @@ constexpr int64_t kSecondUs = 1'000'000;
 constexpr int kCopies = 3;
 constexpr int64_t kCopyUs = 30 * kSecondUs;  // long enough for what was lost to be copied again
 constexpr uint64_t kMicrosAhead = 500'000;   // one shard may be copied so much later than another
-
-using Shards = std::vector<std::unique_ptr<TestShard>>;
 
 /// Of a replica that has the whole journal; none: it is nowhere whole.
 std::optional<std::vector<std::string>> JournalOf(SimCluster& cluster, ShardId shard) {
@@ -60,59 +55,19 @@ std::vector<int64_t> TimesOf(const std::vector<std::string>& journal) {
   return times;
 }
 
-/// Decides a try by the votes that are there: none later can come.
-Decision DecisionOf(const InDoubt& doubt, Shards& shards) {
-  Decision decision;
-  decision.kind = DecisionKind::kAborted;
-  std::vector<ShardVote> votes;
-  for (ShardId participant : doubt.participants) {
-    std::optional<Vote> vote = shards[participant.value]->machine->FindVote(doubt.vote.of);
-    if (!vote.has_value() || vote->kind == VoteKind::kSuperseded) return decision;
-    if (vote->kind == VoteKind::kFinished) return vote->finished;
-    votes.push_back({participant, *std::move(vote)});
-  }
-  return Decide(votes);
-}
-
-/// As the settler of a cluster that starts on these books.
-std::string Settle(Shards& shards) {
-  constexpr int kRoundsMax = 10'000;
-  for (int round = 0; round < kRoundsMax; ++round) {
-    std::vector<InDoubt> open;
-    for (std::unique_ptr<TestShard>& shard : shards) {
-      open = shard->machine->Overdue(std::numeric_limits<int64_t>::max());
-      if (!open.empty()) break;
-    }
-    if (open.empty()) return "";
-    const InDoubt& doubt = open.front();
-    const Decision decision = DecisionOf(doubt, shards);
-    for (ShardId participant : doubt.participants) {
-      TestShard& shard = *shards[participant.value];
-      // Who has not heard of it is told to record nothing any more, before all are told the outcome.
-      if (!shard.machine->FindVote(doubt.vote.of).has_value())
-        shard.Apply({ResolveCommand{doubt.vote.of, doubt.participants}});
-      shard.Apply({FinishCommand{doubt.vote.of, decision}});
-    }
-  }
-  return "what was in flight is never decided";
-}
-
-class Replay : public backup::JournalSink {
- public:
-  explicit Replay(Shards& shards) : shards_(shards) {}
+struct Journals : backup::JournalSink {
   absl::Status Take(const backup::CopiedEntry& entry) override {
-    TestShard& shard = *shards_[entry.shard.value];
-    shard.journal.emplace_back(entry.value);
-    shard.Replay();
+    of[entry.shard.value].emplace_back(entry.value);
+    last_us = std::max(last_us, entry.mark.clock_us);
     return absl::OkStatus();
   }
-
- private:
-  Shards& shards_;
+  std::vector<std::vector<std::string>> of;
+  int64_t last_us = SimClock::kEpochUs;
 };
 
-std::string Restore(backup::MemoryStore& store, const backup::ArchiveView& archive,
-                    const std::vector<backup::Identity>& keys, Random& random) {
+std::string Restore(const Plan& plan, const backup::FakeCluster& door, backup::MemoryStore& store,
+                    const backup::ArchiveView& archive, const std::vector<backup::Identity>& keys,
+                    Random& random) {
   const int64_t until_us = backup::RestorableUntil(archive);
   if (until_us <= 0) return "";
   const bool newest = random.Chance(1, 2);
@@ -120,24 +75,25 @@ std::string Restore(backup::MemoryStore& store, const backup::ArchiveView& archi
   const absl::StatusOr<backup::Cut> cut =
       newest ? backup::NewestCut(store, archive, keys) : backup::CutAt(store, archive, keys, at_us);
   if (!cut.ok()) return absl::StrCat("the backup has no cut: ", cut.status().message());
-  Mark(newest ? "backup.newest_restored" : "backup.moment_restored");
-  Shards shards;
-  for (uint32_t shard = 0; shard < cut->shards.size(); ++shard)
-    shards.push_back(std::make_unique<TestShard>(ShardId{shard}, static_cast<uint32_t>(cut->shards.size())));
-  Replay replay(shards);
-  const absl::Status fed = backup::FeedJournal(store, archive, keys, cut->shards, replay);
+  if (newest) Mark("backup.newest_restored");
+  if (!newest) Mark("backup.moment_restored");
+  Journals journals;
+  journals.of.resize(cut->shards.size());
+  const absl::Status fed = backup::FeedJournal(store, archive, keys, cut->shards, journals);
   if (!fed.ok()) return absl::StrCat("the backup cannot be restored: ", fed.message());
-  for (const std::unique_ptr<TestShard>& shard : shards) {
-    if (shard->machine->in_doubt() > 0) Mark("backup.in_flight_at_the_cut");
+  for (uint32_t shard = 0; shard < journals.of.size(); ++shard) {
+    const std::vector<std::string>& restored = journals.of[shard];
+    const std::vector<std::string>& whole = door.journals[shard];
+    const std::vector<int64_t> times = TimesOf(whole);
+    const auto due =
+        static_cast<size_t>(std::upper_bound(times.begin(), times.end(), cut->at_us) - times.begin());
+    const bool fits =
+        newest ? restored.size() >= due && restored.size() <= whole.size() : restored.size() == due;
+    if (!fits || !std::equal(restored.begin(), restored.end(), whole.begin()))
+      return absl::StrCat("the restored journal of shard ", shard,
+                          " is not that of its moment: ", restored.size(), " entries for ", due);
   }
-  if (std::string open = Settle(shards); !open.empty()) return absl::StrCat("in the restored books ", open);
-  AuditedBooks books(shards);
-  const audit::AuditReport report = books.Audit();
-  if (report.findings.empty() && report.in_flight.empty() && report.not_checked.empty()) return "";
-  if (report.findings.empty()) return "the audit of the restored books is not complete";
-  const audit::Finding& first = report.findings.front();
-  return absl::StrCat("the audit of the restored books found in shard ", first.shard.value, " at index ",
-                      first.index.value, ": ", first.text);
+  return CheckRestoredCluster(plan, journals.of, journals.last_us, random.Next());
 }
 
 }  // namespace
@@ -189,7 +145,7 @@ std::string CheckBackup(SimCluster& cluster, uint64_t seed) {
   const absl::StatusOr<backup::ArchiveView> archive = backup::ReadArchive(store, backup::kCluster);
   if (!archive.ok()) return absl::StrCat("the backup cannot be read: ", archive.status().message());
   if (archive->has_hole()) return "the backup misses something long after it was lost";
-  return Restore(store, *archive, {key}, random);
+  return Restore(cluster.plan(), door, store, *archive, {key}, random);
 }
 
 }  // namespace paxledger::sim

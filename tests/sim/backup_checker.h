@@ -8,7 +8,7 @@
 namespace paxledger::sim {
 
 /// Copies the journals of the cluster as they were at some moments to a store that may lose something, as a backup does; restores the last copy, or a
-/// moment in it; decides what was in flight there as the cluster would; and has the auditor look at the books. Returns what is wrong; empty: nothing.
+/// moment in it; and starts a new cluster on it (restored_cluster.h). Returns what is wrong; empty: nothing.
 std::string CheckBackup(SimCluster& cluster, uint64_t seed);
 
 }  // namespace paxledger::sim

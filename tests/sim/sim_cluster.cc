@@ -6,6 +6,7 @@
 #include "absl/strings/str_cat.h"
 #include "base/check.h"
 #include "cluster/placement.h"
+#include "replication/log_store.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger::sim {
@@ -90,7 +91,34 @@ NodeOptions SimCluster::OptionsOf(uint32_t machine) const {
   options.cached_accounts_max = plan_.cached_accounts;
   options.catch_up = plan_.catch_up;
   options.stop_note_us = kStopNoteUs;
+  options.begun_at = begun_at_;
   return options;
+}
+
+void SimCluster::BeginWith(const std::vector<std::vector<std::string>>& journals) {
+  for (uint32_t shard = 0; shard < journals.size(); ++shard) {
+    begun_at_.push_back(LogIndex{journals[shard].size()});
+    for (ReplicaId host : WantedMembers(Creation(), ShardId{shard})) {
+      EngineBatch batch;
+      LogIndex index;
+      for (const std::string& value : journals[shard]) {
+        index = Next(index);
+        LogStore::AddChosenRow(ShardId{shard}, index, value, batch);
+      }
+      LogStore::AddChosenThrough(ShardId{shard}, index, batch);
+      disk(host.value).Append(std::move(batch));
+      disk(host.value).MakeReadable(1);
+      disk(host.value).MakeDurable(1);
+    }
+  }
+}
+
+// Until an upgrade is finished each node can go back to the release before.
+void SimCluster::CheckLevel(uint32_t number) {
+  if (!plan_.upgrade || !running(number)) return;
+  level_ = std::max(level_, node(number)->registrar().directory().level);
+  if (disk(number).level() > level_)
+    on_failure(absl::StrCat("machine ", number, " wrote a level that no entry has put in force"));
 }
 
 uint32_t SimCluster::LevelForNext(uint32_t number) {
@@ -164,7 +192,10 @@ void SimCluster::Boot(uint32_t number) {
     return;
   }
   on_recovered(number);
-  process->strand.set_after_work([this, number] { on_work(number); });
+  process->strand.set_after_work([this, number] {
+    CheckLevel(number);
+    on_work(number);
+  });
 }
 
 void SimCluster::SetBack(uint32_t number, Rows (&rows)[kTableCount]) {

@@ -52,6 +52,10 @@ class SimCluster {
     SimApi& api;
   };
 
+  /// Before any boots: the cluster goes on with these journals of another one, by shard, as after `ledgerd restore`.
+  void BeginWith(const std::vector<std::vector<std::string>>& journals);
+  const Plan& plan() const { return plan_; }
+
   /// A machine with an empty disk, of a node that was given `number` after the cluster began; `heard` is what it was told then.
   void Install(uint32_t number, std::string name, std::string data_centre, Directory heard);
   /// The same, with the disk of a machine that was scrapped.
@@ -188,6 +192,7 @@ class SimCluster {
   Directory Creation() const;
   NodeOptions OptionsOf(uint32_t machine) const;
   void Bury(uint32_t machine);
+  void CheckLevel(uint32_t machine);
   void OnFailedWrite(uint32_t machine);
   void OnRejected(uint32_t machine);
   void OnGone(uint32_t machine);
@@ -204,6 +209,8 @@ class SimCluster {
   std::vector<Machine> machines_;  // [0] is unused
   std::vector<std::unique_ptr<Process>> dead_;
   uint32_t size_ = 0;
+  std::vector<LogIndex> begun_at_;  // see NodeOptions
+  uint32_t level_ = 1;              // the highest that any node has seen in force
   uint64_t wishes_ = 0;
   bool door_closed_ = false;
   std::map<std::pair<uint32_t, uint32_t>, uint64_t> lives_met_;  // by machine and peer
