@@ -32,11 +32,12 @@ void ByteWriter::U64(uint64_t v) { AppendLittle(out_, v); }
 void ByteWriter::U128(Uint128 v) { AppendLittle(out_, v); }
 
 void ByteWriter::Varint(uint64_t v) {
-  while (v >= 0x80) {
-    U8(static_cast<uint8_t>(v | 0x80));
-    v >>= 7;
-  }
-  U8(static_cast<uint8_t>(v));
+  if (v < 0x80) return U8(static_cast<uint8_t>(v));
+  char raw[10];
+  size_t size = 0;
+  for (; v >= 0x80; v >>= 7) raw[size++] = static_cast<char>(v | 0x80);
+  raw[size++] = static_cast<char>(v);
+  out_->append(raw, size);
 }
 
 void ByteWriter::Bytes(std::string_view v) {

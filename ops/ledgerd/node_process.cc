@@ -98,6 +98,7 @@ NodeOptions NodeOptionsOf(const NodeSetup& setup) {
   options.cluster_id = setup.genesis.cluster_id;
   options.books = setup.genesis.books();
   options.begun_at = BegunAt(setup.genesis);
+  options.checkpoint_commands = CommandsBetweenCheckpoints(ShareMemory(setup.config), setup.genesis.shards);
   options.data_centre = setup.self.data_centre;
   options.self = setup.self.replica;
   options.members = MemberIds(setup.genesis);

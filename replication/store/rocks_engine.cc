@@ -24,6 +24,7 @@
 #include "base/limits.h"
 #include "base/log.h"
 #include "base/system_clock.h"
+#include "replication/store/blob_sweep.h"
 #include "replication/store/compaction_room.h"
 #include "replication/store/data_directory.h"
 #include "replication/store/merges_under_way.h"
@@ -345,10 +346,12 @@ class RocksEngine::State {
   /// What looks at the disk and asks RocksDB for figures, which may have it wait for other work, is kept from the writer.
   void WatchLoop() {
     int64_t sampled_us = clock_.MonotonicMicros();
+    BlobSweep sweep(*db_, family(Table::kLog));
     while (!watch_.ClosedSoon()) {
       Look();
       if (clock_.MonotonicMicros() - sampled_us < kDiskSampleMicros) continue;
       SampleDisk();
+      sweep.Look(deletions_->of(Table::kLog).newest());
       sampled_us = clock_.MonotonicMicros();
     }
   }

@@ -81,7 +81,7 @@ rocksdb::ColumnFamilyOptions FamilyOptions(const rocksdb::BlockBasedTableOptions
 
 /// Values of the log are written once and must not be rewritten by every compaction of their small keys: long ones lie in blob
 /// files. What a sync promises is the write-ahead log's; a flush moves a value to its blob file, synced, before that log may go.
-/// Blob files are collected, since a row is written again where its index is decided anew: a blob goes only when no row names it,
+/// Blob files are collected (blob_sweep.h), since a row is written again where its index is decided anew: a blob goes only when no row names it,
 /// and the row of a chosen entry stays for ever.
 rocksdb::ColumnFamilyOptions LogFamily(const std::shared_ptr<rocksdb::Cache>& cache) {
   rocksdb::ColumnFamilyOptions family = FamilyOptions(TableOptions(cache));
@@ -89,7 +89,6 @@ rocksdb::ColumnFamilyOptions LogFamily(const std::shared_ptr<rocksdb::Cache>& ca
   family.min_blob_size = 1024;
   family.blob_file_size = 64 * kMiB;
   family.blob_compression_type = FastCompression();
-  family.enable_blob_garbage_collection = true;
   return family;
 }
 

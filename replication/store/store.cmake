@@ -6,6 +6,7 @@ target_link_libraries(replication_models PUBLIC base_core)
 
 # The engine on disk.
 add_library(replication_store
+  ${CMAKE_CURRENT_SOURCE_DIR}/store/blob_sweep.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/store/compaction_room.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/store/data_directory.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/store/disk_room.cc

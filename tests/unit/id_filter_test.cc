@@ -21,7 +21,7 @@ TEST(IdFilterTest, NeverForgetsAnIdAndSeldomClaimsOne) {
   for (size_t i = 0; i < kKeys; ++i) ASSERT_TRUE(filter.MayContain(Key(i))) << i;
   size_t claimed = 0;
   for (size_t i = kKeys; i < 2 * kKeys; ++i) claimed += filter.MayContain(Key(i)) ? 1 : 0;
-  EXPECT_LT(claimed, kKeys / 20);
+  EXPECT_LT(claimed, kKeys / 500);
 }
 
 TEST(IdFilterTest, PastItsBudgetItForgetsNothingAndClaimsMore) {

@@ -16,6 +16,7 @@ namespace {
 constexpr uint8_t kAccountElement = 1;
 constexpr size_t kBytesBesides = 96;   // what the allocator, the table and the ring take for an account
 constexpr size_t kKeptAlways = 1'000;  // accounts of a shard, whatever the others have
+constexpr size_t kAhead = 3;           // accounts of a list that are on their way from memory
 // The ledger of clearing accounts is the empty one, which no client can name.
 constexpr std::string_view kClearingPrefix{"\0clearing:", 10};
 
@@ -30,6 +31,12 @@ void WriteElement(std::string_view key, const Account& account, std::string* ele
   out.U8(kAccountElement);
   out.Bytes(key);
   WriteAccount(out, account);
+}
+
+void PrefetchAccount(const CachedAccount* account) {
+  constexpr size_t kLineBytes = 64;
+  for (size_t at = 0; at < sizeof(CachedAccount); at += kLineBytes)
+    __builtin_prefetch(reinterpret_cast<const char*>(account) + at);
 }
 
 }  // namespace
@@ -51,6 +58,13 @@ AccountCache::~AccountCache() {
 CachedAccount* AccountCache::FindCached(std::string_view key) const {
   auto found = accounts_.find(ToAbsl(key));
   return found == accounts_.end() ? nullptr : found->second.get();
+}
+
+void AccountCache::Prefetch(std::span<const std::string> keys) const {
+  for (const std::string& key : keys) accounts_.prefetch(absl::string_view(key));
+  for (const std::string& key : keys) {
+    if (const CachedAccount* account = FindCached(key)) PrefetchAccount(account);
+  }
 }
 
 CachedAccount* AccountCache::Find(std::string_view key) {
@@ -144,7 +158,10 @@ absl::Status AccountCache::AddRow(std::string_view key, std::string_view value, 
 }
 
 void AccountCache::EndEntry() {
-  for (const Touched& t : touched_) {
+  for (size_t i = 0; i < touched_.size(); ++i) {
+    if (i + 2 * kAhead < touched_.size()) PrefetchAccount(touched_[i + 2 * kAhead].account);
+    if (i + kAhead < touched_.size()) __builtin_prefetch(touched_[i + kAhead].account->key.data());
+    const Touched& t = touched_[i];
     CachedAccount& account = *t.account;
     account.touched = false;
     if (account.in_digest) digest_.Remove(account.element);
@@ -206,6 +223,8 @@ void AccountCache::BeginRows(EngineBatch* rows) {
 bool AccountCache::AddRows(size_t count) {
   if (rows_ == nullptr) return true;
   for (; rows_made_ < writing_.size() && count > 0; ++rows_made_) {
+    if (rows_made_ + 2 * kAhead < writing_.size()) PrefetchAccount(writing_[rows_made_ + 2 * kAhead]);
+    if (rows_made_ + kAhead < writing_.size()) __builtin_prefetch(writing_[rows_made_ + kAhead]->key.data());
     if (!writing_[rows_made_]->row_due) continue;
     AddRowOf(*writing_[rows_made_]);
     --count;

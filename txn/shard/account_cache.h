@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -71,6 +72,8 @@ class AccountCache {
   absl::StatusOr<CachedAccount*> Load(std::string_view key);
   /// nullptr: not in memory.
   CachedAccount* FindCached(std::string_view key) const;
+  /// These will be asked for soon: has the processor fetch those that are in memory, side by side.
+  void Prefetch(std::span<const std::string> keys) const;
   /// Opens an account that is not there, as part of the entry being applied.
   CachedAccount& Create(std::string_view key, Account account);
   /// The clearing account towards `counterpart` (transactions.md rule 16), opened at `at` where it is

@@ -66,6 +66,24 @@ void Applier::Apply(const CommandView& command, LogIndex index, LogTime at) {
   }
 }
 
+void Applier::Prefetch(std::span<const CommandView> commands) {
+  accounts_ahead_.resize(std::max(accounts_ahead_.size(), 2 * commands.size()));
+  size_t accounts = 0;
+  for (const CommandView& command : commands) {
+    if (command.kind != CommandKind::kExecute) continue;
+    key_.clear();
+    AppendLedgerKey(&key_, command.ledger, command.id);
+    state_.ids.Prefetch(key_);
+    const TransferView& transfer = command.body.transfers.front();
+    for (std::string_view account : {transfer.debit_account, transfer.credit_account}) {
+      std::string& key = accounts_ahead_[accounts++];
+      key.clear();
+      AppendLedgerKey(&key, command.ledger, account);
+    }
+  }
+  state_.accounts.Prefetch({accounts_ahead_.data(), accounts});
+}
+
 void Applier::OpenAccount(const CommandView& command) {
   if (ShardOfAccount(command.ledger, command.id, state_.shards) != state_.shard) return;
   key_.clear();
@@ -206,8 +224,7 @@ void Applier::BeginAttempt(const CommandView& command) {
   opened.key = key_;
   opened.digest = command.digest;
   opened.attempt = command.attempt;
-  opened.participants =
-      command.kind == CommandKind::kExecute ? std::vector<ShardId>{state_.shard} : command.participants;
+  if (command.kind != CommandKind::kExecute) opened.participants = command.participants;
   // Only a Prepare says until when its sender will care for it; others may be settled by anybody after the
   // grace.
   opened.deadline_us = command.kind == CommandKind::kPrepare ? command.deadline_us : at_.value;
@@ -285,6 +302,8 @@ void Applier::CastVote(const CommandView& command, OpenTry opened) {
 }
 
 void Applier::Open(OpenTry opened) {
+  if (opened.participants.empty())
+    opened.participants = {state_.shard};  // of an Execute, which seldom stays open
   const OpenTry& recorded = state_.tries.Add(std::move(opened));
   observer_.OnVote(state_.shard, recorded.AsVote());
 }

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,6 +26,9 @@ class Applier {
   /// (an account of another one, participants that are not the body's) counts as nothing, on all replicas
   /// alike.
   void Apply(const CommandView& command, LogIndex index, LogTime at);
+
+  /// These are applied next. Changes nothing: their ids and accounts lie all over the memory, and are waited for once instead of one by one.
+  void Prefetch(std::span<const CommandView> commands);
 
   /// See ShardMachine::TryOut.
   std::optional<Vote> TryOut(const CommandView& prepare);
@@ -72,6 +76,7 @@ class Applier {
   LogIndex index_;
   LogTime at_;
   std::string key_;  // of the command being applied
+  std::vector<std::string> accounts_ahead_;
   BodyJudge judge_;
 };
 

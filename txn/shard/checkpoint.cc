@@ -119,8 +119,14 @@ absl::StatusOr<CheckpointMark> Checkpoints::In(ShardId shard, EngineSnapshot& ro
 void Checkpoints::AfterEntry(uint32_t commands) {
   // An empty entry counts too: what matters is how much would have to be replayed.
   commands_ += std::max(commands, 1u);
+  ++entries_;
   if (running_) MakeRows();
-  if (!running_ && commands_ >= commands_between_) Begin();
+  if (!running_ && IsDue()) Begin();
+}
+
+bool Checkpoints::IsDue() const {
+  constexpr uint32_t kEntriesBetween = 16'384;  // each is a read of the disk at the next start
+  return !over_ && (commands_ >= commands_between_ || entries_ >= kEntriesBetween);
 }
 
 void Checkpoints::Request(absl::AnyInvocable<void()> done) {
@@ -136,7 +142,6 @@ void Checkpoints::Request(absl::AnyInvocable<void()> done) {
 
 void Checkpoints::Release(absl::AnyInvocable<void()> done) {
   over_ = true;
-  commands_between_ = UINT32_MAX;  // nothing is applied from now on
   if (running_) {
     released_ = std::move(done);
   } else {
@@ -152,7 +157,7 @@ void Checkpoints::Confirm(absl::AnyInvocable<void()> done) {
 void Checkpoints::Begin() {
   Check(!running_, "one checkpoint at a time");
   running_ = true;
-  commands_ = 0;
+  commands_ = entries_ = 0;
   base_ = state_.applied;
   batch_ = EngineBatch();
   state_.accounts.BeginRows(&batch_);
@@ -169,9 +174,13 @@ void Checkpoints::Begin() {
   if (ids == nullptr && rows.empty()) return OnIngested();
   // In the order of their kinds, so of their keys.
   auto make = [ids = std::move(ids), rows = std::move(rows)]() -> absl::StatusOr<PackedPieces> {
-    PackedPieces pieces(1);
+    constexpr size_t kLengthsBytes = 8;
+    PackedPieces pieces(2);
     if (ids != nullptr) ids(&pieces.front());
-    for (const EngineRow& row : rows) AppendPackedRow(&pieces.front(), row.key, row.value);
+    size_t bytes = 0;
+    for (const EngineRow& row : rows) bytes += row.key.size() + row.value.size() + kLengthsBytes;
+    pieces.back().reserve(bytes);
+    for (const EngineRow& row : rows) AppendPackedRow(&pieces.back(), row.key, row.value);
     return pieces;
   };
   if (Bug("txn.checkpoint_before_rows")) OnIngested();
@@ -215,7 +224,7 @@ void Checkpoints::OnWritten() {
     std::move(waiting_.begin(), waiting_.end(), std::back_inserter(done));
     waiting_.clear();
     Confirm(std::exchange(released_, nullptr));
-  } else if (!waiting_.empty() || commands_ >= commands_between_) {
+  } else if (!waiting_.empty() || IsDue()) {
     Begin();
   }
   for (absl::AnyInvocable<void()>& callback : done) callback();

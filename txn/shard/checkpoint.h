@@ -55,6 +55,7 @@ class Checkpoints {
 
  private:
   void Confirm(absl::AnyInvocable<void()> done);
+  bool IsDue() const;
   void Begin();
   /// Some rows of the batch; true: the last.
   bool MakeRows();
@@ -67,6 +68,7 @@ class Checkpoints {
   Engine& engine_;
   uint32_t commands_between_;
   uint32_t commands_ = 0;  // applied since the last checkpoint began
+  uint32_t entries_ = 0;   // likewise
   bool running_ = false;
   bool over_ = false;  // released: no other begins
   LogIndex base_;      // of the running checkpoint

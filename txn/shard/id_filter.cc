@@ -7,18 +7,15 @@
 
 namespace paxledger {
 
-/// The bits of a key: one block, and six of its 512 bits.
+/// The bits of a key: one block, and a bit in each of its words.
 struct IdFilter::Probe {
   explicit Probe(std::string_view key) : hash(Checksum64(key)) {}
 
-  size_t Block(const Layer& layer) const {
-    // The high half picks the block, the low half the bits.
-    return static_cast<size_t>(((hash >> 32) * (layer.size / kBlockWords)) >> 32) * kBlockWords;
+  uint64_t* Block(const Layer& layer) const {
+    return layer.first + (((hash >> 32) * (layer.size / kBlockWords)) >> 32) * kBlockWords;
   }
-  template <class Visit>
-  void Bits(Visit visit) const {
-    uint64_t bits = hash * 0x9e3779b97f4a7c15U;
-    for (int i = 0; i < 6; ++i, bits >>= 9) visit((bits >> 6) & 7, uint64_t{1} << (bits & 63));
+  uint64_t Bit(size_t word) const {
+    return uint64_t{1} << ((hash * 0x9e3779b97f4a7c15U) >> (58 - 6 * word) & 63);
   }
 
   uint64_t hash;
@@ -32,10 +29,13 @@ void IdFilter::AddLayer() {
   // The first is small, and there is always one.
   if (memory_ != nullptr && !layers_.empty() && !memory_->filters.HasRoom(bytes)) return;
   // Of pages that the kernel clears when they are touched: to clear a large layer at once would hold up the strand.
-  std::unique_ptr<uint64_t[], Free> words(static_cast<uint64_t*>(std::calloc(size, sizeof(uint64_t))));
+  std::unique_ptr<uint64_t[], Free> words(
+      static_cast<uint64_t*>(std::calloc(size + kBlockWords, sizeof(uint64_t))));
   Check(words != nullptr, "there is memory for a filter of ids");
   if (memory_ != nullptr) memory_->filters.Take(bytes);
-  layers_.push_back({std::move(words), size, keys, keys});
+  uint64_t* first =
+      words.get() + (kBlockWords - reinterpret_cast<uintptr_t>(words.get()) / sizeof(uint64_t) % kBlockWords);
+  layers_.push_back({std::move(words), size, keys, keys, first});
 }
 
 void IdFilter::GiveBack() {
@@ -52,19 +52,29 @@ size_t IdFilter::bytes() const {
 void IdFilter::Add(std::string_view key) {
   if (layers_.empty() || layers_.back().room == 0) AddLayer();
   Layer& layer = layers_.back();
+  if (layer.room == layer.keys || key < layer.least) layer.least = key;
+  if (key > layer.greatest) layer.greatest = key;
   if (layer.room > 0) --layer.room;
   const Probe probe(key);
-  const size_t block = probe.Block(layer);
-  probe.Bits([&](size_t word, uint64_t bit) { layer.words[block + word] |= bit; });
+  uint64_t* block = probe.Block(layer);
+  for (size_t word = 0; word < kBlockWords; ++word) block[word] |= probe.Bit(word);
+}
+
+void IdFilter::Prefetch(std::string_view key) const {
+  const Probe probe(key);
+  for (const Layer& layer : layers_) {
+    if (&layer == &layers_.back() || layer.Spans(key)) __builtin_prefetch(probe.Block(layer));
+  }
 }
 
 bool IdFilter::MayContain(std::string_view key) const {
   const Probe probe(key);
   return std::any_of(layers_.begin(), layers_.end(), [&](const Layer& layer) {
-    const size_t block = probe.Block(layer);
-    bool all = true;
-    probe.Bits([&](size_t word, uint64_t bit) { all = all && (layer.words[block + word] & bit) != 0; });
-    return all;
+    if (!layer.Spans(key)) return false;
+    const uint64_t* block = probe.Block(layer);
+    uint64_t missing = 0;
+    for (size_t word = 0; word < kBlockWords; ++word) missing |= probe.Bit(word) & ~block[word];
+    return missing == 0;
   });
 }
 

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <cstdlib>
 #include <memory>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -35,14 +36,16 @@ class IdFilter {
   void Add(std::string_view key);
   /// False: `key` was never added.
   bool MayContain(std::string_view key) const;
+  /// `MayContain` will be asked soon.
+  void Prefetch(std::string_view key) const;
   size_t bytes() const;
 
  private:
   static constexpr size_t kFirstLayerKeys = 1 << 12;
   static constexpr size_t kLayerGrowth = 8;
   static constexpr size_t kLayerKeysMax = size_t{1} << 24;
-  static constexpr size_t kBitsPerKey = 12;
-  static constexpr size_t kBlockWords = 8;  // one cache line
+  static constexpr size_t kBitsPerKey = 20;  // three of 10,000 new ids go to the disk for each full layer
+  static constexpr size_t kBlockWords = 8;   // one cache line
   struct Free {
     void operator()(uint64_t* words) const { std::free(words); }
   };
@@ -51,6 +54,11 @@ class IdFilter {
     size_t size = 0;  // of `words`
     size_t keys = 0;  // that it is made for
     size_t room = 0;
+    uint64_t* first = nullptr;  // block: in `words`, where a cache line begins
+    // Of its keys. Ids that count up or carry a time lie outside those of all older layers.
+    std::string least{};
+    std::string greatest{};
+    bool Spans(std::string_view key) const { return key <= greatest && key >= least; }
   };
   struct Probe;
   void AddLayer();

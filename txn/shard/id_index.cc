@@ -155,6 +155,12 @@ std::string IdIndex::ReadRow(std::string_view key) {
   return *std::move(version);
 }
 
+void IdIndex::Prefetch(std::string_view key) const {
+  active_->Prefetch(key);
+  frozen_->Prefetch(key);
+  filter_.Prefetch(key);
+}
+
 const IdEntry* IdIndex::Find(std::string_view key) {
   const PackedChanges::Row* changed = active_->Find(key);
   if (changed == nullptr) changed = frozen_->Find(key);
@@ -215,10 +221,13 @@ absl::AnyInvocable<void(std::string* packed) const> IdIndex::Freeze() {
   if (frozen_->empty()) return nullptr;
   // Nothing changes there until the rows are written.
   return [shard = shard_, changes = std::shared_ptr<const PackedChanges>(frozen_)](std::string* packed) {
-    std::string key;
+    std::string key = RowKey(shard, {});
     std::string value;
+    constexpr size_t kUsualRowBytes = 112;
+    packed->reserve(packed->size() + changes->size() * kUsualRowBytes);
     for (const auto& [id, change] : changes->Sorted()) {
-      key = RowKey(shard, ToStd(id));
+      key.resize(kRowPrefixBytes);
+      key.append(ToStd(id));
       value.clear();
       ByteWriter out(&value);
       out.U8(kVersion);

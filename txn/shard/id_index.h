@@ -52,6 +52,8 @@ class IdIndex {
   /// nullptr: the id has no record. Good until the next call of a function that is not const. A damaged row
   /// stops the process.
   const IdEntry* Find(std::string_view key);
+  /// `Find` will be asked soon.
+  void Prefetch(std::string_view key) const;
   /// Adds `record` to the id, in place of one of the same digest, and to the state digest. `made_by` is the
   /// entry being applied.
   void Put(std::string_view key, IdRecord record, LogIndex made_by, RowHint hint);

@@ -1,12 +1,12 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-#include "absl/container/flat_hash_map.h"
 #include "absl/strings/string_view.h"
 
 namespace paxledger {
@@ -28,6 +28,9 @@ class PackedChanges {
   /// Of a key that has changed already `before` stays as it was given first.
   void Put(std::string_view key, std::string_view now, std::string_view before);
 
+  /// `Find` will be asked soon.
+  void Prefetch(std::string_view key) const;
+
   bool empty() const { return rows_.empty(); }
   size_t size() const { return rows_.size(); }
   std::vector<std::pair<absl::string_view, Row>> Sorted() const;
@@ -36,7 +39,8 @@ class PackedChanges {
 
  private:
   static constexpr size_t kPieceBytes = size_t{256} << 10;
-  static constexpr size_t kPiecesKept = 16;
+  static constexpr size_t kPiecesKept = 32;
+  static constexpr size_t kSlotsMin = 16;
   struct Piece {
     std::unique_ptr<char[]> bytes;
     size_t size = 0;
@@ -44,7 +48,19 @@ class PackedChanges {
 
   std::string_view Keep(std::string_view bytes);
 
-  absl::flat_hash_map<absl::string_view, Row> rows_;
+  /// A place of the table, which is probed linearly.
+  struct Slot {
+    uint32_t hash = 0;
+    uint32_t row = 0;  // its number in `rows_`, from 1; 0: free
+  };
+  /// That of `key`, or the free one where it would be.
+  size_t PlaceOf(std::string_view key, uint32_t hash) const;
+  void Grow();
+
+  std::vector<std::pair<absl::string_view, Row>>
+      rows_;  // as they came, which is nearly sorted where ids count up
+  std::vector<Slot> slots_ = std::vector<Slot>(
+      kSlotsMin);  // a power of two, half of them free at least: one cache line tells that a key is new
   std::vector<Piece> pieces_;
   size_t piece_ = 0;  // that is being filled...
   size_t used_ = 0;   // ...so far

@@ -20,7 +20,8 @@ namespace paxledger {
 namespace {
 
 // Decoded commands keep their room from entry to entry, up to this many of them.
-constexpr size_t kDecodedKeptMax = 512;
+constexpr size_t kDecodedKeptMax = 2048;
+constexpr size_t kPrefetched = 16;  // commands at a time
 // More than recovery drives at a time: a gateway may leave tens of thousands behind, and each look must be short.
 constexpr size_t kOverdueMax = 1000;
 
@@ -81,7 +82,11 @@ void ShardMachine::State::Apply(LogIndex index, const Envelope& entry, const Dig
   Check(index == Next(shard.applied), "entries are applied in order, each once");
   size_t commands = Decode(entry);
   LogTime at = Timestamp(entry, commands);
-  for (size_t i = 0; i < commands; ++i) applier.Apply(decoded[i], index, at);
+  for (size_t i = 0; i < commands; ++i) {
+    if (i % kPrefetched == 0 && commands > 1)
+      applier.Prefetch({&decoded[i], std::min(kPrefetched, commands - i)});
+    applier.Apply(decoded[i], index, at);
+  }
   shard.statements.EndEntry(index, shard.tree.size());
   shard.outbox.EndEntry(index);
   shard.accounts.EndEntry();
