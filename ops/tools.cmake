@@ -7,6 +7,7 @@ add_library(tools_core
   ledgerctl/change_words.cc
   ledgerctl/cluster_view.cc
   ledgerctl/connection.cc
+  ledgerctl/id_list.cc
   ledgerctl/import.cc
   ledgerctl/import_plan.cc
   ledgerctl/json_read.cc
@@ -33,8 +34,11 @@ add_executable(ledgerctl
   ledgerctl/backup_command.cc
   ledgerctl/backup_door.cc
   ledgerctl/backup_read.cc
+  ledgerctl/backup_resend.cc
   ledgerctl/backup_run.cc
+  ledgerctl/backup_salvage.cc
   ledgerctl/backup_verify.cc
+  ledgerctl/backup_writer.cc
   ledgerctl/cluster_command.cc
   ledgerctl/events_command.cc
   ledgerctl/import_command.cc
@@ -42,11 +46,16 @@ add_executable(ledgerctl
   ledgerctl/main.cc
   ledgerctl/metrics_door.cc
   ledgerctl/postings_command.cc
+  ledgerctl/recorded_request.cc
   ledgerctl/status_command.cc
   ledgerctl/transfer_command.cc
   ledgerctl/transfer_writes.cc)
 target_link_libraries(ledgerctl PRIVATE tools_core audit_core audit_documents audit_scratch backup_builder backup_stores)
 
+# It replays books as a node does.
+if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
+  target_link_libraries(ledgerctl PRIVATE jemalloc)
+endif()
 target_include_directories(ledgerctl PRIVATE ${PROJECT_BINARY_DIR}/gen)
 
 add_executable(ledger-bench

@@ -31,5 +31,5 @@ add_library(backup_stores backup/open_store.cc backup/s3_store.cc)
 target_link_libraries(backup_stores PUBLIC backup_core PRIVATE Boost::url CURL::libcurl)
 
 # Books that are made anew from their journal.
-add_library(backup_builder backup/book_builder.cc backup/built_books.cc)
-target_link_libraries(backup_builder PUBLIC backup_core base_io replication_store replication_driver txn_core)
+add_library(backup_builder backup/book_builder.cc backup/built_books.cc backup/ledger_export.cc backup/salvage.cc)
+target_link_libraries(backup_builder PUBLIC audit_exports audit_text backup_core base_io replication_store replication_driver txn_core)

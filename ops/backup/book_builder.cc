@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "ops/ledgerd/memory_shares.h"
 #include "replication/log_store.h"
 #include "txn/shard/state_memory.h"
 
@@ -36,6 +37,8 @@ absl::StatusOr<std::unique_ptr<BookBuilder>> BookBuilder::Open(BuildOptions opti
     machine_options.shards = options.shards;
     machine_options.cluster_id = options.books;
     machine_options.memory = memory;
+    machine_options.checkpoint_commands =
+        CommandsBetweenCheckpoints({.engine = options.engine_memory_bytes}, options.shards);
     auto machine = std::make_unique<ShardMachine>(std::move(machine_options), *builder->engine_, observer);
     if (absl::Status recovered = machine->Recover(); !recovered.ok()) return recovered;
     builder->machines_[shard] = std::move(machine);

@@ -1,18 +1,100 @@
 #include "ops/backup/built_books.h"
 
 #include <algorithm>
+#include <map>
+#include <optional>
 #include <utility>
 
 #include "audit/fold/journal_format.h"
 #include "base/limits.h"
 #include "ops/backup/book_builder.h"
 #include "txn/shard/audit_pages.h"
+#include "txn/shard/entry_row.h"
+#include "txn/shard/placement.h"
 
 namespace paxledger::backup {
 namespace {
 
 constexpr size_t kAccountsAtOnce = 1000;
 constexpr uint64_t kMinFreeBytes = 64 << 20;
+
+/// By the votes that are there: no later one can come.
+Decision DecisionOf(const InDoubt& doubt, BookBuilder& books) {
+  std::vector<ShardVote> votes;
+  for (ShardId participant : doubt.participants) {
+    std::optional<Vote> vote = books.machine(participant).FindVote(doubt.vote.of);
+    if (vote.has_value() && vote->kind == VoteKind::kFinished &&
+        vote->finished.kind == DecisionKind::kCommitted)
+      return vote->finished;
+    if (!vote.has_value() || vote->kind != VoteKind::kPrepared) return Decision{};
+    votes.push_back({participant, *std::move(vote)});
+  }
+  return Decide(votes);
+}
+
+/// Bodies out of the journal of a shard. Those that are asked for one after the other lie in few entries.
+class Bodies {
+ public:
+  Bodies(BookBuilder& books, ShardId shard) : books_(books), shard_(shard) {}
+  absl::StatusOr<Transaction> Of(const PostedTransaction& posted) {
+    constexpr size_t kKept = 64;
+    if (entries_.size() > kKept) entries_.erase(entries_.begin());
+    Entry& entry = entries_[posted.body_at];
+    if (entry.value.empty()) {
+      absl::StatusOr<std::string> value = books_.ReadValue(shard_, posted.body_at);
+      if (!value.ok()) return value.status();
+      entry.value = *std::move(value);
+      entry.envelope = DecodeEnvelope(entry.value).value_or(Envelope{});
+    }
+    if (posted.command < entry.envelope.commands.size()) {
+      TxnCommand command =
+          DecodeTxnCommand(entry.envelope.commands[posted.command].bytes).value_or(CloseCommand{});
+      if (auto* execute = std::get_if<ExecuteCommand>(&command)) return std::move(execute->body);
+      if (auto* prepare = std::get_if<PrepareCommand>(&command)) return std::move(prepare->body);
+    }
+    return absl::DataLossError("the journal does not hold the body of transaction " + posted.id);
+  }
+
+ private:
+  struct Entry {
+    std::string value;
+    Envelope envelope;  // points into it
+  };
+  BookBuilder& books_;
+  ShardId shard_;
+  std::map<LogIndex, Entry> entries_;
+};
+
+Transaction AsClientsKnowIt(Transaction body) {
+  const auto rename = [](std::string& ledger) { ledger.resize(ClientsName(ledger).size()); };
+  rename(body.ledger);
+  for (Transfer& transfer : body.transfers) {
+    rename(transfer.debit_ledger);
+    rename(transfer.credit_ledger);
+  }
+  return body;
+}
+
+/// The transfers of an entry that debit accounts of its shard.
+absl::Status TakeRow(const EntryRow& row, Bodies& bodies, ShardMachine& machine,
+                     absl::FunctionRef<void(const BuiltBooks::Booked&)> take) {
+  auto posting = row.postings.begin();
+  for (uint32_t number = 0; number < row.transactions.size(); ++number) {
+    const absl::StatusOr<Transaction> body = bodies.Of(row.transactions[number]);
+    if (!body.ok()) return body.status();
+    std::vector<Amount> posted(body->transfers.size());
+    for (; posting != row.postings.end() && posting->transaction == number; ++posting)
+      posted.at(posting->transfer) = posting->amount;
+    const Transaction known = AsClientsKnowIt(*body);
+    for (size_t i = 0; i < posted.size(); ++i) {
+      const Account* debit = machine.FindAccount(DebitKey(*body, body->transfers[i]));
+      if (debit != nullptr)
+        take({known, known.transfers[i], posted[i], debit->spec.asset,
+              row.transactions[number].committed_at.value});
+    }
+  }
+  return absl::OkStatus();
+}
 
 }  // namespace
 
@@ -76,9 +158,7 @@ std::vector<BuiltBooks::AccountLine> BuiltBooks::AccountsOf(std::string_view led
           builder_->machine(ShardId{shard}).ListAllAccounts(after, kAccountsAtOnce);
       for (const AccountRow& row : rows) {
         if (audit::ClientsName(row.key.ledger) != ledger) continue;
-        const Totals& totals = row.account.totals;
-        lines.push_back({row.key.id, row.account.spec.asset, totals.debits_posted, totals.credits_posted,
-                         totals.debits_pending, totals.credits_pending});
+        lines.push_back({row.key.id, row.account});
       }
       if (rows.size() < kAccountsAtOnce) break;
       after = audit::KeyOf(rows.back().key.ledger, rows.back().key.id);
@@ -87,6 +167,34 @@ std::vector<BuiltBooks::AccountLine> BuiltBooks::AccountsOf(std::string_view led
   std::sort(lines.begin(), lines.end(),
             [](const AccountLine& a, const AccountLine& b) { return a.id < b.id; });
   return lines;
+}
+
+absl::Status BuiltBooks::DecideInFlight() {
+  for (uint32_t shard = 0; shard < options_.shards; ++shard) {
+    for (const InDoubt& doubt : builder_->machine(ShardId{shard}).AllReserved()) {
+      const std::string finish = EncodeCommand(
+          MachineId::kTxn, EncodeTxnCommand(FinishCommand{doubt.vote.of, DecisionOf(doubt, *builder_)}));
+      if (absl::Status added = Add(ShardId{shard}, EncodeEnvelope(Owner{}, 0, {finish})); !added.ok())
+        return added;
+    }
+  }
+  return absl::OkStatus();
+}
+
+absl::Status BuiltBooks::ForEachTransfer(absl::FunctionRef<void(const Booked&)> take) const {
+  for (uint32_t shard = 0; shard < options_.shards; ++shard) {
+    ShardMachine& machine = builder_->machine(ShardId{shard});
+    Bodies bodies(*builder_, ShardId{shard});
+    for (LogIndex index{1}; index <= machine.applied(); index = Next(index)) {
+      const absl::StatusOr<std::string> bytes = machine.ReadEntryRow(index);
+      if (!bytes.ok()) return bytes.status();
+      if (bytes->empty()) continue;
+      const absl::StatusOr<EntryRow> row = DecodeEntryRow(index, *bytes);
+      if (!row.ok()) return row.status();
+      if (absl::Status taken = TakeRow(*row, bodies, machine, take); !taken.ok()) return taken;
+    }
+  }
+  return absl::OkStatus();
 }
 
 }  // namespace paxledger::backup

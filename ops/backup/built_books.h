@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "absl/functional/function_ref.h"
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "audit/fold/auditor.h"
@@ -14,6 +15,7 @@
 #include "base/digest.h"
 #include "base/merkle.h"
 #include "base/strong_id.h"
+#include "ledger/transfer.h"
 
 namespace paxledger::backup {
 
@@ -39,6 +41,9 @@ class BuiltBooks {
 
   /// See BookBuilder.
   [[nodiscard]] absl::Status Add(ShardId shard, std::string_view value);
+  /// Ends what is in flight as a cluster would that starts here: committed where all votes are there, else given up. So each transfer is in the books
+  /// whole or not at all. Nothing can be added afterwards.
+  [[nodiscard]] absl::Status DecideInFlight();
   void Finish();
 
   LogIndex applied(ShardId shard) const;
@@ -51,14 +56,22 @@ class BuiltBooks {
 
   struct AccountLine {
     std::string id;
-    std::string asset;
-    Uint128 debits_posted = 0;
-    Uint128 credits_posted = 0;
-    Uint128 debits_pending = 0;
-    Uint128 credits_pending = 0;
+    Account account;
   };
   /// By id. `ledger`: as clients call it.
   std::vector<AccountLine> AccountsOf(std::string_view ledger) const;
+
+  /// A transfer of a committed transaction. Ledgers are named as clients call them.
+  struct Booked {
+    const Transaction& transaction;
+    const Transfer& transfer;
+    Amount posted;  // 0 of a hold, and of what gives one up
+    std::string_view asset;
+    int64_t committed_at_us;
+  };
+  /// Each once: shard by shard, in the order of the log. After `Finish`.
+  /// Errors: kDataLoss  a row is damaged
+  [[nodiscard]] absl::Status ForEachTransfer(absl::FunctionRef<void(const Booked&)> take) const;
 
  private:
   BuiltBooks(Options options, std::unique_ptr<BookBuilder> builder);

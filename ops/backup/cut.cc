@@ -1,7 +1,6 @@
 #include "ops/backup/cut.h"
 
 #include <algorithm>
-#include <iterator>
 #include <limits>
 #include <map>
 #include <set>
@@ -112,20 +111,23 @@ class TailReader {
   absl::StatusOr<std::vector<Tail>> Open(const std::vector<std::string>& names, std::vector<Mark> at,
                                          int64_t until_us) {
     for (size_t shard = 0; shard < at.size(); ++shard) tails_[shard].from = at[shard];
-    std::vector<Slice> slices;
-    for (auto name = names.rbegin(); name != names.rend(); ++name) {
-      absl::StatusOr<std::vector<Slice>> read = ReadSlices(store_, *name, identities_);
-      if (!read.ok()) return read.status();
-      std::move(read->begin(), read->end(), std::back_inserter(slices));
-    }
-    // What one writer has may go on from what is in a later name.
+    // What one writer has may go on from what is in a later name: that is read again.
+    std::vector<std::string> left(names.rbegin(), names.rend());
     for (std::vector<Mark> before; before != at;) {
       before = at;
-      for (const Slice& slice : slices) {
-        if (absl::Status read =
-                ReadEntries(slice, &at, [&](const CopiedEntry& entry) { return Take(entry); });
-            !read.ok())
-          return read;
+      for (const std::string& name : std::exchange(left, {})) {
+        const absl::StatusOr<std::vector<Slice>> slices = ReadSlices(store_, name, identities_);
+        if (!slices.ok()) return slices.status();
+        for (const Slice& slice : *slices) {
+          if (absl::Status read =
+                  ReadEntries(slice, &at, [&](const CopiedEntry& entry) { return Take(entry); });
+              !read.ok())
+            return read;
+        }
+        const std::vector<ShardPart>& parts = heads_.at(name).parts;
+        if (std::any_of(parts.begin(), parts.end(),
+                        [&](const ShardPart& part) { return at[part.shard.value].index < part.to.index; }))
+          left.push_back(name);
       }
     }
     for (size_t shard = 0; shard < at.size(); ++shard) {
@@ -205,10 +207,6 @@ Cut CutOf(const ArchiveView& archive, const std::vector<Tail>& tails, int64_t at
   }
   return cut;
 }
-
-}  // namespace
-
-namespace {
 
 /// Up to there nothing is missing, whatever the clock of who copied it says.
 int64_t SureUntil(const ArchiveView& archive) {

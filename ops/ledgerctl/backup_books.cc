@@ -4,6 +4,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
@@ -11,6 +12,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/memory_limit.h"
+#include "ops/ledgerctl/progress.h"
 #include "ops/ledgerctl/read_file.h"
 
 namespace paxledger {
@@ -62,6 +64,7 @@ std::vector<Flag> WithBackupFlags(std::vector<Flag> own) {
   own.push_back(
       {"scratch", "DIR", "", "an empty folder with room for the books, about as much as a node needs"});
   own.push_back({"cluster", "ID", "", "whose books, where the store has several"});
+  if (std::any_of(own.begin(), own.end(), [](const Flag& flag) { return flag.name == "help"; })) return own;
   own.push_back({"json", "", "", "write JSON for programs"});
   own.push_back({"help", "", "", "explain"});
   return own;
@@ -112,6 +115,33 @@ absl::StatusOr<std::unique_ptr<backup::BuiltBooks>> BackupBooks::NewBooks() cons
 
 absl::Status BackupBooks::Feed(const backup::Cut& cut, backup::JournalSink& sink) const {
   return backup::FeedJournal(*store_, archive_, identities_, cut.shards, sink);
+}
+
+absl::StatusOr<std::unique_ptr<backup::BuiltBooks>> BackupBooks::Build(const backup::Cut& cut) const {
+  struct Replay : backup::JournalSink {
+    absl::Status Take(const backup::CopiedEntry& entry) override {
+      progress.Show({++done, 0, 0});
+      return books->Add(entry.shard, entry.value);
+    }
+    backup::BuiltBooks* books = nullptr;
+    uint64_t done = 0;
+    Progress progress{"replay", 0, {"entries", "refused"}};
+  };
+  absl::StatusOr<std::unique_ptr<backup::BuiltBooks>> built = NewBooks();
+  if (!built.ok()) return built;
+  Replay replay;
+  replay.books = built->get();
+  uint64_t entries = 0;
+  for (const backup::Mark& mark : cut.shards) entries += mark.index.value;
+  replay.progress.set_total(entries);
+  if (absl::Status fed = Feed(cut, replay); !fed.ok()) return fed;
+  if (absl::Status decided = (*built)->DecideInFlight(); !decided.ok()) return decided;
+  (*built)->Finish();
+  return built;
+}
+
+ExitCode ReportBackupTrouble(std::string_view name, const absl::Status& status) {
+  return absl::IsInvalidArgument(status) ? ReportUsage(name, status) : ReportFailure(name, status);
 }
 
 }  // namespace paxledger

@@ -12,12 +12,13 @@
 #include "ops/backup/journal_feed.h"
 #include "ops/backup/store.h"
 #include "ops/ledgerctl/arguments.h"
+#include "ops/ledgerctl/connection.h"
 
 namespace paxledger {
 
 class ScratchFolder;
 
-/// --from, --identity, --scratch, --cluster, --json and --help. `own` comes first.
+/// --from, --identity, --scratch, --cluster; --json and --help where `own` has no --help. `own` comes first.
 std::vector<Flag> WithBackupFlags(std::vector<Flag> own);
 
 /// A backup whose books are built again on this machine.
@@ -32,6 +33,8 @@ class BackupBooks {
   [[nodiscard]] absl::StatusOr<backup::Cut> FindCut(const std::string& at) const;
   /// An empty one, in the folder.
   [[nodiscard]] absl::StatusOr<std::unique_ptr<backup::BuiltBooks>> NewBooks() const;
+  /// The books up to a cut, with nothing in flight, to be read.
+  [[nodiscard]] absl::StatusOr<std::unique_ptr<backup::BuiltBooks>> Build(const backup::Cut& cut) const;
   /// See backup::FeedJournal.
   [[nodiscard]] absl::Status Feed(const backup::Cut& cut, backup::JournalSink& sink) const;
 
@@ -47,5 +50,8 @@ class BackupBooks {
   backup::ArchiveView archive_;
   std::shared_ptr<const ScratchFolder> folder_;
 };
+
+/// Of what `BackupBooks` returned: wrong usage, or a failure.
+ExitCode ReportBackupTrouble(std::string_view name, const absl::Status& status);
 
 }  // namespace paxledger

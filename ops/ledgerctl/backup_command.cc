@@ -13,6 +13,7 @@
 #include "base/json_fields.h"
 #include "ops/backup/age.h"
 #include "ops/backup/archive.h"
+#include "ops/backup/cut.h"
 #include "ops/ledgerctl/commands.h"
 #include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/table.h"
@@ -131,6 +132,8 @@ void AppendArchive(const Shelf& shelf, std::string* out) {
       .Flag("whole", !archive.has_hole())
       .Number("shards", archive.whole.size());
   to.TextOrNull("complete_at", archive.complete_at_us() > 0 ? audit::TimeText(archive.complete_at_us()) : "");
+  const int64_t until_us = backup::RestorableUntil(archive);
+  to.TextOrNull("restorable_until", until_us > 0 ? audit::TimeText(until_us) : "");
   to.Number("entries", EntriesOf(archive.whole))
       .Number("entries_missing", EntriesOf(archive.newest) - EntriesOf(archive.whole));
   to.Number("bytes", archive.bytes).Number("writers", archive.writers.size());
@@ -146,6 +149,8 @@ void Print(const Shelf& shelf) {
   } else {
     Say("  last drill: %s at %s\n", shelf.drill_verdict, shelf.drill_at);
   }
+  if (const int64_t until_us = backup::RestorableUntil(archive); until_us > 0)
+    Say("  any moment until %s can be restored\n", audit::TimeText(until_us));
   if (!archive.has_hole()) {
     const int64_t at_us = archive.complete_at_us();
     if (at_us > 0)
@@ -193,6 +198,8 @@ constexpr char kHelp[] = R"(ledgerctl backup run       copies the books to a sto
 ledgerctl backup status    what a store has, until when, and whether anything is missing
 ledgerctl backup verify    restores a backup to a folder, audits it, and throws it away
 ledgerctl backup read      shows a ledger as it was at a moment, without a cluster
+ledgerctl backup resend    posts transactions again that a restore left out
+ledgerctl backup salvage   adds to a backup what only the disks of a lost cluster have
 ledgerctl backup key       makes the key that it takes to read them
 
 `ledgerctl backup VERB --help` explains the flags.
@@ -208,6 +215,8 @@ ExitCode RunBackup(const Words& words) {
   if (verb == "run") return RunBackupRun(rest);
   if (verb == "verify") return RunBackupVerify(rest);
   if (verb == "read") return RunBackupRead(rest);
+  if (verb == "resend") return RunBackupResend(rest);
+  if (verb == "salvage") return RunBackupSalvage(rest);
   if (verb == "key")
     return RunCommand({kKeyName,
                        kKeyHelp,

@@ -1,4 +1,6 @@
+#include <algorithm>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -6,6 +8,7 @@
 #include "absl/strings/str_cat.h"
 #include "audit/report/text.h"
 #include "base/json_fields.h"
+#include "ops/backup/ledger_export.h"
 #include "ops/ledgerctl/backup_books.h"
 #include "ops/ledgerctl/commands.h"
 #include "ops/ledgerctl/table.h"
@@ -18,31 +21,53 @@ constexpr std::string_view kName = "ledgerctl backup read";
 constexpr char kHelp[] =
     R"(ledgerctl backup read --from URL --identity KEY --scratch DIR --ledger NAME [--at TIME]
 
-Shows the accounts of a ledger as they were at TIME (RFC 3339), or as far as the backup goes: without a cluster, from the backup alone. Replays the books
-in DIR, which is emptied afterwards.
+Shows a ledger as it was at TIME (RFC 3339), or as far as the backup goes: without a cluster, from the backup alone. Replays the books
+in DIR, which is emptied afterwards. --format says how:
+  table                        the totals of its accounts
+  hledger, ledger, beancount   every posted transfer, and the balance of every account for the program to check
+  camt.053                     the statement of one account (ISO 20022)
+  csv                          every transfer; with --after, what a restore to that time leaves out, for `ledgerctl backup resend`
 
 )";
 constexpr char kExitCodes[] = R"(
-Exit codes: 0 ok; 1 the store refuses, is damaged, or does not go so far; 2 wrong usage; 3 there is no such ledger; 4 the store does not answer
+Exit codes: 0 ok; 1 the store refuses, is damaged, or does not go so far; 2 wrong usage; 3 there is no such ledger or account; 4 the store does not answer
 )";
 
 std::vector<Flag> ReadFlags() {
   return WithBackupFlags({{"ledger", "NAME", "main", "whose accounts are shown"},
-                          {"at", "TIME", "", "a moment with its time zone; else the latest there is"}});
+                          {"at", "TIME", "", "a moment with its time zone; else the latest there is"},
+                          {"format", "FORMAT", "table", "see above"},
+                          {"account", "ID", "", "only this account"},
+                          {"after", "TIME", "", "csv: only what was committed later"}});
 }
 
 using Line = backup::BuiltBooks::AccountLine;
 
-class Replay : public backup::JournalSink {
- public:
-  explicit Replay(backup::BuiltBooks& books) : books_(books) {}
-  absl::Status Take(const backup::CopiedEntry& entry) override {
-    return books_.Add(entry.shard, entry.value);
-  }
+constexpr std::pair<std::string_view, audit::JournalFormat> kJournals[] = {
+    {"hledger", audit::JournalFormat::kHledger},
+    {"ledger", audit::JournalFormat::kLedger},
+    {"beancount", audit::JournalFormat::kBeancount}};
 
- private:
-  backup::BuiltBooks& books_;
-};
+std::optional<audit::JournalFormat> JournalOf(std::string_view format) {
+  for (const auto& [name, journal] : kJournals) {
+    if (name == format) return journal;
+  }
+  return std::nullopt;
+}
+
+/// Before the long replay.
+absl::Status CheckFormat(const Arguments& arguments) {
+  const std::string& format = arguments.Get("format");
+  if (format != "table" && format != "csv" && format != "camt.053" && !JournalOf(format).has_value())
+    return absl::InvalidArgumentError("--format must be table, hledger, ledger, beancount, camt.053 or csv");
+  if (format == "camt.053" && arguments.Get("account").empty())
+    return absl::InvalidArgumentError("camt.053 is the statement of one account: give --account");
+  if (format != "csv" && arguments.Given("after"))
+    return absl::InvalidArgumentError("--after goes with --format csv");
+  if (format != "table" && arguments.Given("json"))
+    return absl::InvalidArgumentError("--json is a format of its own: leave --format out");
+  return absl::OkStatus();
+}
 
 void Print(const Arguments& arguments, const std::vector<Line>& lines, int64_t at_us) {
   if (arguments.Given("json")) {
@@ -53,11 +78,11 @@ void Print(const Arguments& arguments, const std::vector<Line>& lines, int64_t a
       to.List("accounts", lines, [](const Line& line, std::string* one) {
         JsonFields(one)
             .Text("id", line.id)
-            .Text("asset", line.asset)
-            .Amount("debits_posted", line.debits_posted)
-            .Amount("credits_posted", line.credits_posted)
-            .Amount("debits_pending", line.debits_pending)
-            .Amount("credits_pending", line.credits_pending);
+            .Text("asset", line.account.spec.asset)
+            .Amount("debits_posted", line.account.totals.debits_posted)
+            .Amount("credits_posted", line.account.totals.credits_posted)
+            .Amount("debits_pending", line.account.totals.debits_pending)
+            .Amount("credits_pending", line.account.totals.credits_pending);
       });
     }
     WriteJson(out);
@@ -65,35 +90,52 @@ void Print(const Arguments& arguments, const std::vector<Line>& lines, int64_t a
   }
   Table table({"account", "asset", "debits", "credits", "held debits", "held credits"});
   for (const Line& line : lines) {
-    table.Add({line.id, line.asset, audit::MoneyText(line.debits_posted, line.asset),
-               audit::MoneyText(line.credits_posted, line.asset),
-               audit::MoneyText(line.debits_pending, line.asset),
-               audit::MoneyText(line.credits_pending, line.asset)});
+    table.Add({line.id, line.account.spec.asset,
+               audit::MoneyText(line.account.totals.debits_posted, line.account.spec.asset),
+               audit::MoneyText(line.account.totals.credits_posted, line.account.spec.asset),
+               audit::MoneyText(line.account.totals.debits_pending, line.account.spec.asset),
+               audit::MoneyText(line.account.totals.credits_pending, line.account.spec.asset)});
   }
   WriteTable(table);
   Say("%s at %s\n", arguments.Get("ledger"), audit::TimeText(at_us));
 }
 
+absl::Status Export(const backup::LedgerPart& part, const std::string& format, int64_t after_us) {
+  bool written = true;
+  const auto write = [&written](std::string_view piece) { written = written && WriteDocument(piece); };
+  absl::Status made = format == "csv"        ? backup::ExportCsv(part, after_us, write)
+                      : format == "camt.053" ? backup::ExportCamt053(part, write)
+                                             : backup::ExportJournal(part, *JournalOf(format), write);
+  return written && FlushOutput() ? made : absl::FailedPreconditionError("standard output cannot be written");
+}
+
 ExitCode Run(const Arguments& arguments) {
-  absl::StatusOr<BackupBooks> books = BackupBooks::Open(arguments);
-  if (!books.ok())
-    return absl::IsInvalidArgument(books.status()) ? ReportUsage(kName, books.status())
-                                                   : ReportFailure(kName, books.status());
+  if (absl::Status format = CheckFormat(arguments); !format.ok()) return ReportUsage(kName, format);
+  const absl::StatusOr<int64_t> after_us =
+      arguments.Given("after") ? backup::ReadMoment(arguments.Get("after")) : absl::StatusOr<int64_t>(0);
+  if (!after_us.ok()) return ReportUsage(kName, after_us.status());
+  const absl::StatusOr<BackupBooks> books = BackupBooks::Open(arguments);
+  if (!books.ok()) return ReportBackupTrouble(kName, books.status());
   const absl::StatusOr<backup::Cut> cut = books->FindCut(arguments.Get("at"));
-  if (!cut.ok())
-    return absl::IsInvalidArgument(cut.status()) ? ReportUsage(kName, cut.status())
-                                                 : ReportFailure(kName, cut.status());
-  const absl::StatusOr<std::unique_ptr<backup::BuiltBooks>> built = books->NewBooks();
+  if (!cut.ok()) return ReportBackupTrouble(kName, cut.status());
+  const absl::StatusOr<std::unique_ptr<backup::BuiltBooks>> built = books->Build(*cut);
   if (!built.ok()) return ReportFailure(kName, built.status());
-  Replay replay(**built);
-  if (absl::Status fed = books->Feed(*cut, replay); !fed.ok()) return ReportFailure(kName, fed);
-  const std::vector<Line> lines = (*built)->AccountsOf(arguments.Get("ledger"));
-  if (lines.empty()) {
-    Complain("%s: there is no ledger %s with accounts at that time\n", kName, arguments.Get("ledger"));
+  backup::LedgerPart part{**built, arguments.Get("ledger"), arguments.Get("account"),
+                          (*built)->AccountsOf(arguments.Get("ledger")), cut->at_us};
+  for (const backup::Mark& mark : cut->shards) part.at_us = std::max(part.at_us, mark.clock_us);
+  if (!part.account.empty())
+    std::erase_if(part.accounts, [&](const Line& line) { return line.id != part.account; });
+  if (part.accounts.empty()) {
+    Complain("%s: ledger %s has no account %sat that time\n", kName, part.ledger,
+             part.account.empty() ? "" : part.account + " ");
     return ExitCode::kUnfinished;
   }
-  Print(arguments, lines, cut->at_us);
-  return ExitCode::kOk;
+  if (arguments.Get("format") == "table") {
+    Print(arguments, part.accounts, part.at_us);
+    return ExitCode::kOk;
+  }
+  const absl::Status exported = Export(part, arguments.Get("format"), *after_us);
+  return exported.ok() ? ExitCode::kOk : ReportFailure(kName, exported);
 }
 
 }  // namespace

@@ -233,9 +233,7 @@ void Print(const Drill& drill) {
 
 ExitCode Run(const Arguments& arguments) {
   const absl::StatusOr<BackupBooks> books = BackupBooks::Open(arguments);
-  if (!books.ok())
-    return absl::IsInvalidArgument(books.status()) ? ReportUsage(kName, books.status())
-                                                   : ReportFailure(kName, books.status());
+  if (!books.ok()) return ReportBackupTrouble(kName, books.status());
   const std::string& cluster = books->archive().cluster_id;
   Drill drill;
   drill.at_us = absl::ToUnixMicros(absl::Now());
@@ -247,6 +245,11 @@ ExitCode Run(const Arguments& arguments) {
     drill.verdict = "incomplete";
   }
   if (verified.ok() && !drill.findings.empty() && drill.verdict == "pass") drill.verdict = "fail";
+  if (books->archive().has_hole()) {
+    drill.findings.emplace_back(
+        "entries that were copied are missing in the store: `ledgerctl backup status` says which");
+    if (drill.verdict == "pass") drill.verdict = "incomplete";
+  }
   drill.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
   if (arguments.Given("json")) {
     WriteJson(DrillJson(drill, cluster));

@@ -27,6 +27,8 @@ ExitCode RunBackup(const Words& words);  // status, key, and the verbs below
 ExitCode RunBackupRun(const Words& words);
 ExitCode RunBackupVerify(const Words& words);
 ExitCode RunBackupRead(const Words& words);
+ExitCode RunBackupResend(const Words& words);
+ExitCode RunBackupSalvage(const Words& words);
 ExitCode RunProof(const Words& words);  // get, heads, verify
 
 }  // namespace paxledger

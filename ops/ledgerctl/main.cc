@@ -27,6 +27,8 @@ constexpr char kHelp[] = R"(ledgerctl: works on a PaxLedger cluster over its HTT
   ledgerctl backup status     what a store has, until when, and whether anything is missing
   ledgerctl backup verify     restores a backup to a folder, audits it, and throws it away
   ledgerctl backup read       shows a ledger as it was at a moment, without a cluster
+  ledgerctl backup resend     posts transactions again that a restore left out
+  ledgerctl backup salvage    adds to a backup what only the disks of a lost cluster have
   ledgerctl backup key        makes the key that it takes to read them
 
 `ledgerctl COMMAND --help` explains the flags, `ledgerctl --version` says which release this is. Those that ask a cluster take --endpoints, --ca, --api-key-file and --ledger; all take --json.

@@ -178,6 +178,7 @@ class NodeProcess::Parts {
   std::optional<Failure> OpenEngine();
   std::optional<Failure> InheritData();
   std::optional<Failure> TakePorts();
+  std::optional<Failure> MakeDoor();
   std::optional<Failure> Recover();
   void GiveUp(Failure failure);
   /// What of the configuration can change while the node runs, besides keys and certificates.
@@ -295,6 +296,10 @@ std::optional<Failure> NodeProcess::Parts::TakePorts() {
   });
   alarm_ = std::make_unique<ClockAlarm>(
       executor_, [this] { return node_->replica().ClockOffsetMicros(); }, metrics_);
+  return MakeDoor();
+}
+
+std::optional<Failure> NodeProcess::Parts::MakeDoor() {
   ApiServerOptions api_options = ApiOptionsOf(setup_);
   ShareDescriptors(&api_options);
   // What a drill signed would pass for the word of the real books.

@@ -11,6 +11,7 @@ add_library(replication_store
   ${CMAKE_CURRENT_SOURCE_DIR}/store/data_directory.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/store/disk_room.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/store/merges_under_way.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/store/read_only_engine.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/store/rocks_engine.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/store/rocks_options.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/store/rocks_reader.cc

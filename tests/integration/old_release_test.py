@@ -6,6 +6,7 @@ import lzma
 import os
 import shutil
 import tempfile
+import threading
 import unittest
 
 from books import MAIN, PATHS, Books, missing
@@ -63,6 +64,44 @@ class OldRelease(Books, unittest.TestCase):
             self.old_programs_work()
             self.finish_upgrade()
             self.old_programs_work()
+
+    def test_no_request_fails_on_the_way_there_and_back(self):
+        """PAXLEDGER_RELEASE_BEFORE names the ledgerd of another release to come from."""
+        old = os.environ.get("PAXLEDGER_RELEASE_BEFORE", os.path.join(self.old, "ledgerd"))
+        cluster = self.cluster = self.enterContext(Cluster(ledgerd=old))
+        cluster.start()
+        cluster.wait_ready()
+        bench = ["--accounts", "200", "--connections", "6", "--warmup", "1ms", "--json"]
+        cluster.ledgerctl(*bench, "--duration", "100ms", program="ledger-bench")
+        runs, over = [], threading.Event()
+
+        def load(*shape):  # runs of two lengths, so that one goes on while the other begins anew
+            while not over.is_set():
+                runs.append(cluster.ledgerctl(*bench, "--opened", *shape, program="ledger-bench", check=False))
+        loads = [threading.Thread(target=load, args=shape)
+                 for shape in (("--duration", "5s", "--rate", "200"), ("--duration", "3s", "--rate", "10", "--batch", "20"))]
+        for thread in loads:
+            thread.start()
+            self.addCleanup(thread.join)
+        self.addCleanup(over.set)
+        for release in ("ledgerd", old, "ledgerd"):
+            for name in cluster.names:
+                self.assertEqual(cluster.stop(name)[0], 0)
+                cluster.releases[name] = release
+                cluster.start(name)
+                cluster.wait_ready()
+                until(lambda: cluster.metric(name, "paxledger_transactions_total") >= 20, 30, f"{name} takes payments again")
+                self.assertNotEqual(cluster.ledgerctl("audit", "quick", check=False).returncode, 5, "replicas agree")
+        cluster.ledgerctl("cluster", "upgrade", "finish")
+        over.set()
+        for thread in loads:
+            thread.join()
+        self.assertEqual([run.stderr for run in runs if run.returncode != 0], [])
+        counts = {what: sum(json.loads(run.stdout)[what] for run in runs) for what in ("accepted", "refused", "failed")}
+        print(counts)
+        self.assertEqual((counts["refused"], counts["failed"]), (0, 0))
+        self.settle()
+        cluster.ledgerctl("audit", "run")
 
     def old_programs_work(self):
         bench = self.cluster.ledgerctl("--duration", "2", "--connections", "4", "--json", program=os.path.join(self.old, "ledger-bench"))

@@ -6,7 +6,7 @@ import subprocess
 import tempfile
 import unittest
 
-from cluster import BIN, ROOT, Cluster, until
+from cluster import BIN, ROOT, Cluster, by_size, until
 
 BUILD = os.path.dirname(BIN)
 
@@ -70,15 +70,22 @@ class PackageTest(unittest.TestCase):
             self.assertEqual(done.stdout.strip(), expected, done.stderr)
 
     def test_a_program_outside_posts_a_transfer(self):
+        self.build_and_pay("find_package(paxledger 0.9 REQUIRED)")
+        if by_size(False, True):  # it compiles the library
+            head = subprocess.run(["git", "-C", ROOT, "rev-parse", "HEAD"], capture_output=True, text=True, check=True).stdout.strip()
+            self.build_and_pay(f"include(FetchContent)\nFetchContent_Declare(paxledger GIT_REPOSITORY {ROOT} GIT_TAG {head})\n"
+                               "FetchContent_MakeAvailable(paxledger)")
+
+    def build_and_pay(self, finding):
         with tempfile.TemporaryDirectory() as folder, Cluster() as cluster:
             with open(os.path.join(folder, "main.cc"), "w", encoding="utf-8") as file:
                 file.write(PROGRAM)
             with open(os.path.join(folder, "CMakeLists.txt"), "w", encoding="utf-8") as file:
-                file.write("cmake_minimum_required(VERSION 3.25)\nproject(outside CXX)\nfind_package(paxledger 0.9 REQUIRED)\n"
+                file.write(f"cmake_minimum_required(VERSION 3.25)\nproject(outside CXX)\n{finding}\n"
                            "add_executable(outside main.cc)\ntarget_link_libraries(outside PRIVATE paxledger::client)\n")
             build = os.path.join(folder, "build")
             for command in (["cmake", "-S", folder, "-B", build, f"-DCMAKE_PREFIX_PATH={self.prefix}", "-DCMAKE_CXX_COMPILER=clang++-19"],
-                            ["cmake", "--build", build]):
+                            ["cmake", "--build", build, "--target", "outside", "--parallel", "2"]):
                 done = subprocess.run(command, capture_output=True, text=True, check=False)
                 self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
             cluster.start()

@@ -11,8 +11,8 @@ namespace {
 constexpr uint8_t kVersion = 1;
 enum class Part : uint8_t { kJournal = 0, kAccounts = 1 };
 
-void AppendHead(const PageOrigin& origin, const ShardMachine& machine, Part part, std::string* page) {
-  const DigestsAtIndex digests = machine.digests();
+void AppendHead(const PageOrigin& origin, const DigestsAtIndex& digests, LogTime clock, Part part,
+                std::string* page) {
   ByteWriter out(page);
   out.U8(kVersion);
   out.U8(static_cast<uint8_t>(part));
@@ -21,7 +21,7 @@ void AppendHead(const PageOrigin& origin, const ShardMachine& machine, Part part
   out.Varint(origin.shards);
   out.Varint(origin.shard.value);
   out.Varint(digests.index.value);
-  out.Varint(static_cast<uint64_t>(machine.clock().value));
+  out.Varint(static_cast<uint64_t>(clock.value));
   out.Raw(digests.journal.view());
   out.Raw(digests.state.view());
 }
@@ -30,7 +30,12 @@ void AppendHead(const PageOrigin& origin, const ShardMachine& machine, Part part
 
 void AppendJournalHead(const PageOrigin& origin, const ShardMachine& machine, LogIndex first,
                        std::string* page) {
-  AppendHead(origin, machine, Part::kJournal, page);
+  AppendJournalHead(origin, machine.digests(), machine.clock(), first, page);
+}
+
+void AppendJournalHead(const PageOrigin& origin, const DigestsAtIndex& end, LogTime clock, LogIndex first,
+                       std::string* page) {
+  AppendHead(origin, end, clock, Part::kJournal, page);
   ByteWriter(page).Varint(first.value);
 }
 
@@ -43,7 +48,7 @@ void AppendJournalEntry(std::string_view value, std::string_view row, std::strin
 std::string AccountsPage(const PageOrigin& origin, ShardMachine& machine, std::string_view after,
                          size_t limit) {
   std::string page;
-  AppendHead(origin, machine, Part::kAccounts, &page);
+  AppendHead(origin, machine.digests(), machine.clock(), Part::kAccounts, &page);
   ByteWriter out(&page);
   const std::vector<AccountRow> rows = machine.ListAllAccounts(after, limit);
   out.U8(rows.size() == limit ? 1 : 0);

@@ -23,6 +23,9 @@ struct PageOrigin {
 /// The head of a page of the journal; its entries follow, each by `AppendJournalEntry`.
 void AppendJournalHead(const PageOrigin& origin, const ShardMachine& machine, LogIndex first,
                        std::string* page);
+/// The same where there is no state, but a journal that goes to `end`.
+void AppendJournalHead(const PageOrigin& origin, const DigestsAtIndex& end, LogTime clock, LogIndex first,
+                       std::string* page);
 /// `row`: what it did there (ShardMachine::ReadEntryRow).
 void AppendJournalEntry(std::string_view value, std::string_view row, std::string* page);
 /// A whole page of accounts, from the one behind `after` on.

@@ -1,0 +1,125 @@
+#include "ops/backup/ledger_export.h"
+
+#include <array>
+#include <map>
+
+#include "absl/strings/str_cat.h"
+#include "audit/export/camt053.h"
+#include "audit/export/journal.h"
+#include "audit/report/text.h"
+#include "base/csv.h"
+#include "base/decimal.h"
+
+namespace paxledger::backup {
+namespace {
+
+using Booked = BuiltBooks::Booked;
+
+audit::ExportedTransfer Exported(const Booked& booked) {
+  const Transfer& transfer = booked.transfer;
+  const auto ledger = [&](const std::string& named) -> std::string_view {
+    return named.empty() ? booked.transaction.ledger : named;
+  };
+  return {transfer.id,
+          {ledger(transfer.debit_ledger), transfer.debit_account},
+          {ledger(transfer.credit_ledger), transfer.credit_account},
+          booked.posted,
+          booked.asset,
+          booked.committed_at_us,
+          transfer.effective_at_us,
+          transfer.code,
+          transfer.reference};
+}
+
+bool Concerns(const LedgerPart& part, const audit::ExportedTransfer& transfer) {
+  const auto is_of = [&](audit::AccountName name) {
+    return name.ledger == part.ledger && (part.account.empty() || name.id == part.account);
+  };
+  return is_of(transfer.debit_account) || is_of(transfer.credit_account);
+}
+
+audit::PostedSums SumsOf(const Account& account) {
+  return {account.totals.debits_posted, account.totals.credits_posted};
+}
+
+}  // namespace
+
+absl::Status ExportJournal(const LedgerPart& part, audit::JournalFormat format, WritePiece write) {
+  const audit::JournalWriter writer(format);
+  std::string out;
+  const auto flush = [&] {
+    write(out);
+    out.clear();
+  };
+  writer.Begin(absl::StrCat("ledger ", part.ledger, ", from a backup"), part.at_us, &out);
+  for (const auto& [id, account] : part.accounts) {
+    writer.DeclareAccount({part.ledger, id}, account.opened_at.value, &out);
+    flush();
+  }
+  absl::Status read = part.books.ForEachTransfer([&](const Booked& booked) {
+    const audit::ExportedTransfer transfer = Exported(booked);
+    if (transfer.amount == 0 || !Concerns(part, transfer)) return;
+    writer.AddTransfer(transfer, &out);
+    flush();
+  });
+  if (!read.ok()) return read;
+  for (const auto& [id, account] : part.accounts) {
+    writer.AssertBalance({part.ledger, id}, account.spec.asset, SumsOf(account), part.at_us, &out);
+    flush();
+  }
+  write("; end of the export\n");
+  return absl::OkStatus();
+}
+
+absl::Status ExportCamt053(const LedgerPart& part, WritePiece write) {
+  const Account& account = part.accounts.front().account;
+  const audit::Camt053Writer writer({part.ledger,
+                                     part.account,
+                                     account.spec.asset,
+                                     account.opened_at.value,
+                                     part.at_us,
+                                     {},
+                                     SumsOf(account)});
+  if (absl::Status fits = writer.Fits(); !fits.ok()) return fits;
+  std::map<int64_t, std::string> pieces;  // by time
+  absl::Status read = part.books.ForEachTransfer([&](const Booked& booked) {
+    const audit::ExportedTransfer transfer = Exported(booked);
+    if (transfer.amount != 0 && Concerns(part, transfer))
+      writer.AddEntry(transfer, &pieces[transfer.committed_at_us]);
+  });
+  if (!read.ok()) return read;
+  writer.Begin(&pieces[INT64_MIN]);
+  writer.End(&pieces[INT64_MAX]);
+  for (const auto& [at_us, piece] : pieces) write(piece);
+  return absl::OkStatus();
+}
+
+absl::Status ExportCsv(const LedgerPart& part, int64_t after_us, WritePiece write) {
+  static constexpr std::array<std::string_view, 6> kKinds = {"move", "hold",   "post",
+                                                             "void", "expire", "reverse"};
+  write(
+      "transaction_id,committed_at,kind,debit_ledger,debit_account,credit_ledger,credit_account,code,"
+      "reference,asset,amount\n");
+  return part.books.ForEachTransfer([&](const Booked& booked) {
+    const audit::ExportedTransfer transfer = Exported(booked);
+    const bool wanted =
+        part.account.empty() ? booked.transaction.ledger == part.ledger : Concerns(part, transfer);
+    if (!wanted || booked.committed_at_us <= after_us) return;
+    const std::string time = audit::TimeText(booked.committed_at_us);
+    std::string row;
+    for (std::string_view cell :
+         {std::string_view(booked.transaction.id), std::string_view(time),
+          kKinds.at(static_cast<size_t>(booked.transfer.kind)), transfer.debit_account.ledger,
+          transfer.debit_account.id, transfer.credit_account.ledger, transfer.credit_account.id,
+          transfer.code, transfer.reference, transfer.asset}) {
+      AppendCsvField(&row, cell);
+      row.push_back(',');
+    }
+    write(absl::StrCat(row,
+                       FormatDecimal(booked.posted != 0 ? booked.posted : booked.transfer.amount,
+                                     AssetScale(booked.asset).value_or(0)),
+                       "\n"));
+  });
+}
+
+}  // namespace paxledger::backup

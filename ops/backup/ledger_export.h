@@ -1,0 +1,33 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "absl/functional/function_ref.h"
+#include "absl/status/status.h"
+#include "audit/export/names.h"
+#include "ops/backup/built_books.h"
+
+// One ledger of books that were built from a backup, for other programs (docs/exports.md). Errors: as of BuiltBooks::ForEachTransfer.
+namespace paxledger::backup {
+
+struct LedgerPart {
+  const BuiltBooks& books;
+  std::string ledger;
+  std::string account;                            // only this one; empty: all
+  std::vector<BuiltBooks::AccountLine> accounts;  // those
+  int64_t at_us = 0;                              // nothing in the books is later
+};
+using WritePiece = absl::FunctionRef<void(std::string_view)>;
+
+[[nodiscard]] absl::Status ExportJournal(const LedgerPart& part, audit::JournalFormat format,
+                                         WritePiece write);
+/// Of `part.account`, in the order of time; its lines are in memory meanwhile.
+/// Errors: kInvalidArgument  the format cannot hold the account
+[[nodiscard]] absl::Status ExportCamt053(const LedgerPart& part, WritePiece write);
+/// A row for each transfer, holds too, of the ledger's transactions that were committed after a time. The first column is the transaction's id.
+[[nodiscard]] absl::Status ExportCsv(const LedgerPart& part, int64_t after_us, WritePiece write);
+
+}  // namespace paxledger::backup

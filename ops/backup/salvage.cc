@@ -1,0 +1,171 @@
+#include "ops/backup/salvage.h"
+
+#include <algorithm>
+#include <boost/asio/io_context.hpp>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "absl/strings/str_cat.h"
+#include "audit/fold/journal_format.h"
+#include "base/asio_executor.h"
+#include "replication/log_store.h"
+#include "replication/store/read_only_engine.h"
+#include "txn/shard/audit_pages.h"
+
+namespace paxledger::backup {
+namespace {
+
+constexpr size_t kSliceBytes = 16 << 20;
+
+/// What the disks have of one shard.
+class LeftLog {
+ public:
+  explicit LeftLog(ShardId shard) : shard_(shard) {}
+
+  absl::Status Add(Engine& engine, const Genesis& genesis, std::vector<ReplicaId> first_members) {
+    const LogStore store(engine);
+    const absl::StatusOr<LogIndex> chosen = store.ReadChosenThrough(shard_);
+    const absl::StatusOr<std::optional<LogGap>> gap = store.ReadGap(shard_);
+    if (!chosen.ok() || !gap.ok()) return chosen.ok() ? gap.status() : chosen.status();
+    const LogIndex begun_at =
+        genesis.restored.has_value() ? genesis.restored->shards[shard_.value].index : LogIndex{};
+    absl::StatusOr<RecoveredLog> log = store.Recover(
+        shard_, {*chosen, *chosen, *gap, GenesisDigest(genesis), {begun_at, std::move(first_members)}});
+    if (!log.ok()) return log.status();
+    disks_.push_back({store, *gap, *std::move(log)});
+    return absl::OkStatus();
+  }
+
+  /// Null: these disks do not tell.
+  SharedBytes Chosen(LogIndex index) const {
+    std::optional<size_t> majority;  // only who knows the entry before knows the members
+    for (const Disk& disk : disks_) {
+      if (Next(disk.log.chosen) == index) majority = disk.log.members.majority();
+      if (SharedBytes value = ChosenOn(disk, index)) return value;
+    }
+    std::map<Ballot, size_t> votes;
+    for (const Disk& disk : disks_) {
+      for (const RecoveredLog::Row& row : disk.log.above) {
+        if (row.index == index && row.value != nullptr && ++votes[row.record.accepted] == majority)
+          return row.value;
+      }
+    }
+    return nullptr;
+  }
+  /// False: a disk has another entry there.
+  bool Agrees(const Mark& mark) const {
+    return std::all_of(disks_.begin(), disks_.end(), [&](const Disk& disk) {
+      const SharedBytes value = ChosenOn(disk, mark.index);
+      return value == nullptr || Sha256(mark.chain_before.view(), Sha256(*value).view()) == mark.chain;
+    });
+  }
+  bool GoesBeyond(LogIndex index) const {
+    const auto later = [index](const RecoveredLog::Row& row) {
+      return row.index > index && row.value != nullptr;
+    };
+    return std::any_of(disks_.begin(), disks_.end(), [&](const Disk& disk) {
+      return std::max(disk.log.chosen, disk.log.damaged) > index ||
+             std::any_of(disk.log.above.begin(), disk.log.above.end(), later);
+    });
+  }
+
+ private:
+  struct Disk {
+    LogStore store;
+    std::optional<LogGap> gap;
+    RecoveredLog log;
+  };
+  SharedBytes ChosenOn(const Disk& disk, LogIndex index) const {
+    if (index > disk.log.chosen || (disk.gap.has_value() && disk.gap->Contains(index))) return nullptr;
+    return disk.store.ReadValue(shard_, index).value_or(nullptr);
+  }
+
+  ShardId shard_;
+  std::vector<Disk> disks_;
+};
+
+/// What follows `from`, as much as a slice holds; without parts: there is nothing.
+Slice NextSlice(const LeftLog& log, const PageOrigin& origin, const Mark& from) {
+  Mark to = from;
+  std::string entries;
+  audit::JournalValue read;
+  while (entries.size() < kSliceBytes) {
+    const SharedBytes value = log.Chosen(Next(to.index));
+    if (value == nullptr) break;
+    const int64_t at_us =
+        audit::ReadJournalValue(*value, &read) ? audit::TimeOfEntry(read, to.clock_us) : to.clock_us + 1;
+    to = {Next(to.index), Sha256(to.chain.view(), Sha256(*value).view()), to.chain, at_us};
+    AppendJournalEntry(*value, "", &entries);
+  }
+  Slice slice;
+  if (to == from) return slice;
+  slice.head.cluster_id = origin.cluster_id;
+  slice.head.parts = {{origin.shard, from, to}};
+  AppendJournalHead(origin, {to.index, to.chain, Digest{}}, LogTime{to.clock_us}, Next(from.index),
+                    &slice.pages.emplace_back());
+  slice.pages.back().append(entries);
+  return slice;
+}
+
+absl::StatusOr<std::vector<std::unique_ptr<Engine>>> OpenAll(const std::vector<std::string>& data_dirs,
+                                                             Executor& executor) {
+  std::vector<std::unique_ptr<Engine>> engines;
+  std::set<Incarnation> processes;
+  for (const std::string& data_dir : data_dirs) {
+    absl::StatusOr<std::unique_ptr<Engine>> engine = OpenReadOnlyEngine(data_dir, executor);
+    if (!engine.ok()) return engine.status();
+    const absl::StatusOr<std::vector<Incarnation>> lineage = LogStore(**engine).ReadLineage();
+    if (!lineage.ok()) return lineage.status();
+    // Its votes would count twice.
+    for (Incarnation process : *lineage) {
+      if (!processes.insert(process).second)
+        return absl::InvalidArgumentError(
+            absl::StrCat(data_dir, " is a copy of another of the disks: name only the newer"));
+    }
+    engines.push_back(*std::move(engine));
+  }
+  return engines;
+}
+
+}  // namespace
+
+absl::StatusOr<Salvaged> Salvage(const Genesis& genesis, const std::vector<std::string>& data_dirs,
+                                 ArchiveWriter& writer, int64_t now_us) {
+  boost::asio::io_context context{1};
+  AsioExecutor executor(context);
+  const absl::StatusOr<std::vector<std::unique_ptr<Engine>>> engines = OpenAll(data_dirs, executor);
+  if (!engines.ok()) return engines.status();
+  const std::vector<std::vector<ReplicaId>> placement = CreationPlacement(genesis);
+  const std::vector<Mark>& marks = writer.standing().shards;
+  std::vector<LeftLog> logs;
+  for (uint32_t shard = 0; shard < genesis.shards; ++shard) {
+    LeftLog& log = logs.emplace_back(ShardId{shard});
+    for (const std::unique_ptr<Engine>& engine : *engines) {
+      if (absl::Status added = log.Add(*engine, genesis, placement[shard]); !added.ok()) return added;
+    }
+    if (!log.Agrees(marks[shard]))
+      return absl::DataLossError(
+          absl::StrCat("a disk has another entry ", marks[shard].index.value, " of shard ", shard,
+                       " than the backup: it is of another cluster or history; nothing was added"));
+  }
+  Salvaged salvaged;
+  for (uint32_t shard = 0; shard < genesis.shards; ++shard) {
+    const LogIndex before = marks[shard].index;
+    for (;;) {
+      Slice slice = NextSlice(logs[shard], {genesis.cluster_id, "salvaged", genesis.shards, ShardId{shard}},
+                              marks[shard]);
+      if (slice.head.parts.empty()) break;
+      // Nobody knows what the disks that are lost had.
+      if (absl::Status written = writer.Write(std::move(slice), now_us, /*complete_at_us=*/0); !written.ok())
+        return written;
+    }
+    salvaged.entries += marks[shard].index.value - before.value;
+    salvaged.undecided += logs[shard].GoesBeyond(marks[shard].index) ? 1 : 0;
+  }
+  return salvaged;
+}
+
+}  // namespace paxledger::backup

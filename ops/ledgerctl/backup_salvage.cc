@@ -1,0 +1,84 @@
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "absl/strings/str_cat.h"
+#include "base/json_fields.h"
+#include "base/system_clock.h"
+#include "ops/backup/salvage.h"
+#include "ops/ledgerctl/backup_books.h"
+#include "ops/ledgerctl/backup_writer.h"
+#include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/read_file.h"
+#include "ops/ledgerctl/terminal.h"
+
+namespace paxledger {
+namespace {
+
+constexpr std::string_view kName = "ledgerctl backup salvage";
+constexpr char kHelp[] = R"(ledgerctl backup salvage --to URL --recipient age1... --genesis FILE DATA_DIR...
+
+Before a restore: adds to the backup what only the disks that are left of a lost cluster have. DATA_DIR is the data directory of a node that does not
+run, or a copy of it; it is only read. Name all that there are at once: the last entry of a shard counts only if most data centres show it.
+
+)";
+constexpr char kExitCodes[] = R"(
+Exit codes: 0 ok; 1 the store refuses, or a disk is damaged or of other books; 2 wrong usage; 4 the store does not answer
+)";
+
+absl::StatusOr<backup::Salvaged> Add(const Arguments& arguments) {
+  if (!arguments.Given("to") || !arguments.Given("genesis") || arguments.positional().empty())
+    return absl::InvalidArgumentError("--to, --genesis and a data directory are needed");
+  absl::StatusOr<std::vector<backup::Recipient>> recipients = ReadRecipients(arguments.Get("recipient"));
+  if (!recipients.ok()) return recipients.status();
+  const absl::StatusOr<std::string> document = ReadFile(arguments.Get("genesis"));
+  if (!document.ok()) return document.status();
+  const absl::StatusOr<Genesis> genesis = ParseGenesis(*document, arguments.Get("genesis"));
+  if (!genesis.ok()) return genesis.status();
+  const absl::StatusOr<std::unique_ptr<backup::Store>> store = backup::OpenStore(arguments.Get("to"));
+  if (!store.ok()) return store.status();
+  const absl::StatusOr<backup::ArchiveView> archive = backup::ReadArchive(**store, genesis->cluster_id);
+  if (!archive.ok()) return archive.status();
+  if (archive->whole.size() != genesis->shards)
+    return absl::FailedPreconditionError(
+        absl::StrCat("the store has no backup of cluster ", genesis->cluster_id));
+  backup::ArchiveWriter writer(**store, genesis->cluster_id, NameWriter(), *std::move(recipients),
+                               archive->whole);
+  writer.set_main_ledger(genesis->main_together ? "together" : "spread");
+  if (absl::Status begun = writer.Begin(); !begun.ok()) return begun;
+  return backup::Salvage(*genesis, arguments.positional(), writer, SystemClock().WallMicros());
+}
+
+ExitCode Run(const Arguments& arguments) {
+  const absl::StatusOr<backup::Salvaged> salvaged = Add(arguments);
+  if (!salvaged.ok()) return ReportBackupTrouble(kName, salvaged.status());
+  if (arguments.Given("json")) {
+    std::string out;
+    JsonFields(&out).Number("entries", salvaged->entries).Number("shards_undecided", salvaged->undecided);
+    WriteJson(out);
+    return ExitCode::kOk;
+  }
+  Say("%s entries were added; next: ledgerd init --restore, without --at\n", Grouped(salvaged->entries));
+  if (salvaged->undecided > 0)
+    Say("in %d shards more follows that these disks cannot vouch for: clients must send their last payments "
+        "again\n",
+        salvaged->undecided);
+  return ExitCode::kOk;
+}
+
+}  // namespace
+
+ExitCode RunBackupSalvage(const Words& words) {
+  const std::string help = absl::StrCat(kHelp, backup::kStoreHelp, "\nFlags:\n");
+  return RunCommand({kName,
+                     help,
+                     {{"to", "URL", "", "where the backup is kept"},
+                      {"recipient", "KEY,...", "", "as of `ledgerctl backup run`"},
+                      {"genesis", "FILE", "", "genesis.json of the cluster that is lost"},
+                      {"json", "", "", "write JSON for programs"},
+                      {"help", "", "", "explain"}},
+                     kExitCodes},
+                    words, Run);
+}
+
+}  // namespace paxledger

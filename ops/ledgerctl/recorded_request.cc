@@ -1,0 +1,87 @@
+#include "ops/ledgerctl/recorded_request.h"
+
+#include <array>
+#include <string>
+
+#include "absl/strings/str_cat.h"
+#include "audit/report/text.h"
+#include "base/json_fields.h"
+#include "ops/ledgerctl/connection.h"
+
+namespace paxledger {
+namespace {
+
+void AddNotes(const Transfer& transfer, JsonFields& to) {
+  to.TextIfAny("code", transfer.code).TextIfAny("reference", transfer.reference);
+  if (!transfer.metadata.empty()) to.Json("metadata", transfer.metadata);
+}
+
+void AppendCondition(const Condition& condition, std::string* out) {
+  JsonFields to(out);
+  to.Text("account", condition.account);
+  JsonFields(to.Value(condition.figure == BalanceKind::kAvailable ? "available" : "balance"))
+      .Amount(condition.comparison == Comparison::kAtLeast ? "gte" : "lte", condition.amount);
+}
+
+void AddTransfer(const Transfer& transfer, JsonFields& to) {
+  to.Text("debit_account", transfer.debit_account).Text("credit_account", transfer.credit_account);
+  to.TextIfAny("debit_ledger", transfer.debit_ledger).TextIfAny("credit_ledger", transfer.credit_ledger);
+  to.Amount("amount", transfer.amount).TextIfAny("asset", transfer.asset);
+  if (transfer.effective_at_us != 0) to.Text("effective_at", audit::TimeText(transfer.effective_at_us));
+  if (transfer.kind == TransferKind::kHold)
+    to.Flag("pending", true).Number("timeout_seconds", transfer.timeout_us / 1'000'000);
+  if (transfer.amount_mode == AmountMode::kUpTo) to.Text("amount_mode", "up_to");
+  if (!transfer.conditions.empty()) to.List("conditions", transfer.conditions, AppendCondition);
+  AddNotes(transfer, to);
+}
+
+/// Returns the end of the path.
+std::string AddTransaction(const Transaction& transaction, JsonFields& to) {
+  const Transfer& first = transaction.transfers.front();
+  if (transaction.transfers.size() > 1) {
+    to.List("transfers", transaction.transfers, [](const Transfer& transfer, std::string* out) {
+      JsonFields one(out);
+      AddTransfer(transfer, one);
+    });
+    return "transactions";
+  }
+  if (!FollowsUp(first.kind)) {
+    AddTransfer(first, to);
+    return "transfers";
+  }
+  AddNotes(first, to);
+  const bool posts = first.kind == TransferKind::kPost;
+  if (posts && first.amount != 0) to.Amount("amount", first.amount).Flag("final", !first.keeps_rest);
+  return absl::StrCat("transfers/", UrlEncode(first.of),
+                      posts                               ? "/post"
+                      : first.kind == TransferKind::kVoid ? "/void"
+                                                          : "/reverse");
+}
+
+}  // namespace
+
+ClientRequest RequestOf(const Transaction& transaction) {
+  ClientRequest request{.method = HttpMethod::kPost};
+  const std::string path = AddTransaction(transaction, JsonFields(&request.body).Text("id", transaction.id));
+  request.target = absl::StrCat("/v1/ledgers/", UrlEncode(transaction.ledger), "/", path);
+  return request;
+}
+
+ClientRequest RequestOf(const LedgerKey& key, const AccountSpec& spec) {
+  constexpr std::array<std::string_view, 3> kLimits = {"none", "debits_must_not_exceed_credits",
+                                                       "credits_must_not_exceed_debits"};
+  ClientRequest request{.method = HttpMethod::kPost,
+                        .target = absl::StrCat("/v1/ledgers/", UrlEncode(key.ledger), "/accounts")};
+  {
+    JsonFields to(&request.body);
+    to.Text("id", key.id)
+        .Text("asset", spec.asset)
+        .Text("normal_side", spec.normal_side == Side::kDebit ? "debit" : "credit");
+    to.Text("limit", kLimits.at(static_cast<size_t>(spec.limit)));
+    if (spec.overdraft != 0) to.Amount("overdraft", spec.overdraft);
+    if (!spec.metadata.empty()) to.Json("metadata", spec.metadata);
+  }
+  return request;
+}
+
+}  // namespace paxledger
