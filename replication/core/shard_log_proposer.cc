@@ -147,14 +147,16 @@ void ShardLog::LoseBallot(Effects&) {
   not_before_us_ = moment_.now_us + random_.Between(unit_us, 4 * unit_us);
 }
 
-// Whoever comes next waits for the entry under way, and every replica applies it as a whole. So while others come too, bulk work takes little of
+// Whoever comes next waits for the entry under way, and every replica applies it as a whole. So bulk work takes a turn of the strand; while others come too, little of
 // it, and least where one of them waits; where a commit takes long by itself, and nothing else can be done meanwhile, it takes more.
 size_t ShardLog::BulkBytesMax(Beside beside) const {
   constexpr int64_t kLatelyUs = 1'000'000;
   constexpr uint64_t kAllFromUs = 50'000;
   constexpr uint64_t kNearBytes = 64 << 10;
-  if (moment_.now_us - others_came_us_ > kLatelyUs) return limits::kEntryBytesMax;
-  const uint64_t least = beside == Beside::kOthers ? kNearBytes / 4 : kNearBytes;
+  const bool alone = moment_.now_us - others_came_us_ > kLatelyUs;
+  const uint64_t least = alone                       ? limits::kAppliedBytesPerTurn
+                         : beside == Beside::kOthers ? kNearBytes / 4
+                                                     : kNearBytes;
   // That long takes what the disks or the way do, not what waits: nobody lets in that much.
   constexpr int64_t kSlowUs = 200'000;
   const auto commit_us =
