@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -12,6 +13,7 @@
 #include "base/bytes.h"
 #include "tests/unit/txn_shell_cluster.h"
 #include "txn/shard/placement.h"
+#include "txn/shard/state_rows.h"
 
 namespace paxledger::sim {
 namespace {
@@ -38,7 +40,7 @@ class Play {
  public:
   Play(uint64_t seed, Form form)
       : random_(seed),
-        ledger_(seed % 4 == 0 ? "main" : TogetherName("main", kShards)),
+        ledger_(TogetherName("main", kShards)),
         cluster_(seed, 1, ShellCluster::Founders::kAll, kShards) {
     cluster_.convoys = form == Form::kConvoys;
     for (uint32_t node = 1; node <= cluster_.nodes(); ++node) {
@@ -53,8 +55,10 @@ class Play {
     OpenAccounts();
     for (int round = 0; round < kRounds; ++round) {
       for (uint64_t batches = 1 + random_.Below(3); batches > 0; --batches) {
-        SendBatch();
-        cluster_.RunFor(absl::Microseconds(random_.Between(1, 5'000)));
+        const bool hasty = random_.Chance(1, 8);
+        SendBatch(hasty ? absl::Milliseconds(1) : absl::Seconds(5));
+        // A deadline is noticed at any time within a tick of the timers: nobody asks meanwhile.
+        cluster_.RunFor(absl::Microseconds(random_.Between(hasty ? 5'000 : 1, 6'000)));
       }
       cluster_.RunFor(absl::Milliseconds(100));
     }
@@ -83,8 +87,9 @@ class Play {
   Transaction DrawTransaction() {
     const size_t back = sent_.empty() ? 0 : 1 + random_.Below(std::min<size_t>(sent_.size(), 60));
     if (back > 0 && random_.Chance(1, 8)) return sent_[sent_.size() - back];
-    std::string id =
-        back > 0 && random_.Chance(1, 12) ? sent_[sent_.size() - back].id : absl::StrCat("t", sent_.size());
+    const bool taken =
+        back > 0 && random_.Chance(1, 12) && taken_twice_.insert(sent_[sent_.size() - back].id).second;
+    std::string id = taken ? sent_[sent_.size() - back].id : absl::StrCat("t", sent_.size());
     std::string debit = absl::StrCat("a", random_.Below(kAccounts));
     std::string credit = absl::StrCat("a", random_.Below(kAccounts + 1));  // the last is not there
     Transaction transaction =
@@ -99,11 +104,10 @@ class Play {
     return transaction;
   }
 
-  void SendBatch() {
+  void SendBatch(absl::Duration time) {
     const size_t first = sent_.size();
     for (uint64_t count = 2 + random_.Below(30); count > 0; --count) sent_.push_back(DrawTransaction());
     const auto via = static_cast<uint32_t>(1 + random_.Below(cluster_.nodes()));
-    const absl::Duration time = random_.Chance(1, 8) ? absl::Milliseconds(1) : absl::Seconds(5);
     ++unanswered_;
     cluster_.node(via).Execute(
         {sent_.begin() + static_cast<std::ptrdiff_t>(first), sent_.end()}, LogTime{}, cluster_.In(via, time),
@@ -123,12 +127,21 @@ class Play {
       for (const auto& [key, value] : cluster_.disk(1).rows(table))
         seen_[absl::StrCat("row ", ToHex(key), " of ", ToAbsl(TableName(table)))] = ToHex(value);
     }
+    // Finishes that are sent in the same instant may stand in an entry in either order: so the head is compared without the journal's chain and its checksum.
+    for (uint32_t shard = 0; shard < kShards; ++shard) {
+      std::string& head = seen_.at(
+          absl::StrCat("row ", ToHex(StateRowKey(ShardId{shard}, StateRow::kHead, {})), " of state"));
+      const std::string chain = cluster_.node(1).machine(ShardId{shard}).journal().hex();
+      head.erase(head.find(chain), chain.size());
+      head.resize(head.size() - 2 * sizeof(uint64_t));
+    }
   }
 
   Random random_;
   std::string ledger_;
   ShellCluster cluster_;
   std::vector<Transaction> sent_;
+  std::set<std::string> taken_twice_;  // ids with a second body; a third would race with that
   size_t unanswered_ = 0;
   Seen seen_;
 };

@@ -19,6 +19,7 @@ struct Convoys::Convoy {
     int64_t patience_us = 0;
     std::optional<Decision> outcome{};
     ReplicaId made_by{};  // see Vote
+    bool voted = false;
     bool gone = false;
   };
 
@@ -94,7 +95,7 @@ void Convoys::Vacate(Seat seat) {
   TransactionOrder& order = member.order;
   seats_.erase(order.digest);
   if (!member.outcome.has_value()) {
-    const Sending sending{order.began_us, seat.convoy->peer_losses, member.patience_us};
+    const Sending sending{order.began_us, seat.convoy->peer_losses, member.patience_us, member.voted};
     return owner_.OnLeft(std::move(order), sending);
   }
   Mark("txn.convoy_arrived");
@@ -127,6 +128,7 @@ void Convoys::OnVote(ShardId shard, const Vote& vote) {
   } else {
     Mark("txn.convoy_left_for_a_vote");
   }
+  member.voted = true;
   convoy.voted.push_back(number);
   convoy.wakeup.Set();
 }

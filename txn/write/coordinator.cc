@@ -274,7 +274,7 @@ void Coordinator::Join(Run& run, const std::shared_ptr<Batch>& batch, size_t ite
 
 Task<void> Coordinator::Drive(std::unique_ptr<Run> owned) {
   Run& run = *owned;
-  BeginAttempt(run);
+  if (!run.sent.has_value() || run.sent->voted) BeginAttempt(run);
   if (run.watch.asks_hosts()) {
     co_await HearHosts(run);
   }

@@ -53,6 +53,7 @@ struct Sending {
   int64_t at_us = 0;
   uint64_t peer_losses = 0;  // see NodeContext
   int64_t patience_us = 0;
+  bool voted = false;  // a vote came since
 };
 
 }  // namespace paxledger
