@@ -431,7 +431,7 @@ class ApiServer::State {
     if (renewed == nullptr) return 1;
     SSL_CTX* from = renewed->native_handle();
     STACK_OF(X509)* chain = nullptr;
-    SSL_CTX_get0_chain_certs(from, &chain);
+    SSL_CTX_get0_chain_certs(from, static_cast<void*>(&chain));
     return SSL_use_cert_and_key(connection, SSL_CTX_get0_certificate(from), SSL_CTX_get0_privatekey(from),
                                 chain, 1);
   }

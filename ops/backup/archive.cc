@@ -122,7 +122,7 @@ absl::StatusOr<ArchiveView> ReadArchive(Store& store, const std::string& cluster
     const std::string& name = parts[1];
     absl::StatusOr<Standing> start = ReadDocument(store, StartName(cluster_id, name));
     absl::StatusOr<Standing> newest = ReadDocument(store, NewestName(cluster_id, name));
-    const absl::Status read = start.ok() ? newest.status() : start.status();
+    absl::Status read = start.ok() ? newest.status() : start.status();
     const bool unknown = absl::IsNotFound(read) || absl::IsDataLoss(read);
     if (!read.ok() && !unknown) return read;
     const size_t shards = archive.newest.empty() && read.ok() ? start->shards.size() : archive.newest.size();

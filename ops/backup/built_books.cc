@@ -112,7 +112,7 @@ absl::StatusOr<std::unique_ptr<BuiltBooks>> BuiltBooks::Open(Options options) {
                      .accounts_memory_bytes = options.memory_bytes / 8 * 3,
                      .id_filters_memory_bytes = options.memory_bytes / 8,
                      .min_free_bytes = kMinFreeBytes,
-                     .stop = [](DiskFailure) {}};
+                     .stop = [stop = options.on_disk_failure](DiskFailure) { stop(); }};
   for (uint32_t shard = 0; shard < options.shards; ++shard) build.hosted.insert(ShardId{shard});
   absl::StatusOr<std::unique_ptr<BookBuilder>> builder = BookBuilder::Open(std::move(build));
   if (!builder.ok()) return builder.status();

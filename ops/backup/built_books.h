@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -30,8 +31,9 @@ class BuiltBooks {
     std::string folder;  // not there yet
     std::string cluster_id;
     uint32_t shards = 0;
-    std::string books;        // id of the cluster in which they began
-    size_t memory_bytes = 0;  // for caches
+    std::string books;                      // id of the cluster in which they began
+    size_t memory_bytes = 0;                // for caches
+    std::function<void()> on_disk_failure;  // ends the process; on any thread
   };
   /// Errors: as of BookBuilder::Open
   [[nodiscard]] static absl::StatusOr<std::unique_ptr<BuiltBooks>> Open(Options options);

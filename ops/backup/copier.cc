@@ -183,7 +183,7 @@ absl::Status Copier::Cut(int64_t complete_at_us) {
 
 absl::StatusOr<bool> Copier::LookAfter(int64_t now_us) {
   if (now_us - checked_us_ < kCheckEveryUs) return true;
-  const absl::StatusOr<bool> stored = writer_->CheckStored();
+  absl::StatusOr<bool> stored = writer_->CheckStored();
   if (!stored.ok() || !*stored) return stored;
   checked_us_ = now_us;
   const absl::StatusOr<bool> joined = writer_->Join();

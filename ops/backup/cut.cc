@@ -166,8 +166,11 @@ class TailReader {
   std::map<TryKey, std::vector<ShardId>> participants_;
 };
 
-/// Cuts each shard before the first Finish whose votes are not all there, until there is none.
-void CutUnfounded(std::vector<Tail>* tails, const std::map<TryKey, std::vector<ShardId>>& participants) {
+/// Cuts each shard before the first Finish whose votes are not all there, until there is none. `whole_us`: all entries up to then should be
+/// there. Returns until when nothing is missing in what is left.
+int64_t CutUnfounded(std::vector<Tail>* tails, const std::map<TryKey, std::vector<ShardId>>& participants,
+                     int64_t whole_us) {
+  int64_t kept_us = whole_us;
   for (bool again = true; again;) {
     again = false;
     std::vector<std::set<TryKey>> prepared(tails->size());
@@ -177,9 +180,10 @@ void CutUnfounded(std::vector<Tail>* tails, const std::map<TryKey, std::vector<S
     }
     auto founded = [&](const std::pair<TryKey, int64_t>& committed) {
       const auto found = participants.find(committed.first);
-      // Prepared long before, everywhere, or else nobody knows: what all shards have behind its commit they also have before it.
+      // Prepared before all that was read, so who takes part is not known. No vote is later than the commit.
       if (found == participants.end()) {
-        return std::all_of(tails->begin(), tails->end(),
+        return committed.second <= whole_us ||
+               std::all_of(tails->begin(), tails->end(),
                            [&](const Tail& tail) { return tail.end().clock_us >= committed.second; });
       }
       return std::all_of(found->second.begin(), found->second.end(), [&](ShardId shard) {
@@ -192,10 +196,14 @@ void CutUnfounded(std::vector<Tail>* tails, const std::map<TryKey, std::vector<S
         return !std::all_of(entry.committed.begin(), entry.committed.end(), founded);
       });
       if (bad == tail.entries.end()) continue;
+      for (const auto& committed : bad->committed) {
+        if (!founded(committed)) kept_us = std::min(kept_us, committed.second - 1);
+      }
       tail.entries.erase(bad, tail.entries.end());
       again = true;
     }
   }
+  return kept_us;
 }
 
 Cut CutOf(const ArchiveView& archive, const std::vector<Tail>& tails, int64_t at_us) {
@@ -246,7 +254,7 @@ absl::StatusOr<Cut> CutAt(Store& store, const ArchiveView& archive, const std::v
   for (Tail& tail : *tails) {
     std::erase_if(tail.entries, [&](const Tail::Entry& entry) { return entry.mark.clock_us > at_us; });
   }
-  if (!sure) CutUnfounded(&*tails, reader.participants());
+  if (!sure) at_us = CutUnfounded(&*tails, reader.participants(), at_us);
   return CutOf(archive, *tails, at_us);
 }
 
@@ -260,8 +268,9 @@ absl::StatusOr<Cut> NewestCut(Store& store, const ArchiveView& archive,
   absl::StatusOr<std::vector<Tail>> tails =
       reader.Read(std::min(until_us, LastOf(archive)) - kInFlightUs, std::numeric_limits<int64_t>::max());
   if (!tails.ok()) return tails.status();
-  if (!Bug("backup.finish_without_votes")) CutUnfounded(&*tails, reader.participants());
-  return CutOf(archive, *tails, until_us);
+  const int64_t kept_us =
+      Bug("backup.finish_without_votes") ? until_us : CutUnfounded(&*tails, reader.participants(), until_us);
+  return CutOf(archive, *tails, kept_us);
 }
 
 absl::StatusOr<int64_t> ReadMoment(const std::string& text) {

@@ -104,7 +104,7 @@ absl::StatusOr<bool> JoinSlices(Store& store, const std::string& cluster_id, con
   const std::string name = SliceName(cluster_id, writer, run.front().first, run.back().last);
   if (absl::Status stored = StoreJoined(store, name, JoinObjects(parts)); !stored.ok()) return stored;
   for (const SliceObject& slice : run) {
-    const absl::Status removed = store.Remove(SliceName(cluster_id, writer, slice.first, slice.last));
+    absl::Status removed = store.Remove(SliceName(cluster_id, writer, slice.first, slice.last));
     if (!removed.ok()) return removed;
   }
   return true;

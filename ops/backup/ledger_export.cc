@@ -102,8 +102,9 @@ absl::Status ExportCsv(const LedgerPart& part, int64_t after_us, WritePiece writ
       "reference,asset,amount\n");
   return part.books.ForEachTransfer([&](const Booked& booked) {
     const audit::ExportedTransfer transfer = Exported(booked);
+    const bool own = booked.transaction.ledger == part.ledger;
     const bool wanted =
-        part.account.empty() ? booked.transaction.ledger == part.ledger : Concerns(part, transfer);
+        after_us == 0 ? Concerns(part, transfer) : own && (part.account.empty() || Concerns(part, transfer));
     if (!wanted || booked.committed_at_us <= after_us) return;
     const std::string time = audit::TimeText(booked.committed_at_us);
     std::string row;

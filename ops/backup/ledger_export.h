@@ -27,7 +27,8 @@ using WritePiece = absl::FunctionRef<void(std::string_view)>;
 /// Of `part.account`, in the order of time; its lines are in memory meanwhile.
 /// Errors: kInvalidArgument  the format cannot hold the account
 [[nodiscard]] absl::Status ExportCamt053(const LedgerPart& part, WritePiece write);
-/// A row for each transfer, holds too, of the ledger's transactions that were committed after a time. The first column is the transaction's id.
+/// A row for each transfer, holds too; the first column is its transaction's id. With `after_us` above 0: only of the ledger's own transactions that were
+/// committed later, since ids are a ledger's own.
 [[nodiscard]] absl::Status ExportCsv(const LedgerPart& part, int64_t after_us, WritePiece write);
 
 }  // namespace paxledger::backup

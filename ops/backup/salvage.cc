@@ -11,6 +11,7 @@
 #include "absl/strings/str_cat.h"
 #include "audit/fold/journal_format.h"
 #include "base/asio_executor.h"
+#include "cluster/node_identity.h"
 #include "replication/log_store.h"
 #include "replication/store/read_only_engine.h"
 #include "txn/shard/audit_pages.h"
@@ -39,13 +40,17 @@ class LeftLog {
     return absl::OkStatus();
   }
 
-  /// Null: these disks do not tell.
+  /// Null: these disks do not tell, or contradict each other.
   SharedBytes Chosen(LogIndex index) const {
+    SharedBytes known;
     std::optional<size_t> majority;  // only who knows the entry before knows the members
     for (const Disk& disk : disks_) {
       if (Next(disk.log.chosen) == index) majority = disk.log.members.majority();
-      if (SharedBytes value = ChosenOn(disk, index)) return value;
+      SharedBytes value = ChosenOn(disk, index);
+      if (value != nullptr && known != nullptr && *value != *known) return nullptr;
+      if (value != nullptr) known = std::move(value);
     }
+    if (known != nullptr) return known;
     std::map<Ballot, size_t> votes;
     for (const Disk& disk : disks_) {
       for (const RecoveredLog::Row& row : disk.log.above) {
@@ -134,6 +139,14 @@ absl::StatusOr<std::vector<std::unique_ptr<Engine>>> OpenAll(const std::vector<s
 
 absl::StatusOr<Salvaged> Salvage(const Genesis& genesis, const std::vector<std::string>& data_dirs,
                                  ArchiveWriter& writer, int64_t now_us) {
+  // A cluster that was restored from this archive has the same entries up to its cut, and others behind it. Each of its disks names it.
+  for (const std::string& data_dir : data_dirs) {
+    const absl::StatusOr<std::optional<NodeIdentity>> identity = ReadNodeIdentity(data_dir);
+    if (!identity.ok()) return identity.status();
+    if (identity->has_value() ? (*identity)->cluster_id != genesis.cluster_id : genesis.restored.has_value())
+      return absl::DataLossError(
+          absl::StrCat(data_dir, " is of another cluster than ", genesis.cluster_id, "; nothing was added"));
+  }
   boost::asio::io_context context{1};
   AsioExecutor executor(context);
   const absl::StatusOr<std::vector<std::unique_ptr<Engine>>> engines = OpenAll(data_dirs, executor);

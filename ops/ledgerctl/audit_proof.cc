@@ -144,6 +144,8 @@ absl::StatusOr<std::optional<boost::json::object>> AskAgain(Client& client,
 /// Says what became of a transfer that was proven once.
 ExitCode Recheck(const Arguments& arguments, const audit::TransferProof& old,
                  const std::vector<audit::PublicKey>& trusted) {
+  if (trusted.empty())
+    Say("if the key in the file is really that of the data centre: compare it, or give --key\n");
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
   const absl::StatusOr<boost::json::object> heads =
@@ -173,9 +175,14 @@ ExitCode Recheck(const Arguments& arguments, const audit::TransferProof& old,
   const std::optional<audit::RestoreRecord> cut = CutOf(old, *head);
   if (!cut.has_value())
     return NotProven(absl::InvalidArgumentError("it is not in the books as it was, and no restore says why"));
+  if (again->has_value() && !posted_again) {
+    Say("it %s\nits id was booked since with OTHER content: look at that before anything is paid again\n",
+        BehindText(*cut));
+    return ExitCode::kUnfinished;
+  }
   Say("it %s\n%s\n", BehindText(*cut),
       posted_again ? "it was posted again since, and is in the books"
-                   : "it is NOT in the books: send it again");
+                   : "it is NOT in the books: send it again under its id");
   return posted_again ? ExitCode::kOk : ExitCode::kUnfinished;
 }
 

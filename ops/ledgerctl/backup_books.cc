@@ -14,6 +14,7 @@
 #include "base/memory_limit.h"
 #include "ops/ledgerctl/progress.h"
 #include "ops/ledgerctl/read_file.h"
+#include "ops/ledgerctl/terminal.h"
 
 namespace paxledger {
 namespace fs = std::filesystem;
@@ -106,11 +107,19 @@ absl::StatusOr<backup::Cut> BackupBooks::FindCut(const std::string& at) const {
 }
 
 absl::StatusOr<std::unique_ptr<backup::BuiltBooks>> BackupBooks::NewBooks() const {
+  const auto give_up = [folder = folder_->path()] {
+    Complain("ledgerctl backup: %s cannot be written: give --scratch a sound disk with room for the books\n",
+             folder);
+    std::error_code ignored;
+    fs::remove_all(folder, ignored);
+    ::_exit(static_cast<int>(ExitCode::kUsage));
+  };
   return backup::BuiltBooks::Open({.folder = folder_->path() + "/books",
                                    .cluster_id = archive_.cluster_id,
                                    .shards = static_cast<uint32_t>(archive_.whole.size()),
                                    .books = archive_.books.id,
-                                   .memory_bytes = MemoryLimit() / 2});
+                                   .memory_bytes = MemoryLimit() / 2,
+                                   .on_disk_failure = give_up});
 }
 
 absl::Status BackupBooks::Feed(const backup::Cut& cut, backup::JournalSink& sink) const {

@@ -44,11 +44,9 @@ struct Tally {
 absl::StatusOr<std::vector<Transaction>> Find(const backup::BuiltBooks& books, const std::string& ledger,
                                               std::map<std::string, size_t> ids) {
   std::multimap<int64_t, Transaction> found;
-  const absl::Status read = books.ForEachTransfer([&](const backup::BuiltBooks::Booked& booked) {
+  absl::Status read = books.ForEachTransfer([&](const backup::BuiltBooks::Booked& booked) {
     if (booked.transaction.ledger != ledger || ids.erase(booked.transaction.id) == 0) return;
-    // The cluster ends a hold by itself when its time is over.
-    if (booked.transfer.kind != TransferKind::kExpire)
-      found.emplace(booked.committed_at_us, booked.transaction);
+    found.emplace(booked.committed_at_us, booked.transaction);
   });
   if (!read.ok()) return read;
   if (!ids.empty()) {
@@ -95,6 +93,11 @@ absl::Status Send(Client& client, const Transaction& transaction, Tally* tally) 
     ClientRequest request = RequestOf(transaction);
     request.target.append(query);
     answer = client.Call(std::move(request));
+    if (transaction.transfers.front().kind == TransferKind::kExpire &&
+        ProblemCode(answer.body) == "pending_expired") {
+      ++tally->there;
+      return absl::OkStatus();
+    }
     if (answer.http_status == 404 || answer.http_status == 409 || answer.http_status == 422) {
       tally->refused.push_back(
           absl::StrCat(transaction.id, ": ", DescribeProblem(answer.http_status, answer.body)));
@@ -139,8 +142,8 @@ absl::Status Resend(const Arguments& arguments, Tally* tally) {
 
 ExitCode Run(const Arguments& arguments) {
   Tally tally;
-  if (absl::Status resent = Resend(arguments, &tally); !resent.ok())
-    return ReportBackupTrouble(kName, resent);
+  const absl::Status resent = Resend(arguments, &tally);
+  if (!resent.ok() && !absl::IsDeadlineExceeded(resent)) return ReportBackupTrouble(kName, resent);
   if (arguments.Given("json")) {
     std::string out;
     JsonFields(&out)
@@ -152,6 +155,10 @@ ExitCode Run(const Arguments& arguments) {
     for (const std::string& refusal : tally.refused) Say("refused: %s\n", refusal);
     Say("%s posted, %s were there before, %s refused\n", Grouped(tally.posted), Grouped(tally.there),
         Grouped(tally.refused.size()));
+  }
+  if (!resent.ok()) {
+    Complain("%s: not finished: %s\n", kName, resent.message());
+    return ExitCode::kUnfinished;
   }
   return tally.refused.empty() ? ExitCode::kOk : ExitCode::kRefused;
 }

@@ -135,6 +135,7 @@ class Comparer : public backup::JournalSink {
     if (heads.empty()) heads_.erase(shard);
   }
   void Find(ShardId shard, const char* what, const char* who) {
+    drill_.verdict = "fail";
     // What went wrong once goes on being wrong.
     if (drill_.findings.size() >= kFindingsMax) return;
     drill_.findings.push_back(absl::StrCat("shard ", shard.value, ", entry ", books_.applied(shard).value,
@@ -182,7 +183,7 @@ absl::Status Audit(const backup::BuiltBooks& books, const std::string& folder, D
   }
   for (const std::string& note : report->not_checked)
     drill->findings.push_back(absl::StrCat("not checked: ", note));
-  if (report->verdict != audit::Verdict::kPass) drill->verdict = std::string(VerdictName(report->verdict));
+  if (drill->verdict == "pass") drill->verdict = std::string(VerdictName(report->verdict));
   return absl::OkStatus();
 }
 
@@ -242,7 +243,7 @@ ExitCode Run(const Arguments& arguments) {
   if (!verified.ok() && !absl::IsDataLoss(verified)) return ReportFailure(kName, verified);
   if (!verified.ok()) {
     drill.findings.emplace_back(verified.message());
-    drill.verdict = "incomplete";
+    if (drill.verdict == "pass") drill.verdict = "incomplete";
   }
   if (verified.ok() && !drill.findings.empty() && drill.verdict == "pass") drill.verdict = "fail";
   if (books->archive().has_hole()) {

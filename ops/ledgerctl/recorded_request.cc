@@ -53,16 +53,18 @@ std::string AddTransaction(const Transaction& transaction, JsonFields& to) {
   const bool posts = first.kind == TransferKind::kPost;
   if (posts && first.amount != 0) to.Amount("amount", first.amount).Flag("final", !first.keeps_rest);
   return absl::StrCat("transfers/", UrlEncode(first.of),
-                      posts                               ? "/post"
-                      : first.kind == TransferKind::kVoid ? "/void"
-                                                          : "/reverse");
+                      posts                                  ? "/post"
+                      : first.kind == TransferKind::kReverse ? "/reverse"
+                                                             : "/void");
 }
 
 }  // namespace
 
 ClientRequest RequestOf(const Transaction& transaction) {
   ClientRequest request{.method = HttpMethod::kPost};
-  const std::string path = AddTransaction(transaction, JsonFields(&request.body).Text("id", transaction.id));
+  const bool expiry = transaction.transfers.front().kind == TransferKind::kExpire;
+  const std::string path =
+      AddTransaction(transaction, JsonFields(&request.body).TextIfAny("id", expiry ? "" : transaction.id));
   request.target = absl::StrCat("/v1/ledgers/", UrlEncode(transaction.ledger), "/", path);
   return request;
 }

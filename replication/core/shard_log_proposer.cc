@@ -87,7 +87,7 @@ void ShardLog::ContinueProposer(LogIndex index, Slot& slot, Effects& out) {
 // Rule 24: who may have forgotten a vote is no witness that there was none, unless nobody is missing.
 bool ShardLog::MayPropose(LogIndex index, const Slot& slot) {
   const Slot::Promised promised = slot.Promises(ballot_, configuration_, options_.self);
-  by_all_ = promised.all == configuration_.members.size();
+  by_all_ = promised.all == configuration_.members.size() && !Bug("lineage.all_wait");
   if (by_all_ || Bug("lineage.partial_counts")) return by_all_ || promised.all >= configuration_.majority();
   return !HeldBack(index) && promised.whole >= configuration_.majority();
 }

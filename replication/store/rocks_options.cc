@@ -1,6 +1,7 @@
 #include "replication/store/rocks_options.h"
 
 #include <sys/resource.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cstdarg>
@@ -44,6 +45,10 @@ class CompactionsYield : public rocksdb::EventListener {
   void OnCompactionBegin(rocksdb::DB* /*db*/, const rocksdb::CompactionJobInfo& job) override {
     constexpr int kNiceness = 5;
     constexpr size_t kBehindFiles = 24;  // twice what begins a compaction of ingested files
+    constexpr rlim_t kBackToZero = 20;
+    rlimit may{};
+    if (::geteuid() != 0 && (::getrlimit(RLIMIT_NICE, &may) != 0 || may.rlim_cur < kBackToZero))
+      return;  // it could not be undone
     // Of this thread alone: Linux keeps a niceness for each. Flushes have another one.
     (void)::setpriority(PRIO_PROCESS, 0, job.input_files.size() < kBehindFiles ? kNiceness : 0);
   }

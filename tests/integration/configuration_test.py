@@ -43,7 +43,7 @@ class ConfigurationTest(unittest.TestCase):
         config = cluster.config("dc1")
         expired = os.path.join(cluster.folder, "expired.pem")
         subprocess.run(["openssl", "x509", "-in", config["https"]["certificate"], "-CA", cluster.ca, "-CAkey", cluster.ca[:-3] + "key",
-                        "-days", "-1", "-out", expired], check=True, capture_output=True)
+                        "-days", "0", "-out", expired], check=True, capture_output=True)
         cluster.write_config("dc1", peers={**config["peers"], "certificate": expired})
         self.assertRegex(self.refusal(), "expired.pem.*has expired.*write a valid one")
         cluster.write_config("dc1", https={**config["https"], "certificate": expired})

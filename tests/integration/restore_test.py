@@ -186,6 +186,9 @@ class AfterAMistake(Books, unittest.TestCase):
         right = self.totals()
         self.move("wrong")
         self.book()
+        self.pay("dc1", "lapses", 90000, pending=True, timeout_seconds=2)
+        until(lambda: self.old.call("dc1", "GET", MAIN + "/transfers/lapses")[1]["status"] == "expired", 30, "the hold expires")
+        self.pay("dc1", "spends", 90000)
         rich = {"metadata": {"a": [1]}, "code": "=c", "effective_at": "2026-01-31T12:00:00Z", "amount_mode": "up_to",
                 "conditions": [{"account": "alice", "available": {"gte": "1"}}]}
         self.pay("dc1", "rich", **rich)
@@ -208,8 +211,8 @@ class AfterAMistake(Books, unittest.TestCase):
         ids.write_text("pay-1\n", encoding="utf-8")
         self.assertIn("insufficient_funds", new.ledgerctl(*resend, check=False).stdout, "without what funded it")
         ids.write_text("\r\n".join(["To be kept", "", *rows, ";;"]).replace(",", ";"), encoding="utf-8-sig")
-        self.assertEqual(json.loads(new.ledgerctl(*resend).stdout), {"posted": 49, "there_before": 0, "refused": []})
-        self.assertEqual(json.loads(new.ledgerctl(*resend).stdout), {"posted": 0, "there_before": 49, "refused": []})
+        self.assertEqual(json.loads(new.ledgerctl(*resend).stdout), {"posted": 52, "there_before": 0, "refused": []})
+        self.assertEqual(json.loads(new.ledgerctl(*resend).stdout), {"posted": 0, "there_before": 52, "refused": []})
         self.pay("dc1", "rich", **rich)
         self.assertEqual(self.totals(), expected)
         self.assertIn("posted again", new.ledgerctl("audit", "proof", "recheck", proof).stdout)
@@ -251,6 +254,8 @@ class AfterAMistake(Books, unittest.TestCase):
         new = self.backup.restored()
         self.assertEqual(new.balance("dc1", "b"), 20)
         new.ledgerctl("audit", "run")
+        new.kill("dc1")
+        self.assertIn("is of another cluster", old.run(*salvage, new.data_dir("dc1"), check=False).stderr)
 
     def test_two_disks_set_back_together_stop_the_writer(self):
         old = self.old

@@ -127,7 +127,12 @@ void AbsentWitnesses::PutBack() {
   const From from = random_.Chance(2, 3) ? From::kAll : From::kOthers;
   Later(std::max<int64_t>(0, boot_us + random_.Between(-100'000, 300'000)),
         [this, from] { Part(second_, from); });
-  Later(boot_us + random_.Between(500'000, 2'000'000), [this] {
+  if (stops_copies_) {
+    Later(boot_us + 150'000, [this] {
+      if (cluster_.serving(machine_) && !cluster_.draining(machine_)) cluster_.Drain(machine_);
+    });
+  }
+  Later(boot_us + random_.Between(500'000, 2'000'000) + (stops_copies_ ? 4'000'000 : 0), [this] {
     Heal();
     Next();
   });

@@ -19,7 +19,11 @@ class AbsentWitnesses {
  public:
   /// `machine`: whose disk it is. `count` is called for each copy that starts.
   AbsentWitnesses(SimCluster& cluster, uint32_t machine, uint64_t seed, std::function<void()> count)
-      : cluster_(cluster), machine_(machine), random_(seed), count_(std::move(count)) {}
+      : cluster_(cluster),
+        machine_(machine),
+        random_(seed),
+        stops_copies_(seed % 64 == 0),
+        count_(std::move(count)) {}
   void Start() { Next(); }
   void Stop() { stopped_ = true; }
   /// The process on the machine has ended of itself.
@@ -52,6 +56,7 @@ class AbsentWitnesses {
   SimCluster& cluster_;
   const uint32_t machine_;
   Random random_;
+  const bool stops_copies_;  // as planned, while they wait for answers
   std::function<void()> count_;
   std::vector<uint32_t> first_;   // away while the newest disk votes
   std::vector<uint32_t> second_;  // away while the copy does

@@ -85,8 +85,8 @@ std::string Restore(const Plan& plan, const backup::FakeCluster& door, backup::M
     const std::vector<std::string>& restored = journals.of[shard];
     const std::vector<std::string>& whole = door.journals[shard];
     const std::vector<int64_t> times = TimesOf(whole);
-    const auto due =
-        static_cast<size_t>(std::upper_bound(times.begin(), times.end(), cut->at_us) - times.begin());
+    const auto due = static_cast<size_t>(
+        std::upper_bound(times.begin(), times.end(), newest ? until_us : at_us) - times.begin());
     const bool fits =
         newest ? restored.size() >= due && restored.size() <= whole.size() : restored.size() == due;
     if (!fits || !std::equal(restored.begin(), restored.end(), whole.begin()))

@@ -107,6 +107,30 @@ TEST_F(CutTest, AShardThatWentOnBehindACommitHasItsVote) {
   EXPECT_EQ(Indexes(NewestCut(store_, Copy(), keys_)), (std::vector<uint64_t>{1, 2}));
 }
 
+TEST_F(CutTest, AnIdleShardCutsNothingOfOthers) {
+  cluster_.journals.emplace_back();
+  cluster_.journals[0] = cluster_.journals[1] = {Entry(10, {Prepare(body_, 2)})};
+  Copy();
+  for (size_t shard = 0; shard < 2; ++shard) {
+    cluster_.journals[shard].push_back(
+        Entry(11, {Finish(body_, DecisionKind::kCommitted, LogTime{kBeganUs + 10 * kSecondUs})}));
+    cluster_.journals[shard].push_back(Entry(30));
+  }
+  const ArchiveView archive = Copy();
+  EXPECT_EQ(Indexes(NewestCut(store_, archive, keys_)), (std::vector<uint64_t>{3, 3, 0}));
+  EXPECT_EQ(Indexes(CutAt(store_, archive, keys_, kBeganUs + 30 * kSecondUs)),
+            (std::vector<uint64_t>{3, 3, 0}));
+}
+
+TEST_F(CutTest, ItClaimsNoMoreThanItKeptWhereTheWritersClockIsAhead) {
+  const LogTime committed{kBeganUs + 11 * kSecondUs};
+  cluster_.journals[0] = {Entry(10, {Prepare(body_, 2)}),
+                          Entry(12, {Finish(body_, DecisionKind::kCommitted, committed)})};
+  const absl::StatusOr<Cut> cut = NewestCut(store_, Copy(), keys_);
+  EXPECT_EQ(Indexes(cut), (std::vector<uint64_t>{1, 0}));
+  EXPECT_LT(cut->at_us, committed.value);
+}
+
 TEST_F(CutTest, AWriterThatStoppedEarlierHidesNothing) {
   cluster_.journals[0] = {Entry(90), Entry(91)};
   Copier stopped = NewCopier("later name");
