@@ -111,6 +111,9 @@ if("integration" IN_LIST PAXLEDGER_LAYERS)
   set_tests_properties(Simulator.SeedsOfBatches PROPERTIES LABELS integration TIMEOUT 600 PROCESSORS 2)
   add_test(NAME Simulator.BothFormsOfABatchAreTheSame COMMAND ledger-sim --equivalence 100)
   set_tests_properties(Simulator.BothFormsOfABatchAreTheSame PROPERTIES LABELS integration TIMEOUT 300)
+  # A transfer that was answered is read where the vote of its other shard is slow to come.
+  add_test(NAME Simulator.AnAnsweredTransferIsNotReadAsInDoubt COMMAND ledger-sim --seed 51 --seconds 20 --transfers 300 --dcs 3 --profile absent)
+  set_tests_properties(Simulator.AnAnsweredTransferIsNotReadAsInDoubt PROPERTIES LABELS integration TIMEOUT 120)
   # A shard gets a member while another one is asked about: after the next start nobody is missed there.
   add_test(NAME Simulator.OnlyWhoWasNotAskedIsAsked COMMAND ledger-sim --seed 6001698 --seconds 15 --transfers 150)
   set_tests_properties(Simulator.OnlyWhoWasNotAskedIsAsked PROPERTIES LABELS integration TIMEOUT 120)

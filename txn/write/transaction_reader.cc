@@ -193,6 +193,16 @@ Task<absl::StatusOr<TransferRead>> TransactionReader::ReadInDoubt(LedgerKey key,
     until_us = std::min(until_us, node_.now_us() + node_.PatienceMicros());
   Settler::Learned learned =
       co_await settler_.Settle(record.of, record.participants, overdue_wall_us, until_us);
+  if (learned.standing == Tally::Standing::kOpen && !token.has_value()) {
+    // Whoever has no token may have been told the outcome: "in doubt" is said only where a barrier shows that a vote is missing.
+    Tally tally(record.of, record.participants);
+    AskMachines(node_, tally);
+    std::vector<Tally*> tallies = {&tally};
+    absl::Status read = co_await node_.LearnVotes(std::move(tallies), tally.Missing(), Freshness::kBarrier,
+                                                  LogTime{}, deadline);
+    if (!read.ok() && tally.standing() == Tally::Standing::kOpen) co_return read;
+    learned = {tally.standing(), tally.decision()};
+  }
 
   std::optional<TransactionRecord> now = RecordAtHome(key);
   if (now.has_value() && now->decision.has_value()) co_return Describe(key, token, now, now->decision);
