@@ -10,3 +10,7 @@ paxledger_test(engine_trouble_test LAYER integration
 paxledger_test(scan_cost_test LAYER integration
   SOURCES integration/scan_cost_test.cc
   LIBS replication_store base_io RocksDB::rocksdb-shared)
+
+paxledger_test(blob_sweep_test LAYER integration
+  SOURCES integration/blob_sweep_test.cc
+  LIBS replication_store RocksDB::rocksdb-shared)

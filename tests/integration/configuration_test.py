@@ -42,8 +42,10 @@ class ConfigurationTest(unittest.TestCase):
         cluster = self.cluster
         config = cluster.config("dc1")
         expired = os.path.join(cluster.folder, "expired.pem")
-        subprocess.run(["openssl", "x509", "-in", config["https"]["certificate"], "-CA", cluster.ca, "-CAkey", cluster.ca[:-3] + "key",
-                        "-days", "0", "-out", expired], check=True, capture_output=True)
+        request = subprocess.check_output(["openssl", "x509", "-x509toreq", "-copy_extensions", "copy", "-in", config["https"]["certificate"],
+                                           "-key", config["https"]["private_key"]])
+        subprocess.run(["openssl", "x509", "-req", "-copy_extensions", "copy", "-CA", cluster.ca, "-CAkey", cluster.ca[:-3] + "key",
+                        "-days", "0", "-out", expired], input=request, check=True, capture_output=True)
         cluster.write_config("dc1", peers={**config["peers"], "certificate": expired})
         self.assertRegex(self.refusal(), "expired.pem.*has expired.*write a valid one")
         cluster.write_config("dc1", https={**config["https"], "certificate": expired})
