@@ -137,9 +137,9 @@ class PaxLedger(Contender):
 
     name = "PaxLedger"
 
-    def __init__(self, shards: int = 12) -> None:
+    def __init__(self, shards: int = 12, spread: bool = False) -> None:
         super().__init__()
-        self.cluster = Cluster(shards=shards)
+        self.cluster = Cluster(shards=shards, spread=spread)
         self.books = Books(0, 0)
 
     def __exit__(self, *_: object) -> None:
