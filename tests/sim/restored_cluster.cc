@@ -57,9 +57,20 @@ class RestoredCluster {
   void Await(const std::function<bool()>& condition, const char* complaint) {
     const int64_t end_us = cluster_.scheduler().now_us() + kPatienceUs;
     while (failure_.empty() && !condition()) {
-      if (cluster_.scheduler().now_us() >= end_us) failure_ = complaint;
+      if (cluster_.scheduler().now_us() >= end_us) failure_ = complaint + Standing();
       RunFor(kLookUs);
     }
+  }
+  std::string Standing() {
+    std::string text;
+    for (uint32_t machine = 1; machine <= kMachines; ++machine) {
+      absl::StrAppend(&text, "; machine ", machine);
+      for (uint32_t shard = 0; shard < plan_.shards && cluster_.serving(machine); ++shard) {
+        const ShardMachine& books = cluster_.node(machine)->machine(ShardId{shard});
+        absl::StrAppend(&text, " ", shard, ":", books.applied().value, " (", books.in_doubt(), " in doubt)");
+      }
+    }
+    return text;
   }
   bool Serving() {
     for (uint32_t machine = 1; machine <= kMachines; ++machine) {

@@ -223,6 +223,14 @@ Task<void> Settler::Finish(std::shared_ptr<Settlement> settlement) {
     uint64_t losses = node_.peer_losses();
     if (round > 0) Ask(*settlement, Whom::kOthers);
     for (ShardId shard : tally.Unfinished()) {
+      // A refusal lifts no clock, so the cut of a restore may keep it and leave out a vote that it rests on. That shard still holds an earlier
+      // attempt, which this Finish does not end.
+      if (round > 0 && tally.decision().kind == DecisionKind::kRefused &&
+          tally.decided_try().attempt > tally.of().attempt)
+        node_
+            .Submit(shard, EncodeTxnCommand(ResolveCommand{tally.decided_try(), tally.participants()}),
+                    Urgency::kNow, round)
+            .IgnoreError();
       absl::Status submitted = node_.Submit(shard, encoded, Urgency::kNow, round);
       (void)submitted;  // the next round tries again
     }
