@@ -127,7 +127,7 @@ class Starts(unittest.TestCase):
             text = file.read()
         newer = os.path.join(self.cluster.folder, "other.json")
         with open(newer, "w", encoding="utf-8") as file:
-            file.write(text.replace('"format_version": 1', '"format_version": 3'))
+            file.write(text.replace('"format_version": 1', '"format_version": 4'))
         self.config_with(genesis=newer)
         self.ends(DATA, "is newer than this program")
 

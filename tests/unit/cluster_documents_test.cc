@@ -175,7 +175,7 @@ TEST(Genesis, ErrorsNameTheKey) {
   EXPECT_THAT(ReadError(absl::StrReplaceAll(good, {{"\"shards\"", "\"shardz\""}})),
               HasSubstr("genesis.json: no such key: \"shardz\""));
   EXPECT_THAT(ReadError(absl::StrReplaceAll(good, {{"\"shards\": 12", "\"shards\": \"many\""}})),
-              HasSubstr("(shards)"));
+              HasSubstr("shards: invalid value \"many\": must be a whole number (line 5)"));
   EXPECT_THAT(ReadError(absl::StrReplaceAll(good, {{"\"shards\": 12", "\"shards\": 5000"}})),
               HasSubstr("shards: must be"));
   EXPECT_THAT(ReadError(absl::StrReplaceAll(good, {{"\"dc2\"", "\"dc1\""}})),

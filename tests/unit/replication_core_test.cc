@@ -250,7 +250,7 @@ TEST_F(BulkWork, IsInEveryEntryHoweverManyOthersCome) {
   EXPECT_GT(Proposed(others).commands.size(), others.size());
 }
 
-TEST_F(BulkWork, TakesAllThereIsWhereNobodyElseComes) { EXPECT_EQ(Proposed({}).commands.size(), 300u); }
+TEST_F(BulkWork, TakesATurnOfTheStrandWhereNobodyElseComes) { EXPECT_EQ(Proposed({}).commands.size(), 127u); }
 
 TEST_F(BulkWork, TakesMoreOfAnEntryThatIsLongOnItsWay) {
   Commit(50'000);
