@@ -166,7 +166,10 @@ void SimCluster::Boot(uint32_t number) {
   options.level_max = level_max;
   process->transport.written = [process] { return process->node->replica().written(); };
   process->transport.asks = [process] { return process->node->replica().asks(); };
-  options.on_unknown_level = [this, number](uint32_t) { EndSoon(number, "ends: its release is too old"); };
+  options.on_unknown_level = [this, number](uint32_t level) {
+    level_ = std::max(level_, level);
+    EndSoon(number, "ends: its release is too old");
+  };
   // What it was told when it got its number is not told again: from then on it has what is on its disk.
   options.heard = std::exchange(machine.heard, Directory{});
   process->node = std::make_unique<Node>(std::move(options), ports);
