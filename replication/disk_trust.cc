@@ -262,8 +262,11 @@ void DiskTrust::HandleTaken(ReplicaId from) {
   ports_.executor->Post(std::exchange(rests_, nullptr));
 }
 
-// It cannot answer, and while one is in the cluster a start is as it was with that release (ADR 0020).
+// It cannot answer, and while one is in the cluster a start is as it was with that release (ADR 0020). A disk that is
+// known to be an older copy has forgotten votes all the same, and waits.
 bool DiskTrust::MeetsOldRelease() const {
+  const DiskStanding known = sure() ? healed_from_ : standing_;
+  if (known == DiskStanding::kSetBack && !Bug("lineage.old_release_vouches")) return false;
   for (ReplicaId replica : inquiry_->Unanswered()) {
     if (ports_.transport->IsUp(replica) && peers_.LevelOf(replica) == 1u) return true;
   }
@@ -331,7 +334,7 @@ void DiskTrust::Vouch(By whom, const std::map<ShardId, Forgotten>& forgotten) {
   }
   // Whose disk is no older copy has forgotten nothing.
   const bool whole =
-      whom == By::kOldRelease || (whom == By::kOperator && healed_from_ != DiskStanding::kSetBack);
+      (whom == By::kOldRelease || whom == By::kOperator) && healed_from_ != DiskStanding::kSetBack;
   for (const auto& [shard, members] : whole ? host_.others() : StartInquiry::Others())
     AddFloor(shard, {}, batch);
   if (whom == By::kAll) healed_from_ = open ? std::max(healed_from_, standing_) : standing_;
