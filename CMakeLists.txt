@@ -18,6 +18,9 @@ if(PROJECT_IS_TOP_LEVEL)
   find_package(GTest REQUIRED)
 endif()
 
+# Failed checks name their file: from the root of the checkout, so that no program holds a path of the machine that built it.
+add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/= -fmacro-prefix-map=${PROJECT_BINARY_DIR}/=)
+
 # One place for the flags of our own code; generated and foreign code does not link it.
 add_library(paxledger_options INTERFACE)
 target_include_directories(paxledger_options INTERFACE ${PROJECT_SOURCE_DIR})

@@ -1,6 +1,7 @@
 """What is installed: programs, what runs them as a service, and a client library that others build against."""
 import json
 import os
+import re
 import socket
 import subprocess
 import tempfile
@@ -42,10 +43,13 @@ class PackageTest(unittest.TestCase):
         for name in ("ledgerd", "ledgerctl"):
             said = subprocess.run([self.installed("bin", name), "--version"], capture_output=True, text=True, check=True).stdout
             self.assertRegex(said, rf"^{name} \d+\.\d+\.\d+\n$")
+        # The root alone may be a common word: /work is in base/work_thread.cc, /repo in every /reports.
+        paths = [BUILD, *(os.path.join(ROOT, entry) for entry in os.listdir(ROOT))]
+        any_path = re.compile(b"(?:%s)[ -~]{0,80}" % b"|".join(re.escape(path.encode()) for path in paths))
         for folder, _, names in os.walk(self.prefix):
             for name in names:
                 with open(os.path.join(folder, name), "rb") as file:
-                    self.assertNotIn(ROOT.encode(), file.read(), os.path.join(folder, name))
+                    self.assertEqual(any_path.findall(file.read())[:5], [], os.path.join(folder, name))
 
     def test_units_are_sound(self):
         units = []
