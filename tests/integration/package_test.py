@@ -43,9 +43,12 @@ class PackageTest(unittest.TestCase):
         for name in ("ledgerd", "ledgerctl"):
             said = subprocess.run([self.installed("bin", name), "--version"], capture_output=True, text=True, check=True).stdout
             self.assertRegex(said, rf"^{name} \d+\.\d+\.\d+\n$")
-        # The root alone may be a common word: /work is in base/work_thread.cc, /repo in every /reports.
-        paths = [BUILD, *(os.path.join(ROOT, entry) for entry in os.listdir(ROOT))]
-        any_path = re.compile(b"(?:%s)[ -~]{0,80}" % b"|".join(re.escape(path.encode()) for path in paths))
+        # The root counts wherever it begins a path, but not inside other words: /work is in base/work_thread.cc, /repo in every /reports.
+        below = [re.escape(path.encode()) for path in (BUILD, *(os.path.join(ROOT, entry) for entry in os.listdir(ROOT)))]
+        root = rb"""(?<![^\0\s"'=:;])%s(?![^\0\s"':;/])""" % re.escape(ROOT.encode())
+        any_path = re.compile(b"(?:%s)[ -~]{0,80}" % b"|".join([*below, root]))
+        for planted in (ROOT, f"\0{ROOT}\0", f'"{ROOT}/gone.cc"', f"-I{ROOT}/base", BUILD):
+            self.assertRegex(planted.encode(), any_path)
         for folder, _, names in os.walk(self.prefix):
             for name in names:
                 with open(os.path.join(folder, name), "rb") as file:
