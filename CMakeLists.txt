@@ -54,6 +54,24 @@ function(paxledger_test name)
   endif()
 endfunction()
 
+# paxledger_protobuf(NAME FILE...): a library of what protoc makes of the files, which are named from the root.
+function(paxledger_protobuf name)
+  file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/gen)
+  foreach(file ${ARGN})
+    string(REGEX REPLACE "proto$" "pb" made ${PROJECT_BINARY_DIR}/gen/${file})
+    add_custom_command(
+      OUTPUT ${made}.cc ${made}.h
+      COMMAND protobuf::protoc --cpp_out ${PROJECT_BINARY_DIR}/gen -I ${PROJECT_SOURCE_DIR} -I ${Protobuf_INCLUDE_DIR} ${file}
+      DEPENDS ${PROJECT_SOURCE_DIR}/${file} ${PROJECT_SOURCE_DIR}/base/service.proto
+      WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
+      VERBATIM)
+    list(APPEND generated ${made}.cc ${made}.h)
+  endforeach()
+  add_library(${name} ${generated})
+  target_link_libraries(${name} PUBLIC protobuf::libprotobuf)
+  target_include_directories(${name} PUBLIC ${PROJECT_BINARY_DIR}/gen)
+endfunction()
+
 add_subdirectory(base)
 add_subdirectory(ledger)
 add_subdirectory(replication)

@@ -1,6 +1,7 @@
 # The client library: no Asio or Beast in its headers, both in the one unit client/client.cc.
 add_library(api_client
   client/client.cc
+  client/door_list.cc
   client/requests.cc)
 target_link_libraries(api_client
   PUBLIC base_core ledger_core api_core

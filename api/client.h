@@ -17,7 +17,7 @@
 namespace paxledger {
 
 struct ClientOptions {
-  std::vector<std::string> endpoints;  // "https://127.0.0.1:7101"; one per data centre, at least one
+  std::vector<std::string> endpoints;  // "https://127.0.0.1:7101"; at least one, and see `discover`
   std::string ca_file;                 // PEM; who may sign the servers' certificates
   std::string api_key;                 // sent as `Authorization: Bearer`; empty: none
   size_t connections_per_endpoint_max = 64;
@@ -32,6 +32,14 @@ struct ClientOptions {
   absl::Duration absence_patience = absl::Seconds(2);
   /// Called now and then while a call is tried again and has taken longer than that, with what went wrong last.
   std::function<void(std::string_view why)> on_waiting{};
+  /// Takes `endpoints` as seeds, and follows the cluster's list of the nodes that announce an address. They are added at the end of
+  /// `Client::endpoints`. A cluster with other books than the first that answered gets no request through. False: behind a load balancer.
+  bool discover = true;
+  /// Its nodes are used while they serve. Empty: those that answer soonest.
+  std::string data_centre{};
+  /// A transfer or a read that takes far longer than usual, 50 ms at least, is asked of a second door too, within the retry budget. As after
+  /// any retry, its answer may say `replayed`.
+  bool hedge = true;
 };
 
 enum class HttpMethod : uint8_t { kGet, kPost, kPut, kPatch };
@@ -50,7 +58,7 @@ struct ClientRequest {
   absl::Duration timeout = absl::Seconds(30);  // for all attempts together
   absl::Duration server_deadline =
       absl::Seconds(5);            // of one attempt, told to the server (`Request-Timeout-Ms`)
-  std::optional<size_t> prefer{};  // the endpoint to try first; nullopt: they take turns
+  std::optional<size_t> prefer{};  // the endpoint to try first; nullopt: the nearest take turns
   std::optional<size_t>
       only{};  // this endpoint and no other, one attempt: for what is asked of a data centre
   /// Takes the body of a 200 piece by piece as it comes, instead of `ClientAnswer::body`. Each piece may take `server_deadline`. Goes with

@@ -1189,6 +1189,202 @@ paths:
         "200": {$ref: "#/components/responses/ClusterChange"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
+  /v1/doors:
+    get:
+      operationId: listDoors
+      summary: Where the nodes take requests
+      description: |
+        Every answer of a node has the header `Doors-Version`: ask again when it has grown. A node that is about to stop adds `Door-Closing:
+        true`. Send `books` as the header `Books-Id` with every request, and a cluster with other books answers 503 and books nothing. Needs
+        the scope `doors:read`, which every key has.
+      tags: [operations]
+      responses:
+        "200":
+          description: The list
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DoorList"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/cluster/settings:
+    get:
+      operationId: listSettings
+      summary: The settings of the cluster
+      description: |
+        `values` has those that were set, without a release that is under way. Needs the scope `cluster:read`.
+      tags: [operations]
+      responses:
+        "200":
+          description: The list
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/SettingList"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/cluster/settings/{id}:
+    put:
+      operationId: putSetting
+      summary: Change a setting
+      description: |
+        The value is released in steps, and taken back if payments get worse. One release runs at a time (409). The name `node.program`
+        begins the watch of the next node of an upgrade; its value names the new program. Needs the scope `cluster:write`.
+      tags: [operations]
+      parameters:
+        - {name: id, in: path, required: true, description: The name of the setting, schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/SettingWish"}
+      responses:
+        "200": {$ref: "#/components/responses/ClusterChange"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/cluster/changes:
+    get:
+      operationId: listChanges
+      summary: Who changed which setting, and what became of it
+      description: |
+        The last 100, newest first. Needs the scope `cluster:read`.
+      tags: [operations]
+      responses:
+        "200":
+          description: The list
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/SettingChangeList"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/cluster/changes/{id}/undo:
+    post:
+      operationId: undoChange
+      summary: Take a change back
+      description: |
+        Sets the old value at once, as a new change; 409 where the setting was changed again since. Needs the scope `cluster:write`.
+      tags: [operations]
+      parameters:
+        - {name: id, in: path, required: true, description: The version of the change, schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/UndoWish"}
+      responses:
+        "200": {$ref: "#/components/responses/ClusterChange"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/alerts:
+    get:
+      operationId: listAlerts
+      summary: The open alerts of this node
+      description: |
+        `docs/runbook.md` says what to do about each. Needs the scope `metrics:read`.
+      tags: [operations]
+      responses:
+        "200":
+          description: The list
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/AlertList"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/figures:
+    get:
+      operationId: listFigures
+      summary: A day of figures of this node
+      description: |
+        By minute, oldest first, since the node started. Needs the scope `metrics:read`.
+      tags: [operations]
+      responses:
+        "200":
+          description: The list
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/MinuteList"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/audit/in-doubt:
+    get:
+      operationId: listInDoubt
+      summary: Transactions without an outcome after their time limit
+      description: |
+        In the shards of this node, oldest first, 1,000 at most. Needs the scope `audit:read`.
+      tags: [operations]
+      responses:
+        "200":
+          description: The list
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DoubtList"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/drills:
+    get:
+      operationId: listDrills
+      summary: The drills of this cluster
+      description: |
+        The last 32, newest first. Needs the scope `cluster:read`.
+      tags: [operations]
+      responses:
+        "200":
+          description: The list
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DrillList"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: postDrill
+      summary: Record how a drill ended
+      description: |
+        Needs the scope `cluster:write`.
+      tags: [operations]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/DrillReport"}
+      responses:
+        "200": {$ref: "#/components/responses/ClusterChange"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/backups:
+    get:
+      operationId: listBackups
+      summary: What backup writers told this node
+      description: |
+        Since it started; 16 writers at most. Needs the scope `cluster:read`.
+      tags: [operations]
+      responses:
+        "200":
+          description: The list
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/BackupList"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/backups/{id}:
+    put:
+      operationId: putBackup
+      summary: Tell this node how old a backup is
+      description: |
+        Needs the scope `audit:run`.
+      tags: [operations]
+      parameters:
+        - {name: id, in: path, required: true, description: The name of the writer, schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/BackupReport"}
+      responses:
+        "200":
+          description: Noted
+          content:
+            application/json:
+              schema: {type: object}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
   /livez:
     get:
       operationId: live
@@ -1258,7 +1454,7 @@ components:
       scheme: bearer
       description: |
         An API key. Its scopes: ledgers:read, ledgers:write, accounts:read, accounts:write, transfers:read, transfers:write,
-        events:read, audit:read, audit:run, cluster:read, cluster:write, metrics:read.
+        events:read, audit:read, audit:run, cluster:read, cluster:write, metrics:read. Every key has doors:read.
   parameters:
     NodeName:
       name: id
@@ -2438,6 +2634,195 @@ components:
         https_address: {description: "host:port; as before where it is absent", type: string}
         if_version: {type: integer}
         request: {$ref: "#/components/schemas/Id"}
+    DoorList:
+      type: object
+      required: [node, books, version, data]
+      properties:
+        node: {description: "The node that answers", type: string}
+        books: {description: "For the request header `Books-Id`", type: string}
+        version: {description: "As the header `Doors-Version`", type: integer}
+        data: {type: array, items: {$ref: "#/components/schemas/Door"}}
+    Door:
+      type: object
+      required: [node, number, data_centre, state]
+      properties:
+        node: {type: string}
+        number: {type: integer}
+        data_centre: {type: string}
+        state: {type: string, enum: [active, draining, resting]}
+        url: {description: "Absent where the node has announced none", type: string}
+    SettingList:
+      type: object
+      required: [node, version, ignored, values, data]
+      properties:
+        node: {description: "The node that answers", type: string}
+        version: {type: integer}
+        ignored: {description: "Set, but unknown to this node or out of its bounds", type: array, items: {type: string}}
+        values: {type: array, items: {$ref: "#/components/schemas/SettingValue"}}
+        data: {type: array, items: {$ref: "#/components/schemas/Setting"}}
+    Setting:
+      type: object
+      required: [name, help, unit, default, least, most, acts_on]
+      properties:
+        name: {type: string}
+        help: {type: string}
+        unit: {type: string}
+        default: {type: integer}
+        least: {type: integer}
+        most: {type: integer}
+        acts_on: {type: string, enum: [requests, nodes]}
+    SettingValue:
+      type: object
+      required: [name, value]
+      properties:
+        name: {type: string}
+        ledger: {description: "For this ledger only", type: string}
+        data_centre: {description: "For this data centre only", type: string}
+        node: {description: "For this node only", type: string}
+        value: {type: string}
+    SettingWish:
+      type: object
+      additionalProperties: false
+      required: [value]
+      properties:
+        value: {description: "Empty takes the value out", type: string}
+        why: {type: string}
+        ledger: {description: "For this ledger only", type: string}
+        data_centre: {description: "For this data centre only", type: string}
+        node: {description: "For this node only", type: string}
+        at_once: {description: "Without steps, and unwatched", type: boolean}
+        step_seconds: {description: "1 to 86400; default 240", type: integer}
+        shares: {description: "Rising percentages of accounts, up to 50; default 1, 10, 50", type: array, items: {type: integer}}
+        request: {description: "An id; the same request again has one effect", type: string}
+        if_version: {description: "Refused with 412 unless the cluster is at this version", type: integer}
+    UndoWish:
+      type: object
+      additionalProperties: false
+      properties:
+        why: {type: string}
+        request: {description: "An id; the same request again has one effect", type: string}
+        if_version: {description: "Refused with 412 unless the cluster is at this version", type: integer}
+    SettingChangeList:
+      type: object
+      required: [node, version, data]
+      properties:
+        node: {description: "The node that answers", type: string}
+        version: {type: integer}
+        data: {type: array, items: {$ref: "#/components/schemas/SettingChange"}}
+    SettingChange:
+      type: object
+      required: [version, name, old_value, value, by, why, at, state, verdict, steps, step, step_seconds, decided_at]
+      properties:
+        version: {type: integer}
+        name: {type: string}
+        ledger: {description: "For this ledger only", type: string}
+        data_centre: {description: "For this data centre only", type: string}
+        node: {description: "For this node only", type: string}
+        old_value: {type: string}
+        value: {type: string}
+        by: {description: "The name of the API key", type: string}
+        why: {type: string}
+        at: {type: string, format: date-time}
+        state: {type: string, enum: [under_way, done, taken_back]}
+        verdict: {description: "Why it was taken back, or what it waits for", type: string}
+        steps: {type: array, items: {type: string}}
+        step: {description: "How many steps are in force; 0 while the usual times are measured", type: integer}
+        step_seconds: {type: integer}
+        decided_at: {type: string, format: date-time}
+    AlertList:
+      type: object
+      required: [node, data]
+      properties:
+        node: {description: "The node that answers", type: string}
+        data: {type: array, items: {$ref: "#/components/schemas/Alert"}}
+    Alert:
+      type: object
+      required: [name, severity, summary, state, metric, value, since]
+      properties:
+        name: {type: string}
+        severity: {type: string, enum: [page, ticket]}
+        summary: {type: string}
+        state: {type: string, enum: [pending, firing]}
+        metric: {type: string}
+        value: {type: integer}
+        since: {type: string, format: date-time}
+    MinuteList:
+      type: object
+      required: [node, data]
+      properties:
+        node: {description: "The node that answers", type: string}
+        data: {type: array, items: {$ref: "#/components/schemas/Minute"}}
+    Minute:
+      type: object
+      required: [from, payments, over_100_ms, over_1_s, failed, transactions, seconds_without_quorum, lag_entries, disk_free_bytes]
+      properties:
+        from: {type: string, format: date-time}
+        payments: {description: "Requests that move money, without batches", type: integer}
+        over_100_ms: {type: integer}
+        over_1_s: {type: integer}
+        failed: {description: "Answered 5xx, 429 or 202", type: integer}
+        transactions: {description: "Those of batches too", type: integer}
+        seconds_without_quorum: {type: integer}
+        lag_entries: {type: integer}
+        disk_free_bytes: {type: integer}
+    DoubtList:
+      type: object
+      required: [node, data]
+      properties:
+        node: {description: "The node that answers", type: string}
+        data: {type: array, items: {$ref: "#/components/schemas/Doubt"}}
+    Doubt:
+      type: object
+      required: [ledger, id, shards]
+      properties:
+        ledger: {type: string}
+        id: {type: string}
+        shards: {type: array, items: {type: integer}}
+        due_at: {description: "When its request ran out of time", type: string, format: date-time}
+    DrillList:
+      type: object
+      required: [node, data]
+      properties:
+        node: {description: "The node that answers", type: string}
+        data: {type: array, items: {$ref: "#/components/schemas/Drill"}}
+    Drill:
+      type: object
+      required: [passed, summary, by, at]
+      properties:
+        passed: {type: boolean}
+        summary: {type: string}
+        by: {type: string}
+        at: {type: string, format: date-time}
+    DrillReport:
+      type: object
+      additionalProperties: false
+      required: [passed]
+      properties:
+        passed: {type: boolean}
+        summary: {description: "Up to 255 bytes", type: string}
+        request: {description: "An id; the same request again has one effect", type: string}
+        if_version: {description: "Refused with 412 unless the cluster is at this version", type: integer}
+    BackupList:
+      type: object
+      required: [node, data]
+      properties:
+        node: {description: "The node that answers", type: string}
+        data: {type: array, items: {$ref: "#/components/schemas/Backup"}}
+    Backup:
+      type: object
+      required: [writer, trouble, complete_at, told_at]
+      properties:
+        writer: {type: string}
+        trouble: {type: string}
+        complete_at: {description: "All that was confirmed before is in the backup", type: string, format: date-time}
+        told_at: {type: string, format: date-time}
+    BackupReport:
+      type: object
+      additionalProperties: false
+      required: [age_seconds]
+      properties:
+        age_seconds: {type: integer}
+        trouble: {type: string}
     LevelWish:
       type: object
       required: [level]

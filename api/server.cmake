@@ -36,8 +36,15 @@ add_custom_command(
           ${CMAKE_CURRENT_SOURCE_DIR}/openapi.yaml ${CMAKE_CURRENT_BINARY_DIR}/openapi_json.cc
   DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/openapi_to_cc.py ${CMAKE_CURRENT_SOURCE_DIR}/openapi.yaml)
 
+add_custom_command(
+  OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/alert_rules.cc
+  COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/monitor/alerts_to_cc.py
+          ${CMAKE_CURRENT_SOURCE_DIR}/monitor/alerts.yaml ${CMAKE_CURRENT_BINARY_DIR}/alert_rules.cc
+  DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/monitor/alerts_to_cc.py ${CMAKE_CURRENT_SOURCE_DIR}/monitor/alerts.yaml)
+
 # What the calls do, without sockets.
 add_library(api_handlers
+  answers/render_fleet.cc
   answers/render_jobs.cc
   handlers/account_changes.cc
   handlers/accounts.cc
@@ -51,6 +58,7 @@ add_library(api_handlers
   handlers/export_stream.cc
   handlers/exports.cc
   handlers/feeds.cc
+  handlers/fleet.cc
   handlers/follow_ups.cc
   handlers/handlers.cc
   handlers/jobs_anywhere.cc
@@ -65,8 +73,10 @@ add_library(api_handlers
   handlers/routes.cc
   handlers/transfer_reads.cc
   handlers/transfers.cc
+  monitor/monitor.cc
+  ${CMAKE_CURRENT_BINARY_DIR}/alert_rules.cc
   ${CMAKE_CURRENT_BINARY_DIR}/openapi_json.cc)
-target_link_libraries(api_handlers PUBLIC api_core audit_desk audit_exports audit_jobs audit_reconcile)
+target_link_libraries(api_handlers PUBLIC api_core audit_desk audit_exports audit_jobs audit_reconcile cluster_settings)
 
 # The server. Beast and Asio are here alone.
 add_library(api_server server/connection_list.cc admission/refusals.cc server/http_connection.cc server/server.cc)

@@ -11,6 +11,7 @@ add_library(base_core
   mark.cc
   merkle.cc
   memory_limit.cc
+  metric_catalog.cc
   metrics.cc
   node_name.cc
   timer_wheel.cc
@@ -24,3 +25,8 @@ target_link_libraries(base_core PUBLIC paxledger_options
 add_library(base_log log.cc)
 target_link_libraries(base_log PUBLIC base_core)
 include(${CMAKE_CURRENT_SOURCE_DIR}/base_io.cmake)
+
+# What holds for the methods of internal services.
+paxledger_protobuf(service_proto base/service.proto)
+add_library(base_service service_policy.cc)
+target_link_libraries(base_service PUBLIC base_core PRIVATE service_proto)

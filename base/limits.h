@@ -106,6 +106,15 @@ inline constexpr int64_t kRequestTimeoutDefaultUs = 5'000'000;
 inline constexpr int64_t kRequestTimeoutMinUs = 50'000;
 inline constexpr int64_t kRequestTimeoutMaxUs = 60'000'000;
 
+// Settings, and what operators look at
+inline constexpr size_t kSettingValuesMax = 1024;  // over all ledgers, data centres and nodes
+inline constexpr size_t kSettingChangesKept = 100;
+inline constexpr size_t kReleaseStepsMax = 8;
+inline constexpr size_t kRemarkBytesMax = 255;  // of a reason, a verdict, a name or a value
+inline constexpr size_t kDrillsKept = 32;
+inline constexpr size_t kBackupWritersMax = 16;
+inline constexpr size_t kDoorsMax = 1024;  // that a client has ever heard of
+
 // Audit
 inline constexpr size_t kReportsKept = 100;                // of audits, on the disk of one node
 inline constexpr size_t kJobsWaitingMax = 16;              // of one node, with what was uploaded for them

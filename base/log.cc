@@ -11,11 +11,13 @@
 #include "absl/strings/str_cat.h"
 #include "absl/time/clock.h"
 #include "absl/time/time.h"
+#include "base/json_string.h"
 
 namespace paxledger {
 namespace {
 
 std::atomic<LogLevel> least_level{LogLevel::kInfo};
+std::atomic<bool> as_json{false};
 
 std::string_view PaddedName(LogLevel level) {
   switch (level) {
@@ -67,7 +69,10 @@ class Output {
   void Write(LogLevel level, std::string_view line) {
     std::lock_guard lock(mutex_);
     if (lost_ > 0) {
-      const std::string gap = absl::StrCat("... ", lost_, " lines are missing: nobody read the log\n");
+      const std::string gap =
+          as_json ? absl::StrCat(R"({"level":"warn","message":"nobody read the log","lines_missing":)", lost_,
+                                 "}\n")
+                  : absl::StrCat("... ", lost_, " lines are missing: nobody read the log\n");
       if (!WriteWhole(gap, 0)) return void(++lost_);
       lost_ = 0;
     }
@@ -111,18 +116,33 @@ std::optional<LogLevel> LogLevelFromName(std::string_view name) {
 
 void SetLogLevel(LogLevel level) { least_level.store(level, std::memory_order_relaxed); }
 
+void SetLogFormat(LogFormat format) { as_json = format == LogFormat::kJson; }
+
 Log::Log(LogLevel level, std::string_view component, std::string_view message)
-    : wanted_(level >= least_level.load(std::memory_order_relaxed)), level_(level) {
+    : wanted_(level >= least_level.load(std::memory_order_relaxed)), json_(as_json), level_(level) {
   if (!wanted_) return;
+  if (json_) {
+    static constexpr std::string_view kNames[] = {"debug", "info", "warn", "error"};
+    line_ = absl::FormatTime(R"({"time":"%Y-%m-%dT%H:%M:%E6SZ")", absl::Now(), absl::UTCTimeZone());
+    With("level", kNames[static_cast<size_t>(level)]).With("component", component).With("message", message);
+    return;
+  }
   line_ = absl::FormatTime("%Y-%m-%dT%H:%M:%E6SZ ", absl::Now(), absl::UTCTimeZone());
   line_.append(PaddedName(level)).append(component).append(": ");
   AppendEscaped(message, "", &line_);
 }
 
+Log& Log::WithDigits(std::string_view key, std::string_view digits) {
+  if (wanted_) line_.append(json_ ? ",\"" : " ").append(key).append(json_ ? "\":" : "=").append(digits);
+  return *this;
+}
+
 Log& Log::With(std::string_view key, std::string_view value) {
   if (!wanted_) return *this;
-  line_.append(" ").append(key).append("=");
-  if (IsPlain(value)) {
+  WithDigits(key, "");
+  if (json_) {
+    AppendJsonString(&line_, value);
+  } else if (IsPlain(value)) {
     line_.append(value);
   } else {
     line_.push_back('"');
@@ -134,7 +154,7 @@ Log& Log::With(std::string_view key, std::string_view value) {
 
 Log::~Log() {
   if (!wanted_) return;
-  line_.push_back('\n');
+  line_.append(json_ ? "}\n" : "\n");
   StandardError().Write(level_, line_);
 }
 

@@ -16,6 +16,10 @@ std::optional<LogLevel> LogLevelFromName(std::string_view name);
 /// Lines below `level` are dropped from now on; kInfo at first.
 void SetLogLevel(LogLevel level);
 
+/// kJson: each line is an object of `time`, `level`, `component`, `message` and its keys; numbers are numbers.
+enum class LogFormat : uint8_t { kText, kJson };
+void SetLogFormat(LogFormat format);
+
 /// One line of the log, written to standard error with a single write when the statement ends:
 ///     2026-01-31T12:00:00.000000Z INFO  ledgerd: serving https=127.0.0.1:7101 shards=12
 /// Where nobody reads it the line is dropped, and how many were is said later: a log stops nobody.
@@ -36,11 +40,14 @@ class Log {
   template <class T>
     requires std::is_integral_v<T>
   Log& With(std::string_view key, T value) {
-    return With(key, std::string_view(std::to_string(value)));
+    return WithDigits(key, std::to_string(value));
   }
 
  private:
+  Log& WithDigits(std::string_view key, std::string_view digits);
+
   bool wanted_;
+  bool json_;
   LogLevel level_;
   std::string line_;
 };

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <atomic>
 #include <cstdint>
 #include <functional>
@@ -8,6 +9,7 @@
 #include <mutex>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace paxledger {
 
@@ -49,6 +51,25 @@ class LatencyHistogram {
   std::atomic<uint64_t> sum_{0};
 };
 
+/// Counts of durations in buckets of 1, 2.5 and 5 of each decade, so that "within 100 ms" and "within 1 s" can be read off.
+class DurationHistogram {
+ public:
+  static constexpr std::array<int64_t, 16> kBoundsUs = {
+      100,    250,     500,     1'000,   2'500,     5'000,     10'000,    25'000,
+      50'000, 100'000, 250'000, 500'000, 1'000'000, 2'500'000, 5'000'000, 10'000'000};
+  void Record(int64_t micros);
+  /// Of the buckets whose bound is above `bound_us`.
+  uint64_t Above(int64_t bound_us) const;
+  uint64_t count() const { return Above(0); }
+  /// The one after the last bound has the rest.
+  uint64_t bucket(size_t i) const { return buckets_[i].value(); }
+  uint64_t sum_micros() const { return sum_.value(); }
+
+ private:
+  std::array<Counter, kBoundsUs.size() + 1> buckets_;
+  Counter sum_;
+};
+
 /// The metrics of one node, named as Prometheus names them. Metrics live as long as the registry.
 /// Threads: any.
 class Metrics {
@@ -57,7 +78,11 @@ class Metrics {
   Counter& counter(std::string_view name);
   Gauge& gauge(std::string_view name);
   LatencyHistogram& latency(std::string_view name);
-  /// The Prometheus text format, version 0.0.4.
+  /// `name` carries labels.
+  DurationHistogram& durations(std::string_view name);
+  /// Of each series of the counter or gauge with this name.
+  std::vector<int64_t> Values(std::string_view family) const;
+  /// The Prometheus text format, version 0.0.4, with the help texts of metric_catalog.h.
   std::string Render() const;
 
  private:
@@ -65,6 +90,7 @@ class Metrics {
   std::map<std::string, std::unique_ptr<Counter>, std::less<>> counters_;
   std::map<std::string, std::unique_ptr<Gauge>, std::less<>> gauges_;
   std::map<std::string, std::unique_ptr<LatencyHistogram>, std::less<>> latencies_;
+  std::map<std::string, std::unique_ptr<DurationHistogram>, std::less<>> durations_;
 };
 
 }  // namespace paxledger

@@ -28,6 +28,11 @@ class RetryBudget {
     tokens_ -= 1;
     return true;
   }
+  /// Takes one of the upper half: what is only nice to have stops first.
+  bool TakeIfSpare(int64_t now_us) {
+    Refill(now_us);
+    return tokens_ > burst_ / 2 && TakeIfAny(now_us);
+  }
 
  private:
   void Refill(int64_t now_us) {

@@ -12,7 +12,16 @@ namespace {
 constexpr uint8_t kVersion = 1;
 // Of a directory, which grows by one with each change: after a larger one no true one would ever be heard again.
 constexpr uint64_t kVersionMax = uint64_t{1} << 48;
-enum class Kind : uint8_t { kHave = 1, kAsk = 2, kNews = 3, kPropose = 4, kDone = 5, kHost = 6 };
+enum class Kind : uint8_t {
+  kHave = 1,
+  kAsk = 2,
+  kNews = 3,
+  kPropose = 4,
+  kDone = 5,
+  kHost = 6,
+  kAskCounts = 7,
+  kCounts = 8
+};
 
 struct Writer {
   ByteWriter& out;
@@ -45,6 +54,23 @@ struct Writer {
     out.U32(host.shard.value);
     out.Varint(host.version);
   }
+  void operator()(const AskCounts& ask, Kind kind = Kind::kAskCounts) const {
+    Begin(kind);
+    out.Varint(ask.version);
+    out.U8(ask.step);
+  }
+  void operator()(const ToldCounts& told) const {
+    (*this)(told.of, Kind::kCounts);
+    out.U64(told.counts.process);
+    out.Varint(told.counts.divergences);
+    out.U8(told.counts.disturbed ? 1 : 0);
+    for (const PaymentCounts::Sum& sum : told.counts.by_percent) {
+      out.Varint(sum.payments);
+      out.Varint(sum.took_us);
+    }
+    out.Varint(told.counts.unlucky.size());
+    for (uint64_t lot : told.counts.unlucky) out.U64(lot);
+  }
 };
 
 Directory ReadDirectory(ByteReader& in) {
@@ -69,13 +95,24 @@ CommandDone ReadDone(ByteReader& in) {
   CommandDone done{.ticket = in.U64(), .result = {}, .directory = {}};
   uint8_t outcome = in.U8();
   if (outcome == 0) return done;
-  if (outcome > static_cast<uint8_t>(DirectoryOutcome::kUnknownShard)) in.Fail();
+  if (outcome > static_cast<uint8_t>(kLastDirectoryOutcome)) in.Fail();
   DirectoryResult& result = done.result.emplace();
   result.outcome = static_cast<DirectoryOutcome>(outcome);
   result.number = ReplicaId{in.U16()};
   result.version = in.Varint();
   done.directory = ReadDirectory(in);
   return done;
+}
+
+PaymentCounts ReadCounts(ByteReader& in) {
+  PaymentCounts counts{.process = in.U64(), .divergences = in.Varint()};
+  const uint8_t disturbed = in.U8();
+  counts.disturbed = disturbed == 1;
+  for (PaymentCounts::Sum& sum : counts.by_percent) sum = {in.Varint(), in.Varint()};
+  const uint64_t unlucky = in.Varint();
+  if (disturbed > 1 || unlucky > PaymentCounts::kUnluckyMax) in.Fail();
+  for (uint64_t i = 0; i < unlucky && in.ok(); ++i) counts.unlucky.push_back(in.U64());
+  return counts;
 }
 
 }  // namespace
@@ -92,7 +129,7 @@ absl::StatusOr<ClusterMessage> DecodeClusterMessage(std::string_view bytes) {
   ByteReader in(bytes);
   if (in.U8() != kVersion) return absl::InvalidArgumentError("not a cluster message of a known version");
   uint8_t kind = in.U8();
-  if (kind < 1 || kind > 6) return absl::InvalidArgumentError("not a cluster message of a known kind");
+  if (kind < 1 || kind > 8) return absl::InvalidArgumentError("not a cluster message of a known kind");
   ClusterMessage message;
   switch (static_cast<Kind>(kind)) {
     case Kind::kHave:
@@ -109,6 +146,12 @@ absl::StatusOr<ClusterMessage> DecodeClusterMessage(std::string_view bytes) {
       break;
     case Kind::kDone:
       message = ReadDone(in);
+      break;
+    case Kind::kAskCounts:
+      message = AskCounts{in.Varint(), in.U8()};
+      break;
+    case Kind::kCounts:
+      message = ToldCounts{{in.Varint(), in.U8()}, ReadCounts(in)};
       break;
     case Kind::kHost: {
       ShardId shard{in.U32()};

@@ -10,6 +10,7 @@
 #include "base/strong_id.h"
 #include "cluster/directory.h"
 #include "cluster/directory_command.h"
+#include "cluster/payment_counts.h"
 
 namespace paxledger {
 
@@ -45,10 +46,21 @@ struct HostShard {
   uint64_t version = 0;
   friend bool operator==(const HostShard&, const HostShard&) = default;
 };
+/// From the judge of a release; void where another release or step is in force.
+struct AskCounts {
+  uint64_t version = 0;
+  uint8_t step = 0;
+  friend bool operator==(const AskCounts&, const AskCounts&) = default;
+};
+struct ToldCounts {
+  AskCounts of;
+  PaymentCounts counts;
+  friend bool operator==(const ToldCounts&, const ToldCounts&) = default;
+};
 
 /// What nodes say to each other about the cluster: messages of machine 2 between peers.
-using ClusterMessage =
-    std::variant<HaveDirectory, AskDirectory, DirectoryNews, ProposeCommand, CommandDone, HostShard>;
+using ClusterMessage = std::variant<HaveDirectory, AskDirectory, DirectoryNews, ProposeCommand, CommandDone,
+                                    HostShard, AskCounts, ToldCounts>;
 
 /// Format:  docs/formats.md#cluster-messages
 std::string EncodeClusterMessage(const ClusterMessage& message);

@@ -7,6 +7,7 @@
 #include "absl/status/status.h"
 #include "absl/strings/ascii.h"
 #include "base/bytes.h"
+#include "base/level.h"
 #include "base/limits.h"
 
 namespace paxledger {
@@ -108,6 +109,10 @@ std::string EncodeDirectory(const Directory& directory) {
   out.Varint(directory.level);
   out.Varint(directory.trusted_disks.size());
   for (const TrustedDisk& disk : directory.trusted_disks) WriteTrustedDisk(disk, out);
+  if (directory.settings == SettingLog{} && directory.drills.empty()) return bytes;
+  WriteRecord(directory.settings, out);
+  out.Varint(directory.drills.size());
+  for (const DrillRecord& drill : directory.drills) WriteRecord(drill, out);
   return bytes;
 }
 
@@ -155,6 +160,12 @@ absl::StatusOr<Directory> DecodeDirectory(std::string_view bytes) {
     const uint64_t disks = in.Varint();
     if (disks > limits::kTrustedDisksKept) in.Fail();
     for (uint64_t i = 0; i < disks && in.ok(); ++i) directory.trusted_disks.push_back(ReadTrustedDisk(in));
+  }
+  if (directory.level >= kLevelOfSettings && in.remaining() > 0) {
+    directory.settings = ReadRecord<SettingLog>(in);
+    const uint64_t drills = in.Varint();
+    if (drills > limits::kDrillsKept || (drills == 0 && directory.settings == SettingLog{})) in.Fail();
+    for (uint64_t i = 0; i < drills && in.ok(); ++i) directory.drills.push_back(ReadRecord<DrillRecord>(in));
   }
   if (!in.AtEnd() || !IsSound(directory)) return absl::InvalidArgumentError("malformed directory");
   return directory;

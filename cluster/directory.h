@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/node_name.h"  // IsNodeName
 #include "base/strong_id.h"
+#include "cluster/setting_log.h"
 
 namespace paxledger {
 
@@ -73,6 +74,8 @@ struct Directory {
   std::vector<Pin> pins;                     // by shard, then node
   uint32_t level = 1;                        // of formats, in force; never lowered (docs/formats.md#levels)
   std::vector<TrustedDisk> trusted_disks{};  // the latest words, in their order; from level 2 on
+  SettingLog settings{};                     // from level 4 on, as are...
+  std::vector<DrillRecord> drills{};         // ...the latest drills, oldest first
   friend bool operator==(const Directory&, const Directory&) = default;
 
   /// nullptr: no such node, or one that is gone for so long that it is not named any more.

@@ -6,6 +6,7 @@
 
 #include "absl/status/status.h"
 #include "base/bytes.h"
+#include "base/level.h"
 #include "base/limits.h"
 
 namespace paxledger {
@@ -20,7 +21,11 @@ enum class Kind : uint8_t {
   kPin = 5,
   kUnpin = 6,
   kRaiseLevel = 7,
-  kNoteTrustedDisk = 8
+  kNoteTrustedDisk = 8,
+  kChangeSetting = 9,
+  kUndoChange = 10,
+  kReleaseVerdict = 11,
+  kNoteDrill = 12
 };
 
 /// Carries out one kind of change. What it changes it counts, so that what is so already leaves the version.
@@ -37,6 +42,12 @@ class Change {
   DirectoryOutcome operator()(const UnpinShard& unpin);
   DirectoryOutcome operator()(const RaiseLevel& raise);
   DirectoryOutcome operator()(const NoteTrustedDisk& note);
+  DirectoryOutcome operator()(const DrillRecord& drill);
+  /// The commands of setting_log.h.
+  template <class Command>
+  DirectoryOutcome operator()(const Command& command) {
+    return OutcomeOf(Apply(command, directory_.version + 1, directory_.settings));
+  }
 
   ReplicaId number() const { return number_; }
   bool changed() const { return changed_; }
@@ -54,6 +65,7 @@ class Change {
     }
     return false;
   }
+  DirectoryOutcome OutcomeOf(SettingOutcome outcome);
   bool HasRoom(std::string_view data_centre) const;
   void GiveNumber(NodeEntry node);
   void MakeGone(NodeEntry& node);
@@ -224,6 +236,31 @@ DirectoryOutcome Change::operator()(const NoteTrustedDisk& note) {
   return DirectoryOutcome::kDone;
 }
 
+DirectoryOutcome Change::operator()(const DrillRecord& drill) {
+  if (directory_.drills.size() == limits::kDrillsKept) directory_.drills.erase(directory_.drills.begin());
+  directory_.drills.push_back(drill);
+  changed_ = true;
+  return DirectoryOutcome::kDone;
+}
+
+DirectoryOutcome Change::OutcomeOf(SettingOutcome outcome) {
+  changed_ = outcome == SettingOutcome::kChanged;
+  switch (outcome) {
+    case SettingOutcome::kChanged:
+    case SettingOutcome::kAsBefore:
+      break;
+    case SettingOutcome::kAnotherUnderWay:
+      return DirectoryOutcome::kAnotherRelease;
+    case SettingOutcome::kChangedSince:
+      return DirectoryOutcome::kChangedSince;
+    case SettingOutcome::kUnknownChange:
+      return DirectoryOutcome::kUnknownChange;
+    case SettingOutcome::kFull:
+      return DirectoryOutcome::kFull;
+  }
+  return DirectoryOutcome::kDone;
+}
+
 struct Writer {
   ByteWriter& out;
   void operator()(const AddNode& add) const {
@@ -268,6 +305,14 @@ struct Writer {
     Begin(Kind::kNoteTrustedDisk);
     WriteTrustedDisk(note.disk, out);
   }
+  void operator()(const SettingChange& change) const { Whole(Kind::kChangeSetting, change); }
+  void operator()(const UndoChange& undo) const { Whole(Kind::kUndoChange, undo); }
+  void operator()(const ReleaseVerdict& verdict) const { Whole(Kind::kReleaseVerdict, verdict); }
+  void operator()(const DrillRecord& drill) const { Whole(Kind::kNoteDrill, drill); }
+  void Whole(Kind kind, const auto& record) const {
+    Begin(kind);
+    WriteRecord(record, out);
+  }
   void Begin(Kind kind) const { out.U8(static_cast<uint8_t>(kind)); }
 };
 
@@ -301,11 +346,20 @@ RaiseLevel ReadRaiseLevel(ByteReader& in) {
 
 }  // namespace
 
+bool NeedsLevelOfSettings(const DirectoryCommand& command) {
+  return std::holds_alternative<SettingChange>(command.change) ||
+         std::holds_alternative<UndoChange>(command.change) ||
+         std::holds_alternative<ReleaseVerdict>(command.change) ||
+         std::holds_alternative<DrillRecord>(command.change);
+}
+
 DirectoryResult ApplyDirectoryCommand(const DirectoryCommand& command, uint32_t shards,
                                       Directory& directory) {
   if (command.if_version != 0 && command.if_version != directory.version) {
     return {DirectoryOutcome::kVersionMismatch, ReplicaId{}, directory.version};
   }
+  if (NeedsLevelOfSettings(command) && directory.level < kLevelOfSettings)
+    return {DirectoryOutcome::kLevelTooLow, ReplicaId{}, directory.version};
   Change change(command, shards, directory);
   DirectoryOutcome outcome = std::visit(change, command.change);
   if (change.changed()) ++directory.version;
@@ -330,24 +384,14 @@ absl::StatusOr<DirectoryCommand> DecodeDirectoryCommand(std::string_view bytes) 
   if (command.request.empty() || command.request.size() > limits::kIdBytesMax) in.Fail();
   command.if_version = in.Varint();
   uint8_t kind = in.U8();
-  if (kind < 1 || kind > 8) return absl::InvalidArgumentError("not a directory command of a known kind");
+  if (kind < 1 || kind > 12) return absl::InvalidArgumentError("not a directory command of a known kind");
   switch (static_cast<Kind>(kind)) {
-    case Kind::kAdd: {
-      AddNode add;
-      for (std::string* field : {&add.name, &add.data_centre, &add.peer_address, &add.https_address}) {
-        *field = ReadText(in);
-      }
-      command.change = std::move(add);
+    case Kind::kAdd:  // braces are read from the left
+      command.change = AddNode{ReadText(in), ReadText(in), ReadText(in), ReadText(in)};
       break;
-    }
-    case Kind::kReplace: {
-      ReplaceNode replace;
-      for (std::string* field : {&replace.name, &replace.peer_address, &replace.https_address}) {
-        *field = ReadText(in);
-      }
-      command.change = std::move(replace);
+    case Kind::kReplace:
+      command.change = ReplaceNode{ReadText(in), ReadText(in), ReadText(in)};
       break;
-    }
     case Kind::kSetState:
       command.change = ReadSetState(in);
       break;
@@ -373,6 +417,18 @@ absl::StatusOr<DirectoryCommand> DecodeDirectoryCommand(std::string_view bytes) 
     case Kind::kNoteTrustedDisk:
       command.change = NoteTrustedDisk{ReadTrustedDisk(in)};
       break;
+    case Kind::kChangeSetting:
+      command.change = ReadRecord<SettingChange>(in);
+      break;
+    case Kind::kUndoChange:
+      command.change = ReadRecord<UndoChange>(in);
+      break;
+    case Kind::kReleaseVerdict:
+      command.change = ReadRecord<ReleaseVerdict>(in);
+      break;
+    case Kind::kNoteDrill:
+      command.change = ReadRecord<DrillRecord>(in);
+      break;
   }
   if (!in.AtEnd()) return absl::InvalidArgumentError("malformed directory command");
   return command;
@@ -395,9 +451,17 @@ std::string_view DirectoryOutcomeText(DirectoryOutcome outcome) {
     case DirectoryOutcome::kWrongState:
       return "the node must be drained first";
     case DirectoryOutcome::kFull:
-      return "too many nodes or data centres";
+      return "too many nodes, data centres or values of settings";
     case DirectoryOutcome::kUnknownShard:
       return "no such shard";
+    case DirectoryOutcome::kAnotherRelease:
+      return "another release is under way: wait for it, or undo it";
+    case DirectoryOutcome::kChangedSince:
+      return "the setting was changed again since: set the value that you want";
+    case DirectoryOutcome::kUnknownChange:
+      return "none of the last 100 changes has this version";
+    case DirectoryOutcome::kLevelTooLow:
+      return "the cluster keeps settings and drills from level 4 on: finish the upgrade first";
   }
   return "";
 }

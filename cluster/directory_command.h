@@ -74,7 +74,7 @@ struct DirectoryCommand {
   std::string request;      // names the wish, however often it is written: 1..64 bytes
   uint64_t if_version = 0;  // the version that it is made for; 0: any
   std::variant<AddNode, ReplaceNode, SetNodeState, SetNodeAddresses, PinShard, UnpinShard, RaiseLevel,
-               NoteTrustedDisk>
+               NoteTrustedDisk, SettingChange, UndoChange, ReleaseVerdict, DrillRecord>
       change;
   friend bool operator==(const DirectoryCommand&, const DirectoryCommand&) = default;
 };
@@ -88,9 +88,17 @@ enum class DirectoryOutcome : uint8_t {
   kMalformedField = 5,    // a name or an address
   kLastOfDataCentre = 6,  // the data centre would have no active node
   kWrongState = 7,        // only a draining node can be gone
-  kFull = 8,              // too many nodes or data centres, or no number left
+  kFull = 8,              // too many nodes, data centres or values, or no number left
   kUnknownShard = 9,
+  kAnotherRelease = 10,  // is under way
+  kChangedSince = 11,    // what was to be undone
+  kUnknownChange = 12,
+  kLevelTooLow = 13,
 };
+inline constexpr DirectoryOutcome kLastDirectoryOutcome = DirectoryOutcome::kLevelTooLow;
+
+/// It may be proposed only from kLevelOfSettings on: a replica that cannot decode it would skip it.
+bool NeedsLevelOfSettings(const DirectoryCommand& command);
 
 struct DirectoryResult {
   DirectoryOutcome outcome = DirectoryOutcome::kDone;

@@ -6,6 +6,7 @@
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
+#include "base/host_port.h"
 #include "cluster/json_document.h"
 #include "cluster/node_config.pb.h"
 
@@ -21,6 +22,7 @@ constexpr uint32_t kMinFreeMibMax = 1 << 20;
 constexpr uint32_t kApiThreadsMax = 64;
 constexpr uint32_t kConnectionsMin = 32;
 constexpr uint32_t kConnectionsMost = 1 << 20;
+constexpr uint32_t kStopNoticeMsMax = 600'000;
 
 /// Collects the first thing that is wrong, so that the reader below stays a list of keys.
 class Findings {
@@ -75,6 +77,23 @@ ApiKeyConfig ReadApiKey(const cluster::ApiKey& document, std::string_view at, Fi
   return key;
 }
 
+bool IsLoopback(std::string_view host) {
+  return host == "localhost" || host == "::1" || host.starts_with("127.");
+}
+
+/// `peer_host`: where the other nodes find this one.
+std::string ReadAdvertised(const std::string& text, std::string_view peer_host, Findings& findings) {
+  if (text.empty()) return "";
+  const absl::StatusOr<HostPort> address = HostPort::Parse(text);
+  if (!address.ok() || address->port == 0 || address->host == "0.0.0.0" || address->host == "::") {
+    findings.Wrong("https.advertise", "must be host:port as clients reach this node, without https://");
+    return "";
+  }
+  if (IsLoopback(address->host) && !IsLoopback(peer_host))
+    findings.Wrong("https.advertise", "would send clients to their own machine: name this one");
+  return address->Format();
+}
+
 NodeConfig ReadConfig(const cluster::NodeDocument& document, Findings& findings) {
   NodeConfig config;
   config.genesis_path = findings.Path("genesis", document.genesis());
@@ -120,6 +139,12 @@ NodeConfig ReadConfig(const cluster::NodeDocument& document, Findings& findings)
   std::optional<LogLevel> known = LogLevelFromName(level);
   if (!known.has_value()) findings.Wrong("log_level", "must be debug, info, warn or error");
   config.log_level = known.value_or(LogLevel::kInfo);
+  const std::string& format = document.log_format();
+  if (!format.empty() && format != "text" && format != "json")
+    findings.Wrong("log_format", "must be text or json");
+  if (format == "json") config.log_format = LogFormat::kJson;
+  if (document.has_stop_notice_ms())
+    config.stop_notice_ms = findings.Number("stop_notice_ms", document.stop_notice_ms(), 0, kStopNoticeMsMax);
   return config;
 }
 
@@ -189,6 +214,9 @@ std::string KeysThatNeedARestart(const NodeConfig& started, const NodeConfig& no
   note("memory_dir", started.memory_dir, now.memory_dir);
   note("min_free_mib", started.min_free_bytes, now.min_free_bytes);
   note("api_threads", started.api_threads, now.api_threads);
+  note("https.advertise", started.advertise, now.advertise);
+  note("log_format", started.log_format, now.log_format);
+  note("stop_notice_ms", started.stop_notice_ms, now.stop_notice_ms);
   return keys;
 }
 
@@ -216,6 +244,9 @@ absl::StatusOr<NodeSetup> LoadNodeSetup(const std::string& path) {
   if (setup.config.peers.host.empty()) {
     findings.Address("peers.listen", setup.self.peer_address, setup.config.peers);
   }
+  const absl::StatusOr<HostPort> peer = HostPort::Parse(setup.self.peer_address);
+  setup.config.advertise = ReadAdvertised(document.https().advertise(),
+                                          peer.ok() ? peer->host : setup.config.peers.host, findings);
   if (!findings.status().ok()) return findings.status();
   return setup;
 }

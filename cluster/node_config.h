@@ -47,6 +47,9 @@ struct NodeConfig {
   size_t api_threads = 1;
   size_t connections_max = 0;    // of clients; 0: as many as the machine allows, within reason
   std::string signing_key_path;  // empty: the data centre has none
+  std::string advertise;         // host:port; empty: clients are told of none
+  LogFormat log_format = LogFormat::kText;
+  uint32_t stop_notice_ms = 5000;
 };
 
 /// A node's configuration and the cluster that it names.
@@ -58,6 +61,9 @@ struct NodeSetup {
   Member self;
   /// What is in the data directory may be of the number that the node had before.
   bool keeps_data = false;
+  /// Of the command line: peers to ask before those of the creation document, and whether the cluster's settings are ignored.
+  std::vector<std::string> seeds{};
+  bool default_settings = false;
 };
 
 /// Reads the configuration at `path` and the genesis document that it names.

@@ -8,16 +8,20 @@
 #include "base/digest.h"
 #include "base/host_port.h"
 #include "base/log.h"
+#include "base/service_policy.h"
+#include "cluster/cluster.pb.h"
 
 namespace paxledger {
 namespace {
 
 constexpr char kRow[] = "directory";
 constexpr absl::Duration kLookInterval = absl::Milliseconds(200);
-constexpr int64_t kPatienceUs =
-    1'000'000;  // after which a command is proposed again, or through another node
-constexpr int64_t kProposalForOtherUs = 5'000'000;
 constexpr size_t kProposalsForOthersMax = 64;
+
+const MethodPolicy& ProposePolicy() {
+  static const MethodPolicy policy = PolicyOf(*cluster::ProposeCommand::descriptor());
+  return policy;
+}
 
 std::string EncodeRow(const Directory& directory) {
   std::string row;
@@ -111,6 +115,7 @@ void Registrar::Learn(Directory directory) {
   Write();
   ShowNodes();
   for (ReplicaId node : seen_up_) Send(node, DirectoryNews{directory_});
+  if (observer_) observer_();
   Wake();
 }
 
@@ -199,7 +204,7 @@ void Registrar::HandleGuest(std::string_view name, std::string_view bytes,
 Task<void> Registrar::ProposeFor(DirectoryCommand command, uint64_t ticket,
                                  std::function<void(const ClusterMessage&)> reply) {
   ++proposals_for_others_;
-  Deadline deadline{now_us() + kProposalForOtherUs};
+  Deadline deadline{now_us() + ProposePolicy().within_us};
   absl::StatusOr<DirectoryResult> result = co_await Propose(std::move(command), deadline);
   --proposals_for_others_;
   CommandDone done{.ticket = ticket, .result = {}, .directory = {}};
@@ -229,7 +234,7 @@ Task<absl::StatusOr<DirectoryResult>> Registrar::Propose(DirectoryCommand comman
         Send(hosts[asked++ % hosts.size()], ProposeCommand{ticket, command});
       }
     }
-    int64_t until_us = std::min(deadline.monotonic_us, now_us() + kPatienceUs);
+    int64_t until_us = std::min(deadline.monotonic_us, now_us() + ProposePolicy().silence_us);
     bool waiting = true;
     while (waiting) {
       std::optional<DirectoryResult> result = machine_.FindResult(command.request);

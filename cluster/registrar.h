@@ -64,6 +64,8 @@ class Registrar {
                    const std::function<void(const ClusterMessage&)>& reply);
   void Send(ReplicaId to, const ClusterMessage& message);
   void set_host_handler(std::function<void(const HostShard&)> handler) { host_handler_ = std::move(handler); }
+  /// Called after each change of the directory, from `Start` on.
+  void set_observer(std::function<void()> observer) { observer_ = std::move(observer); }
 
   /// Nodes that are not gone and answer, this one among them.
   std::set<ReplicaId> Up() const;
@@ -86,6 +88,7 @@ class Registrar {
   Counter& refused_;  // of guests
   Directory directory_;
   std::function<void(const HostShard&)> host_handler_;
+  std::function<void()> observer_;
   bool started_ = false;
   std::vector<ReplicaId> shown_;  // nodes, to the replica
   std::set<ReplicaId> seen_up_;

@@ -4,6 +4,7 @@ add_library(tools_core
   ledgerctl/audit_quick.cc
   ledgerctl/await_job.cc
   ledgerctl/batch_sender.cc
+  ledgerctl/capacity.cc
   ledgerctl/change_words.cc
   ledgerctl/cluster_view.cc
   ledgerctl/connection.cc
@@ -22,6 +23,7 @@ target_link_libraries(tools_core PUBLIC api_client audit_report audit_text Boost
 
 add_executable(ledgerctl
   ledgerctl/account_command.cc
+  ledgerctl/alerts_command.cc
   ledgerctl/audit_command.cc
   ledgerctl/audit_pages.cc
   ledgerctl/audit_run.cc
@@ -39,6 +41,7 @@ add_executable(ledgerctl
   ledgerctl/backup_salvage.cc
   ledgerctl/backup_verify.cc
   ledgerctl/backup_writer.cc
+  ledgerctl/capacity_command.cc
   ledgerctl/cluster_command.cc
   ledgerctl/events_command.cc
   ledgerctl/import_command.cc
@@ -47,6 +50,7 @@ add_executable(ledgerctl
   ledgerctl/metrics_door.cc
   ledgerctl/postings_command.cc
   ledgerctl/recorded_request.cc
+  ledgerctl/settings_command.cc
   ledgerctl/status_command.cc
   ledgerctl/transfer_command.cc
   ledgerctl/transfer_writes.cc)

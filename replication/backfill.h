@@ -60,6 +60,7 @@ class Backfill {
   /// The pull of that session, or null.
   RowPull* Find(uint64_t session);
   size_t shards() const { return fills_.size(); }
+  void set_rate(uint64_t bytes_per_second) { bytes_per_second_ = bytes_per_second; }
 
  private:
   class Fill;

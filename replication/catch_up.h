@@ -37,6 +37,8 @@ class CatchUp {
   /// Errors: kDataLoss  a row that says so is damaged
   absl::Status Recover(ShardReplica& shard);
   void Start() { scrub_.Start(); }
+  void set_scrub_rate(uint64_t bytes_per_second) { scrub_.set_rate(bytes_per_second); }
+  void set_backfill_rate(uint64_t bytes_per_second) { backfill_.set_rate(bytes_per_second); }
   /// The shard has left: `done` when nothing of it is on its way any more.
   void Drop(ShardId shard, std::function<void()> done);
   static void AddForgotten(ShardId shard, EngineBatch& batch);

@@ -188,9 +188,18 @@ int64_t CommandRouter::MajorityRoundTrip(const Configuration& members) const {
 }
 
 bool CommandRouter::UpdateHealth(int64_t now_us) {
+  const PeerWatch* quickest =
+      nullptr;  // in another data centre: who is behind the jam has none that is quick
+  for (const auto& [id, peer] : peers_.all()) {
+    if (peers_.IsNear(id) || peer.watch.Silent(now_us)) continue;
+    if (quickest == nullptr || peer.watch.round_trip_us() < quickest->round_trip_us()) quickest = &peer.watch;
+  }
   bool lost = false;
   for (const auto& [id, peer] : peers_.all()) {
-    Health health = peer.watch.Silent(now_us) || !disk_.HasRoom(id) ? Health::kSuspected : Health::kUp;
+    const bool jammed = quickest != nullptr && peer.watch.JammedBeside(*quickest);
+    Health health = jammed || peer.watch.Silent(now_us) || !disk_.HasRoom(id) || id == spared_
+                        ? Health::kSuspected
+                        : Health::kUp;
     if (!ports_.transport->IsUp(id)) health = Health::kDown;
     if (health == Health::kSuspected && owners_.HealthOf(id) == Health::kUp) Mark("replica.suspects");
     lost = owners_.SetHealth(id, health, now_us) || lost;
@@ -200,6 +209,7 @@ bool CommandRouter::UpdateHealth(int64_t now_us) {
 
 // Rule 14: with the incarnation last heard from the receiver.
 void CommandRouter::HandOverNext(int64_t now_us) {
+  if (spared_ == options_.self) return HandOverAll();
   std::optional<Router::HandOver> next = owners_.NextHandOver(now_us);
   if (!next.has_value()) return;
   ShardReplica& shard = shards_[next->shard];

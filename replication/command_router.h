@@ -56,6 +56,8 @@ class CommandRouter {
   void HandOverAll();
 
   Router& owners() { return owners_; }
+  /// See Replica::Spare.
+  void set_spared(ReplicaId node) { spared_ = node; }
 
  private:
   /// Of a forwarded command: to a host, to the owner, who is none any more, and to the next one. One that has so many is proposed
@@ -73,6 +75,7 @@ class CommandRouter {
   DiskWatch& disk_;
   ReplicaTurn& turn_;
   Router owners_;
+  ReplicaId spared_;
   std::vector<std::vector<PendingCommand>> proposals_;  // of this turn, by shard
   std::map<std::pair<ReplicaId, uint64_t>, ForwardedCommands>
       forwards_;  // by peer, and shard with urgency and hops

@@ -40,7 +40,8 @@ void PeerWatch::Excuse(int64_t stall_us, int64_t now_us) {
 
 void PeerWatch::RoundTrip(int64_t took_us) {
   if (took_us <= 0 || took_us > kRoundTripMaxUs) return;
-  if (round_trip_us_ == 0) round_trip_us_ = took_us;
+  if (round_trip_us_ == 0) round_trip_us_ = least_us_ = took_us;
+  least_us_ = std::min(least_us_, took_us);
   round_trip_us_ += (took_us - round_trip_us_) / 8;
 }
 

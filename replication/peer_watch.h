@@ -29,9 +29,15 @@ class PeerWatch {
   int64_t deadline_us() const;
   /// Smoothed; 0: not measured yet.
   int64_t round_trip_us() const { return round_trip_us_; }
+  /// Its link is jammed: messages take a tenth of a second longer than they can, and far longer than those of `other`. Where all are slow,
+  /// it is this node, or the load.
+  bool JammedBeside(const PeerWatch& other) const {
+    return other.round_trip_us_ > 0 && round_trip_us_ - least_us_ > kJamUs + 8 * other.round_trip_us_;
+  }
 
  private:
   static constexpr int64_t kWindowUs = 100'000;
+  static constexpr int64_t kJamUs = 100'000;
   void EndWindow(int64_t now_us);
 
   int64_t heard_us_ = 0;
@@ -40,6 +46,7 @@ class PeerWatch {
   int64_t mean_us_ = 0;
   int64_t deviation_us_ = 0;
   int64_t round_trip_us_ = 0;
+  int64_t least_us_ = 0;  // of all round trips
 };
 
 /// How far the clock of a peer is from ours, as far as that can be told from what it said and how long that took: a message that lay in

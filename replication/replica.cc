@@ -110,6 +110,16 @@ absl::Status Replica::TrustDisk() { return state_->trust.TrustDisk(); }
 void Replica::Rest(absl::AnyInvocable<void()> done) { state_->Rest(std::move(done)); }
 uint64_t Replica::written() const { return state_->trust.written(); }
 
+std::optional<int64_t> Replica::ClockAheadMicros(ReplicaId peer) const {
+  const Peers::Peer* known = state_->peers.Find(peer);
+  if (known == nullptr) return std::nullopt;
+  return known->clock.offset_us(state_->ports.clock->WallMicros(), state_->ports.clock->MonotonicMicros());
+}
+void Replica::SetScrubRate(uint64_t bytes_per_second) { state_->catch_up.set_scrub_rate(bytes_per_second); }
+void Replica::SetBackfillRate(uint64_t bytes_per_second) {
+  state_->catch_up.set_backfill_rate(bytes_per_second);
+}
+void Replica::Spare(ReplicaId node) { state_->router.set_spared(node); }
 void Replica::HandOver() { state_->router.HandOverAll(); }
 bool Replica::Idle() const { return state_->Idle(); }
 

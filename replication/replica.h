@@ -202,6 +202,14 @@ class Replica : public TransportListener {
   absl::Duration TypicalCommit() const;
   /// The largest distance of this node's clock from the median of its peers', signed, in microseconds.
   int64_t ClockOffsetMicros() const;
+  /// How far the clock of `peer` is ahead of this node's; nullopt: not known.
+  std::optional<int64_t> ClockAheadMicros(ReplicaId peer) const;
+
+  /// Of the work in the background, from now on; above 0.
+  void SetScrubRate(uint64_t bytes_per_second);
+  void SetBackfillRate(uint64_t bytes_per_second);
+  /// That node votes, but others propose in its place while they can. 0: none.
+  void Spare(ReplicaId node);
 
   /// Messages of layers above, to and from peers.
   void SendApp(ReplicaId to, AppMessage message);

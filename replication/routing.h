@@ -12,9 +12,9 @@ namespace paxledger {
 
 /// How a replica looks from here.
 enum class Health : uint8_t {
-  kDown,  // not connected
-  kSuspected,  // connected, but silent for longer than is usual (replication/peer_watch.h), or its disk takes no writes
-  kUp,  // connected and heard, or this replica itself
+  kDown,       // not connected
+  kSuspected,  // connected, but jammed or silent for longer than is usual (replication/peer_watch.h), or its disk takes no writes
+  kUp,         // connected and heard, or this replica itself
 };
 
 /// How a shard chooses its writer. Ballots, owners and barriers are the same in both (consensus.md rule 15).

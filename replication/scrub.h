@@ -43,6 +43,7 @@ class Scrub {
 
   /// Begins, a while after the start.
   void Start();
+  void set_rate(uint64_t bytes_per_second) { bytes_per_second_ = bytes_per_second; }
 
  private:
   void After(int64_t delay_us);

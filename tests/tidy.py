@@ -28,7 +28,7 @@ MAY_INCLUDE["tests"] = set(MAY_INCLUDE)
 ROOMS = {
     "txn": ("shard", "context", "write", "read", "compare"),
     "audit": ("reconcile", "proof", "report", "fold", "export", "jobs"),
-    "api": ("wire", "requests", "client", "admission", "answers", "handlers", "server"),
+    "api": ("wire", "requests", "client", "admission", "monitor", "answers", "handlers", "server"),
 }
 ROOM_OF = {"api/client.h": "client"}  # programs of others include it by this name
 
@@ -178,7 +178,7 @@ def check_core(tree):
         for pattern, instead in NOT_IN_CORE:
             for match in re.finditer(pattern, code):
                 tree.report(path, line_of(code, match.start()), "core", f"`{match.group(0)}`: {instead}")
-        for include in ("base/log.h", "base/executor.h", "base/task.h", "base/metrics.h"):
+        for include in ("base/log.h", "base/executor.h", "base/task.h", "base/metrics.h", "cluster/settings.h"):
             for match in re.finditer(rf'^#include "{include}"', text, re.M):
                 tree.report(path, line_of(text, match.start()), "core", f"{include} belongs to the shell")
 

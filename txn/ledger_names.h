@@ -58,6 +58,10 @@ class LedgerNames : public LedgerService {
   void AskNeighbours(std::string question, std::optional<ReplicaId> only, Deadline deadline,
                      Done<std::vector<NeighbourAnswer>> done) override;
   void AnswerNeighbours(NeighbourHandler handler) override;
+  void ListDoubtful(Done<std::vector<DoubtfulTransaction>> done) override {
+    books_.ListDoubtful(std::move(done));
+  }
+  std::shared_ptr<const FleetView> fleet() const override { return books_.fleet(); }
   void Ready(Done<absl::Status> done) override;
   uint32_t shards() const override { return books_.shards(); }
   LedgerPlacement main_placement() const override { return main_; }

@@ -86,7 +86,7 @@ void Node::OnMessage(ReplicaId from, AppMessage message) {
   if (message.machine == static_cast<uint32_t>(MachineId::kCluster)) return cluster_.Handle(from, message);
   if (message.machine == kNeighbourMachine) return neighbours_.Handle(from, message);
   if (message.machine != static_cast<uint32_t>(MachineId::kTxn)) return;
-  for (NodeMessage& one : node_.mail().Open(message)) {
+  for (NodeMessage& one : node_.mail().Open(message, from)) {
     if (auto* watch = std::get_if<WatchTry>(&one)) {
       host_.OnWatch(from, std::move(*watch));
     } else if (auto* end = std::get_if<EndWatch>(&one)) {
@@ -183,15 +183,31 @@ void Node::OpenAccounts(std::vector<OpenAccountRequest> requests, Deadline deadl
 
 void Node::Execute(std::vector<Transaction> transactions, LogTime after, Deadline deadline,
                    Done<std::vector<TransactionResult>> done) {
-  node_.ports().executor->Post(
-      [this, transactions = std::move(transactions), after, deadline, done = std::move(done)]() mutable {
-        if (phase_ != Phase::kServing) {
-          std::vector<TransactionResult> refused(transactions.size());
-          for (TransactionResult& result : refused) result.state = TransactionState::kUnavailable;
-          return done(std::move(refused));
-        }
-        coordinator_.Execute(std::move(transactions), after, deadline, std::move(done));
-      });
+  node_.ports().executor->Post([this, transactions = std::move(transactions), after, deadline,
+                                began_us = node_.now_us(), done = std::move(done)]() mutable {
+    int64_t gather_us = 0;
+    if (!transactions.empty()) {
+      done = cluster_.fleet().Counted(transactions.front(), began_us, std::move(done));
+      gather_us = std::min(cluster_.fleet().GatherMicros(transactions.front()),
+                           (deadline.monotonic_us - began_us) / 2);
+    }
+    if (gather_us <= 0) return ExecuteNow(std::move(transactions), after, deadline, std::move(done));
+    node_.ports().executor->After(
+        absl::Microseconds(gather_us),
+        [this, gathered = std::move(transactions), after, deadline, then = std::move(done)]() mutable {
+          ExecuteNow(std::move(gathered), after, deadline, std::move(then));
+        });
+  });
+}
+
+void Node::ExecuteNow(std::vector<Transaction> transactions, LogTime after, Deadline deadline,
+                      Done<std::vector<TransactionResult>> done) {
+  if (phase_ != Phase::kServing) {
+    std::vector<TransactionResult> refused(transactions.size());
+    for (TransactionResult& result : refused) result.state = TransactionState::kUnavailable;
+    return done(std::move(refused));
+  }
+  coordinator_.Execute(std::move(transactions), after, deadline, std::move(done));
 }
 
 template <class T>
@@ -375,6 +391,11 @@ std::vector<std::string> Node::DiskWaitsFor() const {
     if (node != nullptr) names.push_back(node->name);
   }
   return names;
+}
+
+void Node::ListDoubtful(Done<std::vector<DoubtfulTransaction>> done) {
+  node_.ports().executor->Post(
+      [this, done = std::move(done)]() mutable { done(cluster_.fleet().Doubtful()); });
 }
 
 void Node::Ready(Done<absl::Status> done) {

@@ -61,6 +61,8 @@ class Node : public LedgerService {
   /// A replica of the shard is here and has caught up.
   bool Hosts(ShardId shard) const { return node_.Hosts(shard); }
   Registrar& registrar() { return cluster_.registrar(); }
+  /// See NodeFleet::Measure.
+  void Measure() { cluster_.fleet().Measure(); }
 
   // LedgerService
   void OpenAccounts(std::vector<OpenAccountRequest> requests, Deadline deadline,
@@ -97,6 +99,8 @@ class Node : public LedgerService {
   void AskNeighbours(std::string question, std::optional<ReplicaId> only, Deadline deadline,
                      Done<std::vector<NeighbourAnswer>> done) override;
   void AnswerNeighbours(NeighbourHandler handler) override;
+  void ListDoubtful(Done<std::vector<DoubtfulTransaction>> done) override;
+  std::shared_ptr<const FleetView> fleet() const override { return cluster_.fleet().view(); }
   void Ready(Done<absl::Status> done) override;
   uint32_t shards() const override { return node_.shards(); }
 
@@ -110,6 +114,8 @@ class Node : public LedgerService {
 
   enum class Phase : uint8_t { kStarting, kServing, kDraining };
 
+  void ExecuteNow(std::vector<Transaction> transactions, LogTime after, Deadline deadline,
+                  Done<std::vector<TransactionResult>> done);
   void CatchUpAll();
   void StartCatchUp(ShardId shard);
   Task<void> CatchUp(ShardId shard, uint64_t round);

@@ -57,7 +57,8 @@ NodeCluster::NodeCluster(NodeContext& node)
                                   .level_max = node.options().level_max,
                                   .on_unknown_level = node.options().on_unknown_level},
                  node.ports(), node.replica(), machine_),
-      mover_(node.options().self, node.shards(), node.ports(), node.replica(), registrar_) {}
+      mover_(node.options().self, node.shards(), node.ports(), node.replica(), registrar_),
+      fleet_(node, registrar_) {}
 
 absl::Status NodeCluster::Recover() {
   absl::Status read = registrar_.Recover(node_.options().heard);
@@ -67,6 +68,7 @@ absl::Status NodeCluster::Recover() {
 
 void NodeCluster::Start() {
   registrar_.Start();
+  fleet_.Start();
   // Without the nodes of a creation document nothing says where replicas are wanted.
   if (!node_.options().creation.nodes.empty()) mover_.Start();
   node_.replica().set_word_handler([this] { TellWord(); });
@@ -105,10 +107,13 @@ StateMachine& NodeCluster::MachineOf(ShardId shard, StateMachine& ledger) {
 void NodeCluster::Handle(ReplicaId from, const AppMessage& message) {
   absl::StatusOr<ClusterMessage> decoded = DecodeClusterMessage(message.bytes);
   if (!decoded.ok()) return node_.counter("paxledger_cluster_messages_malformed_total").Add();
+  fleet_.Handle(from, *decoded);
   registrar_.Handle(*decoded, [this, from](const ClusterMessage& answer) { registrar_.Send(from, answer); });
 }
 
 Task<absl::StatusOr<DirectoryResult>> NodeCluster::Propose(DirectoryCommand command, Deadline deadline) {
+  if (NeedsLevelOfSettings(command) && registrar_.directory().level < kLevelOfSettings)
+    co_return DirectoryResult{DirectoryOutcome::kLevelTooLow, ReplicaId{}, registrar_.directory().version};
   if (const auto* raise = std::get_if<RaiseLevel>(&command.change)) {
     if (absl::Status may = MayRaise(*raise); !may.ok()) co_return may;
   }

@@ -14,6 +14,7 @@
 #include "cluster/registrar.h"
 #include "replication/core/state_machine.h"
 #include "txn/context/node_context.h"
+#include "txn/node_fleet.h"
 
 namespace paxledger {
 
@@ -37,6 +38,8 @@ class NodeCluster {
   void Handle(ReplicaId from, const AppMessage& message);
   Registrar& registrar() { return registrar_; }
   const Registrar& registrar() const { return registrar_; }
+  NodeFleet& fleet() { return fleet_; }
+  const NodeFleet& fleet() const { return fleet_; }
   ClusterReport Report();
   /// Registrar::Propose, of what can be asked for now.
   /// Errors: kFailedPrecondition  not now; says what to do first
@@ -75,6 +78,7 @@ class NodeCluster {
   ShardZero shard_zero_;
   Registrar registrar_;
   MoverTask mover_;
+  NodeFleet fleet_;
   TaskGroup tasks_;
 };
 

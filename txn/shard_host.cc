@@ -15,6 +15,11 @@ namespace {
 
 absl::Status NotHosted() { return absl::AbortedError("the shard is not hosted here"); }
 
+size_t SlotsOf(MethodPolicy::Rank rank) {
+  if (rank == MethodPolicy::Rank::kBulk) return limits::kPeerQuestionsMax / 8;
+  return rank == MethodPolicy::Rank::kRead ? limits::kPeerQuestionsMax / 2 : limits::kPeerQuestionsMax;
+}
+
 }  // namespace
 
 ShardHost::ShardHost(NodeContext& node, Answerers answerers)
@@ -119,24 +124,37 @@ bool ShardHost::Suits(const QuestionBody& body) const {
       body);
 }
 
+absl::Status ShardHost::Admit(ReplicaId from, const Question& question) {
+  const MethodPolicy::Rank rank = PolicyOf(question.body).rank;
+  const bool always = rank == MethodPolicy::Rank::kConsensus;
+  if (running_of_[rank] >= SlotsOf(rank) || (!always && running_ >= limits::kPeerQuestionsMax))
+    return absl::ResourceExhaustedError("the node answers too many questions of other nodes already");
+  const std::optional<int64_t> ahead_us = node_.replica().ClockAheadMicros(from);
+  if (always || question.sent_us == 0 || !ahead_us.has_value()) return absl::OkStatus();
+  if (node_.wall_us() + *ahead_us - question.within_us <= question.sent_us) return absl::OkStatus();
+  return absl::DeadlineExceededError("the question waited longer than who asked it");
+}
+
 void ShardHost::OnQuestion(ReplicaId from, Question question) {
   questions_.Add();
   absl::Status taken = Suits(question.body) ? absl::OkStatus() : NotHosted();
   if (stopped_) taken = absl::UnavailableError("the node is stopping");
-  if (running_ >= limits::kPeerQuestionsMax)
-    taken = absl::ResourceExhaustedError("the node answers too many questions of other nodes already");
+  if (taken.ok()) taken = Admit(from, question);
   if (!taken.ok()) {
     refused_.Add();
     return node_.mail().Send(from, Answer{question.call, std::move(taken)});
   }
   ++running_;
+  ++running_of_[PolicyOf(question.body).rank];
   node_.tasks().Spawn(Serve(from, std::move(question)));
 }
 
 Task<void> ShardHost::Serve(ReplicaId from, Question question) {
+  const MethodPolicy::Rank rank = PolicyOf(question.body).rank;
   absl::StatusOr<AnswerBody> answer =
       co_await AnswerHere(std::move(question.body), Deadline{node_.now_us() + question.within_us});
   --running_;
+  --running_of_[rank];
   node_.mail().Send(from, Answer{question.call, std::move(answer)});
 }
 

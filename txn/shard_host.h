@@ -85,6 +85,8 @@ class ShardHost : public VoteRelay, public ShardAnswerer {
   void Refuse(ReplicaId from, uint64_t watch);
   /// Every shard that the question is about is hosted here.
   bool Suits(const QuestionBody& body) const;
+  /// Errors: kResourceExhausted  its rank has no room; kDeadlineExceeded  nobody waits for the answer any more
+  absl::Status Admit(ReplicaId from, const Question& question);
   Task<void> Serve(ReplicaId from, Question question);
   Task<absl::StatusOr<VotesAnswer>> ReadVotes(VotesQuestion question, Deadline deadline);
   Task<absl::StatusOr<AssetsAnswer>> ReadAssets(AssetsQuestion question, Deadline deadline);
@@ -99,6 +101,7 @@ class ShardHost : public VoteRelay, public ShardAnswerer {
   absl::flat_hash_map<WatchName, Digest> names_;
   std::map<ReplicaId, size_t> watches_of_;
   size_t running_ = 0;
+  std::map<MethodPolicy::Rank, size_t> running_of_;
   bool stopped_ = false;
   Counter& questions_;
   Counter& refused_;

@@ -1,18 +1,9 @@
 # What nodes say to each other about transactions.
-set(node_proto ${PROJECT_BINARY_DIR}/gen/txn/context/node.pb)
-file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/gen)
-add_custom_command(
-  OUTPUT ${node_proto}.cc ${node_proto}.h
-  COMMAND protobuf::protoc --cpp_out ${PROJECT_BINARY_DIR}/gen -I ${PROJECT_SOURCE_DIR} txn/context/node.proto
-  DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/context/node.proto
-  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
-  VERBATIM)
-add_library(txn_proto ${node_proto}.cc ${node_proto}.h)
-target_link_libraries(txn_proto PUBLIC protobuf::libprotobuf)
-target_include_directories(txn_proto PUBLIC ${PROJECT_BINARY_DIR}/gen)
+paxledger_protobuf(txn_proto txn/context/node.proto)
+target_link_libraries(txn_proto PUBLIC service_proto)
 
 add_library(txn_messages ${CMAKE_CURRENT_SOURCE_DIR}/context/node_messages.cc ${CMAKE_CURRENT_SOURCE_DIR}/context/node_values.cc)
-target_link_libraries(txn_messages PUBLIC txn_core PRIVATE txn_proto)
+target_link_libraries(txn_messages PUBLIC txn_core base_service PRIVATE txn_proto)
 
 add_library(txn_shell
   compare/digest_survey.cc
@@ -27,6 +18,7 @@ add_library(txn_shell
   ledger_names.cc
   node.cc
   node_cluster.cc
+  node_fleet.cc
   read/event_reader.cc
   read/journal_reader.cc
   read/reader.cc

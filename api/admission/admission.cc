@@ -123,6 +123,8 @@ void ReadDeadline(const HttpRequest& head, Clock& clock, Call* call, std::vector
     }
   }
   call->deadline = Deadline{clock.MonotonicMicros() + timeout_us};
+  if (head.request_timeout_ms.empty() && !call->preferred_wait_s.has_value())
+    call->unlimited_since_us = call->deadline.monotonic_us - timeout_us;
 }
 
 void ReadToken(const HttpRequest& head, Clock& clock, Call* call, std::vector<FieldError>* errors) {
@@ -318,6 +320,7 @@ std::variant<Call, HttpResponse> Admit(const HttpRequest& head, std::span<const 
   ReadDeadline(head, clock, &call, &errors);
   ReadToken(head, clock, &call, &errors);
   call.accept = head.accept;
+  call.books_id = head.books_id;
   call.wants_event_stream = Accepts(head.accept, "text/event-stream");
   call.last_event_id = head.last_event_id;
   const bool has_body = route.method != "GET";

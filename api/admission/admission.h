@@ -39,6 +39,9 @@ struct Call {
   std::string accept;               // the header
   std::string last_event_id;
   std::string body;
+  std::string books_id{};  // the books that the client means; empty: any
+  /// When it came, where the client named no time limit: then that of the cluster's settings holds.
+  std::optional<int64_t> unlimited_since_us{};
 
   /// The value of a query parameter; nullptr: it was not given.
   const std::string* Parameter(std::string_view name) const;

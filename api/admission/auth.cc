@@ -14,6 +14,7 @@ constexpr std::array kScopes = {
     Scope::kLedgersRead,   Scope::kLedgersWrite,   Scope::kAccountsRead, Scope::kAccountsWrite,
     Scope::kTransfersRead, Scope::kTransfersWrite, Scope::kEventsRead,   Scope::kAuditRead,
     Scope::kAuditRun,      Scope::kClusterRead,    Scope::kClusterWrite, Scope::kMetricsRead,
+    Scope::kDoorsRead,
 };
 
 /// Without an early exit, so that the time says nothing of where two digests differ.
@@ -70,6 +71,8 @@ std::string_view ScopeName(Scope scope) {
       return "cluster:write";
     case Scope::kMetricsRead:
       return "metrics:read";
+    case Scope::kDoorsRead:
+      return "doors:read";
   }
   return "";
 }
@@ -93,7 +96,7 @@ absl::StatusOr<Authenticator::Entries> Authenticator::Read(const std::vector<Api
         return absl::InvalidArgumentError(absl::StrCat("API key '", key.name, "' is given twice"));
       }
     }
-    Scopes scopes;
+    Scopes scopes{Scope::kDoorsRead};
     for (const std::string& name : key.scopes) {
       if (name == "*") {
         for (Scope scope : kScopes) scopes.Add({scope});
@@ -110,7 +113,7 @@ absl::StatusOr<Authenticator::Entries> Authenticator::Read(const std::vector<Api
     const auto same = std::find_if(entries.begin(), entries.end(),
                                    [&key](const Entry& entry) { return entry.sha256 == key.sha256; });
     if (same == entries.end()) {
-      entries.push_back({key.sha256, std::make_shared<Grant>(scopes)});
+      entries.push_back({key.sha256, std::make_shared<Grant>(scopes), key.name});
     } else {
       scopes.Add(same->grant->scopes());
       same->grant->set_scopes(scopes);
@@ -159,13 +162,13 @@ Access Authenticator::Admit(std::string_view authorization, Scope scope, Permit*
     std::lock_guard lock(shared_->mutex);
     entries = shared_->entries;
   }
-  std::shared_ptr<const Grant> grant;
+  const Entry* found = nullptr;
   for (const Entry& entry : *entries) {
-    if (SameDigest(entry.sha256, digest)) grant = entry.grant;
+    if (SameDigest(entry.sha256, digest)) found = &entry;
   }
-  if (grant == nullptr) return Access::kUnauthenticated;
-  if (!grant->scopes().Has(scope)) return Access::kForbidden;
-  permit->grant = std::move(grant);
+  if (found == nullptr) return Access::kUnauthenticated;
+  if (!found->grant->scopes().Has(scope)) return Access::kForbidden;
+  *permit = {scope, found->grant, found->name};
   return Access::kGranted;
 }
 

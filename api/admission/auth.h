@@ -31,6 +31,7 @@ enum class Scope : uint8_t {
   kClusterRead = 10,
   kClusterWrite = 11,
   kMetricsRead = 12,
+  kDoorsRead = 13,  // every key has it
 };
 
 /// "accounts:read"; empty for kNone.
@@ -77,6 +78,7 @@ class Grant {
 struct Permit {
   Scope scope = Scope::kNone;
   std::shared_ptr<const Grant> grant{};  // null where nobody was asked
+  std::string key_name{};
 
   /// False once the key was revoked, or lost the scope.
   bool stands() const { return grant == nullptr || grant->scopes().Has(scope); }
@@ -115,6 +117,7 @@ class Authenticator {
   struct Entry {
     Digest sha256;
     std::shared_ptr<Grant> grant;
+    std::string name;
   };
   using Entries = std::vector<Entry>;
   struct Shared {

@@ -23,6 +23,7 @@ class Intake {
   /// No other single transaction may begin. Batches take no room from them: who imports must not keep others from paying.
   bool full() const { return singles_ >= limit_; }
   size_t limit() const { return limit_; }
+  void set_wait_us(int64_t wait_us) { wait_us_ = wait_us; }
 
   void Begin(size_t transactions) {
     under_way_ += transactions;
@@ -41,10 +42,10 @@ class Intake {
 
  private:
   void Judge(int64_t now_us) {
-    if (waited_us_ > static_cast<int64_t>(ended_) * kWaitUs) {
+    if (waited_us_ > static_cast<int64_t>(ended_) * wait_us_) {
       // Little's law; one bad window halves it at most.
       const int64_t window_us = std::max(now_us - window_us_, kWindowUs);
-      const auto answered_in_time = static_cast<size_t>(static_cast<int64_t>(known_) * kWaitUs / window_us);
+      const auto answered_in_time = static_cast<size_t>(static_cast<int64_t>(known_) * wait_us_ / window_us);
       limit_ = std::max({answered_in_time, limit_ / 2, kLeast});
     } else if (peak_ > limit_ / 2) {
       limit_ = std::min(limit_ + limit_ / 4, kMost);
@@ -55,6 +56,7 @@ class Intake {
     waited_us_ = 0;
   }
 
+  int64_t wait_us_ = kWaitUs;
   size_t limit_ = 4 * kLeast;
   size_t under_way_ = 0;
   size_t singles_ = 0;     // of them

@@ -60,6 +60,18 @@ enum class RouteId : uint8_t {
   kPostReconciliation,
   kListReconciliations,
   kReadReconciliation,
+  kDoors,
+  kSettings,
+  kPutSetting,
+  kChanges,
+  kUndoChange,
+  kAlerts,
+  kFigures,
+  kInDoubt,
+  kDrills,
+  kPostDrill,
+  kBackups,
+  kPutBackup,
 };
 
 struct ApiContext;

@@ -7,13 +7,17 @@
 #include <deque>
 #include <map>
 #include <random>
+#include <tuple>
 #include <utility>
 
 #include "absl/strings/match.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
+#include "api/client/call.h"
 #include "api/client/connection.h"
 #include "api/client/door.h"
+#include "api/client/door_list.h"
+#include "api/client/hedging.h"
 #include "api/client/requests.h"
 #include "base/bytes.h"
 #include "base/random.h"
@@ -27,8 +31,9 @@ constexpr int64_t kIdleUsMax = 20'000'000;  // an older connection may be closed
 constexpr int64_t kPauseUsMin = 10'000;
 constexpr int64_t kPauseUsMax = 1'000'000;
 constexpr size_t kOpeningMin = 8;  // handshakes at once with a door, until as many connections are there
-constexpr int64_t kTellUsMin = 10'000'000;  // between two calls of `on_waiting`
-constexpr absl::Duration kServerDeadlineDefault = absl::Seconds(5);
+constexpr int64_t kTellUsMin = 10'000'000;    // between two calls of `on_waiting`
+constexpr int64_t kDoorsAgainUs = 500'000;    // between two questions for the list of doors
+constexpr int64_t kDoorsIdleUs = 30'000'000;  // without an answer that tells its version
 
 int64_t NowMicros() {
   return std::chrono::duration_cast<std::chrono::microseconds>(
@@ -36,46 +41,7 @@ int64_t NowMicros() {
       .count();
 }
 
-std::string_view MethodName(HttpMethod method) {
-  switch (method) {
-    case HttpMethod::kGet:
-      return "GET";
-    case HttpMethod::kPost:
-      return "POST";
-    case HttpMethod::kPut:
-      return "PUT";
-    case HttpMethod::kPatch:
-      return "PATCH";
-  }
-  return "";
-}
-
-/// `"retryable": true` of a problem document. A scan is enough: the field is a bool of the contract, and a
-/// wrong guess only means one more attempt of a request that may be repeated.
-bool SaysRetryable(std::string_view body) {
-  const size_t at = body.find("\"retryable\"");
-  if (at == std::string_view::npos) return false;
-  const size_t value = body.find_first_not_of(": \t\r\n", at + 11);
-  return value != std::string_view::npos && body.substr(value, 4) == "true";
-}
-
 }  // namespace
-
-/// A request on its way through its attempts. Where a door falls silent it goes on through another, while the first may
-/// still answer: so one call may be in several places (queues, connections, `later_`), and the first final answer counts.
-struct ClientCall {
-  ClientRequest request;
-  absl::AnyInvocable<void(ClientAnswer)> done;
-  int64_t sent_us = 0;
-  int64_t deadline_us = 0;
-  size_t endpoint = 0;  // of the next attempt, or the last one
-  uint32_t attempts = 0;
-  uint32_t places = 1;
-  bool over = false;
-  bool may_have_had_effect = false;
-  std::string location;  // of a 202: to be read before the request is sent again
-  std::string trouble;   // what went wrong last
-};
 
 ClientConnection::~ClientConnection() = default;
 
@@ -85,7 +51,8 @@ class Client::Pool : public ClientConnection::Owner {
   explicit Pool(ClientOptions options)
       : options_(std::move(options)),
         budget_(options_.retries_burst, options_.retries_per_second, options_.retries_per_answer),
-        random_(std::random_device{}()) {}
+        random_(std::random_device{}()),
+        doors_(options_.endpoints, options_.data_centre) {}
 
   ~Pool() override {
     for (auto& endpoint : endpoints_) {
@@ -125,12 +92,16 @@ class Client::Pool : public ClientConnection::Owner {
     DoorTrouble trouble;  // why the last connection could not be opened; none since one could
   };
 
+  absl::Status AddEndpoint(const std::string& url);
+  void SendOwn(size_t index, std::string target, absl::AnyInvocable<void(ClientAnswer)> done);
+  void FollowDoors(int64_t now_us);
+  void LearnDoors(const ClientAnswer& answer);
+  size_t NextInTurn(std::optional<size_t> but);
   void Dispatch(CallPtr call);
   void Pump(size_t index);
   static size_t OpeningMax(const Endpoint& endpoint);
   void Open(size_t index);
   void Begin(ClientConnection& connection, CallPtr call);
-  std::string Write(const Endpoint& endpoint, const ClientCall& call) const;
   void Judge(CallPtr call, const ClientConnection& from, ClientResponse response);
   void TryAgain(CallPtr call, int64_t pause_us_min);
   void TryAtOnce(CallPtr call);
@@ -147,12 +118,13 @@ class Client::Pool : public ClientConnection::Owner {
   void ArmTick();
   void Tick();
   void ExcuseDoors(int64_t now_us);
+  void Hedge(int64_t now_us);
+  void NotePace(const ClientCall& call, const ClientConnection& from);
   void ExpireConnections(int64_t now_us);
   void Probe(size_t index, int64_t now_us);
   void ProbeEnded(size_t index, const ClientAnswer& answer);
-  size_t Nth(size_t wished, size_t offset, size_t k) const;
-  size_t Other(size_t than) { return endpoints_.size() == 1 ? than : Nth(than, turn_++, 1); }
-  std::optional<size_t> UpEndpoint(size_t wished, int64_t now_us);
+  size_t Other(size_t than) { return NextInTurn(than); }
+  std::optional<size_t> UpEndpoint(size_t wished, int64_t now_us, std::optional<size_t> but = {});
 
   const ClientOptions options_;
   boost::asio::io_context io_{1};
@@ -160,6 +132,11 @@ class Client::Pool : public ClientConnection::Owner {
   boost::asio::steady_timer tick_{io_};
   RetryBudget budget_;
   Random random_;
+  Hedging hedging_;
+  DoorList doors_;                    // by the positions of `endpoints_`
+  int64_t ask_doors_us_ = INT64_MAX;  // when the list is to be asked for...
+  int64_t asked_doors_us_ = 0;        // ...and was last
+  size_t told_doors_ = 0;             // who told of it
   std::vector<std::unique_ptr<Endpoint>> endpoints_;
   std::multimap<int64_t, CallPtr> later_;  // by the time of their next attempt
   ClientCounters counters_;
@@ -181,32 +158,96 @@ absl::Status Client::Pool::Start() {
   SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_CLIENT | SSL_SESS_CACHE_NO_INTERNAL_STORE);
   SSL_CTX_sess_set_new_cb(context, &KeepSession);
   for (const std::string& url : options_.endpoints) {
-    absl::StatusOr<ClientEndpointAddress> address = ParseEndpoint(url);
-    if (!address.ok()) return address.status();
-    auto endpoint = std::make_unique<Endpoint>();
-    const bool brackets = absl::StrContains(address->host, ':');
-    endpoint->header = absl::StrCat("Host: ", brackets ? "[" : "", address->host, brackets ? "]" : "", ":",
-                                    address->port, "\r\n");
-    address->ca_file = options_.ca_file;
-    if (!options_.api_key.empty()) {
-      absl::StrAppend(&endpoint->header, "Authorization: Bearer ", options_.api_key, "\r\n");
-    }
-    endpoint->address = *std::move(address);
-    endpoints_.push_back(std::move(endpoint));
+    if (absl::Status added = AddEndpoint(url); !added.ok()) return added;
   }
   if (endpoints_.empty()) return absl::InvalidArgumentError("no endpoint given");
   ArmTick();
   return absl::OkStatus();
 }
 
+absl::Status Client::Pool::AddEndpoint(const std::string& url) {
+  absl::StatusOr<ClientEndpointAddress> address = ParseEndpoint(url);
+  if (!address.ok()) return address.status();
+  auto endpoint = std::make_unique<Endpoint>();
+  const bool brackets = absl::StrContains(address->host, ':');
+  endpoint->header = absl::StrCat("Host: ", brackets ? "[" : "", address->host, brackets ? "]" : "", ":",
+                                  address->port, "\r\n");
+  address->ca_file = options_.ca_file;
+  if (!options_.api_key.empty()) {
+    absl::StrAppend(&endpoint->header, "Authorization: Bearer ", options_.api_key, "\r\n");
+  }
+  endpoint->address = *std::move(address);
+  endpoints_.push_back(std::move(endpoint));
+  return absl::OkStatus();
+}
+
+void Client::Pool::SendOwn(size_t index, std::string target, absl::AnyInvocable<void(ClientAnswer)> done) {
+  auto call = std::make_shared<ClientCall>();
+  call->request = {.target = std::move(target), .only = index};
+  call->endpoint = index;
+  call->own = true;
+  call->deadline_us = NowMicros() + absl::ToInt64Microseconds(call->request.server_deadline);
+  call->done = std::move(done);
+  Dispatch(std::move(call));
+}
+
+void Client::Pool::FollowDoors(int64_t now_us) {
+  if (now_us >= std::max(ask_doors_us_, asked_doors_us_ + kDoorsAgainUs)) {
+    asked_doors_us_ = now_us;
+    if (const std::optional<size_t> up = UpEndpoint(told_doors_, now_us))
+      SendOwn(*up, "/v1/doors", [this](const ClientAnswer& answer) { LearnDoors(answer); });
+  }
+  for (size_t index = 0; index < endpoints_.size(); ++index) {
+    if (endpoints_[index]->watch.up() && doors_.TakeSample(index, now_us))
+      SendOwn(index, "/readyz", [](const ClientAnswer&) {});
+  }
+  doors_.Choose(now_us);
+}
+
+void Client::Pool::LearnDoors(const ClientAnswer& answer) {
+  // A key that is refused, or a proxy that does not know the path, will be no different in a moment.
+  if (answer.http_status / 100 == 4) asked_doors_us_ = NowMicros() + kDoorsIdleUs;
+  std::optional<DoorNews> news = answer.http_status == 200 ? ParseDoorNews(answer.body) : std::nullopt;
+  if (!news.has_value()) return;
+  ask_doors_us_ = NowMicros() + kDoorsIdleUs;
+  for (DoorNews::Door& door : news->doors) {
+    if (absl::StrContains(door.url, '%') || !ParseEndpoint(door.url).ok()) door.url.clear();
+  }
+  for (size_t index : doors_.Learn(*news)) {
+    if (index == endpoints_.size())
+      Check(AddEndpoint(doors_.url(index)).ok(), "a listed door has an address");
+    endpoints_[index]->watch.Renew();
+  }
+}
+
+/// Of the best that are in use, each in its turn.
+size_t Client::Pool::NextInTurn(std::optional<size_t> but) {
+  const auto worth = [&](size_t i) {
+    return std::tuple(i == but, !endpoints_[i]->watch.up(), doors_.RankOf(i));
+  };
+  size_t best = turn_ % endpoints_.size();
+  for (size_t k = 1; k < endpoints_.size(); ++k) {
+    const size_t index = (turn_ + k) % endpoints_.size();
+    if (worth(index) < worth(best)) best = index;
+  }
+  turn_ = best + 1;
+  return best;
+}
+
 void Client::Pool::Send(ClientRequest request, absl::AnyInvocable<void(ClientAnswer)> done) {
   auto call = std::make_shared<ClientCall>();
   call->sent_us = NowMicros();
   call->deadline_us = call->sent_us + absl::ToInt64Microseconds(request.timeout);
-  call->endpoint = request.only.value_or(request.prefer.value_or(turn_++)) % endpoints_.size();
+  call->endpoint =
+      request.only.value_or(request.prefer.has_value() ? *request.prefer : NextInTurn(std::nullopt)) %
+      endpoints_.size();
+  call->hedges = options_.hedge && Hedging::Fits(request);
   call->request = std::move(request);
   call->done = std::move(done);
-  boost::asio::post(io_, [this, call = std::move(call)]() mutable { Dispatch(std::move(call)); });
+  boost::asio::post(io_, [this, call = std::move(call)]() mutable {
+    if (call->hedges) hedging_.Watch(call);
+    Dispatch(std::move(call));
+  });
 }
 
 void Client::Pool::After(absl::Duration delay, absl::AnyInvocable<void()> then) {
@@ -218,29 +259,20 @@ void Client::Pool::After(absl::Duration delay, absl::AnyInvocable<void()> then) 
       });
 }
 
-/// The `k`th to try, of all: the one wished for, then the others from anywhere, so that they share what one leaves behind.
-size_t Client::Pool::Nth(size_t wished, size_t offset, size_t k) const {
-  const size_t others = endpoints_.size() - 1;
-  return k == 0 ? wished : (wished + 1 + (offset + k - 1) % others) % endpoints_.size();
-}
-
-/// One in use, the one wished for if it is; one that came back a moment ago gets its share only slowly. Where none is in
+/// One in use, the one wished for if it is, else any of the best; one that came back a moment ago gets its share only slowly. Where none is in
 /// use, one that is worth trying.
-std::optional<size_t> Client::Pool::UpEndpoint(size_t wished, int64_t now_us) {
-  std::optional<size_t> back;
-  std::optional<size_t> rested;
-  const size_t offset = turn_++;
-  for (size_t k = 0; k < endpoints_.size(); ++k) {
-    const size_t index = Nth(wished, offset, k);
+std::optional<size_t> Client::Pool::UpEndpoint(size_t wished, int64_t now_us, std::optional<size_t> but) {
+  std::optional<std::tuple<bool, bool, bool, bool, DoorList::Rank, uint64_t, size_t>> best;
+  for (size_t index = 0; index < endpoints_.size(); ++index) {
     const DoorWatch& watch = endpoints_[index]->watch;
-    if (watch.up()) {
-      if (random_.Between(0, 999) < watch.SharePerThousand(now_us)) return index;
-      if (!back.has_value()) back = index;
-    } else if (!rested.has_value() && watch.Rested(now_us)) {
-      rested = index;
-    }
+    const DoorList::Rank rank = doors_.RankOf(index);
+    if (index == but || rank == DoorList::Rank::kGone || (!watch.up() && !watch.Rested(now_us))) continue;
+    const bool spared = watch.up() && random_.Between(0, 999) >= watch.SharePerThousand(now_us);
+    const std::tuple worth(!watch.up(), watch.up() && rank == DoorList::Rank::kLastResort, spared,
+                           index != wished, rank, random_.Next(), index);
+    if (!best.has_value() || worth < *best) best = worth;
   }
-  return back.has_value() ? back : rested;
+  return best.has_value() ? std::optional(std::get<6>(*best)) : std::nullopt;
 }
 
 /// Asks a door whether it serves: one in use that has been silent for long, or one out of use.
@@ -349,32 +381,9 @@ void Client::Pool::Begin(ClientConnection& connection, CallPtr call) {
   connection.expires_us = std::min(
       call->deadline_us, now_us + absl::ToInt64Microseconds(request.server_deadline + options_.answer_grace));
   ++call->attempts;
-  std::string bytes = Write(*endpoints_[connection.endpoint], *call);
+  std::string bytes = WriteRequest(*call, endpoints_[connection.endpoint]->header, doors_.books(), now_us);
   connection.call = std::move(call);
   connection.Exchange(std::move(bytes));
-}
-
-std::string Client::Pool::Write(const Endpoint& endpoint, const ClientCall& call) const {
-  const ClientRequest& request = call.request;
-  const bool reads_location = !call.location.empty();
-  const bool sends = request.method != HttpMethod::kGet && !reads_location;
-  const std::string_view method = MethodName(sends ? request.method : HttpMethod::kGet);
-  const std::string& target = reads_location ? call.location : request.target;
-  std::string out;
-  out.reserve(endpoint.header.size() + target.size() + request.body.size() + 160);
-  absl::StrAppend(&out, ToAbsl(method), " ", target, " HTTP/1.1\r\n", endpoint.header);
-  if (request.server_deadline != kServerDeadlineDefault) {
-    absl::StrAppend(&out, "Request-Timeout-Ms: ", absl::ToInt64Milliseconds(request.server_deadline), "\r\n");
-  }
-  if (!request.accept.empty()) absl::StrAppend(&out, "Accept: ", request.accept, "\r\n");
-  if (sends && !request.if_match.empty()) absl::StrAppend(&out, "If-Match: ", request.if_match, "\r\n");
-  if (sends) {
-    absl::StrAppend(&out, "Content-Type: application/json\r\nContent-Length: ", request.body.size(),
-                    "\r\n\r\n", request.body);
-  } else {
-    out += "\r\n";
-  }
-  return out;
 }
 
 void Client::Pool::OnReady(ClientConnection& connection) {
@@ -408,7 +417,13 @@ void Client::Pool::OnResponse(ClientConnection& connection, ClientResponse respo
   }
   const size_t index = connection.endpoint;
   endpoint.watch.Answered(connection.began_us, NowMicros());
-  if (call != endpoint.probe) {
+  if (response.closing && call != endpoint.probe) endpoint.watch.Doubt();
+  if (options_.discover && response.doors_version.has_value()) {
+    told_doors_ = index;
+    ask_doors_us_ = doors_.IsBehind(*response.doors_version) ? 0 : NowMicros() + kDoorsIdleUs;
+  }
+  if (call->own && response.status == 200) doors_.NoteTime(index, NowMicros() - connection.began_us);
+  if (call != endpoint.probe && !call->own) {
     ++counters_.answers;
     budget_.OnAnswer();
   }
@@ -442,6 +457,7 @@ void Client::Pool::Judge(CallPtr call, const ClientConnection& from, ClientRespo
     if (response.status == 503) endpoints_[from.endpoint]->watch.Doubt();
     return TryAgain(std::move(call), names_pause && alone ? int64_t{seconds} * 1'000'000 : 0);
   }
+  if (call->hedges) NotePace(*call, from);
   ClientAnswer answer;
   answer.http_status = response.status;
   answer.body = std::move(response.body);
@@ -486,6 +502,7 @@ void Client::Pool::TakeDown(size_t index, const DoorTrouble& why) {
   Endpoint& endpoint = *endpoints_[index];
   endpoint.watch.Failed(NowMicros());
   endpoint.trouble = why;
+  endpoint.address.first = random_.Next();  // one of its addresses may swallow connections
   if (endpoint.probe != nullptr) endpoint.probe->over = true;
   endpoint.probe = nullptr;
   std::deque<CallPtr> queue = std::move(endpoint.queue);
@@ -518,6 +535,28 @@ void Client::Pool::MoveExchanges(size_t index, const DoorTrouble& why) {
     ++counters_.failovers;
     Resume(std::move(call), 0);
   }
+}
+
+void Client::Pool::Hedge(int64_t now_us) {
+  while (CallPtr call = hedging_.NextLate(now_us)) {
+    const std::optional<size_t> other = UpEndpoint(Other(call->endpoint), now_us, call->endpoint);
+    if (!other.has_value() || !endpoints_[*other]->watch.up() || !budget_.TakeIfSpare(now_us)) continue;
+    call->late_at = std::exchange(call->endpoint, *other);
+    ++call->places;
+    ++counters_.retries;
+    endpoints_[*other]->queue.push_back(std::move(call));
+    Pump(*other);
+  }
+}
+
+void Client::Pool::NotePace(const ClientCall& call, const ClientConnection& from) {
+  const int64_t now_us = NowMicros();
+  if (now_us - from.began_us < hedging_.after_us()) {
+    endpoints_[from.endpoint]->watch.KeptUp();
+    if (call.late_at.has_value() && *call.late_at != from.endpoint)
+      endpoints_[*call.late_at]->watch.Outrun(now_us);
+  }
+  hedging_.Answered(now_us - from.began_us);
 }
 
 /// Notes what went wrong last, and says it where the call has taken long already.
@@ -629,11 +668,14 @@ void Client::Pool::ArmTick() {
 
 void Client::Pool::Tick() {
   const int64_t now_us = NowMicros();
+  if (now_us - looked_us_ < 4 * kTickUs) Hedge(now_us);  // else their answers may lie unread
   ExcuseDoors(now_us);
   ExpireConnections(now_us);
   for (size_t index = 0; index < endpoints_.size(); ++index) {
-    if (endpoints_[index]->watch.WantsProbe(now_us)) Probe(index, now_us);
+    if (doors_.RankOf(index) != DoorList::Rank::kGone && endpoints_[index]->watch.WantsProbe(now_us))
+      Probe(index, now_us);
   }
+  FollowDoors(now_us);
   std::vector<CallPtr> late;
   for (auto& endpoint : endpoints_) {
     for (CallPtr& call : endpoint->queue) {
@@ -656,10 +698,10 @@ void Client::Pool::ExcuseDoors(int64_t now_us) {
   if (busy_us < kTickUs || busy_us == now_us - kTickUs) return;
   for (const auto& endpoint : endpoints_) {
     endpoint->watch.NobodyListened(busy_us, now_us);
-    if (endpoint->probe == nullptr) continue;
-    endpoint->probe->deadline_us += busy_us;
+    if (endpoint->probe != nullptr) endpoint->probe->deadline_us += busy_us;
     for (const auto& connection : endpoint->connections) {
-      if (connection->call == endpoint->probe) connection->expires_us += busy_us;
+      const CallPtr& call = connection->call;
+      if (call != nullptr && (call == endpoint->probe || call->own)) connection->expires_us += busy_us;
     }
   }
 }

@@ -2,6 +2,7 @@
 
 #include <openssl/ssl.h>
 
+#include <algorithm>
 #include <boost/asio/connect.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -16,11 +17,13 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "absl/status/statusor.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
 #include "api/client/trouble.h"
+#include "api/wire/fields.h"
 #include "base/check.h"
 
 /// Part of client.cc, which alone includes it: Asio and Beast are compiled there once.
@@ -35,6 +38,8 @@ struct ClientResponse {
   std::string retry_after;
   bool replayed = false;
   bool keep_alive = true;
+  std::optional<uint64_t> doors_version;
+  bool closing = false;  // its node is about to stop
 };
 
 /// Where a connection leads, and the TLS session that shortens the next handshake.
@@ -45,6 +50,7 @@ struct ClientEndpointAddress {
   bool numeric = false;  // an IP address: connected without a name lookup, and no SNI
   std::string ca_file;   // who may sign its certificate
   std::shared_ptr<SSL_SESSION> session;
+  size_t first = 0;  // of the addresses of a name, the one to begin with
 };
 
 /// Errors: kInvalidArgument
@@ -211,8 +217,12 @@ inline void ClientConnection::Open() {
 
 inline void ClientConnection::Connect(const Tcp::resolver::results_type& addresses) {
   phase_ = Phase::kConnect;
+  std::vector<Tcp::endpoint> in_turn(addresses.begin(), addresses.end());
+  if (!in_turn.empty())
+    std::ranges::rotate(in_turn,
+                        in_turn.begin() + static_cast<std::ptrdiff_t>(address_.first % in_turn.size()));
   boost::asio::async_connect(
-      stream_.lowest_layer(), addresses,
+      stream_.lowest_layer(), in_turn,
       [self = shared_from_this()](boost::system::error_code error, const Tcp::endpoint&) {
         if (self->lost_) return;
         if (error) return self->Lose(ConnectTrouble(error));
@@ -299,6 +309,10 @@ inline void ClientConnection::Deliver() {
       response.retry_after = value;
     } else if (boost::beast::iequals(name, "Idempotent-Replayed")) {
       response.replayed = value == "true";
+    } else if (boost::beast::iequals(name, "Doors-Version")) {
+      response.doors_version = ParseUint64(value);
+    } else if (boost::beast::iequals(name, "Door-Closing")) {
+      response.closing = true;
     }
   }
   response.body = std::move(message.body());

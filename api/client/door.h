@@ -18,9 +18,17 @@ class DoorWatch {
   static constexpr int64_t kDownUsMin = 100'000;
   static constexpr int64_t kDownUsMax = 2'000'000;
   static constexpr int64_t kReturnUs = 2'000'000;  // over which one that is back gets its requests back
+  static constexpr int64_t kOutrunMax = 3;
+  static constexpr int64_t kShunUs = 3'000'000;
 
   bool up() const { return up_; }
   bool probing() const { return probing_; }
+
+  /// Another node is there now: it is used once it has said that it is ready.
+  void Renew() {
+    up_ = false;
+    mean_us_ = deviation_us_ = down_for_us_ = probe_at_us_ = 0;
+  }
 
   /// A request left for it. Silence counts while one is under way.
   void Sent(int64_t now_us) {
@@ -37,6 +45,12 @@ class DoorWatch {
     deviation_us_ += (std::abs(took_us - mean_us_) - deviation_us_) / 8;
     mean_us_ += (took_us - mean_us_) / 8;
   }
+
+  /// It had a call for long that another door then answered at once. After a few in a row it gets none for a while.
+  void Outrun(int64_t now_us) {
+    if (++outrun_ >= kOutrunMax) back_us_ = now_us + kShunUs;
+  }
+  void KeptUp() { outrun_ = 0; }
 
   /// For so long, up to now, the client was too busy to read answers: that says nothing of the door.
   void NobodyListened(int64_t for_us, int64_t now_us) {
@@ -66,7 +80,7 @@ class DoorWatch {
     heard_us_ = now_us;
     if (up_) return;
     up_ = true;
-    back_us_ = now_us;
+    back_us_ = std::max(back_us_, now_us);
     down_for_us_ = 0;
   }
   /// A probe was answered with no.
@@ -103,13 +117,14 @@ class DoorWatch {
   bool probing_ = false;
   bool doubted_ = false;
   int64_t under_way_ = 0;
+  int64_t outrun_ = 0;
   int64_t busy_since_us_ = 0;  // since when at least one request has been under way
   int64_t heard_us_ = 0;
   int64_t mean_us_ = 0;  // of the time that answers take, and their deviation
   int64_t deviation_us_ = 0;
   int64_t down_for_us_ = 0;
   int64_t probe_at_us_ = 0;
-  int64_t back_us_ = 0;  // when it came back into use; 0: it was never out of use
+  int64_t back_us_ = 0;  // when it came or comes back into use; 0: it was never out of use
 };
 
 }  // namespace paxledger

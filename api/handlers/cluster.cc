@@ -10,6 +10,7 @@
 #include "api/wire/fields.h"
 #include "base/bytes.h"
 #include "base/limits.h"
+#include "cluster/settings.h"
 
 namespace paxledger {
 
@@ -25,6 +26,7 @@ std::optional<HttpResponse> RefusalOf(const DirectoryResult& result, std::string
       return ProblemAt(ApiCode::kPreconditionFailed, path, std::move(text));
     case DirectoryOutcome::kUnknownNode:
     case DirectoryOutcome::kUnknownShard:
+    case DirectoryOutcome::kUnknownChange:
       return ProblemAt(ApiCode::kNotFound, path, std::move(text));
     case DirectoryOutcome::kMalformedField:
       return RenderFieldErrors({FieldError{ApiCode::kInvalidField, FieldPlace::kBody, "", std::move(text)}},
@@ -33,6 +35,9 @@ std::optional<HttpResponse> RefusalOf(const DirectoryResult& result, std::string
     case DirectoryOutcome::kLastOfDataCentre:
     case DirectoryOutcome::kWrongState:
     case DirectoryOutcome::kFull:
+    case DirectoryOutcome::kAnotherRelease:
+    case DirectoryOutcome::kChangedSince:
+    case DirectoryOutcome::kLevelTooLow:
       return ProblemAt(ApiCode::kClusterChangeRefused, path, std::move(text));
   }
   return std::nullopt;
@@ -64,6 +69,10 @@ Task<HttpResponse> ChangeNode(ApiContext& context, Call call, ParseNode parse) {
   ParsedWish wish = parse(context.json.root(), call.id);
   HttpResponse response = co_await Change(context, std::move(call), std::move(wish));
   co_return response;
+}
+
+Authorship AuthorOf(ApiContext& context, const Call& call) {
+  return {context.clock.WallMicros(), call.permit.key_name.substr(0, limits::kRemarkBytesMax)};
 }
 
 }  // namespace
@@ -120,6 +129,43 @@ Task<HttpResponse> PutClusterShard(ApiContext& context, Call call) {
   if (!shard.has_value() || *shard >= context.service.shards())
     co_return ProblemAt(ApiCode::kNotFound, call.path);
   ParsedWish wish = ParseShardWish(context.json.root(), ShardId{static_cast<uint32_t>(*shard)});
+  HttpResponse response = co_await Change(context, std::move(call), std::move(wish));
+  co_return response;
+}
+
+Task<HttpResponse> PutSetting(ApiContext& context, Call call) {
+  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
+  SettingWish setting{.key = {call.id}, .by = AuthorOf(context, call)};
+  ParsedWish wish = ParseSettingWish(context.json.root(), &setting);
+  if (!wish.errors.empty()) co_return RenderFieldErrors(std::move(wish.errors), call.path);
+  if (!setting.key.ledger.empty() && !context.ledgers.contains(setting.key.ledger)) {
+    absl::StatusOr<bool> known = co_await KnowsLedger(context, setting.key.ledger, call.deadline);
+    if (!known.ok()) co_return ReadProblem(known.status(), ApiCode::kLedgerNotFound, call.path);
+    if (!*known) co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
+  }
+  absl::StatusOr<SettingChange> change = PlanChange(setting, FleetOf(context)->directory);
+  if (!change.ok()) {
+    const ApiCode code =
+        absl::IsInvalidArgument(change.status()) ? ApiCode::kInvalidField : ApiCode::kClusterChangeRefused;
+    co_return ProblemAt(code, call.path, std::string(change.status().message()));
+  }
+  wish.command.change = *std::move(change);
+  HttpResponse response = co_await Change(context, std::move(call), std::move(wish));
+  co_return response;
+}
+
+Task<HttpResponse> PostUndo(ApiContext& context, Call call) {
+  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
+  const std::optional<uint64_t> version = ParseUint64(call.id);
+  if (!version.has_value()) co_return ProblemAt(ApiCode::kNotFound, call.path);
+  ParsedWish wish = ParseUndo(context.json.root(), {*version, AuthorOf(context, call)});
+  HttpResponse response = co_await Change(context, std::move(call), std::move(wish));
+  co_return response;
+}
+
+Task<HttpResponse> PostDrill(ApiContext& context, Call call) {
+  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
+  ParsedWish wish = ParseDrill(context.json.root(), AuthorOf(context, call));
   HttpResponse response = co_await Change(context, std::move(call), std::move(wish));
   co_return response;
 }

@@ -7,8 +7,21 @@
 #include "api/admission/disclosure.h"
 #include "api/wire/fields.h"
 #include "base/bytes.h"
+#include "cluster/settings.h"
 
 namespace paxledger {
+
+std::shared_ptr<const FleetView> FleetOf(const ApiContext& context) {
+  static const auto none = std::make_shared<const FleetView>();
+  std::shared_ptr<const FleetView> fleet = context.service.fleet();
+  return fleet == nullptr ? none : fleet;
+}
+
+void LimitTime(const FleetView& fleet, std::string_view account, Call& call) {
+  if (!call.unlimited_since_us.has_value()) return;
+  call.deadline = Deadline{*call.unlimited_since_us +
+                           1000 * fleet.settings.Of(Setting::kRequestTimeoutMs, call.ledger, account)};
+}
 
 std::optional<HttpResponse> ReadJson(ApiContext& context, const Call& call) {
   absl::Status parsed = context.json.Parse(call.body);
@@ -128,6 +141,12 @@ Task<HttpResponse> GetReady(ApiContext& context, Call call) {
   if (context.draining.load(std::memory_order_relaxed)) {
     co_return ProblemAt(ApiCode::kUnavailable, call.path, "this server is shutting down: use another one");
   }
+  const std::shared_ptr<const FleetView> fleet = FleetOf(context);
+  if (fleet->self.state != NodeState::kActive)
+    co_return ProblemAt(ApiCode::kUnavailable, call.path, "this node is drained: use another one");
+  if (fleet->settings.Of(Setting::kNodeRest) != 0)
+    co_return ProblemAt(ApiCode::kUnavailable, call.path,
+                        "this node rests (setting node.rest): use another one");
   Answer<absl::Status> answer(context.queue);
   context.service.Ready(answer.Callback());
   std::optional<absl::Status> status = co_await answer;
@@ -139,6 +158,13 @@ Task<HttpResponse> GetReady(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> Handle(ApiContext& context, Call call) {
+  const std::shared_ptr<const FleetView> fleet = FleetOf(context);
+  if (!call.books_id.empty() && call.books_id != fleet->books)
+    co_return ProblemAt(ApiCode::kUnavailable, call.path,
+                        "this cluster keeps other books than the one that answered before; nothing was "
+                        "booked: check where the address leads");
+  LimitTime(*fleet, "", call);
+  context.intake.set_wait_us(1000 * fleet->settings.Of(Setting::kIntakeWaitMs));
   const bool is_full = call.spec->Is(kBatch) ? context.intake.full_for_batches() : context.intake.full();
   if (is_full && call.spec->Is(kPosts))
     co_return ProblemAt(

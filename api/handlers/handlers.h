@@ -31,6 +31,7 @@ namespace paxledger {
 namespace audit {
 class ReportDesk;
 }
+class Monitor;
 
 /// What the handlers of one thread work with.
 /// Threads: the thread that serves `queue`.
@@ -53,6 +54,7 @@ struct ApiContext {
   BooksOrigin origin = {};
   const audit::SigningKey* signing_key = nullptr;  // the data centre's; nullptr: it has none
   std::shared_ptr<WorkThread> aside = nullptr;     // reads long batches; null: this thread does
+  Monitor* monitor = nullptr;                      // null: this server has none
 };
 
 /// Does what the call asks for: parses, awaits once, maps. An answer for every call, whatever the body holds.
@@ -97,6 +99,18 @@ Task<HttpResponse> ReplaceClusterNode(ApiContext& context, Call call);
 Task<HttpResponse> TrustDisk(ApiContext& context, Call call);
 Task<HttpResponse> PutClusterLevel(ApiContext& context, Call call);
 Task<HttpResponse> PutClusterShard(ApiContext& context, Call call);
+Task<HttpResponse> GetDoors(ApiContext& context, Call call);
+Task<HttpResponse> GetSettings(ApiContext& context, Call call);
+Task<HttpResponse> PutSetting(ApiContext& context, Call call);
+Task<HttpResponse> GetChanges(ApiContext& context, Call call);
+Task<HttpResponse> PostUndo(ApiContext& context, Call call);
+Task<HttpResponse> GetAlerts(ApiContext& context, Call call);
+Task<HttpResponse> GetFigures(ApiContext& context, Call call);
+Task<HttpResponse> GetInDoubt(ApiContext& context, Call call);
+Task<HttpResponse> GetDrills(ApiContext& context, Call call);
+Task<HttpResponse> PostDrill(ApiContext& context, Call call);
+Task<HttpResponse> GetBackups(ApiContext& context, Call call);
+Task<HttpResponse> PutBackup(ApiContext& context, Call call);
 Task<HttpResponse> GetReady(ApiContext& context, Call call);
 Task<HttpResponse> PostLedger(ApiContext& context, Call call);
 Task<HttpResponse> GetLedgers(ApiContext& context, Call call);
@@ -109,6 +123,11 @@ Task<HttpResponse> GetOpenApi(ApiContext& context, Call call);
 Task<HttpResponse> GetLive(ApiContext& context, Call call);
 
 // What handlers have in common.
+
+/// As the service has it; where there is no cluster behind that, one of no nodes and default settings.
+std::shared_ptr<const FleetView> FleetOf(const ApiContext& context);
+/// Gives a call that named no time limit the one of the cluster's settings. `account`: who pays, where that is known.
+void LimitTime(const FleetView& fleet, std::string_view account, Call& call);
 
 /// One account; nullopt: the server stops.
 Task<std::optional<OpenAccountResult>> OpenOne(ApiContext& context, OpenAccountRequest request,

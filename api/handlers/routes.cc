@@ -83,6 +83,18 @@ constexpr RouteSpec kRoutes[] = {
      GetTreeConsistency, "shard from to"},
     {RouteId::kTransferProof, "GET", "/v1/audit/proofs/transfers/{ledger}/{id}", Scope::kAuditRead,
      GetTransferProof},
+    {RouteId::kDoors, "GET", "/v1/doors", Scope::kDoorsRead, GetDoors},
+    {RouteId::kSettings, "GET", "/v1/cluster/settings", Scope::kClusterRead, GetSettings},
+    {RouteId::kPutSetting, "PUT", "/v1/cluster/settings/{id}", Scope::kClusterWrite, PutSetting},
+    {RouteId::kChanges, "GET", "/v1/cluster/changes", Scope::kClusterRead, GetChanges},
+    {RouteId::kUndoChange, "POST", "/v1/cluster/changes/{id}/undo", Scope::kClusterWrite, PostUndo},
+    {RouteId::kAlerts, "GET", "/v1/alerts", Scope::kMetricsRead, GetAlerts},
+    {RouteId::kFigures, "GET", "/v1/figures", Scope::kMetricsRead, GetFigures},
+    {RouteId::kInDoubt, "GET", "/v1/audit/in-doubt", Scope::kAuditRead, GetInDoubt},
+    {RouteId::kDrills, "GET", "/v1/drills", Scope::kClusterRead, GetDrills},
+    {RouteId::kPostDrill, "POST", "/v1/drills", Scope::kClusterWrite, PostDrill},
+    {RouteId::kBackups, "GET", "/v1/backups", Scope::kClusterRead, GetBackups},
+    {RouteId::kPutBackup, "PUT", "/v1/backups/{id}", Scope::kAuditRun, PutBackup},
 };
 
 }  // namespace

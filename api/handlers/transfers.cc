@@ -61,6 +61,7 @@ Task<HttpResponse> PostWhole(ApiContext& context, Call call, PostedWhole whole) 
   std::vector<Transaction> transactions(1);
   std::optional<HttpResponse> refused = ReadWhole(context, call, whole, &transactions.front());
   if (refused.has_value()) co_return *std::move(refused);
+  LimitTime(*FleetOf(context), transactions.front().transfers.front().debit_account, call);
   std::optional<Executed> executed = co_await ExecuteAsMeant(context, std::move(transactions), TermsOf(call));
   if (!executed.has_value()) co_return AbandonedProblem(call.path);
   Check(executed->results.size() == 1, "every transaction has one result");
@@ -123,6 +124,7 @@ Task<HttpResponse> PostTransfers(ApiContext& context, Call call) {
   }
   if (items.empty()) co_return RenderPostedBatch(items, {}, batch.invalid, call.path);
 
+  LimitTime(*FleetOf(context), batch.items.front().transfers.front().debit_account, call);
   const std::vector<size_t> places = PlacesOf(batch);
   std::optional<Executed> executed = co_await ExecuteAsMeant(context, std::move(batch.items), TermsOf(call));
   if (!executed.has_value()) co_return AbandonedProblem(call.path);

@@ -36,7 +36,7 @@ class Body {
     JsonValue value = at->second;
     members_.erase(at);
     if (!value.is_string() || value.text().size() > kTextBytesMax) {
-      Wrong(name, "must be a short string");
+      Wrong(name, "must be a short string, of 255 bytes at most");
       return "";
     }
     return std::string(value.text());
@@ -71,6 +71,17 @@ class Body {
     }
     if (!sound) Wrong(name, "must be a list of names of nodes");
     return names;
+  }
+  std::vector<uint64_t> Numbers(std::string_view name) {
+    std::vector<uint64_t> numbers;
+    const auto member = members_.extract(name);
+    if (member.empty()) return numbers;
+    if (!member.mapped().is_array()) Wrong(name, "must be a list of whole numbers");
+    for (JsonValue part : member.mapped()) numbers.push_back(ParseUint64(part.raw()).value_or(0));
+    return numbers;
+  }
+  void Need(std::string_view name) {
+    if (!Has(name)) Wrong(name, "is missing");
   }
   void Wrong(std::string_view name, std::string_view why) { Add(ApiCode::kInvalidField, name, why); }
   /// What is left over is not known.
@@ -187,6 +198,58 @@ ParsedWish ParseShardWish(JsonValue value, ShardId shard) {
   }
   body.End();
   return wish;
+}
+
+ParsedWish ParseSettingWish(JsonValue value, SettingWish* setting) {
+  ParsedWish wish;
+  Body body(value, &wish.errors);
+  ReadCommon(body, &wish.command, &wish.errors);
+  body.Need("value");
+  setting->value = body.Text("value");
+  setting->by.why = body.Text("why");
+  setting->key.ledger = body.Text("ledger");
+  if (!setting->key.ledger.empty() && !IsId(setting->key.ledger))
+    body.Wrong("ledger", "must be the id of a ledger");
+  setting->key.data_centre = body.Text("data_centre");
+  setting->key.node = body.Text("node");
+  setting->at_once = body.True("at_once");
+  if (body.Has("step_seconds")) setting->step_s = body.Number("step_seconds");
+  setting->shares = body.Numbers("shares");
+  body.End();
+  return wish;
+}
+
+ParsedWish ParseUndo(JsonValue value, UndoChange undo) {
+  ParsedWish wish;
+  Body body(value, &wish.errors);
+  ReadCommon(body, &wish.command, &wish.errors);
+  undo.by.why = body.Text("why");
+  if (undo.by.why.empty()) undo.by.why = "undoes version " + std::to_string(undo.version);
+  wish.command.change = std::move(undo);
+  body.End();
+  return wish;
+}
+
+ParsedWish ParseDrill(JsonValue value, Authorship by) {
+  ParsedWish wish;
+  Body body(value, &wish.errors);
+  ReadCommon(body, &wish.command, &wish.errors);
+  body.Need("passed");
+  by.why = body.Text("summary");
+  wish.command.change = DrillRecord{std::move(by), body.True("passed")};
+  body.End();
+  return wish;
+}
+
+std::vector<FieldError> ParseBackupReport(JsonValue value, int64_t* age_s, std::string* trouble) {
+  constexpr uint64_t kAgeMax = 1'000'000'000;
+  std::vector<FieldError> errors;
+  Body body(value, &errors);
+  body.Need("age_seconds");
+  *age_s = static_cast<int64_t>(std::min(body.Number("age_seconds"), kAgeMax));
+  *trouble = body.Text("trouble");
+  body.End();
+  return errors;
 }
 
 }  // namespace paxledger

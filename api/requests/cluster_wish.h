@@ -7,6 +7,7 @@
 #include "api/wire/json.h"
 #include "api/wire/problem.h"
 #include "cluster/directory_command.h"
+#include "cluster/release_plan.h"
 
 namespace paxledger {
 
@@ -26,5 +27,14 @@ std::vector<FieldError> ParseNothing(JsonValue value);
 ParsedWish ParseLevelWish(JsonValue value);
 /// `{"pin":NAME}`, `{"unpin":NAME}` or `{"unpin":""}`.
 ParsedWish ParseShardWish(JsonValue value, ShardId shard);
+
+/// Fills `setting` but for name and author. The command is left without its change, which must be planned.
+ParsedWish ParseSettingWish(JsonValue value, SettingWish* setting);
+/// `{"why":…}`, optional.
+ParsedWish ParseUndo(JsonValue value, UndoChange undo);
+/// `{"passed":…,"summary":…}`.
+ParsedWish ParseDrill(JsonValue value, Authorship by);
+/// `{"age_seconds":…,"trouble":…}`, the second optional.
+std::vector<FieldError> ParseBackupReport(JsonValue value, int64_t* age_s, std::string* trouble);
 
 }  // namespace paxledger

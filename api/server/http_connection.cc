@@ -17,6 +17,8 @@
 #include "api/wire/fields.h"
 #include "base/check.h"
 #include "base/limits.h"
+#include "base/log.h"
+#include "cluster/settings.h"
 
 namespace paxledger {
 
@@ -273,6 +275,7 @@ Task<HttpConnection::Got> HttpConnection::ReadHead() {
   parser_.emplace();
   request_id_.clear();
   traceparent_.clear();
+  took_us_.reset();
   head_only_ = false;
   keep_alive_ = false;
   Enter(in_.size() == 0 ? Phase::kIdle : Phase::kHead,
@@ -352,9 +355,11 @@ std::optional<HttpResponse> HttpConnection::AdmitBody(uint64_t announced) {
 }
 
 Task<HttpResponse> HttpConnection::AnswerOf(Call call) {
+  const RouteSpec& route = *call.spec;
   const bool polls = call.route == RouteId::kListEvents && call.Parameter("wait") != nullptr;
   size_t& in_flight = polls ? shared_.polls_in_flight : shared_.requests_in_flight;
   if (in_flight >= shared_.requests_in_flight_max) {
+    shared_.metrics.CountAnswer(route, 429, 0);
     co_return ProblemAt(ApiCode::kOverloaded, call.path,
                         polls ? "too many requests wait for events: ask again in a moment"
                               : "too many requests at once; nothing was booked: send it again in a moment");
@@ -366,7 +371,9 @@ Task<HttpResponse> HttpConnection::AnswerOf(Call call) {
   streams_ = false;
   HttpResponse response = co_await Handle(shared_.api, std::move(call));
   streams_ = response.stream != nullptr;
-  shared_.metrics.request_seconds.Record(shared_.api.clock.MonotonicMicros() - began_us);
+  took_us_ = shared_.api.clock.MonotonicMicros() - began_us;
+  shared_.metrics.request_seconds.Record(*took_us_);
+  shared_.metrics.CountAnswer(route, response.status, *took_us_);
   --in_flight;
   co_return response;
 }
@@ -410,6 +417,21 @@ Task<bool> HttpConnection::ServeOne() {
   co_return written&& keep_alive_;
 }
 
+void HttpConnection::Sign(HttpResponse* response) {
+  const std::shared_ptr<const FleetView> fleet = FleetOf(shared_.api);
+  if (!fleet->books.empty()) response->AddHeader("Doors-Version", absl::StrCat(fleet->doors_version));
+  if (shared_.api.draining.load(std::memory_order_relaxed)) response->AddHeader("Door-Closing", "true");
+  const bool begun = took_us_.has_value();
+  const bool always = begun && (permit_.scope == Scope::kClusterWrite || response->status == 500);
+  if (!always && fleet->settings.Of(Setting::kLogRequests) == 0) return;
+  Log line(LogLevel::kInfo, "api", "answered");
+  line.With("request_id", request_id_)
+      .With("method", parser_->request().method)
+      .With("path", Path())
+      .With("status", response->status);
+  if (begun) line.With("key", permit_.key_name).With("took_us", *took_us_);
+}
+
 void HttpConnection::AppendHead(const HttpResponse& response, std::string* out) const {
   out->append("HTTP/1.1 ");
   AppendUint64(out, static_cast<uint64_t>(response.status));
@@ -442,6 +464,7 @@ Task<bool> HttpConnection::Write(HttpResponse response) {
   shared_.metrics.CountRequest(response.status);
   if (shared_.closing) keep_alive_ = false;
   if (request_id_.empty()) request_id_ = shared_.api.ids.RequestId();
+  Sign(&response);
   // To a client of HTTP/1.0 the end of the connection is the end of a stream.
   if (response.stream != nullptr && !parser_->is_http_1_1()) keep_alive_ = false;
   out_.clear();

@@ -111,6 +111,8 @@ class HttpConnection {
   bool HoldBody();
   /// What stands against reading the body; nullopt: nothing.
   std::optional<HttpResponse> AdmitBody(uint64_t announced);
+  /// Tells of the other doors, and logs the answer where that is wanted.
+  void Sign(HttpResponse* response);
   void AppendHead(const HttpResponse& response, std::string* out) const;
 
   boost::asio::ssl::stream<boost::asio::ip::tcp::socket> stream_;
@@ -130,6 +132,7 @@ class HttpConnection {
   size_t body_bytes_held_ = 0;  // of shared_.body_bytes_in_flight
   std::string request_id_;      // of the request under way
   std::string traceparent_;
+  std::optional<int64_t> took_us_;  // nullopt: it was refused before it was begun
   bool head_only_ = false;
   std::shared_ptr<BodyStream> body_stream_;  // that is being written
   int64_t looked_us_ = 0;                    // at the socket's queue...

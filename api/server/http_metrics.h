@@ -3,6 +3,7 @@
 #include <array>
 
 #include "absl/strings/str_cat.h"
+#include "api/admission/router.h"
 #include "base/bytes.h"
 #include "base/metrics.h"
 #include "base/turn_meter.h"
@@ -21,7 +22,21 @@ class HttpMetrics {
         handshakes_failed(metrics.counter("paxledger_http_handshakes_failed_total")),
         deadlines_passed(metrics.counter("paxledger_http_deadlines_passed_total")),
         turns(metrics, "api", thread),
-        metrics_(metrics) {}
+        metrics_(metrics) {
+    size_t i = 0;
+    for (const char* name : {"payment", "read", "bulk", "other"}) {
+      const std::string label = absl::StrCat("{class=\"", name, "\"}");
+      classes_[i++] = {&metrics.durations("paxledger_request_seconds" + label),
+                       &metrics.counter("paxledger_requests_failed_total" + label)};
+    }
+  }
+
+  /// By class, so that exports and probes do not hide payments.
+  void CountAnswer(const RouteSpec& route, int status, int64_t took_us) {
+    const Class of = ClassOf(route);
+    classes_[of].seconds->Record(took_us);
+    if (status >= 500 || status == 429 || (status == 202 && of == kPayment)) classes_[of].failed->Add();
+  }
 
   void CountRequest(int status) {
     if (status < 100 || status >= 100 + static_cast<int>(by_status_.size())) return;
@@ -41,6 +56,21 @@ class HttpMetrics {
   TurnMeter turns;  // of the thread
 
  private:
+  enum Class : uint8_t { kPayment, kRead, kBulk, kOther };
+  struct OfClass {
+    DurationHistogram* seconds = nullptr;
+    Counter* failed = nullptr;
+  };
+  static Class ClassOf(const RouteSpec& route) {
+    const Scope scope = route.scope;
+    if (route.Is(kBatch) || route.id == RouteId::kTrialBalance || scope == Scope::kAuditRead) return kBulk;
+    if (scope == Scope::kTransfersWrite) return kPayment;
+    return scope == Scope::kAccountsRead || scope == Scope::kTransfersRead || scope == Scope::kLedgersRead
+               ? kRead
+               : kOther;
+  }
+
+  std::array<OfClass, 4> classes_;
   Metrics& metrics_;
   std::array<Counter*, 500> by_status_{};
 };

@@ -41,6 +41,7 @@ constexpr std::array kFields = {
     Field{"Expect", &HttpRequest::expect, Again::kList},
     Field{"If-Match", &HttpRequest::if_match, Again::kList},
     Field{"Prefer", &HttpRequest::prefer, Again::kList},
+    Field{"Books-Id", &HttpRequest::books_id, Again::kList},
     Field{"Idempotency-Key", &HttpRequest::idempotency_key, Again::kWrong},
     Field{"Last-Event-ID", &HttpRequest::last_event_id, Again::kWrong},
     Field{"Request-Timeout-Ms", &HttpRequest::request_timeout_ms, Again::kWrong},

@@ -156,6 +156,7 @@ class ApiLoop {
         std::max(options.body_bytes_in_flight_max / threads, limits::kBodyBytesMax);
     shared_.date = HttpDate(clock.WallMicros());
     shared_.api.reports = options.reports;
+    shared_.api.monitor = options.monitor;
     shared_.api.cluster_id = options.cluster_id;
     shared_.api.origin = options.origin;
     shared_.api.signing_key = options.signing_key.get();
@@ -305,6 +306,8 @@ class ApiServer::State {
     loops_.front()->ServeNeighbours();
     running_ = true;
   }
+
+  void AnnounceStop() { draining_ = true; }
 
   absl::Status Drain(absl::Duration timeout) {
     if (!running_) return absl::OkStatus();
@@ -461,6 +464,7 @@ void ApiServer::Start() { state_->Start(); }
 absl::Status ApiServer::ReplaceKeys(const std::vector<ApiKey>& keys) { return state_->ReplaceKeys(keys); }
 absl::Status ApiServer::RenewCertificate() { return state_->RenewCertificate(); }
 void ApiServer::LimitConnections(size_t connections_max) { state_->LimitConnections(connections_max); }
+void ApiServer::AnnounceStop() { state_->AnnounceStop(); }
 absl::Status ApiServer::Drain(absl::Duration timeout) { return state_->Drain(timeout); }
 void ApiServer::Stop() { state_->Stop(); }
 

@@ -21,6 +21,7 @@ namespace paxledger {
 namespace audit {
 class ReportDesk;
 }
+class Monitor;
 
 struct ApiServerOptions {
   std::string address = "127.0.0.1";
@@ -43,6 +44,7 @@ struct ApiServerOptions {
   absl::Duration body_deadline = absl::Seconds(10);    // and longer by what came at 64 KiB a second
   absl::Duration idle_deadline = absl::Seconds(60);
   absl::Duration write_deadline = absl::Seconds(30);
+  Monitor* monitor = nullptr;  // must outlive the server; null: it has none
 };
 
 /// The HTTPS door (openapi.yaml): TLS, HTTP/1.1, JSON and the keys of clients on threads of its own;
@@ -75,6 +77,8 @@ class ApiServer {
   [[nodiscard]] absl::Status RenewCertificate();
   /// From now on there is room for so many clients; where more are there, idle ones are asked to leave. Any thread.
   void LimitConnections(size_t connections_max);
+  /// Says "not ready" from now on, and serves on. Any thread.
+  void AnnounceStop();
   /// Accepts nobody new, says "not ready", closes idle connections and waits until the requests in flight are
   /// answered.
   /// Errors: kDeadlineExceeded  some were still open after `timeout`; `Stop` cuts them off

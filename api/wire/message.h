@@ -30,6 +30,7 @@ struct HttpRequest {
   std::string traceparent;
   std::string repeated_header;  // the name of one of these that came twice; empty: none did
   std::string body;
+  std::string books_id{};
 };
 
 /// A body that is made while it is sent, piece by piece.

@@ -21,7 +21,7 @@ absl::StatusOr<std::unique_ptr<EventLog>> EventLog::Create(const std::string& pa
   }
   std::setvbuf(file, nullptr, _IOFBF, kBufferBytes);
   std::fputs(
-      "sent_us,done_us,client,endpoint,attempts,debit,credit,debit_shard,credit_shard,amount,outcome\n",
+      "sent_us,done_us,client,endpoint,attempts,debit,credit,debit_shard,credit_shard,amount,outcome,id\n",
       file);
   return std::unique_ptr<EventLog>(new EventLog(file));
 }
@@ -33,6 +33,7 @@ EventLog::~EventLog() {
 void EventLog::Write(const TransferEvent& e) {
   std::string outcome;  // with the server's own code
   AppendCsvField(&outcome, e.outcome);
+  outcome.append(",").append(e.id);
   std::fprintf(file_,
                "%" PRId64 ",%" PRId64 ",%" PRIu64 ",%" PRIu64 ",%" PRIu32 ",%" PRIu32 ",%" PRIu32 ",%" PRIu32
                ",%" PRIu32 ",%" PRIu64 ",%s\n",

@@ -23,7 +23,8 @@ struct TransferEvent {
   uint32_t debit_shard = 0;
   uint32_t credit_shard = 0;
   uint64_t amount = 0;
-  std::string_view outcome;  // "posted", "refused:<code>", "failed", "unknown"
+  std::string_view outcome;  // "posted", "refused:<code>", "failed", "unknown"; of a read "read", "unread"
+  std::string_view id{};
 };
 
 /// Writes every transfer of a run down, one line of CSV each, so that whatever is claimed of the run can be computed again.

@@ -93,7 +93,7 @@ LoadResult Load::Run() {
     for (size_t loop = 0; loop < options_.connections; ++loop) SendOne(NowMicros(), loop);
   }
   client_.Run();
-  const int64_t ended_us = std::min(end_us_, std::max(measure_us_ + 1, NowMicros()));
+  const int64_t ended_us = std::max(measure_us_ + 1, std::min(end_us_, NowMicros()));
   result_.seconds = static_cast<double>(ended_us - measure_us_) / 1e6;
   return std::move(result_);
 }
@@ -102,6 +102,7 @@ LoadResult Load::Run() {
 void Load::SendDue() {
   const int64_t now_us = NowMicros();
   now_ms_ = WallMillis();
+  if (options_.interrupted()) end_us_ = std::min(end_us_, now_us);
   while (under_way_ < kUnderWayMax) {
     const int64_t due_us =
         started_us_ + static_cast<int64_t>(static_cast<double>(due_) * 1e6 / options_.rate);
@@ -134,6 +135,7 @@ void Load::AppendTransfer(std::string* out, Shape* shape) {
   shape->debit = static_cast<uint32_t>(debit);
   shape->credit = static_cast<uint32_t>(credit);
   shape->amount = 1 + random_.Below(kAmountMax);
+  if (options_.events != nullptr) shape->id = id;
   AppendTransferJson(out, {.id = id,
                            .debit_account = accounts_[debit],
                            .credit_account = accounts_[credit],
@@ -162,12 +164,31 @@ void Load::SendOne(int64_t due_us, size_t loop) {
   ++under_way_;
   client_.Send(std::move(request),
                [this, due_us, loop, shape](ClientAnswer answer) { OnAnswer(due_us, loop, shape, answer); });
+  if (options_.events != nullptr && options_.read_every > 0 && ++sent_ % options_.read_every == 0)
+    SendRead(due_us, sent_ / options_.read_every, static_cast<uint32_t>(random_.Below(options_.accounts)));
+}
+
+void Load::SendRead(int64_t due_us, size_t loop, uint32_t account) {
+  ++under_way_;
+  ClientRequest request{.target = absl::StrCat(options_.ledger_path, "/accounts/", accounts_[account]),
+                        .prefer = loop};
+  client_.Send(std::move(request), [this, due_us, account](const ClientAnswer& answer) {
+    const int64_t now_us = NowMicros();
+    options_.events->Write({.sent_us = due_us,
+                            .done_us = now_us,
+                            .endpoint = answer.endpoint,
+                            .attempts = answer.attempts,
+                            .debit = account,
+                            .outcome = answer.http_status == 200 ? "read" : "unread"});
+    if (--under_way_ == 0 && Over(now_us)) client_.Stop();
+  });
 }
 
 void Load::OnAnswer(int64_t due_us, size_t loop, const Shape& shape, const ClientAnswer& answer) {
   --under_way_;
   result_.transfers_all += shape.transfers;
   const int64_t now_us = NowMicros();
+  if (options_.interrupted()) end_us_ = std::min(end_us_, now_us);
   if (options_.events != nullptr) Note(due_us, now_us, loop, shape, answer);
   if (now_us >= measure_us_ && cpu_before_ < 0) cpu_before_ = CpuSeconds();
   // The closed loop counts what was answered while measured; the open loop what was due, however late its
@@ -208,7 +229,8 @@ void Load::Note(int64_t due_us, int64_t now_us, size_t loop, const Shape& shape,
                           .debit_shard = shard_of_[shape.debit],
                           .credit_shard = shard_of_[shape.credit],
                           .amount = shape.amount,
-                          .outcome = outcome});
+                          .outcome = outcome,
+                          .id = shape.id});
 }
 
 void Load::Count(const Shape& shape, const ClientAnswer& answer) {

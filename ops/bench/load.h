@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -39,6 +40,8 @@ struct LoadOptions {
   uint64_t transfers_max = 0;  // answered, warm-up included: then it ends before its time; 0: no bound
   uint64_t seed = 1;
   EventLog* events = nullptr;  // outlives the load; only where `batch` is 1
+  uint64_t read_every = 0;  // so many transfers, an account is read too; only `events` hears of it. 0: never
+  std::function<bool()> interrupted = [] { return false; };
 };
 
 struct LoadResult {
@@ -78,12 +81,14 @@ class Load {
     uint32_t debit = 0;  // of the last transfer
     uint32_t credit = 0;
     uint64_t amount = 0;
+    std::string id;
   };
   bool Over(int64_t now_us) const {
     return now_us >= end_us_ ||
            (options_.transfers_max > 0 && result_.transfers_all >= options_.transfers_max);
   }
   void SendOne(int64_t due_us, size_t loop);
+  void SendRead(int64_t due_us, size_t loop, uint32_t account);
   void SendDue();
   void AppendTransfer(std::string* out, Shape* shape);
   void OnAnswer(int64_t due_us, size_t loop, const Shape& shape, const ClientAnswer& answer);
@@ -105,6 +110,7 @@ class Load {
   double cpu_before_ = -1;
   uint64_t due_ = 0;  // requests sent in the open loop
   uint64_t under_way_ = 0;
+  uint64_t sent_ = 0;
 };
 
 }  // namespace paxledger

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <csignal>
 #include <cstdlib>
 #include <random>
 #include <string>
@@ -26,7 +27,7 @@ constexpr std::string_view kName = "ledger-bench";
 constexpr char kHelp[] = R"(ledger-bench [flags]
 
 Posts transfers between accounts drawn uniformly, over HTTPS, and reports the rate, latency percentiles and fsyncs. The
-accounts have limits and are opened and funded first.
+accounts have limits and are opened and funded first. Interrupted, it waits for what is under way, and reports.
 
   ledger-bench --connections 64                    closed loop, single transfers
   ledger-bench --connections 8 --batch 1000        closed loop, batches
@@ -57,6 +58,8 @@ std::vector<Flag> BenchFlags() {
       {"opened", "", "", "a run before this one opened and funded the accounts"},
       {"seed", "N", "0", "of the random draws; 0: any"},
       {"events", "FILE", "", "every transfer as a line of CSV, warm-up included; single transfers only"},
+      {"reads", "N", "0", "with --events: a strong read of an account beside every Nth transfer"},
+      {"no-discovery", "", "", "use just the endpoints that are named, not all that the cluster lists"},
   });
 }
 
@@ -88,6 +91,9 @@ absl::StatusOr<LoadOptions> ReadOptions(const Arguments& arguments) {
   const absl::StatusOr<uint64_t> transfers = arguments.GetNumber("transfers", 0, 1'000'000'000);
   if (!transfers.ok()) return transfers.status();
   options.transfers_max = *transfers;
+  const absl::StatusOr<uint64_t> reads = arguments.GetNumber("reads", 0, 1'000'000);
+  if (!reads.ok()) return reads.status();
+  options.read_every = *reads;
   const absl::StatusOr<uint64_t> seed = arguments.GetNumber("seed", 0, UINT64_MAX);
   if (!seed.ok()) return seed.status();
   options.seed = *seed != 0 ? *seed : std::random_device{}();
@@ -134,7 +140,7 @@ std::vector<double> ReadAllSyncs(Client& client) {
 
 /// Over all transfers of the run, warm-up included: the counters were read around it.
 double PerTransfer(const Syncs& syncs, size_t i, double transfers) {
-  if (syncs.before[i] < 0 || syncs.after[i] < 0 || transfers <= 0) return -1;
+  if (i >= syncs.before.size() || syncs.before[i] < 0 || syncs.after[i] < 0 || transfers <= 0) return -1;
   return (syncs.after[i] - syncs.before[i]) / transfers;
 }
 
@@ -235,6 +241,14 @@ void PrintTable(const Report& r) {
   if (!r.result.first_failure.empty()) Say("\nfirst failure: %s\n", r.result.first_failure);
 }
 
+volatile sig_atomic_t interrupted = 0;
+
+/// The second time it ends at once.
+void Interrupt(int signal) {
+  interrupted = 1;
+  (void)std::signal(signal, SIG_DFL);
+}
+
 ExitCode RunBench(const Arguments& arguments) {
   if (!arguments.positional().empty())
     return ReportUsage(kName, absl::InvalidArgumentError("too many words"));
@@ -244,8 +258,12 @@ ExitCode RunBench(const Arguments& arguments) {
   const std::string& urls = arguments.Get("endpoints");
   const auto endpoints = static_cast<size_t>(1 + std::count(urls.begin(), urls.end(), ','));
   const size_t share = (options->connections + endpoints - 1) / endpoints;
-  absl::StatusOr<std::unique_ptr<Client>> client =
-      Connect(arguments, options->rate > 0 ? share : options->connections);
+  absl::StatusOr<ClientOptions> doors =
+      ReadClientOptions(arguments, options->rate > 0 ? share : options->connections);
+  if (!doors.ok()) return ReportUsage(kName, doors.status());
+  doors->discover = !arguments.Given("no-discovery");
+  doors->hedge = true;
+  absl::StatusOr<std::unique_ptr<Client>> client = Client::Create(*std::move(doors));
   if (!client.ok()) return ReportUsage(kName, client.status());
   const absl::StatusOr<uint32_t> shards = ReadShardCount(**client);
   if (!shards.ok()) return ReportFailure(kName, shards.status());
@@ -262,12 +280,14 @@ ExitCode RunBench(const Arguments& arguments) {
     events = *std::move(created);
     options->events = events.get();
   }
+  options->interrupted = [] { return interrupted != 0; };
   Load load(**client, *options);
   if (!arguments.Given("opened")) {
     if (const absl::Status status = load.Prepare(); !status.ok()) return ReportFailure(kName, status);
   }
   Syncs syncs;
   syncs.before = ReadAllSyncs(**client);
+  (void)std::signal(SIGINT, Interrupt);
   const LoadResult result = load.Run();
   syncs.after = ReadAllSyncs(**client);
   if (events != nullptr) {

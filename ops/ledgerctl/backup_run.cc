@@ -9,8 +9,10 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/time/clock.h"
+#include "api/wire/fields.h"
 #include "audit/report/text.h"
 #include "base/json_fields.h"
+#include "base/limits.h"
 #include "base/metrics.h"
 #include "base/system_clock.h"
 #include "ops/backup/copier.h"
@@ -40,15 +42,18 @@ Exit codes: 0 stopped, or --once and all is copied; 1 the store refuses, or the 
 )";
 
 std::vector<Flag> RunFlags() {
-  return WithConnectionFlags({{"to", "URL", "", "where the backup is kept"},
-                              {"recipient", "KEY,...", "",
-                               "public keys whose owners can read it, or a file that has them line by line"},
-                              {"every", "DURATION", "1s", "how often to look for what is new"},
-                              {"rate", "MIB", "32", "read at most so many MiB of journal a second"},
-                              {"data-centre", "NAME", "", "read this one only; else the first that answers"},
-                              {"metrics", "HOST:PORT", "",
-                               "answer there with paxledger_backup_age_seconds and others, for Prometheus"},
-                              {"once", "", "", "end when all that was there is copied"}});
+  return WithConnectionFlags(
+      {{"to", "URL", "", "where the backup is kept"},
+       {"recipient", "KEY,...", "",
+        "public keys whose owners can read it, or a file that has them line by line"},
+       {"every", "DURATION", "1s", "how often to look for what is new"},
+       {"rate", "MIB", "32", "read at most so many MiB of journal a second"},
+       {"data-centre", "NAME", "", "read this one only; else the first that answers"},
+       {"metrics", "HOST:PORT", "",
+        "answer there with paxledger_backup_age_seconds and others, for Prometheus"},
+       {"name", "ID", "backup",
+        "of this writer in GET /v1/backups, where its API key has the scope audit:run"},
+       {"once", "", "", "end when all that was there is copied"}});
 }
 
 constexpr int64_t kPatienceUs = 60'000'000;  // with --once
@@ -113,6 +118,23 @@ class Display {
     const int64_t since_us = complete_at_us_.load(std::memory_order_relaxed);
     age_.Set(std::max<int64_t>(SystemClock().WallMicros() - since_us, 0) / 1'000'000);
   }
+  /// Now and then, and without waiting: a node that does not hear it sees the backup grow old.
+  void TellNodes(Client& client, const std::string& name) {
+    if (clock_.MonotonicMicros() - told_us_ < kSayUs) return;
+    told_us_ = clock_.MonotonicMicros();
+    RefreshAge();
+    std::string body;
+    JsonFields(&body)
+        .Number("age_seconds", age_.value())
+        .Text("trouble", trouble_.substr(0, limits::kRemarkBytesMax / 3));
+    for (size_t i = 0; i < client.endpoints(); ++i)
+      client.Send({.method = HttpMethod::kPut,
+                   .target = "/v1/backups/" + name,
+                   .body = body,
+                   .timeout = absl::Microseconds(kSayUs),
+                   .only = i},
+                  [](const ClientAnswer&) {});
+  }
 
  private:
   static constexpr int64_t kLateUs = 10'000'000;
@@ -126,6 +148,7 @@ class Display {
   SystemClock clock_;
   std::atomic<int64_t> complete_at_us_;  // until the first copy is complete: when it began
   int64_t said_us_ = 0;
+  int64_t told_us_ = 0;
   bool up_to_date_ = false;
   std::string trouble_;
 };
@@ -148,6 +171,8 @@ ExitCode Run(const Arguments& arguments) {
     return ReportUsage(kName, absl::InvalidArgumentError("only flags are expected"));
   if (!arguments.Given("to"))
     return ReportUsage(kName, absl::InvalidArgumentError("--to is missing: where the backup is kept"));
+  if (!IsId(arguments.Get("name")))
+    return ReportUsage(kName, absl::InvalidArgumentError("--name is 1 to 64 letters, digits or . _ : @ -"));
   absl::StatusOr<std::vector<backup::Recipient>> recipients = ReadRecipients(arguments.Get("recipient"));
   if (!recipients.ok()) return ReportUsage(kName, recipients.status());
   const absl::StatusOr<absl::Duration> every = arguments.GetDuration("every");
@@ -187,6 +212,7 @@ ExitCode Run(const Arguments& arguments) {
     }
     if (!wait_us.ok()) return ReportFailure(kName, wait_us.status());
     display.Show();
+    if (!once) display.TellNodes(**client, arguments.Get("name"));
     if (once && copier.complete_at_us() > 0) return ReportDone(arguments, copier);
     if (copier.trouble().empty()) helped_us = clock.MonotonicMicros();
     if (once && clock.MonotonicMicros() - helped_us > kPatienceUs)

@@ -17,7 +17,9 @@
 #include "ops/ledgerctl/commands.h"
 #include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/node_status.h"
+#include "ops/ledgerctl/settings_command.h"
 #include "ops/ledgerctl/terminal.h"
+#include "ops/version.h"
 
 namespace paxledger {
 namespace {
@@ -44,6 +46,15 @@ constexpr char kHelp[] = R"(ledgerctl cluster COMMAND [flags]
   wait                         until every shard is where it is to be
   can-stop NAME                whether payments go on while the node is stopped; exit code 1: they do not
   trust-disk NAME [--yes]      says that the disk of a node is the newest there was, where a lost node cannot say so any more
+  settings                     what can be set, and what is
+  set NAME=VALUE [--why TEXT] [--ledger NAME] [--dc DC] [--node NAME] [--step DURATION] [--shares N,...] [--at-once]
+                               releases the value in steps, and takes it back if payments get worse; NAME= takes the value out
+  release status|wait          how far the last release is, or how it ended; wait: until it has, exit code 5: taken back
+  history                      who changed what, when and why
+  undo VERSION|last            takes a change back at once
+  upgrade next [--program NAME] [--step DURATION]
+                               measures what is usual, then prints the node that is to get the new program
+  upgrade watch NAME           once it runs there, compares it with the others; exit code 5: worse, put the old one back
   upgrade status               which nodes run a release that knows more than the cluster uses yet
   upgrade finish [--except NAME,...]
                                uses it; from then on no node can go back to the release before. --except: nodes that are down, and
@@ -55,19 +66,25 @@ all is there, unless --no-wait; interrupting them stops nothing.
 Flags:
 )";
 constexpr char kExitCodes[] = R"(
-Exit codes: 0 done; 1 refused; 2 wrong usage; 3 not everything is in place within --timeout; 4 no data centre answers
+Exit codes: 0 done; 1 refused; 2 wrong usage; 3 not everything is in place within --timeout; 4 no data centre answers;
+            5 a release was taken back
 )";
 
 std::vector<Flag> ClusterFlags() {
   return WithConnectionFlags(
-      {{"dc", "NAME", "", "the data centre of a new node"},
-       {"node", "NAME", "", "of `grow`; the data centre's name where it is not given"},
+      {{"dc", "NAME", "", "the data centre of a new node, or the one that a setting is for"},
+       {"node", "NAME", "", "of `grow`, else the data centre's name; of `set`: the one that it is for"},
        {"peer", "HOST:PORT", "", "where the node listens for the others"},
        {"https", "HOST:PORT", "", "where it listens for clients"},
        {"to", "NAME", "", "the node that a shard moves to"},
        {"yes", "", "", "of `trust-disk`: do not ask"},
        {"except", "NAME,...", "", "of `upgrade finish`: nodes that are down"},
        {"give-up-data-centre", "", "", "drain a node although it is the last of its data centre"},
+       {"why", "TEXT", "", "the reason for a change, kept in the history"},
+       {"step", "DURATION", "240s", "how long each step of a release is watched"},
+       {"shares", "N,...", "1,10,50", "percent of accounts in the steps of a setting of requests"},
+       {"at-once", "", "", "set the value without steps, and unwatched"},
+       {"program", "NAME", kRelease, "what the new program of an upgrade is called"},
        {"no-wait", "", "", "do not wait until the data are moved"},
        {"timeout", "DURATION", "600s", "how long to wait"}});
 }
@@ -137,8 +154,14 @@ void ClusterCommand::Rest() {
 }
 
 ExitCode ClusterCommand::Change(HttpMethod method, std::string target, std::string body) {
-  ClientAnswer answer = client_.Call(
-      {.method = method, .target = std::move(target), .body = std::move(body), .timeout = kTimeout});
+  ClientRequest request{
+      .method = method, .target = std::move(target), .body = std::move(body), .timeout = kTimeout};
+  ClientAnswer answer = client_.Call(request);
+  // A node of an older release may not know the route.
+  for (size_t asked = 1; answer.http_status == 404 && asked < client_.endpoints(); ++asked) {
+    request.prefer = answer.endpoint + 1;
+    answer = client_.Call(request);
+  }
   if (absl::Status status = AnswerStatus(answer); !status.ok()) return ReportFailure(kName, status);
   absl::StatusOr<boost::json::object> result = ParseJsonObject(answer.body);
   if (!result.ok()) return ReportFailure(kName, result.status());
@@ -337,7 +360,8 @@ ExitCode ClusterCommand::Wait() {
 ExitCode ClusterCommand::Upgrade(const std::string& what) {
   const bool finishes = what == "finish";
   if (!finishes && what != "status")
-    return ReportUsage(kName, absl::InvalidArgumentError("it is `upgrade status` or `upgrade finish`"));
+    return ReportUsage(
+        kName, absl::InvalidArgumentError("it is `upgrade status`, `next`, `watch NAME` or `finish`"));
   absl::StatusOr<ClusterView> view = Read();
   if (!view.ok()) return ReportFailure(kName, view.status());
   const std::vector<std::string> without = absl::StrSplit(arguments_.Get("except"), ',', absl::SkipEmpty());
@@ -446,6 +470,7 @@ struct Needs {
 };
 
 ExitCode Run(const Arguments& arguments) {
+  if (std::optional<ExitCode> ran = RunSettingsCommand(arguments)) return *ran;
   const std::vector<std::string>& given = arguments.positional();
   const std::string verb = given.empty() ? "" : given[0];
   const std::vector<Needs> commands = {{"status", 0, {}},

@@ -16,6 +16,8 @@ ExitCode RunTransfer(const Words& words);  // post, hold, void, reverse, transac
 ExitCode RunLedger(const Words& words);    // create, list, balance
 ExitCode RunEvents(const Words& words);
 ExitCode RunStatus(const Words& words);
+ExitCode RunAlerts(const Words& words);
+ExitCode RunCapacity(const Words& words);
 ExitCode RunCluster(const Words& words);  // status, add-node, drain, ...
 ExitCode RunAudit(const Words& words);    // quick, and the verbs below
 ExitCode RunAuditRun(const Words& words);

@@ -81,6 +81,12 @@ ExitCode RunCommand(const CommandText& text, const std::vector<std::string>& wor
 }
 
 absl::StatusOr<std::unique_ptr<Client>> Connect(const Arguments& arguments, size_t connections_max) {
+  absl::StatusOr<ClientOptions> options = ReadClientOptions(arguments, connections_max);
+  if (!options.ok()) return options.status();
+  return Client::Create(*std::move(options));
+}
+
+absl::StatusOr<ClientOptions> ReadClientOptions(const Arguments& arguments, size_t connections_max) {
   absl::StatusOr<std::vector<std::string>> endpoints = SplitEndpoints(arguments.Get("endpoints"));
   if (!endpoints.ok()) return endpoints.status();
   ClientOptions options;
@@ -97,7 +103,9 @@ absl::StatusOr<std::unique_ptr<Client>> Connect(const Arguments& arguments, size
     if (!key.ok()) return absl::InvalidArgumentError(key.status().message());
     options.api_key = std::string(absl::StripAsciiWhitespace(*key));
   }
-  return Client::Create(std::move(options));
+  options.discover = false;
+  options.hedge = false;
+  return options;
 }
 
 std::string LedgerPath(const Arguments& arguments) {

@@ -47,6 +47,10 @@ ExitCode RunCommand(const CommandText& text, const std::vector<std::string>& wor
 [[nodiscard]] absl::StatusOr<std::unique_ptr<Client>> Connect(const Arguments& arguments,
                                                               size_t connections_max);
 
+/// What `Connect` would use: just the endpoints that were named, since most commands ask each of them.
+[[nodiscard]] absl::StatusOr<ClientOptions> ReadClientOptions(const Arguments& arguments,
+                                                              size_t connections_max);
+
 /// "/v1/ledgers/main" for the --ledger of the command line.
 std::string LedgerPath(const Arguments& arguments);
 

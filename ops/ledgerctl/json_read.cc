@@ -61,6 +61,14 @@ const json::object& JsonObject(const json::object& object, std::string_view name
   return value != nullptr && value->is_object() ? value->get_object() : kEmpty;
 }
 
+std::vector<boost::json::object> JsonObjects(const boost::json::object& object, std::string_view name) {
+  std::vector<boost::json::object> objects;
+  for (const boost::json::value& item : JsonArray(object, name)) {
+    if (item.is_object()) objects.push_back(item.get_object());
+  }
+  return objects;
+}
+
 std::vector<LogIndex> JsonIndexes(const boost::json::object& object, std::string_view name) {
   std::vector<LogIndex> indexes;
   for (const boost::json::value& index : JsonArray(object, name))

@@ -29,6 +29,7 @@ int64_t JsonInteger(const boost::json::object& object, std::string_view name);
 Uint128 JsonAmount(const boost::json::object& object, std::string_view name);
 /// Empty ones where the member is absent.
 const boost::json::array& JsonArray(const boost::json::object& object, std::string_view name);
+std::vector<boost::json::object> JsonObjects(const boost::json::object& object, std::string_view name);
 std::vector<LogIndex> JsonIndexes(const boost::json::object& object, std::string_view name);
 const boost::json::object& JsonObject(const boost::json::object& object, std::string_view name);
 

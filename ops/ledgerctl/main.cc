@@ -15,7 +15,9 @@ constexpr char kHelp[] = R"(ledgerctl: works on a PaxLedger cluster over its HTT
   ledgerctl ledger create|list|balance
   ledgerctl events            what is committed, as it comes
   ledgerctl status            the data centres: ready, how far behind, clock
-  ledgerctl cluster           nodes and shards: add, drain, replace, move, wait
+  ledgerctl cluster           nodes and shards: add, drain, replace, move, wait; settings and upgrades
+  ledgerctl alerts            what needs an operator now
+  ledgerctl capacity          nodes, disks, memory and money for a given load
   ledgerctl audit quick       are the books balanced, do all replicas agree?
   ledgerctl audit run         checks the books of a data centre: adds up its whole journal
   ledgerctl audit report      has a server check its books, and keeps the result as a report
@@ -67,6 +69,10 @@ int main(int argc, char** argv) {
     code = RunStatus(words);
   } else if (command == "cluster") {
     code = RunCluster(words);
+  } else if (command == "alerts") {
+    code = RunAlerts(words);
+  } else if (command == "capacity") {
+    code = RunCapacity(words);
   } else if (command == "audit") {
     code = RunAudit(words);
   } else if (command == "backup") {

@@ -3,6 +3,7 @@
 #include <openssl/bio.h>
 #include <openssl/pem.h>
 #include <openssl/x509.h>
+#include <openssl/x509v3.h>
 
 #include <chrono>
 #include <ctime>
@@ -13,6 +14,7 @@
 #include "absl/strings/str_cat.h"
 #include "absl/time/clock.h"
 #include "base/bytes.h"
+#include "base/host_port.h"
 #include "base/log.h"
 #include "cluster/json_document.h"
 
@@ -37,6 +39,22 @@ int64_t ExpiryOf(const std::string& pem) {
   std::tm time{};
   if (certificate == nullptr || ASN1_TIME_to_tm(X509_get0_notAfter(certificate.get()), &time) != 1) return 0;
   return ::timegm(&time);
+}
+
+absl::Status CheckAdvertised(const std::string& path, const std::string& address) {
+  const std::unique_ptr<BIO, FreeOpenSsl> bio(BIO_new_file(path.c_str(), "r"));
+  const std::unique_ptr<X509, FreeOpenSsl> certificate(
+      bio == nullptr ? nullptr : PEM_read_bio_X509(bio.get(), nullptr, nullptr, nullptr));
+  const absl::StatusOr<HostPort> named = HostPort::Parse(address);
+  if (certificate == nullptr || !named.ok())
+    return absl::OkStatus();  // whoever reads them says what is wrong
+  const std::string& host = named->host;
+  if (X509_check_ip_asc(certificate.get(), host.c_str(), 0) == 1 ||
+      X509_check_host(certificate.get(), host.data(), host.size(), 0, nullptr) == 1)
+    return absl::OkStatus();
+  return absl::InvalidArgumentError(
+      absl::StrCat("https.advertise: ", path, " is not for ", host,
+                   ", so clients would refuse this node: use a name that it lists"));
 }
 
 CertificateWatch::CertificateWatch(std::vector<WatchedCertificate> certificates, Metrics& metrics)

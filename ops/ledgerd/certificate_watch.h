@@ -54,5 +54,7 @@ class CertificateWatch {
 
 /// When the first certificate in a PEM text expires, in seconds since the Unix epoch; 0: there is none.
 int64_t ExpiryOf(const std::string& pem);
+/// Errors: kInvalidArgument  the certificate in the file is not for the host of `address` (host:port)
+absl::Status CheckAdvertised(const std::string& path, const std::string& address);
 
 }  // namespace paxledger

@@ -15,7 +15,7 @@ def read_messages(text: str) -> dict[str, list[tuple[str, str, str]]]:
     """By name of the message: name, type and description of each field."""
     messages = {}
     for name, body in re.findall(r"^message (\w+) \{\n(.*?)^\}", text, re.MULTILINE | re.DOTALL):
-        fields = re.findall(r"^ +((?:repeated )?\w+) (\w+) =\s+\d+;(?:\s*// (.*))?$", body, re.MULTILINE)
+        fields = re.findall(r"^ +(?:optional )?((?:repeated )?\w+) (\w+) =\s+\d+;(?:\s*// (.*))?$", body, re.MULTILINE)
         messages[name] = [(field, kind, words) for kind, field, words in fields]
     return messages
 

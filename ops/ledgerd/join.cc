@@ -31,7 +31,7 @@ std::string NewRequest() {
   return ToHex(raw);
 }
 
-/// Asks the nodes of the creation document, one after the other, until one answers.
+/// Asks the seeds and the nodes of the creation document, one after the other, until one answers.
 absl::StatusOr<ClusterMessage> AskPeers(const NodeSetup& setup, const ClusterMessage& question) {
   GuestOptions guest{.cluster_id = setup.genesis.cluster_id,
                      .name = setup.self.name,
@@ -39,12 +39,15 @@ absl::StatusOr<ClusterMessage> AskPeers(const NodeSetup& setup, const ClusterMes
                                        setup.config.peers.private_key_path, setup.config.peer_ca_path},
                      .timeout = absl::Seconds(8)};
   absl::Status last = absl::UnavailableError("the genesis file names no other node");
+  std::vector<std::string> peers = setup.seeds;
+  for (const Member& member : setup.genesis.members) {
+    if (member.name != setup.self.name) peers.push_back(member.peer_address);
+  }
   for (int round = 0; round < kRounds; ++round) {
     if (round > 0)
       std::this_thread::sleep_for(kPauseBetweenRounds);  // tidy:allow(sleep) nothing runs here yet
-    for (const Member& peer : setup.genesis.members) {
-      if (peer.name == setup.self.name) continue;
-      absl::StatusOr<HostPort> address = HostPort::Parse(peer.peer_address);
+    for (const std::string& peer : peers) {
+      absl::StatusOr<HostPort> address = HostPort::Parse(peer);
       if (!address.ok()) return address.status();
       absl::StatusOr<std::string> bytes =
           AskAsGuest(guest, address->host, address->port,
@@ -54,8 +57,7 @@ absl::StatusOr<ClusterMessage> AskPeers(const NodeSetup& setup, const ClusterMes
           bytes.ok() ? DecodeClusterMessage(*bytes) : absl::StatusOr<ClusterMessage>(bytes.status());
       const auto* done = answer.ok() ? std::get_if<CommandDone>(&*answer) : nullptr;
       if (done != nullptr && !done->result.has_value()) {
-        last = absl::UnavailableError(
-            absl::StrCat(peer.peer_address, ": it does not reach enough of the other nodes"));
+        last = absl::UnavailableError(absl::StrCat(peer, ": it does not reach enough of the other nodes"));
         continue;
       }
       if (answer.ok()) return answer;

@@ -41,12 +41,15 @@ constexpr char kInitHelp[] = R"(
 )";
 
 constexpr char kRunHelp[] = R"(
-  ledgerd run --config FILE
+  ledgerd run --config FILE [--seed HOST:PORT,...] [--default-settings]
       Runs a node until SIGTERM, SIGINT or SIGQUIT; then it finishes the requests in progress, hands over to the other nodes
       and ends. SIGHUP, which a closed terminal sends too, does not end it. It takes over api_keys, log_level, connections_max and renewed
       certificates within a second of a change.
       FILE is JSON; `ledgerd --help-config` describes its keys. The log goes to standard error.
-      A node that was added to the cluster later (ledgerctl cluster add-node) asks the others for its number first.
+      A node that was added to the cluster later (ledgerctl cluster add-node) asks the others for its number first: those of
+      --seed (also for rejoin), then those of the genesis file.
+      After SIGTERM it first says "not ready" and serves on for stop_notice_ms.
+      --default-settings ignores the settings of the cluster, for a value that stops every node: start so, then take it back.
 )";
 
 constexpr char kRejoinHelp[] = R"(

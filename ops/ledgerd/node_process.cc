@@ -14,6 +14,7 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "absl/strings/str_cat.h"
+#include "api/monitor/monitor.h"
 #include "api/requests/cursors.h"
 #include "api/server/server.h"
 #include "audit/jobs/report_desk.h"
@@ -33,6 +34,7 @@
 #include "ops/ledgerd/key_watch.h"
 #include "ops/ledgerd/memory_shares.h"
 #include "ops/ledgerd/service_notify.h"
+#include "ops/version.h"
 #include "replication/net/tls_transport.h"
 #include "replication/store/rocks_engine.h"
 #include "replication/store/tmpfs_memory.h"
@@ -113,6 +115,8 @@ NodeOptions NodeOptionsOf(const NodeSetup& setup) {
   const MemoryShares memory = ShareMemory(setup.config);
   options.accounts_memory_bytes = memory.accounts;
   options.id_filters_memory_bytes = memory.id_filters;
+  options.door = setup.config.advertise;
+  options.default_settings = setup.default_settings;
   return options;
 }
 
@@ -170,6 +174,7 @@ class NodeProcess::Parts {
   std::optional<Failure> Start();
   void Open();
   std::optional<Failure> failure() const;
+  void GiveNotice();
   void Drain();
   void Stop();
 
@@ -186,6 +191,8 @@ class NodeProcess::Parts {
   void WatchCertificates();
   /// Says now and then that the strand lives.
   void TellWatchdog();
+  /// Each second, on the strand.
+  void Measure();
   void ShareDescriptors(ApiServerOptions* options);
 
   NodeSetup setup_;
@@ -195,6 +202,7 @@ class NodeProcess::Parts {
   Random random_;
   SystemClock clock_;
   Metrics metrics_;
+  Monitor monitor_{metrics_};
   boost::asio::io_context context_{1};
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> work_{context_.get_executor()};
   AsioExecutor executor_;
@@ -302,6 +310,10 @@ std::optional<Failure> NodeProcess::Parts::TakePorts() {
 std::optional<Failure> NodeProcess::Parts::MakeDoor() {
   ApiServerOptions api_options = ApiOptionsOf(setup_);
   ShareDescriptors(&api_options);
+  api_options.monitor = &monitor_;
+  if (absl::Status named = CheckAdvertised(api_options.certificate_path, setup_.config.advertise);
+      !named.ok())
+    return FailureOf(named, NodeExit::kConfiguration);
   // What a drill signed would pass for the word of the real books.
   if (!setup_.config.signing_key_path.empty() && !setup_.genesis.books().drill) {
     absl::StatusOr<audit::SigningKey> key = audit::SigningKey::Read(setup_.config.signing_key_path);
@@ -393,7 +405,9 @@ void NodeProcess::Parts::WatchCertificates() {
   };
   std::vector<WatchedCertificate> certificates;
   certificates.push_back({"https", {config.https.certificate_path, config.https.private_key_path}, [this] {
-                            return api_->RenewCertificate();
+                            const absl::Status named = CheckAdvertised(setup_.config.https.certificate_path,
+                                                                       setup_.config.advertise);
+                            return named.ok() ? api_->RenewCertificate() : named;
                           }});
   certificates.push_back({"peers",
                           {config.peers.certificate_path, config.peers.private_key_path, config.peer_ca_path},
@@ -407,7 +421,15 @@ void NodeProcess::Parts::TellWatchdog() {
   executor_.After(service_.watchdog() / 3, [this] { TellWatchdog(); });
 }
 
+void NodeProcess::Parts::Measure() {
+  node_->Measure();
+  monitor_.Look(clock_.WallMicros());
+  executor_.After(absl::Seconds(1), [this] { Measure(); });
+}
+
 void NodeProcess::Parts::Open() {
+  metrics_.gauge(absl::StrCat("paxledger_build_info{release=\"", kRelease, "\"}")).Set(1);
+  executor_.Post([this] { Measure(); });
   api_->Start();
   WatchCertificates();
   service_.Tell("READY=1");
@@ -436,6 +458,12 @@ void NodeProcess::Parts::GiveUp(Failure failure) {
     failure_ = std::move(failure);
   }
   on_failure_();
+}
+
+void NodeProcess::Parts::GiveNotice() {
+  api_->AnnounceStop();
+  const std::chrono::milliseconds notice(setup_.config.stop_notice_ms);
+  std::this_thread::sleep_for(notice);  // tidy:allow(sleep) load balancers do not say when they have heard it
 }
 
 void NodeProcess::Parts::Drain() {
@@ -482,6 +510,7 @@ NodeProcess::~NodeProcess() { Stop(); }
 std::optional<Failure> NodeProcess::Start() { return parts_->Start(); }
 void NodeProcess::Open() { parts_->Open(); }
 std::optional<Failure> NodeProcess::failure() const { return parts_->failure(); }
+void NodeProcess::GiveNotice() { parts_->GiveNotice(); }
 void NodeProcess::Drain() { parts_->Drain(); }
 void NodeProcess::Stop() { parts_->Stop(); }
 

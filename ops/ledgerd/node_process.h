@@ -36,6 +36,8 @@ class NodeProcess {
   void Open();
   /// Set once the node cannot go on.
   std::optional<Failure> failure() const;
+  /// Says "not ready", and returns when load balancers have had time to hear it.
+  void GiveNotice();
   /// Answers the requests in flight, hands the shards over and writes checkpoints; a few seconds at most,
   /// then it is as if the node was killed, which loses nothing.
   void Drain();

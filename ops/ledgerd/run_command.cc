@@ -4,6 +4,7 @@
 #include <string>
 
 #include "absl/status/statusor.h"
+#include "absl/strings/str_split.h"
 #include "base/bytes.h"
 #include "base/log.h"
 #include "cluster/node_config.h"
@@ -46,7 +47,8 @@ void ReadConfigurationAgain(const std::string& path) {
 
 NodeExit RunNode(Entry entry, const std::vector<std::string>& words) {
   const char* name = entry == Entry::kRun ? "run" : "rejoin";
-  std::vector<Flag> flags{{"config", "FILE", "", ""}};
+  std::vector<Flag> flags{
+      {"config", "FILE", "", ""}, {"seed", "HOST:PORT,...", "", ""}, {"default-settings", "", "", ""}};
   if (entry == Entry::kRejoin) flags.push_back({"keep-data", "", "", ""});
   absl::StatusOr<Arguments> line = Arguments::Parse(std::move(flags), words);
   if (!line.ok() || !line->Given("config") || !line->positional().empty()) {
@@ -63,6 +65,9 @@ NodeExit RunNode(Entry entry, const std::vector<std::string>& words) {
     return Fail({newer ? NodeExit::kData : NodeExit::kConfiguration, std::string(setup.status().message())});
   }
   SetLogLevel(setup->config.log_level);
+  SetLogFormat(setup->config.log_format);
+  setup->seeds = absl::StrSplit(line->Get("seed"), ',', absl::SkipEmpty());
+  setup->default_settings = line->Given("default-settings");
   signals.OnHangUp([path] { ReadConfigurationAgain(path); });
   const uint64_t descriptors_max = RaiseDescriptorLimit();
 
@@ -86,6 +91,7 @@ NodeExit RunNode(Entry entry, const std::vector<std::string>& words) {
     return Fail(*failure);
   }
   Log(LogLevel::kInfo, "ledgerd", "draining").With("signal", signal);
+  if (signal == "SIGTERM") node.GiveNotice();
   node.Drain();
   node.Stop();
   Log(LogLevel::kInfo, "ledgerd", "stopped");

@@ -1,15 +1,6 @@
 # Frames between nodes, and the transport over mutual TLS that carries them.
-set(peer_proto ${PROJECT_BINARY_DIR}/gen/replication/net/peer.pb)
-file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/gen)
-add_custom_command(
-  OUTPUT ${peer_proto}.cc ${peer_proto}.h
-  COMMAND protobuf::protoc --cpp_out ${PROJECT_BINARY_DIR}/gen -I ${PROJECT_SOURCE_DIR} replication/net/peer.proto
-  DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/net/peer.proto
-  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
-  VERBATIM)
-add_library(replication_net_proto ${peer_proto}.cc ${peer_proto}.h)
-target_link_libraries(replication_net_proto PUBLIC protobuf::libprotobuf)
-target_include_directories(replication_net_proto PUBLIC ${PROJECT_BINARY_DIR}/gen)
+paxledger_protobuf(replication_net_proto replication/net/peer.proto)
+target_link_libraries(replication_net_proto PUBLIC service_proto)
 
 add_library(replication_codec
   ${CMAKE_CURRENT_SOURCE_DIR}/net/message_rules.cc

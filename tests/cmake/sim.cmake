@@ -69,8 +69,11 @@ target_link_libraries(sim_world PUBLIC audit_core backup_core txn_shell api_hand
 add_library(sim_equivalence ${CMAKE_CURRENT_SOURCE_DIR}/sim/batch_equivalence.cc)
 target_link_libraries(sim_equivalence PUBLIC txn_shell_cluster)
 
+add_library(sim_scenes sim/overload_scene.cc sim/release_scene.cc sim/two_clusters_scene.cc)
+target_link_libraries(sim_scenes PUBLIC txn_shell_cluster)
+
 add_executable(ledger-sim ${CMAKE_CURRENT_SOURCE_DIR}/sim/main.cc)
-target_link_libraries(ledger-sim PRIVATE sim_world sim_core sim_equivalence)
+target_link_libraries(ledger-sim PRIVATE sim_world sim_core sim_equivalence sim_scenes)
 # As ledgerd; a fifth of the simulator's time was glibc's allocator. The sanitizers bring their own.
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_link_libraries(ledger-sim PRIVATE jemalloc)
@@ -111,6 +114,10 @@ if("integration" IN_LIST PAXLEDGER_LAYERS)
   set_tests_properties(Simulator.SeedsOfBatches PROPERTIES LABELS integration TIMEOUT 600 PROCESSORS 2)
   add_test(NAME Simulator.BothFormsOfABatchAreTheSame COMMAND ledger-sim --equivalence 100)
   set_tests_properties(Simulator.BothFormsOfABatchAreTheSame PROPERTIES LABELS integration TIMEOUT 300)
+  foreach(scene overload releases two-clusters)
+    add_test(NAME Simulator.Scene.${scene} COMMAND ledger-sim --scene ${scene} --seeds 1..3)
+    set_tests_properties(Simulator.Scene.${scene} PROPERTIES LABELS integration TIMEOUT 300)
+  endforeach()
   # A transfer that was answered is read where the vote of its other shard is slow to come.
   add_test(NAME Simulator.AnAnsweredTransferIsNotReadAsInDoubt COMMAND ledger-sim --seed 51 --seconds 20 --transfers 300 --dcs 3 --profile absent)
   set_tests_properties(Simulator.AnAnsweredTransferIsNotReadAsInDoubt PROPERTIES LABELS integration TIMEOUT 120)

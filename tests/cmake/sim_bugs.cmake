@@ -61,7 +61,7 @@ paxledger_collect_planted(sim_world)
 paxledger_collect_planted(sim_core)
 get_property(bugs_sources GLOBAL PROPERTY paxledger_bugs_sources)
 add_executable(ledger-sim-bugs EXCLUDE_FROM_ALL ${CMAKE_CURRENT_SOURCE_DIR}/sim/main.cc ${bugs_sources})
-target_link_libraries(ledger-sim-bugs PRIVATE sim_world sim_core sim_equivalence)
+target_link_libraries(ledger-sim-bugs PRIVATE sim_world sim_core sim_equivalence sim_scenes)
 target_compile_definitions(ledger-sim-bugs PRIVATE PAXLEDGER_PLANTED_BUGS)
 
 if("integration" IN_LIST PAXLEDGER_LAYERS)

@@ -36,4 +36,4 @@ paxledger_test(txn_routing_test LAYER integration
 # Counts allocations with an operator new of its own, which a sanitizer would have to share.
 paxledger_test(load_cost_test LAYER integration
   SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/integration/load_cost_test.cc
-  LIBS txn_shell_cluster)
+  LIBS txn_shell_cluster tools_core)

@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "base/check.h"
+#include "base/level.h"
 #include "cluster/cluster_message.h"
 #include "cluster/directory.h"
 #include "cluster/directory_command.h"
@@ -17,6 +18,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   if (command.ok()) {
     Check(EncodeDirectoryCommand(*command) == bytes, "a command has one encoding");
     Directory changed;
+    changed.level = kLevelMax;
     ApplyDirectoryCommand(*command, 12, changed);
     Check(DecodeDirectory(EncodeDirectory(changed)).ok(), "commands make sound directories");
   }

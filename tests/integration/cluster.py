@@ -82,6 +82,7 @@ class Cluster:
         self.data_centres = {dc + node: dc for dc in names for node in nodes}  # by name of the node
         self.names = list(self.data_centres)
         self.releases = dict.fromkeys(self.names, ledgerd)
+        self.founding_release = ledgerd
         self.folder = tempfile.mkdtemp(prefix="paxledger-")
         ports = free_ports(2 * len(self.names))
         self.https = dict(zip(self.names, ports))
@@ -164,6 +165,8 @@ class Cluster:
     def write_config(self, name, **changes):
         """Writes the configuration; `changes` replace its top-level keys."""
         config = self.config(name)
+        if self.founding_release == "ledgerd":  # an older one does not know the key
+            config["stop_notice_ms"] = 0
         if self.data_centres[name] != name:
             config["node"] = name
         if name in self.joined:
@@ -210,7 +213,8 @@ class Cluster:
                 if code is not None:
                     raise AssertionError(f"{name} ended with {code}:\n{self.log(name)[-3000:]}")
                 try:
-                    return self.call(name, "GET", "/readyz")[0] == 200
+                    status, body = self.call(name, "GET", "/readyz")
+                    return status == 200 or "is drained" in body["detail"]  # that one never will be
                 except OSError:
                     return False
             until(ready, seconds, f"{name} is ready")

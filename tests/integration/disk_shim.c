@@ -36,7 +36,8 @@ enum Word {
   kRefusedWrites = 4,
   kSyncDelayUs = 16, /* each sync takes that much longer */
   kFailSyncs = 17,   /* so many syncs of write-ahead logs fail with EIO, later ones succeed */
-  kRefuseWrites = 18 /* not 0: writes fail with ENOSPC */
+  kRefuseWrites = 18, /* not 0: writes fail with ENOSPC */
+  kClockAheadS = 19   /* signed: the wall clock of the machine is wrong by that much */
 };
 
 enum Kind { kForeign = 0, kLog = 1, kOther = 2 };
@@ -120,6 +121,16 @@ static int Makes(const char* path, int flags) {
 }
 
 #define NEXT(name) ((__typeof__(&name))dlsym(RTLD_NEXT, #name))
+
+/* The allocator asks the time before anything can be looked up. */
+static int (*read_clock)(clockid_t, struct timespec*);
+__attribute__((constructor)) static void FindClock(void) { read_clock = NEXT(clock_gettime); }
+
+int clock_gettime(clockid_t clock, struct timespec* now) {
+  int result = read_clock != NULL ? read_clock(clock, now) : (int)syscall(SYS_clock_gettime, clock, now);
+  if (result == 0 && clock == CLOCK_REALTIME) now->tv_sec += (int64_t)atomic_load(&control[kClockAheadS]);
+  return result;
+}
 
 int open(const char* path, int flags, ...) {
   va_list arguments;

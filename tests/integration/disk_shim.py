@@ -11,7 +11,7 @@ from cluster import program
 
 WORDS = 64
 LOG_SYNCS, OTHER_SYNCS, LOG_WRITES, FAILED_SYNCS, REFUSED_WRITES = range(5)
-SYNC_DELAY_US, FAIL_SYNCS, REFUSE_WRITES = 16, 17, 18
+SYNC_DELAY_US, FAIL_SYNCS, REFUSE_WRITES, CLOCK_AHEAD_S = 16, 17, 18, 19
 
 Write = collections.namedtuple("Write", "file offset bytes begin end")
 Sync = collections.namedtuple("Sync", "file covered begin end")

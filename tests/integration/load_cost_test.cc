@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "ops/ledgerctl/capacity.h"
 #include "tests/unit/txn_shell_cluster.h"
 #include "txn/shard/placement.h"
 
@@ -113,6 +114,11 @@ TEST_P(LoadCost, IsWithinItsLimits) {
   EXPECT_LE(cost.bytes_sent, most.bytes_sent);
   EXPECT_LE(cost.syncs, most.syncs);
   EXPECT_LE(cost.allocations, most.allocations);
+  if (load.placement != LedgerPlacement::kTogether) return;
+  const Capacity planned =
+      PlanCapacity({.transfers = 1, .batched_percent = load.in_request > 1 ? 100.0 : 0.0}, {}, {});
+  EXPECT_NEAR(planned.wire_bytes_per_second, cost.bytes_sent, cost.bytes_sent / 10)
+      << "as `ledgerctl capacity` has it";
 }
 
 // A tenth above what was counted.

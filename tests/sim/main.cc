@@ -17,6 +17,7 @@
 #include "tests/sim/batch_equivalence.h"
 #include "tests/sim/build_facts.h"
 #include "tests/sim/core_commands.h"
+#include "tests/sim/fleet_scenes.h"
 #include "tests/sim/runner.h"
 
 namespace paxledger::sim {
@@ -38,6 +39,7 @@ constexpr char kUsage[] =
     "  --verbose            every event on stderr\n"
     "ledger-sim --equivalence N [--seed FIRST]  N histories of batches, in convoys and each transaction "
     "alone\n"
+    "ledger-sim --scene overload|releases|two-clusters --seeds A..B  see fleet_scenes.h\n"
     "ledger-sim --revision  prints the git revision it was built from\n"
     "ledger-sim-bugs: likewise, with --bug NAME (tests/sim/planted_bugs.txt)\n"
     "exit code: 0 all held, 1 a seed failed or a mark was missed, 2 wrong usage\n";
@@ -47,6 +49,7 @@ struct Arguments {
   std::string report_path;
   bool all_marks = false;
   uint64_t histories = 0;  // of --equivalence
+  std::string scene;
 };
 
 template <class Number>
@@ -94,6 +97,7 @@ bool ReadArgument(std::string_view name, std::string_view value, Arguments* argu
     arguments->report_path = value;
     return !value.empty();
   }
+  if (name == "--scene") return !(arguments->scene = value).empty();
   if (name == "--marks") return arguments->all_marks = value == "all";
   return false;
 }
@@ -110,6 +114,17 @@ std::optional<Arguments> Parse(int argc, char** argv) {
     ++i;
   }
   return arguments;
+}
+
+int PlayScenes(const Arguments& arguments) {
+  for (uint64_t seed = arguments.run.first_seed; seed <= arguments.run.last_seed; ++seed) {
+    absl::PrintF("seed %d\n", seed);
+    std::fflush(stdout);
+    if (PlayScene(arguments.scene, seed)) continue;
+    std::fputs(kUsage, stderr);
+    return 2;
+  }
+  return 0;
 }
 
 int RunAndReport(const Arguments& arguments, int argc, char** argv) {
@@ -152,6 +167,7 @@ int main(int argc, char** argv) {
   }
   bool verbose = arguments->run.verbosity == paxledger::sim::Verbosity::kEveryEvent;
   if (!verbose) paxledger::SetLogLevel(paxledger::LogLevel::kError);
+  if (!arguments->scene.empty()) return paxledger::sim::PlayScenes(*arguments);
   if (arguments->histories > 0)
     return paxledger::sim::CompareBatchForms(arguments->run.first_seed, arguments->histories);
   return paxledger::sim::RunAndReport(*arguments, argc, argv);

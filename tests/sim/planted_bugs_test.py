@@ -72,6 +72,8 @@ def commands_of(row, limit, seed=1):
         yield ["--core", "--replicas", driver[1], *more, "--steps", str(limit), "--seed", str(seed)], limit
     elif driver[0] == "equivalence":
         yield ["--equivalence", str(limit)], limit
+    elif driver[0] == "scene":
+        yield ["--scene", driver[1], "--seeds", f"1..{limit}"], limit
     elif driver[0] == "cluster":
         for number in range(seed, seed + limit):
             yield ["--seed", str(number), "--dcs", driver[1], *SEED_ARGUMENTS, *more], number - seed + 1

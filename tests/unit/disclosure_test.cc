@@ -46,12 +46,21 @@ struct Row {
 
 constexpr std::string_view kPay = R"({"id":"p","debit_account":"x","credit_account":"y","amount":"5"})";
 
+/// The routes about the fleet tell nothing of accounts and amounts.
+std::vector<Row> WithFleet(std::vector<Row> rows) {
+  using enum RouteId;
+  for (RouteId route : {kDoors, kSettings, kPutSetting, kChanges, kUndoChange, kAlerts, kFigures, kInDoubt,
+                        kDrills, kPostDrill, kBackups, kPutBackup})
+    rows.push_back({route, {}, "{}", "1"});
+  return rows;
+}
+
 const std::vector<Row>& Table() {
   constexpr Scopes kNothing{};
   constexpr Scopes kAccounts{Scope::kAccountsRead};
   constexpr Scopes kTransfers{Scope::kTransfersRead};
   constexpr Scopes kBooks{Scope::kAccountsRead, Scope::kTransfersRead};
-  static const std::vector<Row> kTable = {
+  static const std::vector<Row> kTable = WithFleet({
       // The outcome, the id, and what the request said.
       {RouteId::kPostTransfer, kNothing, kPay},
       {RouteId::kPostTransfers, kNothing, R"({"transfers":[]})"},
@@ -105,7 +114,7 @@ const std::vector<Row>& Table() {
       {RouteId::kMetrics, kNothing, ""},
       {RouteId::kOpenApi, kBooks, ""},  // the contract, which names all fields
       {RouteId::kFrontPage, kNothing, ""},
-  };
+  });
   return kTable;
 }
 

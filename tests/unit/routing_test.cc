@@ -299,6 +299,19 @@ TEST(PeerWatch, SuspectsARegularPeerSoon) {
   }
 }
 
+TEST(PeerWatch, TellsAJamFromALongWayAndFromLoad) {
+  const auto with = [](int64_t first_us, int64_t then_us) {
+    PeerWatch watch;
+    watch.RoundTrip(first_us);
+    for (int i = 0; i < 30; ++i) watch.RoundTrip(then_us);
+    return watch;
+  };
+  EXPECT_TRUE(with(1'000, 200'000).JammedBeside(with(1'000, 1'000)));
+  EXPECT_FALSE(with(200'000, 200'000).JammedBeside(with(1'000, 1'000)));
+  EXPECT_FALSE(with(1'000, 200'000).JammedBeside(with(1'000, 50'000)));
+  EXPECT_FALSE(with(1'000, 200'000).JammedBeside(PeerWatch()));
+}
+
 TEST(PeerWatch, IsPatientWithAPeerThatStutters) {
   PeerWatch watch;
   watch.Connected(1);

@@ -84,6 +84,8 @@ class ShellCluster {
   /// The process stands still, and its connections with it.
   void Pause(uint32_t id);
   void Resume(uint32_t id) { machines_[id].executor->Resume(); }
+  sim::SimExecutor& strand(uint32_t id) { return *machines_[id].executor; }
+  sim::Scheduler& scheduler() { return scheduler_; }
   /// No node can talk to `id`, or the other way.
   void Isolate(uint32_t id);
   /// From now on each message between nodes takes `one_way` and each sync of a living node's disk `sync`, neither more nor less.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,6 +16,15 @@
 #include "txn/shard/placement.h"
 
 namespace paxledger {
+
+struct FleetView;
+
+/// One whose outcome is not known here, though its request has run out of time.
+struct DoubtfulTransaction {
+  LedgerKey key;  // as clients call it
+  std::vector<ShardId> participants;
+  int64_t due_us = 0;  // wall clock
+};
 
 /// What the HTTPS door calls: whole requests in, whole answers out. The only seam between the API threads and a node's
 /// strand.
@@ -103,6 +113,10 @@ class LedgerService {
   }
   /// From now on the handler, which runs on the node's strand, answers what others ask. An empty one: nobody does.
   virtual void AnswerNeighbours(NeighbourHandler /*handler*/) {}
+  /// Of the shards that are hosted here, oldest first; limits::kPageItemsMax at most.
+  virtual void ListDoubtful(Done<std::vector<DoubtfulTransaction>> done) { done({}); }
+  /// As of now, without a wait. Null: there is no cluster behind this service.
+  virtual std::shared_ptr<const FleetView> fleet() const { return nullptr; }
   /// A quorum answers and every shard has caught up with what it knew when it started.
   virtual void Ready(Done<absl::Status> done) = 0;
   virtual uint32_t shards() const = 0;

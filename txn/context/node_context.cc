@@ -72,6 +72,7 @@ void NodeContext::AskAnew() {
 }
 
 void NodeContext::Distrust(ShardId shard) {
+  was_distrusted_ = true;
   const bool trusted = replica_.StateOf(shard).IsTrusted();
   replica_.FindStateWrong(shard);
   if (!trusted) return;

@@ -47,6 +47,8 @@ struct NodeOptions {
   std::function<void(uint32_t level)> on_unknown_level;  // see RegistrarOptions
   int64_t stop_note_us = limits::kStopNoteUs;
   bool convoys = true;  // false: each transaction of a batch goes alone, which must come to the same
+  std::string door;     // host:port that it announces to clients; empty: none
+  bool default_settings = false;  // it passes the cluster's settings on, and ignores them
 };
 
 /// Answers questions about the shards that are hosted here.
@@ -81,6 +83,8 @@ class NodeContext {
 
   /// Most replicas have another state of the shard: what the one here says counts no more, and whoever waits for it asks another host.
   void Distrust(ShardId shard);
+  /// Of any shard, since this process began.
+  bool was_distrusted() const { return was_distrusted_; }
 
   /// A replica of the shard is here and may answer. False: ask `remote()`.
   bool Hosts(ShardId shard) const { return replica_.CanAnswer(shard); }
@@ -158,6 +162,7 @@ class NodeContext {
   TaskGroup tasks_;
   uint64_t peer_losses_ = 0;
   bool recovered_ = false;
+  bool was_distrusted_ = false;
 };
 
 /// Asks a shard, wherever it is hosted, and waits for its answer.

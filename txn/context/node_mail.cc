@@ -32,9 +32,13 @@ void NodeMail::Flush() {
     replica_.SendApp(to, AppMessage{static_cast<uint32_t>(MachineId::kTxn), std::move(frame)});
 }
 
-std::vector<NodeMessage> NodeMail::Open(const AppMessage& message) {
+std::vector<NodeMessage> NodeMail::Open(const AppMessage& message, ReplicaId from) {
   size_t left_out = 0;
-  absl::StatusOr<std::vector<NodeMessage>> messages = DecodeNodeMessages(message.bytes, &left_out);
+  std::vector<uint64_t> unknown;
+  absl::StatusOr<std::vector<NodeMessage>> messages =
+      DecodeNodeMessages(message.bytes, &left_out, from == ReplicaId{} ? nullptr : &unknown);
+  for (uint64_t call : unknown)
+    Send(from, Answer{call, absl::UnimplementedError("this node does not know the question")});
   malformed_.Add(left_out);
   if (messages.ok()) return *std::move(messages);
   malformed_.Add();

@@ -23,8 +23,8 @@ class NodeMail {
 
   /// May be called inside Apply.
   void Send(ReplicaId to, const NodeMessage& message);
-  /// Messages as they were received, without those that break their format.
-  std::vector<NodeMessage> Open(const AppMessage& message);
+  /// Messages as they were received, without those that break their format or are not known; `from` is told so of its questions.
+  std::vector<NodeMessage> Open(const AppMessage& message, ReplicaId from = {});
 
  private:
   void Flush();

@@ -399,7 +399,8 @@ struct Messages {
     return kWrites || kinds == 1;
   }
   static bool Both(Wire<wire::Question>& w, Of<Question>& m) {
-    return FIELD(call, m.call) && FIELD(within_us, m.within_us) && Body(w, m.body) && m.within_us >= 0 &&
+    return FIELD(call, m.call) && FIELD(within_us, m.within_us) && FIELD(sent_us, m.sent_us) &&
+           m.sent_us >= 0 && Body(w, m.body) && m.within_us >= 0 &&
            m.within_us <= limits::kRequestTimeoutMaxUs;
   }
 
@@ -443,6 +444,19 @@ struct Messages {
 
 }  // namespace
 
+const MethodPolicy& PolicyOf(const QuestionBody& question) {
+  // The kinds stand in the message in the order of the variant.
+  static const std::vector<MethodPolicy> policies = [] {
+    std::vector<MethodPolicy> all;
+    const google::protobuf::Descriptor& kinds = *wire::Question::descriptor();
+    for (int i = 0; i < kinds.field_count(); ++i) {
+      if (const auto* kind = kinds.field(i)->message_type()) all.push_back(PolicyOf(*kind));
+    }
+    return all;
+  }();
+  return policies.at(question.index());
+}
+
 void AppendNodeMessage(const NodeMessage& message, std::string* frame) {
   // A frame grows by appending: Protobuf joins the fields of messages that stand one after the other.
   wire::NodeMessage one;
@@ -451,7 +465,8 @@ void AppendNodeMessage(const NodeMessage& message, std::string* frame) {
   one.AppendToString(frame);
 }
 
-absl::StatusOr<std::vector<NodeMessage>> DecodeNodeMessages(std::string_view frame, size_t* left_out) {
+absl::StatusOr<std::vector<NodeMessage>> DecodeNodeMessages(std::string_view frame, size_t* left_out,
+                                                            std::vector<uint64_t>* calls_left_out) {
   wire::NodeMessage from;
   bool parsed = frame.size() <= limits::kFrameBytesMax &&
                 from.ParseFromArray(frame.data(), static_cast<int>(frame.size()));
@@ -464,6 +479,7 @@ absl::StatusOr<std::vector<NodeMessage>> DecodeNodeMessages(std::string_view fra
     if (left_out == nullptr) return absl::InvalidArgumentError("a message between nodes breaks its format");
     messages.pop_back();
     ++*left_out;
+    if (calls_left_out != nullptr && item.has_question()) calls_left_out->push_back(item.question().call());
   }
   return messages;
 }

@@ -13,6 +13,7 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "base/clock.h"
+#include "base/service_policy.h"
 #include "base/task.h"
 #include "txn/context/requests.h"
 #include "txn/shard/command.h"
@@ -214,7 +215,11 @@ struct Question {
   uint64_t call = 0;  // chosen by the gateway
   int64_t within_us = 0;
   QuestionBody body;
+  int64_t sent_us = 0;  // by the gateway's wall clock; 0: not known
 };
+
+/// As the services in node.proto have it.
+const MethodPolicy& PolicyOf(const QuestionBody& question);
 
 struct Answer {
   uint64_t call = 0;
@@ -227,9 +232,11 @@ using NodeMessage = std::variant<WatchTry, EndWatch, ToldVote, Question, Answer>
 /// Format:  docs/formats.md#node-messages
 void AppendNodeMessage(const NodeMessage& message, std::string* frame);
 /// Checks every bound but whether shards, keys and hosts fit together. A frame holds what many requests ask for, and one of them may
-/// break a bound that its client chose: it is left out, and counted in `left_out`, and the others are heard.
+/// break a bound that its client chose: it is left out, and counted in `left_out`, and the others are heard. So is one of a
+/// newer release. `calls_left_out` gets the questions among them, so that nobody waits for their answers.
 /// Errors: kInvalidArgument  not a frame of a known version; without `left_out`, or a message in it breaks a bound
 absl::StatusOr<std::vector<NodeMessage>> DecodeNodeMessages(std::string_view frame,
-                                                            size_t* left_out = nullptr);
+                                                            size_t* left_out = nullptr,
+                                                            std::vector<uint64_t>* calls_left_out = nullptr);
 
 }  // namespace paxledger

@@ -6,6 +6,7 @@
 #include "base/join.h"
 #include "base/limits.h"
 #include "base/mark.h"
+#include "base/planted.h"
 #include "txn/context/node_context.h"
 #include "txn/shard/placement.h"
 
@@ -15,20 +16,23 @@ namespace {
 
 constexpr int64_t kHearMinUs = 10'000;
 constexpr int64_t kHearMaxUs = 250'000;
-constexpr int64_t kHedgeMinUs = 100'000;
-constexpr int64_t kHedgeMaxUs = 2'000'000;
+constexpr int64_t kSampleMaxUs = 2'000'000;
 constexpr uint32_t kHedgeDoublingsMax = 3;
-constexpr int64_t kAlonePatienceUs = 2'000'000;
+constexpr double kRepeatsAtOnce = 100;
+constexpr double kRepeatsPerSecond = 10;
+constexpr double kRepeatsPerAnswer = 0.1;
 constexpr int64_t kDoubtUs = 1'000'000;
 
 void Average(int64_t sample_us, int64_t* average_us) {
-  *average_us += (std::min<int64_t>(sample_us, kHedgeMaxUs) - *average_us) / 8;
+  *average_us += (std::min<int64_t>(sample_us, kSampleMaxUs) - *average_us) / 8;
 }
 
-/// The failure says something of the host that was asked, and not of the question.
-bool IsOfHost(const absl::Status& status) {
-  return absl::IsUnavailable(status) || absl::IsResourceExhausted(status) || absl::IsAborted(status) ||
-         absl::IsDeadlineExceeded(status);
+/// kOk too of a failure that says something of the question, and not of the host that was asked.
+CallEnd EndOf(const absl::Status& status) {
+  if (absl::IsUnavailable(status) || absl::IsResourceExhausted(status) || absl::IsAborted(status))
+    return CallEnd::kRefused;
+  if (absl::IsDeadlineExceeded(status)) return CallEnd::kLate;
+  return absl::IsUnimplemented(status) ? CallEnd::kUnknown : CallEnd::kOk;
 }
 
 }  // namespace
@@ -36,11 +40,19 @@ bool IsOfHost(const absl::Status& status) {
 /// One question on its way, to one host after the other.
 struct RemoteShards::Inquiry {
   Inquiry(RemoteShards& owner, WakeQueue& wakes, QuestionBody question, Deadline until)
-      : shards(owner), wakeup(wakes), body(std::move(question)), deadline(until) {}
+      : shards(owner),
+        wakeup(wakes),
+        body(std::move(question)),
+        policy(PolicyOf(body)),
+        meter(owner.MeterOf(body)),
+        deadline(until) {}
   Inquiry(const Inquiry&) = delete;
   Inquiry& operator=(const Inquiry&) = delete;
   ~Inquiry() {
-    for (const Sent& sent : open) shards.calls_.erase(sent.call);
+    for (const Sent& sent : open) {
+      shards.calls_.erase(sent.call);
+      meter.End(CallEnd::kLate, 0);
+    }
   }
 
   struct Sent {
@@ -51,16 +63,20 @@ struct RemoteShards::Inquiry {
   RemoteShards& shards;
   Wakeup wakeup;
   QuestionBody body;
+  const MethodPolicy& policy;
+  CallMeter& meter;
   Deadline deadline;
   std::vector<Sent> open;
   std::optional<absl::StatusOr<AnswerBody>> answer;
   absl::Status failure = absl::UnavailableError("no node that hosts the shard is up");
-  bool refused = false;  // `failure` is what a host said
+  bool refused = false;     // `failure` is what a host said
+  uint32_t overloaded = 0;  // hosts that said so, or ran out of time
 };
 
 RemoteShards::RemoteShards(NodeContext& node)
     : node_(node),
       next_id_(node.ports().random->Next()),
+      budget_(kRepeatsAtOnce, kRepeatsPerSecond, kRepeatsPerAnswer),
       questions_(node.counter("paxledger_remote_questions_total")),
       asked_again_(node.counter("paxledger_remote_questions_asked_again_total")) {}
 
@@ -151,23 +167,47 @@ int64_t RemoteShards::PatienceMicros() const { return std::clamp(4 * heard_us_, 
 
 // --- questions ------------------------------------------------------------------------------------------------------
 
-int64_t RemoteShards::HedgeMicros() const { return std::clamp(4 * answered_us_, kHedgeMinUs, kHedgeMaxUs); }
+CallMeter& RemoteShards::MeterOf(const QuestionBody& question) {
+  return meters_.try_emplace(question.index(), *node_.ports().metrics, PolicyOf(question).name).first->second;
+}
+
+bool RemoteShards::MayRepeat(Inquiry& inquiry) {
+  if (Bug("retry.no_budget")) return true;
+  const int64_t now_us = node_.now_us();
+  // A host that is gone, or is not the right one, did no work: the next one's is the first.
+  if (inquiry.open.empty() && inquiry.overloaded == 0) return true;
+  // Overload is tried at one other host, and then goes up to the client: three layers with three attempts each are 27.
+  if (inquiry.overloaded > 1 || inquiry.policy.repeat == MethodPolicy::Repeat::kOnce) return false;
+  if (inquiry.open.empty() || now_us - inquiry.open.back().at_us >= inquiry.policy.silence_us)
+    return budget_.TakeIfAny(now_us);
+  return hedges_ && inquiry.policy.repeat == MethodPolicy::Repeat::kHedge && budget_.TakeIfSpare(now_us);
+}
 
 void RemoteShards::SendQuestion(Inquiry& inquiry, ReplicaId host) {
+  if (node_.replica().LevelOf(host).value_or(1) < inquiry.policy.level) {
+    inquiry.failure =
+        absl::UnavailableError("the release of the node that hosts the shard is too old for this");
+    inquiry.refused = true;
+    return inquiry.meter.End(CallEnd::kUnknown, 0);
+  }
   int64_t now_us = node_.now_us();
   uint64_t call = next_id_++;
   calls_.emplace(call, &inquiry);
   inquiry.open.push_back({call, host, now_us});
   questions_.Add();
+  // The answer needs half a round trip too.
+  const int64_t left_us = inquiry.deadline.monotonic_us - now_us;
   int64_t within_us =
-      std::clamp<int64_t>(inquiry.deadline.monotonic_us - now_us, 0, limits::kRequestTimeoutMaxUs);
-  node_.mail().Send(host, Question{call, within_us, inquiry.body});
+      std::clamp<int64_t>(left_us - std::min(heard_us_, left_us) / 2, 0, inquiry.policy.within_us);
+  if (Bug("retry.deadline_not_passed")) within_us = inquiry.policy.within_us;
+  node_.mail().Send(host, Question{call, within_us, inquiry.body, node_.wall_us()});
 }
 
 void RemoteShards::CloseLost(Inquiry& inquiry) {
   std::erase_if(inquiry.open, [&](const Inquiry::Sent& sent) {
     if (node_.ports().transport->IsUp(sent.host)) return false;
     calls_.erase(sent.call);
+    inquiry.meter.End(CallEnd::kLost, 0);
     inquiry.failure = absl::UnavailableError("the node that was asked was lost");
     return true;
   });
@@ -180,15 +220,20 @@ void RemoteShards::OnAnswer(ReplicaId from, Answer answer) {
   auto sent = std::find_if(inquiry.open.begin(), inquiry.open.end(),
                            [&](const Inquiry::Sent& s) { return s.call == answer.call; });
   if (sent == inquiry.open.end() || sent->host != from) return;
-  Average(node_.now_us() - sent->at_us, &answered_us_);
+  const int64_t took_us = node_.now_us() - sent->at_us;
   inquiry.open.erase(sent);
   calls_.erase(it);
   bool fits = !answer.body.ok() || answer.body->index() == inquiry.body.index();
   if (!fits) answer.body = absl::AbortedError("the answer is of another kind than the question");
-  if (!answer.body.ok() && IsOfHost(answer.body.status())) {
-    inquiry.failure = answer.body.status();
+  const CallEnd end = EndOf(answer.body.status());
+  inquiry.meter.End(end, took_us);
+  if (end != CallEnd::kOk) {
+    inquiry.failure = end == CallEnd::kUnknown ? absl::UnavailableError(answer.body.status().message())
+                                               : answer.body.status();
+    if (end == CallEnd::kLate || absl::IsResourceExhausted(inquiry.failure)) ++inquiry.overloaded;
     inquiry.refused = true;
   } else if (!inquiry.answer.has_value()) {
+    budget_.OnAnswer();
     inquiry.answer = std::move(answer.body);
   }
   inquiry.wakeup.Set();
@@ -216,18 +261,20 @@ Task<absl::StatusOr<AnswerBody>> RemoteShards::AskAny(ShardId shard, QuestionBod
     auto next = std::find_if(hosts.begin(), hosts.end(), [&](ReplicaId host) {
       return std::find(asked.begin(), asked.end(), host) == asked.end();
     });
-    if (next != hosts.end()) {
+    if (next != hosts.end() && MayRepeat(inquiry)) {
       if (!asked.empty()) asked_again_.Add();
       asked.push_back(*next);
       SendQuestion(inquiry, *next);
     } else if (inquiry.open.empty()) {
       co_return inquiry.failure;
-    } else {
+    } else if (next == hosts.end()) {
       // All were asked: what was said may have been lost.
       asked.clear();
       rounds = std::min(rounds + 1, kHedgeDoublingsMax);
     }
-    co_await AwaitAnswer(inquiry, HedgeMicros() << rounds);
+    // Up to an eighth later, so that calls that began together do not come again together.
+    const int64_t patience_us = inquiry.meter.hedge_us() << rounds;
+    co_await AwaitAnswer(inquiry, patience_us + patience_us * static_cast<int64_t>(next_id_ % 16) / 128);
     if (inquiry.answer.has_value()) co_return *std::move(inquiry.answer);
   }
   co_return absl::DeadlineExceededError("no node that hosts the shard answered in time");
@@ -237,7 +284,7 @@ Task<absl::StatusOr<AnswerBody>> RemoteShards::AskAnyAt(ReplicaId host, Question
                                                         Deadline deadline) {
   Inquiry inquiry(*this, node_.wakes(), std::move(question), deadline);
   SendQuestion(inquiry, host);
-  int64_t give_up_us = node_.now_us() + std::max(kAlonePatienceUs, HedgeMicros());
+  int64_t give_up_us = node_.now_us() + inquiry.policy.silence_us;
   while (!inquiry.open.empty() && node_.now_us() < std::min(give_up_us, deadline.monotonic_us)) {
     co_await AwaitAnswer(inquiry, give_up_us - node_.now_us());
   }

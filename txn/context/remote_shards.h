@@ -11,8 +11,10 @@
 #include "absl/status/statusor.h"
 #include "base/clock.h"
 #include "base/metrics.h"
+#include "base/retry_budget.h"
 #include "base/task.h"
 #include "ledger/account.h"
+#include "txn/context/call_meter.h"
 #include "txn/context/node_mail.h"
 #include "txn/context/node_messages.h"
 #include "txn/context/vote_board.h"
@@ -43,7 +45,7 @@ class RemoteShards : public VoteSource {
 
   /// Other nodes that host `shard` and are up, best first; those that kept somebody waiting a moment ago come last.
   std::vector<ReplicaId> HostsOf(ShardId shard) const;
-  /// Asks hosts of `shard` until one answers: a question is idempotent. The answer is of the question's kind.
+  /// Asks hosts of `shard` until one answers, as far as the method's policy and the budget for repeats allow. The answer is of the question's kind.
   /// Errors: kUnavailable, kResourceExhausted, kDeadlineExceeded  no host answered; and what the answer says
   Task<absl::StatusOr<AnswerBody>> AskAny(ShardId shard, QuestionBody question, Deadline deadline);
   template <class Kind>
@@ -69,6 +71,8 @@ class RemoteShards : public VoteSource {
   /// Asks for the assets of accounts. Those that are still not known then do not exist, or could not be asked for.
   Task<void> LearnAssets(std::vector<LedgerKey> accounts, Freshness freshness, Deadline deadline);
 
+  void set_hedges(bool hedges) { hedges_ = hedges; }
+
   void OnTold(ReplicaId from, const ToldVote& told);
   void OnAnswer(ReplicaId from, Answer answer);
 
@@ -87,7 +91,9 @@ class RemoteShards : public VoteSource {
   void SendWatch(uint64_t id, Watched& watched);
   void SendQuestion(Inquiry& inquiry, ReplicaId host);
   void Doubt(ReplicaId host);
-  int64_t HedgeMicros() const;
+  CallMeter& MeterOf(const QuestionBody& question);
+  /// Whether one more host may be asked now; takes what that costs from the budget.
+  bool MayRepeat(Inquiry& inquiry);
   /// Calls to hosts that are lost will not be answered.
   void CloseLost(Inquiry& inquiry);
   /// Until an answer or a failure comes, a peer is lost, or patience ends.
@@ -101,8 +107,10 @@ class RemoteShards : public VoteSource {
   absl::flat_hash_map<uint64_t, Inquiry*> calls_;
   std::map<ReplicaId, int64_t> doubted_until_us_;
   absl::flat_hash_map<LedgerKey, std::string> assets_;
-  int64_t heard_us_ = 2'000;      // moving average: from a watch to its first answer
-  int64_t answered_us_ = 20'000;  // moving average: from a question to its answer
+  int64_t heard_us_ = 2'000;            // moving average: from a watch to its first answer
+  std::map<size_t, CallMeter> meters_;  // by kind of question
+  RetryBudget budget_;
+  bool hedges_ = true;
   Counter& questions_;
   Counter& asked_again_;
 };

@@ -1,0 +1,22 @@
+#pragma once
+
+#include <vector>
+
+#include "api/monitor/monitor.h"
+#include "api/wire/message.h"
+#include "cluster/settings.h"
+#include "txn/context/ledger_service.h"
+
+/// Lists that name the node whose knowledge they are.
+namespace paxledger {
+
+HttpResponse RenderDoors(const FleetView& fleet);
+HttpResponse RenderSettings(const FleetView& fleet);
+HttpResponse RenderChanges(const FleetView& fleet);
+HttpResponse RenderDrills(const FleetView& fleet);
+HttpResponse RenderAlerts(const FleetView& fleet, const Monitor& monitor);
+HttpResponse RenderFigures(const FleetView& fleet, const Monitor& monitor);
+HttpResponse RenderBackups(const FleetView& fleet, const Monitor& monitor);
+HttpResponse RenderDoubtful(const FleetView& fleet, const std::vector<DoubtfulTransaction>& doubtful);
+
+}  // namespace paxledger

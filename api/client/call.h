@@ -1,0 +1,87 @@
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "absl/strings/str_cat.h"
+#include "api/client.h"
+#include "base/bytes.h"
+#include "base/limits.h"
+
+/// Part of client.cc, as connection.h: one call, and its words on the wire.
+namespace paxledger {
+
+/// A request on its way through its attempts. Where a door falls silent it goes on through another, while the first may
+/// still answer: so one call may be in several places (queues, connections, `later_`), and the first final answer counts.
+struct ClientCall {
+  ClientRequest request;
+  absl::AnyInvocable<void(ClientAnswer)> done;
+  int64_t sent_us = 0;
+  int64_t deadline_us = 0;
+  size_t endpoint = 0;  // of the next attempt, or the last one
+  uint32_t attempts = 0;
+  uint32_t places = 1;
+  bool over = false;
+  bool own = false;  // the client's, not its user's
+  bool may_have_had_effect = false;
+  bool hedges = false;
+  std::optional<size_t> late_at;  // the door that had it when a second one was asked
+  std::string location;           // of a 202: to be read before the request is sent again
+  std::string trouble;            // what went wrong last
+};
+
+inline std::string_view MethodName(HttpMethod method) {
+  switch (method) {
+    case HttpMethod::kGet:
+      return "GET";
+    case HttpMethod::kPost:
+      return "POST";
+    case HttpMethod::kPut:
+      return "PUT";
+    case HttpMethod::kPatch:
+      return "PATCH";
+  }
+  return "";
+}
+
+/// `"retryable": true` of a problem document. A scan is enough: the field is a bool of the contract, and a
+/// wrong guess only means one more attempt of a request that may be repeated.
+inline bool SaysRetryable(std::string_view body) {
+  const size_t at = body.find("\"retryable\"");
+  if (at == std::string_view::npos) return false;
+  const size_t value = body.find_first_not_of(": \t\r\n", at + 11);
+  return value != std::string_view::npos && body.substr(value, 4) == "true";
+}
+
+/// The next attempt. `header`: the fields that are the same in every request.
+inline std::string WriteRequest(const ClientCall& call, const std::string& header, const std::string& books,
+                                int64_t now_us) {
+  const ClientRequest& request = call.request;
+  const bool reads_location = !call.location.empty();
+  const bool sends = request.method != HttpMethod::kGet && !reads_location;
+  const std::string_view method = MethodName(sends ? request.method : HttpMethod::kGet);
+  const std::string& target = reads_location ? call.location : request.target;
+  std::string out;
+  out.reserve(header.size() + target.size() + request.body.size() + 160);
+  absl::StrAppend(&out, ToAbsl(method), " ", target, " HTTP/1.1\r\n", header);
+  if (!books.empty()) absl::StrAppend(&out, "Books-Id: ", books, "\r\n");
+  // No server works on for a caller who has given up. What comes in pieces has time for each.
+  const int64_t left_us =
+      request.on_piece ? INT64_MAX : std::max(call.deadline_us - now_us, limits::kRequestTimeoutMinUs);
+  const int64_t within_us = std::min(absl::ToInt64Microseconds(request.server_deadline), left_us);
+  if (within_us != limits::kRequestTimeoutDefaultUs)
+    absl::StrAppend(&out, "Request-Timeout-Ms: ", (within_us + 999) / 1000, "\r\n");
+  if (!request.accept.empty()) absl::StrAppend(&out, "Accept: ", request.accept, "\r\n");
+  if (sends && !request.if_match.empty()) absl::StrAppend(&out, "If-Match: ", request.if_match, "\r\n");
+  if (sends) {
+    absl::StrAppend(&out, "Content-Type: application/json\r\nContent-Length: ", request.body.size(),
+                    "\r\n\r\n", request.body);
+  } else {
+    out += "\r\n";
+  }
+  return out;
+}
+
+}  // namespace paxledger

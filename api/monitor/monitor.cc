@@ -1,0 +1,109 @@
+#include "api/monitor/monitor.h"
+
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
+#include "base/limits.h"
+
+namespace paxledger {
+namespace {
+
+constexpr int64_t kSecondUs = 1'000'000;
+constexpr int64_t kMinuteUs = 60 * kSecondUs;
+constexpr size_t kLooksLately = 10;
+
+}  // namespace
+
+void Monitor::Look(int64_t now_us) {
+  std::lock_guard lock(mutex_);
+  Count(now_us);
+  Derive(now_us);
+  Judge(now_us);
+}
+
+int64_t Monitor::Sum(std::string_view metric) const {
+  const std::vector<int64_t> values = metrics_.Values(metric);
+  return std::accumulate(values.begin(), values.end(), int64_t{0});
+}
+
+void Monitor::Count(int64_t now_us) {
+  const DurationHistogram& times = metrics_.durations(R"(paxledger_request_seconds{class="payment"})");
+  const PaymentFigures before = totals_.back();
+  const PaymentFigures now{times.count(), times.Above(kSecondUs / 10), times.Above(kSecondUs),
+                           metrics_.counter(R"(paxledger_requests_failed_total{class="payment"})").value()};
+  if (totals_.size() > kLooksLately) totals_.pop_front();
+  totals_.push_back(now);
+
+  const int64_t from_us = now_us - now_us % kMinuteUs;
+  if (minutes_.empty() || minutes_.back().from_us != from_us) minutes_.push_back({from_us});
+  if (minutes_.size() > kMinutesKept) minutes_.pop_front();
+  MinuteFigures& minute = minutes_.back();
+  for (auto figure : {&PaymentFigures::answered, &PaymentFigures::over_100_ms, &PaymentFigures::over_1_s,
+                      &PaymentFigures::failed})
+    minute.payments.*figure += now.*figure - before.*figure;
+  const auto transactions = static_cast<uint64_t>(Sum("paxledger_transactions_total"));
+  minute.transactions += transactions - std::exchange(transactions_, transactions);
+  if (Sum("paxledger_quorum") == 0) ++minute.seconds_without_quorum;
+  minute.lag_entries = std::max(minute.lag_entries, Sum("paxledger_lag_entries"));
+  minute.disk_free_bytes = Sum("paxledger_disk_free_bytes");
+}
+
+void Monitor::Derive(int64_t now_us) {
+  const auto lately = [this](auto figure) {
+    return static_cast<int64_t>(totals_.back().*figure - totals_.front().*figure);
+  };
+  // Which failed ones were late too is not known, and none is to count twice.
+  const int64_t bad = std::max(lately(&PaymentFigures::over_100_ms), lately(&PaymentFigures::failed));
+  metrics_.gauge("paxledger_payments_bad_permille")
+      .Set(1000 * bad / std::max<int64_t>(lately(&PaymentFigures::answered), 1));
+  if (const int64_t reserve = Sum("paxledger_disk_min_free_bytes"); reserve > 0)
+    metrics_.gauge("paxledger_disk_reserves_free").Set(Sum("paxledger_disk_free_bytes") / reserve);
+  std::vector<int64_t> expiries = metrics_.Values("paxledger_certificate_expires_timestamp_seconds");
+  std::erase(expiries, 0);
+  if (!expiries.empty())
+    metrics_.gauge("paxledger_certificate_left_seconds").Set(std::ranges::min(expiries) - now_us / kSecondUs);
+  if (backups_.empty()) return;
+  int64_t newest_us = 0;
+  for (const auto& [writer, report] : backups_) newest_us = std::max(newest_us, report.complete_at_us);
+  metrics_.gauge("paxledger_backup_newest_age_seconds")
+      .Set(std::max<int64_t>(now_us - newest_us, 0) / kSecondUs);
+}
+
+void Monitor::Judge(int64_t now_us) {
+  const std::vector<OpenAlert> before = std::exchange(alerts_, {});
+  for (const AlertRule& rule : AlertRules()) {
+    for (int64_t value : metrics_.Values(rule.metric)) {
+      if ((value <=> rule.bound) != (rule.sign <=> 0)) continue;
+      const auto open = std::ranges::find(before, &rule, &OpenAlert::rule);
+      const int64_t since_us = open == before.end() ? now_us : std::min(open->since_us, now_us);
+      alerts_.push_back({&rule, since_us, value, now_us - since_us >= rule.for_s * kSecondUs});
+      break;
+    }
+  }
+}
+
+void Monitor::NoteBackup(const std::string& writer, BackupReport report) {
+  std::lock_guard lock(mutex_);
+  backups_[writer] = std::move(report);
+  if (backups_.size() > limits::kBackupWritersMax)
+    backups_.erase(
+        std::ranges::min_element(backups_, {}, [](const auto& one) { return one.second.told_at_us; }));
+}
+
+std::vector<OpenAlert> Monitor::alerts() const {
+  std::lock_guard lock(mutex_);
+  return alerts_;
+}
+
+std::deque<MinuteFigures> Monitor::minutes() const {
+  std::lock_guard lock(mutex_);
+  return minutes_;
+}
+
+std::map<std::string, BackupReport> Monitor::backups() const {
+  std::lock_guard lock(mutex_);
+  return backups_;
+}
+
+}  // namespace paxledger

@@ -1,0 +1,226 @@
+#include "cluster/release_judge.h"
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+#include <numeric>
+#include <utility>
+
+#include "absl/strings/str_cat.h"
+#include "absl/strings/str_format.h"
+
+namespace paxledger {
+namespace {
+
+constexpr double kSlower = 1.1;
+constexpr double kAllSlower = 1.5;
+constexpr double kByChance = 1e-6;
+
+template <class Number>
+Number Median(std::vector<Number> numbers) {
+  std::ranges::sort(numbers);
+  return numbers[numbers.size() / 2];
+}
+
+/// Without the least and the greatest eighth. An error of what is usual is in every later window, and the median of so few errs more.
+uint32_t TrimmedMean(std::vector<uint32_t> times) {
+  std::ranges::sort(times);
+  const std::ptrdiff_t trimmed = std::ssize(times) / 8;
+  return static_cast<uint32_t>(std::accumulate(times.begin() + trimmed, times.end() - trimmed, int64_t{0}) /
+                               (std::ssize(times) - 2 * trimmed));
+}
+
+/// The chance of `hits` or more in `draws`.
+double BinomialTail(size_t hits, size_t draws, double chance) {
+  if (hits == 0 || chance >= 1) return 1;
+  double tail = 0;
+  double log_term = static_cast<double>(draws) * std::log(chance);
+  for (size_t k = draws; k >= hits; --k) {
+    tail += std::exp(log_term);
+    log_term += std::log(static_cast<double>(k) / static_cast<double>(draws - k + 1) * (1 - chance) / chance);
+  }
+  return tail;
+}
+
+/// In percent of accounts: as large as the new group, while the rest is enough for two.
+size_t ControlWidth(const ReleaseStep& step) {
+  return std::min<size_t>(step.percent, (100U - step.percent) / 2);
+}
+
+bool Reaches(const ReleaseStep& step, const NodeEntry& node) {
+  return step.percent > 0 || step.data_centre == node.data_centre || step.node == node.name;
+}
+
+}  // namespace
+
+std::string DescribeGroup(const ReleaseStep& step) {
+  return step.percent > 0 ? absl::StrCat(step.percent, "% of accounts") : step.data_centre + step.node;
+}
+
+ReleaseJudge::ReleaseJudge(SettingChange release) : release_(std::move(release)) {
+  for (size_t i = 0; i < release_.steps.size(); ++i) {
+    if (release_.step == 0 || release_.step == i + 1) comparisons_.push_back({release_.steps[i]});
+  }
+}
+
+std::optional<ReleaseVerdict> ReleaseJudge::Hear(const Directory& directory,
+                                                 const std::map<ReplicaId, PaymentCounts>& round) {
+  const bool in_force = release_.step > 0;
+  const std::string disturbance = Disturbance(directory, round);
+  for (const auto& [number, counts] : round) {
+    const NodeEntry* node = directory.Find(number);
+    if (node == nullptr) continue;
+    if (std::string why = Breakage(*node, counts); in_force && !why.empty())
+      return Verdict(ReleaseVerdict::Kind::kTakeBack, std::move(why));
+    if (!disturbance.empty()) continue;
+    for (Comparison& comparison : comparisons_) Add(directory, *node, counts, comparison);
+  }
+  if (!disturbance.empty()) return Wait(disturbance);
+  if (std::string why = Errors(comparisons_.front()); in_force && !why.empty())
+    return Verdict(ReleaseVerdict::Kind::kTakeBack, std::move(why));
+  if (!CloseWindow()) return Wait("too little traffic to compare: set it at once, or undo it");
+  const bool waited = std::exchange(rounds_in_vain_, 0) >= kRoundsOfPatience;
+  if (std::string why = Slowness(comparisons_.front()); in_force && !why.empty())
+    return Verdict(ReleaseVerdict::Kind::kTakeBack, std::move(why));
+  if (comparisons_.front().windows.size() >= kWindows) return Grow(directory);
+  if (waited) return Verdict(ReleaseVerdict::Kind::kWait, "");
+  return std::nullopt;
+}
+
+std::string ReleaseJudge::Disturbance(const Directory& directory,
+                                      const std::map<ReplicaId, PaymentCounts>& round) const {
+  for (const NodeEntry& node : directory.nodes) {
+    if (node.state != NodeState::kActive) continue;
+    const auto told = round.find(node.number);
+    if (told == round.end()) return absl::StrCat(node.name, " does not answer");
+    if (told->second.disturbed) return absl::StrCat(node.name, " has a full disk, or moves a shard");
+    if (release_.old_process != 0 && node.name == release_.key.node &&
+        told->second.process == release_.old_process)
+      return absl::StrCat(node.name, " has not been started with the new program");
+  }
+  return "";
+}
+
+std::string ReleaseJudge::Breakage(const NodeEntry& node, const PaymentCounts& counts) {
+  Seen& seen = seen_.try_emplace(node.number, Seen{counts.process, counts.divergences}).first->second;
+  if (seen.process != counts.process) {
+    if (seen.process != release_.old_process) ++seen.restarts;
+    seen.process = counts.process;
+    seen.divergences = 0;
+  }
+  if (counts.divergences > seen.divergences)
+    return absl::StrCat(node.name, " found that the books of replicas differ");
+  if (seen.restarts >= 2 && Reaches(comparisons_.front().step, node))
+    return absl::StrCat(node.name, " ended and started again twice");
+  return "";
+}
+
+void ReleaseJudge::Add(const Directory& directory, const NodeEntry& node, const PaymentCounts& counts,
+                       Comparison& to) {
+  const ReleaseStep& step = to.step;
+  std::set<std::string_view> others;
+  for (const NodeEntry& other : directory.nodes) {
+    if (other.state != NodeState::kGone && !Reaches(step, other)) others.insert(other.data_centre);
+  }
+  const auto place = static_cast<size_t>(std::distance(others.begin(), others.find(node.data_centre)));
+  const auto group_of = [&](size_t percent) -> size_t {
+    if (step.percent > 0)
+      return percent < step.percent ? 0
+                                    : 1 + (percent - step.percent) / std::max<size_t>(ControlWidth(step), 1);
+    if (Reaches(step, node)) return 0;
+    return 1 + (others.size() > 1 ? place : percent) % 2;
+  };
+  for (size_t percent = 0; percent < PaymentCounts::kPercents; ++percent) {
+    const size_t group = group_of(percent);
+    if (group >= to.open.size()) break;
+    to.open[group].sum.payments += counts.by_percent[percent].payments;
+    to.open[group].sum.took_us += counts.by_percent[percent].took_us;
+  }
+  for (uint64_t lot : counts.unlucky) {
+    if (const size_t group = group_of(lot % PaymentCounts::kPercents); group < to.open.size())
+      to.open[group].unlucky.insert(lot);
+  }
+}
+
+// By account, since one broken client can fail a thousand times.
+std::string ReleaseJudge::Errors(const Comparison& comparison) {
+  const auto& [tried, one, other] = comparison.open;
+  if (tried.unlucky.empty() || tried.sum.payments == 0) return "";
+  const size_t all = tried.unlucky.size() + one.unlucky.size() + other.unlucky.size();
+  const ReleaseStep& step = comparison.step;
+  const double share =
+      step.percent > 0 ? step.percent / static_cast<double>(step.percent + 2 * ControlWidth(step))
+                       : static_cast<double>(tried.sum.payments) /
+                             static_cast<double>(tried.sum.payments + one.sum.payments + other.sum.payments);
+  if (BinomialTail(tried.unlucky.size(), all, share) >= kByChance) return "";
+  return absl::StrFormat("payments of %d accounts failed in %s, of %d in its controls", tried.unlucky.size(),
+                         DescribeGroup(step), all - tried.unlucky.size());
+}
+
+bool ReleaseJudge::CloseWindow() {
+  for (const Comparison& comparison : comparisons_) {
+    if (std::ranges::any_of(comparison.open,
+                            [](const Group& group) { return group.sum.payments < kPaymentsMin; }))
+      return false;
+  }
+  for (Comparison& comparison : comparisons_) {
+    if (comparison.windows.size() == kWindows) comparison.windows.erase(comparison.windows.begin());
+    std::ranges::transform(
+        std::exchange(comparison.open, {}), comparison.windows.emplace_back().begin(),
+        [](const Group& group) {
+          return static_cast<uint32_t>(std::max<uint64_t>(group.sum.took_us / group.sum.payments, 1));
+        });
+  }
+  return true;
+}
+
+std::string ReleaseJudge::Slowness(const Comparison& comparison) {
+  std::vector<double> tried, controls, excess;
+  size_t above_both = 0, all_slower = 0;
+  for (const GroupTimes& window : comparison.windows) {
+    const auto of_usual = [&](size_t group) {
+      return window[group] / static_cast<double>(std::max(comparison.step.usual[group], 1U));
+    };
+    tried.push_back(of_usual(0));
+    controls.push_back((of_usual(1) + of_usual(2)) / 2);
+    excess.push_back(tried.back() / controls.back());
+    if (of_usual(0) > std::max(of_usual(1), of_usual(2))) ++above_both;
+    // The groups share strand and disk, so the new one can harm its controls.
+    if (std::min(of_usual(1), of_usual(2)) >= kAllSlower) ++all_slower;
+  }
+  const bool slower = above_both >= kWindowsWorse && Median(excess) >= kSlower;
+  if (!slower && all_slower < kWindowsWorse) return "";
+  return absl::StrFormat(
+      "%spayments in %s took %.1f times their usual time, controls %.1f (%d of %d windows)",
+      slower ? "" : "all got slower: ", DescribeGroup(comparison.step), Median(tried), Median(controls),
+      slower ? above_both : all_slower, tried.size());
+}
+
+std::optional<ReleaseVerdict> ReleaseJudge::Wait(std::string why) {
+  if (++rounds_in_vain_ % kRoundsOfPatience != 0) return std::nullopt;
+  for (Comparison& comparison : comparisons_) comparison.open = {};
+  return Verdict(ReleaseVerdict::Kind::kWait, std::move(why));
+}
+
+ReleaseVerdict ReleaseJudge::Grow(const Directory& directory) {
+  ReleaseVerdict verdict = Verdict(ReleaseVerdict::Kind::kGrow, "");
+  if (release_.step > 0) return verdict;
+  for (const Comparison& comparison : comparisons_) {
+    GroupTimes& usual = verdict.usual.emplace_back();
+    for (size_t group = 0; group < usual.size(); ++group) {
+      std::vector<uint32_t> times;
+      for (const GroupTimes& window : comparison.windows) times.push_back(window[group]);
+      usual[group] = TrimmedMean(std::move(times));
+    }
+  }
+  const NodeEntry* node = directory.FindName(release_.key.node);
+  if (release_.key.name == kProgramOfNode && node != nullptr)
+    verdict.old_process = seen_[node->number].process;
+  return verdict;
+}
+
+ReleaseVerdict ReleaseJudge::Verdict(ReleaseVerdict::Kind kind, std::string why) const {
+  return {.version = release_.version, .step = release_.step, .kind = kind, .by = {.why = std::move(why)}};
+}
+
+}  // namespace paxledger

@@ -1,0 +1,72 @@
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "cluster/directory.h"
+#include "cluster/payment_counts.h"
+
+namespace paxledger {
+
+/// Judges one step of a release: the group that has the new value beside two controls, each held against what was usual for it before, so
+/// that hot accounts and longer ways do not count. Step 0 finds what is usual. Pure.
+/// Source:  ADR 0025
+class ReleaseJudge {
+ public:
+  static constexpr size_t kWindows = 24;         // of a step
+  static constexpr size_t kWindowsWorse = 20;    // of them, to be taken back
+  static constexpr uint64_t kPaymentsMin = 200;  // in each group of a window, which grows until it has them
+  static constexpr uint32_t kRoundsOfPatience = 60;  // without a window: then it says what it waits for
+
+  explicit ReleaseJudge(SettingChange release);
+
+  /// What the nodes counted in one round; who is missing did not answer. The caller signs the verdict. nullopt: none yet.
+  std::optional<ReleaseVerdict> Hear(const Directory& directory,
+                                     const std::map<ReplicaId, PaymentCounts>& round);
+
+ private:
+  struct Group {
+    PaymentCounts::Sum sum;
+    std::set<uint64_t> unlucky;
+  };
+  /// Of one step.
+  struct Comparison {
+    ReleaseStep step;
+    std::array<Group, 3> open{};
+    std::vector<GroupTimes> windows{};
+  };
+  struct Seen {
+    uint64_t process = 0;
+    uint64_t divergences = 0;
+    uint32_t restarts = 0;
+  };
+
+  // Each says why the release is to be taken back; empty: no reason.
+  std::string Breakage(const NodeEntry& node, const PaymentCounts& counts);
+  static std::string Errors(const Comparison& comparison);
+  static std::string Slowness(const Comparison& comparison);
+
+  static void Add(const Directory& directory, const NodeEntry& node, const PaymentCounts& counts,
+                  Comparison& to);
+  /// Why the round does not count; empty: it does.
+  std::string Disturbance(const Directory& directory, const std::map<ReplicaId, PaymentCounts>& round) const;
+  bool CloseWindow();
+  std::optional<ReleaseVerdict> Wait(std::string why);
+  ReleaseVerdict Grow(const Directory& directory);
+  ReleaseVerdict Verdict(ReleaseVerdict::Kind kind, std::string why) const;
+
+  SettingChange release_;
+  std::vector<Comparison> comparisons_;  // of the step in force; in step 0 of all
+  std::map<ReplicaId, Seen> seen_;
+  uint32_t rounds_in_vain_ = 0;
+};
+
+/// "10% of accounts", "dc2".
+std::string DescribeGroup(const ReleaseStep& step);
+
+}  // namespace paxledger

@@ -1,0 +1,140 @@
+#include "cluster/release_plan.h"
+
+#include <algorithm>
+#include <functional>
+#include <set>
+#include <tuple>
+
+#include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
+#include "base/limits.h"
+#include "cluster/settings.h"
+
+namespace paxledger {
+namespace {
+
+constexpr uint64_t kStepSecondsMax = 86'400;
+constexpr uint64_t kShareMax = 50;  // the rest are the controls
+
+std::set<std::string> DataCentres(const Directory& directory) {
+  std::set<std::string> names;
+  for (const NodeEntry& node : directory.nodes) {
+    if (node.state == NodeState::kActive) names.insert(node.data_centre);
+  }
+  return names;
+}
+
+absl::Status CheckPlace(const SettingKey& key, const Directory& directory) {
+  if (!key.node.empty() && !key.data_centre.empty())
+    return absl::InvalidArgumentError("name a node or a data centre, not both");
+  if (!key.node.empty() && directory.FindName(key.node) == nullptr)
+    return absl::InvalidArgumentError(absl::StrCat("the cluster has no node ", key.node));
+  const std::set<std::string> known = DataCentres(directory);
+  if (!key.data_centre.empty() && !known.contains(key.data_centre))
+    return absl::InvalidArgumentError(absl::StrCat("the data centres are ", absl::StrJoin(known, ", ")));
+  return absl::OkStatus();
+}
+
+absl::Status NobodyRests(const Directory& directory, std::string_view but = {}) {
+  const NodeEntry* resting = RestingNode(directory);
+  if (resting == nullptr || resting->name == but) return absl::OkStatus();
+  return absl::FailedPreconditionError(
+      absl::StrCat(resting->name, " rests: mend it, and set node.rest to 0 there first"));
+}
+
+absl::StatusOr<SettingChange> PlanProgram(SettingChange change, const SettingWish& wish,
+                                          const Directory& directory) {
+  if (change.value.empty() || !change.key.ledger.empty() || !change.key.data_centre.empty())
+    return absl::InvalidArgumentError("a program has a name, and is for one node");
+  if (absl::Status may = NobodyRests(directory); !may.ok()) return may;
+  const NodeEntry* next = NextToUpgrade(change.value, directory);
+  if (next == nullptr)
+    return absl::FailedPreconditionError(absl::StrCat("all nodes were watched with ", change.value));
+  if (!change.key.node.empty() && change.key.node != next->name)
+    return absl::FailedPreconditionError(absl::StrCat(next->name, " is next"));
+  change.key.node = next->name;
+  if (!wish.at_once) change.steps = {{.node = next->name}};
+  return change;
+}
+
+absl::StatusOr<std::vector<ReleaseStep>> PlanSteps(const SettingWish& wish, const SettingSpec& spec,
+                                                   const Directory& directory) {
+  std::vector<ReleaseStep> steps;
+  const bool limited = !wish.key.node.empty() || !wish.key.data_centre.empty();
+  if (!wish.shares.empty() && (limited || !spec.of_requests))
+    return absl::InvalidArgumentError("shares are for a setting of requests in all data centres");
+  if (limited) {
+    steps.push_back({.data_centre = wish.key.data_centre, .node = wish.key.node});
+  } else if (!spec.of_requests) {
+    for (const std::string& name : DataCentres(directory)) steps.push_back({.data_centre = name});
+  } else {
+    const std::vector<uint64_t> shares = wish.shares.empty() ? std::vector<uint64_t>{1, 10, 50} : wish.shares;
+    if (shares.size() > limits::kReleaseStepsMax || shares.front() < 1 || shares.back() > kShareMax ||
+        std::ranges::adjacent_find(shares, std::greater_equal()) != shares.end())
+      return absl::InvalidArgumentError(
+          "shares are up to 8 rising percentages from 1 to 50; all accounts follow the last");
+    for (uint64_t share : shares) steps.push_back({.percent = static_cast<uint8_t>(share)});
+  }
+  return steps;
+}
+
+}  // namespace
+
+absl::StatusOr<SettingChange> PlanChange(const SettingWish& wish, const Directory& directory) {
+  if (wish.step_s < 1 || wish.step_s > kStepSecondsMax)
+    return absl::InvalidArgumentError("a step lasts from a second to a day");
+  SettingChange change{
+      .key = wish.key, .value = wish.value, .by = wish.by, .step_s = static_cast<uint32_t>(wish.step_s)};
+  // What is left of another release, or of a node that is gone, can always be taken out.
+  if (wish.at_once && wish.value.empty() && !directory.settings.ValueOf(wish.key).empty()) return change;
+  if (absl::Status place = CheckPlace(wish.key, directory); !place.ok()) return place;
+  if (wish.key.name == kProgramOfNode) return PlanProgram(std::move(change), wish, directory);
+  const SettingSpec* spec = FindSetting(wish.key.name);
+  if (spec == nullptr) {
+    const auto name = [](std::string* out, const SettingSpec& known) { out->append(known.name); };
+    return absl::InvalidArgumentError(
+        absl::StrCat("no such setting; there are ", absl::StrJoin(SettingSpecs(), ", ", name)));
+  }
+  if (!wish.value.empty()) {
+    const std::optional<int64_t> number = spec->Read(wish.value);
+    if (!number.has_value())
+      return absl::InvalidArgumentError(absl::StrCat(spec->name, " is a whole number from ", spec->least,
+                                                     " to ", spec->most, " (", spec->unit, ")"));
+    change.value = absl::StrCat(*number);
+  }
+  if (!wish.key.ledger.empty() && !spec->of_requests)
+    return absl::InvalidArgumentError(absl::StrCat(spec->name, " holds for whole nodes, not for a ledger"));
+  if (spec->id == Setting::kNodeRest) {
+    if (wish.key.node.empty()) return absl::InvalidArgumentError("node.rest is for one node: name it");
+    if (absl::Status may = NobodyRests(directory, wish.key.node); !may.ok() && change.value == "1")
+      return may;
+    return change;  // who rests has no payments to be judged by
+  }
+  if (wish.at_once) return change;
+  absl::StatusOr<std::vector<ReleaseStep>> steps = PlanSteps(wish, *spec, directory);
+  if (!steps.ok()) return steps.status();
+  change.steps = *std::move(steps);
+  return change;
+}
+
+const NodeEntry* NextToUpgrade(std::string_view program, const Directory& directory) {
+  const NodeEntry* next = nullptr;
+  for (const NodeEntry& node : directory.nodes) {
+    if (node.state != NodeState::kActive) continue;
+    if (directory.settings.ValueOf({.name = std::string(kProgramOfNode), .node = node.name}) == program)
+      continue;
+    if (next == nullptr || std::tie(node.data_centre, node.name) < std::tie(next->data_centre, next->name))
+      next = &node;
+  }
+  return next;
+}
+
+const NodeEntry* RestingNode(const Directory& directory) {
+  for (const auto& [key, text] : directory.settings.values) {
+    if (key.name != kRestOfNode || text != "1") continue;
+    if (const NodeEntry* node = directory.FindName(key.node)) return node;
+  }
+  return nullptr;
+}
+
+}  // namespace paxledger

@@ -1,0 +1,103 @@
+"""What a drill does to a cluster, in terms of the actions of a target."""
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+
+from target import DrillError, Target, until
+
+FLAP_S = 1.5
+
+
+@dataclass(frozen=True)
+class Fault:
+    text: str
+    actions: tuple[str, ...]
+    play: Callable[[Fault, Target, str, float], str]  # on a node, for seconds; returns a remark for the report
+    of_all: bool = False
+
+
+@dataclass(frozen=True)
+class Episode:
+    """Seconds of the monotonic clock."""
+    fault: str
+    node: str
+    began: float
+    ended: float
+    remark: str = ""
+
+
+def hold(fault: Fault, target: Target, node: str, seconds: float) -> str:
+    """Its first action, and later its second: also where the drill is interrupted."""
+    def everywhere(action: str) -> None:
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(lambda name: target.act(action, name), target.nodes if fault.of_all else [node]))
+    try:
+        everywhere(fault.actions[0])
+        time.sleep(seconds)
+    finally:
+        everywhere(fault.actions[1])
+    return ""
+
+
+def flap(fault: Fault, target: Target, node: str, seconds: float) -> str:
+    for _ in range(max(2, round(seconds / 2 / FLAP_S))):
+        hold(fault, target, node, FLAP_S)
+        time.sleep(FLAP_S)
+    return ""
+
+
+def roll(fault: Fault, target: Target, _node: str, _seconds: float) -> str:
+    for node in target.nodes:
+        target.ledgerctl("cluster", "can-stop", node)
+        target.act(fault.actions[0], node)
+        target.wait_ready()
+        time.sleep(2)  # until clients use it again
+    return ""
+
+
+def release(fault: Fault, target: Target, node: str, _seconds: float) -> str:
+    target.act(fault.actions[0], node)
+    until(lambda: "if nothing gets worse" not in target.ledgerctl("cluster", "release", "status"), 1800, "the release is judged")
+    said = target.ledgerctl("cluster", "release", "status").strip()
+    if "was taken back" not in said:
+        target.ledgerctl("cluster", "undo", "last")
+        raise DrillError(f"a bad setting was not taken back: {said}")
+    return said
+
+
+def once(fault: Fault, target: Target, node: str, _seconds: float) -> str:
+    target.act(fault.actions[0], node)
+    target.wait_ready()
+    return ""
+
+
+FAULTS = {
+    "crash": Fault("a node is killed", ("kill", "start"), hold),
+    "stall": Fault("a node stands still", ("freeze", "thaw"), hold),
+    "outage": Fault("nobody hears a data centre", ("unplug", "reconnect"), hold),
+    "partition": Fault("a data centre is cut off from the others, not from clients", ("cut", "reconnect"), hold),
+    "one-way": Fault("a data centre is heard by the others, and does not hear them", ("deafen", "reconnect"), hold),
+    "flapping": Fault("a partition comes and goes", ("cut", "reconnect"), flap),
+    "slow-link": Fault("the link to a data centre is slow", ("slow_link", "fast_link"), hold),
+    "slow-disk": Fault("a disk is slow", ("slow_disk", "fast_disk"), hold),
+    "full-disk": Fault("a disk is full", ("fill_disk", "free_disk"), hold),
+    "lost-disk": Fault("a disk is replaced with an empty one", ("lose_disk", "rejoin"), hold),
+    "clock-jump": Fault("a clock jumps ahead, and back", ("jump_clock", "set_clock"), hold),
+    "power-loss": Fault("all machines lose power", ("power_off", "power_on"), hold, of_all=True),
+    "upgrade": Fault("one node after the other gets a program", ("upgrade",), roll, of_all=True),
+    "bad-setting": Fault("a setting makes a data centre slow", ("bad_setting",), release),
+    "restore": Fault("after the load, all disks are lost and the backup is restored", ("restore",), once, of_all=True),
+}
+ACTIONS = {action for fault in FAULTS.values() for action in fault.actions}
+
+
+def play(name: str, target: Target, node: str, seconds: float) -> Episode:
+    fault, began = FAULTS[name], time.monotonic()
+    remark = fault.play(fault, target, node, seconds)
+    episode = Episode(name, "all" if fault.of_all else node, began, time.monotonic(), remark)
+    target.wait_ready()
+    target.ledgerctl("cluster", "wait")
+    return episode

@@ -1,0 +1,118 @@
+"""Makes each alert fire, types the commands of its entry in the runbook as they stand, and sees the alert go out."""
+from __future__ import annotations
+
+import os
+import re
+import shutil
+import socket
+import subprocess
+import time
+from collections.abc import Callable
+
+from faults import Episode
+from lab import RESERVE_MIB, Lab
+from target import BIN, ROOT, DrillError, run, until
+from watcher import RULES, Watcher
+
+NODE, OTHER = "dc2", "dc3"
+# The lab has no service manager and no time daemon: these ask the drill to do what they would.
+STAND_INS = 'ask() { echo "$*" >&0; read -r code; return "$code"; }\nsystemctl() { ask systemctl "$@"; }\nchronyc() { ask chronyc "$@"; }\n'
+
+
+def alert_names() -> list[str]:
+    return re.findall(r"- alert: (\w+)", RULES.read_text())
+
+
+def entries() -> dict[str, str]:
+    """By alert, its commands."""
+    found = {}
+    for section in (ROOT / "docs" / "runbook.md").read_text().split("\n## ")[1:]:
+        for name in section.split("\n")[0].split(", "):
+            found[name] = "".join(re.findall(r"```sh\n(.*?)```", section, re.DOTALL))
+    return found
+
+
+def lose_two(lab: Lab) -> None:
+    for action in ("freeze", "kill"):  # so that both are lost in the same moment
+        for node in (NODE, OTHER):
+            lab.act(action, node)
+
+
+def reboot_beside_a_lost_node(lab: Lab) -> None:
+    lab.do_kill(NODE)
+    lab.do_power_off(OTHER)
+    lab.do_power_on(OTHER)
+
+
+def alter_a_balance(lab: Lab) -> None:
+    for account in ("altered", "payee"):
+        lab.ledgerctl("account", "open", account, "--asset", "USD/2")
+    lab.read(NODE, "/v1/ledgers/main/accounts/altered")
+    lab.stop(NODE)
+    run(BIN / "tamper", lab.data(NODE) / "db", 12, "balance", "altered")
+    lab.do_start(NODE)
+    lab.wait_ready()
+    lab.ledgerctl("transfer", "post", "--debit", "altered", "--credit", "payee", "--amount", "1.00")
+
+
+CAUSES: dict[str, Callable[[Lab], object]] = {
+    "NodeDown": lambda lab: lab.do_kill(NODE),
+    "NodeAway": lambda lab: lab.do_kill(NODE),
+    "NoQuorum": lose_two,
+    "InDoubt": lose_two,
+    "DiskInDoubt": reboot_beside_a_lost_node,
+    "BooksDiffered": alter_a_balance,
+    "DiskLow": lambda lab: lab.do_fill_disk(NODE, 3 * RESERVE_MIB),
+    "DiskFull": lambda lab: lab.do_fill_disk(NODE),
+    "Lagging": lambda lab: lab.do_fill_disk(NODE),
+    "ClockOff": lambda lab: lab.do_jump_clock(NODE),
+    "CertificateExpires": lambda lab: lab.issue(NODE, "https", days=3),
+    "CertificateUnread": lambda lab: (lab.etc(NODE) / "https.pem").write_text("cut off"),
+    "ConfigurationUnread": lambda lab: (lab.etc(NODE) / "ledgerd.json").write_text("{"),
+    "PaymentsSlow": lambda lab: lab.ledgerctl("cluster", "set", "payment.gather_us=150000", "--at-once"),
+    "ReleaseWaits": lambda lab: lab.ledgerctl("cluster", "set", "request.timeout_ms=3000", "--ledger", "main", "--step", "1s"),
+    "NodeRests": lambda lab: lab.ledgerctl("cluster", "set", "node.rest=1", "--node", NODE),
+    "BackupOld": lambda lab: lab.do_kill("backup"),
+    "BackupWriterDown": lambda lab: lab.do_kill("backup"),
+}
+
+
+def type_commands(lab: Lab, commands: str) -> None:
+    known: dict[str, list[Callable[[], None]]] = {
+        "systemctl restart paxledger": [lambda: lab.stop(NODE), lambda: lab.do_start(NODE)],
+        "systemctl restart paxledger-backup": [lambda: lab.stop("backup"), lab.start_writer],
+        "chronyc makestep": [lambda: lab.do_set_clock(NODE)]}
+    names = {"node": NODE, "etc": str(lab.etc(NODE)), "data": str(lab.data(NODE)), "file": str(lab.data(NODE) / "filler")}
+    ours, theirs = socket.socketpair()
+    log = lab.folder / "runbook.log"
+    with ours, theirs, open(log, "ab") as output:
+        shell = subprocess.Popen(["bash", "-eu", "-c", STAND_INS + commands], cwd=lab.etc(NODE), env={**lab.environment, **names},
+                                 stdin=theirs.fileno(), stdout=output, stderr=output)
+        theirs.close()
+        for line in map(str.strip, ours.makefile()):
+            for step in known.get(line, []):
+                step()
+            os.write(ours.fileno(), b"0\n" if line in known else b"1\n")
+    if shell.wait() != 0:
+        raise DrillError(f"the runbook's commands ended with {shell.returncode}:\n{commands}{log.read_text()[-1000:]}")
+
+
+def rehearse(alert: str, lab: Lab, watcher: Watcher) -> Episode:
+    until(lambda: alert not in watcher.firing(), 120, f"{alert} is out before its cause")
+    lab.issue(NODE, "new", days=365)
+    shutil.copy(lab.etc(NODE) / "ledgerd.json", lab.etc(NODE) / "good.json")
+    began = time.monotonic()
+    CAUSES[alert](lab)
+    until(lambda: alert in watcher.firing(), 60, f"{alert} fires")
+    if not alert.endswith("Down"):  # which only Prometheus can see
+        until(lambda: alert in lab.ledgerctl("alerts"), 10, f"a node lists {alert}")
+    typed = time.monotonic()
+    type_commands(lab, entries()[alert])
+    # An alert goes out too while its node cannot be read.
+    until(lambda: lab.read(NODE, "/readyz"), 120, f"{NODE} is ready")
+    time.sleep(4)
+    until(lambda: alert not in watcher.firing(), 120, f"{alert} goes out")
+    ended = time.monotonic()
+    lab.do_start(OTHER)
+    lab.wait_ready()
+    return Episode(alert, NODE, began, ended, f"fired after {typed - began:.0f} s; out {ended - typed:.0f} s after its commands")

@@ -1,0 +1,72 @@
+#include <string>
+#include <utility>
+
+#include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/json_read.h"
+#include "ops/ledgerctl/terminal.h"
+
+namespace paxledger {
+namespace {
+
+constexpr std::string_view kName = "ledgerctl alerts";
+constexpr char kHelp[] = R"(ledgerctl alerts [flags]
+
+The open alerts of each endpoint, and the transactions that are in doubt there. runbook.md says what each alert means, and what to type.
+
+Flags:
+)";
+constexpr char kExitCodes[] = R"(
+Exit codes: 0 listed; 1 refused; 2 wrong usage; 4 no data centre answers
+)";
+
+ExitCode Run(const Arguments& arguments) {
+  if (!arguments.positional().empty())
+    return ReportUsage(kName, absl::InvalidArgumentError("only flags are expected"));
+  absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
+  if (!client.ok()) return ReportUsage(kName, client.status());
+  Table table({"node", "alert", "state", "since (UTC)", "what"});
+  boost::json::array nodes;
+  absl::Status failure;
+  size_t open = 0;
+  for (size_t i = 0; i < (*client)->endpoints(); ++i) {
+    const auto read = [&](const char* target) {
+      return ReadObject((*client)->Call({.target = target, .timeout = absl::Seconds(3), .only = i}));
+    };
+    absl::StatusOr<boost::json::object> told = read("/v1/alerts");
+    if (!told.ok()) {
+      failure = told.status();
+      Complain("%s\n", failure.message());
+      continue;
+    }
+    const std::string node = JsonText(*told, "node");
+    for (const boost::json::object& alert : JsonObjects(*told, "data")) {
+      ++open;
+      table.Add({node, JsonText(alert, "name"), JsonText(alert, "state"),
+                 JsonText(alert, "since").substr(0, 19), JsonText(alert, "summary")});
+    }
+    // A key that may not read the books still sees the alerts.
+    if (const absl::StatusOr<boost::json::object> doubts = read("/v1/audit/in-doubt"); doubts.ok())
+      (*told)["in_doubt"] = JsonArray(*doubts, "data");
+    for (const boost::json::object& doubt : JsonObjects(*told, "in_doubt"))
+      table.Add({node, "", "in doubt", JsonText(doubt, "due_at").substr(0, 19),
+                 JsonText(doubt, "ledger") + " " + JsonText(doubt, "id")});
+    nodes.emplace_back(*std::move(told));
+  }
+  if (nodes.empty()) return ReportFailure(kName, failure);
+  if (arguments.Given("json")) {
+    WriteJson(boost::json::serialize(nodes));
+  } else if (open > 0) {
+    WriteTable(table);
+  } else {
+    Say("no open alert on the %d nodes that answer\n", nodes.size());
+  }
+  return ExitCode::kOk;
+}
+
+}  // namespace
+
+ExitCode RunAlerts(const Words& words) {
+  return RunCommand({kName, kHelp, WithConnectionFlags({}), kExitCodes}, words, Run);
+}
+
+}  // namespace paxledger

@@ -1,0 +1,59 @@
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+namespace paxledger {
+
+/// What is asked for. Rates are means a second.
+struct Demand {
+  double transfers = 0;
+  double reads = 0;
+  double peak = 3;  // times the mean
+  double batched_percent = 0;
+  double accounts = 1e6;
+  double years = 10;
+  double data_centres = 3;
+};
+
+/// Of one transfer in a ledger that stays together, at three data centres. The defaults are measured: docs/fleet.md, "Capacity".
+struct UnitCosts {
+  double single_cpu_us = 164;  // of all nodes together; a read is taken to cost as much
+  double batched_cpu_us = 34;
+  double disk_bytes = 250;  // of one node
+  double backup_bytes = 78;
+  double single_wire_bytes = 1345;  // between data centres
+  double batched_wire_bytes = 155;
+  double account_bytes = 600;  // of memory
+};
+
+/// One node, and what things cost a month.
+struct Offer {
+  double cores = 2;  // that a node keeps busy: its shards share one thread
+  double memory_gib = 256;
+  double disk_tb = 16;
+  double node_price = 600;
+  double disk_tb_price = 80;
+  double backup_tb_price = 20;
+  double wire_tb_price = 20;
+};
+
+/// At the end of the years.
+struct Capacity {
+  uint64_t clusters = 0;
+  uint64_t nodes_per_data_centre = 0;  // of each cluster
+  uint64_t nodes = 0;
+  uint64_t shards = 0;  // of each cluster
+  std::string_view bound_by;
+  double disk_tb_per_node = 0;
+  double memory_gib_per_node = 0;
+  double backup_tb = 0;
+  double wire_bytes_per_second = 0;
+  double ledger_transfers_max = 0;  // a second, of one ledger that stays together
+  double price = 0;                 // a month
+};
+
+/// Leaves room for the peak while a data centre is lost, and for compactions.
+Capacity PlanCapacity(const Demand& demand, const UnitCosts& costs, const Offer& offer);
+
+}  // namespace paxledger

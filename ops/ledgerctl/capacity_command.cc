@@ -1,0 +1,129 @@
+#include <boost/json.hpp>
+#include <cmath>
+#include <deque>
+#include <string>
+#include <vector>
+
+#include "absl/strings/numbers.h"
+#include "absl/strings/str_cat.h"
+#include "ops/ledgerctl/capacity.h"
+#include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/terminal.h"
+
+namespace paxledger {
+namespace {
+
+constexpr std::string_view kName = "ledgerctl capacity";
+constexpr char kHelp[] = R"(ledgerctl capacity --transfers N [flags]
+
+Says how many nodes, how much disk and memory, and how much money it takes, at the end of the years that are kept. It asks no cluster.
+The costs of a transfer were measured on a small machine (ops/bench/compare and growth measure yours). The prices are placeholders: give
+your own, in any one currency.
+
+Flags:
+)";
+constexpr char kExitCodes[] = R"(
+Exit codes: 0 done; 2 wrong usage
+)";
+
+struct Input {
+  std::string_view flag;
+  double* value;
+  double least;
+  double most;
+  std::string_view help;
+};
+
+std::vector<Input> InputsOf(Demand& demand, UnitCosts& costs, Offer& offer) {
+  return {{"transfers", &demand.transfers, 0.001, 1e8, "a second, in the mean"},
+          {"reads", &demand.reads, 0, 1e9, "a second, in the mean"},
+          {"peak", &demand.peak, 1, 1000, "the busiest second has so many times the mean"},
+          {"batched", &demand.batched_percent, 0, 100, "percent of transfers that come in batches"},
+          {"accounts", &demand.accounts, 1, 1e12, "in all ledgers"},
+          {"years", &demand.years, 0.001, 100, "of books"},
+          {"data-centres", &demand.data_centres, 3, 7, "each has all the books"},
+          {"cores", &offer.cores, 0.1, 64, "that a node keeps busy"},
+          {"memory-gib", &offer.memory_gib, 2, 1e5, "of a node, at most"},
+          {"disk-tb", &offer.disk_tb, 0.01, 1e4, "of a node, at most"},
+          {"single-cpu-us", &costs.single_cpu_us, 1, 1e6, "of a single transfer, over three nodes"},
+          {"batched-cpu-us", &costs.batched_cpu_us, 1, 1e6, "of one in a batch"},
+          {"disk-bytes", &costs.disk_bytes, 1, 1e6,
+           "of a transfer on one node; references and metadata add to it"},
+          {"backup-bytes", &costs.backup_bytes, 0, 1e6, "of a transfer in the backup"},
+          {"account-bytes", &costs.account_bytes, 1, 1e6, "of an account in memory"},
+          {"node-price", &offer.node_price, 0, 1e9, "a month, without its disk"},
+          {"disk-price", &offer.disk_tb_price, 0, 1e9, "of a TB a month"},
+          {"backup-price", &offer.backup_tb_price, 0, 1e9, "of a TB a month"},
+          {"traffic-price", &offer.wire_tb_price, 0, 1e9, "of a TB between data centres"}};
+}
+
+std::string Rounded(double number) {
+  return number < 100 || number > 1e18 ? absl::StrFormat("%.2f", number)
+                                       : Grouped(static_cast<uint64_t>(std::llround(number)));
+}
+
+void Write(const Capacity& plan, const Arguments& arguments) {
+  if (arguments.Given("json")) {
+    return WriteJson(
+        boost::json::serialize(boost::json::object{{"clusters", plan.clusters},
+                                                   {"nodes_per_data_centre", plan.nodes_per_data_centre},
+                                                   {"nodes", plan.nodes},
+                                                   {"shards", plan.shards},
+                                                   {"bound_by", plan.bound_by},
+                                                   {"disk_tb_per_node", plan.disk_tb_per_node},
+                                                   {"memory_gib_per_node", plan.memory_gib_per_node},
+                                                   {"backup_tb", plan.backup_tb},
+                                                   {"traffic_bytes_per_second", plan.wire_bytes_per_second},
+                                                   {"ledger_transfers_max", plan.ledger_transfers_max},
+                                                   {"price_per_month", plan.price}}));
+  }
+  Table table({"what", "needed"});
+  table.Add({"clusters", Grouped(plan.clusters)});
+  table.Add({"nodes in each data centre of a cluster", Grouped(plan.nodes_per_data_centre)});
+  table.Add({absl::StrCat("nodes in all (", ToAbsl(plan.bound_by), " runs out first)"), Grouped(plan.nodes)});
+  table.Add({"shards of a cluster", Grouped(plan.shards)});
+  table.Add({"disk of a node, TB", Rounded(plan.disk_tb_per_node)});
+  table.Add({"memory of a node, GiB", Rounded(plan.memory_gib_per_node)});
+  table.Add({"backup, TB", Rounded(plan.backup_tb)});
+  table.Add({"transfers between data centres, Mbit/s", Rounded(plan.wire_bytes_per_second * 8 / 1e6)});
+  table.Add({"price a month", Rounded(plan.price)});
+  WriteTable(table);
+  if (plan.nodes_per_data_centre > 1)
+    Say("\nThis takes many ledgers: one that stays together must fit one node, with %s transfers a second at "
+        "its peak.\n",
+        Rounded(plan.ledger_transfers_max));
+}
+
+}  // namespace
+
+ExitCode RunCapacity(const Words& words) {
+  Demand demand;
+  UnitCosts costs;
+  Offer offer;
+  const std::vector<Input> inputs = InputsOf(demand, costs, offer);
+  std::deque<std::string> presets;
+  std::vector<Flag> flags;
+  for (const Input& input : inputs)
+    flags.push_back(
+        {input.flag, "N", presets.emplace_back(absl::StrFormat("%.0f", *input.value)), input.help});
+  flags.insert(flags.end(), {{"json", "", "", "write JSON for programs"}, {"help", "", "", "explain"}});
+  return RunCommand({kName, kHelp, flags, kExitCodes}, words, [&](const Arguments& arguments) {
+    const auto wrong = [](const std::string& why) {
+      return ReportUsage(kName, absl::InvalidArgumentError(why));
+    };
+    if (!arguments.positional().empty()) return wrong("only flags are expected");
+    for (const Input& input : inputs) {
+      if (absl::SimpleAtod(arguments.Get(input.flag), input.value) && *input.value >= input.least &&
+          *input.value <= input.most)
+        continue;
+      return wrong(absl::StrCat("--", ToAbsl(input.flag), " must be a number from ", input.least, " to ",
+                                input.most, ", without thousands marks"));
+    }
+    if (demand.data_centres != std::floor(demand.data_centres))
+      return wrong("--data-centres must be a whole number");
+    Write(PlanCapacity(demand, costs, offer), arguments);
+    return ExitCode::kOk;
+  });
+}
+
+}  // namespace paxledger

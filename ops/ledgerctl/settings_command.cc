@@ -1,0 +1,300 @@
+#include "ops/ledgerctl/settings_command.h"
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "absl/strings/numbers.h"
+#include "absl/strings/str_cat.h"
+#include "absl/strings/str_split.h"
+#include "absl/time/clock.h"
+#include "cluster/setting_log.h"
+#include "ops/ledgerctl/json_read.h"
+#include "ops/ledgerctl/terminal.h"
+
+namespace paxledger {
+namespace {
+
+using Json = boost::json::object;
+
+constexpr std::string_view kName = "ledgerctl cluster";
+constexpr absl::Duration kLook = absl::Milliseconds(250);
+
+ExitCode Usage(const char* text) { return ReportUsage(kName, absl::InvalidArgumentError(text)); }
+
+/// "everywhere", "ledger shop, dc2".
+std::string PlaceOf(const Json& keyed) {
+  std::string place = JsonText(keyed, "data_centre") + JsonText(keyed, "node");
+  if (keyed.contains("ledger"))
+    place = absl::StrCat("ledger ", JsonText(keyed, "ledger"), place.empty() ? "" : ", ", place);
+  return place.empty() ? "everywhere" : place;
+}
+
+std::string ValueOf(const Json& change, std::string_view member) {
+  const std::string text = JsonText(change, member);
+  return text.empty() ? "(not set)" : text;
+}
+
+bool IsOver(const Json& change) { return JsonText(change, "state") != "under_way"; }
+bool IsRelease(const Json& change) { return !JsonArray(change, "steps").empty(); }
+
+std::string Describe(const Json& change) {
+  absl::Time decided;
+  absl::ParseTime(absl::RFC3339_full, JsonText(change, "decided_at"), &decided, nullptr);
+  const auto after = [&](size_t steps) {
+    return absl::FormatTime(
+        "%H:%M:%S UTC",
+        decided + absl::Seconds(JsonInteger(change, "step_seconds")) * static_cast<int64_t>(steps),
+        absl::UTCTimeZone());
+  };
+  const std::string head =
+      absl::StrCat("version ", JsonInteger(change, "version"), ": ", JsonText(change, "name"), "=",
+                   ValueOf(change, "value"), " (", PlaceOf(change), ") ");
+  const std::string verdict = JsonText(change, "verdict");
+  if (JsonText(change, "state") == "taken_back")
+    return absl::StrCat(head, "was taken back at ", after(0), ": ", verdict);
+  if (IsOver(change)) return absl::StrCat(head, "holds since ", after(0));
+  if (!verdict.empty()) return absl::StrCat(head, "waits: ", verdict);
+  const boost::json::array& steps = JsonArray(change, "steps");
+  const auto step = static_cast<size_t>(JsonInteger(change, "step"));
+  const boost::json::value* named = steps.if_contains(step == 0 ? 0 : step - 1);
+  const std::string group = named != nullptr && named->is_string() ? std::string(named->get_string()) : "?";
+  return absl::StrCat(head, step == 0 ? absl::StrCat("begins at ", after(1), " with ") : "is watched in ",
+                      group, "; done at ", after(steps.size() + 1 - step),
+                      " at the earliest, if nothing gets worse");
+}
+
+class SettingsCommand {
+ public:
+  SettingsCommand(const Arguments& arguments, Client& client) : arguments_(arguments), client_(client) {}
+
+  ExitCode List();
+  ExitCode History();
+  ExitCode Set();
+  ExitCode Undo();
+  ExitCode Release();
+  ExitCode UpgradeNext();
+  ExitCode UpgradeWatch();
+
+ private:
+  using Test = absl::FunctionRef<bool(const Json&)>;
+
+  const std::string& word(size_t i) const { return arguments_.positional()[i]; }
+  /// Of the node that answered last, which knows what was just changed.
+  absl::StatusOr<Json> Read(std::string target) {
+    return ReadObject(client_.Call({.target = std::move(target), .prefer = door_}));
+  }
+  /// The newest change that is `wanted`.
+  /// Errors: kNotFound
+  absl::StatusOr<Json> Find(Test wanted);
+  /// Returns the version of the cluster after it.
+  absl::StatusOr<int64_t> Change(HttpMethod method, std::string target, Json body);
+  absl::StatusOr<int64_t> Put(std::string_view name, Json body);
+  /// Says how the change goes on, until it has `reached` a state or is over.
+  absl::StatusOr<Json> Await(Test wanted, Test reached);
+  ExitCode Show(const absl::StatusOr<Json>& change);
+  /// As `Show`, of one that was waited for.
+  ExitCode ShowEnd(const absl::StatusOr<Json>& change);
+
+  const Arguments& arguments_;
+  Client& client_;
+  size_t door_ = 0;
+};
+
+absl::StatusOr<Json> SettingsCommand::Find(Test wanted) {
+  const absl::StatusOr<Json> changes = Read("/v1/cluster/changes");
+  if (!changes.ok()) return changes.status();
+  for (const Json& change : JsonObjects(*changes, "data")) {
+    if (wanted(change)) return change;
+  }
+  return absl::NotFoundError("there is no such change among the last 100");
+}
+
+absl::StatusOr<int64_t> SettingsCommand::Change(HttpMethod method, std::string target, Json body) {
+  body["why"] = arguments_.Get("why");
+  body["request"] = absl::StrCat("ledgerctl-", absl::GetCurrentTimeNanos());
+  const ClientAnswer answer = client_.Call(
+      {.method = method, .target = std::move(target), .body = boost::json::serialize(body), .prefer = door_});
+  door_ = answer.endpoint;
+  const absl::StatusOr<Json> result = ReadObject(answer);
+  if (!result.ok()) return result.status();
+  return JsonInteger(*result, "version");
+}
+
+absl::StatusOr<int64_t> SettingsCommand::Put(std::string_view name, Json body) {
+  const absl::StatusOr<absl::Duration> step = arguments_.GetDuration("step");
+  if (!step.ok()) return step.status();
+  body["step_seconds"] = absl::ToInt64Seconds(*step);
+  body["at_once"] = arguments_.Given("at-once");
+  return Change(HttpMethod::kPut, "/v1/cluster/settings/" + UrlEncode(name), std::move(body));
+}
+
+absl::StatusOr<Json> SettingsCommand::Await(Test wanted, Test reached) {
+  const absl::StatusOr<absl::Duration> timeout = arguments_.GetDuration("timeout");
+  if (!timeout.ok()) return timeout.status();
+  const absl::Time give_up = arguments_.Given("timeout") ? absl::Now() + *timeout : absl::InfiniteFuture();
+  std::string said;
+  while (true) {
+    absl::StatusOr<Json> change = Find(wanted);
+    if (!change.ok() || IsOver(*change) || reached(*change) || absl::Now() > give_up) return change;
+    if (const std::string now = Describe(*change); std::exchange(said, now) != now) Complain("%s\n", now);
+    client_.After(kLook, [this] { client_.Stop(); });
+    client_.Run();
+  }
+}
+
+ExitCode SettingsCommand::Show(const absl::StatusOr<Json>& change) {
+  if (!change.ok()) return ReportFailure(kName, change.status());
+  if (arguments_.Given("json")) {
+    WriteJson(boost::json::serialize(*change));
+  } else {
+    Say("%s\n", change->empty() ? "it is so already" : Describe(*change));
+  }
+  return ExitCode::kOk;
+}
+
+ExitCode SettingsCommand::ShowEnd(const absl::StatusOr<Json>& change) {
+  if (const ExitCode shown = Show(change); shown != ExitCode::kOk) return shown;
+  if (!IsOver(*change)) return ExitCode::kUnfinished;
+  return JsonText(*change, "state") == "done" ? ExitCode::kOk : ExitCode::kDifference;
+}
+
+ExitCode SettingsCommand::List() {
+  const absl::StatusOr<Json> settings = Read("/v1/cluster/settings");
+  if (!settings.ok() || arguments_.Given("json")) return Show(settings);
+  Table table({"setting", "value", "default", "from", "to", "unit", "what it does"});
+  for (const Json& spec : JsonObjects(*settings, "data")) {
+    std::string values;
+    for (const Json& value : JsonObjects(*settings, "values")) {
+      if (JsonText(value, "name") == JsonText(spec, "name"))
+        absl::StrAppend(&values, values.empty() ? "" : "; ", JsonText(value, "value"), " (", PlaceOf(value),
+                        ")");
+    }
+    const auto number = [&](std::string_view name) { return absl::StrCat(JsonInteger(spec, name)); };
+    table.Add({JsonText(spec, "name"), values, number("default"), number("least"), number("most"),
+               JsonText(spec, "unit"), JsonText(spec, "help")});
+  }
+  WriteTable(table);
+  for (size_t i = 0; i < client_.endpoints(); ++i) {
+    const absl::StatusOr<Json> there =
+        ReadObject(client_.Call({.target = "/v1/cluster/settings", .timeout = absl::Seconds(2), .only = i}));
+    if (there.ok() && !JsonArray(*there, "ignored").empty())
+      Say("%s ignores %s: its release does not know them, or has other bounds\n", JsonText(*there, "node"),
+          boost::json::serialize(JsonArray(*there, "ignored")));
+  }
+  const absl::StatusOr<Json> release = Find(IsRelease);
+  return release.ok() && !IsOver(*release) ? Show(release) : ExitCode::kOk;
+}
+
+ExitCode SettingsCommand::History() {
+  const absl::StatusOr<Json> changes = Read("/v1/cluster/changes");
+  if (!changes.ok() || arguments_.Given("json")) return Show(changes);
+  Table table({"version", "at (UTC)", "by", "setting", "for", "from", "to", "state", "why", "verdict"});
+  for (const Json& change : JsonObjects(*changes, "data")) {
+    table.Add({absl::StrCat(JsonInteger(change, "version")), JsonText(change, "at").substr(0, 19),
+               JsonText(change, "by"), JsonText(change, "name"), PlaceOf(change),
+               ValueOf(change, "old_value"), ValueOf(change, "value"), JsonText(change, "state"),
+               JsonText(change, "why"), JsonText(change, "verdict")});
+  }
+  WriteTable(table);
+  return ExitCode::kOk;
+}
+
+ExitCode SettingsCommand::Set() {
+  const size_t equals = word(1).find('=');
+  if (equals == std::string::npos || equals == 0) return Usage("it is `set NAME=VALUE`");
+  const std::string name = word(1).substr(0, equals);
+  Json body{{"value", word(1).substr(equals + 1)},
+            {"data_centre", arguments_.Get("dc")},
+            {"node", arguments_.Get("node")}};
+  if (arguments_.Given("ledger")) body["ledger"] = arguments_.Get("ledger");
+  if (arguments_.Given("shares")) {
+    boost::json::array& shares = body["shares"].emplace_array();
+    for (const absl::string_view text : absl::StrSplit(arguments_.Get("shares"), ',')) {
+      uint32_t share = 0;
+      if (!absl::SimpleAtoi(text, &share)) return Usage("--shares is a list such as 1,10,50");
+      shares.emplace_back(share);
+    }
+  }
+  const absl::StatusOr<int64_t> version = Put(name, body);
+  if (!version.ok()) return ReportFailure(kName, version.status());
+  const absl::StatusOr<Json> change = Find([&](const Json& one) {
+    return JsonText(one, "name") == name && PlaceOf(one) == PlaceOf(body) &&
+           (JsonInteger(one, "version") == *version || !IsOver(one));
+  });
+  return Show(absl::IsNotFound(change.status()) ? Json() : change);
+}
+
+ExitCode SettingsCommand::Undo() {
+  const absl::StatusOr<Json> change = Find([&](const Json& one) {
+    return word(1) == "last" || word(1) == absl::StrCat(JsonInteger(one, "version"));
+  });
+  if (!change.ok()) return ReportFailure(kName, change.status());
+  const absl::StatusOr<int64_t> version = Change(
+      HttpMethod::kPost, absl::StrCat("/v1/cluster/changes/", JsonInteger(*change, "version"), "/undo"), {});
+  if (!version.ok()) return ReportFailure(kName, version.status());
+  return Show(Find([&](const Json& one) {
+    return JsonText(one, "name") == JsonText(*change, "name") && PlaceOf(one) == PlaceOf(*change);
+  }));
+}
+
+ExitCode SettingsCommand::Release() {
+  if (word(1) == "status") return Show(Find(IsRelease));
+  if (word(1) == "wait") return ShowEnd(Await(IsRelease, IsOver));
+  return Usage("it is `release status` or `release wait`");
+}
+
+ExitCode SettingsCommand::UpgradeNext() {
+  const absl::StatusOr<int64_t> version = Put(kProgramOfNode, {{"value", arguments_.Get("program")}});
+  if (!version.ok()) return ReportFailure(kName, version.status());
+  const auto measured = [](const Json& one) {
+    return JsonText(one, "state") == "done" || (!IsOver(one) && JsonInteger(one, "step") > 0);
+  };
+  const absl::StatusOr<Json> change =
+      Await([](const Json& one) { return JsonText(one, "name") == kProgramOfNode; }, measured);
+  if (!change.ok() || !measured(*change)) return ShowEnd(change);
+  if (arguments_.Given("json")) return Show(change);
+  Say("%s\n", JsonText(*change, "node"));
+  return ExitCode::kOk;
+}
+
+ExitCode SettingsCommand::UpgradeWatch() {
+  const auto its = [&](const Json& one) {
+    return JsonText(one, "name") == kProgramOfNode && JsonText(one, "node") == word(2);
+  };
+  const ExitCode end = ShowEnd(Await(its, IsOver));
+  if (end == ExitCode::kDifference)
+    Complain("Put the old program back, then: ledgerctl cluster set node.rest=0 --node %s\n", word(2));
+  return end;
+}
+
+}  // namespace
+
+std::optional<ExitCode> RunSettingsCommand(const Arguments& arguments) {
+  struct Verb {
+    std::string_view first, second;
+    size_t words;
+    ExitCode (SettingsCommand::*run)();
+  };
+  static constexpr Verb kVerbs[] = {{"settings", "", 1, &SettingsCommand::List},
+                                    {"history", "", 1, &SettingsCommand::History},
+                                    {"set", "", 2, &SettingsCommand::Set},
+                                    {"undo", "", 2, &SettingsCommand::Undo},
+                                    {"release", "", 2, &SettingsCommand::Release},
+                                    {"upgrade", "next", 2, &SettingsCommand::UpgradeNext},
+                                    {"upgrade", "watch", 3, &SettingsCommand::UpgradeWatch}};
+  const std::vector<std::string>& words = arguments.positional();
+  for (const Verb& verb : kVerbs) {
+    if (words.empty() || words[0] != verb.first) continue;
+    if (!verb.second.empty() && (words.size() < 2 || words[1] != verb.second)) continue;
+    if (words.size() != verb.words)
+      return Usage(words.size() < verb.words ? "a word is missing" : "too many words");
+    absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
+    if (!client.ok()) return ReportUsage(kName, client.status());
+    SettingsCommand command(arguments, **client);
+    return (command.*verb.run)();
+  }
+  return std::nullopt;
+}
+
+}  // namespace paxledger

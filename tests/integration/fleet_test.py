@@ -1,0 +1,205 @@
+#!/usr/bin/env python3
+"""Discovery, settings, releases, and what an operator sees, with real processes."""
+import collections
+import json
+import re
+import shutil
+import signal
+import subprocess
+import time
+import unittest
+from pathlib import Path
+
+from cluster import KEY, ROOT, Cluster, program, until
+
+PAYMENT = {"debit_account": "a", "credit_account": "b", "amount": "1"}
+TRANSFERS = "/v1/ledgers/main/transfers"
+
+
+class Announcing(Cluster):
+    def config(self, name):
+        config = super().config(name)
+        config["https"]["advertise"] = config["https"]["listen"]
+        return config
+
+
+class Fleet(unittest.TestCase):
+    def begin(self, **config):
+        cluster = self.cluster = self.enterContext(Announcing(shards=4))
+        cluster.write_config("dc1", **config)
+        cluster.start()
+        cluster.wait_ready()
+        for account in "ab":
+            cluster.open_account(account)
+        until(lambda: all("url" in door for door in self.read("/v1/doors")), 20, "all have announced their doors")
+        return cluster
+
+    def read(self, path, name="dc1"):
+        status, body = self.cluster.call(name, "GET", path)
+        self.assertEqual(status, 200, body)
+        return body["data"]
+
+    def ctl(self, *words, code=0):
+        done = self.cluster.ledgerctl("cluster", *words, check=False)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout if code in (0, 5) else done.stderr
+
+    def pay(self, rate):
+        """Clients that know dc1 alone."""
+        cluster = self.cluster
+        self.load = self.enterContext(subprocess.Popen(
+            [program("ledger-bench"), "--endpoints", f"https://127.0.0.1:{cluster.https['dc1']}", "--ca", cluster.ca, "--api-key-file",
+             cluster.key_file, "--accounts", "500", "--rate", str(rate), "--warmup", "1ms", "--duration", "800s", "--json"], stdout=subprocess.PIPE))
+        self.addCleanup(self.load.kill)
+        self.wait_for_payments("dc3")
+
+    def payments(self, name):
+        return sum(minute["payments"] for minute in self.read("/v1/figures", name))
+
+    def wait_for_payments(self, name):
+        self.cluster.wait_ready(name)
+        until(lambda: self.payments(name) > 10, 30, f"clients have found {name}")
+
+    def assert_none_failed(self):
+        self.load.send_signal(signal.SIGINT)
+        result = json.loads(self.load.communicate(timeout=60)[0])
+        print(result["accepted"], "accepted,", result["failed"], "failed")
+        self.assertEqual((result["failed"], result["refused"]), (0, 0), result["first_failure"])
+
+    def test_a_node_is_added_drained_and_replaced_while_clients_know_one_seed(self):
+        cluster = self.begin()
+        self.pay(200)
+        cluster.prepare("dc1-b", "dc1")
+        self.ctl("add-node", "dc1-b", "--dc", "dc1", "--peer", f"127.0.0.1:{cluster.peers['dc1-b']}")
+        cluster.start("dc1-b")
+        self.wait_for_payments("dc1-b")
+        self.ctl("drain", "dc1")
+        self.assertIn("drained", cluster.call("dc1", "GET", "/readyz")[1]["detail"])
+        until(lambda: self.payments("dc1") == (time.sleep(1.5) or self.payments("dc1")), 20, "clients leave the drained node")
+        until(lambda: cluster.ledgerctl("cluster", "remove", "dc1", check=False).returncode == 0, 60, "the seed is removed")
+        cluster.names[0] = "dc1-b"
+        cluster.kill("dc2")
+        shutil.rmtree(cluster.data_dir("dc2"))
+        cluster.start("dc2", entry=f"rejoin --seed 127.0.0.1:{cluster.peers['dc1-b']}")
+        self.wait_for_payments("dc2")
+        self.assertNotIn("a peer does not answer", cluster.log("dc2"), "the seed is asked before the founder that is gone")
+        self.ctl("wait")
+        self.assert_none_failed()
+
+    def test_a_setting_that_makes_a_data_centre_slow_is_taken_back(self):
+        self.begin()
+        self.pay(1500)
+        self.assertIn("with dc2", self.ctl("set", "payment.gather_us=100000", "--dc", "dc2", "--step", "1s", "--why", "fewer syncs"))
+        self.assertIn("another release is under way", self.ctl("set", "calls.hedge=off", code=1))
+        said = self.ctl("release", "wait", "--timeout", "200s", code=5)
+        print(said)
+        self.assertRegex(said, r"was taken back at .*payments in dc2 took [0-9.]+ times their usual time")
+        self.assertEqual(self.cluster.call("dc2", "GET", "/v1/cluster/settings")[1]["values"], [])
+        self.assert_none_failed()
+
+    def test_a_node_whose_new_program_is_worse_rests(self):
+        cluster = self.begin()
+        self.pay(1500)
+        self.assertEqual(self.ctl("upgrade", "next", "--program", "2.0", "--step", "1s", "--timeout", "200s"), "dc1\n")
+        for _ in range(3):
+            cluster.kill("dc1")
+            cluster.start("dc1")
+            until(lambda: "serving" in cluster.log("dc1").rsplit("memory for caches", 1)[1], 30, "it runs")
+            time.sleep(2)
+        self.assertIn("taken back", self.ctl("upgrade", "watch", "dc1", "--timeout", "60s", code=5))
+        self.assertEqual([door["state"] for door in self.read("/v1/doors")], ["resting", "active", "active"])
+        self.assertIn("dc1 rests", self.ctl("upgrade", "next", "--program", "2.0", code=1))
+        self.ctl("set", "node.rest=0", "--node", "dc1")
+        cluster.wait_ready()
+        self.assert_none_failed()
+
+    def test_a_setting_holds_is_remembered_and_undone(self):
+        cluster = self.begin(log_format="json")
+        self.assertIn("from 50 to 60000", self.ctl("set", "request.timeout_ms=3s", code=1))
+        self.assertIn("ledger_not_found", self.ctl("set", "request.timeout_ms=300", "--ledger", "nobody", code=1))
+        self.assertIn("holds since", self.ctl("set", "log.requests=on", "--at-once", "--why", 'a "reason"\n'))
+        change, = self.read("/v1/cluster/changes")
+        self.assertEqual((change["by"], change["why"], change["value"]), ("test", 'a "reason"\n', "1"))
+
+        def logged(request_id):
+            connection = cluster.connect("dc1")
+            self.addCleanup(connection.close)
+            connection.request("GET", "/v1/ledgers", headers={"Authorization": f"Bearer {KEY}", "Request-Id": request_id})
+            connection.getresponse()
+            return [(line["key"], line["status"]) for line in map(json.loads, cluster.log("dc1").splitlines())
+                    if line.get("request_id") == request_id]
+        for number, (entry, expected) in enumerate((("run --default-settings", []), ("run", [("test", 200)]))):
+            cluster.kill("dc1")
+            cluster.start("dc1", entry=entry)
+            cluster.wait_ready()
+            self.assertEqual(logged(f"r{number}"), expected)
+        self.assertRegex(self.ctl("settings"), r"log.requests +1 \(everywhere\)")
+        self.ctl("undo", str(change["version"]))
+        self.assertEqual(logged("undone"), [])
+        self.assertEqual(len(self.ctl("history").splitlines()), 3)
+
+        self.ctl("set", "request.timeout_ms=100", "--at-once")
+        for name in ("dc2", "dc3"):
+            cluster.processes[name].send_signal(signal.SIGSTOP)
+        began = time.monotonic()
+        self.assertIn(cluster.call("dc1", "POST", TRANSFERS, PAYMENT)[0], (202, 503))
+        self.assertLess(time.monotonic() - began, 3)
+        until(lambda: "NoQuorum" in [alert["name"] for alert in self.read("/v1/alerts")], 20, "the node says what is wrong")
+
+    def test_a_node_that_stops_says_so_and_serves_on(self):
+        cluster = self.begin(stop_notice_ms=3000)
+        cluster.processes["dc1"].terminate()
+        until(lambda: cluster.call("dc1", "GET", "/readyz")[0] == 503, 2, "it is not ready")
+        self.assertEqual(cluster.call("dc1", "POST", TRANSFERS, PAYMENT)[0], 201)
+        self.assertEqual(cluster.end_of("dc1"), 0)
+
+    def test_a_payment_for_other_books_is_not_booked(self):
+        cluster = self.begin()
+        for books, status in (("other", 503), (cluster.call("dc1", "GET", "/v1/doors")[1]["books"], 201)):
+            connection = cluster.connect("dc1")
+            self.addCleanup(connection.close)
+            connection.request("POST", TRANSFERS, json.dumps(PAYMENT),
+                               {"Authorization": f"Bearer {KEY}", "Content-Type": "application/json", "Books-Id": books})
+            self.assertEqual(connection.getresponse().status, status)
+        self.assertEqual(cluster.balance("dc1", "b"), 1)
+
+    def test_an_address_that_clients_could_not_use_is_refused(self):
+        with Cluster(names=("dc1",)) as cluster:
+            for address, words in (("pay.example:7101", "is not for pay.example"), ("0.0.0.0:7101", "as clients reach this node")):
+                cluster.write_config("dc1", https={**cluster.config("dc1")["https"], "advertise": address})
+                cluster.start()
+                self.assertEqual(cluster.end_of("dc1"), 78)
+                self.assertIn(words, cluster.log("dc1"))
+
+    def test_each_metric_is_declared_and_within_its_bound(self):
+        cluster = self.begin()
+        self.assertEqual(cluster.call("dc1", "PUT", "/v1/backups/vault", {"age_seconds": 90})[0], 200)
+        until(lambda: "BackupOld" in cluster.ledgerctl("alerts").stdout, 10, "the age of the backup is an alert")
+        self.assertEqual([backup["writer"] for backup in self.read("/v1/backups")], ["vault"])
+        self.assertEqual(self.read("/v1/audit/in-doubt"), [])
+        bounds = {f"paxledger_{name}": int(most or 1) for name, most in
+                  re.findall(r'\{"(\w+)",[^}]*"(?:,\s+(\d+))?\}', Path(ROOT, "base", "metric_catalog.cc").read_text())}
+        named = {name for folder in ("api", "cluster", "ops", "replication", "txn") for source in Path(ROOT, folder).rglob("*.cc")
+                 for name in re.findall(r'"(paxledger_\w+)["{]', source.read_text())}
+        self.assertEqual(named - set(bounds), set())
+        text = cluster.call("dc1", "GET", "/metrics")[1]
+        self.assertEqual(re.findall(r"# TYPE (\w+)", text), re.findall(r"# HELP (\w+) .+ \[.+\]", text))
+        series = collections.Counter(name.removesuffix("_count") for name in re.findall(r"^\w+", text, re.MULTILINE))
+        self.assertEqual([name for name, most in bounds.items() if series[name] > most], [])
+
+    def test_capacity_grows_with_what_is_asked(self):
+        def plan(*flags):
+            return json.loads(subprocess.run([program("ledgerctl"), "capacity", "--json", *flags], capture_output=True, check=True).stdout)
+        small = plan("--transfers", "10", "--years", "1", "--accounts", "1")
+        self.assertEqual((small["clusters"], small["nodes"]), (1, 3))
+        self.assertAlmostEqual(small["disk_tb_per_node"], 10 * 31_557_600 * 250 / 0.7 / 1e12, places=6)
+        large = plan("--transfers", "115741", "--reads", "1041667", "--years", "1", "--accounts", "1e9")
+        self.assertGreater(large["clusters"], 1)
+        self.assertLess(3 * large["nodes_per_data_centre"], 128)
+        self.assertLessEqual(large["disk_tb_per_node"], 16)
+        for wrong in ("1,000", "nan", "-1"):
+            self.assertRaises(subprocess.CalledProcessError, plan, "--transfers", wrong)
+
+
+if __name__ == "__main__":
+    unittest.main()
