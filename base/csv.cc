@@ -52,15 +52,15 @@ std::string Marked(std::string_view text) {
   });
 }
 
-void Unmark(std::string* text) {
+}  // namespace
+
+void UnmarkCsvField(std::string* text) {
   if (text->find(kMark) == std::string::npos) return;
   *text = RewriteParts(*text, [](std::string_view part, Place place, std::string* out) {
     if (part.front() == kMark && WantsMark(part.substr(1), place)) part.remove_prefix(1);
     out->append(part);
   });
 }
-
-}  // namespace
 
 CsvReader::CsvReader(std::string_view text, char delimiter, CsvBounds bounds)
     : text_(text), delimiter_(delimiter), bounds_(bounds) {
@@ -100,7 +100,7 @@ bool CsvReader::ReadField(std::string* field) {
     field->assign(text_, at_, end - at_);
     at_ = end;
   }
-  Unmark(field);
+  UnmarkCsvField(field);
   if (status_.ok() && field->size() > bounds_.field_bytes)
     Fail(absl::StrCat("a field of more than ", bounds_.field_bytes, " bytes"));
   if (at_ >= text_.size() || !status_.ok()) return false;

@@ -49,5 +49,7 @@ class CsvReader {
 /// that splits there. CsvReader takes these marks off again. Numbers are no text: they are appended as they are.
 ///     =1+1    '=1+1            '=1+1    ''=1+1            bill;-7    "bill;'-7"
 void AppendCsvField(std::string* out, std::string_view text);
+/// Takes these marks off a cell that was read.
+void UnmarkCsvField(std::string* text);
 
 }  // namespace paxledger

@@ -14,18 +14,20 @@ import sys
 # Each folder may include itself and these (README.md, "Where things are").
 MAY_INCLUDE = {
     "base": set(),
+    "files": {"base"},
     "ledger": {"base"},
     "replication": {"base"},
     "cluster": {"base", "replication"},
     "txn": {"base", "ledger", "replication", "cluster"},
-    "audit": {"base", "ledger", "replication", "cluster", "txn"},
-    "api": {"base", "ledger", "replication", "cluster", "txn", "audit"},
-    "ops": {"base", "ledger", "replication", "cluster", "txn", "audit", "api"},
+    "audit": {"base", "files", "ledger", "replication", "cluster", "txn"},
+    "api": {"base", "files", "ledger", "replication", "cluster", "txn", "audit"},
+    "ops": {"base", "files", "ledger", "replication", "cluster", "txn", "audit", "api"},
 }
 MAY_INCLUDE["tests"] = set(MAY_INCLUDE)
 
 # Rooms of a folder, in their order: each may include itself and those before it. What lies in the folder itself is its last room.
 ROOMS = {
+    "files": ("cells", "formats", "rows", "payments"),
     "txn": ("shard", "context", "write", "read", "compare"),
     "audit": ("reconcile", "proof", "report", "fold", "export", "jobs"),
     "api": ("wire", "requests", "client", "admission", "monitor", "answers", "handlers", "server"),
@@ -151,7 +153,7 @@ def check_includes(tree):
                 tree.report(path, line, "include", f"{top}/ may not include {to}/ (README.md, Where things are)")
             if path.startswith("replication/core/") and not target.startswith(("base/", "replication/core/")):
                 tree.report(path, line, "include", "replication/core/ is pure: only base/ and itself")
-            if SECOND_OPINION.match(path) and to != "base" and not SECOND_OPINION.match(target):
+            if SECOND_OPINION.match(path) and to not in ("base", "files") and not SECOND_OPINION.match(target):
                 tree.report(path, line, "include", "this part of audit is a second opinion: only base/ and its like")
 
 

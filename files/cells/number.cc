@@ -1,0 +1,75 @@
+#include "files/cells/number.h"
+
+#include <algorithm>
+
+#include "base/decimal.h"
+#include "files/cells/text.h"
+
+namespace paxledger::files {
+
+Number::Number(Int128 units, uint32_t decimals) : units_(units), decimals_(decimals) {
+  for (; decimals_ > 0 && units_ % 10 == 0; --decimals_) units_ /= 10;
+}
+
+std::optional<Number> Number::Of(std::string_view whole, std::string_view fraction) {
+  constexpr size_t kDecimalsMax = 30;
+  if (whole.empty() && fraction.empty()) return std::nullopt;
+  fraction = fraction.substr(0, fraction.find_last_not_of('0') + 1);
+  if (fraction.size() > kDecimalsMax) return std::nullopt;
+  Int128 units = 0;
+  for (std::string_view digits : {whole, fraction}) {
+    for (char c : digits) {
+      if (!IsDigit(c) || __builtin_mul_overflow(units, 10, &units) ||
+          __builtin_add_overflow(units, c - '0', &units))
+        return std::nullopt;
+    }
+  }
+  return Number(units, static_cast<uint32_t>(fraction.size()));
+}
+
+std::optional<Number> Number::Parse(std::string_view text) {
+  const bool minus = !Take(&text, "+") && Take(&text, "-");
+  const std::string_view whole = TakeUntil(&text, ".");
+  const std::optional<Number> number = Of(whole, text);
+  return minus && number.has_value() ? -*number : number;
+}
+
+std::optional<Int128> Number::Scaled(uint32_t scale) const {
+  if (overflow_ || scale < decimals_) return std::nullopt;
+  Int128 units = units_;
+  for (uint32_t i = decimals_; i < scale; ++i) {
+    if (__builtin_mul_overflow(units, 10, &units)) return std::nullopt;
+  }
+  return units;
+}
+
+std::optional<Uint128> Number::MinorUnits(uint32_t scale) const {
+  const std::optional<Int128> units = Scaled(scale);
+  return units.has_value() ? std::optional(static_cast<Uint128>(*units * sign())) : std::nullopt;
+}
+
+std::string Number::Text(uint32_t decimals_min) const {
+  if (overflow_) return "more than 38 digits";
+  const uint32_t scale = Scaled(decimals_min).has_value() ? decimals_min : decimals_;
+  return (sign() < 0 ? "-" : "") + FormatDecimal(*MinorUnits(scale), scale);
+}
+
+Number Number::operator-() const {
+  Number turned = *this;
+  turned.units_ = -units_;
+  return turned;
+}
+
+Number Number::operator+(const Number& other) const {
+  const uint32_t scale = std::max(decimals_, other.decimals_);
+  const std::optional<Int128> a = Scaled(scale), b = other.Scaled(scale);
+  Int128 sum = 0, turned = 0;
+  if (a.has_value() && b.has_value() && !__builtin_add_overflow(*a, *b, &sum) &&
+      !__builtin_sub_overflow(0, sum, &turned))
+    return {sum, scale};
+  Number beyond;
+  beyond.overflow_ = true;
+  return beyond;
+}
+
+}  // namespace paxledger::files

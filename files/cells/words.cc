@@ -1,0 +1,143 @@
+#include "files/cells/words.h"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "absl/container/flat_hash_map.h"
+#include "files/cells/text.h"
+
+namespace paxledger::files {
+namespace {
+
+constexpr std::string_view kCredits =
+    "credit credits creditamount paidin moneyin in deposit deposits inflow haben gutschrift eingang abono "
+    "haber avere entrate bij credito ma uznania";
+constexpr std::pair<Role, std::string_view> kNames[] = {
+    {kAmount,
+     "amount sum gross transactionamount betrag umsatz brutto montant importe importo bedrag valor montante "
+     "kwota"},
+    {kAmount, kCredits},
+    {kAmountOut,
+     "debit debits debitamount amountout paidout moneyout out withdrawal withdrawals outflow soll belastung "
+     "ausgang cargo debe dare uscite af debito wn obciazenia"},
+    {kFee, "fee fees gebuhr gebuhren gebuehr entgelt frais comision commissione tarifa prowizja oplata"},
+    {kNet, "net netamount netto neto"},
+    {kBalance,
+     "balance runningbalance runningbal saldo kontostand saldonachbuchung solde saldonamutatie "
+     "saldopooperacji"},
+    {kDirection,
+     "direction dc cd drcr crdr debitcredit creditdebit creditdebitindicator sh sollhaben "
+     "sollhabenkennzeichen afbij dk sens"},
+    {kCurrency,
+     "currency currencycode ccy cur wahrung waehrung whg devise moneda divisa munt muntsoort moeda waluta"},
+    {kDate,
+     "date day booked bookingdate postingdate postdate posteddate transactiondate completeddate buchungstag "
+     "buchungsdatum buchung datum dateoperation datedoperation datecomptable fecha fechaoperacion data "
+     "datacontabile dataoperazione boekdatum dataksiegowania dataoperacji"},
+    {kValueDate,
+     "valuedate valuta valutadatum wertstellung datedevaleur datevaleur fechavalor datavaluta datavalor "
+     "rentedatum datawaluty"},
+    {kReference,
+     "reference ref paymentreference invoice invoicenumber referenz beleg belegnummer referencia riferimento "
+     "referentie kenmerk betalingskenmerk"},
+    {kEndToEndId, "endtoendid endtoendreference kundenreferenzendtoend"},
+    {kBankId, "id bankid transactionid fitid transaktionscode"},
+    {kBatch, "batch batchid payout payoutid automaticpayoutid sammlerreferenz"},
+    {kCounterparty,
+     "counterparty payee payer name merchant empfanger auftraggeber auftraggeberempfanger "
+     "beguenstigterzahlungspflichtiger beneficiaire beneficiario tegenpartij naam kontrahent"},
+    {kText,
+     "text description memo details narrative purpose verwendungszweck buchungstext beschreibung libelle "
+     "concepto descripcion descrizione causale omschrijving mededelingen descricao opis tytul"},
+    {kCode, "type code transactiontype typ umsatzart tipo mutatiesoort"}};
+
+}  // namespace
+
+std::optional<Role> RoleOfName(std::string_view key) {
+  for (const auto& [role, words] : kNames) {
+    if (Listed(key, words)) return role;
+  }
+  return std::nullopt;
+}
+
+bool NamesCredits(std::string_view key) { return Listed(key, kCredits); }
+
+bool NamesState(std::string_view key) {
+  return Listed(key, "state status paymentstatus transactionstatus statut etat estado stato stan");
+}
+
+State StateOf(std::string_view key) {
+  if (Listed(key,
+             "completed complete booked posted settled paid cleared succeeded success successful captured "
+             "done executed abgeschlossen gebucht umsatzgebucht bezahlt termine effectue completado "
+             "completato eseguito voltooid geboekt concluido zakonczono"))
+    return State::kDone;
+  return Listed(key,
+                "pending reverted declined denied rejected failed cancelled canceled expired authorization "
+                "authorisation authorized authorised void voided hold onhold unpaid information ausstehend "
+                "vorgemerkt umsatzvorgemerkt abgelehnt storniert enattente refuse annule pendiente rechazado "
+                "cancelado insospeso rifiutato annullato inbehandeling geweigerd geannuleerd pendente "
+                "oczekujace odrzucono")
+             ? State::kNotDone
+             : State::kUnknown;
+}
+
+Summary SummaryOf(std::string_view cell) {
+  static const auto kWords = [] {
+    absl::flat_hash_map<std::string_view, Summary> words;
+    const auto add = [&](Summary summary, std::string_view list) {
+      for (std::string_view word : Split(list, " ")) words[word] = summary;
+    };
+    add(Summary::kTotal,
+        "total totals subtotal grandtotal sum balance summe gesamt gesamtsumme gesamtbetrag zwischensumme "
+        "saldo kontostand solde somme totale totaal suma razem");
+    add(Summary::kOpening,
+        "openingbalance beginningbalance startingbalance previousbalance balancebroughtforward anfangssaldo "
+        "altersaldo alterkontostand soldeinitial anciensolde saldoinicial saldoanterior saldoiniziale "
+        "beginsaldo saldopoczatkowe");
+    add(Summary::kClosing,
+        "closingbalance endingbalance balancecarriedforward endsaldo schlusssaldo neuersaldo neuerkontostand "
+        "soldefinal nouveausolde saldofinal saldofinale eindsaldo saldokoncowe");
+    return words;
+  }();
+  Summary summary = Summary::kNone;
+  std::string key;
+  for (int words = 0; words < 3 && !cell.empty() && !IsDigit(cell.front()); ++words) {
+    key += Key(TakeUntil(&cell, " "));
+    if (const auto found = kWords.find(key); found != kWords.end()) summary = found->second;
+  }
+  return summary;
+}
+
+bool OnlyReserves(std::string_view cell) {
+  const std::vector<std::string> words = Pieces(cell);
+  const auto has = [&](std::string_view list) {
+    return std::ranges::any_of(words, [&](const std::string& word) { return Listed(word, list); });
+  };
+  return has("authorization authorisation autorisierung autorisation void hold") && !has("fee capture");
+}
+
+std::string_view PageOfLanguage(std::string_view text) {
+  constexpr std::string_view kWestern = "windows-1252";
+  constexpr std::pair<std::string_view, std::string_view> kLanguages[] = {
+      {"buchungstag buchungstext datum betrag umsatz verwendungszweck wertstellung soll haben beleg",
+       kWestern},
+      {"montant libellé solde devise débit crédit référence valeur", kWestern},
+      {"fecha importe concepto cargo abono", kWestern},
+      {"importo descrizione causale dare avere", kWestern},
+      {"datum bedrag omschrijving rekening tegenpartij", kWestern},
+      {"valor montante descrição moeda", kWestern},
+      {"data kwota waluta operacji kontrahent", "windows-1250"}};
+  const std::vector<std::string> pieces = Pieces(text);
+  const std::set<std::string> words(pieces.begin(), pieces.end());
+  for (const auto& [list, page] : kLanguages) {
+    if (std::ranges::count_if(words, [&](const std::string& word) { return Listed(word, list); }) >= 2)
+      return page;
+  }
+  return {};
+}
+
+}  // namespace paxledger::files

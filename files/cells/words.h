@@ -1,0 +1,57 @@
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+/// The words of banks and spreadsheets in en, de, fr, es, it, nl, pt and pl.
+namespace paxledger::files {
+
+/// What a template gives a row. Those from kId on name ids.
+enum Role : uint8_t {
+  kAmount,
+  kAmountOut,
+  kFee,
+  kNet,
+  kBalance,
+  kDirection,
+  kCurrency,
+  kDate,
+  kValueDate,
+  kReference,
+  kEndToEndId,
+  kBankId,
+  kBatch,
+  kCounterparty,
+  kText,
+  kCode,
+  kId,
+  kDebit,
+  kCredit,
+  kFeeAccount
+};
+/// Their options.
+inline constexpr std::array<std::string_view, 20> kRoles = {
+    "amount", "amount-out", "fee",       "net",           "balance", "direction",  "currency",
+    "date",   "value-date", "reference", "end-to-end-id", "bank-id", "batch-id",   "counterparty",
+    "text",   "code",       "id",        "debit",         "credit",  "fee-account"};
+
+// All take a Key (text.h).
+std::optional<Role> RoleOfName(std::string_view key);
+/// Of a column of amounts that has credits alone.
+bool NamesCredits(std::string_view key);
+bool NamesState(std::string_view key);
+
+enum class State : uint8_t { kUnknown, kDone, kNotDone };
+State StateOf(std::string_view key);
+
+enum class Summary : uint8_t { kNone, kTotal, kOpening, kClosing };
+/// By what a cell begins with.
+Summary SummaryOf(std::string_view cell);
+/// Of a cell of a column of types: an authorisation, its end, or a hold.
+bool OnlyReserves(std::string_view cell);
+/// The code page of the language of which `text` has two words for columns; empty: of none.
+std::string_view PageOfLanguage(std::string_view text);
+
+}  // namespace paxledger::files

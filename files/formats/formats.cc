@@ -1,0 +1,70 @@
+#include "files/formats/formats.h"
+
+#include <string>
+#include <utility>
+
+#include "files/cells/text.h"
+
+namespace paxledger::files {
+namespace {
+
+constexpr size_t kHeadBytes = 16 << 10;
+constexpr std::pair<std::string_view, std::string_view> kOthers[] = {
+    {"%PDF", "a PDF: download the statement as CSV, camt.053, MT940 or OFX"},
+    {"\xD0\xCF\x11\xE0",
+     "an old Excel workbook (.xls), or one with a password: save it as .xlsx without one, or as CSV"},
+    {"\x1F\x8B", "packed with gzip: unpack it"},
+    {"\x89PNG", "a picture"},
+    {"\xFF\xD8\xFF", "a picture"},
+    {"{\\rtf", "rich text (RTF): save it as plain text"},
+    {"!Type:", "QIF: download it as OFX or CSV"}};
+
+std::string_view FormatOf(std::string_view head) {
+  const auto begins_line = [&](std::string_view tag) {
+    return head.starts_with(tag) || Holds(head, Cat("\n", tag)) || Holds(head, Cat("\r", tag)) ||
+           Holds(head, Cat("{4:", tag));
+  };
+  if (begins_line("OFXHEADER") || (head.starts_with('<') && Holds(Folded(head), "<ofx"))) return "ofx";
+  if (head.starts_with("<?") || head.starts_with("<!") || (head.starts_with('<') && Holds(head, "</")))
+    return "camt";
+  if (begins_line(":61:") || begins_line(":60F:") || begins_line(":20:")) return "mt940";
+  // A table may number its rows so, but does not end them with a slash.
+  if (head.starts_with("01,") && begins_line("02,") &&
+      Trim(head.substr(0, head.find_first_of("\r\n"))).ends_with('/'))
+    return "bai2";
+  TakeAll(&head, "[ \r\n");
+  return Take(&head, "{") && Trim(head).starts_with('"') ? "json" : "csv";
+}
+
+absl::Status ReadText(const Spool& text, const Mapping& mapping, IsHeader is_header, Table* table) {
+  const std::string head = text.Read(0, kHeadBytes);
+  if (Trim(head).empty() && text.size() < kHeadBytes) return Unreadable("the file is empty");
+  const std::string_view format = mapping.Has("format") ? mapping.Get("format") : FormatOf(Trim(head));
+  if (format == "json") return Unreadable("this is JSON, no table: export it as CSV");
+  if (format.starts_with("camt")) return ReadCamt(text, table);
+  if (format == "mt940") return ReadMt940(text, table);
+  if (format == "ofx") return ReadOfx(text, table);
+  if (format == "bai2") return ReadBai2(text, SmallNumber(mapping.Get("bai2-decimals")), table);
+  return ReadDelimited(text, format == "tsv" ? "tab" : mapping.Get("delimiter"), is_header, table);
+}
+
+}  // namespace
+
+absl::StatusOr<Table> ReadTable(const Spool& bytes, const Mapping& mapping, IsHeader is_header) {
+  const std::string head = bytes.Read(0, 8);
+  for (const auto& [mark, what] : kOthers) {
+    if (head.starts_with(mark)) return Unreadable("this is ", what);
+  }
+  if (head.starts_with("PK\3\4") || mapping.Get("format") == "xlsx")
+    return ReadWorkbook(bytes, mapping.Get("sheet"), is_header);
+  absl::StatusOr<DecodedText> decoded = Decode(bytes, mapping.Get("encoding"));
+  if (!decoded.ok()) return decoded.status();
+  Table table(bytes);
+  table.encoding = std::move(decoded->encoding);
+  const absl::Status read = ReadText(decoded->text, mapping, is_header, &table);
+  if (!bytes.status().ok()) return bytes.status();
+  if (!read.ok()) return read;
+  return table;
+}
+
+}  // namespace paxledger::files

@@ -1,0 +1,165 @@
+#include "files/payments/payment.h"
+
+#include <algorithm>
+#include <tuple>
+#include <type_traits>
+#include <utility>
+#include <vector>
+
+#include "absl/strings/ascii.h"
+#include "base/bytes.h"
+#include "base/decimal.h"
+#include "base/digest.h"
+#include "base/json_fields.h"
+#include "base/limits.h"
+#include "base/utf8.h"
+#include "files/cells/text.h"
+#include "files/rows/rejects.h"
+
+namespace paxledger::files {
+namespace {
+
+constexpr size_t kTextBytesKept = 1500;
+
+template <class Self, class Each>
+void ForFields(Self& p, Each each) {
+  [&](auto&... fields) { (each(fields), ...); }(p.standing, p.cause, p.why, p.position, p.number, p.line,
+                                                p.id, p.debit, p.credit, p.amount, p.fee_id, p.fee_account,
+                                                p.fee, p.at_us, p.reference, p.code, p.metadata, p.counted,
+                                                p.distinct, p.day, p.kin, p.says);
+}
+
+bool IsId(std::string_view text) {
+  return !text.empty() && text.size() <= limits::kIdBytesMax && std::ranges::all_of(text, [](char c) {
+    return absl::ascii_isalnum(static_cast<unsigned char>(c)) || Holds("._:@-", {&c, 1});
+  });
+}
+
+std::string MetadataOf(const File& file, const Row& row) {
+  std::string metadata;
+  JsonFields(&metadata)
+      .TextIfAny("value_date", row.value_day.has_value() ? DayText(*row.value_day) : "")
+      .TextIfAny("end_to_end_id", row.texts[kEndToEndId])
+      .TextIfAny("bank_id", row.texts[kBankId])
+      .TextIfAny("batch_id", row.texts[kBatch])
+      .TextIfAny("counterparty", row.texts[kCounterparty])
+      .TextIfAny("text", file.Has(kText) ? Clipped(row.texts[kText], kTextBytesKept) : "");
+  return metadata == "{}" ? "" : metadata;
+}
+
+/// Cause and why; empty: the ledger can be asked.
+std::pair<std::string, std::string> Fault(const File& file, const Row& row, const Payment& payment) {
+  if (payment.fee != 0 && !file.Has(kFeeAccount))
+    return {"no_fee_account", file.Cite(row.record, kFee) + " is a fee: add --fee-account"};
+  for (Role role : {kId, kDebit, kCredit, kFeeAccount}) {
+    if (!file.Has(role) || (role == kFeeAccount && payment.fee == 0)) continue;
+    if (std::string fault = FaultOfId(file, row, role); !fault.empty()) return {"invalid_id", fault};
+  }
+  if (!HasUpTo(limits::kReferenceCharactersMax, payment.reference))
+    return {"invalid_field", Cat(file.Cite(row.record, kReference), " has more than ",
+                                 limits::kReferenceCharactersMax, " characters; --text takes more")};
+  if (!HasUpTo(limits::kCodeCharactersMax, payment.code))
+    return {"invalid_field",
+            Cat(file.Cite(row.record, kCode), " has more than ", limits::kCodeCharactersMax, " characters")};
+  if (payment.metadata.size() > limits::kMetadataBytesMax)
+    return {"invalid_field",
+            Cat(file.Place(row.record), ": its texts have more than ", limits::kMetadataBytesMax, " bytes")};
+  return {};
+}
+
+void Identify(const File& file, const Row& row, Payment* payment) {
+  std::string said;
+  ByteWriter out(&said);
+  const auto add = [&](const auto&... texts) { (out.Bytes(texts), ...); };
+  add("1", file.mapping.Get("source"), payment->debit, payment->credit, DayText(payment->day),
+      row.amount.Text(0), file.Code());
+  payment->counted = payment->id.empty();
+  payment->kin = ReadBigEndian64(Sha256(payment->counted ? said : payment->id).view());
+  add(Cat(payment->at_us), row.fee.Text(0), payment->reference, payment->code, payment->metadata);
+  const Digest digest = Sha256(said);
+  payment->says = ReadBigEndian64(digest.view());
+  if (payment->counted) payment->id = "f-" + Base32(digest.view(), 26);
+  payment->distinct = row.at_us.has_value() || !row.texts[kBankId].empty();
+}
+
+}  // namespace
+
+std::string Payment::Encode() const {
+  std::string bytes;
+  ByteWriter out(&bytes);
+  ForFields(*this, [&]<class Field>(const Field& field) {
+    if constexpr (std::is_same_v<Field, std::string>) {
+      out.Bytes(field);
+    } else {
+      out.Raw({reinterpret_cast<const char*>(&field), sizeof(field)});  // no other process reads it
+    }
+  });
+  return bytes;
+}
+
+Payment Payment::Decode(std::string_view bytes) {
+  Payment payment;
+  ByteReader in(bytes);
+  ForFields(payment, [&]<class Field>(Field& field) {
+    if constexpr (std::is_same_v<Field, std::string>) {
+      field = in.Bytes();
+    } else {
+      in.Raw(sizeof(field)).copy(reinterpret_cast<char*>(&field), sizeof(field));
+    }
+  });
+  return payment;
+}
+
+std::string SuffixedId(std::string_view id, std::string_view suffix) {
+  return id.size() + suffix.size() <= limits::kIdBytesMax ? Cat(id, suffix)
+                                                          : Cat(Base32(Sha256(id).view(), 26), suffix);
+}
+
+std::string FaultOfId(const File& file, const Row& row, Role role) {
+  if (IsId(row.texts[role])) return "";
+  const std::vector<size_t>& columns = file.roles[role].columns();
+  return Cat(file.Cite(row.record, role),
+             " is no id, which may have 1 to 64 characters of A-Z a-z 0-9 . _ : @ -",
+             columns.empty() ? "" : Cat("; {", file.header[columns.front()], "|id} makes one of a name"));
+}
+
+Payment MakePayment(const File& file, const Row& row) {
+  Payment payment;
+  std::tie(payment.standing, payment.cause, payment.why) = std::tie(row.standing, row.code, row.why);
+  std::tie(payment.position, payment.number, payment.line) =
+      std::tie(row.position, row.number, row.record.line);
+  const std::string_view kept_id = RejectCell(file, row.record, kRejectId);
+  payment.id = kept_id.empty() ? row.texts[kId] : kept_id;
+  payment.fee_id = RejectCell(file, row.record, kRejectFeeId);
+  if (row.standing == Standing::kSkipped || row.standing == Standing::kRefused) return payment;
+  const uint32_t scale = AssetScale(file.mapping.Get("asset")).value_or(0);
+  const auto units = [&](const Number& number) {
+    return static_cast<Int128>(*number.MinorUnits(scale)) * number.sign();
+  };
+  payment.amount = units(row.amount);
+  payment.fee = -units(row.fee);
+  payment.debit = row.texts[kDebit];
+  payment.credit = row.texts[kCredit];
+  payment.fee_account = row.texts[kFeeAccount];
+  payment.day = row.day.value_or(0);
+  payment.at_us = row.at_us.value_or(payment.day * kDayMicros);
+  payment.reference =
+      row.texts[row.texts[kReference].empty() && Key(row.texts[kEndToEndId]) != "notprovided" ? kEndToEndId
+                                                                                              : kReference];
+  payment.code = row.texts[kCode];
+  payment.metadata = MetadataOf(file, row);
+  if (const auto fault = Fault(file, row, payment); !fault.first.empty()) {
+    payment.standing = Standing::kRefused;
+    std::tie(payment.cause, payment.why) = fault;
+    return payment;
+  }
+  Identify(file, row, &payment);
+  if (RejectCell(file, row.record, kRejectCode) == "in_doubt") {
+    payment.standing = Standing::kDoubtful;
+    payment.cause = "in_doubt";
+    payment.why = RejectCell(file, row.record, kRejectWhy);
+  }
+  return payment;
+}
+
+}  // namespace paxledger::files

@@ -1,0 +1,43 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "files/rows/row.h"
+
+namespace paxledger::files {
+
+/// A row as an import posts it, or why it does not.
+struct Payment {
+  Standing standing = Standing::kPayment;
+  std::string cause, why;  // Row::code, Row::why
+  uint64_t position = 0, number = 0, line = 0;
+
+  std::string id, debit, credit;
+  Int128 amount = 0;  // minor units from `debit` to `credit`; with a minus the other way
+  std::string fee_id, fee_account;
+  Int128 fee = 0;     // from `credit` to `fee_account`
+  int64_t at_us = 0;  // 0: no date
+  std::string reference, code, metadata;
+
+  /// Its id is made of what it says, and still lacks its count.
+  bool counted = false;
+  bool distinct = false;  // a time or the bank's id tells it from an equal one
+  Day day = 0;
+  uint64_t kin = 0;   // a hash of day, amount and accounts; where it is not counted, of its id
+  uint64_t says = 0;  // of all that its transfer carries
+
+  std::string Encode() const;
+  static Payment Decode(std::string_view bytes);
+};
+
+/// The file has an asset.
+/// Format:  docs/formats.md#imported-ids
+Payment MakePayment(const File& file, const Row& row);
+/// `id` and `suffix`; where that is too long, a digest stands for the id.
+std::string SuffixedId(std::string_view id, std::string_view suffix);
+/// What is wrong with the row's text of this role as an id; empty: nothing.
+std::string FaultOfId(const File& file, const Row& row, Role role);
+
+}  // namespace paxledger::files

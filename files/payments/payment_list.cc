@@ -1,0 +1,221 @@
+#include "files/payments/payment_list.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <vector>
+
+#include "absl/container/flat_hash_map.h"
+#include "absl/strings/str_cat.h"
+#include "base/bytes.h"
+#include "base/digest.h"
+#include "files/rows/reader.h"
+
+namespace paxledger::files {
+namespace {
+
+struct RowMark {
+  static constexpr size_t kBytes = 24;
+  uint64_t kin = 0, says = 0;
+  uint32_t day = 0;
+  uint32_t number = 0;  // which of the equal ones it is; of a row of this file, its line
+
+  std::string Encode() const {
+    std::string bytes;
+    ByteWriter out(&bytes);
+    out.U64(kin);
+    out.U64(says);
+    out.U32(day);
+    out.U32(number);
+    return bytes;
+  }
+  static RowMark Decode(std::string_view bytes) {
+    ByteReader in(bytes);
+    return {in.U64(), in.U64(), in.U32(), in.U32()};
+  }
+};
+
+std::string MarkOf(const Payment& payment, uint64_t number) {
+  return RowMark{payment.kin, payment.says, static_cast<uint32_t>(payment.day), static_cast<uint32_t>(number)}
+      .Encode();
+}
+
+template <class Each>
+void ForMarks(SpoolReader reader, Each each) {
+  while (const std::optional<std::string_view> item = reader.NextItem()) each(RowMark::Decode(*item));
+}
+
+bool IsJudged(const Payment& payment) {
+  return payment.standing == Standing::kPayment || payment.standing == Standing::kDoubtful;
+}
+
+void SetAside(Payment* payment, Standing standing, std::string_view cause, std::string_view why) {
+  payment->standing = standing;
+  payment->cause = cause;
+  payment->why = Cat("line ", payment->line, ": ", why);
+}
+
+}  // namespace
+
+struct PaymentList::Verdict {
+  uint32_t count = 0;       // it is the n-th equal row
+  uint32_t earlier = 0;     // so many had earlier imports
+  uint32_t first_line = 0;  // of the equal ones
+  uint32_t rival_line = 0;  // of one of its kin that says something else
+  uint32_t kin_gone = 0;    // rows of its kin that earlier imports had, and this file has not
+};
+
+PaymentList::PaymentList(const File& file)
+    : file_(file),
+      payments_(file.table.spool().Another()),
+      rows_(payments_, file.table.size()),
+      recalled_(payments_, file.table.size()),
+      new_marks_(payments_.Another()) {
+  balances_ = Read(file, [&](const Row& row) {
+    const Payment payment = MakePayment(file, row);
+    ++size_;
+    payments_.AppendItem(payment.Encode());
+    if (IsJudged(payment)) rows_.Add(payment.kin, MarkOf(payment, payment.line));
+    if (!payment.counted) return true;
+    sum_ += payment.says;
+    const auto [first, last] = days_.value_or(std::pair(payment.day, payment.day));
+    days_ = {std::min(first, payment.day), std::max(last, payment.day)};
+    return true;
+  });
+}
+
+std::string PaymentList::series() const {
+  return Base32(Sha256(Cat(file_.mapping.Get("source"), "\n", file_.roles[kDebit].Literal(), "\n",
+                           file_.roles[kCredit].Literal(), "\n", file_.Code()))
+                    .view(),
+                26);
+}
+
+bool PaymentList::Recall(std::string_view marks) {
+  while (marks.size() >= RowMark::kBytes) {
+    const std::string_view bytes = TakeBytes(&marks, RowMark::kBytes);
+    const RowMark mark = RowMark::Decode(bytes);
+    if (days_.has_value() && mark.day >= days_->first && mark.day <= days_->second)
+      recalled_.Add(mark.kin, bytes);
+  }
+  return marks.empty();
+}
+
+void PaymentList::Forget() { recalled_ = Buckets(payments_, file_.table.size()); }
+
+void PaymentList::Judge(size_t bucket, Buckets* verdicts) {
+  struct Equals {
+    uint32_t now = 0, earlier = 0, first_line = 0, seen = 0;
+  };
+  struct Kin {
+    uint32_t first_line = 0, other_line = 0, gone = 0, fresh = 0, day = 0;
+  };
+  absl::flat_hash_map<std::pair<uint64_t, uint64_t>, Equals> equals;
+  absl::flat_hash_map<uint64_t, Kin> kins;
+  ForMarks(rows_.Reader(bucket), [&](const RowMark& mark) {
+    Equals& same = equals[{mark.kin, mark.says}];
+    Kin& kin = kins[mark.kin];
+    if (same.now++ == 0)
+      same.first_line = (kin.first_line == 0 ? kin.first_line : kin.other_line) = mark.number;
+  });
+  ForMarks(recalled_.Reader(bucket), [&](const RowMark& mark) {
+    const auto same = equals.find({mark.kin, mark.says});
+    if (same != equals.end()) same->second.earlier = std::max(same->second.earlier, mark.number);
+    if (same != equals.end() && mark.number <= same->second.now) return;
+    if (const auto kin = kins.find(mark.kin); kin != kins.end()) {
+      ++kin->second.gone;
+      kin->second.day = mark.day;
+    } else {
+      short_days_.insert(mark.day);
+    }
+  });
+  ForMarks(rows_.Reader(bucket), [&](const RowMark& mark) {
+    Equals& same = equals[{mark.kin, mark.says}];
+    Kin& kin = kins[mark.kin];
+    kin.fresh += same.seen >= same.earlier;
+    const uint32_t rival = kin.first_line == same.first_line ? kin.other_line : kin.first_line;
+    std::string verdict;
+    for (uint32_t number : {++same.seen, same.earlier, same.first_line, rival, kin.gone})
+      ByteWriter(&verdict).U32(number);
+    verdicts->Add(mark.kin, verdict);
+  });
+  // A row whose text was changed is not missing.
+  for (const auto& [hash, kin] : kins) {
+    if (kin.gone > kin.fresh) short_days_.insert(kin.day);
+  }
+}
+
+void PaymentList::Count(const Verdict& verdict, Doubts doubts, Payment* payment) {
+  uint64_t count = verdict.count;
+  const bool at_an_end = file_.rejects || payment->day == days_->first || payment->day == days_->second;
+  if (verdict.earlier > 0 && !payment->distinct && at_an_end && short_days_.contains(payment->day)) {
+    count += verdict.earlier;
+    SetAside(payment, Standing::kDoubtful, "in_doubt",
+             "an equal row was imported before, and this file lacks other rows of that day: it may be that "
+             "payment, or a second one");
+  } else if (count > verdict.earlier && verdict.kin_gone > 0) {
+    SetAside(payment, Standing::kDoubtful, "in_doubt",
+             "a row of this day, amount and accounts was imported before, and is not in this file: it may be "
+             "that one with another text");
+  }
+  absl::StrAppend(&payment->id, "-", count);
+  if (count > verdict.earlier && (payment->standing == Standing::kPayment || doubts == Doubts::kTake))
+    new_marks_.Append(MarkOf(*payment, count));
+}
+
+void PaymentList::Settle(Doubts doubts) {
+  Buckets verdicts(payments_, file_.table.size());
+  std::vector<SpoolReader> readers;
+  for (size_t bucket = 0; bucket < rows_.size(); ++bucket) {
+    Judge(bucket, &verdicts);
+    readers.push_back(verdicts.Reader(bucket));
+  }
+  Spool settled = payments_.Another();
+  ForEach(Order::kOfFile, [&](Payment payment) {
+    if (IsJudged(payment)) {
+      ByteReader in(readers[verdicts.Of(payment.kin)].NextItem().value_or(""));
+      const Verdict verdict{in.U32(), in.U32(), in.U32(), in.U32(), in.U32()};
+      if (payment.counted) {
+        Count(verdict, doubts, &payment);
+      } else if (verdict.rival_line != 0) {
+        SetAside(&payment, Standing::kRefused, "id_twice",
+                 Cat("line ", verdict.rival_line, " has the same id, ", payment.id, ", for another payment"));
+      } else if (verdict.count > 1) {
+        SetAside(&payment, Standing::kSkipped, "repeated",
+                 Cat("it repeats line ", verdict.first_line, ", with the same id, ", payment.id));
+      }
+      if (payment.standing == Standing::kDoubtful && doubts == Doubts::kTake)
+        payment.standing = Standing::kPayment;
+      if (payment.fee != 0 && payment.fee_id.empty()) payment.fee_id = SuffixedId(payment.id, ".fee");
+    }
+    settled.AppendItem(payment.Encode());
+    return true;
+  });
+  payments_ = std::move(settled);
+  rows_ = Buckets(payments_, 0);
+  Forget();
+}
+
+void PaymentList::ForNewMarks(absl::FunctionRef<bool(std::string_view)> each) const {
+  constexpr size_t kPartBytes = 40'000 * RowMark::kBytes;
+  for (uint64_t at = 0; at < new_marks_.size() && each(new_marks_.Read(at, kPartBytes));) at += kPartBytes;
+}
+
+void PaymentList::ForEach(Order order, absl::FunctionRef<bool(Payment)> each) const {
+  std::vector<std::pair<int64_t, int64_t>> sorted;  // time and offset
+  SpoolReader reader(payments_);
+  for (int64_t offset = 0; const std::optional<std::string_view> item = reader.NextItem();
+       offset = static_cast<int64_t>(reader.offset())) {
+    if (order == Order::kOldestFirst) {
+      sorted.emplace_back(Payment::Decode(*item).at_us, balances_.newest_first ? -offset : offset);
+    } else if (!each(Payment::Decode(*item))) {
+      return;
+    }
+  }
+  std::ranges::sort(sorted);
+  for (const auto& [at_us, offset] : sorted) {
+    const std::string item = payments_.ItemAt(static_cast<uint64_t>(std::abs(offset)));
+    if (item.empty() || !each(Payment::Decode(item))) return;
+  }
+}
+
+}  // namespace paxledger::files

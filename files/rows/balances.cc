@@ -1,0 +1,113 @@
+#include "files/rows/balances.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "files/cells/text.h"
+
+namespace paxledger::files {
+namespace {
+
+constexpr size_t kFindingsMax = 20;
+
+std::string Unbalanced(const Number& opening, const Number& moved, const Number& closing) {
+  return Cat("the opening balance of ", opening.Text(), " and the rows make ", (opening + moved).Text(),
+             ", but the closing balance is ", closing.Text(), ": rows of ",
+             (closing - opening - moved).Text(), " are missing");
+}
+
+}  // namespace
+
+void BalanceCheck::Stated(Summary which, const std::optional<Number>& balance) {
+  if (which == Summary::kOpening && !opening_.has_value()) opening_ = balance;
+  if (which == Summary::kClosing) closing_ = balance;
+}
+
+void BalanceCheck::Link(Chain& chain, const Number& base, const Row& row) const {
+  if (!chain.first.has_value()) chain.first = base;
+  if (chain.last.has_value() && base != *chain.last && ++chain.gaps <= kFindingsMax)
+    chain.findings.push_back(Cat(file_.Cite(row.record, kBalance), ": the running balance is off by ",
+                                 (base - *chain.last).Text(), ": a row above it is missing or doubled"));
+  chain.last = base;
+}
+
+void BalanceCheck::See(Row* row) {
+  if (row->summary != Summary::kNone) return Stated(row->summary, row->balance);
+  if (row->standing == Standing::kRefused || row->code == "not_taken") {
+    whole_ = false;
+    down_.last = up_.last = std::nullopt;
+  }
+  // Some count what is only reserved.
+  if (row->code == "not_done" && row->balance.has_value()) down_.last = up_.last = std::nullopt;
+  if (row->standing != Standing::kPayment && row->code != "zero") return;
+  if (row->balance.has_value() && row->standing == Standing::kPayment &&
+      std::exchange(before_, row->record.cells) == row->record.cells) {
+    row->standing = Standing::kDoubtful;
+    row->code = "doubled";
+    row->why = file_.Place(row->record) + ": the row above again, with the same balance: it is doubled";
+    return;
+  }
+  if (row->day.has_value()) (top_day_.has_value() ? bottom_day_ : top_day_) = row->day;
+  if (row->balance.has_value()) Link(up_, *row->balance + sum_, *row);
+  sum_ += file_.turned ? row->fee - row->amount : row->fee + row->amount;
+  if (row->balance.has_value()) Link(down_, *row->balance - sum_, *row);
+}
+
+Balances BalanceCheck::OfStatements() const {
+  Balances balances;
+  const auto find = [&](const Statement& statement, const std::string& what) {
+    if (balances.findings.size() < kFindingsMax)
+      balances.findings.push_back(Cat("line ", statement.line, ": ", what));
+  };
+  std::vector<const Statement*> meant;
+  for (const Statement& statement : file_.table.statements) {
+    const bool other_currency =
+        !file_.Code().empty() && !statement.currency.empty() && statement.currency != file_.Code();
+    if (!other_currency && (file_.statement.empty() || statement.account == file_.statement))
+      meant.push_back(&statement);
+  }
+  std::ranges::sort(meant, {}, [](const Statement* one) { return std::pair(one->last_day, one); });
+  std::map<std::string, std::optional<Number>> closed;
+  for (const Statement* one : meant) {
+    const Statement& statement = *one;
+    const std::optional<Number> before =
+        std::exchange(closed[Cat(statement.account, " ", statement.currency)], statement.closing);
+    if (before.has_value() && statement.opening.has_value() && before != statement.opening)
+      find(statement, Cat("the statement opens with ", statement.opening->Text(),
+                          ", but the one before closed with a balance of ", before->Text(),
+                          ": one is missing or doubled"));
+    if (statement.opening.has_value() && statement.closing.has_value() &&
+        *statement.opening + statement.moved != *statement.closing)
+      find(statement, Unbalanced(*statement.opening, statement.moved, *statement.closing));
+  }
+  if (closed.size() != 1) return balances;
+  balances.opening = meant.front()->opening;
+  balances.first_day = meant.front()->first_day;
+  balances.closing = meant.back()->closing;
+  balances.last_day = meant.back()->last_day;
+  return balances;
+}
+
+Balances BalanceCheck::End() const {
+  Balances balances = OfStatements();
+  balances.newest_first =
+      up_.gaps != down_.gaps ? up_.gaps < down_.gaps : bottom_day_.has_value() && bottom_day_ < top_day_;
+  if (!file_.table.statements.empty()) return balances;
+  const Chain& chain = balances.newest_first ? up_ : down_;
+  balances.findings = chain.findings;
+  if (!whole_) return balances;
+  if (chain.last.has_value()) {
+    balances.opening = balances.newest_first ? *chain.last - sum_ : *chain.first;
+    balances.closing = balances.newest_first ? *chain.first : *chain.last + sum_;
+  }
+  if (opening_.has_value()) balances.opening = opening_;
+  if (closing_.has_value()) balances.closing = closing_;
+  const bool stated = (opening_.has_value() || closing_.has_value()) && balances.opening.has_value() &&
+                      balances.closing.has_value();
+  if (stated && chain.gaps == 0 && *balances.opening + sum_ != *balances.closing)
+    balances.findings.push_back(Unbalanced(*balances.opening, sum_, *balances.closing));
+  return balances;
+}
+
+}  // namespace paxledger::files

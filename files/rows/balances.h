@@ -1,0 +1,49 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "files/rows/row.h"
+
+namespace paxledger::files {
+
+/// What the balances of a file say of its rows.
+struct Balances {
+  std::optional<Number> opening, closing;
+  std::optional<Day> first_day, last_day;  // that its statements name
+  bool newest_first = false;
+  std::vector<std::string> findings;  // where they do not fit, with place and amount; the first ones
+};
+
+/// Holds the rows of a file, in its order, against its balances. Borrows the file.
+class BalanceCheck {
+ public:
+  explicit BalanceCheck(const File& file) : file_(file) {}
+
+  void Stated(Summary which, const std::optional<Number>& balance);
+  /// A row that is the one before it again, with the same balance, becomes doubtful.
+  void See(Row* row);
+  Balances End() const;
+
+ private:
+  /// From the top or from the bottom: a balance less the rows up to it is always the same.
+  struct Chain {
+    std::optional<Number> first, last;
+    uint64_t gaps = 0;
+    std::vector<std::string> findings;
+  };
+  void Link(Chain& chain, const Number& base, const Row& row) const;
+  Balances OfStatements() const;
+
+  const File& file_;
+  Chain down_, up_;
+  Number sum_;
+  bool whole_ = true;  // all rows that moved the balance are in the sum
+  Cells before_;
+  std::optional<Day> top_day_, bottom_day_;
+  std::optional<Number> opening_, closing_;
+};
+
+}  // namespace paxledger::files

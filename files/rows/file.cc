@@ -1,0 +1,102 @@
+#include "files/rows/file.h"
+
+#include <algorithm>
+
+#include "files/cells/text.h"
+#include "files/rows/rejects.h"
+
+namespace paxledger::files {
+namespace {
+
+void Arrange(const File& file, Record& record) {
+  record.cells.resize(std::max(record.cells.size(), file.header.size()));
+  if (file.rejects) ArrangeReject(file.header.size(), &record);
+}
+
+std::optional<AmountCell> WithDot(std::optional<AmountCell> cell) {
+  if (cell.has_value() && cell->with_dot.has_value()) cell->with_comma = cell->with_dot;
+  return cell;
+}
+
+std::optional<DayCell> ByFormat(std::string_view format, const std::string& text) {
+  absl::Time time;
+  if (!absl::ParseTime(ToAbsl(format), text, &time, nullptr)) return std::nullopt;
+  return ParseDayCell(absl::FormatTime("%E4Y-%m-%d", time, absl::UTCTimeZone()));
+}
+
+}  // namespace
+
+std::optional<AmountCell> AmountIn(const Record& record, size_t column) {
+  const std::optional<AmountCell> cell = ParseAmountCell(record.cells[column]);
+  return record.KindOf(column) == Record::kNumberCell ? WithDot(cell) : cell;
+}
+
+std::string_view File::Code() const {
+  std::string_view asset = mapping.Get("asset");
+  return TakeUntil(&asset, "/");
+}
+
+void File::ForEachRecord(absl::FunctionRef<bool(Record&, uint64_t, size_t)> each) const {
+  table.ForEach([&](Record& record, uint64_t position) {
+    if (record.line <= header_line) return true;
+    const size_t fields = table.delimiter.empty() ? header.size() : record.cells.size();
+    Arrange(*this, record);
+    return each(record, position, fields);
+  });
+}
+
+Record File::RecordAt(uint64_t position) const {
+  Record record = table.At(position);
+  Arrange(*this, record);
+  return record;
+}
+
+std::string File::TextOf(const Record& record, Role role) const {
+  return Has(role) ? std::string(Trim(roles[role].Render(record.cells, 0))) : "";
+}
+
+std::optional<AmountCell> File::AmountOf(const Record& record, Role role) const {
+  if (!Has(role)) return std::nullopt;
+  const std::vector<size_t>& columns = roles[role].columns();
+  const bool of_a_program = columns.empty() || std::ranges::any_of(columns, [&](size_t column) {
+                              return record.KindOf(column) == Record::kNumberCell;
+                            });
+  const std::optional<AmountCell> cell = ParseAmountCell(TextOf(record, role));
+  return of_a_program ? WithDot(cell) : cell;
+}
+
+std::optional<DayCell> File::DayOf(const Record& record, Role role) const {
+  if (!Has(role)) return std::nullopt;
+  const std::string text = TextOf(record, role);
+  const std::string_view format = mapping.Get("date-format"), told = given.Get("date-order");
+  const std::optional<DayCell> cell = ParseDayCell(text, told == "ymd" ? kYmd : told == "mdy" ? kMdy : kDmy);
+  if (format.empty()) return cell;
+  // Where both can read it the cell knows more: the time, and the day as it is written.
+  const std::optional<DayCell> exact = ByFormat(format, text);
+  const bool same =
+      exact.has_value() && cell.has_value() &&
+      (cell->offset_s.has_value() || std::ranges::count(cell->by_order, exact->by_order[kYmd]) > 0);
+  return same || !exact.has_value() ? cell : exact;
+}
+
+std::string File::Place(const Record& record, std::optional<size_t> column) const {
+  const std::string called = column.has_value() && header_line != 0 ? " " + Quoted(header[*column]) : "";
+  if (!table.sheet.empty()) {
+    std::string letters;
+    for (size_t rest = column.value_or(0) + 1; rest > 0; rest = (rest - 1) / 26)
+      letters.insert(0, 1, static_cast<char>('A' + (rest - 1) % 26));
+    return Cat(table.sheet, "!", letters, record.line, called);
+  }
+  std::string place = Cat("line ", record.line, record.element.empty() ? "" : ", ", record.element);
+  if (!column.has_value()) return place;
+  return table.statements.empty() && !rejects ? Cat(place, ", column ", *column + 1, called)
+                                              : Cat(place, ", ", header[*column]);
+}
+
+std::string File::Cite(const Record& record, Role role) const {
+  const std::vector<size_t>& columns = roles[role].columns();
+  return Cat(columns.empty() ? Cat(Place(record), ", --", kRoles[role]) : Place(record, columns.front()),
+             ": ", Quoted(TextOf(record, role)));
+}
+
+}  // namespace paxledger::files

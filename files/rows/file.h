@@ -1,0 +1,71 @@
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "absl/functional/function_ref.h"
+#include "absl/time/time.h"
+#include "files/cells/amount.h"
+#include "files/cells/mapping.h"
+#include "files/cells/words.h"
+#include "files/formats/table.h"
+
+namespace paxledger::files {
+
+/// Which rows a column lets through.
+struct Filter {
+  enum class Kind : uint8_t { kValues, kStates, kTypes };
+  size_t column = 0;
+  Kind kind = Kind::kValues;
+  std::set<std::string> values{};  // folded
+};
+
+/// A file with all that decides how it is read. `Inspect` (reader.h) makes it.
+struct File {
+  std::string name;
+  Purpose purpose;
+  Table table;
+  Mapping given;
+  Mapping mapping = given;  // and what the file proved, or its header proposed
+
+  Cells header{};
+  uint64_t header_line = 0;  // 0: there is none
+  std::vector<Record> above{};
+  bool rejects = false;  // of an import, given back: see rejects.h
+  std::array<Template, kRoles.size()> roles{};
+  std::vector<Filter> filters{};
+  std::string currency{};   // that the header names, or a line above it
+  std::string statement{};  // the account that is meant; empty: all
+  bool turned = false;      // the template of the amount begins with a minus
+  bool both_marks = false;  // CR and DR are written, so that an amount without either says too little
+  absl::TimeZone zone{};
+  uint64_t last_amount_at = 0;       // the position of the last record that has one
+  std::vector<std::string> notes{};  // for people: what was found, and from what
+
+  bool Has(Role role) const { return !roles[role].empty(); }
+  bool Proposed(Role role) const { return !given.Has(kRoles[role]); }
+  /// Of the asset; empty: it is not known.
+  std::string_view Code() const;
+
+  /// Those below the header, with at least its cells. `fields`: how many were there.
+  void ForEachRecord(absl::FunctionRef<bool(Record&, uint64_t position, size_t fields)> each) const;
+  Record RecordAt(uint64_t position) const;
+  std::string TextOf(const Record& record, Role role) const;
+  std::optional<AmountCell> AmountOf(const Record& record, Role role) const;
+  std::optional<DayCell> DayOf(const Record& record, Role role) const;
+
+  /// `line 7, column 4 "amount"`, `May!D7 "amount"`, `line 90, Ntry[3], amount`
+  std::string Place(const Record& record, std::optional<size_t> column = {}) const;
+  /// The place, and the text as it stands there.
+  std::string Cite(const Record& record, Role role) const;
+};
+
+/// A number of a sheet has a dot, whatever the file's decimal mark is.
+std::optional<AmountCell> AmountIn(const Record& record, size_t column);
+
+}  // namespace paxledger::files

@@ -1,0 +1,24 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "absl/functional/function_ref.h"
+#include "absl/status/statusor.h"
+#include "files/rows/balances.h"
+
+namespace paxledger::files {
+
+/// Finds from the whole file how it is read, as far as `mapping` does not say it. Never guesses. The option `asset` says what the amounts must be of.
+/// Errors: kInvalidArgument     an option decides; the message names the place and the option
+///         kFailedPrecondition  the file cannot be read; the message names the place and the cause
+[[nodiscard]] absl::StatusOr<File> Inspect(std::string name, const Spool& bytes, Mapping mapping,
+                                           Purpose purpose);
+
+/// Gives every row that is not blank to `each`, until that says false. Decides nothing; constant memory. Ask the spool's `status` afterwards.
+Balances Read(const File& file, absl::FunctionRef<bool(const Row&)> each);
+
+/// What `Inspect` found, in lines for people.
+std::vector<std::string> Describe(const File& file);
+
+}  // namespace paxledger::files

@@ -1,0 +1,196 @@
+// Which column is what.
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "absl/status/status.h"
+#include "absl/status/statusor.h"
+#include "absl/strings/str_join.h"
+#include "files/cells/currency.h"
+#include "files/cells/text.h"
+#include "files/rows/header.h"
+
+namespace paxledger::files {
+namespace {
+
+constexpr size_t kRecordsTried = 1000;
+
+/// By its name and its first values.
+struct Column {
+  std::string key;
+  std::optional<Role> named;
+  size_t filled = 0, amounts = 0, fractions = 0, days = 0, directions = 0;
+  bool used = false;
+
+  bool Most(size_t count) const { return count > 0 && 2 * count >= filled; }
+  bool Fits(Role role) const {
+    if (role <= kBalance) return filled == 0 || amounts > 0;
+    if (role == kDate || role == kValueDate) return filled == 0 || days > 0;
+    return role != kDirection || Most(directions);
+  }
+};
+
+std::vector<Column> Sample(const File& file) {
+  std::vector<Column> columns(file.header.size());
+  size_t seen = 0;
+  file.ForEachRecord([&](Record& record, uint64_t, size_t) {
+    for (size_t i = 0; i < columns.size(); ++i) {
+      const std::string& cell = record.cells[i];
+      if (cell.empty()) continue;
+      const bool amount = ParseAmountCell(cell).has_value();
+      ++columns[i].filled;
+      columns[i].amounts += amount;
+      columns[i].fractions += amount && cell.find_first_of(".,") != std::string::npos;
+      columns[i].days += ParseDayCell(cell).has_value();
+      columns[i].directions += DirectionOf(cell) != 0;
+    }
+    return ++seen < kRecordsTried;
+  });
+  for (size_t i = 0; i < columns.size(); ++i) {
+    Column& column = columns[i];
+    column.key = ReadColumnName(file.header[i]).key;
+    column.named = RoleOfName(column.key);
+    if (column.key == "valuta" && column.days == 0 && column.filled > 0) column.named = kCurrency;
+    if (column.named.value_or(kCode) == kCode && (column.named.has_value() || column.key.empty()) &&
+        column.directions > 0 && column.directions == column.filled)
+      column.named = kDirection;
+  }
+  return columns;
+}
+
+class RoleFinder {
+ public:
+  explicit RoleFinder(File* file) : file_(*file), columns_(Sample(*file)) {}
+
+  absl::Status Run() {
+    absl::Status status;
+    for (size_t role = 0; role < kRoles.size(); ++role) status.Update(Bind(static_cast<Role>(role)));
+    if (file_.rejects) return status;
+    for (size_t role = 0; role < kId && status.ok(); ++role) {
+      if (!file_.mapping.Has(kRoles[role])) status = Propose(static_cast<Role>(role));
+    }
+    return status;
+  }
+
+ private:
+  absl::Status Bind(Role role) {
+    std::string_view text = file_.mapping.Get(kRoles[role]);
+    if (role == kAmount && text.starts_with("-{")) file_.turned = Take(&text, "-");
+    absl::StatusOr<Template> parsed = Template::Parse(text, file_.header);
+    if (!parsed.ok()) {
+      const absl::Status doubt = file_.table.encoding.Doubt(absl::StrJoin(file_.header, ""));
+      std::string header =
+          Cat("; the header is line ", file_.header_line, ", or add --header-line or --delimiter");
+      if (file_.header_line == 0)
+        header = file_.table.statements.empty()
+                     ? "; the file seems to have no header: write {1}, {2}, or add --header-line"
+                     : "";
+      return Question("--", kRoles[role], " '", text, "': ", parsed.status().message(), header,
+                      doubt.ok() ? "" : "; ", doubt.message());
+    }
+    for (size_t column : parsed->columns())
+      columns_[column].used = columns_[column].used || role < kId || columns_[column].named <= kAmountOut;
+    file_.roles[role] = *std::move(parsed);
+    return absl::OkStatus();
+  }
+
+  template <class Test>
+  std::vector<size_t> Free(Test test) const {
+    std::vector<size_t> found;
+    for (size_t i = 0; i < columns_.size(); ++i) {
+      if (!columns_[i].used && test(columns_[i])) found.push_back(i);
+    }
+    return found;
+  }
+
+  std::vector<size_t> Candidates(Role role) const {
+    std::vector<size_t> found =
+        Free([&](const Column& column) { return column.named == role && column.Fits(role); });
+    if (found.empty() && role == kAmount)
+      return Free([](const Column& column) {
+        return column.named == kNet || (!column.named.has_value() && column.Most(column.fractions));
+      });
+    if (found.empty() && role == kDate)
+      return Free([](const Column& column) { return column.Most(column.days) && column.amounts == 0; });
+    return found;
+  }
+
+  bool Wanted(Role role) const {
+    const bool imports = file_.purpose == Purpose::kImport;
+    const std::vector<size_t>& amount = file_.roles[kAmount].columns();
+    if (role == kAmount || role == kCurrency) return true;
+    if (file_.purpose == Purpose::kAccounts) return false;
+    if (role == kAmountOut) return amount.size() == 1 && NamesCredits(columns_[amount.front()].key);
+    if (role == kDirection) return !file_.Has(kAmountOut);
+    if (role == kFee)
+      return file_.Proposed(kAmount) && !amount.empty() && columns_[amount.front()].named != kNet;
+    if (role == kNet) return file_.Has(kFee);
+    // Whose balance it is, nobody knows where both accounts vary.
+    if (role == kBalance)
+      return !imports || file_.roles[kDebit].columns().empty() || file_.roles[kCredit].columns().empty();
+    return !imports || !file_.Has(kId);
+  }
+
+  absl::Status Propose(Role role) {
+    const std::string_view option = kRoles[role];
+    if (!file_.table.statements.empty()) {
+      if (std::ranges::count(file_.header, option) > 0) file_.mapping.Propose(option, Cat("{", option, "}"));
+      return Bind(role);
+    }
+    std::vector<size_t> found = Candidates(role);
+    if (found.empty()) return absl::OkStatus();
+    if (role == kCurrency && !file_.roles[kAmount].columns().empty()) {
+      const size_t amount = file_.roles[kAmount].columns().front();
+      std::ranges::sort(found, {}, [&](size_t column) {
+        return column > amount ? 2 * (column - amount) : 2 * (amount - column) + 1;
+      });
+    }
+    const auto named = [&](size_t i) { return Template::Of(found[i], file_.header); };
+    if (!Wanted(role)) {
+      const bool missed = role == kFee || role == kDate || role == kReference;
+      if (missed && file_.purpose == Purpose::kImport)
+        file_.notes.push_back(Cat("column ", Quoted(file_.header[found[0]]), " is left out; --", option, " '",
+                                  named(0), "' takes it"));
+      return absl::OkStatus();
+    }
+    if (found.size() > 1 && (role <= kFee || role == kDate))
+      return Question("two columns can be the ", option, ": add --", option, " '", named(0), "' or --",
+                      option, " '", named(1), "'");
+    file_.mapping.Propose(option,
+                          role == kText && found.size() > 1 ? Cat(named(0), " ", named(1)) : named(0));
+    return Bind(role);
+  }
+
+  File& file_;
+  std::vector<Column> columns_;
+};
+
+std::string NamedCurrency(const File& file) {
+  for (size_t column : file.roles[kAmount].columns()) {
+    if (std::string named = ReadColumnName(file.header[column]).currency; !named.empty()) return named;
+  }
+  for (const Record& record : file.above) {
+    ColumnName line = ReadColumnName(absl::StrJoin(record.cells, " "));
+    if (RoleOfName(line.key) == kCurrency) return std::move(line.currency);
+  }
+  return "";
+}
+
+}  // namespace
+
+absl::Status FindRoles(File* file) {
+  if (absl::Status found = RoleFinder(file).Run(); !found.ok()) return found;
+  if (file->Proposed(kCurrency)) file->currency = NamedCurrency(*file);
+  for (Role role : {kAmount, kDate}) {
+    if (file->Has(role) || (role == kDate && file->purpose != Purpose::kReconcile)) continue;
+    return Question("--", kRoles[role], " is needed: no column is known to be that; there are: ",
+                    Clipped(absl::StrJoin(file->header, ", "), 1000));
+  }
+  return absl::OkStatus();
+}
+
+}  // namespace paxledger::files

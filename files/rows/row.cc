@@ -1,0 +1,313 @@
+#include "files/rows/row.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "absl/status/statusor.h"
+#include "absl/strings/str_join.h"
+#include "absl/time/civil_time.h"
+#include "base/decimal.h"
+#include "files/cells/currency.h"
+#include "files/cells/text.h"
+#include "files/rows/rejects.h"
+
+namespace paxledger::files {
+namespace {
+
+template <class... Parts>
+bool Settle(Row* row, Standing standing, std::string_view code, const Parts&... why) {
+  row->standing = standing;
+  row->code = code;
+  row->why = Cat(why...);
+  return false;
+}
+template <class... Parts>
+bool Refuse(Row* row, std::string_view code, const Parts&... why) {
+  return Settle(row, Standing::kRefused, code, why...);
+}
+template <class... Parts>
+bool Skip(Row* row, std::string_view code, const Parts&... why) {
+  return Settle(row, Standing::kSkipped, code, why...);
+}
+
+bool IsFilled(const std::string& cell) { return !cell.empty(); }
+
+/// Why a spreadsheet's cell is not what was put there; empty: nothing shows that.
+std::string_view Damage(std::string_view cell) {
+  if (cell == kNoValue) return " is a formula without a value: open the workbook, and save it again";
+  if (cell.starts_with('#') && Listed(cell, "#REF! #N/A #VALUE! #NAME? #DIV/0!"))
+    return " is the error of a formula";
+  const bool rounded = !TakeAll(&cell, "0123456789.,").empty() && (Take(&cell, "E+") || Take(&cell, "e+")) &&
+                       SmallNumber(cell).has_value();
+  return rounded ? " is a number of which a spreadsheet has lost digits: export the column as text" : "";
+}
+
+}  // namespace
+
+RowReader::RowReader(const File& file) : file_(file) {
+  if (file.mapping.Has("decimal"))
+    mark_ = file.mapping.Get("decimal") == "dot" ? DecimalMark::kDot : DecimalMark::kComma;
+  for (DateOrder order : {kYmd, kDmy, kMdy}) {
+    if (file.mapping.Get("date-order") == kDateOrders[order]) order_ = order;
+  }
+  if (const absl::StatusOr<uint32_t> scale = AssetScale(file.mapping.Get("asset")); scale.ok())
+    scale_ = *scale;
+  if (file.mapping.On("minor-units")) shift_ = scale_.value_or(0);
+  for (Role role : {kDate, kId, kDebit, kCredit})
+    keys_.insert(keys_.end(), file.roles[role].columns().begin(), file.roles[role].columns().end());
+}
+
+/// With the sign that the cell has by itself.
+std::optional<Number> RowReader::Decided(const std::optional<AmountCell>& cell) const {
+  if (!cell.has_value() || (mark_.has_value() ? !cell->With(*mark_).has_value() : cell->open()))
+    return std::nullopt;
+  const Number number = (mark_.has_value() ? *cell->With(*mark_) : cell->any()).Shifted(shift_);
+  return cell->minus || cell->direction < 0 ? -number : number;
+}
+
+std::pair<Summary, std::optional<Number>> RowReader::BalanceIn(const Record& record) const {
+  std::pair<Summary, std::optional<Number>> found{Summary::kNone, std::nullopt};
+  for (size_t i = 0; i < record.cells.size(); ++i) {
+    found.first = std::max(found.first, SummaryOf(record.cells[i]));
+    if (const std::optional<Number> amount = Decided(AmountIn(record, i))) found.second = amount;
+  }
+  return found;
+}
+
+std::string RowReader::Continuation(const Record& record) const {
+  if (!file_.table.statements.empty() || file_.rejects || keys_.empty()) return "";
+  if (std::ranges::any_of(keys_, [&](size_t column) { return IsFilled(record.cells[column]); })) return "";
+  for (Role role : {kAmount, kAmountOut, kFee, kBalance}) {
+    if (!file_.TextOf(record, role).empty()) return "";
+  }
+  // What stands in the first column alone is a footer.
+  if (std::none_of(record.cells.begin() + 1, record.cells.end(), IsFilled)) return "";
+  return Tidy(absl::StrJoin(record.cells, " "));
+}
+
+bool RowReader::IsRow(Row* row) const {
+  const Record& record = row->record;
+  if (file_.header_line != 0 && std::equal(file_.header.begin(), file_.header.end(), record.cells.begin()))
+    return Skip(row, "header", file_.Place(record), ": the header again");
+  if (file_.header.size() == 1 || std::ranges::count_if(record.cells, IsFilled) != 1) return true;
+  // A row with another separator, or one that is cut off, is no note.
+  const std::string& cell = *std::ranges::find_if(record.cells, IsFilled);
+  const auto separators = std::ranges::count_if(cell, [](char c) { return Holds(",;\t|", {&c, 1}); });
+  const bool prose = Holds(cell, " ") && (separators == 0 || !HasDigit(cell)) &&
+                     !ParseAmountCell(cell).has_value() && !ParseDayCell(cell).has_value();
+  if (prose || Key(cell).empty())
+    return Skip(row, "note", file_.Place(record), ": ", Quoted(cell), " is a note");
+  return true;
+}
+
+// The word alone proves nothing: TOTAL sells petrol.
+bool RowReader::IsNoTotal(Row* row) const {
+  const Record& record = row->record;
+  const auto word = std::ranges::find_if(
+      record.cells, [](const std::string& cell) { return SummaryOf(cell) != Summary::kNone; });
+  if (word == record.cells.end()) return true;
+  const Summary summary = SummaryOf(*word);
+  const bool just_the_word = SummaryOf(Key(*word)) != Summary::kNone;
+  const auto own = [&](size_t column) {
+    return IsFilled(record.cells[column]) && record.cells[column] != *word;
+  };
+  const std::vector<size_t>& id = file_.roles[kId].columns();
+  const bool has_id = std::ranges::any_of(id, own),
+             has_day = !file_.roles[kDate].columns().empty() && file_.DayOf(record, kDate).has_value();
+  const bool gaps = std::ranges::any_of(keys_, [&](size_t column) { return record.cells[column].empty(); });
+  const bool names_both = std::ranges::any_of(file_.roles[kDebit].columns(), own) ||
+                          std::ranges::any_of(file_.roles[kCredit].columns(), own);
+  const bool bare =
+      !has_id && !has_day && !names_both && (gaps || !id.empty() || !file_.roles[kDate].columns().empty());
+  const std::optional<Number> credit = Decided(file_.AmountOf(record, kAmount)),
+                              debit = Decided(file_.AmountOf(record, kAmountOut));
+  const Number amount = credit.value_or(Number()) +
+                        (debit.has_value() && debit->sign() > 0 ? -*debit : debit.value_or(Number()));
+  if (summary != Summary::kTotal &&
+      (bare || (!has_id && !names_both && (just_the_word || amount.sign() == 0)))) {
+    row->summary = summary;
+    if (!row->balance.has_value())
+      row->balance = credit.has_value() || debit.has_value() ? amount : BalanceIn(record).second;
+    if (DirectionOf(file_.TextOf(record, kDirection)) < 0 && amount.sign() > 0) row->balance = -amount;
+    return Skip(row, "balance", file_.Place(record), ": ", Quoted(*word), " is a balance");
+  }
+  const Number signed_amount = file_.turned ? -amount : amount;
+  const bool sums = amount.sign() != 0 && (signed_amount == sum_ || signed_amount == subtotal_);
+  if (!bare && !(sums && !names_both && (gaps || !has_id) &&
+                 (!has_day || (just_the_word && row->position >= file_.last_amount_at))))
+    return true;
+  row->balance.reset();
+  return Skip(row, "total", file_.Place(record), ": ", Quoted(*word), " is a total",
+              sums ? "" : "; the payments above it make " + sum_.Text());
+}
+
+bool RowReader::IsWhole(size_t fields, Row* row) const {
+  const Record& record = row->record;
+  if (const std::string_view more = RejectCell(file_, record, kRejectMore); !more.empty())
+    return Refuse(row, "malformed_row", file_.Place(record), ": _more still has ", Quoted(more));
+  const bool more =
+      !file_.table.delimiter.empty() &&
+      std::any_of(record.cells.begin() + std::ssize(file_.header), record.cells.end(), IsFilled);
+  const bool fewer =
+      fields < file_.header.size() && (record.unended || !(file_.AmountOf(record, kAmount).has_value() ||
+                                                           file_.AmountOf(record, kAmountOut).has_value()));
+  if (!more && !fewer) return true;
+  return Refuse(row, "malformed_row", file_.Place(record), ": ", fields, " fields where the header has ",
+                file_.header.size(),
+                more             ? ": is there a separator without quotes in an amount or a text?"
+                : record.unended ? ": is the file cut off?"
+                                 : "");
+}
+
+bool RowReader::IsTaken(Row* row) const {
+  const Record& record = row->record;
+  for (const Filter& filter : file_.filters) {
+    const std::string& cell = record.cells[filter.column];
+    const auto cite = [&] { return Cat(file_.Place(record, filter.column), ": ", Quoted(cell)); };
+    if (filter.kind == Filter::Kind::kValues) {
+      if (!filter.values.contains("*") && !filter.values.contains(Folded(cell)))
+        return Skip(row, "not_taken", cite(), " is not in --take");
+    } else if (filter.kind == Filter::Kind::kTypes ? OnlyReserves(cell)
+                                                   : StateOf(Key(cell)) == State::kNotDone) {
+      return Skip(row, "not_done", cite(), ": no money has moved");
+    } else if (filter.kind == Filter::Kind::kStates && StateOf(Key(cell)) == State::kUnknown &&
+               NamesState(Key(file_.header[filter.column]))) {
+      return Refuse(row, "unknown_state", cite(), " is no state; --take says which rows are payments");
+    }
+  }
+  if (file_.Code().empty()) return true;
+  if (const std::string written = file_.TextOf(record, kCurrency);
+      !written.empty() && !MayBeCurrency(written, file_.Code()))
+    return Refuse(row, "other_currency", file_.Cite(record, kCurrency), " is another currency than ",
+                  file_.Code(), "; --take leaves such rows out");
+  if (file_.currency.empty() || MayBeCurrency(file_.currency, file_.Code())) return true;
+  return Refuse(row, "other_currency", file_.Place(record), ": the head of the file names the currency ",
+                file_.currency, ", not ", file_.Code());
+}
+
+bool RowReader::ReadCell(Role role, Row* row, std::optional<AmountCell>* cell) const {
+  *cell = file_.AmountOf(row->record, role);
+  const auto wrong = [&](const auto&... why) {
+    return Refuse(row, "invalid_amount", file_.Cite(row->record, role), why...);
+  };
+  if (!cell->has_value()) {
+    const std::string text = file_.TextOf(row->record, role);
+    return text.empty() || Listed(text, "- –") ||
+           wrong(Damage(text).empty() ? " is no amount" : Damage(text));
+  }
+  const std::optional<Number> number = Decided(*cell);
+  if (!number.has_value() && !mark_.has_value())
+    return wrong(" has two readings, and the file has both decimal marks: write it with its decimals");
+  if (!number.has_value()) return wrong(" is no amount with a decimal ", file_.mapping.Get("decimal"));
+  if (!scale_.has_value()) return true;
+  if (!(*cell)->currency.empty() && !MayBeCurrency((*cell)->currency, file_.Code()))
+    return Refuse(row, "other_currency", file_.Cite(row->record, role), " is of another currency than ",
+                  file_.Code());
+  if (number->decimals() > *scale_)
+    return wrong(" has more decimals than the asset has, and nothing is rounded");
+  return number->MinorUnits(*scale_).has_value() || wrong(" is too large");
+}
+
+bool RowReader::ReadAmount(Row* row) const {
+  const Record& record = row->record;
+  std::optional<AmountCell> in, out;
+  if (!ReadCell(kAmount, row, &in) || !ReadCell(kAmountOut, row, &out)) return false;
+  if (!in.has_value() && !out.has_value()) {
+    if (file_.purpose == Purpose::kAccounts || row->balance.has_value()) return true;
+    return Refuse(row, "invalid_amount", file_.Cite(record, kAmount), ": the amount is empty");
+  }
+  const auto moves = [](const std::optional<AmountCell>& cell) {
+    return cell.has_value() && cell->any().sign() != 0;
+  };
+  if (moves(in) && moves(out))
+    return Refuse(row, "invalid_amount", file_.Cite(record, kAmountOut),
+                  " is a debit, and the row has a credit too");
+  if (!moves(in) && !moves(out)) return true;
+  const Role role = moves(out) ? kAmountOut : kAmount;
+  const AmountCell& cell = moves(out) ? *out : *in;
+  const int told = moves(out)              ? -1
+                   : file_.Has(kDirection) ? DirectionOf(file_.TextOf(record, kDirection))
+                                           : 0;
+  int direction = told != 0 ? told : cell.direction;
+  const bool reversal = cell.minus && direction != 0 && file_.mapping.Get("minus-in-debit") == "reversal";
+  if (told * cell.direction < 0 || (direction > 0 && cell.minus && !reversal))
+    return Refuse(row, "no_direction", file_.Cite(record, role), " is called a credit and a debit");
+  if (direction == 0 && !cell.minus && file_.both_marks && !file_.mapping.Has("unmarked"))
+    return Refuse(row, "no_direction", file_.Cite(record, file_.Has(kDirection) ? kDirection : role),
+                  " says neither debit nor credit, as other rows do");
+  if (direction == 0) direction = cell.minus || file_.mapping.Get("unmarked") == "debit" ? -1 : 1;
+  if (reversal != file_.turned) direction = -direction;
+  const Number number = *Decided(cell);
+  row->amount = number.sign() == direction ? number : -number;
+  return true;
+}
+
+bool RowReader::ReadFee(Row* row) const {
+  std::optional<AmountCell> fee_cell, net_cell;
+  if (!ReadCell(kFee, row, &fee_cell) || !ReadCell(kNet, row, &net_cell)) return false;
+  const Number fee = Decided(fee_cell).value_or(Number());
+  row->fee = net_cell.has_value() ? *Decided(net_cell) - row->amount : fee.sign() > 0 ? -fee : fee;
+  if (row->fee == fee || row->fee == -fee) return true;
+  return Refuse(row, "invalid_amount", file_.Cite(row->record, kNet), " is not what ", row->amount.Text(),
+                " and a fee of ", fee.Text(), " make");
+}
+
+bool RowReader::ReadDay(Role role, Row* row) const {
+  if (!file_.Has(role)) return true;
+  const DayCell cell = file_.DayOf(row->record, role).value_or(DayCell());
+  // Where the file needed no order, two of the three read each cell alike.
+  const DateOrder order = order_.value_or(cell.by_order[kDmy] == cell.by_order[kMdy] ? kDmy : kYmd);
+  const std::optional<Day> day = cell.by_order[order];
+  (role == kDate ? row->day : row->value_day) = day;
+  if (!day.has_value()) {
+    if (role == kValueDate && (file_.Proposed(role) || file_.TextOf(row->record, role).empty())) return true;
+    return Refuse(row, "invalid_date", file_.Cite(row->record, role), " is no date",
+                  order_.has_value() ? Cat(" in the order ", kDateOrders[order]) : "",
+                  " of the years 1970 to 9999; --date-format takes other spellings");
+  }
+  if (role != kDate || !cell.time_us.has_value() || (cell.time_us == 0 && !cell.offset_s.has_value()))
+    return true;
+  const absl::TimeZone zone =
+      cell.offset_s.has_value() ? absl::FixedTimeZone(static_cast<int>(*cell.offset_s)) : file_.zone;
+  const absl::CivilSecond civil = absl::CivilSecond(absl::CivilDay() + *day) + *cell.time_us / 1'000'000;
+  row->at_us = absl::ToUnixMicros(absl::FromCivil(civil, zone)) + *cell.time_us % 1'000'000;
+  return true;
+}
+
+bool RowReader::HasItsTexts(Row* row) const {
+  for (Role role : {kReference, kEndToEndId, kBankId, kId, kDebit, kCredit}) {
+    if (file_.Proposed(role) && file_.purpose == Purpose::kReconcile) continue;
+    for (size_t column : file_.roles[role].columns()) {
+      const std::string& cell = row->record.cells[column];
+      if (!Damage(cell).empty())
+        return Refuse(row, "invalid_id", file_.Place(row->record, column), ": ", Quoted(cell), Damage(cell));
+      if (cell.empty() && role >= kId)
+        return Refuse(row, "invalid_id", file_.Place(row->record, column), " is empty, and --", kRoles[role],
+                      " needs it");
+    }
+  }
+  return true;
+}
+
+void RowReader::Read(size_t fields, Row* row) {
+  for (size_t role = kReference; role < kRoles.size(); ++role) {
+    if (!file_.roles[role].empty())
+      row->texts[role] = Tidy(file_.roles[role].Render(row->record.cells, row->number));
+  }
+  row->balance = Decided(file_.AmountOf(row->record, kBalance));
+  const bool by_people = file_.table.statements.empty() && !file_.rejects;
+  if (by_people && (!IsRow(row) || !IsNoTotal(row))) {
+    if (row->code == "total") subtotal_ = Number();
+    return;
+  }
+  if (!IsWhole(fields, row) || !IsTaken(row) || !ReadAmount(row) || !ReadFee(row)) return;
+  sum_ += row->amount;
+  subtotal_ += row->amount;
+  if (row->amount.sign() == 0 && row->fee.sign() == 0 && file_.purpose != Purpose::kAccounts) {
+    Skip(row, "zero", file_.Place(row->record), ": it moves nothing");
+  } else if (ReadDay(kDate, row) && ReadDay(kValueDate, row)) {
+    HasItsTexts(row);
+  }
+}
+
+}  // namespace paxledger::files

@@ -1,0 +1,73 @@
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "files/rows/file.h"
+
+namespace paxledger::files {
+
+enum class Standing : uint8_t {
+  kPayment,
+  kSkipped,  // no payment, by a rule that `code` names
+  kRefused,
+  kDoubtful,  // it may be a payment that was counted before
+};
+
+/// A record, read. What the file does not say is absent.
+struct Row {
+  Record record;
+  uint64_t position = 0;  // for File::RecordAt
+  uint64_t number = 0;    // as {row} counts
+  Standing standing = Standing::kPayment;
+  std::string code;
+  std::string why;  // with the place
+
+  Number amount;  // a credit; with a minus a debit
+  Number fee;     // likewise, so that a charge has a minus
+  std::optional<Number> balance;
+  Summary summary = Summary::kNone;  // an opening or closing balance is in `balance`
+  std::optional<Day> day, value_day;
+  std::optional<int64_t> at_us;                  // where the file has the time too
+  std::array<std::string, kRoles.size()> texts;  // of the roles from kReference on
+};
+
+/// Reads records by the rules of a file, which it borrows.
+class RowReader {
+ public:
+  explicit RowReader(const File& file);
+
+  /// Fills in all from `row->record`, which had so many fields. In the order of the file.
+  void Read(size_t fields, Row* row);
+  /// The text that such a record adds to the row above; empty: it is no such record.
+  std::string Continuation(const Record& record) const;
+  /// Of a line such as "Opening balance;1.000,00", in whatever columns.
+  std::pair<Summary, std::optional<Number>> BalanceIn(const Record& record) const;
+
+ private:
+  std::optional<Number> Decided(const std::optional<AmountCell>& cell) const;
+  // Each says false where it has settled the row's standing.
+  bool IsRow(Row* row) const;
+  bool IsNoTotal(Row* row) const;
+  bool IsWhole(size_t fields, Row* row) const;
+  bool IsTaken(Row* row) const;
+  bool ReadCell(Role role, Row* row, std::optional<AmountCell>* cell) const;
+  bool ReadAmount(Row* row) const;
+  bool ReadFee(Row* row) const;
+  bool ReadDay(Role role, Row* row) const;
+  bool HasItsTexts(Row* row) const;
+
+  const File& file_;
+  std::optional<DecimalMark> mark_;
+  std::optional<DateOrder> order_;
+  std::optional<uint32_t> scale_;
+  uint32_t shift_ = 0;
+  std::vector<size_t> keys_;  // the columns of day, id and accounts
+  Number sum_, subtotal_;
+};
+
+}  // namespace paxledger::files

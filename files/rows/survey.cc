@@ -1,0 +1,292 @@
+#include "files/rows/survey.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "absl/functional/function_ref.h"
+#include "absl/strings/str_join.h"
+#include "files/cells/currency.h"
+#include "files/cells/text.h"
+#include "files/rows/reader.h"
+
+namespace paxledger::files {
+namespace {
+
+using Citation = absl::FunctionRef<std::string()>;
+
+void NoteFirst(std::string* first, Citation cite) {
+  if (first->empty()) *first = cite();
+}
+
+/// All columns of amounts decide together.
+class MarkSurvey {
+ public:
+  void See(const AmountCell& cell, Citation cite) {
+    if (!cell.with_comma.has_value()) NoteFirst(&dot_, cite);
+    if (!cell.with_dot.has_value()) NoteFirst(&comma_, cite);
+    all_open_ = all_open_ && cell.open();
+    if (!cell.open()) return;
+    written_.insert((*cell.with_dot - *cell.with_comma).sign() < 0 ? "dot" : "comma");
+    NoteFirst(&open_, [&] {
+      return Cat(cite(), " has two readings, and no other amount decides: add --decimal comma (",
+                 cell.with_comma->Text(), ") or --decimal dot (", cell.with_dot->Text(), ")");
+    });
+  }
+
+  absl::Status Decide(File* file) const {
+    const auto found = [&](std::string_view mark, std::string_view why) {
+      file->mapping.Propose("decimal", mark);
+      file->notes.push_back(Cat("decimal ", mark, " (", why, ")"));
+      return absl::OkStatus();
+    };
+    if (file->mapping.Has("decimal")) return absl::OkStatus();
+    if (dot_.empty() != comma_.empty()) return found(dot_.empty() ? "comma" : "dot", dot_ + comma_);
+    if (!dot_.empty()) file->notes.push_back(Cat("both decimal marks (", dot_, "; ", comma_, ")"));
+    if (!dot_.empty() || open_.empty()) return absl::OkStatus();
+    const uint32_t decimals = file->mapping.On("minor-units") ? 0 : DecimalsOf(file->Code());
+    if (written_.size() == 1 && decimals == 0)
+      return found(written_.contains("dot") ? "comma" : "dot", "the amounts have no decimals");
+    if (written_.size() == 1 && decimals == 3 && all_open_)
+      return found(*written_.begin(), "the currency has three decimals");
+    return Question(open_);
+  }
+
+ private:
+  std::string dot_, comma_, open_;      // the first cell that proves it, or leaves it open
+  std::set<std::string_view> written_;  // in open cells
+  bool all_open_ = true;
+};
+
+class OrderSurvey {
+ public:
+  void See(const DayCell& cell, Citation cite) {
+    for (size_t a = 0; a < 3; ++a) {
+      const size_t b = (a + 1) % 3;
+      if (!cell.by_order[a].has_value()) {
+        NoteFirst(&against_[a], cite);
+      } else if (cell.by_order[b].has_value() && cell.by_order[a] != cell.by_order[b]) {
+        NoteFirst(&open_[a], [&] {
+          return Cat(cite(), " has two readings, and no other date decides: add --date-order ",
+                     kDateOrders[a], " (", DayText(*cell.by_order[a]), ") or --date-order ", kDateOrders[b],
+                     " (", DayText(*cell.by_order[b]), ")");
+        });
+      }
+    }
+  }
+
+  absl::Status Decide(File* file) const {
+    if (file->mapping.Has("date-order")) return absl::OkStatus();
+    for (size_t a : {kDmy, kYmd, kMdy}) {
+      if (against_[a].empty() && against_[(a + 1) % 3].empty() && !open_[a].empty())
+        return Question(open_[a]);
+    }
+    const auto left = std::ranges::count(against_, "");
+    if (left == 0)
+      return Unreadable("the dates have different orders: ", against_[kMdy], " and ",
+                        against_[against_[kDmy] == against_[kMdy] ? kYmd : kDmy]);
+    if (left > 1) return absl::OkStatus();
+    const auto order = static_cast<size_t>(std::ranges::find(against_, "") - against_.begin());
+    file->mapping.Propose("date-order", kDateOrders[order]);
+    file->notes.push_back(
+        Cat("date order ", kDateOrders[order], " (", against_[order == kDmy ? kMdy : kDmy], ")"));
+    return absl::OkStatus();
+  }
+
+ private:
+  std::array<std::string, 3> against_;  // by order, the first cell that rules it out
+  std::array<std::string, 3> open_;     // the first that it reads otherwise than the next order
+};
+
+class SignSurvey {
+ public:
+  void See(const File& file, const Record& record, Role role, const AmountCell& cell) {
+    const auto cite = [&] { return file.Cite(record, role); };
+    if (cell.any().sign() == 0) return;
+    if (role == kFee) NoteFirst(&fees_[cell.minus], cite);
+    if (role > kAmountOut) return;
+    const int told = file.Has(kDirection) ? DirectionOf(file.TextOf(record, kDirection)) : 0;
+    const int direction = role == kAmountOut ? -1 : cell.direction != 0 ? cell.direction : told;
+    if (direction < 0) NoteFirst(&debits_[cell.minus], cite);
+    if (direction > 0) NoteFirst(&credits_[cell.minus], cite);
+    if (direction == 0) NoteFirst(&unmarked_[cell.minus], cite);
+  }
+
+  /// Last, since it may read the rows.
+  absl::Status Decide(File* file) const {
+    if (!fees_[0].empty() && !fees_[1].empty() && !file->Has(kNet))
+      return Question("fees have both signs (", fees_[0], "; ", fees_[1],
+                      "): add --net, which says which are charged");
+    const bool debits = !debits_[0].empty() || !debits_[1].empty();
+    if (file->purpose == Purpose::kImport && file->Has(kDirection) && file->Proposed(kDirection) &&
+        !file->Proposed(kAmount) && !file->rejects && !debits_[0].empty())
+      return Question(debits_[0], " is a debit by another column: add --direction '",
+                      file->mapping.Get("direction"), "' to pay such rows the other way, or --direction ''");
+    file->both_marks = !file->Has(kAmountOut) && (file->Has(kDirection) || (debits && !credits_[0].empty()));
+    if (!file->both_marks && !debits && !credits_[0].empty() && !unmarked_[0].empty() &&
+        unmarked_[1].empty() && !file->mapping.Has("unmarked"))
+      return ByBalances(file, "unmarked", {"debit", "credit"},
+                        Cat(credits_[0], " is marked as a credit, and ", unmarked_[0], " is not marked"));
+    if (debits_[1].empty() || file->mapping.Has("minus-in-debit")) return absl::OkStatus();
+    if (!debits_[0].empty())
+      return ByBalances(file, "minus-in-debit", {"style", "reversal"},
+                        Cat(debits_[1], " is a debit with a minus, and ", debits_[0], " one without"));
+    file->mapping.Propose("minus-in-debit", "style");
+    file->notes.emplace_back("every debit is written with a minus");
+    return absl::OkStatus();
+  }
+
+ private:
+  static absl::Status ByBalances(File* file, std::string_view option, std::array<std::string_view, 2> values,
+                                 const std::string& what) {
+    std::vector<std::string_view> fitting;
+    for (std::string_view value : values) {
+      file->mapping.Propose(option, value);
+      if (Read(*file, [](const Row&) { return true; }).findings.empty()) fitting.push_back(value);
+      file->mapping.Forget(option);
+    }
+    if (fitting.size() != 1)
+      return Question(what, ": add --", option, " ", values[0], " or --", option, " ", values[1]);
+    file->mapping.Propose(option, fitting.front());
+    file->notes.push_back(Cat(option, " is ", fitting.front(), ": only so the balances fit"));
+    return absl::OkStatus();
+  }
+
+  std::array<std::string, 2> debits_, credits_, unmarked_, fees_;  // the first without a minus, and with one
+};
+
+/// Words decide only in a column that has nothing else, so that "Pending order 7" is paid.
+class StateSurvey {
+ public:
+  explicit StateSurvey(const File& file) : values_(file.header.size()) {}
+
+  void See(const Record& record) {
+    for (size_t i = 0; i < values_.size(); ++i) {
+      if (values_[i].size() <= kValuesMax && !record.cells[i].empty())
+        values_[i].try_emplace(Clipped(record.cells[i], 64), record.line);
+    }
+  }
+
+  absl::Status Decide(File* file) const {
+    for (size_t i = 0; i < values_.size(); ++i) {
+      if (std::ranges::count(file->filters, i, &Filter::column) > 0 || file->header[i].starts_with('_'))
+        continue;
+      const std::string key = Key(file->header[i]);
+      std::map<State, std::vector<std::string>> states;
+      for (const auto& [value, line] : values_[i]) {
+        if (SummaryOf(value) == Summary::kNone) states[StateOf(Key(value))].push_back(value);
+      }
+      const bool unknown = states.contains(State::kUnknown);
+      const bool in_use = std::ranges::any_of(
+          file->roles, [&](const Template& role) { return std::ranges::count(role.columns(), i) > 0; });
+      // A "state" may be Ohio.
+      if (NamesState(key) && unknown && (states.size() > 1 || !file->table.statements.empty())) {
+        const std::string& value = states[State::kUnknown].front();
+        return Question(
+            file->Place({values_[i].at(value)}, i), ": ", Quoted(value),
+            " is no known state: say which rows are payments, as --take '", file->header[i], "=",
+            absl::StrJoin(states[states.contains(State::kDone) ? State::kDone : State::kUnknown], ","), "'");
+      }
+      if (NamesState(key) && unknown)
+        file->notes.push_back(Cat("column ", Quoted(file->header[i]),
+                                  " has no known state, so all rows are taken; --take chooses"));
+      if (!unknown && (NamesState(key) ? !states.empty() : states.size() == 2 && !in_use))
+        file->filters.push_back({i, Filter::Kind::kStates});
+      if (RoleOfName(key) == kCode) file->filters.push_back({i, Filter::Kind::kTypes});
+    }
+    return absl::OkStatus();
+  }
+
+ private:
+  static constexpr size_t kValuesMax = 16;
+  std::vector<std::map<std::string, uint64_t>> values_;  // by column, with the line of the first
+};
+
+class Surveyor {
+ public:
+  explicit Surveyor(File* file) : file_(*file), states_(*file) {}
+
+  absl::Status Run() {
+    absl::Status status;
+    file_.ForEachRecord([&](Record& record, uint64_t position, size_t) {
+      status = See(record, position);
+      return status.ok();
+    });
+    if (status.ok()) status = marks_.Decide(&file_);
+    if (status.ok()) status = DecideOrder();
+    if (status.ok() && file_.purpose != Purpose::kAccounts) status = states_.Decide(&file_);
+    return status.ok() ? signs_.Decide(&file_) : status;
+  }
+
+ private:
+  absl::Status See(const Record& record, uint64_t position) {
+    bool moves = false;
+    for (Role role : {kAmount, kAmountOut, kFee, kNet, kBalance}) {
+      const std::optional<AmountCell> cell = file_.AmountOf(record, role);
+      if (!cell.has_value()) continue;
+      moves = true;
+      file_.last_amount_at = position;
+      marks_.See(*cell, [&] { return file_.Cite(record, role); });
+      signs_.See(file_, record, role, *cell);
+    }
+    if (moves) states_.See(record);
+    for (Role role : {kDate, kValueDate}) {
+      const std::optional<DayCell> cell = file_.DayOf(record, role);
+      if (!cell.has_value()) continue;
+      const auto cite = [&] { return file_.Cite(record, role); };
+      orders_.See(*cell, cite);
+      const std::vector<size_t>& columns = file_.roles[role].columns();
+      auto& [typed, written] = sheet_days_[role - kDate];
+      if (!columns.empty() && record.KindOf(columns.front()) == Record::kDayCell) NoteFirst(&typed, cite);
+      if (cell->by_order[kDmy] != cell->by_order[kMdy]) NoteFirst(&written, cite);
+      if (!typed.empty() && !written.empty())
+        return Unreadable(
+            typed, " is a date, and ", written,
+            " a text: the spreadsheet may have swapped day and month; take the file that it was made of");
+    }
+    for (size_t i = 0; i < kRoles.size() && !file_.table.encoding.doubts.empty(); ++i) {
+      const auto role = static_cast<Role>(i);
+      if (file_.purpose == Purpose::kReconcile && role > kReference && file_.Proposed(role)) continue;
+      for (size_t column : file_.roles[role].columns()) {
+        const absl::Status doubt = file_.table.encoding.Doubt(record.cells[column]);
+        if (!doubt.ok()) return Question(file_.Place(record, column), ": ", doubt.message());
+      }
+    }
+    return absl::OkStatus();
+  }
+
+  /// The period above the header may tell what the rows leave open.
+  absl::Status DecideOrder() {
+    absl::Status by_rows = orders_.Decide(&file_);
+    if (!absl::IsInvalidArgument(by_rows)) return by_rows;
+    for (const Record& record : file_.above) {
+      const std::string line = absl::StrJoin(record.cells, " ");
+      for (std::string_view word : Split(line, " ")) {
+        const std::optional<DayCell> cell = Holds(word, "/") ? ParseDayCell(word) : std::nullopt;
+        if (cell.has_value())
+          orders_.See(*cell, [&] { return Cat(file_.Place(record), ": ", Quoted(word)); });
+      }
+    }
+    return orders_.Decide(&file_).ok() ? absl::OkStatus() : by_rows;
+  }
+
+  File& file_;
+  MarkSurvey marks_;
+  OrderSurvey orders_;
+  SignSurvey signs_;
+  StateSurvey states_;
+  std::array<std::pair<std::string, std::string>, 2> sheet_days_;
+};
+
+}  // namespace
+
+absl::Status Survey(File* file) { return Surveyor(file).Run(); }
+
+}  // namespace paxledger::files
