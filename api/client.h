@@ -64,6 +64,7 @@ struct ClientRequest {
   /// Takes the body of a 200 piece by piece as it comes, instead of `ClientAnswer::body`. Each piece may take `server_deadline`. Goes with
   /// Repeat::kNever, since what was taken cannot be taken back.
   std::function<void(std::string_view)> on_piece{};
+  std::string content_type{};  // of a body that is no JSON
 };
 
 struct ClientAnswer {

@@ -782,7 +782,7 @@ paths:
     get:
       operationId: listReconciliations
       summary: The reconciliations of all data centres, newest first
-      description: Needs the scope `audit:read`. Each node keeps its newest until it stops.
+      description: Needs the scope `audit:read`. The newest hundred that are done, and what the nodes have in memory.
       tags: [operations]
       responses:
         "200":
@@ -803,9 +803,9 @@ paths:
       summary: Match another party's statement of an account with ours
       description: |
         Needs the scope `audit:run`. A job, which the node that took it runs: ask any data centre for the Location until the status is `done`
-        or `failed`. Lines are matched one to one: first by reference and amount, within some days; then what is left of the same
-        reference, which differs; then by amount alone, within the same days. A transfer without a reference is known by its id. Up to
-        200,000 lines on either side, and in the file 256 columns and 4 KiB in a field. The same `id` and body again are the same job;
+        or `failed`. Lines that name each other are matched; what agrees in amount and day alone is proposed (docs/files.md).
+        A transfer without a reference is known by its id. It stands alone: nothing is carried from or to other statements. The result is kept
+        in the cluster. Up to 200,000 lines on either side, and in the file 256 columns and 64 KiB in a field. The same `id` and body again are the same job;
         another body under the id is a 409.
       tags: [operations]
       parameters:
@@ -838,7 +838,7 @@ paths:
       operationId: readReconciliation
       summary: A reconciliation, with its result once it is done
       description: |
-        Needs the scope `audit:read`. With `Accept` of text/csv alone, the result as CSV; a 503 until there is one. A 503 also where no node that
+        Needs the scope `audit:read`. With `Accept` of text/csv or text/html, the result in that form; a 503 until there is one. A 503 also where no node that
         answers knows it, and one that does not may.
       tags: [operations]
       responses:
@@ -848,8 +848,234 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Reconciliation"}
+            text/html:
+              schema: {type: string}
             text/csv:
               schema: {type: string}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/audit/reconciliations/{id}/decisions:
+    parameters:
+      - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Id"}}
+    post:
+      operationId: decide
+      summary: Settle open lines of a reconciliation
+      description: |
+        Needs the scope `audit:run`. All or none: a 400 where one does not apply, as when it was made before. They hold in every
+        reconciliation of the account that has these lines.
+      tags: [operations]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/Decisions"}
+      responses:
+        "200":
+          description: They are kept
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Kept"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/audit/statements:
+    post:
+      operationId: reconcileFile
+      summary: Reconcile a statement as the bank gave it
+      description: |
+        Needs the scope `audit:run`. As `POST /v1/audit/reconciliations`, with the file as the body: CSV, TSV, XLSX, camt.052, camt.053,
+        camt.054, MT940, OFX or BAI2, up to 64 MiB, of any Content-Type. It goes on from what the statement before left open.
+      tags: [operations]
+      parameters:
+        - $ref: "#/components/parameters/Idempotency-Key"
+        - {name: account, in: query, required: true, schema: {$ref: "#/components/schemas/Id"}}
+        - {name: ledger, in: query, description: "Without it, main", schema: {$ref: "#/components/schemas/Id"}}
+        - {name: from, in: query, schema: {type: string, format: date-time}}
+        - {name: until, in: query, schema: {type: string, format: date-time}}
+        - {name: days_apart_max, in: query, schema: {type: integer, minimum: 0, maximum: 366, default: 3}}
+        - {name: perspective, in: query, schema: {type: string, enum: [same, opposite], default: same}}
+        - {name: alone, in: query, description: "Takes nothing from earlier statements, and leaves nothing to later ones", schema: {type: boolean, default: false}}
+        - {name: mapping, in: query, description: "Lines such as `amount = {Betrag}`; the rest is found from the file", schema: {type: string, maxLength: 8192}}
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        "202":
+          description: The job was taken
+          headers:
+            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
+            Location: {$ref: "#/components/headers/Location"}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Job"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/trials/batch:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    post:
+      operationId: tryTransfers
+      summary: Say what up to 8192 transfers would come to
+      description: Needs the scope `transfers:write`. Each is tried alone, as with `dry_run`; nothing is written.
+      tags: [transfers]
+      parameters:
+        - $ref: "#/components/parameters/Consistency-Token"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [transfers]
+              additionalProperties: false
+              properties:
+                transfers:
+                  type: array
+                  maxItems: 8192
+                  items: {$ref: "#/components/schemas/NewTransfer"}
+      responses:
+        "200":
+          description: A result for each transfer
+          headers:
+            Request-Id: {$ref: "#/components/headers/Request-Id"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data:
+                    type: array
+                    items: {$ref: "#/components/schemas/PostedItem"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/imports:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    get:
+      operationId: listImports
+      summary: The reports of imports, newest first
+      description: |
+        Needs the scope `transfers:read`.
+      tags: [operations]
+      parameters:
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+      responses:
+        "200":
+          description: A page
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/KeptPage"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: keepImport
+      summary: Add to the reports of imports
+      description: |
+        Needs the scope `transfers:write`. Up to 2 MiB. What is the newest already is not kept twice.
+      tags: [operations]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ImportRecord"}
+      responses:
+        "200":
+          description: It is kept
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Kept"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/import-marks/{id}:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Id"}}
+    get:
+      operationId: listImportMarks
+      summary: The marks of the rows that were imported from one source, newest first
+      description: |
+        Needs the scope `transfers:read`. Those that touch these days.
+      tags: [operations]
+      parameters:
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+        - {name: first_day, in: query, schema: {type: string, format: date}}
+        - {name: last_day, in: query, schema: {type: string, format: date}}
+      responses:
+        "200":
+          description: A page
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/KeptPage"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: keepImportMark
+      summary: Add to the marks of the rows that were imported from one source
+      description: |
+        Needs the scope `transfers:write`. Up to 2 MiB. What is the newest already is not kept twice.
+      tags: [operations]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/MarksRecord"}
+      responses:
+        "200":
+          description: It is kept
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Kept"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/mappings:
+    get:
+      operationId: listMappings
+      summary: The shared mappings, newest first
+      description: |
+        Needs the scope `ledgers:read`. Of one name the newest holds.
+      tags: [operations]
+      parameters:
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+      responses:
+        "200":
+          description: A page
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/KeptPage"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: keepMapping
+      summary: Add to the shared mappings
+      description: |
+        Needs the scope `ledgers:write`. Up to 2 MiB. What is the newest already is not kept twice.
+      tags: [operations]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/MappingRecord"}
+      responses:
+        "200":
+          description: It is kept
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Kept"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/audit/status:
@@ -1835,6 +2061,7 @@ components:
         created_at: {type: string, format: date-time}
         ended_at: {type: [string, "null"], format: date-time}
         failure: {type: [string, "null"], description: Why it failed}
+        asks: {type: boolean, description: "An option mends the failure, which names it"}
     ReconciliationInput:
       type: object
       required: [account, columns, csv]
@@ -1888,15 +2115,103 @@ components:
             differing: {type: integer}
             missing_here: {type: integer}
             missing_there: {type: integer}
+            proposed: {type: integer}
+            decided: {type: integer}
+        id: {$ref: "#/components/schemas/Id"}
+        follows: {$ref: "#/components/schemas/Id", description: The reconciliation whose open lines it took over}
+        explained: {type: boolean, description: "Nothing differs, is missing or only proposed, and there is no finding"}
+        opening_balance: {type: string, description: "The statement's, in units such as dollars"}
+        closing_balance: {type: string}
+        findings: {type: array, items: {type: string}, description: Where the statement's balances do not fit}
+        reading: {type: array, items: {type: string}, description: What was found of the file's form}
+        mapping: {type: string}
+        skipped: {type: array, items: {type: string}, description: The first rows that are no payments}
+        proposed: {type: array, items: {$ref: "#/components/schemas/ReconciledGroup"}}
+        decided: {type: array, items: {$ref: "#/components/schemas/ReconciledGroup"}}
+        groups: {type: array, items: {$ref: "#/components/schemas/ReconciledGroup"}, description: Matches of one line with several}
         differing: {type: array, items: {$ref: "#/components/schemas/ReconciledPair"}}
         missing_here: {type: array, items: {$ref: "#/components/schemas/TheirLine"}}
         missing_there: {type: array, items: {$ref: "#/components/schemas/OurLine"}}
         matched: {type: array, items: {$ref: "#/components/schemas/ReconciledPair"}}
+    ReconciledGroup:
+      type: object
+      required: [rule, there, here]
+      properties:
+        rule: {type: string, description: "Of a decision, its action"}
+        there: {type: array, items: {$ref: "#/components/schemas/TheirLine"}}
+        here: {type: array, items: {$ref: "#/components/schemas/OurLine"}}
+        who: {type: string, description: The name of the key that decided}
+        why: {type: string}
+        decided_at: {type: string, format: date-time}
+    Decisions:
+      type: object
+      required: [decisions]
+      additionalProperties: false
+      properties:
+        decisions:
+          type: array
+          minItems: 1
+          items:
+            type: object
+            required: [action]
+            additionalProperties: false
+            properties:
+              action:
+                description: "`match` needs equal sums, `explain` a `why`; `reject` parts a proposal, `reopen` a decision"
+                type: string
+                enum: [match, explain, reject, reopen]
+              there: {type: array, items: {type: string}, description: "Their lines, by `name`, else by `line`"}
+              here: {type: array, items: {type: string}, description: Ids of transfers}
+              why: {type: string, maxLength: 255}
+    Kept:
+      type: object
+      required: [status]
+      properties:
+        status: {type: string, enum: [kept]}
+    KeptPage:
+      type: object
+      required: [data, has_more, next_cursor]
+      properties:
+        data:
+          type: array
+          items:
+            type: object
+            required: [number, who, kept_at, record]
+            properties:
+              number: {type: integer}
+              who: {type: string, description: The name of the key}
+              kept_at: {type: string, format: date-time}
+              record: {type: object, description: As it was sent}
+        has_more: {type: boolean}
+        next_cursor: {type: [string, "null"]}
+    ImportRecord:
+      description: What the importing program says, as `ledgerctl import --json` does. The cluster does not hold it against the books.
+      type: object
+      required: [file, mapping]
+      properties:
+        file: {type: string}
+        mapping: {type: string}
+    MarksRecord:
+      description: See "imported-ids" in docs/formats.md
+      type: object
+      required: [digest, first_day, last_day, marks]
+      properties:
+        digest: {type: string}
+        first_day: {type: string, format: date}
+        last_day: {type: string, format: date}
+        marks: {type: string, contentEncoding: base64}
+    MappingRecord:
+      type: object
+      required: [name, text]
+      properties:
+        name: {$ref: "#/components/schemas/Id"}
+        text: {type: string, maxLength: 8192, description: "Lines such as `amount = {Betrag}`"}
     ReconciledPair:
       type: object
       required: [by, there, here]
       properties:
         by: {type: string, enum: [reference, amount]}
+        rule: {type: string}
         there: {$ref: "#/components/schemas/TheirLine"}
         here: {$ref: "#/components/schemas/OurLine"}
     TheirLine:
@@ -1904,6 +2219,9 @@ components:
       required: [line, reference, date, side, amount]
       properties:
         line: {type: integer, description: In the file}
+        name: {type: string, description: "What a decision calls it, where that is not the number of its line"}
+        text: {type: string}
+        carried: {type: boolean, description: An earlier statement left it open}
         reference: {type: [string, "null"]}
         date: {type: string, format: date}
         side: {type: string, enum: [debit, credit], description: Of our account}
@@ -1912,6 +2230,7 @@ components:
       type: object
       required: [transfer_id, reference, date, side, amount]
       properties:
+        carried: {type: boolean}
         transfer_id: {type: string}
         reference: {type: [string, "null"]}
         date: {type: string, format: date}

@@ -54,6 +54,7 @@ add_library(api_handlers
   handlers/batches.cc
   handlers/books_reader.cc
   handlers/cluster.cc
+  handlers/errands.cc
   handlers/export_statement.cc
   handlers/export_stream.cc
   handlers/exports.cc
@@ -66,17 +67,20 @@ add_library(api_handlers
   handlers/neighbour_words.cc
   handlers/proofs.cc
   handlers/reconciliation_job.cc
+  handlers/reconciliation_page.cc
+  handlers/reconciliation_request.cc
   handlers/reconciliations.cc
   handlers/recorded_requests.cc
   handlers/render_reconciliation.cc
   handlers/reports.cc
   handlers/routes.cc
+  handlers/shelves.cc
   handlers/transfer_reads.cc
   handlers/transfers.cc
   monitor/monitor.cc
   ${CMAKE_CURRENT_BINARY_DIR}/alert_rules.cc
   ${CMAKE_CURRENT_BINARY_DIR}/openapi_json.cc)
-target_link_libraries(api_handlers PUBLIC api_core audit_desk audit_exports audit_jobs audit_reconcile cluster_settings)
+target_link_libraries(api_handlers PUBLIC api_core audit_archive audit_desk audit_exports audit_jobs audit_reconcile cluster_settings)
 
 # The server. Beast and Asio are here alone.
 add_library(api_server server/connection_list.cc admission/refusals.cc server/http_connection.cc server/server.cc)

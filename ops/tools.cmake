@@ -25,6 +25,8 @@ add_executable(ledgerctl
   ledgerctl/account_command.cc
   ledgerctl/alerts_command.cc
   ledgerctl/audit_command.cc
+  ledgerctl/audit_compare.cc
+  ledgerctl/audit_decide.cc
   ledgerctl/audit_pages.cc
   ledgerctl/audit_run.cc
   ledgerctl/audit_report.cc
@@ -45,16 +47,23 @@ add_executable(ledgerctl
   ledgerctl/cluster_command.cc
   ledgerctl/events_command.cc
   ledgerctl/import_command.cc
+  ledgerctl/import_report.cc
+  ledgerctl/import_run.cc
+  ledgerctl/import_setup.cc
   ledgerctl/ledger_command.cc
   ledgerctl/main.cc
+  ledgerctl/mapping_command.cc
+  ledgerctl/mappings.cc
   ledgerctl/metrics_door.cc
+  ledgerctl/pages.cc
   ledgerctl/postings_command.cc
+  ledgerctl/reconciliation_view.cc
   ledgerctl/recorded_request.cc
   ledgerctl/settings_command.cc
   ledgerctl/status_command.cc
   ledgerctl/transfer_command.cc
   ledgerctl/transfer_writes.cc)
-target_link_libraries(ledgerctl PRIVATE tools_core audit_core audit_documents audit_scratch backup_builder backup_stores)
+target_link_libraries(ledgerctl PRIVATE tools_core files_core audit_core audit_documents audit_scratch backup_builder backup_stores)
 
 # It replays books as a node does.
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")

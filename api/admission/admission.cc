@@ -237,7 +237,7 @@ std::optional<HttpResponse> UnreadableBody(const RouteSpec& route, const HttpReq
     return response;
   }
   const bool untyped = head.content_type.empty() && route.Is(kMayLackBody);
-  if (untyped || IsJsonMediaType(route.id, head.content_type)) return std::nullopt;
+  if (untyped || route.Is(kTakesFile) || IsJsonMediaType(route.id, head.content_type)) return std::nullopt;
   HttpResponse response = ProblemAt(ApiCode::kUnsupportedMediaType, path);
   if (route.id == RouteId::kChangeAccount) {
     response.AddHeader("Accept-Patch", "application/merge-patch+json, application/json");

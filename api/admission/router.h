@@ -72,6 +72,15 @@ enum class RouteId : uint8_t {
   kPostDrill,
   kBackups,
   kPutBackup,
+  kTryTransfers,
+  kPostStatement,
+  kPostDecisions,
+  kListImports,
+  kPostImport,
+  kListImportMarks,
+  kPostImportMarks,
+  kListMappings,
+  kPostMapping,
 };
 
 struct ApiContext;
@@ -83,6 +92,7 @@ enum RouteTrait : uint8_t {
   kPosts = 1,        // it becomes entries of journals: refused while too many are under way
   kBatch = 2,        // of many independent items, each with an answer of its own
   kMayLackBody = 4,  // the path says it all: a body may add to it
+  kTakesFile = 8,    // its body is a file of any type
 };
 
 /// One call: who may make it, what it knows, and what does it. Admission, limits and the check of the contract follow from here.

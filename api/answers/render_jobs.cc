@@ -37,6 +37,7 @@ void AddJob(JsonFields& to, const audit::JobView& job) {
   AddTime(to, "created_at", job.created_at_us);
   AddTime(to, "ended_at", job.ended_at_us);
   to.TextOrNull("failure", ToStd(job.failure.message()));
+  if (absl::IsInvalidArgument(job.failure)) to.Flag("asks", true);
 }
 
 void AppendJob(const audit::JobView& job, std::string* out) {

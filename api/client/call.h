@@ -76,8 +76,9 @@ inline std::string WriteRequest(const ClientCall& call, const std::string& heade
   if (!request.accept.empty()) absl::StrAppend(&out, "Accept: ", request.accept, "\r\n");
   if (sends && !request.if_match.empty()) absl::StrAppend(&out, "If-Match: ", request.if_match, "\r\n");
   if (sends) {
-    absl::StrAppend(&out, "Content-Type: application/json\r\nContent-Length: ", request.body.size(),
-                    "\r\n\r\n", request.body);
+    absl::StrAppend(&out, "Content-Type: ",
+                    request.content_type.empty() ? "application/json" : request.content_type.c_str(),
+                    "\r\nContent-Length: ", request.body.size(), "\r\n\r\n", request.body);
   } else {
     out += "\r\n";
   }

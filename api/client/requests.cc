@@ -70,6 +70,12 @@ void AppendTransferJson(std::string* out, const TransferFields& transfer) {
   if (transfer.timeout_seconds > 0) to.Number("timeout_seconds", transfer.timeout_seconds);
   if (transfer.amount_mode == AmountMode::kUpTo) to.Text("amount_mode", "up_to");
   to.TextIfAny("code", transfer.code).TextIfAny("reference", transfer.reference);
+  if (transfer.effective_at_us != 0) {
+    std::string time;
+    AppendTime(&time, transfer.effective_at_us);
+    to.Text("effective_at", time);
+  }
+  if (!transfer.metadata.empty()) to.Json("metadata", transfer.metadata);
 }
 
 void AppendTransactionJson(std::string* out, std::string_view id, std::span<const TransferFields> transfers) {

@@ -26,6 +26,8 @@ struct TransferFields {
   AmountMode amount_mode = AmountMode::kExact;
   std::string_view code = {};
   std::string_view reference = {};
+  int64_t effective_at_us = 0;     // 0: none
+  std::string_view metadata = {};  // a JSON object
 };
 /// Appends a JSON object.
 void AppendTransferJson(std::string* out, const TransferFields& transfer);

@@ -52,9 +52,10 @@ struct ApiContext {
   audit::ReportDesk* reports = nullptr;                 // null: this server makes none
   std::string cluster_id = {};
   BooksOrigin origin = {};
-  const audit::SigningKey* signing_key = nullptr;  // the data centre's; nullptr: it has none
-  std::shared_ptr<WorkThread> aside = nullptr;     // reads long batches; null: this thread does
-  Monitor* monitor = nullptr;                      // null: this server has none
+  const audit::SigningKey* signing_key = nullptr;      // the data centre's; nullptr: it has none
+  std::shared_ptr<WorkThread> aside = nullptr;         // reads long batches; null: this thread does
+  Monitor* monitor = nullptr;                          // null: this server has none
+  std::shared_ptr<audit::JobTable> errands = nullptr;  // see errands.h; the first one makes it
 };
 
 /// Does what the call asks for: parses, awaits once, maps. An answer for every call, whatever the body holds.
@@ -82,6 +83,11 @@ Task<HttpResponse> GetExport(ApiContext& context, Call call);
 Task<HttpResponse> PostReconciliation(ApiContext& context, Call call);
 Task<HttpResponse> GetReconciliations(ApiContext& context, Call call);
 Task<HttpResponse> GetReconciliation(ApiContext& context, Call call);
+Task<HttpResponse> PostStatement(ApiContext& context, Call call);
+Task<HttpResponse> PostDecisions(ApiContext& context, Call call);
+/// Of imports, their marks, or mappings.
+Task<HttpResponse> GetShelf(ApiContext& context, Call call);
+Task<HttpResponse> PostToShelf(ApiContext& context, Call call);
 Task<HttpResponse> GetAuditStatus(ApiContext& context, Call call);
 Task<HttpResponse> PostAuditReport(ApiContext& context, Call call);
 Task<HttpResponse> GetAuditReports(ApiContext& context, Call call);

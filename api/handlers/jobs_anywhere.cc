@@ -53,6 +53,7 @@ Task<HttpResponse> ReadRest(ApiContext& context, NeighbourQuestion question, Rep
 struct Item {
   std::string time;
   std::string text;
+  std::string id;
   friend auto operator<=>(const Item&, const Item&) = default;
 };
 
@@ -69,6 +70,7 @@ void ReadItems(JsonDocument& json, std::string_view list, std::vector<Item>* out
       for (auto at = value.begin(); at != value.end(); ++at) {
         const std::string_view name = (*at).text();
         ++at;
+        if (name == "id") item.id = (*at).text();
         if (name == "created_at" || name == "made_at") item.time = (*at).text();
       }
     }
@@ -77,8 +79,9 @@ void ReadItems(JsonDocument& json, std::string_view list, std::vector<Item>* out
 
 /// `silent`: data centres whose part is missing.
 HttpResponse RenderList(std::vector<Item> items, const std::vector<std::string>& silent) {
+  absl::flat_hash_set<std::string> seen;
+  std::erase_if(items, [&](const Item& item) { return !seen.insert(item.id).second; });
   std::sort(items.begin(), items.end(), std::greater<>());
-  items.erase(std::unique(items.begin(), items.end()), items.end());
   HttpResponse response;
   response.body = absl::StrCat(
       "{\"data\":[",
@@ -129,7 +132,7 @@ Task<HttpResponse> JobHere(ApiContext& context, Call call, Digest body) {
   return InMemoryHere(context, std::move(call), body);
 }
 
-Task<HttpResponse> JobAnywhere(ApiContext& context, Call call, Digest body) {
+Task<HttpResponse> JobAnywhere(ApiContext& context, Call call, Digest body, std::string kept) {
   HttpResponse here = co_await JobHere(context, call, body);
   const bool lists = IsList(call.route);
   if (here.status != (lists ? 200 : 404)) co_return here;
@@ -137,6 +140,7 @@ Task<HttpResponse> JobAnywhere(ApiContext& context, Call call, Digest body) {
   const std::optional<Said> said = co_await Ask(context, question, std::nullopt);
   if (!said.has_value()) co_return AbandonedProblem(question.call.path);
   std::vector<Item> items;
+  if (lists) ReadItems(context.json, kept, &items);
   if (lists) ReadItems(context.json, here.body, &items);
   std::vector<std::string> silent;
   for (const NeighbourAnswer& one : *said) {

@@ -22,7 +22,8 @@ Task<HttpResponse> ReportHere(ApiContext& context, Call call);
 
 /// What any node says: of a list all that answer, newest first; else the first that knows it. A 503 where nobody does and somebody who is
 /// silent may.
-Task<HttpResponse> JobAnywhere(ApiContext& context, Call call, Digest body = {});
+/// `kept`: of a list, more items in the same form.
+Task<HttpResponse> JobAnywhere(ApiContext& context, Call call, Digest body = {}, std::string kept = "");
 
 /// Answers the door of another node with `JobHere`.
 /// Format:  docs/formats.md#neighbour-messages

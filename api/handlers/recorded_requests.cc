@@ -17,29 +17,31 @@ constexpr size_t kReadAtOnce = 16;
 
 using Reads = std::vector<absl::StatusOr<TransferRead>>;
 
-/// On the node's strand.
-struct Gathered {
-  Reads reads;
-  size_t open = 0;
-  absl::AnyInvocable<void(Reads)> done;
-};
-
-/// nullopt: the server stops.
-Task<std::optional<Reads>> ReadSome(ApiContext& context, std::vector<LedgerKey> keys, Deadline deadline) {
-  Answer<Reads> answer(context.queue);
-  auto gathered = std::make_shared<Gathered>();
-  gathered->reads.resize(keys.size());
-  gathered->open = keys.size();
-  gathered->done = answer.Callback();
-  for (size_t i = 0; i < keys.size(); ++i) {
-    context.service.ReadTransaction(std::move(keys[i]), "", deadline,
-                                    [gathered, i](absl::StatusOr<TransferRead> read) {
-                                      gathered->reads[i] = std::move(read);
-                                      if (--gathered->open == 0) gathered->done(std::move(gathered->reads));
-                                    });
+/// Asks `ask(i, done)` for each of `count` at once. nullopt: the server stops.
+template <class T, class AskOne>
+Task<std::optional<std::vector<absl::StatusOr<T>>>> AskAll(ApiContext& context, size_t count, AskOne ask) {
+  using Answers = std::vector<absl::StatusOr<T>>;
+  struct Gathered {  // on the node's strand
+    Answers answers;
+    size_t open = 0;
+    absl::AnyInvocable<void(Answers)> done;
+  };
+  Answer<Answers> answer(context.queue);
+  auto gathered = std::make_shared<Gathered>(Gathered{Answers(count), count, answer.Callback()});
+  for (size_t i = 0; i < count; ++i) {
+    ask(i, [gathered, i](absl::StatusOr<T> one) {
+      gathered->answers[i] = std::move(one);
+      if (--gathered->open == 0) gathered->done(std::move(gathered->answers));
+    });
   }
-  std::optional<Reads> reads = co_await answer;
-  co_return reads;
+  std::optional<Answers> answers = co_await answer;
+  co_return answers;
+}
+
+Task<std::optional<Reads>> ReadSome(ApiContext& context, std::vector<LedgerKey> keys, Deadline deadline) {
+  return AskAll<TransferRead>(context, keys.size(), [&context, keys, deadline](size_t i, auto done) {
+    context.service.ReadTransaction(keys[i], "", deadline, std::move(done));
+  });
 }
 
 RecordedRequest Compare(absl::StatusOr<TransferRead> read, const Transaction& asked) {
@@ -79,11 +81,14 @@ TransactionResult ResultOf(absl::StatusOr<TransactionResult> tried) {
 Task<std::optional<Results>> TryOutAll(ApiContext& context, std::vector<Transaction> transactions,
                                        Deadline deadline) {
   Results results;
-  for (Transaction& transaction : transactions) {
-    absl::StatusOr<TransactionResult> tried =
-        co_await Ask(context, &LedgerService::TryOut, std::move(transaction), deadline);
-    if (absl::IsCancelled(tried.status())) co_return std::nullopt;
-    results.push_back(ResultOf(std::move(tried)));
+  const auto try_out = [&](size_t i, auto done) {
+    context.service.TryOut(std::move(transactions[results.size() + i]), deadline, std::move(done));
+  };
+  while (results.size() < transactions.size()) {
+    const size_t count = std::min(limits::kBegunPerTurn, transactions.size() - results.size());
+    auto tried = co_await AskAll<TransactionResult>(context, count, try_out);
+    if (!tried.has_value()) co_return std::nullopt;
+    for (absl::StatusOr<TransactionResult>& one : *tried) results.push_back(ResultOf(std::move(one)));
   }
   co_return results;
 }

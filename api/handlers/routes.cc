@@ -95,6 +95,21 @@ constexpr RouteSpec kRoutes[] = {
     {RouteId::kPostDrill, "POST", "/v1/drills", Scope::kClusterWrite, PostDrill},
     {RouteId::kBackups, "GET", "/v1/backups", Scope::kClusterRead, GetBackups},
     {RouteId::kPutBackup, "PUT", "/v1/backups/{id}", Scope::kAuditRun, PutBackup},
+    {RouteId::kTryTransfers, "POST", "/v1/ledgers/{ledger}/trials/batch", Scope::kTransfersWrite,
+     PostTransfers, "", kPosts | kBatch},
+    {RouteId::kPostStatement, "POST", "/v1/audit/statements", Scope::kAuditRun, PostStatement,
+     "ledger account from until days_apart_max perspective alone mapping", kTakesFile},
+    {RouteId::kPostDecisions, "POST", "/v1/audit/reconciliations/{id}/decisions", Scope::kAuditRun,
+     PostDecisions},
+    {RouteId::kListImports, "GET", "/v1/ledgers/{ledger}/imports", Scope::kTransfersRead, GetShelf,
+     "limit cursor"},
+    {RouteId::kPostImport, "POST", "/v1/ledgers/{ledger}/imports", Scope::kTransfersWrite, PostToShelf},
+    {RouteId::kListImportMarks, "GET", "/v1/ledgers/{ledger}/import-marks/{id}", Scope::kTransfersRead,
+     GetShelf, "limit cursor first_day last_day"},
+    {RouteId::kPostImportMarks, "POST", "/v1/ledgers/{ledger}/import-marks/{id}", Scope::kTransfersWrite,
+     PostToShelf},
+    {RouteId::kListMappings, "GET", "/v1/mappings", Scope::kLedgersRead, GetShelf, "limit cursor"},
+    {RouteId::kPostMapping, "POST", "/v1/mappings", Scope::kLedgersWrite, PostToShelf},
 };
 
 }  // namespace

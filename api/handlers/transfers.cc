@@ -107,6 +107,7 @@ Task<HttpResponse> PostTransaction(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> PostTransfers(ApiContext& context, Call call) {
+  call.dry_run = call.route == RouteId::kTryTransfers;
   std::optional<ReadBatch<Transaction>> read =
       co_await ReadTransfers(context, std::move(call.body), call.ledger);
   if (!read.has_value()) co_return AbandonedProblem(call.path);
@@ -134,7 +135,7 @@ Task<HttpResponse> PostTransfers(ApiContext& context, Call call) {
       pointer = absl::StrCat("/transfers/", places[i], pointer);
   }
   HttpResponse response = RenderPostedBatch(items, executed->results, batch.invalid, call.path);
-  AddToken(executed->results, &response);
+  if (!call.dry_run) AddToken(executed->results, &response);
   co_return response;
 }
 

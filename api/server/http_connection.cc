@@ -263,7 +263,7 @@ HttpConnection::Got HttpConnection::RefuseParse() {
                                  limits::kHeaderBytesMax, " bytes"));
     case RequestParser::Refusal::kBodyTooLarge:
       return Refuse(ApiCode::kBodyTooLarge,
-                    absl::StrCat("a body may have at most ", limits::kBodyBytesMax, " bytes"));
+                    absl::StrCat("a body may have at most ", BodyBytesMax(parser_->request()), " bytes"));
     case RequestParser::Refusal::kNone:
     case RequestParser::Refusal::kMalformed:
       break;
@@ -342,13 +342,16 @@ bool HttpConnection::HoldBody() {
   const size_t bytes = parser_->request().body.size();
   shared_.body_bytes_in_flight += bytes - body_bytes_held_;
   body_bytes_held_ = bytes;
-  return bytes <= kPoliteBodyBytesMax || shared_.body_bytes_in_flight <= shared_.body_bytes_in_flight_max;
+  return bytes <= kPoliteBodyBytesMax ||
+         shared_.body_bytes_in_flight <=
+             std::max(shared_.body_bytes_in_flight_max, BodyBytesMax(parser_->request()));
 }
 
 std::optional<HttpResponse> HttpConnection::AdmitBody(uint64_t announced) {
   // What has come counts, not what others announced: they may never send it.
   const bool has_room = announced <= kPoliteBodyBytesMax ||
-                        shared_.body_bytes_in_flight + announced <= shared_.body_bytes_in_flight_max;
+                        shared_.body_bytes_in_flight + announced <=
+                            std::max(shared_.body_bytes_in_flight_max, BodyBytesMax(parser_->request()));
   if (has_room) return std::nullopt;
   return ProblemAt(ApiCode::kOverloaded, Path(),
                    "too many large requests at once; nothing was booked: send it again in a moment");

@@ -267,7 +267,7 @@ void RequestParser::OnHeadEnd() {
   keep_alive_ = !says_close_ && (is_http_1_1_ || (says_keep_alive_ && !is_chunked_));
   if (!is_http_1_1_) request_.expect.clear();
   left_ = length_.value_or(0);
-  if (left_ > limits::kBodyBytesMax) return Refuse(Refusal::kBodyTooLarge, "the body is too large");
+  if (left_ > BodyBytesMax(request_)) return Refuse(Refusal::kBodyTooLarge, "the body is too large");
   request_.body.reserve(static_cast<size_t>(std::min(left_, kBodyReserveMax)));
   state_ = is_chunked_ ? State::kChunkSize : left_ > 0 ? State::kBody : State::kDone;
 }
@@ -289,7 +289,7 @@ void RequestParser::OnChunkSize(std::string_view line) {
   const bool sound = digits > 0 && digits <= kChunkDigitsMax && IsFieldText(extensions) &&
                      (extensions.empty() || extensions.front() == ';');
   if (!sound) return Malformed("the size of a chunk is no hexadecimal number");
-  if (size > limits::kBodyBytesMax - request_.body.size())
+  if (size > BodyBytesMax(request_) - request_.body.size())
     return Refuse(Refusal::kBodyTooLarge, "the body is too large");
   left_ = size;
   state_ = size > 0 ? State::kChunkData : State::kTrailers;

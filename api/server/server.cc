@@ -209,6 +209,7 @@ class ApiLoop {
       FinishIfStopped();
     });
     if (thread_.joinable()) thread_.join();
+    shared_.api.errands = nullptr;
     queue_->Close();
   }
 

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/limits.h"
 #include "base/task.h"
 
 namespace paxledger {
@@ -32,6 +33,12 @@ struct HttpRequest {
   std::string body;
   std::string books_id{};
 };
+
+/// Known before the route is: only a statement may have more than limits::kBodyBytesMax.
+inline constexpr size_t kStatementBytesMax = 64 << 20;
+inline size_t BodyBytesMax(const HttpRequest& request) {
+  return request.target.starts_with("/v1/audit/statements?") ? kStatementBytesMax : limits::kBodyBytesMax;
+}
 
 /// A body that is made while it is sent, piece by piece.
 class BodyStream {

@@ -64,6 +64,19 @@ void AppendAccount(std::string_view name, std::string_view id, std::string* out)
   absl::StrAppend(out, "</", ToAbsl(name), ">");
 }
 
+/// By ISO 13616. Some programs take no other account.
+bool IsIban(std::string_view id) {
+  if (id.size() < 15 || id.size() > kAccountIdMax) return false;
+  size_t rest = 0;
+  for (size_t i = 0; i < id.size(); ++i) {
+    const size_t at = (i + 4) % id.size();
+    const size_t value = std::string_view("0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ").find(id[at]);
+    if (value == std::string_view::npos || (at < 4 && (at < 2) != (value >= 10))) return false;
+    rest = (rest * (value < 10 ? 10 : 100) + value) % 97;
+  }
+  return rest == 1;
+}
+
 std::string_view Code(std::string_view asset) { return asset.substr(0, asset.find('/')); }
 
 }  // namespace
@@ -104,9 +117,10 @@ void Camt053Writer::Begin(std::string* out) const {
   out->append("<FrToDt>");
   Element("FrDtTm", TimeText(head_.from_us), out);
   Element("ToDtTm", made, out);
-  out->append("</FrToDt>\n<Acct><Id><Othr>");
-  Element("Id", Shortened(head_.account, kAccountIdMax), out);
-  out->append("</Othr></Id>");
+  const bool iban = IsIban(head_.account);
+  out->append("</FrToDt>\n<Acct><Id>").append(iban ? "" : "<Othr>");
+  Element(iban ? "IBAN" : "Id", Shortened(head_.account, kAccountIdMax), out);
+  out->append(iban ? "" : "</Othr>").append("</Id>");
   Element("Ccy", Code(head_.asset), out);
   Element("Nm", head_.account, out);
   out->append("</Acct>\n");
@@ -126,10 +140,10 @@ void Camt053Writer::AddEntry(const ExportedTransfer& transfer, std::string* out)
   AppendAmount(transfer.amount, out);
   Element("CdtDbtInd", debited ? "DBIT" : "CRDT", out);
   out->append("<Sts><Cd>BOOK</Cd></Sts><BookgDt>");
-  Element("DtTm", TimeText(transfer.committed_at_us), out);
+  Element("Dt", DateOf(transfer.committed_at_us), out);
   out->append("</BookgDt><ValDt>");
-  Element("DtTm",
-          TimeText(transfer.effective_at_us != 0 ? transfer.effective_at_us : transfer.committed_at_us), out);
+  Element("Dt", DateOf(transfer.effective_at_us != 0 ? transfer.effective_at_us : transfer.committed_at_us),
+          out);
   out->append("</ValDt>");
   Element("AcctSvcrRef", Shortened(transfer.id, kReferenceMax), out);
   out->append("<BkTxCd><Prtry>");
@@ -173,7 +187,7 @@ void Camt053Writer::AppendBalance(std::string_view type, const PostedSums& sums,
   AppendAmount(debit ? sums.debits - sums.credits : sums.credits - sums.debits, out);
   Element("CdtDbtInd", debit ? "DBIT" : "CRDT", out);
   out->append("<Dt>");
-  Element("DtTm", TimeText(at_us), out);
+  Element("Dt", DateOf(at_us), out);
   out->append("</Dt></Bal>\n");
 }
 

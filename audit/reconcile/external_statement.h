@@ -34,6 +34,8 @@ struct ExternalStatement {
   std::vector<size_t> line_in_file;  // of each, from 1
 };
 
+// For programs whose CSV is exactly as `format` says. People's files are read by statement_lines.h.
+
 /// Whether the columns are there, and not too many. Errors: kInvalidArgument
 [[nodiscard]] absl::Status CheckStatementFormat(std::string_view csv, const StatementFormat& format);
 

@@ -19,6 +19,14 @@ struct MoneyLine {
   Flow flow = Flow::kCredit;
   Uint128 amount = 0;  // minor units
   int64_t day = 0;     // since 1970-01-01, in UTC
+
+  std::string id{};      // ours: the transfer's. Theirs: made of what it says, so the same in every download
+  bool carried = false;  // an earlier statement left it open
+  // Of theirs alone:
+  int64_t value_day = day;
+  uint64_t line = 0;
+  std::string name{};  // by which a person decides on it
+  std::string end_to_end_id{}, bank_id{}, batch_id{}, text{};
 };
 
 enum class MatchedBy : uint8_t { kReference, kAmount };
@@ -28,6 +36,7 @@ struct LinePair {
   size_t here = 0;
   size_t there = 0;
   MatchedBy by = MatchedBy::kReference;
+  std::string rule{};  // of `Match`
   friend bool operator==(const LinePair&, const LinePair&) = default;
 };
 
@@ -39,7 +48,7 @@ struct Reconciliation {
   std::vector<size_t> missing_there;  // lines that only we have
 };
 
-/// Matches one to one. A reference goes before an amount: first lines with the same reference, flow and amount; then what is left of the
+/// The pairing that `Match` (matching.h) builds on. Matches one to one. A reference goes before an amount: first lines with the same reference, flow and amount; then what is left of the
 /// same reference, which differs; then what is left of the same flow and amount, whatever the references, for the other party
 /// may use its own. Of several that would do, the earliest are matched. Lines that match are up to `days_apart_max` apart.
 /// Time: O(n log n). The result follows from the input alone.

@@ -18,7 +18,7 @@ namespace {
 constexpr std::string_view kName = "ledgerctl audit";
 constexpr absl::Duration kRoundPause = absl::Milliseconds(300);
 constexpr char kHelp[] = R"(ledgerctl audit quick [flags]
-ledgerctl audit run | report | watch | proof | export | reconcile   [--help]
+ledgerctl audit run | report | watch | proof | export | reconcile | decide | compare   [--help]
 
 Compares the books of all data centres by their totals and checksums. In each shard, which is a part of the books,
   - debits equal credits in every asset
@@ -105,8 +105,8 @@ Round AskOnce(Client& client, const std::vector<NodeStatus>& before) {
 ExitCode Run(const Arguments& arguments) {
   if (arguments.positional() != std::vector<std::string>{"quick"}) {
     return ReportUsage(kName,
-                       absl::InvalidArgumentError(
-                           "'quick', 'run', 'report', 'watch', 'proof', 'export' or 'reconcile' is needed"));
+                       absl::InvalidArgumentError("'quick', 'run', 'report', 'watch', 'proof', 'export', "
+                                                  "'reconcile', 'decide' or 'compare' is needed"));
   }
   const absl::StatusOr<absl::Duration> wait = arguments.GetDuration("wait");
   if (!wait.ok()) return ReportUsage(kName, wait.status());
@@ -142,6 +142,8 @@ ExitCode RunAudit(const Words& words) {
   if (verb == "watch") return RunAuditWatch(rest);
   if (verb == "export") return RunAuditExport(rest);
   if (verb == "reconcile") return RunAuditReconcile(rest);
+  if (verb == "decide") return RunAuditDecide(rest);
+  if (verb == "compare") return RunAuditCompare(rest);
   if (verb == "proof") return RunProof(rest);
   return RunCommand({kName, kHelp, AuditFlags(), kExitCodes}, words, Run);
 }

@@ -1,157 +1,132 @@
-#include <algorithm>
-#include <optional>
+#include <cstdint>
+#include <memory>
 #include <string>
+#include <string_view>
+#include <vector>
 
-#include "absl/strings/str_cat.h"
-#include "base/decimal.h"
+#include "absl/status/status.h"
+#include "absl/status/statusor.h"
+#include "api/client/requests.h"
+#include "api/wire/message.h"
 #include "base/json_fields.h"
+#include "files/cells/text.h"
 #include "ops/ledgerctl/await_job.h"
 #include "ops/ledgerctl/commands.h"
-#include "ops/ledgerctl/json_read.h"
-#include "ops/ledgerctl/progress.h"
-#include "ops/ledgerctl/read_file.h"
-#include "ops/ledgerctl/table.h"
+#include "ops/ledgerctl/mappings.h"
+#include "ops/ledgerctl/reconciliation_view.h"
 #include "ops/ledgerctl/terminal.h"
 
 namespace paxledger {
 namespace {
 
 constexpr std::string_view kName = "ledgerctl audit reconcile";
-constexpr std::string_view kPath = "/v1/audit/reconciliations";
 constexpr absl::Duration kUpload = absl::Seconds(60);
-constexpr char kHelp[] =
-    R"(ledgerctl audit reconcile FILE --account ID --amount TEMPLATE --date TEMPLATE [flags]
+constexpr char kHelp[] = R"(ledgerctl audit reconcile FILE --account ID [flags]
 
-Matches another party's statement (CSV, the first line names the columns) with the account's own, one to one: by reference and
-amount, then by amount, within some days. Templates name columns, as {booking}-{number}.
+Matches another party's statement (CSV, TSV, XLSX, camt, MT940, OFX, BAI2) with the account's own: by end-to-end id and reference,
+one to one and one to many. What agrees in amount and day alone is proposed; `ledgerctl audit decide` settles it. What stays open
+is carried to the next statement. The same period again replaces the attempt before.
+
+Columns are found by their names; templates name them, as {booking}-{number}. An empty one says that there is no such column.
 
 Flags:
 )";
 constexpr char kExitCodes[] = R"(
-Exit codes: 0 every line has its partner; 1 refused, or the file cannot be read; 2 wrong usage; 4 no data centre answers;
-            5 something differs or is missing
+Exit codes: 0 everything is explained; 1 refused, or the file cannot be read; 2 wrong usage, or a flag has to decide;
+            4 no data centre answers; 5 something differs, is missing or only proposed, or balances do not fit
 )";
 
 std::vector<Flag> ReconcileFlags() {
-  return WithConnectionFlags(
-      {{"account", "ID", "", "the account that the statement is of"},
-       {"reference", "TEMPLATE", "", "what the transfer's reference is, or its id where it has none"},
-       {"amount", "TEMPLATE", "", "in units such as dollars; a credit, or with a minus a debit"},
-       {"debit", "TEMPLATE", "", "where debits have a column of their own"},
-       {"date", "TEMPLATE", "", "when it was booked"},
-       {"date-format", "FORMAT", "%Y-%m-%d", "of the date, as strftime has it"},
-       {"delimiter", "CHARACTER", ",", "between fields"},
-       {"opposite", "", "",
-        "the statement's credits are debits of the account: it mirrors one that they keep"},
-       {"days", "NUMBER", "3", "how far apart the dates of a match may be"},
-       {"from", "TIME", "", "where the period begins; without it, with the statement's earliest line"},
-       {"until", "TIME", "", "where it ends"},
-       {"max", "LINES", "20", "shown of each kind; 0: all"}});
+  return WithReadingFlags(
+      files::Purpose::kReconcile,
+      WithResultFlags(
+          {{"account", "ID", "", "the account that the statement is of"},
+           {"debit", "TEMPLATE", "", "the same as --amount-out"},
+           {"opposite", "", "",
+            "the statement's credits are debits of the account: it mirrors one that they keep"},
+           {"days", "NUMBER", "3", "how far apart the dates of a match may be"},
+           {"from", "TIME", "", "where the period begins; without it, with the statement's earliest line"},
+           {"until", "TIME", "", "where it ends"},
+           {"alone", "", "", "without what earlier statements left open, and leave nothing to later ones"}}));
 }
 
-std::string Body(const Arguments& arguments, uint64_t days, const std::string& csv) {
+/// For a node of a release that takes no files as they are.
+std::string JsonBody(const Arguments& arguments, uint64_t days, const std::string& csv) {
   std::string body;
   {
     JsonFields to(&body);
     to.Text("ledger", arguments.Get("ledger")).Text("account", arguments.Get("account"));
-    for (const char* name : {"from", "until"}) {
-      if (arguments.Given(name)) to.Text(name, arguments.Get(name));
-    }
-    to.Text("delimiter", arguments.Get("delimiter")).Text("date_format", arguments.Get("date-format"));
-    to.Text("perspective", arguments.Given("opposite") ? "opposite" : "same").Number("days_apart_max", days);
-    {
-      JsonFields columns(to.Value("columns"));
-      for (const char* name : {"reference", "amount", "debit", "date"}) {
-        if (arguments.Given(name)) columns.Text(name, arguments.Get(name));
-      }
-    }
-    to.Text("csv", csv);
+    for (const char* name : {"from", "until", "delimiter"}) to.TextIfAny(name, arguments.Get(name));
+    to.TextIfAny("date_format", arguments.Get("date-format"));
+    to.Text("perspective", arguments.Given("opposite") ? "opposite" : "same")
+        .Number("days_apart_max", days)
+        .Text("csv", csv);
+    JsonFields columns(to.Value("columns"));
+    for (const char* name : {"reference", "amount", "debit", "date"})
+      columns.TextIfAny(name, arguments.Get(name));
   }
   return body;
 }
 
-/// One line of either side in two columns: what names it, and date and amount.
-void AddSide(const boost::json::value* value, uint32_t scale, std::vector<std::string>* row) {
-  if (value == nullptr || !value->is_object()) {
-    row->insert(row->end(), {"", "", ""});
-    return;
+ClientAnswer Upload(const Arguments& arguments, Client& client, uint64_t days, const files::Mapping& mapping,
+                    const std::string& file) {
+  std::string target =
+      files::Cat("/v1/audit/statements?days_apart_max=", days, "&mapping=", UrlEncode(mapping.Text()),
+                 arguments.Given("opposite") ? "&perspective=opposite" : "",
+                 arguments.Given("alone") ? "&alone=true" : "");
+  for (const char* name : {"ledger", "account", "from", "until"}) {
+    if (!arguments.Get(name).empty()) target += files::Cat("&", name, "=", UrlEncode(arguments.Get(name)));
   }
-  const boost::json::object& line = value->get_object();
-  const absl::StatusOr<Uint128> amount = ParseDecimal(JsonText(line, "amount"), 0);
-  std::string name(JsonText(line, "transfer_id"));
-  if (name.empty()) name = JsonText(line, "reference");
-  row->push_back(std::move(name));
-  row->emplace_back(JsonText(line, "date"));
-  row->push_back((JsonText(line, "side") == "debit" ? "-" : "") + FormatDecimal(amount.value_or(0), scale));
-}
-
-void AddRows(const boost::json::object& result, const char* kind, uint64_t max, uint32_t scale,
-             Table* table) {
-  uint64_t left = max == 0 ? UINT64_MAX : max;
-  for (const boost::json::value& value : JsonArray(result, kind)) {
-    if (!value.is_object() || left-- == 0) return;
-    const boost::json::object& entry = value.get_object();
-    std::vector<std::string> row = {kind};
-    const bool pair = entry.contains("here");
-    const bool ours = entry.contains("transfer_id");
-    AddSide(pair ? entry.if_contains("there") : (ours ? nullptr : &value), scale, &row);
-    AddSide(pair ? entry.if_contains("here") : (ours ? &value : nullptr), scale, &row);
-    table->Add(std::move(row));
-  }
-}
-
-uint64_t Count(const boost::json::object& counts, const char* name) {
-  return static_cast<uint64_t>(JsonInteger(counts, name));
-}
-
-ExitCode Print(const Arguments& arguments, const boost::json::object& result, uint64_t max) {
-  const boost::json::object& counts = JsonObject(result, "counts");
-  const bool whole =
-      Count(counts, "differing") + Count(counts, "missing_here") + Count(counts, "missing_there") == 0;
-  if (arguments.Given("json")) {
-    WriteJson(boost::json::serialize(result));
-    return whole ? ExitCode::kOk : ExitCode::kDifference;
-  }
-  const uint32_t scale = AssetScale(JsonText(result, "asset")).value_or(0);
-  Table table({"result", "theirs", "date", "amount", "ours", "date", "amount"});
-  for (const char* kind : {"differing", "missing_here", "missing_there"})
-    AddRows(result, kind, max, scale, &table);
-  if (!whole) {
-    WriteTable(table);
-    Say("\n");
-  }
-  Say("%s to %s: ", JsonText(result, "first_day"), JsonText(result, "last_day"));
-  Say("%s matched, %s differing, %s missing here, %s missing there\n", Grouped(Count(counts, "matched")),
-      Grouped(Count(counts, "differing")), Grouped(Count(counts, "missing_here")),
-      Grouped(Count(counts, "missing_there")));
-  return whole ? ExitCode::kOk : ExitCode::kDifference;
+  // 202 is the answer here, and nothing that has to be asked again.
+  ClientAnswer started = client.Call({.method = HttpMethod::kPost,
+                                      .target = target,
+                                      .body = file,
+                                      .repeat = Repeat::kNever,
+                                      .timeout = kUpload,
+                                      .server_deadline = kUpload,
+                                      .content_type = "application/octet-stream"});
+  if (ProblemCode(started.body) != "not_found") return started;
+  Complain("the node is of an older release: it reads plain CSV only, and matches by amount too\n");
+  return client.Call({.method = HttpMethod::kPost,
+                      .target = "/v1/audit/reconciliations",
+                      .body = JsonBody(arguments, days, file),
+                      .repeat = Repeat::kNever,
+                      .timeout = kUpload});
 }
 
 ExitCode Run(const Arguments& arguments) {
-  if (arguments.positional().size() != 1)
-    return ReportUsage(kName, absl::InvalidArgumentError("one file is needed"));
+  if (arguments.positional().size() != 1 || arguments.Get("account").empty())
+    return ReportUsage(kName, files::Question("one file and --account are needed"));
+  const std::string& path = arguments.positional().front();
   const absl::StatusOr<uint64_t> days = arguments.GetNumber("days", 0, 366);
-  if (!days.ok()) return ReportUsage(kName, days.status());
-  const absl::StatusOr<uint64_t> max = arguments.GetNumber("max", 0, UINT32_MAX);
-  if (!max.ok()) return ReportUsage(kName, max.status());
-  const absl::StatusOr<std::string> csv = ReadFile(arguments.positional().front());
-  if (!csv.ok()) return ReportFailure(kName, csv.status());
-  absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
+  absl::StatusOr<files::Mapping> mapping =
+      days.ok() ? ReadMapping(arguments, files::Purpose::kReconcile) : days.status();
+  absl::Status status = mapping.ok() ? arguments.GetNumber("max", 0, UINT32_MAX).status() : mapping.status();
+  if (status.ok() && arguments.Given("debit")) status = mapping->Set("amount-out", arguments.Get("debit"));
+  const absl::StatusOr<files::Spool> file = status.ok() ? files::Spool::OfFile(path) : status;
+  if (!file.ok()) return ReportReading(kName, file.status());
+  if (file->size() > kStatementBytesMax)
+    return ReportFailure(
+        kName, files::Unreadable(path, ": more than ", kStatementBytesMax >> 20, " MiB: split the period"));
+  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
-  // 202 is the answer here, and nothing that has to be asked again.
-  const ClientAnswer started = (*client)->Call({.method = HttpMethod::kPost,
-                                                .target = std::string(kPath),
-                                                .body = Body(arguments, *days, *csv),
-                                                .repeat = Repeat::kNever,
-                                                .timeout = kUpload});
-  if (const absl::Status status = AnswerStatus(started); !status.ok()) return ReportFailure(kName, status);
-  const absl::StatusOr<boost::json::object> job = ParseJsonObject(started.body);
+  const ClientAnswer started = Upload(arguments, **client, *days, *mapping, file->Read(0, file->size()));
+  absl::StatusOr<boost::json::object> job = ReadObject(started);
   if (!job.ok()) return ReportFailure(kName, job.status());
-  const std::string path = absl::StrCat(ToAbsl(kPath), "/", UrlEncode(JsonText(*job, "id")));
-  const absl::StatusOr<boost::json::object> done =
-      AwaitJob(**client, {path, started.endpoint, "reconciling"});
-  if (!done.ok()) return ReportFailure(kName, done.status());
-  return Print(arguments, JsonObject(*done, "result"), *max);
+  job = AwaitJob(**client, {ReconciliationPath(JsonText(*job, "id")), started.endpoint, "reconciling"});
+  if (!job.ok())
+    return ReportReading(kName, {job.status().code(), files::Cat(path, ": ", job.status().message())});
+  const files::Mapping used =
+      files::Mapping::Parse(JsonText(JsonObject(*job, "result"), "mapping")).value_or(files::Mapping());
+  std::string found;
+  for (const auto& [name, value] : used.values()) {
+    if (!mapping->Has(name) && value.starts_with('{') && value != "{" + name + "}")
+      found += files::Cat(" --", name, " '", value, "'");
+  }
+  if (!found.empty()) Complain("reading: as with%s\n", found);
+  mapping->Propose(used);
+  status = SaveMapping(arguments, mapping->Text());
+  return status.ok() ? ShowReconciliation(kName, arguments, **client, *job) : ReportReading(kName, status);
 }
 
 }  // namespace

@@ -32,7 +32,8 @@ absl::StatusOr<boost::json::object> AwaitJob(Client& client, const RunningJob& j
   absl::Time heard = absl::Now();
   bool told = false;
   while (true) {
-    const ClientAnswer answer = client.Call({.target = job.path, .only = job.endpoint});
+    const ClientAnswer answer =
+        client.Call({.target = job.path, .server_deadline = absl::Seconds(25), .only = job.endpoint});
     if (const absl::Status status = AnswerStatus(answer); !status.ok()) {
       const bool passes = absl::IsUnavailable(status) || absl::IsDeadlineExceeded(status);
       if (!passes || absl::Now() >= std::min(until, heard + kSilenceMax)) return status;
@@ -46,6 +47,7 @@ absl::StatusOr<boost::json::object> AwaitJob(Client& client, const RunningJob& j
     heard = absl::Now();
     absl::StatusOr<boost::json::object> now = ParseJsonObject(answer.body);
     if (!now.ok()) return now.status();
+    if (JsonTrue(*now, "asks")) return absl::InvalidArgumentError(JsonText(*now, "failure"));
     if (JsonText(*now, "status") == "failed") return absl::FailedPreconditionError(JsonText(*now, "failure"));
     if (IsDone(*now) || absl::Now() >= until) return now;
     const boost::json::object& counted = JsonObject(*now, "progress");

@@ -11,6 +11,8 @@ namespace paxledger {
 using Words = std::vector<std::string>;
 
 ExitCode RunImport(const Words& words);
+ExitCode RunImports(const Words& words);
+ExitCode RunMapping(const Words& words);
 ExitCode RunAccount(const Words& words);   // open, get, list, statement, limit, freeze, ...
 ExitCode RunTransfer(const Words& words);  // post, hold, void, reverse, transaction, get, list
 ExitCode RunLedger(const Words& words);    // create, list, balance
@@ -25,6 +27,8 @@ ExitCode RunAuditReport(const Words& words);
 ExitCode RunAuditWatch(const Words& words);
 ExitCode RunAuditExport(const Words& words);
 ExitCode RunAuditReconcile(const Words& words);
+ExitCode RunAuditDecide(const Words& words);
+ExitCode RunAuditCompare(const Words& words);
 ExitCode RunBackup(const Words& words);  // status, key, and the verbs below
 ExitCode RunBackupRun(const Words& words);
 ExitCode RunBackupVerify(const Words& words);

@@ -1,20 +1,25 @@
-#include <cerrno>
-#include <cstring>
+#include <cstdint>
+#include <filesystem>
 #include <fstream>
-#include <optional>
+#include <memory>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 
+#include "absl/status/status.h"
+#include "absl/status/statusor.h"
 #include "absl/strings/str_cat.h"
-#include "absl/strings/str_format.h"
-#include "base/bytes.h"
-#include "base/csv.h"
+#include "absl/strings/str_join.h"
 #include "base/decimal.h"
 #include "base/json_fields.h"
 #include "base/limits.h"
+#include "files/cells/text.h"
+#include "files/rows/reader.h"
 #include "ops/ledgerctl/commands.h"
-#include "ops/ledgerctl/import.h"
-#include "ops/ledgerctl/read_file.h"
-#include "ops/ledgerctl/table.h"
+#include "ops/ledgerctl/import_run.h"
+#include "ops/ledgerctl/mappings.h"
+#include "ops/ledgerctl/pages.h"
 #include "ops/ledgerctl/terminal.h"
 
 namespace paxledger {
@@ -23,94 +28,68 @@ namespace {
 constexpr std::string_view kName = "ledgerctl import";
 constexpr char kHelp[] = R"(ledgerctl import FILE [flags]
 
-Replays a CSV file of payments (RFC 4180, with a header line). Templates name its columns: 'acct:{account_id}'; {row} is the
-number of the data row, {{ a brace. The rendered id is the transfer's id, so running an import again changes nothing, and
-an import that was interrupted is finished by running it again.
+Posts the payments of a file: CSV, TSV, XLSX, camt.053, MT940, OFX or BAI2. Encoding, separator, header, decimal mark and order
+of dates are found from the whole file; where it allows two readings, nothing is posted and the flag that decides is named.
+Running an import again changes nothing, and finishes one that was interrupted.
 
-  ledgerctl import order.csv --delimiter ';' --id 'ord-{order_id}' \
+  ledgerctl import december.xml --debit outside --credit bank --asset EUR/2 --open-accounts none --dry-run
+  ledgerctl import order.csv --id 'ord-{order_id}' \
     --debit 'acct:{account_id}' --credit 'ext:{bank_to}:{account_to}' --amount '{amount}' --asset CZK/2 \
     --open-accounts debits_must_not_exceed_credits --fund exact --funding-account world --rejects rejects.csv
 
+Templates name columns: 'acct:{account_id}', {3} by its number, {name|id} made into an id; {row} is the number of the data row,
+{{ a brace. An empty template says that there is no such column. Without templates a mapping is proposed.
+
 Order: rows are posted in any order, unless --ordered is given or --clients is 1. Then rows that share an account run one
-after another in file order, so that every row ends as if the file were posted line by line.
+after another, so that every row ends as if the file were posted line by line.
 
 In our own CSV files a ' stands before text that a spreadsheet would take for a formula, as '@shop. It is taken off when a file is read.
 
 Flags:
 )";
 constexpr char kExitCodes[] = R"(
-Exit codes: 0 every row has its outcome, accepted or refused; 1 the cluster or a file refused; 2 wrong usage;
-            3 some rows have no known outcome (run it again); 4 no data centre answers
+Exit codes: 0 every row was posted, was there, or is no payment; 1 the cluster or a file refused; 2 wrong usage, or a flag has to
+            decide; 3 some rows have no known outcome (run it again); 4 no data centre answers; 5 rows were refused or are in
+            doubt, or balances do not fit
 )";
 
 std::vector<Flag> ImportFlags() {
-  return WithConnectionFlags({
-      {"delimiter", "CHAR", ",", "between fields; 'tab' is a tabulator"},
-      {"id", "TEMPLATE", "", "the transfer's id; needed"},
-      {"debit", "TEMPLATE", "", "the account that pays; needed"},
-      {"credit", "TEMPLATE", "", "the account that is paid; needed"},
-      {"amount", "TEMPLATE", "", "a decimal number, as 163.3; needed"},
-      {"asset", "CODE/SCALE", "", "of all amounts, as CZK/2; needed"},
-      {"row-base", "N", "1", "the number {row} of the first data row"},
-      {"open-accounts", "LIMIT", "",
-       "open all accounts first, with this limit rule: none, debits_must_not_exceed_credits"
-       " or credits_must_not_exceed_debits"},
-      {"fund", "exact|AMOUNT", "", "first give each paying account the sum of its rows, or a fixed sum"},
-      {"fund-id", "TEMPLATE", "fund-{account}", "ids of the funding transfers"},
-      {"funding-account", "ID", "world", "where that money comes from; opened without a limit"},
-      {"accounts", "FILE", "", "a second CSV file, of accounts to open and fund too"},
-      {"accounts-delimiter", "CHAR", "", "of that file; else as --delimiter"},
-      {"account-id", "TEMPLATE", "", "the id, over the columns of that file"},
-      {"account-fund", "TEMPLATE|AMOUNT", "", "what each of its accounts gets"},
-      {"rejects", "FILE", "", "write rows that were refused or have no known outcome here: row,id,code"},
-      {"ordered", "", "", "keep the order of the file on each account"},
-      {"clients", "N", "4", "requests under way at once"},
-      {"batch", "N", "1000", "rows in one request; 1: single transfers"},
-      {"give-up", "DURATION", "120s", "how long a row is tried, until its outcome counts as unknown"},
-  });
+  return WithReadingFlags(
+      files::Purpose::kImport,
+      {
+          {"dry-run", "", "", "show what would be posted, and change nothing"},
+          {"take-doubtful", "", "",
+           "post also what may have been posted before, and files whose balances do not fit"},
+          {"open-accounts", "LIMIT", "",
+           "open all accounts first, with this limit rule: none, debits_must_not_exceed_credits"
+           " or credits_must_not_exceed_debits"},
+          {"fund", "exact|AMOUNT", "", "first give each paying account the sum of its rows, or a fixed sum"},
+          {"fund-id", "TEMPLATE", "fund-{account}", "ids of the funding transfers"},
+          {"funding-account", "ID", "world", "where that money comes from; opened without a limit"},
+          {"accounts", "FILE", "", "a second file, of accounts to open and fund too"},
+          {"accounts-delimiter", "CHAR", "", "of that file; else as --delimiter"},
+          {"account-id", "TEMPLATE", "", "the id, over the columns of that file"},
+          {"account-fund", "TEMPLATE|AMOUNT", "", "what each of its accounts gets"},
+          {"rejects", "FILE", "",
+           "the rows that were not taken: mend them, and import that file with the same flags"},
+          {"report", "FILE", "", "what became of each row, as CSV"},
+          {"ordered", "", "", "one after another on each account: by --date, else as in the file"},
+          {"clients", "N", "4", "requests under way at once"},
+          {"batch", "N", "1000", "rows in one request; 1: single transfers"},
+          {"give-up", "DURATION", "120s", "how long a row is tried, until its outcome counts as unknown"},
+      });
 }
 
-absl::StatusOr<char> Delimiter(const std::string& text) {
-  if (text == "tab" || text == "\\t") return '\t';
-  if (text.size() != 1 || text == "\"" || text == "\n" || text == "\r") {
-    return absl::InvalidArgumentError(absl::StrCat("'", text, "' is not a delimiter"));
-  }
-  return text[0];
-}
-
-/// The flags that say what the columns mean.
-absl::StatusOr<ImportOptions> ReadOptions(const Arguments& arguments) {
-  for (const char* needed : {"id", "debit", "credit", "amount", "asset"}) {
-    if (arguments.Get(needed).empty())
-      return absl::InvalidArgumentError(absl::StrCat("--", needed, " is needed"));
-  }
+ImportOptions ReadSetup(const Arguments& arguments, const files::Mapping& mapping) {
   ImportOptions options;
-  options.id = arguments.Get("id");
-  options.debit = arguments.Get("debit");
-  options.credit = arguments.Get("credit");
-  options.amount = arguments.Get("amount");
-  options.asset = arguments.Get("asset");
+  options.asset = mapping.Get("asset");
+  options.scale = AssetScale(options.asset).value_or(0);
   options.open_limit = arguments.Get("open-accounts");
   options.fund = arguments.Get("fund");
   options.fund_id = arguments.Get("fund-id");
   options.funding_account = arguments.Get("funding-account");
   options.account_id = arguments.Get("account-id");
   options.account_fund = arguments.Get("account-fund");
-  const absl::StatusOr<char> delimiter = Delimiter(arguments.Get("delimiter"));
-  if (!delimiter.ok()) return delimiter.status();
-  options.delimiter = *delimiter;
-  options.accounts_delimiter = *delimiter;
-  if (!arguments.Get("accounts-delimiter").empty()) {
-    const absl::StatusOr<char> other = Delimiter(arguments.Get("accounts-delimiter"));
-    if (!other.ok()) return other.status();
-    options.accounts_delimiter = *other;
-  }
-  const absl::StatusOr<uint64_t> row_base = arguments.GetNumber("row-base", 0, UINT32_MAX);
-  if (!row_base.ok()) return row_base.status();
-  options.row_base = *row_base;
-  const absl::StatusOr<uint32_t> scale = AssetScale(options.asset);
-  if (!scale.ok()) return scale.status();
-  options.scale = *scale;
   return options;
 }
 
@@ -148,115 +127,181 @@ absl::StatusOr<BatchLimits> ReadLimits(const Arguments& arguments) {
   return BatchLimits{.clients = *clients, .batch = *batch, .give_up = *give_up};
 }
 
-absl::Status WriteRejects(const std::string& path, const std::vector<Import::Reject>& rejects) {
-  std::string text = "row,id,code\r\n";
-  for (const Import::Reject& reject : rejects) {
-    absl::StrAppend(&text, reject.row, ",");
-    AppendCsvField(&text, reject.id);
-    text.push_back(',');
-    AppendCsvField(&text, reject.code);
-    text.append("\r\n");
+absl::StatusOr<files::File> Open(const std::string& path, files::Mapping mapping, files::Purpose purpose) {
+  const absl::StatusOr<files::Spool> bytes = files::Spool::OfFile(path);
+  if (!bytes.ok()) return bytes.status();
+  return files::Inspect(Shown(path), *bytes, std::move(mapping), purpose);
+}
+
+/// Each of its rows is good.
+absl::StatusOr<files::File> OpenAccounts(const Arguments& arguments, const files::Mapping& of_payments) {
+  files::Mapping mapping;
+  absl::Status status = arguments.Get("accounts-delimiter").empty()
+                            ? absl::OkStatus()
+                            : mapping.Set("delimiter", arguments.Get("accounts-delimiter"));
+  if (!status.ok()) return status;
+  mapping.Propose("credit", arguments.Get("account-id"));
+  mapping.Propose("amount", arguments.Get("account-fund").empty() ? "0" : arguments.Get("account-fund"));
+  for (const char* option : {"asset", "delimiter", "encoding", "decimal", "row-base"}) {
+    if (of_payments.Has(option)) mapping.Propose(option, of_payments.Get(option));
   }
-  std::ofstream file(path, std::ios::binary | std::ios::trunc);
-  file.write(text.data(), static_cast<std::streamsize>(text.size()));
-  file.flush();
-  if (!file) return absl::InternalError(absl::StrCat("cannot write '", path, "': ", std::strerror(errno)));
+  absl::StatusOr<files::File> file =
+      Open(arguments.Get("accounts"), std::move(mapping), files::Purpose::kAccounts);
+  if (!file.ok()) return file;
+  files::Read(*file, [&](const files::Row& row) {
+    std::string fault =
+        row.standing == files::Standing::kPayment ? files::FaultOfId(*file, row, files::kCredit) : row.why;
+    if (row.amount.sign() < 0) fault = file->Cite(row.record, files::kAmount) + " is less than nothing";
+    if (row.standing != files::Standing::kSkipped && !fault.empty())
+      status = files::Question(file->name, ": ", fault);
+    return status.ok();
+  });
+  if (!status.ok()) return status;
+  return file;
+}
+
+/// A proposed mapping never posts: net would be paid for gross.
+absl::Status CheckComplete(const Arguments& arguments, const files::File& file) {
+  std::vector<std::string> lacking;
+  for (const char* needed : {"debit", "credit", "asset"}) {
+    if (file.given.Get(needed).empty()) lacking.push_back(files::Cat("--", needed));
+  }
+  if (file.Proposed(files::kAmount) && file.table.statements.empty() && !file.rejects)
+    lacking.push_back(files::Cat("--amount '", file.mapping.Get("amount"), "'"));
+  if (!lacking.empty())
+    return files::Question(absl::StrJoin(lacking, ", "),
+                           " is needed; nothing was posted. The mapping above is a proposal: --save-mapping "
+                           "NAME keeps it, --mapping NAME uses it");
+  for (const char* output : {"rejects", "report"}) {
+    const std::string& path = arguments.Get(output);
+    std::error_code absent;
+    if (path.empty()) continue;
+    if (std::filesystem::equivalent(path, arguments.positional()[0], absent) &&
+        !(file.rejects && !arguments.Given("dry-run") && output == std::string_view("rejects")))
+      return files::Question("--", output, " would overwrite the file that is imported");
+    if (!std::filesystem::is_other(path, absent) && !std::ofstream(path, std::ios::app))
+      return files::Unreadable("cannot write '", path, "'");
+  }
+  return AssetScale(file.given.Get("asset")).status();
+}
+
+/// The number of a row shifts with each download: then what is new is refused, and what is old is paid again.
+absl::Status CheckCountedIds(const ImportRun& run) {
+  if (!run.file.roles[files::kId].counts_rows()) return absl::OkStatus();
+  absl::Status found;
+  ImportResult unused;
+  const absl::Status tried =
+      run.Send(ImportRun::Effect::kTrial, &unused, [&](const files::Payment&, const RowOutcome& outcome) {
+        if (outcome.kind == RowOutcome::Kind::kUnknown)
+          found = absl::UnavailableError(outcome.why + "; nothing was posted");
+        if (outcome.code == "idempotency_conflict")
+          found = files::Unreadable(run.file.name, ": ", outcome.why,
+                                    "; nothing was posted. {row} shifts with each download: take out the "
+                                    "rows that were imported, and leave out --id from now on");
+        return found.ok();
+      });
+  if (!ToStd(tried.message()).starts_with("404 not_found")) return tried.ok() ? found : tried;
+  Complain("the cluster is of an older release, and cannot try the ids first\n");
   return absl::OkStatus();
 }
 
-void PrintJson(const ImportResult& result) {
-  std::string out;
+ExitCode Finish(const Arguments& arguments, const ImportRun& run, const ImportReport& report) {
+  using enum RowOutcome::Kind;
+  const bool dry = arguments.Given("dry-run");
+  const std::vector<std::string>& findings = run.list.balances().findings;
+  std::string json;
   {
-    JsonFields to(&out);
-    to.Number("rows", result.rows).Number("accepted", result.accepted);
-    to.Number("refused", result.refused_total());
-    {
-      JsonFields refused(to.Value("refused_by_code"));
-      for (const auto& [code, count] : result.refused) refused.Number(code, count);
-    }
-    to.Number("failed", result.failed).Number("replayed", result.replayed).Number("retried", result.retried);
-    to.Number("accounts_opened", result.accounts_opened)
-        .Number("accounts_existing", result.accounts_existing);
-    to.Number("funded", result.funded);
-    absl::StrAppendFormat(to.Value("seconds"), "%.3f", result.seconds);
+    JsonFields to(&json);
+    report.AddTo(to);
+    to.TextIfAny("mapping_name", arguments.Get("mapping"))
+        .TextList("findings", findings)
+        .Flag("dry_run", dry);
   }
-  WriteJson(out);
-}
-
-void PrintTable(const ImportResult& result) {
-  Table table({"outcome", "rows"});
-  table.Add({"accepted", Grouped(result.accepted)});
-  for (const auto& [code, count] : result.refused)
-    table.Add({absl::StrCat("refused ", code), Grouped(count)});
-  table.Add({"outcome unknown", Grouped(result.failed)});
-  table.Add({"total", Grouped(result.rows)});
-  WriteTable(table);
-  const double rate = result.seconds > 0 ? static_cast<double>(result.rows) / result.seconds : 0;
-  Say("\n%s replayed, %s retried; %s accounts opened, %s there before; %s funded; %.1f s, %s rows/s\n",
-      Grouped(result.replayed), Grouped(result.retried), Grouped(result.accounts_opened),
-      Grouped(result.accounts_existing), Grouped(result.funded), result.seconds,
-      Grouped(static_cast<uint64_t>(rate)));
-}
-
-ExitCode Finish(const Arguments& arguments, const Import& import) {
-  if (!arguments.Get("rejects").empty()) {
-    if (const absl::Status written = WriteRejects(arguments.Get("rejects"), import.rejects());
-        !written.ok()) {
-      return ReportFailure(kName, written);
-    }
-  }
+  report.TellRows();
   if (arguments.Given("json")) {
-    PrintJson(import.result());
+    WriteJson(json);
+  } else if (dry) {
+    Say("%s new, %s already there, %s skipped, %s refused, %s in doubt; each tried alone, as the books "
+        "stand\ndry run: nothing was posted\n",
+        Grouped(report.count(kAccepted)), Grouped(report.count(kAlreadyThere)),
+        Grouped(report.count(kSkipped)), Grouped(report.count(kRefused)), Grouped(report.count(kInDoubt)));
   } else {
-    PrintTable(import.result());
+    report.PrintTable();
   }
-  if (import.result().failed == 0) return ExitCode::kOk;
-  Complain("%s: the outcome of some rows is not known: run it again, and nothing is booked twice\n", kName);
-  return ExitCode::kUnfinished;
+  if (const absl::Status written = report.Write(); !written.ok()) return ReportFailure(kName, written);
+  const absl::Status kept =
+      dry ? absl::OkStatus() : PostRecord(run.client, run.ledger_path + "/imports", json);
+  if (!kept.ok()) Complain("%s: the cluster keeps no report of it: %s\n", kName, kept.message());
+  if (report.count(kUnknown) > 0) {
+    Complain("%s: the outcome of some rows is not known: run it again, and nothing is booked twice\n", kName);
+    return ExitCode::kUnfinished;
+  }
+  const bool whole = report.count(kRefused) + report.count(kInDoubt) == 0 &&
+                     (findings.empty() || arguments.Given("take-doubtful"));
+  return whole ? ExitCode::kOk : ExitCode::kDifference;
 }
 
-ExitCode Execute(const Arguments& arguments, const ImportOptions& options, const ImportPlan& plan,
-                 const BatchLimits& limits) {
-  absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, limits.clients);
-  if (!client.ok()) return ReportUsage(kName, client.status());
-  if (const absl::StatusOr<uint32_t> shards = ReadShardCount(**client); !shards.ok()) {
-    return ReportFailure(kName, shards.status());
-  }
-  for (size_t i = 0; i < plan.bad_rows.size() && i < 5; ++i) {
-    Complain("row %d: %s\n", plan.bad_rows[i].number, plan.bad_rows[i].why);
-  }
-  Import import(**client, LedgerPath(arguments), options, plan, limits);
-  absl::Status status = import.OpenAccounts();
-  if (status.ok()) status = import.Fund();
+ExitCode Execute(const Arguments& arguments, const ImportRun& run, const files::File* accounts) {
+  using Doubts = files::PaymentList::Doubts;
+  const bool dry = arguments.Given("dry-run"), takes_all = arguments.Given("take-doubtful");
+  // Any answer will do: who may post need not be able to read.
+  absl::Status status = run.client.Call({.target = "/livez", .timeout = absl::Seconds(10)}).failure;
+  if (status.ok()) status = run.Recall();
   if (!status.ok()) return ReportFailure(kName, status);
-  const bool ordered = arguments.Given("ordered") || limits.clients == 1;
-  status = import.PostRows(ordered ? Import::Order::kPerAccount : Import::Order::kFree);
-  if (!status.ok()) return ReportFailure(kName, status);
-  return Finish(arguments, import);
+  run.list.Settle(takes_all ? Doubts::kTake : Doubts::kLeave);
+  if (const absl::Status shown = Preview(run.file, run.list); !shown.ok()) return ReportReading(kName, shown);
+  // Without ids, a page that is there twice would be paid twice.
+  if (!run.list.balances().findings.empty() && !run.file.Has(files::kId) && !takes_all)
+    status = files::Unreadable(
+        "the file's balances do not fit; nothing was posted. Download it again, or add --take-doubtful");
+  ImportReport report(run.file, arguments.Get("rejects"), arguments.Get("report"));
+  if (status.ok()) status = CheckCountedIds(run);
+  if (status.ok() && !dry) status = run.SetUp(accounts, &report.result());
+  if (status.ok() && !dry) status = run.KeepMarks();
+  const auto count = [&](const files::Payment& payment, const RowOutcome& outcome) {
+    report.Add(payment, outcome);
+    return true;
+  };
+  if (status.ok())
+    status = run.Send(dry ? ImportRun::Effect::kTrial : ImportRun::Effect::kReal, &report.result(), count);
+  return status.ok() ? Finish(arguments, run, report) : ReportFailure(kName, status);
 }
 
 ExitCode Run(const Arguments& arguments) {
-  if (arguments.positional().size() != 1) {
-    return ReportUsage(kName, absl::InvalidArgumentError("one FILE is needed"));
-  }
-  absl::StatusOr<ImportOptions> options = ReadOptions(arguments);
-  if (!options.ok()) return ReportUsage(kName, options.status());
-  if (const absl::Status together = CheckTogether(arguments, *options); !together.ok()) {
-    return ReportUsage(kName, together);
-  }
+  if (arguments.positional().size() != 1) return ReportUsage(kName, files::Question("one FILE is needed"));
   const absl::StatusOr<BatchLimits> limits = ReadLimits(arguments);
-  if (!limits.ok()) return ReportUsage(kName, limits.status());
-  const absl::StatusOr<std::string> payments = ReadFile(arguments.positional()[0]);
-  if (!payments.ok()) return ReportFailure(kName, payments.status());
-  std::optional<std::string> accounts;
+  const absl::StatusOr<files::Mapping> mapping =
+      limits.ok() ? ReadMapping(arguments, files::Purpose::kImport) : limits.status();
+  const absl::StatusOr<files::File> file =
+      mapping.ok() ? Open(arguments.positional()[0], *mapping, files::Purpose::kImport) : mapping.status();
+  if (!file.ok()) return ReportReading(kName, file.status());
+  TellReading(*file);
+  const ImportOptions setup = ReadSetup(arguments, *mapping);
+  absl::Status status = SaveMapping(arguments, file->mapping.Text());
+  if (status.ok()) status = CheckComplete(arguments, *file);
+  if (status.ok()) status = CheckTogether(arguments, setup);
+  if (!status.ok()) return ReportReading(kName, status);
+  absl::StatusOr<files::File> accounts;
   if (!arguments.Get("accounts").empty()) {
-    absl::StatusOr<std::string> text = ReadFile(arguments.Get("accounts"));
-    if (!text.ok()) return ReportFailure(kName, text.status());
-    accounts = *std::move(text);
+    accounts = OpenAccounts(arguments, *mapping);
+    if (!accounts.ok()) return ReportReading(kName, accounts.status());
   }
-  const absl::StatusOr<ImportPlan> plan = PlanImport(*options, *payments, accounts);
-  if (!plan.ok()) return ReportUsage(kName, plan.status());
-  return Execute(arguments, *options, *plan, *limits);
+  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, limits->clients);
+  if (!client.ok()) return ReportUsage(kName, client.status());
+  files::PaymentList list(*file);
+  ImportRun run{.client = **client,
+                .ledger_path = LedgerPath(arguments),
+                .limits = *limits,
+                .setup = setup,
+                .names_funder = arguments.Given("funding-account"),
+                .file = *file,
+                .list = list};
+  if (arguments.Given("ordered") || limits->clients == 1) {
+    run.order = Import::Order::kPerAccount;
+    if (file->Has(files::kDate) || list.balances().newest_first)
+      run.sequence = files::PaymentList::Order::kOldestFirst;
+  }
+  return Execute(arguments, run, accounts.ok() ? &*accounts : nullptr);
 }
 
 }  // namespace

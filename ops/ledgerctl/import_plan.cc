@@ -82,15 +82,6 @@ absl::Status ReadPayments(const ImportOptions& options, std::string_view csv, Im
   return reader.status();
 }
 
-/// `fund-{account}`; where that is too long for an id, the account's digest stands for it, so that it stays
-/// the same.
-std::string FundingId(const ImportOptions& options, const std::string& account) {
-  std::string id = absl::StrReplaceAll(options.fund_id, {{"{account}", account}});
-  if (id.size() <= limits::kIdBytesMax) return id;
-  const std::string stand_in = Sha256(account).hex().substr(0, 32);
-  return absl::StrReplaceAll(options.fund_id, {{"{account}", stand_in}});
-}
-
 absl::Status PlanFunding(const ImportOptions& options, ImportPlan* plan) {
   if (options.fund.empty()) return absl::OkStatus();
   Amount fixed = 0;
@@ -145,6 +136,13 @@ absl::Status ReadAccounts(const ImportOptions& options, std::string_view csv, Im
 }
 
 }  // namespace
+
+std::string FundingId(const ImportOptions& options, const std::string& account) {
+  std::string id = absl::StrReplaceAll(options.fund_id, {{"{account}", account}});
+  if (id.size() <= limits::kIdBytesMax) return id;
+  const std::string stand_in = Sha256(account).hex().substr(0, 32);
+  return absl::StrReplaceAll(options.fund_id, {{"{account}", stand_in}});
+}
 
 uint32_t ImportPlan::AccountNumber(std::string_view id) {
   const auto [at, added] = numbers_.try_emplace(std::string(id), static_cast<uint32_t>(accounts.size()));

@@ -70,6 +70,10 @@ struct ImportPlan {
   absl::flat_hash_map<std::string, uint32_t> numbers_;
 };
 
+/// `fund-{account}`; where that is too long for an id, the account's digest stands for it, so that it stays the same.
+std::string FundingId(const ImportOptions& options, const std::string& account);
+
+/// For programs whose CSV is exactly as `options` say; people's files are read by files/rows/reader.h.
 /// Reads the texts of the files; `accounts_csv` is nullopt where there is none.
 /// Errors: kInvalidArgument  a template that the header does not fit, broken quotes, amounts of the accounts
 /// file

@@ -9,7 +9,9 @@ namespace {
 
 constexpr char kHelp[] = R"(ledgerctl: works on a PaxLedger cluster over its HTTPS interface
 
-  ledgerctl import FILE       replay a CSV file of payments
+  ledgerctl import FILE       posts the payments of a table or a bank's statement
+  ledgerctl imports           what was imported, when and by whom
+  ledgerctl mapping list|show|share
   ledgerctl account open|get|list|statement|limit|freeze|unfreeze|close|reopen|metadata
   ledgerctl transfer post|hold|void|reverse|transaction|get|list
   ledgerctl ledger create|list|balance
@@ -24,6 +26,8 @@ constexpr char kHelp[] = R"(ledgerctl: works on a PaxLedger cluster over its HTT
   ledgerctl audit watch       compares the copies in all data centres, again and again
   ledgerctl audit export      the books for hledger, ledger and beancount, or as camt.053
   ledgerctl audit reconcile   matches a bank's statement with an account's
+  ledgerctl audit decide      settles what that left open
+  ledgerctl audit compare     holds the balances of another system against the ledger's
   ledgerctl audit proof       get|heads|verify|recheck: proofs that transfers are in the books
   ledgerctl backup run        copies the books to a store, and goes on with it
   ledgerctl backup status     what a store has, until when, and whether anything is missing
@@ -36,7 +40,7 @@ constexpr char kHelp[] = R"(ledgerctl: works on a PaxLedger cluster over its HTT
 `ledgerctl COMMAND --help` explains the flags, `ledgerctl --version` says which release this is. Those that ask a cluster take --endpoints, --ca, --api-key-file and --ledger; all take --json.
 
 Exit codes: 0 ok; 1 refused; 2 wrong usage; 3 outcome not known yet, or audit incomplete: run it again (a transfer with the same --id);
-            4 no data centre answers; 5 an audit found a difference
+            4 no data centre answers; 5 an audit found a difference, or an import left rows out
 )";
 
 }  // namespace
@@ -57,6 +61,10 @@ int main(int argc, char** argv) {
   ExitCode code = ExitCode::kUsage;
   if (command == "import") {
     code = RunImport(words);
+  } else if (command == "imports") {
+    code = RunImports(words);
+  } else if (command == "mapping") {
+    code = RunMapping(words);
   } else if (command == "account") {
     code = RunAccount(words);
   } else if (command == "transfer") {

@@ -32,7 +32,7 @@ install(FILES ${texts}/ledgerctl.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-
 install(FILES ${texts}/_ledgerctl DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions COMPONENT server)
 install(PROGRAMS ops/certificates DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
 install(FILES api/monitor/alerts.yaml ops/package/dashboard.json DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
-install(FILES LICENSE SECURITY.md docs/operations.md docs/fleet.md docs/runbook.md docs/backup.md docs/guide.md docs/releases.md DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT server)
+install(FILES LICENSE SECURITY.md docs/operations.md docs/fleet.md docs/runbook.md docs/backup.md docs/guide.md docs/files.md docs/releases.md DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT server)
 
 # Units name the programs where they will be: known only when they are installed, and of a package not by the folder in which it is put together.
 foreach(unit paxledger paxledger-backup)
@@ -66,7 +66,7 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_SERVER_PACKAGE_NAME paxledger)
 set(CPACK_DEBIAN_SERVER_PACKAGE_SECTION database)
 set(CPACK_DEBIAN_SERVER_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_SERVER_PACKAGE_DEPENDS "openssl, procps, python3")
+set(CPACK_DEBIAN_SERVER_PACKAGE_DEPENDS "openssl, procps, python3, tzdata")
 set(CPACK_DEBIAN_SERVER_PACKAGE_RECOMMENDS "systemd, ca-certificates")
 set(CPACK_DEBIAN_SERVER_PACKAGE_CONTROL_EXTRA "${PROJECT_SOURCE_DIR}/ops/package/postinst;${PROJECT_SOURCE_DIR}/ops/package/prerm")
 set(CPACK_COMPONENT_SERVER_DESCRIPTION "A payment ledger replicated over data centres

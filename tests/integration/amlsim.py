@@ -1,10 +1,9 @@
 """The accounts and transfers of AMLSim (of PAXLEDGER_DATA, tests/README.md), imported in the order of their file."""
 import csv
 import itertools
-import json
 import os
 
-from import_test import NODES, TRANSACTIONS
+from import_test import NODES, TRANSACTIONS, run_import
 
 
 def first(rows, folder):
@@ -25,7 +24,7 @@ def first(rows, folder):
 def import_first(rows, cluster):
     """Row n is transfer aml-n; accounts are node:{nodeid}. Returns what `ledgerctl import` says of it."""
     transfers, nodes = first(rows, cluster.folder)
-    return json.loads(cluster.ledgerctl(
-        "import", transfers, "--id", "aml-{row}", "--debit", "node:{sourceNodeId}", "--credit", "node:{targetNodeId}",
+    return run_import(
+        cluster, transfers, "--id", "aml-{row}", "--debit", "node:{sourceNodeId}", "--credit", "node:{targetNodeId}",
         "--amount", "{value}", "--asset", "USD/2", "--open-accounts", "debits_must_not_exceed_credits", "--accounts", nodes,
-        "--account-id", "node:{nodeid}", "--account-fund", "{init_balance}", "--ordered", "--json", timeout=1500).stdout)
+        "--account-id", "node:{nodeid}", "--account-fund", "{init_balance}", "--ordered")

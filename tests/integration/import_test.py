@@ -40,6 +40,12 @@ def balances(cluster, name, prefix):
         cursor = page["next_cursor"]
 
 
+def run_import(cluster, *arguments):
+    done = cluster.ledgerctl("import", *arguments, "--json", timeout=1500, check=False)
+    assert done.stdout and done.returncode == (5 if json.loads(done.stdout)["refused"] else 0), done.stderr
+    return json.loads(done.stdout)
+
+
 class Import(unittest.TestCase):
     def setUp(self):
         self.cluster = Cluster()
@@ -48,7 +54,7 @@ class Import(unittest.TestCase):
         self.cluster.wait_ready()
 
     def run_import(self, *arguments):
-        return json.loads(self.cluster.ledgerctl("import", *arguments, "--json", timeout=1500).stdout)
+        return run_import(self.cluster, *arguments)
 
     def import_orders(self, *arguments):
         return self.run_import(

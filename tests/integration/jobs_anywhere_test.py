@@ -70,11 +70,14 @@ class JobsAnywhere(unittest.TestCase):
         self.assertGreater(len(tables[0]), 512 << 10)
         self.assertEqual(len(set(tables)), 1, "the same bytes everywhere")
         self.cluster.kill("dc1")
-        status, _, body = until(lambda: (lambda told: told if told[0] == 503 else None)(
-            self.request("GET", "/v1/audit/reconciliations/bank", at="dc2")), 10, "dc2 says that it does not know")
+        self.assertEqual(self.request("GET", "/v1/audit/reconciliations/bank", at="dc2", Accept="text/csv")[2], tables[0])
+        status, headers, _ = self.request("POST", "/v1/audit/reconciliations", wanted, at="dc2")
+        self.assertEqual((status, headers["Idempotent-Replayed"]), (202, "true"))
+        status, _, body = self.request("GET", "/v1/audit/reconciliations/still-running", at="dc2")
+        self.assertEqual(status, 503)
         self.assertIn("dc1 may", json.loads(body)["detail"])
         listed = json.loads(self.request("GET", "/v1/audit/reconciliations", at="dc3")[2])
-        self.assertEqual(listed, {"data": [], "silent": ["dc1"]})
+        self.assertEqual(([job["id"] for job in listed["data"]], listed["silent"]), (["bank"], ["dc1"]))
 
 
 if __name__ == "__main__":

@@ -46,12 +46,14 @@ struct Row {
 
 constexpr std::string_view kPay = R"({"id":"p","debit_account":"x","credit_account":"y","amount":"5"})";
 
-/// The routes about the fleet tell nothing of accounts and amounts.
+/// The routes about the fleet, and those that take files and records, tell nothing of accounts and amounts.
 std::vector<Row> WithFleet(std::vector<Row> rows) {
   using enum RouteId;
   for (RouteId route : {kDoors, kSettings, kPutSetting, kChanges, kUndoChange, kAlerts, kFigures, kInDoubt,
-                        kDrills, kPostDrill, kBackups, kPutBackup})
+                        kDrills, kPostDrill, kBackups, kPutBackup, kPostStatement, kPostDecisions,
+                        kPostImport, kPostImportMarks, kListMappings, kPostMapping})
     rows.push_back({route, {}, "{}", "1"});
+  for (RouteId route : {kListImports, kListImportMarks}) rows.push_back({route, {Scope::kTransfersRead}, ""});
   return rows;
 }
 
@@ -76,6 +78,7 @@ const std::vector<Row>& Table() {
       {RouteId::kPostAuditReport, kNothing, "{}"},
       {RouteId::kPostReconciliation, kNothing,
        R"({"account":"alice","columns":{"date":"d","amount":"a"},"csv":"d,a\n2026-01-01,1"})"},
+      {RouteId::kTryTransfers, kNothing, R"({"transfers":[]})"},
       {RouteId::kPutClusterNode, kNothing, "{}"},
       {RouteId::kReplaceClusterNode, kNothing, "{}"},
       {RouteId::kTrustDisk, kNothing, "{}"},

@@ -1,0 +1,160 @@
+#include "audit/jobs/kept_reconciliations.h"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "absl/container/flat_hash_map.h"
+#include "base/bytes.h"
+#include "files/cells/text.h"
+
+namespace paxledger::audit {
+namespace {
+
+constexpr std::string_view kAll = "reconciliations";
+
+std::string NameOf(std::string_view id) { return files::Cat("reconciliation/", id); }
+std::string ShelfOf(std::string_view kind, const Worksheet& sheet) {
+  return files::Cat(kind, "/", sheet.ledger, "/", sheet.account);
+}
+absl::Status OfLaterRelease() {
+  return absl::DataLossError("a kept reconciliation cannot be read: it is of a later release");
+}
+
+struct Note {
+  KeptJob kept;
+  std::string opening, closing;
+};
+
+Note NoteOf(const Card& card) {
+  Note note;
+  ByteReader in(card.note);
+  note.kept.job.id = in.Bytes();
+  note.kept.job.created_at_us = in.I64();
+  note.kept.job.ended_at_us = card.at_us;
+  note.kept.job.state = JobState::kDone;
+  note.kept.request = Digest::FromRaw(in.Bytes());
+  note.opening = in.Bytes();
+  note.closing = in.Bytes();
+  return note;
+}
+
+/// With the days of all its lines.
+Card CardOfLines(const Worksheet& sheet) {
+  Card card{.first_day = sheet.first_day, .last_day = sheet.last_day};
+  for (const std::vector<MoneyLine>* side : {&sheet.here, &sheet.there}) {
+    for (const MoneyLine& line : *side) {
+      card.first_day = std::min(card.first_day, line.day);
+      card.last_day = std::max(card.last_day, line.day);
+    }
+  }
+  return card;
+}
+
+}  // namespace
+
+absl::Status KeptReconciliations::Keep(const KeptJob& kept, std::string who, const Worksheet& sheet,
+                                       Chain chain) {
+  Card card{std::move(who), sheet.first_day, sheet.last_day};
+  ByteWriter out(&card.note);
+  out.Bytes(kept.job.id);
+  out.I64(kept.job.created_at_us);
+  out.Bytes(kept.request.view());
+  out.Bytes(sheet.opening);
+  out.Bytes(sheet.closing);
+  absl::Status status = archive_.Store(EncodeWorksheet(sheet), &card);
+  if (status.ok()) status = archive_.Name(NameOf(kept.job.id), card);
+  if (status.ok() && chain == Chain::kJoins) status = archive_.Append(ShelfOf("statements", sheet), card);
+  return status.ok() ? archive_.Append(kAll, card) : status;
+}
+
+absl::StatusOr<KeptJob> KeptReconciliations::Find(std::string_view id) {
+  const absl::StatusOr<Card> card = archive_.Find(NameOf(id));
+  if (!card.ok()) return card.status();
+  return NoteOf(*card).kept;
+}
+
+absl::StatusOr<std::vector<JobView>> KeptReconciliations::List() {
+  std::vector<JobView> jobs;
+  const absl::Status walked = archive_.Walk(kAll, [&](const Card& card) {
+    jobs.push_back(NoteOf(card).kept.job);
+    return jobs.size() < limits::kJobsKept;
+  });
+  if (!walked.ok()) return walked;
+  return jobs;
+}
+
+absl::StatusOr<Worksheet> KeptReconciliations::Load(std::string_view id) {
+  const absl::StatusOr<Card> card = archive_.Find(NameOf(id));
+  const absl::StatusOr<std::string> bytes = card.ok() ? archive_.Load(*card) : card.status();
+  if (!bytes.ok()) return bytes.status();
+  std::optional<Worksheet> sheet = DecodeWorksheet(*bytes);
+  if (!sheet.has_value()) return OfLaterRelease();
+  if (absl::Status decided = AddDecisions(&*sheet); !decided.ok()) return decided;
+  return *std::move(sheet);
+}
+
+absl::StatusOr<std::string> KeptReconciliations::Before(const Worksheet& sheet) {
+  std::string id;
+  std::pair<int64_t, bool> best{-1, false};
+  std::set<std::pair<int64_t, std::string>> begun;
+  const absl::Status walked = archive_.Walk(ShelfOf("statements", sheet), [&](const Card& card) {
+    const Note note = NoteOf(card);
+    const bool replaced = !begun.emplace(card.first_day, note.opening).second;
+    const bool adjoins = !note.closing.empty() && note.closing == sheet.opening &&
+                         note.opening != note.closing && card.last_day <= sheet.first_day;
+    const std::pair worth(std::min(card.last_day, sheet.first_day), adjoins);
+    if (!replaced && (card.first_day < sheet.first_day || adjoins) && worth > best)
+      std::tie(best, id) = std::tie(worth, note.kept.job.id);
+    return true;
+  });
+  if (!walked.ok()) return walked;
+  return id;
+}
+
+absl::Status KeptReconciliations::AddDecisions(Worksheet* sheet) {
+  const Card lines = CardOfLines(*sheet);
+  std::vector<Card> cards;
+  decisions_seen_ = 0;
+  absl::Status walked = archive_.Walk(ShelfOf("decisions", *sheet), [&](const Card& card) {
+    decisions_seen_ = std::max(decisions_seen_, card.number);
+    if (card.first_day <= lines.last_day && card.last_day >= lines.first_day) cards.push_back(card);
+    return true;
+  });
+  std::ranges::reverse(cards);
+  std::vector<LineDecision> all;
+  for (const Card& card : cards) {
+    const absl::StatusOr<std::string> bytes = archive_.Load(card);
+    if (!bytes.ok()) return bytes.status();
+    const std::optional<std::vector<LineDecision>> some = DecodeDecisions(*bytes);
+    if (!some.has_value()) return OfLaterRelease();
+    all.insert(all.end(), some->begin(), some->end());
+  }
+  if (!all.empty()) ApplyDecisions(all, sheet);
+  return walked;
+}
+
+absl::Status KeptReconciliations::Decide(std::string_view id, std::vector<LineDecision> decisions) {
+  absl::StatusOr<Worksheet> sheet = Load(id);
+  if (!sheet.ok()) return sheet.status();
+  absl::flat_hash_map<std::string, std::string> ids;
+  for (const MoneyLine& line : sheet->there) ids[line.name] = line.id;
+  for (LineDecision& decision : decisions) {
+    for (std::string& name : decision.there) {
+      if (!ids.contains(name)) return files::Question("the statement has no line ", files::Quoted(name));
+      name = ids[name];
+    }
+  }
+  if (ApplyDecisions(decisions, &*sheet) > 0)
+    return files::Question(
+        "nothing was decided: the lines must be in this reconciliation; for match open and of equal sums, "
+        "for explain open, for reject "
+        "proposed or differing, for reopen decided");
+  Card card = CardOfLines(*sheet);
+  const absl::Status stored = archive_.Store(EncodeDecisions(decisions), &card);
+  return stored.ok() ? archive_.Append(ShelfOf("decisions", *sheet), card, decisions_seen_) : stored;
+}
+
+}  // namespace paxledger::audit

@@ -1,0 +1,225 @@
+#include "audit/reconcile/matching.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <numeric>
+#include <set>
+#include <utility>
+
+#include "absl/container/flat_hash_map.h"
+#include "absl/functional/function_ref.h"
+#include "absl/strings/str_join.h"
+#include "absl/strings/str_replace.h"
+#include "base/bytes.h"
+#include "base/check.h"
+#include "files/cells/text.h"
+
+namespace paxledger::audit {
+namespace {
+
+using enum OpenLines::Side;
+using Kind = LineGroup::Kind;
+using Keys = std::vector<std::string>;
+using KeyOf = absl::FunctionRef<std::string(const MoneyLine&)>;
+using KeysOf = absl::FunctionRef<Keys(const MoneyLine&)>;
+
+std::string Reference(const MoneyLine& line) { return line.reference; }
+std::string Id(const MoneyLine& line) { return line.id; }
+std::string Plain(const MoneyLine& line) { return PlainReference(line.reference); }
+
+/// With ä as ae and as a; each also without the zeros that numbers begin with.
+Keys Spellings(std::string_view text) {
+  const std::string folded = files::Folded(text);
+  const std::string spelled_out = absl::StrReplaceAll(
+      folded, {{"ä", "ae"}, {"ö", "oe"}, {"ü", "ue"}, {"å", "aa"}, {"ø", "oe"}, {"æ", "ae"}});
+  std::set<std::string> spellings;
+  for (const std::string& plain : {files::WithoutAccents(folded), files::WithoutAccents(spelled_out)}) {
+    std::string bare;
+    for (size_t i = 0; i < plain.size(); ++i) {
+      const bool leads =
+          plain[i] == '0' && (bare.empty() || !files::IsDigit(bare.back())) && files::IsDigit(plain[i + 1]);
+      if (!leads) bare.push_back(plain[i]);
+    }
+    spellings.insert({PlainReference(plain), PlainReference(bare)});
+  }
+  return {spellings.begin(), spellings.end()};
+}
+
+/// Shorter ones, and words, stand in a text by chance.
+bool IsTelling(const std::string& key) { return key.size() >= 5 && files::HasDigit(key); }
+
+/// Whole pieces, up to six of them joined: INV-10 is not in INV-100, nor in INV-10-2.
+Keys Mentions(const MoneyLine& line) {
+  const std::string text =
+      files::Tidy(files::WithoutAccents(files::Cat(line.reference, " ", line.end_to_end_id, " ", line.text)));
+  std::vector<std::string> pieces;
+  std::vector<bool> goes_on;  // with a number, in the same word
+  for (std::string_view word : files::Split(text, " ")) {
+    for (std::string_view part : files::Split(word, ",")) {
+      const std::vector<std::string> own = files::Pieces(part);
+      for (size_t i = 0; i < own.size(); ++i)
+        goes_on.push_back(i + 1 < own.size() && files::IsDigit(own[i + 1].front()) &&
+                          files::Holds(part, "-" + own[i + 1]));
+      pieces.insert(pieces.end(), own.begin(), own.end());
+    }
+  }
+  Keys keys;
+  for (size_t first = 0; first < pieces.size(); ++first) {
+    std::string joined;
+    for (size_t i = first; i < std::min(first + 6, pieces.size()); ++i) {
+      if (IsTelling(joined += pieces[i]) && !goes_on[i]) keys.push_back(joined);
+    }
+  }
+  return keys;
+}
+
+/// One to one where the keys are equal; of several that would do, the earliest.
+void PairEqual(OpenLines& open, Kind kind, std::string_view rule, KeyOf our_key, KeyOf their_key) {
+  OpenLines::Both numbers;
+  std::array<std::vector<MoneyLine>, 2> keyed;
+  for (OpenLines::Side side : {kTheirs, kOurs}) {
+    for (size_t number : open.Left(side)) {
+      const MoneyLine& line = open.lines(side)[number];
+      std::string key = side == kOurs ? our_key(line) : their_key(line);
+      if (key.empty()) continue;
+      numbers[side].push_back(number);
+      keyed[side].push_back({std::move(key), line.flow, line.amount, line.day});
+    }
+    if (keyed[side].empty()) return;
+  }
+  const Reconciliation paired = Reconcile(keyed[kOurs], keyed[kTheirs], open.days());
+  for (const std::vector<LinePair>* pairs : {&paired.matched, &paired.differing}) {
+    for (const LinePair& pair : *pairs) {
+      const size_t ours = numbers[kOurs][pair.here], theirs = numbers[kTheirs][pair.there];
+      const bool agree =
+          SignedAmountOf(keyed[kOurs][pair.here]) == SignedAmountOf(keyed[kTheirs][pair.there]) &&
+          open.Near(ours, theirs);
+      if (pair.by == MatchedBy::kReference && agree == (kind == Kind::kMatched))
+        open.Add(kind, rule, {{{ours}, {theirs}}});
+    }
+  }
+}
+
+enum class Amounts : uint8_t { kEqual, kSummed };
+
+/// Lines that share keys, however indirectly, where both sides have some.
+std::vector<OpenLines::Both> Linked(const OpenLines& open, Amounts amounts, KeysOf our_keys,
+                                    KeysOf their_keys) {
+  const OpenLines::Both left = {open.Left(kOurs), open.Left(kTheirs)};
+  if (left[kOurs].empty() || left[kTheirs].empty()) return {};
+  const size_t ours = left[kOurs].size();
+  std::vector<size_t> parent(ours + left[kTheirs].size());
+  std::iota(parent.begin(), parent.end(), size_t{0});
+  const auto root = [&](size_t i) {
+    while (parent[i] != i) i = parent[i] = parent[parent[i]];
+    return i;
+  };
+  const auto with_amount = [&](std::string key, const MoneyLine& line) {
+    if (amounts == Amounts::kEqual) ByteWriter(&key).U128(SignedAmountOf(line));
+    return key;
+  };
+  absl::flat_hash_map<std::string, std::vector<size_t>> holders;
+  for (size_t i = 0; i < ours; ++i) {
+    const MoneyLine& line = open.lines(kOurs)[left[kOurs][i]];
+    for (const std::string& key : our_keys(line)) {
+      if (!key.empty()) holders[with_amount(key, line)].push_back(i);
+    }
+  }
+  for (size_t i = ours; i < parent.size(); ++i) {
+    const MoneyLine& line = open.lines(kTheirs)[left[kTheirs][i - ours]];
+    for (const std::string& key : their_keys(line)) {
+      const auto found = holders.find(with_amount(key, line));
+      if (found == holders.end()) continue;
+      for (size_t holder : found->second) parent[root(holder)] = root(i);
+      found->second.resize(1);
+    }
+  }
+  std::vector<OpenLines::Both> linked(parent.size());
+  for (size_t i = 0; i < parent.size(); ++i)
+    linked[root(i)][i >= ours].push_back(i < ours ? left[kOurs][i] : left[kTheirs][i - ours]);
+  std::erase_if(linked,
+                [](const OpenLines::Both& lines) { return lines[kOurs].empty() || lines[kTheirs].empty(); });
+  return linked;
+}
+
+void MatchLinked(OpenLines& open, std::string_view rule, Amounts amounts, KeysOf our_keys,
+                 KeysOf their_keys) {
+  for (OpenLines::Both& lines : Linked(open, amounts, our_keys, their_keys)) {
+    const auto& [ours, theirs] = lines;
+    if (std::min(ours.size(), theirs.size()) > 1 ||
+        SumOf(open.lines(kOurs), ours) != SumOf(open.lines(kTheirs), theirs))
+      continue;
+    const int64_t more_days = ours.size() == theirs.size() ? 0 : kPayoutDays;
+    if (open.Near(ours.front(), theirs.back(), more_days) &&
+        open.Near(ours.back(), theirs.front(), more_days))
+      open.Add(Kind::kMatched, rule, std::move(lines));
+  }
+}
+
+}  // namespace
+
+std::string PlainReference(std::string_view reference) { return absl::StrJoin(files::Pieces(reference), ""); }
+
+OpenLines::OpenLines(int64_t days_apart_max, Worksheet* sheet)
+    : days_(days_apart_max),
+      sheet_(*sheet),
+      taken_{std::vector<bool>(sheet->here.size()), std::vector<bool>(sheet->there.size())} {
+  for (LineGroup& group : std::exchange(sheet->groups, {}))
+    Add(group.kind, group.rule, {std::move(group.here), std::move(group.there)});
+}
+
+std::vector<size_t> OpenLines::Left(Side side) const {
+  std::vector<size_t> left;
+  for (size_t line = 0; line < taken_[side].size(); ++line) {
+    if (IsOpen(side, line)) left.push_back(line);
+  }
+  std::ranges::sort(left, {}, [&](size_t line) { return std::pair(lines(side)[line].day, line); });
+  return left;
+}
+
+bool OpenLines::Near(size_t ours, size_t theirs, int64_t more_days) const {
+  const MoneyLine &our = sheet_.here[ours], &their = sheet_.there[theirs];
+  return our.carried != their.carried ||
+         std::min(std::abs(our.day - their.day), std::abs(our.day - their.value_day)) <= days_ + more_days;
+}
+
+void OpenLines::Add(LineGroup::Kind kind, std::string_view rule, Both lines) {
+  for (Side side : {kOurs, kTheirs}) {
+    for (size_t line : lines[side]) {
+      Check(IsOpen(side, line), "a line is in one group at most");
+      taken_[side][line] = true;
+    }
+  }
+  sheet_.groups.push_back({kind, std::string(rule), std::move(lines[kOurs]), std::move(lines[kTheirs])});
+}
+
+void Match(int64_t days_apart_max, Worksheet* sheet) {
+  OpenLines open(days_apart_max, sheet);
+  const auto end_to_end = [](const MoneyLine& line) { return line.end_to_end_id; };
+  const auto plain = [](const MoneyLine& line) {
+    return Keys{Plain(line), PlainReference(line.end_to_end_id)};
+  };
+  const auto spelled = [](const MoneyLine& line) { return Spellings(line.reference); };
+  const auto named = [](const MoneyLine& line) {
+    Keys keys = Spellings(line.reference);
+    keys.push_back(PlainReference(line.id));
+    return keys;
+  };
+  PairEqual(open, Kind::kMatched, "end_to_end_id", Id, end_to_end);
+  PairEqual(open, Kind::kMatched, "end_to_end_id", Reference, end_to_end);
+  PairEqual(open, Kind::kMatched, "reference", Reference, Reference);
+  PairEqual(open, Kind::kMatched, "transfer_id", Id, Reference);
+  MatchLinked(open, "spelling", Amounts::kEqual, plain, plain);
+  MatchLinked(open, "spelling", Amounts::kEqual, spelled, spelled);
+  PairEqual(open, Kind::kMatched, "bank_id", Reference, [](const MoneyLine& line) { return line.bank_id; });
+  PairEqual(open, Kind::kMatched, "text", Reference, [](const MoneyLine& line) { return line.text; });
+  MatchLinked(open, "text", Amounts::kEqual, named, Mentions);
+  MatchLinked(open, "reference", Amounts::kSummed, plain, plain);
+  MatchLinked(open, "batch_id", Amounts::kSummed, named,
+              [](const MoneyLine& line) { return Keys{PlainReference(line.batch_id)}; });
+  MatchLinked(open, "text", Amounts::kSummed, named, Mentions);
+  PairEqual(open, Kind::kDiffering, "reference", Plain, Plain);
+  Propose(open);
+}
+
+}  // namespace paxledger::audit

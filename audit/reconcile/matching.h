@@ -1,0 +1,49 @@
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "audit/reconcile/worksheet.h"
+
+namespace paxledger::audit {
+
+/// Groups the lines that are in no group yet, by rules in a fixed order and without a score, so that an auditor can follow (docs/files.md). Only
+/// what names each other is matched; what agrees in amounts and days alone is proposed. The result follows from the input alone.
+/// Time: O(n log n), and a bounded search for subsets.
+void Match(int64_t days_apart_max, Worksheet* sheet);
+
+/// The lines of a worksheet, which it borrows, that are in no group.
+class OpenLines {
+ public:
+  enum Side : uint8_t { kOurs, kTheirs };
+  using Both = std::array<std::vector<size_t>, 2>;  // by side
+
+  OpenLines(int64_t days_apart_max, Worksheet* sheet);
+
+  const std::vector<MoneyLine>& lines(Side side) const { return side == kOurs ? sheet_.here : sheet_.there; }
+  bool IsOpen(Side side, size_t line) const { return !taken_[side][line]; }
+  /// By day.
+  std::vector<size_t> Left(Side side) const;
+  int64_t days() const { return days_; }
+  /// By their booking or value day, with so many days more. What was left open may come at any time.
+  bool Near(size_t ours, size_t theirs, int64_t more_days = 0) const;
+  void Add(LineGroup::Kind kind, std::string_view rule, Both lines);
+
+ private:
+  int64_t days_;
+  Worksheet& sheet_;
+  std::array<std::vector<bool>, 2> taken_;
+};
+
+/// The last rules of `Match`.
+void Propose(OpenLines& open);
+
+/// Without case, blanks and punctuation.
+std::string PlainReference(std::string_view reference);
+/// A payout gathers the payments of up to so many days.
+inline constexpr int64_t kPayoutDays = 31;
+
+}  // namespace paxledger::audit

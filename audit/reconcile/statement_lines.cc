@@ -1,0 +1,117 @@
+#include "audit/reconcile/statement_lines.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "absl/container/flat_hash_map.h"
+#include "absl/status/status.h"
+#include "base/decimal.h"
+#include "base/digest.h"
+#include "files/cells/text.h"
+#include "files/rows/reader.h"
+
+namespace paxledger::audit {
+namespace {
+
+constexpr size_t kSkippedNamed = 100;
+constexpr size_t kTextBytesKept = 1000;
+
+class LineTaker {
+ public:
+  LineTaker(Perspective perspective, Worksheet* sheet)
+      : perspective_(perspective), sheet_(*sheet), scale_(AssetScale(sheet->asset).value_or(0)) {}
+
+  absl::Status Take(const files::Row& row) {
+    using enum files::Standing;
+    if (row.standing == kRefused) return files::Unreadable(row.why);
+    if (row.standing != kPayment) {
+      std::vector<std::string>& said = row.standing == kSkipped ? sheet_.skipped : sheet_.findings;
+      if (said.size() <= kSkippedNamed) said.push_back(said.size() < kSkippedNamed ? row.why : "and more");
+      return absl::OkStatus();
+    }
+    for (const files::Number& amount : {row.amount, row.fee}) {
+      if (amount.sign() != 0) Add(row, amount);
+    }
+    if (sheet_.there.size() > limits::kReconciliationRowsMax)
+      return files::Unreadable("more than ", limits::kReconciliationRowsMax, " lines: split the period");
+    for (const std::string& text : row.texts) text_bytes_ += text.size();
+    if (text_bytes_ > 4 * limits::kReconciliationTextBytesMax)
+      return files::Unreadable("line ", row.record.line, ": the texts are too long in all: split the period");
+    return absl::OkStatus();
+  }
+
+ private:
+  void Add(const files::Row& row, const files::Number& amount) {
+    in_line_ = !sheet_.there.empty() && sheet_.there.back().line == row.record.line ? in_line_ + 1 : 1;
+    const bool debit = (amount.sign() < 0) != (perspective_ == Perspective::kOpposite);
+    MoneyLine line{row.texts[files::kReference], debit ? Flow::kDebit : Flow::kCredit,
+                   *amount.MinorUnits(scale_), *row.day};
+    line.value_day = row.value_day.value_or(line.day);
+    line.line = row.record.line;
+    line.name = in_line_ == 1 ? files::Cat(line.line) : files::Cat(line.line, ".", in_line_);
+    line.end_to_end_id = row.texts[files::kEndToEndId];
+    line.bank_id = row.texts[files::kBankId];
+    line.batch_id = row.texts[files::kBatch];
+    line.text = files::Clipped(row.texts[files::kText], kTextBytesKept);
+    files::AddText(&line.text, row.texts[files::kCounterparty]);
+    const std::string said = files::Base32(
+        Sha256(files::Cat(line.day, " ", amount.Text(), " ", line.reference, "\n", line.text)).view(), 16);
+    line.id = files::Cat(said, "-", ++equals_[said]);
+    sheet_.first_day = std::min(sheet_.first_day, line.day);
+    sheet_.last_day = std::max(sheet_.last_day, line.day);
+    sheet_.there.push_back(std::move(line));
+  }
+
+  Perspective perspective_;
+  Worksheet& sheet_;
+  uint32_t scale_;
+  absl::flat_hash_map<std::string, uint64_t> equals_;
+  uint64_t in_line_ = 0;
+  size_t text_bytes_ = 0;
+};
+
+}  // namespace
+
+absl::StatusOr<Worksheet> ReadStatementLines(const files::Spool& bytes, files::Mapping mapping,
+                                             std::string_view asset, Perspective perspective) {
+  absl::Status status = mapping.Set("asset", asset);
+  if (!status.ok()) return status;
+  const absl::StatusOr<files::File> file =
+      files::Inspect("", bytes, std::move(mapping), files::Purpose::kReconcile);
+  if (!file.ok()) return file.status();
+  Worksheet sheet;
+  sheet.asset = asset;
+  sheet.first_day = INT32_MAX;
+  sheet.mapping = file->mapping.Text();
+  sheet.reading = files::Describe(*file);
+  LineTaker taker(perspective, &sheet);
+  const files::Balances balances = files::Read(*file, [&](const files::Row& row) {
+    status = taker.Take(row);
+    return status.ok();
+  });
+  if (!status.ok()) return status;
+  sheet.last_day = std::max(sheet.last_day, balances.last_day.value_or(0));
+  sheet.first_day =
+      std::min(sheet.first_day, balances.first_day.value_or(balances.last_day.value_or(INT32_MAX)));
+  if (balances.opening.has_value()) sheet.opening = balances.opening->Text();
+  if (balances.closing.has_value()) sheet.closing = balances.closing->Text();
+  sheet.findings.insert(sheet.findings.end(), balances.findings.begin(), balances.findings.end());
+  return sheet;
+}
+
+files::Mapping MappingOf(const StatementFormat& format) {
+  files::Mapping mapping;
+  const std::pair<std::string_view, std::string_view> options[] = {
+      {"reference", format.reference},     {"amount", format.amount},
+      {"amount-out", format.debit},        {"date", format.date},
+      {"date-format", format.date_format}, {"delimiter", {&format.delimiter, 1}}};
+  for (const auto& [name, value] : options) {
+    if (!value.empty()) mapping.Set(name, value).IgnoreError();
+  }
+  return mapping;
+}
+
+}  // namespace paxledger::audit

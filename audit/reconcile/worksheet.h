@@ -1,0 +1,75 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "audit/reconcile/reconcile.h"
+#include "base/bytes.h"
+
+namespace paxledger::audit {
+
+/// Lines of both sides, by their numbers, that tell of the same money.
+struct LineGroup {
+  enum class Kind : uint8_t { kProposed = 0, kDiffering = 1, kMatched = 2, kDecided = 3, kOfEarlier = 4 };
+  Kind kind = Kind::kMatched;
+  std::string rule{};  // that found it; of a decision its action
+  std::vector<size_t> here{}, there{};
+  std::string who{}, why{};  // of a decision
+  int64_t at_us = 0;
+
+  bool settled() const { return kind >= Kind::kMatched; }
+};
+
+/// A person's word on open lines, which it names by their ids.
+struct LineDecision {
+  std::string action;  // match, explain, reject (a proposal), reopen (what was decided)
+  std::vector<std::string> here, there;
+  std::string who, why;
+  int64_t at_us = 0;
+};
+
+/// A statement beside the books. A line is in one group at most.
+/// Format:  docs/formats.md#records
+struct Worksheet {
+  std::string ledger, account, asset;
+  int64_t first_day = 0, last_day = 0;
+  int64_t since_day = 0;         // the first of the statements that it goes on from
+  int64_t read_at_us = 0;        // what was committed later, it may not have seen
+  std::string opening, closing;  // balances, in units; empty: not known
+  std::string follows;           // the id of the reconciliation before it
+  std::string mapping;
+  std::vector<std::string> reading, skipped, findings;
+  std::vector<MoneyLine> here, there;
+  std::vector<LineGroup> groups;
+
+  /// What stands around the period may be a partner, but nobody misses it.
+  bool IsDue(const MoneyLine& ours) const {
+    return ours.carried || (ours.day >= since_day && ours.day <= last_day);
+  }
+  /// The groups of two that are matched or differ, and the lines that are in none.
+  Reconciliation Summary() const;
+};
+
+/// Adds what `before` left open, and takes out of `sheet->here` what it settled. A line that both statements have is matched anew, unless
+/// the balances show that it is another.
+void CarryOver(const Worksheet& before, Worksheet* sheet);
+
+/// In their order. Says how many did not apply, since a line of theirs is not there, or not open, or since the sides of a match differ.
+size_t ApplyDecisions(std::span<const LineDecision> decisions, Worksheet* sheet);
+
+std::string EncodeWorksheet(const Worksheet& sheet);
+std::optional<Worksheet> DecodeWorksheet(std::string_view bytes);
+std::string EncodeDecisions(const std::vector<LineDecision>& decisions);
+std::optional<std::vector<LineDecision>> DecodeDecisions(std::string_view bytes);
+
+/// Credits less debits, modulo 2^128.
+inline Uint128 SignedAmountOf(const MoneyLine& line) {
+  return line.flow == Flow::kCredit ? line.amount : -line.amount;
+}
+Uint128 SumOf(const std::vector<MoneyLine>& lines, std::span<const size_t> numbers);
+
+}  // namespace paxledger::audit

@@ -1,0 +1,109 @@
+// Format: docs/formats.md#records
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <type_traits>
+#include <utility>
+#include <vector>
+
+#include "audit/reconcile/worksheet.h"
+#include "base/bytes.h"
+
+namespace paxledger::audit {
+namespace {
+
+constexpr uint8_t kVersion = 1;
+
+template <class Value>
+auto FieldsOf(Value& v) {
+  using Type = std::remove_const_t<Value>;
+  if constexpr (std::is_same_v<Type, MoneyLine>) {
+    return std::tie(v.reference, v.flow, v.amount, v.day, v.id, v.carried, v.value_day, v.line, v.name,
+                    v.end_to_end_id, v.bank_id, v.batch_id, v.text);
+  } else if constexpr (std::is_same_v<Type, LineGroup>) {
+    return std::tie(v.kind, v.rule, v.here, v.there);
+  } else if constexpr (std::is_same_v<Type, LineDecision>) {
+    return std::tie(v.action, v.here, v.there, v.who, v.why, v.at_us);
+  } else {
+    return std::tie(v.ledger, v.account, v.asset, v.first_day, v.last_day, v.since_day, v.read_at_us,
+                    v.opening, v.closing, v.follows, v.mapping, v.reading, v.skipped, v.findings, v.here,
+                    v.there, v.groups);
+  }
+}
+
+template <class Value>
+void Write(ByteWriter& out, const Value& value) {
+  if constexpr (std::is_same_v<Value, std::string>) {
+    out.Bytes(value);
+  } else if constexpr (std::is_same_v<Value, Uint128>) {
+    out.U128(value);
+  } else if constexpr (std::is_scalar_v<Value>) {
+    out.Varint(static_cast<uint64_t>(value));
+  } else if constexpr (requires { value.size(); }) {
+    out.Varint(value.size());
+    for (const auto& item : value) Write(out, item);
+  } else {
+    std::apply([&](const auto&... fields) { (Write(out, fields), ...); }, FieldsOf(value));
+  }
+}
+
+template <class Value>
+void Read(ByteReader& in, Value& value) {
+  if constexpr (std::is_same_v<Value, std::string>) {
+    value = in.Bytes();
+  } else if constexpr (std::is_same_v<Value, Uint128>) {
+    value = in.U128();
+  } else if constexpr (std::is_scalar_v<Value>) {
+    value = static_cast<Value>(in.Varint());
+  } else if constexpr (requires { value.size(); }) {
+    for (uint64_t left = in.Varint(); left > 0 && in.ok(); --left) Read(in, value.emplace_back());
+  } else {
+    std::apply([&](auto&... fields) { (Read(in, fields), ...); }, FieldsOf(value));
+  }
+}
+
+template <class Value>
+std::string Encode(const Value& value) {
+  std::string bytes;
+  ByteWriter out(&bytes);
+  out.U8(kVersion);
+  Write(out, value);
+  return bytes;
+}
+
+template <class Value>
+std::optional<Value> Decode(std::string_view bytes) {
+  ByteReader in(bytes);
+  if (in.U8() != kVersion) return std::nullopt;
+  Value value;
+  Read(in, value);
+  return in.AtEnd() ? std::optional(std::move(value)) : std::nullopt;
+}
+
+}  // namespace
+
+std::string EncodeWorksheet(const Worksheet& sheet) { return Encode(sheet); }
+
+std::optional<Worksheet> DecodeWorksheet(std::string_view bytes) {
+  std::optional<Worksheet> sheet = Decode<Worksheet>(bytes);
+  if (!sheet.has_value()) return std::nullopt;
+  const auto within = [](const std::vector<size_t>& lines, size_t size) {
+    return lines.empty() || std::ranges::max(lines) < size;
+  };
+  for (const LineGroup& group : sheet->groups) {
+    if (!within(group.here, sheet->here.size()) || !within(group.there, sheet->there.size()))
+      return std::nullopt;
+  }
+  return sheet;
+}
+
+std::string EncodeDecisions(const std::vector<LineDecision>& decisions) { return Encode(decisions); }
+
+std::optional<std::vector<LineDecision>> DecodeDecisions(std::string_view bytes) {
+  return Decode<std::vector<LineDecision>>(bytes);
+}
+
+}  // namespace paxledger::audit

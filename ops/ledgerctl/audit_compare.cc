@@ -1,0 +1,179 @@
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "absl/status/status.h"
+#include "absl/status/statusor.h"
+#include "base/decimal.h"
+#include "files/cells/text.h"
+#include "files/rows/reader.h"
+#include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/import_report.h"
+#include "ops/ledgerctl/mappings.h"
+#include "ops/ledgerctl/pages.h"
+#include "ops/ledgerctl/terminal.h"
+
+namespace paxledger {
+namespace {
+
+using files::Day;
+using files::Number;
+
+constexpr std::string_view kName = "ledgerctl audit compare";
+constexpr char kHelp[] =
+    R"(ledgerctl audit compare FILE --account TEMPLATE --amount TEMPLATE [--date TEMPLATE] [flags]
+
+Compares the balances that another system lists with the ledger's: for each day on which both run, until the old one can be
+switched off. With --date, a column or one day for all, ours are those at the end of that business day in UTC; without, of now.
+A balance is on the account's normal side. An account with a balance that the file lacks is a difference too.
+
+Flags:
+)";
+constexpr char kExitCodes[] =
+    "\nExit codes: 0 all agree; 1 refused, or the file cannot be read; 2 wrong usage; 4 no data centre "
+    "answers; 5 some differ\n";
+constexpr Day kNow = INT64_MAX;
+
+class Comparison {
+ public:
+  Comparison(const Arguments& arguments, Client& client) : arguments_(arguments), client_(client) {}
+
+  absl::Status Run(const files::File& file) {
+    absl::Status status;
+    files::Read(file, [&](const files::Row& row) {
+      if (row.standing == files::Standing::kSkipped) return true;
+      const std::string& id = row.texts[files::kCredit];
+      if (row.standing != files::Standing::kPayment) status = files::Unreadable(file.name, ": ", row.why);
+      if (status.ok() && id.starts_with(arguments_.Get("prefix")) &&
+          !theirs_[id].emplace(row.day.value_or(kNow), row.amount).second)
+        status = files::Unreadable(file.name, ": ", file.Cite(row.record, files::kCredit),
+                                   " has a second balance for one day");
+      last_day_ = std::max(last_day_, row.day.value_or(kNow));
+      return status.ok();
+    });
+    if (!status.ok()) return status;
+    if (theirs_.empty()) return files::Unreadable(file.name, ": it has no balance of these accounts");
+    const auto compare = [&](const boost::json::object& account) {
+      status = Compare(account, file);
+      return status.ok();
+    };
+    status.Update(
+        ForEachListed(client_, LedgerPath(arguments_) + "/accounts?limit=1000", compare,
+                      arguments_.Given("prefix") ? "&prefix=" + UrlEncode(arguments_.Get("prefix")) : ""));
+    for (const auto& [id, days] : theirs_) {
+      for (const auto& [day, balance] : days) Note(id, day, balance, std::nullopt, 2);
+    }
+    return status;
+  }
+
+  ExitCode Show() const {
+    if (arguments_.Given("json")) {
+      WriteJson(
+          boost::json::serialize(boost::json::object{{"agree", agree_}, {"differences", differences_}}));
+    } else {
+      if (!differences_.empty()) WriteTable(table_);
+      Say("%s balances agree, %s differ\n", Grouped(agree_), Grouped(differences_.size()));
+    }
+    return differences_.empty() ? ExitCode::kOk : ExitCode::kDifference;
+  }
+
+ private:
+  absl::Status Compare(const boost::json::object& account, const files::File& file) {
+    const std::string id = JsonText(account, "id");
+    const uint32_t scale = AssetScale(JsonText(account, "asset")).value_or(0);
+    const auto units = [&](const std::string& text) {
+      return Number::Parse(text).value_or(Number()).Shifted(scale);
+    };
+    std::map<Day, Number> moved;
+    absl::Status status;
+    if (last_day_ == kNow) {
+      moved[0] = units(JsonText(JsonObject(account, "balances"), "balance"));
+    } else {
+      status = ForEachListed(
+          client_, files::Cat(LedgerPath(arguments_), "/accounts/", UrlEncode(id), "/postings?limit=1000"),
+          [&](const boost::json::object& line) {
+            const std::string effective = JsonText(line, "effective_at");
+            const Number amount = units(JsonText(line, "amount"));
+            moved[files::ParseIsoDay(effective.empty() ? JsonText(line, "committed_at") : effective)
+                      .value_or(0)] +=
+                JsonText(line, "side") == JsonText(account, "normal_side") ? amount : -amount;
+            return true;
+          });
+    }
+    Number ours;
+    auto until = [&, next = moved.begin()](Day day) mutable {
+      for (; next != moved.end() && next->first <= day; ++next) ours += next->second;
+      return ours;
+    };
+    const auto listed = theirs_.extract(id);
+    if (listed.empty()) {
+      Note(id, last_day_, std::nullopt, until(last_day_), scale);
+      return status;
+    }
+    for (const auto& [day, balance] : listed.mapped())
+      Note(id, day, balance.Shifted(file.mapping.On("minor-units") ? scale : 0), until(day), scale);
+    return status;
+  }
+
+  void Note(const std::string& id, Day day, const std::optional<Number>& theirs,
+            const std::optional<Number>& ours, uint32_t scale) {
+    const Number off = ours.value_or(Number()) - theirs.value_or(Number());
+    if (off == Number()) {
+      agree_ += theirs.has_value();
+      return;
+    }
+    const Words row = {id, day == kNow ? "now" : files::DayText(day),
+                       theirs.has_value() ? theirs->Text(scale) : "",
+                       ours.has_value() ? ours->Text(scale) : "", off.Text(scale)};
+    table_.Add(row);
+    differences_.push_back(
+        {{"account", row[0]}, {"day", row[1]}, {"theirs", row[2]}, {"ours", row[3]}, {"difference", row[4]}});
+  }
+
+  const Arguments& arguments_;
+  Client& client_;
+  std::map<std::string, std::map<Day, Number>> theirs_;
+  Day last_day_ = 0;
+  uint64_t agree_ = 0;
+  Table table_{{"account", "day", "theirs", "ours", "difference"}};
+  boost::json::array differences_;
+};
+
+ExitCode Run(const Arguments& arguments) {
+  absl::StatusOr<files::Mapping> mapping = ReadMapping(arguments, files::Purpose::kAccounts);
+  absl::Status status = mapping.ok() && arguments.Given("account")
+                            ? mapping->Set("credit", arguments.Get("account"))
+                            : mapping.status();
+  if (status.ok() && (arguments.positional().size() != 1 || mapping->Get("credit").empty()))
+    status = files::Question("one file and --account are needed");
+  if (status.ok()) mapping->Forget("asset");  // each account has its own
+  const absl::StatusOr<files::Spool> bytes =
+      status.ok() ? files::Spool::OfFile(arguments.positional()[0]) : status;
+  const absl::StatusOr<files::File> file =
+      bytes.ok() ? files::Inspect(arguments.positional()[0], *bytes, *mapping, files::Purpose::kAccounts)
+                 : bytes.status();
+  const absl::StatusOr<std::unique_ptr<Client>> client = file.ok() ? Connect(arguments, 1) : file.status();
+  if (!client.ok()) return ReportReading(kName, client.status());
+  TellReading(*file);
+  Comparison comparison(arguments, **client);
+  status = SaveMapping(arguments, file->mapping.Text());
+  if (status.ok()) status = comparison.Run(*file);
+  status.Update(bytes->status());
+  return status.ok() ? comparison.Show() : ReportReading(kName, status);
+}
+
+}  // namespace
+
+ExitCode RunAuditCompare(const Words& words) {
+  const std::vector<Flag> flags = {{"account", "TEMPLATE", "", "our id of a row's account"},
+                                   {"prefix", "TEXT", "", "only accounts whose id begins so"}};
+  return RunCommand({kName, kHelp, WithReadingFlags(files::Purpose::kAccounts, flags), kExitCodes}, words,
+                    Run);
+}
+
+}  // namespace paxledger

@@ -1,0 +1,127 @@
+// What is kept of reading files: mappings, and the reports of imports.
+#include <cstdint>
+#include <filesystem>
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "absl/status/status.h"
+#include "absl/status/statusor.h"
+#include "base/json_fields.h"
+#include "files/cells/text.h"
+#include "files/rows/ready_mappings.h"
+#include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/mappings.h"
+#include "ops/ledgerctl/pages.h"
+#include "ops/ledgerctl/terminal.h"
+
+namespace paxledger {
+namespace {
+
+constexpr std::string_view kName = "ledgerctl mapping";
+constexpr char kHelp[] = R"(ledgerctl mapping list | show NAME | share NAME   [flags]
+
+A mapping is the flags that say how a file is read, as lines such as `amount = {Betrag}`. --save-mapping of `import` and
+`audit reconcile` writes one to ~/.config/paxledger/mappings. --mapping looks there, then among those that were shared with
+the cluster, then among the ready ones.
+
+Flags:
+)";
+constexpr char kImportsHelp[] = R"(ledgerctl imports [flags]
+
+The imports of a ledger, newest first. --json has each with its mapping, and the first rows that were not posted.
+
+Flags:
+)";
+constexpr char kExitCodes[] = "\nExit codes: 0 ok; 1 refused; 2 wrong usage; 4 no data centre answers\n";
+
+ExitCode Show(const Arguments& arguments, std::string_view name, const absl::Status& status,
+              const boost::json::array& data, const Table& table) {
+  if (!status.ok()) return ReportFailure(name, status);
+  arguments.Given("json") ? WriteJson(boost::json::serialize(boost::json::object{{"data", data}}))
+                          : WriteTable(table);
+  return ExitCode::kOk;
+}
+
+ExitCode List(const Arguments& arguments, Client& client) {
+  std::map<std::string, std::string> places;
+  std::error_code none;
+  for (const auto& entry : std::filesystem::directory_iterator(MappingFolder(), none))
+    places.emplace(entry.path().filename(), "yours");
+  const absl::Status listed =
+      ForEachListed(client, "/v1/mappings?limit=100", [&](const boost::json::object& kept) {
+        places.emplace(JsonText(JsonObject(kept, "record"), "name"), "shared by " + JsonText(kept, "who"));
+        return true;
+      });
+  for (const auto& [name, text] : files::kReadyMappings)
+    places.emplace(name, files::Cat("ready:", text.substr(1, text.find('\n') - 1)));
+  Table table({"name", "from"});
+  boost::json::array data;
+  for (const auto& [name, place] : places) {
+    table.Add({name, place});
+    data.push_back({{"name", name}, {"from", place}});
+  }
+  return Show(arguments, kName, listed, data, table);
+}
+
+ExitCode Run(const Arguments& arguments) {
+  const Words& words = arguments.positional();
+  if (words != Words{"list"} && !(words.size() == 2 && files::Listed(words[0], "show share")))
+    return ReportUsage(kName, files::Question("'list', 'show NAME' or 'share NAME' is needed"));
+  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
+  if (!client.ok() && words[0] != "show") return ReportUsage(kName, client.status());
+  if (words[0] == "list") return List(arguments, **client);
+  const absl::StatusOr<files::Mapping> mapping = FindMapping(arguments, words[1]);
+  if (!mapping.ok()) return ReportReading(kName, mapping.status());
+  std::string record;
+  JsonFields(&record).Text("name", words[1].substr(words[1].rfind('/') + 1)).Text("text", mapping->Text());
+  const absl::Status shared =
+      words[0] == "share" ? PostRecord(**client, "/v1/mappings", record) : absl::OkStatus();
+  if (!shared.ok()) return ReportFailure(kName, shared);
+  if (arguments.Given("json")) {
+    WriteJson(record);
+  } else {
+    for (const auto& [name, value] : mapping->values()) Say("%s = %s\n", name, value);
+  }
+  return ExitCode::kOk;
+}
+
+ExitCode ListImports(const Arguments& arguments) {
+  constexpr std::string_view kImports = "ledgerctl imports";
+  const absl::StatusOr<uint64_t> max = arguments.GetNumber("max", 0, UINT32_MAX);
+  const absl::StatusOr<std::unique_ptr<Client>> client = max.ok() ? Connect(arguments, 1) : max.status();
+  if (!client.ok()) return ReportUsage(kImports, client.status());
+  Table table({"at", "by", "file", "rows", "accepted", "already there", "refused", "in doubt", "unknown"});
+  boost::json::array data;
+  const absl::Status listed = ForEachListed(
+      **client, LedgerPath(arguments) + "/imports?limit=25", [&](const boost::json::object& kept) {
+        if (*max != 0 && data.size() == *max) {
+          Complain("there are more: --max 0 lists all\n");
+          return false;
+        }
+        const boost::json::object& record = JsonObject(kept, "record");
+        Words row = {JsonText(kept, "kept_at"), JsonText(kept, "who"), JsonText(record, "file")};
+        for (const char* count : {"rows", "accepted", "already_there", "refused", "in_doubt", "failed"})
+          row.push_back(Grouped(static_cast<uint64_t>(JsonInteger(record, count))));
+        table.Add(std::move(row));
+        data.push_back(kept);
+        return true;
+      });
+  return Show(arguments, kImports, listed, data, table);
+}
+
+}  // namespace
+
+ExitCode RunMapping(const Words& words) {
+  return RunCommand({kName, kHelp, WithConnectionFlags({}), kExitCodes}, words, Run);
+}
+
+ExitCode RunImports(const Words& words) {
+  return RunCommand({"ledgerctl imports", kImportsHelp,
+                     WithConnectionFlags({{"max", "N", "20", "at most so many; 0: all"}}), kExitCodes},
+                    words, ListImports);
+}
+
+}  // namespace paxledger

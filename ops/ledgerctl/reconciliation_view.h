@@ -1,0 +1,21 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "ops/ledgerctl/connection.h"
+#include "ops/ledgerctl/json_read.h"
+
+namespace paxledger {
+
+/// --max, --csv and --html, behind `own`.
+std::vector<Flag> WithResultFlags(std::vector<Flag> own);
+std::string ReconciliationPath(std::string_view id);
+/// Prints the result of a job that is done, and writes the files that are asked for. kOk only where everything is explained.
+ExitCode ShowReconciliation(std::string_view name, const Arguments& arguments, Client& client,
+                            const boost::json::object& job);
+/// Of one of theirs: as a decision names it.
+std::string NameOfLine(const boost::json::object& line);
+
+}  // namespace paxledger

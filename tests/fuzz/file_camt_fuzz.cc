@@ -1,0 +1,7 @@
+// camt.
+#include "tests/files/any_file.h"
+
+extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
+  paxledger::files::CheckAnyFile("camt", data, size);
+  return 0;
+}

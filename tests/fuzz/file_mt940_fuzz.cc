@@ -1,0 +1,7 @@
+// MT940.
+#include "tests/files/any_file.h"
+
+extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
+  paxledger::files::CheckAnyFile("mt940", data, size);
+  return 0;
+}

@@ -1,0 +1,7 @@
+// OFX.
+#include "tests/files/any_file.h"
+
+extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
+  paxledger::files::CheckAnyFile("ofx", data, size);
+  return 0;
+}

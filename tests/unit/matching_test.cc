@@ -1,0 +1,128 @@
+// The rules of reconciling.
+#include "audit/reconcile/matching.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <array>
+#include <cstdint>
+#include <cstdlib>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
+#include "base/bytes.h"
+#include "base/random.h"
+
+namespace paxledger::audit {
+namespace {
+
+using Lines = std::vector<MoneyLine>;
+
+MoneyLine Line(const std::string& reference, int64_t amount, int64_t day = 10) {
+  return {reference, amount < 0 ? Flow::kDebit : Flow::kCredit, static_cast<Uint128>(std::abs(amount)), day,
+          absl::StrCat("#", reference, amount, "@", day)};
+}
+
+Worksheet SheetOf(Lines here, Lines there, int64_t first_day = 1, const Worksheet* before = nullptr) {
+  Worksheet sheet;
+  sheet.here = std::move(here);
+  sheet.there = std::move(there);
+  sheet.first_day = first_day;
+  sheet.last_day = first_day + 29;
+  if (before != nullptr) CarryOver(*before, &sheet);
+  Match(3, &sheet);
+  return DecodeWorksheet(EncodeWorksheet(sheet)).value();
+}
+
+/// Each group as ours, a sign for its kind, and theirs.
+std::string Groups(const Worksheet& sheet) {
+  std::set<std::string> groups;
+  for (const LineGroup& group : sheet.groups)
+    groups.insert(absl::StrJoin(group.here, "+") + "?!=D<"[static_cast<size_t>(group.kind)] +
+                  absl::StrJoin(group.there, "+"));
+  return absl::StrJoin(groups, " ");
+}
+std::string Groups(Lines here, Lines there) { return Groups(SheetOf(std::move(here), std::move(there))); }
+
+TEST(Match, ComparesReferencesAsPeopleWriteThem) {
+  for (const char* theirs : {"GRÜN-0041", "grün 00 41", "GRUEN-0041", "Grun 41",
+                             "Thanks for GRUEN 0041, see you", "SVWZ+grün-0041"})
+    EXPECT_EQ(Groups({Line("Grün-0042", 5), Line("Grün-0041", 5)}, {Line(theirs, 5)}), "1=0") << theirs;
+  for (const char* theirs : {"for INV-100", "INV-10-2", "INV-20"})
+    EXPECT_EQ(Groups({Line("INV-10", 5)}, {Line(theirs, 5)}), "") << theirs;
+  EXPECT_EQ(Groups({Line("A-1-23", 5), Line("A-12-3", 5)}, {Line("a123", 5)}), "");
+  EXPECT_EQ(Groups({Line("A1", 5), Line("B1", 5), Line("C1", 5)},
+                   {Line("a1", 6), Line("B1", 5, 20), Line("C1", -5)}),
+            "0!0 1!1 2!2");
+}
+
+TEST(Match, OnlyProposesWhatAgreesInAmountsAlone) {
+  EXPECT_EQ(Groups({Line("A1", 5)}, {Line("", 5, 12)}), "0?0");
+  EXPECT_EQ(Groups({Line("A1", 5)}, {Line("", 5, 14)}), "");
+  EXPECT_EQ(Groups({Line("A1", 5), Line("A2", 5)}, {Line("", 5), Line("", 5)}), "0+1?0+1");
+  EXPECT_EQ(Groups({Line("A1", 5), Line("A2", 5)}, {Line("", 5)}), "");
+  EXPECT_EQ(Groups({Line("A1", 5, 2), Line("A2", 7, 9), Line("fee", -1, 9)}, {Line("payout", 11)}),
+            "0+1+2?0");
+  EXPECT_EQ(Groups({Line("", 9)}, {Line("", 1), Line("", 2), Line("", 8)}), "0?0+2");
+  EXPECT_EQ(Groups({Line("", 9)}, {Line("", 1), Line("", 2), Line("", 8), Line("", 7)}), "");
+}
+
+TEST(Match, MatchesOneWithTheManyThatItNames) {
+  EXPECT_EQ(Groups({Line("P1", 5, 2), Line("P1", 7), Line("P1", -1)}, {Line("p1", 11)}), "0+1+2=0");
+  EXPECT_EQ(Groups({Line("INV-10", 5), Line("INV-11", 7)}, {Line("INV-10,INV-11", 12)}), "0+1=0");
+  Lines batch = {Line("x", 5), Line("y", -1)};
+  batch[0].batch_id = batch[1].batch_id = "po_7";
+  EXPECT_EQ(Groups({Line("po_7", 4)}, batch), "0=0+1");
+}
+
+TEST(Match, WhatIsSettledAddsUpWhateverTheLinesAre) {
+  for (uint64_t seed = 1; seed <= 300; ++seed) {
+    Random random(seed);
+    std::array<Lines, 2> sides;
+    for (int i = 0; i < 20; ++i)
+      sides[random.Below(2)].push_back(Line(random.Chance(1, 2) ? "" : absl::StrCat("INV-1", random.Below(5)),
+                                            random.Between(-3, 9), random.Between(1, 12)));
+    const Worksheet sheet = SheetOf(sides[0], sides[1]);
+    size_t lines = sheet.Summary().missing_here.size() + sheet.Summary().missing_there.size();
+    for (const LineGroup& group : sheet.groups) {
+      lines += group.here.size() + group.there.size();
+      ASSERT_TRUE(group.kind == LineGroup::Kind::kDiffering ||
+                  SumOf(sheet.here, group.here) == SumOf(sheet.there, group.there))
+          << seed;
+    }
+    ASSERT_EQ(lines, 20U) << seed;
+  }
+}
+
+TEST(CarryOver, WhatIsOpenWaitsAndWhatIsMatchedIsTaken) {
+  const Lines books = {Line("cheque 1", -5, 20), Line("late 1", 7, 31)};
+  const Worksheet first = SheetOf(books, {Line("late 1", 7, 30), Line("fee 1", -1, 30)});
+  const Worksheet next = SheetOf(books, {Line("cheque 1", -5, 40), Line("late 1", 7, 32)}, 31, &first);
+  EXPECT_EQ(Groups(next), "0=0 1<3");
+  EXPECT_THAT(next.Summary().missing_here, testing::ElementsAre(1, 2)) << "paid twice, and the fee";
+  const Worksheet overlapping = SheetOf(books, first.there, 30, &first);
+  EXPECT_EQ(Groups(overlapping), "1=0");
+  EXPECT_EQ(overlapping.there.size(), 2U);
+}
+
+TEST(ApplyDecisions, TouchOnlyWhatIsOpen) {
+  Worksheet sheet = SheetOf({Line("A1", 5), Line("", 6)}, {Line("A1", 5), Line("", 6), Line("", 7)});
+  const auto decide = [&](const char* action, size_t ours, size_t theirs) {
+    const LineDecision decision{action, {sheet.here[ours].id}, {sheet.there[theirs].id}, "", ""};
+    return ApplyDecisions({&decision, 1}, &sheet) == 0 ? Groups(sheet) : "refused";
+  };
+  EXPECT_EQ(decide("explain", 0, 2), "refused");
+  EXPECT_EQ(decide("match", 1, 2), "refused");
+  EXPECT_EQ(decide("reject", 1, 1), "0=0");
+  EXPECT_EQ(decide("match", 1, 1), "0=0 1D1");
+  EXPECT_EQ(decide("explain", 1, 2), "refused");
+  EXPECT_EQ(decide("reopen", 1, 1), "0=0");
+}
+
+}  // namespace
+
+}  // namespace paxledger::audit
