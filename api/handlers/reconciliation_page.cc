@@ -21,6 +21,9 @@ using audit::Html;
 using files::Cat;
 
 constexpr size_t kRowsShown = 2000;
+constexpr std::string_view kStyle =
+    "table{table-layout:fixed;min-width:940px}td{overflow-wrap:anywhere}"
+    "th:first-child{width:19%}tr>:nth-child(4){width:27%;padding-left:20px}";
 constexpr std::array<std::string_view, 3> kSections[] = {
     {"differing", "Differing", "The same reference, with another amount or a day too far off."},
     {"missing_here", "Only on the statement", "The books have no transfer for these."},
@@ -32,9 +35,11 @@ constexpr std::array<std::string_view, 3> kSections[] = {
 
 void AddSide(const audit::MoneyLine* line, uint32_t scale, std::vector<std::string>* cells) {
   if (line == nullptr) return cells->resize(cells->size() + 3);
+  const std::string& said =
+      line->reference.empty() || line->reference == line->id ? line->text : line->reference;
   const std::string name = line->name.empty() ? line->id : "line " + line->name;
-  cells->push_back(Cat(Html(line->reference.empty() ? line->text : line->reference), "<br><small>",
-                       Html(name), line->carried ? ", left open before" : "", "</small>"));
+  cells->push_back(Cat(Html(said), said.empty() ? "" : "<br>", "<small>", Html(name),
+                       line->carried ? ", left open before" : "", "</small>"));
   cells->push_back(files::DayText(line->day));
   cells->push_back(Cat(line->flow == audit::Flow::kDebit ? "−" : "", FormatDecimal(line->amount, scale)));
 }
@@ -81,9 +86,7 @@ std::string ReconciliationPage(const ReconciledBooks& books) {
   const std::string title = "Reconciliation of " + Html(books.request.account.id);
   std::string out = Cat(
       R"(<!doctype html><html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1"><title>)",
-      title, "</title><style>", audit::kReportStyle,
-      "table{table-layout:fixed;min-width:860px}td{overflow-wrap:anywhere}th:nth-child(3n+1){width:18%}</"
-      "style></head><body><main>\n");
+      title, "</title><style>", audit::kReportStyle, kStyle, "</style></head><body><main>\n");
   out += Cat("<div class=\"verdict ", books.explained() ? "pass" : "incomplete", "\"><span class=\"word\">",
              books.explained() ? "explained" : "open", "</span><div><h1>", title, "</h1><p>Ledger ",
              Html(books.request.account.ledger), ", ", Html(books.request.asset), ", ",

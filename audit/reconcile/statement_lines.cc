@@ -45,13 +45,13 @@ class LineTaker {
 
  private:
   void Add(const files::Row& row, const files::Number& amount) {
-    in_line_ = !sheet_.there.empty() && sheet_.there.back().line == row.record.line ? in_line_ + 1 : 1;
+    const uint64_t in_line = ++in_line_[row.record.line];
     const bool debit = (amount.sign() < 0) != (perspective_ == Perspective::kOpposite);
     MoneyLine line{row.texts[files::kReference], debit ? Flow::kDebit : Flow::kCredit,
                    *amount.MinorUnits(scale_), *row.day};
     line.value_day = row.value_day.value_or(line.day);
     line.line = row.record.line;
-    line.name = in_line_ == 1 ? files::Cat(line.line) : files::Cat(line.line, ".", in_line_);
+    line.name = in_line == 1 ? files::Cat(line.line) : files::Cat(line.line, ".", in_line);
     line.end_to_end_id = row.texts[files::kEndToEndId];
     line.bank_id = row.texts[files::kBankId];
     line.batch_id = row.texts[files::kBatch];
@@ -69,7 +69,7 @@ class LineTaker {
   Worksheet& sheet_;
   uint32_t scale_;
   absl::flat_hash_map<std::string, uint64_t> equals_;
-  uint64_t in_line_ = 0;
+  absl::flat_hash_map<uint64_t, uint64_t> in_line_;
   size_t text_bytes_ = 0;
 };
 

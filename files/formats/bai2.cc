@@ -40,6 +40,19 @@ std::string_view TakeFunds(std::string_view* record) {
   return day;
 }
 
+/// Without its slash. Some banks write several in a line.
+std::string_view TakeRecord(std::string_view* line) {
+  size_t end = line->find('/');
+  for (; end != std::string_view::npos; end = line->find('/', end + 1)) {
+    std::string_view rest = line->substr(end + 1);
+    const bool apart = !TakeAll(&rest, " ").empty();
+    if (rest.empty() || (apart && Listed(rest.substr(0, 3), "02, 03, 16, 49, 88, 98, 99,"))) break;
+  }
+  const std::string_view record = TakeBytes(line, end);
+  TakeAll(line, "/ ");
+  return record;
+}
+
 class Bai2Reader {
  public:
   Bai2Reader(std::optional<int> decimals, Table* table) : decimals_(decimals), table_(*table) {}
@@ -159,16 +172,16 @@ absl::Status ReadBai2(const Spool& text, std::optional<int> decimals, Table* tab
     ++number;
     if (whole->size() + record.size() > kRecordBytesMax)
       return Unreadable("line ", number, ": a record of more than 1 MiB");
-    std::string_view line = Trim(*whole);
-    if (line.ends_with('/')) line.remove_suffix(1);
-    if (line.empty()) continue;
-    if (Take(&line, "88,")) {
-      record.append("\n").append(line);
-      continue;
+    for (std::string_view line = Trim(*whole); !line.empty();) {
+      std::string_view next = TakeRecord(&line);
+      if (Take(&next, "88,")) {
+        record.append("\n").append(next);
+        continue;
+      }
+      if (absl::Status read = flush(); !read.ok()) return read;
+      record = next;
+      began = number;
     }
-    if (absl::Status read = flush(); !read.ok()) return read;
-    record = line;
-    began = number;
   }
   const absl::Status read = flush();
   return read.ok() ? reader.End() : read;

@@ -27,11 +27,12 @@ std::string_view FormatOf(std::string_view head) {
   if (begins_line("OFXHEADER") || (head.starts_with('<') && Holds(Folded(head), "<ofx"))) return "ofx";
   if (head.starts_with("<?") || head.starts_with("<!") || (head.starts_with('<') && Holds(head, "</")))
     return "camt";
-  if (begins_line(":61:") || begins_line(":60F:") || begins_line(":20:")) return "mt940";
+  if (begins_line(":61:") || begins_line(":60F:") || begins_line(":20:") ||
+      (head.starts_with(':') && head.find(':', 3) <= 4))
+    return "mt940";
+  const std::string_view behind = Trim(head.substr(head.find('/') + 1));
   // A table may number its rows so, but does not end them with a slash.
-  if (head.starts_with("01,") && begins_line("02,") &&
-      Trim(head.substr(0, head.find_first_of("\r\n"))).ends_with('/'))
-    return "bai2";
+  if (head.starts_with("01,") && (behind.starts_with("02,") || behind.starts_with("88,"))) return "bai2";
   TakeAll(&head, "[ \r\n");
   return Take(&head, "{") && Trim(head).starts_with('"') ? "json" : "csv";
 }

@@ -67,7 +67,8 @@ Balances BalanceCheck::OfStatements() const {
     if (!other_currency && (file_.statement.empty() || statement.account == file_.statement))
       meant.push_back(&statement);
   }
-  std::ranges::sort(meant, {}, [](const Statement* one) { return std::pair(one->last_day, one); });
+  if (std::ranges::all_of(meant, [](const Statement* one) { return one->last_day.has_value(); }))
+    std::ranges::sort(meant, {}, [](const Statement* one) { return std::pair(one->last_day, one); });
   std::map<std::string, std::optional<Number>> closed;
   for (const Statement* one : meant) {
     const Statement& statement = *one;

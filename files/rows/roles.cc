@@ -29,7 +29,9 @@ struct Column {
   bool Most(size_t count) const { return count > 0 && 2 * count >= filled; }
   bool Fits(Role role) const {
     if (role <= kBalance) return filled == 0 || amounts > 0;
-    if (role == kDate || role == kValueDate) return filled == 0 || days > 0;
+    // Dates that cannot be read are to be refused, not lost; but these words have other meanings too.
+    if (role == kDate || role == kValueDate)
+      return filled == 0 || days > 0 || !Listed(key, "data day booked buchung");
     return role != kDirection || Most(directions);
   }
 };

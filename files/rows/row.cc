@@ -39,7 +39,7 @@ std::string_view Damage(std::string_view cell) {
     return " is the error of a formula";
   const bool rounded = !TakeAll(&cell, "0123456789.,").empty() && (Take(&cell, "E+") || Take(&cell, "e+")) &&
                        SmallNumber(cell).has_value();
-  return rounded ? " is a number of which a spreadsheet has lost digits: export the column as text" : "";
+  return rounded ? " has an exponent, so a spreadsheet may have lost digits: export the column as text" : "";
 }
 
 }  // namespace
@@ -151,6 +151,12 @@ bool RowReader::IsWhole(size_t fields, Row* row) const {
   const bool fewer =
       fields < file_.header.size() && (record.unended || !(file_.AmountOf(record, kAmount).has_value() ||
                                                            file_.AmountOf(record, kAmountOut).has_value()));
+  const std::vector<size_t>& amount = file_.roles[kAmount].columns();
+  const size_t next = amount.size() == 1 ? amount.front() + 1 : SIZE_MAX;
+  if (file_.table.delimiter == "," && next < file_.header.size() && file_.header[next].empty() &&
+      SmallNumber(record.cells[next]).has_value())
+    return Refuse(row, "malformed_row", file_.Cite(record, kAmount),
+                  " is followed by digits in a column without a name: is it cut at its comma?");
   if (!more && !fewer) return true;
   return Refuse(row, "malformed_row", file_.Place(record), ": ", fields, " fields where the header has ",
                 file_.header.size(),
@@ -213,7 +219,9 @@ bool RowReader::ReadAmount(Row* row) const {
   std::optional<AmountCell> in, out;
   if (!ReadCell(kAmount, row, &in) || !ReadCell(kAmountOut, row, &out)) return false;
   if (!in.has_value() && !out.has_value()) {
-    if (file_.purpose == Purpose::kAccounts || row->balance.has_value()) return true;
+    const bool names_a_payment = std::ranges::any_of(std::array{kReference, kBankId, kCounterparty},
+                                                     [&](Role role) { return IsFilled(row->texts[role]); });
+    if (file_.purpose == Purpose::kAccounts || (row->balance.has_value() && !names_a_payment)) return true;
     return Refuse(row, "invalid_amount", file_.Cite(record, kAmount), ": the amount is empty");
   }
   const auto moves = [](const std::optional<AmountCell>& cell) {
@@ -261,6 +269,11 @@ bool RowReader::ReadDay(Role role, Row* row) const {
   (role == kDate ? row->day : row->value_day) = day;
   if (!day.has_value()) {
     if (role == kValueDate && (file_.Proposed(role) || file_.TextOf(row->record, role).empty())) return true;
+    const std::string text = file_.TextOf(row->record, role);
+    if (text.empty() || (text.size() == 5 && SmallNumber(text).has_value()))
+      return Refuse(row, "invalid_date", file_.Cite(row->record, role),
+                    text.empty() ? ": the date is missing"
+                                 : " may be a spreadsheet's count of days: format the column as dates");
     return Refuse(row, "invalid_date", file_.Cite(row->record, role), " is no date",
                   order_.has_value() ? Cat(" in the order ", kDateOrders[order]) : "",
                   " of the years 1970 to 9999; --date-format takes other spellings");

@@ -167,7 +167,9 @@ absl::Status CheckComplete(const Arguments& arguments, const files::File& file) 
     if (file.given.Get(needed).empty()) lacking.push_back(files::Cat("--", needed));
   }
   if (file.Proposed(files::kAmount) && file.table.statements.empty() && !file.rejects)
-    lacking.push_back(files::Cat("--amount '", file.mapping.Get("amount"), "'"));
+    lacking.push_back(
+        files::Cat("--amount '", file.mapping.Get("amount"), "'",
+                   file.Has(files::kFee) ? files::Cat(" with --fee '", file.mapping.Get("fee"), "'") : ""));
   if (!lacking.empty())
     return files::Question(absl::StrJoin(lacking, ", "),
                            " is needed; nothing was posted. The mapping above is a proposal: --save-mapping "

@@ -121,6 +121,7 @@ TEST(FileReader, TheColumnDecidesTheOrderOfDates) {
           {"Until 30/06/2026\n" + Days("05/06/2026"), "2026-06-05 1.00"},
           {Days("25/06/2026|06/25/2026"), "refuses: the dates have different orders"},
           {Days("05.06.2026"), "2026-05-06 1.00", "date-format=%m.%d.%Y"},
+          {Days("46083"), "invalid_date"},
           {Days("990506"), "1999-05-06 1.00", "date-format=%y%m%d"},
           {Days("31.12.99|30.02.2026"), "1999-12-31 1.00 | invalid_date"}});
 }
@@ -134,6 +135,8 @@ TEST(FileReader, FindsTheTableInTheFile) {
            "malformed_row | malformed_row | header | note"},
           {"ref,amount,text\na,1,x\nb,2", "1.00 a | malformed_row"},
           {"ref,amount\na,1\n\"b,2\nc,3\n", "refuses: line 3: a quote"},
+          {"ref,amount,\na,1,50\n", "malformed_row"},
+          {"ref,amount,balance\n,,5\na,,6\n", "zero | invalid_amount"},
           {"row,amount\n7,1\n", "asks: --id '{row}': {row} can be", "id={row}"},
           {"amount,amount\n7,1\n", "asks: --amount '{amount}': two columns", "amount={amount}"},
           {"id,to,amount\n1,,2\n1.2E+17,a,3\n", "invalid_id | invalid_id", "id={id};credit=shop:{to}"},
@@ -205,6 +208,7 @@ TEST(FileReader, ReadsMt940OfxAndBai2) {
           {Sample(ofx), "2026-03-31 -31.00 A&B & ä | 2026-03-31 -0.75"},
           {Sample(ofx, "</OFX>"), "refuses: </OFX> is missing"},
           {Sample(bai2), "2026-03-02 5.00 RE-1 | 2026-03-02 2.50 RE-2 | 2026-03-02 -2.00 1007"},
+          {Sample(bai2, "/\n", "/  "), Reading(Sample(bai2))},
           {Sample(bai2, "165,500", "165,501"), "refuses: line 9: the control total"},
           {Sample(bai2, "BANK,1,", "BANK,4,"), "refuses: line 2: the group has status"},
           {Sample(bai2, "EUR", "JPY"), "asks: line 3: banks write JPY"}});
