@@ -35,6 +35,13 @@ absl::StatusOr<StatementPage> ReadPage(LedgerService& service, Clock& clock, con
   }
 }
 
+/// Midnight in UTC stands for a day without a time.
+int64_t BusinessDay(const StatementLine& line, const absl::TimeZone& zone) {
+  const int64_t at_us = line.effective_at_us != 0 ? line.effective_at_us : line.line.key.committed_at.value;
+  return at_us % kDayUs == 0 ? at_us / kDayUs
+                             : absl::ToCivilDay(absl::FromUnixMicros(at_us), zone) - absl::CivilDay();
+}
+
 /// Which of the account's lines are wanted, by their business days.
 struct Wanted {
   int64_t first_day = 0, last_day = 0;
@@ -50,6 +57,10 @@ absl::Status ReadBooks(LedgerService& service, Clock& clock, const Wanted& wante
   request.from =
       LogTime{std::clamp<int64_t>((wanted.first_day - kDatedAheadDays) * kDayUs, 0, wanted.since_us)};
   request.limit = limits::kPageItemsMax;
+  absl::TimeZone zone;
+  const std::string zone_name(
+      files::Mapping::Parse(sheet->mapping).value_or(files::Mapping()).Get("time-zone"));
+  if (!zone_name.empty()) absl::LoadTimeZone(zone_name, &zone);  // the reader has checked it
   const int64_t end_us = clock.WallMicros() + limits::kClockSkewMaxUs;
   for (bool more = true; more;) {
     absl::StatusOr<StatementPage> page = ReadPage(service, clock, request, run);
@@ -58,7 +69,7 @@ absl::Status ReadBooks(LedgerService& service, Clock& clock, const Wanted& wante
       const LogTime at = line.line.key.committed_at;
       if (at.value > end_us) return absl::OkStatus();
       sheet->read_at_us = std::max(sheet->read_at_us, at.value);
-      const int64_t day = DayOf(line.effective_at_us != 0 ? LogTime{line.effective_at_us} : at);
+      const int64_t day = BusinessDay(line, zone);
       if (day > wanted.last_day || day < (at.value > wanted.since_us ? wanted.since_day : wanted.first_day))
         continue;
       const audit::Flow flow = line.line.side == Side::kDebit ? audit::Flow::kDebit : audit::Flow::kCredit;
@@ -151,11 +162,9 @@ absl::StatusOr<ReconciledBooks> ReconcileBooks(LedgerService& service, Clock& cl
   if (request.until > LogTime{}) sheet->last_day = DayOf(request.until);
   audit::Archive archive(service, clock, run);
   audit::KeptReconciliations kept(archive);
-  const absl::StatusOr<std::string> before = request.chain == Chain::kJoins ? kept.Before(*sheet) : "";
-  if (!before.ok()) return before.status();
-  sheet->follows = *before;
+  absl::Status status = request.chain == Chain::kJoins ? kept.FindBefore(&*sheet) : absl::OkStatus();
   const auto apart = static_cast<int64_t>(request.days_apart_max);
-  absl::Status status = AddOurSide(service, clock, apart, kept, run, &*sheet);
+  if (status.ok()) status = AddOurSide(service, clock, apart, kept, run, &*sheet);
   if (!status.ok()) return status;
   audit::Match(apart, &*sheet);
   audit::KeptJob job{{}, request.digest};

@@ -94,7 +94,7 @@ std::string ReconciliationPage(const ReconciledBooks& books) {
   if (!sheet.opening.empty() && !sheet.closing.empty())
     out += Cat(". The statement opens with ", sheet.opening, " and closes with ", sheet.closing);
   out += ".</p></div></div>\n";
-  AppendTexts("Balances that do not fit", sheet.findings, &out);
+  AppendTexts("What does not fit", sheet.findings, &out);
   AppendSections(books, &out);
   AppendTexts("Rows that are no payments", sheet.skipped, &out);
   AppendTexts("How the file was read", sheet.reading, &out);

@@ -61,8 +61,8 @@ void ReadRecord(const Call& call, JsonValue record, audit::Card* card, std::vect
     if (card->first_day > card->last_day)
       fields.Wrong("first_day", "must be a day such as 2026-01-31, and not after last_day");
     std::string marks;
-    if (!absl::Base64Unescape(ToAbsl(texts["marks"]), &marks) || marks.size() % 24 != 0)
-      fields.Wrong("marks", "must be marks of 24 bytes, in base 64");
+    if (!absl::Base64Unescape(ToAbsl(texts["marks"]), &marks) || marks.size() % 29 != 0)
+      fields.Wrong("marks", "must be marks of 29 bytes, in base 64");
   }
 }
 

@@ -1,6 +1,7 @@
 #include "audit/jobs/kept_reconciliations.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <set>
 #include <tuple>
@@ -8,6 +9,7 @@
 
 #include "absl/container/flat_hash_map.h"
 #include "base/bytes.h"
+#include "files/cells/day.h"
 #include "files/cells/text.h"
 
 namespace paxledger::audit {
@@ -96,22 +98,29 @@ absl::StatusOr<Worksheet> KeptReconciliations::Load(std::string_view id) {
   return *std::move(sheet);
 }
 
-absl::StatusOr<std::string> KeptReconciliations::Before(const Worksheet& sheet) {
-  std::string id;
+absl::Status KeptReconciliations::FindBefore(Worksheet* sheet) {
+  Card chosen;
   std::pair<int64_t, bool> best{-1, false};
   std::set<std::pair<int64_t, std::string>> begun;
-  const absl::Status walked = archive_.Walk(ShelfOf("statements", sheet), [&](const Card& card) {
+  std::map<Digest, Card> first_of_request;
+  absl::Status walked = archive_.Walk(ShelfOf("statements", *sheet), [&](const Card& card) {
     const Note note = NoteOf(card);
+    first_of_request[note.kept.request] = card;
     const bool replaced = !begun.emplace(card.first_day, note.opening).second;
-    const bool adjoins = !note.closing.empty() && note.closing == sheet.opening &&
-                         note.opening != note.closing && card.last_day <= sheet.first_day;
-    const std::pair worth(std::min(card.last_day, sheet.first_day), adjoins);
-    if (!replaced && (card.first_day < sheet.first_day || adjoins) && worth > best)
-      std::tie(best, id) = std::tie(worth, note.kept.job.id);
+    const bool adjoins = Adjoins(*sheet, note.opening, note.closing, card.last_day);
+    const std::pair worth(std::min(card.last_day, sheet->first_day), adjoins);
+    if (!replaced && (card.first_day < sheet->first_day || adjoins) && worth > best)
+      std::tie(best, chosen, sheet->follows) = std::tie(worth, card, note.kept.job.id);
     return true;
   });
-  if (!walked.ok()) return walked;
-  return id;
+  for (const auto& [request, card] : first_of_request) {
+    if (card.number < chosen.number || card.first_day >= chosen.first_day) continue;
+    sheet->findings.push_back(files::Cat("the statement from ", files::DayText(card.first_day),
+                                         " was reconciled after later ones, which lack what it left open: "
+                                         "reconcile those again, in their order"));
+    break;
+  }
+  return walked;
 }
 
 absl::Status KeptReconciliations::AddDecisions(Worksheet* sheet) {

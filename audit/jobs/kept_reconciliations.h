@@ -36,9 +36,9 @@ class KeptReconciliations {
   [[nodiscard]] absl::StatusOr<std::vector<JobView>> List();
   /// With the decisions.
   [[nodiscard]] absl::StatusOr<Worksheet> Load(std::string_view id);
-  /// The id of the one that `sheet` goes on from: of those that begin earlier, or end with its opening balance on its first day, the one that
-  /// reaches furthest. So the same period again replaces the attempt before. Empty: none.
-  [[nodiscard]] absl::StatusOr<std::string> Before(const Worksheet& sheet);
+  /// Names the one that `sheet` follows: of those that begin earlier, or end with its opening balance, the one that
+  /// reaches furthest. So the same period again replaces the attempt before. It is a finding where that one is out of date.
+  [[nodiscard]] absl::Status FindBefore(Worksheet* sheet);
   [[nodiscard]] absl::Status AddDecisions(Worksheet* sheet);
   /// All or none. They name their lines as the reconciliation `id` does.
   /// Errors: kInvalidArgument  one does not apply; kAborted  another was made meanwhile

@@ -70,6 +70,11 @@ Keys Mentions(const MoneyLine& line) {
       if (IsTelling(joined += pieces[i]) && !goes_on[i]) keys.push_back(joined);
     }
   }
+  // Who has the reference INV-2 does not pay INV-1 by speaking of it.
+  const std::string own = Plain(line);
+  const auto alike = [](char a, char b) { return a == b || (files::IsDigit(a) && files::IsDigit(b)); };
+  std::erase_if(keys,
+                [&](const std::string& key) { return key != own && std::ranges::equal(key, own, alike); });
   return keys;
 }
 

@@ -109,7 +109,9 @@ void CarryOver(const Worksheet& before, Worksheet* sheet) {
     sheet->findings.push_back(absl::StrCat("it opens with a balance of ", sheet->opening,
                                            ", but the statement before closed with ", before.closing,
                                            ": one is missing"));
-  const bool adjoins = balances && before.closing == sheet->opening && before.last_day <= sheet->first_day;
+  const bool adjoins = Adjoins(*sheet, before.opening, before.closing, before.last_day);
+  const int64_t earliest = std::min(sheet->first_day, before.first_day);
+  sheet->first_day = std::max(sheet->first_day, before.first_day);
   absl::flat_hash_set<std::string> again, known;
   for (const MoneyLine& line : sheet->there) again.insert(line.id);
   const auto is_again = [&](size_t line) { return !adjoins && again.contains(before.there[line].id); };
@@ -125,7 +127,7 @@ void CarryOver(const Worksheet& before, Worksheet* sheet) {
   for (size_t i = 0; i < before.here.size(); ++i) {
     const MoneyLine& line = before.here[i];
     const bool due = before.IsDue(line) && line.day <= sheet->last_day;
-    if (is_open(ours[i]) && (due || line.day >= before.first_day || ours[i] != kInNone))
+    if (is_open(ours[i]) && (due || line.day >= earliest || ours[i] != kInNone))
       sheet->here.emplace_back(line).carried = due;
   }
   size_t carried = 0;

@@ -54,6 +54,13 @@ struct Worksheet {
   Reconciliation Summary() const;
 };
 
+/// Whether its balance shows that `sheet` is the next after a statement that ended so. Its lines may be dated back a little.
+inline bool Adjoins(const Worksheet& sheet, std::string_view opening, std::string_view closing,
+                    int64_t last_day) {
+  return !closing.empty() && closing == sheet.opening && closing != opening &&
+         last_day <= std::min(sheet.first_day + 7, sheet.last_day);
+}
+
 /// Adds what `before` left open, and takes out of `sheet->here` what it settled. A line that both statements have is matched anew, unless
 /// the balances show that it is another.
 void CarryOver(const Worksheet& before, Worksheet* sheet);

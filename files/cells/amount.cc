@@ -51,9 +51,13 @@ bool ReadAround(std::string_view text, AmountCell* cell, std::string* signs) {
 int DirectionOf(std::string_view word) {
   if (word == "+" || word == "-") return word == "+" ? 1 : -1;
   const std::string key = Key(word);
-  if (Listed(key, "c cr crdt credit credito h haben k kredit gutschrift eingang bij abono haber avere ma in"))
+  if (Listed(key,
+             "deposit income c cr crdt credit credito h haben k kredit gutschrift eingang bij abono haber "
+             "avere ma in"))
     return 1;
-  return Listed(key, "d dr db dbit debit debito debet s soll belastung ausgang af cargo debe dare wn out")
+  return Listed(key,
+                "withdrawal expense d dr db dbit debit debito debet s soll belastung ausgang af cargo debe "
+                "dare wn out")
              ? -1
              : 0;
 }

@@ -29,7 +29,7 @@ constexpr std::pair<Role, std::string_view> kNames[] = {
      "balance runningbalance runningbal saldo kontostand saldonachbuchung solde saldonamutatie "
      "saldopooperacji"},
     {kDirection,
-     "direction dc cd drcr crdr debitcredit creditdebit creditdebitindicator sh sollhaben "
+     "direction debitorcredit dc cd drcr crdr debitcredit creditdebit creditdebitindicator sh sollhaben "
      "sollhabenkennzeichen afbij dk sens"},
     {kCurrency,
      "currency currencycode ccy cur wahrung waehrung whg devise moneda divisa munt muntsoort moeda waluta"},
@@ -54,16 +54,24 @@ constexpr std::pair<Role, std::string_view> kNames[] = {
      "concepto descripcion descrizione causale omschrijving mededelingen descricao opis tytul"},
     {kCode, "type code transactiontype typ umsatzart tipo mutatiesoort"}};
 
+/// "Withdrawal Amt." is "withdrawal".
+std::string_view WithoutAmount(std::string_view key) {
+  for (std::string_view end : {"amount", "amt"}) {
+    if (key.ends_with(end)) return key.substr(0, key.size() - end.size());
+  }
+  return key;
+}
+
 }  // namespace
 
 std::optional<Role> RoleOfName(std::string_view key) {
   for (const auto& [role, words] : kNames) {
-    if (Listed(key, words)) return role;
+    if (Listed(key, words) || (role <= kBalance && Listed(WithoutAmount(key), words))) return role;
   }
   return std::nullopt;
 }
 
-bool NamesCredits(std::string_view key) { return Listed(key, kCredits); }
+bool NamesCredits(std::string_view key) { return Listed(WithoutAmount(key), kCredits); }
 
 bool NamesState(std::string_view key) {
   return Listed(key, "state status paymentstatus transactionstatus statut etat estado stato stan");
@@ -71,12 +79,14 @@ bool NamesState(std::string_view key) {
 
 State StateOf(std::string_view key) {
   if (Listed(key,
-             "completed complete booked posted settled paid cleared succeeded success successful captured "
+             "processed completed complete booked posted settled paid cleared succeeded success successful "
+             "captured "
              "done executed abgeschlossen gebucht umsatzgebucht bezahlt termine effectue completado "
              "completato eseguito voltooid geboekt concluido zakonczono"))
     return State::kDone;
   return Listed(key,
-                "pending reverted declined denied rejected failed cancelled canceled expired authorization "
+                "scheduled pending reverted declined denied rejected failed cancelled canceled expired "
+                "authorization "
                 "authorisation authorized authorised void voided hold onhold unpaid information ausstehend "
                 "vorgemerkt umsatzvorgemerkt abgelehnt storniert enattente refuse annule pendiente rechazado "
                 "cancelado insospeso rifiutato annullato inbehandeling geweigerd geannuleerd pendente "
@@ -95,11 +105,13 @@ Summary SummaryOf(std::string_view cell) {
         "total totals subtotal grandtotal sum balance summe gesamt gesamtsumme gesamtbetrag zwischensumme "
         "saldo kontostand solde somme totale totaal suma razem");
     add(Summary::kOpening,
-        "openingbalance beginningbalance startingbalance previousbalance balancebroughtforward anfangssaldo "
+        "broughtforward openingbalance beginningbalance startingbalance previousbalance "
+        "balancebroughtforward anfangssaldo "
         "altersaldo alterkontostand soldeinitial anciensolde saldoinicial saldoanterior saldoiniziale "
         "beginsaldo saldopoczatkowe");
     add(Summary::kClosing,
-        "closingbalance endingbalance balancecarriedforward endsaldo schlusssaldo neuersaldo neuerkontostand "
+        "carriedforward closingbalance endingbalance balancecarriedforward endsaldo schlusssaldo neuersaldo "
+        "neuerkontostand "
         "soldefinal nouveausolde saldofinal saldofinale eindsaldo saldokoncowe");
     return words;
   }();
@@ -117,7 +129,7 @@ bool OnlyReserves(std::string_view cell) {
   const auto has = [&](std::string_view list) {
     return std::ranges::any_of(words, [&](const std::string& word) { return Listed(word, list); });
   };
-  return has("authorization authorisation autorisierung autorisation void hold") && !has("fee capture");
+  return has("authorization authorisation autorisierung autorisation void hold") && !has("fee capture debit");
 }
 
 std::string_view PageOfLanguage(std::string_view text) {

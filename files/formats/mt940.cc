@@ -151,6 +151,7 @@ class Mt940Reader {
     if (within_) statement.currency = currency;
     (within_ ? statement.opening : statement.closing) = debit ? -*amount : *amount;
     (within_ ? opened_ : statement.last_day) = ValueDay(digits);
+    if (!within_ && opened_.has_value() && opened_ < statement.last_day) statement.first_day = *opened_ + 1;
     return true;
   }
 

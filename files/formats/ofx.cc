@@ -120,6 +120,9 @@ class OfxReader {
     if (tag == "CURDEF") statement.currency = value;
     if (tag == "ACCTID") statement.account = value;
     if (tag == "DTSTART") statement.first_day = ParseIsoDay(TimeOf(value));
+    if (tag == "DTEND")
+      statement.last_day = std::max(statement.first_day.value_or(0),
+                                    ParseIsoDay(TimeOf(value)).value_or(0) - 1);  // the last whole day
     if (tag != "BALAMT" || aggregate_ != "LEDGERBAL") return;
     const std::optional<AmountCell> cell = ParseAmountCell(value);
     if (cell.has_value() && !cell->open()) statement.closing = cell->minus ? -cell->any() : cell->any();

@@ -26,7 +26,7 @@ void ForFields(Self& p, Each each) {
   [&](auto&... fields) { (each(fields), ...); }(p.standing, p.cause, p.why, p.position, p.number, p.line,
                                                 p.id, p.debit, p.credit, p.amount, p.fee_id, p.fee_account,
                                                 p.fee, p.at_us, p.reference, p.code, p.metadata, p.counted,
-                                                p.distinct, p.day, p.kin, p.says);
+                                                p.distinct, p.day, p.kin, p.says, p.bank, p.balance);
 }
 
 bool IsId(std::string_view text) {
@@ -79,7 +79,11 @@ void Identify(const File& file, const Row& row, Payment* payment) {
   const Digest digest = Sha256(said);
   payment->says = ReadBigEndian64(digest.view());
   if (payment->counted) payment->id = "f-" + Base32(digest.view(), 26);
-  payment->distinct = row.at_us.has_value() || !row.texts[kBankId].empty();
+  const std::string& bank_id = row.texts[kBankId];
+  if (payment->counted && !bank_id.empty() && SmallNumber(bank_id).value_or(INT32_MAX) >= 100'000)
+    payment->bank = ReadBigEndian64(Sha256(bank_id).view());
+  if (row.balance.has_value()) payment->balance = ReadBigEndian32(Sha256(row.balance->Text(0)).view());
+  payment->distinct = row.at_us.has_value() || payment->bank != 0;
 }
 
 }  // namespace

@@ -28,6 +28,9 @@ struct Payment {
   uint64_t kin = 0;   // a hash of day, amount and accounts; where it is not counted, of its id
   uint64_t says = 0;  // of all that its transfer carries
 
+  uint64_t bank = 0;     // of the bank's id, where it is counted and that is no mere number of a row; else 0
+  uint32_t balance = 0;  // of the balance behind it; 0: not known
+
   std::string Encode() const;
   static Payment Decode(std::string_view bytes);
 };

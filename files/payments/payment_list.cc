@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
+#include "absl/container/flat_hash_set.h"
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
 #include "base/digest.h"
@@ -14,10 +15,12 @@ namespace paxledger::files {
 namespace {
 
 struct RowMark {
-  static constexpr size_t kBytes = 24;
+  static constexpr size_t kBytes = 29;
   uint64_t kin = 0, says = 0;
   uint32_t day = 0;
   uint32_t number = 0;  // which of the equal ones it is; of a row of this file, its line
+  uint32_t balance = 0;
+  bool by_bank = false;  // its kin is the bank's id
 
   std::string Encode() const {
     std::string bytes;
@@ -26,17 +29,22 @@ struct RowMark {
     out.U64(says);
     out.U32(day);
     out.U32(number);
+    out.U32(balance);
+    out.U8(by_bank);
     return bytes;
   }
   static RowMark Decode(std::string_view bytes) {
     ByteReader in(bytes);
-    return {in.U64(), in.U64(), in.U32(), in.U32()};
+    return {in.U64(), in.U64(), in.U32(), in.U32(), in.U32(), in.U8() != 0};
   }
 };
 
-std::string MarkOf(const Payment& payment, uint64_t number) {
-  return RowMark{payment.kin, payment.says, static_cast<uint32_t>(payment.day), static_cast<uint32_t>(number)}
-      .Encode();
+std::vector<RowMark> MarksOf(const Payment& payment, uint64_t number) {
+  std::vector<RowMark> marks = {{payment.kin, payment.says, static_cast<uint32_t>(payment.day),
+                                 static_cast<uint32_t>(number), payment.balance}};
+  if (payment.bank != 0)
+    marks.push_back({payment.bank, payment.says, marks[0].day, marks[0].number, 0, true});
+  return marks;
 }
 
 template <class Each>
@@ -62,6 +70,7 @@ struct PaymentList::Verdict {
   uint32_t first_line = 0;  // of the equal ones
   uint32_t rival_line = 0;  // of one of its kin that says something else
   uint32_t kin_gone = 0;    // rows of its kin that earlier imports had, and this file has not
+  uint32_t moved = 0;       // 1: the earlier ones all had other balances
 };
 
 PaymentList::PaymentList(const File& file)
@@ -74,9 +83,10 @@ PaymentList::PaymentList(const File& file)
     const Payment payment = MakePayment(file, row);
     ++size_;
     payments_.AppendItem(payment.Encode());
-    if (IsJudged(payment)) rows_.Add(payment.kin, MarkOf(payment, payment.line));
+    if (!IsJudged(payment)) return true;
+    for (const RowMark& mark : MarksOf(payment, payment.line)) rows_.Add(mark.kin, mark.Encode());
     if (!payment.counted) return true;
-    sum_ += payment.says;
+    sum_ += payment.says + payment.balance + file.rejects;
     const auto [first, last] = days_.value_or(std::pair(payment.day, payment.day));
     days_ = {std::min(first, payment.day), std::max(last, payment.day)};
     return true;
@@ -94,7 +104,7 @@ bool PaymentList::Recall(std::string_view marks) {
   while (marks.size() >= RowMark::kBytes) {
     const std::string_view bytes = TakeBytes(&marks, RowMark::kBytes);
     const RowMark mark = RowMark::Decode(bytes);
-    if (days_.has_value() && mark.day >= days_->first && mark.day <= days_->second)
+    if (days_.has_value() && (mark.by_bank || (mark.day >= days_->first && mark.day <= days_->second)))
       recalled_.Add(mark.kin, bytes);
   }
   return marks.empty();
@@ -105,26 +115,33 @@ void PaymentList::Forget() { recalled_ = Buckets(payments_, file_.table.size());
 void PaymentList::Judge(size_t bucket, Buckets* verdicts) {
   struct Equals {
     uint32_t now = 0, earlier = 0, first_line = 0, seen = 0;
+    bool had_balance = false, same_balance = false;
   };
   struct Kin {
     uint32_t first_line = 0, other_line = 0, gone = 0, fresh = 0, day = 0;
   };
   absl::flat_hash_map<std::pair<uint64_t, uint64_t>, Equals> equals;
   absl::flat_hash_map<uint64_t, Kin> kins;
+  absl::flat_hash_set<std::pair<uint64_t, uint32_t>> balances;
   ForMarks(rows_.Reader(bucket), [&](const RowMark& mark) {
     Equals& same = equals[{mark.kin, mark.says}];
     Kin& kin = kins[mark.kin];
+    if (mark.balance != 0) balances.emplace(mark.says, mark.balance);
     if (same.now++ == 0)
       same.first_line = (kin.first_line == 0 ? kin.first_line : kin.other_line) = mark.number;
   });
   ForMarks(recalled_.Reader(bucket), [&](const RowMark& mark) {
     const auto same = equals.find({mark.kin, mark.says});
     if (same != equals.end()) same->second.earlier = std::max(same->second.earlier, mark.number);
+    if (same != equals.end() && mark.balance != 0) {
+      same->second.had_balance = true;
+      same->second.same_balance |= balances.contains({mark.says, mark.balance});
+    }
     if (same != equals.end() && mark.number <= same->second.now) return;
     if (const auto kin = kins.find(mark.kin); kin != kins.end()) {
       ++kin->second.gone;
-      kin->second.day = mark.day;
-    } else {
+      kin->second.day = mark.by_bank ? UINT32_MAX : mark.day;
+    } else if (!mark.by_bank) {
       short_days_.insert(mark.day);
     }
   });
@@ -133,8 +150,9 @@ void PaymentList::Judge(size_t bucket, Buckets* verdicts) {
     Kin& kin = kins[mark.kin];
     kin.fresh += same.seen >= same.earlier;
     const uint32_t rival = kin.first_line == same.first_line ? kin.other_line : kin.first_line;
+    const uint32_t moved = same.had_balance && mark.balance != 0 && !same.same_balance;
     std::string verdict;
-    for (uint32_t number : {++same.seen, same.earlier, same.first_line, rival, kin.gone})
+    for (uint32_t number : {++same.seen, same.earlier, same.first_line, rival, kin.gone, moved})
       ByteWriter(&verdict).U32(number);
     verdicts->Add(mark.kin, verdict);
   });
@@ -146,20 +164,26 @@ void PaymentList::Judge(size_t bucket, Buckets* verdicts) {
 
 void PaymentList::Count(const Verdict& verdict, Doubts doubts, Payment* payment) {
   uint64_t count = verdict.count;
-  const bool at_an_end = file_.rejects || payment->day == days_->first || payment->day == days_->second;
-  if (verdict.earlier > 0 && !payment->distinct && at_an_end && short_days_.contains(payment->day)) {
+  const bool at_an_end = payment->day == days_->first || payment->day == days_->second;
+  const bool part_of_day =
+      file_.rejects || (at_an_end && (verdict.moved != 0 || short_days_.contains(payment->day)));
+  if (verdict.earlier > 0 && !payment->distinct && part_of_day) {
     count += verdict.earlier;
     SetAside(payment, Standing::kDoubtful, "in_doubt",
-             "an equal row was imported before, and this file lacks other rows of that day: it may be that "
+             "an equal row was imported before, and this file has only a part of that day: it may be that "
              "payment, or a second one");
   } else if (count > verdict.earlier && verdict.kin_gone > 0) {
     SetAside(payment, Standing::kDoubtful, "in_doubt",
-             "a row of this day, amount and accounts was imported before, and is not in this file: it may be "
-             "that one with another text");
+             "a row of this day, amount and accounts, or with this id of the bank, was imported before and "
+             "is not in this file: it may be that one, changed");
+  } else if (count > std::max(verdict.earlier, 1U) && payment->bank != 0 && file_.table.statements.empty()) {
+    SetAside(payment, Standing::kDoubtful, "in_doubt",
+             Cat("it repeats line ", verdict.first_line, ", with the same id of the bank"));
   }
   absl::StrAppend(&payment->id, "-", count);
-  if (count > verdict.earlier && (payment->standing == Standing::kPayment || doubts == Doubts::kTake))
-    new_marks_.Append(MarkOf(*payment, count));
+  if (count > verdict.earlier && (payment->standing == Standing::kPayment || doubts == Doubts::kTake)) {
+    for (const RowMark& mark : MarksOf(*payment, count)) new_marks_.Append(mark.Encode());
+  }
 }
 
 void PaymentList::Settle(Doubts doubts) {
@@ -169,11 +193,15 @@ void PaymentList::Settle(Doubts doubts) {
     Judge(bucket, &verdicts);
     readers.push_back(verdicts.Reader(bucket));
   }
+  const auto next_verdict = [&](uint64_t kin) {
+    ByteReader in(readers[verdicts.Of(kin)].NextItem().value_or(""));
+    return Verdict{in.U32(), in.U32(), in.U32(), in.U32(), in.U32(), in.U32()};
+  };
   Spool settled = payments_.Another();
   ForEach(Order::kOfFile, [&](Payment payment) {
     if (IsJudged(payment)) {
-      ByteReader in(readers[verdicts.Of(payment.kin)].NextItem().value_or(""));
-      const Verdict verdict{in.U32(), in.U32(), in.U32(), in.U32(), in.U32()};
+      Verdict verdict = next_verdict(payment.kin);
+      if (payment.bank != 0) verdict.kin_gone += next_verdict(payment.bank).kin_gone;
       if (payment.counted) {
         Count(verdict, doubts, &payment);
       } else if (verdict.rival_line != 0) {

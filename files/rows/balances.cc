@@ -27,8 +27,9 @@ void BalanceCheck::Stated(Summary which, const std::optional<Number>& balance) {
 void BalanceCheck::Link(Chain& chain, const Number& base, const Row& row) const {
   if (!chain.first.has_value()) chain.first = base;
   if (chain.last.has_value() && base != *chain.last && ++chain.gaps <= kFindingsMax)
-    chain.findings.push_back(Cat(file_.Cite(row.record, kBalance), ": the running balance is off by ",
-                                 (base - *chain.last).Text(), ": a row above it is missing or doubled"));
+    chain.findings.push_back(
+        Cat(file_.Cite(row.record, kBalance), ": the running balance is off by ", (base - *chain.last).Text(),
+            ": a row above it is missing or doubled, or was skipped though it moved money"));
   chain.last = base;
 }
 
@@ -38,8 +39,6 @@ void BalanceCheck::See(Row* row) {
     whole_ = false;
     down_.last = up_.last = std::nullopt;
   }
-  // Some count what is only reserved.
-  if (row->code == "not_done" && row->balance.has_value()) down_.last = up_.last = std::nullopt;
   if (row->standing != Standing::kPayment && row->code != "zero") return;
   if (row->balance.has_value() && row->standing == Standing::kPayment &&
       std::exchange(before_, row->record.cells) == row->record.cells) {
@@ -49,6 +48,13 @@ void BalanceCheck::See(Row* row) {
     return;
   }
   if (row->day.has_value()) (top_day_.has_value() ? bottom_day_ : top_day_) = row->day;
+  if (!file_.table.statements.empty()) {
+    if (std::exchange(statement_, row->record.statement) != row->record.statement) sum_ = Number();
+    sum_ += row->amount;
+    if (const std::optional<Number>& opening = file_.table.statements[statement_].opening)
+      row->balance = *opening + sum_;
+    return;
+  }
   if (row->balance.has_value()) Link(up_, *row->balance + sum_, *row);
   sum_ += file_.turned ? row->fee - row->amount : row->fee + row->amount;
   if (row->balance.has_value()) Link(down_, *row->balance - sum_, *row);

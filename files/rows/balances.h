@@ -23,7 +23,7 @@ class BalanceCheck {
   explicit BalanceCheck(const File& file) : file_(file) {}
 
   void Stated(Summary which, const std::optional<Number>& balance);
-  /// A row that is the one before it again, with the same balance, becomes doubtful.
+  /// A row that is the one before it again, with the same balance, becomes doubtful. A statement's row gets its balance.
   void See(Row* row);
   Balances End() const;
 
@@ -40,7 +40,8 @@ class BalanceCheck {
   const File& file_;
   Chain down_, up_;
   Number sum_;
-  bool whole_ = true;  // all rows that moved the balance are in the sum
+  uint64_t statement_ = 0;  // that the sum is of
+  bool whole_ = true;       // all rows that moved the balance are in the sum
   Cells before_;
   std::optional<Day> top_day_, bottom_day_;
   std::optional<Number> opening_, closing_;

@@ -23,7 +23,7 @@ constexpr size_t kRecordsTried = 1000;
 struct Column {
   std::string key;
   std::optional<Role> named;
-  size_t filled = 0, amounts = 0, fractions = 0, days = 0, directions = 0;
+  size_t filled = 0, amounts = 0, fractions = 0, days = 0, directions = 0, debits = 0;
   bool used = false;
 
   bool Most(size_t count) const { return count > 0 && 2 * count >= filled; }
@@ -39,16 +39,19 @@ struct Column {
 std::vector<Column> Sample(const File& file) {
   std::vector<Column> columns(file.header.size());
   size_t seen = 0;
+  bool signs = false;
   file.ForEachRecord([&](Record& record, uint64_t, size_t) {
     for (size_t i = 0; i < columns.size(); ++i) {
       const std::string& cell = record.cells[i];
-      if (cell.empty()) continue;
+      if (cell.empty() || (file.header_line != 0 && cell == file.header[i])) continue;
       const bool amount = ParseAmountCell(cell).has_value();
       ++columns[i].filled;
       columns[i].amounts += amount;
       columns[i].fractions += amount && cell.find_first_of(".,") != std::string::npos;
       columns[i].days += ParseDayCell(cell).has_value();
       columns[i].directions += DirectionOf(cell) != 0;
+      columns[i].debits += DirectionOf(cell) < 0;
+      signs = signs || (amount && ParseAmountCell(cell)->minus);
     }
     return ++seen < kRecordsTried;
   });
@@ -57,8 +60,9 @@ std::vector<Column> Sample(const File& file) {
     column.key = ReadColumnName(file.header[i]).key;
     column.named = RoleOfName(column.key);
     if (column.key == "valuta" && column.days == 0 && column.filled > 0) column.named = kCurrency;
-    if (column.named.value_or(kCode) == kCode && (column.named.has_value() || column.key.empty()) &&
-        column.directions > 0 && column.directions == column.filled)
+    const bool all = (column.named.has_value() || column.key.empty()) && column.directions == column.filled;
+    const bool both = !signs && column.debits > 0 && column.debits < column.directions;
+    if (column.named.value_or(kCode) == kCode && column.Most(column.directions) && (all || both))
       column.named = kDirection;
   }
   return columns;
@@ -95,7 +99,7 @@ class RoleFinder {
                       doubt.ok() ? "" : "; ", doubt.message());
     }
     for (size_t column : parsed->columns())
-      columns_[column].used = columns_[column].used || role < kId || columns_[column].named <= kAmountOut;
+      columns_[column].used = columns_[column].used || role < kId || columns_[column].named <= kDirection;
     file_.roles[role] = *std::move(parsed);
     return absl::OkStatus();
   }
@@ -171,6 +175,16 @@ class RoleFinder {
   std::vector<Column> columns_;
 };
 
+bool IsLikeARow(const File& file, const Record& record) {
+  if (file.header.size() < 3 || record.cells.size() < file.header.size() ||
+      record.cells[file.header.size() - 1].empty())
+    return false;
+  return !file.roles[kAmount].columns().empty() && file.AmountOf(record, kAmount).has_value() &&
+         (!file.Has(kDate) || file.DayOf(record, kDate).has_value()) &&
+         std::ranges::all_of(record.cells,
+                             [](const std::string& cell) { return SummaryOf(cell) == Summary::kNone; });
+}
+
 std::string NamedCurrency(const File& file) {
   for (size_t column : file.roles[kAmount].columns()) {
     if (std::string named = ReadColumnName(file.header[column]).currency; !named.empty()) return named;
@@ -186,6 +200,13 @@ std::string NamedCurrency(const File& file) {
 
 absl::Status FindRoles(File* file) {
   if (absl::Status found = RoleFinder(file).Run(); !found.ok()) return found;
+  for (const Record& record : file->above) {
+    if (!file->given.Has("header-line") && IsLikeARow(*file, record))
+      return Question(
+          file->Place(record),
+          " looks like a payment, and stands above the header: move that up, or add --header-line ",
+          file->header_line);
+  }
   if (file->Proposed(kCurrency)) file->currency = NamedCurrency(*file);
   for (Role role : {kAmount, kDate}) {
     if (file->Has(role) || (role == kDate && file->purpose != Purpose::kReconcile)) continue;

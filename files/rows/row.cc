@@ -95,7 +95,10 @@ bool RowReader::IsRow(Row* row) const {
   const auto separators = std::ranges::count_if(cell, [](char c) { return Holds(",;\t|", {&c, 1}); });
   const bool prose = Holds(cell, " ") && (separators == 0 || !HasDigit(cell)) &&
                      !ParseAmountCell(cell).has_value() && !ParseDayCell(cell).has_value();
-  if (prose || Key(cell).empty())
+  const std::string_view last = std::string_view(cell).substr(cell.rfind(' ') + 1);
+  const bool pays = Holds(last, ".") && IsDigit(last.back()) && ParseAmountCell(last).has_value() &&
+                    SummaryOf(cell) == Summary::kNone;
+  if ((prose && !pays) || Key(cell).empty())
     return Skip(row, "note", file_.Place(record), ": ", Quoted(cell), " is a note");
   return true;
 }
@@ -124,7 +127,9 @@ bool RowReader::IsNoTotal(Row* row) const {
   const Number amount = credit.value_or(Number()) +
                         (debit.has_value() && debit->sign() > 0 ? -*debit : debit.value_or(Number()));
   if (summary != Summary::kTotal &&
-      (bare || (!has_id && !names_both && (just_the_word || amount.sign() == 0)))) {
+      (bare || (!has_id && !names_both &&
+                ((just_the_word && (summed_ == 0 || row->position >= file_.last_amount_at)) ||
+                 amount.sign() == 0)))) {
     row->summary = summary;
     if (!row->balance.has_value())
       row->balance = credit.has_value() || debit.has_value() ? amount : BalanceIn(record).second;
@@ -134,7 +139,7 @@ bool RowReader::IsNoTotal(Row* row) const {
   const Number signed_amount = file_.turned ? -amount : amount;
   const bool sums = amount.sign() != 0 && (signed_amount == sum_ || signed_amount == subtotal_);
   if (!bare && !(sums && !names_both && (gaps || !has_id) &&
-                 (!has_day || (just_the_word && row->position >= file_.last_amount_at))))
+                 (!has_day || (just_the_word && summed_ > 1 && row->position >= file_.last_amount_at))))
     return true;
   row->balance.reset();
   return Skip(row, "total", file_.Place(record), ": ", Quoted(*word), " is a total",
@@ -172,7 +177,7 @@ bool RowReader::IsTaken(Row* row) const {
     const auto cite = [&] { return Cat(file_.Place(record, filter.column), ": ", Quoted(cell)); };
     if (filter.kind == Filter::Kind::kValues) {
       if (!filter.values.contains("*") && !filter.values.contains(Folded(cell)))
-        return Skip(row, "not_taken", cite(), " is not in --take");
+        return Skip(row, "not_taken", cite(), " is not among the values that are taken");
     } else if (filter.kind == Filter::Kind::kTypes ? OnlyReserves(cell)
                                                    : StateOf(Key(cell)) == State::kNotDone) {
       return Skip(row, "not_done", cite(), ": no money has moved");
@@ -302,6 +307,25 @@ bool RowReader::HasItsTexts(Row* row) const {
   return true;
 }
 
+// What IsNoTotal could not prove. In a reconciliation it does no harm as a line: it finds no partner.
+void RowReader::DoubtSummary(Row* row) const {
+  const auto varies = [&](Role role) { return !file_.roles[role].columns().empty(); };
+  if (file_.purpose != Purpose::kImport || varies(kId) || (varies(kDebit) && varies(kCredit))) return;
+  const Cells& cells = row->record.cells;
+  const bool last = summed_ > 1 && row->position >= file_.last_amount_at,
+             sums = last && row->amount + row->amount == sum_;
+  const auto may_be = [&](const std::string& cell) {
+    const Summary summary = SummaryOf(cell);
+    if (summary != Summary::kTotal) return summary != Summary::kNone;
+    return sums || (last && !varies(kDate)) ||
+           ((last || summed_ == 1) && Listed(Key(cell), "balance saldo kontostand solde"));
+  };
+  if (std::ranges::any_of(cells, may_be) ||
+      (sums && cells.size() > 1 && std::ranges::count_if(cells, IsFilled) == 1))
+    Settle(row, Standing::kDoubtful, "in_doubt", file_.Cite(row->record, kAmount),
+           " may be a total or a balance, and no payment");
+}
+
 void RowReader::Read(size_t fields, Row* row) {
   for (size_t role = kReference; role < kRoles.size(); ++role) {
     if (!file_.roles[role].empty())
@@ -316,10 +340,11 @@ void RowReader::Read(size_t fields, Row* row) {
   if (!IsWhole(fields, row) || !IsTaken(row) || !ReadAmount(row) || !ReadFee(row)) return;
   sum_ += row->amount;
   subtotal_ += row->amount;
+  ++summed_;
   if (row->amount.sign() == 0 && row->fee.sign() == 0 && file_.purpose != Purpose::kAccounts) {
     Skip(row, "zero", file_.Place(row->record), ": it moves nothing");
-  } else if (ReadDay(kDate, row) && ReadDay(kValueDate, row)) {
-    HasItsTexts(row);
+  } else if (ReadDay(kDate, row) && ReadDay(kValueDate, row) && HasItsTexts(row) && by_people) {
+    DoubtSummary(row);
   }
 }
 

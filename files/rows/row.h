@@ -60,6 +60,7 @@ class RowReader {
   bool ReadFee(Row* row) const;
   bool ReadDay(Role role, Row* row) const;
   bool HasItsTexts(Row* row) const;
+  void DoubtSummary(Row* row) const;
 
   const File& file_;
   std::optional<DecimalMark> mark_;
@@ -68,6 +69,7 @@ class RowReader {
   uint32_t shift_ = 0;
   std::vector<size_t> keys_;  // the columns of day, id and accounts
   Number sum_, subtotal_;
+  uint64_t summed_ = 0;  // rows
 };
 
 }  // namespace paxledger::files

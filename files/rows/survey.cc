@@ -175,6 +175,13 @@ class StateSurvey {
   }
 
   absl::Status Decide(File* file) const {
+    // PayPal says itself which rows moved money, and some pending ones did.
+    const auto impact =
+        static_cast<size_t>(std::ranges::find(file->header, "balanceimpact", Key) - file->header.begin());
+    if (impact < values_.size()) {
+      file->filters.push_back({impact, Filter::Kind::kValues, {"debit", "credit"}});
+      return absl::OkStatus();
+    }
     for (size_t i = 0; i < values_.size(); ++i) {
       if (std::ranges::count(file->filters, i, &Filter::column) > 0 || file->header[i].starts_with('_'))
         continue;
@@ -187,7 +194,9 @@ class StateSurvey {
       const bool in_use = std::ranges::any_of(
           file->roles, [&](const Template& role) { return std::ranges::count(role.columns(), i) > 0; });
       // A "state" may be Ohio.
-      if (NamesState(key) && unknown && (states.size() > 1 || !file->table.statements.empty())) {
+      if (NamesState(key) && unknown &&
+          (states.size() > 1 || !file->table.statements.empty() ||
+           (Holds(key, "statu") && values_[i].size() > 1))) {
         const std::string& value = states[State::kUnknown].front();
         return Question(
             file->Place({values_[i].at(value)}, i), ": ", Quoted(value),
@@ -197,8 +206,14 @@ class StateSurvey {
       if (NamesState(key) && unknown)
         file->notes.push_back(Cat("column ", Quoted(file->header[i]),
                                   " has no known state, so all rows are taken; --take chooses"));
-      if (!unknown && (NamesState(key) ? !states.empty() : states.size() == 2 && !in_use))
-        file->filters.push_back({i, Filter::Kind::kStates});
+      const bool filters =
+          !unknown && (NamesState(key) ? !states.empty() : states.contains(State::kNotDone) && !in_use);
+      if (filters && !states.contains(State::kDone) && file->purpose == Purpose::kImport &&
+          file->table.statements.empty())
+        return Question("by column ", Quoted(file->header[i]), " no row has moved money (",
+                        absl::StrJoin(states[State::kNotDone], ", "), "): --take '", file->header[i],
+                        "=*' posts them all the same");
+      if (filters) file->filters.push_back({i, Filter::Kind::kStates});
       if (RoleOfName(key) == kCode) file->filters.push_back({i, Filter::Kind::kTypes});
     }
     return absl::OkStatus();

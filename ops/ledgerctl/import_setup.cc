@@ -89,8 +89,12 @@ std::string MarksPath(const ImportRun& run) {
 
 absl::Status ImportRun::Recall() const {
   if (!list.days().has_value()) return absl::OkStatus();
-  const std::string path = files::Cat(MarksPath(*this), "?first_day=", files::DayText(list.days()->first),
-                                      "&last_day=", files::DayText(list.days()->second));
+  constexpr files::Day kMovedDays = 7;  // by which a bank may move an entry
+  const auto near = [](files::Day day) {
+    return files::DayText(std::clamp<files::Day>(day, 0, *files::MakeDay(9999, 12, 31)));
+  };
+  const std::string path = files::Cat(MarksPath(*this), "?first_day=", near(list.days()->first - kMovedDays),
+                                      "&last_day=", near(list.days()->second + kMovedDays));
   bool sound = true;
   const absl::Status listed = ForEachListed(client, path, [&](const boost::json::object& kept) {
     const boost::json::object& record = JsonObject(kept, "record");

@@ -69,7 +69,8 @@ class Files(unittest.TestCase):
         self.assertEqual(self.balances(), {"a": -75, "shop": 75})
         self.ctl("import", self.file("amount\n1\n2\n"), *BANK, "--id", "n-{row}", "--fund", "exact")
         self.assertIn("belongs to another payment", self.ctl("import", self.file("amount\n4\n1\n2\n"), *BANK, "--id", "n-{row}", code=1))
-        self.ctl("import", self.file("amount\n7\n"), "--debit", "x", "--credit", "y", "--amount", "{1}", "--asset", "USD/2", *EUROS[2:], "--fund", "9")
+        self.ctl("import", self.file("amount\n7\n"), "--debit", "x", "--credit", "y", "--amount", "{1}", "--asset", "USD/2",
+                 *EUROS[2:], "--fund", "9")
         self.assertEqual([self.balances()[name] for name in ("bank", "world", "world:USD", "x")], [300, -300, -900, 200])
         for command in (("import", self.folder, *BANK), ("audit", "reconcile", self.folder, "--account", "bank")):
             self.assertIn("is a folder", self.ctl(*command, code=1))
@@ -92,6 +93,9 @@ class Files(unittest.TestCase):
         self.assertEqual([row["outcome"] for row in csv.DictReader(report.read_text().splitlines())], 3 * ["already_there"] + ["refused"])
         paid = self.get("transfers/p-1")
         self.assertEqual((paid["reference"], paid["code"], paid["effective_at"]), ("=Grüße", "sale", "2026-03-01T23:30:00.000000Z"))
+        self.ctl("import", self.file("text,amount\ntea,20\ntea,2O\n"), *BANK, "--rejects", rejects, code=5)
+        rejects.write_text(rejects.read_text().replace("2O", "20"))
+        self.assertIn("in doubt", self.ctl("import", rejects, *BANK, code=5))
 
     def test_a_mapping_is_proposed_kept_and_shared(self):
         book = openpyxl.Workbook()
@@ -128,13 +132,27 @@ class Files(unittest.TestCase):
         february = "2026-02-10,CHEQUE 17,-4\n"
         self.assertEqual(self.reconcile(february, "--alone", code=5)["counts"]["matched"], 0)
         second = self.reconcile(february, code=5)
-        self.assertEqual((second["follows"], second["counts"]["matched"], [line["name"] for line in second["missing_here"]]), (first["id"], 1, ["c1"]))
+        self.assertEqual((second["follows"], second["counts"]["matched"], [line["name"] for line in second["missing_here"]]),
+                         (first["id"], 1, ["c1"]))
         self.ctl("audit", "decide", second["id"], "explain", "--lines", "c1", "--why", "the bank pays it back")
         self.reconcile(february)
         self.ctl("import", self.file("date,reference,amount\n2026-01-10,late 1,3\n2026-03-02,RE-2,8\n"), *BANK)
         self.assertEqual([line["reference"] for line in self.reconcile("2026-03-02,RE-2,8\n", code=5)["missing_there"]], ["late 1"])
         self.assertIn("add --date-order", self.ctl("audit", "reconcile", self.file("date,amount\n1/2/2026,1\n"), "--account", "bank", code=2))
         self.assertIn("verdict: pass", self.ctl("audit", "run"))
+
+    def test_statements_follow_each_other(self):
+        self.ctl("import", self.file("date,reference,amount\n2026-01-01T00:30+01:00,A0,3\n2026-01-05,A1,10\n2026-01-05,A2,5\n"), *BANK)
+
+        def statement(opening, entry, closing):
+            path = self.file(f":20:1\n:60F:C{opening},\n:61:{entry}\n:62F:C{closing},\n")
+            result = self.ctl("audit", "reconcile", path, "--account", "bank", "--time-zone", "Europe/Berlin", "--json", code=5)
+            return [line["reference"] for line in result["missing_here"] + result["missing_there"]], " ".join(result["findings"])
+        self.assertEqual(statement("251231EUR0", "260105C10,NTRFA1", "260105EUR10"), (["A0", "A2"], ""))
+        self.assertEqual(statement("260105EUR10", "260104C5,NTRFA2", "260106EUR15"), (["A0"], ""))
+        self.assertIn("the statement before closed with 15.00", statement("260107EUR16", "260108C3,NTRFA0", "260108EUR19")[1])
+        statement("251231EUR0", "260105C10,NTRFB1", "260105EUR10")
+        self.assertIn("reconcile those again", statement("260108EUR19", "260109C1,NTRFB2", "260109EUR20")[1])
 
     def test_a_statement_larger_than_any_other_body(self):
         rows = "".join(f"2026-03-02,RE-{n},{n},{'x' * 450}\n" for n in range(1, 20_001))
@@ -145,7 +163,7 @@ class Files(unittest.TestCase):
 
     def test_statements_of_banks_and_our_own(self):
         for kind, balance, code in (("camt", 6900, 5), ("mt940", 1050, 0), ("ofx", -3175, 5), ("bai2", 550, 0)):
-            path = next((SAMPLES / kind).iterdir())
+            path = next((SAMPLES / kind).glob("statement.*"))
             self.ctl("import", path, "--debit", "outside", "--credit", kind, *EUROS)
             self.assertEqual(self.balances()[kind], balance)
             self.assertIn("0 differing, 0 missing here, 0 missing there", self.ctl("audit", "reconcile", path, "--account", kind, code=code))
@@ -169,7 +187,8 @@ class Files(unittest.TestCase):
                  "--amount", "{balance}", "--date", "2019-12-31", *limited)
         self.ctl("import", self.file("id,day,from,to,amount\n2,1.6.2021,b,c,3\n1,1.6.2020,a,b,7\n"), "--id", "old-{id}", "--debit", "c:{from}",
                  "--credit", "c:{to}", "--amount", "{amount}", "--date", "{day}", "--ordered", *limited)
-        compare = ("audit", "compare", self.file("account,balance\na,3\nb,7\n"), "--account", "c:{account}", "--amount", "{balance}", "--prefix", "c:")
+        compare = ("audit", "compare", self.file("account,balance\na,3\nb,7\n"), "--account", "c:{account}", "--amount", "{balance}",
+                   "--prefix", "c:")
         self.assertIn("2 balances agree", self.ctl(*compare, "--date", "2020-12-31"))
         self.assertEqual([(one["account"], one["difference"]) for one in self.ctl(*compare, "--json", code=5)["differences"]],
                          [("c:b", "-3.00"), ("c:c", "3.00")])

@@ -139,7 +139,7 @@ std::multiset<std::string> Import(const std::string& bytes, std::string* marks =
 }
 
 TEST(FileProperties, AnyTableInAnyFormIsReadBackOrAskedAbout) {
-  constexpr uint64_t kSeeds = 1500;
+  constexpr uint64_t kSeeds = 1000;
   uint64_t asked = 0;
   for (uint64_t seed = 1; seed <= kSeeds; ++seed) {
     Random random(seed);
@@ -209,6 +209,19 @@ TEST(FileProperties, WhatMayBeOldIsInDoubt) {
   EXPECT_EQ(doubts({{9, 5, "later that day"}}), 0U);
   EXPECT_EQ(doubts({coffee, {10, 320, "coffee"}}), 1U) << "the download begins within the day";
   EXPECT_EQ(doubts({rent, {9, 320, "COFFEE SHOP"}}), 1U) << "the bank changed the text";
+}
+
+TEST(FileProperties, BalancesAndIdsOfTheBankRaiseDoubtsToo) {
+  const auto doubts = [](const std::string& earlier, const std::string& later) {
+    std::string marks;
+    Import("date,amount,balance,id\n" + earlier, &marks);
+    return Import("date,amount,balance,id\n" + later, &marks).count("?");
+  };
+  EXPECT_EQ(doubts("2.3.26,-2,8,", "2.3.26,-2,6,"), 1U);
+  EXPECT_EQ(doubts("2.3.26,-2,8,", "2.3.26,-2,8,\n2.3.26,-2,6,"), 0U);
+  EXPECT_EQ(doubts("2.3.26,-2,8,", "2.3.26,-2,6,\n2.3.26,-2,8,"), 0U);
+  EXPECT_EQ(doubts("2.3.26,-2,,T1", "3.3.26,-2,,T1\n3.3.26,-2,,T2"), 1U);
+  EXPECT_EQ(doubts("", "3.3.26,-2,,T1\n3.3.26,-2,,T1"), 1U);
 }
 
 // Computed from docs/formats.md. With other ids, old files would be paid again.

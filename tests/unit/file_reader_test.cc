@@ -106,6 +106,8 @@ TEST(FileReader, TheSignBelongsToTheColumn) {
           {"Bedrag;Af Bij\n4;Af\n5;Bij\n6;\n", "-4.00 | 5.00 | no_direction"},
           {"Bedrag;Af Bij\n4;Af\n", "asks: line 2", "amount={Bedrag}"},
           {"n;S/H\n4;S\n5;H\n", "-4.00 | 5.00", "amount={n} {s/h}"},
+          {"amount,kind\n4,Withdrawal\namount,kind\n5,Deposit\n", "-4.00 | header | 5.00"},
+          {"Withdrawal Amt.,Deposit Amt.\n4,0\n0,5\n", "-4.00 | 5.00"},
           {Amounts("4 DR|5"), "-4.00 | 5.00"},
           {Amounts("4|5 CR"), "asks: line 3"},
           {Amounts("4|-5"), "-4.00 | 5.00", "amount=-{amount}"}});
@@ -168,7 +170,16 @@ TEST(FileReader, WordsAloneDropNoPayment) {
           {"to,amount\na,5\nTOTAL,6\nTotal,11\n", "5.00 | 6.00 | total", "credit={to}"},
           {"date,name,amount\n1.3.26,a,5\n2.3.26,TOTAL,5\n3.3.26,b,1\n3.3.26,Total,11\n",
            "2026-03-01 5.00 | 2026-03-02 5.00 | 2026-03-03 1.00 | total"},
-          {"date,name,amount\n1.3.26,Opening balance transfer,5\n", "2026-03-01 5.00"}});
+          {"date,name,amount\n1.3.26,Opening balance transfer,5\n", "in_doubt"},
+          {"name,amount\na,5\nb,7\n,12\n", "5.00 | 7.00 | in_doubt"},
+          {"name,amount\na,5\nb,7\nTotal,13\n", "5.00 | 7.00 | in_doubt"},
+          {"data,causale,importo\n1.3.26,Acconto,5\n2.3.26,Saldo,5\n", "2026-03-01 5.00 | in_doubt"},
+          {"1.3.26,a,1\ndate,text,amount\n2.3.26,b,2\n", "asks: line 1 looks like a payment"},
+          {"name;amount\na;5\nb 7.00\n", "5.00 | malformed_row"},
+          {"Betrag,Info\n5,Umsatz vorgemerkt\n", "asks: by column"},
+          {"amount,status,Balance Impact\n5,Pending,Credit\n5,Completed,Memo\n", "5.00 | not_taken"},
+          {"amount,type,balance\n5,Sale,5\n-5,Hold,0\n5,Release,5\n",
+           R"(5.00 | not_done | 5.00 | line 4, column 3 "balance": "5")"}});
 }
 
 TEST(FileReader, BalancesShowRowsThatAreMissingOrDoubled) {

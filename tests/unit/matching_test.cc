@@ -49,6 +49,9 @@ std::string Groups(const Worksheet& sheet) {
 std::string Groups(Lines here, Lines there) { return Groups(SheetOf(std::move(here), std::move(there))); }
 
 TEST(Match, ComparesReferencesAsPeopleWriteThem) {
+  MoneyLine next = Line("INV-11", 5);
+  next.text = "follows INV-10";
+  EXPECT_EQ(Groups({Line("INV-10", 5)}, {next}), "");
   for (const char* theirs : {"GRÜN-0041", "grün 00 41", "GRUEN-0041", "Grun 41",
                              "Thanks for GRUEN 0041, see you", "SVWZ+grün-0041"})
     EXPECT_EQ(Groups({Line("Grün-0042", 5), Line("Grün-0041", 5)}, {Line(theirs, 5)}), "1=0") << theirs;
