@@ -115,7 +115,7 @@ bool ClusterMachine::DecodeRow(std::string_view row) {
     Remembered remembered;
     remembered.request = in.Bytes();
     uint8_t outcome = in.U8();
-    if (outcome < 1 || outcome > static_cast<uint8_t>(kLastDirectoryOutcome)) in.Fail();
+    if (outcome < 1 || outcome > static_cast<uint8_t>(kLastDirectoryOutcome)) return false;
     remembered.result.outcome = static_cast<DirectoryOutcome>(outcome);
     remembered.result.number = ReplicaId{in.U16()};
     remembered.result.version = in.Varint();

@@ -109,7 +109,8 @@ std::string RenderCsv(const ReconciledBooks& books) {
   for (const ResultRow& row : RowsOf(books)) {
     std::string by = row.rule.empty() ? "" : row.rule == "amount" ? "amount" : "reference";
     if (row.group != nullptr) by = absl::StrCat(ToAbsl(row.rule), " #", row.number);
-    if (row.result == "decided") absl::StrAppend(&by, " by ", row.group->who, ": ", row.group->why);
+    if (row.group != nullptr && row.result == "decided")
+      absl::StrAppend(&by, " by ", row.group->who, ": ", row.group->why);
     AppendCsvField(&out.append(row.result).append(","), by);
     out.push_back(',');
     if (row.there.has_value()) absl::StrAppend(&out, books.there.line_in_file[*row.there]);

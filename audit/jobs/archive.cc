@@ -119,7 +119,7 @@ absl::Status Archive::Store(std::string_view document, Card* card) {
 
 absl::StatusOr<std::string> Archive::Load(const Card& card) {
   std::string packed;
-  const absl::Status listed = List(absl::StrCat("d:", card.digest, ":"), "", [&](const AccountRow& row) {
+  absl::Status listed = List(absl::StrCat("d:", card.digest, ":"), "", [&](const AccountRow& row) {
     packed += row.account.spec.metadata;
     return true;
   });

@@ -80,7 +80,7 @@ absl::StatusOr<KeptJob> KeptReconciliations::Find(std::string_view id) {
 
 absl::StatusOr<std::vector<JobView>> KeptReconciliations::List() {
   std::vector<JobView> jobs;
-  const absl::Status walked = archive_.Walk(kAll, [&](const Card& card) {
+  absl::Status walked = archive_.Walk(kAll, [&](const Card& card) {
     jobs.push_back(NoteOf(card).kept.job);
     return jobs.size() < limits::kJobsKept;
   });

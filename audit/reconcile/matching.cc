@@ -67,7 +67,8 @@ Keys Mentions(const MoneyLine& line) {
   for (size_t first = 0; first < pieces.size(); ++first) {
     std::string joined;
     for (size_t i = first; i < std::min(first + 6, pieces.size()); ++i) {
-      if (IsTelling(joined += pieces[i]) && !goes_on[i]) keys.push_back(joined);
+      joined += pieces[i];
+      if (IsTelling(joined) && !goes_on[i]) keys.push_back(joined);
     }
   }
   // Who has the reference INV-2 does not pay INV-1 by speaking of it.

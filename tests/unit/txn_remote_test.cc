@@ -312,7 +312,8 @@ TEST(TxnRemote, AHostRefusesWhatIsTooMuch) {
   cluster.RunFor(absl::Seconds(1));
   EXPECT_EQ(cluster.Metric(host, "paxledger_host_questions_total") - before,
             limits::kPeerQuestionsMax + more);
-  EXPECT_EQ(cluster.Metric(host, "paxledger_host_refused_total"), more);
+  EXPECT_EQ(cluster.Metric(host, "paxledger_host_refused_total"), limits::kPeerQuestionsMax / 2 + more)
+      << "reads leave half of the slots to payments";
   EXPECT_EQ(cluster.Balance(gateway, kAlice), 100);
 }
 
