@@ -13,6 +13,7 @@ namespace paxledger {
 namespace {
 
 constexpr double kSlower = 1.1;
+constexpr double kFarSlower = 1.5;  // than both controls: what a thin window must show
 constexpr double kAllSlower = 1.5;
 constexpr double kByChance = 1e-6;
 
@@ -57,6 +58,19 @@ std::string DescribeGroup(const ReleaseStep& step) {
   return step.percent > 0 ? absl::StrCat(step.percent, "% of accounts") : step.data_centre + step.node;
 }
 
+bool ReleaseJudge::Windows::CanClose(uint64_t payments_of_new_group) const {
+  return open[0].payments >= payments_of_new_group && open[1].payments >= kPaymentsMin &&
+         open[2].payments >= kPaymentsMin;
+}
+
+void ReleaseJudge::Windows::Close() {
+  if (closed.size() == kWindows) closed.erase(closed.begin());
+  std::ranges::transform(std::exchange(open, {}), closed.emplace_back().begin(),
+                         [](const PaymentCounts::Sum& sum) {
+                           return static_cast<uint32_t>(std::max<uint64_t>(sum.took_us / sum.payments, 1));
+                         });
+}
+
 ReleaseJudge::ReleaseJudge(SettingChange release) : release_(std::move(release)) {
   for (size_t i = 0; i < release_.steps.size(); ++i) {
     if (release_.step == 0 || release_.step == i + 1) comparisons_.push_back({release_.steps[i]});
@@ -76,13 +90,19 @@ std::optional<ReleaseVerdict> ReleaseJudge::Hear(const Directory& directory,
     for (Comparison& comparison : comparisons_) Add(directory, *node, counts, comparison);
   }
   if (!disturbance.empty()) return Wait(disturbance);
-  if (std::string why = Errors(comparisons_.front()); in_force && !why.empty())
+  Comparison& first = comparisons_.front();
+  if (std::string why = Errors(first); in_force && !why.empty())
     return Verdict(ReleaseVerdict::Kind::kTakeBack, std::move(why));
+  if (in_force && first.thin.CanClose(kPaymentsFew)) {
+    first.thin.Close();
+    if (std::string why = Slowness(first.step, first.thin.closed, kFarSlower); !why.empty())
+      return Verdict(ReleaseVerdict::Kind::kTakeBack, std::move(why));
+  }
   if (!CloseWindow()) return Wait("too little traffic to compare: set it at once, or undo it");
   const bool waited = std::exchange(rounds_in_vain_, 0) >= kRoundsOfPatience;
-  if (std::string why = Slowness(comparisons_.front()); in_force && !why.empty())
+  if (std::string why = Slowness(first.step, first.full.closed, 1); in_force && !why.empty())
     return Verdict(ReleaseVerdict::Kind::kTakeBack, std::move(why));
-  if (comparisons_.front().windows.size() >= kWindows) return Grow(directory);
+  if (first.full.closed.size() >= kWindows) return Grow(directory);
   if (waited) return Verdict(ReleaseVerdict::Kind::kWait, "");
   return std::nullopt;
 }
@@ -132,59 +152,57 @@ void ReleaseJudge::Add(const Directory& directory, const NodeEntry& node, const 
   };
   for (size_t percent = 0; percent < PaymentCounts::kPercents; ++percent) {
     const size_t group = group_of(percent);
-    if (group >= to.open.size()) break;
-    to.open[group].sum.payments += counts.by_percent[percent].payments;
-    to.open[group].sum.took_us += counts.by_percent[percent].took_us;
+    if (group >= to.unlucky.size()) break;
+    for (Windows* windows : {&to.full, &to.thin}) {
+      windows->open[group].payments += counts.by_percent[percent].payments;
+      windows->open[group].took_us += counts.by_percent[percent].took_us;
+    }
   }
   for (uint64_t lot : counts.unlucky) {
-    if (const size_t group = group_of(lot % PaymentCounts::kPercents); group < to.open.size())
-      to.open[group].unlucky.insert(lot);
+    if (const size_t group = group_of(lot % PaymentCounts::kPercents); group < to.unlucky.size())
+      to.unlucky[group].insert(lot);
   }
 }
 
 // By account, since one broken client can fail a thousand times.
 std::string ReleaseJudge::Errors(const Comparison& comparison) {
-  const auto& [tried, one, other] = comparison.open;
-  if (tried.unlucky.empty() || tried.sum.payments == 0) return "";
-  const size_t all = tried.unlucky.size() + one.unlucky.size() + other.unlucky.size();
+  const auto& [tried, one, other] = comparison.full.open;
+  const size_t failed = comparison.unlucky[0].size();
+  if (failed == 0 || tried.payments == 0) return "";
+  const size_t all = failed + comparison.unlucky[1].size() + comparison.unlucky[2].size();
   const ReleaseStep& step = comparison.step;
-  const double share =
-      step.percent > 0 ? step.percent / static_cast<double>(step.percent + 2 * ControlWidth(step))
-                       : static_cast<double>(tried.sum.payments) /
-                             static_cast<double>(tried.sum.payments + one.sum.payments + other.sum.payments);
-  if (BinomialTail(tried.unlucky.size(), all, share) >= kByChance) return "";
-  return absl::StrFormat("payments of %d accounts failed in %s, of %d in its controls", tried.unlucky.size(),
-                         DescribeGroup(step), all - tried.unlucky.size());
+  const double share = step.percent > 0
+                           ? step.percent / static_cast<double>(step.percent + 2 * ControlWidth(step))
+                           : static_cast<double>(tried.payments) /
+                                 static_cast<double>(tried.payments + one.payments + other.payments);
+  if (BinomialTail(failed, all, share) >= kByChance) return "";
+  return absl::StrFormat("payments of %d accounts failed in %s, of %d in its controls", failed,
+                         DescribeGroup(step), all - failed);
 }
 
 bool ReleaseJudge::CloseWindow() {
-  for (const Comparison& comparison : comparisons_) {
-    if (std::ranges::any_of(comparison.open,
-                            [](const Group& group) { return group.sum.payments < kPaymentsMin; }))
-      return false;
-  }
+  if (!std::ranges::all_of(comparisons_,
+                           [](const Comparison& one) { return one.full.CanClose(kPaymentsMin); }))
+    return false;
   for (Comparison& comparison : comparisons_) {
-    if (comparison.windows.size() == kWindows) comparison.windows.erase(comparison.windows.begin());
-    std::ranges::transform(
-        std::exchange(comparison.open, {}), comparison.windows.emplace_back().begin(),
-        [](const Group& group) {
-          return static_cast<uint32_t>(std::max<uint64_t>(group.sum.took_us / group.sum.payments, 1));
-        });
+    comparison.full.Close();
+    comparison.unlucky = {};
   }
   return true;
 }
 
-std::string ReleaseJudge::Slowness(const Comparison& comparison) {
+std::string ReleaseJudge::Slowness(const ReleaseStep& step, const std::vector<GroupTimes>& windows,
+                                   double times_min) {
   std::vector<double> tried, controls, excess;
   size_t above_both = 0, all_slower = 0;
-  for (const GroupTimes& window : comparison.windows) {
+  for (const GroupTimes& window : windows) {
     const auto of_usual = [&](size_t group) {
-      return window[group] / static_cast<double>(std::max(comparison.step.usual[group], 1U));
+      return window[group] / static_cast<double>(std::max(step.usual[group], 1U));
     };
     tried.push_back(of_usual(0));
     controls.push_back((of_usual(1) + of_usual(2)) / 2);
     excess.push_back(tried.back() / controls.back());
-    if (of_usual(0) > std::max(of_usual(1), of_usual(2))) ++above_both;
+    if (of_usual(0) > times_min * std::max(of_usual(1), of_usual(2))) ++above_both;
     // The groups share strand and disk, so the new one can harm its controls.
     if (std::min(of_usual(1), of_usual(2)) >= kAllSlower) ++all_slower;
   }
@@ -192,13 +210,16 @@ std::string ReleaseJudge::Slowness(const Comparison& comparison) {
   if (!slower && all_slower < kWindowsWorse) return "";
   return absl::StrFormat(
       "%spayments in %s took %.1f times their usual time, controls %.1f (%d of %d windows)",
-      slower ? "" : "all got slower: ", DescribeGroup(comparison.step), Median(tried), Median(controls),
+      slower ? "" : "all got slower: ", DescribeGroup(step), Median(tried), Median(controls),
       slower ? above_both : all_slower, tried.size());
 }
 
 std::optional<ReleaseVerdict> ReleaseJudge::Wait(std::string why) {
   if (++rounds_in_vain_ % kRoundsOfPatience != 0) return std::nullopt;
-  for (Comparison& comparison : comparisons_) comparison.open = {};
+  for (Comparison& comparison : comparisons_) {
+    comparison.full.open = {};
+    comparison.unlucky = {};
+  }
   return Verdict(ReleaseVerdict::Kind::kWait, std::move(why));
 }
 
@@ -209,7 +230,7 @@ ReleaseVerdict ReleaseJudge::Grow(const Directory& directory) {
     GroupTimes& usual = verdict.usual.emplace_back();
     for (size_t group = 0; group < usual.size(); ++group) {
       std::vector<uint32_t> times;
-      for (const GroupTimes& window : comparison.windows) times.push_back(window[group]);
+      for (const GroupTimes& window : comparison.full.closed) times.push_back(window[group]);
       usual[group] = TrimmedMean(std::move(times));
     }
   }

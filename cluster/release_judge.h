@@ -21,6 +21,7 @@ class ReleaseJudge {
   static constexpr size_t kWindows = 24;         // of a step
   static constexpr size_t kWindowsWorse = 20;    // of them, to be taken back
   static constexpr uint64_t kPaymentsMin = 200;  // in each group of a window, which grows until it has them
+  static constexpr uint64_t kPaymentsFew = 3;  // in the new group of a thin window, which can only take back
   static constexpr uint32_t kRoundsOfPatience = 60;  // without a window: then it says what it waits for
 
   explicit ReleaseJudge(SettingChange release);
@@ -30,15 +31,20 @@ class ReleaseJudge {
                                      const std::map<ReplicaId, PaymentCounts>& round);
 
  private:
-  struct Group {
-    PaymentCounts::Sum sum;
-    std::set<uint64_t> unlucky;
+  /// Of the new group and its two controls.
+  struct Windows {
+    std::array<PaymentCounts::Sum, 3> open{};
+    std::vector<GroupTimes> closed{};  // the last kWindows
+
+    bool CanClose(uint64_t payments_of_new_group) const;
+    void Close();
   };
   /// Of one step.
   struct Comparison {
     ReleaseStep step;
-    std::array<Group, 3> open{};
-    std::vector<GroupTimes> windows{};
+    Windows full{};
+    Windows thin{};  // clients leave a data centre that is slow, so its full windows may never close
+    std::array<std::set<uint64_t>, 3> unlucky{};  // of the full window that is open
   };
   struct Seen {
     uint64_t process = 0;
@@ -49,7 +55,8 @@ class ReleaseJudge {
   // Each says why the release is to be taken back; empty: no reason.
   std::string Breakage(const NodeEntry& node, const PaymentCounts& counts);
   static std::string Errors(const Comparison& comparison);
-  static std::string Slowness(const Comparison& comparison);
+  static std::string Slowness(const ReleaseStep& step, const std::vector<GroupTimes>& windows,
+                              double times_min);
 
   static void Add(const Directory& directory, const NodeEntry& node, const PaymentCounts& counts,
                   Comparison& to);

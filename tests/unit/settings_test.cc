@@ -220,6 +220,22 @@ TEST_F(JudgeTest, HarmEndsIt) {
   }
 }
 
+TEST_F(JudgeTest, ADataCentreThatClientsFleeIsJudgedByTheFewWhoCame) {
+  for (uint64_t seed = 0; seed < 200; ++seed) {
+    Random random(seed);
+    // Usual there are some 21 ms. Every tenth payment takes five times as long as the others.
+    const auto two_a_round = [&random](int64_t took_us) {
+      return [&random, took_us](uint16_t node, PaymentCounts& counts) {
+        if (node != 2) return;
+        counts = {};
+        for (int i = 0; i < 2; ++i) counts.Add(random.Below(100), took_us * (random.Chance(1, 10) ? 5 : 1));
+      };
+    };
+    EXPECT_THAT(Judge({0, "dc2"}, seed, two_a_round(60'000)).by.why, HasSubstr("payments in dc2 took"));
+    EXPECT_THAT(Judge({0, "dc2"}, seed, two_a_round(15'000)).by.why, HasSubstr("too little traffic"));
+  }
+}
+
 TEST_F(JudgeTest, ErrorsCountByAccount) {
   const auto failing = [](uint64_t accounts) {
     return [accounts](uint16_t, PaymentCounts& counts) {
