@@ -101,6 +101,7 @@ class Client::Pool : public ClientConnection::Owner {
   void Pump(size_t index);
   static size_t OpeningMax(const Endpoint& endpoint);
   void Open(size_t index);
+  static void CloseIdle(Endpoint& endpoint);
   void Begin(ClientConnection& connection, CallPtr call);
   void Judge(CallPtr call, const ClientConnection& from, ClientResponse response);
   void TryAgain(CallPtr call, int64_t pause_us_min);
@@ -371,6 +372,15 @@ void Client::Pool::Open(size_t index) {
   connection->Open();
 }
 
+/// Nobody reads an idle connection, so only its use shows that it is dead. Where one is, the others are likely to be: were each found out by
+/// a probe of its own, a node that started anew would stay out of use for many seconds.
+void Client::Pool::CloseIdle(Endpoint& endpoint) {
+  for (ClientConnection* connection : std::exchange(endpoint.idle, {})) {
+    connection->Close();
+    std::erase_if(endpoint.connections, [&](const auto& c) { return c.get() == connection; });
+  }
+}
+
 void Client::Pool::Begin(ClientConnection& connection, CallPtr call) {
   const ClientRequest& request = call->request;
   const int64_t now_us = NowMicros();
@@ -477,6 +487,7 @@ void Client::Pool::OnLost(ClientConnection& connection, DoorTrouble why) {
     --endpoint.opening;
     return TakeDown(index, why);
   }
+  CloseIdle(endpoint);
   if (call != nullptr) endpoint.watch.Lost();
   if (why.outlook == Outlook::kLasting) {
     // Only the end of the handshake tells some of it, and then nobody has read the request.

@@ -228,6 +228,29 @@ TEST_F(ClientTrouble, WaitsForAClusterThatStarts) {
   EXPECT_EQ(answer.get().http_status, 201);
 }
 
+TEST_F(ClientTrouble, DoesNotTryEachOldConnectionToADoorThatStartedAnew) {
+  const uint16_t port = FreePort();
+  Serve(Speech::kTls, files_, Posts, port);
+  const std::unique_ptr<Client> client =
+      Client::Create({.endpoints = urls_, .ca_file = files_.ca, .api_key = ""}).value();
+  const ClientRequest pay{.method = HttpMethod::kPost, .target = "/v1/ledgers/main/transfers", .body = "{}"};
+  int open = 200;
+  for (int i = open; i > 0; --i) {
+    client->Send(pay, [&](const ClientAnswer&) {
+      if (--open == 0) client->Stop();
+    });
+  }
+  client->Run();
+  client->After(absl::Milliseconds(300), [&] { client->Stop(); });
+  client->Run();  // the last handshakes
+  ASSERT_GE(client->counters().connections, 8u);
+  servers_.clear();
+  Serve(Speech::kTls, files_, Posts, port);
+  const ClientAnswer answer = client->Call(pay);
+  EXPECT_EQ(answer.http_status, 201);
+  EXPECT_LE(answer.attempts, 3u);
+}
+
 TEST_F(ClientTrouble, PassesOverADoorOfAnotherCluster) {
   TestCertificates stranger(directory_, "stranger");
   Serve(Speech::kTls, stranger.Issue("other", "IP:127.0.0.1"), Posts);
