@@ -88,6 +88,7 @@ constexpr MetricSpec kMetrics[] = {
     {"peer_frames_sent_total", "frames", "To other nodes"},
     {"peer_messages_dropped_total", "messages", "Not sent to another node"},
     {"peer_rejections_total", "greetings", "Refused between nodes"},
+    {"peer_round_trip_us", "microseconds", "The last one to the node of this number", 256},
     {"peer_up", "0 or 1", "Connected to the node of this number", 256},
     {"quorum", "0 or 1", "Enough nodes are heard to confirm payments"},
     {"reads_doubtful_total", "reads", "That met an unfinished transaction"},

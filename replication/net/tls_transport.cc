@@ -131,8 +131,7 @@ void TlsTransport::State::SetPeers(const std::vector<PeerAddress>& wanted) {
 
 void TlsTransport::State::AddPeer(const PeerAddress& address) {
   Check(address.replica != options_.self, "a node is not its own peer");
-  Gauge& up = metrics_.gauge(absl::StrCat("paxledger_peer_up{peer=\"", address.replica.value, "\"}"));
-  auto peer = std::make_shared<Peer>(address, context_, up);
+  auto peer = std::make_shared<Peer>(address, context_, metrics_);
   peers_.emplace(address.replica, peer);
   if (listener_ == nullptr || stopped_) return;
   // What it was as a guest it is no more: its next greeting is that of a peer.
@@ -189,12 +188,14 @@ FrameTimes TlsTransport::State::TimesFor(ReplicaId to) const {
 
 void TlsTransport::State::TakeTimes(ReplicaId from, Incarnation process, const FrameTimes& times) {
   int64_t now_us = clock_.MonotonicMicros();
+  const int64_t round_trip_us = times.echo_us == 0 ? 0 : now_us - times.echo_us - times.held_us;
   if (auto it = peers_.find(from); it != peers_.end()) {
     it->second->echo_us = times.sent_us;
     it->second->echo_at_us = now_us;
+    if (round_trip_us > 0) it->second->round_trip_us.Set(round_trip_us);
   }
   listener_->OnPeerClock(from, {process, times.wall_us, times.sent_us});
-  if (times.echo_us != 0) listener_->OnRoundTrip(from, now_us - times.echo_us - times.held_us);
+  if (times.echo_us != 0) listener_->OnRoundTrip(from, round_trip_us);
 }
 
 void TlsTransport::State::StartWrite(const ConnectionPtr& connection) {

@@ -73,8 +73,14 @@ struct Connection {
 using ConnectionPtr = std::shared_ptr<Connection>;
 
 struct Peer {
-  Peer(PeerAddress a, asio::io_context& context, Gauge& up_gauge)
-      : address(std::move(a)), retry(context), gauge(up_gauge) {}
+  Peer(PeerAddress a, asio::io_context& context, Metrics& metrics)
+      : address(std::move(a)),
+        retry(context),
+        gauge(metrics.gauge(Series("paxledger_peer_up"))),
+        round_trip_us(metrics.gauge(Series("paxledger_peer_round_trip_us"))) {}
+  std::string Series(const char* name) const {
+    return absl::StrCat(name, "{peer=\"", address.replica.value, "\"}");
+  }
   PeerAddress address;
   ConnectionPtr dialled;
   ConnectionPtr accepted;
@@ -89,6 +95,7 @@ struct Peer {
   asio::steady_timer retry;
   std::string logged_problem;
   Gauge& gauge;
+  Gauge& round_trip_us;
 };
 using PeerPtr = std::shared_ptr<Peer>;
 
