@@ -128,6 +128,8 @@ std::optional<DayCell> ParseDayCell(std::string_view text, DateOrder dotted) {
   if (text.size() > kDayBytesMax || !HasDigit(text)) return std::nullopt;
   const std::string folded = WithoutAccents(Folded(Trim(text)));
   text = folded;
+  // As OFX has it, and tables that were made of it: 20260304120000.000[-5:EST]
+  if (text.ends_with(']') && text.find_first_not_of(kDigits) == 14) text = text.substr(0, 14);
   DayCell cell;
   if (text.size() >= 10 && text[4] == '-' && text[7] == '-' && IsDigit(text[9]) &&
       !HasDigit(text.substr(10, 1))) {

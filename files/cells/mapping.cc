@@ -48,7 +48,8 @@ constexpr Option kOptions[] = {
     {"format", "csv|tsv|xlsx|camt|camt.052|camt.053|camt.054|mt940|ofx|bai2",
      "csv, tsv, xlsx, camt, mt940, ofx or bai2; else found from the content"},
 
-    {"amount", "TEMPLATE", "in units such as dollars; with a minus it goes the other way"},
+    {"amount", "TEMPLATE",
+     "in units such as dollars; with a minus it goes the other way; '-{Amount}' turns all"},
     {"date", "TEMPLATE", "when it was booked"},
     {"encoding", "NAME", "as windows-1250"},
     {"delimiter", "CHAR", "between fields; 'tab' is a tabulator"},

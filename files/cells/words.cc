@@ -18,7 +18,7 @@ constexpr std::string_view kCredits =
 constexpr std::pair<Role, std::string_view> kNames[] = {
     {kAmount,
      "amount sum gross transactionamount betrag umsatz brutto montant importe importo bedrag valor montante "
-     "kwota"},
+     "kwota buchungsbetrag castka osszeg belopp tutar"},
     {kAmount, kCredits},
     {kAmountOut,
      "debit debits debitamount amountout paidout moneyout out withdrawal withdrawals outflow soll belastung "
@@ -27,12 +27,13 @@ constexpr std::pair<Role, std::string_view> kNames[] = {
     {kNet, "net netamount netto neto"},
     {kBalance,
      "balance runningbalance runningbal saldo kontostand saldonachbuchung solde saldonamutatie "
-     "saldopooperacji"},
+     "saldopooperacji zustatek egyenleg bakiye"},
     {kDirection,
      "direction debitorcredit dc cd drcr crdr debitcredit creditdebit creditdebitindicator sh sollhaben "
      "sollhabenkennzeichen afbij dk sens"},
     {kCurrency,
-     "currency currencycode ccy cur wahrung waehrung whg devise moneda divisa munt muntsoort moeda waluta"},
+     "currency currencycode ccy cur wahrung waehrung whg devise moneda divisa munt muntsoort moeda waluta "
+     "devizanem"},
     {kDate,
      "date day booked bookingdate postingdate postdate posteddate transactiondate completeddate buchungstag "
      "buchungsdatum buchung datum dateoperation datedoperation datecomptable fecha fechaoperacion data "
@@ -48,7 +49,8 @@ constexpr std::pair<Role, std::string_view> kNames[] = {
     {kBatch, "batch batchid payout payoutid automaticpayoutid sammlerreferenz"},
     {kCounterparty,
      "counterparty payee payer name merchant empfanger auftraggeber auftraggeberempfanger "
-     "beguenstigterzahlungspflichtiger beneficiaire beneficiario tegenpartij naam kontrahent"},
+     "beguenstigterzahlungspflichtiger beneficiaire beneficiario tegenpartij naamtegenpartij naam "
+     "kontrahent"},
     {kText,
      "text description memo details narrative purpose verwendungszweck buchungstext beschreibung libelle "
      "concepto descripcion descrizione causale omschrijving mededelingen descricao opis tytul"},

@@ -17,6 +17,8 @@
 namespace paxledger::files {
 namespace {
 
+constexpr std::string_view kBeginnings = "02, 03, 16, 49, 88, 98, 99,";  // of records, but the first
+
 /// Of a record and those that continue it, with a line end between.
 std::string_view TakeField(std::string_view* record) {
   const std::string_view field = TakeBytes(record, record->find_first_of(",\n"));
@@ -46,7 +48,7 @@ std::string_view TakeRecord(std::string_view* line) {
   for (; end != std::string_view::npos; end = line->find('/', end + 1)) {
     std::string_view rest = line->substr(end + 1);
     const bool apart = !TakeAll(&rest, " ").empty();
-    if (rest.empty() || (apart && Listed(rest.substr(0, 3), "02, 03, 16, 49, 88, 98, 99,"))) break;
+    if (rest.empty() || (apart && Listed(rest.substr(0, 3), kBeginnings))) break;
   }
   const std::string_view record = TakeBytes(line, end);
   TakeAll(line, "/ ");
@@ -108,7 +110,9 @@ class Bai2Reader {
       return Question("line ", line_, ": banks write ", statement.currency, " with ", own,
                       " decimals or with 2: add --bai2-decimals");
     while (!record.empty()) {
-      const std::string_view type = TakeField(&record), written = TakeField(&record);
+      const std::string_view type = TakeField(&record);
+      if (type.empty()) continue;  // a comma too many, before the slash
+      const std::string_view written = TakeField(&record);
       const std::optional<Number> amount = Whole(written);
       if (!amount.has_value()) return Wrong(Quoted(written) + " is no amount");
       totals_.back() += *amount;
@@ -174,7 +178,9 @@ absl::Status ReadBai2(const Spool& text, std::optional<int> decimals, Table* tab
       return Unreadable("line ", number, ": a record of more than 1 MiB");
     for (std::string_view line = Trim(*whole); !line.empty();) {
       std::string_view next = TakeRecord(&line);
-      if (Take(&next, "88,")) {
+      // Some banks break a long text without saying so. The control totals show where that was a damaged record instead.
+      const bool broken_text = record.starts_with("16,") && !Listed(next.substr(0, 3), kBeginnings);
+      if (Take(&next, "88,") || broken_text) {
         record.append("\n").append(next);
         continue;
       }

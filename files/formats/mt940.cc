@@ -167,6 +167,7 @@ class Mt940Reader {
       return false;  // the last letter of the currency
     TakeAll(&text, "\n");
     const std::optional<Number> amount = TakeAmount(&text);
+    TakeAll(&text, " ");
     std::string_view references = TakeUntil(&text, "\n");
     const std::string_view type = TakeBytes(&references, 4);
     if (!booked.has_value() || !amount.has_value() || type.find_first_of(kCapitals) != 0 || !IsUtf8(type))

@@ -75,8 +75,11 @@ class OfxReader {
     if (tag == "INVTRAN")
       return Unreadable("line ", line,
                         ": a trade in securities; only statements of bank accounts and cards are read");
-    if (tag == "CORRECTFITID" && !value.empty())
-      return Unreadable("line ", line, ": corrects the earlier entry ", Quoted(value),
+    // One that replaces itself is just that entry: where it was imported otherwise before, its id puts it in doubt.
+    const std::string_view own = entry_.has_value() ? entry_->bank_id : std::string_view();
+    const bool deletes = tag == "CORRECTACTION" && value == "DELETE";
+    if (deletes || (tag == "CORRECTFITID" && !value.empty() && value != own))
+      return Unreadable("line ", line, ": corrects the earlier entry ", Quoted(deletes ? own : value),
                         ": book that by hand, and take it out");
     if (begins_entry || begins_statement || tag == "/OFX") whole_ = tag == "/OFX";
     if (tag == "MESSAGE") message_ = value;

@@ -43,6 +43,8 @@ struct File {
   std::string statement{};  // the account that is meant; empty: all
   bool turned = false;      // the template of the amount begins with a minus
   bool both_marks = false;  // CR and DR are written, so that an amount without either says too little
+  std::optional<size_t>
+      other_side{};  // a column beside the amount's that has amounts just where that has none
   absl::TimeZone zone{};
   uint64_t last_amount_at = 0;       // the position of the last record that has one
   std::vector<std::string> notes{};  // for people: what was found, and from what

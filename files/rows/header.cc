@@ -46,6 +46,17 @@ size_t UsualWidth(const std::vector<Record>& records) {
   return usual.second;
 }
 
+/// Whether the column says CR or DR in some rows, and nothing else.
+bool MarksDirections(const std::vector<Record>& records, size_t column) {
+  bool any = false;
+  for (const Record& record : records) {
+    if (column >= record.cells.size() || record.cells[column].empty()) continue;
+    if (DirectionOf(record.cells[column]) == 0) return false;
+    any = true;
+  }
+  return any;
+}
+
 const Record* BestHeader(const std::vector<Record>& records, const HeaderSought& sought) {
   const size_t usual = UsualWidth(records);
   const Record* best = nullptr;
@@ -114,8 +125,9 @@ absl::Status FindHeader(File* file) {
     return absl::OkStatus();
   }
   file->header = header->cells;
-  // A last column without a name is one only where most rows use it.
-  file->header.resize(std::clamp(UsualWidth(records), Width(header->cells), header->cells.size()));
+  // A last column without a name is one only where most rows use it, or it marks some.
+  const size_t width = std::clamp(UsualWidth(records), Width(header->cells), header->cells.size());
+  file->header.resize(width + (width < header->cells.size() && MarksDirections(records, width)));
   file->header_line = header->line;
   file->above.assign(records.data(), header);
   if (IsRejectsHeader(file->header)) TakeAsRejects(file);

@@ -18,15 +18,21 @@ namespace paxledger::files {
 namespace {
 
 constexpr size_t kRecordsTried = 1000;
+constexpr size_t kChoicesMax = 6;
 
 /// By its name and its first values.
 struct Column {
   std::string key;
   std::optional<Role> named;
-  size_t filled = 0, amounts = 0, fractions = 0, days = 0, directions = 0, debits = 0;
+  size_t filled = 0, amounts = 0, fractions = 0, zeros = 0, minuses = 0, days = 0, directions = 0, debits = 0;
+  size_t moves_with_next = 0;  // rows in which this column and the next have an amount that is not zero
   bool used = false;
 
   bool Most(size_t count) const { return count > 0 && 2 * count >= filled; }
+  /// Whole numbers may be ids or counts, unless some have a minus.
+  bool HasMoney() const {
+    return (fractions > 0 && Most(fractions + zeros)) || (minuses > 0 && Most(amounts));
+  }
   bool Fits(Role role) const {
     if (role <= kBalance) return filled == 0 || amounts > 0;
     // Dates that cannot be read are to be refused, not lost; but these words have other meanings too.
@@ -41,17 +47,24 @@ std::vector<Column> Sample(const File& file) {
   size_t seen = 0;
   bool signs = false;
   file.ForEachRecord([&](Record& record, uint64_t, size_t) {
+    std::optional<size_t> moved;
     for (size_t i = 0; i < columns.size(); ++i) {
       const std::string& cell = record.cells[i];
       if (cell.empty() || (file.header_line != 0 && cell == file.header[i])) continue;
-      const bool amount = ParseAmountCell(cell).has_value();
       ++columns[i].filled;
-      columns[i].amounts += amount;
-      columns[i].fractions += amount && cell.find_first_of(".,") != std::string::npos;
       columns[i].days += ParseDayCell(cell).has_value();
       columns[i].directions += DirectionOf(cell) != 0;
       columns[i].debits += DirectionOf(cell) < 0;
-      signs = signs || (amount && ParseAmountCell(cell)->minus);
+      const std::optional<AmountCell> amount = ParseAmountCell(cell);
+      if (!amount.has_value()) continue;
+      const bool zero = amount->any().sign() == 0;
+      ++columns[i].amounts;
+      columns[i].fractions += cell.find_first_of(".,") != std::string::npos;
+      columns[i].zeros += zero;
+      columns[i].minuses += amount->minus;
+      signs = signs || amount->minus;
+      if (!zero && i > 0 && moved == i - 1) ++columns[i - 1].moves_with_next;
+      if (!zero) moved = i;
     }
     return ++seen < kRecordsTried;
   });
@@ -79,10 +92,39 @@ class RoleFinder {
     for (size_t role = 0; role < kId && status.ok(); ++role) {
       if (!file_.mapping.Has(kRoles[role])) status = Propose(static_cast<Role>(role));
     }
+    if (!status.ok() || !file_.table.statements.empty() || file_.purpose == Purpose::kAccounts) return status;
+    FindOtherSide();
+    NoteMissingDates();
     return status;
   }
 
  private:
+  void FindOtherSide() {
+    const std::vector<size_t>& amount = file_.roles[kAmount].columns();
+    if (amount.size() != 1 || file_.mapping.Has(kRoles[kAmountOut])) return;
+    for (size_t beside : {amount.front() - 1, amount.front() + 1}) {
+      if (beside >= columns_.size() || columns_[std::min(beside, amount.front())].moves_with_next > 0)
+        continue;
+      const Column& column = columns_[beside];
+      const bool money = column.named.has_value() ? column.named <= kAmountOut : column.HasMoney();
+      if (column.used || !money || column.amounts == column.zeros) continue;
+      file_.other_side = beside;
+      file_.notes.push_back(Cat("column ", Quoted(file_.header[beside]), " has amounts where ",
+                                Quoted(file_.header[amount.front()]),
+                                " has none: --amount names the credits, --amount-out the debits"));
+      return;
+    }
+  }
+
+  /// Without an id they tell equal rows of different downloads apart.
+  void NoteMissingDates() {
+    if (file_.mapping.Has(kRoles[kDate]) || file_.Has(kId) || file_.purpose != Purpose::kImport) return;
+    const std::vector<size_t> maybe = Free([](const Column& column) { return column.Most(column.days); });
+    file_.notes.push_back(Cat(
+        "no column is known to have dates, so all rows count as of one day; --date ",
+        maybe.empty() ? "names one" : Cat("'", Template::Of(maybe.front(), file_.header), "' may be it")));
+  }
+
   absl::Status Bind(Role role) {
     std::string_view text = file_.mapping.Get(kRoles[role]);
     if (role == kAmount && text.starts_with("-{")) file_.turned = Take(&text, "-");
@@ -118,7 +160,7 @@ class RoleFinder {
         Free([&](const Column& column) { return column.named == role && column.Fits(role); });
     if (found.empty() && role == kAmount)
       return Free([](const Column& column) {
-        return column.named == kNet || (!column.named.has_value() && column.Most(column.fractions));
+        return column.named == kNet || (!column.named.has_value() && column.HasMoney());
       });
     if (found.empty() && role == kDate)
       return Free([](const Column& column) { return column.Most(column.days) && column.amounts == 0; });
@@ -155,6 +197,11 @@ class RoleFinder {
         return column > amount ? 2 * (column - amount) : 2 * (amount - column) + 1;
       });
     }
+    // "Name" beside the payee's is the holder's.
+    if (role == kCounterparty)
+      std::ranges::sort(found, {}, [&](size_t column) {
+        return std::pair(Listed(columns_[column].key, "name naam"), column);
+      });
     const auto named = [&](size_t i) { return Template::Of(found[i], file_.header); };
     if (!Wanted(role)) {
       const bool missed = role == kFee || role == kDate || role == kReference;
@@ -163,9 +210,16 @@ class RoleFinder {
                                   named(0), "' takes it"));
       return absl::OkStatus();
     }
-    if (found.size() > 1 && (role <= kFee || role == kDate))
-      return Question("two columns can be the ", option, ": add --", option, " '", named(0), "' or --",
-                      option, " '", named(1), "'");
+    if (found.size() > 1 && (role <= kFee || role == kDate)) {
+      std::vector<std::string> choices;
+      for (size_t i = 0; i < std::min(found.size(), kChoicesMax); ++i)
+        choices.push_back(Cat("--", option, " '", named(i), "'"));
+      return Question(found.size() == 2 ? "two" : "several", " columns can be the ", option, ": add ",
+                      absl::StrJoin(choices, " or "),
+                      role == kAmount && file_.purpose != Purpose::kAccounts
+                          ? "; and --amount-out, where debits have a column of their own"
+                          : "");
+    }
     file_.mapping.Propose(option,
                           role == kText && found.size() > 1 ? Cat(named(0), " ", named(1)) : named(0));
     return Bind(role);

@@ -275,6 +275,8 @@ bool RowReader::ReadDay(Role role, Row* row) const {
   if (!day.has_value()) {
     if (role == kValueDate && (file_.Proposed(role) || file_.TextOf(row->record, role).empty())) return true;
     const std::string text = file_.TextOf(row->record, role);
+    if (role == kDate && StateOf(Key(text)) == State::kNotDone)
+      return Skip(row, "not_done", file_.Cite(row->record, role), ": no money has moved");
     if (text.empty() || (text.size() == 5 && SmallNumber(text).has_value()))
       return Refuse(row, "invalid_date", file_.Cite(row->record, role),
                     text.empty() ? ": the date is missing"
@@ -326,6 +328,18 @@ void RowReader::DoubtSummary(Row* row) const {
            " may be a total or a balance, and no payment");
 }
 
+void RowReader::SettleZero(Row* row) const {
+  const Record& record = row->record;
+  const std::optional<AmountCell> other =
+      file_.other_side.has_value() ? AmountIn(record, *file_.other_side) : std::nullopt;
+  if (other.has_value() && other->any().sign() != 0) {
+    Refuse(row, "invalid_amount", file_.Place(record, file_.other_side),
+           " has the amount: name it with --amount or --amount-out");
+  } else {
+    Skip(row, "zero", file_.Place(record), ": it moves nothing");
+  }
+}
+
 void RowReader::Read(size_t fields, Row* row) {
   for (size_t role = kReference; role < kRoles.size(); ++role) {
     if (!file_.roles[role].empty())
@@ -337,12 +351,16 @@ void RowReader::Read(size_t fields, Row* row) {
     if (row->code == "total") subtotal_ = Number();
     return;
   }
+  if (!Continuation(row->record).empty()) {  // with no row above it
+    Skip(row, "note", file_.Place(row->record), ": it has neither date nor amount");
+    return;
+  }
   if (!IsWhole(fields, row) || !IsTaken(row) || !ReadAmount(row) || !ReadFee(row)) return;
   sum_ += row->amount;
   subtotal_ += row->amount;
   ++summed_;
   if (row->amount.sign() == 0 && row->fee.sign() == 0 && file_.purpose != Purpose::kAccounts) {
-    Skip(row, "zero", file_.Place(row->record), ": it moves nothing");
+    SettleZero(row);
   } else if (ReadDay(kDate, row) && ReadDay(kValueDate, row) && HasItsTexts(row) && by_people) {
     DoubtSummary(row);
   }

@@ -60,6 +60,7 @@ class RowReader {
   bool ReadFee(Row* row) const;
   bool ReadDay(Role role, Row* row) const;
   bool HasItsTexts(Row* row) const;
+  void SettleZero(Row* row) const;
   void DoubtSummary(Row* row) const;
 
   const File& file_;

@@ -130,8 +130,8 @@ class SignSurvey {
       return Question(debits_[0], " is a debit by another column: add --direction '",
                       file->mapping.Get("direction"), "' to pay such rows the other way, or --direction ''");
     file->both_marks = !file->Has(kAmountOut) && (file->Has(kDirection) || (debits && !credits_[0].empty()));
-    if (!file->both_marks && !debits && !credits_[0].empty() && !unmarked_[0].empty() &&
-        unmarked_[1].empty() && !file->mapping.Has("unmarked"))
+    if (!debits && !credits_[0].empty() && !unmarked_[0].empty() && unmarked_[1].empty() &&
+        !file->mapping.Has("unmarked"))
       return ByBalances(file, "unmarked", {"debit", "credit"},
                         Cat(credits_[0], " is marked as a credit, and ", unmarked_[0], " is not marked"));
     if (debits_[1].empty() || file->mapping.Has("minus-in-debit")) return absl::OkStatus();
@@ -160,6 +160,50 @@ class SignSurvey {
   }
 
   std::array<std::string, 2> debits_, credits_, unmarked_, fees_;  // the first without a minus, and with one
+};
+
+/// A column of currencies under a name that is not known may be of the amounts, or of what they were changed from.
+class CurrencySurvey {
+ public:
+  explicit CurrencySurvey(const File& file) {
+    if (file.mapping.Has("currency") || !file.currency.empty() || file.Code().empty() || file.rejects) return;
+    columns_.resize(file.header.size());
+    for (const Template& role : file.roles) {
+      for (size_t column : role.columns()) columns_[column].ruled_out = true;
+    }
+  }
+
+  void See(const File& file, const Record& record) {
+    ++rows_;
+    for (size_t i = 0; i < columns_.size(); ++i) {
+      Column& column = columns_[i];
+      const std::string& cell = record.cells[i];
+      if (column.ruled_out || cell.empty()) continue;
+      column.ruled_out = !IsCurrency(cell);
+      ++column.filled;
+      if (!MayBeCurrency(cell, file.Code()))
+        NoteFirst(&column.other, [&] { return Cat(file.Place(record, i), ": ", Quoted(cell)); });
+    }
+  }
+
+  absl::Status Decide(const File& file) const {
+    for (size_t i = 0; i < columns_.size(); ++i) {
+      const Column& column = columns_[i];
+      if (!column.ruled_out && !column.other.empty() && 2 * column.filled > rows_)
+        return Question(column.other, " is another currency than ", file.Code(), ": add --currency '",
+                        Template::Of(i, file.header), "' if the amounts are of it, else --currency ''");
+    }
+    return absl::OkStatus();
+  }
+
+ private:
+  struct Column {
+    bool ruled_out = false;
+    uint64_t filled = 0;
+    std::string other;  // its first cell that is not of the asset
+  };
+  std::vector<Column> columns_;  // none: the currency is known
+  uint64_t rows_ = 0;
 };
 
 /// Words decide only in a column that has nothing else, so that "Pending order 7" is paid.
@@ -226,7 +270,7 @@ class StateSurvey {
 
 class Surveyor {
  public:
-  explicit Surveyor(File* file) : file_(*file), states_(*file) {}
+  explicit Surveyor(File* file) : file_(*file), currencies_(*file), states_(*file) {}
 
   absl::Status Run() {
     absl::Status status;
@@ -237,6 +281,7 @@ class Surveyor {
     if (status.ok()) status = marks_.Decide(&file_);
     if (status.ok()) status = DecideOrder();
     if (status.ok() && file_.purpose != Purpose::kAccounts) status = states_.Decide(&file_);
+    if (status.ok() && file_.purpose != Purpose::kAccounts) status = currencies_.Decide(file_);
     return status.ok() ? signs_.Decide(&file_) : status;
   }
 
@@ -252,6 +297,7 @@ class Surveyor {
       signs_.See(file_, record, role, *cell);
     }
     if (moves) states_.See(record);
+    if (moves) currencies_.See(file_, record);
     for (Role role : {kDate, kValueDate}) {
       const std::optional<DayCell> cell = file_.DayOf(record, role);
       if (!cell.has_value()) continue;
@@ -296,6 +342,7 @@ class Surveyor {
   MarkSurvey marks_;
   OrderSurvey orders_;
   SignSurvey signs_;
+  CurrencySurvey currencies_;
   StateSurvey states_;
   std::array<std::pair<std::string, std::string>, 2> sheet_days_;
 };

@@ -113,9 +113,31 @@ TEST(FileReader, TheSignBelongsToTheColumn) {
           {Amounts("4|-5"), "-4.00 | 5.00", "amount=-{amount}"}});
 }
 
+TEST(FileReader, ColumnsWithoutKnownNamesAreNotPassedOver) {
+  Expect({{"a,1.50,EUR\nb,2.50,CHF\n", R"(asks: line 2, column 3: "CHF" is another currency than EUR)"},
+          {"a,1.50,EUR\nb,2.50,CHF\n", "1.50 | other_currency", "currency={3}"},
+          {"a,1.50,EUR\nb,2.50,CHF\n", "1.50 | 2.50", "currency="},
+          {"amount,paid as\n1,\n2,CHF\n4,\n", "1.00 | 2.00 | 4.00"},
+          {"a,-35,100.50\nb,20,120.50\n",
+           "asks: two columns can be the amount: add --amount '{2}' or --amount '{3}'"},
+          {"a,0,9.00,9.00\nb,2.00,0,7.00\nc,3.00,0,4.00\n",
+           "asks: several columns can be the amount: add --amount '{2}' or --amount '{3}' or --amount '{4}'; "
+           "and --amount-out"},
+          {"a,0,9.00\nb,2.00,0\nc,0,0\n", "invalid_amount | 2.00 | zero", "amount={2}"},
+          {"a,0,9.00\nb,2.00,7.00\n", "zero | 2.00", "amount={2}"},
+          {"text,amount,\na,4,\nb,5,\nc,9,CR\n",
+           R"(asks: line 4, column 2 "amount": "9" is marked as a credit)"},
+          {"text,amount,\na,4,\nb,5,\nc,9,CR\n", "-4.00 | -5.00 | 9.00", "unmarked=debit"},
+          {"holder,date,status,amount,start\nme,,,,7\n,1.3.26,paid,2,\n", "note | 2026-03-01 2.00"}});
+  const absl::StatusOr<File> undated =
+      Inspect("", Spool(std::string("20260304,a,1.50\n")), {}, Purpose::kImport);
+  EXPECT_THAT(undated.value().notes, testing::Contains(HasSubstr("--date '{1}' may be it")));
+}
+
 TEST(FileReader, TheColumnDecidesTheOrderOfDates) {
-  for (const char* day : {"2026-03-04", "2026/3/4", "20260304", "4.3.26", "04-Mar-26", "March 4th, 2026",
-                          "4 de marzo de 2026", "Mi, 4. März 2026", "2026-03-04T23:30-05:00", "2026年3月4日"})
+  for (const char* day :
+       {"2026-03-04", "2026/3/4", "20260304", "4.3.26", "04-Mar-26", "March 4th, 2026", "4 de marzo de 2026",
+        "Mi, 4. März 2026", "2026-03-04T23:30-05:00", "2026年3月4日", "20260304233000.000[-5:EST]"})
     EXPECT_EQ(Reading(Days(day)), "2026-03-04 1.00") << day;
   Expect({{Days("05/06/2026|6/25/2026 1:05 PM"), "2026-05-06 1.00 | 2026-06-25 1.00"},
           {Days("05/06/2026"), R"(asks: line 2, column 1 "date": "05/06/2026" has two readings)"},
@@ -124,6 +146,7 @@ TEST(FileReader, TheColumnDecidesTheOrderOfDates) {
           {Days("25/06/2026|06/25/2026"), "refuses: the dates have different orders"},
           {Days("05.06.2026"), "2026-05-06 1.00", "date-format=%m.%d.%Y"},
           {Days("46083"), "invalid_date"},
+          {Days("Pending|4.3.26"), "not_done | 2026-03-04 1.00"},
           {Days("990506"), "1999-05-06 1.00", "date-format=%y%m%d"},
           {Days("31.12.99|30.02.2026"), "1999-12-31 1.00 | invalid_date"}});
 }
@@ -217,9 +240,17 @@ TEST(FileReader, ReadsMt940OfxAndBai2) {
           {Sample(mt940, "20,50", "21,50"), rows + " | line 4: the opening balance"},
           {Sample(mt940, ":62F:"), "refuses: line 4: this statement has no closing balance"},
           {Sample(ofx), "2026-03-31 -31.00 A&B & ä | 2026-03-31 -0.75"},
+          {Sample(mt940, "12,00N", "12,00 N"), rows},
+          {Sample(ofx, "<REFNUM>", "<CORRECTFITID>9<REFNUM>"), Reading(Sample(ofx))},
+          {Sample(ofx, "<REFNUM>", "<CORRECTFITID>8<REFNUM>"), "refuses: line 6: corrects the earlier entry"},
+          {Sample(ofx, "<REFNUM>", "<CORRECTFITID>9<CORRECTACTION>DELETE<REFNUM>"),
+           "refuses: line 6: corrects the earlier entry"},
           {Sample(ofx, "</OFX>"), "refuses: </OFX> is missing"},
           {Sample(bai2), "2026-03-02 5.00 RE-1 | 2026-03-02 2.50 RE-2 | 2026-03-02 -2.00 1007"},
           {Sample(bai2, "/\n", "/  "), Reading(Sample(bai2))},
+          {Sample(bai2, "750,2,/", "750,2,,/"), Reading(Sample(bai2))},
+          {Sample(bai2, "88,and", "and"), Reading(Sample(bai2))},
+          {Sample(bai2, "16,475", "6,475"), "refuses: line 9: the control total"},
           {Sample(bai2, "165,500", "165,501"), "refuses: line 9: the control total"},
           {Sample(bai2, "BANK,1,", "BANK,4,"), "refuses: line 2: the group has status"},
           {Sample(bai2, "EUR", "JPY"), "asks: line 3: banks write JPY"}});
