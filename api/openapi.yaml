@@ -420,6 +420,37 @@ paths:
               schema: {$ref: "#/components/schemas/TrialBalance"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/trial-balance/accounts:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    get:
+      operationId: listTrialBalanceAccounts
+      summary: List each account of a ledger as it stood at one moment
+      description: |
+        Needs the scope `accounts:read`. The rows that the trial balance at the same `at` sums, in order of id. A cursor keeps the moment and
+        the filter. Accounts that were opened later are left out, so a page may be short, or empty, though `has_more`.
+      tags: [accounts]
+      parameters:
+        - name: at
+          in: query
+          description: Not later than now; left out, a time that holds all that was acknowledged before the first page
+          schema: {type: string, format: date-time}
+        - name: prefix
+          in: query
+          description: Only ids that begin so
+          schema: {$ref: "#/components/schemas/Id"}
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200":
+          description: A page
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/TrialBalanceAccounts"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/export:
     parameters:
       - $ref: "#/components/parameters/ledger"
@@ -2033,6 +2064,12 @@ components:
         credits_pending: {$ref: "#/components/schemas/Total"}
         balance: {$ref: "#/components/schemas/SignedTotal"}
         available: {$ref: "#/components/schemas/SignedTotal"}
+        overdraft_used:
+          description: Of an account with an overdraft, how far its posted totals are beyond the limit
+          $ref: "#/components/schemas/Total"
+        overdraft_left:
+          description: What of the overdraft is neither used nor taken by what is pending or in doubt
+          $ref: "#/components/schemas/Total"
     PastBalances:
       description: The posted totals at a time; `balance` is on the account's normal side
       type: object
@@ -2256,6 +2293,26 @@ components:
                 description: Of accounts with more debits than credits, what they have more
                 $ref: "#/components/schemas/Total"
               credit_balances: {$ref: "#/components/schemas/Total"}
+    TrialBalanceAccounts:
+      type: object
+      required: [ledger, at, data, has_more, next_cursor]
+      properties:
+        ledger: {$ref: "#/components/schemas/Id"}
+        at: {type: [string, "null"], format: date-time}
+        data:
+          type: array
+          items:
+            type: object
+            required: [account, asset, normal_side, debits_posted, credits_posted, balance]
+            properties:
+              account: {$ref: "#/components/schemas/Id"}
+              asset: {$ref: "#/components/schemas/Asset"}
+              normal_side: {type: string, enum: [debit, credit]}
+              debits_posted: {$ref: "#/components/schemas/Total"}
+              credits_posted: {$ref: "#/components/schemas/Total"}
+              balance: {$ref: "#/components/schemas/SignedTotal"}
+        has_more: {type: boolean}
+        next_cursor: {type: [string, "null"]}
     TransferPage:
       type: object
       required: [data, has_more, next_cursor]

@@ -51,6 +51,7 @@ add_library(api_handlers
   handlers/audit_journal.cc
   handlers/audit_reports.cc
   handlers/balance.cc
+  handlers/trial_balance_accounts.cc
   handlers/batches.cc
   handlers/books_reader.cc
   handlers/cluster.cc

@@ -51,6 +51,7 @@ add_executable(ledgerctl
   ledgerctl/import_run.cc
   ledgerctl/import_setup.cc
   ledgerctl/ledger_command.cc
+  ledgerctl/listing.cc
   ledgerctl/main.cc
   ledgerctl/mapping_command.cc
   ledgerctl/mappings.cc

@@ -26,6 +26,7 @@ enum class RouteId : uint8_t {
   kListPostings,
   kListTransfers,
   kTrialBalance,
+  kTrialBalanceAccounts,
   kPostTransfer,
   kPostTransfers,
   kPostHold,

@@ -50,6 +50,23 @@ void AddSigned(JsonFields& to, std::string_view name, const SignedAmount& amount
   out->push_back('"');
 }
 
+Amount Beyond(Amount amount, Amount bound) { return amount > bound ? amount - bound : 0; }
+
+/// Only of an account that has one. What is left counts as `available` does.
+void AddOverdraft(JsonFields& to, const Account& account) {
+  if (account.spec.limit == LimitRule::kNone || account.spec.overdraft == 0) return;
+  const Totals& totals = account.totals;
+  const bool of_debits = account.spec.limit == LimitRule::kDebitsMustNotExceedCredits;
+  const Amount spent = of_debits ? totals.debits_posted : totals.credits_posted;
+  const Amount earned = of_debits ? totals.credits_posted : totals.debits_posted;
+  const Amount reserved = of_debits ? totals.debits_pending + account.debits_in_doubt
+                                    : totals.credits_pending + account.credits_in_doubt;
+  const Amount used = Beyond(spent, earned);
+  to.Amount("overdraft_used", used);
+  to.Amount("overdraft_left",
+            Beyond(Beyond(account.spec.overdraft, used), Beyond(reserved, Beyond(earned, spent))));
+}
+
 void AddSpec(JsonFields& to, const AccountSpec& spec) {
   to.Text("asset", spec.asset).Text("normal_side", SideName(spec.normal_side));
   to.Text("limit", LimitName(spec.limit)).Amount("overdraft", spec.overdraft);
@@ -86,6 +103,7 @@ void AppendBalances(std::string* out, const Account& account) {
   AddTotals(to, totals);
   AddSigned(to, "balance", balance);
   AddSigned(to, "available", available);
+  AddOverdraft(to, account);
 }
 
 void AddTotals(JsonFields& to, const Totals& totals) {
@@ -132,6 +150,27 @@ HttpResponse RenderAccountPage(const AccountPage& page, std::string_view next_cu
     JsonFields to(&response.body);
     to.List("data", page.accounts,
             [](const AccountRow& row, std::string* out) { AppendAccount(out, row.key.id, row.account); });
+    to.Flag("has_more", page.has_more)
+        .TextOrNull("next_cursor", page.has_more ? next_cursor : std::string_view());
+  }
+  return response;
+}
+
+HttpResponse RenderTrialBalanceAccounts(std::string_view ledger, LogTime at, const AccountPage& page,
+                                        std::string_view next_cursor) {
+  HttpResponse response;
+  {
+    JsonFields to(&response.body);
+    AddTime(to.Text("ledger", ledger), "at", at.value);
+    to.List("data", page.accounts, [](const AccountRow& row, std::string* out) {
+      const AccountSpec& spec = row.account.spec;
+      JsonFields line(out);
+      line.Text("account", row.key.id)
+          .Text("asset", spec.asset)
+          .Text("normal_side", SideName(spec.normal_side));
+      AddPostedTotals(line, spec.normal_side, row.account.totals.debits_posted,
+                      row.account.totals.credits_posted);
+    });
     to.Flag("has_more", page.has_more)
         .TextOrNull("next_cursor", page.has_more ? next_cursor : std::string_view());
   }

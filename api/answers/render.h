@@ -87,6 +87,9 @@ HttpResponse RenderOpenedBatch(const std::vector<std::string>& ids,
 HttpResponse RenderAccountPage(const AccountPage& page, std::string_view next_cursor);
 
 HttpResponse RenderTrialBalance(std::string_view ledger, const TrialBalance& balance);
+/// The posted totals of the accounts are those at `at`.
+HttpResponse RenderTrialBalanceAccounts(std::string_view ledger, LogTime at, const AccountPage& page,
+                                        std::string_view next_cursor);
 
 /// A page of transfers, with the cursor behind it.
 HttpResponse RenderTransfers(const TransferListRequest& request, const TransferPage& page);

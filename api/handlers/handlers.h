@@ -68,6 +68,7 @@ Task<HttpResponse> GetAccount(ApiContext& context, Call call);
 Task<HttpResponse> PatchAccount(ApiContext& context, Call call);
 Task<HttpResponse> GetBalance(ApiContext& context, Call call);
 Task<HttpResponse> GetTrialBalance(ApiContext& context, Call call);
+Task<HttpResponse> GetTrialBalanceAccounts(ApiContext& context, Call call);
 Task<HttpResponse> GetAccounts(ApiContext& context, Call call);
 Task<HttpResponse> PostTransfer(ApiContext& context, Call call);
 Task<HttpResponse> PostTransfers(ApiContext& context, Call call);

@@ -12,6 +12,8 @@ using enum RouteTrait;
 constexpr RouteSpec kRoutes[] = {
     {RouteId::kTrialBalance, "GET", "/v1/ledgers/{ledger}/trial-balance", Scope::kAccountsRead,
      GetTrialBalance, "at"},
+    {RouteId::kTrialBalanceAccounts, "GET", "/v1/ledgers/{ledger}/trial-balance/accounts",
+     Scope::kAccountsRead, GetTrialBalanceAccounts, "at prefix limit cursor"},
     {RouteId::kListTransfers, "GET", "/v1/ledgers/{ledger}/transfers", Scope::kTransfersRead, GetTransfers,
      "account status code reference limit cursor"},
     {RouteId::kPostTransfer, "POST", "/v1/ledgers/{ledger}/transfers", Scope::kTransfersWrite, PostTransfer,

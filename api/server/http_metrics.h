@@ -63,7 +63,9 @@ class HttpMetrics {
   };
   static Class ClassOf(const RouteSpec& route) {
     const Scope scope = route.scope;
-    if (route.Is(kBatch) || route.id == RouteId::kTrialBalance || scope == Scope::kAuditRead) return kBulk;
+    if (route.Is(kBatch) || route.id == RouteId::kTrialBalance ||
+        route.id == RouteId::kTrialBalanceAccounts || scope == Scope::kAuditRead)
+      return kBulk;
     if (scope == Scope::kTransfersWrite) return kPayment;
     return scope == Scope::kAccountsRead || scope == Scope::kTransfersRead || scope == Scope::kLedgersRead
                ? kRead

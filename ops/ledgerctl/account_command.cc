@@ -1,4 +1,3 @@
-#include <algorithm>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
@@ -6,10 +5,10 @@
 #include "api/wire/fields.h"
 #include "base/bytes.h"
 #include "base/decimal.h"
-#include "base/limits.h"
 #include "ops/ledgerctl/change_words.h"
 #include "ops/ledgerctl/commands.h"
 #include "ops/ledgerctl/json_read.h"
+#include "ops/ledgerctl/listing.h"
 #include "ops/ledgerctl/postings_command.h"
 #include "ops/ledgerctl/table.h"
 #include "ops/ledgerctl/terminal.h"
@@ -49,6 +48,7 @@ std::vector<Flag> AccountFlags() {
       {"normal-side", "SIDE", "credit", "open: credit or debit"},
       {"prefix", "TEXT", "", "list: ids that begin so"},
       {"max", "N", "100", "list, statement: at most so many; 0: all"},
+      kAllFlag,
       {"from", "TIME", "", "statement: committed at this time (RFC 3339, UTC) or later"},
       {"until", "TIME", "", "statement: committed at this time or before"},
       {"newest-first", "", "", "statement: the newest line first"},
@@ -58,26 +58,31 @@ std::vector<Flag> AccountFlags() {
 }
 
 std::string Signed(const boost::json::object& account, std::string_view name) {
-  const std::string text = JsonText(JsonObject(account, "balances"), name);
-  const absl::StatusOr<uint32_t> scale = AssetScale(JsonText(account, "asset"));
-  if (!scale.ok() || text.empty()) return text;
-  const bool negative = text[0] == '-';
-  const Amount units = ParseAmount(std::string_view(text).substr(negative ? 1 : 0)).value_or(0);
-  return (negative ? "-" : "") + FormatDecimal(units, *scale);
+  return JsonMoney(JsonObject(account, "balances"), name, JsonText(account, "asset"));
+}
+
+std::string StatusOf(const boost::json::object& account) {
+  const bool overdrawn = JsonAmount(JsonObject(account, "balances"), "overdraft_used") > 0;
+  return JsonText(account, "status") + (overdrawn ? ", overdrawn" : "");
 }
 
 void PrintAccount(const boost::json::object& account) {
   const absl::StatusOr<uint32_t> scale = AssetScale(JsonText(account, "asset"));
   const boost::json::object& balances = JsonObject(account, "balances");
   Table table({"account", JsonText(account, "id")});
-  for (const char* name : {"asset", "normal_side", "limit", "frozen", "status"}) {
+  for (const char* name : {"asset", "normal_side", "limit", "frozen"}) {
     table.Add({name, JsonText(account, name)});
   }
+  table.Add({"status", StatusOf(account)});
   for (const char* name : {"debits_posted", "credits_posted", "debits_pending", "credits_pending"}) {
     table.Add({name, FormatDecimal(JsonAmount(balances, name), scale.ok() ? *scale : 0)});
   }
   table.Add({"balance", Signed(account, "balance")});
   table.Add({"available", Signed(account, "available")});
+  if (balances.contains("overdraft_used")) {
+    table.Add({"overdraft", JsonMoney(account, "overdraft", JsonText(account, "asset"))});
+    for (const char* name : {"overdraft_used", "overdraft_left"}) table.Add({name, Signed(account, name)});
+  }
   if (const boost::json::object& metadata = JsonObject(account, "metadata"); !metadata.empty())
     table.Add({"metadata", boost::json::serialize(metadata)});
   table.Add({"version", std::to_string(JsonInteger(account, "version"))});
@@ -167,44 +172,15 @@ ExitCode Change(const Arguments& arguments, Client& client, const std::vector<st
   return PrintAnswer(arguments, client.Call(std::move(request)));
 }
 
-/// Pages are printed as one list, whatever their number.
 ExitCode List(const Arguments& arguments, Client& client) {
-  const absl::StatusOr<uint64_t> max = arguments.GetNumber("max", 0, UINT32_MAX);
-  if (!max.ok()) return ReportUsage(kName, max.status());
-  uint64_t left = *max == 0 ? UINT64_MAX : *max;
   Table table({"account", "asset", "limit", "status", "balance"});
-  std::string json;
-  std::string cursor;
-  do {
-    std::string target = absl::StrCat(LedgerPath(arguments),
-                                      "/accounts?limit=", std::min<uint64_t>(left, limits::kPageItemsMax));
-    // A cursor keeps its filters.
-    if (!cursor.empty()) {
-      absl::StrAppend(&target, "&cursor=", UrlEncode(cursor));
-    } else {
-      absl::StrAppend(&target, "&prefix=", UrlEncode(arguments.Get("prefix")));
-      if (arguments.Given("local")) target += "&consistency=local";
-    }
-    const absl::StatusOr<boost::json::object> page =
-        ReadObject(client.Call({.target = std::move(target), .timeout = kTimeout}));
-    if (!page.ok()) return ReportFailure(kName, page.status());
-    for (const boost::json::value& value : JsonArray(*page, "data")) {
-      if (!value.is_object() || left == 0) continue;
-      --left;
-      const boost::json::object& account = value.get_object();
-      table.Add({JsonText(account, "id"), JsonText(account, "asset"), JsonText(account, "limit"),
-                 JsonText(account, "status"), Signed(account, "balance")});
-      if (arguments.Given("json"))
-        absl::StrAppend(&json, json.empty() ? "" : ",", boost::json::serialize(value));
-    }
-    cursor = JsonTrue(*page, "has_more") ? JsonText(*page, "next_cursor") : std::string();
-  } while (!cursor.empty() && left > 0);
-  if (arguments.Given("json")) {
-    WriteJson(absl::StrCat("{\"data\":[", json, "]}"));
-  } else {
-    WriteTable(table);
-  }
-  return ExitCode::kOk;
+  const ListAddress list{LedgerPath(arguments) + "/accounts", "&prefix=" + UrlEncode(arguments.Get("prefix")),
+                         arguments.Given("local") ? "&consistency=local" : ""};
+  return ShowList(kName, arguments, client, list, &table,
+                  [&](const boost::json::object& account, const auto&) {
+                    table.Add({JsonText(account, "id"), JsonText(account, "asset"),
+                               JsonText(account, "limit"), StatusOf(account), Signed(account, "balance")});
+                  });
 }
 
 ExitCode Run(const Arguments& arguments) {

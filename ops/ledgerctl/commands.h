@@ -13,9 +13,10 @@ using Words = std::vector<std::string>;
 ExitCode RunImport(const Words& words);
 ExitCode RunImports(const Words& words);
 ExitCode RunMapping(const Words& words);
-ExitCode RunAccount(const Words& words);   // open, get, list, statement, limit, freeze, ...
-ExitCode RunTransfer(const Words& words);  // post, hold, void, reverse, transaction, get, list
-ExitCode RunLedger(const Words& words);    // create, list, balance
+ExitCode RunAccount(const Words& words);      // open, get, list, statement, limit, freeze, ...
+ExitCode RunTransfer(const Words& words);     // post, hold, void, reverse, transaction, get, list
+ExitCode RunTransaction(const Words& words);  // get
+ExitCode RunLedger(const Words& words);       // create, list, balance
 ExitCode RunEvents(const Words& words);
 ExitCode RunStatus(const Words& words);
 ExitCode RunAlerts(const Words& words);

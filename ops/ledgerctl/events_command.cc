@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "ops/ledgerctl/commands.h"
 #include "ops/ledgerctl/json_read.h"
+#include "ops/ledgerctl/listing.h"
 #include "ops/ledgerctl/terminal.h"
 
 namespace paxledger {
@@ -31,6 +32,7 @@ std::vector<Flag> EventFlags() {
       {"start", "WHERE", "oldest", "without a cursor: oldest or newest"},
       {"cursor", "CURSOR", "", "go on from here"},
       {"max", "N", "100", "at most so many; 0: all that there are; with --follow only where it is given"},
+      kAllFlag,
   });
 }
 
@@ -56,7 +58,8 @@ ExitCode Follow(const Arguments& arguments, Client& client, uint64_t left) {
   const bool follow = arguments.Given("follow");
   const bool json = arguments.Given("json");
   std::string cursor = arguments.Get("cursor");
-  while (left > 0) {
+  bool more = true;
+  while (left > 0 && (more || follow)) {
     std::string target = absl::StrCat(LedgerPath(arguments),
                                       "/events?limit=", std::min<uint64_t>(left, limits::kPageItemsMax));
     if (follow) absl::StrAppend(&target, "&wait=", kWaitSeconds);
@@ -76,26 +79,27 @@ ExitCode Follow(const Arguments& arguments, Client& client, uint64_t left) {
     FlushOutput();
     left -= std::min<uint64_t>(left, events.size());
     cursor = JsonText(*page, "next_cursor");
-    if (!follow && !JsonTrue(*page, "has_more")) break;
+    more = JsonTrue(*page, "has_more");
   }
   if (json) {
     std::string line = "{\"next_cursor\":";
     AppendJsonString(&line, cursor);
-    WriteJson(line + "}");
+    WriteJson(absl::StrCat(line, ",\"has_more\":", more ? "true" : "false", "}"));
   } else {
     Say("next cursor: %s\n", cursor);
   }
+  if (more) SayThereIsMore(kName);
   return ExitCode::kOk;
 }
 
 ExitCode Run(const Arguments& arguments) {
   if (!arguments.positional().empty())
     return ReportUsage(kName, absl::InvalidArgumentError("too many words"));
-  const absl::StatusOr<uint64_t> max = arguments.GetNumber("max", 0, UINT32_MAX);
+  const absl::StatusOr<uint64_t> max = ListedMax(arguments);
   if (!max.ok()) return ReportUsage(kName, max.status());
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
-  const bool unbounded = *max == 0 || (arguments.Given("follow") && !arguments.Given("max"));
+  const bool unbounded = arguments.Given("follow") && !arguments.Given("max");
   return Follow(arguments, **client, unbounded ? UINT64_MAX : *max);
 }
 

@@ -4,6 +4,7 @@
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
 #include "api/wire/fields.h"
+#include "base/decimal.h"
 #include "ops/ledgerctl/connection.h"
 
 namespace paxledger {
@@ -47,6 +48,14 @@ Uint128 JsonAmount(const json::object& object, std::string_view name) {
   const std::string text = JsonText(object, name);
   if (text.empty()) return static_cast<Uint128>(JsonInteger(object, name));
   return ParseAmount(text).value_or(0);
+}
+
+std::string JsonMoney(const json::object& object, std::string_view name, std::string_view asset) {
+  const std::string text = JsonText(object, name);
+  if (text.empty()) return "";
+  const bool negative = text.starts_with('-');
+  const Uint128 units = ParseAmount(std::string_view(text).substr(negative ? 1 : 0)).value_or(0);
+  return (negative ? "-" : "") + FormatDecimal(units, AssetScale(asset).value_or(0));
 }
 
 const json::array& JsonArray(const json::object& object, std::string_view name) {

@@ -27,6 +27,8 @@ bool JsonTrue(const boost::json::object& object, std::string_view name);
 /// A number, or a decimal string of one.
 int64_t JsonInteger(const boost::json::object& object, std::string_view name);
 Uint128 JsonAmount(const boost::json::object& object, std::string_view name);
+/// Minor units of `asset`, with or without a minus, as people write them: "-12.50".
+std::string JsonMoney(const boost::json::object& object, std::string_view name, std::string_view asset);
 /// Empty ones where the member is absent.
 const boost::json::array& JsonArray(const boost::json::object& object, std::string_view name);
 std::vector<boost::json::object> JsonObjects(const boost::json::object& object, std::string_view name);

@@ -1,12 +1,12 @@
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "absl/strings/str_cat.h"
 #include "api/wire/json.h"
-#include "base/decimal.h"
-#include "base/limits.h"
 #include "ops/ledgerctl/commands.h"
 #include "ops/ledgerctl/json_read.h"
+#include "ops/ledgerctl/listing.h"
 #include "ops/ledgerctl/table.h"
 #include "ops/ledgerctl/terminal.h"
 
@@ -17,10 +17,10 @@ constexpr std::string_view kName = "ledgerctl ledger";
 constexpr absl::Duration kTimeout = absl::Seconds(60);
 constexpr char kHelp[] = R"(ledgerctl ledger create [--placement together|spread] ID
 ledgerctl ledger list
-ledgerctl ledger balance [--at TIME] [--ledger ID]
+ledgerctl ledger balance [--accounts [--prefix TEXT]] [--at TIME] [--ledger ID]
 
 Creates a ledger, a namespace of accounts and transactions (again: no change); lists them; or sums the accounts of one at one moment, its
-trial balance.
+trial balance, which --accounts shows account by account.
 
 Flags:
 )";
@@ -32,12 +32,15 @@ std::vector<Flag> LedgerFlags() {
   return WithConnectionFlags(
       {{"placement", "together|spread", "",
         "create: on one shard, which is the default, or over all, so that several nodes share the work"},
-       {"at", "TIME", "", "balance: as 2026-01-31T00:00:00Z; else now"}});
+       {"at", "TIME", "", "balance: as 2026-01-31T00:00:00Z; else now"},
+       {"accounts", "", "", "balance: a row for each account"},
+       {"prefix", "TEXT", "", "balance --accounts: ids that begin so"},
+       {"max", "N", "0", "list, balance --accounts: at most so many; 0: all"},
+       kAllFlag});
 }
 
 std::string MoneyOf(const boost::json::object& row, std::string_view name) {
-  const absl::StatusOr<uint32_t> scale = AssetScale(JsonText(row, "asset"));
-  return FormatDecimal(JsonAmount(row, name), scale.ok() ? *scale : 0);
+  return JsonMoney(row, name, JsonText(row, "asset"));
 }
 
 void PrintBalance(const boost::json::object& balance) {
@@ -53,31 +56,29 @@ void PrintBalance(const boost::json::object& balance) {
   WriteTable(table);
 }
 
-/// All, whatever the number of pages.
 ExitCode List(const Arguments& arguments, Client& client) {
   Table table({"ledger", "placement", "created at"});
-  std::string json;
-  std::string cursor;
-  do {
-    std::string target = absl::StrCat("/v1/ledgers?limit=", limits::kPageItemsMax);
-    if (!cursor.empty()) absl::StrAppend(&target, "&cursor=", UrlEncode(cursor));
-    const absl::StatusOr<boost::json::object> page =
-        ReadObject(client.Call({.target = std::move(target), .timeout = kTimeout}));
-    if (!page.ok()) return ReportFailure(kName, page.status());
-    for (const boost::json::value& row : JsonArray(*page, "data")) {
-      if (!row.is_object()) continue;
-      const boost::json::object& ledger = row.get_object();
-      table.Add({JsonText(ledger, "id"), JsonText(ledger, "placement"), JsonText(ledger, "created_at")});
-      absl::StrAppend(&json, json.empty() ? "" : ",", boost::json::serialize(row));
-    }
-    cursor = JsonText(*page, "next_cursor");
-  } while (!cursor.empty());
-  if (arguments.Given("json")) {
-    WriteJson(absl::StrCat("{\"data\":[", json, "]}"));
-  } else {
-    WriteTable(table);
+  return ShowList(
+      kName, arguments, client, {"/v1/ledgers"}, &table, [&](const boost::json::object& ledger, const auto&) {
+        table.Add({JsonText(ledger, "id"), JsonText(ledger, "placement"), JsonText(ledger, "created_at")});
+      });
+}
+
+ExitCode ListBalances(const Arguments& arguments, Client& client) {
+  ListAddress list{LedgerPath(arguments) + "/trial-balance/accounts"};
+  for (const char* name : {"at", "prefix"}) {
+    if (arguments.Given(name))
+      absl::StrAppend(&list.first_query, "&", name, "=", UrlEncode(arguments.Get(name)));
   }
-  return ExitCode::kOk;
+  Table table({"account", "asset", "debits posted", "credits posted", "normal side", "balance"});
+  bool titled = false;
+  return ShowList(
+      kName, arguments, client, list, &table,
+      [&](const boost::json::object& row, const boost::json::object& page) {
+        if (!std::exchange(titled, true)) Say("%s at %s\n", JsonText(page, "ledger"), JsonText(page, "at"));
+        table.Add({JsonText(row, "account"), JsonText(row, "asset"), MoneyOf(row, "debits_posted"),
+                   MoneyOf(row, "credits_posted"), JsonText(row, "normal_side"), MoneyOf(row, "balance")});
+      });
 }
 
 /// What the words ask for; no target: they make no sense.
@@ -107,6 +108,9 @@ ExitCode Run(const Arguments& arguments) {
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
   if (list) return List(arguments, **client);
+  if (arguments.positional() == Words{"balance"} &&
+      (arguments.Given("accounts") || arguments.Given("prefix")))
+    return ListBalances(arguments, **client);
   const ClientAnswer answer = (*client)->Call(std::move(request));
   if (absl::Status failed = AnswerStatus(answer); !failed.ok()) return ReportFailure(kName, failed);
   if (arguments.Given("json")) {

@@ -14,6 +14,7 @@ constexpr char kHelp[] = R"(ledgerctl: works on a PaxLedger cluster over its HTT
   ledgerctl mapping list|show|share
   ledgerctl account open|get|list|statement|limit|freeze|unfreeze|close|reopen|metadata
   ledgerctl transfer post|hold|void|reverse|transaction|get|list
+  ledgerctl transaction get   one with all its transfers
   ledgerctl ledger create|list|balance
   ledgerctl events            what is committed, as it comes
   ledgerctl status            the data centres: ready, how far behind, clock
@@ -69,6 +70,8 @@ int main(int argc, char** argv) {
     code = RunAccount(words);
   } else if (command == "transfer") {
     code = RunTransfer(words);
+  } else if (command == "transaction") {
+    code = RunTransaction(words);
   } else if (command == "ledger") {
     code = RunLedger(words);
   } else if (command == "events") {

@@ -13,6 +13,7 @@
 #include "files/cells/text.h"
 #include "files/rows/ready_mappings.h"
 #include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/listing.h"
 #include "ops/ledgerctl/mappings.h"
 #include "ops/ledgerctl/pages.h"
 #include "ops/ledgerctl/terminal.h"
@@ -90,26 +91,18 @@ ExitCode Run(const Arguments& arguments) {
 
 ExitCode ListImports(const Arguments& arguments) {
   constexpr std::string_view kImports = "ledgerctl imports";
-  const absl::StatusOr<uint64_t> max = arguments.GetNumber("max", 0, UINT32_MAX);
-  const absl::StatusOr<std::unique_ptr<Client>> client = max.ok() ? Connect(arguments, 1) : max.status();
+  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kImports, client.status());
   Table table({"at", "by", "file", "rows", "accepted", "already there", "refused", "in doubt", "unknown"});
-  boost::json::array data;
-  const absl::Status listed = ForEachListed(
-      **client, LedgerPath(arguments) + "/imports?limit=25", [&](const boost::json::object& kept) {
-        if (*max != 0 && data.size() == *max) {
-          Complain("there are more: --max 0 lists all\n");
-          return false;
-        }
+  const ListAddress list{.path = LedgerPath(arguments) + "/imports", .page_items_max = 25};
+  return ShowList(
+      kImports, arguments, **client, list, &table, [&](const boost::json::object& kept, const auto&) {
         const boost::json::object& record = JsonObject(kept, "record");
         Words row = {JsonText(kept, "kept_at"), JsonText(kept, "who"), JsonText(record, "file")};
         for (const char* count : {"rows", "accepted", "already_there", "refused", "in_doubt", "failed"})
           row.push_back(Grouped(static_cast<uint64_t>(JsonInteger(record, count))));
         table.Add(std::move(row));
-        data.push_back(kept);
-        return true;
       });
-  return Show(arguments, kImports, listed, data, table);
 }
 
 }  // namespace
@@ -119,9 +112,10 @@ ExitCode RunMapping(const Words& words) {
 }
 
 ExitCode RunImports(const Words& words) {
-  return RunCommand({"ledgerctl imports", kImportsHelp,
-                     WithConnectionFlags({{"max", "N", "20", "at most so many; 0: all"}}), kExitCodes},
-                    words, ListImports);
+  return RunCommand(
+      {"ledgerctl imports", kImportsHelp,
+       WithConnectionFlags({{"max", "N", "20", "at most so many; 0: all"}, kAllFlag}), kExitCodes},
+      words, ListImports);
 }
 
 }  // namespace paxledger

@@ -1,9 +1,11 @@
+#include <optional>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
 #include "base/decimal.h"
 #include "ops/ledgerctl/commands.h"
 #include "ops/ledgerctl/json_read.h"
+#include "ops/ledgerctl/listing.h"
 #include "ops/ledgerctl/table.h"
 #include "ops/ledgerctl/terminal.h"
 #include "ops/ledgerctl/transfer_writes.h"
@@ -13,6 +15,7 @@ namespace {
 
 constexpr std::string_view kName = "ledgerctl transfer";
 constexpr absl::Duration kTimeout = absl::Seconds(30);
+constexpr uint64_t kTransfersInAPage = 100;
 constexpr char kHelp[] =
     R"(ledgerctl transfer post --debit ID --credit ID --amount DECIMAL    moves it now
 ledgerctl transfer hold --debit ID --credit ID --amount DECIMAL    holds it until it is posted, voided or expired
@@ -25,6 +28,13 @@ ledgerctl transfer list --account ID | --reference TEXT | --code TEXT | --status
 
 The same transfer again under the same --id is booked once, and shows the first outcome, at any data centre. Without --id every run
 is a new transfer: running it twice pays twice.
+
+Flags:
+)";
+constexpr std::string_view kTransactionName = "ledgerctl transaction";
+constexpr char kTransactionHelp[] = R"(ledgerctl transaction get ID
+
+Shows a transaction with its outcome and all of its transfers. `ledgerctl transfer transaction` posts one.
 
 Flags:
 )";
@@ -45,7 +55,8 @@ std::vector<Flag> TransferFlags() {
       {"id", "ID", "", "the new transfer's or transaction's id; else one is made and shown"},
       {"account", "ID", "", "list: on either side"},
       {"status", "STATUS", "", "list: pending, posted, voided or expired"},
-      {"max", "N", "100", "list: at most so many"},
+      {"max", "N", "100", "list: at most so many; 0: all"},
+      kAllFlag,
       {"code", "TEXT", "", "what kind of transfer it is, for reports"},
       {"reference", "TEXT", "", "your own, as an invoice number"},
       {"dry-run", "", "", "show what would happen, and change nothing"},
@@ -75,6 +86,9 @@ void PrintTransfer(const boost::json::object& transfer) {
 
 void PrintTransaction(const boost::json::object& transaction) {
   Say("transaction %s: %s\n", JsonText(transaction, "id"), JsonText(transaction, "status"));
+  for (const char* name : {"refusal", "committed_at"}) {
+    if (const std::string text = JsonText(transaction, name); !text.empty()) Say("%s: %s\n", name, text);
+  }
   Table table({"transfer", "debit", "credit", "amount", "asset", "status"});
   for (const boost::json::value& value : JsonArray(transaction, "transfers")) {
     if (!value.is_object()) continue;
@@ -86,18 +100,19 @@ void PrintTransaction(const boost::json::object& transaction) {
   WriteTable(table);
 }
 
-ExitCode PrintAnswer(const Arguments& arguments, const ClientAnswer& answer) {
+ExitCode PrintAnswer(const Arguments& arguments, const ClientAnswer& answer,
+                     std::string_view command = kName) {
   if (absl::IsDeadlineExceeded(answer.failure)) {
-    ReportFailure(kName, answer.failure);
+    ReportFailure(command, answer.failure);
     return ExitCode::kUnfinished;
   }
-  if (const absl::Status status = AnswerStatus(answer); !status.ok()) return ReportFailure(kName, status);
+  if (const absl::Status status = AnswerStatus(answer); !status.ok()) return ReportFailure(command, status);
   if (arguments.Given("json")) {
     WriteJson(answer.body);
     return ExitCode::kOk;
   }
   const absl::StatusOr<boost::json::object> record = ParseJsonObject(answer.body);
-  if (!record.ok()) return ReportFailure(kName, record.status());
+  if (!record.ok()) return ReportFailure(command, record.status());
   if (JsonTrue(*record, "dry_run")) Say("dry run: nothing was changed\n");
   if (record->if_contains("transfers") != nullptr) {
     PrintTransaction(*record);
@@ -121,34 +136,34 @@ ExitCode Send(const Arguments& arguments, Client& client, absl::StatusOr<Transfe
 }
 
 ExitCode PrintList(const Arguments& arguments, Client& client) {
-  const absl::StatusOr<uint64_t> max = arguments.GetNumber("max", 1, 1'000'000);
+  const absl::StatusOr<uint64_t> max = ListedMax(arguments);
   if (!max.ok()) return ReportUsage(kName, max.status());
   std::string filters;
   for (const char* name : {"account", "status", "code", "reference"}) {
     if (arguments.Given(name)) absl::StrAppend(&filters, "&", name, "=", UrlEncode(arguments.Get(name)));
   }
   Table table({"committed at", "transfer", "debit", "credit", "amount", "asset", "status", "reference"});
-  std::string cursor;
-  for (uint64_t found = 0; found < *max;) {
-    const absl::StatusOr<boost::json::object> page = ReadObject(
-        client.Call({.target = absl::StrCat(LedgerPath(arguments),
-                                            "/transfers?limit=", std::min<uint64_t>(*max - found, 100),
-                                            cursor.empty() ? filters : absl::StrCat("&cursor=", cursor)),
-                     .timeout = kTimeout}));
-    if (!page.ok()) return ReportFailure(kName, page.status());
-    for (const boost::json::value& row : JsonArray(*page, "data")) {
-      if (!row.is_object()) continue;
-      const boost::json::object& t = row.get_object();
-      ++found;
-      if (arguments.Given("json")) WriteJson(boost::json::serialize(t));
-      table.Add({JsonText(t, "committed_at"), JsonText(t, "id"), JsonText(t, "debit_account"),
-                 JsonText(t, "credit_account"), AmountOf(t, "amount"), JsonText(t, "asset"),
-                 JsonText(t, "status"), JsonText(t, "reference")});
-    }
-    cursor = JsonText(*page, "next_cursor");
-    if (cursor.empty()) break;
+  // With --json each line is a transfer, so the last one says whether there is more.
+  std::optional<boost::json::object> last;
+  const absl::StatusOr<bool> more =
+      WalkList(client, {LedgerPath(arguments) + "/transfers", filters, "", kTransfersInAPage}, *max,
+               [&](const boost::json::object& t, const auto&) {
+                 if (arguments.Given("json")) {
+                   if (last.has_value()) WriteJson(boost::json::serialize(*last));
+                   last = t;
+                   return;
+                 }
+                 table.Add({JsonText(t, "committed_at"), JsonText(t, "id"), JsonText(t, "debit_account"),
+                            JsonText(t, "credit_account"), AmountOf(t, "amount"), JsonText(t, "asset"),
+                            JsonText(t, "status"), JsonText(t, "reference")});
+               });
+  if (last.has_value()) {
+    (*last)["has_more"] = more.value_or(true);
+    WriteJson(boost::json::serialize(*last));
   }
+  if (!more.ok()) return ReportFailure(kName, more.status());
   if (!arguments.Given("json")) WriteTable(table);
+  if (*more) SayThereIsMore(kName);
   return ExitCode::kOk;
 }
 
@@ -184,7 +199,26 @@ ExitCode Run(const Arguments& arguments) {
                    .timeout = kTimeout}));
 }
 
+ExitCode GetTransaction(const Arguments& arguments) {
+  const std::vector<std::string>& given = arguments.positional();
+  if (given.size() != 2 || given[0] != "get")
+    return ReportUsage(kTransactionName, absl::InvalidArgumentError("'get ID' is needed"));
+  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
+  if (!client.ok()) return ReportUsage(kTransactionName, client.status());
+  return PrintAnswer(
+      arguments,
+      (*client)->Call({.target = absl::StrCat(LedgerPath(arguments), "/transactions/", UrlEncode(given[1])),
+                       .timeout = kTimeout}),
+      kTransactionName);
+}
+
 }  // namespace
+
+ExitCode RunTransaction(const Words& words) {
+  return RunCommand({kTransactionName, kTransactionHelp, WithConnectionFlags({}),
+                     "\nExit codes: 0 found; 1 not found; 2 wrong usage; 4 no data centre answers\n"},
+                    words, GetTransaction);
+}
 
 ExitCode RunTransfer(const Words& words) {
   return RunCommand({kName, kHelp, TransferFlags(), kExitCodes}, words, Run);

@@ -7,6 +7,7 @@ paxledger_test(cluster_test
 
 paxledger_process_test(integration/cluster_test.py)
 paxledger_process_test(integration/holds_test.py)
+paxledger_process_test(integration/lists_test.py)
 paxledger_process_test(integration/audit_test.py)
 paxledger_process_test(integration/proofs_test.py)
 paxledger_process_test(integration/operator_errors_test.py)

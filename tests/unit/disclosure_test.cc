@@ -89,6 +89,7 @@ const std::vector<Row>& Table() {
       {RouteId::kReadBalance, kAccounts, ""},
       {RouteId::kListAccounts, kAccounts, ""},
       {RouteId::kTrialBalance, kAccounts, ""},
+      {RouteId::kTrialBalanceAccounts, kAccounts, ""},
       {RouteId::kReadTransfer, kTransfers, "", "back-1"},
       {RouteId::kReadTransaction, kTransfers, "", "back-1"},
       {RouteId::kListTransfers, kTransfers, ""},

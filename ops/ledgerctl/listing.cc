@@ -1,0 +1,67 @@
+#include "ops/ledgerctl/listing.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "absl/strings/str_cat.h"
+#include "ops/ledgerctl/terminal.h"
+
+namespace paxledger {
+namespace {
+
+constexpr absl::Duration kPageTimeout = absl::Seconds(30);
+
+}  // namespace
+
+absl::StatusOr<uint64_t> ListedMax(const Arguments& arguments) {
+  if (arguments.Given("all") && arguments.Given("max"))
+    return absl::InvalidArgumentError("give --all or --max, not both");
+  absl::StatusOr<uint64_t> max = arguments.GetNumber("max", 0, UINT32_MAX);
+  if (max.ok() && (*max == 0 || arguments.Given("all"))) *max = UINT64_MAX;
+  return max;
+}
+
+void SayThereIsMore(std::string_view command) { Complain("%s: there is more: --all lists it\n", command); }
+
+absl::StatusOr<bool> WalkList(Client& client, const ListAddress& list, uint64_t max, EachListed each) {
+  for (std::string query = list.first_query; max > 0;) {
+    const absl::StatusOr<boost::json::object> page = ReadObject(
+        client.Call({.target = absl::StrCat(list.path, "?limit=", std::min(max, list.page_items_max), query,
+                                            list.every_query),
+                     .timeout = kPageTimeout}));
+    if (!page.ok()) return page.status();
+    for (const boost::json::value& item : JsonArray(*page, "data")) {
+      if (max == 0) return true;
+      if (!item.is_object()) continue;
+      --max;
+      each(item.get_object(), *page);
+    }
+    if (!JsonTrue(*page, "has_more")) return false;
+    query = "&cursor=" + UrlEncode(JsonText(*page, "next_cursor"));
+  }
+  return true;
+}
+
+ExitCode ShowList(std::string_view command, const Arguments& arguments, Client& client,
+                  const ListAddress& list, Table* table, EachListed add_row) {
+  const absl::StatusOr<uint64_t> max = ListedMax(arguments);
+  if (!max.ok()) return ReportUsage(command, max.status());
+  std::string data;
+  std::string at;
+  const absl::StatusOr<bool> more =
+      WalkList(client, list, *max, [&](const boost::json::object& item, const boost::json::object& page) {
+        if (!arguments.Given("json")) return add_row(item, page);
+        absl::StrAppend(&data, data.empty() ? "" : ",", boost::json::serialize(item));
+        if (page.contains("at")) at = absl::StrCat("\"at\":", boost::json::serialize(page.at("at")), ",");
+      });
+  if (!more.ok()) return ReportFailure(command, more.status());
+  if (arguments.Given("json")) {
+    WriteJson(absl::StrCat("{", at, "\"data\":[", data, "],\"has_more\":", *more ? "true" : "false", "}"));
+  } else {
+    WriteTable(*table);
+  }
+  if (*more) SayThereIsMore(command);
+  return ExitCode::kOk;
+}
+
+}  // namespace paxledger

@@ -1,0 +1,43 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "absl/functional/function_ref.h"
+#include "absl/status/statusor.h"
+#include "base/limits.h"
+#include "ops/ledgerctl/arguments.h"
+#include "ops/ledgerctl/connection.h"
+#include "ops/ledgerctl/json_read.h"
+#include "ops/ledgerctl/table.h"
+
+/// Lists for people and scripts. None ends early in silence.
+namespace paxledger {
+
+inline constexpr Flag kAllFlag{"all", "", "", "list all, as --max 0 does"};
+
+/// By --max and --all; UINT64_MAX: all.
+/// Errors: kInvalidArgument
+[[nodiscard]] absl::StatusOr<uint64_t> ListedMax(const Arguments& arguments);
+/// On standard error.
+void SayThereIsMore(std::string_view command);
+
+struct ListAddress {
+  std::string path;
+  std::string first_query{};  // as "&prefix=a"; a cursor keeps its filters
+  std::string every_query{};
+  uint64_t page_items_max = limits::kPageItemsMax;
+};
+using EachListed = absl::FunctionRef<void(const boost::json::object& item, const boost::json::object& page)>;
+
+/// Gives up to `max` items to `each`, over any number of pages. True: the list goes on.
+/// Errors: those of ReadObject
+[[nodiscard]] absl::StatusOr<bool> WalkList(Client& client, const ListAddress& list, uint64_t max,
+                                            EachListed each);
+
+/// As many as --max and --all say: `add_row` puts each into `table`, or with --json they are one page, with `has_more`.
+ExitCode ShowList(std::string_view command, const Arguments& arguments, Client& client,
+                  const ListAddress& list, Table* table, EachListed add_row);
+
+}  // namespace paxledger
