@@ -11,6 +11,7 @@
 
 #include "audit/reconcile/worksheet.h"
 #include "base/bytes.h"
+#include "base/planted.h"
 
 namespace paxledger::audit {
 namespace {
@@ -91,7 +92,7 @@ std::optional<Worksheet> DecodeWorksheet(std::string_view bytes) {
   std::optional<Worksheet> sheet = Decode<Worksheet>(bytes);
   if (!sheet.has_value()) return std::nullopt;
   const auto within = [](const std::vector<size_t>& lines, size_t size) {
-    return lines.empty() || std::ranges::max(lines) < size;
+    return lines.empty() || std::ranges::max(lines) < size || Bug("files.any_line_in_group");
   };
   for (const LineGroup& group : sheet->groups) {
     if (!within(group.here, sheet->here.size()) || !within(group.there, sheet->there.size()))

@@ -1,9 +1,15 @@
 // A reconciliation and its decisions, as the archive gives them back.
+#include <cstdlib>
+
 #include "audit/reconcile/worksheet.h"
 #include "base/check.h"
+#include "base/planted.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace paxledger::audit;
+#ifdef PAXLEDGER_PLANTED_BUGS
+  if (const char* name = std::getenv("PAXLEDGER_PLANTED")) paxledger::planted_bug = name;
+#endif
   const std::string_view bytes(reinterpret_cast<const char*>(data), size);
   if (const auto decisions = DecodeDecisions(bytes))
     paxledger::Check(DecodeDecisions(EncodeDecisions(*decisions)).has_value(), "what was read can be kept");
