@@ -167,10 +167,11 @@ absl::StatusOr<ReconciledBooks> ReconcileBooks(LedgerService& service, Clock& cl
   if (status.ok()) status = AddOurSide(service, clock, apart, kept, run, &*sheet);
   if (!status.ok()) return status;
   audit::Match(apart, &*sheet);
+  if (request.chain == Chain::kJoins) status = kept.CheckNext(&*sheet);
   audit::KeptJob job{{}, request.digest};
   job.job.id = request.id;
   job.job.created_at_us = request.created_at_us;
-  if (!request.id.empty()) status = kept.Keep(job, request.who, *sheet, request.chain);
+  if (status.ok() && !request.id.empty()) status = kept.Keep(job, request.who, *sheet, request.chain);
   if (status.ok()) status = kept.AddDecisions(&*sheet);
   if (!status.ok()) return status;
   ReconciledBooks books = BooksOf(request.id, *std::move(sheet));

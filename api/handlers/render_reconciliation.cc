@@ -113,7 +113,10 @@ std::string RenderCsv(const ReconciledBooks& books) {
       absl::StrAppend(&by, " by ", row.group->who, ": ", row.group->why);
     AppendCsvField(&out.append(row.result).append(","), by);
     out.push_back(',');
-    if (row.there.has_value()) absl::StrAppend(&out, books.there.line_in_file[*row.there]);
+    if (row.there.has_value()) {
+      const std::string& name = books.there.lines[*row.there].name;
+      out += name.empty() ? absl::StrCat(books.there.line_in_file[*row.there]) : name;
+    }
     AppendCsvMoney(&out, row.there.has_value() ? &books.there.lines[*row.there] : nullptr, scale);
     out.push_back(',');
     if (row.here.has_value()) AppendCsvField(&out, books.transfer_ids[*row.here]);

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "absl/container/flat_hash_map.h"
+#include "absl/container/flat_hash_set.h"
 #include "base/bytes.h"
 #include "files/cells/day.h"
 #include "files/cells/text.h"
@@ -123,6 +124,19 @@ absl::Status KeptReconciliations::FindBefore(Worksheet* sheet) {
   return walked;
 }
 
+absl::Status KeptReconciliations::CheckNext(Worksheet* sheet) {
+  std::optional<Card> first;  // of several attempts the newest, which comes first
+  absl::Status walked = archive_.Walk(ShelfOf("statements", *sheet), [&](const Card& card) {
+    if (card.first_day > sheet->last_day && (!first.has_value() || card.first_day < first->first_day))
+      first = card;
+    return true;
+  });
+  if (!walked.ok() || !first.has_value()) return walked;
+  const absl::StatusOr<Worksheet> next = Load(NoteOf(*first).kept.job.id);
+  if (next.ok()) HoldAgainstNext(*next, sheet);
+  return next.status();
+}
+
 absl::Status KeptReconciliations::AddDecisions(Worksheet* sheet) {
   const Card lines = CardOfLines(*sheet);
   std::vector<Card> cards;
@@ -154,6 +168,14 @@ absl::Status KeptReconciliations::Decide(std::string_view id, std::vector<LineDe
     for (std::string& name : decision.there) {
       if (!ids.contains(name)) return files::Question("the statement has no line ", files::Quoted(name));
       name = ids[name];
+    }
+  }
+  absl::flat_hash_set<std::string_view> ours;
+  for (const MoneyLine& line : sheet->here) ours.insert(line.id);
+  for (const LineDecision& decision : decisions) {
+    for (const std::string& transfer : decision.here) {
+      if (!ours.contains(transfer))
+        return files::Question("this reconciliation has no transfer ", files::Quoted(transfer));
     }
   }
   if (ApplyDecisions(decisions, &*sheet) > 0)

@@ -39,6 +39,8 @@ class KeptReconciliations {
   /// Names the one that `sheet` follows: of those that begin earlier, or end with its opening balance, the one that
   /// reaches furthest. So the same period again replaces the attempt before. It is a finding where that one is out of date.
   [[nodiscard]] absl::Status FindBefore(Worksheet* sheet);
+  /// After matching, where a later period was reconciled already: see HoldAgainstNext.
+  [[nodiscard]] absl::Status CheckNext(Worksheet* sheet);
   [[nodiscard]] absl::Status AddDecisions(Worksheet* sheet);
   /// All or none. They name their lines as the reconciliation `id` does.
   /// Errors: kInvalidArgument  one does not apply; kAborted  another was made meanwhile

@@ -12,6 +12,7 @@
 #include "absl/strings/str_replace.h"
 #include "base/bytes.h"
 #include "base/check.h"
+#include "files/cells/day.h"
 #include "files/cells/text.h"
 
 namespace paxledger::audit {
@@ -27,56 +28,115 @@ std::string Reference(const MoneyLine& line) { return line.reference; }
 std::string Id(const MoneyLine& line) { return line.id; }
 std::string Plain(const MoneyLine& line) { return PlainReference(line.reference); }
 
+std::string WithoutLeadingZeros(const std::string& text) {
+  std::string bare;
+  for (size_t i = 0; i < text.size(); ++i) {
+    const bool leads =
+        text[i] == '0' && (bare.empty() || !files::IsDigit(bare.back())) && files::IsDigit(text[i + 1]);
+    if (!leads) bare.push_back(text[i]);
+  }
+  return bare;
+}
+
 /// With ä as ae and as a; each also without the zeros that numbers begin with.
 Keys Spellings(std::string_view text) {
   const std::string folded = files::Folded(text);
   const std::string spelled_out = absl::StrReplaceAll(
       folded, {{"ä", "ae"}, {"ö", "oe"}, {"ü", "ue"}, {"å", "aa"}, {"ø", "oe"}, {"æ", "ae"}});
   std::set<std::string> spellings;
-  for (const std::string& plain : {files::WithoutAccents(folded), files::WithoutAccents(spelled_out)}) {
-    std::string bare;
-    for (size_t i = 0; i < plain.size(); ++i) {
-      const bool leads =
-          plain[i] == '0' && (bare.empty() || !files::IsDigit(bare.back())) && files::IsDigit(plain[i + 1]);
-      if (!leads) bare.push_back(plain[i]);
-    }
-    spellings.insert({PlainReference(plain), PlainReference(bare)});
-  }
+  for (const std::string& plain : {files::WithoutAccents(folded), files::WithoutAccents(spelled_out)})
+    spellings.insert({PlainReference(plain), PlainReference(WithoutLeadingZeros(plain))});
   return {spellings.begin(), spellings.end()};
 }
 
 /// Shorter ones, and words, stand in a text by chance.
 bool IsTelling(const std::string& key) { return key.size() >= 5 && files::HasDigit(key); }
 
-/// Whole pieces, up to six of them joined: INV-10 is not in INV-100, nor in INV-10-2.
+/// 125.00 does not speak of 12500, nor 2026-03-01 of 20260301.
+bool IsAmountOrDay(std::string_view word) {
+  if (word.size() < 4 || word.find_first_not_of("0123456789.,/-") != std::string_view::npos) return false;
+  return files::Holds(".,", word.substr(word.size() - 3, 1)) ||
+         (files::Pieces(word).size() == 3 && files::ParseDayCell(word).has_value());
+}
+
+/// Whole pieces, up to six of them joined: INV-10 is not in INV-100, nor in INV-10-2 or INV-10/B.
 Keys Mentions(const MoneyLine& line) {
-  const std::string text =
-      files::Tidy(files::WithoutAccents(files::Cat(line.reference, " ", line.end_to_end_id, " ", line.text)));
-  std::vector<std::string> pieces;
-  std::vector<bool> goes_on;  // with a number, in the same word
+  const std::string text = files::Tidy(files::Folded(
+      files::WithoutAccents(files::Cat(line.reference, " ", line.end_to_end_id, " ", line.text))));
+  Keys keys;
+  std::vector<std::string> pieces;  // empty: nothing is joined across it
+  std::vector<bool> goes_on;        // in the same word, with a number or a letter or two
   for (std::string_view word : files::Split(text, " ")) {
+    if (const std::string_view bare = word.substr(0, word.find_last_not_of(".,;") + 1); IsAmountOrDay(bare)) {
+      keys.emplace_back(bare);
+      pieces.emplace_back();
+      goes_on.push_back(false);
+      continue;
+    }
     for (std::string_view part : files::Split(word, ",")) {
       const std::vector<std::string> own = files::Pieces(part);
-      for (size_t i = 0; i < own.size(); ++i)
-        goes_on.push_back(i + 1 < own.size() && files::IsDigit(own[i + 1].front()) &&
-                          files::Holds(part, "-" + own[i + 1]));
+      for (size_t i = 0; i < own.size(); ++i) {
+        const auto follows = [&](std::string_view mark) {
+          return files::Holds(part, files::Cat(own[i], mark, own[i + 1]));
+        };
+        goes_on.push_back(
+            i + 1 < own.size() &&
+            (files::IsDigit(own[i + 1].front()) || (own[i + 1].size() <= 2 && i + 2 == own.size())) &&
+            (follows("-") || follows("/") || follows(".") || follows("_")));
+      }
       pieces.insert(pieces.end(), own.begin(), own.end());
     }
   }
-  Keys keys;
   for (size_t first = 0; first < pieces.size(); ++first) {
-    std::string joined;
-    for (size_t i = first; i < std::min(first + 6, pieces.size()); ++i) {
+    std::string joined, bare;
+    for (size_t i = first; i < std::min(first + 6, pieces.size()) && !pieces[i].empty(); ++i) {
       joined += pieces[i];
+      bare += WithoutLeadingZeros(pieces[i]);
       if (IsTelling(joined) && !goes_on[i]) keys.push_back(joined);
+      if (bare != joined && IsTelling(bare) && !goes_on[i]) keys.push_back(bare);
     }
   }
-  // Who has the reference INV-2 does not pay INV-1 by speaking of it.
-  const std::string own = Plain(line);
-  const auto alike = [](char a, char b) { return a == b || (files::IsDigit(a) && files::IsDigit(b)); };
-  std::erase_if(keys,
-                [&](const std::string& key) { return key != own && std::ranges::equal(key, own, alike); });
   return keys;
+}
+
+/// With each number as one 0.
+std::string ShapeOf(std::string_view key) {
+  std::string shape;
+  for (char c : key) {
+    if (!files::IsDigit(c) || !shape.ends_with('0')) shape.push_back(files::IsDigit(c) ? '0' : c);
+  }
+  return shape;
+}
+
+/// Who has the reference INV-2 does not pay INV-1 alone by speaking of it. A bare number may be the bank's own.
+Keys MentionsOfOne(const MoneyLine& line) {
+  Keys keys = Mentions(line);
+  const std::string shape = ShapeOf(Plain(line));
+  const Keys own = Spellings(line.reference);
+  if (shape != "0")
+    std::erase_if(keys, [&](const std::string& key) {
+      return ShapeOf(key) == shape && std::ranges::count(own, key) == 0;
+    });
+  return keys;
+}
+
+/// Where one number ends and the next begins, counted without what stands between.
+std::set<size_t> CutsOf(std::string_view reference) {
+  std::set<size_t> cuts;
+  std::string joined;
+  for (const std::string& piece : files::Pieces(reference)) {
+    if (!joined.empty() && files::IsDigit(joined.back()) && files::IsDigit(piece.front()))
+      cuts.insert(joined.size());
+    joined += piece;
+  }
+  return cuts;
+}
+
+/// People leave separators out and put blanks in, but 2026/1/11 is not 2026/11/1.
+bool AreCutApart(const MoneyLine& ours, const MoneyLine& theirs) {
+  if (Plain(ours) != Plain(theirs)) return false;
+  const std::set<size_t> our = CutsOf(ours.reference), their = CutsOf(theirs.reference);
+  return !std::ranges::includes(our, their) && !std::ranges::includes(their, our);
 }
 
 /// One to one where the keys are equal; of several that would do, the earliest.
@@ -106,7 +166,7 @@ void PairEqual(OpenLines& open, Kind kind, std::string_view rule, KeyOf our_key,
   }
 }
 
-enum class Amounts : uint8_t { kEqual, kSummed };
+enum class Amounts : uint8_t { kEqual, kSummed, kSummedOfSeveral };
 
 /// Lines that share keys, however indirectly, where both sides have some.
 std::vector<OpenLines::Both> Linked(const OpenLines& open, Amounts amounts, KeysOf our_keys,
@@ -155,7 +215,11 @@ void MatchLinked(OpenLines& open, std::string_view rule, Amounts amounts, KeysOf
     if (std::min(ours.size(), theirs.size()) > 1 ||
         SumOf(open.lines(kOurs), ours) != SumOf(open.lines(kTheirs), theirs))
       continue;
-    const int64_t more_days = ours.size() == theirs.size() ? 0 : kPayoutDays;
+    const bool pair = ours.size() == theirs.size();
+    if (pair && (amounts == Amounts::kSummedOfSeveral ||
+                 AreCutApart(open.lines(kOurs)[ours.front()], open.lines(kTheirs)[theirs.front()])))
+      continue;
+    const int64_t more_days = pair ? 0 : kPayoutDays;
     if (open.Near(ours.front(), theirs.back(), more_days) &&
         open.Near(ours.back(), theirs.front(), more_days))
       open.Add(Kind::kMatched, rule, std::move(lines));
@@ -209,6 +273,7 @@ void Match(int64_t days_apart_max, Worksheet* sheet) {
   const auto named = [](const MoneyLine& line) {
     Keys keys = Spellings(line.reference);
     keys.push_back(PlainReference(line.id));
+    if (IsAmountOrDay(line.reference)) keys.push_back(line.reference);
     return keys;
   };
   PairEqual(open, Kind::kMatched, "end_to_end_id", Id, end_to_end);
@@ -219,11 +284,11 @@ void Match(int64_t days_apart_max, Worksheet* sheet) {
   MatchLinked(open, "spelling", Amounts::kEqual, spelled, spelled);
   PairEqual(open, Kind::kMatched, "bank_id", Reference, [](const MoneyLine& line) { return line.bank_id; });
   PairEqual(open, Kind::kMatched, "text", Reference, [](const MoneyLine& line) { return line.text; });
-  MatchLinked(open, "text", Amounts::kEqual, named, Mentions);
+  MatchLinked(open, "text", Amounts::kEqual, named, MentionsOfOne);
   MatchLinked(open, "reference", Amounts::kSummed, plain, plain);
   MatchLinked(open, "batch_id", Amounts::kSummed, named,
               [](const MoneyLine& line) { return Keys{PlainReference(line.batch_id)}; });
-  MatchLinked(open, "text", Amounts::kSummed, named, Mentions);
+  MatchLinked(open, "text", Amounts::kSummedOfSeveral, named, Mentions);
   PairEqual(open, Kind::kDiffering, "reference", Plain, Plain);
   Propose(open);
 }

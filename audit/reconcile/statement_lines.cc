@@ -19,6 +19,12 @@ namespace {
 constexpr size_t kSkippedNamed = 100;
 constexpr size_t kTextBytesKept = 1000;
 
+/// What stands where there is no reference names nothing.
+std::string Meant(const std::string& reference) {
+  const std::string key = files::Key(reference);
+  return key.empty() || files::Listed(key, "notprovided nonref na none null 0") ? "" : reference;
+}
+
 class LineTaker {
  public:
   LineTaker(Perspective perspective, Worksheet* sheet)
@@ -47,12 +53,12 @@ class LineTaker {
   void Add(const files::Row& row, const files::Number& amount) {
     const uint64_t in_line = ++in_line_[row.record.line];
     const bool debit = (amount.sign() < 0) != (perspective_ == Perspective::kOpposite);
-    MoneyLine line{row.texts[files::kReference], debit ? Flow::kDebit : Flow::kCredit,
+    MoneyLine line{Meant(row.texts[files::kReference]), debit ? Flow::kDebit : Flow::kCredit,
                    *amount.MinorUnits(scale_), *row.day};
     line.value_day = row.value_day.value_or(line.day);
     line.line = row.record.line;
     line.name = in_line == 1 ? files::Cat(line.line) : files::Cat(line.line, ".", in_line);
-    line.end_to_end_id = row.texts[files::kEndToEndId];
+    line.end_to_end_id = Meant(row.texts[files::kEndToEndId]);
     line.bank_id = row.texts[files::kBankId];
     line.batch_id = row.texts[files::kBatch];
     line.text = files::Clipped(row.texts[files::kText], kTextBytesKept);

@@ -157,6 +157,29 @@ void CarryOver(const Worksheet& before, Worksheet* sheet) {
   }
 }
 
+void HoldAgainstNext(const Worksheet& next, Worksheet* sheet) {
+  if (!sheet->closing.empty() && !next.opening.empty() && sheet->closing != next.opening &&
+      next.first_day <= sheet->last_day + kAdjoiningDays)
+    sheet->findings.push_back(absl::StrCat("it closes with a balance of ", sheet->closing,
+                                           ", but the next statement opened with ", next.opening,
+                                           ": one is missing"));
+  absl::flat_hash_set<std::string_view> taken;
+  for (const LineGroup& group : next.groups) {
+    // What it took over from an earlier attempt at this period is the same line of the bank.
+    const bool own = std::ranges::any_of(group.there, [&](size_t line) { return !next.there[line].carried; });
+    if (!group.settled() || group.kind == Kind::kOfEarlier || !own) continue;
+    for (size_t line : group.here) taken.insert(next.here[line].id);
+  }
+  for (const LineGroup& group : sheet->groups) {
+    const auto twice =
+        std::ranges::find_if(group.here, [&](size_t line) { return taken.contains(sheet->here[line].id); });
+    if (group.kind != Kind::kMatched || twice == group.here.end()) continue;
+    sheet->findings.push_back(absl::StrCat("transfer ", sheet->here[*twice].id,
+                                           " was matched in the next statement too: reconcile that again"));
+    return;
+  }
+}
+
 size_t ApplyDecisions(std::span<const LineDecision> decisions, Worksheet* sheet) {
   Decider decider(sheet);
   size_t left = 0;

@@ -54,16 +54,21 @@ struct Worksheet {
   Reconciliation Summary() const;
 };
 
+inline constexpr int64_t kAdjoiningDays = 7;
+
 /// Whether its balance shows that `sheet` is the next after a statement that ended so. Its lines may be dated back a little.
 inline bool Adjoins(const Worksheet& sheet, std::string_view opening, std::string_view closing,
                     int64_t last_day) {
   return !closing.empty() && closing == sheet.opening && closing != opening &&
-         last_day <= std::min(sheet.first_day + 7, sheet.last_day);
+         last_day <= std::min(sheet.first_day + kAdjoiningDays, sheet.last_day);
 }
 
 /// Adds what `before` left open, and takes out of `sheet->here` what it settled. A line that both statements have is matched anew, unless
 /// the balances show that it is another.
 void CarryOver(const Worksheet& before, Worksheet* sheet);
+
+/// For a statement that is reconciled after the one that follows it: adds to its findings what the two cannot both say.
+void HoldAgainstNext(const Worksheet& next, Worksheet* sheet);
 
 /// In their order. Says how many did not apply, since a line of theirs is not there, or not open, or since the sides of a match differ.
 size_t ApplyDecisions(std::span<const LineDecision> decisions, Worksheet* sheet);

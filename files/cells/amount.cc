@@ -53,11 +53,13 @@ int DirectionOf(std::string_view word) {
   const std::string key = Key(word);
   if (Listed(key,
              "deposit income c cr crdt credit credito h haben k kredit gutschrift eingang bij abono haber "
-             "avere ma in"))
+             "avere ma in incoming inbound inflow received moneyin paidin achcredit einnahme einzahlung "
+             "entrata ingreso"))
     return 1;
   return Listed(key,
                 "withdrawal expense d dr db dbit debit debito debet s soll belastung ausgang af cargo debe "
-                "dare wn out")
+                "dare wn out outgoing outbound outflow sent moneyout paidout achdebit ausgabe auszahlung "
+                "lastschrift uscita gasto")
              ? -1
              : 0;
 }

@@ -9,6 +9,7 @@
 #include "absl/strings/ascii.h"
 #include "absl/strings/str_join.h"
 #include "files/cells/text.h"
+#include "files/cells/words.h"
 
 namespace paxledger::files {
 namespace {
@@ -93,6 +94,13 @@ ColumnName ReadColumnName(std::string_view name) {
   }
   read.key = absl::StrJoin(words, "");
   return read;
+}
+
+std::string CurrencyOfLine(std::string_view line) {
+  ColumnName read = ReadColumnName(line);
+  const bool said = IsoNumber(read.currency) != 0 &&
+                    (Holds(line, Cat("(", read.currency, ")")) || Holds(line, Cat(" in ", read.currency)));
+  return said || RoleOfName(read.key) == kCurrency ? std::move(read.currency) : "";
 }
 
 }  // namespace paxledger::files

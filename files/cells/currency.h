@@ -20,4 +20,7 @@ struct ColumnName {
 };
 ColumnName ReadColumnName(std::string_view name);
 
+/// Of a line around a table: "Currency: USD", "All amounts in USD", "Account 7 (USD)". Empty: it names none.
+std::string CurrencyOfLine(std::string_view line);
+
 }  // namespace paxledger::files

@@ -64,6 +64,10 @@ std::string_view WithoutAmount(std::string_view key) {
   return key;
 }
 
+bool HasWord(std::string_view text, std::string_view words) {
+  return std::ranges::any_of(Pieces(text), [&](const std::string& piece) { return Listed(piece, words); });
+}
+
 }  // namespace
 
 std::optional<Role> RoleOfName(std::string_view key) {
@@ -76,12 +80,15 @@ std::optional<Role> RoleOfName(std::string_view key) {
 bool NamesCredits(std::string_view key) { return Listed(WithoutAmount(key), kCredits); }
 
 bool NamesState(std::string_view key) {
-  return Listed(key, "state status paymentstatus transactionstatus statut etat estado stato stan");
+  return Listed(key,
+                "state status paymentstatus transactionstatus paymentstate transactionstate buchungsstatus "
+                "zahlungsstatus statut etat estado stato stan");
 }
 
 State StateOf(std::string_view key) {
   if (Listed(key,
-             "processed completed complete booked posted settled paid cleared succeeded success successful "
+             "approved processed completed complete booked posted settled paid cleared succeeded success "
+             "successful "
              "captured "
              "done executed abgeschlossen gebucht umsatzgebucht bezahlt termine effectue completado "
              "completato eseguito voltooid geboekt concluido zakonczono"))
@@ -106,6 +113,11 @@ Summary SummaryOf(std::string_view cell) {
     add(Summary::kTotal,
         "total totals subtotal grandtotal sum balance summe gesamt gesamtsumme gesamtbetrag zwischensumme "
         "saldo kontostand solde somme totale totaal suma razem");
+    add(Summary::kBalanceOfADay,
+        "balanceasof balanceasat balanceon dailybalance tagessaldo tagesendsaldo kontostandam kontostandvom "
+        "saldoam saldoper saldovom soldeau saldoal");
+    add(Summary::kOpening, "balanceforward balancebf balancebfwd saldovortrag anfangsbestand");
+    add(Summary::kClosing, "balancecf balancecfwd endbestand");
     add(Summary::kOpening,
         "broughtforward openingbalance beginningbalance startingbalance previousbalance "
         "balancebroughtforward anfangssaldo "
@@ -126,12 +138,29 @@ Summary SummaryOf(std::string_view cell) {
   return summary;
 }
 
-bool OnlyReserves(std::string_view cell) {
-  const std::vector<std::string> words = Pieces(cell);
-  const auto has = [&](std::string_view list) {
-    return std::ranges::any_of(words, [&](const std::string& word) { return Listed(word, list); });
-  };
-  return has("authorization authorisation autorisierung autorisation void hold") && !has("fee capture debit");
+bool IsJustSummary(std::string_view cell) {
+  return SummaryOf(Key(cell.substr(0, cell.find_first_of(kDigits)))) != Summary::kNone;
+}
+
+bool SpeaksOfTotal(std::string_view cell) {
+  return HasWord(cell,
+                 "total totals subtotal sum summe gesamt insgesamt gesamtsumme gesamtbetrag zwischensumme "
+                 "tagessumme monatssumme somme totale "
+                 "totaal subtotaal suma razem");
+}
+
+bool TitlesWhatIsNotDone(std::string_view cell) {
+  return Pieces(cell).size() <= 4 && HasWord(cell, "pending declined vorgemerkte ausstehende");
+}
+
+bool NamesMinorUnits(std::string_view name) {
+  return HasWord(name, "cent cents pence minor") || Key(name).ends_with("cents");
+}
+
+bool MovesNoMoney(std::string_view cell) {
+  if (Listed(Key(cell), "pending declined")) return true;
+  return HasWord(cell, "authorization authorisation autorisierung autorisation void hold") &&
+         !HasWord(cell, "fee capture debit");
 }
 
 std::string_view PageOfLanguage(std::string_view text) {

@@ -46,11 +46,20 @@ bool NamesState(std::string_view key);
 enum class State : uint8_t { kUnknown, kDone, kNotDone };
 State StateOf(std::string_view key);
 
-enum class Summary : uint8_t { kNone, kTotal, kOpening, kClosing };
+enum class Summary : uint8_t { kNone, kTotal, kBalanceOfADay, kOpening, kClosing };
 /// By what a cell begins with.
 Summary SummaryOf(std::string_view cell);
-/// Of a cell of a column of types: an authorisation, its end, or a hold.
-bool OnlyReserves(std::string_view cell);
+/// Whether the cell has no more than such words, and a number or a date behind them.
+bool IsJustSummary(std::string_view cell);
+/// Anywhere in it: "Net total", "Total March".
+bool SpeaksOfTotal(std::string_view cell);
+/// Of the title of a part of a table: "Pending transactions".
+bool TitlesWhatIsNotDone(std::string_view cell);
+/// Of a column of amounts: "Amount (cents)".
+bool NamesMinorUnits(std::string_view name);
+/// Of a cell of a column of types: an authorisation, its end, a hold, or what is pending or declined. Not "unpaid" or "rejected":
+/// banks book returns so.
+bool MovesNoMoney(std::string_view cell);
 /// The code page of the language of which `text` has two words for columns; empty: of none.
 std::string_view PageOfLanguage(std::string_view text);
 

@@ -132,6 +132,7 @@ class CamtReader {
     row.reference = detail.Get("RmtInf/Strd/CdtrRefInf/Ref");
     row.bank_id = detail.Get("Refs/AcctSvcrRef");
     row.text = detail.Get("RmtInf/Ustrd", "RmtInf/Strd/AddtlRmtInf", "AddtlTxInf");
+    AddText(&row.text, detail.Get("RmtInf/Strd/RfrdDocInf/Nb"));
     const bool returned = Listed(fields_.Get("RvslInd"), "true 1") || !detail.Get("RtrInf/Rsn/Cd").empty();
     const std::string party = (direction == "CRDT") != returned ? "RltdPties/Dbtr" : "RltdPties/Cdtr";
     row.counterparty = detail.Get(party + "/Nm", party + "/Pty/Nm", party + "Acct/Nm");

@@ -176,7 +176,9 @@ void PaymentList::Count(const Verdict& verdict, Doubts doubts, Payment* payment)
     SetAside(payment, Standing::kDoubtful, "in_doubt",
              "a row of this day, amount and accounts, or with this id of the bank, was imported before and "
              "is not in this file: it may be that one, changed");
-  } else if (count > std::max(verdict.earlier, 1U) && payment->bank != 0 && file_.table.statements.empty()) {
+  } else if (count > std::max(verdict.earlier, 1U) && payment->bank != 0 &&
+             (file_.table.statements.empty() || file_.table.format == "OFX")) {
+    // Elsewhere the payments of a batch share their entry's.
     SetAside(payment, Standing::kDoubtful, "in_doubt",
              Cat("it repeats line ", verdict.first_line, ", with the same id of the bank"));
   }

@@ -19,7 +19,11 @@ std::string Unbalanced(const Number& opening, const Number& moved, const Number&
 
 }  // namespace
 
-void BalanceCheck::Stated(Summary which, const std::optional<Number>& balance) {
+void BalanceCheck::Stated(Summary which, const std::optional<Number>& balance, std::optional<Day> day) {
+  // An opening balance may bear the day before, unless a month begins with it.
+  if (which == Summary::kOpening && day.has_value() && !first_day_.has_value())
+    first_day_ = *day + (DayText(*day).ends_with("-01") ? 0 : 1);
+  if (which == Summary::kClosing && day.has_value()) last_day_ = std::max(last_day_, day);
   if (which == Summary::kOpening && !opening_.has_value()) opening_ = balance;
   if (which == Summary::kClosing) closing_ = balance;
 }
@@ -34,7 +38,7 @@ void BalanceCheck::Link(Chain& chain, const Number& base, const Row& row) const 
 }
 
 void BalanceCheck::See(Row* row) {
-  if (row->summary != Summary::kNone) return Stated(row->summary, row->balance);
+  if (row->summary != Summary::kNone) return Stated(row->summary, row->balance, row->day);
   if (row->standing == Standing::kRefused || row->code == "not_taken") {
     whole_ = false;
     down_.last = up_.last = std::nullopt;
@@ -101,6 +105,8 @@ Balances BalanceCheck::End() const {
   balances.newest_first =
       up_.gaps != down_.gaps ? up_.gaps < down_.gaps : bottom_day_.has_value() && bottom_day_ < top_day_;
   if (!file_.table.statements.empty()) return balances;
+  balances.first_day = first_day_;
+  balances.last_day = last_day_;
   const Chain& chain = balances.newest_first ? up_ : down_;
   balances.findings = chain.findings;
   if (!whole_) return balances;

@@ -3,6 +3,8 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <tuple>
+#include <utility>
 #include <vector>
 
 #include "files/rows/row.h"
@@ -12,7 +14,7 @@ namespace paxledger::files {
 /// What the balances of a file say of its rows.
 struct Balances {
   std::optional<Number> opening, closing;
-  std::optional<Day> first_day, last_day;  // that its statements name
+  std::optional<Day> first_day, last_day;  // that the file names
   bool newest_first = false;
   std::vector<std::string> findings;  // where they do not fit, with place and amount; the first ones
 };
@@ -22,7 +24,8 @@ class BalanceCheck {
  public:
   explicit BalanceCheck(const File& file) : file_(file) {}
 
-  void Stated(Summary which, const std::optional<Number>& balance);
+  void Stated(Summary which, const std::optional<Number>& balance, std::optional<Day> day = {});
+  void StatedPeriod(std::pair<Day, Day> days) { std::tie(first_day_, last_day_) = days; }
   /// A row that is the one before it again, with the same balance, becomes doubtful. A statement's row gets its balance.
   void See(Row* row);
   Balances End() const;
@@ -44,6 +47,7 @@ class BalanceCheck {
   bool whole_ = true;       // all rows that moved the balance are in the sum
   Cells before_;
   std::optional<Day> top_day_, bottom_day_;
+  std::optional<Day> first_day_, last_day_;  // as stated
   std::optional<Number> opening_, closing_;
 };
 

@@ -45,6 +45,7 @@ struct File {
   bool both_marks = false;  // CR and DR are written, so that an amount without either says too little
   std::optional<size_t>
       other_side{};  // a column beside the amount's that has amounts just where that has none
+  std::optional<size_t> fee_currency{};  // a column
   absl::TimeZone zone{};
   uint64_t last_amount_at = 0;       // the position of the last record that has one
   std::vector<std::string> notes{};  // for people: what was found, and from what

@@ -106,6 +106,7 @@ Balances Read(const File& file, absl::FunctionRef<bool(const Row&)> each) {
   for (const Record& record : file.above) {
     const auto [which, balance] = reader.BalanceIn(record);
     check.Stated(which, balance);
+    if (const auto period = reader.PeriodIn(record)) check.StatedPeriod(*period);
   }
   uint64_t next = 0;
   if (!absl::SimpleAtoi(ToAbsl(file.mapping.Get("row-base")), &next)) next = 1;

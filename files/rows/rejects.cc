@@ -57,7 +57,7 @@ std::string RejectLine(const File& file, const Reject& reject) {
     if (i < OwnColumns(file)) cells.push_back(record.cells[i]);
     if (i >= file.header.size()) AddText(&more, record.cells[i]);
   }
-  if (more.empty() && Listed(reject.code, "malformed_row no_direction doubled id_twice"))
+  if (more.empty() && Listed(reject.code, "malformed_row no_direction doubled id_twice unknown_state"))
     more = "clear this cell once the row is right";
   cells.insert(cells.end(), {more, reject.next_id, reject.next_fee_id,
                              Cat(file.name, ", ", file.Place(record)), reject.why, Reading(file)});

@@ -88,17 +88,51 @@ class RoleFinder {
   absl::Status Run() {
     absl::Status status;
     for (size_t role = 0; role < kRoles.size(); ++role) status.Update(Bind(static_cast<Role>(role)));
+    const std::vector<size_t> of_fees =
+        Free([](const Column& column) { return Listed(column.key, "feecurrency feescurrency feeccy"); });
+    if (!of_fees.empty()) file_.fee_currency = of_fees.front();
     if (file_.rejects) return status;
     for (size_t role = 0; role < kId && status.ok(); ++role) {
       if (!file_.mapping.Has(kRoles[role])) status = Propose(static_cast<Role>(role));
     }
-    if (!status.ok() || !file_.table.statements.empty() || file_.purpose == Purpose::kAccounts) return status;
+    if (!status.ok() || !file_.table.statements.empty()) return status;
+    status = AskAboutAmount();
+    if (!status.ok() || file_.purpose == Purpose::kAccounts) return status;
     FindOtherSide();
     NoteMissingDates();
-    return status;
+    return AskAboutDirection();
   }
 
  private:
+  absl::Status AskAboutAmount() const {
+    for (size_t i : file_.roles[kAmount].columns()) {
+      const std::string called = Quoted(file_.header[i]);
+      if (NamesMinorUnits(file_.header[i]) && columns_[i].fractions == 0 && !file_.mapping.Has("minor-units"))
+        return Question("by its name column ", called, " counts cents: add --minor-units");
+      if (columns_[i].named == kNet && file_.Has(kFee) && file_.purpose == Purpose::kImport)
+        return Question("column ", called,
+                        " is what the fee leaves, which --fee would take again: give --amount the gross "
+                        "amount, or leave out --fee");
+    }
+    return absl::OkStatus();
+  }
+
+  /// Amounts without signs, beside words that say which way they go and are not known.
+  absl::Status AskAboutDirection() const {
+    const std::vector<size_t>& amount = file_.roles[kAmount].columns();
+    if (amount.size() != 1 || columns_[amount.front()].minuses > 0 || file_.Has(kAmountOut) ||
+        file_.mapping.Has(kRoles[kDirection]))
+      return absl::OkStatus();
+    // Two letters have other meanings too.
+    const std::vector<size_t> unknown = Free([](const Column& column) {
+      return column.named == kDirection && column.filled > 0 && column.key.size() > 2;
+    });
+    if (unknown.empty()) return absl::OkStatus();
+    return Question("column ", Quoted(file_.header[unknown.front()]),
+                    " has words that are no known direction: write credit and debit there, or add "
+                    "--direction '' if all rows go one way");
+  }
+
   void FindOtherSide() {
     const std::vector<size_t>& amount = file_.roles[kAmount].columns();
     if (amount.size() != 1 || file_.mapping.Has(kRoles[kAmountOut])) return;
@@ -243,9 +277,9 @@ std::string NamedCurrency(const File& file) {
   for (size_t column : file.roles[kAmount].columns()) {
     if (std::string named = ReadColumnName(file.header[column]).currency; !named.empty()) return named;
   }
+  if (file.Has(kCurrency)) return "";  // which each row says for itself
   for (const Record& record : file.above) {
-    ColumnName line = ReadColumnName(absl::StrJoin(record.cells, " "));
-    if (RoleOfName(line.key) == kCurrency) return std::move(line.currency);
+    if (std::string named = CurrencyOfLine(absl::StrJoin(record.cells, " ")); !named.empty()) return named;
   }
   return "";
 }

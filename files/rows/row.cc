@@ -42,9 +42,29 @@ std::string_view Damage(std::string_view cell) {
   return rounded ? " has an exponent, so a spreadsheet may have lost digits: export the column as text" : "";
 }
 
+/// Where the file needed no order, two of the three read each cell alike.
+DateOrder OrderOf(const DayCell& cell, std::optional<DateOrder> order) {
+  return order.value_or(cell.by_order[kDmy] == cell.by_order[kMdy] ? kDmy : kYmd);
+}
+std::optional<Day> DayBy(const DayCell& cell, std::optional<DateOrder> order) {
+  return cell.by_order[OrderOf(cell, order)];
+}
+
 }  // namespace
 
-RowReader::RowReader(const File& file) : file_(file) {
+void RowReader::Sums::Add(const Number& amount) {
+  (amount.sign() < 0 ? debits : credits) += amount;
+  ++rows;
+}
+
+bool RowReader::Sums::Make(const Number& amount) const {
+  return amount.sign() != 0 &&
+         (amount == credits + debits || amount == credits || amount == debits || amount == -debits);
+}
+
+RowReader::RowReader(const File& file) : file_(file), currency_(file.currency) {
+  const std::string title = file.above.empty() ? "" : Tidy(absl::StrJoin(file.above.back().cells, " "));
+  if (TitlesWhatIsNotDone(title)) not_done_title_ = title;
   if (file.mapping.Has("decimal"))
     mark_ = file.mapping.Get("decimal") == "dot" ? DecimalMark::kDot : DecimalMark::kComma;
   for (DateOrder order : {kYmd, kDmy, kMdy}) {
@@ -63,6 +83,44 @@ std::optional<Number> RowReader::Decided(const std::optional<AmountCell>& cell) 
     return std::nullopt;
   const Number number = (mark_.has_value() ? *cell->With(*mark_) : cell->any()).Shifted(shift_);
   return cell->minus || cell->direction < 0 ? -number : number;
+}
+
+Number RowReader::MovedBy(const Record& record) const {
+  const Number debit = Decided(file_.AmountOf(record, kAmountOut)).value_or(Number());
+  return Decided(file_.AmountOf(record, kAmount)).value_or(Number()) + (debit.sign() > 0 ? -debit : debit);
+}
+
+bool RowReader::IsSum(const Number& amount, const Row& row) const {
+  const auto make = [&](const Sums* sums) {
+    return sums->rows > 1 && sums->Make(file_.turned ? -amount : amount);
+  };
+  if (all_.rows > 0) return std::ranges::any_of(std::array{&all_, &part_, &of_day_}, make);
+  if (std::ranges::none_of(row.record.cells, SpeaksOfTotal) || std::exchange(looked_ahead_, true))
+    return false;
+  Sums below;
+  file_.ForEachRecord([&](const Record& record, uint64_t position, size_t) {
+    if (const Number moved = MovedBy(record); position > row.position && moved.sign() != 0)
+      below.Add(file_.turned ? -moved : moved);
+    return true;
+  });
+  return make(&below);
+}
+
+std::optional<Day> RowReader::DayIn(const Record& record, Role role) const {
+  return DayBy(file_.DayOf(record, role).value_or(DayCell()), order_);
+}
+
+std::optional<std::pair<Day, Day>> RowReader::PeriodIn(const Record& record) const {
+  std::vector<Day> days;
+  const std::string line = absl::StrJoin(record.cells, " ");
+  for (std::string_view word : Split(line, " ")) {
+    const DayCell cell = word.find_first_of("./-") == std::string_view::npos
+                             ? DayCell()
+                             : ParseDayCell(word).value_or(DayCell());
+    const bool open = !order_.has_value() && cell.by_order[kDmy] != cell.by_order[kMdy];
+    if (const std::optional<Day> day = DayBy(cell, order_); day.has_value() && !open) days.push_back(*day);
+  }
+  return days.size() == 2 && days[0] <= days[1] ? std::optional(std::pair(days[0], days[1])) : std::nullopt;
 }
 
 std::pair<Summary, std::optional<Number>> RowReader::BalanceIn(const Record& record) const {
@@ -85,11 +143,20 @@ std::string RowReader::Continuation(const Record& record) const {
   return Tidy(absl::StrJoin(record.cells, " "));
 }
 
-bool RowReader::IsRow(Row* row) const {
+bool RowReader::IsRow(Row* row) {
   const Record& record = row->record;
   if (file_.header_line != 0 && std::equal(file_.header.begin(), file_.header.end(), record.cells.begin()))
     return Skip(row, "header", file_.Place(record), ": the header again");
-  if (file_.header.size() == 1 || std::ranges::count_if(record.cells, IsFilled) != 1) return true;
+  const auto filled = std::ranges::count_if(record.cells, IsFilled);
+  if (filled <= 2 && file_.header.size() > 1 && !file_.Has(kCurrency) &&
+      !file_.AmountOf(record, kAmount).has_value() && !file_.AmountOf(record, kAmountOut).has_value() &&
+      !file_.DayOf(record, kDate).has_value()) {
+    if (std::string named = CurrencyOfLine(absl::StrJoin(record.cells, " ")); !named.empty()) {
+      currency_ = std::move(named);
+      return Skip(row, "note", file_.Place(record), ": it names the currency of the rows below");
+    }
+  }
+  if (file_.header.size() == 1 || filled != 1) return true;
   // A row with another separator, or one that is cut off, is no note.
   const std::string& cell = *std::ranges::find_if(record.cells, IsFilled);
   const auto separators = std::ranges::count_if(cell, [](char c) { return Holds(",;\t|", {&c, 1}); });
@@ -98,19 +165,21 @@ bool RowReader::IsRow(Row* row) const {
   const std::string_view last = std::string_view(cell).substr(cell.rfind(' ') + 1);
   const bool pays = Holds(last, ".") && IsDigit(last.back()) && ParseAmountCell(last).has_value() &&
                     SummaryOf(cell) == Summary::kNone;
-  if ((prose && !pays) || Key(cell).empty())
-    return Skip(row, "note", file_.Place(record), ": ", Quoted(cell), " is a note");
-  return true;
+  if ((!prose || pays) && !Key(cell).empty()) return true;
+  if (prose) not_done_title_ = TitlesWhatIsNotDone(cell) ? cell : "";
+  return Skip(row, "note", file_.Place(record), ": ", Quoted(cell), " is a note");
 }
 
 // The word alone proves nothing: TOTAL sells petrol.
 bool RowReader::IsNoTotal(Row* row) const {
   const Record& record = row->record;
-  const auto word = std::ranges::find_if(
-      record.cells, [](const std::string& cell) { return SummaryOf(cell) != Summary::kNone; });
+  const Number amount = MovedBy(record);
+  const bool sums = IsSum(amount, *row);
+  const auto word = std::ranges::find_if(record.cells, [&](const std::string& cell) {
+    return SummaryOf(cell) != Summary::kNone || (sums && SpeaksOfTotal(cell));
+  });
   if (word == record.cells.end()) return true;
-  const Summary summary = SummaryOf(*word);
-  const bool just_the_word = SummaryOf(Key(*word)) != Summary::kNone;
+  const Summary summary = std::max(SummaryOf(*word), Summary::kTotal);
   const auto own = [&](size_t column) {
     return IsFilled(record.cells[column]) && record.cells[column] != *word;
   };
@@ -118,32 +187,34 @@ bool RowReader::IsNoTotal(Row* row) const {
   const bool has_id = std::ranges::any_of(id, own),
              has_day = !file_.roles[kDate].columns().empty() && file_.DayOf(record, kDate).has_value();
   const bool gaps = std::ranges::any_of(keys_, [&](size_t column) { return record.cells[column].empty(); });
-  const bool names_both = std::ranges::any_of(file_.roles[kDebit].columns(), own) ||
-                          std::ranges::any_of(file_.roles[kCredit].columns(), own);
-  const bool bare =
-      !has_id && !has_day && !names_both && (gaps || !id.empty() || !file_.roles[kDate].columns().empty());
-  const std::optional<Number> credit = Decided(file_.AmountOf(record, kAmount)),
-                              debit = Decided(file_.AmountOf(record, kAmountOut));
-  const Number amount = credit.value_or(Number()) +
-                        (debit.has_value() && debit->sign() > 0 ? -*debit : debit.value_or(Number()));
-  if (summary != Summary::kTotal &&
-      (bare || (!has_id && !names_both &&
-                ((just_the_word && (summed_ == 0 || row->position >= file_.last_amount_at)) ||
-                 amount.sign() == 0)))) {
-    row->summary = summary;
-    if (!row->balance.has_value())
-      row->balance = credit.has_value() || debit.has_value() ? amount : BalanceIn(record).second;
-    if (DirectionOf(file_.TextOf(record, kDirection)) < 0 && amount.sign() > 0) row->balance = -amount;
-    return Skip(row, "balance", file_.Place(record), ": ", Quoted(*word), " is a balance");
-  }
-  const Number signed_amount = file_.turned ? -amount : amount;
-  const bool sums = amount.sign() != 0 && (signed_amount == sum_ || signed_amount == subtotal_);
-  if (!bare && !(sums && !names_both && (gaps || !has_id) &&
-                 (!has_day || (just_the_word && summed_ > 1 && row->position >= file_.last_amount_at))))
+  if (std::ranges::any_of(file_.roles[kDebit].columns(), own) ||
+      std::ranges::any_of(file_.roles[kCredit].columns(), own))
     return true;
+  const bool bare = !has_id && !has_day && (gaps || !id.empty() || !file_.roles[kDate].columns().empty());
+  const bool in_its_place =
+      summary == Summary::kBalanceOfADay || all_.rows == 0 || row->position >= file_.last_amount_at;
+  if (summary != Summary::kTotal &&
+      (bare || (!has_id && ((IsJustSummary(*word) && in_its_place) || amount.sign() == 0))))
+    return SkipBalance(summary, *word, row);
+  // "Saldo" may be the last part of a price, and the row of a list without dates sums one row as well as several.
+  const bool proven = has_day ? sums && SpeaksOfTotal(*word)
+                              : sums || (all_.rows == 1 && all_.Make(file_.turned ? -amount : amount));
+  if (!bare && !(proven && (gaps || !has_id))) return true;
   row->balance.reset();
   return Skip(row, "total", file_.Place(record), ": ", Quoted(*word), " is a total",
-              sums ? "" : "; the payments above it make " + sum_.Text());
+              proven ? "" : "; the payments above it make " + (all_.credits + all_.debits).Text());
+}
+
+bool RowReader::SkipBalance(Summary summary, const std::string& word, Row* row) const {
+  const Record& record = row->record;
+  const Number amount = MovedBy(record);
+  row->summary = summary;
+  row->day = DayIn(record, kDate);
+  const bool stated = Decided(file_.AmountOf(record, kAmount)).has_value() ||
+                      Decided(file_.AmountOf(record, kAmountOut)).has_value();
+  if (!row->balance.has_value()) row->balance = stated ? amount : BalanceIn(record).second;
+  if (DirectionOf(file_.TextOf(record, kDirection)) < 0 && amount.sign() > 0) row->balance = -amount;
+  return Skip(row, "balance", file_.Place(record), ": ", Quoted(word), " is a balance");
 }
 
 bool RowReader::IsWhole(size_t fields, Row* row) const {
@@ -178,7 +249,7 @@ bool RowReader::IsTaken(Row* row) const {
     if (filter.kind == Filter::Kind::kValues) {
       if (!filter.values.contains("*") && !filter.values.contains(Folded(cell)))
         return Skip(row, "not_taken", cite(), " is not among the values that are taken");
-    } else if (filter.kind == Filter::Kind::kTypes ? OnlyReserves(cell)
+    } else if (filter.kind == Filter::Kind::kTypes ? MovesNoMoney(cell)
                                                    : StateOf(Key(cell)) == State::kNotDone) {
       return Skip(row, "not_done", cite(), ": no money has moved");
     } else if (filter.kind == Filter::Kind::kStates && StateOf(Key(cell)) == State::kUnknown &&
@@ -191,9 +262,9 @@ bool RowReader::IsTaken(Row* row) const {
       !written.empty() && !MayBeCurrency(written, file_.Code()))
     return Refuse(row, "other_currency", file_.Cite(record, kCurrency), " is another currency than ",
                   file_.Code(), "; --take leaves such rows out");
-  if (file_.currency.empty() || MayBeCurrency(file_.currency, file_.Code())) return true;
-  return Refuse(row, "other_currency", file_.Place(record), ": the head of the file names the currency ",
-                file_.currency, ", not ", file_.Code());
+  if (currency_.empty() || MayBeCurrency(currency_, file_.Code())) return true;
+  return Refuse(row, "other_currency", file_.Place(record), ": above it the file names the currency ",
+                currency_, ", not ", file_.Code());
 }
 
 bool RowReader::ReadCell(Role role, Row* row, std::optional<AmountCell>* cell) const {
@@ -247,7 +318,7 @@ bool RowReader::ReadAmount(Row* row) const {
     return Refuse(row, "no_direction", file_.Cite(record, role), " is called a credit and a debit");
   if (direction == 0 && !cell.minus && file_.both_marks && !file_.mapping.Has("unmarked"))
     return Refuse(row, "no_direction", file_.Cite(record, file_.Has(kDirection) ? kDirection : role),
-                  " says neither debit nor credit, as other rows do");
+                  " is no known word for a debit or a credit");
   if (direction == 0) direction = cell.minus || file_.mapping.Get("unmarked") == "debit" ? -1 : 1;
   if (reversal != file_.turned) direction = -direction;
   const Number number = *Decided(cell);
@@ -259,6 +330,12 @@ bool RowReader::ReadFee(Row* row) const {
   std::optional<AmountCell> fee_cell, net_cell;
   if (!ReadCell(kFee, row, &fee_cell) || !ReadCell(kNet, row, &net_cell)) return false;
   const Number fee = Decided(fee_cell).value_or(Number());
+  if (fee.sign() != 0 && file_.fee_currency.has_value() && !file_.Code().empty()) {
+    const std::string& written = row->record.cells[*file_.fee_currency];
+    if (!written.empty() && !MayBeCurrency(written, file_.Code()))
+      return Refuse(row, "other_currency", file_.Place(row->record, file_.fee_currency), ": the fee is in ",
+                    Quoted(written), ", not ", file_.Code());
+  }
   row->fee = net_cell.has_value() ? *Decided(net_cell) - row->amount : fee.sign() > 0 ? -fee : fee;
   if (row->fee == fee || row->fee == -fee) return true;
   return Refuse(row, "invalid_amount", file_.Cite(row->record, kNet), " is not what ", row->amount.Text(),
@@ -268,8 +345,7 @@ bool RowReader::ReadFee(Row* row) const {
 bool RowReader::ReadDay(Role role, Row* row) const {
   if (!file_.Has(role)) return true;
   const DayCell cell = file_.DayOf(row->record, role).value_or(DayCell());
-  // Where the file needed no order, two of the three read each cell alike.
-  const DateOrder order = order_.value_or(cell.by_order[kDmy] == cell.by_order[kMdy] ? kDmy : kYmd);
+  const DateOrder order = OrderOf(cell, order_);
   const std::optional<Day> day = cell.by_order[order];
   (role == kDate ? row->day : row->value_day) = day;
   if (!day.has_value()) {
@@ -313,14 +389,23 @@ bool RowReader::HasItsTexts(Row* row) const {
 void RowReader::DoubtSummary(Row* row) const {
   const auto varies = [&](Role role) { return !file_.roles[role].columns().empty(); };
   if (file_.purpose != Purpose::kImport || varies(kId) || (varies(kDebit) && varies(kCredit))) return;
+  if (!not_done_title_.empty()) {
+    Settle(row, Standing::kDoubtful, "in_doubt", file_.Place(row->record), " stands under the title ",
+           Quoted(not_done_title_), ": its money may not have moved");
+    return;
+  }
   const Cells& cells = row->record.cells;
-  const bool last = summed_ > 1 && row->position >= file_.last_amount_at,
-             sums = last && row->amount + row->amount == sum_;
+  const bool last = all_.rows > 0 && row->position >= file_.last_amount_at,
+             sums = last && row->amount == all_.credits + all_.debits;
+  // The total of one row, on its day; or one of several totals in a row.
+  const bool repeats = (row->day == day_ && (of_day_.Make(row->amount) || part_.Make(row->amount))) ||
+                       (part_.rows == 0 && all_.Make(row->amount));
   const auto may_be = [&](const std::string& cell) {
     const Summary summary = SummaryOf(cell);
+    if (repeats && SpeaksOfTotal(cell)) return true;
     if (summary != Summary::kTotal) return summary != Summary::kNone;
     return sums || (last && !varies(kDate)) ||
-           ((last || summed_ == 1) && Listed(Key(cell), "balance saldo kontostand solde"));
+           ((last || all_.rows == 0) && Listed(Key(cell), "balance saldo kontostand solde"));
   };
   if (std::ranges::any_of(cells, may_be) ||
       (sums && cells.size() > 1 && std::ranges::count_if(cells, IsFilled) == 1))
@@ -348,7 +433,7 @@ void RowReader::Read(size_t fields, Row* row) {
   row->balance = Decided(file_.AmountOf(row->record, kBalance));
   const bool by_people = file_.table.statements.empty() && !file_.rejects;
   if (by_people && (!IsRow(row) || !IsNoTotal(row))) {
-    if (row->code == "total") subtotal_ = Number();
+    if (row->code == "total") part_ = of_day_ = {};
     return;
   }
   if (!Continuation(row->record).empty()) {  // with no row above it
@@ -356,14 +441,13 @@ void RowReader::Read(size_t fields, Row* row) {
     return;
   }
   if (!IsWhole(fields, row) || !IsTaken(row) || !ReadAmount(row) || !ReadFee(row)) return;
-  sum_ += row->amount;
-  subtotal_ += row->amount;
-  ++summed_;
   if (row->amount.sign() == 0 && row->fee.sign() == 0 && file_.purpose != Purpose::kAccounts) {
     SettleZero(row);
   } else if (ReadDay(kDate, row) && ReadDay(kValueDate, row) && HasItsTexts(row) && by_people) {
     DoubtSummary(row);
   }
+  if (std::exchange(day_, row->day) != row->day) of_day_ = {};
+  for (Sums* sums : {&all_, &part_, &of_day_}) sums->Add(row->amount);
 }
 
 }  // namespace paxledger::files

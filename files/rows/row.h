@@ -45,14 +45,32 @@ class RowReader {
   void Read(size_t fields, Row* row);
   /// The text that such a record adds to the row above; empty: it is no such record.
   std::string Continuation(const Record& record) const;
+  /// The first and the last day of a line such as "Period: 2026-03-01 to 2026-03-31".
+  std::optional<std::pair<Day, Day>> PeriodIn(const Record& record) const;
   /// Of a line such as "Opening balance;1.000,00", in whatever columns.
   std::pair<Summary, std::optional<Number>> BalanceIn(const Record& record) const;
 
  private:
+  /// Of the payments so far, or since the last total.
+  struct Sums {
+    Number credits, debits;
+    uint64_t rows = 0;
+
+    void Add(const Number& amount);
+    /// Whether a total of these rows could be `amount`.
+    bool Make(const Number& amount) const;
+  };
+
+  /// Credits less debits, as far as the cells say by themselves.
+  Number MovedBy(const Record& record) const;
+  /// Whether two rows or more make `amount`: those above, or those below a first row.
+  bool IsSum(const Number& amount, const Row& row) const;
+  std::optional<Day> DayIn(const Record& record, Role role) const;
   std::optional<Number> Decided(const std::optional<AmountCell>& cell) const;
   // Each says false where it has settled the row's standing.
-  bool IsRow(Row* row) const;
+  bool IsRow(Row* row);
   bool IsNoTotal(Row* row) const;
+  bool SkipBalance(Summary summary, const std::string& word, Row* row) const;
   bool IsWhole(size_t fields, Row* row) const;
   bool IsTaken(Row* row) const;
   bool ReadCell(Role role, Row* row, std::optional<AmountCell>* cell) const;
@@ -61,6 +79,7 @@ class RowReader {
   bool ReadDay(Role role, Row* row) const;
   bool HasItsTexts(Row* row) const;
   void SettleZero(Row* row) const;
+  /// Before the row is in the sums.
   void DoubtSummary(Row* row) const;
 
   const File& file_;
@@ -69,8 +88,12 @@ class RowReader {
   std::optional<uint32_t> scale_;
   uint32_t shift_ = 0;
   std::vector<size_t> keys_;  // the columns of day, id and accounts
-  Number sum_, subtotal_;
-  uint64_t summed_ = 0;  // rows
+  Sums all_, part_, of_day_;
+  std::optional<Day> day_;  // of the last payment
+  mutable bool looked_ahead_ = false;
+  // What the last note of its kind said of the rows below it.
+  std::string currency_;
+  std::string not_done_title_;
 };
 
 }  // namespace paxledger::files

@@ -168,6 +168,7 @@ class CurrencySurvey {
   explicit CurrencySurvey(const File& file) {
     if (file.mapping.Has("currency") || !file.currency.empty() || file.Code().empty() || file.rejects) return;
     columns_.resize(file.header.size());
+    if (file.fee_currency.has_value()) columns_[*file.fee_currency].ruled_out = true;
     for (const Template& role : file.roles) {
       for (size_t column : role.columns()) columns_[column].ruled_out = true;
     }
@@ -237,10 +238,12 @@ class StateSurvey {
       const bool unknown = states.contains(State::kUnknown);
       const bool in_use = std::ranges::any_of(
           file->roles, [&](const Template& role) { return std::ranges::count(role.columns(), i) > 0; });
-      // A "state" may be Ohio.
-      if (NamesState(key) && unknown &&
-          (states.size() > 1 || !file->table.statements.empty() ||
-           (Holds(key, "statu") && values_[i].size() > 1))) {
+      // A "state" may be Ohio; and whatever a column is called, "declined" is not passed over in it.
+      const bool by_name = NamesState(key) && (states.size() > 1 || !file->table.statements.empty() ||
+                                               (Holds(key, "statu") && values_[i].size() > 1));
+      const bool by_values = states.contains(State::kNotDone) && !in_use && !RoleOfName(key).has_value() &&
+                             values_[i].size() <= kValuesMax;
+      if (unknown && (by_name || by_values)) {
         const std::string& value = states[State::kUnknown].front();
         return Question(
             file->Place({values_[i].at(value)}, i), ": ", Quoted(value),
@@ -296,6 +299,9 @@ class Surveyor {
       marks_.See(*cell, [&] { return file_.Cite(record, role); });
       signs_.See(file_, record, role, *cell);
     }
+    if (!moves && IsOtherHeader(record))
+      return Unreadable(file_.Place(record),
+                        " is a header with the columns in another order: make a file of each table");
     if (moves) states_.See(record);
     if (moves) currencies_.See(file_, record);
     for (Role role : {kDate, kValueDate}) {
@@ -321,6 +327,15 @@ class Surveyor {
       }
     }
     return absl::OkStatus();
+  }
+
+  bool IsOtherHeader(const Record& record) const {
+    size_t elsewhere = 0;
+    for (size_t i = 0; i < file_.header.size() && file_.header_line != 0; ++i) {
+      const std::string& cell = record.cells[i];
+      elsewhere += !cell.empty() && cell != file_.header[i] && std::ranges::count(file_.header, cell) > 0;
+    }
+    return elsewhere > 1;
   }
 
   /// The period above the header may tell what the rows leave open.

@@ -10,6 +10,7 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "base/decimal.h"
+#include "files/cells/currency.h"
 #include "files/cells/text.h"
 #include "files/rows/reader.h"
 #include "ops/ledgerctl/commands.h"
@@ -53,6 +54,11 @@ class Comparison {
           !theirs_[id].emplace(row.day.value_or(kNow), row.amount).second)
         status = files::Unreadable(file.name, ": ", file.Cite(row.record, files::kCredit),
                                    " has a second balance for one day");
+      const std::optional<files::AmountCell> cell = file.AmountOf(row.record, files::kAmount);
+      for (const std::string& written : {file.currency, file.TextOf(row.record, files::kCurrency),
+                                         cell.has_value() ? cell->currency : ""}) {
+        if (!written.empty()) currencies_[id].try_emplace(written, row.record.line);
+      }
       last_day_ = std::max(last_day_, row.day.value_or(kNow));
       return status.ok();
     });
@@ -86,6 +92,13 @@ class Comparison {
   absl::Status Compare(const boost::json::object& account, const files::File& file) {
     const std::string id = JsonText(account, "id");
     const uint32_t scale = AssetScale(JsonText(account, "asset")).value_or(0);
+    const std::string asset = JsonText(account, "asset");
+    for (const auto& [written, line] : currencies_[id]) {
+      if (!files::MayBeCurrency(written, asset.substr(0, asset.find('/'))))
+        return files::Unreadable(file.name, ": line ", line, ": the balance is in ", written,
+                                 ", and account ", id, " in ", asset);
+    }
+    currencies_.erase(id);
     const auto units = [&](const std::string& text) {
       return Number::Parse(text).value_or(Number()).Shifted(scale);
     };
@@ -117,16 +130,22 @@ class Comparison {
     }
     for (const auto& [day, balance] : listed.mapped())
       Note(id, day, balance.Shifted(file.mapping.On("minor-units") ? scale : 0), until(day), scale);
+    // A file may list an account only on the days on which it moved.
+    const Day listed_until = listed.mapped().rbegin()->first;
+    if (const Number then = until(listed_until); until(last_day_) != then)
+      Differ(id, last_day_, std::nullopt, until(last_day_), scale);
     return status;
   }
 
   void Note(const std::string& id, Day day, const std::optional<Number>& theirs,
             const std::optional<Number>& ours, uint32_t scale) {
+    if (ours.value_or(Number()) != theirs.value_or(Number())) return Differ(id, day, theirs, ours, scale);
+    agree_ += theirs.has_value();
+  }
+
+  void Differ(const std::string& id, Day day, const std::optional<Number>& theirs,
+              const std::optional<Number>& ours, uint32_t scale) {
     const Number off = ours.value_or(Number()) - theirs.value_or(Number());
-    if (off == Number()) {
-      agree_ += theirs.has_value();
-      return;
-    }
     const Words row = {id, day == kNow ? "now" : files::DayText(day),
                        theirs.has_value() ? theirs->Text(scale) : "",
                        ours.has_value() ? ours->Text(scale) : "", off.Text(scale)};
@@ -138,6 +157,8 @@ class Comparison {
   const Arguments& arguments_;
   Client& client_;
   std::map<std::string, std::map<Day, Number>> theirs_;
+  std::map<std::string, std::map<std::string, uint64_t>>
+      currencies_;  // by account, as written, with the first line
   Day last_day_ = 0;
   uint64_t agree_ = 0;
   Table table_{{"account", "day", "theirs", "ours", "difference"}};

@@ -82,6 +82,8 @@ ExitCode Run(const Arguments& arguments) {
     return ReportUsage(
         kName, files::Question(
                    "the ID of a reconciliation is needed, then accept, reject, match, explain or reopen"));
+  if (words.back() == "explain" && arguments.Get("why").empty())
+    return ReportUsage(kName, files::Question("explain needs --why"));
   const absl::Status max = arguments.GetNumber("max", 0, UINT32_MAX).status();
   const absl::StatusOr<std::unique_ptr<Client>> client = max.ok() ? Connect(arguments, 1) : max;
   if (!client.ok()) return ReportUsage(kName, client.status());

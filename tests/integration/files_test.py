@@ -61,7 +61,7 @@ class Files(unittest.TestCase):
             self.ctl("import", self.file(head + tea), *BANK, "--take-doubtful")
             self.assertEqual(self.balances()["bank"], -40840)
         self.assertEqual([one["record"]["rows"] for one in self.get("imports")["data"]], [1, 1, 1, 4, 4, 3])
-        self.assertIn("there are more", self.ctl("imports", "--max", 1))
+        self.assertIn("there is more", self.ctl("imports", "--max", 1))
 
     def test_ids_of_the_file(self):
         said = self.ctl("import", self.file("id,payer,amount\n1,a,1\n1,a,1\n2,a,2\n2,a,3\n3,Zoë Ray,4\n4,a,-0.25\n"), *LIST, *EUROS, code=5)
@@ -192,6 +192,27 @@ class Files(unittest.TestCase):
         self.assertIn("2 balances agree", self.ctl(*compare, "--date", "2020-12-31"))
         self.assertEqual([(one["account"], one["difference"]) for one in self.ctl(*compare, "--json", code=5)["differences"]],
                          [("c:b", "-3.00"), ("c:c", "3.00")])
+        self.file("account,balance\na,3 USD\n")
+        self.assertIn("line 2: the balance is in USD, and account c:a in EUR/2", self.ctl(*compare, code=1))
+        self.file("account,balance,day\na,3,2020-12-31\nb,7,2020-12-31\nc,3,2021-12-31\n")
+        self.assertEqual([(one["account"], one["day"]) for one in self.ctl(*compare, "--date", "{day}", "--json", code=5)["differences"]],
+                         [("c:b", "2021-12-31")])
+
+    def test_what_is_left_out_once_is_not_taken_by_another_way(self):
+        rejects = self.folder / "rejects.csv"
+        self.ctl("import", self.file("status,amount\npaid,1\n,5\n"), *BANK, "--rejects", rejects, code=5)
+        self.ctl("import", rejects, *BANK, code=5)
+        ofx = (SAMPLES / "ofx" / "statement.ofx").read_text().replace("<FITID>9", "<FITID>A9")
+        entry = ofx.splitlines(keepends=True)[6]
+        self.assertIn("same id of the bank", self.ctl("import", self.file(ofx.replace(entry, 2 * entry)), *BANK, code=5))
+        self.assertEqual(self.balances()["bank"], 100 - 3100 - 75)
+
+    def test_statements_out_of_order_take_no_transfer_twice(self):
+        self.ctl("import", self.file("date,reference,amount\n2026-03-31,A-1,10\n2026-03-31,n/a,7\n"), *BANK)
+        self.reconcile("2026-04-01,A-1,10\n")
+        march = self.reconcile("2026-03-31,A-1,10\n2026-03-31,n/a,7\n", code=5)
+        self.assertIn("was matched in the next statement too", march["findings"][0])
+        self.assertEqual((march["counts"]["matched"], march["counts"]["proposed"]), (1, 1))
 
 
 if __name__ == "__main__":

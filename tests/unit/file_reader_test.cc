@@ -205,6 +205,63 @@ TEST(FileReader, WordsAloneDropNoPayment) {
            R"(5.00 | not_done | 5.00 | line 4, column 3 "balance": "5")"}});
 }
 
+TEST(FileReader, TotalsAndBalancesWithADateAreNoPayments) {
+  const std::string head = "date,text,amount\n", two = "1.3.26,a,10\n2.3.26,b,20\n",
+                    paid = "2026-03-01 10.00 | 2026-03-02 20.00";
+  Expect({{head + two + "2.3.26,Subtotal,30\n3.3.26,c,5\n", paid + " | total | 2026-03-03 5.00"},
+          {head + two + "31.3.26,Total March,30\n1.4.26,c,5\n1.4.26,d,6\n30.4.26,Total April,11\n",
+           paid + " | total | 2026-04-01 5.00 | 2026-04-01 6.00 | total"},
+          {head + two + "2.3.26,c,1\n2.3.26,Daily total,21\n", paid + " | 2026-03-02 1.00 | total"},
+          {head + two + "2.3.26,Daily total,20\n", paid + " | in_doubt"},
+          {head + two + "3.3.26,TOTAL 4711,20\n4.3.26,c,1\n", paid + " | 2026-03-03 20.00 | 2026-03-04 1.00"},
+          {head + "31.3.26,Total,30\n" + two, "total | " + paid},
+          {head + "1.3.26,Total,31\n" + two, "2026-03-01 31.00 | " + paid},
+          {head + two + "3.3.26,c,-5\n3.3.26,Total credits,30\n3.3.26,Total debits,-5\n",
+           paid + " | 2026-03-03 -5.00 | total | total"},
+          {"name,amount\na,1\nb,2\nInsgesamt,3\n", "1.00 | 2.00 | total"},
+          {head + "1.3.26,Balance b/f,100\n" + two + "2.3.26,Balance c/f,130\n",
+           "balance | " + paid + " | balance"},
+          {head + "1.3.26,Kontostand am 1.3.,100\n" + two + "2.3.26,Tagessaldo,130\n3.3.26,c,1\n",
+           "balance | " + paid + " | balance | 2026-03-03 1.00"},
+          {head + two + "3.3.26,Balance on invoice 7,4\n", paid + " | in_doubt"}});
+}
+
+TEST(FileReader, WhatAFileSaysBesideItsRowsCounts) {
+  Expect(
+      {{"direction,amount\nIncoming,1\nOutgoing,2\n", "1.00 | -2.00"},
+       {"direction,amount\nhither,1\nthither,2\n",
+        R"(asks: column "direction" has words that are no known direction)"},
+       {"direction,amount\nhither,1\n", "1.00", "direction="},
+       {"result,amount\nApproved,1\nDeclined,2\n", "1.00 | not_done"},
+       {"outcome,amount\nfine,1\nDeclined,2\n",
+        R"(asks: line 2, column 1 "outcome": "fine" is no known state)"},
+       {"type,amount\nPayment,1\nDeclined,2\nUnpaid,3\n", "1.00 | not_done | 3.00"},
+       {"Pending transactions\ntext,amount\na,1\nPosted transactions\nb,2\n", "in_doubt | note | 2.00"},
+       {"gross,fee,net\n10,1,9\n", R"(asks: column "net" is what the fee leaves)", "amount={net};fee={fee}"},
+       {"amount,fee,fee currency\n10,1,EUR\n10,1,USD\n", "10.00 fee -1.00 | other_currency"},
+       {"All amounts in USD\ntext,amount\na,1\n", "other_currency"},
+       {"text,amount\na,1\nCurrency: USD\ntext,amount\nb,2\n", "1.00 | note | header | other_currency"},
+       {"text,amount_cents\na,1000\n", R"(asks: by its name column "amount_cents" counts cents)",
+        "amount={amount_cents}"},
+       {"text,amount_cents\na,1000\n", "10.00", "amount={amount_cents};minor-units=yes"},
+       {"text,debit,credit\na,,1\ntext,credit,debit\nb,2,\n",
+        "refuses: line 3 is a header with the columns in another order"}});
+}
+
+TEST(FileReader, ATableNamesItsPeriod) {
+  const auto period = [](const std::string& bytes) {
+    const Balances balances =
+        Read(Inspect("", Spool(bytes), {}, Purpose::kReconcile).value(), [](const Row&) { return true; });
+    return Cat(DayText(balances.first_day.value_or(0)), " ", DayText(balances.last_day.value_or(0)));
+  };
+  EXPECT_EQ(period("From 01.03.2026 to 31.03.2026\ndate,text,amount\n20.3.26,a,1\n"),
+            "2026-03-01 2026-03-31");
+  for (const char* opened : {"28.2.26", "1.3.26"})
+    EXPECT_EQ(period(Cat("date,text,amount\n", opened,
+                         ",Opening balance,0\n20.3.26,a,1\n31.3.26,Closing balance,1\n")),
+              "2026-03-01 2026-03-31");
+}
+
 TEST(FileReader, BalancesShowRowsThatAreMissingOrDoubled) {
   Expect({{"amount,balance\n4,17\n2,13\n1,11\n", "4.00 | 2.00 | 1.00"},
           {"amount,balance\n1,11\n2,13\n2,13\n2,15\n", "1.00 | 2.00 | doubled | 2.00"},

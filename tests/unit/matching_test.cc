@@ -63,6 +63,29 @@ TEST(Match, ComparesReferencesAsPeopleWriteThem) {
             "0!0 1!1 2!2");
 }
 
+TEST(Match, SimilarReferencesAreNoMatch) {
+  const auto matches = [](const char* ours, const char* theirs, const char* text = "") {
+    MoneyLine line = Line(theirs, 5);
+    line.text = text;
+    return Groups({Line(ours, 5)}, {line}) == "0=0";
+  };
+  EXPECT_FALSE(matches("2026/1/11", "2026/11/1"));
+  EXPECT_FALSE(matches("INV-1-23", "INV-12-3"));
+  EXPECT_TRUE(matches("INV-1-23", "inv123"));
+  EXPECT_FALSE(matches("INV-99", "INV-100", "follows INV-99"));
+  for (const char* text : {"INV-100/2", "INV-100.5", "INV-100-A"})
+    EXPECT_FALSE(matches("INV-100", "", text)) << text;
+  for (const char* text : {"for INV-100.", "INV-100/INV-101", "/EREF/INV-100/REMI/x", "pay INV-00100"})
+    EXPECT_TRUE(matches("INV-100", "", text)) << text;
+  EXPECT_FALSE(matches("12500", "", "paid EUR 125,00."));
+  EXPECT_FALSE(matches("20260301", "", "paid on 2026-03-01"));
+  EXPECT_TRUE(matches("2026/1/7", "", "invoice 2026/1/7, thanks"));
+  EXPECT_TRUE(matches("10001", "88213", "Invoice 10001"));
+  MoneyLine both = Line("INV-101", 30);
+  both.text = "INV-101 and INV-102";
+  EXPECT_EQ(Groups({Line("INV-101", 10), Line("INV-102", 20)}, {both}), "0+1=0");
+}
+
 TEST(Match, OnlyProposesWhatAgreesInAmountsAlone) {
   EXPECT_EQ(Groups({Line("A1", 5)}, {Line("", 5, 12)}), "0?0");
   EXPECT_EQ(Groups({Line("A1", 5)}, {Line("", 5, 14)}), "");
@@ -110,6 +133,20 @@ TEST(CarryOver, WhatIsOpenWaitsAndWhatIsMatchedIsTaken) {
   const Worksheet overlapping = SheetOf(books, first.there, 30, &first);
   EXPECT_EQ(Groups(overlapping), "1=0");
   EXPECT_EQ(overlapping.there.size(), 2U);
+}
+
+TEST(HoldAgainstNext, FindsATransferThatBothTookAndAGapInTheBalances) {
+  const Lines books = {Line("A1", 5, 30)};
+  Worksheet april = SheetOf(books, {Line("A1", 5, 31)}, 31), march = SheetOf(books, {Line("A1", 5, 30)}),
+            quiet = SheetOf(books, {});
+  HoldAgainstNext(april, &march);
+  EXPECT_THAT(march.findings, testing::ElementsAre(testing::HasSubstr("matched in the next statement too")));
+  april.opening = quiet.closing = "20.00";
+  HoldAgainstNext(april, &quiet);
+  EXPECT_THAT(quiet.findings, testing::IsEmpty());
+  quiet.closing = "10.00";
+  HoldAgainstNext(april, &quiet);
+  EXPECT_THAT(quiet.findings, testing::ElementsAre(testing::HasSubstr("one is missing")));
 }
 
 TEST(ApplyDecisions, TouchOnlyWhatIsOpen) {
