@@ -1522,7 +1522,7 @@ paths:
       parameters:
         - {name: id, in: path, required: true, description: The version of the change, schema: {type: string}}
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema: {$ref: "#/components/schemas/UndoWish"}
@@ -1565,7 +1565,8 @@ paths:
       operationId: listInDoubt
       summary: Transactions without an outcome after their time limit
       description: |
-        In the shards of this node, oldest first, 1,000 at most. Needs the scope `audit:read`.
+        Those that have reserved money in the shards of this node, oldest first, 1,000 at most. One within a single shard reserves nothing
+        and is not listed: its client reads it by its id. Needs the scope `audit:read`.
       tags: [operations]
       responses:
         "200":

@@ -16,6 +16,7 @@ constexpr double kSlower = 1.1;
 constexpr double kFarSlower = 1.5;  // than both controls: what a thin window must show
 constexpr double kAllSlower = 1.5;
 constexpr double kByChance = 1e-6;
+constexpr uint64_t kAbsentSecondsMin = 60;
 
 template <class Number>
 Number Median(std::vector<Number> numbers) {
@@ -89,6 +90,8 @@ std::optional<ReleaseVerdict> ReleaseJudge::Hear(const Directory& directory,
     if (!disturbance.empty()) continue;
     for (Comparison& comparison : comparisons_) Add(directory, *node, counts, comparison);
   }
+  if (std::string why = Absence(directory, round); in_force && !why.empty())
+    return Verdict(ReleaseVerdict::Kind::kTakeBack, std::move(why));
   if (!disturbance.empty()) return Wait(disturbance);
   Comparison& first = comparisons_.front();
   if (std::string why = Errors(first); in_force && !why.empty())
@@ -133,6 +136,19 @@ std::string ReleaseJudge::Breakage(const NodeEntry& node, const PaymentCounts& c
   if (seen.restarts >= 2 && Reaches(comparisons_.front().step, node))
     return absl::StrCat(node.name, " ended and started again twice");
   return "";
+}
+
+// What ends its nodes before they can answer shows no restarts.
+std::string ReleaseJudge::Absence(const Directory& directory,
+                                  const std::map<ReplicaId, PaymentCounts>& round) {
+  const ReleaseStep& step = comparisons_.front().step;
+  const bool heard = std::ranges::any_of(directory.nodes, [&](const NodeEntry& node) {
+    return Reaches(step, node) && round.contains(node.number);
+  });
+  rounds_absent_ = heard ? 0 : rounds_absent_ + 1;
+  const uint64_t seconds = rounds_absent_ * release_.step_s / kWindows;
+  if (rounds_absent_ < kRoundsOfPatience || seconds < kAbsentSecondsMin) return "";
+  return absl::StrCat(DescribeGroup(step), " has not answered for ", seconds, " s");
 }
 
 void ReleaseJudge::Add(const Directory& directory, const NodeEntry& node, const PaymentCounts& counts,

@@ -54,6 +54,7 @@ class ReleaseJudge {
 
   // Each says why the release is to be taken back; empty: no reason.
   std::string Breakage(const NodeEntry& node, const PaymentCounts& counts);
+  std::string Absence(const Directory& directory, const std::map<ReplicaId, PaymentCounts>& round);
   static std::string Errors(const Comparison& comparison);
   static std::string Slowness(const ReleaseStep& step, const std::vector<GroupTimes>& windows,
                               double times_min);
@@ -71,6 +72,7 @@ class ReleaseJudge {
   std::vector<Comparison> comparisons_;  // of the step in force; in step 0 of all
   std::map<ReplicaId, Seen> seen_;
   uint32_t rounds_in_vain_ = 0;
+  uint64_t rounds_absent_ = 0;  // in a row, of all nodes of the new group
 };
 
 /// "10% of accounts", "dc2".

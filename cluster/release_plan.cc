@@ -83,6 +83,8 @@ absl::StatusOr<std::vector<ReleaseStep>> PlanSteps(const SettingWish& wish, cons
 absl::StatusOr<SettingChange> PlanChange(const SettingWish& wish, const Directory& directory) {
   if (wish.step_s < 1 || wish.step_s > kStepSecondsMax)
     return absl::InvalidArgumentError("a step lasts from a second to a day");
+  if (wish.at_once && !wish.shares.empty())
+    return absl::InvalidArgumentError("a value that is set at once has no shares");
   SettingChange change{
       .key = wish.key, .value = wish.value, .by = wish.by, .step_s = static_cast<uint32_t>(wish.step_s)};
   // What is left of another release, or of a node that is gone, can always be taken out.
@@ -135,6 +137,22 @@ const NodeEntry* RestingNode(const Directory& directory) {
     if (const NodeEntry* node = directory.FindName(key.node)) return node;
   }
   return nullptr;
+}
+
+std::vector<SettingValue> ValuesInForce(const Directory& directory) {
+  std::vector<SettingValue> values = directory.settings.values;
+  if (const NodeEntry* resting = RestingNode(directory))
+    std::erase_if(values, [&](const SettingValue& value) {
+      return value.key.name == kRestOfNode && value.key.node != resting->name;
+    });
+  return values;
+}
+
+absl::Status CheckUndo(uint64_t version, const Directory& directory) {
+  const auto change = std::ranges::find(directory.settings.changes, version, &SettingChange::version);
+  const bool rests = change != directory.settings.changes.end() && change->key.name == kRestOfNode &&
+                     change->old_value == "1";
+  return rests ? NobodyRests(directory, change->key.node) : absl::OkStatus();
 }
 
 }  // namespace paxledger

@@ -29,5 +29,10 @@ const NodeEntry* NextToUpgrade(std::string_view program, const Directory& direct
 
 /// nullptr: no node rests.
 const NodeEntry* RestingNode(const Directory& directory);
+/// Those of the directory. Of several nodes that are to rest, by wishes that met, one does: else no node might be ready.
+std::vector<SettingValue> ValuesInForce(const Directory& directory);
+
+/// Errors: kFailedPrecondition  the old value would have a second node rest
+absl::Status CheckUndo(uint64_t version, const Directory& directory);
 
 }  // namespace paxledger

@@ -6,6 +6,7 @@
 #include "absl/strings/str_cat.h"
 #include "base/log.h"
 #include "base/planted.h"
+#include "cluster/setting_words.h"
 #include "cluster/settings.h"
 
 namespace paxledger {
@@ -108,7 +109,7 @@ void ReleaseTask::Handle(ReplicaId from, const ClusterMessage& message) {
 // One that is lost is found again in the next round.
 Task<void> ReleaseTask::Propose(ReleaseVerdict verdict) {
   verdict.by.at_us = ports_.clock->WallMicros();
-  verdict.by.who = "the cluster";
+  verdict.by.who = kTheCluster;
   if (verdict.kind == ReleaseVerdict::Kind::kTakeBack)
     Log(LogLevel::kWarn, "cluster", "a release is taken back")
         .With("version", verdict.version)

@@ -56,8 +56,9 @@ void NodeFleet::Show() {
   view->books = options.books.id.empty() || options.books.drill ? options.cluster_id : options.books.id;
   view->doors_version = (uint64_t{options.books.generation} << kGenerationShift) + view->directory.version;
   if (const NodeEntry* self = view->directory.Find(options.self)) view->self = *self;
+  const NodeEntry* resting = options.default_settings ? nullptr : RestingNode(view->directory);
   if (!options.default_settings)
-    view->settings = Settings(view->directory.settings.values, release_.in_force(), view->self);
+    view->settings = Settings(ValuesInForce(view->directory), release_.in_force(), view->self);
 
   const auto changed = [&](Setting setting) {
     return view->settings.Of(setting) != view_->settings.Of(setting);
@@ -67,7 +68,6 @@ void NodeFleet::Show() {
   if (changed(Setting::kBackfillMibPerSecond))
     node_.replica().SetBackfillRate(bytes(Setting::kBackfillMibPerSecond));
   node_.remote().set_hedges(view->settings.Of(Setting::kCallsHedge) != 0);
-  const NodeEntry* resting = options.default_settings ? nullptr : RestingNode(view->directory);
   node_.replica().Spare(resting == nullptr ? ReplicaId{} : resting->number);
   std::lock_guard lock(mutex_);
   view_ = std::move(view);

@@ -71,8 +71,7 @@ inline std::string WriteRequest(const ClientCall& call, const std::string& heade
   const int64_t left_us =
       request.on_piece ? INT64_MAX : std::max(call.deadline_us - now_us, limits::kRequestTimeoutMinUs);
   const int64_t within_us = std::min(absl::ToInt64Microseconds(request.server_deadline), left_us);
-  if (within_us != limits::kRequestTimeoutDefaultUs)
-    absl::StrAppend(&out, "Request-Timeout-Ms: ", (within_us + 999) / 1000, "\r\n");
+  absl::StrAppend(&out, "Request-Timeout-Ms: ", (within_us + 999) / 1000, "\r\n");
   if (!request.accept.empty()) absl::StrAppend(&out, "Accept: ", request.accept, "\r\n");
   if (sends && !request.if_match.empty()) absl::StrAppend(&out, "If-Match: ", request.if_match, "\r\n");
   if (sends) {

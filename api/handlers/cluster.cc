@@ -155,9 +155,12 @@ Task<HttpResponse> PutSetting(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> PostUndo(ApiContext& context, Call call) {
+  if (call.body.empty()) call.body = "{}";
   if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
   const std::optional<uint64_t> version = ParseUint64(call.id);
   if (!version.has_value()) co_return ProblemAt(ApiCode::kNotFound, call.path);
+  if (const absl::Status may = CheckUndo(*version, FleetOf(context)->directory); !may.ok())
+    co_return ProblemAt(ApiCode::kClusterChangeRefused, call.path, std::string(may.message()));
   ParsedWish wish = ParseUndo(context.json.root(), {*version, AuthorOf(context, call)});
   HttpResponse response = co_await Change(context, std::move(call), std::move(wish));
   co_return response;

@@ -6,6 +6,7 @@
 
 #include "api/wire/fields.h"
 #include "base/limits.h"
+#include "cluster/setting_words.h"
 
 namespace paxledger {
 namespace {
@@ -223,8 +224,10 @@ ParsedWish ParseUndo(JsonValue value, UndoChange undo) {
   ParsedWish wish;
   Body body(value, &wish.errors);
   ReadCommon(body, &wish.command, &wish.errors);
-  undo.by.why = body.Text("why");
-  if (undo.by.why.empty()) undo.by.why = "undoes version " + std::to_string(undo.version);
+  const std::string why = body.Text("why");
+  undo.by.why = std::string(kUndoes) + std::to_string(undo.version) + (why.empty() ? "" : ": " + why);
+  if (undo.by.why.size() > limits::kRemarkBytesMax)
+    body.Wrong("why", "must leave room for the version: 200 bytes fit");
   wish.command.change = std::move(undo);
   body.End();
   return wish;

@@ -432,7 +432,10 @@ void HttpConnection::Sign(HttpResponse* response) {
       .With("method", parser_->request().method)
       .With("path", Path())
       .With("status", response->status);
-  if (begun) line.With("key", permit_.key_name).With("took_us", *took_us_);
+  Permit refused;  // every key may read the doors, so this names one that is known
+  if (!begun) shared_.authenticator.Admit(parser_->request().authorization, Scope::kDoorsRead, &refused);
+  line.With("key", (begun ? permit_ : refused).key_name);
+  if (begun) line.With("took_us", *took_us_);
 }
 
 void HttpConnection::AppendHead(const HttpResponse& response, std::string* out) const {

@@ -66,7 +66,7 @@ class HttpMetrics {
     if (route.Is(kBatch) || route.id == RouteId::kTrialBalance ||
         route.id == RouteId::kTrialBalanceAccounts || scope == Scope::kAuditRead)
       return kBulk;
-    if (scope == Scope::kTransfersWrite) return kPayment;
+    if (scope == Scope::kTransfersWrite) return route.Is(kPosts) ? kPayment : kBulk;
     return scope == Scope::kAccountsRead || scope == Scope::kTransfersRead || scope == Scope::kLedgersRead
                ? kRead
                : kOther;

@@ -59,7 +59,8 @@ Capacity PlanCapacity(const Demand& demand, const UnitCosts& costs, const Offer&
   plan.wire_bytes_per_second =
       demand.transfers * others *
       std::lerp(costs.single_wire_bytes * demand.data_centres / 3, costs.batched_wire_bytes, batched);
-  plan.ledger_transfers_max = node_us / transfer_us;
+  plan.ledger_transfers_max = demand.transfers / needed;
+  plan.ledger_accounts_max = demand.accounts / needed;
   plan.price =
       static_cast<double>(plan.nodes) * (offer.node_price + plan.disk_tb_per_node * offer.disk_tb_price) +
       plan.backup_tb * offer.backup_tb_price +

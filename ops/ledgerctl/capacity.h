@@ -49,8 +49,10 @@ struct Capacity {
   double memory_gib_per_node = 0;
   double backup_tb = 0;
   double wire_bytes_per_second = 0;
-  double ledger_transfers_max = 0;  // a second, of one ledger that stays together
-  double price = 0;                 // a month
+  // What one node holds of such a demand, and so one ledger that stays together.
+  double ledger_transfers_max = 0;  // a second, in the mean
+  double ledger_accounts_max = 0;
+  double price = 0;  // a month
 };
 
 /// Leaves room for the peak while a data centre is lost, and for compactions.

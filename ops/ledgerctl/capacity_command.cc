@@ -42,7 +42,7 @@ std::vector<Input> InputsOf(Demand& demand, UnitCosts& costs, Offer& offer) {
           {"accounts", &demand.accounts, 1, 1e12, "in all ledgers"},
           {"years", &demand.years, 0.001, 100, "of books"},
           {"data-centres", &demand.data_centres, 3, 7, "each has all the books"},
-          {"cores", &offer.cores, 0.1, 64, "that a node keeps busy"},
+          {"cores", &offer.cores, 0.1, 4, "that a node keeps busy; few, since its shards share one thread"},
           {"memory-gib", &offer.memory_gib, 2, 1e5, "of a node, at most"},
           {"disk-tb", &offer.disk_tb, 0.01, 1e4, "of a node, at most"},
           {"single-cpu-us", &costs.single_cpu_us, 1, 1e6, "of a single transfer, over three nodes"},
@@ -75,6 +75,7 @@ void Write(const Capacity& plan, const Arguments& arguments) {
                                                    {"backup_tb", plan.backup_tb},
                                                    {"traffic_bytes_per_second", plan.wire_bytes_per_second},
                                                    {"ledger_transfers_max", plan.ledger_transfers_max},
+                                                   {"ledger_accounts_max", plan.ledger_accounts_max},
                                                    {"price_per_month", plan.price}}));
   }
   Table table({"what", "needed"});
@@ -89,9 +90,9 @@ void Write(const Capacity& plan, const Arguments& arguments) {
   table.Add({"price a month", Rounded(plan.price)});
   WriteTable(table);
   if (plan.nodes_per_data_centre > 1)
-    Say("\nThis takes many ledgers: one that stays together must fit one node, with %s transfers a second at "
-        "its peak.\n",
-        Rounded(plan.ledger_transfers_max));
+    Say("\nThis takes many ledgers: one that stays together must fit one node, which holds a part with %s "
+        "transfers a second in the mean and %s accounts.\n",
+        Rounded(plan.ledger_transfers_max), Rounded(plan.ledger_accounts_max));
 }
 
 }  // namespace

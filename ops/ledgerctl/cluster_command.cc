@@ -49,11 +49,11 @@ constexpr char kHelp[] = R"(ledgerctl cluster COMMAND [flags]
   settings                     what can be set, and what is
   set NAME=VALUE [--why TEXT] [--ledger NAME] [--dc DC] [--node NAME] [--step DURATION] [--shares N,...] [--at-once]
                                releases the value in steps, and takes it back if payments get worse; NAME= takes the value out
-  release status|wait          how far the last release is, or how it ended; wait: until it has, exit code 5: taken back
+  release status|wait|undo     how far the last release is, or how it ended; wait: until it has, exit code 5: taken back
   history                      who changed what, when and why
-  undo VERSION|last            takes a change back at once
+  undo VERSION|last            takes a change back at once; last: the newest that an operator set
   upgrade next [--program NAME] [--step DURATION]
-                               measures what is usual, then prints the node that is to get the new program
+                               measures what is usual, then prints the node that is to get the new program; nothing: all have it
   upgrade watch NAME           once it runs there, compares it with the others; exit code 5: worse, put the old one back
   upgrade status               which nodes run a release that knows more than the cluster uses yet
   upgrade finish [--except NAME,...]
@@ -86,7 +86,8 @@ std::vector<Flag> ClusterFlags() {
        {"at-once", "", "", "set the value without steps, and unwatched"},
        {"program", "NAME", kRelease, "what the new program of an upgrade is called"},
        {"no-wait", "", "", "do not wait until the data are moved"},
-       {"timeout", "DURATION", "600s", "how long to wait"}});
+       {"timeout", "DURATION", "600s",
+        "how long to wait; a release is waited for without end, unless this is given"}});
 }
 
 /// One run of the command.

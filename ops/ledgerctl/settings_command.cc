@@ -1,5 +1,6 @@
 #include "ops/ledgerctl/settings_command.h"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
@@ -9,6 +10,7 @@
 #include "absl/strings/str_split.h"
 #include "absl/time/clock.h"
 #include "cluster/setting_log.h"
+#include "cluster/setting_words.h"
 #include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/terminal.h"
 
@@ -92,6 +94,9 @@ class SettingsCommand {
   absl::StatusOr<int64_t> Put(std::string_view name, Json body);
   /// Says how the change goes on, until it has `reached` a state or is over.
   absl::StatusOr<Json> Await(Test wanted, Test reached);
+  ExitCode TakeBack(Test wanted);
+  /// Whether each active node was watched with it.
+  absl::StatusOr<bool> AllHave(const std::string& program);
   ExitCode Show(const absl::StatusOr<Json>& change);
   /// As `Show`, of one that was waited for.
   ExitCode ShowEnd(const absl::StatusOr<Json>& change);
@@ -204,6 +209,7 @@ ExitCode SettingsCommand::Set() {
   const size_t equals = word(1).find('=');
   if (equals == std::string::npos || equals == 0) return Usage("it is `set NAME=VALUE`");
   const std::string name = word(1).substr(0, equals);
+  if (name == kProgramOfNode) return Usage("node.program is no setting: `upgrade next` notes it");
   Json body{{"value", word(1).substr(equals + 1)},
             {"data_centre", arguments_.Get("dc")},
             {"node", arguments_.Get("node")}};
@@ -226,9 +232,19 @@ ExitCode SettingsCommand::Set() {
 }
 
 ExitCode SettingsCommand::Undo() {
-  const absl::StatusOr<Json> change = Find([&](const Json& one) {
-    return word(1) == "last" || word(1) == absl::StrCat(JsonInteger(one, "version"));
+  // So the same command again changes nothing.
+  const auto of_an_operator = [](const Json& one) {
+    return JsonText(one, "by") != kTheCluster && !JsonText(one, "why").starts_with(kUndoes);
+  };
+  return TakeBack([&](const Json& one) {
+    return word(1) == "last" ? of_an_operator(one) : word(1) == absl::StrCat(JsonInteger(one, "version"));
   });
+}
+
+ExitCode SettingsCommand::TakeBack(Test wanted) {
+  if (arguments_.Given("dc") || arguments_.Given("node") || arguments_.Given("ledger"))
+    return Usage("a change is undone wherever it holds: leave out --dc, --node and --ledger");
+  const absl::StatusOr<Json> change = Find(wanted);
   if (!change.ok()) return ReportFailure(kName, change.status());
   const absl::StatusOr<int64_t> version = Change(
       HttpMethod::kPost, absl::StrCat("/v1/cluster/changes/", JsonInteger(*change, "version"), "/undo"), {});
@@ -239,12 +255,38 @@ ExitCode SettingsCommand::Undo() {
 }
 
 ExitCode SettingsCommand::Release() {
-  if (word(1) == "status") return Show(Find(IsRelease));
+  if (word(1) != "status" && word(1) != "wait" && word(1) != "undo")
+    return Usage("it is `release status`, `release wait` or `release undo`");
+  const absl::StatusOr<Json> release = Find(IsRelease);
+  if (absl::IsNotFound(release.status()) && !arguments_.Given("json")) {
+    Say("no release is under way, or among the last 100 changes\n");
+    return ExitCode::kOk;
+  }
   if (word(1) == "wait") return ShowEnd(Await(IsRelease, IsOver));
-  return Usage("it is `release status` or `release wait`");
+  return word(1) == "undo" ? TakeBack(IsRelease) : Show(release);
+}
+
+absl::StatusOr<bool> SettingsCommand::AllHave(const std::string& program) {
+  const absl::StatusOr<Json> settings = Read("/v1/cluster/settings");
+  const absl::StatusOr<Json> doors = settings.ok() ? Read("/v1/doors") : settings;
+  if (!doors.ok()) return doors.status();
+  const std::vector<Json> values = JsonObjects(*settings, "values");
+  return std::ranges::all_of(JsonObjects(*doors, "data"), [&](const Json& door) {
+    return JsonText(door, "state") == "draining" || std::ranges::any_of(values, [&](const Json& value) {
+             return JsonText(value, "name") == kProgramOfNode &&
+                    JsonText(value, "node") == JsonText(door, "node") && JsonText(value, "value") == program;
+           });
+  });
 }
 
 ExitCode SettingsCommand::UpgradeNext() {
+  const absl::StatusOr<bool> done = AllHave(arguments_.Get("program"));
+  if (!done.ok()) return ReportFailure(kName, done.status());
+  if (*done) {
+    Complain("all nodes were watched with %s\n", arguments_.Get("program"));
+    if (arguments_.Given("json")) WriteJson("{}");
+    return ExitCode::kOk;
+  }
   const absl::StatusOr<int64_t> version = Put(kProgramOfNode, {{"value", arguments_.Get("program")}});
   if (!version.ok()) return ReportFailure(kName, version.status());
   const auto measured = [](const Json& one) {

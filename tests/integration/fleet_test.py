@@ -146,6 +146,25 @@ class Fleet(unittest.TestCase):
         self.assertLess(time.monotonic() - began, 3)
         until(lambda: "NoQuorum" in [alert["name"] for alert in self.read("/v1/alerts")], 20, "the node says what is wrong")
 
+    def test_undo_takes_what_is_meant_and_an_upgrade_has_an_end(self):
+        cluster = self.begin()
+        self.assertIn("no release", self.ctl("release", "status"))
+        self.ctl("set", "calls.hedge=0")
+        self.ctl("set", "log.requests=1", "--at-once")
+        self.assertIn("calls.hedge", self.ctl("release", "undo"))
+        self.assertRegex(self.ctl("release", "status"), "calls.hedge=0 .* taken back")
+
+        def values():
+            return [value["name"] for value in cluster.call("dc1", "GET", "/v1/cluster/settings")[1]["values"]]
+        self.assertEqual(values(), ["log.requests"])
+        self.assertEqual(cluster.call("dc1", "GET", "/v1/ledgers?nonsense=1")[0], 400)
+        self.assertRegex(cluster.log("dc1"), "status=400 key=test")
+        for _ in range(2):
+            self.ctl("undo", "last", "--why", "enough")
+            self.assertEqual(values(), [])
+        self.ctl("set", "node.program=9", "--at-once", code=2)
+        self.assertEqual([self.ctl("upgrade", "next", "--program", "9", "--at-once") for _ in range(4)], ["dc1\n", "dc2\n", "dc3\n", ""])
+
     def test_a_node_that_stops_says_so_and_serves_on(self):
         cluster = self.begin(stop_notice_ms=3000)
         cluster.processes["dc1"].terminate()
@@ -197,6 +216,10 @@ class Fleet(unittest.TestCase):
         self.assertGreater(large["clusters"], 1)
         self.assertLess(3 * large["nodes_per_data_centre"], 128)
         self.assertLessEqual(large["disk_tb_per_node"], 16)
+        fitting = plan("--transfers", "500", "--years", "10", "--accounts", "5e6")
+        for share, nodes in ((0.99, 1), (1.01, 2)):
+            part = ["--transfers", str(share * fitting["ledger_transfers_max"]), "--accounts", str(share * fitting["ledger_accounts_max"])]
+            self.assertEqual(plan(*part, "--years", "10")["nodes_per_data_centre"], nodes)
         for wrong in ("1,000", "nan", "-1"):
             self.assertRaises(subprocess.CalledProcessError, plan, "--transfers", wrong)
 

@@ -118,6 +118,17 @@ TEST_F(SettingsTest, UndoWritesTheOldValueUnlessItChangedSince) {
   EXPECT_EQ(On("dc1").Of(Setting::kRequestTimeoutMs), 100);
 }
 
+TEST_F(SettingsTest, OneNodeRestsWhateverIsUndoneOrMeets) {
+  const SettingKey first{.name = "node.rest", .node = "dc1"}, second{.name = "node.rest", .node = "dc2"};
+  Set(second, "1");
+  const uint64_t woken = Set(second, "0");
+  EXPECT_TRUE(CheckUndo(woken, directory_).ok());
+  Set(first, "1");
+  EXPECT_THAT(std::string(CheckUndo(woken, directory_).message()), HasSubstr("dc1 rests"));
+  EXPECT_EQ(Do(UndoChange{woken}), DirectoryOutcome::kDone);
+  EXPECT_THAT(ValuesInForce(directory_), ElementsAre(SettingValue{first, "1"}));
+}
+
 TEST_F(SettingsTest, WhoIsInAReleaseStaysIn) {
   Wish({{kTimeout}, "100"});
   EXPECT_EQ(Do(PlanChange({{"calls.hedge"}, "0"}, directory_).value()), DirectoryOutcome::kAnotherRelease);
@@ -252,6 +263,18 @@ TEST_F(JudgeTest, BooksThatDifferEndItWhateverElseHappens) {
     counts = {.divergences = ++rounds / 10, .disturbed = true};
   };
   EXPECT_THAT(Judge({0, "", "dc1"}, 1, differ).by.why, HasSubstr("books of replicas differ"));
+}
+
+TEST_F(JudgeTest, AGroupThatStaysAwayEndsItAndAControlDoesNot) {
+  for (const auto& [away, kind] :
+       {std::pair(uint16_t{2}, Kind::kTakeBack), std::pair(uint16_t{3}, Kind::kWait)}) {
+    ReleaseJudge judge({.key = {kTimeout}, .steps = {{0, "dc2"}}, .step_s = 240, .step = 1});
+    std::map<ReplicaId, PaymentCounts> round = {{ReplicaId{1}, {}}, {ReplicaId{2}, {}}, {ReplicaId{3}, {}}};
+    round.erase(ReplicaId{away});
+    for (uint32_t i = 1; i < ReleaseJudge::kRoundsOfPatience; ++i)
+      ASSERT_FALSE(judge.Hear(directory_, round).has_value());
+    EXPECT_EQ(judge.Hear(directory_, round).value_or(ReleaseVerdict{.kind = Kind::kGrow}).kind, kind);
+  }
 }
 
 TEST_F(JudgeTest, WithoutTrafficItWaitsForAPerson) {
