@@ -62,7 +62,7 @@ absl::StatusOr<Table> ReadTable(const Spool& bytes, const Mapping& mapping, IsHe
   if (!decoded.ok()) return decoded.status();
   Table table(bytes);
   table.encoding = std::move(decoded->encoding);
-  const absl::Status read = ReadText(decoded->text, mapping, is_header, &table);
+  absl::Status read = ReadText(decoded->text, mapping, is_header, &table);
   if (!bytes.status().ok()) return bytes.status();
   if (!read.ok()) return read;
   return table;

@@ -26,7 +26,8 @@ std::string TemporaryFolder() {
 
 absl::StatusOr<Spool> Spool::OfFile(const std::string& path) {
   const std::unique_ptr<FILE, int (*)(FILE*)> file(
-      path == "-" ? fdopen(dup(STDIN_FILENO), "rb") : std::fopen(path.c_str(), "rb"), std::fclose);
+      path == "-" ? stdin : std::fopen(path.c_str(), "rb"),
+      [](FILE* open) { return open == stdin ? 0 : std::fclose(open); });
   const auto failure = [&](std::string_view why) { return Unreadable("cannot read '", path, "': ", why); };
   struct stat before{}, after{};
   if (file == nullptr || fstat(fileno(file.get()), &before) != 0) return failure(std::strerror(errno));
