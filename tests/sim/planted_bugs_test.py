@@ -53,7 +53,7 @@ def names_in_sources():
                 if name.endswith((".cc", ".h")):
                     with open(os.path.join(at, name), encoding="utf-8") as file:
                         names |= set(re.findall(r'\bBug\(\s*"([^"]+)"', file.read()))
-    return names
+    return {name for name in names if not name.startswith("files.")}  # those are for fuzz targets to find
 
 
 def run(program, arguments):
