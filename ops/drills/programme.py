@@ -139,7 +139,7 @@ def main(words: list[str]) -> int:
             (options.out / old).unlink(missing_ok=True)
         with contextlib.ExitStack() as stack:
             folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="paxledger-drill-")))
-            stack.callback(lambda: [shutil.copy(log, options.out) for log in folder.glob("*.log")])
+            stack.callback(lambda: [shutil.copy(log, options.out) for kind in ("*.log", "*.csv") for log in folder.glob(kind)])
             lasts_s = 600 + 2 * ROUNDS * options.seconds * len(options.names) + (3600 * options.hours if options.mode == "year" else 0)
             target = Staging(options.staging, faults.ACTIONS) if options.staging else Lab(
                 folder, 1024 + int(options.rate * lasts_s * DISK_BYTES) // 2**20, options.upgrade_to.resolve(), stack)
