@@ -89,7 +89,8 @@ struct ClientCounters {
 /// A client of the cluster's HTTPS door: keep-alive connections to every data centre, deadlines, retries
 /// within a budget and failover. A refused connection moves a request to the next data centre at once, a lost
 /// or late answer and a 503 or 429 that says `retryable` do after a pause; of a 202 the Location is read
-/// (which drives recovery, transactions.md rule 18) and the request then sent again under its id. An empty
+/// (which drives recovery, transactions.md rule 18) and the request then sent again under its id. A write that meets
+/// any other 5xx is sent twice more; where that stays, its outcome is unknown. An empty
 /// budget delays retries, so that a cluster in trouble is not hit harder. What waiting does not mend ends a call at once, with
 /// kUnavailable and what to do: at every door a certificate that does not fit, another protocol, or (`absence_patience`) nobody.
 /// Owns:    its sockets and its event loop.

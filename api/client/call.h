@@ -23,6 +23,7 @@ struct ClientCall {
   size_t endpoint = 0;  // of the next attempt, or the last one
   uint32_t attempts = 0;
   uint32_t places = 1;
+  uint32_t faults = 0;  // answers of a server or a proxy that broke off
   bool over = false;
   bool own = false;  // the client's, not its user's
   bool may_have_had_effect = false;

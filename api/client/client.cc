@@ -30,7 +30,8 @@ constexpr int64_t kTickUs = 5'000;
 constexpr int64_t kIdleUsMax = 20'000'000;  // an older connection may be closed by the server at any moment
 constexpr int64_t kPauseUsMin = 10'000;
 constexpr int64_t kPauseUsMax = 1'000'000;
-constexpr size_t kOpeningMin = 8;  // handshakes at once with a door, until as many connections are there
+constexpr size_t kOpeningMin = 8;   // handshakes at once with a door, until as many connections are there
+constexpr uint32_t kFaultsMax = 3;  // then it is no node that stops, but a fault that lasts
 constexpr int64_t kTellUsMin = 10'000'000;    // between two calls of `on_waiting`
 constexpr int64_t kDoorsAgainUs = 500'000;    // between two questions for the list of doors
 constexpr int64_t kDoorsIdleUs = 30'000'000;  // without an answer that tells its version
@@ -466,6 +467,19 @@ void Client::Pool::Judge(CallPtr call, const ClientConnection& from, ClientRespo
     // It may have lost its majority: then the others need not be refused there one by one.
     if (response.status == 503) endpoints_[from.endpoint]->watch.Doubt();
     return TryAgain(std::move(call), names_pause && alone ? int64_t{seconds} * 1'000'000 : 0);
+  }
+  // Neither of these says what came of the request.
+  const bool writes = call->request.method != HttpMethod::kGet;
+  if (writes && may_repeat && response.status >= 500 && ++call->faults < kFaultsMax) {
+    call->may_have_had_effect = true;
+    Blame(*call, DescribeProblem(response.status, response.body));
+    call->endpoint = Other(from.endpoint);
+    return TryAgain(std::move(call), 0);
+  }
+  const bool others_know = call->may_have_had_effect || call->places > 1;
+  if (writes && others_know && (response.status == 401 || response.status == 403)) {
+    Blame(*call, DescribeProblem(response.status, response.body));
+    return GiveUp(std::move(call));
   }
   if (call->hedges) NotePace(*call, from);
   ClientAnswer answer;

@@ -214,6 +214,8 @@ void Load::Note(int64_t due_us, int64_t now_us, size_t loop, const Shape& shape,
     if (absl::IsDeadlineExceeded(answer.failure)) outcome = "unknown";
   } else if (answer.http_status == 201) {
     outcome = "posted";
+  } else if (answer.http_status >= 500) {
+    outcome = "unknown";
   } else if (const absl::StatusOr<ItemResult> item = ParseSingleAnswer(answer.http_status, answer.body);
              item.ok()) {
     const bool posted = item->status == ItemStatus::kPosted;

@@ -98,11 +98,21 @@ class Payers:
                     second.bad[what, "plain", limit] += 1
 
     def was_posted(self, transfer: str) -> bool:
-        def status() -> object:
+        said: list[object] = []
+
+        def has_outcome() -> bool:
             code, body = self.target.call(self.target.nodes[0], f"/v1/ledgers/{self.ledger}/transfers/{transfer}")
-            return {200: body.get("status"), 404: "absent"}.get(code, "in_doubt")
-        until(lambda: status() != "in_doubt", 60, f"{transfer} has an outcome")
-        return status() == "posted"
+            said.append({200: body.get("status"), 404: "absent"}.get(code, "in_doubt"))
+            return said[-1] != "in_doubt"
+        until(has_outcome, 60, f"{transfer} has an outcome")
+        return said[-1] == "posted"
+
+    def untold(self, accounts: set[str]) -> list[str]:
+        """Transfers between these accounts that are in the books, though their clients were told that nothing had happened."""
+        with open(self.events, newline="", encoding="utf-8") as file:
+            return [f"{row['id']} is posted, and its client was told '{row['outcome']}' after {row['attempts']} attempts"
+                    for row in csv.DictReader(file) if row["id"] and row["outcome"] not in ("posted", "unknown")
+                    and f"bench:{row['debit']}" in accounts and self.was_posted(row["id"])]
 
     def compare(self) -> tuple[set[str], set[str]]:
         """Accounts that on any node lack a transfer that clients were told of, and those with one too many."""

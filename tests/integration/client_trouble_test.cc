@@ -121,6 +121,34 @@ TEST_F(ClientTrouble, ReadsTheLocationOfAnUnknownOutcomeFirst) {
   EXPECT_THAT(server.asked(), ElementsAre(post, look, post, look, post));
 }
 
+TEST_F(ClientTrouble, AsksAgainWhereAServerOrAProxyBreaksOff) {
+  for (const std::string status :
+       {"500 Internal Server Error", "502 Bad Gateway", "503 Service Unavailable", "504 Gateway Timeout"}) {
+    urls_.clear();
+    Serve(Speech::kTls, files_, [status, posts = 0](const std::string& request) mutable {
+      return request.starts_with("POST") && ++posts == 1 ? ScriptedServer::Reply(status, "") : Posts(request);
+    });
+    EXPECT_EQ(Pay({}).http_status, 201) << status;
+  }
+}
+
+TEST_F(ClientTrouble, GivesAFaultThatLastsToItsCaller) {
+  Serve(Speech::kTls, files_,
+        [](const std::string&) { return ScriptedServer::Reply("500 Internal Server Error", ""); });
+  const ClientAnswer answer = Pay({});
+  EXPECT_EQ(answer.http_status, 500);
+  EXPECT_EQ(answer.attempts, 3u);
+}
+
+TEST_F(ClientTrouble, AKeyThatIsRefusedLaterLeavesTheOutcomeUnknown) {
+  Serve(Speech::kTls, files_, [posts = 0](const std::string&) mutable {
+    return ScriptedServer::Reply(++posts == 1 ? "202 Accepted" : "401 Unauthorized", "");
+  });
+  const ClientAnswer answer = Pay({});
+  EXPECT_EQ(answer.failure.code(), absl::StatusCode::kDeadlineExceeded);
+  EXPECT_THAT(std::string(answer.failure.message()), HasSubstr("401"));
+}
+
 TEST_F(ClientTrouble, LedgerctlOutlivesAnUnknownOutcome) {
   const std::string post = "transfer post --debit a --credit b --amount 0.05 --asset USD/2 --id pay-1";
   Serve(Speech::kTls, files_, Doubts("Location: /v1/where\r\n"));
