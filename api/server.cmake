@@ -24,7 +24,6 @@ add_library(api_core
   requests/transfer_fields.cc
   wire/canonical_json.cc
   wire/fields.cc
-  wire/json.cc
   wire/problem.cc)
 target_link_libraries(api_core PUBLIC base_core ledger_core txn_core audit_proofs audit_signing)
 

@@ -7,6 +7,7 @@ add_library(base_core
   digest.cc
   host_port.cc
   durable_file.cc
+  json_document.cc
   json_string.cc
   mark.cc
   merkle.cc

@@ -1,7 +1,11 @@
 add_library(ledger_core
+  calendar.cc
   checks.cc
   encoding.cc
+  extras_encoding.cc
   outcome.cc
   posting.cc
-  settings.cc)
+  rules.cc
+  settings.cc
+  spending.cc)
 target_link_libraries(ledger_core PUBLIC base_core)

@@ -1,8 +1,10 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
+#include "base/boxed.h"
 #include "base/bytes.h"
 #include "base/strong_id.h"
 
@@ -34,6 +36,55 @@ struct LedgerKey {
   }
 };
 
+/// What belongs to a person (corrections.md rule 14).
+struct Personal {
+  std::string subject;  // empty: there is nothing
+  std::string sealed;   // under the subject's key; may be empty
+  std::string clear;    // only until a door has sealed it: no encoding has it
+  friend bool operator==(const Personal&, const Personal&) = default;
+};
+
+/// The most that may lower an account's balance.
+struct SpendingLimits {
+  std::optional<Amount> payment;  // in one transaction
+  std::optional<Amount> day;
+  std::optional<Amount> month;
+  bool any() const { return payment.has_value() || day.has_value() || month.has_value(); }
+  friend bool operator==(const SpendingLimits&, const SpendingLimits&) = default;
+};
+
+/// Settings that few accounts have.
+struct AccountExtras {
+  SpendingLimits spending;
+  std::optional<Amount> low_balance;  // an event says when the balance falls below it
+  Personal personal;
+  friend bool operator==(const AccountExtras&, const AccountExtras&) = default;
+};
+
+/// What was voted on from `since` until before `until` (corrections.md rule 11).
+struct SpendingWindow {
+  LogTime since;
+  LogTime until;
+  Amount spent = 0;
+  Amount in_doubt = 0;
+  Amount freed = 0;  // of `spent`: holds that are being given up in doubt
+  friend bool operator==(const SpendingWindow&, const SpendingWindow&) = default;
+};
+struct SpendingWindows {
+  SpendingWindow day;
+  SpendingWindow month;
+  friend bool operator==(const SpendingWindows&, const SpendingWindows&) = default;
+};
+
+/// The posted total of an account's spending side when this day and this month began: where its first windows count from.
+struct SpendingBase {
+  LogTime day_since;
+  LogTime month_since;
+  Amount posted_before_day = 0;
+  Amount posted_before_month = 0;
+  friend bool operator==(const SpendingBase&, const SpendingBase&) = default;
+};
+
 /// What the client says when it opens an account; the same again is a replay, other fields are a conflict.
 struct AccountSpec {
   std::string asset;  // "USD/2"
@@ -41,6 +92,7 @@ struct AccountSpec {
   LimitRule limit = LimitRule::kNone;
   Amount overdraft = 0;  // with a limit: how far it may be crossed
   std::string metadata;  // a JSON object as the client wrote it, or empty
+  Boxed<AccountExtras> extras{};
   friend bool operator==(const AccountSpec&, const AccountSpec&) = default;
 };
 
@@ -77,6 +129,7 @@ struct Account {
   LogTime gate_until;
   /// Checksum of the fields that it was opened with, once they were changed; else 0. Opening it again is still a replay.
   uint64_t opened_as = 0;
+  Boxed<SpendingWindows> windows{};  // while it has limits on spending
 };
 
 /// What may change of an account after it was opened.
@@ -86,11 +139,12 @@ struct AccountSettings {
   std::string metadata;
   Frozen frozen = Frozen::kNone;
   bool closed = false;
+  Boxed<AccountExtras> extras{};
   friend bool operator==(const AccountSettings&, const AccountSettings&) = default;
 };
 
 inline AccountSettings SettingsOf(const Account& account) {
-  return {account.spec.limit, account.spec.overdraft, account.spec.metadata, account.frozen, account.closed};
+  return {account.spec.limit, account.spec.overdraft, account.spec.metadata, account.frozen, account.closed, account.spec.extras};
 }
 
 inline bool AnythingInDoubt(const Account& account) {

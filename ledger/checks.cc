@@ -60,6 +60,13 @@ WideAmount EarnedAtWorst(const Account& account, const Interval& earned) {
   return sum;
 }
 
+WideAmount EarnedAtBest(const Account& account, const Interval& earned) {
+  WideAmount sum = EarnedAtWorst(account, earned);
+  sum.Add(earned.in_doubt - earned.holds.held);
+  sum.Add(earned.holds.posted);
+  return sum;
+}
+
 Side Other(Side side) { return side == Side::kDebit ? Side::kCredit : Side::kDebit; }
 
 bool Limits(LimitRule limit, Side side) {
@@ -109,12 +116,17 @@ Judgement JudgeLimit(const Account& account, const OwnLegs& own, Side side) {
   if (!Limits(account.spec.limit, side)) return Judgement::kHolds;
   const Interval spent = Of(account, own, side);
   const Interval earned = Of(account, own, Other(side));
-  const WideAmount earned_worst = EarnedAtWorst(account, earned);
-  if (SpentAtWorst(spent) <= earned_worst) return Judgement::kHolds;
-  WideAmount earned_best = earned_worst;
-  earned_best.Add(earned.in_doubt - earned.holds.held);
-  earned_best.Add(earned.holds.posted);
-  return SpentAtBest(spent) <= earned_best ? Judgement::kInDoubt : Judgement::kFails;
+  if (SpentAtWorst(spent) <= EarnedAtWorst(account, earned)) return Judgement::kHolds;
+  return SpentAtBest(spent) <= EarnedAtBest(account, earned) ? Judgement::kInDoubt : Judgement::kFails;
+}
+
+Amount RoomAtBest(const Account& account, const OwnLegs& own, Side side) {
+  const WideAmount spent = SpentAtBest(Of(account, own, side));
+  const WideAmount earned = EarnedAtBest(account, Of(account, own, Other(side)));
+  WideAmount far = spent;
+  far.Add(kTransferAmountMax);
+  if (earned <= spent) return 0;
+  return earned >= far ? kTransferAmountMax : earned.low - spent.low;
 }
 
 Judgement JudgeOverflow(const Account& account, const OwnLegs& own, Side side) {
@@ -165,6 +177,11 @@ bool HoldsOf(const Account& account, const OwnLegs& own, BalanceKind figure, Com
       return there <= gone;
   }
   return false;
+}
+
+bool IsLow(const Account& account) {
+  const std::optional<Amount>& threshold = account.spec.extras->low_balance;
+  return threshold.has_value() && !HoldsOf(account, {}, BalanceKind::kBalance, Comparison::kAtLeast, *threshold);
 }
 
 Outcome JudgeSettings(const Account& account, const AccountSettings& settings) {

@@ -47,6 +47,9 @@ Judgement JudgeLimit(const Account& account, const OwnLegs& own, Side side);
 /// That the totals of `account` stay below 2^128.
 Judgement JudgeOverflow(const Account& account, const OwnLegs& own, Side side);
 
+/// The most that the limit of `account` lets `side` take besides `own`, in the best case.
+Amount RoomAtBest(const Account& account, const OwnLegs& own, Side side);
+
 /// Whether transfers are kept from this side of the account.
 bool IsFrozen(const Account& account, Side side);
 
@@ -56,6 +59,9 @@ Amount RoomFor(const Account& account, Side side, Amount wanted);
 /// `own`: of the transaction's earlier transfers.
 bool HoldsOf(const Account& account, const OwnLegs& own, BalanceKind figure, Comparison comparison,
              Amount amount);
+
+/// Its balance is below the threshold that it has.
+bool IsLow(const Account& account);
 
 /// Whether `account` may get `settings`: kCommitted, or the rule that would be broken. Exact, as above.
 Outcome JudgeSettings(const Account& account, const AccountSettings& settings);

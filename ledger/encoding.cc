@@ -1,10 +1,12 @@
 #include "ledger/encoding.h"
 
+#include <algorithm>
 #include <bit>
 #include <cstring>
 
 #include "base/check.h"
 #include "base/limits.h"
+#include "ledger/extras_encoding.h"
 
 namespace paxledger {
 namespace {
@@ -20,7 +22,7 @@ constexpr uint8_t kHasCode = 8;
 constexpr uint8_t kHasReference = 16;
 constexpr uint8_t kHasMetadata = 32;
 constexpr uint8_t kIsSpecial = 64;  // a byte of flags below follows, which is not 0
-constexpr uint8_t kTransferFlags = 127;
+constexpr uint8_t kHasExtras = 128;
 // The lowest three bits are the kind.
 constexpr uint8_t kKindBits = 7;
 constexpr uint8_t kIsUpTo = 8;
@@ -35,6 +37,8 @@ constexpr uint8_t kHasRest = 64;
 constexpr uint8_t kHasHoldsInDoubt = 1;
 constexpr uint8_t kHasGate = 2;
 constexpr uint8_t kHasOpenedAs = 4;
+constexpr uint8_t kAccountHasExtras = 8;  // also among the flags of its spec, where that stands alone
+constexpr uint8_t kHasWindows = 16;
 
 // A transfer takes at least its flags, two ids of one byte and an amount of one.
 constexpr size_t kTransferBytesMin = 7;
@@ -69,13 +73,15 @@ HoldsInDoubt ReadHoldsInDoubt(ByteReader& in) {
 
 void ReadAccountRest(ByteReader& in, Account* account) {
   const uint8_t rest = in.U8();
-  if (rest == 0 || rest > 7) in.Fail();
+  if (rest == 0 || rest >= 2 * kHasWindows) in.Fail();
   if (rest & kHasHoldsInDoubt) {
     account->debit_holds_in_doubt = ReadHoldsInDoubt(in);
     account->credit_holds_in_doubt = ReadHoldsInDoubt(in);
   }
   if (rest & kHasGate) account->gate_until = LogTime{in.I64()};
   if (rest & kHasOpenedAs) account->opened_as = in.U64();
+  if (rest & kAccountHasExtras) account->spec.extras = Boxed(ReadAccountExtras(in));
+  if (rest & kHasWindows) account->windows = Boxed(ReadSpendingWindows(in));
 }
 
 uint8_t SpecialFlags(const Transfer& t) {
@@ -118,7 +124,7 @@ void ReadConditions(ByteReader& in, std::vector<ConditionView>* conditions) {
 
 void ReadSpecialFields(ByteReader& in, TransferView* t) {
   uint8_t special = in.U8();
-  if (special == 0 || (special & kKindBits) > static_cast<uint8_t>(TransferKind::kReverse)) return in.Fail();
+  if (special == 0) return in.Fail();
   t->kind = static_cast<TransferKind>(special & kKindBits);
   t->amount_mode = (special & kIsUpTo) != 0 ? AmountMode::kUpTo : AmountMode::kExact;
   t->keeps_rest = (special & kKeepsRest) != 0;
@@ -133,24 +139,57 @@ void ReadSpecialFields(ByteReader& in, TransferView* t) {
   if (special & kHasConditions) ReadConditions(in, &t->conditions);
 }
 
+bool AreExtrasSound(const TransferView& t, bool alone) {
+  const TransferExtras& extras = *t.extras;
+  const bool plans = t.kind == TransferKind::kPlan;
+  if (extras.paid != 0 && t.kind != TransferKind::kReverse) return false;
+  if (extras.effective_on.has_value() && t.effective_at_us != 0) return false;
+  if (extras.notice_us != 0 && (t.kind != TransferKind::kHold || extras.notice_us >= t.timeout_us)) return false;
+  if (extras.execute_on.has_value() != plans) return false;
+  if (extras.retry_until.has_value()) {
+    const int32_t days = plans ? extras.retry_until->value - extras.execute_on->value : -1;
+    if (days < 0 || days > limits::kPlanDaysMax) return false;
+  }
+  if (!plans && extras.plan.empty()) return true;
+  const bool dated = t.effective_at_us != 0 || extras.effective_on.has_value();
+  return alone && !dated && t.conditions.empty() && t.amount_mode == AmountMode::kExact &&
+         (extras.plan.empty() || t.kind == TransferKind::kMove);
+}
+
 /// Whether the fields agree with each other; `alone`: no other transfer is in the transaction.
 bool IsSound(const TransferView& t, bool alone) {
   if (t.amount > kTransferAmountMax) return false;
-  if (FollowsUp(t.kind) && (!alone || !t.conditions.empty())) return false;
+  if ((t.extras.any() || t.kind == TransferKind::kPlan) && !AreExtrasSound(t, alone)) return false;
+  if (FollowsUp(t.kind) && ((!alone && !IsPart(t)) || !t.conditions.empty())) return false;
   if (t.amount_mode == AmountMode::kUpTo && (!alone || t.kind != TransferKind::kMove)) return false;
   if (t.keeps_rest && (t.kind != TransferKind::kPost || t.amount == 0)) return false;
   switch (t.kind) {
     case TransferKind::kMove:
     case TransferKind::kHold:
-    case TransferKind::kReverse:
+    case TransferKind::kPlan:
       return t.amount != 0;
+    case TransferKind::kReverse:
+      return t.amount != 0 || (alone && IsPart(t));
     case TransferKind::kPost:
       return true;
     case TransferKind::kVoid:
     case TransferKind::kExpire:
+    case TransferKind::kCancel:
       return t.amount == 0;
   }
   return false;
+}
+
+/// Refunds stand beside nothing else, and name each payment once.
+bool GoTogether(const std::vector<TransferView>& transfers) {
+  if (transfers.size() == 1) return true;
+  std::vector<std::string_view> refunded;
+  for (const TransferView& transfer : transfers) {
+    if (IsPart(transfer)) refunded.push_back(transfer.of);
+  }
+  std::ranges::sort(refunded);
+  return refunded.empty() ||
+         (refunded.size() == transfers.size() && std::ranges::adjacent_find(refunded) == refunded.end());
 }
 
 uint8_t SpecFlags(const AccountSpec& spec) {
@@ -189,6 +228,7 @@ void WriteTransfer(ByteWriter& out, const Transaction& transaction, size_t index
                    (t.reference.empty() ? 0u : kHasReference) | (t.metadata.empty() ? 0u : kHasMetadata);
   const uint8_t special = SpecialFlags(t);
   if (special != 0) flags |= kIsSpecial;
+  if (t.extras.any()) flags |= kHasExtras;
   out.U8(static_cast<uint8_t>(flags));
   out.Bytes(t.debit_account);
   out.Bytes(t.credit_account);
@@ -200,12 +240,12 @@ void WriteTransfer(ByteWriter& out, const Transaction& transaction, size_t index
   if (flags & kHasReference) out.Bytes(t.reference);
   if (flags & kHasMetadata) out.Bytes(t.metadata);
   if (flags & kIsSpecial) WriteSpecialFields(out, t, special);
+  if (flags & kHasExtras) WriteTransferExtras(out, *t.extras);
 }
 
 TransferView ReadTransfer(ByteReader& in, std::string_view derived_id) {
   TransferView t;
   uint8_t flags = in.U8();
-  if ((flags & ~kTransferFlags) != 0) in.Fail();
   t.debit_account = ReadId(in);
   t.credit_account = ReadId(in);
   t.amount = ReadAmount(in);
@@ -222,6 +262,7 @@ TransferView ReadTransfer(ByteReader& in, std::string_view derived_id) {
   if (flags & kHasReference) t.reference = ReadBounded(in, limits::kMetadataBytesMax);
   if (flags & kHasMetadata) t.metadata = ReadBounded(in, limits::kMetadataBytesMax);
   if (flags & kIsSpecial) ReadSpecialFields(in, &t);
+  if (flags & kHasExtras) t.extras = Boxed(ReadTransferExtras(in));
   return t;
 }
 
@@ -255,6 +296,7 @@ Transaction TransactionView::Own() const {
     transfer.of = t.of;
     transfer.debit_ledger = t.debit_ledger;
     transfer.credit_ledger = t.credit_ledger;
+    transfer.extras = t.extras;
     for (const ConditionView& c : t.conditions) {
       transfer.conditions.push_back({std::string(c.account), c.figure, c.comparison, c.amount});
     }
@@ -292,16 +334,18 @@ std::string_view ReadTransactionId(ByteReader& in) {
 }
 
 void WriteAccountSpec(ByteWriter& out, const AccountSpec& spec) {
-  out.U8(SpecFlags(spec));
+  out.U8(static_cast<uint8_t>(SpecFlags(spec) | (spec.extras.any() ? kAccountHasExtras : 0u)));
   WriteSpecFields(out, spec);
+  if (spec.extras.any()) WriteAccountExtras(out, *spec.extras);
 }
 
 AccountSpec ReadAccountSpec(ByteReader& in) {
   AccountSpec spec;
   uint8_t flags = in.U8();
-  if (flags > 7) in.Fail();
+  if (flags >= 2 * kAccountHasExtras) in.Fail();
   SetSpecFlags(in, flags, &spec);
   ReadSpecFields(in, &spec);
+  if (flags & kAccountHasExtras) spec.extras = Boxed(ReadAccountExtras(in));
   return spec;
 }
 
@@ -309,7 +353,7 @@ void WriteAccount(ByteWriter& out, const Account& account) {
   const bool holds =
       account.debit_holds_in_doubt != HoldsInDoubt{} || account.credit_holds_in_doubt != HoldsInDoubt{};
   const unsigned rest = (holds ? kHasHoldsInDoubt : 0u) | (account.gate_until != LogTime{} ? kHasGate : 0u) |
-                        (account.opened_as != 0 ? kHasOpenedAs : 0u);
+                        (account.opened_as != 0 ? kHasOpenedAs : 0u) | (account.spec.extras.any() ? kAccountHasExtras : 0u) | (account.windows.any() ? kHasWindows : 0u);
   out.U8(kAccountVersion);
   out.U8(static_cast<uint8_t>(SpecFlags(account.spec) | static_cast<unsigned>(account.frozen) << 3 |
                               (account.closed ? 1u : 0u) << 5 | (rest != 0 ? kHasRest : 0u)));
@@ -330,6 +374,8 @@ void WriteAccount(ByteWriter& out, const Account& account) {
   }
   if (rest & kHasGate) out.I64(account.gate_until.value);
   if (rest & kHasOpenedAs) out.U64(account.opened_as);
+  if (rest & kAccountHasExtras) WriteAccountExtras(out, *account.spec.extras);
+  if (rest & kHasWindows) WriteSpendingWindows(out, *account.windows);
 }
 
 Account ReadAccount(ByteReader& in) {
@@ -381,7 +427,7 @@ void ReadTransaction(ByteReader& in, TransactionView* view) {
     view->transfers.push_back(ReadTransfer(in, count > 1 ? std::string_view(derived) : view->id));
     if (!IsSound(view->transfers.back(), count == 1)) in.Fail();
   }
-  if (before - in.remaining() > limits::kTransactionBytesMax) in.Fail();
+  if (before - in.remaining() > limits::kTransactionBytesMax || !GoTogether(view->transfers)) in.Fail();
 }
 
 void AppendLedgerKey(std::string* out, std::string_view ledger, std::string_view id) {

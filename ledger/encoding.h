@@ -37,6 +37,7 @@ struct TransferView {
   std::string_view debit_ledger;
   std::string_view credit_ledger;
   std::vector<ConditionView> conditions;
+  Boxed<TransferExtras> extras{};
 };
 
 /// The ledgers of its accounts; `own` is the transaction's.

@@ -42,13 +42,23 @@ std::string_view OutcomeCode(Outcome outcome) {
       return "already_reversed";
     case Outcome::kNotPosted:
       return "not_posted";
+    case Outcome::kRefundExceedsPayment:
+      return "refund_exceeds_payment";
+    case Outcome::kPeriodClosed:
+      return "period_closed";
+    case Outcome::kSpendingLimitExceeded:
+      return "spending_limit_exceeded";
+    case Outcome::kDayIsOver:
+      return "day_is_over";
+    case Outcome::kDatedBeforePayment:
+      return "dated_before_payment";
   }
   Check(false, "an outcome is one of the enumerated");
   return {};
 }
 
 std::optional<Outcome> OutcomeFromNumber(uint8_t number) {
-  if (number > static_cast<uint8_t>(Outcome::kNotPosted)) return std::nullopt;
+  if (number > static_cast<uint8_t>(Outcome::kDatedBeforePayment)) return std::nullopt;
   return static_cast<Outcome>(number);
 }
 

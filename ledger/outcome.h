@@ -28,6 +28,11 @@ enum class Outcome : uint8_t {
   kAlreadyResolved = 15,
   kAlreadyReversed = 16,
   kNotPosted = 17,
+  kRefundExceedsPayment = 18,
+  kPeriodClosed = 19,
+  kSpendingLimitExceeded = 20,
+  kDayIsOver = 21,
+  kDatedBeforePayment = 22,
 };
 
 /// The stable name for clients: "insufficient_funds".

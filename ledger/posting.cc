@@ -1,6 +1,9 @@
 #include "ledger/posting.h"
 
+#include <algorithm>
+
 #include "base/check.h"
+#include "base/planted.h"
 
 namespace paxledger {
 namespace {
@@ -26,9 +29,25 @@ void Take(Amount& sum, Amount amount) {
   sum -= amount;
 }
 
+Amount Spent(const Leg& leg) { return leg.released == 0 ? leg.amount + leg.held : 0; }
+Amount Freed(const Leg& leg) { return leg.released == 0 ? 0 : leg.released - leg.amount; }
+
+/// What was voted on in an earlier window is nothing to this one (corrections.md rule 11).
+void InItsWindows(Account& account, const Leg& leg, void (*change)(SpendingWindow&, const Leg&)) {
+  if (leg.counts_at == LogTime{} || !account.windows.any()) return;
+  SpendingWindows& windows = account.windows.Edit();
+  for (SpendingWindow* window : {&windows.day, &windows.month}) {
+    if (leg.counts_at >= window->since) change(*window, leg);
+  }
+}
+
 }  // namespace
 
 void Reserve(Account& account, Leg leg) {
+  InItsWindows(account, leg, [](SpendingWindow& window, const Leg& counted) {
+    window.in_doubt += Spent(counted);
+    window.freed += Freed(counted);
+  });
   HoldsInDoubt& holds = HoldsOf(account, leg.side);
   if (leg.released != 0) {
     Check(leg.held == 0 && leg.amount <= leg.released, "a hold is posted at most in full");
@@ -44,6 +63,10 @@ void Reserve(Account& account, Leg leg) {
 }
 
 void Release(Account& account, Leg leg) {
+  InItsWindows(account, leg, [](SpendingWindow& window, const Leg& counted) {
+    Take(window.in_doubt, Spent(counted));
+    Take(window.freed, Freed(counted));
+  });
   HoldsInDoubt& holds = HoldsOf(account, leg.side);
   if (leg.released != 0) {
     Take(holds.posted, leg.amount);
@@ -55,6 +78,10 @@ void Release(Account& account, Leg leg) {
 }
 
 void Post(Account& account, Leg leg) {
+  if (Bug("limit.old_window_gives_room") && Freed(leg) != 0) leg.counts_at = LogTime{INT64_MAX};
+  InItsWindows(account, leg, [](SpendingWindow& window, const Leg& counted) {
+    window.spent = window.spent - std::min(window.spent, Freed(counted)) + Spent(counted);
+  });
   Amount& pending = Pending(account, leg.side);
   Check(pending >= leg.released, "what is released was held");
   pending = pending - leg.released + leg.held;

@@ -13,6 +13,8 @@ struct Leg {
   Amount held = 0;       // that becomes pending
   Amount released = 0;   // that is pending no more: what of it is posted, and what is given up
   bool at_most = false;  // in doubt: what is posted may turn out to be less (transactions.md rule 15)
+  /// Where it counts against limits on spending: when it was voted on, or the hold that it releases. 0: it does not.
+  LogTime counts_at{};
   friend bool operator==(const Leg&, const Leg&) = default;
 };
 

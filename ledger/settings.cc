@@ -28,6 +28,8 @@ void PutInForce(const AccountSettings& settings, Account* account) {
   account->spec.limit = settings.limit;
   account->spec.overdraft = settings.overdraft;
   account->spec.metadata = settings.metadata;
+  account->spec.extras = settings.extras;
+  if (!settings.extras->spending.any()) account->windows = {};
   account->frozen = settings.frozen;
   account->closed = settings.closed;
   account->gate_until = LogTime{};

@@ -1,24 +1,30 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "base/boxed.h"
 #include "ledger/account.h"
+#include "ledger/calendar.h"
 
 namespace paxledger {
 
-/// What a transfer does. Recorded in the log: numbers are stable and never reused. All from kPost on follow up an earlier transfer
-/// (`Transfer::of`), and are alone in their transaction.
+/// What a transfer does. Recorded in the log: numbers are stable and never reused. 
 enum class TransferKind : uint8_t {
   kMove = 0,     // moves the amount at once
   kHold = 1,     // moves it to pending, until it is posted, voided or expired (transactions.md rule 12)
   kPost = 2,     // moves what a hold holds, or a part, for good
   kVoid = 3,     // gives up what a hold holds
   kExpire = 4,   // the same, by the cluster, once the hold's time is over
-  kReverse = 5,  // moves the amount of a posted transfer back, once (rule 13)
+  kReverse = 5,  // moves the amount of a posted transfer back, once (rule 13), or a part of it (`TransferExtras::paid`)
+  kPlan = 6,     // moves nothing: the cluster posts a kMove on its day (corrections.md rule 6)
+  kCancel = 7,   // gives a plan up
 };
-inline constexpr bool FollowsUp(TransferKind kind) { return kind >= TransferKind::kPost; }
+/// It is about an earlier transfer (`Transfer::of`), and alone in its transaction, but for refunds beside others.
+inline constexpr bool FollowsUp(TransferKind kind) { return kind >= TransferKind::kPost && kind != TransferKind::kPlan; }
+inline constexpr bool IsAboutPlan(TransferKind kind) { return kind == TransferKind::kPlan || kind == TransferKind::kCancel; }
 /// It resolves a hold, whole or in part.
 inline constexpr bool ResolvesHold(TransferKind kind) {
   return kind == TransferKind::kPost || kind == TransferKind::kVoid || kind == TransferKind::kExpire;
@@ -42,12 +48,26 @@ struct Condition {
   friend bool operator==(const Condition&, const Condition&) = default;
 };
 
+/// What few transfers have.
+struct TransferExtras {
+  Amount paid = 0;                   // of a kReverse that is a part: what the original moved
+  std::optional<Date> effective_on;  // its business day, in the place of `effective_at_us`
+  std::optional<Date> concerns;      // of a correction: the day that it is about
+  std::optional<Date> execute_on;    // of a kPlan...
+  std::optional<Date> retry_until;   // ...which is tried until this day ends; nullopt: the same
+  std::string plan;                  // of a kMove that the cluster made: the plan that it carries out...
+  uint32_t plan_try = 0;             // ...and in which hour since that was due, from 1
+  int64_t notice_us = 0;             // of a kHold: so long before it expires an event says so
+  Personal personal;
+  friend bool operator==(const TransferExtras&, const TransferExtras&) = default;
+};
+
 /// One movement of money as the client asked for it.
 struct Transfer {
   std::string id;             // of a transaction of one: the transaction's; else "{transaction}~{n}"
   std::string debit_account;  // in the transaction's ledger, unless `debit_ledger` names another
   std::string credit_account;
-  Amount amount = 0;            // 0 only of a kPost (all that is held), kVoid or kExpire
+  Amount amount = 0;            // 0 only of a kPost (all that is held), a part (the rest), kVoid, kExpire or kCancel
   std::string asset;            // empty: the accounts' own
   int64_t effective_at_us = 0;  // bookkeeping date; 0: none
   std::string code;
@@ -61,6 +81,7 @@ struct Transfer {
   std::string debit_ledger{};
   std::string credit_ledger{};
   std::vector<Condition> conditions{};
+  Boxed<TransferExtras> extras{};
   friend bool operator==(const Transfer&, const Transfer&) = default;
 };
 
@@ -71,6 +92,15 @@ struct Transaction {
   std::vector<Transfer> transfers;
   friend bool operator==(const Transaction&, const Transaction&) = default;
 };
+
+/// Of a `Transfer` or a view of one: it gives back a part of a payment, or what is left of it.
+inline bool IsPart(const auto& transfer) { return transfer.kind == TransferKind::kReverse && transfer.extras->paid != 0; }
+
+/// The day that it names, if any (corrections.md rule 5).
+inline std::optional<Date> NamedDate(const auto& transfer, const Calendar& calendar) {
+  if (transfer.effective_at_us != 0) return calendar.DateOf(LogTime{transfer.effective_at_us});
+  return transfer.extras->effective_on;
+}
 
 /// Where the accounts of a transfer are.
 inline LedgerKey DebitKey(const Transaction& transaction, const Transfer& transfer) {

@@ -4,20 +4,28 @@ add_library(txn_core
   shard/account_cache.cc
   shard/account_list.cc
   shard/applier.cc
+  shard/applier_notices.cc
   shard/audit_pages.cc
   shard/body_judge.cc
   shard/books.cc
+  shard/bounds_judge.cc
   shard/checkpoint.cc
+  shard/closed_period.cc
   shard/command.cc
   shard/command_view.cc
   shard/entry_row.cc
   shard/follow_up_judge.cc
+  shard/follow_up_encoding.cc
   shard/follow_up_table.cc
   shard/id_filter.cc
   shard/id_index.cc
+  shard/notice.cc
   shard/outbox.cc
   shard/packed_changes.cc
   shard/placement.cc
+  shard/plan_judge.cc
+  shard/plan_queue.cc
+  shard/rules_table.cc
   shard/shard_machine.cc
   shard/state_rows.cc
   shard/state_rows_check.cc

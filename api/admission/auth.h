@@ -32,6 +32,9 @@ enum class Scope : uint8_t {
   kClusterWrite = 11,
   kMetricsRead = 12,
   kDoorsRead = 13,  // every key has it
+  kPeriodsClose = 14,
+  kPersonalRead = 15,
+  kPersonalForget = 16,
 };
 
 /// "accounts:read"; empty for kNone.

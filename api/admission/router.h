@@ -82,6 +82,17 @@ enum class RouteId : uint8_t {
   kPostImportMarks,
   kListMappings,
   kPostMapping,
+  kChangeLedger,
+  kReverseTransaction,
+  kClosePeriod,
+  kListPeriods,
+  kReadPeriod,
+  kPeriodReport,
+  kListHolds,
+  kAccountPersonal,
+  kTransferPersonal,
+  kReadSubjectKey,
+  kForgetSubject,
 };
 
 struct ApiContext;
@@ -94,6 +105,7 @@ enum RouteTrait : uint8_t {
   kBatch = 2,        // of many independent items, each with an answer of its own
   kMayLackBody = 4,  // the path says it all: a body may add to it
   kTakesFile = 8,    // its body is a file of any type
+  kOfLevel5 = 16,    // refused until the cluster's upgrade to that level is finished
 };
 
 /// One call: who may make it, what it knows, and what does it. Admission, limits and the check of the contract follow from here.

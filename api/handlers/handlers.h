@@ -32,6 +32,7 @@ namespace audit {
 class ReportDesk;
 }
 class Monitor;
+class Vault;
 
 /// What the handlers of one thread work with.
 /// Threads: the thread that serves `queue`.
@@ -56,6 +57,7 @@ struct ApiContext {
   std::shared_ptr<WorkThread> aside = nullptr;         // reads long batches; null: this thread does
   Monitor* monitor = nullptr;                          // null: this server has none
   std::shared_ptr<audit::JobTable> errands = nullptr;  // see errands.h; the first one makes it
+  Vault* vault = nullptr;  // null: this node keeps no keys of persons
 };
 
 /// Does what the call asks for: parses, awaits once, maps. An answer for every call, whatever the body holds.
@@ -122,6 +124,16 @@ Task<HttpResponse> GetReady(ApiContext& context, Call call);
 Task<HttpResponse> PostLedger(ApiContext& context, Call call);
 Task<HttpResponse> GetLedgers(ApiContext& context, Call call);
 Task<HttpResponse> GetLedger(ApiContext& context, Call call);
+Task<HttpResponse> PatchLedger(ApiContext& context, Call call);
+Task<HttpResponse> PostPeriod(ApiContext& context, Call call);
+Task<HttpResponse> GetPeriods(ApiContext& context, Call call);
+/// Of a period, or of its report.
+Task<HttpResponse> GetPeriod(ApiContext& context, Call call);
+Task<HttpResponse> GetHolds(ApiContext& context, Call call);
+/// Of an account or a transfer.
+Task<HttpResponse> GetPersonal(ApiContext& context, Call call);
+Task<HttpResponse> GetSubjectKey(ApiContext& context, Call call);
+Task<HttpResponse> DeleteSubjectKey(ApiContext& context, Call call);
 /// Errors: as a read of an account.
 Task<absl::StatusOr<bool>> KnowsLedger(ApiContext& context, std::string ledger, Deadline deadline);
 Task<HttpResponse> GetMetrics(ApiContext& context, Call call);
@@ -133,6 +145,8 @@ Task<HttpResponse> GetLive(ApiContext& context, Call call);
 
 /// As the service has it; where there is no cluster behind that, one of no nodes and default settings.
 std::shared_ptr<const FleetView> FleetOf(const ApiContext& context);
+/// Of a request that only level 5 can hold (corrections.md); nullopt: the cluster is there.
+std::optional<HttpResponse> RefuseBelowLevel5(const ApiContext& context, const Call& call);
 /// Gives a call that named no time limit the one of the cluster's settings. `account`: who pays, where that is known.
 void LimitTime(const FleetView& fleet, std::string_view account, Call& call);
 

@@ -32,13 +32,13 @@ int64_t DaysOfDate(int64_t year, int64_t month, int64_t day) {
   return era * 146097 + day_of_era - 719468;
 }
 
-struct Date {
+struct CivilDate {
   int64_t year;
   int64_t month;
   int64_t day;
 };
 
-Date DateOfDays(int64_t days) {
+CivilDate DateOfDays(int64_t days) {
   days += 719468;
   const int64_t era = (days >= 0 ? days : days - 146096) / 146097;
   const int64_t day_of_era = days - era * 146097;
@@ -176,7 +176,7 @@ void AppendTime(std::string* out, int64_t micros) {
     rest += kDay;
     --days;
   }
-  const Date date = DateOfDays(days);
+  const CivilDate date = DateOfDays(days);
   AppendPadded(out, date.year, 4);
   out->push_back('-');
   AppendPadded(out, date.month, 2);

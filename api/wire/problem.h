@@ -37,6 +37,13 @@ enum class ApiCode : uint8_t {
   kInternal,
   kContended,
   kUnavailable,
+  kUpgradeUnfinished,
+  kIndexBuilding,
+  kPeriodNotFound,
+  kPeriodNotOver,
+  kSubjectNotFound,
+  kSubjectForgotten,
+  kNoKeyStore,
 };
 
 /// How an error reads on the wire.
@@ -70,6 +77,7 @@ struct Problem {
   std::string instance;            // the path that it is about
   std::vector<FieldError> errors;  // where fields are at fault
   std::string next_cursor{};  // where a list is to be gone on with, if the one that was given is of no use
+  std::string figures{};  // an object whose members the document has besides
 };
 
 /// A problem document (RFC 9457) with all its headers: Retry-After where the same may be tried again.

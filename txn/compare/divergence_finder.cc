@@ -40,6 +40,7 @@ struct TouchedKeys {
   void operator()(const ResolveCommand& c) const { AddKey(KeyText(c.of.key.ledger, c.of.key.id), keys); }
   void operator()(const FinishCommand& c) const { AddKey(KeyText(c.of.key.ledger, c.of.key.id), keys); }
   void operator()(const CloseCommand&) const {}
+  void operator()(const SetRulesCommand& c) const { AddKey(KeyText(c.ledger, ""), keys); }
   void operator()(const OpenAccountCommand& c) const { AddKey(KeyText(c.key.ledger, c.key.id), keys); }
   void operator()(const ChangeAccountCommand& c) const { AddKey(KeyText(c.key.ledger, c.key.id), keys); }
 

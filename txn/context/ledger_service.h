@@ -4,6 +4,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "absl/status/status.h"
@@ -12,6 +13,7 @@
 #include "base/strong_id.h"
 #include "cluster/cluster_report.h"
 #include "cluster/directory_command.h"
+#include "txn/context/ledger_requests.h"
 #include "txn/context/requests.h"
 #include "txn/shard/placement.h"
 
@@ -94,6 +96,27 @@ class LedgerService {
   ///         kInvalidArgument  the positions are not one per shard
   ///         kUnavailable
   virtual void ReadEvents(EventsRequest request, DoneOr<EventsPage> done) = 0;
+
+  // From level 5 on. All are strong. Errors: kDeadlineExceeded, kUnavailable
+  //   kFailedPrecondition  an index is being built: nothing happened
+  /// The rules as they are, or once all shards have the change. After an error a change may be in force: the same again completes it.
+  virtual void ChangeRules(RulesRequest /*request*/, Deadline /*deadline*/, DoneOr<LedgerRules> done) { done(LedgerRules{}); }
+  /// The same of a request that names nothing; the only one of these that answers below level 5.
+  void ReadRules(std::string ledger, Deadline deadline, DoneOr<LedgerRules> done) {
+    ChangeRules({std::move(ledger)}, deadline, std::move(done));
+  }
+  /// After an error nothing happened.
+  virtual void ClosePeriod(CloseRequest /*request*/, Deadline /*deadline*/, DoneOr<CloseResult> done) { done(Lacking()); }
+  virtual void ListPeriods(PeriodsRequest /*request*/, Deadline /*deadline*/, DoneOr<PeriodsPage> done) { done(Lacking()); }
+  /// Errors: kNotFound  there is no such account; kOutOfRange as of a trial balance
+  virtual void ReadDays(DaysRequest /*request*/, Deadline /*deadline*/, DoneOr<DaysPage> done) { done(Lacking()); }
+  /// Errors: kNotFound  there is no such account
+  virtual void ReadDayLines(DayLinesRequest /*request*/, Deadline /*deadline*/, DoneOr<DayLinesPage> done) { done(Lacking()); }
+  /// Errors: kInvalidArgument  the ledger's rules do not have what is asked for; the message says what to set
+  ///         kOutOfRange       the place is of an index that was made anew since
+  virtual void Search(SearchRequest /*request*/, Deadline /*deadline*/, DoneOr<SearchPage> done) { done(Lacking()); }
+  virtual void ReadHolds(HoldsRequest /*request*/, Deadline /*deadline*/, DoneOr<HoldsPage> done) { done(Lacking()); }
+
   /// `indexes`: per shard, an index whose digests are wanted; may be empty.
   virtual void Report(std::vector<LogIndex> indexes, Done<NodeReport> done) = 0;
   /// By shard, how the states of all its members compare now, wherever they are; who does not answer was compared at index 0.
@@ -128,6 +151,9 @@ class LedgerService {
   }
   /// A transaction that was read here, as its digest is taken.
   virtual Transaction AsRecorded(Transaction transaction) const { return transaction; }
+
+ private:
+  static absl::Status Lacking() { return absl::UnimplementedError("this service does not do that"); }
 };
 
 }  // namespace paxledger

@@ -15,6 +15,7 @@
 #include "base/clock.h"
 #include "base/service_policy.h"
 #include "base/task.h"
+#include "txn/context/ledger_questions.h"
 #include "txn/context/requests.h"
 #include "txn/shard/command.h"
 #include "txn/shard/transfer_index.h"
@@ -104,6 +105,7 @@ struct OutboxQuestion {
   EventsRequest::Start start = EventsRequest::Start::kPositions;
   QueuePosition from;  // kPositions
   uint32_t limit = 0;  // events to look at, of whatever ledger
+  EventFilter filter{};
 };
 struct OutboxPage {
   std::vector<CommittedEvent> events;  // shard and participants are the asker's to add
@@ -182,12 +184,12 @@ using QuestionBody =
     std::variant<VotesQuestion, AssetsQuestion, OpenQuestion, AccountQuestion, TransactionQuestion,
                  ListQuestion, StatementQuestion, OutboxQuestion, ChangeAccountRequest, FollowUpsQuestion,
                  TryOutQuestion, LookupQuestion, TrialBalanceQuestion, AuditPageRequest, DigestsQuestion,
-                 PostedQuestion, TreeRequest>;
+                 PostedQuestion, TreeRequest, RulesQuestion, DaysQuestion, DayLinesRequest, SearchQuestion, HoldsRequest>;
 /// In the order of the questions.
 using AnswerBody =
     std::variant<VotesAnswer, AssetsAnswer, std::vector<OpenAccountResult>, AccountRead, TransferRead,
                  AccountPage, StatementPage, OutboxPage, ChangeAccountResult, FollowUpsAnswer, TryOutAnswer,
-                 LookupAnswer, TrialBalance, AuditPage, DigestsAnswer, PostedAnswer, TreeRead>;
+                 LookupAnswer, TrialBalance, AuditPage, DigestsAnswer, PostedAnswer, TreeRead, KeptRules, DaysAnswer, DayLinesAnswer, SearchAnswer, HoldsPage>;
 
 /// What answers a question of this kind.
 template <class Kind>

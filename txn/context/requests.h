@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -19,6 +20,7 @@
 #include "replication/machine_memory.h"
 #include "replication/store/engine.h"
 #include "replication/store/fifo_queue.h"
+#include "txn/shard/notice.h"
 #include "txn/shard/shard_comparison.h"
 #include "txn/shard/shard_values.h"
 
@@ -41,6 +43,7 @@ struct ChangeAccountRequest {
   LedgerKey key;
   uint64_t version = 0;
   AccountSettings settings;
+  std::optional<SpendingBase> base{};  // the node adds it
 };
 
 struct ChangeAccountResult {
@@ -81,6 +84,7 @@ struct TransactionResult {
   /// Where decided, and some transfer named no asset: the assets of the accounts, one for each transfer; empty strings where
   /// an account does not exist.
   std::vector<std::string> assets;
+  Boxed<RefusalFigures> figures{};  // where refused, and they were kept
 };
 
 /// How a read is ordered (api/openapi.yaml, `consistency`).
@@ -99,7 +103,7 @@ struct TransferRead {
   std::vector<std::optional<FollowUp>> follow_ups;
 };
 
-/// Posts or voids a hold, or reverses a posted transfer (transactions.md rules 12 and 13).
+/// Posts or voids a hold, voids a plan, or reverses a posted transfer (transactions.md rules 12 and 13).
 struct FollowUpRequest {
   std::string ledger;
   std::string of;                           // a transfer's id: "{transaction}", or "{transaction}~{n}"
@@ -107,17 +111,28 @@ struct FollowUpRequest {
   std::string
       id;  // of the new transaction; empty: one is made of `stem`, and doing the same again is a replay
   std::string stem;         // unique, where `id` is empty
-  Amount amount = 0;        // kPost; 0: all that is held
+  Amount amount = 0;        // kPost, where 0 is all that is held; kReverse: a part
   bool keeps_rest = false;  // kPost, with an amount
   std::string code;
   std::string reference;
   std::string metadata;
+  bool rest = false;  // kReverse: what the parts before have left
+  /// kReverse: `of` is a transaction, and all its transfers are refunded as one. Those that `amounts` names by so much; by 0: not at all.
+  bool of_transaction = false;
+  std::map<std::string, Amount> amounts{};
+  int64_t effective_at_us = 0;  // kPost, kReverse
+  std::optional<Date> effective_on{};
+  std::optional<Date> concerns{};
+
+  /// It needs an id of its own: done again it would be another one.
+  bool refunds_in_part() const { return kind == TransferKind::kReverse && (amount != 0 || rest || of_transaction); }
 };
 
 /// The follow-up and its outcome. Where it is refused the transaction is as it was asked for.
 struct FollowUpResult {
   Transaction transaction;
   TransactionResult result;
+  std::optional<FollowUp> original{};  // of one part: how what it follows up stands now, where that could be read
 };
 
 struct AccountPage {
@@ -144,6 +159,8 @@ struct StatementLine {
   int64_t effective_at_us = 0;
   std::string code;
   std::string reference;
+  std::optional<Date> effective_on{};
+  std::optional<Date> date{};  // in a statement by business day
 };
 
 /// Nothing will ever be inserted before a line that was served.
@@ -224,6 +241,14 @@ struct TreeRead {
   merkle::Path path;  // of the proof
 };
 
+/// Which events are wanted.
+struct EventFilter {
+  uint32_t types = 0;   // a bit for each EventType; 0: the committed transactions, without plans
+  std::string account;  // empty: any
+
+  bool Has(EventType type) const { return (types >> static_cast<int>(type) & 1) != 0; }
+};
+
 /// Which committed transactions are wanted, out of every shard's outbox.
 struct EventsRequest {
   enum class Start : uint8_t { kOldest, kNewest, kPositions };
@@ -232,6 +257,7 @@ struct EventsRequest {
   std::vector<QueuePosition> from;  // kPositions: one per shard
   size_t limit = 1;
   Deadline wait;  // until when to wait for a first one
+  EventFilter filter{};
 };
 
 struct CommittedEvent {
@@ -241,6 +267,7 @@ struct CommittedEvent {
   Transaction transaction;
   Amount moved = 0;  // see TransactionResult
   std::vector<ShardId> participants;
+  Boxed<Notice> notice{};  // where it is no committed transaction; of a refused one there is the body
 };
 
 struct EventsPage {

@@ -11,6 +11,8 @@
 #include "ledger/encoding.h"
 #include "ledger/posting.h"
 #include "ledger/settings.h"
+#include "ledger/spending.h"
+#include "txn/shard/closed_period.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -63,6 +65,9 @@ void Applier::Apply(const CommandView& command, LogIndex index, LogTime at) {
     case CommandKind::kChangeAccount:
       ChangeAccount(command);
       return;
+    case CommandKind::kSetRules:
+      state_.rules.Set(command.ledger, *command.rules, at);
+      return;
   }
 }
 
@@ -97,6 +102,9 @@ void Applier::OpenAccount(const CommandView& command) {
     account.spec = command.spec;
     account.opened_at = at_;
     state_.accounts.Create(key_, std::move(account));
+    const std::optional<ClosedPeriod> period = command.ledger == kBookOfPeriods ? PeriodIn(command.spec.metadata) : std::nullopt;
+    if (period.has_value())
+      state_.outbox.AddNotice(period->ledger, at_, {.type = EventType::kPeriodClosed, .id = {}, .period = command.spec.metadata});
   }
   observer_.OnOpened(state_.shard, SplitLedgerKey(key_), command.spec, status);
 }
@@ -114,10 +122,13 @@ void Applier::ChangeAccount(const CommandView& command) {
 ChangeResult Applier::Change(CachedAccount& cached, const CommandView& command) {
   ChangeResult result = JudgeChange(cached, command);
   Account& account = cached.account;
+  const std::optional<SpendingWindows> windows = WindowsAfter(account, command);
+  if (result.status == ChangeStatus::kDone && !windows.has_value()) result.status = ChangeStatus::kOtherVersion;
   switch (result.status) {
     case ChangeStatus::kDone:
       if (command.settings == SettingsOf(account)) break;
       state_.accounts.Touch(cached);
+      if (command.settings.extras->spending.any()) account.windows = Boxed(windows.value_or(SpendingWindows{}));
       PutInForce(command.settings, &account);
       state_.statements.Changed(command.position);
       break;
@@ -138,13 +149,20 @@ ChangeResult Applier::Change(CachedAccount& cached, const CommandView& command) 
   return result;
 }
 
+std::optional<SpendingWindows> Applier::WindowsAfter(const Account& account, const CommandView& command) const {
+  if (account.spec.extras->spending.any() || !command.settings.extras->spending.any()) return *account.windows;
+  if (!command.base.has_value()) return std::nullopt;
+  return FirstWindows(account, *command.base, state_.rules.Of(command.ledger).rules.calendar, at_);
+}
+
 ChangeResult Applier::JudgeChange(CachedAccount& cached, const CommandView& command) const {
   const Account& account = cached.account;
   AccountSettings with_metadata = SettingsOf(account);
   if (command.settings == with_metadata) return {ChangeStatus::kDone, {}, {}};
   if (account.version != command.version) return {ChangeStatus::kOtherVersion, {}, {}};
   with_metadata.metadata = command.settings.metadata;
-  // Rule 14: exact, but for metadata.
+  if (with_metadata.extras->spending == command.settings.extras->spending) with_metadata.extras = command.settings.extras;
+  // Rule 14: exact, but for what no transfer is judged by.
   if (command.settings == with_metadata) return {ChangeStatus::kDone, {}, {}};
   const bool in_doubt = AnythingInDoubt(account) || cached.exact > 0;
   if (in_doubt && !Bug("txn.gate_ignored")) {
@@ -265,6 +283,7 @@ void Applier::CastVote(const CommandView& command, OpenTry opened) {
   // The home alone keeps them, so that a transfer is found once.
   if (verdict.kind == VoteKind::kPrepared && HomeOf(command.ledger, command.id) == Home::kHere)
     opened.lookups = LookupsOf(command.body);
+  opened.claims = std::move(verdict.claims);
   bool execute = command.kind == CommandKind::kExecute;
   if (execute && verdict.kind != VoteKind::kBlocked) {
     // The only participant knows all votes at once.
@@ -274,6 +293,8 @@ void Applier::CastVote(const CommandView& command, OpenTry opened) {
       decision.kind = DecisionKind::kRefused;
       decision.refusal = verdict.refusal;
       decision.transfer = verdict.transfer;
+      decision.figures = std::move(verdict.figures);
+      NoteRefusedPlan(opened, decision);
     } else {
       decision.committed_at = at_;
       decision.amount = verdict.amount;
@@ -287,6 +308,7 @@ void Applier::CastVote(const CommandView& command, OpenTry opened) {
   opened.kind = verdict.kind;
   opened.refusal = verdict.refusal;
   opened.transfer = verdict.transfer;
+  opened.figures = std::move(verdict.figures);
   if (verdict.kind == VoteKind::kPrepared) {
     opened.at = at_;
     judge_.Reserve(command, verdict, at_, &opened);
@@ -330,6 +352,11 @@ void Applier::PostLegs(const OpenTry& t, const Decision& decision) {
   // Also where nothing is posted: the journal does not say that an Execute was committed.
   if (!t.legs.empty())
     state_.statements.Begin({std::string(id), decision.committed_at, t.body_at, t.body_command});
+  std::vector<const CachedAccount*> watched;
+  for (const ReservedLeg& reserved : t.legs) {
+    const Account& account = reserved.account->account;
+    if (account.spec.extras->low_balance.has_value() && !IsLow(account)) watched.push_back(reserved.account);
+  }
   for (const ReservedLeg& reserved : t.legs) {
     Leg leg = Decided(reserved.leg, decision.amount);
     state_.accounts.Touch(*reserved.account);
@@ -347,8 +374,9 @@ void Applier::PostLegs(const OpenTry& t, const Decision& decision) {
     leg.side = leg.side == Side::kDebit ? Side::kCredit : Side::kDebit;
     if (!Bug("txn.clearing_forgotten")) PostToClearing(clearing.account, leg);
   }
-  for (const Claim& claim : t.claims) state_.follow_ups.Apply(claim, id);
+  for (const Claim& claim : t.claims) state_.follow_ups.Apply(claim, id, at_);
   state_.lookups.Add(t.key, t.lookups, decision.committed_at, index_);
+  if (!watched.empty()) NoteLowBalances(watched, id);
 }
 
 void Applier::EndLegs(const OpenTry& open, const Decision& decision) {
@@ -357,6 +385,7 @@ void Applier::EndLegs(const OpenTry& open, const Decision& decision) {
     Release(leg.account->account, leg.leg);
   }
   if (decision.kind == DecisionKind::kCommitted) PostLegs(open, decision);
+  if (decision.kind == DecisionKind::kRefused) NoteRefusedPlan(open, decision);
 }
 
 // A decision that the vote recorded here contradicts was not made from it.
@@ -407,6 +436,9 @@ void Applier::Record(std::string_view key, const IdRecord& record, uint32_t body
     state_.outbox.Add(ledger, record.decision.committed_at, record.body_at, body_command,
                       record.decision.amount);
   }
+  if (record.decision.figures.any() && record.body_at != LogIndex{} && HomeOf(ledger, key.substr(ledger.size() + 1)) == Home::kHere) {
+    state_.outbox.AddNotice(ledger, record.decision.figures->at, {.type = EventType::kRefused, .id = {}, .decision = record.decision}, record.body_at, body_command);
+  }
   if (const TryTable::OfId* others = state_.tries.Find(key)) {
     for (OpenTry* other : *others) other->id_row_possible = true;
   }
@@ -426,6 +458,7 @@ std::optional<Vote> Applier::TryOut(const CommandView& prepare) {
   vote.amount = verdict.amount;
   vote.refusal = verdict.refusal;
   vote.transfer = verdict.transfer;
+  vote.figures = verdict.figures;
   if (verdict.kind == VoteKind::kBlocked) vote.blockers = Blockers(verdict);
   return vote;
 }

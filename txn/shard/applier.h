@@ -27,6 +27,9 @@ class Applier {
   /// alike.
   void Apply(const CommandView& command, LogIndex index, LogTime at);
 
+  /// After the commands of an entry; `before`: the time of the one before it.
+  void EndEntry(LogTime before, LogTime at);
+
   /// These are applied next. Changes nothing: their ids and accounts lie all over the memory, and are waited for once instead of one by one.
   void Prefetch(std::span<const CommandView> commands);
 
@@ -66,6 +69,14 @@ class Applier {
   std::vector<Blocker> Blockers(const Verdict& verdict) const;
   /// Books the legs of a committed try, whose reservations are released, and carries out its claims.
   void PostLegs(const OpenTry& t, const Decision& decision);
+  /// Tells of the balances that fell below their thresholds; `watched`: those that were not below before.
+  void NoteLowBalances(std::span<const CachedAccount* const> watched, std::string_view by);
+  /// A try of a plan counts as refused, whoever refused it (corrections.md rule 7).
+  void NoteRefusedPlan(const OpenTry& t, const Decision& decision);
+  /// Of a hold or a plan whose debit account is here.
+  Notice NoticeOf(EventType type, std::string_view key);
+  /// nullopt: the command gives the account its first limits on spending, and was made on another day.
+  std::optional<SpendingWindows> WindowsAfter(const Account& account, const CommandView& command) const;
   void EndLegs(const OpenTry& open, const Decision& decision);
   void EndTry(OpenTry& open, const Decision& decision);
   void Record(std::string_view key, const IdRecord& record, uint32_t body_command, RowHint hint,

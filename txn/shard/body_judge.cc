@@ -6,18 +6,10 @@
 #include "base/planted.h"
 #include "ledger/checks.h"
 #include "ledger/encoding.h"
+#include "ledger/spending.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
-namespace {
-
-void Refuse(Outcome refusal, size_t transfer, Verdict* verdict) {
-  verdict->kind = VoteKind::kRefused;
-  verdict->refusal = refusal;
-  verdict->transfer = static_cast<uint32_t>(transfer);
-}
-
-}  // namespace
 
 // --- where the accounts are -----------------------------------------------------------------------------------------
 
@@ -71,25 +63,39 @@ bool BodyJudge::Kept(const CachedAccount& account) const {
 Verdict BodyJudge::Judge(const CommandView& command, LogTime at) {
   at_ = at;
   Verdict verdict;
-  if (ResolvesHold(command.body.transfers.front().kind)) {
-    JudgeResolution(command, &verdict);
-    return verdict;
-  }
-  for (size_t i = 0; i < located_.size() && verdict.kind != VoteKind::kRefused; ++i) {
-    JudgeOne(command, i, &verdict);
-  }
-  ForgetOwnLegs();
   const TransferView& first = command.body.transfers.front();
-  if (verdict.kind == VoteKind::kPrepared && first.amount_mode == AmountMode::kUpTo)
-    FindRoom(first, located_.front(), &verdict);
-  if (verdict.kind != VoteKind::kRefused && first.kind == TransferKind::kReverse)
-    JudgeReversal(command, &verdict);
-  if (verdict.kind == VoteKind::kBlocked && Bug("txn.blocked_as_refused"))
-    Refuse(Outcome::kInsufficientFunds, 0, &verdict);
+  if (ResolvesHold(first.kind)) {
+    JudgeResolution(command, &verdict);
+    if (verdict.kind != VoteKind::kRefused) JudgeDate(command, 0, &verdict);
+  } else if (first.kind == TransferKind::kPlan) {
+    JudgePlan(command, &verdict);
+  } else if (first.kind == TransferKind::kCancel) {
+    ClaimPlan(command, &verdict);
+  } else if (first.extras->plan.empty() || ClaimPlan(command, &verdict)) {
+    JudgeTransfers(command, &verdict);
+  }
+  if (verdict.kind != VoteKind::kPrepared && first.extras->plan.empty()) verdict.claims.clear();
   return verdict;
 }
 
-void BodyJudge::JudgeOne(const CommandView& command, size_t i, Verdict* verdict) {
+void BodyJudge::JudgeTransfers(const CommandView& command, Verdict* verdict) {
+  for (size_t i = 0; i < located_.size() && verdict->kind != VoteKind::kRefused; ++i) {
+    const TransferView& transfer = command.body.transfers[i];
+    // What takes the amount that is there is judged as if it were nothing, and then given what fits.
+    std::optional<Amount> amount = transfer.amount_mode == AmountMode::kUpTo ? 0 : transfer.amount;
+    if (IsPart(transfer)) amount = ClaimPart(command, i, verdict);
+    if (amount.has_value()) JudgeOne(command, i, *amount, verdict);
+  }
+  ForgetOwnLegs();
+  const TransferView& first = command.body.transfers.front();
+  if (verdict->kind == VoteKind::kPrepared && first.amount_mode == AmountMode::kUpTo) FindRoom(command, verdict);
+  if (verdict->kind != VoteKind::kRefused && first.kind == TransferKind::kReverse && !IsPart(first))
+    JudgeReversal(command, verdict);
+  if (verdict->kind == VoteKind::kBlocked && Bug("txn.blocked_as_refused"))
+    Refuse(command, 0, Outcome::kInsufficientFunds, verdict);
+}
+
+LocalTransfer BodyJudge::Localize(const CommandView& command, size_t i) const {
   const TransferView& transfer = command.body.transfers[i];
   const TransferAt& at = located_[i];
   LocalTransfer local;
@@ -100,29 +106,34 @@ void BodyJudge::JudgeOne(const CommandView& command, size_t i, Verdict* verdict)
   // elsewhere.
   bool both_here = Here(at.debit) && Here(at.credit);
   if (local.asset.empty() && !both_here && !command.assets.empty()) local.asset = command.assets[i];
-  // Rule 8: counting the transaction's earlier transfers on the same account.
-  if (Bug("txn.earlier_transfers_not_counted")) ForgetOwnLegs();
-  local.conditions = JudgeConditions(i, verdict);
-  // What takes the amount that is there is judged as if it were nothing, and then given what fits.
-  Amount amount = transfer.amount_mode == AmountMode::kUpTo ? 0 : transfer.amount;
-  bool holds = transfer.kind == TransferKind::kHold;
-  if (CachedAccount* debit = at.debit.account)
-    (holds ? debit->own.held_debits : debit->own.debits).Add(amount);
-  if (CachedAccount* credit = at.credit.account)
-    (holds ? credit->own.held_credits : credit->own.credits).Add(amount);
   auto side = [&](const SideAt& s) {
     if (s.account == nullptr) return LocalSide{Here(s), nullptr, {}, false};
     return LocalSide{true, &s.account->account, s.account->own, Kept(*s.account)};
   };
   local.debit = side(at.debit);
   local.credit = side(at.credit);
+  return local;
+}
+
+void BodyJudge::JudgeOne(const CommandView& command, size_t i, Amount amount, Verdict* verdict) {
+  const TransferAt& at = located_[i];
+  // Rule 8: counting the transaction's earlier transfers on the same account.
+  if (Bug("txn.earlier_transfers_not_counted")) ForgetOwnLegs();
+  LocalTransfer local = Localize(command, i);
+  local.conditions = JudgeConditions(i, verdict);
+  bool holds = command.body.transfers[i].kind == TransferKind::kHold;
+  (holds ? local.debit.own.held_debits : local.debit.own.debits).Add(amount);
+  (holds ? local.credit.own.held_credits : local.credit.own.credits).Add(amount);
   TransferJudgement judged = JudgeTransfer(local);
   // A true refusal, whatever becomes of an earlier transfer that is in doubt.
-  if (judged.judgement == Judgement::kFails) return Refuse(judged.refusal, i, verdict);
+  if (judged.judgement == Judgement::kFails) return Refuse(command, i, judged.refusal, verdict);
+  if (!JudgeDate(command, i, verdict) || !JudgeSpendingOf(command, i, amount, verdict)) return;
+  if (at.debit.account != nullptr) at.debit.account->own = local.debit.own;
+  if (at.credit.account != nullptr) at.credit.account->own = local.credit.own;
   if (judged.judgement == Judgement::kHolds) return;
-  verdict->kind = VoteKind::kBlocked;
-  if (judged.debit_in_doubt) verdict->blocked_on.push_back(at.debit.account);
-  if (judged.credit_in_doubt) verdict->blocked_on.push_back(at.credit.account);
+  verdict->Block(nullptr);
+  if (judged.debit_in_doubt) verdict->BlockOn(at.debit.account);
+  if (judged.credit_in_doubt) verdict->BlockOn(at.credit.account);
 }
 
 Judgement BodyJudge::JudgeConditions(size_t transfer, Verdict* verdict) {
@@ -142,23 +153,28 @@ Judgement BodyJudge::JudgeConditions(size_t transfer, Verdict* verdict) {
   return judgement;
 }
 
-void BodyJudge::FindRoom(const TransferView& transfer, const TransferAt& at, Verdict* verdict) {
+void BodyJudge::FindRoom(const CommandView& command, Verdict* verdict) {
+  const TransferView& transfer = command.body.transfers.front();
+  const TransferAt& at = located_.front();
   verdict->amount = 0;
   Amount room = transfer.amount;
+  Amount allowed = transfer.amount;
   for (Side side : {Side::kDebit, Side::kCredit}) {
-    CachedAccount* account = (side == Side::kDebit ? at.debit : at.credit).account;
+    CachedAccount* account = at.On(side).account;
     if (account == nullptr) continue;
     if (AnythingInDoubt(account->account)) {
-      verdict->kind = VoteKind::kBlocked;
-      verdict->blocked_on.push_back(account);
+      verdict->BlockOn(account);
       continue;
     }
     room = std::min(room, RoomFor(account->account, side, transfer.amount));
-    verdict->amount = room;
+    if (Spends(transfer, account, side))
+      allowed = SpendingRoom(account->account.spec.extras->spending, WindowsOf(*account, at_), allowed);
+    verdict->amount = std::min(room, allowed);
   }
   bool accounts = at.debit.account != nullptr || at.credit.account != nullptr;
-  if (verdict->kind == VoteKind::kPrepared && accounts && room == 0)
-    Refuse(Outcome::kInsufficientFunds, 0, verdict);
+  if (verdict->kind != VoteKind::kPrepared || !accounts) return;
+  if (room == 0) return Refuse(command, 0, Outcome::kInsufficientFunds, verdict);
+  if (allowed == 0) JudgeSpendingOf(command, 0, 1, verdict);
 }
 
 void BodyJudge::ForgetOwnLegs() {
@@ -170,6 +186,15 @@ void BodyJudge::ForgetOwnLegs() {
 
 // --- what they do ---------------------------------------------------------------------------------------------------
 
+LogTime BodyJudge::Count(const TransferView& transfer, const SideAt& side, Side of, const Verdict& verdict, LogTime at) {
+  if (side.account == nullptr) return {};
+  if (ResolvesHold(transfer.kind)) return SpendingSide(side.account->account) == of ? verdict.hold_counted_at : LogTime{};
+  if (!Spends(transfer, side.account, of)) return {};
+  state_.accounts.Touch(*side.account);
+  side.account->account.windows.Edit() = WindowsOf(*side.account, at);
+  return at;
+}
+
 void BodyJudge::Reserve(const CommandView& command, const Verdict& verdict, LogTime at, OpenTry* opened) {
   opened->amount = verdict.amount;
   auto reserve = [&](const SideAt& side, ShardId counterpart, size_t transfer, Leg leg, bool exact) {
@@ -180,47 +205,46 @@ void BodyJudge::Reserve(const CommandView& command, const Verdict& verdict, LogT
     const TransferAt& located = located_[i];
     const TransferView& transfer = command.body.transfers[i];
     const bool up_to = transfer.amount_mode == AmountMode::kUpTo;
-    Leg leg{Side::kDebit, up_to ? verdict.amount : transfer.amount, 0, 0, up_to};
+    Leg leg{Side::kDebit, up_to || transfer.amount == 0 ? verdict.amount : transfer.amount, 0, 0, up_to};
     if (transfer.kind == TransferKind::kHold) std::swap(leg.amount, leg.held);
     if (ResolvesHold(transfer.kind)) leg = {Side::kDebit, verdict.amount, 0, verdict.released, false};
+    if (IsAboutPlan(transfer.kind)) leg = {};
+    const LogTime debit_counts_at = leg.counts_at = Count(transfer, located.debit, Side::kDebit, verdict, at);
     reserve(located.debit, located.credit.shard, i, leg, up_to);
     if (located.debit.account != nullptr)
       AppendLedgerKey(&opened->legs.back().credit_account, CreditLedger(transfer, command.ledger),
                       transfer.credit_account);
     leg.side = Side::kCredit;
+    leg.counts_at = Count(transfer, located.credit, Side::kCredit, verdict, at);
     reserve(located.credit, located.debit.shard, i, leg, up_to);
-    if (transfer.kind == TransferKind::kHold) {
-      if (located.debit.account != nullptr || located.credit.account != nullptr)
-        opened->claims.push_back(ClaimOfHold(command, i, at));
-    } else if (verdict.claims) {
-      const bool forgets = Bug("txn.rest_not_reduced_at_credit") && located.debit.account == nullptr;
-      opened->claims.push_back({transfer.kind,
-                                static_cast<uint32_t>(i),
-                                KeyOf(command.ledger, transfer.of),
-                                forgets && transfer.keeps_rest ? 0 : verdict.released,
-                                verdict.amount,
-                                {},
-                                {},
-                                {}});
-    }
+    if (transfer.kind == TransferKind::kHold && (located.debit.account != nullptr || located.credit.account != nullptr))
+      opened->claims.emplace_back(ClaimOfHold(command, i, at)).counted_at = std::max(debit_counts_at, leg.counts_at);
   }
   for (const ConditionAt& condition : conditions_) {
     reserve(condition.side, state_.shard, condition.transfer, Leg{}, true);
   }
 }
 
-Claim BodyJudge::ClaimOfHold(const CommandView& command, size_t i, LogTime at) const {
+Claim BodyJudge::ClaimOfOwn(const CommandView& command, size_t i) const {
   const TransferView& transfer = command.body.transfers[i];
   Claim claim;
-  claim.kind = TransferKind::kHold;
+  claim.kind = transfer.kind;
   claim.transfer = static_cast<uint32_t>(i);
   claim.key = KeyOf(command.ledger, DerivedTransferId(command.id, i, located_.size()));
   claim.held = transfer.amount;
-  // The debit account's shard alone says when it is over (rule 12).
-  const bool arbiter = Here(Bug("txn.expires_by_credit_shard") ? located_[i].credit : located_[i].debit);
-  if (arbiter && transfer.timeout_us != 0) claim.expires_at = LogTime{at.value + transfer.timeout_us};
   claim.debit_account = KeyOf(DebitLedger(transfer, command.ledger), transfer.debit_account);
   claim.credit_account = KeyOf(CreditLedger(transfer, command.ledger), transfer.credit_account);
+  return claim;
+}
+
+Claim BodyJudge::ClaimOfHold(const CommandView& command, size_t i, LogTime at) const {
+  const TransferView& transfer = command.body.transfers[i];
+  Claim claim = ClaimOfOwn(command, i);
+  // The debit account's shard alone says when it is over (rule 12).
+  const bool arbiter = Here(Bug("txn.expires_by_credit_shard") ? located_[i].credit : located_[i].debit);
+  if (!arbiter || transfer.timeout_us == 0) return claim;
+  claim.expires_at = LogTime{at.value + transfer.timeout_us};
+  if (transfer.extras->notice_us != 0) claim.notice_at = LogTime{claim.expires_at.value - transfer.extras->notice_us};
   return claim;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -26,7 +27,19 @@ struct Verdict {
   std::vector<const OpenTry*> blocked_by;
   Amount amount = 0;    // kPrepared: see Vote
   Amount released = 0;  // kPrepared, of what resolves a hold: how much of it
-  bool claims = false;  // kPrepared: this shard knows the transfer that is followed up
+  LogTime hold_counted_at;  // likewise: see FollowUp::counted_at
+  std::vector<Claim> claims;  // of what is followed up, and of a plan; see OpenTry
+  Boxed<RefusalFigures> figures;  // kRefused
+
+  /// `by`: null where waiting for nobody in particular may help.
+  void Block(const OpenTry* by) {
+    kind = VoteKind::kBlocked;
+    if (by != nullptr) blocked_by.push_back(by);
+  }
+  void BlockOn(CachedAccount* account) {
+    kind = VoteKind::kBlocked;
+    blocked_on.push_back(account);
+  }
 };
 
 /// Judges the transfers of a transaction over the accounts of one shard, and says what they do to them
@@ -42,7 +55,7 @@ class BodyJudge {
   bool Locate(const CommandView& command);
   /// `at`: the timestamp of the entry.
   Verdict Judge(const CommandView& command, LogTime at);
-  /// Gives `opened` the legs and claims of a body that was judged kPrepared.
+  /// Gives `opened` the legs of a body that was judged kPrepared, and the claims of its holds; moves the windows on that they count in.
   void Reserve(const CommandView& command, const Verdict& verdict, LogTime at, OpenTry* opened);
 
  private:
@@ -54,6 +67,7 @@ class BodyJudge {
   struct TransferAt {
     SideAt debit;
     SideAt credit;
+    const SideAt& On(Side side) const { return side == Side::kDebit ? debit : credit; }
   };
   struct ConditionAt {
     size_t transfer;
@@ -65,13 +79,39 @@ class BodyJudge {
   bool Here(const SideAt& side) const { return side.shard == state_.shard; }
   bool Kept(const CachedAccount& account) const;
   Judgement JudgeConditions(size_t transfer, Verdict* verdict);
-  void JudgeOne(const CommandView& command, size_t i, Verdict* verdict);
+  void JudgeTransfers(const CommandView& command, Verdict* verdict);
+  /// With the earlier transfers of the transaction counted.
+  LocalTransfer Localize(const CommandView& command, size_t i) const;
+  void JudgeOne(const CommandView& command, size_t i, Amount amount, Verdict* verdict);
   /// Of a transfer that is alone and takes what is there.
-  void FindRoom(const TransferView& transfer, const TransferAt& at, Verdict* verdict);
+  void FindRoom(const CommandView& command, Verdict* verdict);
+  void ForgetOwnLegs();
+  LogTime Count(const TransferView& transfer, const SideAt& side, Side of, const Verdict& verdict, LogTime at);
+  /// Of a hold or a plan.
+  Claim ClaimOfOwn(const CommandView& command, size_t i) const;
+  Claim ClaimOfHold(const CommandView& command, size_t i, LogTime at) const;
+
+  // follow_up_judge.cc
   void JudgeResolution(const CommandView& command, Verdict* verdict);
   void JudgeReversal(const CommandView& command, Verdict* verdict);
-  void ForgetOwnLegs();
-  Claim ClaimOfHold(const CommandView& command, size_t i, LogTime at) const;
+  /// What the part moves; nullopt: `verdict` says why there is no more to judge.
+  std::optional<Amount> ClaimPart(const CommandView& command, size_t i, Verdict* verdict);
+  /// True: the transfer of that key is in doubt here, or something that follows it up.
+  bool BlockByClaimantOrOwn(const std::string& key, Verdict* verdict) const;
+
+  // plan_judge.cc
+  void JudgePlan(const CommandView& command, Verdict* verdict);
+  /// False: `verdict` says why there is no more to judge.
+  bool ClaimPlan(const CommandView& command, Verdict* verdict);
+
+  // bounds_judge.cc. False: refused. `Refuse` and `JudgeSpendingOf` come before the transfer is among its accounts' own legs.
+  void Refuse(const CommandView& command, size_t i, Outcome refusal, Verdict* verdict) const;
+  bool JudgeDate(const CommandView& command, size_t i, Verdict* verdict) const;
+  bool JudgeSpendingOf(const CommandView& command, size_t i, Amount amount, Verdict* verdict) const;
+  /// The transfer counts against limits that the account has.
+  static bool Spends(const TransferView& transfer, const CachedAccount* account, Side side);
+  SpendingWindows WindowsOf(const CachedAccount& account, LogTime at) const;
+
   static std::string KeyOf(std::string_view ledger, std::string_view id);
 
   ShardState& state_;

@@ -102,6 +102,7 @@ absl::Status Checkpoints::Recover() {
   if (absl::Status status = state_.outbox.Recover(); !status.ok()) return status;
   if (absl::Status status = state_.tree.Recover(); !status.ok()) return status;
   if (absl::Status status = state_.accounts.Recover(); !status.ok()) return status;
+  if (absl::Status status = state_.rules.Recover(engine_); !status.ok()) return status;
   if (absl::Status status = state_.follow_ups.Recover(); !status.ok()) return status;
   return state_.tries.Recover(engine_, state_.accounts, next_sequence);
 }
@@ -163,6 +164,7 @@ void Checkpoints::Begin() {
   state_.accounts.BeginRows(&batch_);
   state_.tries.AppendRows(&batch_);
   state_.follow_ups.AppendRows(&batch_);
+  state_.rules.AppendRows(&batch_);
   state_.outbox.AppendRows(&batch_);
   state_.tree.AppendRows(&batch_);
   batch_.Add(EngineBatch::Put{Table::kState, StateRowKey(state_.shard, StateRow::kHead, {}), EncodeHead()});

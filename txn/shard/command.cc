@@ -1,10 +1,12 @@
 #include "txn/shard/command.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "base/check.h"
 #include "base/planted.h"
 #include "ledger/encoding.h"
+#include "ledger/extras_encoding.h"
 #include "txn/shard/command_view.h"
 
 namespace paxledger {
@@ -70,6 +72,13 @@ class CommandEncoder {
     out_.Varint(c.version);
     WriteSettings(out_, c.settings);
     Time(c.gate_until.value);
+    if (c.base.has_value()) WriteSpendingBase(out_, *c.base);
+  }
+
+  void operator()(const SetRulesCommand& c) {
+    Head(CommandKind::kSetRules);
+    out_.Bytes(c.ledger);
+    WriteLedgerRules(out_, c.rules);
   }
 
  private:
@@ -98,6 +107,11 @@ class CommandEncoder {
 
   ByteWriter out_;
 };
+
+/// The lowest wins. That a payment has nothing to give back comes before what a shard says that could not know it (corrections.md rule 2).
+auto RankOf(uint32_t transfer, Outcome refusal, const Boxed<RefusalFigures>& figures) {
+  return std::tuple(transfer, figures->bound != Bound::kRefund, refusal);
+}
 
 }  // namespace
 
@@ -133,7 +147,9 @@ absl::StatusOr<TxnCommand> DecodeTxnCommand(std::string_view bytes) {
       return TxnCommand(OpenAccountCommand{std::move(key), std::move(view.spec)});
     case CommandKind::kChangeAccount:
       return TxnCommand(
-          ChangeAccountCommand{std::move(key), view.version, std::move(view.settings), view.gate_until});
+          ChangeAccountCommand{std::move(key), view.version, std::move(view.settings), view.gate_until, view.base});
+    case CommandKind::kSetRules:
+      return TxnCommand(SetRulesCommand{std::move(key.ledger), *view.rules});
   }
   return absl::InvalidArgumentError("unknown kind of command");
 }
@@ -166,11 +182,11 @@ Decision Decide(const std::vector<ShardVote>& votes) {
       case VoteKind::kPrepared:
         break;
       case VoteKind::kRefused: {
-        bool first = !any_refused || vote.transfer < refused.transfer ||
-                     (vote.transfer == refused.transfer && vote.refusal < refused.refusal);
+        bool first = !any_refused || RankOf(vote.transfer, vote.refusal, vote.figures) < RankOf(refused.transfer, refused.refusal, refused.figures);
         if (first) {
           refused.refusal = vote.refusal;
           refused.transfer = vote.transfer;
+          refused.figures = vote.figures;
         }
         any_refused = true;
         break;

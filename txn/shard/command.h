@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -11,6 +12,8 @@
 #include "base/strong_id.h"
 #include "ledger/account.h"
 #include "ledger/outcome.h"
+#include "ledger/refusal.h"
+#include "ledger/rules.h"
 #include "ledger/transfer.h"
 
 namespace paxledger {
@@ -33,6 +36,7 @@ struct Decision {
   LogTime committed_at;                   // where committed: the largest prepare timestamp
   Amount amount =
       0;  // where committed: what was moved, if the body does not say it (rules 12 and 15); else 0
+  Boxed<RefusalFigures> figures{};  // where refused, and the vote had them
   friend bool operator==(const Decision&, const Decision&) = default;
 };
 
@@ -86,10 +90,17 @@ struct ChangeAccountCommand {
   uint64_t version = 0;  // that the account must have
   AccountSettings settings;
   LogTime gate_until;
+  std::optional<SpendingBase> base{};  // where it gets its first limits on spending
+};
+
+/// See RulesTable::Set.
+struct SetRulesCommand {
+  std::string ledger;
+  LedgerRules rules;
 };
 
 using TxnCommand = std::variant<ExecuteCommand, PrepareCommand, ResolveCommand, FinishCommand, CloseCommand,
-                                OpenAccountCommand, ChangeAccountCommand>;
+                                OpenAccountCommand, ChangeAccountCommand, SetRulesCommand>;
 
 /// Format:  docs/formats.md#commands
 std::string EncodeTxnCommand(const TxnCommand& command);
@@ -129,6 +140,7 @@ struct Vote {
   Decision finished;  // kFinished
   /// The gateway whose Prepare or Execute brought it about; 0: not known, as of what was finished before.
   ReplicaId made_by{};
+  Boxed<RefusalFigures> figures{};  // kRefused
 };
 
 struct ShardVote {

@@ -3,6 +3,7 @@
 #include "base/check.h"
 #include "base/limits.h"
 #include "base/planted.h"
+#include "ledger/extras_encoding.h"
 
 namespace paxledger {
 namespace {
@@ -10,6 +11,8 @@ namespace {
 constexpr uint8_t kVersion = 1;
 constexpr uint8_t kVersionWithGateway = 2;   // of Execute and Prepare
 constexpr uint8_t kCommittedWithAmount = 5;  // in the place of a DecisionKind
+constexpr uint8_t kRefusedWithFigures = 6;
+constexpr unsigned kSettingsHaveExtras = 32;
 
 uint32_t ReadSmall(ByteReader& in, uint64_t limit) {
   uint64_t v = in.Varint();
@@ -30,6 +33,15 @@ void ReadKey(ByteReader& in, CommandView* view) {
 void ReadAccountKey(ByteReader& in, CommandView* view) {
   view->ledger = ReadLedger(in);
   view->id = ReadId(in);
+}
+
+void ReadChange(ByteReader& in, CommandView* view) {
+  ReadAccountKey(in, view);
+  view->version = in.Varint();
+  view->settings = ReadSettings(in);
+  view->gate_until = LogTime{ReadTime(in)};
+  view->base.reset();
+  if (view->settings.extras->spending.any() && in.remaining() > 0) view->base = ReadSpendingBase(in);
 }
 
 void ReadAssets(ByteReader& in, std::vector<std::string_view>* assets) {
@@ -86,15 +98,16 @@ void ReadParticipants(ByteReader& in, std::vector<ShardId>* participants) {
 
 void WriteSettings(ByteWriter& out, const AccountSettings& settings) {
   out.U8(static_cast<uint8_t>(static_cast<unsigned>(settings.limit) |
-                              static_cast<unsigned>(settings.frozen) << 2 | (settings.closed ? 16u : 0u)));
+                              static_cast<unsigned>(settings.frozen) << 2 | (settings.closed ? 16u : 0u) | (settings.extras.any() ? kSettingsHaveExtras : 0u)));
   WriteAmount(out, settings.overdraft);
   out.Bytes(settings.metadata);
+  if (settings.extras.any()) WriteAccountExtras(out, *settings.extras);
 }
 
 AccountSettings ReadSettings(ByteReader& in) {
   AccountSettings settings;
   uint8_t flags = in.U8();
-  if (flags > 31 || (flags & 3) > static_cast<uint8_t>(LimitRule::kCreditsMustNotExceedDebits)) in.Fail();
+  if (flags >= 2 * kSettingsHaveExtras || (flags & 3) > static_cast<uint8_t>(LimitRule::kCreditsMustNotExceedDebits)) in.Fail();
   settings.limit = static_cast<LimitRule>(flags & 3);
   settings.frozen = static_cast<Frozen>(flags >> 2 & 3);
   settings.closed = (flags & 16) != 0;
@@ -103,13 +116,16 @@ AccountSettings ReadSettings(ByteReader& in) {
   std::string_view metadata = in.Bytes();
   if (metadata.size() > limits::kMetadataBytesMax) in.Fail();
   settings.metadata = metadata;
+  if (flags & kSettingsHaveExtras) settings.extras = Boxed(ReadAccountExtras(in));
   return settings;
 }
 
 void WriteDecision(ByteWriter& out, const Decision& decision) {
   bool with_amount = decision.amount != 0;
   Check(!with_amount || decision.kind == DecisionKind::kCommitted, "only what is committed moves an amount");
-  out.U8(with_amount ? kCommittedWithAmount : static_cast<uint8_t>(decision.kind));
+  const bool with_figures = decision.kind == DecisionKind::kRefused && decision.figures.any();
+  const uint8_t kind = with_figures ? kRefusedWithFigures : static_cast<uint8_t>(decision.kind);
+  out.U8(with_amount ? kCommittedWithAmount : kind);
   switch (decision.kind) {
     case DecisionKind::kCommitted:
       out.Varint(static_cast<uint64_t>(decision.committed_at.value));
@@ -118,6 +134,7 @@ void WriteDecision(ByteWriter& out, const Decision& decision) {
     case DecisionKind::kRefused:
       out.U8(static_cast<uint8_t>(decision.refusal));
       out.Varint(decision.transfer);
+      if (with_figures) WriteRefusalFigures(out, *decision.figures);
       return;
     case DecisionKind::kConflict:
     case DecisionKind::kAborted:
@@ -130,6 +147,8 @@ Decision ReadDecision(ByteReader& in) {
   uint8_t kind = in.U8();
   bool with_amount = kind == kCommittedWithAmount;
   if (with_amount) kind = static_cast<uint8_t>(DecisionKind::kCommitted);
+  const bool with_figures = kind == kRefusedWithFigures;
+  if (with_figures) kind = static_cast<uint8_t>(DecisionKind::kRefused);
   if (kind < static_cast<uint8_t>(DecisionKind::kCommitted) ||
       kind > static_cast<uint8_t>(DecisionKind::kAborted)) {
     in.Fail();
@@ -146,6 +165,7 @@ Decision ReadDecision(ByteReader& in) {
     if (!refusal.has_value() || *refusal == Outcome::kCommitted) in.Fail();
     decision.refusal = refusal.value_or(Outcome::kCommitted);
     decision.transfer = ReadSmall(in, limits::kTransfersPerTransactionMax);
+    if (with_figures) decision.figures = Boxed(ReadRefusalFigures(in));
   }
   return decision;
 }
@@ -156,7 +176,7 @@ bool CommandView::Decode(std::string_view bytes) {
   uint8_t format = in.U8();
   uint8_t number = in.U8();
   if (!in.ok() || number < static_cast<uint8_t>(CommandKind::kExecute) ||
-      number > static_cast<uint8_t>(CommandKind::kChangeAccount)) {
+      number > static_cast<uint8_t>(CommandKind::kSetRules)) {
     return false;
   }
   kind = static_cast<CommandKind>(number);
@@ -202,10 +222,12 @@ bool CommandView::Decode(std::string_view bytes) {
       spec = ReadAccountSpec(in);
       break;
     case CommandKind::kChangeAccount:
-      ReadAccountKey(in, this);
-      version = in.Varint();
-      settings = ReadSettings(in);
-      gate_until = LogTime{ReadTime(in)};
+      ReadChange(in, this);
+      break;
+    case CommandKind::kSetRules:
+      ledger = ReadLedger(in);
+      id = {};
+      rules = Boxed(ReadLedgerRules(in));
       break;
   }
   return in.AtEnd();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -21,6 +22,7 @@ enum class CommandKind : uint8_t {
   kClose = 5,
   kOpenAccount = 6,
   kChangeAccount = 7,
+  kSetRules = 8,
 };
 
 /// A decoded command that points into its bytes. One object is decoded into again and again and keeps its
@@ -42,6 +44,8 @@ struct CommandView {
   uint64_t version = 0;                  // kChangeAccount
   AccountSettings settings;              // kChangeAccount
   LogTime gate_until;                    // kChangeAccount
+  std::optional<SpendingBase> base;  // kChangeAccount
+  Boxed<LedgerRules> rules;  // kSetRules, of `ledger`
   /// The least timestamp of the command's entry (transactions.md rules 9 and 11); 0: none.
   int64_t not_before_us = 0;
 

@@ -1,11 +1,11 @@
 #include "txn/shard/follow_up_table.h"
 
+#include <algorithm>
 #include <optional>
 
 #include "base/bytes.h"
 #include "base/check.h"
 #include "ledger/encoding.h"
-#include "txn/shard/command_view.h"
 #include "txn/shard/state_rows.h"
 
 namespace paxledger {
@@ -39,6 +39,16 @@ std::string ElementBytes(std::string_view key, std::string_view row) {
   return bytes;
 }
 
+FollowUp Opened(const Claim& claim, LogTime at) {
+  FollowUp opened{FollowUpStatus::kHeld, claim.held, claim.held, 0, claim.expires_at, claim.debit_account, claim.credit_account, {}};
+  if (claim.kind == TransferKind::kPlan) opened.status = FollowUpStatus::kPlanned;
+  opened.counted_at = claim.counted_at;
+  // One whose time passed while the hold was in doubt is told by this entry.
+  if (claim.notice_at != LogTime{}) opened.notice_at = std::max(claim.notice_at, at);
+  opened.plan = claim.plan;
+  return opened;
+}
+
 /// Of a hold of which nothing is held any more.
 FollowUpStatus EndedBy(const Claim& claim, Amount posted) {
   if (posted != 0) return FollowUpStatus::kPosted;
@@ -46,63 +56,6 @@ FollowUpStatus EndedBy(const Claim& claim, Amount posted) {
 }
 
 }  // namespace
-
-void WriteFollowUp(ByteWriter& out, const FollowUp& follow_up) {
-  out.U8(static_cast<uint8_t>(follow_up.status));
-  WriteAmount(out, follow_up.held);
-  WriteAmount(out, follow_up.remaining);
-  WriteAmount(out, follow_up.posted);
-  out.Varint(static_cast<uint64_t>(follow_up.expires_at.value));
-  out.Bytes(follow_up.debit_account);
-  out.Bytes(follow_up.credit_account);
-  out.Bytes(follow_up.last);
-}
-
-FollowUp ReadFollowUp(ByteReader& in) {
-  FollowUp follow_up;
-  const uint8_t status = in.U8();
-  if (status >= static_cast<uint8_t>(FollowUpStatus::kHeld) &&
-      status <= static_cast<uint8_t>(FollowUpStatus::kReversed)) {
-    follow_up.status = static_cast<FollowUpStatus>(status);
-  } else {
-    in.Fail();
-  }
-  follow_up.held = ReadAmount(in);
-  follow_up.remaining = ReadAmount(in);
-  follow_up.posted = ReadAmount(in);
-  follow_up.expires_at = LogTime{ReadTime(in)};
-  follow_up.debit_account = in.Bytes();
-  follow_up.credit_account = in.Bytes();
-  follow_up.last = in.Bytes();
-  return follow_up;
-}
-
-void WriteClaim(ByteWriter& out, const Claim& claim) {
-  out.U8(static_cast<uint8_t>(claim.kind));
-  out.Varint(claim.transfer);
-  out.Bytes(claim.key);
-  WriteAmount(out, claim.held);
-  WriteAmount(out, claim.posted);
-  out.Varint(static_cast<uint64_t>(claim.expires_at.value));
-  out.Bytes(claim.debit_account);
-  out.Bytes(claim.credit_account);
-}
-
-Claim ReadClaim(ByteReader& in) {
-  Claim claim;
-  uint8_t kind = in.U8();
-  if (kind < static_cast<uint8_t>(TransferKind::kHold) || kind > static_cast<uint8_t>(TransferKind::kReverse))
-    in.Fail();
-  claim.kind = static_cast<TransferKind>(kind);
-  claim.transfer = static_cast<uint32_t>(in.Varint());
-  claim.key = in.Bytes();
-  claim.held = ReadAmount(in);
-  claim.posted = ReadAmount(in);
-  claim.expires_at = LogTime{ReadTime(in)};
-  claim.debit_account = in.Bytes();
-  claim.credit_account = in.Bytes();
-  return claim;
-}
 
 const FollowUp* FollowUpTable::Find(std::string_view key) {
   if (auto open = open_.find(key); open != open_.end()) return &open->second;
@@ -120,44 +73,116 @@ const FollowUp* FollowUpTable::Find(std::string_view key) {
   return &loaded_;
 }
 
-void FollowUpTable::Apply(const Claim& claim, std::string_view by) {
+void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
   const FollowUp* found = Find(claim.key);
   FollowUp now;
   if (found != nullptr) now = *found;
   const FollowUp before = now;
-  if (claim.kind == TransferKind::kHold) {
-    Check(found == nullptr, "a hold is opened once");
-    now = FollowUp{FollowUpStatus::kHeld, claim.held,          claim.held,           0,
-                   claim.expires_at,      claim.debit_account, claim.credit_account, {}};
-  } else if (claim.kind == TransferKind::kReverse) {
-    Check(found == nullptr, "a transfer is reversed once");
-    now.status = FollowUpStatus::kReversed;
-    now.last = by;
-  } else {
-    Check(found != nullptr && found->status == FollowUpStatus::kHeld && found->remaining >= claim.held,
-          "a hold is resolved while it is open, at most in full");
-    now.remaining -= claim.held;
-    now.posted += claim.posted;
-    now.last = by;
-    if (now.remaining == 0) now.status = EndedBy(claim, now.posted);
+  now.last = by;
+  switch (claim.kind) {
+    case TransferKind::kHold:
+    case TransferKind::kPlan:
+      Check(found == nullptr, "a hold or a plan is opened once");
+      now = Opened(claim, at);
+      break;
+    case TransferKind::kReverse:
+      Check(found == nullptr || claim.held != 0, "a transfer is reversed once");
+      if (found == nullptr) now.held = claim.held;
+      now.posted += claim.posted;
+      now.remaining = now.held - std::min(now.held, now.posted);
+      now.status = now.remaining == 0 ? FollowUpStatus::kReversed : FollowUpStatus::kRefunded;
+      break;
+    case TransferKind::kMove:
+    case TransferKind::kCancel:
+      Check(found != nullptr && found->status == FollowUpStatus::kPlanned, "a plan ends once");
+      now.status = claim.kind == TransferKind::kMove ? FollowUpStatus::kExecuted : FollowUpStatus::kVoided;
+      break;
+    case TransferKind::kPost:
+    case TransferKind::kVoid:
+    case TransferKind::kExpire:
+      Check(found != nullptr && found->status == FollowUpStatus::kHeld && found->remaining >= claim.held,
+            "a hold is resolved while it is open, at most in full");
+      now.remaining -= claim.held;
+      now.posted += claim.posted;
+      if (now.remaining == 0) now.status = EndedBy(claim, now.posted);
+      break;
   }
   Put(claim.key, found == nullptr ? nullptr : &before, std::move(now));
+}
+
+bool FollowUpTable::RefusePlan(const Claim& claim, Outcome refusal, Lapse lapse) {
+  const FollowUp* found = Find(claim.key);
+  if (found == nullptr || found->status != FollowUpStatus::kPlanned || claim.plan.tries <= found->plan.tries) return false;
+  const FollowUp before = *found;
+  FollowUp now = before;
+  now.plan.tries = claim.plan.tries;
+  now.plan.refusal = refusal;
+  now.plan.next_at = now.plan.TimeOfTry(claim.plan.tries + 1);
+  const bool lapses = now.plan.next_at >= now.plan.until && lapse == Lapse::kMayLapse;
+  if (lapses) now.status = FollowUpStatus::kLapsed;
+  Put(claim.key, &before, std::move(now));
+  return lapses;
 }
 
 void FollowUpTable::Put(std::string_view key, const FollowUp* before, FollowUp now) {
   if (before != nullptr) digest_.Remove(ElementOf(key, *before));
   digest_.Add(ElementOf(key, now));
-  std::string name(key);
-  if (before != nullptr && before->expires_at != LogTime{}) expirations_.erase({before->expires_at, name});
+  if (before != nullptr && before->status == FollowUpStatus::kPlanned) plans_.Remove(before->plan.next_at, key);
+  if (now.status == FollowUpStatus::kPlanned) plans_.Add(now.plan.next_at, key);
+  const std::string name(key);
+  const auto open = open_.find(name);
   if (now.status == FollowUpStatus::kHeld) {
-    if (now.expires_at != LogTime{}) expirations_.emplace(now.expires_at, name);
     changed_.insert(name);
-    open_[name] = std::move(now);
+    if (open == open_.end()) {
+      const auto opened = open_.emplace(name, std::move(now)).first;
+      return Enter(opened->first, opened->second);
+    }
+    open->second.remaining = now.remaining;
+    open->second.posted = now.posted;
+    open->second.last = std::move(now.last);
     return;
   }
-  if (open_.erase(name) > 0) closed_.insert(name);
+  if (open != open_.end()) {
+    Leave(open->first, open->second);
+    open_.erase(open);
+    closed_.insert(name);
+  }
   changed_.erase(name);
   ended_[name] = std::move(now);
+}
+
+void FollowUpTable::Enter(const std::string& key, const FollowUp& hold) {
+  if (hold.expires_at != LogTime{}) expirations_.emplace(hold.expires_at, key);
+  if (hold.notice_at != LogTime{}) notices_.emplace(hold.notice_at, key);
+  by_account_.emplace(hold.debit_account, key);
+  by_account_.emplace(hold.credit_account, key);
+}
+
+void FollowUpTable::Leave(const std::string& key, const FollowUp& hold) {
+  if (hold.expires_at != LogTime{}) expirations_.erase({hold.expires_at, key});
+  if (hold.notice_at != LogTime{}) notices_.erase({hold.notice_at, key});
+  by_account_.erase({hold.debit_account, key});
+  by_account_.erase({hold.credit_account, key});
+}
+
+std::vector<std::string> FollowUpTable::TakeNotices(LogTime before, LogTime now) {
+  std::vector<std::string> holds;
+  for (auto at = notices_.begin(); at != notices_.end() && at->first <= now; at = notices_.erase(at)) {
+    if (at->first > before) holds.push_back(at->second);
+  }
+  return holds;
+}
+
+LogTime FollowUpTable::NextNotice(LogTime now) const {
+  const auto next = notices_.lower_bound({LogTime{now.value + 1}, {}});
+  return next == notices_.end() ? LogTime{} : next->first;
+}
+
+std::vector<std::string> FollowUpTable::HoldsOn(std::string_view account, std::string_view after, size_t limit) const {
+  std::vector<std::string> holds;
+  for (auto at = by_account_.upper_bound({account, after}); at != by_account_.end() && at->first == account && holds.size() < limit; ++at)
+    holds.emplace_back(at->second);
+  return holds;
 }
 
 Digest FollowUpTable::ElementOf(std::string_view key, const FollowUp& follow_up) const {
@@ -205,6 +230,7 @@ void FollowUpTable::AppendRows(EngineBatch* batch) {
     batch->Add(EngineBatch::Put{Table::kState, StateRowKey(shard_, StateRow::kFollowUp, key),
                                 EncodeFollowUp(ended)});
   }
+  plans_.AppendRows(batch);
   closed_.clear();
   changed_.clear();
 }
@@ -216,8 +242,8 @@ absl::Status FollowUpTable::Recover() {
     absl::StatusOr<FollowUp> hold = DecodeFollowUp(rows->value());
     if (!hold.ok()) return hold.status();
     std::string key(rows->key().substr(kRowPrefixBytes));
-    if (hold->expires_at != LogTime{}) expirations_.emplace(hold->expires_at, key);
-    open_.emplace(std::move(key), *std::move(hold));
+    const auto open = open_.emplace(std::move(key), *std::move(hold)).first;
+    Enter(open->first, open->second);
   }
   return rows->status();
 }

@@ -18,20 +18,24 @@
 #include "ledger/account.h"
 #include "ledger/transfer.h"
 #include "replication/store/engine.h"
+#include "txn/shard/plan_queue.h"
 #include "txn/shard/shard_values.h"
 
 namespace paxledger {
 
-/// What a try does, once it is committed, to the life of a transfer: of its own hold, or of the one that it follows up.
+/// What a try does, once it is committed, to the life of a transfer: of its own hold or plan, or of the one that it follows up.
 struct Claim {
   TransferKind kind = TransferKind::kHold;
   uint32_t transfer = 0;  // its number in the body
   std::string key;        // ledger key of the hold, or of the transfer that is followed up
-  Amount held = 0;        // kHold: how much; kPost, kVoid, kExpire: what of it is released...
-  Amount posted = 0;      // ...and what of that is posted
+  Amount held = 0;        // kHold, kPlan: how much; kPost, kVoid, kExpire: what of it is released; a part: what was paid...
+  Amount posted = 0;      // ...and what of that is posted, or given back
   LogTime expires_at;     // kHold, on its debit account's shard
   std::string debit_account;
   std::string credit_account;
+  LogTime counted_at{};  // kHold: as in FollowUp
+  LogTime notice_at{};
+  PlanTries plan{};  // kPlan; of a kMove that carries one out, in `tries` which try it is
   friend bool operator==(const Claim&, const Claim&) = default;
 };
 
@@ -43,12 +47,23 @@ struct Claim {
 class FollowUpTable {
  public:
   FollowUpTable(ShardId shard, Engine& engine, MultisetDigest& digest)
-      : shard_(shard), engine_(engine), digest_(digest) {}
+      : shard_(shard), engine_(engine), digest_(digest), plans_(shard, engine) {}
 
   /// nullptr: none. Good until the next call. A damaged row stops the process.
   const FollowUp* Find(std::string_view key);
   /// What `claim` makes of the transfer; `by` is the id of its transaction.
-  void Apply(const Claim& claim, std::string_view by);
+  void Apply(const Claim& claim, std::string_view by, LogTime at = {});
+  /// The try of a plan that `claim` is of was refused. kMayLapse: no other is in doubt. True: it was the last.
+  enum class Lapse : uint8_t { kMayLapse, kStaysOpen };
+  bool RefusePlan(const Claim& claim, Outcome refusal, Lapse lapse);
+  /// Open plans whose next try is due at `now` or before, the earliest first.
+  std::vector<std::string> DuePlans(LogTime now, size_t limit) { return plans_.Due(now, limit); }
+  /// Takes the open holds whose notices are due at `now` or before; gives those that were not yet at `before`.
+  std::vector<std::string> TakeNotices(LogTime before, LogTime now);
+  /// The earliest after `now`; 0: none.
+  LogTime NextNotice(LogTime now) const;
+  /// Open holds on either side of an account, by ledger key above `after`.
+  std::vector<std::string> HoldsOn(std::string_view account, std::string_view after, size_t limit) const;
 
   /// Open holds that expire at `now` or before, the earliest first.
   std::vector<std::string> ExpiredHolds(LogTime now, size_t limit) const;
@@ -59,7 +74,8 @@ class FollowUpTable {
 
   /// Adds the rows of all that changed since the last call. They stay in memory until `RowsWritten`.
   void AppendRows(EngineBatch* batch);
-  void RowsWritten() { writing_.clear(); }
+  void RowsWritten() {
+ writing_.clear(); plans_.RowsWritten(); }
   /// Loads the open holds.
   [[nodiscard]] absl::Status Recover();
   /// Adds what a row, of an open hold or not, is of the state digest.
@@ -67,6 +83,9 @@ class FollowUpTable {
 
  private:
   void Put(std::string_view key, const FollowUp* before, FollowUp now);
+  /// A hold of `open_` enters the orders that it is found in, or leaves them.
+  void Enter(const std::string& key, const FollowUp& hold);
+  void Leave(const std::string& key, const FollowUp& hold);
   Digest ElementOf(std::string_view key, const FollowUp& follow_up) const;
 
   ShardId shard_;
@@ -74,6 +93,9 @@ class FollowUpTable {
   MultisetDigest& digest_;
   std::map<std::string, FollowUp, std::less<>> open_;
   std::set<std::pair<LogTime, std::string>> expirations_;
+  std::set<std::pair<LogTime, std::string>> notices_;
+  std::set<std::pair<std::string_view, std::string_view>> by_account_;  // point into `open_`
+  PlanQueue plans_;
   std::set<std::string> changed_;                         // open holds whose row is older
   std::set<std::string> closed_;                          // holds that may have a row as open ones
   std::map<std::string, FollowUp, std::less<>> ended_;    // since the last checkpoint

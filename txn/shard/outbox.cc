@@ -31,6 +31,13 @@ void Outbox::Add(std::string_view ledger, LogTime committed_at, LogIndex body_at
   if (moved != 0) WriteAmount(out, moved);
 }
 
+void Outbox::AddNotice(std::string_view ledger, LogTime at, const Notice& notice, LogIndex body_at, uint32_t command) {
+  Add(ledger, at, body_at, command, 0);
+  ByteWriter out(&entry_.back());
+  WriteAmount(out, 0);
+  WriteNotice(out, notice);
+}
+
 void Outbox::EndEntry(LogIndex index) {
   if (!entry_.empty()) queue_.Append(index, std::exchange(entry_, {}));
 }
@@ -49,6 +56,7 @@ absl::StatusOr<std::vector<OutboxEvent>> Outbox::Read(QueuePosition from, size_t
     event.body_at = LogIndex{in.Varint()};
     event.command = static_cast<uint32_t>(in.Varint());
     if (in.remaining() > 0) event.moved = ReadAmount(in);
+    if (in.remaining() > 0) event.notice = Boxed(ReadNotice(in));
     if (!in.AtEnd()) return absl::DataLossError("an event in the outbox is damaged");
   }
   return events;

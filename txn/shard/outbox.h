@@ -10,6 +10,7 @@
 #include "base/strong_id.h"
 #include "ledger/account.h"
 #include "replication/store/fifo_queue.h"
+#include "txn/shard/notice.h"
 
 namespace paxledger {
 
@@ -21,9 +22,10 @@ struct OutboxEvent {
   LogIndex body_at;
   uint32_t command = 0;  // of the entry at `body_at`
   Amount moved = 0;      // where the body does not say it; else 0
+  Boxed<Notice> notice{};  // where it is no committed transaction; of kRefused alone there is a body
 };
 
-/// The committed transactions whose home is this shard, each once, in the order in which the log finished them: what other
+/// The committed transactions whose home is this shard, each once, in the order in which the log finished them, and notices: what other
 /// systems follow. Derived from the journal, and in no digest.
 /// Owns:    its queue. Borrows the engine.
 /// Threads: the node's strand.
@@ -36,6 +38,8 @@ class Outbox {
 
   /// The entry being applied committed a transaction.
   void Add(std::string_view ledger, LogTime committed_at, LogIndex body_at, uint32_t command, Amount moved);
+  /// It did something else that is told.
+  void AddNotice(std::string_view ledger, LogTime at, const Notice& notice, LogIndex body_at = {}, uint32_t command = 0);
   void EndEntry(LogIndex index);
 
   QueuePosition head() const { return queue_.head(); }

@@ -31,6 +31,14 @@ std::string Key(const LedgerKey& key) {
   return bytes;
 }
 
+std::vector<std::pair<LedgerKey, FollowUp>> RowsOf(FollowUpTable& table, const std::vector<std::string>& keys) {
+  std::vector<std::pair<LedgerKey, FollowUp>> rows;
+  for (const std::string& key : keys) {
+    if (const FollowUp* row = table.Find(key)) rows.emplace_back(SplitLedgerKey(key), *row);
+  }
+  return rows;
+}
+
 }  // namespace
 
 class ShardMachine::State {
@@ -87,6 +95,7 @@ void ShardMachine::State::Apply(LogIndex index, const Envelope& entry, const Dig
       applier.Prefetch({&decoded[i], std::min(kPrefetched, commands - i)});
     applier.Apply(decoded[i], index, at);
   }
+  applier.EndEntry(shard.clock, at);
   shard.statements.EndEntry(index, shard.tree.size());
   shard.outbox.EndEntry(index);
   shard.accounts.EndEntry();
@@ -114,9 +123,12 @@ absl::Status ShardMachine::Recover() {
   return status;
 }
 
-void ShardMachine::Release(absl::AnyInvocable<void()> done) { state_->checkpoints.Release(std::move(done)); }
+void ShardMachine::Release(absl::AnyInvocable<void()> done) {
+  generation_ += generation_ % 2;
+ state_->checkpoints.Release(std::move(done)); }
 
 absl::Status ShardMachine::Reload(RowsCheck* seen) {
+  generation_ += 1 + generation_ % 2;
   state_ = std::make_unique<State>(options_, state_->engine, state_->observer);
   if (seen != nullptr) state_->shard.ids.Know(static_cast<StateRowsCheck*>(seen)->TakeIds());
   return Recover();
@@ -299,12 +311,19 @@ std::vector<InDoubt> ShardMachine::DoubtsOf(const TransferIndex::Range& range) c
 }
 
 std::vector<std::pair<LedgerKey, FollowUp>> ShardMachine::ExpiredHolds(LogTime now, size_t limit) {
-  std::vector<std::pair<LedgerKey, FollowUp>> expired;
-  for (const std::string& key : state_->shard.follow_ups.ExpiredHolds(now, limit)) {
-    expired.emplace_back(SplitLedgerKey(key), *state_->shard.follow_ups.Find(key));
-  }
-  return expired;
+  return RowsOf(state_->shard.follow_ups, state_->shard.follow_ups.ExpiredHolds(now, limit));
 }
+
+std::vector<std::pair<LedgerKey, FollowUp>> ShardMachine::DuePlans(LogTime now, size_t limit) {
+  return RowsOf(state_->shard.follow_ups, state_->shard.follow_ups.DuePlans(now, limit));
+}
+
+std::vector<std::pair<LedgerKey, FollowUp>> ShardMachine::HoldsOn(const LedgerKey& account, const LedgerKey& after, size_t limit) {
+  return RowsOf(state_->shard.follow_ups, state_->shard.follow_ups.HoldsOn(Key(account), Key(after), limit));
+}
+
+LogTime ShardMachine::NextNotice() const { return state_->shard.follow_ups.NextNotice(clock()); }
+const RulesTable& ShardMachine::rules() const { return state_->shard.rules; }
 
 std::optional<Vote> ShardMachine::TryOut(std::string_view command) {
   CommandView view;

@@ -22,6 +22,7 @@
 #include "txn/shard/entry_row.h"
 #include "txn/shard/follow_up_table.h"
 #include "txn/shard/outbox.h"
+#include "txn/shard/rules_table.h"
 #include "txn/shard/shard_values.h"
 #include "txn/shard/state_memory.h"
 #include "txn/shard/statement_scan.h"
@@ -160,6 +161,16 @@ class ShardMachine : public StateMachine {
   std::vector<InDoubt> DoubtsOf(const TransferIndex::Range& range) const;
   /// Open holds of accounts of this shard that expire at `now` or before.
   std::vector<std::pair<LedgerKey, FollowUp>> ExpiredHolds(LogTime now, size_t limit);
+  /// Open plans of accounts of this shard whose next try is due at `now` or before, the earliest first.
+  std::vector<std::pair<LedgerKey, FollowUp>> DuePlans(LogTime now, size_t limit);
+  /// An entry of this time or later tells that a hold will expire; 0: none would.
+  LogTime NextNotice() const;
+  /// Open holds on either side of an account of this shard, in the order of their keys, behind `after`.
+  std::vector<std::pair<LedgerKey, FollowUp>> HoldsOn(const LedgerKey& account, const LedgerKey& after, size_t limit);
+  const RulesTable& rules() const;
+  /// Differs once its rows may be removed or replaced: whoever keeps rows beside them writes no more of what he read before.
+  /// 0: they are being so.
+  uint64_t generation() const { return generation_ % 2 == 0 ? 0 : generation_; }
   /// What the shard would vote on this Prepare now; nothing is recorded. nullopt: it is not for this shard. A ChangeAccount is
   /// judged alike: kPrepared, kRefused or kBlocked; nullopt: the account has another version, or is not there.
   std::optional<Vote> TryOut(std::string_view command);
@@ -175,6 +186,7 @@ class ShardMachine : public StateMachine {
   class State;
   ShardMachineOptions options_;
   std::unique_ptr<State> state_;
+  uint64_t generation_ = 1;  // even from `Release` to `Reload`
 };
 
 }  // namespace paxledger

@@ -10,6 +10,7 @@
 #include "txn/shard/follow_up_table.h"
 #include "txn/shard/id_index.h"
 #include "txn/shard/outbox.h"
+#include "txn/shard/rules_table.h"
 #include "txn/shard/shard_machine.h"
 #include "txn/shard/statement_table.h"
 #include "txn/shard/transfer_index.h"
@@ -19,7 +20,7 @@
 namespace paxledger {
 
 /// All that a shard's journal folds into, at the index `applied`. The state digest is over accounts, tries in
-/// doubt, follow-ups and finished ids; each of them keeps its own part up to date. Statements, lookups, tree and outbox follow
+/// doubt, follow-ups, rules and finished ids; each of them keeps its own part up to date. Statements, lookups, tree and outbox follow
 /// from the journal alone, and are in no digest.
 /// Threads: the node's strand.
 struct ShardState {
@@ -30,6 +31,7 @@ struct ShardState {
         accounts(options.shard, options.cached_accounts_max, engine, books, digest, options.memory.get()),
         tries(options.shard, digest),
         follow_ups(options.shard, engine, digest),
+        rules(options.shard, options.shards, digest),
         ids(options.shard, engine, digest, options.memory.get()),
         statements(options.shard, engine),
         lookups(options.shard, engine),
@@ -46,6 +48,7 @@ struct ShardState {
   AccountCache accounts;
   TryTable tries;
   FollowUpTable follow_ups;
+  RulesTable rules;
   IdIndex ids;
   StatementTable statements;
   TransferIndex lookups;

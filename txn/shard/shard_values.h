@@ -7,6 +7,8 @@
 #include "base/digest.h"
 #include "base/strong_id.h"
 #include "ledger/account.h"
+#include "ledger/outcome.h"
+#include "ledger/rules.h"
 
 /// What the machine of a shard says, as plain values.
 namespace paxledger {
@@ -27,10 +29,33 @@ enum class FollowUpStatus : uint8_t {
   kVoided = 3,    // a hold that was given up
   kExpired = 4,   // a hold whose time ran out
   kReversed = 5,  // a posted transfer that was moved back
+  kRefunded = 6,  // one of which a part was
+  kPlanned = 7,   // a plan that is open; one that was given up is kVoided
+  kExecuted = 8,
+  kLapsed = 9,  // its last try was refused
 };
 
-/// What became of a hold, or of a transfer that was reversed, as the shard of one of its accounts knows it
-/// (transactions.md rules 12 and 13).
+/// When a plan is tried (corrections.md rule 7).
+struct PlanTries {
+  LogTime due_at;  // 0: it is no plan
+  LogTime until;   // no try is due from then on
+  int64_t every_us = 0;
+  uint32_t tries = 0;  // the last one that was refused...
+  Outcome refusal = Outcome::kCommitted;
+  LogTime next_at;  // ...and when the one after it is due
+
+  LogTime TimeOfTry(uint32_t number) const { return LogTime{due_at.value + every_us * (number - 1)}; }
+  friend bool operator==(const PlanTries&, const PlanTries&) = default;
+};
+
+/// The rules of a ledger on one shard.
+struct KeptRules {
+  LedgerRules rules;
+  LogTime gate_at;  // when they first had their `closed_through` there
+};
+
+/// What became of a hold, a plan, or a transfer that was reversed, as the shard of one of its accounts knows it
+/// (transactions.md rules 12 and 13). Of a payment that was refunded in parts the amounts are: paid, refundable, refunded.
 struct FollowUp {
   FollowUpStatus status = FollowUpStatus::kHeld;
   Amount held = 0;       // at first
@@ -41,6 +66,9 @@ struct FollowUp {
   std::string debit_account;
   std::string credit_account;
   std::string last;  // the transaction that followed it up last; empty: none did
+  LogTime counted_at{};  // of a hold, where an account here had limits on spending: when it was voted on
+  LogTime notice_at{};   // of a hold, on its debit account's shard: when an event says that it will expire
+  PlanTries plan{};
   friend bool operator==(const FollowUp&, const FollowUp&) = default;
 };
 

@@ -19,6 +19,11 @@ enum class StateRow : uint8_t {
   kHold = 4,      // ledger key of a transfer whose amount is held
   kFollowUp = 5,  // ledger key of a transfer: a hold that is resolved, or what was reversed
   kTree = 6,      // nothing more: one row, the tiles of the tree of transfers that are not full
+  kRules = 7,     // ledger
+  kPlanDue = 8,   // time of its next try, 64 bits big-endian, and the ledger key of a plan
+  // Of no checkpoint: they say themselves how far they have come (txn/index/indexer.h).
+  kIndexHead = 9,  // kind of index, ledger
+  kIndex = 10,     // the same, a zero byte, and what the kind says
 };
 
 /// Kinds of row that a shard keeps in kTables: shard, this byte, and what the kind says.

@@ -4,6 +4,7 @@
 #include "txn/shard/account_cache.h"
 #include "txn/shard/follow_up_table.h"
 #include "txn/shard/id_index.h"
+#include "txn/shard/rules_table.h"
 #include "txn/shard/state_rows.h"
 #include "txn/shard/try_table.h"
 
@@ -36,7 +37,13 @@ absl::Status StateRowsCheck::AddState(std::string_view key, std::string_view val
     case StateRow::kFollowUp:
       FollowUpTable::AddRow(rest, value, &digest_);
       return absl::OkStatus();
+    case StateRow::kRules:
+      RulesTable::AddRow(rest, value, &digest_);
+      return absl::OkStatus();
     case StateRow::kTree:
+    case StateRow::kPlanDue:
+    case StateRow::kIndexHead:
+    case StateRow::kIndex:
       return absl::OkStatus();
   }
   return absl::OkStatus();  // of another machine

@@ -21,6 +21,7 @@ constexpr uint8_t kLegHolds = 2;
 constexpr uint8_t kLegReleases = 4;
 constexpr uint8_t kLegIsExact = 8;
 constexpr uint8_t kLegIsAtMost = 16;
+constexpr uint8_t kLegCounts = 32;
 constexpr size_t kKeyBytesMax = limits::kLedgerBytesMax + 1 + limits::kTransactionIdBytesMax;
 
 std::string RowKey(ShardId shard, uint64_t sequence) {
@@ -80,18 +81,20 @@ std::string EncodeTry(const OpenTry& t) {
     out.Varint(leg.transfer);
     out.U8(static_cast<uint8_t>(static_cast<unsigned>(leg.leg.side) | (leg.leg.held != 0 ? kLegHolds : 0u) |
                                 (leg.leg.released != 0 ? kLegReleases : 0u) | (leg.exact ? kLegIsExact : 0u) |
-                                (leg.leg.at_most ? kLegIsAtMost : 0u)));
+                                (leg.leg.at_most ? kLegIsAtMost : 0u) | (leg.leg.counts_at != LogTime{} ? kLegCounts : 0u)));
     WriteAmount(out, leg.leg.amount);
     if (leg.leg.held != 0) WriteAmount(out, leg.leg.held);
     if (leg.leg.released != 0) WriteAmount(out, leg.leg.released);
+    if (leg.leg.counts_at != LogTime{}) out.I64(leg.leg.counts_at.value);
     if (leg.leg.side == Side::kDebit) out.Bytes(leg.credit_account);
   }
-  if (t.amount == 0 && t.claims.empty() && t.lookups.empty()) return value;
+  if (t.amount == 0 && t.claims.empty() && t.lookups.empty() && !t.figures.any()) return value;
   WriteAmount(out, t.amount);
   out.Varint(t.claims.size());
   for (const Claim& claim : t.claims) WriteClaim(out, claim);
   out.Varint(t.lookups.size());
   for (const Lookup& lookup : t.lookups) WriteLookup(out, lookup);
+  if (t.figures.any()) WriteRefusalFigures(out, *t.figures);
   return value;
 }
 
@@ -111,9 +114,10 @@ void ReadLeg(ByteReader& in, AccountCache* accounts, OpenTry* t) {
   leg.leg.amount = ReadAmount(in);
   if (flags & kLegHolds) leg.leg.held = ReadAmount(in);
   if (flags & kLegReleases) leg.leg.released = ReadAmount(in);
+  if (flags & kLegCounts) leg.leg.counts_at = LogTime{in.I64()};
   leg.leg.side = static_cast<Side>(flags & 1);
   if (leg.leg.side == Side::kDebit) leg.credit_account = std::string(in.Bytes());
-  if (counterpart >= limits::kShardsMax || transfer >= limits::kTransfersPerTransactionMax || flags > 31)
+  if (counterpart >= limits::kShardsMax || transfer >= limits::kTransfersPerTransactionMax || flags >= 2 * kLegCounts)
     in.Fail();
   if (!in.ok()) return;
   leg.counterpart = ShardId{static_cast<uint32_t>(counterpart)};
@@ -159,6 +163,7 @@ absl::StatusOr<OpenTry> DecodeTry(std::string_view value, AccountCache* accounts
     for (uint64_t i = 0; i < claims && in.ok(); ++i) t.claims.push_back(ReadClaim(in));
     uint64_t lookups = in.Varint();
     for (uint64_t i = 0; i < lookups && in.ok(); ++i) t.lookups.push_back(ReadLookup(in));
+    if (in.remaining() > 0) t.figures = Boxed(ReadRefusalFigures(in));
   }
   if (!in.AtEnd()) return absl::DataLossError("the row of a try in doubt is damaged");
   return t;
@@ -178,6 +183,7 @@ Digest ElementOf(const MultisetDigest& digest, const OpenTry& opened) {
   out.Varint(opened.transfer);
   out.Varint(opened.body_at.value);
   if (opened.amount != 0) WriteAmount(out, opened.amount);
+  if (opened.figures.any()) WriteRefusalFigures(out, *opened.figures);
   return digest.Element(bytes);
 }
 
@@ -193,6 +199,7 @@ Vote OpenTry::AsVote() const {
   vote.amount = amount;
   vote.refusal = refusal;
   vote.transfer = transfer;
+  vote.figures = figures;
   vote.blockers = blockers;
   vote.made_by = made_by;
   return vote;
@@ -236,7 +243,8 @@ OpenTry& TryTable::Enter(OpenTry opened) {
     if (leg.exact) ++leg.account->exact;
   }
   for (const Claim& claim : entered.claims) {
-    if (FollowsUp(claim.kind)) claimants_[claim.key] = &entered;
+    const bool opens = claim.kind == TransferKind::kHold || claim.kind == TransferKind::kPlan;
+    if (!opens && entered.kind == VoteKind::kPrepared) claimants_[claim.key] = &entered;
   }
   return entered;
 }
@@ -257,7 +265,9 @@ void TryTable::Remove(OpenTry& opened) {
     if (found != reservations.end()) reservations.erase(found);  // gone already: another leg of the same try
     if (leg.exact) --leg.account->exact;
   }
-  for (const Claim& claim : opened.claims) claimants_.erase(claim.key);
+  for (const Claim& claim : opened.claims) {
+    if (Claimant(claim.key) == &opened) claimants_.erase(claim.key);
+  }
   auto of_id = by_id_.find(opened.key);
   OfId& tries = of_id->second;
   tries.erase(std::find(tries.begin(), tries.end(), &opened));

@@ -42,6 +42,7 @@ struct OpenTry {
   Amount amount = 0;
   Outcome refusal = Outcome::kCommitted;
   uint32_t transfer = 0;
+  Boxed<RefusalFigures> figures;
   std::vector<Blocker> blockers;
   std::vector<ShardId> participants;
   int64_t deadline_us = 0;
@@ -49,7 +50,7 @@ struct OpenTry {
   uint32_t body_command = 0;                 // of the entry at `body_at`
   ReplicaId made_by;                         // see Vote; no part of the state, so not known after a recovery
   absl::InlinedVector<ReservedLeg, 2> legs;  // where Prepared
-  std::vector<Claim> claims;                 // where Prepared
+  std::vector<Claim> claims;                 // where Prepared; of the try of a plan however the vote is
   std::vector<Lookup> lookups;               // where Prepared, at the home of the id
   Digest element;                            // its part of the state digest
   bool id_row_possible = true;               // the index of ids may hold a record of the id

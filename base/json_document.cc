@@ -1,4 +1,4 @@
-#include "api/wire/json.h"
+#include "base/json_document.h"
 
 #include <algorithm>
 #include <array>

@@ -1,0 +1,176 @@
+#include "ledger/extras_encoding.h"
+
+#include <array>
+#include <optional>
+
+#include "base/limits.h"
+#include "ledger/encoding.h"
+#include "ledger/refusal.h"
+
+namespace paxledger {
+namespace {
+
+// Which fields follow, in this order. A field that is there is not at its default.
+constexpr uint64_t kHasPaid = 1;
+constexpr uint64_t kHasFirstDate = 2;  // and the next three bits
+constexpr uint64_t kHasPlan = 32;
+constexpr uint64_t kHasNotice = 64;
+constexpr uint64_t kHasPersonal = 128;
+constexpr std::array kDates = {&TransferExtras::effective_on, &TransferExtras::concerns,
+                               &TransferExtras::execute_on, &TransferExtras::retry_until};
+// Of an account four amounts come first.
+constexpr uint64_t kAccountHasPersonal = 16;
+
+auto AmountsOf(auto& extras) {
+  return std::array{&extras.spending.payment, &extras.spending.day, &extras.spending.month, &extras.low_balance};
+}
+
+Amount ReadBoundedAmount(ByteReader& in) {
+  const Amount amount = ReadAmount(in);
+  if (amount > kTransferAmountMax) in.Fail();
+  return amount;
+}
+
+void WritePersonal(ByteWriter& out, const Personal& personal) {
+  out.Bytes(personal.subject);
+  out.Bytes(personal.sealed);
+}
+
+Personal ReadPersonal(ByteReader& in) {
+  Personal personal;
+  personal.subject = ReadId(in);
+  personal.sealed = in.Bytes();
+  if (personal.sealed.size() > limits::kSealedBytesMax) in.Fail();
+  return personal;
+}
+
+}  // namespace
+
+void WriteTransferExtras(ByteWriter& out, const TransferExtras& extras) {
+  uint64_t has = (extras.paid != 0 ? kHasPaid : 0) | (extras.plan.empty() ? 0 : kHasPlan) |
+                 (extras.notice_us != 0 ? kHasNotice : 0) | (extras.personal.subject.empty() ? 0 : kHasPersonal);
+  for (size_t i = 0; i < kDates.size(); ++i) has |= (extras.*kDates[i]).has_value() ? kHasFirstDate << i : 0;
+  out.Varint(has);
+  if (has & kHasPaid) WriteAmount(out, extras.paid);
+  for (const auto field : kDates) {
+    if (const std::optional<Date>& date = extras.*field) WriteDate(out, *date);
+  }
+  if (has & kHasPlan) {
+    out.Bytes(extras.plan);
+    out.Varint(extras.plan_try);
+  }
+  if (has & kHasNotice) out.Varint(static_cast<uint64_t>(extras.notice_us));
+  if (has & kHasPersonal) WritePersonal(out, extras.personal);
+}
+
+TransferExtras ReadTransferExtras(ByteReader& in) {
+  TransferExtras extras;
+  const uint64_t has = in.Varint();
+  if (has == 0 || has >= 2 * kHasPersonal) in.Fail();
+  if (has & kHasPaid) {
+    extras.paid = ReadBoundedAmount(in);
+    if (extras.paid == 0) in.Fail();
+  }
+  for (size_t i = 0; i < kDates.size(); ++i) {
+    if (has & kHasFirstDate << i) extras.*kDates[i] = ReadDate(in);
+  }
+  if (has & kHasPlan) {
+    extras.plan = ReadId(in);
+    const uint64_t number = in.Varint();
+    if (number == 0 || number > limits::kPlanTriesMax) in.Fail();
+    extras.plan_try = static_cast<uint32_t>(number);
+  }
+  if (has & kHasNotice) {
+    const uint64_t notice_us = in.Varint();
+    if (notice_us == 0 || notice_us > static_cast<uint64_t>(limits::kHoldTimeoutMaxUs)) in.Fail();
+    extras.notice_us = static_cast<int64_t>(notice_us);
+  }
+  if (has & kHasPersonal) extras.personal = ReadPersonal(in);
+  return extras;
+}
+
+void WriteAccountExtras(ByteWriter& out, const AccountExtras& extras) {
+  const auto amounts = AmountsOf(extras);
+  uint64_t has = extras.personal.subject.empty() ? 0 : kAccountHasPersonal;
+  for (size_t i = 0; i < amounts.size(); ++i) has |= amounts[i]->has_value() ? uint64_t{1} << i : 0;
+  out.Varint(has);
+  for (const std::optional<Amount>* amount : amounts) {
+    if (amount->has_value()) WriteAmount(out, **amount);
+  }
+  if (has & kAccountHasPersonal) WritePersonal(out, extras.personal);
+}
+
+AccountExtras ReadAccountExtras(ByteReader& in) {
+  AccountExtras extras;
+  const auto amounts = AmountsOf(extras);
+  const uint64_t has = in.Varint();
+  if (has == 0 || has >= 2 * kAccountHasPersonal) in.Fail();
+  for (size_t i = 0; i < amounts.size(); ++i) {
+    if (has & uint64_t{1} << i) *amounts[i] = ReadBoundedAmount(in);
+  }
+  if (has & kAccountHasPersonal) extras.personal = ReadPersonal(in);
+  return extras;
+}
+
+void WriteSpendingWindows(ByteWriter& out, const SpendingWindows& windows) {
+  for (const SpendingWindow* window : {&windows.day, &windows.month}) {
+    out.I64(window->since.value);
+    out.I64(window->until.value);
+    for (Amount sum : {window->spent, window->in_doubt, window->freed}) WriteAmount(out, sum);
+  }
+}
+
+SpendingWindows ReadSpendingWindows(ByteReader& in) {
+  SpendingWindows windows;
+  for (SpendingWindow* window : {&windows.day, &windows.month}) {
+    window->since = LogTime{in.I64()};
+    window->until = LogTime{in.I64()};
+    for (Amount* sum : {&window->spent, &window->in_doubt, &window->freed}) *sum = ReadAmount(in);
+  }
+  if (windows == SpendingWindows{}) in.Fail();  // a second encoding of none
+  return windows;
+}
+
+void WriteSpendingBase(ByteWriter& out, const SpendingBase& base) {
+  out.I64(base.day_since.value);
+  out.I64(base.month_since.value);
+  WriteAmount(out, base.posted_before_day);
+  WriteAmount(out, base.posted_before_month);
+}
+
+SpendingBase ReadSpendingBase(ByteReader& in) {
+  SpendingBase base;
+  base.day_since = LogTime{in.I64()};
+  base.month_since = LogTime{in.I64()};
+  base.posted_before_day = ReadAmount(in);
+  base.posted_before_month = ReadAmount(in);
+  return base;
+}
+
+void WriteRefusalFigures(ByteWriter& out, const RefusalFigures& figures) {
+  out.I64(figures.at.value);
+  out.U8(figures.side.has_value() ? static_cast<uint8_t>(1 + static_cast<int>(*figures.side)) : uint8_t{0});
+  out.U8(static_cast<uint8_t>(figures.bound));
+  WriteAmount(out, figures.limit);
+  WriteAmount(out, figures.left);
+  out.I64(figures.resets_at.value);
+  WriteDate(out, figures.closed_through);
+}
+
+RefusalFigures ReadRefusalFigures(ByteReader& in) {
+  RefusalFigures figures;
+  figures.at = LogTime{in.I64()};
+  const uint8_t side = in.U8();
+  const uint8_t bound = in.U8();
+  if (figures.at.value <= 0 || side > 2 || bound > static_cast<uint8_t>(Bound::kPeriod)) in.Fail();
+  if (!in.ok()) return {};
+  if (side != 0) figures.side = static_cast<Side>(side - 1);
+  figures.bound = static_cast<Bound>(bound);
+  figures.limit = ReadAmount(in);
+  figures.left = ReadAmount(in);
+  figures.resets_at = LogTime{in.I64()};
+  figures.closed_through = ReadDate(in);
+  return figures;
+}
+
+}  // namespace paxledger

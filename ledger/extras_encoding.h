@@ -1,0 +1,21 @@
+#pragma once
+
+#include "base/bytes.h"
+#include "base/strong_id.h"
+#include "ledger/account.h"
+#include "ledger/transfer.h"
+
+/// What level 5 added to transfers and accounts, as encoding.h has the rest: one encoding per value, and every bound checked.
+/// Format:  docs/formats.md#canonical-encoding
+namespace paxledger {
+
+void WriteTransferExtras(ByteWriter& out, const TransferExtras& extras);
+TransferExtras ReadTransferExtras(ByteReader& in);
+void WriteAccountExtras(ByteWriter& out, const AccountExtras& extras);
+AccountExtras ReadAccountExtras(ByteReader& in);
+void WriteSpendingWindows(ByteWriter& out, const SpendingWindows& windows);
+SpendingWindows ReadSpendingWindows(ByteReader& in);
+void WriteSpendingBase(ByteWriter& out, const SpendingBase& base);
+SpendingBase ReadSpendingBase(ByteReader& in);
+
+}  // namespace paxledger

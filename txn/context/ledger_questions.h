@@ -1,0 +1,66 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "txn/context/ledger_requests.h"
+
+/// What one shard is asked for the requests of ledger_requests.h; part of node_messages.h.
+namespace paxledger {
+
+/// The rules behind a barrier; with `set` once they have its version or a later one.
+struct RulesQuestion {
+  ShardId shard;
+  std::string ledger;
+  std::optional<LedgerRules> set{};
+};
+
+struct DaysQuestion {
+  ShardId shard;
+  std::string ledger;
+  Date from;
+  Date through;
+  LogTime cut;                        // 0: as far as the shard can close its past
+  std::vector<std::string> accounts;  // none: all, summed by asset
+};
+struct DaysAnswer {
+  uint64_t edition = 0;  // of the index that answered
+  LogTime cut;
+  std::vector<DatedAccount> accounts;
+  std::vector<AssetBalances> assets;
+};
+
+struct DayLinesAnswer {
+  uint64_t edition = 0;
+  StatementPage page;
+};
+
+/// One of the words of what is looked for is `first` or above, and below `end`.
+struct WordRange {
+  std::string first;
+  std::string end;
+};
+struct SearchQuestion {
+  ShardId shard;
+  std::string ledger;
+  Collection collection = Collection::kTransfers;
+  std::vector<WordRange> ranges;
+  uint64_t below = UINT64_MAX;  // a shard numbers what it indexes, from 0
+  size_t limit = 1;
+};
+struct SearchHit {
+  uint64_t number = 0;
+  std::string id;     // of the transaction, or of the account
+  uint64_t part = 0;  // the number of the transfer, or the version of the account
+  LogTime at;
+};
+struct SearchAnswer {
+  uint64_t edition = 0;
+  std::vector<SearchHit> hits;  // the newest first
+  uint64_t below = 0;           // what is left to look at...
+  LogTime searched_to;          // ...and from when it is
+};
+
+}  // namespace paxledger

@@ -1,0 +1,58 @@
+// What an entry tells the outbox besides its committed transactions.
+#include <algorithm>
+#include <string>
+
+#include "base/check.h"
+#include "base/mark.h"
+#include "ledger/checks.h"
+#include "ledger/encoding.h"
+#include "txn/shard/applier.h"
+
+namespace paxledger {
+namespace {
+
+std::string_view LedgerOf(std::string_view key) { return key.substr(0, key.find('\0')); }
+
+}  // namespace
+
+Notice Applier::NoticeOf(EventType type, std::string_view key) {
+  const FollowUp* row = state_.follow_ups.Find(key);
+  Check(row != nullptr, "what is told of has a row");
+  Notice notice{type, SplitLedgerKey(key).id, row->debit_account, row->credit_account};
+  notice.amount = row->remaining;
+  notice.expires_at = row->expires_at;
+  if (const CachedAccount* debit = state_.accounts.Find(notice.debit_account)) notice.asset = debit->account.spec.asset;
+  return notice;
+}
+
+void Applier::EndEntry(LogTime before, LogTime at) {
+  for (const std::string& hold : state_.follow_ups.TakeNotices(before, at))
+    state_.outbox.AddNotice(LedgerOf(hold), at, NoticeOf(EventType::kHoldExpiring, hold));
+}
+
+void Applier::NoteLowBalances(std::span<const CachedAccount* const> watched, std::string_view by) {
+  for (auto at = watched.begin(); at != watched.end(); ++at) {
+    const Account& account = (*at)->account;
+    if (!IsLow(account) || std::find(watched.begin(), at, *at) != at) continue;
+    Notice notice{EventType::kBalanceLow, std::string(by), (*at)->key};
+    notice.asset = account.spec.asset;
+    notice.amount = account.spec.extras->low_balance.value_or(0);
+    notice.totals = account.totals;
+    notice.normal_side = account.spec.normal_side;
+    state_.outbox.AddNotice(LedgerOf((*at)->key), at_, notice);
+  }
+}
+
+void Applier::NoteRefusedPlan(const OpenTry& t, const Decision& decision) {
+  if (t.claims.empty() || t.claims.front().kind != TransferKind::kMove) return;
+  const Claim& claim = t.claims.front();
+  const OpenTry* claimant = state_.tries.Claimant(claim.key);
+  using enum FollowUpTable::Lapse;
+  if (!state_.follow_ups.RefusePlan(claim, decision.refusal, claimant == nullptr || claimant == &t ? kMayLapse : kStaysOpen)) return;
+  Mark("plan.lapsed");
+  Notice notice = NoticeOf(EventType::kPlanLapsed, claim.key);
+  notice.decision = decision;
+  state_.outbox.AddNotice(LedgerOf(claim.key), at_, notice);
+}
+
+}  // namespace paxledger

@@ -1,0 +1,95 @@
+// Closed periods and limits on spending, and the figures that a refusal keeps (corrections.md rules 1, 8, 10 and 11).
+#include <optional>
+#include <string_view>
+
+#include "base/planted.h"
+#include "ledger/checks.h"
+#include "ledger/spending.h"
+#include "txn/shard/body_judge.h"
+
+namespace paxledger {
+namespace {
+
+WideAmount Spent(const OwnLegs& own, Side side) {
+  WideAmount sum = side == Side::kDebit ? own.debits : own.credits;
+  sum.Add(side == Side::kDebit ? own.held_debits : own.held_credits);
+  return sum;
+}
+
+std::optional<Side> SideAtFault(Outcome refusal, const Account* debit) {
+  if (refusal == Outcome::kDebitAccountNotFound || refusal == Outcome::kInsufficientFunds) return Side::kDebit;
+  if (refusal == Outcome::kCreditAccountNotFound || refusal == Outcome::kCreditLimitExceeded) return Side::kCredit;
+  if (refusal == Outcome::kAccountClosed) return debit != nullptr && debit->closed ? Side::kDebit : Side::kCredit;
+  if (refusal == Outcome::kAccountFrozen)
+    return debit != nullptr && IsFrozen(*debit, Side::kDebit) ? Side::kDebit : Side::kCredit;
+  return std::nullopt;
+}
+
+}  // namespace
+
+void BodyJudge::Refuse(const CommandView& command, size_t i, Outcome refusal, Verdict* verdict) const {
+  verdict->kind = VoteKind::kRefused;
+  verdict->refusal = refusal;
+  verdict->transfer = static_cast<uint32_t>(i);
+  verdict->figures = {};
+  // A ledger that asks for nothing new is written as every release reads it.
+  if (refusal <= Outcome::kNotPosted && !state_.rules.Of(command.ledger).rules.search.refused) return;
+  const TransferAt& at = located_[i];
+  RefusalFigures& figures = verdict->figures.Edit();
+  figures.at = at_;
+  figures.side = SideAtFault(refusal, at.debit.account == nullptr ? nullptr : &at.debit.account->account);
+  if (refusal != Outcome::kInsufficientFunds && refusal != Outcome::kCreditLimitExceeded) return;
+  const Side side = refusal == Outcome::kInsufficientFunds ? Side::kDebit : Side::kCredit;
+  const CachedAccount* account = at.On(side).account;
+  if (account == nullptr) return;
+  figures.bound = Bound::kOverdraft;
+  figures.limit = account->account.spec.overdraft;
+  figures.left = RoomAtBest(account->account, account->own, side);
+}
+
+bool BodyJudge::JudgeDate(const CommandView& command, size_t i, Verdict* verdict) const {
+  const TransferView& transfer = command.body.transfers[i];
+  if (transfer.effective_at_us == 0 && !transfer.extras->effective_on.has_value()) return true;
+  if (Bug("period.counterpart_not_gated") && located_[i].debit.account == nullptr) return true;
+  for (std::string_view ledger :
+       {command.ledger, DebitLedger(transfer, command.ledger), CreditLedger(transfer, command.ledger)}) {
+    const LedgerRules& rules = state_.rules.Of(ledger).rules;
+    if (!rules.closed_through.has_value() || NamedDate(transfer, rules.calendar) > rules.closed_through) continue;
+    Refuse(command, i, Outcome::kPeriodClosed, verdict);
+    verdict->figures.Edit().bound = Bound::kPeriod;
+    verdict->figures.Edit().closed_through = *rules.closed_through;
+    return false;
+  }
+  return true;
+}
+
+bool BodyJudge::Spends(const TransferView& transfer, const CachedAccount* account, Side side) {
+  if (account == nullptr || !account->account.spec.extras->spending.any()) return false;
+  if (Bug("limit.by_effective_date") && transfer.extras->effective_on.has_value()) return false;
+  return SpendingSide(account->account) == side &&
+         (transfer.kind == TransferKind::kMove || transfer.kind == TransferKind::kHold);
+}
+
+SpendingWindows BodyJudge::WindowsOf(const CachedAccount& account, LogTime at) const {
+  const std::string_view ledger = std::string_view(account.key).substr(0, account.key.find('\0'));
+  return WindowsAt(*account.account.windows, state_.rules.Of(ledger).rules.calendar, at);
+}
+
+bool BodyJudge::JudgeSpendingOf(const CommandView& command, size_t i, Amount amount, Verdict* verdict) const {
+  for (Side side : {Side::kDebit, Side::kCredit}) {
+    CachedAccount* account = located_[i].On(side).account;
+    if (!Spends(command.body.transfers[i], account, side)) continue;
+    SpendingJudgement judged = JudgeSpending(account->account.spec.extras->spending, WindowsOf(*account, at_),
+                                             Spent(account->own, side), amount);
+    if (judged.judgement == Judgement::kInDoubt) verdict->BlockOn(account);
+    if (judged.judgement != Judgement::kFails) continue;
+    Refuse(command, i, Outcome::kSpendingLimitExceeded, verdict);
+    judged.figures.at = at_;
+    judged.figures.side = side;
+    verdict->figures = Boxed(judged.figures);
+    return false;
+  }
+  return true;
+}
+
+}  // namespace paxledger

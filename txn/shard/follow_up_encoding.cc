@@ -1,0 +1,99 @@
+// The bytes of follow-ups and claims. What level 5 added follows the rest, and only where there is any.
+#include "base/bytes.h"
+#include "base/limits.h"
+#include "ledger/encoding.h"
+#include "txn/shard/command_view.h"
+#include "txn/shard/follow_up_table.h"
+
+namespace paxledger {
+namespace {
+
+constexpr uint8_t kClaimHasTimes = 128;
+
+bool HasTimes(const auto& of) {
+  return of.counted_at != LogTime{} || of.notice_at != LogTime{} || of.plan != PlanTries{};
+}
+
+void WriteTimes(ByteWriter& out, const auto& of) {
+  for (LogTime at : {of.counted_at, of.notice_at, of.plan.due_at, of.plan.until, of.plan.next_at})
+    out.Varint(static_cast<uint64_t>(at.value));
+  out.Varint(static_cast<uint64_t>(of.plan.every_us));
+  out.Varint(of.plan.tries);
+  out.U8(static_cast<uint8_t>(of.plan.refusal));
+}
+
+void ReadTimes(ByteReader& in, auto* of) {
+  for (LogTime* at : {&of->counted_at, &of->notice_at, &of->plan.due_at, &of->plan.until, &of->plan.next_at})
+    *at = LogTime{ReadTime(in)};
+  of->plan.every_us = ReadTime(in);
+  const uint64_t tries = in.Varint();
+  const std::optional<Outcome> refusal = OutcomeFromNumber(in.U8());
+  of->plan.tries = static_cast<uint32_t>(tries);
+  of->plan.refusal = refusal.value_or(Outcome::kCommitted);
+  if (of->plan.every_us > kDayUs || tries > limits::kPlanTriesMax || !refusal.has_value() || !HasTimes(*of)) in.Fail();
+}
+
+}  // namespace
+
+void WriteFollowUp(ByteWriter& out, const FollowUp& follow_up) {
+  out.U8(static_cast<uint8_t>(follow_up.status));
+  WriteAmount(out, follow_up.held);
+  WriteAmount(out, follow_up.remaining);
+  WriteAmount(out, follow_up.posted);
+  out.Varint(static_cast<uint64_t>(follow_up.expires_at.value));
+  out.Bytes(follow_up.debit_account);
+  out.Bytes(follow_up.credit_account);
+  out.Bytes(follow_up.last);
+  if (HasTimes(follow_up)) WriteTimes(out, follow_up);
+}
+
+FollowUp ReadFollowUp(ByteReader& in) {
+  FollowUp follow_up;
+  const uint8_t status = in.U8();
+  if (status >= static_cast<uint8_t>(FollowUpStatus::kHeld) &&
+      status <= static_cast<uint8_t>(FollowUpStatus::kLapsed)) {
+    follow_up.status = static_cast<FollowUpStatus>(status);
+  } else {
+    in.Fail();
+  }
+  follow_up.held = ReadAmount(in);
+  follow_up.remaining = ReadAmount(in);
+  follow_up.posted = ReadAmount(in);
+  follow_up.expires_at = LogTime{ReadTime(in)};
+  follow_up.debit_account = in.Bytes();
+  follow_up.credit_account = in.Bytes();
+  follow_up.last = in.Bytes();
+  if (in.remaining() > 0) ReadTimes(in, &follow_up);
+  return follow_up;
+}
+
+void WriteClaim(ByteWriter& out, const Claim& claim) {
+  out.U8(static_cast<uint8_t>(static_cast<unsigned>(claim.kind) | (HasTimes(claim) ? kClaimHasTimes : 0u)));
+  out.Varint(claim.transfer);
+  out.Bytes(claim.key);
+  WriteAmount(out, claim.held);
+  WriteAmount(out, claim.posted);
+  out.Varint(static_cast<uint64_t>(claim.expires_at.value));
+  out.Bytes(claim.debit_account);
+  out.Bytes(claim.credit_account);
+  if (HasTimes(claim)) WriteTimes(out, claim);
+}
+
+Claim ReadClaim(ByteReader& in) {
+  Claim claim;
+  const uint8_t head = in.U8();
+  const int kind = head & ~kClaimHasTimes;
+  if (head == 0 || kind > static_cast<int>(TransferKind::kCancel)) in.Fail();
+  if (in.ok()) claim.kind = static_cast<TransferKind>(kind);
+  claim.transfer = static_cast<uint32_t>(in.Varint());
+  claim.key = in.Bytes();
+  claim.held = ReadAmount(in);
+  claim.posted = ReadAmount(in);
+  claim.expires_at = LogTime{ReadTime(in)};
+  claim.debit_account = in.Bytes();
+  claim.credit_account = in.Bytes();
+  if (head & kClaimHasTimes) ReadTimes(in, &claim);
+  return claim;
+}
+
+}  // namespace paxledger
