@@ -22,6 +22,9 @@ info:
     * **Holds**: a transfer with `pending` is held until it is posted, voided or expired; each of these is a transfer too.
     * **Dry runs**: `?dry_run=true` on any write to a ledger but a batch answers what would happen, and changes nothing.
     * **Consistency**: reads are strong. Answers carry a `Consistency-Token`; a request that carries it is ordered after.
+    * **Dates** (`2026-03-31`) are business days of a ledger, which has a time zone and an hour at which its day ends; without them, days of UTC.
+    * **Level 5**: refunds in parts, dates, plans, periods, limits on spending, search, typed events and personal data are a 409
+      `upgrade_unfinished` until the upgrade of an older cluster is finished. Their members appear in answers only where they are used.
 
     The order of checks is fixed: form of the header (400), path (404), method (405), key (401, 403), parameters
     and headers (400), media type (415), size (413), ledger (404), JSON (400), fields (400), then what the books say.
@@ -40,6 +43,10 @@ tags:
     description: What holds money
   - name: transfers
     description: What moves money
+  - name: periods
+    description: Days of a ledger that are closed for ever
+  - name: personal
+    description: What belongs to a person, and can be forgotten
   - name: operations
     description: What operators and auditors read
 paths:
@@ -89,6 +96,9 @@ paths:
                     all shards, so that several nodes of a data centre share the work; each transfer costs about twice as much.
                   type: [string, "null"]
                   enum: [together, spread, null]
+                time_zone: {$ref: "#/components/schemas/TimeZone"}
+                day_ends: {$ref: "#/components/schemas/DayEnds"}
+                search: {$ref: "#/components/schemas/SearchRules"}
             example: {id: shop-eu, metadata: {owner: payments}}
       responses:
         "201": {$ref: "#/components/responses/Ledger"}
@@ -111,6 +121,28 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Ledger"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    patch:
+      operationId: changeLedger
+      summary: Set a ledger's time zone, the end of its day, and what it is searched by
+      description: |
+        Needs the scope `ledgers:write`. What is left out stays. The answer comes when every shard has the change; after a 503 send the same
+        again. A new calendar holds for the past too, but for days that are closed. Indexes are then made anew, and what needs them is a 503
+        `index_building` meanwhile.
+      tags: [ledgers]
+      parameters:
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/LedgerChange"}
+            example: {time_zone: America/New_York, day_ends: "17:00", search: {metadata: [order], reference: true}}
+          application/merge-patch+json:
+            schema: {$ref: "#/components/schemas/LedgerChange"}
+      responses:
+        "200": {$ref: "#/components/responses/Ledger"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/accounts:
@@ -143,13 +175,17 @@ paths:
     get:
       operationId: listAccounts
       summary: List accounts in order of their ids
-      description: Needs the scope `accounts:read`. A cursor keeps its filter.
+      description: |
+        Needs the scope `accounts:read`. A cursor keeps its filter. With `metadata.NAME` or `subject` it is a search, as that of transfers:
+        newest first, and a page may be empty though `has_more`.
       tags: [accounts]
       parameters:
         - name: prefix
           in: query
           description: Only ids that begin so
           schema: {$ref: "#/components/schemas/Id"}
+        - $ref: "#/components/parameters/metadata"
+        - $ref: "#/components/parameters/subject"
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/cursor"
         - $ref: "#/components/parameters/consistency"
@@ -224,7 +260,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     patch:
       operationId: changeAccount
-      summary: Change an account's metadata, limit, freeze or status
+      summary: Change an account's metadata, limits, freeze or status
       description: |
         Needs the scope `accounts:write`. A merge patch (RFC 7396): what is left out stays, `metadata` is merged member by member,
         and null removes one. The answer comes when the change is in force. `If-Match` with the `ETag` that was read makes it
@@ -255,6 +291,9 @@ paths:
               metadata:
                 summary: Set one member and remove another
                 value: {metadata: {tier: gold, trial: null}}
+              spending:
+                summary: At most 500.00 at once and 1,000.00 a day
+                value: {spending: {payment: "50000", day: "100000", month: null}}
               close:
                 value: {status: closed}
           application/merge-patch+json:
@@ -274,6 +313,9 @@ paths:
       description: |
         Needs the scope `accounts:read`. With `at` the posted totals as they stood then, which no later transfer changes; what was pending
         then is not kept. A `local` read may answer for an earlier moment, which its `at` names.
+
+        With `on` the posted totals of all that is dated on that business day or before, whenever it was booked; they may change until
+        the day is closed (`final`).
       tags: [accounts]
       parameters:
         - name: at
@@ -281,6 +323,7 @@ paths:
           description: A time not later than now; left out, the balances are those of now
           schema: {type: string, format: date-time}
           example: "2026-01-31T23:59:59.999999Z"
+        - $ref: "#/components/parameters/on"
         - $ref: "#/components/parameters/consistency"
         - $ref: "#/components/parameters/Consistency-Token"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
@@ -299,6 +342,8 @@ paths:
                 properties:
                   account: {$ref: "#/components/schemas/Id"}
                   asset: {$ref: "#/components/schemas/Asset"}
+                  "on": {$ref: "#/components/schemas/Date"}
+                  final: {$ref: "#/components/schemas/Final"}
                   at:
                     description: The moment that the balances are of
                     type: [string, "null"]
@@ -321,6 +366,9 @@ paths:
         oldest or from the newest on, committed from `from` to `until`, both included. A strong read holds every transfer
         that was acknowledged before it. A page ends at `closed_until`: no line up to there will ever be added, so pages
         read one after the other neither skip nor repeat a line, from whichever data centres. A cursor keeps its filters.
+
+        With `on`, `from_date` or `until_date` the statement is by business day, and within a day as above; oldest first only, and not with
+        `from` or `until`. The totals of a line are those in this order.
       tags: [accounts]
       parameters:
         - name: from
@@ -329,6 +377,9 @@ paths:
         - name: until
           in: query
           schema: {type: string, format: date-time}
+        - $ref: "#/components/parameters/on"
+        - $ref: "#/components/parameters/from_date"
+        - $ref: "#/components/parameters/until_date"
         - name: order
           in: query
           schema: {type: string, enum: [oldest_first, newest_first], default: oldest_first}
@@ -349,6 +400,28 @@ paths:
               schema: {$ref: "#/components/schemas/StatementPage"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/accounts/{id}/holds:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/account"
+    get:
+      operationId: listHolds
+      summary: Read an account's balances and its open holds, of one moment
+      description: Needs the scopes `accounts:read` and `transfers:read`. Each page is of a moment of its own.
+      tags: [accounts]
+      parameters:
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200":
+          description: A page
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/HoldPage"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/events:
     parameters:
       - $ref: "#/components/parameters/ledger"
@@ -366,9 +439,21 @@ paths:
         `wait` holds the answer back until there is an event, for so many seconds at most. With `Accept: text/event-stream` the
         events are streamed (Server-Sent Events) until the client or the server ends it, with the cursor after each event as
         its id: `Last-Event-ID` goes on there. After 10 s without an event a comment is sent, and the cursor.
+
+        With `types` each event says what happened, and there are more of them: plans, refusals, low balances, holds about to expire, closed
+        periods. A cursor keeps no filter: send `types` and `account` again with it.
       tags: [transfers]
       parameters:
         - $ref: "#/components/parameters/cursor"
+        - name: types
+          in: query
+          description: "`all`, or some of `EventType` with commas between. Left out, every committed transaction but plans and their voids"
+          schema: {type: string}
+          example: refund,balance_low
+        - name: account
+          in: query
+          description: Only what concerns this account
+          schema: {$ref: "#/components/schemas/Id"}
         - name: start
           in: query
           description: Where to begin without a cursor
@@ -391,7 +476,7 @@ paths:
               schema: {$ref: "#/components/schemas/EventPage"}
             text/event-stream:
               schema:
-                description: Server-Sent Events of type `transaction.committed`, the data of each an `Event`
+                description: Server-Sent Events whose data is an `Event` or a `TypedEvent`, and whose type is that of the data
                 type: string
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
@@ -410,6 +495,7 @@ paths:
           in: query
           description: Not later than now
           schema: {type: string, format: date-time}
+        - $ref: "#/components/parameters/on"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       responses:
         "200":
@@ -435,6 +521,7 @@ paths:
           in: query
           description: Not later than now; left out, a time that holds all that was acknowledged before the first page
           schema: {type: string, format: date-time}
+        - $ref: "#/components/parameters/on"
         - name: prefix
           in: query
           description: Only ids that begin so
@@ -449,6 +536,159 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/TrialBalanceAccounts"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/periods:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    get:
+      operationId: listPeriods
+      summary: List the closed periods, newest first
+      description: Needs the scope `ledgers:read`.
+      tags: [periods]
+      parameters:
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200":
+          description: A page
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/PeriodPage"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: closePeriod
+      summary: Close all days up to one, for ever
+      description: |
+        Needs the scope `periods:close`. From then on what is dated into them is refused (422 `period_closed`); payments without a date go on.
+        201 closed, 200 closed before, 202 the report is still being made: read the `Location`, or send the same again. 422 `period_not_over`
+        where the day has not ended, `period_closed` where it lies within a closed period.
+      tags: [periods]
+      parameters:
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [through]
+              additionalProperties: false
+              properties:
+                through: {description: The last day, $ref: "#/components/schemas/Date"}
+            example: {through: "2026-03-31"}
+      responses:
+        "201": {$ref: "#/components/responses/Period"}
+        "200": {$ref: "#/components/responses/Period"}
+        "202": {$ref: "#/components/responses/Period"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/periods/{id}:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/period"
+    get:
+      operationId: readPeriod
+      summary: Read a period, with the signature of its report
+      description: Needs the scope `ledgers:read`. 404 `period_not_found` where none ends on that day.
+      tags: [periods]
+      parameters:
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200": {$ref: "#/components/responses/Period"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/periods/{id}/report:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/period"
+    get:
+      operationId: readPeriodReport
+      summary: Read the report of a closed period
+      description: Needs the scope `accounts:read`. The same bytes for ever, from every data centre; their SHA-256 is the period's `report_sha256`.
+      tags: [periods]
+      parameters:
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200":
+          description: The report
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/PeriodReport"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/accounts/{id}/personal:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/account"
+    get:
+      operationId: readAccountPersonal
+      summary: Read the personal data of an account in clear
+      description: Needs the scope `personal:read`. All other answers, events and exports have them sealed.
+      tags: [personal]
+      parameters:
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200":
+          description: The data, unless they were forgotten
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/PersonalData"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/transfers/{id}/personal:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/transfer"
+    get:
+      operationId: readTransferPersonal
+      summary: Read the personal data of a transfer in clear
+      description: Needs the scope `personal:read`. All other answers, events and exports have them sealed.
+      tags: [personal]
+      parameters:
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200":
+          description: The data, unless they were forgotten
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/PersonalData"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/subjects/{id}/key:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/subjectOfPath"
+    get:
+      operationId: readSubjectKey
+      summary: Whether a person's key is there
+      description: Needs the scope `personal:read`. 404 `subject_not_found` where it never had one.
+      tags: [personal]
+      parameters:
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200": {$ref: "#/components/responses/SubjectKey"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: forgetSubject
+      summary: Destroy a person's key, for ever
+      description: |
+        Needs the scope `personal:forget`. Nobody can open what was sealed with it any more; amounts, digests and proofs stay. 202 while nodes
+        have not yet said that their copy is gone, 200 once all have. New personal data of the subject are a 410 `subject_forgotten`.
+      tags: [personal]
+      parameters:
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200": {$ref: "#/components/responses/SubjectKey"}
+        "202": {$ref: "#/components/responses/SubjectKey"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/export:
@@ -503,12 +743,17 @@ paths:
       - $ref: "#/components/parameters/ledger"
     get:
       operationId: listTransfers
-      summary: Find transfers by account, code, reference or status
+      summary: Find transfers by account, code, reference, metadata, amount, day or status
       description: |
         Needs the scope `transfers:read` and at least one of `account`, `code`, `reference` and `status=pending`; given together, all must
         fit, exactly. In the order of their commit times, open holds in that of their ids. Shows all that was acknowledged before the call. A
         cursor keeps its filters; where several are given a page may be short, or empty, though `has_more` is true. All that is
         committed comes at `/events`.
+
+        Any of the filters from `metadata.NAME` on, or the status `refused`, `planned`, `executed` or `lapsed`, makes it a search, which needs
+        no other filter: newest first, each page within a bounded time, so it may be empty though `has_more`; `searched_to` says how far it
+        came. `follows`, `subject` and plans are always found; for the rest the ledger's `search` must be set, or a 400 says what to set.
+        503 `index_building` while the index is made; 410 `cursor_expired` after the ledger's rules changed.
       tags: [transfers]
       parameters:
         - name: account
@@ -517,13 +762,29 @@ paths:
           schema: {$ref: "#/components/schemas/Id"}
         - name: status
           in: query
-          schema: {type: string, enum: [pending, posted, voided, expired]}
+          schema: {type: string, enum: [pending, posted, voided, expired, refused, planned, executed, lapsed]}
         - name: code
           in: query
           schema: {type: string, maxLength: 64}
         - name: reference
           in: query
           schema: {type: string, maxLength: 256}
+        - $ref: "#/components/parameters/metadata"
+        - name: reference_prefix
+          in: query
+          description: Each of its words begins a word of the reference
+          schema: {type: string, maxLength: 256}
+        - {name: amount, in: query, schema: {$ref: "#/components/schemas/Total"}}
+        - {name: amount_min, in: query, description: Included, schema: {$ref: "#/components/schemas/Total"}}
+        - {name: amount_max, in: query, description: Included, schema: {$ref: "#/components/schemas/Total"}}
+        - $ref: "#/components/parameters/on"
+        - $ref: "#/components/parameters/from_date"
+        - $ref: "#/components/parameters/until_date"
+        - name: follows
+          in: query
+          description: The id of a transfer; finds its posts, voids and refunds, and the payment of a plan
+          schema: {type: string}
+        - $ref: "#/components/parameters/subject"
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/cursor"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
@@ -546,6 +807,9 @@ paths:
         With `pending` the amount is held: it counts as gone from the debit account, and has not reached the credit account, until the
         hold is posted, voided, or expired after `timeout_seconds`. With `amount_mode: up_to` as much is moved as both accounts can
         bear, and the answer's `amount` says how much; nothing at all is `insufficient_funds`.
+
+        With `execute_on` it is a plan: nothing is held or judged. When that day begins the cluster posts the payment, and where that is
+        refused tries again each hour until the day ends, or `retry_until`. A day that is over is a 422 `day_is_over`.
       tags: [transfers]
       parameters:
         - $ref: "#/components/parameters/dry_run"
@@ -567,6 +831,9 @@ paths:
               sweep:
                 summary: Move what is there, up to 500.00
                 value: {debit_account: till-3, credit_account: safe, amount: "50000", amount_mode: up_to}
+              plan:
+                summary: Pay on the first of April, or as soon as the money is there until the third
+                value: {id: rent-4, debit_account: alice, credit_account: bob, amount: "90000", execute_on: "2026-04-01", retry_until: "2026-04-03"}
               condition:
                 summary: Pay only if 1.00 was there before
                 value:
@@ -636,6 +903,7 @@ paths:
       description: |
         Needs the scope `transfers:read`. A hold is `pending` until it is `posted`, `voided` or `expired`; `resolved_by` names the
         transfer that did it. A transfer that was reversed stays `posted` and has `reversed_by`.
+        A plan is `planned` until it is `executed`, `voided` or `lapsed`.
       tags: [transfers]
       parameters:
         - $ref: "#/components/parameters/recovery"
@@ -691,7 +959,7 @@ paths:
       - $ref: "#/components/parameters/transfer"
     post:
       operationId: voidHold
-      summary: Give up a hold
+      summary: Give up a hold or a plan
       description: |
         Needs the scope `transfers:write`. What is held is available again. Voiding again is a 200; a hold that was posted is a 409
         `already_resolved`. It works on frozen accounts.
@@ -724,11 +992,15 @@ paths:
       - $ref: "#/components/parameters/transfer"
     post:
       operationId: reverseTransfer
-      summary: Move a posted transfer back, once
+      summary: Move a posted transfer back, whole or in parts
       description: |
         Needs the scope `transfers:write`. Moves the whole amount from the credit account back to the debit account, by the rules of any
         transfer. Reversing again is a 200 where it is the same request, else a 409 `already_reversed`. Only what is posted can be
         reversed (422 `not_posted`): a hold is voided, and once it is posted, the transfer that posted it is reversed.
+
+        With `amount` a part is refunded, as often as wanted up to what was paid (422 `refund_exceeds_payment`); with `rest`, what is left.
+        Both need an `id` (or `Idempotency-Key`), since two equal parts are normal. After a part the whole is a 409 `already_reversed`. A
+        refund is not dated before its payment (422 `dated_before_payment`).
       tags: [transfers]
       parameters:
         - $ref: "#/components/parameters/dry_run"
@@ -740,12 +1012,16 @@ paths:
         required: false
         content:
           application/json:
-            schema: {$ref: "#/components/schemas/FollowUp"}
+            schema: {$ref: "#/components/schemas/Reversal"}
             examples:
               plain:
                 value: {}
               refund:
                 value: {id: pay-1-refund, code: refund, reference: dispute-7}
+              part:
+                value: {id: pay-1-r1, amount: "500", effective_date: "2026-04-02"}
+              rest:
+                value: {id: pay-1-r2, rest: true}
       responses:
         "201": {$ref: "#/components/responses/Transfer"}
         "200": {$ref: "#/components/responses/Transfer"}
@@ -807,6 +1083,35 @@ paths:
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       responses:
         "200": {$ref: "#/components/responses/Transaction"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/transactions/{id}/reverse:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Id"}}
+    post:
+      operationId: reverseTransaction
+      summary: Refund the transfers of a transaction, all or nothing
+      description: |
+        Needs the scope `transfers:write`, and an `id` (or `Idempotency-Key`). One transaction of refunds, the last transfer first. Those that
+        `transfers` does not name go back in full, so one that was refunded in part refuses all.
+      tags: [transfers]
+      parameters:
+        - $ref: "#/components/parameters/dry_run"
+        - $ref: "#/components/parameters/Idempotency-Key"
+        - $ref: "#/components/parameters/Consistency-Token"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/TransactionReversal"}
+            example: {id: order-77-r, transfers: {order-77~0: "400", order-77~1: "0"}}
+      responses:
+        "201": {$ref: "#/components/responses/Transaction"}
+        "200": {$ref: "#/components/responses/Transaction"}
+        "202": {$ref: "#/components/responses/TransactionInDoubt"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/audit/reconciliations:
@@ -1712,7 +2017,8 @@ components:
       scheme: bearer
       description: |
         An API key. Its scopes: ledgers:read, ledgers:write, accounts:read, accounts:write, transfers:read, transfers:write,
-        events:read, audit:read, audit:run, cluster:read, cluster:write, metrics:read. Every key has doors:read.
+        events:read, audit:read, audit:run, cluster:read, cluster:write, metrics:read, periods:close, personal:read, personal:forget.
+        Every key has doors:read.
   parameters:
     NodeName:
       name: id
@@ -1737,6 +2043,43 @@ components:
       required: true
       description: Of the transfer; within a transaction of several, `{transaction}~{n}`
       schema: {type: string, pattern: "^[A-Za-z0-9._:@-]{1,64}(~[0-9]+)?$"}
+    period:
+      name: id
+      in: path
+      required: true
+      description: The period's last day
+      schema: {$ref: "#/components/schemas/Date"}
+    subjectOfPath:
+      name: id
+      in: path
+      required: true
+      description: The subject
+      schema: {$ref: "#/components/schemas/Id"}
+    subject:
+      name: subject
+      in: query
+      description: Only what belongs to this person
+      schema: {$ref: "#/components/schemas/Id"}
+    metadata:
+      name: metadata.NAME
+      in: query
+      description: Only where the member NAME of the metadata has this value, as `metadata.order=77`; for names in the ledger's `search`
+      schema: {type: string}
+    "on":
+      name: "on"
+      in: query
+      description: A business day; not with `at`
+      schema: {$ref: "#/components/schemas/Date"}
+    from_date:
+      name: from_date
+      in: query
+      description: The first business day
+      schema: {$ref: "#/components/schemas/Date"}
+    until_date:
+      name: until_date
+      in: query
+      description: The last business day
+      schema: {$ref: "#/components/schemas/Date"}
     Shard:
       name: id
       in: path
@@ -1834,6 +2177,21 @@ components:
       content:
         application/json:
           schema: {$ref: "#/components/schemas/Ledger"}
+    Period:
+      description: The period
+      headers:
+        Request-Id: {$ref: "#/components/headers/Request-Id"}
+        Location: {$ref: "#/components/headers/Location"}
+        Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
+      content:
+        application/json:
+          schema: {$ref: "#/components/schemas/Period"}
+    SubjectKey:
+      description: How the key stands
+      headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+      content:
+        application/json:
+          schema: {$ref: "#/components/schemas/SubjectKey"}
     ClusterChange:
       description: It is so, now or already
       headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
@@ -1971,6 +2329,39 @@ components:
     Metadata:
       description: An object of the client's own, up to 4 KiB, kept as it was written
       type: object
+    Date:
+      description: A business day
+      type: string
+      format: date
+      pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}$"
+    DateOrNull: {type: [string, "null"], format: date, pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}$"}
+    AmountOrNull:
+      oneOf:
+        - {$ref: "#/components/schemas/AmountOrZero"}
+        - {type: "null"}
+    Final: {description: "Of an answer by business day: the days are closed, so it is the same for ever", type: boolean}
+    SearchedTo: {description: "Of a search that has more: all that is newer was looked at", type: [string, "null"], format: date-time}
+    TimeZone: {description: A name of the IANA database, type: string, examples: [Europe/Berlin, UTC]}
+    DayEnds:
+      description: The local time at which a business day ends. From 12:00 on it ends on its own date, before that on the next; 00:00 is midnight
+      type: string
+      pattern: "^([01][0-9]|2[0-3]):[0-5][0-9]$"
+    SearchRules:
+      description: What transfers and accounts are found by; replaced whole. Null for nothing
+      type: [object, "null"]
+      additionalProperties: false
+      properties:
+        metadata: {description: Names of members, type: array, maxItems: 8, items: {type: string}}
+        reference: {description: By the beginnings of its words, type: boolean}
+        amount: {type: boolean}
+        refused: {description: "Refused transfers are found too, keep their figures, and are events", type: boolean}
+    LedgerChange:
+      type: object
+      additionalProperties: false
+      properties:
+        time_zone: {$ref: "#/components/schemas/TimeZone"}
+        day_ends: {$ref: "#/components/schemas/DayEnds"}
+        search: {$ref: "#/components/schemas/SearchRules"}
     Ledger:
       type: object
       required: [id, metadata, created_at]
@@ -1979,6 +2370,10 @@ components:
         metadata: {$ref: "#/components/schemas/Metadata"}
         placement: {type: string, enum: [together, spread]}
         created_at: {type: [string, "null"], format: date-time, description: Null for `main`}
+        time_zone: {$ref: "#/components/schemas/TimeZone"}
+        day_ends: {$ref: "#/components/schemas/DayEnds"}
+        search: {$ref: "#/components/schemas/SearchRules"}
+        closed_through: {description: The last closed day, $ref: "#/components/schemas/DateOrNull"}
         dry_run: {$ref: "#/components/schemas/DryRun"}
     LedgerPage:
       type: object
@@ -1987,6 +2382,91 @@ components:
         data: {type: array, items: {$ref: "#/components/schemas/Ledger"}}
         has_more: {type: boolean}
         next_cursor: {type: [string, "null"]}
+    Period:
+      description: Of one that is `closing` only the ledger and the last day are known
+      type: object
+      required: [through, status]
+      properties:
+        ledger: {$ref: "#/components/schemas/Id"}
+        from: {description: Null for the first period, $ref: "#/components/schemas/DateOrNull"}
+        through: {$ref: "#/components/schemas/Date"}
+        status: {type: string, enum: [closing, closed]}
+        ends_at: {description: The first moment that is no more of it, type: string, format: date-time}
+        cut: {description: All that is dated into it was committed by then, type: string, format: date-time}
+        report_sha256: {$ref: "#/components/schemas/Hash"}
+        signature:
+          description: Of a single period, where the data centre that answers has a key
+          type: object
+          required: [data_centre, text, value, public_key]
+          properties:
+            data_centre: {type: string}
+            text:
+              description: What was signed; the lines `paxledger period 1`, `cluster ID`, `ledger L`, `through D` and `report SHA`
+              type: string
+            value: {description: Ed25519 in hexadecimal, type: string}
+            public_key: {$ref: "#/components/schemas/PublicKey"}
+    PeriodPage:
+      type: object
+      required: [data, has_more, next_cursor]
+      properties:
+        data: {type: array, items: {$ref: "#/components/schemas/Period"}}
+        has_more: {type: boolean}
+        next_cursor: {type: [string, "null"]}
+    PeriodReport:
+      type: object
+      required: [ledger, from, through, ends_at, cut, accounts]
+      properties:
+        ledger: {$ref: "#/components/schemas/Id"}
+        from: {$ref: "#/components/schemas/DateOrNull"}
+        through: {$ref: "#/components/schemas/Date"}
+        ends_at: {type: string, format: date-time}
+        cut: {type: string, format: date-time}
+        accounts:
+          description: Those with a posting in the period or before, in order of id; `opening` and `closing` are on the normal side
+          type: array
+          items:
+            type: object
+            required: [account, asset, normal_side, opening, debits, credits, closing]
+            properties:
+              account: {$ref: "#/components/schemas/Id"}
+              asset: {$ref: "#/components/schemas/Asset"}
+              normal_side: {type: string, enum: [debit, credit]}
+              opening: {$ref: "#/components/schemas/SignedTotal"}
+              debits: {$ref: "#/components/schemas/Total"}
+              credits: {$ref: "#/components/schemas/Total"}
+              closing: {$ref: "#/components/schemas/SignedTotal"}
+    Subject: {description: "The person to whom `personal` belongs. It stays readable for ever: a number, not a name", $ref: "#/components/schemas/Id"}
+    Personal:
+      description: Up to 2048 bytes; needs `subject`. Sealed with the subject's key before it enters the books (409 `no_key_store` without one)
+      type: object
+    PersonalSealed: {description: "`personal` as the books have it, in base64url", type: string}
+    PersonalData:
+      type: object
+      required: [id, subject, personal, forgotten]
+      properties:
+        id: {type: string}
+        subject: {type: [string, "null"]}
+        personal: {description: "Null where there is none, or it was forgotten", type: [object, "null"]}
+        forgotten: {type: boolean}
+    SubjectKey:
+      type: object
+      required: [subject, status]
+      properties:
+        subject: {$ref: "#/components/schemas/Id"}
+        status: {type: string, enum: [active, forgetting, forgotten]}
+        waiting_for: {description: Nodes that may still have the key, type: array, items: {type: string}}
+    Spending:
+      description: |
+        The most that payments and new holds may lower the balance by; null for no limit. Days and months are the ledger's, and count by when
+        a payment is made, not by its date. Refunds neither count nor give room. A limit that is set at noon counts from the day's beginning.
+        In a change what is left out stays, and null in place of the object removes all three.
+      type: [object, "null"]
+      additionalProperties: false
+      properties:
+        payment: {$ref: "#/components/schemas/AmountOrNull"}
+        day: {$ref: "#/components/schemas/AmountOrNull"}
+        month: {$ref: "#/components/schemas/AmountOrNull"}
+    LowBalance: {description: A balance that falls below it is an event `balance_low`, $ref: "#/components/schemas/AmountOrNull"}
     NewAccount:
       type: object
       required: [asset]
@@ -2004,6 +2484,10 @@ components:
           $ref: "#/components/schemas/AmountOrZero"
         metadata: {$ref: "#/components/schemas/Metadata"}
         frozen: {description: An account is opened unfrozen, type: string, const: none}
+        spending: {$ref: "#/components/schemas/Spending"}
+        low_balance: {$ref: "#/components/schemas/LowBalance"}
+        subject: {$ref: "#/components/schemas/Subject"}
+        personal: {$ref: "#/components/schemas/Personal"}
     AccountChange:
       description: What is left out stays
       type: object
@@ -2022,6 +2506,10 @@ components:
         metadata:
           description: Merged into what is there (RFC 7396); null removes all of it
           type: [object, "null"]
+        spending: {$ref: "#/components/schemas/Spending"}
+        low_balance: {$ref: "#/components/schemas/LowBalance"}
+        subject: {description: With `personal` it replaces both; null removes both, type: [string, "null"]}
+        personal: {$ref: "#/components/schemas/Personal"}
     Account:
       type: object
       required: [id, asset, normal_side, limit, overdraft, metadata, frozen, status, balances, version, created_at]
@@ -2037,6 +2525,16 @@ components:
         balances: {$ref: "#/components/schemas/Balances"}
         version: {type: integer, minimum: 1}
         created_at: {type: [string, "null"], format: date-time}
+        spending: {$ref: "#/components/schemas/Spending"}
+        low_balance: {$ref: "#/components/schemas/LowBalance"}
+        spent:
+          description: Of an account with limits, where it was read alone, what counts against them now
+          type: object
+          properties:
+            day: {$ref: "#/components/schemas/AmountOrNull"}
+            month: {$ref: "#/components/schemas/AmountOrNull"}
+        subject: {$ref: "#/components/schemas/Subject"}
+        personal_sealed: {$ref: "#/components/schemas/PersonalSealed"}
         dry_run: {$ref: "#/components/schemas/DryRun"}
     AccountReceipt:
       description: What the request said of an account that it opened; of one that it changed, only the version
@@ -2050,6 +2548,10 @@ components:
         limit: {type: string, enum: [none, debits_must_not_exceed_credits, credits_must_not_exceed_debits]}
         overdraft: {$ref: "#/components/schemas/Total"}
         metadata: {$ref: "#/components/schemas/Metadata"}
+        spending: {$ref: "#/components/schemas/Spending"}
+        low_balance: {$ref: "#/components/schemas/LowBalance"}
+        subject: {$ref: "#/components/schemas/Subject"}
+        personal_sealed: {$ref: "#/components/schemas/PersonalSealed"}
         version: {type: integer, minimum: 1}
         dry_run: {$ref: "#/components/schemas/DryRun"}
     Balances:
@@ -2079,6 +2581,30 @@ components:
         debits_posted: {$ref: "#/components/schemas/Total"}
         credits_posted: {$ref: "#/components/schemas/Total"}
         balance: {$ref: "#/components/schemas/SignedTotal"}
+    HoldPage:
+      type: object
+      required: [account, asset, at, balances, data, has_more, next_cursor]
+      properties:
+        account: {$ref: "#/components/schemas/Id"}
+        asset: {$ref: "#/components/schemas/Asset"}
+        at: {type: [string, "null"], format: date-time}
+        balances: {$ref: "#/components/schemas/Balances"}
+        data:
+          type: array
+          items:
+            type: object
+            required: [id, side, counterpart, amount, remaining_amount, expires_at]
+            properties:
+              id: {type: string}
+              ledger: {description: Where the hold belongs to another ledger, $ref: "#/components/schemas/Id"}
+              side: {type: string, enum: [debit, credit]}
+              counterpart: {$ref: "#/components/schemas/Id"}
+              counterpart_ledger: {description: Where that account is in another ledger, $ref: "#/components/schemas/Id"}
+              amount: {$ref: "#/components/schemas/Total"}
+              remaining_amount: {$ref: "#/components/schemas/Total"}
+              expires_at: {type: [string, "null"], format: date-time}
+        has_more: {type: boolean}
+        next_cursor: {type: [string, "null"]}
     DryRun:
       description: Nothing was changed; this is what would happen
       type: boolean
@@ -2280,6 +2806,8 @@ components:
       properties:
         ledger: {$ref: "#/components/schemas/Id"}
         at: {type: string, format: date-time}
+        "on": {$ref: "#/components/schemas/Date"}
+        final: {$ref: "#/components/schemas/Final"}
         data:
           type: array
           items:
@@ -2300,6 +2828,8 @@ components:
       properties:
         ledger: {$ref: "#/components/schemas/Id"}
         at: {type: [string, "null"], format: date-time}
+        "on": {$ref: "#/components/schemas/Date"}
+        final: {$ref: "#/components/schemas/Final"}
         data:
           type: array
           items:
@@ -2321,6 +2851,7 @@ components:
         data: {type: array, items: {$ref: "#/components/schemas/Transfer"}}
         has_more: {type: boolean}
         next_cursor: {type: [string, "null"]}
+        searched_to: {$ref: "#/components/schemas/SearchedTo"}
     AccountPage:
       type: object
       required: [data, has_more, next_cursor]
@@ -2328,6 +2859,7 @@ components:
         data: {type: array, items: {$ref: "#/components/schemas/Account"}}
         has_more: {type: boolean}
         next_cursor: {type: [string, "null"]}
+        searched_to: {$ref: "#/components/schemas/SearchedTo"}
     StatementLine:
       description: |
         One transfer on the account. `debits_posted`, `credits_posted` and `balance` (on the account's normal side) are the
@@ -2344,6 +2876,8 @@ components:
         counterpart_ledger: {description: Where that account is in another ledger, $ref: "#/components/schemas/Id"}
         committed_at: {type: string, format: date-time}
         effective_at: {type: [string, "null"], format: date-time}
+        effective_date: {$ref: "#/components/schemas/Date"}
+        date: {description: "In a statement by business day, that of the line", $ref: "#/components/schemas/Date"}
         code: {type: [string, "null"]}
         reference: {type: [string, "null"]}
         debits_posted: {$ref: "#/components/schemas/Total"}
@@ -2356,6 +2890,7 @@ components:
         account: {$ref: "#/components/schemas/Id"}
         asset: {$ref: "#/components/schemas/Asset"}
         closed_until: {description: No line up to here will be added, type: [string, "null"], format: date-time}
+        final: {$ref: "#/components/schemas/Final"}
         data: {type: array, items: {$ref: "#/components/schemas/StatementLine"}}
         has_more: {type: boolean}
         next_cursor: {type: [string, "null"]}
@@ -2368,11 +2903,46 @@ components:
         shard: {description: The shard that tells of it, type: integer}
         committed_at: {type: string, format: date-time}
         transaction: {$ref: "#/components/schemas/Transaction"}
+    EventType:
+      description: |
+        `payment` is a move or the post of a hold, `hold_released` a void or an expiry. A transaction has the type of its first transfer that
+        is asked for. `refused` is told where the figures of a refusal are kept.
+      type: string
+      enum: [payment, hold, hold_released, refund, plan, plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed]
+    TypedEvent:
+      description: |
+        The first seven types have `transaction`; `balance_low` the members from `account` to `transaction_id`; `hold_expiring` and
+        `plan_lapsed` say of which transfer, with `expires_at` or the last `refusal`; `period_closed` has `period`.
+      type: object
+      required: [id, type, shard, at]
+      properties:
+        id: {description: "Of the event: shard, log index and number there", type: string}
+        type: {$ref: "#/components/schemas/EventType"}
+        shard: {description: The shard that tells of it, type: integer}
+        at: {type: string, format: date-time}
+        transaction: {$ref: "#/components/schemas/Transaction"}
+        account: {$ref: "#/components/schemas/Id"}
+        asset: {type: [string, "null"]}
+        threshold: {$ref: "#/components/schemas/Total"}
+        balance: {$ref: "#/components/schemas/SignedTotal"}
+        transaction_id: {type: string}
+        transfer_id: {type: string}
+        debit_account: {$ref: "#/components/schemas/Id"}
+        credit_account: {$ref: "#/components/schemas/Id"}
+        amount: {$ref: "#/components/schemas/Total"}
+        expires_at: {type: string, format: date-time}
+        refusal: {$ref: "#/components/schemas/RefusalOrNull"}
+        period: {$ref: "#/components/schemas/Period"}
     EventPage:
       type: object
       required: [data, has_more, next_cursor]
       properties:
-        data: {type: array, items: {$ref: "#/components/schemas/Event"}}
+        data:
+          type: array
+          items:
+            anyOf:
+              - {$ref: "#/components/schemas/Event"}
+              - {$ref: "#/components/schemas/TypedEvent"}
         has_more: {type: boolean}
         next_cursor: {description: For what comes after this page; there also where nothing has come yet, type: string}
     NewTransfer:
@@ -2388,6 +2958,8 @@ components:
               type: string
               enum: [exact, up_to]
               default: exact
+            execute_on: {description: "Makes it a plan; not with `pending`, `up_to`, conditions or a date", $ref: "#/components/schemas/DateOrNull"}
+            retry_until: {description: "Of a plan, the last day on which it is tried; up to 366 days later", $ref: "#/components/schemas/DateOrNull"}
       unevaluatedProperties: false
     TransferFields:
       type: object
@@ -2401,10 +2973,14 @@ components:
           oneOf:
             - {$ref: "#/components/schemas/Asset"}
             - {type: "null"}
-        effective_at: {description: Bookkeeping date, type: [string, "null"], format: date-time}
+        effective_at: {description: Bookkeeping time; the money moves at once all the same, type: [string, "null"], format: date-time}
+        effective_date: {description: Its business day; not with `effective_at`, $ref: "#/components/schemas/DateOrNull"}
+        concerns: {description: "Of a correction, the day that it is about, which may be closed", $ref: "#/components/schemas/DateOrNull"}
         code: {type: [string, "null"], maxLength: 64}
         reference: {description: The client's own, type: [string, "null"], maxLength: 256}
         metadata: {$ref: "#/components/schemas/Metadata"}
+        subject: {$ref: "#/components/schemas/Subject"}
+        personal: {$ref: "#/components/schemas/Personal"}
         pending: {description: "Hold the amount until it is posted, voided or expired", type: boolean, default: false}
         timeout_seconds:
           description: Of a hold, until it expires; 0, never
@@ -2412,6 +2988,7 @@ components:
           minimum: 0
           maximum: 316224000
           default: 0
+        notice_seconds: {description: "Of a hold: so long before it expires an event `hold_expiring` says so; below `timeout_seconds`", type: integer}
         conditions:
           description: The transfer is refused (`condition_failed`) unless all hold just before it; up to 16 bounds
           type: array
@@ -2468,9 +3045,36 @@ components:
       allOf:
         - {$ref: "#/components/schemas/FollowUpFields"}
       unevaluatedProperties: false
+    FollowUpDates:
+      type: object
+      properties:
+        effective_at: {type: [string, "null"], format: date-time}
+        effective_date: {description: Its business day; not with `effective_at`, $ref: "#/components/schemas/DateOrNull"}
+        concerns: {description: "Of a correction, the day that it is about, which may be closed", $ref: "#/components/schemas/DateOrNull"}
+    Reversal:
+      allOf:
+        - {$ref: "#/components/schemas/FollowUpFields"}
+        - {$ref: "#/components/schemas/FollowUpDates"}
+        - type: object
+          properties:
+            amount: {description: A part; needs an id, $ref: "#/components/schemas/Amount"}
+            rest: {description: "What earlier parts have left; needs an id, and no `amount`", type: boolean, default: false}
+      unevaluatedProperties: false
+    TransactionReversal:
+      allOf:
+        - {$ref: "#/components/schemas/FollowUpFields"}
+        - {$ref: "#/components/schemas/FollowUpDates"}
+        - type: object
+          properties:
+            transfers:
+              description: By id of a transfer, how much of it goes back; 0 leaves it out
+              type: object
+              additionalProperties: {$ref: "#/components/schemas/AmountOrZero"}
+      unevaluatedProperties: false
     HoldPosting:
       allOf:
         - {$ref: "#/components/schemas/FollowUpFields"}
+        - {$ref: "#/components/schemas/FollowUpDates"}
         - type: object
           properties:
             amount: {description: Left out, all that is held, $ref: "#/components/schemas/Amount"}
@@ -2481,7 +3085,7 @@ components:
       unevaluatedProperties: false
     TransferStatus:
       type: string
-      enum: [posted, pending, voided, expired, refused, in_doubt, aborted]
+      enum: [posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed]
     Transfer:
       description: |
         Of a transfer whose request never reached a shard only the outcome is known: then `id`, `status`, `refusal`,
@@ -2518,15 +3122,29 @@ components:
         kind:
           description: Of a transfer that does more than move an amount at once
           type: string
-          enum: [hold, post, void, expire, reverse]
+          enum: [hold, post, void, expire, reverse, plan]
         follows: {description: The transfer that this one posted or voided or reversed, type: string}
         expires_at: {description: "Of a hold, where it was read", type: [string, "null"], format: date-time}
         posted_amount: {description: "Of a hold, where it was read: what of it was posted", $ref: "#/components/schemas/Total"}
         remaining_amount: {description: "Of a hold, where it was read: what is still held", $ref: "#/components/schemas/Total"}
         resolved_by:
-          description: Of a hold, where it was read, the transfer that posted or voided it, or a part of it, last
+          description: Of a hold or a plan, where it was read, the transfer that posted or voided it, or a part of it, last
           type: [string, "null"]
-        reversed_by: {description: "Where it was reversed, and read since, the transfer that did it", type: string}
+        reversed_by: {description: "Where all of it has gone back, and it was read since, the transfer that did it", type: string}
+        refunded_amount: {description: "Of a payment refunded in parts, and in the answer to a part: their sum now", $ref: "#/components/schemas/Total"}
+        refundable_amount: {description: What is left of that payment, $ref: "#/components/schemas/Total"}
+        effective_date: {$ref: "#/components/schemas/Date"}
+        concerns: {$ref: "#/components/schemas/Date"}
+        notice_seconds: {type: integer}
+        execute_on: {$ref: "#/components/schemas/Date"}
+        retry_until: {$ref: "#/components/schemas/Date"}
+        due_at: {description: "Of a plan, where it was read: when it is first tried", type: [string, "null"], format: date-time}
+        tries: {description: "Of a plan, where it was read", type: integer}
+        last_refusal: {description: "Of a plan, where it was read: why the last try failed", $ref: "#/components/schemas/RefusalOrNull"}
+        plan: {description: "Of the payment of a plan, that plan", type: string}
+        subject: {$ref: "#/components/schemas/Subject"}
+        personal_sealed: {$ref: "#/components/schemas/PersonalSealed"}
+        refusal_figures: {$ref: "#/components/schemas/RefusalFigures"}
         dry_run: {$ref: "#/components/schemas/DryRun"}
     Transaction:
       type: object
@@ -2543,6 +3161,7 @@ components:
         shards: {type: array, items: {type: integer}}
         refused_transfer: {description: The id of the transfer that broke the rule, type: [string, "null"]}
         transfers: {type: array, items: {$ref: "#/components/schemas/Transfer"}}
+        refusal_figures: {$ref: "#/components/schemas/RefusalFigures"}
         dry_run: {$ref: "#/components/schemas/DryRun"}
     Refusal:
       description: |
@@ -2568,6 +3187,33 @@ components:
         - already_resolved
         - already_reversed
         - not_posted
+        - refund_exceeds_payment
+        - period_closed
+        - spending_limit_exceeded
+        - day_is_over
+        - dated_before_payment
+    RefusalOrNull:
+      oneOf:
+        - {$ref: "#/components/schemas/Refusal"}
+        - {type: "null"}
+    RefusalFigures:
+      description: |
+        What a refusal was judged by, the same at each repetition. Kept of the refusals from `refund_exceeds_payment` on, of refunds in parts,
+        and of all in a ledger with `search.refused`. `limit` and `left` are told to keys with the scope `accounts:read`.
+      type: object
+      properties:
+        refused_at: {type: string, format: date-time}
+        account: {description: The account at fault, $ref: "#/components/schemas/Id"}
+        rule: {type: string, enum: [payment, day, month, overdraft]}
+        limit: {$ref: "#/components/schemas/Total"}
+        left: {description: What would have fitted at best, $ref: "#/components/schemas/Total"}
+        resets_at: {description: When the day or month of the limit ends, type: string, format: date-time}
+        paid: {$ref: "#/components/schemas/Total"}
+        refunded: {$ref: "#/components/schemas/Total"}
+        refundable: {$ref: "#/components/schemas/Total"}
+        posted_by: {description: "Of `not_posted`: the last post of the hold, which can be refunded", type: string}
+        closed_through: {$ref: "#/components/schemas/Date"}
+        first_open: {$ref: "#/components/schemas/Date"}
     OpenedItem:
       type: object
       required: [id, status]
@@ -2582,7 +3228,7 @@ components:
       required: [id, status]
       properties:
         id: {type: [string, "null"]}
-        status: {type: string, enum: [posted, pending, refused, invalid, in_doubt, aborted]}
+        status: {type: string, enum: [posted, pending, planned, refused, invalid, in_doubt, aborted]}
         amount: {description: "What was moved, where the request left that open (`up_to`)", $ref: "#/components/schemas/Total"}
         code: {$ref: "#/components/schemas/Code"}
         replayed: {description: The id had this outcome before, type: boolean}
@@ -2619,6 +3265,13 @@ components:
         - internal
         - contended
         - unavailable
+        - upgrade_unfinished
+        - index_building
+        - period_not_found
+        - period_not_over
+        - subject_not_found
+        - subject_forgotten
+        - no_key_store
         - same_account
         - debit_account_not_found
         - credit_account_not_found
@@ -2636,6 +3289,11 @@ components:
         - already_resolved
         - already_reversed
         - not_posted
+        - refund_exceeds_payment
+        - period_closed
+        - spending_limit_exceeded
+        - day_is_over
+        - dated_before_payment
     FieldError:
       description: One of `pointer`, `parameter` and `header` says where
       type: object
@@ -2650,6 +3308,8 @@ components:
         reason: {type: string}
         transfer_id: {description: Of a transfer that the books refused, type: string}
     Problem:
+      allOf:
+        - {$ref: "#/components/schemas/RefusalFigures"}
       type: object
       required: [type, title, status, detail, instance, code, retryable, errors]
       properties:
