@@ -6,6 +6,7 @@ target_link_libraries(audit_report PUBLIC base_core)
 add_library(audit_core
   fold/auditor.cc
   fold/books.cc
+  fold/calendar.cc
   fold/clearing.cc
   fold/decisions.cc
   fold/facts.cc
@@ -17,7 +18,7 @@ add_library(audit_core
   fold/post.cc
   fold/reversals.cc
   fold/saved.cc)
-target_link_libraries(audit_core PUBLIC audit_report absl::statusor absl::strings)
+target_link_libraries(audit_core PUBLIC audit_report absl::statusor absl::strings absl::time)
 
 # Where a fold keeps the ids that it met, and where it ended.
 add_library(audit_scratch fold/scratch.cc)

@@ -119,6 +119,8 @@ void Fold::Apply(Shard& shard, const Command& command) {
       return OpenAccount(shard, command);
     case CommandKind::kChangeAccount:
       return ChangeAccount(shard, command);
+    case CommandKind::kSetRules:
+      return;
   }
 }
 
@@ -153,7 +155,8 @@ void Fold::Execute(Shard& shard, const Command& command) {
   if (claim == nullptr) return;
   Effect effect{
       command.body, KeyOf(command.ledger, command.id), command.digest, place_.at_us, place_.at_us, 0, claim};
-  if (command.body.transfers.front().up_to && claim->first_posting < claim->postings_end)
+  const BodyTransfer& first = command.body.transfers.front();
+  if ((first.up_to || first.TakesRest()) && claim->first_posting < claim->postings_end)
     effect.decided = row_.postings[claim->first_posting].amount;
   if (!Concerns(command.body, {shard.shard})) {
     findings_.Add(

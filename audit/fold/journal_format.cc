@@ -15,7 +15,9 @@ constexpr uint8_t kBodyVersion = 1;
 constexpr uint8_t kAccountVersion = 1;
 constexpr uint8_t kRowVersion = 2;
 constexpr uint8_t kMachineOfTransactions = 1;
+constexpr uint8_t kPeriodVersion = 1;
 constexpr uint64_t kTransfersMax = 1000;
+constexpr uint64_t kPlanTriesMax = 1 << 24;
 
 Amount ReadAmount(ByteReader& in) {
   const uint8_t n = in.U8();
@@ -38,6 +40,29 @@ LimitRule ReadLimit(ByteReader& in, unsigned bits) {
   return in.ok() ? static_cast<LimitRule>(bits) : LimitRule::kNone;
 }
 
+Day ReadDay(ByteReader& in) {
+  const uint64_t days = in.Varint();
+  if (days > uint64_t{kLastDay - kFirstDay}) in.Fail();
+  return in.ok() ? kFirstDay + static_cast<Day>(days) : kFirstDay;
+}
+
+void SkipPersonal(ByteReader& in) {
+  in.Bytes();  // the subject
+  in.Bytes();  // the sealed text
+}
+
+Boxed<Thresholds> ReadAccountExtras(ByteReader& in) {
+  const uint64_t has = in.Varint();
+  if (has == 0 || has > 31) in.Fail();
+  Thresholds thresholds;
+  if (has & 1) thresholds.payment = ReadAmount(in);
+  if (has & 2) thresholds.day = ReadAmount(in);
+  if (has & 4) thresholds.month = ReadAmount(in);
+  if (has & 8) thresholds.low_balance = ReadAmount(in);
+  if (has & 16) SkipPersonal(in);
+  return Boxed(thresholds);
+}
+
 // --- bodies ---------------------------------------------------------------------------------------------------------
 
 void ReadConditions(ByteReader& in, BodyTransfer* t) {
@@ -51,15 +76,31 @@ void ReadConditions(ByteReader& in, BodyTransfer* t) {
 
 void ReadSpecial(ByteReader& in, BodyTransfer* t) {
   const unsigned special = in.U8();
-  if ((special & 7) > static_cast<unsigned>(TransferKind::kReverse)) return in.Fail();
   t->kind = static_cast<TransferKind>(special & 7);
   t->up_to = (special & 8) != 0;
   t->keeps_rest = (special & 16) != 0;
   if (t->kind == TransferKind::kHold) t->timeout_us = ReadTime(in);
-  if (t->kind >= TransferKind::kPost) t->of = in.Bytes();
+  if (t->kind >= TransferKind::kPost && t->kind != TransferKind::kPlan) t->of = in.Bytes();
   if (special & 32) t->debit_ledger = in.Bytes();
   if (special & 64) t->credit_ledger = in.Bytes();
   if (special & 128) ReadConditions(in, t);
+}
+
+void ReadTransferExtras(ByteReader& in, BodyTransfer* t) {
+  const uint64_t has = in.Varint();
+  if (has == 0 || has > 255) in.Fail();
+  if (has & 1) t->paid = ReadAmount(in);
+  if (has & 2) t->effective_on = ReadDay(in);
+  if (has & 4) ReadDay(in);  // that it concerns
+  if (has & 8) t->execute_on = ReadDay(in);
+  if (has & 16) ReadDay(in);  // until which it is tried
+  if (has & 32) {
+    t->plan = in.Bytes();
+    t->plan_try = in.Varint();
+    if (t->plan_try == 0 || t->plan_try > kPlanTriesMax) in.Fail();
+  }
+  if (has & 64) in.Varint();  // the notice of a hold
+  if (has & 128) SkipPersonal(in);
 }
 
 void ReadTransfer(ByteReader& in, Body* body) {
@@ -72,12 +113,12 @@ void ReadTransfer(ByteReader& in, Body* body) {
   t.amount = ReadAmount(in);
   if (flags & 1) in.Bytes();  // an id of its own
   if (flags & 2) t.asset = in.Bytes();
-  if (flags & 4) in.I64();    // effective at
+  if (flags & 4) t.effective_at_us = in.I64();
   if (flags & 8) in.Bytes();  // code, reference, metadata
   if (flags & 16) in.Bytes();
   if (flags & 32) in.Bytes();
   if (flags & 64) ReadSpecial(in, &t);
-  if (flags & 128) in.Fail();
+  if (flags & 128) ReadTransferExtras(in, &t);
 }
 
 /// The body ends its command.
@@ -109,10 +150,23 @@ void ReadParticipants(ByteReader& in, Command* to) {
   }
 }
 
+void SkipFigures(ByteReader& in) {
+  in.I64();  // when it was refused
+  in.U8();   // the side
+  in.U8();   // the bound
+  ReadAmount(in);
+  ReadAmount(in);
+  in.I64();  // when the bound is reset
+  ReadDay(in);
+}
+
 Decision ReadDecision(ByteReader& in) {
   constexpr uint8_t kCommittedWithAmount = 5;
+  constexpr uint8_t kRefusedWithFigures = 6;
   Decision decision;
-  const uint8_t kind = in.U8();
+  uint8_t kind = in.U8();
+  const bool has_figures = kind == kRefusedWithFigures;
+  if (has_figures) kind = static_cast<uint8_t>(DecisionKind::kRefused);
   if (kind == 0 || kind > kCommittedWithAmount) in.Fail();
   if (!in.ok()) return decision;
   decision.kind = kind == kCommittedWithAmount ? DecisionKind::kCommitted : static_cast<DecisionKind>(kind);
@@ -122,16 +176,20 @@ Decision ReadDecision(ByteReader& in) {
     decision.refusal = in.U8();
     decision.transfer = in.Varint();
   }
+  if (has_figures) SkipFigures(in);
   return decision;
 }
 
 void ReadOpenAccount(ByteReader& in, Command* to) {
   ReadKey(in, to);
   const unsigned flags = in.U8();
-  to->settings.limit = ReadLimit(in, flags >> 1);
+  if (flags > 15) in.Fail();
+  to->normal_side = (flags & 1) != 0 ? Side::kCredit : Side::kDebit;
+  to->settings.limit = ReadLimit(in, flags >> 1 & 3);
   to->asset = in.Bytes();
   to->settings.overdraft = ReadAmount(in);
-  in.Bytes();  // metadata
+  to->metadata = in.Bytes();
+  if (flags & 8) to->settings.thresholds = ReadAccountExtras(in);
 }
 
 void ReadChangeAccount(ByteReader& in, Command* to) {
@@ -143,7 +201,51 @@ void ReadChangeAccount(ByteReader& in, Command* to) {
   to->settings.closed = (flags & 16) != 0;
   to->settings.overdraft = ReadAmount(in);
   in.Bytes();  // metadata
+  if (flags & 32) to->settings.thresholds = ReadAccountExtras(in);
   ReadTime(in);
+  if (!to->settings.thresholds->LimitSpending() || in.remaining() == 0) return;
+  in.I64();  // when the day and the month began: the calendar says that
+  in.I64();
+  PostedBefore& before = to->posted_before.emplace();
+  before.day = ReadAmount(in);
+  before.month = ReadAmount(in);
+}
+
+// No row says whether rules came into force, so all that makes a replica pass over them counts here too.
+BusinessDays ReadCalendar(ByteReader& in) {
+  constexpr int64_t kOffsetUsMax = int64_t{1} << 60;
+  BusinessDays days;
+  const size_t zone_bytes = in.Bytes().size();
+  const uint64_t ends_minute = in.Varint();
+  days.day_us = in.I64();
+  const uint64_t count = in.Varint();
+  if (zone_bytes > 64 || ends_minute >= 1440 || days.day_us < 24 || days.day_us > kDayUs || count > 4096)
+    in.Fail();
+  for (uint64_t i = 0; i < count && in.ok(); ++i) {
+    const Day from = ReadDay(in);
+    const int64_t offset_us = in.I64();
+    if (offset_us < -kOffsetUsMax || offset_us > kOffsetUsMax) in.Fail();
+    if (in.ok() && i > 0) {
+      const auto& [last_from, last_us] = days.offsets_us.back();
+      if (from <= last_from || offset_us + days.day_us < last_us) in.Fail();
+    }
+    days.offsets_us.emplace_back(from, offset_us);
+  }
+  return days;
+}
+
+void ReadSetRules(ByteReader& in, Command* to) {
+  to->ledger = in.Bytes();
+  to->rules.version = in.Varint();
+  const unsigned flags = in.U8();
+  if (flags & 1) to->rules.closed_through = ReadDay(in);
+  const uint64_t searched = in.Varint();
+  if (flags > 15 || searched > 8) in.Fail();
+  for (uint64_t i = 0; i < searched && in.ok(); ++i) {
+    const size_t name_bytes = in.Bytes().size();
+    if (name_bytes == 0 || name_bytes > 64) in.Fail();
+  }
+  to->rules.days = ReadCalendar(in);
 }
 
 void SkipAssets(ByteReader& in) {
@@ -155,7 +257,7 @@ bool ReadCommand(std::string_view bytes, Command* to) {
   ByteReader in(bytes);
   const uint8_t version = in.U8();
   const uint8_t kind = in.U8();
-  if (kind == 0 || kind > static_cast<uint8_t>(CommandKind::kChangeAccount)) return false;
+  if (kind == 0 || kind > static_cast<uint8_t>(CommandKind::kSetRules)) return false;
   to->kind = static_cast<CommandKind>(kind);
   if (version == kCommandWithSender && to->kind <= CommandKind::kPrepare) {
     const uint64_t sender = in.Varint();
@@ -197,6 +299,9 @@ bool ReadCommand(std::string_view bytes, Command* to) {
     case CommandKind::kChangeAccount:
       ReadChangeAccount(in, to);
       break;
+    case CommandKind::kSetRules:
+      ReadSetRules(in, to);
+      break;
   }
   return in.AtEnd();
 }
@@ -219,6 +324,21 @@ PageHead ReadHead(ByteReader& in, PagePart part) {
   return head;
 }
 
+void ReadAccountRest(ByteReader& in, AccountRow* row) {
+  const unsigned rest = in.U8();
+  if (rest > 31) in.Fail();
+  for (int i = 0; (rest & 1) != 0 && i < 6; ++i) ReadAmount(in);  // holds in doubt
+  if (rest & 2) in.I64();                                         // the gate
+  if (rest & 4) in.U64();                                         // opened as
+  if (rest & 8) row->settings.thresholds = ReadAccountExtras(in);
+  // The windows of spending, which depend on votes that no journal shows.
+  for (int window = 0; (rest & 16) != 0 && window < 2; ++window) {
+    in.I64();
+    in.I64();
+    for (int i = 0; i < 3; ++i) ReadAmount(in);
+  }
+}
+
 bool ReadAccount(std::string_view bytes, AccountRow* row) {
   ByteReader in(bytes);
   if (in.U8() != kAccountVersion) in.Fail();
@@ -227,8 +347,9 @@ bool ReadAccount(std::string_view bytes, AccountRow* row) {
   row->settings.frozen = static_cast<uint8_t>(flags >> 3 & 3);
   row->settings.closed = (flags & 32) != 0;
   row->asset = in.Bytes();
+  row->normal_side = (flags & 1) != 0 ? Side::kCredit : Side::kDebit;
   row->settings.overdraft = ReadAmount(in);
-  in.Bytes();  // metadata
+  row->metadata = in.Bytes();
   row->totals.debits_posted = ReadAmount(in);
   row->totals.credits_posted = ReadAmount(in);
   row->totals.debits_pending = ReadAmount(in);
@@ -237,7 +358,8 @@ bool ReadAccount(std::string_view bytes, AccountRow* row) {
   ReadAmount(in);
   row->version = in.Varint();
   row->opened_at_us = in.I64();
-  return in.ok();  // what may follow is about what is in doubt
+  if (flags & 64) ReadAccountRest(in, row);
+  return in.AtEnd();
 }
 
 RowPosting ReadPosting(ByteReader& in) {
@@ -365,6 +487,20 @@ bool ReadEntryRow(LogIndex index, std::string_view bytes, EntryRow* row) {
   for (uint64_t i = 0; i < changes && in.ok(); ++i) row->changes.push_back(in.Varint());
   in.Varint();  // the size of the tree of transfers, which has proofs of its own
   return in.AtEnd();
+}
+
+std::optional<PeriodRecord> ReadPeriodRecord(std::string_view metadata) {
+  ByteReader in(metadata);
+  if (in.U8() != kPeriodVersion) in.Fail();
+  PeriodRecord period;
+  period.ledger = in.Bytes();
+  period.from = ReadDay(in);
+  period.through = ReadDay(in);
+  period.ends_at_us = in.I64();
+  period.cut_us = in.I64();
+  period.report = Digest::FromRaw(in.Raw(32));
+  if (!in.AtEnd()) return std::nullopt;
+  return period;
 }
 
 std::string_view ClientsName(std::string_view ledger) {

@@ -1,11 +1,14 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "audit/fold/calendar.h"
+#include "base/boxed.h"
 #include "base/bytes.h"
 #include "base/digest.h"
 #include "base/strong_id.h"
@@ -33,11 +36,22 @@ enum class LimitRule : uint8_t {
   kCreditsMustNotExceedDebits = 2,
 };
 
+/// Settings that few accounts have. What is personal is sealed, and no auditor's to judge.
+struct Thresholds {
+  std::optional<Amount> payment;  // the most that may be spent in one transaction...
+  std::optional<Amount> day;
+  std::optional<Amount> month;
+  std::optional<Amount> low_balance;
+  bool LimitSpending() const { return payment.has_value() || day.has_value() || month.has_value(); }
+  friend bool operator==(const Thresholds&, const Thresholds&) = default;
+};
+
 struct Settings {
   LimitRule limit = LimitRule::kNone;
   Amount overdraft = 0;
   uint8_t frozen = 0;  // 1 debits, 2 credits, 3 both
   bool closed = false;
+  Boxed<Thresholds> thresholds{};
   friend bool operator==(const Settings&, const Settings&) = default;
 };
 
@@ -72,6 +86,8 @@ struct JournalPage {
 struct AccountRow {
   std::string_view key;  // ledger, a zero byte, id
   std::string_view asset;
+  Side normal_side = Side::kCredit;
+  std::string_view metadata;
   Settings settings;
   Totals totals;
   uint64_t version = 0;
@@ -90,7 +106,16 @@ absl::StatusOr<AccountsPage> ReadAccountsPage(std::string_view bytes);
 
 // --- entries (docs/formats.md#envelope, #commands, #canonical-encoding) ---------------------------------------------
 
-enum class TransferKind : uint8_t { kMove = 0, kHold = 1, kPost = 2, kVoid = 3, kExpire = 4, kReverse = 5 };
+enum class TransferKind : uint8_t {
+  kMove = 0,
+  kHold = 1,
+  kPost = 2,
+  kVoid = 3,
+  kExpire = 4,
+  kReverse = 5,
+  kPlan = 6,
+  kCancel = 7,
+};
 
 struct BodyTransfer {
   TransferKind kind = TransferKind::kMove;
@@ -105,6 +130,16 @@ struct BodyTransfer {
   int64_t timeout_us = 0;
   std::string_view of;                               // the transfer that is followed up
   std::vector<std::string_view> condition_accounts;  // in the transaction's ledger
+  int64_t effective_at_us = 0;                       // 0: none
+  std::optional<Day> effective_on;
+  Amount paid = 0;        // of a refund in part: what its payment moved
+  Day execute_on = 0;     // kPlan
+  std::string_view plan;  // that it carries out...
+  uint64_t plan_try = 0;  // ...and in which hour since that was due, from 1
+
+  /// It gives back what is left of a payment, and does not say how much that is.
+  bool TakesRest() const { return kind == TransferKind::kReverse && amount == 0; }
+  bool IsAboutPlan() const { return kind == TransferKind::kPlan || kind == TransferKind::kCancel; }
 };
 
 struct Body {
@@ -133,6 +168,20 @@ enum class CommandKind : uint8_t {
   kClose = 5,
   kOpenAccount = 6,
   kChangeAccount = 7,
+  kSetRules = 8,
+};
+
+/// Of a ledger (docs/formats.md#ledger-rules), but for what it can be searched by.
+struct Rules {
+  uint64_t version = 0;
+  std::optional<Day> closed_through;
+  BusinessDays days;
+};
+
+/// The posted total of the side that an account spends on, when its first day and month with limits began.
+struct PostedBefore {
+  Amount day = 0;
+  Amount month = 0;
 };
 
 struct Command {
@@ -144,11 +193,15 @@ struct Command {
   Digest digest;
   uint64_t attempt = 0;
   std::vector<ShardId> participants;
-  Body body;               // Execute, Prepare
-  Decision decision;       // Finish
-  std::string_view asset;  // OpenAccount
-  Settings settings;       // OpenAccount, ChangeAccount
-  uint64_t version = 0;    // ChangeAccount
+  Body body;                                  // Execute, Prepare
+  Decision decision;                          // Finish
+  std::string_view asset;                     // OpenAccount
+  Settings settings;                          // OpenAccount, ChangeAccount
+  uint64_t version = 0;                       // ChangeAccount
+  Side normal_side = Side::kCredit;           // OpenAccount
+  std::string_view metadata;                  // OpenAccount
+  std::optional<PostedBefore> posted_before;  // ChangeAccount
+  Rules rules;                                // SetRules
 };
 
 struct JournalValue {
@@ -192,6 +245,24 @@ struct EntryRow {
 };
 
 bool ReadEntryRow(LogIndex index, std::string_view bytes, EntryRow* row);
+
+// --- closed periods (docs/formats.md#closed-periods) ----------------------------------------------------------------
+
+/// The ledger whose accounts say which periods were closed; all are on shard 0.
+inline constexpr std::string_view kPeriodsLedger = "!periods!0000";
+
+struct PeriodRecord {
+  std::string ledger;
+  Day from = kFirstDay;
+  Day through = 0;
+  int64_t ends_at_us = 0;
+  int64_t cut_us = 0;
+  Digest report;
+  friend bool operator==(const PeriodRecord&, const PeriodRecord&) = default;
+};
+
+/// nullopt: `metadata` is not one of a known version.
+std::optional<PeriodRecord> ReadPeriodRecord(std::string_view metadata);
 
 // --- placement (docs/formats.md#placement) --------------------------------------------------------------------------
 

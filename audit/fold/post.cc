@@ -111,9 +111,12 @@ Moved Fold::Carry(Shard& shard, const Effect& effect, uint32_t number, const Ope
     case TransferKind::kExpire:
       return shard.holds.Resolve(place_, here, of, transfer, effect.decided);
     case TransferKind::kReverse:
+      return Moved{transfer.TakesRest() ? effect.decided : transfer.amount, 0, 0};
+    case TransferKind::kPlan:
+    case TransferKind::kCancel:
       break;
   }
-  return Moved{transfer.amount, 0, 0};
+  return Moved{};
 }
 
 // The replica's lines show what it did, and what it made of its accounts.
