@@ -15,9 +15,13 @@ add_library(audit_core
   fold/holds.cc
   fold/in_flight.cc
   fold/journal_format.cc
+  fold/periods.cc
+  fold/plans.cc
   fold/post.cc
   fold/reversals.cc
-  fold/saved.cc)
+  fold/rules.cc
+  fold/saved.cc
+  fold/spending.cc)
 target_link_libraries(audit_core PUBLIC audit_report absl::statusor absl::strings absl::time)
 
 # Where a fold keeps the ids that it met, and where it ended.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <optional>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
@@ -71,7 +72,32 @@ absl::Status Auditor::Begin(std::string_view saved) {
   }
   lanes_.resize(head.shards);
   for (uint32_t shard = 0; shard < head.shards; ++shard) lanes_[shard].shard = ShardId{shard};
-  CatchUp();
+  Aim();
+  if (!saved.empty() || lanes_.front().lost) return absl::OkStatus();
+  if (const absl::Status foreseen = Foresee(); !foreseen.ok())
+    report_.not_checked.push_back(absl::StrCat("the reports of closed periods: ", foreseen.message()));
+  return absl::OkStatus();
+}
+
+absl::Status Auditor::Foresee() {
+  const std::string prefix = KeyOf(kPeriodsLedger, "");
+  std::vector<PeriodRecord> periods;
+  for (std::string after = prefix; after.starts_with(prefix);) {
+    const std::vector<absl::StatusOr<std::string>> pages =
+        source_.Read({PageWish{PagePart::kAccounts, ShardId{0}, LogIndex{}, after}});
+    if (!pages.front().ok()) return pages.front().status();
+    const absl::StatusOr<AccountsPage> page = ReadAccountsPage(*pages.front());
+    if (!page.ok()) return page.status();
+    if (!IsOf(lanes_.front(), page->head) || !Follows(*page, after)) return absl::DataLossError(kOtherPage);
+    for (const AccountRow& row : page->accounts) {
+      if (!row.key.starts_with(prefix)) break;
+      if (std::optional<PeriodRecord> period = ReadPeriodRecord(row.metadata))
+        periods.push_back(*std::move(period));
+    }
+    if (!page->more) break;
+    after = page->accounts.back().key;
+  }
+  fold_->Foresee(std::move(periods));
   return absl::OkStatus();
 }
 
@@ -86,8 +112,12 @@ void Auditor::Read(const std::vector<Lane*>& lanes) {
   }
 }
 
-// Lets every lane go on to where the replica is now.
 void Auditor::CatchUp() {
+  Aim();
+  FoldUp();
+}
+
+void Auditor::Aim() {
   std::vector<Lane*> asked;
   for (Lane& lane : lanes_) {
     if (!lane.lost) asked.push_back(&lane);
@@ -96,7 +126,6 @@ void Auditor::CatchUp() {
   for (Lane* lane : asked) {
     if (!lane->lost) lane->until = std::max(lane->until, lane->page.head.applied);
   }
-  FoldUp();
 }
 
 void Auditor::Lose(Lane& lane, std::string why) {

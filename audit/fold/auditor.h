@@ -91,7 +91,11 @@ class Auditor {
   void LoseAll(const std::string& why);
   bool IsOf(const Lane& lane, const PageHead& head) const;
   void CompareAccounts(Lane& lane);
+  /// Lets every lane go on to where the replica is now.
   void CatchUp();
+  void Aim();
+  /// The closed periods that the replica has, so that their lines can be summed as they come.
+  absl::Status Foresee();
   void NoteSource(const PageHead& head);
   void ShowProgress();
 

@@ -19,9 +19,16 @@ std::string TotalsText(const Totals& t) {
                       AmountText(t.credits_pending), ")");
 }
 
+std::string ThresholdText(const char* name, const std::optional<Amount>& amount) {
+  return amount.has_value() ? absl::StrCat(", ", name, " ", AmountText(*amount)) : "";
+}
+
 std::string SettingsText(const Settings& s, uint64_t version) {
-  return absl::StrCat("version ", version, ": limit ", static_cast<int>(s.limit), ", overdraft ",
-                      AmountText(s.overdraft), ", frozen ", s.frozen, s.closed ? ", closed" : "");
+  return absl::StrCat(
+      "version ", version, ": limit ", static_cast<int>(s.limit), ", overdraft ", AmountText(s.overdraft),
+      ", frozen ", s.frozen, s.closed ? ", closed" : "", ThresholdText("a payment", s.thresholds->payment),
+      ThresholdText("a day", s.thresholds->day), ThresholdText("a month", s.thresholds->month),
+      ThresholdText("low below", s.thresholds->low_balance));
 }
 
 bool IsFrozen(const Settings& settings, Side side) {
@@ -58,23 +65,24 @@ FoldedAccount* ShardBooks::Find(std::string_view key) {
   return found == accounts_.end() ? nullptr : &found->second;
 }
 
-void ShardBooks::Open(const Place& place, std::string_view key, std::string_view asset,
-                      const Settings& settings) {
-  if (accounts_.contains(key)) return;
-  FoldedAccount account;
-  account.asset = assets_.NumberOf(asset);
-  account.settings = settings;
+FoldedAccount* ShardBooks::Open(const Place& place, std::string_view key, const Command& command) {
+  if (accounts_.contains(key)) return nullptr;
+  FoldedAccount& account = accounts_[std::string(key)];
+  account.asset = assets_.NumberOf(command.asset);
+  account.normal_side = command.normal_side;
+  account.settings = command.settings;
   account.opened_at_us = place.at_us;
-  accounts_.emplace(key, account);
+  return &account;
 }
 
-void ShardBooks::Change(const Place& place, std::string_view key, uint64_t version,
-                        const Settings& settings) {
+FoldedAccount* ShardBooks::Change(const Place& place, std::string_view key, uint64_t version,
+                                  const Settings& settings) {
   FoldedAccount* account = Find(key);
   if (account == nullptr || account->version != version) {
-    return findings_.Add(Check::kTotalsEqualFold, place, key,
-                         "an account was changed by a command that was made for another version of it",
-                         absl::StrCat(account == nullptr ? 0 : account->version), absl::StrCat(version));
+    findings_.Add(Check::kTotalsEqualFold, place, key,
+                  "an account was changed by a command that was made for another version of it",
+                  absl::StrCat(account == nullptr ? 0 : account->version), absl::StrCat(version));
+    return nullptr;
   }
   account->settings = settings;
   ++account->version;
@@ -85,6 +93,7 @@ void ShardBooks::Change(const Place& place, std::string_view key, uint64_t versi
     findings_.Add(Check::kLimitsHold, place, key, "an account was closed that is not empty", "",
                   TotalsText(totals));
   CheckLimit(place, key, {}, *account);
+  return account;
 }
 
 void ShardBooks::CheckLimit(const Place& place, std::string_view key, std::string_view by,
@@ -127,8 +136,9 @@ FoldedAccount* ShardBooks::Post(const Place& place, const Posting& posting) {
   pending += moved.held - moved.released;
   Posted(account->totals, posting.side) += moved.posted;
   Count(account->asset, posting.side, moved);
-  const bool gives_up = posting.kind == TransferKind::kVoid || posting.kind == TransferKind::kExpire;
-  if (!gives_up && (IsFrozen(account->settings, posting.side) || account->settings.closed)) {
+  const bool moves = posting.kind != TransferKind::kVoid && posting.kind != TransferKind::kExpire &&
+                     posting.kind != TransferKind::kPlan && posting.kind != TransferKind::kCancel;
+  if (moves && (IsFrozen(account->settings, posting.side) || account->settings.closed)) {
     findings_.Add(
         Check::kLimitsHold, place, posting.transaction,
         absl::StrCat("money moved on account ", NameOfKey(posting.account), ", which is frozen or closed"));
@@ -173,8 +183,10 @@ void ShardBooks::CompareOne(const Place& place, const AccountRow& row, FoldedAcc
                   TotalsText(account.totals), TotalsText(row.totals));
   }
   if (clearing) return;
-  if (row.settings == account.settings && row.version == account.version &&
-      row.opened_at_us == account.opened_at_us && row.asset == assets_.Name(account.asset))
+  if (!account.normal_side.has_value()) account.normal_side = row.normal_side;
+  if (row.settings == account.settings && account.normal_side == row.normal_side &&
+      row.version == account.version && row.opened_at_us == account.opened_at_us &&
+      row.asset == assets_.Name(account.asset))
     return;
   findings_.Add(
       Check::kTotalsEqualFold, place, row.key,

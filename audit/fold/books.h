@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -38,6 +39,8 @@ struct Moved {
 
 struct FoldedAccount {
   uint32_t asset = 0;
+  std::optional<Side>
+      normal_side;  // nullopt: an old checkpoint did not keep it, and no page has said it since
   Settings settings;
   uint64_t version = 1;
   int64_t opened_at_us = 0;
@@ -54,9 +57,10 @@ class ShardBooks {
 
   /// nullptr: nobody opened it. Good for as long as this.
   FoldedAccount* Find(std::string_view key);
-  void Open(const Place& place, std::string_view key, std::string_view asset, const Settings& settings);
-  /// The replica says that the settings came into force.
-  void Change(const Place& place, std::string_view key, uint64_t version, const Settings& settings);
+  /// nullptr: it was there already.
+  FoldedAccount* Open(const Place& place, std::string_view key, const Command& command);
+  /// The replica says that the settings came into force. nullptr: they cannot have.
+  FoldedAccount* Change(const Place& place, std::string_view key, uint64_t version, const Settings& settings);
 
   struct Posting {
     std::string_view account;
@@ -78,7 +82,7 @@ class ShardBooks {
   /// By the other shard and the asset.
   const std::map<std::pair<ShardId, uint32_t>, FoldedAccount*>& clearing() const { return clearing_; }
   void Write(ByteWriter& out) const;
-  void Read(ByteReader& in);
+  void Read(ByteReader& in, uint8_t version);
 
  private:
   void CheckLimit(const Place& place, std::string_view key, std::string_view by,

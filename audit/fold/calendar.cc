@@ -45,6 +45,12 @@ Span BusinessDays::MonthAround(int64_t at_us) const {
   return {begin(month), begin(month + 1)};
 }
 
+Day ReadDay(ByteReader& in) {
+  const uint64_t days = in.Varint();
+  if (days > uint64_t{kLastDay - kFirstDay}) in.Fail();
+  return in.ok() ? kFirstDay + static_cast<Day>(days) : kFirstDay;
+}
+
 std::string DayText(Day day) { return TextOf(kEpoch + day); }
 
 std::string MomentText(int64_t at_us) {

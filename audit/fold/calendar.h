@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "base/bytes.h"
+
 namespace paxledger::audit {
 
 /// A business day: days since 1970-01-01.
@@ -34,6 +36,8 @@ struct BusinessDays {
   friend bool operator==(const BusinessDays&, const BusinessDays&) = default;
 };
 
+/// As docs/formats.md#canonical-encoding has a date.
+Day ReadDay(ByteReader& in);
 /// "2026-03-31"
 std::string DayText(Day day);
 /// "2026-04-02T08:00:00.000417Z"

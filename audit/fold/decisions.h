@@ -14,6 +14,7 @@
 #include "audit/fold/ids.h"
 #include "audit/fold/in_flight.h"
 #include "audit/fold/journal_format.h"
+#include "audit/fold/rules.h"
 #include "base/digest.h"
 #include "base/strong_id.h"
 
@@ -25,6 +26,7 @@ struct OpenTry {
   uint64_t attempt = 0;
   bool has_vote = true;  // false: recovery came before the vote, so the try cannot commit
   int64_t voted_at_us = 0;
+  ByRules by_rules;
   LogIndex body_at;
   uint32_t command = 0;
   std::vector<ShardId> participants;

@@ -9,15 +9,37 @@
 namespace paxledger::audit {
 namespace {
 
+// Asking whether a period can be judged looks at all that is in doubt.
+constexpr uint64_t kEntriesBetweenPeriods = 256;
+
 bool Contains(const std::vector<ShardId>& ascending, ShardId shard) {
   return std::binary_search(ascending.begin(), ascending.end(), shard);
 }
 
 }  // namespace
 
-Fold::Fold(uint32_t shards, IdBook& ids) : decisions_(assets_, ids, findings_), reversals_(ids, findings_) {
+Fold::Fold(uint32_t shards, IdBook& ids)
+    : decisions_(assets_, ids, findings_),
+      reversals_(ids, findings_),
+      plans_(ids, findings_),
+      periods_(assets_, findings_) {
   for (uint32_t shard = 0; shard < shards; ++shard)
-    shards_.push_back(std::make_unique<Shard>(ShardId{shard}, assets_, findings_));
+    shards_.push_back(std::make_unique<Shard>(ShardId{shard}, shards, assets_, findings_));
+}
+
+int64_t Fold::Shard::OldestVote() const {
+  int64_t oldest_us = clock_us + 1;
+  for (const auto& [digest, open] : tries) {
+    if (open.has_vote) oldest_us = std::min(oldest_us, open.voted_at_us);
+  }
+  return oldest_us;
+}
+
+std::vector<Periods::Standing> Fold::Standings() const {
+  std::vector<Periods::Standing> standings;
+  for (const std::unique_ptr<Shard>& shard : shards_)
+    standings.push_back({&shard->rules, shard->clock_us, shard->OldestVote()});
+  return standings;
 }
 
 int64_t Fold::TimeOf(ShardId shard, const JournalValue& value) const {
@@ -46,6 +68,7 @@ void Fold::End(Shard& shard) {
                                ToAbsl(row_.transactions[i].id), ", and nothing in its journal does"));
   }
   shard.books.EndEntry(place_);
+  if (periods_.waiting() && shard.at.value % kEntriesBetweenPeriods == 0) periods_.Settle(Standings());
   const auto expected = shard.expected.begin();
   if (expected == shard.expected.end() || expected->first != shard.at) return;
   Judge(shard, expected->second);
@@ -120,19 +143,31 @@ void Fold::Apply(Shard& shard, const Command& command) {
     case CommandKind::kChangeAccount:
       return ChangeAccount(shard, command);
     case CommandKind::kSetRules:
-      return;
+      return SetRules(shard, command);
   }
 }
 
 void Fold::OpenAccount(Shard& shard, const Command& command) {
   const std::string key = KeyOf(command.ledger, command.id);
   if (ShardOfAccount(key, static_cast<uint32_t>(shards_.size())) != shard.shard) return;
-  shard.books.Open(place_, key, command.asset, command.settings);
+  const FoldedAccount* opened = shard.books.Open(place_, key, command);
+  if (opened == nullptr) return;
+  shard.spending.Settle(place_, key, *opened, shard.rules.DaysOf(command.ledger), std::nullopt);
+  if (command.ledger != kPeriodsLedger) return;
+  if (std::optional<PeriodRecord> period = ReadPeriodRecord(command.metadata))
+    periods_.Record(place_, *std::move(period));
 }
 
 void Fold::ChangeAccount(Shard& shard, const Command& command) {
   if (std::find(row_.changes.begin(), row_.changes.end(), command.number) == row_.changes.end()) return;
-  shard.books.Change(place_, KeyOf(command.ledger, command.id), command.version, command.settings);
+  const std::string key = KeyOf(command.ledger, command.id);
+  if (const FoldedAccount* changed = shard.books.Change(place_, key, command.version, command.settings))
+    shard.spending.Settle(place_, key, *changed, shard.rules.DaysOf(command.ledger), command.posted_before);
+}
+
+void Fold::SetRules(Shard& shard, const Command& command) {
+  if (const std::optional<BusinessDays> before = shard.rules.Set(place_, command.ledger, command.rules))
+    shard.spending.ChangeCalendar(place_, command.ledger, *before, command.rules.days);
 }
 
 const RowTransaction* Fold::Claimed(LogIndex body_at, uint32_t command) {
@@ -154,7 +189,8 @@ void Fold::Execute(Shard& shard, const Command& command) {
   const RowTransaction* claim = Claimed(place_.index, command.number);
   if (claim == nullptr) return;
   Effect effect{
-      command.body, KeyOf(command.ledger, command.id), command.digest, place_.at_us, place_.at_us, 0, claim};
+      command.body, KeyOf(command.ledger, command.id), command.digest, place_.at_us, place_.at_us, 0,
+      claim,        shard.rules.Judge(command.body)};
   const BodyTransfer& first = command.body.transfers.front();
   if ((first.up_to || first.TakesRest()) && claim->first_posting < claim->postings_end)
     effect.decided = row_.postings[claim->first_posting].amount;
@@ -195,6 +231,7 @@ void Fold::Prepare(Shard& shard, const Command& command) {
   opened.attempt = command.attempt;
   opened.has_vote = !resolves;
   opened.voted_at_us = place_.at_us;
+  opened.by_rules = shard.rules.Judge(command.body);
   opened.body_at = place_.index;
   opened.command = command.number;
   opened.participants = command.participants;
@@ -231,7 +268,8 @@ void Fold::Finish(Shard& shard, const Command& command) {
                   decision.committed_at_us,
                   open.voted_at_us,
                   decision.amount,
-                  Claimed(open.body_at, open.command)};
+                  Claimed(open.body_at, open.command),
+                  open.by_rules};
     if (effect.claim == nullptr && Contains(ShardsOf(body), shard.shard)) {
       findings_.Add(
           Check::kTransactionsFinish, place_, key,
@@ -311,6 +349,8 @@ void Fold::Report(AuditReport* report) {
   }
   flows_.Report(assets_, report);
   reversals_.FindUnposted(clocks);
+  periods_.Settle(Standings());
+  periods_.FindUngated(Standings());
   ReportInFlight(clocks, report);
   report->findings_total = findings_.total();
   report->findings = findings_.kept();

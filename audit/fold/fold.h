@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "audit/fold/books.h"
@@ -15,7 +16,11 @@
 #include "audit/fold/holds.h"
 #include "audit/fold/ids.h"
 #include "audit/fold/journal_format.h"
+#include "audit/fold/periods.h"
+#include "audit/fold/plans.h"
 #include "audit/fold/reversals.h"
+#include "audit/fold/rules.h"
+#include "audit/fold/spending.h"
 #include "audit/report/report.h"
 #include "base/digest.h"
 #include "base/strong_id.h"
@@ -26,7 +31,7 @@ namespace paxledger::audit {
 /// hold (report.h, `Check`). Of what the replica says an entry did it believes only which Executes and changes of accounts came into
 /// force; what they did it reckons itself, and compares.
 ///
-/// Memory:  accounts, open holds and what is in flight; the length of the journals does not matter. For that, and for findings
+/// Memory:  accounts, closed periods, open holds and what is in flight; the length of the journals does not matter. For that, and for findings
 ///          that name both sides, entries should come in the order of `TimeOf` over all shards.
 /// Owns:    all but the book of ids, which it borrows, and which must be empty or of the fold that is loaded.
 /// Threads: one.
@@ -38,6 +43,8 @@ class Fold {
   Fold(const Fold&) = delete;
   Fold& operator=(const Fold&) = delete;
 
+  /// Before the first entry of any shard: the closed periods whose reports are to be made again.
+  void Foresee(std::vector<PeriodRecord> periods) { periods_.Foresee(std::move(periods)); }
   /// The last entry that was added.
   LogIndex at(ShardId shard) const { return shards_[shard.value]->at; }
   /// Of the last entry that was added.
@@ -71,8 +78,10 @@ class Fold {
 
  private:
   struct Shard {
-    Shard(ShardId id, AssetNames& assets, Findings& findings)
-        : shard(id), books(id, assets, findings), holds(findings) {}
+    Shard(ShardId id, uint32_t shards, AssetNames& assets, Findings& findings)
+        : shard(id), books(id, assets, findings), holds(findings), rules(shards), spending(findings) {}
+    /// No vote that is in doubt, or yet to come, is earlier.
+    int64_t OldestVote() const;
     ShardId shard;
     LogIndex from;  // where this run began
     LogIndex at;
@@ -81,6 +90,8 @@ class Fold {
     uint64_t transfers = 0;
     ShardBooks books;
     OpenHolds holds;
+    ShardRules rules;
+    Spending spending;
     std::map<Digest, OpenTry> tries;
     std::map<LogIndex, PageHead> expected;  // the nearest, and the newest
     bool chain_broken = false;
@@ -94,6 +105,7 @@ class Fold {
     int64_t voted_at_us = 0;
     Amount decided = 0;
     const RowTransaction* claim = nullptr;
+    ByRules by_rules;
   };
 
   void Begin(Shard& shard, const JournalEntry& entry, int64_t at_us);
@@ -105,6 +117,8 @@ class Fold {
   void Finish(Shard& shard, const Command& command);
   void OpenAccount(Shard& shard, const Command& command);
   void ChangeAccount(Shard& shard, const Command& command);
+  void SetRules(Shard& shard, const Command& command);
+  std::vector<Periods::Standing> Standings() const;
   OpenTry Take(Shard& shard, std::map<Digest, OpenTry>::iterator open);
   /// What the replica says of the transaction whose body is there; nullptr: that it did nothing.
   const RowTransaction* Claimed(LogIndex body_at, uint32_t command);
@@ -117,6 +131,24 @@ class Fold {
   void Post(Shard& shard, const Effect& effect);
   void PostTransfer(Shard& shard, const Effect& effect, uint32_t number, size_t* claimed);
   Moved Carry(Shard& shard, const Effect& effect, uint32_t number, const OpenHolds::Here& here);
+  /// One side of a transfer, as it was posted.
+  struct Leg {
+    const BodyTransfer& transfer;
+    std::string_view key;
+    const FoldedAccount& account;
+    Side side = Side::kDebit;
+    Moved moved;
+    int64_t held_at_us = 0;  // when the hold that it resolves was voted on
+    std::string_view Ledger() const {
+      return side == Side::kDebit ? transfer.debit_ledger : transfer.credit_ledger;
+    }
+  };
+  void CountSpending(Shard& shard, const Effect& effect, const Leg& leg);
+  void CountInPeriod(const Effect& effect, const Leg& leg);
+  /// In the shard of the account that is credited, which the payment debited. `moved` is what the transfer itself did.
+  void FollowPayment(const Effect& effect, const BodyTransfer& transfer, const Movement& moved);
+  /// In the shard of the debit account.
+  void FollowPlan(const Effect& effect, const BodyTransfer& transfer, const Movement& wished);
   void CheckClaim(const Effect& effect, uint32_t number, Side side, const Moved& moved,
                   FoldedAccount& account, size_t* claimed);
 
@@ -124,6 +156,8 @@ class Fold {
   Findings findings_;
   Decisions decisions_;
   Reversals reversals_;
+  Plans plans_;
+  Periods periods_;
   FlowBook flows_;
   std::vector<std::unique_ptr<Shard>> shards_;
   uint64_t transfers_ = 0;

@@ -21,7 +21,7 @@ constexpr std::array<Age, 4> kAges = {Age{kHourUs, "under an hour"}, Age{24 * kH
 
 Moved OpenHolds::Open(const Place& place, const Here& here, std::string_view key,
                       const BodyTransfer& transfer) {
-  Hold hold{here.asset, transfer.amount, place.at_us, 0, here.debit};
+  Hold hold{here.asset, transfer.amount, place.at_us, 0, here.voted_at_us, here.debit};
   if (here.debit && transfer.timeout_us != 0) hold.expires_at_us = here.voted_at_us + transfer.timeout_us;
   if (!open_.emplace(key, hold).second)
     findings_.Add(Check::kIdsUnique, place, key, absl::StrCat("hold ", NameOfKey(key), " was opened twice"));
@@ -58,6 +58,11 @@ Moved OpenHolds::Resolve(const Place& place, const Here& here, std::string_view 
   hold.remaining -= std::min(hold.remaining, moved.released);
   if (hold.remaining == 0) open_.erase(found);
   return moved;
+}
+
+int64_t OpenHolds::VotedAt(std::string_view key) const {
+  const auto found = open_.find(key);
+  return found == open_.end() ? 0 : found->second.voted_at_us;
 }
 
 void OpenHolds::Report(const AssetNames& assets, int64_t now_us, AuditReport* report) const {

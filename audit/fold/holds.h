@@ -28,10 +28,12 @@ class OpenHolds {
   /// `key`: of the hold. `decided`: what all participants agreed to post; 0: the body says it.
   Moved Resolve(const Place& place, const Here& here, std::string_view key, const BodyTransfer& transfer,
                 Amount decided);
+  /// When this shard voted on the hold; 0: not known.
+  int64_t VotedAt(std::string_view key) const;
   /// Adds the holds whose debit accounts are here, by age.
   void Report(const AssetNames& assets, int64_t now_us, AuditReport* report) const;
   void Write(ByteWriter& out) const;
-  void Read(ByteReader& in);
+  void Read(ByteReader& in, uint8_t version);
 
  private:
   struct Hold {
@@ -39,6 +41,7 @@ class OpenHolds {
     Amount remaining = 0;
     int64_t opened_at_us = 0;
     int64_t expires_at_us = 0;  // where its debit account is here; 0: never
+    int64_t voted_at_us = 0;
     bool debit = false;
   };
   Findings& findings_;

@@ -3,8 +3,10 @@
 #include <cstdint>
 #include <cstring>
 #include <optional>
+#include <string>
 #include <string_view>
 
+#include "base/bytes.h"
 #include "base/digest.h"
 
 namespace paxledger::audit {
@@ -17,11 +19,16 @@ struct IdFate {
     kReversed = 3,   // a transfer
     kPosted = 4,     // a transfer, which may be reversed
     kAborted = 5,    // a try
+    kRefunded = 6,   // a transfer, in part
+    kPlanned = 7,    // a plan, and how it ended
+    kCarriedOut = 8,
+    kVoided = 9,
   };
   Kind kind = Kind::kCommitted;
   uint64_t body =
       0;  // HeadOf: of a transaction its body, of a transfer what it moved. Of a try: the latest attempt that was given up
-  int64_t at_us = 0;  // when it was committed
+  int64_t at_us = 0;   // when it was committed; kPlanned: when it is due
+  Uint128 figure = 0;  // kRefunded: all parts so far; kPlanned: microseconds between its tries
   friend bool operator==(const IdFate&, const IdFate&) = default;
 };
 
@@ -32,7 +39,24 @@ inline uint64_t HeadOf(const Digest& digest) {
   return head;
 }
 
-/// The ids that a fold has met: too many for memory. Transactions, transfers and tries have different keys.
+/// From `debit` to `credit`, ledger keys both.
+struct Movement {
+  std::string_view debit;
+  std::string_view credit;
+  Uint128 amount = 0;
+};
+
+inline uint64_t HeadOf(const Movement& moved) {
+  std::string bytes;
+  ByteWriter out(&bytes);
+  out.Bytes(moved.debit);
+  out.Bytes(moved.credit);
+  out.U128(moved.amount);
+  return HeadOf(Sha256(bytes));
+}
+
+/// The ids that a fold has met: too many for memory. Transactions, transfers and tries have different keys. What a saved audit put is
+/// lost where a later one puts the same key and is not saved: so a sum that grows takes a new key each time.
 /// Errors: none here; who keeps them on a disk says at the end whether they were kept.
 /// Format: docs/formats.md#audit-checkpoint
 class IdBook {

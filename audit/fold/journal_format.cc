@@ -40,12 +40,6 @@ LimitRule ReadLimit(ByteReader& in, unsigned bits) {
   return in.ok() ? static_cast<LimitRule>(bits) : LimitRule::kNone;
 }
 
-Day ReadDay(ByteReader& in) {
-  const uint64_t days = in.Varint();
-  if (days > uint64_t{kLastDay - kFirstDay}) in.Fail();
-  return in.ok() ? kFirstDay + static_cast<Day>(days) : kFirstDay;
-}
-
 void SkipPersonal(ByteReader& in) {
   in.Bytes();  // the subject
   in.Bytes();  // the sealed text

@@ -1,4 +1,5 @@
 // What a transaction that takes effect does to the accounts of a shard.
+#include <algorithm>
 #include <string>
 
 #include "absl/strings/str_cat.h"
@@ -37,6 +38,12 @@ void Fold::Post(Shard& shard, const Effect& effect) {
                   absl::StrCat("the replica has another time of transaction ", NameOfKey(effect.key)),
                   absl::StrCat(effect.committed_at_us), absl::StrCat(effect.claim->committed_at_us));
   }
+  if (effect.by_rules.behind_gate) {
+    findings_.Add(
+        Check::kTimeMonotonic, place_, effect.key,
+        absl::StrCat("transaction ", NameOfKey(effect.key), " is dated into a closed period, and shard ",
+                     shard.shard.value, " voted on it behind its gate"));
+  }
   size_t claimed = effect.claim == nullptr ? 0 : effect.claim->first_posting;
   for (uint32_t i = 0; i < effect.body.transfers.size(); ++i) PostTransfer(shard, effect, i, &claimed);
   if (effect.claim != nullptr && claimed != effect.claim->postings_end) {
@@ -60,6 +67,8 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
   if (!debit_here && !credit_here) return;
   const FoldedAccount* known = shard.books.Find(debit_here ? debit : credit);
   const OpenHolds::Here here{debit_here, effect.voted_at_us, effect.key, known == nullptr ? 0 : known->asset};
+  const bool may_free = !transfer.of.empty() && !shard.spending.empty();
+  const int64_t held_at_us = may_free ? shard.holds.VotedAt(KeyOf(effect.body.ledger, transfer.of)) : 0;
   const Moved moved = Carry(shard, effect, number, here);
   auto post = [&](Side side, const std::string& key, ShardId other) {
     FoldedAccount* account = shard.books.Post(place_, {key, effect.key, side, transfer.kind, moved});
@@ -70,18 +79,19 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
                     std::string(transfer.asset), assets_.Name(account->asset));
     }
     CheckClaim(effect, number, side, moved, *account, claimed);
+    const Leg leg{transfer, key, *account, side, moved, held_at_us};
+    CountSpending(shard, effect, leg);
+    CountInPeriod(effect, leg);
     if (other == shard.shard) return;
     shard.books.PostClearing(place_, other, account->asset, Other(side), moved);
     decisions_.Half(place_, effect.digest, {number, side, shard.shard, other, account->asset, moved});
   };
   if (debit_here) post(Side::kDebit, debit, credit_shard);
   if (credit_here) post(Side::kCredit, credit, debit_shard);
-  // The shard of the account that the original debited decides, and that is the one credited now.
-  if (credit_here && transfer.kind == TransferKind::kReverse) {
-    reversals_.Reversed(place_, effect.key, KeyOf(effect.body.ledger, transfer.of),
-                        {credit, debit, moved.posted});
-  }
+  if (credit_here && transfer.kind == TransferKind::kReverse)
+    FollowPayment(effect, transfer, {debit, credit, moved.posted});
   if (!debit_here) return;
+  FollowPlan(effect, transfer, {debit, credit, transfer.amount});
   ++transfers_;
   ++shard.transfers;
   if (moved.posted == 0) return;
@@ -89,6 +99,47 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
     reversals_.Posted(place_, TransferKey(effect.body, number), {debit, credit, moved.posted});
   flows_.Add({here.asset, moved.posted, effect.committed_at_us, effect.body.ledger, effect.body.id,
               transfer.debit_account, transfer.credit_account});
+}
+
+void Fold::FollowPayment(const Effect& effect, const BodyTransfer& transfer, const Movement& moved) {
+  const std::string payment = KeyOf(effect.body.ledger, transfer.of);
+  if (transfer.paid == 0)
+    return reversals_.Reversed(place_, effect.key, payment, {moved.credit, moved.debit, moved.amount});
+  reversals_.Refunded(place_, effect.key, payment,
+                      {{moved.credit, moved.debit, transfer.paid}, moved.amount, transfer.TakesRest()});
+}
+
+void Fold::FollowPlan(const Effect& effect, const BodyTransfer& transfer, const Movement& wished) {
+  if (transfer.kind == TransferKind::kPlan) {
+    plans_.Made(effect.key, wished, effect.by_rules);
+  } else if (transfer.kind == TransferKind::kCancel) {
+    plans_.Voided(place_, effect.key, KeyOf(effect.body.ledger, transfer.of));
+  } else if (!transfer.plan.empty()) {
+    plans_.CarriedOut(place_, effect.key, KeyOf(effect.body.ledger, transfer.plan),
+                      {wished, transfer.plan_try, effect.voted_at_us});
+  }
+}
+
+void Fold::CountSpending(Shard& shard, const Effect& effect, const Leg& leg) {
+  const Thresholds& limits = *leg.account.settings.thresholds;
+  if (!limits.LimitSpending() || leg.account.normal_side != Other(leg.side)) return;
+  const Moved& moved = leg.moved;
+  if (moved.released > moved.posted)
+    shard.spending.Free(leg.key, leg.held_at_us, moved.released - moved.posted);
+  // A post was counted as its hold, and refunds neither count nor give room.
+  if (leg.transfer.kind != TransferKind::kMove && leg.transfer.kind != TransferKind::kHold) return;
+  const Spending::Payment payment{leg.key, effect.key, effect.digest, moved.posted + moved.held,
+                                  effect.voted_at_us};
+  if (shard.spending.Spend(place_, payment, limits, shard.rules.DaysOf(leg.Ledger())))
+    shard.spending.Forget(leg.key, std::min(shard.OldestVote(), effect.voted_at_us));
+}
+
+void Fold::CountInPeriod(const Effect& effect, const Leg& leg) {
+  if (leg.moved.posted == 0) return;
+  const BodyTransfer& transfer = leg.transfer;
+  periods_.Add({leg.Ledger(), leg.key.substr(leg.Ledger().size() + 1), &leg.account, leg.side,
+                leg.moved.posted, transfer.effective_on,
+                transfer.effective_at_us != 0 ? transfer.effective_at_us : effect.committed_at_us});
 }
 
 Moved Fold::Carry(Shard& shard, const Effect& effect, uint32_t number, const OpenHolds::Here& here) {

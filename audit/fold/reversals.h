@@ -12,22 +12,22 @@
 
 namespace paxledger::audit {
 
-/// Transfers that may be taken back: once, in full, and between the same accounts. What is said here of a transfer comes in the order
+/// Transfers that may be taken back: once in full, or in parts up to what was paid, and between the same accounts. What is said here of a transfer comes in the order
 /// of one journal, that of the account which it debited.
 class Reversals {
  public:
   Reversals(IdBook& ids, Findings& findings) : ids_(ids), findings_(findings) {}
 
-  /// From `debit` to `credit`, ledger keys both.
-  struct Movement {
-    std::string_view debit;
-    std::string_view credit;
-    Amount amount = 0;
-  };
   /// `transfer`: its ledger key.
   void Posted(const Place& place, std::string_view transfer, const Movement& moved);
   /// The transaction `by` takes `moved` back.
   void Reversed(const Place& place, std::string_view by, std::string_view transfer, const Movement& moved);
+  struct Part {
+    Movement payment;  // as the part says that it was
+    Amount amount = 0;
+    bool rest = false;  // it was to be all that is left
+  };
+  void Refunded(const Place& place, std::string_view by, std::string_view transfer, const Part& part);
   /// What was taken back and should have been posted long since. `clocks`: of the shards.
   void FindUnposted(const std::vector<int64_t>& clocks);
   void Write(ByteWriter& out) const;
@@ -38,6 +38,10 @@ class Reversals {
     std::string by;
     Place place;
   };
+  /// The first that takes anything of the transfer back says that it moved `head`.
+  void CompareWithPosted(const Place& place, std::string_view by, std::string_view transfer, uint64_t head);
+  uint64_t PartsOf(std::string_view transfer);
+  void ReportBoth(const Place& place, std::string_view by, std::string_view transfer);
   void ReportOther(const Place& place, std::string_view by, std::string_view transfer);
 
   IdBook& ids_;

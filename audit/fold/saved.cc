@@ -1,5 +1,7 @@
 #include "audit/fold/saved.h"
 
+#include <array>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -8,7 +10,45 @@
 namespace paxledger::audit {
 namespace {
 
-constexpr uint8_t kVersion = 2;
+constexpr uint8_t kVersion = 3;
+constexpr uint8_t kVersionBeforeRules = 2;  // is still read
+
+auto AmountsOf(auto& thresholds) {
+  return std::array{&thresholds.payment, &thresholds.day, &thresholds.month, &thresholds.low_balance};
+}
+
+/// One byte where the account has no thresholds.
+void WriteSideAndThresholds(ByteWriter& out, const FoldedAccount& account) {
+  const auto amounts = AmountsOf(*account.settings.thresholds);
+  unsigned flags = account.normal_side.has_value() ? 1 + static_cast<unsigned>(*account.normal_side) : 0;
+  for (size_t i = 0; i < amounts.size(); ++i) flags |= amounts[i]->has_value() ? 4u << i : 0;
+  out.U8(static_cast<uint8_t>(flags));
+  for (const std::optional<Amount>* amount : amounts) {
+    if (amount->has_value()) out.U128(**amount);
+  }
+}
+
+void ReadSideAndThresholds(ByteReader& in, FoldedAccount* account) {
+  const unsigned flags = in.U8();
+  if ((flags & 3) != 0) account->normal_side = (flags & 1) != 0 ? Side::kDebit : Side::kCredit;
+  if (flags < 4) return;
+  const auto amounts = AmountsOf(account->settings.thresholds.Edit());
+  for (size_t i = 0; i < amounts.size(); ++i) {
+    if (flags & 4u << i) *amounts[i] = in.U128();
+  }
+}
+
+void WriteDay(ByteWriter& out, Day day) { out.Varint(static_cast<uint64_t>(day - kFirstDay)); }
+
+void WritePlace(ByteWriter& out, const Place& place) {
+  out.Varint(place.shard.value);
+  out.Varint(place.index.value);
+  out.I64(place.at_us);
+}
+
+Place ReadPlace(ByteReader& in) {
+  return {ShardId{static_cast<uint32_t>(in.Varint())}, LogIndex{in.Varint()}, in.I64()};
+}
 
 void WriteSettings(ByteWriter& out, const Settings& settings) {
   out.U8(static_cast<uint8_t>(settings.limit));
@@ -37,9 +77,12 @@ void WriteTry(ByteWriter& out, const OpenTry& open) {
   out.Varint(open.command);
   WriteShards(out, open.participants);
   out.Bytes(open.body);
+  out.U8(open.by_rules.behind_gate ? 1 : 0);
+  out.I64(open.by_rules.due_at_us);
+  out.I64(open.by_rules.every_us);
 }
 
-OpenTry ReadTry(ByteReader& in) {
+OpenTry ReadTry(ByteReader& in, uint8_t version) {
   OpenTry open;
   open.key = in.Bytes();
   open.attempt = in.Varint();
@@ -49,6 +92,7 @@ OpenTry ReadTry(ByteReader& in) {
   open.command = static_cast<uint32_t>(in.Varint());
   open.participants = ReadShards(in);
   open.body = in.Bytes();
+  if (version > kVersionBeforeRules) open.by_rules = {in.U8() != 0, in.I64(), in.I64()};
   return open;
 }
 
@@ -141,6 +185,7 @@ void ShardBooks::Write(ByteWriter& out) const {
     out.Varint(account.version);
     out.I64(account.opened_at_us);
     WriteTotals(out, account.totals);
+    WriteSideAndThresholds(out, account);
   }
   out.Varint(clearing_.size());
   for (const auto& [towards, account] : clearing_) {
@@ -151,7 +196,7 @@ void ShardBooks::Write(ByteWriter& out) const {
   for (const Totals& sums : sums_) WriteTotals(out, sums);
 }
 
-void ShardBooks::Read(ByteReader& in) {
+void ShardBooks::Read(ByteReader& in, uint8_t version) {
   for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
     FoldedAccount& account = accounts_[std::string(in.Bytes())];
     account.asset = static_cast<uint32_t>(in.Varint());
@@ -160,6 +205,7 @@ void ShardBooks::Read(ByteReader& in) {
     account.version = in.Varint();
     account.opened_at_us = in.I64();
     account.totals = ReadTotals(in);
+    if (version > kVersionBeforeRules) ReadSideAndThresholds(in, &account);
   }
   for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
     const ShardId counterpart{static_cast<uint32_t>(in.Varint())};
@@ -181,10 +227,11 @@ void OpenHolds::Write(ByteWriter& out) const {
     out.I64(hold.opened_at_us);
     out.I64(hold.expires_at_us);
     out.U8(hold.debit ? 1 : 0);
+    out.I64(hold.voted_at_us);
   }
 }
 
-void OpenHolds::Read(ByteReader& in) {
+void OpenHolds::Read(ByteReader& in, uint8_t version) {
   for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
     Hold& hold = open_[std::string(in.Bytes())];
     hold.asset = static_cast<uint32_t>(in.Varint());
@@ -192,6 +239,7 @@ void OpenHolds::Read(ByteReader& in) {
     hold.opened_at_us = in.I64();
     hold.expires_at_us = in.I64();
     hold.debit = in.U8() != 0;
+    if (version > kVersionBeforeRules) hold.voted_at_us = in.I64();
   }
 }
 
@@ -243,9 +291,7 @@ void Reversals::Write(ByteWriter& out) const {
   for (const auto& [transfer, early] : early_) {
     out.Bytes(transfer);
     out.Bytes(early.by);
-    out.Varint(early.place.shard.value);
-    out.Varint(early.place.index.value);
-    out.I64(early.place.at_us);
+    WritePlace(out, early.place);
   }
 }
 
@@ -253,9 +299,7 @@ void Reversals::Read(ByteReader& in) {
   for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
     Early& early = early_[std::string(in.Bytes())];
     early.by = in.Bytes();
-    early.place.shard = ShardId{static_cast<uint32_t>(in.Varint())};
-    early.place.index = LogIndex{in.Varint()};
-    early.place.at_us = in.I64();
+    early.place = ReadPlace(in);
   }
 }
 
@@ -301,6 +345,99 @@ void FlowBook::Read(ByteReader& in) {
   }
 }
 
+void ShardRules::Write(ByteWriter& out) const {
+  out.Varint(ledgers_.size());
+  for (const auto& [ledger, kept] : ledgers_) {
+    out.Bytes(ledger);
+    out.Varint(kept.rules.version);
+    out.I64(kept.rules.days.day_us);
+    out.Varint(kept.rules.days.offsets_us.size());
+    for (const auto& [from, offset_us] : kept.rules.days.offsets_us) {
+      WriteDay(out, from);
+      out.I64(offset_us);
+    }
+    out.Varint(kept.gates.size());
+    for (const Gate& gate : kept.gates) {
+      WriteDay(out, gate.through);
+      out.I64(gate.ends_at_us);
+      out.I64(gate.at_us);
+    }
+  }
+}
+
+void ShardRules::Read(ByteReader& in) {
+  for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
+    Kept& kept = ledgers_[std::string(in.Bytes())];
+    kept.rules.version = in.Varint();
+    kept.rules.days.day_us = in.I64();
+    for (uint64_t offsets = ReadCount(in); offsets > 0; --offsets) {
+      const Day from = ReadDay(in);
+      kept.rules.days.offsets_us.emplace_back(from, in.I64());
+    }
+    for (uint64_t gates = ReadCount(in); gates > 0; --gates)
+      kept.gates.push_back({ReadDay(in), in.I64(), in.I64()});
+    if (!kept.gates.empty()) kept.rules.closed_through = kept.gates.back().through;
+  }
+}
+
+void Spending::Write(ByteWriter& out) const {
+  out.Varint(accounts_.size());
+  for (const auto& [key, spender] : accounts_) {
+    out.Bytes(key);
+    for (const Series& series : spender.series) {
+      out.I64(series.counts_from_us);
+      out.Varint(series.windows.size());
+      for (const Window& window : series.windows) {
+        out.I64(window.span.since_us);
+        out.I64(window.span.until_us);
+        out.U128(window.spent);
+      }
+    }
+  }
+}
+
+void Spending::Read(ByteReader& in) {
+  for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
+    Spender& spender = accounts_[std::string(in.Bytes())];
+    for (Series& series : spender.series) {
+      series.counts_from_us = in.I64();
+      for (uint64_t windows = ReadCount(in); windows > 0; --windows)
+        series.windows.push_back({{in.I64(), in.I64()}, in.U128()});
+    }
+  }
+}
+
+void Periods::Write(ByteWriter& out) const {
+  out.Varint(open_from_.size());
+  for (const auto& [ledger, day] : open_from_) {
+    out.Bytes(ledger);
+    WriteDay(out, day);
+  }
+  out.Varint(recorded_.size());
+  for (const auto& [place, period] : recorded_) {
+    WritePlace(out, place);
+    out.Bytes(period.ledger);
+    WriteDay(out, period.through);
+    out.I64(period.ends_at_us);
+    out.I64(period.cut_us);
+  }
+}
+
+void Periods::Read(ByteReader& in) {
+  for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
+    Day& day = open_from_[std::string(in.Bytes())];
+    day = ReadDay(in);
+  }
+  for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
+    auto& [place, period] = recorded_.emplace_back();
+    place = ReadPlace(in);
+    period.ledger = in.Bytes();
+    period.through = ReadDay(in);
+    period.ends_at_us = in.I64();
+    period.cut_us = in.I64();
+  }
+}
+
 // --- the whole ------------------------------------------------------------------------------------------------------
 
 std::string Fold::Save() const {
@@ -321,16 +458,20 @@ std::string Fold::Save() const {
       out.Raw(digest.view());
       WriteTry(out, open);
     }
+    shard->rules.Write(out);
+    shard->spending.Write(out);
   }
   decisions_.Write(out);
   reversals_.Write(out);
   flows_.Write(out);
+  periods_.Write(out);
   return bytes;
 }
 
 bool Fold::Load(std::string_view saved) {
   ByteReader in(saved);
-  if (in.U8() != kVersion) return false;
+  const uint8_t version = in.U8();
+  if (version != kVersion && version != kVersionBeforeRules) return false;
   assets_.Read(in);
   if (in.Varint() != shards_.size()) return false;
   for (const std::unique_ptr<Shard>& shard : shards_) {
@@ -339,16 +480,20 @@ bool Fold::Load(std::string_view saved) {
     shard->chain = Digest::FromRaw(in.Raw(32));
     shard->transfers = in.Varint();
     transfers_ += shard->transfers;
-    shard->books.Read(in);
-    shard->holds.Read(in);
+    shard->books.Read(in, version);
+    shard->holds.Read(in, version);
     for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
       const Digest digest = Digest::FromRaw(in.Raw(32));
-      tries_bytes_ += shard->tries.insert_or_assign(digest, ReadTry(in)).first->second.Bytes();
+      tries_bytes_ += shard->tries.insert_or_assign(digest, ReadTry(in, version)).first->second.Bytes();
     }
+    if (version == kVersionBeforeRules) continue;
+    shard->rules.Read(in);
+    shard->spending.Read(in);
   }
   decisions_.Read(in);
   reversals_.Read(in);
   flows_.Read(in);
+  if (version > kVersionBeforeRules) periods_.Read(in);
   return in.AtEnd();
 }
 

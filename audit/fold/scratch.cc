@@ -152,6 +152,7 @@ std::optional<IdFate> Scratch::Find(std::string_view key) {
   fate.kind = static_cast<IdFate::Kind>(in.U8());
   fate.body = in.U64();
   fate.at_us = in.I64();
+  if (in.remaining() > 0) fate.figure = in.U128();
   if (!found.ok() || !in.AtEnd()) {
     status_ = absl::DataLossError(absl::StrCat(folder_, " is damaged: ", found.ToString()));
     return std::nullopt;
@@ -167,6 +168,7 @@ void Scratch::Put(std::string_view key, const IdFate& fate) {
   out.U8(static_cast<uint8_t>(fate.kind));
   out.U64(fate.body);
   out.I64(fate.at_us);
+  if (fate.figure != 0) out.U128(fate.figure);
   rocksdb::WriteOptions options;
   options.disableWAL = true;  // `Save` makes it durable
   const rocksdb::Status put = db_->Put(options, SliceOf(key), value_);

@@ -1,0 +1,57 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "audit/fold/calendar.h"
+#include "audit/fold/findings.h"
+#include "audit/fold/journal_format.h"
+#include "base/bytes.h"
+
+namespace paxledger::audit {
+
+/// What the rules of a shard made of a body when it was voted on. They may be others by the time it is finished.
+struct ByRules {
+  bool behind_gate = false;  // it is dated into a period that was closed there
+  int64_t due_at_us = 0;     // of a plan
+  int64_t every_us = 0;      // between its tries
+};
+
+/// The rules of ledgers as one shard took them over, and when it first had each closing (corrections.md rules 4 and 8).
+class ShardRules {
+ public:
+  struct Gate {
+    Day through = 0;
+    int64_t ends_at_us = 0;
+    int64_t at_us = 0;
+  };
+
+  explicit ShardRules(uint32_t shards) : shards_(shards) {}
+
+  /// The calendar that the ledger had before, where it has another one now.
+  std::optional<BusinessDays> Set(const Place& place, std::string_view ledger, const Rules& rules);
+  /// Good until the next `Set`.
+  const BusinessDays& DaysOf(std::string_view ledger) const;
+  ByRules Judge(const Body& body) const;
+  /// The first one that closed the day; nullptr: it is open here. Good until the next `Set`.
+  const Gate* GateOf(std::string_view ledger, Day day) const;
+  void Write(ByteWriter& out) const;
+  void Read(ByteReader& in);
+
+ private:
+  struct Kept {
+    Rules rules;
+    std::vector<Gate> gates;  // ascending
+  };
+  bool IsClosed(std::string_view ledger, const BodyTransfer& transfer) const;
+
+  uint32_t shards_;
+  std::map<std::string, Kept, std::less<>> ledgers_;
+  BusinessDays utc_;
+};
+
+}  // namespace paxledger::audit
