@@ -27,6 +27,7 @@ audit::ExportedTransfer ExportedLine(const StatementLine& line, const LedgerKey&
   transfer.asset = asset;
   transfer.committed_at_us = line.line.key.committed_at.value;
   transfer.effective_at_us = line.effective_at_us;
+  if (line.effective_on.has_value()) transfer.effective_day = line.effective_on->value;
   transfer.code = line.code;
   transfer.reference = line.reference;
   return transfer;

@@ -55,7 +55,8 @@ std::optional<audit::ProvenTransfer> Proven(const LedgerService& service, Transf
   NameAssets(read.result, &read.transaction);
   for (uint32_t i = 0; i < read.transaction.transfers.size(); ++i) {
     const Transfer& transfer = read.transaction.transfers[i];
-    const bool moves = transfer.kind != TransferKind::kHold && transfer.kind != TransferKind::kVoid;
+    const bool moves = transfer.kind != TransferKind::kHold && transfer.kind != TransferKind::kVoid &&
+                       !IsAboutPlan(transfer.kind);
     if (transfer.id != id || !moves) continue;
     const LedgerKey debit = DebitKey(read.transaction, transfer);
     const LedgerKey credit = CreditKey(read.transaction, transfer);
@@ -134,9 +135,10 @@ Task<HttpResponse> GetTransferProof(ApiContext& context, Call call) {
   if (state == TransactionState::kCommitted)
     transfer = Proven(context.service, *std::move(transaction), call.id);
   if (!transfer.has_value())
-    co_return ProblemAt(ApiCode::kTransferNotFound, call.path,
-                        "this transfer moved no money, so there is nothing to prove; for a hold, ask for the "
-                        "transfer that posted it");
+    co_return ProblemAt(
+        ApiCode::kTransferNotFound, call.path,
+        "this transfer moved no money, so there is nothing to prove; for a hold or a plan, ask for the "
+        "transfer that posted it");
 
   TreeRequest request;
   request.debit_account = LedgerKey{transfer->debit_ledger, transfer->debit_account};

@@ -13,7 +13,6 @@ namespace paxledger {
 
 namespace {
 
-constexpr int64_t kDayUs = int64_t{86'400} * 1'000'000;
 constexpr int kAttemptsMax = 4;
 constexpr int64_t kDatedAheadDays =
     31;                            // a transfer that was committed longer before the period is not looked for
@@ -37,6 +36,7 @@ absl::StatusOr<StatementPage> ReadPage(LedgerService& service, Clock& clock, con
 
 /// Midnight in UTC stands for a day without a time.
 int64_t BusinessDay(const StatementLine& line, const absl::TimeZone& zone) {
+  if (line.effective_on.has_value()) return line.effective_on->value;
   const int64_t at_us = line.effective_at_us != 0 ? line.effective_at_us : line.line.key.committed_at.value;
   return at_us % kDayUs == 0 ? at_us / kDayUs
                              : absl::ToCivilDay(absl::FromUnixMicros(at_us), zone) - absl::CivilDay();
@@ -49,7 +49,7 @@ struct Wanted {
   int64_t since_day = 0, since_us = INT64_MAX;
 };
 
-// No index knows business dates, so all that was committed since is read.
+// The days are those of the statement's zone, which no index knows, so all that was committed since is read.
 absl::Status ReadBooks(LedgerService& service, Clock& clock, const Wanted& wanted, audit::JobRun& run,
                        audit::Worksheet* sheet) {
   StatementRequest request;

@@ -142,7 +142,9 @@ void Camt053Writer::AddEntry(const ExportedTransfer& transfer, std::string* out)
   out->append("<Sts><Cd>BOOK</Cd></Sts><BookgDt>");
   Element("Dt", DateOf(transfer.committed_at_us), out);
   out->append("</BookgDt><ValDt>");
-  Element("Dt", DateOf(transfer.effective_at_us != 0 ? transfer.effective_at_us : transfer.committed_at_us),
+  const int64_t value_us =
+      transfer.effective_at_us != 0 ? transfer.effective_at_us : transfer.committed_at_us;
+  Element("Dt", transfer.effective_day.has_value() ? DayText(*transfer.effective_day) : DateOf(value_us),
           out);
   out->append("</ValDt>");
   Element("AcctSvcrRef", Shortened(transfer.id, kReferenceMax), out);

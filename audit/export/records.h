@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 #include "base/bytes.h"
@@ -24,6 +25,8 @@ struct ExportedTransfer {
   int64_t effective_at_us = 0;  // 0: none
   std::string_view code;
   std::string_view reference;
+  std::optional<int32_t>
+      effective_day{};  // since 1970-01-01: the business day that it names, in the place of a time
 };
 
 /// What was posted to an account up to some time.
