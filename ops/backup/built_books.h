@@ -67,7 +67,7 @@ class BuiltBooks {
   struct Booked {
     const Transaction& transaction;
     const Transfer& transfer;
-    Amount posted;  // 0 of a hold, and of what gives one up
+    Amount posted;  // 0 of a hold or a plan, and of what gives one up
     std::string_view asset;
     int64_t committed_at_us;
   };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -36,13 +37,18 @@ TryKey KeyOf(const audit::Command& command) {
   return key;
 }
 
+TryKey KeyOfRules(const audit::Command& command) {
+  return absl::StrCat("rules ", command.rules.version, " ", ToAbsl(command.ledger));
+}
+
 /// The last entries of a shard, with what in them concerns others.
 struct Tail {
   Mark from;  // what comes before them
   struct Entry {
     Mark mark;
     std::vector<TryKey> prepared;
-    std::vector<std::pair<TryKey, int64_t>> committed;  // with the time of the commit
+    std::vector<std::pair<TryKey, int64_t>>
+        committed;  // what needs other shards, and the time until which it does
   };
   std::vector<Entry> entries;
   const Mark& end() const { return entries.empty() ? from : entries.back().mark; }
@@ -152,8 +158,39 @@ class TailReader {
       if (command.kind == audit::CommandKind::kFinish &&
           command.decision.kind == audit::DecisionKind::kCommitted)
         taken.committed.emplace_back(KeyOf(command), command.decision.committed_at_us);
+      if (command.kind == audit::CommandKind::kSetRules) TakeRules(entry.shard, command, &taken);
+      if (command.kind == audit::CommandKind::kOpenAccount && command.ledger == audit::kPeriodsLedger)
+        TakePeriod(command, &taken);
     }
     return absl::OkStatus();
+  }
+
+  /// A version that is missing where versions are given out would be given out again, with other content.
+  void TakeRules(ShardId shard, const audit::Command& command, Tail::Entry* taken) {
+    const TryKey key = KeyOfRules(command);
+    if (shard == ShardOfRules(command.ledger)) {
+      participants_[key] = {shard};
+      taken->prepared.push_back(key);
+    } else {
+      taken->committed.emplace_back(key, taken->mark.clock_us);
+    }
+  }
+
+  /// Its report is of all that the shards of its ledger had committed by its cut.
+  void TakePeriod(const audit::Command& command, Tail::Entry* taken) {
+    const std::optional<audit::PeriodRecord> period = audit::ReadPeriodRecord(command.metadata);
+    if (!period.has_value()) return;
+    const TryKey key = absl::StrCat("period ", period->through, " ", period->ledger);
+    const bool spread = audit::ClientsName(period->ledger) == period->ledger;
+    std::vector<ShardId>& shards = participants_[key];
+    for (uint32_t shard = 0; shard < tails_.size(); ++shard) {
+      if (spread || ShardId{shard} == ShardOfRules(period->ledger)) shards.push_back(ShardId{shard});
+    }
+    taken->committed.emplace_back(key, period->cut_us);
+  }
+
+  ShardId ShardOfRules(std::string_view ledger) const {
+    return audit::ShardOfAccount(audit::KeyOf(ledger, ""), static_cast<uint32_t>(tails_.size()));
   }
 
   Store& store_;
@@ -166,7 +203,8 @@ class TailReader {
   std::map<TryKey, std::vector<ShardId>> participants_;
 };
 
-/// Cuts each shard before the first Finish whose votes are not all there, until there is none. `whole_us`: all entries up to then should be
+/// Cuts each shard before the first Finish whose votes are not all there, until there is none; so too before rules and closed periods that lack what they rest on.
+/// `whole_us`: all entries up to then should be
 /// there. Returns until when nothing is missing in what is left.
 int64_t CutUnfounded(std::vector<Tail>* tails, const std::map<TryKey, std::vector<ShardId>>& participants,
                      int64_t whole_us) {

@@ -2,6 +2,7 @@
 
 #include <array>
 #include <map>
+#include <optional>
 
 #include "absl/strings/str_cat.h"
 #include "audit/export/camt053.h"
@@ -20,6 +21,7 @@ audit::ExportedTransfer Exported(const Booked& booked) {
   const auto ledger = [&](const std::string& named) -> std::string_view {
     return named.empty() ? booked.transaction.ledger : named;
   };
+  const std::optional<Date> day = transfer.extras->effective_on;
   return {transfer.id,
           {ledger(transfer.debit_ledger), transfer.debit_account},
           {ledger(transfer.credit_ledger), transfer.credit_account},
@@ -28,7 +30,8 @@ audit::ExportedTransfer Exported(const Booked& booked) {
           booked.committed_at_us,
           transfer.effective_at_us,
           transfer.code,
-          transfer.reference};
+          transfer.reference,
+          day.has_value() ? std::optional(day->value) : std::nullopt};
 }
 
 bool Concerns(const LedgerPart& part, const audit::ExportedTransfer& transfer) {
@@ -95,8 +98,8 @@ absl::Status ExportCamt053(const LedgerPart& part, WritePiece write) {
 }
 
 absl::Status ExportCsv(const LedgerPart& part, int64_t after_us, WritePiece write) {
-  static constexpr std::array<std::string_view, 6> kKinds = {"move", "hold",   "post",
-                                                             "void", "expire", "reverse"};
+  static constexpr std::array<std::string_view, 8> kKinds = {"move",   "hold",    "post", "void",
+                                                             "expire", "reverse", "plan", "void"};
   write(
       "transaction_id,committed_at,kind,debit_ledger,debit_account,credit_ledger,credit_account,code,"
       "reference,asset,amount\n");

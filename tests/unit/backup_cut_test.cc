@@ -10,7 +10,9 @@
 #include "replication/core/envelope.h"
 #include "tests/unit/backup_world.h"
 #include "tests/unit/test_shard.h"
+#include "txn/shard/closed_period.h"
 #include "txn/shard/command.h"
+#include "txn/shard/placement.h"
 
 namespace paxledger::backup {
 namespace {
@@ -82,6 +84,27 @@ TEST_F(CutTest, AMomentHasAllEntriesUpToIt) {
   // By clocks that differ a little something may still have come then.
   EXPECT_THAT(CutAt(store_, archive, keys_, kBeganUs + 95 * kSecondUs).status().ToString(),
               HasSubstr("the latest moment that can be named"));
+}
+
+TEST_F(CutTest, RulesNeedTheShardThatGaveTheirVersionOut) {
+  const uint32_t giver = ShardOfRules("main", 2).value;
+  SetRulesCommand rules{"main", {}};
+  rules.rules.version = 1;
+  cluster_.journals[1 - giver] = {Entry(97, {rules})};
+  EXPECT_EQ(Indexes(NewestCut(store_, Copy(), keys_)), (std::vector<uint64_t>{0, 0}));
+  cluster_.journals[giver] = {Entry(96, {rules})};
+  EXPECT_EQ(Indexes(NewestCut(store_, Copy(), keys_)), (std::vector<uint64_t>{1, 1}));
+}
+
+TEST_F(CutTest, AClosedPeriodNeedsAllThatItsReportIsOf) {
+  const ClosedPeriod period{"main", kDateMin, Date{1}, LogTime{kBeganUs}, committed_at_, {}};
+  const OpenAccountCommand entry{{std::string(kBookOfPeriods), PeriodId("main", period.through)},
+                                 EntryOf(period)};
+  cluster_.journals[0] = {Entry(97, {entry})};
+  cluster_.journals[1] = {Entry(95)};
+  EXPECT_EQ(Indexes(NewestCut(store_, Copy(), keys_)), (std::vector<uint64_t>{0, 1}));
+  cluster_.journals[1].push_back(Entry(96));
+  EXPECT_EQ(Indexes(NewestCut(store_, Copy(), keys_)), (std::vector<uint64_t>{1, 2}));
 }
 
 TEST_F(CutTest, WhatIsFinishedNeedsTheVotesOfAll) {
