@@ -42,7 +42,7 @@ struct ClientOptions {
   bool hedge = true;
 };
 
-enum class HttpMethod : uint8_t { kGet, kPost, kPut, kPatch };
+enum class HttpMethod : uint8_t { kGet, kPost, kPut, kPatch, kDelete };
 
 /// Whether a request may be sent again when its first sending may have had an effect. Everything that carries
 /// its own id may (openapi.yaml, Idempotency), and so may reads and changes of accounts.

@@ -15,6 +15,7 @@ add_library(tools_core
   ledgerctl/node_status.cc
   ledgerctl/progress.cc
   ledgerctl/read_file.cc
+  ledgerctl/refusal_words.cc
   ledgerctl/proof_file.cc
   ledgerctl/row_order.cc
   ledgerctl/table.cc
@@ -23,6 +24,7 @@ target_link_libraries(tools_core PUBLIC api_client audit_report audit_text Boost
 
 add_executable(ledgerctl
   ledgerctl/account_command.cc
+  ledgerctl/account_views.cc
   ledgerctl/alerts_command.cc
   ledgerctl/audit_command.cc
   ledgerctl/audit_compare.cc
@@ -46,6 +48,7 @@ add_executable(ledgerctl
   ledgerctl/capacity_command.cc
   ledgerctl/cluster_command.cc
   ledgerctl/events_command.cc
+  ledgerctl/filters.cc
   ledgerctl/import_command.cc
   ledgerctl/import_report.cc
   ledgerctl/import_run.cc
@@ -57,6 +60,8 @@ add_executable(ledgerctl
   ledgerctl/mappings.cc
   ledgerctl/metrics_door.cc
   ledgerctl/pages.cc
+  ledgerctl/period_command.cc
+  ledgerctl/personal.cc
   ledgerctl/postings_command.cc
   ledgerctl/reconciliation_view.cc
   ledgerctl/recorded_request.cc

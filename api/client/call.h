@@ -43,6 +43,8 @@ inline std::string_view MethodName(HttpMethod method) {
       return "PUT";
     case HttpMethod::kPatch:
       return "PATCH";
+    case HttpMethod::kDelete:
+      return "DELETE";
   }
   return "";
 }

@@ -31,9 +31,15 @@ absl::StatusOr<ItemStatus> StatusFromName(std::string_view name) {
   if (name == "aborted") return ItemStatus::kAborted;
   if (name == "opened") return ItemStatus::kOpened;
   if (name == "exists") return ItemStatus::kExists;
-  if (name == "pending") return ItemStatus::kPending;
+  if (name == "pending" || name == "planned") return ItemStatus::kPending;
   if (name == "invalid") return ItemStatus::kInvalid;
   return absl::InvalidArgumentError(absl::StrCat("unknown item status '", ToAbsl(name), "'"));
+}
+
+/// Of a problem, an item of a batch, or a refused transfer.
+std::string_view FirstOpenDay(const json::object& object) {
+  const json::value* figures = object.if_contains("refusal_figures");
+  return TextOf(figures != nullptr && figures->is_object() ? figures->get_object() : object, "first_open");
 }
 
 /// The `reason` of the first field at fault, for people.
@@ -54,6 +60,7 @@ absl::StatusOr<ItemResult> ReadItem(const json::value& value) {
   result.code = TextOf(*object, "code");
   if (result.code.empty()) result.code = TextOf(*object, "refusal");
   if (result.status == ItemStatus::kInvalid && result.code.empty()) result.code = "invalid_field";
+  result.first_open = FirstOpenDay(*object);
   const json::value* replayed = object->if_contains("replayed");
   result.replayed = replayed != nullptr && replayed->is_bool() && replayed->get_bool();
   return result;
@@ -76,6 +83,11 @@ void AppendTransferJson(std::string* out, const TransferFields& transfer) {
     to.Text("effective_at", time);
   }
   if (!transfer.metadata.empty()) to.Json("metadata", transfer.metadata);
+  to.TextIfAny("effective_date", transfer.effective_date).TextIfAny("concerns", transfer.concerns);
+  to.TextIfAny("execute_on", transfer.execute_on).TextIfAny("retry_until", transfer.retry_until);
+  if (transfer.notice_seconds > 0) to.Number("notice_seconds", transfer.notice_seconds);
+  to.TextIfAny("subject", transfer.subject);
+  if (!transfer.personal.empty()) to.Json("personal", transfer.personal);
 }
 
 void AppendTransactionJson(std::string* out, std::string_view id, std::span<const TransferFields> transfers) {
@@ -89,6 +101,8 @@ void AppendFollowUpJson(std::string* out, const FollowUpFields& follow_up) {
   to.TextIfAny("id", follow_up.id);
   if (follow_up.amount > 0) to.Amount("amount", follow_up.amount);
   to.TextIfAny("code", follow_up.code).TextIfAny("reference", follow_up.reference);
+  if (follow_up.rest) to.Flag("rest", true);
+  to.TextIfAny("effective_date", follow_up.effective_date).TextIfAny("concerns", follow_up.concerns);
 }
 
 void AppendAccountJson(std::string* out, const AccountFields& account) {
@@ -135,7 +149,8 @@ absl::StatusOr<ItemResult> ParseSingleAnswer(int http_status, std::string_view b
   if (http_status >= 400 && http_status < 500 && !code.empty()) {
     const bool malformed = http_status == 400 || http_status == 413;
     return ItemResult{.status = malformed ? ItemStatus::kInvalid : ItemStatus::kRefused,
-                      .code = std::move(code)};
+                      .code = std::move(code),
+                      .first_open = std::string(FirstOpenDay(json::parse(body).as_object()))};
   }
   if (http_status == 503 || http_status == 429)
     return ItemResult{.status = ItemStatus::kAborted, .code = std::move(code)};

@@ -26,8 +26,15 @@ struct TransferFields {
   AmountMode amount_mode = AmountMode::kExact;
   std::string_view code = {};
   std::string_view reference = {};
-  int64_t effective_at_us = 0;     // 0: none
-  std::string_view metadata = {};  // a JSON object
+  int64_t effective_at_us = 0;           // 0: none
+  std::string_view metadata = {};        // a JSON object
+  std::string_view effective_date = {};  // this and the next three: as "2026-03-31"
+  std::string_view concerns = {};
+  std::string_view execute_on = {};  // makes it a plan
+  std::string_view retry_until = {};
+  int64_t notice_seconds = 0;  // of a hold; 0: none
+  std::string_view subject = {};
+  std::string_view personal = {};  // a JSON object
 };
 /// Appends a JSON object.
 void AppendTransferJson(std::string* out, const TransferFields& transfer);
@@ -37,10 +44,13 @@ void AppendTransactionJson(std::string* out, std::string_view id, std::span<cons
 /// What posts or voids a hold, or reverses a transfer; the path says which of these.
 struct FollowUpFields {
   std::string_view id = {};  // empty: the server makes one, and the same again is a replay
-  Amount amount = 0;         // of a post; 0: all that is held
+  Amount amount = 0;         // of a post or a refund; 0: all
   bool keeps_rest = false;
   std::string_view code = {};
   std::string_view reference = {};
+  bool rest = false;  // of a refund: what earlier ones have left
+  std::string_view effective_date = {};
+  std::string_view concerns = {};
 };
 void AppendFollowUpJson(std::string* out, const FollowUpFields& follow_up);
 
@@ -55,7 +65,7 @@ void AppendAccountJson(std::string* out, const AccountFields& account);
 /// What became of one item of a batch.
 enum class ItemStatus : uint8_t {
   kPosted,
-  kPending,
+  kPending,  // a hold, or a plan
   kRefused,  // final; `code` says why
   kInvalid,  // malformed, not recorded
   kInDoubt,  // outcome unknown: ask again with the same id
@@ -67,6 +77,7 @@ struct ItemResult {
   ItemStatus status = ItemStatus::kInDoubt;
   std::string code{};
   bool replayed = false;
+  std::string first_open{};  // where it is dated into a closed period: the first day that is not
 };
 
 /// Reads `{"data":[{"id":..,"status":..},..]}`.

@@ -13,7 +13,7 @@
 namespace paxledger::files {
 namespace {
 
-constexpr size_t kOfImportAlone = 7;
+constexpr size_t kOfImportAlone = 8;
 constexpr size_t kOfAnyTable = 11;
 constexpr Option kOptions[] = {
     {"debit", "TEMPLATE", "the account that pays; needed"},
@@ -22,6 +22,8 @@ constexpr Option kOptions[] = {
     {"id", "TEMPLATE", "the transfer's id; without it one is made of what the row says"},
     {"source", "NAME", "without --id: equal rows of another source are other payments"},
     {"fee-account", "TEMPLATE", "gets the fees, from the account of --credit"},
+    {"subject", "TEMPLATE",
+     "whose they are: counterparty, text and reference are sealed, and can be forgotten"},
     {"intraday", "", "take a report that a later statement repeats: camt.052, camt.054, MT942"},
 
     {"reference", "TEMPLATE", "the transfer's reference"},

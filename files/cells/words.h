@@ -29,13 +29,14 @@ enum Role : uint8_t {
   kId,
   kDebit,
   kCredit,
-  kFeeAccount
+  kFeeAccount,
+  kSubject
 };
 /// Their options.
-inline constexpr std::array<std::string_view, 20> kRoles = {
-    "amount", "amount-out", "fee",       "net",           "balance", "direction",  "currency",
-    "date",   "value-date", "reference", "end-to-end-id", "bank-id", "batch-id",   "counterparty",
-    "text",   "code",       "id",        "debit",         "credit",  "fee-account"};
+inline constexpr std::array<std::string_view, 21> kRoles = {
+    "amount", "amount-out", "fee",       "net",           "balance", "direction",   "currency",
+    "date",   "value-date", "reference", "end-to-end-id", "bank-id", "batch-id",    "counterparty",
+    "text",   "code",       "id",        "debit",         "credit",  "fee-account", "subject"};
 
 // All take a Key (text.h).
 std::optional<Role> RoleOfName(std::string_view key);

@@ -23,10 +23,10 @@ constexpr size_t kTextBytesKept = 1500;
 
 template <class Self, class Each>
 void ForFields(Self& p, Each each) {
-  [&](auto&... fields) { (each(fields), ...); }(p.standing, p.cause, p.why, p.position, p.number, p.line,
-                                                p.id, p.debit, p.credit, p.amount, p.fee_id, p.fee_account,
-                                                p.fee, p.at_us, p.reference, p.code, p.metadata, p.counted,
-                                                p.distinct, p.day, p.kin, p.says, p.bank, p.balance);
+  [&](auto&... fields) { (each(fields), ...); }(
+      p.standing, p.cause, p.why, p.position, p.number, p.line, p.id, p.debit, p.credit, p.amount, p.fee_id,
+      p.fee_account, p.fee, p.at_us, p.reference, p.code, p.metadata, p.subject, p.personal, p.counted,
+      p.distinct, p.day, p.kin, p.says, p.bank, p.balance);
 }
 
 bool IsId(std::string_view text) {
@@ -35,23 +35,50 @@ bool IsId(std::string_view text) {
   });
 }
 
-std::string MetadataOf(const File& file, const Row& row) {
-  std::string metadata;
-  JsonFields(&metadata)
-      .TextIfAny("value_date", row.value_day.has_value() ? DayText(*row.value_day) : "")
+void AddBankFacts(const Row& row, JsonFields& to) {
+  to.TextIfAny("value_date", row.value_day.has_value() ? DayText(*row.value_day) : "")
       .TextIfAny("end_to_end_id", row.texts[kEndToEndId])
       .TextIfAny("bank_id", row.texts[kBankId])
-      .TextIfAny("batch_id", row.texts[kBatch])
-      .TextIfAny("counterparty", row.texts[kCounterparty])
+      .TextIfAny("batch_id", row.texts[kBatch]);
+}
+
+void AddWords(const File& file, const Row& row, JsonFields& to) {
+  to.TextIfAny("counterparty", row.texts[kCounterparty])
       .TextIfAny("text", file.Has(kText) ? Clipped(row.texts[kText], kTextBytesKept) : "");
-  return metadata == "{}" ? "" : metadata;
+}
+
+/// Empty where `add` adds nothing.
+template <class Add>
+std::string ObjectOf(Add add) {
+  std::string json;
+  {
+    JsonFields to(&json);
+    add(to);
+  }
+  return json == "{}" ? "" : json;
+}
+
+std::string EndToEndId(const Row& row) {
+  return Key(row.texts[kEndToEndId]) == "notprovided" ? "" : row.texts[kEndToEndId];
+}
+
+std::string PersonalOf(const File& file, const Row& row) {
+  return ObjectOf(
+      [&](JsonFields& to) { AddWords(file, row, to.TextIfAny("reference", row.texts[kReference])); });
+}
+
+/// After the id was made: a row has the same one with and without a subject, so that it is never paid twice.
+void TakeOutPersonal(const Row& row, Payment* payment) {
+  payment->subject = row.texts[kSubject];
+  payment->reference = EndToEndId(row);
+  payment->metadata = ObjectOf([&](JsonFields& to) { AddBankFacts(row, to); });
 }
 
 /// Cause and why; empty: the ledger can be asked.
 std::pair<std::string, std::string> Fault(const File& file, const Row& row, const Payment& payment) {
   if (payment.fee != 0 && !file.Has(kFeeAccount))
     return {"no_fee_account", file.Cite(row.record, kFee) + " is a fee: add --fee-account"};
-  for (Role role : {kId, kDebit, kCredit, kFeeAccount}) {
+  for (Role role : {kId, kDebit, kCredit, kFeeAccount, kSubject}) {
     if (!file.Has(role) || (role == kFeeAccount && payment.fee == 0)) continue;
     if (std::string fault = FaultOfId(file, row, role); !fault.empty()) return {"invalid_id", fault};
   }
@@ -64,6 +91,9 @@ std::pair<std::string, std::string> Fault(const File& file, const Row& row, cons
   if (payment.metadata.size() > limits::kMetadataBytesMax)
     return {"invalid_field",
             Cat(file.Place(row.record), ": its texts have more than ", limits::kMetadataBytesMax, " bytes")};
+  if (payment.personal.size() > limits::kPersonalBytesMax)
+    return {"invalid_field", Cat(file.Place(row.record), ": its personal texts have more than ",
+                                 limits::kPersonalBytesMax, " bytes")};
   return {};
 }
 
@@ -124,7 +154,9 @@ std::string FaultOfId(const File& file, const Row& row, Role role) {
   const std::vector<size_t>& columns = file.roles[role].columns();
   return Cat(file.Cite(row.record, role),
              " is no id, which may have 1 to 64 characters of A-Z a-z 0-9 . _ : @ -",
-             columns.empty() ? "" : Cat("; {", file.header[columns.front()], "|id} makes one of a name"));
+             columns.empty() || role == kSubject
+                 ? ""
+                 : Cat("; {", file.header[columns.front()], "|id} makes one of a name"));
 }
 
 Payment MakePayment(const File& file, const Row& row) {
@@ -147,17 +179,20 @@ Payment MakePayment(const File& file, const Row& row) {
   payment.fee_account = row.texts[kFeeAccount];
   payment.day = row.day.value_or(0);
   payment.at_us = row.at_us.value_or(payment.day * kDayMicros);
-  payment.reference =
-      row.texts[row.texts[kReference].empty() && Key(row.texts[kEndToEndId]) != "notprovided" ? kEndToEndId
-                                                                                              : kReference];
+  payment.reference = row.texts[kReference].empty() ? EndToEndId(row) : row.texts[kReference];
   payment.code = row.texts[kCode];
-  payment.metadata = MetadataOf(file, row);
+  payment.metadata = ObjectOf([&](JsonFields& to) {
+    AddBankFacts(row, to);
+    AddWords(file, row, to);
+  });
+  if (file.Has(kSubject)) payment.personal = PersonalOf(file, row);
   if (const auto fault = Fault(file, row, payment); !fault.first.empty()) {
     payment.standing = Standing::kRefused;
     std::tie(payment.cause, payment.why) = fault;
     return payment;
   }
   Identify(file, row, &payment);
+  if (file.Has(kSubject)) TakeOutPersonal(row, &payment);
   if (RejectCell(file, row.record, kRejectCode) == "in_doubt") {
     payment.standing = Standing::kDoubtful;
     payment.cause = "in_doubt";

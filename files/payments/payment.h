@@ -20,6 +20,7 @@ struct Payment {
   Int128 fee = 0;     // from `credit` to `fee_account`
   int64_t at_us = 0;  // 0: no date
   std::string reference, code, metadata;
+  std::string subject, personal;  // with --subject
 
   /// Its id is made of what it says, and still lacks its count.
   bool counted = false;

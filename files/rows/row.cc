@@ -371,7 +371,7 @@ bool RowReader::ReadDay(Role role, Row* row) const {
 }
 
 bool RowReader::HasItsTexts(Row* row) const {
-  for (Role role : {kReference, kEndToEndId, kBankId, kId, kDebit, kCredit}) {
+  for (Role role : {kReference, kEndToEndId, kBankId, kId, kDebit, kCredit, kSubject}) {
     if (file_.Proposed(role) && file_.purpose == Purpose::kReconcile) continue;
     for (size_t column : file_.roles[role].columns()) {
       const std::string& cell = row->record.cells[column];

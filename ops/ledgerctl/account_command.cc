@@ -1,14 +1,16 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "api/client/requests.h"
-#include "api/wire/fields.h"
 #include "base/bytes.h"
 #include "base/decimal.h"
+#include "ledger/account.h"
+#include "ops/ledgerctl/account_views.h"
 #include "ops/ledgerctl/change_words.h"
 #include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/filters.h"
 #include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/listing.h"
+#include "ops/ledgerctl/personal.h"
 #include "ops/ledgerctl/postings_command.h"
 #include "ops/ledgerctl/table.h"
 #include "ops/ledgerctl/terminal.h"
@@ -22,12 +24,18 @@ constexpr char kHelp[] = R"(ledgerctl account open ID --asset CODE/SCALE [flags]
 ledgerctl account get ID [flags]
 ledgerctl account list [flags]
 ledgerctl account statement ID [flags]
+ledgerctl account balance ID [--on DATE | --at TIME]
+ledgerctl account holds ID
 ledgerctl account limit ID [RULE] [--overdraft DECIMAL]
+ledgerctl account spending ID [--payment DECIMAL] [--day DECIMAL] [--month DECIMAL] [--low-balance DECIMAL]
+ledgerctl account personal ID [--subject ID [--personal JSON]]
 ledgerctl account freeze|unfreeze|close|reopen ID
 ledgerctl account metadata ID NAME=TEXT... | NAME=... | JSON
 
 Opens an account (again: no change), shows one with its balances, lists them in order of id, prints the statement of one (also called
 postings), or changes one and shows it as it is then. In metadata, NAME=TEXT sets a member and NAME= removes it; the others stay.
+`holds` shows the balance and the open holds of one moment. `spending` sets the limits that are given; `none` removes one. `personal` opens the
+sealed text, or replaces it; --subject '' removes it.
 
 Flags:
 )";
@@ -46,11 +54,22 @@ std::vector<Flag> AccountFlags() {
       {"if-version", "N", "",
        "limit, freeze, ...: only if the account still has this version, as `get` shows it"},
       {"normal-side", "SIDE", "credit", "open: credit or debit"},
+      {"payment", "DECIMAL|none", "", "open, spending: the most that it may spend in one transaction"},
+      {"day", "DECIMAL|none", "", "open, spending: in a business day of its ledger"},
+      {"month", "DECIMAL|none", "", "open, spending: in a month"},
+      {"low-balance", "DECIMAL|none", "", "open, spending: an event says when the balance falls below it"},
+      {"subject", "ID", "", "open, personal: the person whose account it is; list: that person's"},
+      {"personal", "JSON", "", "open, personal: an object, which is sealed with the subject's key"},
+      kMetadataFilterFlag,
       {"prefix", "TEXT", "", "list: ids that begin so"},
-      {"max", "N", "100", "list, statement: at most so many; 0: all"},
+      {"max", "N", "100", "list, statement, holds: at most so many; 0: all"},
       kAllFlag,
       {"from", "TIME", "", "statement: committed at this time (RFC 3339, UTC) or later"},
       {"until", "TIME", "", "statement: committed at this time or before"},
+      {"on", "DATE", "", "balance: at the end of this business day, as 2026-03-31; statement: of this day"},
+      {"at", "TIME", "", "balance: as it was booked until then"},
+      {"from-date", "DATE", "", "statement: by business days, from this one"},
+      {"until-date", "DATE", "", "statement: by business days, through this one"},
       {"newest-first", "", "", "statement: the newest line first"},
       {"dry-run", "", "", "open, limit, freeze, ...: show what would happen, and change nothing"},
       {"local", "", "", "get, list, statement: from one data centre alone, perhaps not up to date"},
@@ -64,6 +83,19 @@ std::string Signed(const boost::json::object& account, std::string_view name) {
 std::string StatusOf(const boost::json::object& account) {
   const bool overdrawn = JsonAmount(JsonObject(account, "balances"), "overdraft_used") > 0;
   return JsonText(account, "status") + (overdrawn ? ", overdrawn" : "");
+}
+
+void AddSpending(const boost::json::object& account, Table* table) {
+  const std::string asset = JsonText(account, "asset");
+  for (const std::string name : {"payment", "day", "month"}) {
+    const std::string limit = JsonMoney(JsonObject(account, "spending"), name, asset);
+    if (limit.empty()) continue;
+    table->Add({"spending per " + name, limit});
+    const std::string spent = JsonMoney(JsonObject(account, "spent"), name, asset);
+    if (!spent.empty()) table->Add({"spent this " + name, spent});
+  }
+  if (const std::string low = JsonMoney(account, "low_balance", asset); !low.empty())
+    table->Add({"low_balance", low});
 }
 
 void PrintAccount(const boost::json::object& account) {
@@ -83,6 +115,9 @@ void PrintAccount(const boost::json::object& account) {
     table.Add({"overdraft", JsonMoney(account, "overdraft", JsonText(account, "asset"))});
     for (const char* name : {"overdraft_used", "overdraft_left"}) table.Add({name, Signed(account, name)});
   }
+  AddSpending(account, &table);
+  if (const std::string subject = JsonText(account, "subject"); !subject.empty())
+    table.Add({"subject", subject});
   if (const boost::json::object& metadata = JsonObject(account, "metadata"); !metadata.empty())
     table.Add({"metadata", boost::json::serialize(metadata)});
   table.Add({"version", std::to_string(JsonInteger(account, "version"))});
@@ -112,19 +147,48 @@ std::string WritePath(const Arguments& arguments, std::string_view path) {
   return absl::StrCat(LedgerPath(arguments), ToAbsl(path), arguments.Given("dry-run") ? "?dry_run=true" : "");
 }
 
+/// The members that --payment, --day, --month and --low-balance make.
+absl::StatusOr<boost::json::object> SpendingOf(const Arguments& arguments, const std::string& asset) {
+  boost::json::object members;
+  boost::json::object spending;
+  for (const std::string flag : {"payment", "day", "month", "low-balance"}) {
+    if (!arguments.Given(flag)) continue;
+    boost::json::value& member = flag == "low-balance" ? members["low_balance"] : spending[flag];
+    if (arguments.Get(flag) == "none") continue;  // it is null
+    const absl::StatusOr<Amount> amount = InMinorUnits(arguments.Get(flag), asset);
+    if (!amount.ok())
+      return absl::InvalidArgumentError(absl::StrCat("--", flag, ": ", amount.status().message()));
+    member = FormatDecimal(*amount, 0);
+  }
+  if (!spending.empty()) members["spending"] = std::move(spending);
+  return members;
+}
+
+/// As JSON, with --subject and --personal. The personal text stays as it was written.
+std::string WithPersonal(const Arguments& arguments, boost::json::object object) {
+  if (arguments.Given("subject")) {
+    boost::json::value& subject = object["subject"];
+    if (!arguments.Get("subject").empty()) subject = arguments.Get("subject");
+  }
+  std::string json = boost::json::serialize(object);
+  if (arguments.Given("personal")) json.insert(json.size() - 1, ",\"personal\":" + arguments.Get("personal"));
+  return json;
+}
+
 ExitCode Open(const Arguments& arguments, Client& client, const std::string& id) {
   if (const absl::StatusOr<uint32_t> scale = AssetScale(arguments.Get("asset")); !scale.ok()) {
     return ReportUsage(kName,
                        absl::InvalidArgumentError(absl::StrCat("--asset: ", scale.status().message())));
   }
-  std::string body;
-  AppendAccountJson(&body, {.id = id,
-                            .asset = arguments.Get("asset"),
-                            .limit = arguments.Get("limit"),
-                            .normal_side = arguments.Get("normal-side")});
+  absl::StatusOr<boost::json::object> account = SpendingOf(arguments, arguments.Get("asset"));
+  if (!account.ok()) return ReportUsage(kName, account.status());
+  account->insert({{"id", id},
+                   {"asset", arguments.Get("asset")},
+                   {"normal_side", arguments.Get("normal-side")},
+                   {"limit", arguments.Get("limit")}});
   return PrintAnswer(arguments, client.Call({.method = HttpMethod::kPost,
                                              .target = WritePath(arguments, "/accounts"),
-                                             .body = std::move(body),
+                                             .body = WithPersonal(arguments, *std::move(account)),
                                              .timeout = kTimeout}));
 }
 
@@ -134,32 +198,37 @@ ExitCode Get(const Arguments& arguments, Client& client, const std::string& id) 
   return PrintAnswer(arguments, client.Call({.target = std::move(target), .timeout = kTimeout}));
 }
 
-/// An amount of the account as people write it, in minor units.
-absl::StatusOr<std::string> MinorUnits(const Arguments& arguments, Client& client, const std::string& id,
-                                       const std::string& decimal) {
+absl::StatusOr<std::string> AssetOf(const Arguments& arguments, Client& client, const std::string& id) {
   const absl::StatusOr<boost::json::object> account = ReadObject(client.Call(
       {.target = absl::StrCat(LedgerPath(arguments), "/accounts/", UrlEncode(id)), .timeout = kTimeout}));
   if (!account.ok()) return account.status();
-  const absl::StatusOr<uint32_t> scale = AssetScale(JsonText(*account, "asset"));
-  if (!scale.ok()) return scale.status();
-  const absl::StatusOr<Amount> amount = ParseDecimal(decimal, *scale);
-  if (!amount.ok()) return amount.status();
-  std::string units;
-  AppendAmount(&units, *amount);
-  return units;
+  return JsonText(*account, "asset");
 }
 
 /// `given`: verb, id and what follows them.
-ExitCode Change(const Arguments& arguments, Client& client, const std::vector<std::string>& given) {
+/// Errors: kInvalidArgument  the command line is wrong; others: the account cannot be read
+absl::StatusOr<std::string> PatchOf(const Arguments& arguments, Client& client, const Words& given) {
   AccountVerb verb{given[0], {given.begin() + 2, given.end()}, arguments.Get("side"), ""};
-  if (verb.name == "limit" && arguments.Given("overdraft")) {
-    absl::StatusOr<std::string> units = MinorUnits(arguments, client, given[1], arguments.Get("overdraft"));
-    if (absl::IsInvalidArgument(units.status())) return ReportUsage(kName, units.status());
-    if (!units.ok()) return ReportFailure(kName, units.status());
-    verb.overdraft = *std::move(units);
+  if (verb.name == "personal") return WithPersonal(arguments, {});
+  if (verb.name != "spending" && (verb.name != "limit" || !arguments.Given("overdraft")))
+    return AccountChangeJson(verb);
+  const absl::StatusOr<std::string> asset = AssetOf(arguments, client, given[1]);
+  if (!asset.ok()) return asset.status();
+  if (verb.name == "spending") {
+    const absl::StatusOr<boost::json::object> members = SpendingOf(arguments, *asset);
+    if (!members.ok()) return members.status();
+    return boost::json::serialize(*members);
   }
-  absl::StatusOr<std::string> body = AccountChangeJson(verb);
-  if (!body.ok()) return ReportUsage(kName, body.status());
+  const absl::StatusOr<Amount> overdraft = InMinorUnits(arguments.Get("overdraft"), *asset);
+  if (!overdraft.ok()) return overdraft.status();
+  verb.overdraft = FormatDecimal(*overdraft, 0);
+  return AccountChangeJson(verb);
+}
+
+ExitCode Change(const Arguments& arguments, Client& client, const Words& given) {
+  absl::StatusOr<std::string> body = PatchOf(arguments, client, given);
+  if (absl::IsInvalidArgument(body.status())) return ReportUsage(kName, body.status());
+  if (!body.ok()) return ReportFailure(kName, body.status());
   ClientRequest request{.method = HttpMethod::kPatch,
                         .target = WritePath(arguments, "/accounts/" + UrlEncode(given[1])),
                         .body = *std::move(body),
@@ -174,7 +243,10 @@ ExitCode Change(const Arguments& arguments, Client& client, const std::vector<st
 
 ExitCode List(const Arguments& arguments, Client& client) {
   Table table({"account", "asset", "limit", "status", "balance"});
-  const ListAddress list{LedgerPath(arguments) + "/accounts", "&prefix=" + UrlEncode(arguments.Get("prefix")),
+  const absl::StatusOr<std::string> metadata = MetadataQuery(arguments);
+  if (!metadata.ok()) return ReportUsage(kName, metadata.status());
+  const ListAddress list{LedgerPath(arguments) + "/accounts",
+                         QueryOf(arguments, {"prefix", "subject"}) + *metadata,
                          arguments.Given("local") ? "&consistency=local" : ""};
   return ShowList(kName, arguments, client, list, &table,
                   [&](const boost::json::object& account, const auto&) {
@@ -183,24 +255,47 @@ ExitCode List(const Arguments& arguments, Client& client) {
                   });
 }
 
+absl::Status CheckFlags(const Arguments& arguments, const std::string& verb) {
+  absl::Status status = CheckPersonal(arguments);
+  if (verb != "open" && verb != "spending")
+    status.Update(arguments.Forbid({"payment", "day", "month", "low-balance"}, "'open' and 'spending'"));
+  if (verb != "open" && verb != "personal" && verb != "list")
+    status.Update(arguments.Forbid({"subject"}, "'open', 'personal' and 'list'"));
+  if (verb != "list") status.Update(arguments.Forbid({"metadata"}, "'list'"));
+  if (verb != "balance") status.Update(arguments.Forbid({"at"}, "'balance'"));
+  if (verb == "statement" || verb == "postings") return status;
+  status.Update(arguments.Forbid({"from-date", "until-date"}, "'statement'"));
+  if (verb != "balance") status.Update(arguments.Forbid({"on"}, "'balance' and 'statement'"));
+  return status;
+}
+
 ExitCode Run(const Arguments& arguments) {
   const std::vector<std::string>& given = arguments.positional();
   const std::string verb = given.empty() ? "" : given[0];
   const bool statement = verb == "statement" || verb == "postings";
-  const bool one = verb == "open" || verb == "get" || statement;
+  const bool one = verb == "open" || verb == "get" || statement || verb == "balance" || verb == "holds" ||
+                   verb == "spending" || verb == "personal";
   const bool sound = verb == "list" ? given.size() == 1
                      : one          ? given.size() == 2
                                     : ChangesAccount(verb) && given.size() >= 2;
   if (!sound) {
     return ReportUsage(kName,
                        absl::InvalidArgumentError(
-                           "'list', or 'open', 'get', 'statement', 'limit', 'freeze', 'unfreeze', 'close', "
-                           "'reopen' or 'metadata' with an ID is needed"));
+                           "'list', or 'open', 'get', 'statement', 'balance', 'holds', 'limit', 'spending', "
+                           "'freeze', 'unfreeze', 'close', "
+                           "'reopen', 'metadata' or 'personal' with an ID is needed"));
   }
+  if (const absl::Status flags = CheckFlags(arguments, verb); !flags.ok()) return ReportUsage(kName, flags);
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
   if (verb == "open") return Open(arguments, **client, given[1]);
-  if (verb == "get") return Get(arguments, **client, given[1]);
+  if (verb == "balance") return PrintAccountBalance(arguments, **client, given[1]);
+  if (verb == "holds") return PrintHolds(arguments, **client, given[1]);
+  if (verb == "personal" && !arguments.Given("subject"))
+    return PrintPersonal(kName, arguments, **client, "accounts", given[1]);
+  const bool only_shows =
+      verb == "spending" && QueryOf(arguments, {"payment", "day", "month", "low-balance"}).empty();
+  if (verb == "get" || only_shows) return Get(arguments, **client, given[1]);
   if (statement) return PrintPostings(arguments, **client, given[1]);
   if (verb == "list") return List(arguments, **client);
   return Change(arguments, **client, given);

@@ -1,10 +1,12 @@
 #pragma once
 
+#include <initializer_list>
 #include <map>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "absl/time/time.h"
 
@@ -37,6 +39,10 @@ class Arguments {
   /// "250ms", "30s", "2m", or a number of seconds; above 0.
   /// Errors: kInvalidArgument, naming the flag
   [[nodiscard]] absl::StatusOr<absl::Duration> GetDuration(std::string_view name) const;
+  /// For flags that would be left out in silence. `verbs`: what they go with.
+  /// Errors: kInvalidArgument  one of them is given
+  [[nodiscard]] absl::Status Forbid(std::initializer_list<std::string_view> names,
+                                    std::string_view verbs) const;
 
  private:
   std::vector<std::string> positional_;

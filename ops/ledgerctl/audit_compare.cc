@@ -110,7 +110,8 @@ class Comparison {
       status = ForEachListed(
           client_, files::Cat(LedgerPath(arguments_), "/accounts/", UrlEncode(id), "/postings?limit=1000"),
           [&](const boost::json::object& line) {
-            const std::string effective = JsonText(line, "effective_at");
+            const std::string effective =
+                JsonText(line, line.contains("effective_date") ? "effective_date" : "effective_at");
             const Number amount = units(JsonText(line, "amount"));
             moved[files::ParseIsoDay(effective.empty() ? JsonText(line, "committed_at") : effective)
                       .value_or(0)] +=

@@ -6,12 +6,14 @@
 #include <utility>
 #include <vector>
 
+#include "absl/strings/escaping.h"
 #include "absl/strings/str_cat.h"
 #include "api/client/requests.h"
 #include "base/json_fields.h"
 #include "ops/ledgerctl/backup_books.h"
 #include "ops/ledgerctl/commands.h"
 #include "ops/ledgerctl/id_list.h"
+#include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/progress.h"
 #include "ops/ledgerctl/read_file.h"
 #include "ops/ledgerctl/recorded_request.h"
@@ -27,6 +29,7 @@ constexpr char kHelp[] =
 Posts transactions that a restore left out to the restored cluster, under their own ids and in their order, and opens the accounts that they need.
 FILE is what `ledgerctl backup read --format csv --after TIME` wrote, less the rows that shall stay out; or it has one id a line.
 Each is judged anew. One that would be refused is named and not sent, so its id stays free. To run it again does no harm.
+Sealed personal text cannot be sent again, and the payments of plans are left to the cluster: each is named.
 
 )";
 constexpr char kExitCodes[] = R"(
@@ -38,6 +41,7 @@ struct Tally {
   uint64_t posted = 0;
   uint64_t there = 0;  // before
   std::vector<std::string> refused;
+  std::vector<std::string> notes;
 };
 
 /// In the order of their commits.
@@ -61,9 +65,52 @@ absl::StatusOr<std::vector<Transaction>> Find(const backup::BuiltBooks& books, c
   return transactions;
 }
 
-/// Those that are there stay as they are.
+/// The ids of the transfers of each transaction that is refunded as one.
+using Originals = std::map<std::string, std::vector<std::string>>;
+
+absl::StatusOr<Originals> FindOriginals(const backup::BuiltBooks& books, const std::string& ledger,
+                                        const std::vector<Transaction>& transactions) {
+  Originals originals;
+  for (const Transaction& transaction : transactions) originals[RefundedAsOne(transaction)];
+  originals.erase("");
+  if (originals.empty()) return originals;
+  absl::Status read = books.ForEachTransfer([&](const backup::BuiltBooks::Booked& booked) {
+    const auto original = originals.find(booked.transaction.id);
+    if (booked.transaction.ledger == ledger && original != originals.end())
+      original->second.push_back(booked.transfer.id);
+  });
+  if (!read.ok()) return read;
+  return originals;
+}
+
+/// Money is booked also where the person was forgotten since, or the new cluster keeps no keys.
+bool RefusesSubject(const ClientAnswer& answer) {
+  const std::string code = ProblemCode(answer.body);
+  return code == "subject_forgotten" || code == "no_key_store";
+}
+
+std::string SealedNote(const std::string& what) {
+  return absl::StrCat(
+      what, ": it is in the books without its personal text, which is sealed and cannot be sent again");
+}
+
+/// One that is there stays as it is.
+absl::Status OpenAccount(Client& client, const LedgerKey& key, AccountSpec spec, Tally* tally) {
+  const bool sealed = !spec.extras->personal.sealed.empty();
+  ClientAnswer answer = client.Call(RequestOf(key, spec));
+  if (RefusesSubject(answer)) {
+    spec.extras.Edit().personal = {};
+    answer = client.Call(RequestOf(key, spec));
+  }
+  if (answer.http_status == 404)
+    return absl::FailedPreconditionError(
+        absl::StrCat("the cluster has no ledger ", key.ledger, ": `ledgerctl ledger create` makes it"));
+  if (answer.http_status == 201 && sealed) tally->notes.push_back(SealedNote("account " + key.id));
+  return answer.http_status == 409 ? absl::OkStatus() : AnswerStatus(answer);
+}
+
 absl::Status OpenAccounts(Client& client, const backup::BuiltBooks& books,
-                          const std::vector<Transaction>& transactions) {
+                          const std::vector<Transaction>& transactions, Tally* tally) {
   std::map<std::string, std::set<std::string>> needed;  // by ledger
   for (const Transaction& transaction : transactions) {
     for (const Transfer& transfer : transaction.transfers) {
@@ -76,39 +123,87 @@ absl::Status OpenAccounts(Client& client, const backup::BuiltBooks& books,
   for (const auto& [ledger, ids] : needed) {
     for (const auto& [id, account] : books.AccountsOf(ledger)) {
       if (!ids.contains(id)) continue;
-      const ClientAnswer answer = client.Call(RequestOf({ledger, id}, account.spec));
-      if (answer.http_status == 404)
-        return absl::FailedPreconditionError(
-            absl::StrCat("the cluster has no ledger ", ledger, ": `ledgerctl ledger create` makes it"));
-      if (absl::Status opened = AnswerStatus(answer); !opened.ok() && answer.http_status != 409)
+      if (absl::Status opened = OpenAccount(client, {ledger, id}, account.spec, tally); !opened.ok())
         return opened;
     }
   }
   return absl::OkStatus();
 }
 
-absl::Status Send(Client& client, const Transaction& transaction, Tally* tally) {
-  ClientAnswer answer;
-  for (const char* query : {"?dry_run=true", ""}) {
-    ClientRequest request = RequestOf(transaction);
-    request.target.append(query);
-    answer = client.Call(std::move(request));
-    if (transaction.transfers.front().kind == TransferKind::kExpire &&
-        ProblemCode(answer.body) == "pending_expired") {
-      ++tally->there;
-      return absl::OkStatus();
-    }
-    if (answer.http_status == 404 || answer.http_status == 409 || answer.http_status == 422) {
-      tally->refused.push_back(
-          absl::StrCat(transaction.id, ": ", DescribeProblem(answer.http_status, answer.body)));
-      return absl::OkStatus();
-    }
-    if (absl::Status sent = AnswerStatus(answer); !sent.ok()) return sent;
+ClientAnswer ReadTransfer(Client& client, const std::string& ledger, const std::string& id) {
+  return client.Call(
+      {.target = absl::StrCat("/v1/ledgers/", UrlEncode(ledger), "/transfers/", UrlEncode(id))});
+}
+
+/// Only the cluster pays a plan: sent by a client too, it could be paid twice.
+absl::Status LookAtPlan(Client& client, const Transaction& payment, Tally* tally) {
+  const std::string& plan = payment.transfers.front().extras->plan;
+  const absl::StatusOr<boost::json::object> now = ReadObject(ReadTransfer(client, payment.ledger, plan));
+  if (!now.ok() && !absl::IsNotFound(now.status())) return now.status();
+  const std::string status = now.ok() ? JsonText(*now, "status") : "not in the books";
+  const std::string head = absl::StrCat(payment.id, ": the payment of plan ", plan, " is not sent again; ");
+  if (status == "executed") {
+    ++tally->there;
+  } else if (status == "planned") {
+    tally->notes.push_back(head + "the plan is open, and the cluster tries it itself");
+  } else {
+    tally->refused.push_back(
+        absl::StrCat(head, "the plan is ", status, ": post a transfer if it is still owed"));
   }
+  return absl::OkStatus();
+}
+
+/// Whether the books have it with the very text that the backup has.
+bool IsThereSealed(Client& client, const std::string& ledger, const Transfer& transfer) {
+  const absl::StatusOr<boost::json::object> now = ReadObject(ReadTransfer(client, ledger, transfer.id));
+  std::string sealed;
+  return now.ok() && !JsonText(*now, "committed_at").empty() &&
+         absl::WebSafeBase64Unescape(JsonText(*now, "personal_sealed"), &sealed) &&
+         sealed == transfer.extras->personal.sealed;
+}
+
+/// What a dry run says. `transaction` loses its subjects where it passes only without them, or was sent so before.
+ClientAnswer Try(Client& client, const std::vector<std::string>& original, Transaction* transaction) {
+  const auto dry_run = [&] {
+    ClientRequest request = RequestOf(*transaction, original);
+    request.target.append("?dry_run=true");
+    return client.Call(std::move(request));
+  };
+  ClientAnswer answer = dry_run();
+  if (!RefusesSubject(answer) && ProblemCode(answer.body) != "idempotency_conflict") return answer;
+  for (Transfer& transfer : transaction->transfers) transfer.extras.Edit().personal = {};
+  return dry_run();
+}
+
+absl::Status Send(Client& client, Transaction transaction, const std::vector<std::string>& original,
+                  Tally* tally) {
+  if (!transaction.transfers.front().extras->plan.empty()) return LookAtPlan(client, transaction, tally);
+  const auto with_text = std::ranges::find_if(transaction.transfers, [](const Transfer& transfer) {
+    return !transfer.extras->personal.sealed.empty();
+  });
+  const bool sealed = with_text != transaction.transfers.end();
+  if (sealed && IsThereSealed(client, transaction.ledger, *with_text)) {
+    ++tally->there;
+    return absl::OkStatus();
+  }
+  ClientAnswer answer = Try(client, original, &transaction);
+  if (AnswerStatus(answer).ok()) answer = client.Call(RequestOf(transaction, original));
+  if (transaction.transfers.front().kind == TransferKind::kExpire &&
+      ProblemCode(answer.body) == "pending_expired") {
+    ++tally->there;
+    return absl::OkStatus();
+  }
+  if (answer.http_status == 404 || answer.http_status == 409 || answer.http_status == 422) {
+    tally->refused.push_back(
+        absl::StrCat(transaction.id, ": ", DescribeProblem(answer.http_status, answer.body)));
+    return absl::OkStatus();
+  }
+  if (absl::Status sent = AnswerStatus(answer); !sent.ok()) return sent;
   if (answer.http_status == 202)
     return absl::DeadlineExceededError(
         absl::StrCat("the outcome of ", transaction.id, " is not known yet: run it again"));
   ++(answer.replayed ? tally->there : tally->posted);
+  if (sealed) tally->notes.push_back(SealedNote(transaction.id));
   return absl::OkStatus();
 }
 
@@ -131,10 +226,14 @@ absl::Status Resend(const Arguments& arguments, Tally* tally) {
   const absl::StatusOr<std::vector<Transaction>> transactions =
       Find(**built, arguments.Get("ledger"), *std::move(ids));
   if (!transactions.ok()) return transactions.status();
-  if (absl::Status opened = OpenAccounts(**client, **built, *transactions); !opened.ok()) return opened;
+  absl::StatusOr<Originals> originals = FindOriginals(**built, arguments.Get("ledger"), *transactions);
+  if (!originals.ok()) return originals.status();
+  if (absl::Status opened = OpenAccounts(**client, **built, *transactions, tally); !opened.ok())
+    return opened;
   Progress progress("resend", transactions->size(), {"transactions", "refused"});
   for (const Transaction& transaction : *transactions) {
-    if (absl::Status sent = Send(**client, transaction, tally); !sent.ok()) return sent;
+    const std::vector<std::string>& original = (*originals)[RefundedAsOne(transaction)];
+    if (absl::Status sent = Send(**client, transaction, original, tally); !sent.ok()) return sent;
     progress.Show({tally->posted + tally->there + tally->refused.size(), tally->refused.size(), 0});
   }
   return absl::OkStatus();
@@ -146,12 +245,16 @@ ExitCode Run(const Arguments& arguments) {
   if (!resent.ok() && !absl::IsDeadlineExceeded(resent)) return ReportBackupTrouble(kName, resent);
   if (arguments.Given("json")) {
     std::string out;
-    JsonFields(&out)
-        .Number("posted", tally.posted)
-        .Number("there_before", tally.there)
-        .TextList("refused", tally.refused);
+    {
+      JsonFields to(&out);
+      to.Number("posted", tally.posted)
+          .Number("there_before", tally.there)
+          .TextList("refused", tally.refused);
+      if (!tally.notes.empty()) to.TextList("notes", tally.notes);
+    }
     WriteJson(out);
   } else {
+    for (const std::string& note : tally.notes) Say("note: %s\n", note);
     for (const std::string& refusal : tally.refused) Say("refused: %s\n", refusal);
     Say("%s posted, %s were there before, %s refused\n", Grouped(tally.posted), Grouped(tally.there),
         Grouped(tally.refused.size()));

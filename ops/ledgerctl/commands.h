@@ -15,8 +15,10 @@ ExitCode RunImports(const Words& words);
 ExitCode RunMapping(const Words& words);
 ExitCode RunAccount(const Words& words);      // open, get, list, statement, limit, freeze, ...
 ExitCode RunTransfer(const Words& words);     // post, hold, void, reverse, transaction, get, list
-ExitCode RunTransaction(const Words& words);  // get
-ExitCode RunLedger(const Words& words);       // create, list, balance
+ExitCode RunTransaction(const Words& words);  // get, reverse
+ExitCode RunLedger(const Words& words);       // create, get, set, list, balance
+ExitCode RunPeriod(const Words& words);       // close, list, get, report, verify
+ExitCode RunSubject(const Words& words);      // forget, status
 ExitCode RunEvents(const Words& words);
 ExitCode RunStatus(const Words& words);
 ExitCode RunAlerts(const Words& words);

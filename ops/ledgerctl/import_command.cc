@@ -207,6 +207,15 @@ absl::Status CheckCountedIds(const ImportRun& run) {
   return absl::OkStatus();
 }
 
+/// The cluster keeps a report in clear, and why a row was left out may quote it.
+std::string WithoutQuotes(const std::string& report) {
+  boost::json::object kept = ParseJsonObject(report).value_or(boost::json::object());
+  std::vector<boost::json::object> rows = JsonObjects(kept, "not_posted");
+  for (boost::json::object& row : rows) row["why"] = JsonText(row, "code");
+  kept["not_posted"] = boost::json::array(rows.begin(), rows.end());
+  return boost::json::serialize(kept);
+}
+
 ExitCode Finish(const Arguments& arguments, const ImportRun& run, const ImportReport& report) {
   using enum RowOutcome::Kind;
   const bool dry = arguments.Given("dry-run");
@@ -231,6 +240,7 @@ ExitCode Finish(const Arguments& arguments, const ImportRun& run, const ImportRe
     report.PrintTable();
   }
   if (const absl::Status written = report.Write(); !written.ok()) return ReportFailure(kName, written);
+  if (run.file.Has(files::kSubject)) json = WithoutQuotes(json);
   const absl::Status kept =
       dry ? absl::OkStatus() : PostRecord(run.client, run.ledger_path + "/imports", json);
   if (!kept.ok()) Complain("%s: the cluster keeps no report of it: %s\n", kName, kept.message());

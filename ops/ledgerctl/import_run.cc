@@ -28,7 +28,9 @@ TransferFields TransferOf(const Payment& payment, Part part, std::string_view as
                           .code = fee ? std::string_view("fee") : payment.code,
                           .reference = payment.reference,
                           .effective_at_us = payment.at_us,
-                          .metadata = payment.metadata};
+                          .metadata = payment.metadata,
+                          .subject = payment.subject,
+                          .personal = payment.personal};
   if (amount < 0) std::swap(transfer.debit_account, transfer.credit_account);
   return transfer;
 }
@@ -90,14 +92,17 @@ class Window {
     }
     const TransferFields transfer = TransferOf(payment, part, "");
     const bool conflict = item.code == "idempotency_conflict";
+    const bool at_door = files::Listed(item.code, "subject_forgotten no_key_store upgrade_unfinished");
     ++shown_.refused;
     outcome.kind = kRefused;
     outcome.code = item.code.empty() ? "refused" : item.code;
     outcome.of_fee = part == Part::kFee;
-    outcome.id_spent = item.status == ItemStatus::kRefused && !conflict && (!tries_ || item.replayed);
+    outcome.id_spent =
+        item.status == ItemStatus::kRefused && !conflict && !at_door && (!tries_ || item.replayed);
     outcome.why = files::Cat("line ", payment.line, ": ", outcome.of_fee ? "its fee " : "", transfer.id,
                              ", from ", transfer.debit_account, " to ", transfer.credit_account, ": ",
-                             conflict ? "this id already belongs to another payment" : outcome.code);
+                             conflict ? "this id already belongs to another payment" : outcome.code,
+                             item.first_open.empty() ? "" : "; the first open day is " + item.first_open);
   }
 
   RowOrder OrderOf(const std::vector<size_t>& items) const {
@@ -122,8 +127,9 @@ class Window {
       const auto& [payment, outcome] = rows_[row];
       if (outcome.kind > kAlreadyThere || (part == Part::kFee ? payment.fee : payment.amount) == 0) continue;
       gave_up_ ? unknown(row, "not sent, since others got no answer") : items.push_back(row);
-      text_bytes = std::max(text_bytes,
-                            payment.metadata.size() + 6 * (payment.reference.size() + payment.code.size()));
+      text_bytes =
+          std::max(text_bytes, payment.metadata.size() + payment.personal.size() + payment.subject.size() +
+                                   6 * (payment.reference.size() + payment.code.size()));
     }
     std::vector<bool> answered(items.size());
     uint64_t done = 0;

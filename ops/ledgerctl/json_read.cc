@@ -58,6 +58,12 @@ std::string JsonMoney(const json::object& object, std::string_view name, std::st
   return (negative ? "-" : "") + FormatDecimal(units, AssetScale(asset).value_or(0));
 }
 
+absl::StatusOr<Uint128> InMinorUnits(std::string_view decimal, std::string_view asset) {
+  const absl::StatusOr<uint32_t> scale = AssetScale(asset);
+  if (!scale.ok()) return scale.status();
+  return ParseDecimal(decimal, *scale);
+}
+
 const json::array& JsonArray(const json::object& object, std::string_view name) {
   static const json::array kEmpty;
   const json::value* value = object.if_contains(name);

@@ -29,6 +29,9 @@ int64_t JsonInteger(const boost::json::object& object, std::string_view name);
 Uint128 JsonAmount(const boost::json::object& object, std::string_view name);
 /// Minor units of `asset`, with or without a minus, as people write them: "-12.50".
 std::string JsonMoney(const boost::json::object& object, std::string_view name, std::string_view asset);
+/// The other way: "12.50" of USD/2 is 1250.
+/// Errors: kInvalidArgument
+[[nodiscard]] absl::StatusOr<Uint128> InMinorUnits(std::string_view decimal, std::string_view asset);
 /// Empty ones where the member is absent.
 const boost::json::array& JsonArray(const boost::json::object& object, std::string_view name);
 std::vector<boost::json::object> JsonObjects(const boost::json::object& object, std::string_view name);

@@ -3,8 +3,12 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
-#include "api/wire/json.h"
+#include "absl/strings/str_join.h"
+#include "absl/strings/str_split.h"
+#include "absl/strings/strip.h"
+#include "ops/ledgerctl/account_views.h"
 #include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/filters.h"
 #include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/listing.h"
 #include "ops/ledgerctl/table.h"
@@ -15,23 +19,33 @@ namespace {
 
 constexpr std::string_view kName = "ledgerctl ledger";
 constexpr absl::Duration kTimeout = absl::Seconds(60);
-constexpr char kHelp[] = R"(ledgerctl ledger create [--placement together|spread] ID
+constexpr char kHelp[] =
+    R"(ledgerctl ledger create [--placement together|spread] [--time-zone NAME] [--day-ends HH:MM] [--search WHAT,...] ID
+ledgerctl ledger get [ID]
+ledgerctl ledger set [ID] [--time-zone NAME] [--day-ends HH:MM] [--search WHAT,...]
 ledgerctl ledger list
-ledgerctl ledger balance [--accounts [--prefix TEXT]] [--at TIME] [--ledger ID]
+ledgerctl ledger balance [--accounts [--prefix TEXT]] [--at TIME | --on DATE] [--ledger ID]
 
 Creates a ledger, a namespace of accounts and transactions (again: no change); lists them; or sums the accounts of one at one moment, its
-trial balance, which --accounts shows account by account.
+trial balance, which --accounts shows account by account. `set` says when its business days end, and what `transfer list` and
+`account list` find by; what is not given stays, and closed days keep their times.
 
 Flags:
 )";
 constexpr char kExitCodes[] = R"(
-Exit codes: 0 done; 1 refused or not found; 2 wrong usage; 4 no data centre answers
+Exit codes: 0 done; 1 refused or not found; 2 wrong usage; 3 not known whether it was set: run it again; 4 no data centre answers
 )";
 
 std::vector<Flag> LedgerFlags() {
   return WithConnectionFlags(
       {{"placement", "together|spread", "",
         "create: on one shard, which is the default, or over all, so that several nodes share the work"},
+       {"time-zone", "NAME", "", "create, set: of its business days, as Europe/Berlin; else UTC"},
+       {"day-ends", "HH:MM", "",
+        "create, set: from 12:00 on a day ends on its own date, before that on the next"},
+       {"search", "WHAT,...", "",
+        "create, set: all of reference, amount, refused, metadata.NAME that shall be found; or none"},
+       {"on", "DATE", "", "balance: at the end of this business day, as 2026-03-31"},
        {"at", "TIME", "", "balance: as 2026-01-31T00:00:00Z; else now"},
        {"accounts", "", "", "balance: a row for each account"},
        {"prefix", "TEXT", "", "balance --accounts: ids that begin so"},
@@ -44,7 +58,7 @@ std::string MoneyOf(const boost::json::object& row, std::string_view name) {
 }
 
 void PrintBalance(const boost::json::object& balance) {
-  Say("%s at %s\n", JsonText(balance, "ledger"), JsonText(balance, "at"));
+  Say("%s %s\n", JsonText(balance, "ledger"), MomentInWords(balance));
   Table table({"asset", "accounts", "debits posted", "credits posted", "debit balances", "credit balances"});
   for (const boost::json::value& row : JsonArray(balance, "data")) {
     if (!row.is_object()) continue;
@@ -65,64 +79,120 @@ ExitCode List(const Arguments& arguments, Client& client) {
 }
 
 ExitCode ListBalances(const Arguments& arguments, Client& client) {
-  ListAddress list{LedgerPath(arguments) + "/trial-balance/accounts"};
-  for (const char* name : {"at", "prefix"}) {
-    if (arguments.Given(name))
-      absl::StrAppend(&list.first_query, "&", name, "=", UrlEncode(arguments.Get(name)));
-  }
+  const ListAddress list{LedgerPath(arguments) + "/trial-balance/accounts",
+                         QueryOf(arguments, {"at", "on", "prefix"})};
   Table table({"account", "asset", "debits posted", "credits posted", "normal side", "balance"});
   bool titled = false;
   return ShowList(
       kName, arguments, client, list, &table,
       [&](const boost::json::object& row, const boost::json::object& page) {
-        if (!std::exchange(titled, true)) Say("%s at %s\n", JsonText(page, "ledger"), JsonText(page, "at"));
+        if (!std::exchange(titled, true)) Say("%s %s\n", JsonText(page, "ledger"), MomentInWords(page));
         table.Add({JsonText(row, "account"), JsonText(row, "asset"), MoneyOf(row, "debits_posted"),
                    MoneyOf(row, "credits_posted"), JsonText(row, "normal_side"), MoneyOf(row, "balance")});
       });
 }
 
-/// What the words ask for; no target: they make no sense.
-ClientRequest RequestOf(const Arguments& arguments) {
-  const std::vector<std::string>& given = arguments.positional();
-  ClientRequest request;
-  request.timeout = kTimeout;
-  if (given.size() == 2 && given[0] == "create") {
+/// Errors: kInvalidArgument
+absl::StatusOr<boost::json::value> SearchOf(const std::string& text) {
+  if (text == "none") return boost::json::value(nullptr);
+  boost::json::object search{{"reference", false}, {"amount", false}, {"refused", false}};
+  boost::json::array names;
+  for (absl::string_view word : absl::StrSplit(text, ',')) {
+    if (absl::ConsumePrefix(&word, "metadata.")) {
+      names.emplace_back(ToStd(word));
+    } else if (search.contains(ToStd(word))) {
+      search[ToStd(word)] = true;
+    } else {
+      return absl::InvalidArgumentError(
+          absl::StrCat("--search: '", word, "' is none of reference, amount, refused, metadata.NAME"));
+    }
+  }
+  search["metadata"] = std::move(names);
+  return boost::json::value(std::move(search));
+}
+
+/// What the flags say of a ledger's rules.
+absl::StatusOr<boost::json::object> RulesOf(const Arguments& arguments) {
+  boost::json::object rules;
+  if (arguments.Given("time-zone")) rules["time_zone"] = arguments.Get("time-zone");
+  if (arguments.Given("day-ends")) rules["day_ends"] = arguments.Get("day-ends");
+  if (!arguments.Given("search")) return rules;
+  absl::StatusOr<boost::json::value> search = SearchOf(arguments.Get("search"));
+  if (!search.ok()) return search.status();
+  rules["search"] = *std::move(search);
+  return rules;
+}
+
+void PrintLedger(const boost::json::object& ledger) {
+  Table table({"ledger", JsonText(ledger, "id")});
+  for (const char* name : {"placement", "created_at", "time_zone", "day_ends", "closed_through"}) {
+    if (const std::string text = JsonText(ledger, name); !text.empty()) table.Add({name, text});
+  }
+  const boost::json::object& search = JsonObject(ledger, "search");
+  std::vector<std::string> words;
+  for (const char* name : {"reference", "amount", "refused"}) {
+    if (JsonTrue(search, name)) words.emplace_back(name);
+  }
+  for (const boost::json::value& name : JsonArray(search, "metadata")) {
+    if (name.is_string()) words.push_back("metadata." + std::string(name.get_string()));
+  }
+  table.Add({"search", words.empty() ? "none" : absl::StrJoin(words, ",")});
+  WriteTable(table);
+}
+
+/// Errors: kInvalidArgument  the words make no sense
+absl::StatusOr<ClientRequest> RequestOf(const Arguments& arguments) {
+  const Words& given = arguments.positional();
+  const std::string verb = given.empty() ? "" : given[0];
+  absl::StatusOr<boost::json::object> rules = RulesOf(arguments);
+  if (!rules.ok()) return rules.status();
+  ClientRequest request{
+      .target = given.size() == 2 ? "/v1/ledgers/" + UrlEncode(given[1]) : LedgerPath(arguments),
+      .timeout = kTimeout};
+  if (verb == "create" && given.size() == 2) {
+    (*rules)["id"] = given[1];
+    if (arguments.Given("placement")) (*rules)["placement"] = arguments.Get("placement");
     request.method = HttpMethod::kPost;
     request.target = "/v1/ledgers";
-    AppendJsonString(&request.body.append("{\"id\":"), given[1]);
-    if (arguments.Given("placement"))
-      AppendJsonString(&request.body.append(",\"placement\":"), arguments.Get("placement"));
-    request.body.push_back('}');
-  } else if (given.size() == 1 && given[0] == "balance") {
-    request.target = absl::StrCat(LedgerPath(arguments), "/trial-balance");
-    if (arguments.Given("at")) absl::StrAppend(&request.target, "?at=", UrlEncode(arguments.Get("at")));
+    request.body = boost::json::serialize(*rules);
+  } else if (verb == "set" && given.size() <= 2) {
+    if (rules->empty()) return absl::InvalidArgumentError("'set' needs --time-zone, --day-ends or --search");
+    if (absl::Status wrong = arguments.Forbid({"placement"}, "'create'"); !wrong.ok()) return wrong;
+    request.method = HttpMethod::kPatch;
+    request.body = boost::json::serialize(*rules);
+  } else if (given == Words{"balance"}) {
+    const std::string query = QueryOf(arguments, {"at", "on"});
+    absl::StrAppend(&request.target, "/trial-balance", query.empty() ? "" : "?" + query.substr(1));
+  } else if (given != Words{"list"} && (verb != "get" || given.size() > 2)) {
+    return absl::InvalidArgumentError("'create ID', 'get', 'set', 'list' or 'balance' is needed");
   }
   return request;
 }
 
 ExitCode Run(const Arguments& arguments) {
-  const bool list = arguments.positional() == Words{"list"};
-  ClientRequest request = RequestOf(arguments);
-  if (request.target.empty() && !list)
-    return ReportUsage(kName, absl::InvalidArgumentError("'create ID', 'list' or 'balance' is needed"));
+  absl::StatusOr<ClientRequest> request = RequestOf(arguments);
+  if (!request.ok()) return ReportUsage(kName, request.status());
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
-  if (list) return List(arguments, **client);
-  if (arguments.positional() == Words{"balance"} &&
-      (arguments.Given("accounts") || arguments.Given("prefix")))
+  const std::string& verb = arguments.positional()[0];
+  if (verb == "list") return List(arguments, **client);
+  if (verb == "balance" && (arguments.Given("accounts") || arguments.Given("prefix")))
     return ListBalances(arguments, **client);
-  const ClientAnswer answer = (*client)->Call(std::move(request));
-  if (absl::Status failed = AnswerStatus(answer); !failed.ok()) return ReportFailure(kName, failed);
+  const ClientAnswer answer = (*client)->Call(*std::move(request));
+  if (verb == "set" && absl::IsDeadlineExceeded(answer.failure)) {
+    Complain("%s: the outcome is not known yet (%s): run the same command again\n", kName,
+             answer.failure.message());
+    return ExitCode::kUnfinished;
+  }
+  const absl::StatusOr<boost::json::object> object = ReadObject(answer);
+  if (!object.ok()) return ReportFailure(kName, object.status());
   if (arguments.Given("json")) {
     WriteJson(answer.body);
-    return ExitCode::kOk;
-  }
-  const absl::StatusOr<boost::json::object> object = ParseJsonObject(answer.body);
-  if (!object.ok()) return ReportFailure(kName, object.status());
-  if (arguments.positional()[0] == "balance") {
+  } else if (verb == "balance") {
     PrintBalance(*object);
   } else {
-    Say("ledger %s is there\n", JsonText(*object, "id"));
+    if (verb == "create") Say("ledger %s is there\n", JsonText(*object, "id"));
+    if (verb != "create" || object->contains("time_zone")) PrintLedger(*object);
   }
   return ExitCode::kOk;
 }

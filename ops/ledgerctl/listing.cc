@@ -10,6 +10,7 @@ namespace paxledger {
 namespace {
 
 constexpr absl::Duration kPageTimeout = absl::Seconds(30);
+constexpr int kEmptyPagesMax = 20;
 
 }  // namespace
 
@@ -24,12 +25,15 @@ absl::StatusOr<uint64_t> ListedMax(const Arguments& arguments) {
 void SayThereIsMore(std::string_view command) { Complain("%s: there is more: --all lists it\n", command); }
 
 absl::StatusOr<bool> WalkList(Client& client, const ListAddress& list, uint64_t max, EachListed each) {
+  const bool all = max == UINT64_MAX;
+  int empty_pages = 0;
   for (std::string query = list.first_query; max > 0;) {
     const absl::StatusOr<boost::json::object> page = ReadObject(
         client.Call({.target = absl::StrCat(list.path, "?limit=", std::min(max, list.page_items_max), query,
                                             list.every_query),
                      .timeout = kPageTimeout}));
     if (!page.ok()) return page.status();
+    if (list.on_page) list.on_page(*page);
     for (const boost::json::value& item : JsonArray(*page, "data")) {
       if (max == 0) return true;
       if (!item.is_object()) continue;
@@ -37,6 +41,11 @@ absl::StatusOr<bool> WalkList(Client& client, const ListAddress& list, uint64_t 
       each(item.get_object(), *page);
     }
     if (!JsonTrue(*page, "has_more")) return false;
+    empty_pages = JsonArray(*page, "data").empty() ? empty_pages + 1 : 0;
+    if (!all && empty_pages >= kEmptyPagesMax && page->contains("searched_to")) {
+      Complain("searched back to %s\n", JsonText(*page, "searched_to"));
+      return true;
+    }
     query = "&cursor=" + UrlEncode(JsonText(*page, "next_cursor"));
   }
   return true;
@@ -47,16 +56,25 @@ ExitCode ShowList(std::string_view command, const Arguments& arguments, Client& 
   const absl::StatusOr<uint64_t> max = ListedMax(arguments);
   if (!max.ok()) return ReportUsage(command, max.status());
   std::string data;
-  std::string at;
+  boost::json::object head;
+  ListAddress noting = list;
+  noting.on_page = [&](const boost::json::object& page) {
+    if (list.on_page) list.on_page(page);
+    for (const char* name : {"at", "on", "final", "balances"}) {
+      if (page.contains(name)) head.emplace(name, page.at(name));
+    }
+  };
   const absl::StatusOr<bool> more =
-      WalkList(client, list, *max, [&](const boost::json::object& item, const boost::json::object& page) {
+      WalkList(client, noting, *max, [&](const boost::json::object& item, const boost::json::object& page) {
         if (!arguments.Given("json")) return add_row(item, page);
         absl::StrAppend(&data, data.empty() ? "" : ",", boost::json::serialize(item));
-        if (page.contains("at")) at = absl::StrCat("\"at\":", boost::json::serialize(page.at("at")), ",");
       });
   if (!more.ok()) return ReportFailure(command, more.status());
   if (arguments.Given("json")) {
-    WriteJson(absl::StrCat("{", at, "\"data\":[", data, "],\"has_more\":", *more ? "true" : "false", "}"));
+    std::string begun = boost::json::serialize(head);
+    begun.pop_back();
+    WriteJson(absl::StrCat(begun, head.empty() ? "" : ",", "\"data\":[", data,
+                           "],\"has_more\":", *more ? "true" : "false", "}"));
   } else {
     WriteTable(*table);
   }

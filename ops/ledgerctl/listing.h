@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 
@@ -28,10 +29,13 @@ struct ListAddress {
   std::string first_query{};  // as "&prefix=a"; a cursor keeps its filters
   std::string every_query{};
   uint64_t page_items_max = limits::kPageItemsMax;
+  std::function<void(const boost::json::object& page)>
+      on_page{};  // before its items; also of one that has none
 };
 using EachListed = absl::FunctionRef<void(const boost::json::object& item, const boost::json::object& page)>;
 
-/// Gives up to `max` items to `each`, over any number of pages. True: the list goes on.
+/// Gives up to `max` items to `each`, over any number of pages. True: the list goes on. Unless `max` is all, a search that
+/// finds nothing for many pages ends there, and says how far it came.
 /// Errors: those of ReadObject
 [[nodiscard]] absl::StatusOr<bool> WalkList(Client& client, const ListAddress& list, uint64_t max,
                                             EachListed each);

@@ -12,10 +12,12 @@ constexpr char kHelp[] = R"(ledgerctl: works on a PaxLedger cluster over its HTT
   ledgerctl import FILE       posts the payments of a table or a bank's statement
   ledgerctl imports           what was imported, when and by whom
   ledgerctl mapping list|show|share
-  ledgerctl account open|get|list|statement|limit|freeze|unfreeze|close|reopen|metadata
-  ledgerctl transfer post|hold|void|reverse|transaction|get|list
-  ledgerctl transaction get   one with all its transfers
-  ledgerctl ledger create|list|balance
+  ledgerctl account open|get|list|statement|balance|holds|limit|spending|freeze|unfreeze|close|reopen|metadata|personal
+  ledgerctl transfer post|hold|void|reverse|transaction|get|list|personal
+  ledgerctl transaction       get|reverse: one with all its transfers
+  ledgerctl ledger create|get|set|list|balance
+  ledgerctl period            close|list|get|report|verify: business days that take no more entries
+  ledgerctl subject           forget|status: the key to a person's texts
   ledgerctl events            what is committed, as it comes
   ledgerctl status            the data centres: ready, how far behind, clock
   ledgerctl cluster           nodes and shards: add, drain, replace, move, wait; settings and upgrades
@@ -74,6 +76,10 @@ int main(int argc, char** argv) {
     code = RunTransaction(words);
   } else if (command == "ledger") {
     code = RunLedger(words);
+  } else if (command == "period") {
+    code = RunPeriod(words);
+  } else if (command == "subject") {
+    code = RunSubject(words);
   } else if (command == "events") {
     code = RunEvents(words);
   } else if (command == "status") {

@@ -1,6 +1,10 @@
 #include "ops/ledgerctl/postings_command.h"
 
+#include <utility>
+#include <vector>
+
 #include "absl/strings/str_cat.h"
+#include "ops/ledgerctl/filters.h"
 #include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/listing.h"
 #include "ops/ledgerctl/table.h"
@@ -13,16 +17,16 @@ constexpr std::string_view kName = "ledgerctl account statement";
 void AddLine(const boost::json::object& line, std::string_view asset, Table* table) {
   const bool debit = JsonText(line, "side") == "debit";
   const std::string amount = JsonMoney(line, "amount", asset);
-  table->Add({JsonText(line, "committed_at"), JsonText(line, "transfer_id"), JsonText(line, "counterpart"),
-              debit ? amount : "", debit ? "" : amount, JsonMoney(line, "balance", asset),
-              JsonText(line, "code"), JsonText(line, "reference")});
+  std::vector<std::string> row({JsonText(line, "committed_at"), JsonText(line, "transfer_id"),
+                                JsonText(line, "counterpart"), debit ? amount : "", debit ? "" : amount,
+                                JsonMoney(line, "balance", asset), JsonText(line, "code"),
+                                JsonText(line, "reference")});
+  if (line.contains("date")) row.insert(row.begin(), JsonText(line, "date"));
+  table->Add(std::move(row));
 }
 
 std::string FirstPage(const Arguments& arguments) {
-  std::string query;
-  for (const char* name : {"from", "until"}) {
-    if (arguments.Given(name)) absl::StrAppend(&query, "&", name, "=", UrlEncode(arguments.Get(name)));
-  }
+  std::string query = QueryOf(arguments, {"from", "until", "on", "from-date", "until-date"});
   if (arguments.Given("newest-first")) query += "&order=newest_first";
   return query;
 }
@@ -30,7 +34,10 @@ std::string FirstPage(const Arguments& arguments) {
 }  // namespace
 
 ExitCode PrintPostings(const Arguments& arguments, Client& client, const std::string& account) {
-  Table table({"committed at", "transfer", "counterpart", "debit", "credit", "balance", "code", "reference"});
+  std::vector<std::string> header(
+      {"committed at", "transfer", "counterpart", "debit", "credit", "balance", "code", "reference"});
+  if (!QueryOf(arguments, {"on", "from-date", "until-date"}).empty()) header.insert(header.begin(), "date");
+  Table table(std::move(header));
   const ListAddress list{absl::StrCat(LedgerPath(arguments), "/accounts/", UrlEncode(account), "/postings"),
                          FirstPage(arguments), arguments.Given("local") ? "&consistency=local" : ""};
   return ShowList(kName, arguments, client, list, &table,

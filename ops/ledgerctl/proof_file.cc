@@ -125,6 +125,35 @@ absl::StatusOr<std::vector<audit::PublicKey>> ReadKeys(std::string_view pem) {
   return keys;
 }
 
+absl::Status CheckPeriod(const json::object& period, std::string_view report,
+                         std::vector<audit::PublicKey> trusted) {
+  const std::string hash = Sha256(report).hex();
+  if (hash != JsonText(period, "report_sha256"))
+    return absl::InvalidArgumentError(absl::StrCat(
+        "the report has the SHA-256 ", hash, ", and the period says ", JsonText(period, "report_sha256")));
+  const json::object& signature = JsonObject(period, "signature");
+  if (signature.empty())
+    return absl::InvalidArgumentError(
+        "the report fits, but the period is not signed: ask a data centre that has a signing key");
+  const std::string text = JsonText(signature, "text");
+  constexpr std::string_view kBegin = "paxledger period 1\ncluster ";
+  const std::string end = absl::StrCat("\nledger ", JsonText(period, "ledger"), "\nthrough ",
+                                       JsonText(period, "through"), "\nreport ", hash, "\n");
+  if (!text.starts_with(kBegin) || !text.ends_with(end) ||
+      text.find('\n', kBegin.size()) != text.size() - end.size())
+    return absl::InvalidArgumentError("what is signed is not this report of this period");
+  if (trusted.empty()) {
+    absl::StatusOr<audit::PublicKey> named = audit::PublicKey::FromPem(JsonText(signature, "public_key"));
+    if (!named.ok()) return named.status();
+    trusted.push_back(*std::move(named));
+  }
+  const std::string value = HexBytes(JsonText(signature, "value"));
+  if (std::ranges::any_of(trusted, [&](const audit::PublicKey& key) { return key.Verifies(text, value); }))
+    return absl::OkStatus();
+  return absl::InvalidArgumentError(
+      absl::StrCat("the signature of ", JsonText(signature, "data_centre"), " does not fit the key"));
+}
+
 absl::StatusOr<Proven> CheckProofFile(const json::object& file,
                                       const std::vector<audit::PublicKey>& trusted) {
   Proven proven{ReadProof(file), std::nullopt};

@@ -25,6 +25,11 @@ std::optional<KeptHead> FindHead(const boost::json::object& file, int64_t shard)
 /// Errors: kInvalidArgument  there is none, or one cannot be read
 [[nodiscard]] absl::StatusOr<std::vector<audit::PublicKey>> ReadKeys(std::string_view pem);
 
+/// That `report` is the one of `period`, as the HTTPS interface shows it, and that one of `trusted` has signed so; empty: the key that it names.
+/// Errors: kInvalidArgument  the text says what does not fit
+[[nodiscard]] absl::Status CheckPeriod(const boost::json::object& period, std::string_view report,
+                                       std::vector<audit::PublicKey> trusted);
+
 /// What a file proves.
 struct Proven {
   audit::TransferProof proof;

@@ -1,8 +1,10 @@
 #include "ops/ledgerctl/transfer_writes.h"
 
+#include <algorithm>
 #include <chrono>
 #include <map>
 #include <random>
+#include <set>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
@@ -25,20 +27,6 @@ absl::StatusOr<boost::json::object> Read(const Arguments& arguments, Client& cli
                    .timeout = kTimeout}));
 }
 
-/// The scale of an amount follows from the asset: the given one, or the paying account's.
-absl::StatusOr<std::string> FindAsset(const Arguments& arguments, Client& client, const std::string& debit) {
-  if (!arguments.Get("asset").empty()) return arguments.Get("asset");
-  const absl::StatusOr<boost::json::object> account = Read(arguments, client, "accounts", debit);
-  if (!account.ok()) return account.status();
-  return JsonText(*account, "asset");
-}
-
-absl::StatusOr<Amount> InMinorUnits(const std::string& decimal, const std::string& asset) {
-  const absl::StatusOr<uint32_t> scale = AssetScale(asset);
-  if (!scale.ok()) return scale.status();
-  return ParseDecimal(decimal, *scale);
-}
-
 absl::StatusOr<std::string> FindId(const Arguments& arguments, Client& client, const std::string& debit) {
   if (!arguments.Get("id").empty()) return arguments.Get("id");
   const absl::StatusOr<uint32_t> shards = ReadShardCount(client);
@@ -57,7 +45,28 @@ ClientRequest PostTo(const Arguments& arguments, std::string path, std::string b
       .timeout = kTimeout};
 }
 
+/// What the flags say of every new transfer.
+TransferFields WithNotes(const Arguments& arguments, TransferFields transfer) {
+  transfer.code = arguments.Get("code");
+  transfer.reference = arguments.Get("reference");
+  transfer.effective_date = arguments.Get("date");
+  transfer.concerns = arguments.Get("concerns");
+  transfer.execute_on = arguments.Get("execute-on");
+  transfer.retry_until = arguments.Get("retry-until");
+  transfer.subject = arguments.Get("subject");
+  transfer.personal = arguments.Get("personal");
+  return transfer;
+}
+
 }  // namespace
+
+absl::StatusOr<std::string> FindAsset(const Arguments& arguments, Client& client,
+                                      const std::string& account) {
+  if (!arguments.Get("asset").empty()) return arguments.Get("asset");
+  const absl::StatusOr<boost::json::object> read = Read(arguments, client, "accounts", account);
+  if (!read.ok()) return read.status();
+  return JsonText(*read, "asset");
+}
 
 absl::StatusOr<TransferWrite> WritePayment(const Arguments& arguments, Client& client,
                                            const std::string& verb) {
@@ -72,25 +81,25 @@ absl::StatusOr<TransferWrite> WritePayment(const Arguments& arguments, Client& c
   if (!asset.ok()) return asset.status();
   const absl::StatusOr<Amount> amount = InMinorUnits(arguments.Get("amount"), *asset);
   if (!amount.ok()) return amount.status();
-  TransferFields transfer{.debit_account = debit,
-                          .credit_account = arguments.Get("credit"),
-                          .amount = *amount,
-                          .asset = *asset,
-                          .code = arguments.Get("code"),
-                          .reference = arguments.Get("reference")};
+  TransferFields transfer = WithNotes(arguments, {.debit_account = debit,
+                                                  .credit_account = arguments.Get("credit"),
+                                                  .amount = *amount,
+                                                  .asset = *asset});
   if (verb == "hold") transfer.kind = TransferKind::kHold;
   if (arguments.Given("up-to")) transfer.amount_mode = AmountMode::kUpTo;
-  if (arguments.Given("timeout")) {
-    const absl::StatusOr<absl::Duration> timeout = arguments.GetDuration("timeout");
-    if (!timeout.ok()) return timeout.status();
-    transfer.timeout_seconds = absl::ToInt64Seconds(absl::Ceil(*timeout, absl::Seconds(1)));
+  for (const auto& [flag, seconds] :
+       {std::pair("timeout", &transfer.timeout_seconds), std::pair("notice", &transfer.notice_seconds)}) {
+    if (!arguments.Given(flag)) continue;
+    const absl::StatusOr<absl::Duration> duration = arguments.GetDuration(flag);
+    if (!duration.ok()) return duration.status();
+    *seconds = absl::ToInt64Seconds(absl::Ceil(*duration, absl::Seconds(1)));
   }
   const absl::StatusOr<std::string> id = FindId(arguments, client, debit);
   if (!id.ok()) return id.status();
   transfer.id = *id;
   std::string body;
   AppendTransferJson(&body, transfer);
-  return TransferWrite{PostTo(arguments, "/transfers", std::move(body)), *id};
+  return TransferWrite{PostTo(arguments, "/transfers", std::move(body)), *id, *asset};
 }
 
 absl::StatusOr<TransferWrite> WriteTransaction(const Arguments& arguments, Client& client,
@@ -113,46 +122,96 @@ absl::StatusOr<TransferWrite> WriteTransaction(const Arguments& arguments, Clien
     }
     const absl::StatusOr<Amount> amount = InMinorUnits(word.amount, asset);
     if (!amount.ok()) return amount.status();
-    transfers.push_back({.debit_account = word.debit_account,
-                         .credit_account = word.credit_account,
-                         .amount = *amount,
-                         .asset = asset,
-                         .code = arguments.Get("code"),
-                         .reference = arguments.Get("reference")});
+    transfers.push_back(WithNotes(arguments, {.debit_account = word.debit_account,
+                                              .credit_account = word.credit_account,
+                                              .amount = *amount,
+                                              .asset = asset}));
   }
   const absl::StatusOr<std::string> id = FindId(arguments, client, words.front().debit_account);
   if (!id.ok()) return id.status();
   std::string body;
   AppendTransactionJson(&body, *id, transfers);
-  return TransferWrite{PostTo(arguments, "/transactions", std::move(body)), *id};
+  const std::string& asset = assets.begin()->second;
+  const bool one_asset = std::ranges::all_of(assets, [&](const auto& of) { return of.second == asset; });
+  return TransferWrite{PostTo(arguments, "/transactions", std::move(body)), *id, one_asset ? asset : ""};
 }
 
 absl::StatusOr<TransferWrite> WriteFollowUp(const Arguments& arguments, Client& client,
                                             const std::string& verb, const std::string& of) {
-  std::string id = arguments.Get("id");
   FollowUpFields follow_up{.keeps_rest = arguments.Given("keep-rest"),
                            .code = arguments.Get("code"),
-                           .reference = arguments.Get("reference")};
-  if (verb != "post" && (arguments.Given("amount") || follow_up.keeps_rest))
+                           .reference = arguments.Get("reference"),
+                           .rest = arguments.Given("rest"),
+                           .effective_date = arguments.Get("date"),
+                           .concerns = arguments.Get("concerns")};
+  if (verb == "void" && (arguments.Given("amount") || follow_up.keeps_rest))
     return absl::InvalidArgumentError("--amount and --keep-rest are for 'post ID'");
+  if (verb == "reverse" && follow_up.keeps_rest)
+    return absl::InvalidArgumentError("--keep-rest is for 'post ID'");
   if (follow_up.keeps_rest && !arguments.Given("amount"))
     return absl::InvalidArgumentError("--keep-rest needs --amount: how much of the hold to post now");
-  if (arguments.Given("amount")) {
-    const absl::StatusOr<boost::json::object> hold = Read(arguments, client, "transfers", of);
-    if (!hold.ok()) return hold.status();
-    const absl::StatusOr<Amount> amount = InMinorUnits(arguments.Get("amount"), JsonText(*hold, "asset"));
-    if (!amount.ok()) return amount.status();
-    follow_up.amount = *amount;
-    // Without an id the same again would post another part.
-    const absl::StatusOr<std::string> made = FindId(arguments, client, JsonText(*hold, "debit_account"));
+  if (follow_up.rest && arguments.Given("amount"))
+    return absl::InvalidArgumentError("give --amount or --rest, not both");
+  TransferWrite write{{}, arguments.Get("id")};
+  if (arguments.Given("amount") || follow_up.rest) {
+    const absl::StatusOr<boost::json::object> original = Read(arguments, client, "transfers", of);
+    if (!original.ok()) return original.status();
+    write.asset = JsonText(*original, "asset");
+    if (!follow_up.rest) {
+      const absl::StatusOr<Amount> amount = InMinorUnits(arguments.Get("amount"), write.asset);
+      if (!amount.ok()) return amount.status();
+      // Left out, it would mean all.
+      if (*amount == 0) return absl::InvalidArgumentError("--amount must be more than nothing");
+      follow_up.amount = *amount;
+    }
+    // Without an id the same again would be another part.
+    const absl::StatusOr<std::string> made = FindId(arguments, client, JsonText(*original, "debit_account"));
     if (!made.ok()) return made.status();
-    id = *made;
+    write.id = *made;
   }
-  follow_up.id = id;
+  follow_up.id = write.id;
   std::string body;
   AppendFollowUpJson(&body, follow_up);
+  write.request = PostTo(arguments, absl::StrCat("/transfers/", UrlEncode(of), "/", verb), std::move(body));
+  return write;
+}
+
+absl::StatusOr<TransferWrite> WriteTransactionRefund(const Arguments& arguments, Client& client,
+                                                     const std::string& of,
+                                                     const std::vector<std::string>& parts) {
+  const absl::StatusOr<boost::json::object> original = Read(arguments, client, "transactions", of);
+  if (!original.ok()) return original.status();
+  std::map<std::string, std::string> assets;  // by transfer
+  std::set<std::string> all_assets;
+  std::string debit;
+  for (const boost::json::object& transfer : JsonObjects(*original, "transfers")) {
+    all_assets.insert(assets[JsonText(transfer, "id")] = JsonText(transfer, "asset"));
+    debit = JsonText(transfer, "debit_account");
+  }
+  boost::json::object amounts;
+  for (const std::string& part : parts) {
+    const size_t equals = part.find('=');
+    std::string transfer = part.substr(0, equals);
+    if (!assets.contains(transfer)) transfer = absl::StrCat(of, "~", transfer);
+    if (equals == std::string::npos || !assets.contains(transfer) || amounts.contains(transfer))
+      return absl::InvalidArgumentError(
+          absl::StrCat("'", part, "' is not TRANSFER=AMOUNT for one more transfer of ", of, ", as 0=10.50"));
+    const absl::StatusOr<Amount> amount = InMinorUnits(part.substr(equals + 1), assets[transfer]);
+    if (!amount.ok()) return amount.status();
+    amounts[transfer] = FormatDecimal(*amount, 0);
+  }
+  const absl::StatusOr<std::string> id = FindId(arguments, client, debit);
+  if (!id.ok()) return id.status();
+  std::string body;
+  AppendFollowUpJson(&body, {.id = *id,
+                             .code = arguments.Get("code"),
+                             .reference = arguments.Get("reference"),
+                             .effective_date = arguments.Get("date"),
+                             .concerns = arguments.Get("concerns")});
+  if (!amounts.empty()) body.insert(body.size() - 1, ",\"transfers\":" + boost::json::serialize(amounts));
   return TransferWrite{
-      PostTo(arguments, absl::StrCat("/transfers/", UrlEncode(of), "/", verb), std::move(body)), id};
+      PostTo(arguments, absl::StrCat("/transactions/", UrlEncode(of), "/reverse"), std::move(body)), *id,
+      all_assets.size() == 1 ? *all_assets.begin() : ""};
 }
 
 }  // namespace paxledger

@@ -12,7 +12,8 @@ namespace paxledger {
 /// What `ledgerctl transfer` sends to change the books. Sent again as it is, it does nothing twice.
 struct TransferWrite {
   ClientRequest request;
-  std::string id;  // to be shown where the outcome is not known; empty: the server makes it
+  std::string id;       // to be shown where the outcome is not known; empty: the server makes it
+  std::string asset{};  // for the figures of a refusal; empty: there are several, or it was not looked for
 };
 
 // Each reads what it needs of the accounts: amounts are written as decimals of their asset.
@@ -28,5 +29,12 @@ struct TransferWrite {
 /// `post ID`, `void ID` and `reverse ID`.
 [[nodiscard]] absl::StatusOr<TransferWrite> WriteFollowUp(const Arguments& arguments, Client& client,
                                                           const std::string& verb, const std::string& of);
+/// `ledgerctl transaction reverse ID TRANSFER=AMOUNT...`
+[[nodiscard]] absl::StatusOr<TransferWrite> WriteTransactionRefund(const Arguments& arguments, Client& client,
+                                                                   const std::string& of,
+                                                                   const std::vector<std::string>& parts);
+/// That of --asset, or else of the account.
+[[nodiscard]] absl::StatusOr<std::string> FindAsset(const Arguments& arguments, Client& client,
+                                                    const std::string& account);
 
 }  // namespace paxledger

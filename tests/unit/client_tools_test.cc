@@ -20,6 +20,8 @@
 #include "ops/ledgerctl/change_words.h"
 #include "ops/ledgerctl/cluster_view.h"
 #include "ops/ledgerctl/import_plan.h"
+#include "ops/ledgerctl/json_read.h"
+#include "ops/ledgerctl/refusal_words.h"
 #include "ops/ledgerctl/row_order.h"
 #include "ops/ledgerctl/table.h"
 #include "txn/shard/placement.h"
@@ -741,6 +743,19 @@ TEST(NodeStatus, ReadsTheAuditDocument) {
   EXPECT_EQ(node->shards[0].clearing[0].counterpart, 3U);
   EXPECT_EQ(node->in_doubt_total(), 2U);
   EXPECT_FALSE(ParseNodeStatus("[]").ok());
+}
+
+TEST(FiguresInWords, SaysNoMoreThanIsKnown) {
+  const auto words = [](std::string_view json, std::string_view asset) {
+    return FiguresInWords(*ParseJsonObject(json), asset);
+  };
+  EXPECT_EQ(words(R"({"code":"insufficient_funds"})", "USD/2"), "");
+  EXPECT_EQ(words(R"({"account":"ada","rule":"month","resets_at":"T"})", "USD/2"),
+            "it goes beyond what ada may spend in a month until T");
+  EXPECT_EQ(words(R"({"account":"ada","rule":"payment","limit":"250"})", "USD/2"),
+            "ada may spend 2.50 USD in one payment");
+  EXPECT_EQ(words(R"({"account":"ada","rule":"payment","limit":"250"})", ""),
+            "ada may spend 250 minor units in one payment");
 }
 
 }  // namespace

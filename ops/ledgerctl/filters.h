@@ -1,0 +1,23 @@
+#pragma once
+
+#include <initializer_list>
+#include <string>
+#include <string_view>
+
+#include "absl/status/statusor.h"
+#include "ops/ledgerctl/arguments.h"
+
+/// Flags as parameters of a query.
+namespace paxledger {
+
+inline constexpr Flag kMetadataFilterFlag{
+    "metadata", "NAME=TEXT,...", "",
+    "list: by members that the ledger is searched by (`ledger set --search`)"};
+
+/// Of those that are given: --from-date D is "&from_date=D".
+std::string QueryOf(const Arguments& arguments, std::initializer_list<std::string_view> flags);
+/// Of --metadata. A comma that no NAME= follows is part of the text.
+/// Errors: kInvalidArgument
+[[nodiscard]] absl::StatusOr<std::string> MetadataQuery(const Arguments& arguments);
+
+}  // namespace paxledger

@@ -1,0 +1,213 @@
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "absl/strings/str_cat.h"
+#include "base/json_fields.h"
+#include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/json_read.h"
+#include "ops/ledgerctl/listing.h"
+#include "ops/ledgerctl/proof_file.h"
+#include "ops/ledgerctl/read_file.h"
+#include "ops/ledgerctl/refusal_words.h"
+#include "ops/ledgerctl/table.h"
+#include "ops/ledgerctl/terminal.h"
+
+namespace paxledger {
+namespace {
+
+constexpr std::string_view kName = "ledgerctl period";
+constexpr char kHelp[] =
+    R"(ledgerctl period close DATE      closes all business days through that one, for ever
+ledgerctl period list            the newest first
+ledgerctl period get DATE        the one that ends on that day; --json has its signature
+ledgerctl period report DATE     each account's opening balance, debits, credits and closing balance; --json: the bytes that are signed
+ledgerctl period verify DATE [--key KEYS.pem] [--report FILE] [--period FILE]
+
+A DATE is as 2026-03-31, by the days of the ledger (`ledgerctl ledger set`). A closed period is never opened again, and what is dated into it is
+refused. `verify` checks the hash of the report and the signature over it; with both files it needs no network.
+
+Flags:
+)";
+constexpr char kExitCodes[] = R"(
+Exit codes: 0 done, or proven; 1 refused, not found, or a file cannot be read; 2 wrong usage; 3 it is still closing: run it again;
+            4 no data centre answers; 5 NOT proven
+)";
+
+std::vector<Flag> PeriodFlags() {
+  return WithConnectionFlags({
+      {"wait", "DURATION", "2m", "close: how long to wait for the report; the cluster goes on without"},
+      {"key", "FILE", "",
+       "verify: public keys of the data centres, PEM; else the one in the answer, unchecked"},
+      {"report", "FILE", "", "verify: what `report --json` wrote; else the cluster is asked"},
+      {"period", "FILE", "", "verify: what `get --json` wrote; else the cluster is asked"},
+      {"max", "N", "100", "list: at most so many; 0: all"},
+      kAllFlag,
+  });
+}
+
+std::string PathOf(const Arguments& arguments) {
+  return absl::StrCat(LedgerPath(arguments), "/periods/", UrlEncode(arguments.positional()[1]));
+}
+
+absl::StatusOr<std::string> AskReport(const Arguments& arguments, Client& client) {
+  std::string report;
+  const absl::Status read =
+      AnswerStatus(client.Call({.target = PathOf(arguments) + "/report",
+                                .repeat = Repeat::kNever,
+                                .timeout = absl::Minutes(10),
+                                .server_deadline = absl::Seconds(20),
+                                .on_piece = [&](std::string_view piece) { report += piece; }}));
+  if (!read.ok()) return read;
+  return report;
+}
+
+ExitCode PrintPeriod(const Arguments& arguments, const ClientAnswer& answer) {
+  const absl::StatusOr<boost::json::object> period = ReadObject(answer);
+  if (!period.ok()) return ReportFailure(kName, period.status());
+  if (arguments.Given("json")) {
+    WriteJson(answer.body);
+    return ExitCode::kOk;
+  }
+  Table table({"ledger", JsonText(*period, "ledger")});
+  for (const char* name : {"from", "through", "status", "ends_at", "cut", "report_sha256"}) {
+    if (const std::string text = JsonText(*period, name); !text.empty()) table.Add({name, text});
+  }
+  if (period->contains("signature"))
+    table.Add({"signed by", JsonText(JsonObject(*period, "signature"), "data_centre")});
+  WriteTable(table);
+  return ExitCode::kOk;
+}
+
+ExitCode Close(const Arguments& arguments, Client& client) {
+  const absl::StatusOr<absl::Duration> wait = arguments.GetDuration("wait");
+  if (!wait.ok()) return ReportUsage(kName, wait.status());
+  ClientRequest request{
+      .method = HttpMethod::kPost, .target = LedgerPath(arguments) + "/periods", .timeout = *wait};
+  JsonFields(&request.body).Text("through", arguments.positional()[1]);
+  const ClientAnswer answer = client.Call(std::move(request));
+  if (absl::IsDeadlineExceeded(answer.failure)) {
+    Complain("%s: it is not known to be closed yet: run the same command again\n", kName);
+    return ExitCode::kUnfinished;
+  }
+  const ExitCode code = PrintPeriod(arguments, answer);
+  const std::string figures =
+      FiguresInWords(ParseJsonObject(answer.body).value_or(boost::json::object()), "");
+  if (!figures.empty()) Complain("%s: %s\n", kName, figures);
+  return code;
+}
+
+ExitCode List(const Arguments& arguments, Client& client) {
+  Table table({"from", "through", "status", "report sha256"});
+  return ShowList(kName, arguments, client, {LedgerPath(arguments) + "/periods", "", "", 100}, &table,
+                  [&](const boost::json::object& period, const auto&) {
+                    table.Add({JsonText(period, "from"), JsonText(period, "through"),
+                               JsonText(period, "status"), JsonText(period, "report_sha256")});
+                  });
+}
+
+ExitCode PrintReport(const Arguments& arguments, Client& client) {
+  const absl::StatusOr<std::string> bytes = AskReport(arguments, client);
+  if (!bytes.ok()) return ReportFailure(kName, bytes.status());
+  if (arguments.Given("json")) {
+    if (WriteDocument(*bytes) && FlushOutput()) return ExitCode::kOk;
+    return ReportFailure(kName, absl::FailedPreconditionError("standard output cannot be written"));
+  }
+  const absl::StatusOr<boost::json::object> report = ParseJsonObject(*bytes);
+  if (!report.ok()) return ReportFailure(kName, report.status());
+  const std::string from = JsonText(*report, "from");
+  Say("%s from %s through %s\n", JsonText(*report, "ledger"), from.empty() ? "its beginning" : from,
+      JsonText(*report, "through"));
+  Table table({"account", "asset", "normal side", "opening", "debits", "credits", "closing"});
+  for (const boost::json::object& row : JsonObjects(*report, "accounts")) {
+    const std::string asset = JsonText(row, "asset");
+    table.Add({JsonText(row, "account"), asset, JsonText(row, "normal_side"),
+               JsonMoney(row, "opening", asset), JsonMoney(row, "debits", asset),
+               JsonMoney(row, "credits", asset), JsonMoney(row, "closing", asset)});
+  }
+  WriteTable(table);
+  return ExitCode::kOk;
+}
+
+absl::StatusOr<boost::json::object> FindPeriod(const Arguments& arguments, Client* client) {
+  if (!arguments.Given("period")) return ReadObject(client->Call({.target = PathOf(arguments)}));
+  const absl::StatusOr<std::string> text = ReadFile(arguments.Get("period"));
+  if (!text.ok()) return text.status();
+  absl::StatusOr<boost::json::object> period = ParseJsonObject(*text);
+  if (!period.ok()) return absl::InvalidArgumentError(arguments.Get("period") + " holds no JSON object");
+  return period;
+}
+
+ExitCode PrintVerdict(const Arguments& arguments, const boost::json::object& period,
+                      const absl::Status& checked) {
+  const std::string signer = JsonText(JsonObject(period, "signature"), "data_centre");
+  if (arguments.Given("json")) {
+    std::string out;
+    JsonFields(&out)
+        .Flag("proven", checked.ok())
+        .Flag("key_checked", arguments.Given("key"))
+        .TextIfAny("why", ToStd(checked.message()));
+    WriteJson(out);
+  } else if (!checked.ok()) {
+    Say("NOT proven: %s\n", checked.message());
+  } else {
+    Say("%s vouches for the report %s of %s through %s\nproven%s\n", signer,
+        JsonText(period, "report_sha256"), JsonText(period, "ledger"), JsonText(period, "through"),
+        arguments.Given("key") ? ""
+                               : ", if the key is really that of the data centre: compare it, or give --key");
+  }
+  return checked.ok() ? ExitCode::kOk : ExitCode::kDifference;
+}
+
+/// `client`: null where both files are given.
+ExitCode Verify(const Arguments& arguments, Client* client) {
+  absl::StatusOr<std::vector<audit::PublicKey>> keys = std::vector<audit::PublicKey>();
+  if (arguments.Given("key")) {
+    const absl::StatusOr<std::string> pem = ReadFile(arguments.Get("key"));
+    keys = pem.ok() ? ReadKeys(*pem) : pem.status();
+    if (!keys.ok()) return ReportFailure(kName, keys.status());
+  }
+  const absl::StatusOr<boost::json::object> period = FindPeriod(arguments, client);
+  if (!period.ok()) return ReportFailure(kName, period.status());
+  if (JsonText(*period, "status") == "closing") {
+    Complain("%s: it is still closing, and has no report yet\n", kName);
+    return ExitCode::kUnfinished;
+  }
+  const absl::StatusOr<std::string> report =
+      arguments.Given("report") ? ReadFile(arguments.Get("report")) : AskReport(arguments, *client);
+  if (!report.ok()) return ReportFailure(kName, report.status());
+  const std::string ledger = JsonText(*period, "ledger");
+  const std::string through = JsonText(*period, "through");
+  if (ledger != arguments.Get("ledger") || through != arguments.positional()[1])
+    return PrintVerdict(arguments, *period,
+                        absl::InvalidArgumentError(
+                            absl::StrCat("this is the period of ledger ", ledger, " through ", through)));
+  return PrintVerdict(arguments, *period, CheckPeriod(*period, *report, *std::move(keys)));
+}
+
+ExitCode Run(const Arguments& arguments) {
+  const Words& given = arguments.positional();
+  const std::string verb = given.empty() ? "" : given[0];
+  const bool of_one = verb == "close" || verb == "get" || verb == "report" || verb == "verify";
+  if (of_one ? given.size() != 2 : given != Words{"list"})
+    return ReportUsage(kName, absl::InvalidArgumentError(
+                                  "'list', or 'close', 'get', 'report' or 'verify' with a DATE is needed"));
+  if (verb == "verify" && arguments.Given("period") && arguments.Given("report"))
+    return Verify(arguments, nullptr);
+  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
+  if (!client.ok()) return ReportUsage(kName, client.status());
+  if (verb == "list") return List(arguments, **client);
+  if (verb == "close") return Close(arguments, **client);
+  if (verb == "report") return PrintReport(arguments, **client);
+  if (verb == "verify") return Verify(arguments, client->get());
+  return PrintPeriod(arguments, (*client)->Call({.target = PathOf(arguments)}));
+}
+
+}  // namespace
+
+ExitCode RunPeriod(const Words& words) {
+  return RunCommand({kName, kHelp, PeriodFlags(), kExitCodes}, words, Run);
+}
+
+}  // namespace paxledger

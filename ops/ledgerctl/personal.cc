@@ -1,0 +1,103 @@
+#include "ops/ledgerctl/personal.h"
+
+#include <memory>
+#include <vector>
+
+#include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
+#include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/json_read.h"
+#include "ops/ledgerctl/table.h"
+#include "ops/ledgerctl/terminal.h"
+
+namespace paxledger {
+namespace {
+
+constexpr std::string_view kName = "ledgerctl subject";
+constexpr char kHelp[] = R"(ledgerctl subject forget ID
+ledgerctl subject status ID
+
+`forget` destroys the key to all personal texts of a subject in this ledger. It cannot be undone, not by a restore either, and nothing new
+can be booked with that subject. Amounts and proofs stay. It is done once every node has destroyed its copy: `status` names who has not.
+
+Flags:
+)";
+constexpr char kExitCodes[] = R"(
+Exit codes: 0 forgotten, or found; 1 refused or not found; 2 wrong usage; 3 not forgotten everywhere yet: run it again;
+            4 no data centre answers
+)";
+
+void PrintSubject(const boost::json::object& subject) {
+  std::vector<std::string> nodes;
+  for (const boost::json::value& node : JsonArray(subject, "waiting_for")) {
+    if (node.is_string()) nodes.emplace_back(node.get_string());
+  }
+  Say("subject %s: %s%s%s\n", JsonText(subject, "subject"), JsonText(subject, "status"),
+      nodes.empty() ? "" : "; waiting for ", absl::StrJoin(nodes, ", "));
+}
+
+ExitCode Run(const Arguments& arguments) {
+  const Words& given = arguments.positional();
+  if (given.size() != 2 || (given[0] != "forget" && given[0] != "status"))
+    return ReportUsage(kName, absl::InvalidArgumentError("'forget ID' or 'status ID' is needed"));
+  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
+  if (!client.ok()) return ReportUsage(kName, client.status());
+  const bool forgets = given[0] == "forget";
+  // Repeated, it would wait for a node that may be away for days.
+  const ClientAnswer answer = (*client)->Call(
+      {.method = forgets ? HttpMethod::kDelete : HttpMethod::kGet,
+       .target = absl::StrCat(LedgerPath(arguments), "/subjects/", UrlEncode(given[1]), "/key"),
+       .repeat = forgets ? Repeat::kNever : Repeat::kSafe});
+  const absl::StatusOr<boost::json::object> subject = ReadObject(answer);
+  if (forgets && absl::IsDeadlineExceeded(subject.status())) {
+    Complain("%s: the outcome is not known (%s): run it again\n", kName, subject.status().message());
+    return ExitCode::kUnfinished;
+  }
+  if (!subject.ok()) return ReportFailure(kName, subject.status());
+  if (arguments.Given("json")) {
+    WriteJson(answer.body);
+  } else {
+    PrintSubject(*subject);
+  }
+  return forgets && JsonText(*subject, "status") != "forgotten" ? ExitCode::kUnfinished : ExitCode::kOk;
+}
+
+}  // namespace
+
+absl::Status CheckPersonal(const Arguments& arguments) {
+  if (!arguments.Given("personal")) return absl::OkStatus();
+  if (arguments.Get("subject").empty())
+    return absl::InvalidArgumentError("--personal needs --subject: whose it is");
+  if (ParseJsonObject(arguments.Get("personal")).ok()) return absl::OkStatus();
+  return absl::InvalidArgumentError(R"(--personal is a JSON object, as '{"name":"Ada"}')");
+}
+
+ExitCode PrintPersonal(std::string_view command, const Arguments& arguments, Client& client,
+                       std::string_view collection, const std::string& id) {
+  const ClientAnswer answer =
+      client.Call({.target = absl::StrCat(LedgerPath(arguments), "/", ToAbsl(collection), "/", UrlEncode(id),
+                                          "/personal")});
+  const absl::StatusOr<boost::json::object> opened = ReadObject(answer);
+  if (!opened.ok()) return ReportFailure(command, opened.status());
+  const std::string subject = JsonText(*opened, "subject");
+  if (arguments.Given("json")) {
+    WriteJson(answer.body);
+  } else if (subject.empty()) {
+    Say("%s has no subject\n", id);
+  } else if (JsonTrue(*opened, "forgotten")) {
+    Say("subject %s was forgotten: nobody can read the text any more\n", subject);
+  } else {
+    Table table({"subject", subject});
+    for (const auto& [name, value] : JsonObject(*opened, "personal"))
+      table.Add({std::string(name),
+                 value.is_string() ? std::string(value.get_string()) : boost::json::serialize(value)});
+    WriteTable(table);
+  }
+  return ExitCode::kOk;
+}
+
+ExitCode RunSubject(const Words& words) {
+  return RunCommand({kName, kHelp, WithConnectionFlags({}), kExitCodes}, words, Run);
+}
+
+}  // namespace paxledger
