@@ -6,6 +6,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "audit/fold/in_flight.h"
+#include "base/sha256_stream.h"
 
 namespace paxledger::audit {
 namespace {
@@ -119,32 +120,33 @@ void Periods::Remake(const Recorded& recorded) {
   if (!is_next(std::equal_to<>())) return;
   if (ledger.periods[ledger.done].period != period) {
     Find(Check::kTotalsEqualFold, recorded, "is kept by the replica otherwise than the journal says", "", "");
-  } else if (const Digest made = Sha256(ReportOf(ledger)); made != period.report) {
+  } else if (const Digest made = HashOfReport(ledger); made != period.report) {
     Find(Check::kTotalsEqualFold, recorded, "has another report than the journals add up to", made.hex(),
          period.report.hex());
   }
   ledger.TakeNextIntoOpening();
 }
 
-std::string Periods::ReportOf(Ledger& ledger) const {
+Digest Periods::HashOfReport(Ledger& ledger) const {
   const Foreseen& next = ledger.periods[ledger.done];
   for (const auto& [id, moved] : next.moved) ledger.opening[id].account = moved.account;
-  std::string report = HeadText(next.period);
+  Sha256Stream report;
+  report.Add(HeadText(next.period));
   const char* separator = "\n";
   for (const auto& [id, before] : ledger.opening) {
     const auto found = next.moved.find(id);
     const Sums moved = found == next.moved.end() ? Sums{} : found->second;
     const Side side = before.account->normal_side.value_or(Side::kCredit);
-    absl::StrAppend(&report, std::exchange(separator, ",\n"), R"({"account":")", id, R"(","asset":")",
-                    assets_.Name(before.account->asset), R"(","normal_side":")",
-                    side == Side::kDebit ? "debit" : "credit", R"(","opening":")",
-                    BalanceText(side, before.debits, before.credits), R"(","debits":")",
-                    AmountText(moved.debits), R"(","credits":")", AmountText(moved.credits),
-                    R"(","closing":")",
-                    BalanceText(side, before.debits + moved.debits, before.credits + moved.credits), R"("})");
+    report.Add(absl::StrCat(
+        std::exchange(separator, ",\n"), R"({"account":")", id, R"(","asset":")",
+        assets_.Name(before.account->asset), R"(","normal_side":")",
+        side == Side::kDebit ? "debit" : "credit", R"(","opening":")",
+        BalanceText(side, before.debits, before.credits), R"(","debits":")", AmountText(moved.debits),
+        R"(","credits":")", AmountText(moved.credits), R"(","closing":")",
+        BalanceText(side, before.debits + moved.debits, before.credits + moved.credits), R"("})"));
   }
-  report.append("\n]}\n");
-  return report;
+  report.Add("\n]}\n");
+  return report.End();
 }
 
 void Periods::FindUngated(const std::vector<Standing>& shards) {

@@ -75,7 +75,7 @@ class Periods {
   bool Judge(const Recorded& recorded, const std::vector<Standing>& shards);
   void Remake(const Recorded& recorded);
   /// Of the first period that is not done.
-  std::string ReportOf(Ledger& ledger) const;
+  Digest HashOfReport(Ledger& ledger) const;
   void Find(Check check, const Recorded& recorded, std::string_view what, std::string expected,
             std::string found);
 
