@@ -94,6 +94,36 @@ std::string ReadAdvertised(const std::string& text, std::string_view peer_host, 
   return address->Format();
 }
 
+bool IsWithin(const std::string& path, const std::string& folder) {
+  if (folder.empty()) return false;
+  const auto real = [](const std::string& name) {
+    std::error_code error;
+    const std::filesystem::path whole = std::filesystem::absolute(name, error);
+    const std::filesystem::path resolved = std::filesystem::weakly_canonical(whole, error);
+    return ((error ? whole : resolved) / "").string();
+  };
+  return real(path).starts_with(real(folder));
+}
+
+/// A key file that is copied with what it opens would outlive every destruction.
+void ReadKeyStore(const cluster::NodeDocument& document, NodeConfig& config, Findings& findings) {
+  const bool mirrors = !document.key_mirror_dir().empty() || !document.key_mirror_key_file().empty();
+  if (document.master_key_file().empty() && !mirrors) return;
+  const auto outside = [&](std::string_view key, const std::string& value) {
+    std::string path = findings.Path(key, value);
+    if (IsWithin(path, config.data_dir)) findings.Wrong(key, "must lie outside data_dir");
+    if (IsWithin(path, config.key_mirror_dir)) findings.Wrong(key, "must lie outside key_mirror_dir");
+    return path;
+  };
+  if (mirrors) {
+    config.key_mirror_dir = outside("key_mirror_dir", document.key_mirror_dir());
+    config.key_mirror_key_path = outside("key_mirror_key_file", document.key_mirror_key_file());
+  }
+  config.master_key_path = outside("master_key_file", document.master_key_file());
+  if (config.master_key_path == config.key_mirror_key_path)
+    findings.Wrong("key_mirror_key_file", "must not be master_key_file");
+}
+
 NodeConfig ReadConfig(const cluster::NodeDocument& document, Findings& findings) {
   NodeConfig config;
   config.genesis_path = findings.Path("genesis", document.genesis());
@@ -115,6 +145,7 @@ NodeConfig ReadConfig(const cluster::NodeDocument& document, Findings& findings)
 
   if (!document.signing_key().empty())
     config.signing_key_path = findings.Path("signing_key", document.signing_key());
+  ReadKeyStore(document, config, findings);
 
   for (int i = 0; i < document.api_keys_size(); ++i) {
     config.api_keys.push_back(ReadApiKey(document.api_keys(i), absl::StrCat("api_keys[", i, "]"), findings));
@@ -217,6 +248,9 @@ std::string KeysThatNeedARestart(const NodeConfig& started, const NodeConfig& no
   note("https.advertise", started.advertise, now.advertise);
   note("log_format", started.log_format, now.log_format);
   note("stop_notice_ms", started.stop_notice_ms, now.stop_notice_ms);
+  note("master_key_file", started.master_key_path, now.master_key_path);
+  note("key_mirror_dir", started.key_mirror_dir, now.key_mirror_dir);
+  note("key_mirror_key_file", started.key_mirror_key_path, now.key_mirror_key_path);
   return keys;
 }
 

@@ -50,6 +50,9 @@ struct NodeConfig {
   std::string advertise;         // host:port; empty: clients are told of none
   LogFormat log_format = LogFormat::kText;
   uint32_t stop_notice_ms = 5000;
+  std::string master_key_path;  // empty: the node keeps no keys of personal data
+  std::string key_mirror_dir;   // empty: it keeps no mirror of them
+  std::string key_mirror_key_path;
 };
 
 /// A node's configuration and the cluster that it names.

@@ -28,9 +28,9 @@ MAY_INCLUDE["tests"] = set(MAY_INCLUDE)
 # Rooms of a folder, in their order: each may include itself and those before it. What lies in the folder itself is its last room.
 ROOMS = {
     "files": ("cells", "formats", "rows", "payments"),
-    "txn": ("shard", "context", "write", "read", "compare"),
+    "txn": ("shard", "context", "write", "read", "index", "days", "compare"),
     "audit": ("reconcile", "proof", "report", "fold", "export", "jobs"),
-    "api": ("wire", "requests", "client", "admission", "monitor", "answers", "handlers", "server"),
+    "api": ("wire", "requests", "client", "admission", "monitor", "answers", "vault", "handlers", "server"),
 }
 ROOM_OF = {"api/client.h": "client"}  # programs of others include it by this name
 

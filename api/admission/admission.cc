@@ -222,7 +222,7 @@ std::optional<HttpResponse> Options(std::string_view path, std::string_view allo
   if (allow.empty() && path != "*") return std::nullopt;
   HttpResponse response;
   response.content_type = "";
-  response.AddHeader("Allow", allow.empty() ? "GET, HEAD, POST, PUT, PATCH, OPTIONS"
+  response.AddHeader("Allow", allow.empty() ? "GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS"
                                             : absl::StrCat(ToAbsl(allow), ", OPTIONS"));
   return response;
 }
@@ -323,7 +323,7 @@ std::variant<Call, HttpResponse> Admit(const HttpRequest& head, std::span<const 
   call.books_id = head.books_id;
   call.wants_event_stream = Accepts(head.accept, "text/event-stream");
   call.last_event_id = head.last_event_id;
-  const bool has_body = route.method != "GET";
+  const bool has_body = route.method != "GET" && route.method != "DELETE";
   if (has_body) ReadIdempotencyKey(head, &call, &errors);
   if (route.id == RouteId::kChangeAccount) ReadIfMatch(head, &call, &errors);
   if (!errors.empty()) return RenderFieldErrors(std::move(errors), path);

@@ -51,7 +51,12 @@ bool MatchPattern(std::string_view pattern, std::string_view path, PathParameter
 
 bool RouteSpec::Knows(std::string_view parameter) const {
   for (absl::string_view known : absl::StrSplit(ToAbsl(query), ' ', absl::SkipEmpty())) {
-    if (known == ToAbsl(parameter)) return true;
+    if (!ToStd(known).ends_with(".*")) {
+      if (known == ToAbsl(parameter)) return true;
+      continue;
+    }
+    known.remove_suffix(1);
+    if (parameter.size() > known.size() && parameter.starts_with(ToStd(known))) return true;
   }
   return false;
 }

@@ -25,6 +25,7 @@
 #include "api/server/connection_list.h"
 #include "api/server/http_connection.h"
 #include "api/server/http_metrics.h"
+#include "api/vault/custody.h"
 #include "base/check.h"
 #include "base/log.h"
 
@@ -40,6 +41,8 @@ constexpr auto kTick = std::chrono::milliseconds(50);
 constexpr auto kAcceptPause = std::chrono::milliseconds(100);  // where the machine refuses
 constexpr int kTurnedAwayAtOnce = 64;                          // where there is no descriptor for them
 constexpr int64_t kWarningsApartUs = 60'000'000;
+constexpr int64_t kKeyRepairsApartUs = 2'000'000;
+constexpr int64_t kKeyRepairUsMax = 30'000'000;
 
 uint64_t RandomSeed() {
   std::random_device device;
@@ -157,6 +160,7 @@ class ApiLoop {
     shared_.date = HttpDate(clock.WallMicros());
     shared_.api.reports = options.reports;
     shared_.api.monitor = options.monitor;
+    shared_.api.vault = options.vault;
     shared_.api.cluster_id = options.cluster_id;
     shared_.api.origin = options.origin;
     shared_.api.signing_key = options.signing_key.get();
@@ -168,8 +172,11 @@ class ApiLoop {
 
   /// Answers the doors of other nodes, from now on.
   void ServeNeighbours() {
+    if (shared_.api.vault != nullptr) queue_->Post([this] { repair_keys_at_us_ = 0; });
     shared_.api.service.AnswerNeighbours(
-        [this, queue = queue_](std::string question, absl::AnyInvocable<void(std::string)> reply) {
+        [this, queue = queue_, vault = shared_.api.vault](std::string question,
+                                                          absl::AnyInvocable<void(std::string)> reply) {
+          if (vault != nullptr && IsAboutKeys(question)) return vault->Answer(question, std::move(reply));
           queue->Post([this, question = std::move(question), reply = std::move(reply)]() mutable {
             tasks_.Spawn(AnswerNeighbour(shared_.api, std::move(question), std::move(reply)));
           });
@@ -223,6 +230,18 @@ class ApiLoop {
     if (stopping_) asio::post(io_, [this] { FinishIfStopped(); });
   }
 
+  Task<void> RepairKeys() {
+    ApiContext& api = shared_.api;
+    repair_keys_at_us_ = INT64_MAX;
+    Custody custody(api.service, *api.vault, api.clock, queue_,
+                    Deadline{api.clock.MonotonicMicros() + kKeyRepairUsMax});
+    const absl::Status repaired = co_await custody.Repair(&destructions_read_to_);
+    if (!repaired.ok())
+      Log(LogLevel::kDebug, "keys", "a round of repair was not finished")
+          .With("why", ToStd(repaired.message()));
+    repair_keys_at_us_ = api.clock.MonotonicMicros() + kKeyRepairsApartUs;
+  }
+
   void FinishIfStopped() {
     if (!stopping_ || tasks_.running() > 0) return;
     tick_.cancel();
@@ -236,6 +255,8 @@ class ApiLoop {
       shared_.date = HttpDate(shared_.api.clock.WallMicros());
       http_metrics_.connections.Set(static_cast<int64_t>(connections_.size()));
       connections_.Tick(shared_.api.clock.MonotonicMicros());
+      if (!shared_.closing && shared_.api.clock.MonotonicMicros() >= repair_keys_at_us_)
+        tasks_.Spawn(RepairKeys());
       if (!stopping_ || tasks_.running() > 0) Tick();
     });
   }
@@ -252,6 +273,8 @@ class ApiLoop {
   asio::steady_timer tick_;
   TaskGroup tasks_;
   bool stopping_ = false;
+  int64_t repair_keys_at_us_ = INT64_MAX;  // never, but in the loop that serves the neighbours
+  std::optional<SubjectId> destructions_read_to_;
   std::thread thread_;
 };
 

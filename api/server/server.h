@@ -22,6 +22,7 @@ namespace audit {
 class ReportDesk;
 }
 class Monitor;
+class Vault;
 
 struct ApiServerOptions {
   std::string address = "127.0.0.1";
@@ -45,6 +46,8 @@ struct ApiServerOptions {
   absl::Duration idle_deadline = absl::Seconds(60);
   absl::Duration write_deadline = absl::Seconds(30);
   Monitor* monitor = nullptr;  // must outlive the server; null: it has none
+  Vault* vault =
+      nullptr;  // must outlive the server and the service's last question; null: it keeps no personal data
 };
 
 /// The HTTPS door (openapi.yaml): TLS, HTTP/1.1, JSON and the keys of clients on threads of its own;

@@ -17,6 +17,7 @@
 #include "api/monitor/monitor.h"
 #include "api/requests/cursors.h"
 #include "api/server/server.h"
+#include "api/vault/vault.h"
 #include "audit/jobs/report_desk.h"
 #include "audit/proof/signing.h"
 #include "base/asio_executor.h"
@@ -183,6 +184,7 @@ class NodeProcess::Parts {
   std::optional<Failure> OpenEngine();
   std::optional<Failure> InheritData();
   std::optional<Failure> TakePorts();
+  std::optional<Failure> OpenVault();
   std::optional<Failure> MakeDoor();
   std::optional<Failure> Recover();
   void GiveUp(Failure failure);
@@ -215,6 +217,7 @@ class NodeProcess::Parts {
   std::unique_ptr<ClockAlarm> alarm_;
   std::shared_ptr<const audit::SigningKey> signing_key_;  // the data centre's; nullptr: it has none
   std::unique_ptr<audit::ReportDesk> reports_;
+  std::unique_ptr<Vault> vault_;  // nullptr: the node keeps no keys of personal data
   std::unique_ptr<ApiServer> api_;
   std::unique_ptr<KeyWatch> keys_;
   std::unique_ptr<CertificateWatch> certificates_;
@@ -307,10 +310,22 @@ std::optional<Failure> NodeProcess::Parts::TakePorts() {
   return MakeDoor();
 }
 
+std::optional<Failure> NodeProcess::Parts::OpenVault() {
+  const NodeConfig& config = setup_.config;
+  if (config.master_key_path.empty()) return std::nullopt;
+  std::optional<KeyStorePaths> mirror;
+  if (!config.key_mirror_dir.empty()) mirror = {config.key_mirror_dir, config.key_mirror_key_path};
+  vault_ = std::make_unique<Vault>(KeyStorePaths{config.data_dir + "/keys", config.master_key_path},
+                                   std::move(mirror));
+  if (absl::Status opened = vault_->Open(); !opened.ok()) return FailureOf(opened, NodeExit::kMachine);
+  return std::nullopt;
+}
+
 std::optional<Failure> NodeProcess::Parts::MakeDoor() {
   ApiServerOptions api_options = ApiOptionsOf(setup_);
   ShareDescriptors(&api_options);
   api_options.monitor = &monitor_;
+  api_options.vault = vault_.get();
   if (absl::Status named = CheckAdvertised(api_options.certificate_path, setup_.config.advertise);
       !named.ok())
     return FailureOf(named, NodeExit::kConfiguration);
@@ -388,6 +403,7 @@ std::optional<Failure> NodeProcess::Parts::Recover() {
 std::optional<Failure> NodeProcess::Parts::Start() {
   std::optional<Failure> failure = OpenEngine();
   if (!failure.has_value()) failure = InheritData();
+  if (!failure.has_value()) failure = OpenVault();
   if (!failure.has_value()) failure = TakePorts();
   if (!failure.has_value()) failure = Recover();
   if (failure.has_value()) {
@@ -495,6 +511,7 @@ void NodeProcess::Parts::Stop() {
   }
   // Against the order of making, with the executor last: the engine still posts what it carries out now.
   api_.reset();
+  vault_.reset();
   reports_.reset();
   alarm_.reset();
   node_.reset();

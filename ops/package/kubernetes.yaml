@@ -59,6 +59,7 @@ spec:
           resources: {requests: {cpu: "2", memory: 8Gi}, limits: {memory: 8Gi}}
           volumeMounts:
             - {name: data, mountPath: /var/lib/paxledger}
+            - {name: master-key, mountPath: /var/lib/paxledger-keys}
             - {name: configuration, mountPath: /etc/paxledger, readOnly: true}
             - {name: memory, mountPath: /run/paxledger}
       volumes:
@@ -70,6 +71,11 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources: {requests: {storage: 100Gi}}
+    # For master_key_file: a volume of which no snapshot is taken.
+    - metadata: {name: master-key}
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources: {requests: {storage: 1Gi}}
 ---
 # What the other zones and the tools use; it must lead to a node that is not ready, too.
 apiVersion: v1
@@ -114,6 +120,7 @@ spec:
           resources: {requests: {cpu: "2", memory: 8Gi}, limits: {memory: 8Gi}}
           volumeMounts:
             - {name: data, mountPath: /var/lib/paxledger}
+            - {name: master-key, mountPath: /var/lib/paxledger-keys}
             - {name: configuration, mountPath: /etc/paxledger, readOnly: true}
             - {name: memory, mountPath: /run/paxledger}
       volumes:
@@ -125,6 +132,11 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources: {requests: {storage: 100Gi}}
+    # For master_key_file: a volume of which no snapshot is taken.
+    - metadata: {name: master-key}
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources: {requests: {storage: 1Gi}}
 ---
 # What the other zones and the tools use; it must lead to a node that is not ready, too.
 apiVersion: v1
@@ -169,6 +181,7 @@ spec:
           resources: {requests: {cpu: "2", memory: 8Gi}, limits: {memory: 8Gi}}
           volumeMounts:
             - {name: data, mountPath: /var/lib/paxledger}
+            - {name: master-key, mountPath: /var/lib/paxledger-keys}
             - {name: configuration, mountPath: /etc/paxledger, readOnly: true}
             - {name: memory, mountPath: /run/paxledger}
       volumes:
@@ -180,3 +193,8 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources: {requests: {storage: 100Gi}}
+    # For master_key_file: a volume of which no snapshot is taken.
+    - metadata: {name: master-key}
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources: {requests: {storage: 1Gi}}

@@ -165,8 +165,9 @@ class Cluster:
     def write_config(self, name, **changes):
         """Writes the configuration; `changes` replace its top-level keys."""
         config = self.config(name)
-        if self.founding_release == "ledgerd":  # an older one does not know the key
+        if self.founding_release == "ledgerd":  # an older one does not know the keys
             config["stop_notice_ms"] = 0
+            config["master_key_file"] = f"master-{name}.key"
         if self.data_centres[name] != name:
             config["node"] = name
         if name in self.joined:
