@@ -3,11 +3,13 @@ add_library(api_core
   admission/admission.cc
   admission/auth.cc
   admission/disclosure.cc
+  admission/kept_query.cc
   admission/query.cc
   admission/router.cc
   admission/tokens.cc
   answers/render.cc
   answers/render_cluster.cc
+  answers/render_extras.cc
   answers/render_feeds.cc
   answers/render_proofs.cc
   answers/render_reports.cc
@@ -17,6 +19,8 @@ add_library(api_core
   requests/body_fields.cc
   requests/cluster_wish.cc
   requests/cursors.cc
+  requests/extras_fields.cc
+  requests/ledger_fields.cc
   requests/merge_patch.cc
   requests/parse.cc
   requests/parse_transactions.cc
@@ -54,6 +58,7 @@ add_library(api_handlers
   handlers/batches.cc
   handlers/books_reader.cc
   handlers/cluster.cc
+  handlers/days.cc
   handlers/errands.cc
   handlers/export_statement.cc
   handlers/export_stream.cc
@@ -65,6 +70,8 @@ add_library(api_handlers
   handlers/jobs_anywhere.cc
   handlers/ledgers.cc
   handlers/neighbour_words.cc
+  handlers/periods.cc
+  handlers/personal.cc
   handlers/proofs.cc
   handlers/reconciliation_job.cc
   handlers/reconciliation_page.cc
@@ -74,13 +81,16 @@ add_library(api_handlers
   handlers/render_reconciliation.cc
   handlers/reports.cc
   handlers/routes.cc
+  handlers/sealing.cc
+  handlers/search.cc
   handlers/shelves.cc
   handlers/transfer_reads.cc
   handlers/transfers.cc
   monitor/monitor.cc
   ${CMAKE_CURRENT_BINARY_DIR}/alert_rules.cc
   ${CMAKE_CURRENT_BINARY_DIR}/openapi_json.cc)
-target_link_libraries(api_handlers PUBLIC api_core audit_archive audit_desk audit_exports audit_jobs audit_reconcile cluster_settings)
+include(${CMAKE_CURRENT_SOURCE_DIR}/vault.cmake)
+target_link_libraries(api_handlers PUBLIC api_vault txn_shell api_core audit_archive audit_desk audit_exports audit_jobs audit_reconcile cluster_settings)
 
 # The server. Beast and Asio are here alone.
 add_library(api_server server/connection_list.cc admission/refusals.cc server/http_connection.cc server/server.cc)

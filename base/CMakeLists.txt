@@ -15,6 +15,7 @@ add_library(base_core
   metric_catalog.cc
   metrics.cc
   node_name.cc
+  sha256_stream.cc
   timer_wheel.cc
   turn_meter.cc
   utf8.cc)

@@ -60,10 +60,10 @@ inline constexpr size_t kLedgerBytesMax =
     64 + 5;  // of the name that the books have of a ledger: see TogetherName
 inline constexpr size_t kTransferIdBytesMax = 72;     // "{transaction}~{n}"
 inline constexpr size_t kTransactionIdBytesMax = 80;  // with those that the cluster makes of a transfer's
-inline constexpr size_t kSearchedMembersMax = 8;     // of metadata, in one ledger
-inline constexpr size_t kSearchFiltersMax = 32;      // in one question, each word of a reference counted
-inline constexpr int32_t kPlanDaysMax = 366;         // from `execute_on` to `retry_until`
-inline constexpr uint32_t kPlanTriesMax = 1 << 24;   // one an hour
+inline constexpr size_t kSearchedMembersMax = 8;      // of metadata, in one ledger
+inline constexpr size_t kSearchFiltersMax = 32;       // in one question, each word of a reference counted
+inline constexpr int32_t kPlanDaysMax = 366;          // from `execute_on` to `retry_until`
+inline constexpr uint32_t kPlanTriesMax = 1 << 24;    // one an hour
 inline constexpr size_t kPersonalBytesMax = 2 << 10;  // as it is written...
 inline constexpr size_t kSealedBytesMax = 4 << 10;    // ...and in the journal
 inline constexpr size_t kTransactionsInFlightMax = 65'536;  // at one gateway

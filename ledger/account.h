@@ -144,7 +144,8 @@ struct AccountSettings {
 };
 
 inline AccountSettings SettingsOf(const Account& account) {
-  return {account.spec.limit, account.spec.overdraft, account.spec.metadata, account.frozen, account.closed, account.spec.extras};
+  return {account.spec.limit, account.spec.overdraft, account.spec.metadata,
+          account.frozen,     account.closed,         account.spec.extras};
 }
 
 inline bool AnythingInDoubt(const Account& account) {

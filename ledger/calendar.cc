@@ -29,8 +29,8 @@ void AddBegin(Date date, LogTime begin, Calendar* calendar) {
 
 std::string DateText(Date date) {
   const absl::CivilDay day = kEpoch + date.value;
-  return absl::StrCat(absl::Dec(day.year(), absl::kZeroPad4), "-", absl::Dec(day.month(), absl::kZeroPad2), "-",
-                      absl::Dec(day.day(), absl::kZeroPad2));
+  return absl::StrCat(absl::Dec(day.year(), absl::kZeroPad4), "-", absl::Dec(day.month(), absl::kZeroPad2),
+                      "-", absl::Dec(day.day(), absl::kZeroPad2));
 }
 
 Date FirstOfMonth(Date date) { return FirstOf(absl::CivilMonth(kEpoch + date.value)); }

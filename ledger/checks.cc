@@ -181,7 +181,8 @@ bool HoldsOf(const Account& account, const OwnLegs& own, BalanceKind figure, Com
 
 bool IsLow(const Account& account) {
   const std::optional<Amount>& threshold = account.spec.extras->low_balance;
-  return threshold.has_value() && !HoldsOf(account, {}, BalanceKind::kBalance, Comparison::kAtLeast, *threshold);
+  return threshold.has_value() &&
+         !HoldsOf(account, {}, BalanceKind::kBalance, Comparison::kAtLeast, *threshold);
 }
 
 Outcome JudgeSettings(const Account& account, const AccountSettings& settings) {

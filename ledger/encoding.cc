@@ -144,7 +144,8 @@ bool AreExtrasSound(const TransferView& t, bool alone) {
   const bool plans = t.kind == TransferKind::kPlan;
   if (extras.paid != 0 && t.kind != TransferKind::kReverse) return false;
   if (extras.effective_on.has_value() && t.effective_at_us != 0) return false;
-  if (extras.notice_us != 0 && (t.kind != TransferKind::kHold || extras.notice_us >= t.timeout_us)) return false;
+  if (extras.notice_us != 0 && (t.kind != TransferKind::kHold || extras.notice_us >= t.timeout_us))
+    return false;
   if (extras.execute_on.has_value() != plans) return false;
   if (extras.retry_until.has_value()) {
     const int32_t days = plans ? extras.retry_until->value - extras.execute_on->value : -1;
@@ -353,7 +354,9 @@ void WriteAccount(ByteWriter& out, const Account& account) {
   const bool holds =
       account.debit_holds_in_doubt != HoldsInDoubt{} || account.credit_holds_in_doubt != HoldsInDoubt{};
   const unsigned rest = (holds ? kHasHoldsInDoubt : 0u) | (account.gate_until != LogTime{} ? kHasGate : 0u) |
-                        (account.opened_as != 0 ? kHasOpenedAs : 0u) | (account.spec.extras.any() ? kAccountHasExtras : 0u) | (account.windows.any() ? kHasWindows : 0u);
+                        (account.opened_as != 0 ? kHasOpenedAs : 0u) |
+                        (account.spec.extras.any() ? kAccountHasExtras : 0u) |
+                        (account.windows.any() ? kHasWindows : 0u);
   out.U8(kAccountVersion);
   out.U8(static_cast<uint8_t>(SpecFlags(account.spec) | static_cast<unsigned>(account.frozen) << 3 |
                               (account.closed ? 1u : 0u) << 5 | (rest != 0 ? kHasRest : 0u)));

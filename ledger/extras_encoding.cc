@@ -22,7 +22,8 @@ constexpr std::array kDates = {&TransferExtras::effective_on, &TransferExtras::c
 constexpr uint64_t kAccountHasPersonal = 16;
 
 auto AmountsOf(auto& extras) {
-  return std::array{&extras.spending.payment, &extras.spending.day, &extras.spending.month, &extras.low_balance};
+  return std::array{&extras.spending.payment, &extras.spending.day, &extras.spending.month,
+                    &extras.low_balance};
 }
 
 Amount ReadBoundedAmount(ByteReader& in) {
@@ -48,7 +49,8 @@ Personal ReadPersonal(ByteReader& in) {
 
 void WriteTransferExtras(ByteWriter& out, const TransferExtras& extras) {
   uint64_t has = (extras.paid != 0 ? kHasPaid : 0) | (extras.plan.empty() ? 0 : kHasPlan) |
-                 (extras.notice_us != 0 ? kHasNotice : 0) | (extras.personal.subject.empty() ? 0 : kHasPersonal);
+                 (extras.notice_us != 0 ? kHasNotice : 0) |
+                 (extras.personal.subject.empty() ? 0 : kHasPersonal);
   for (size_t i = 0; i < kDates.size(); ++i) has |= (extras.*kDates[i]).has_value() ? kHasFirstDate << i : 0;
   out.Varint(has);
   if (has & kHasPaid) WriteAmount(out, extras.paid);

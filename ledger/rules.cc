@@ -28,8 +28,9 @@ LedgerRules ForOtherShards(const LedgerRules& rules) {
 void WriteLedgerRules(ByteWriter& out, const LedgerRules& rules) {
   const SearchRules& search = rules.search;
   out.Varint(rules.version);
-  out.U8(static_cast<uint8_t>((rules.closed_through.has_value() ? kIsClosed : 0) | (search.reference ? kByReference : 0) |
-                              (search.amount ? kByAmount : 0) | (search.refused ? kKeepsRefused : 0)));
+  out.U8(static_cast<uint8_t>((rules.closed_through.has_value() ? kIsClosed : 0) |
+                              (search.reference ? kByReference : 0) | (search.amount ? kByAmount : 0) |
+                              (search.refused ? kKeepsRefused : 0)));
   if (rules.closed_through.has_value()) WriteDate(out, *rules.closed_through);
   out.Varint(search.metadata.size());
   for (const std::string& name : search.metadata) out.Bytes(name);

@@ -25,7 +25,9 @@ std::array<Rule, 3> RulesOf(const SpendingLimits& limits, const SpendingWindows&
           Rule{Bound::kMonth, limits.month, windows.month}};
 }
 
-Amount Beyond(Amount limit, const WideAmount& used) { return used.high == 0 && used.low < limit ? limit - used.low : 0; }
+Amount Beyond(Amount limit, const WideAmount& used) {
+  return used.high == 0 && used.low < limit ? limit - used.low : 0;
+}
 
 }  // namespace
 
@@ -52,8 +54,8 @@ std::optional<SpendingWindows> FirstWindows(const Account& account, const Spendi
   return windows;
 }
 
-SpendingJudgement JudgeSpending(const SpendingLimits& limits, const SpendingWindows& windows, WideAmount earlier,
-                                Amount amount) {
+SpendingJudgement JudgeSpending(const SpendingLimits& limits, const SpendingWindows& windows,
+                                WideAmount earlier, Amount amount) {
   SpendingJudgement result;
   for (const auto& [bound, limit, window] : RulesOf(limits, windows)) {
     if (!limit.has_value()) continue;

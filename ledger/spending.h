@@ -26,8 +26,8 @@ struct SpendingJudgement {
   RefusalFigures figures;  // where it fails: bound, limit, what is left, and until when
 };
 /// `earlier`: what the transfers of the transaction before this one spend.
-SpendingJudgement JudgeSpending(const SpendingLimits& limits, const SpendingWindows& windows, WideAmount earlier,
-                                Amount amount);
+SpendingJudgement JudgeSpending(const SpendingLimits& limits, const SpendingWindows& windows,
+                                WideAmount earlier, Amount amount);
 
 /// The most of `wanted` that may be spent while nothing is in doubt.
 Amount SpendingRoom(const SpendingLimits& limits, const SpendingWindows& windows, Amount wanted);

@@ -11,20 +11,25 @@
 
 namespace paxledger {
 
-/// What a transfer does. Recorded in the log: numbers are stable and never reused. 
+/// What a transfer does. Recorded in the log: numbers are stable and never reused.
 enum class TransferKind : uint8_t {
-  kMove = 0,     // moves the amount at once
-  kHold = 1,     // moves it to pending, until it is posted, voided or expired (transactions.md rule 12)
-  kPost = 2,     // moves what a hold holds, or a part, for good
-  kVoid = 3,     // gives up what a hold holds
-  kExpire = 4,   // the same, by the cluster, once the hold's time is over
-  kReverse = 5,  // moves the amount of a posted transfer back, once (rule 13), or a part of it (`TransferExtras::paid`)
-  kPlan = 6,     // moves nothing: the cluster posts a kMove on its day (corrections.md rule 6)
-  kCancel = 7,   // gives a plan up
+  kMove = 0,    // moves the amount at once
+  kHold = 1,    // moves it to pending, until it is posted, voided or expired (transactions.md rule 12)
+  kPost = 2,    // moves what a hold holds, or a part, for good
+  kVoid = 3,    // gives up what a hold holds
+  kExpire = 4,  // the same, by the cluster, once the hold's time is over
+  kReverse =
+      5,  // moves the amount of a posted transfer back, once (rule 13), or a part of it (`TransferExtras::paid`)
+  kPlan = 6,    // moves nothing: the cluster posts a kMove on its day (corrections.md rule 6)
+  kCancel = 7,  // gives a plan up
 };
 /// It is about an earlier transfer (`Transfer::of`), and alone in its transaction, but for refunds beside others.
-inline constexpr bool FollowsUp(TransferKind kind) { return kind >= TransferKind::kPost && kind != TransferKind::kPlan; }
-inline constexpr bool IsAboutPlan(TransferKind kind) { return kind == TransferKind::kPlan || kind == TransferKind::kCancel; }
+inline constexpr bool FollowsUp(TransferKind kind) {
+  return kind >= TransferKind::kPost && kind != TransferKind::kPlan;
+}
+inline constexpr bool IsAboutPlan(TransferKind kind) {
+  return kind == TransferKind::kPlan || kind == TransferKind::kCancel;
+}
 /// It resolves a hold, whole or in part.
 inline constexpr bool ResolvesHold(TransferKind kind) {
   return kind == TransferKind::kPost || kind == TransferKind::kVoid || kind == TransferKind::kExpire;
@@ -67,8 +72,8 @@ struct Transfer {
   std::string id;             // of a transaction of one: the transaction's; else "{transaction}~{n}"
   std::string debit_account;  // in the transaction's ledger, unless `debit_ledger` names another
   std::string credit_account;
-  Amount amount = 0;            // 0 only of a kPost (all that is held), a part (the rest), kVoid, kExpire or kCancel
-  std::string asset;            // empty: the accounts' own
+  Amount amount = 0;  // 0 only of a kPost (all that is held), a part (the rest), kVoid, kExpire or kCancel
+  std::string asset;  // empty: the accounts' own
   int64_t effective_at_us = 0;  // bookkeeping date; 0: none
   std::string code;
   std::string reference;
@@ -94,7 +99,9 @@ struct Transaction {
 };
 
 /// Of a `Transfer` or a view of one: it gives back a part of a payment, or what is left of it.
-inline bool IsPart(const auto& transfer) { return transfer.kind == TransferKind::kReverse && transfer.extras->paid != 0; }
+inline bool IsPart(const auto& transfer) {
+  return transfer.kind == TransferKind::kReverse && transfer.extras->paid != 0;
+}
 
 /// The day that it names, if any (corrections.md rule 5).
 inline std::optional<Date> NamedDate(const auto& transfer, const Calendar& calendar) {

@@ -392,6 +392,61 @@ void LedgerNames::ReadEvents(EventsRequest request, DoneOr<EventsPage> done) {
       });
 }
 
+// --- rules, days and search -----------------------------------------------------------------------------------------
+
+template <class Request, class Answer, class GiveBack>
+void LedgerNames::Named(void (LedgerService::*function)(Request, Deadline, DoneOr<Answer>), Request request,
+                        Deadline deadline, DoneOr<Answer> done, GiveBack give_back) {
+  std::string ledger = request.ledger;
+  Name(std::move(ledger), deadline,
+       [this, function, request = std::move(request), deadline, done = std::move(done),
+        give_back](absl::StatusOr<std::string> name) mutable {
+         if (!name.ok()) return done(absl::UnavailableError(name.status().message()));
+         request.ledger = *std::move(name);
+         (books_.*function)(std::move(request), deadline,
+                            [done = std::move(done), give_back](absl::StatusOr<Answer> answer) mutable {
+                              if (answer.ok()) give_back(*answer);
+                              done(std::move(answer));
+                            });
+       });
+}
+
+void LedgerNames::ChangeRules(RulesRequest request, Deadline deadline, DoneOr<LedgerRules> done) {
+  Named(&LedgerService::ChangeRules, std::move(request), deadline, std::move(done), [](LedgerRules&) {});
+}
+
+void LedgerNames::ClosePeriod(CloseRequest request, Deadline deadline, DoneOr<CloseResult> done) {
+  Named(&LedgerService::ClosePeriod, std::move(request), deadline, std::move(done),
+        [](CloseResult& result) { paxledger::ToClients(&result.period.ledger); });
+}
+
+void LedgerNames::ListPeriods(PeriodsRequest request, Deadline deadline, DoneOr<PeriodsPage> done) {
+  Named(&LedgerService::ListPeriods, std::move(request), deadline, std::move(done), [](PeriodsPage& page) {
+    for (ClosedPeriod& period : page.periods) paxledger::ToClients(&period.ledger);
+  });
+}
+
+void LedgerNames::ReadDays(DaysRequest request, Deadline deadline, DoneOr<DaysPage> done) {
+  Named(&LedgerService::ReadDays, std::move(request), deadline, std::move(done), [](DaysPage&) {});
+}
+
+void LedgerNames::ReadDayLines(DayLinesRequest request, Deadline deadline, DoneOr<DayLinesPage> done) {
+  Named(&LedgerService::ReadDayLines, std::move(request), deadline, std::move(done), [](DayLinesPage& lines) {
+    for (StatementLine& line : lines.page.lines) paxledger::ToClients(&line.counterpart_ledger);
+  });
+}
+
+void LedgerNames::Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> done) {
+  Named(&LedgerService::Search, std::move(request), deadline, std::move(done), [this](SearchPage& page) {
+    for (ListedTransfer& listed : page.transfers) ToClients(&listed.of.transaction);
+    for (AccountRow& row : page.accounts) paxledger::ToClients(&row.key.ledger);
+  });
+}
+
+void LedgerNames::ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) {
+  Named(&LedgerService::ReadHolds, std::move(request), deadline, std::move(done), [](HoldsPage&) {});
+}
+
 // --- what names no ledger -------------------------------------------------------------------------------------------
 
 void LedgerNames::ReadAuditPage(AuditPageRequest request, Deadline deadline, DoneOr<std::string> done) {

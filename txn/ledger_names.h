@@ -50,6 +50,13 @@ class LedgerNames : public LedgerService {
   void ReadAuditPage(AuditPageRequest request, Deadline deadline, DoneOr<std::string> done) override;
   void ReadTree(TreeRequest request, Deadline deadline, DoneOr<TreeRead> done) override;
   void ReadEvents(EventsRequest request, DoneOr<EventsPage> done) override;
+  void ChangeRules(RulesRequest request, Deadline deadline, DoneOr<LedgerRules> done) override;
+  void ClosePeriod(CloseRequest request, Deadline deadline, DoneOr<CloseResult> done) override;
+  void ListPeriods(PeriodsRequest request, Deadline deadline, DoneOr<PeriodsPage> done) override;
+  void ReadDays(DaysRequest request, Deadline deadline, DoneOr<DaysPage> done) override;
+  void ReadDayLines(DayLinesRequest request, Deadline deadline, DoneOr<DayLinesPage> done) override;
+  void Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> done) override;
+  void ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) override;
   void Report(std::vector<LogIndex> indexes, Done<NodeReport> done) override;
   void CompareReplicas(Deadline deadline, Done<std::vector<ShardComparison>> done) override;
   void ReadCluster(Done<ClusterReport> done) override;
@@ -77,6 +84,10 @@ class LedgerNames : public LedgerService {
   /// Likewise with one name, which becomes the books'.
   void Name(std::string ledger, Deadline deadline,
             absl::AnyInvocable<void(absl::StatusOr<std::string>)> then);
+  /// Asks the books with their name of the request's ledger; `give_back` gives the answer the clients' names.
+  template <class Request, class Answer, class GiveBack>
+  void Named(void (LedgerService::*function)(Request, Deadline, DoneOr<Answer>), Request request,
+             Deadline deadline, DoneOr<Answer> done, GiveBack give_back);
   void Learn(std::string_view ledger, const AccountSpec& entry);
   /// Gives back the clients' names, and learns of ledgers that stay together.
   void ToClients(Transaction* transaction);

@@ -44,10 +44,16 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       digest_watch_(node_),
       digest_survey_(node_, digest_watch_),
       tree_reader_(node_, reader_),
+      rules_(node_),
+      planner_(node_, settler_, coordinator_),
+      indexer_(node_),
+      searcher_(node_, {settler_, follow_ups_, reader_, rules_, indexer_}),
+      days_(node_, {reader_, statement_reader_, trial_balancer_, rules_, indexer_}),
+      closer_(node_, rules_, days_, opener_),
       neighbours_(node_, cluster_.registrar()),
-      host_(node_,
-            {opener_, changer_, reader_, transaction_reader_, statement_reader_, event_reader_, follow_ups_,
-             dry_run_, lister_, trial_balancer_, journal_reader_, digest_watch_, tree_reader_}) {
+      host_(node_, {opener_, changer_, reader_, transaction_reader_, statement_reader_, event_reader_,
+                    follow_ups_, dry_run_, lister_, trial_balancer_, journal_reader_, digest_watch_,
+                    tree_reader_, rules_, days_, searcher_}) {
   node_.board().set_relay(&host_);
   node_.set_answerer(&host_);
   node_.replica().set_app_handler(
@@ -78,7 +84,10 @@ void Node::Start() {
   CatchUpAll();
   cluster_.Start();
   node_.tasks().Spawn(settler_.Sweep());
-  node_.tasks().Spawn(follow_ups_.Sweep());
+  node_.tasks().Spawn(follow_ups_.Sweep([this](ShardId shard) {
+    planner_.Look(shard);
+    indexer_.Look(shard);
+  }));
   node_.tasks().Spawn(digest_watch_.Run());
 }
 
@@ -129,6 +138,7 @@ void Node::Drain(absl::AnyInvocable<void()> done) {
   node_.ports().executor->Post([this, done = std::move(done)]() mutable {
     phase_ = Phase::kDraining;
     host_.Stop();
+    planner_.Stop();
     node_.tasks().Spawn(DrainTask(std::move(done)));
   });
 }
@@ -140,6 +150,8 @@ Task<void> Node::DrainTask(absl::AnyInvocable<void()> done) {
   }
   settler_.Stop();
   follow_ups_.Stop();
+  indexer_.Stop();
+  closer_.Stop();
   digest_watch_.Stop();
   cluster_.Stop();
   node_.replica().HandOver();
@@ -226,7 +238,14 @@ void Node::RunWrite(Task<absl::StatusOr<T>> task, DoneOr<T> done) {
 }
 
 void Node::ChangeAccount(ChangeAccountRequest request, Deadline deadline, DoneOr<ChangeAccountResult> done) {
-  RunWrite(changer_.Change(std::move(request), deadline), std::move(done));
+  RunWrite(Change(std::move(request), deadline), std::move(done));
+}
+
+Task<absl::StatusOr<ChangeAccountResult>> Node::Change(ChangeAccountRequest request, Deadline deadline) {
+  const absl::Status based = co_await days_.AddBase(&request, deadline);
+  if (!based.ok()) co_return absl::UnavailableError("what the account has spent could not be read");
+  absl::StatusOr<ChangeAccountResult> changed = co_await changer_.Change(std::move(request), deadline);
+  co_return changed;
 }
 
 void Node::ExecuteFollowUp(FollowUpRequest request, LogTime after, Deadline deadline,
@@ -287,6 +306,35 @@ void Node::ReadTree(TreeRequest request, Deadline deadline, DoneOr<TreeRead> don
 
 void Node::ReadEvents(EventsRequest request, DoneOr<EventsPage> done) {
   Run(event_reader_.Read(std::move(request)), std::move(done));
+}
+
+void Node::ChangeRules(RulesRequest request, Deadline deadline, DoneOr<LedgerRules> done) {
+  RunWrite(rules_.Change(std::move(request), deadline), std::move(done));
+}
+
+void Node::ClosePeriod(CloseRequest request, Deadline deadline, DoneOr<CloseResult> done) {
+  RunWrite(closer_.Close(std::move(request), deadline), std::move(done));
+}
+
+void Node::ListPeriods(PeriodsRequest request, Deadline deadline, DoneOr<PeriodsPage> done) {
+  Run(days_.ListPeriods(std::move(request), deadline), std::move(done));
+}
+
+void Node::ReadDays(DaysRequest request, Deadline deadline, DoneOr<DaysPage> done) {
+  Run(days_.ReadDays(std::move(request), deadline), std::move(done));
+}
+
+void Node::ReadDayLines(DayLinesRequest request, Deadline deadline, DoneOr<DayLinesPage> done) {
+  Run(days_.ReadLines(std::move(request), deadline), std::move(done));
+}
+
+void Node::Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> done) {
+  Run(searcher_.Search(std::move(request), deadline), std::move(done));
+}
+
+void Node::ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) {
+  const ShardId shard = ShardOfAccount(request.ledger, request.account, node_.shards());
+  Run(AskShard(node_, shard, std::move(request), deadline), std::move(done));
 }
 
 void Node::AskNeighbours(std::string question, std::optional<ReplicaId> only, Deadline deadline,

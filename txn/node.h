@@ -14,6 +14,10 @@
 #include "txn/context/ledger_service.h"
 #include "txn/context/neighbours.h"
 #include "txn/context/node_context.h"
+#include "txn/days/day_books.h"
+#include "txn/days/period_closer.h"
+#include "txn/index/indexer.h"
+#include "txn/index/searcher.h"
 #include "txn/node_cluster.h"
 #include "txn/read/event_reader.h"
 #include "txn/read/journal_reader.h"
@@ -28,6 +32,8 @@
 #include "txn/write/coordinator.h"
 #include "txn/write/dry_run.h"
 #include "txn/write/follow_ups.h"
+#include "txn/write/planner.h"
+#include "txn/write/rules_keeper.h"
 #include "txn/write/settler.h"
 #include "txn/write/transaction_reader.h"
 
@@ -91,6 +97,13 @@ class Node : public LedgerService {
                         DoneOr<TrialBalance> done) override;
   void ReadTree(TreeRequest request, Deadline deadline, DoneOr<TreeRead> done) override;
   void ReadEvents(EventsRequest request, DoneOr<EventsPage> done) override;
+  void ChangeRules(RulesRequest request, Deadline deadline, DoneOr<LedgerRules> done) override;
+  void ClosePeriod(CloseRequest request, Deadline deadline, DoneOr<CloseResult> done) override;
+  void ListPeriods(PeriodsRequest request, Deadline deadline, DoneOr<PeriodsPage> done) override;
+  void ReadDays(DaysRequest request, Deadline deadline, DoneOr<DaysPage> done) override;
+  void ReadDayLines(DayLinesRequest request, Deadline deadline, DoneOr<DayLinesPage> done) override;
+  void Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> done) override;
+  void ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) override;
   void Report(std::vector<LogIndex> indexes, Done<NodeReport> done) override;
   void CompareReplicas(Deadline deadline, Done<std::vector<ShardComparison>> done) override;
   void ReadCluster(Done<ClusterReport> done) override;
@@ -116,6 +129,7 @@ class Node : public LedgerService {
 
   void ExecuteNow(std::vector<Transaction> transactions, LogTime after, Deadline deadline,
                   Done<std::vector<TransactionResult>> done);
+  Task<absl::StatusOr<ChangeAccountResult>> Change(ChangeAccountRequest request, Deadline deadline);
   void CatchUpAll();
   void StartCatchUp(ShardId shard);
   Task<void> CatchUp(ShardId shard, uint64_t round);
@@ -149,6 +163,12 @@ class Node : public LedgerService {
   DigestWatch digest_watch_;
   DigestSurvey digest_survey_;
   TreeReader tree_reader_;
+  RulesKeeper rules_;
+  Planner planner_;
+  Indexer indexer_;
+  Searcher searcher_;
+  DayBooks days_;
+  PeriodCloser closer_;
   Neighbours neighbours_;
   ShardHost host_;
   Phase phase_ = Phase::kStarting;

@@ -108,6 +108,8 @@ bool ShardHost::Suits(const QuestionBody& body) const {
           return node_.Hosts(ShardOfTransaction(q.key.ledger, q.key.id, node_.shards()));
         } else if constexpr (std::is_same_v<Kind, StatementQuestion>) {
           return hosts_account(q.request.account);
+        } else if constexpr (std::is_same_v<Kind, DayLinesRequest> || std::is_same_v<Kind, HoldsRequest>) {
+          return hosts_account({q.ledger, q.account});
         } else if constexpr (std::is_same_v<Kind, AssetsQuestion>) {
           return std::all_of(q.accounts.begin(), q.accounts.end(), hosts_account) && hosts(q.shard);
         } else if constexpr (std::is_same_v<Kind, OpenQuestion>) {
@@ -208,6 +210,11 @@ Task<absl::StatusOr<AnswerBody>> ShardHost::AnswerHere(QuestionBody question, De
           [&](DigestsQuestion& q) { return Any(absl::StatusOr<DigestsAnswer>(to.digest_watch.Say(q))); },
           [&](PostedQuestion& q) { return Any(ReadPosted(q)); },
           [&](TreeRequest& q) { return Any(to.tree_reader.ReadHere(std::move(q), until)); },
+          [&](RulesQuestion& q) { return Any(to.rules.AnswerHere(std::move(q), until)); },
+          [&](DaysQuestion& q) { return Any(to.days.SumHere(std::move(q), until)); },
+          [&](DayLinesRequest& q) { return Any(to.days.LinesHere(std::move(q), until)); },
+          [&](SearchQuestion& q) { return Any(to.searcher.FindHere(std::move(q), until)); },
+          [&](HoldsRequest& q) { return Any(to.statement_reader.HoldsHere(std::move(q), until)); },
       },
       question);
 }

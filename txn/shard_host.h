@@ -13,6 +13,8 @@
 #include "txn/context/node_context.h"
 #include "txn/context/node_messages.h"
 #include "txn/context/vote_board.h"
+#include "txn/days/day_books.h"
+#include "txn/index/searcher.h"
 #include "txn/read/event_reader.h"
 #include "txn/read/journal_reader.h"
 #include "txn/read/reader.h"
@@ -49,6 +51,9 @@ class ShardHost : public VoteRelay, public ShardAnswerer {
     JournalReader& journal_reader;
     DigestWatch& digest_watch;
     TreeReader& tree_reader;
+    RulesKeeper& rules;
+    DayBooks& days;
+    Searcher& searcher;
   };
   ShardHost(NodeContext& node, Answerers answerers);
   ShardHost(const ShardHost&) = delete;

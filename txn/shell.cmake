@@ -15,6 +15,16 @@ add_library(txn_shell
   context/remote_shards.cc
   context/vote_board.cc
   context/wakeup.cc
+  days/day_books.cc
+  days/period_closer.cc
+  days/period_report.cc
+  index/day_index.cc
+  index/index_head.cc
+  index/index_step.cc
+  index/indexer.cc
+  index/searcher.cc
+  index/word_index.cc
+  index/words.cc
   ledger_names.cc
   node.cc
   node_cluster.cc
@@ -33,7 +43,10 @@ add_library(txn_shell
   write/convoys.cc
   write/coordinator.cc
   write/dry_run.cc
+  write/follow_up_bodies.cc
   write/follow_ups.cc
+  write/planner.cc
+  write/rules_keeper.cc
   write/settler.cc
   write/transaction_reader.cc)
 target_link_libraries(txn_shell PUBLIC txn_core txn_messages replication_driver cluster_shell)

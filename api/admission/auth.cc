@@ -14,7 +14,7 @@ constexpr std::array kScopes = {
     Scope::kLedgersRead,   Scope::kLedgersWrite,   Scope::kAccountsRead, Scope::kAccountsWrite,
     Scope::kTransfersRead, Scope::kTransfersWrite, Scope::kEventsRead,   Scope::kAuditRead,
     Scope::kAuditRun,      Scope::kClusterRead,    Scope::kClusterWrite, Scope::kMetricsRead,
-    Scope::kDoorsRead,
+    Scope::kDoorsRead,     Scope::kPeriodsClose,   Scope::kPersonalRead, Scope::kPersonalForget,
 };
 
 /// Without an early exit, so that the time says nothing of where two digests differ.
@@ -73,6 +73,12 @@ std::string_view ScopeName(Scope scope) {
       return "metrics:read";
     case Scope::kDoorsRead:
       return "doors:read";
+    case Scope::kPeriodsClose:
+      return "periods:close";
+    case Scope::kPersonalRead:
+      return "personal:read";
+    case Scope::kPersonalForget:
+      return "personal:forget";
   }
   return "";
 }

@@ -19,6 +19,7 @@ Scopes ToldByDryRun(RouteId route) {
     case RouteId::kPostHold:
     case RouteId::kVoidHold:
     case RouteId::kReverseTransfer:
+    case RouteId::kReverseTransaction:
       return {Scope::kAccountsRead, Scope::kTransfersRead};
     default:
       return {};

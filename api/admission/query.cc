@@ -120,8 +120,7 @@ TransfersQuery ReadTransfersQuery(const Call& call) {
     query.errors.push_back(WrongParameter("account", "must be the id of an account"));
   if (const std::string* status = call.Parameter("status")) {
     request.status = StatusNamed(*status);
-    if (!request.status.has_value())
-      query.errors.push_back(WrongParameter("status", "must be pending, posted, voided or expired"));
+    if (!request.status.has_value()) query.errors.push_back(WrongParameter("status", kNoStatus));
   }
   if (const std::string* cursor = call.Parameter("cursor")) {
     std::optional<TransferListRequest> kept = DecodeTransfersCursor(*cursor);

@@ -12,6 +12,9 @@
 
 namespace paxledger {
 
+inline constexpr std::string_view kNoStatus =
+    "must be pending, posted, voided, expired, refused, planned, executed or lapsed";
+
 /// A query parameter with a wrong value.
 FieldError WrongParameter(std::string_view name, std::string_view reason);
 

@@ -1,5 +1,6 @@
 #include "api/answers/render.h"
 
+#include "api/answers/render_extras.h"
 #include "api/wire/fields.h"
 #include "base/check.h"
 
@@ -115,11 +116,14 @@ void AppendAccountReceipt(std::string* out, std::string_view id, const Account& 
                           const AccountSpec* said) {
   JsonFields to(out);
   to.Text("id", id);
-  if (said != nullptr) AddSpec(to, *said);
+  if (said != nullptr) {
+    AddSpec(to, *said);
+    AddAccountExtras(to, *said->extras, {}, {});
+  }
   to.Number("version", account.version);
 }
 
-void AppendAccount(std::string* out, std::string_view id, const Account& account) {
+void AppendAccount(std::string* out, std::string_view id, const Account& account, LogTime now) {
   JsonFields to(out);
   to.Text("id", id);
   AddSpec(to, account.spec);
@@ -127,6 +131,7 @@ void AppendAccount(std::string* out, std::string_view id, const Account& account
   AppendBalances(to.Value("balances"), account);
   to.Number("version", account.version);
   AddTime(to, "created_at", account.opened_at.value);
+  if (account.spec.extras.any()) AddAccountExtras(to, *account.spec.extras, *account.windows, now);
 }
 
 void AddPostedTotals(JsonFields& to, Side normal_side, Amount debits, Amount credits) {

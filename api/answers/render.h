@@ -31,7 +31,8 @@ void AddTime(JsonFields& to, std::string_view name, int64_t micros);
 void AddTotals(JsonFields& to, const Totals& totals);
 
 /// `{"id":…}`: the schema Account of openapi.yaml.
-void AppendAccount(std::string* out, std::string_view id, const Account& account);
+/// `now`: where it is given, an account with limits on spending says what it has spent.
+void AppendAccount(std::string* out, std::string_view id, const Account& account, LogTime now = {});
 /// An account to a key that may write accounts and not read them: id and version, and with `said` what the request said of it.
 void AppendAccountReceipt(std::string* out, std::string_view id, const Account& account,
                           const AccountSpec* said);
@@ -52,7 +53,8 @@ std::string_view StatusName(TransactionState state);
 /// reader's key allows. Who may not read transfers is not told by a follow-up what it followed up, but for the id, which he named.
 void AppendTransfer(std::string* out, const TransferRead& record, size_t n, Scopes may = Scopes::All());
 /// A transaction with all its transfers, where they are known.
-void AppendTransaction(std::string* out, std::string_view id, const TransferRead& record);
+void AppendTransaction(std::string* out, std::string_view id, const TransferRead& record,
+                       Scopes may = Scopes::All());
 /// Only how it ended, for a transfer whose body nobody knows.
 void AppendOutcomeOf(std::string* out, std::string_view id, std::string_view transaction_id,
                      const TransactionResult& result);
@@ -60,7 +62,8 @@ void AppendOutcomeOf(std::string* out, std::string_view id, std::string_view tra
 /// The answer to one transfer that was posted. `path`: of the transfer.
 HttpResponse RenderPosted(const TransferRead& record, std::string_view path, Scopes may = Scopes::All());
 /// The answer to a transaction of several; a refusal names the transfer. `path`: of the transaction.
-HttpResponse RenderPostedTransaction(const TransferRead& record, std::string_view path);
+HttpResponse RenderPostedTransaction(const TransferRead& record, std::string_view path,
+                                     Scopes may = Scopes::All());
 /// What `posted` would be in answer to a dry run: 200 where it would be done.
 HttpResponse RenderTried(HttpResponse posted);
 /// The answer to one account that was opened.
@@ -72,7 +75,8 @@ struct PostedItem {
   std::string id;
   TransferKind kind = TransferKind::kMove;
   std::vector<std::string>
-      differs_at{};  // in conflict with what was recorded: where, as far as the client may know
+      differs_at{};       // in conflict with what was recorded: where, as far as the client may know
+  std::string figures{};  // of a refusal: see FiguresOf
 };
 
 /// `{"data":[…]}` in the order of the request. Where nothing happened to any item for want of capacity or of
@@ -96,10 +100,17 @@ HttpResponse RenderTransfers(const TransferListRequest& request, const TransferP
 
 /// A page of `request`'s statement, with the cursor behind it.
 HttpResponse RenderStatement(const StatementRequest& request, const StatementPage& page);
+HttpResponse RenderStatement(std::string_view account, const StatementPage& page,
+                             std::string_view next_cursor);
 
-HttpResponse RenderEvents(const std::string& ledger, const EventsPage& page);
+/// How events are shown: by their types where the filter names any, and of refusals what the reader's key may know.
+struct EventsForm {
+  EventFilter filter;
+  Scopes may = Scopes::All();
+};
+HttpResponse RenderEvents(const std::string& ledger, const EventsPage& page, const EventsForm& form = {});
 /// The same as Server-Sent Events, each with the cursor behind it as its id; without an event, a comment and the cursor.
-std::string RenderEventStream(const std::string& ledger, const EventsPage& page);
+std::string RenderEventStream(const std::string& ledger, const EventsPage& page, const EventsForm& form = {});
 
 /// `GET /v1/audit/status`.
 HttpResponse RenderAuditStatus(const NodeReport& report);

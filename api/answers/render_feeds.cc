@@ -1,5 +1,6 @@
 #include "absl/strings/str_cat.h"
 #include "api/answers/render.h"
+#include "api/answers/render_extras.h"
 #include "api/requests/cursors.h"
 
 namespace paxledger {
@@ -14,6 +15,8 @@ void AppendLine(std::string* out, const StatementLine& line, Side normal_side) {
   to.TextOrNull("counterpart", line.counterpart).TextIfAny("counterpart_ledger", line.counterpart_ledger);
   AddTime(to, "committed_at", posting.key.committed_at.value);
   AddTime(to, "effective_at", line.effective_at_us);
+  AddDate(to, "effective_date", line.effective_on);
+  AddDate(to, "date", line.date);
   to.TextOrNull("code", line.code).TextOrNull("reference", line.reference);
   AddPostedTotals(to, normal_side, posting.debits_after, posting.credits_after);
 }
@@ -28,18 +31,35 @@ void AppendAsset(const AssetBalances& asset, std::string* out) {
       .Amount("credit_balances", asset.credit_balances);
 }
 
-void AppendEvent(const CommittedEvent& event, std::string* out) {
+std::string_view TypeOf(const CommittedEvent& event, const EventFilter& filter) {
+  if (filter.types == 0) return "transaction.committed";
+  if (event.notice.any()) return NameOf(event.notice->type);
+  for (const Transfer& transfer : event.transaction.transfers) {
+    if (filter.Has(EventTypeOf(transfer.kind))) return NameOf(EventTypeOf(transfer.kind));
+  }
+  return "";
+}
+
+void AppendEvent(const CommittedEvent& event, std::string_view ledger, const EventsForm& form,
+                 std::string* out) {
   JsonFields to(out);
   to.Text("id", absl::StrCat(event.shard.value, "-", event.at.batch.value, "-", event.at.item));
-  to.Text("type", "transaction.committed").Number("shard", event.shard.value);
-  AddTime(to, "committed_at", event.committed_at.value);
+  to.Text("type", TypeOf(event, form.filter)).Number("shard", event.shard.value);
+  AddTime(to, form.filter.types == 0 ? "committed_at" : "at", event.committed_at.value);
+  if (event.transaction.transfers.empty()) return AddNotice(to, *event.notice, ledger);
   TransferRead record;
   record.transaction = event.transaction;
-  record.result.state = TransactionState::kCommitted;
-  record.result.committed_at = event.committed_at;
-  record.result.moved = event.moved;
-  record.result.shards = event.participants;
-  AppendTransaction(to.Value("transaction"), event.transaction.id, record);
+  TransactionResult& result = record.result;
+  result.state = event.notice.any() ? TransactionState::kRefused : TransactionState::kCommitted;
+  result.refusal = event.notice->decision.refusal;
+  result.transfer = event.notice->decision.transfer;
+  result.figures = event.notice->decision.figures;
+  result.committed_at = event.committed_at;
+  result.moved = event.moved;
+  result.shards = event.participants;
+  Scopes may = form.may;
+  may.Add({Scope::kTransfersRead});  // an event shows its transfers
+  AppendTransaction(to.Value("transaction"), event.transaction.id, record, may);
 }
 
 }  // namespace
@@ -69,37 +89,43 @@ HttpResponse RenderTransfers(const TransferListRequest& request, const TransferP
 }
 
 HttpResponse RenderStatement(const StatementRequest& request, const StatementPage& page) {
-  HttpResponse response;
-  response.body.reserve(256 + 400 * page.lines.size());
   std::string next;
   if (page.has_more) {
     next = EncodeStatementCursor(
         {request.account, request.from, request.until, request.order, page.lines.back().line.key});
   }
+  return RenderStatement(request.account.id, page, next);
+}
+
+HttpResponse RenderStatement(std::string_view account, const StatementPage& page,
+                             std::string_view next_cursor) {
+  HttpResponse response;
+  response.body.reserve(256 + 400 * page.lines.size());
   {
     JsonFields to(&response.body);
-    to.Text("account", request.account.id).TextOrNull("asset", page.spec.asset);
+    to.Text("account", account).TextOrNull("asset", page.spec.asset);
     AddTime(to, "closed_until", page.closed_until.value);
     to.List("data", page.lines, [&](const StatementLine& line, std::string* out) {
       AppendLine(out, line, page.spec.normal_side);
     });
-    to.Flag("has_more", page.has_more).TextOrNull("next_cursor", next);
+    to.Flag("has_more", page.has_more).TextOrNull("next_cursor", next_cursor);
   }
   return response;
 }
 
-HttpResponse RenderEvents(const std::string& ledger, const EventsPage& page) {
+HttpResponse RenderEvents(const std::string& ledger, const EventsPage& page, const EventsForm& form) {
   HttpResponse response;
   {
     JsonFields to(&response.body);
-    to.List("data", page.events, AppendEvent);
+    to.List("data", page.events,
+            [&](const CommittedEvent& event, std::string* out) { AppendEvent(event, ledger, form, out); });
     to.Flag("has_more", page.has_more)
         .TextOrNull("next_cursor", EncodeEventsCursor({ledger, page.next, page.era}));
   }
   return response;
 }
 
-std::string RenderEventStream(const std::string& ledger, const EventsPage& page) {
+std::string RenderEventStream(const std::string& ledger, const EventsPage& page, const EventsForm& form) {
   std::string out;
   if (page.events.empty()) {
     // Its place moves on all the same, past the events of other ledgers.
@@ -111,8 +137,8 @@ std::string RenderEventStream(const std::string& ledger, const EventsPage& page)
     // Behind this event: who saw it last goes on there.
     cursor.positions[event.shard.value] = {event.at.batch, event.at.item + 1};
     out.append("id: ").append(EncodeEventsCursor(cursor));
-    out.append("\nevent: transaction.committed\ndata: ");
-    AppendEvent(event, &out);
+    out.append("\nevent: ").append(TypeOf(event, form.filter)).append("\ndata: ");
+    AppendEvent(event, ledger, form, &out);
     out.append("\n\n");
   }
   return out;

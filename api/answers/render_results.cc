@@ -1,5 +1,6 @@
 #include "absl/strings/str_cat.h"
 #include "api/answers/render.h"
+#include "api/answers/render_extras.h"
 #include "api/requests/same_request.h"
 #include "api/wire/problem.h"
 #include "base/bytes.h"
@@ -38,7 +39,9 @@ std::optional<ProblemKind> KindOf(const TransactionResult& result) {
 
 /// What people read of a transaction that did not commit: why, and that it moved no money.
 std::string DetailOf(const ProblemKind& kind, const TransactionResult& result) {
-  const std::string why = result.reason.empty() ? std::string(kind.title) : result.reason;
+  std::string why = result.reason.empty() ? std::string(kind.title) : result.reason;
+  if (result.figures->bound == Bound::kPeriod)
+    absl::StrAppend(&why, ": the first open day is ", DateText(Next(result.figures->closed_through)));
   return absl::StrCat(why, kind.retryable ? "; this request booked nothing: send it again with the same id"
                                           : "; nothing was booked");
 }
@@ -158,7 +161,8 @@ HttpResponse RenderPosted(const TransferRead& record, std::string_view path, Sco
   const TransactionResult& result = record.result;
   std::optional<ProblemKind> kind = KindOf(result);
   if (kind.has_value()) {
-    HttpResponse response = ProblemAt(*kind, path, DetailOf(*kind, result));
+    HttpResponse response =
+        RenderProblem({*kind, DetailOf(*kind, result), std::string(path), {}, {}, FiguresOf(record, may)});
     if (result.replayed) AddReplayed(&response);
     return response;
   }
@@ -167,12 +171,12 @@ HttpResponse RenderPosted(const TransferRead& record, std::string_view path, Sco
   return RenderDone(result, std::move(body), path);
 }
 
-HttpResponse RenderPostedTransaction(const TransferRead& record, std::string_view path) {
+HttpResponse RenderPostedTransaction(const TransferRead& record, std::string_view path, Scopes may) {
   const TransactionResult& result = record.result;
   const std::vector<Transfer>& transfers = record.transaction.transfers;
   std::optional<ProblemKind> kind = KindOf(result);
   if (kind.has_value()) {
-    Problem problem{*kind, DetailOf(*kind, result), std::string(path), {}};
+    Problem problem{*kind, DetailOf(*kind, result), std::string(path), {}, {}, FiguresOf(record, may)};
     if (result.state == TransactionState::kRefused && result.transfer < transfers.size()) {
       const std::string& id = transfers[result.transfer].id;
       problem.detail = absl::StrCat("transfer ", id, " was refused: ", ToAbsl(kind->title), "; none of the ",
@@ -181,13 +185,20 @@ HttpResponse RenderPostedTransaction(const TransferRead& record, std::string_vie
                                 .reason = std::string(kind->title),
                                 .refusal = result.refusal,
                                 .transfer_id = id});
+      // Of a refund the client knows the payment, and wrote no array.
+      if (const Transfer& refund = transfers[result.transfer]; refund.kind == TransferKind::kReverse) {
+        problem.detail = absl::StrCat("the refund of ", refund.of, " was refused: ", ToAbsl(kind->title),
+                                      "; nothing was booked");
+        problem.errors.back().name = "/transfers";
+        problem.errors.back().transfer_id = refund.of;
+      }
     }
     HttpResponse response = RenderProblem(problem);
     if (result.replayed) AddReplayed(&response);
     return response;
   }
   std::string body;
-  AppendTransaction(&body, record.transaction.id, record);
+  AppendTransaction(&body, record.transaction.id, record, may);
   return RenderDone(result, std::move(body), path);
 }
 
@@ -233,10 +244,14 @@ HttpResponse RenderPostedBatch(const std::vector<PostedItem>& items,
     if (shared.has_value()) return ProblemAt(*shared, path, DetailOf(*shared, results.front()));
   }
   return RenderBatch(results.size(), invalid, [&](std::string* out, size_t i) {
-    const bool held =
-        results[i].state == TransactionState::kCommitted && items[i].kind == TransferKind::kHold;
+    std::string_view status = StatusName(results[i].state);
+    if (results[i].state == TransactionState::kCommitted && items[i].kind == TransferKind::kHold)
+      status = "pending";
+    if (results[i].state == TransactionState::kCommitted && items[i].kind == TransferKind::kPlan)
+      status = "planned";
     JsonFields to(out);
-    AddItem(to, items[i].id, held ? "pending" : StatusName(results[i].state), KindOf(results[i]));
+    AddItem(to, items[i].id, status, KindOf(results[i]));
+    if (!items[i].figures.empty()) to.Json("refusal_figures", items[i].figures);
     if (!items[i].differs_at.empty())
       AppendFieldErrors(to.Value("errors"),
                         ConflictErrors(ApiCode::kIdempotencyConflict, items[i].differs_at));

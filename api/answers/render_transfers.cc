@@ -1,4 +1,5 @@
 #include "api/answers/render.h"
+#include "api/answers/render_extras.h"
 #include "base/check.h"
 
 namespace paxledger {
@@ -14,7 +15,10 @@ std::string_view KindName(TransferKind kind) {
     case TransferKind::kPost:
       return "post";
     case TransferKind::kVoid:
+    case TransferKind::kCancel:
       return "void";
+    case TransferKind::kPlan:
+      return "plan";
     case TransferKind::kExpire:
       return "expire";
     case TransferKind::kReverse:
@@ -23,16 +27,18 @@ std::string_view KindName(TransferKind kind) {
   return "";
 }
 
-const FollowUp* FollowUpOf(const TransferRead& record, size_t n) {
+const FollowUp* RowOf(const TransferRead& record, size_t n) {
   return n < record.follow_ups.size() && record.follow_ups[n].has_value() ? &*record.follow_ups[n] : nullptr;
 }
 
-/// How a transfer stands: a hold that was committed is pending until it is resolved.
+/// How a transfer stands: a hold that was committed is pending until it is resolved, and a plan planned.
 std::string_view StatusOf(const TransferRead& record, size_t n) {
-  const bool held = record.transaction.transfers[n].kind == TransferKind::kHold;
-  if (record.result.state != TransactionState::kCommitted || !held) return StatusName(record.result.state);
-  const FollowUp* follow_up = FollowUpOf(record, n);
-  if (follow_up == nullptr) return "pending";
+  const TransferKind kind = record.transaction.transfers[n].kind;
+  if (record.result.state != TransactionState::kCommitted ||
+      (kind != TransferKind::kHold && kind != TransferKind::kPlan))
+    return StatusName(record.result.state);
+  const FollowUp* follow_up = RowOf(record, n);
+  if (follow_up == nullptr) return kind == TransferKind::kHold ? "pending" : "planned";
   switch (follow_up->status) {
     case FollowUpStatus::kHeld:
       return "pending";
@@ -43,7 +49,14 @@ std::string_view StatusOf(const TransferRead& record, size_t n) {
     case FollowUpStatus::kExpired:
       return "expired";
     case FollowUpStatus::kReversed:
+    case FollowUpStatus::kRefunded:
       return "posted";
+    case FollowUpStatus::kPlanned:
+      return "planned";
+    case FollowUpStatus::kExecuted:
+      return "executed";
+    case FollowUpStatus::kLapsed:
+      return "lapsed";
   }
   return "";
 }
@@ -84,8 +97,15 @@ void AddRelations(JsonFields& to, const Transfer& transfer, const FollowUp* foll
   if (transfer.kind != TransferKind::kMove) to.Text("kind", KindName(transfer.kind));
   if (FollowsUp(transfer.kind)) to.TextOrNull("follows", transfer.of);
   if (follow_up == nullptr) return;
-  if (follow_up->status == FollowUpStatus::kReversed) {
-    to.TextOrNull("reversed_by", follow_up->last);
+  if (follow_up->status == FollowUpStatus::kReversed) to.TextOrNull("reversed_by", follow_up->last);
+  if (follow_up->status == FollowUpStatus::kReversed || follow_up->status == FollowUpStatus::kRefunded)
+    return AddRefunds(to, *follow_up);
+  if (transfer.kind == TransferKind::kPlan) {
+    const PlanTries& plan = follow_up->plan;
+    AddTime(to, "due_at", plan.due_at.value);
+    to.Number("tries", plan.tries)
+        .TextOrNull("last_refusal", plan.tries == 0 ? std::string_view() : OutcomeCode(plan.refusal));
+    to.TextOrNull("resolved_by", follow_up->last);
     return;
   }
   AddTime(to, "expires_at", follow_up->expires_at.value);
@@ -138,7 +158,10 @@ void AppendTransfer(std::string* out, const TransferRead& record, size_t n, Scop
   to.List("conditions", transfer.conditions, AppendCondition);
   to.TextOrNull("debit_ledger", transfer.debit_ledger).TextOrNull("credit_ledger", transfer.credit_ledger);
   AddOutcome(to, StatusOf(record, n), record.transaction.id, record.result);
-  AddRelations(to, transfer, FollowUpOf(record, n));
+  AddRelations(to, transfer, RowOf(record, n));
+  if (transfer.extras.any()) AddTransferExtras(to, *transfer.extras);
+  if (const std::string figures = n == record.result.transfer ? FiguresOf(record, may) : ""; !figures.empty())
+    to.Json("refusal_figures", figures);
 }
 
 void AppendOutcomeOf(std::string* out, std::string_view id, std::string_view transaction_id,
@@ -147,7 +170,7 @@ void AppendOutcomeOf(std::string* out, std::string_view id, std::string_view tra
   AddOutcome(to.Text("id", id), StatusName(result.state), transaction_id, result);
 }
 
-void AppendTransaction(std::string* out, std::string_view id, const TransferRead& record) {
+void AppendTransaction(std::string* out, std::string_view id, const TransferRead& record, Scopes may) {
   const TransactionResult& result = record.result;
   const std::vector<Transfer>& transfers = record.transaction.transfers;
   const bool refused = result.state == TransactionState::kRefused && result.transfer < transfers.size();
@@ -156,7 +179,7 @@ void AppendTransaction(std::string* out, std::string_view id, const TransferRead
   to.TextOrNull("refused_transfer", refused ? std::string_view(transfers[result.transfer].id) : "");
   size_t next = 0;
   to.List("transfers", transfers,
-          [&](const Transfer&, std::string* one) { AppendTransfer(one, record, next++); });
+          [&](const Transfer&, std::string* one) { AppendTransfer(one, record, next++, may); });
 }
 
 }  // namespace paxledger

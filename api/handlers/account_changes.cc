@@ -8,6 +8,7 @@
 #include "api/answers/render.h"
 #include "api/handlers/ask_service.h"
 #include "api/handlers/handlers.h"
+#include "api/handlers/sealing.h"
 #include "api/requests/account_change.h"
 #include "api/wire/fields.h"
 #include "ledger/settings.h"
@@ -131,6 +132,12 @@ Task<HttpResponse> PatchAccount(ApiContext& context, Call call) {
   if (!parsed.errors.empty()) co_return RenderFieldErrors(std::move(parsed.errors), call.path);
   if (std::optional<HttpResponse> refused = RefuseDryRun(parsed.change, call)) co_return *std::move(refused);
   call.body.clear();
+  if (ExtrasChange& extras = parsed.change.extras; extras.any()) {
+    std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call);
+    if (!refused.has_value() && extras.personal.has_value())
+      refused = co_await SealChange(context, call, &*extras.personal);
+    if (refused.has_value()) co_return *std::move(refused);
+  }
   for (int i = 0; i < kTries; ++i) {
     std::optional<HttpResponse> answer = co_await TryChange(context, call, parsed.change);
     if (answer.has_value()) co_return *std::move(answer);

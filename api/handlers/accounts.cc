@@ -1,13 +1,18 @@
+#include <algorithm>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "api/admission/kept_query.h"
 #include "api/admission/query.h"
 #include "api/answers/render.h"
 #include "api/handlers/ask_service.h"
+#include "api/handlers/days.h"
 #include "api/handlers/handlers.h"
+#include "api/handlers/sealing.h"
 #include "api/requests/parse.h"
 #include "api/requests/same_request.h"
 #include "api/wire/fields.h"
@@ -60,6 +65,17 @@ std::vector<std::string> MayKnow(const Call& call, const AccountSpec& asked, con
   return DifferencesOf(there.account, asked);
 }
 
+/// Readies what came with level 5 for the journal; an answer says why it cannot go there.
+Task<std::optional<HttpResponse>> AdmitExtras(ApiContext& context, const Call& call,
+                                              std::span<OpenAccountRequest> accounts) {
+  if (std::ranges::none_of(accounts,
+                           [](const OpenAccountRequest& account) { return account.spec.extras.any(); }))
+    co_return std::nullopt;
+  std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call);
+  if (!refused.has_value()) refused = co_await SealAccounts(context, call, accounts);
+  co_return refused;
+}
+
 }  // namespace
 
 Task<std::optional<OpenAccountResult>> OpenOne(ApiContext& context, OpenAccountRequest request,
@@ -104,6 +120,8 @@ Task<HttpResponse> OpenAccount(ApiContext& context, Call call) {
   std::optional<HttpResponse> differs = SettleId(call, &id);
   if (differs.has_value()) co_return *std::move(differs);
   if (id.empty()) id = context.ids.Uuid7(context.clock.WallMicros());
+  std::optional<HttpResponse> refused = co_await AdmitExtras(context, call, {&request, 1});
+  if (refused.has_value()) co_return *std::move(refused);
   Task<std::optional<OpenAccountResult>> opening =
       call.dry_run ? TryToOpen(context, request, call.deadline) : OpenOne(context, request, call.deadline);
   std::optional<OpenAccountResult> result = co_await std::move(opening);
@@ -131,6 +149,8 @@ Task<HttpResponse> OpenAccounts(ApiContext& context, Call call) {
     ids.push_back(request.key.id);
   }
   if (ids.empty()) co_return RenderOpenedBatch(ids, {}, batch.invalid, call.path);
+  std::optional<HttpResponse> refused = co_await AdmitExtras(context, call, batch.items);
+  if (refused.has_value()) co_return *std::move(refused);
 
   absl::StatusOr<std::vector<OpenAccountResult>> results =
       co_await Ask(context, &LedgerService::OpenAccounts, batch.items, call.deadline);
@@ -148,7 +168,8 @@ Task<HttpResponse> GetAccount(ApiContext& context, Call call) {
   const AccountRead& found = *read;
   if (!found.account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
   HttpResponse response;
-  AppendAccount(&response.body, call.id, *found.account);
+  AppendAccount(&response.body, call.id, *found.account,
+                std::max(found.at, LogTime{context.clock.WallMicros()}));
   response.AddHeader("ETag", absl::StrCat("\"", found.account->version, "\""));
   if (found.at.value > 0) response.AddHeader("Consistency-Token", EncodeConsistencyToken(found.at));
   AddStaleness(call.mode, found.staleness_us, &response);
@@ -156,6 +177,10 @@ Task<HttpResponse> GetAccount(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> GetAccounts(ApiContext& context, Call call) {
+  if (IsSearch(call)) {
+    HttpResponse response = co_await Search(context, std::move(call));
+    co_return response;
+  }
   ListQuery query = ReadListQuery(call);
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
   // A local list could be older than the token; a strong one is ordered after everything that was answered.

@@ -3,9 +3,11 @@
 #include <string>
 #include <utility>
 
+#include "api/admission/kept_query.h"
 #include "api/admission/query.h"
 #include "api/answers/render.h"
 #include "api/handlers/ask_service.h"
+#include "api/handlers/days.h"
 #include "api/handlers/handlers.h"
 #include "api/wire/fields.h"
 
@@ -58,6 +60,10 @@ Task<HttpResponse> GetPastBalance(ApiContext& context, Call call, LogTime at) {
 }  // namespace
 
 Task<HttpResponse> GetBalance(ApiContext& context, Call call) {
+  if (NamesDates(call)) {
+    HttpResponse response = co_await GetBalancesOn(context, std::move(call));
+    co_return response;
+  }
   std::vector<FieldError> errors;
   const std::optional<LogTime> at = ReadTimeParameter(call, "at", &errors);
   if (at.has_value() && at->value > context.clock.WallMicros())
@@ -82,6 +88,10 @@ Task<HttpResponse> GetBalance(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> GetTrialBalance(ApiContext& context, Call call) {
+  if (NamesDates(call)) {
+    HttpResponse response = co_await GetBalancesOn(context, std::move(call));
+    co_return response;
+  }
   std::vector<FieldError> errors;
   const std::optional<LogTime> at = ReadTimeParameter(call, "at", &errors);
   if (at.has_value() && at->value > context.clock.WallMicros())

@@ -5,9 +5,13 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_split.h"
+#include "api/admission/kept_query.h"
 #include "api/admission/query.h"
 #include "api/answers/render.h"
+#include "api/answers/render_extras.h"
 #include "api/handlers/ask_service.h"
+#include "api/handlers/days.h"
 #include "api/handlers/handlers.h"
 #include "api/requests/cursors.h"
 #include "api/wire/fields.h"
@@ -56,6 +60,31 @@ std::optional<HttpResponse> BehindTheBooks(const ApiContext& context, const Even
   return RenderProblem(problem);
 }
 
+EventFilter ReadEventFilter(const Call& call, std::vector<FieldError>* errors) {
+  EventFilter filter;
+  if (const std::string* account = call.Parameter("account")) {
+    filter.account = *account;
+    if (!IsId(*account)) errors->push_back(WrongParameter("account", "must be the id of an account"));
+  }
+  const std::string* types = call.Parameter("types");
+  if (types == nullptr) return filter;
+  std::string known = "must be all, or some of these with commas between them:";
+  for (int type = 0; type <= static_cast<int>(kLastEventType); ++type) {
+    absl::StrAppend(&known, " ", ToAbsl(NameOf(static_cast<EventType>(type))));
+    if (*types == "all") filter.types |= 1U << type;
+  }
+  if (*types == "all") return filter;
+  for (absl::string_view name : absl::StrSplit(*types, ',')) {
+    const std::optional<EventType> type = EventTypeNamed(ToStd(name));
+    if (!type.has_value()) {
+      errors->push_back(WrongParameter("types", known));
+      break;
+    }
+    filter.types |= 1U << static_cast<int>(*type);
+  }
+  return filter;
+}
+
 /// One page, for which it waits up to `wait_us`. nullopt: the server stops.
 Task<std::optional<absl::StatusOr<EventsPage>>> AwaitEvents(ApiContext& context, EventsRequest request,
                                                             int64_t wait_us) {
@@ -80,8 +109,9 @@ Task<std::optional<absl::StatusOr<EventsPage>>> AwaitEvents(ApiContext& context,
 /// back nothing but itself.
 class EventStream : public BodyStream {
  public:
-  EventStream(ApiContext& context, Slots::Slot slot, EventsRequest request)
+  EventStream(ApiContext& context, Slots::Slot slot, EventsRequest request, Scopes may)
       : context_(context),
+        form_{request.filter, may},
         slot_(std::move(slot)),
         request_(std::move(request)),
         lease_until_us_(context.clock.MonotonicMicros() + kStreamLeaseUs) {}
@@ -107,12 +137,13 @@ class EventStream : public BodyStream {
     request_.start = EventsRequest::Start::kPositions;
     request_.from = (*page)->next;
     std::string piece = std::exchange(begun_, true) ? "" : "retry: 1000\n\n";
-    piece.append(RenderEventStream(request_.ledger, **page));
+    piece.append(RenderEventStream(request_.ledger, **page, form_));
     co_return piece;
   }
 
  private:
   ApiContext& context_;
+  const EventsForm form_;
   Slots::Slot slot_;
   EventsRequest request_;
   const int64_t lease_until_us_;
@@ -124,6 +155,10 @@ class EventStream : public BodyStream {
 
 Task<HttpResponse> GetPostings(ApiContext& context, Call call) {
   if (!IsId(call.id)) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
+  if (NamesDates(call) || HasKeptCursor(call)) {
+    HttpResponse by_day = co_await GetPostingsByDay(context, std::move(call));
+    co_return by_day;
+  }
   StatementQuery query = ReadStatementQuery(call);
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
   absl::StatusOr<StatementPage> page = co_await Ask(context, &LedgerService::ReadStatement, query.request,
@@ -139,7 +174,12 @@ Task<HttpResponse> GetPostings(ApiContext& context, Call call) {
 
 Task<HttpResponse> GetEvents(ApiContext& context, Call call) {
   EventsQuery query = ReadEventsQuery(call, context.service.shards());
+  const EventsForm form{ReadEventFilter(call, &query.errors), call.permit.scopes()};
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
+  query.request.filter = form.filter;
+  if (form.filter.types != 0 || !form.filter.account.empty()) {
+    if (std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call)) co_return *std::move(refused);
+  }
   if (std::optional<HttpResponse> behind = BehindTheBooks(context, query, call.path); behind.has_value())
     co_return *std::move(behind);
   if (!call.wants_event_stream) {
@@ -147,7 +187,7 @@ Task<HttpResponse> GetEvents(ApiContext& context, Call call) {
         co_await AwaitEvents(context, std::move(query.request), query.wait_us);
     if (!page.has_value()) co_return AbandonedProblem(call.path);
     if (!page->ok()) co_return EventsProblem(page->status(), call.path);
-    co_return RenderEvents(call.ledger, **page);
+    co_return RenderEvents(call.ledger, **page, form);
   }
   Slots::Slot slot = context.event_streams.Take();
   if (slot == nullptr)
@@ -166,7 +206,8 @@ Task<HttpResponse> GetEvents(ApiContext& context, Call call) {
   response.content_type = "text/event-stream";
   // nginx would gather events until a buffer is full.
   response.AddHeader("X-Accel-Buffering", "no");
-  response.stream = std::make_shared<EventStream>(context, std::move(slot), std::move(query.request));
+  response.stream =
+      std::make_shared<EventStream>(context, std::move(slot), std::move(query.request), form.may);
   co_return response;
 }
 

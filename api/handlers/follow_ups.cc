@@ -4,10 +4,13 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/answers/render.h"
+#include "api/answers/render_extras.h"
+#include "api/handlers/ask_service.h"
 #include "api/handlers/handlers.h"
 #include "api/handlers/recorded_requests.h"
 #include "api/requests/parse.h"
 #include "api/requests/same_request.h"
+#include "api/wire/fields.h"
 #include "base/check.h"
 #include "base/limits.h"
 
@@ -17,7 +20,8 @@ namespace {
 
 TransferKind KindOf(RouteId route) {
   if (route == RouteId::kVoidHold) return TransferKind::kVoid;
-  if (route == RouteId::kReverseTransfer) return TransferKind::kReverse;
+  if (route == RouteId::kReverseTransfer || route == RouteId::kReverseTransaction)
+    return TransferKind::kReverse;
   Check(route == RouteId::kPostHold, "a follow-up is one of three");
   return TransferKind::kPost;
 }
@@ -30,7 +34,9 @@ std::optional<HttpResponse> ReadFollowUpBody(ApiContext& context, Call& call, Fo
   }
   if (call.body.empty()) call.body = "{}";
   if (std::optional<HttpResponse> malformed = ReadJson(context, call)) return malformed;
-  ParsedFollowUp parsed = ParseFollowUp(context.json.root(), KindOf(call.route));
+  ParsedFollowUp parsed = ParseFollowUp(
+      context.json.root(), KindOf(call.route),
+      call.route == RouteId::kReverseTransaction ? FollowUpOf::kTransaction : FollowUpOf::kTransfer);
   if (!parsed.errors.empty()) return RenderFieldErrors(std::move(parsed.errors), call.path);
   *out = std::move(parsed.request);
   if (std::optional<HttpResponse> differs = SettleId(call, &out->id)) return differs;
@@ -42,19 +48,85 @@ std::optional<HttpResponse> ReadFollowUpBody(ApiContext& context, Call& call, Fo
                     "id, here or as Idempotency-Key"}},
         call.path);
   }
+  if (out->refunds_in_part() && out->id.empty()) {
+    return RenderFieldErrors({FieldError{ApiCode::kInvalidField, FieldPlace::kBody, "/id",
+                                         "is missing: this refund needs an id, here or as Idempotency-Key, "
+                                         "so that sending it again does not refund twice"}},
+                             call.path);
+  }
+  if (out->refunds_in_part() || out->effective_at_us != 0 || out->effective_on.has_value() ||
+      out->concerns.has_value()) {
+    if (std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call)) return refused;
+  }
   out->ledger = call.ledger;
   out->of = call.id;
   if (out->id.empty()) out->stem = context.ids.Uuid7(context.clock.WallMicros());
   return std::nullopt;
 }
 
+HttpResponse FollowUpProblem(const absl::Status& status, const Call& call) {
+  if (absl::IsUnavailable(status))
+    return ProblemAt(ApiCode::kUnavailable, call.path,
+                     absl::StrCat(status.message(), "; this request booked nothing: send the same again"));
+  if (absl::IsInvalidArgument(status))
+    return RenderFieldErrors(
+        {FieldError{ApiCode::kInvalidField, FieldPlace::kBody, "/transfers", std::string(status.message())}},
+        call.path);
+  return ReadProblem(status, ApiCode::kTransferNotFound, call.path);
+}
+
+/// Of a hold's id where one of its posts is meant: names the last of them.
+Task<std::string> PostedBy(ApiContext& context, Call call) {
+  const LedgerKey key{call.ledger, TransactionOfTransfer(call.id).value_or("")};
+  const absl::StatusOr<TransferRead> read =
+      co_await Ask(context, &LedgerService::ReadTransaction, key, std::string(), call.deadline);
+  std::string object;
+  for (size_t i = 0; read.ok() && i < read->follow_ups.size(); ++i) {
+    const std::optional<FollowUp>& hold = read->follow_ups[i];
+    const Transfer& transfer = read->transaction.transfers[i];
+    if (transfer.id != call.id || transfer.kind != TransferKind::kHold || !hold.has_value() ||
+        hold->posted == 0)
+      continue;
+    SearchRequest posts;
+    posts.ledger = call.ledger;
+    posts.filters.follows = call.id;
+    posts.limit = 2;  // the last may be a void
+    const absl::StatusOr<SearchPage> found =
+        co_await Ask(context, &LedgerService::Search, posts, call.deadline);
+    for (size_t k = 0; found.ok() && k < found->transfers.size() && object.empty(); ++k) {
+      const Transaction& post = found->transfers[k].of.transaction;
+      if (post.transfers.front().kind == TransferKind::kPost) JsonFields(&object).Text("posted_by", post.id);
+    }
+  }
+  co_return object;
+}
+
+HttpResponse RenderFollowUp(const Call& call, const TransferRead& record) {
+  const bool whole = call.route == RouteId::kReverseTransaction;
+  const auto render = whole ? &RenderPostedTransaction : &RenderPosted;
+  if (call.dry_run) return RenderTried(render(record, call.path, call.permit.scopes()));
+  // A problem is about what was to be followed up.
+  const TransactionState state = record.result.state;
+  const std::string own = absl::StrCat("/v1/ledgers/", call.ledger, whole ? "/transactions/" : "/transfers/",
+                                       record.transaction.id);
+  HttpResponse response = render(
+      record, state == TransactionState::kCommitted || state == TransactionState::kInDoubt ? own : call.path,
+      call.permit.scopes());
+  AddToken({&record.result, 1}, &response);
+  return response;
+}
+
 }  // namespace
 
 Task<HttpResponse> PostFollowUp(ApiContext& context, Call call) {
-  if (!TransactionOfTransfer(call.id).has_value()) co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
+  if (call.route == RouteId::kReverseTransaction ? !IsId(call.id)
+                                                 : !TransactionOfTransfer(call.id).has_value())
+    co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
   FollowUpRequest request;
   std::optional<HttpResponse> refused = ReadFollowUpBody(context, call, &request);
   if (refused.has_value()) co_return *std::move(refused);
+  const bool of_part =
+      request.refunds_in_part() && !request.of_transaction && call.permit.scopes().Has(Scope::kTransfersRead);
   Answer<absl::StatusOr<FollowUpResult>> answer(context.queue);
   if (call.dry_run) {
     context.service.TryOutFollowUp(std::move(request), call.deadline, answer.Callback());
@@ -63,12 +135,8 @@ Task<HttpResponse> PostFollowUp(ApiContext& context, Call call) {
   }
   std::optional<absl::StatusOr<FollowUpResult>> done = co_await answer;
   if (!done.has_value()) co_return AbandonedProblem(call.path);
-  if (absl::IsUnavailable(done->status())) {
-    co_return ProblemAt(
-        ApiCode::kUnavailable, call.path,
-        absl::StrCat(done->status().message(), "; this request booked nothing: send the same again"));
-  }
-  if (!done->ok()) co_return ReadProblem(done->status(), ApiCode::kTransferNotFound, call.path);
+  if (!done->ok()) co_return FollowUpProblem(done->status(), call);
+  const std::optional<FollowUp> payment = std::move((*done)->original);
   Executed executed;
   executed.transactions.push_back(std::move((*done)->transaction));
   executed.results.push_back(std::move((*done)->result));
@@ -81,12 +149,14 @@ Task<HttpResponse> PostFollowUp(ApiContext& context, Call call) {
                              call.path);
   }
   NameAssets(record.result, &record.transaction);
-  if (call.dry_run) co_return RenderTried(RenderPosted(record, call.path, call.permit.scopes()));
-  // A problem is about the transfer that was to be followed up.
-  const bool is_record = state == TransactionState::kCommitted || state == TransactionState::kInDoubt;
-  HttpResponse response = RenderPosted(
-      record, is_record ? TransferPath(call.ledger, record.transaction.id) : call.path, call.permit.scopes());
-  AddToken({&record.result, 1}, &response);
+  HttpResponse response = RenderFollowUp(call, record);
+  std::string more;
+  if (of_part && payment.has_value()) {
+    JsonFields to(&more);
+    AddRefunds(to, *payment);
+  }
+  if (of_part && record.result.refusal == Outcome::kNotPosted) more = co_await PostedBy(context, call);
+  AddMembers(&response.body, more);
   co_return response;
 }
 

@@ -7,6 +7,7 @@
 #include "api/admission/disclosure.h"
 #include "api/wire/fields.h"
 #include "base/bytes.h"
+#include "base/level.h"
 #include "cluster/settings.h"
 
 namespace paxledger {
@@ -15,6 +16,14 @@ std::shared_ptr<const FleetView> FleetOf(const ApiContext& context) {
   static const auto none = std::make_shared<const FleetView>();
   std::shared_ptr<const FleetView> fleet = context.service.fleet();
   return fleet == nullptr ? none : fleet;
+}
+
+std::optional<HttpResponse> RefuseBelowLevel5(const ApiContext& context, const Call& call) {
+  const std::shared_ptr<const FleetView> fleet = context.service.fleet();
+  if (fleet == nullptr || fleet->directory.level >= kLevelOfCorrections) return std::nullopt;
+  return ProblemAt(ApiCode::kUpgradeUnfinished, call.path,
+                   "this needs level 5: run ledgerctl cluster upgrade finish once all nodes have this "
+                   "release; nothing was changed");
 }
 
 void LimitTime(const FleetView& fleet, std::string_view account, Call& call) {
@@ -89,6 +98,9 @@ HttpResponse ReadProblem(const absl::Status& status, ApiCode not_found, std::str
     case absl::StatusCode::kResourceExhausted:
       return ProblemAt(ApiCode::kOverloaded, path,
                        "too many requests at once; nothing was changed: send the same again");
+    case absl::StatusCode::kFailedPrecondition:
+      return ProblemAt(ApiCode::kIndexBuilding, path,
+                       absl::StrCat(status.message(), ", and goes on: ask again"));
     case absl::StatusCode::kDeadlineExceeded:
       return ProblemAt(ApiCode::kUnavailable, path,
                        "no answer in time; nothing was changed: send the same again");
@@ -172,10 +184,14 @@ Task<HttpResponse> Handle(ApiContext& context, Call call) {
         "the server has more requests than it can answer in time; nothing was booked: send the same again");
   const Scope scope = call.spec->scope;
   if (context.origin.drill &&
-      (scope == Scope::kLedgersWrite || scope == Scope::kAccountsWrite || scope == Scope::kTransfersWrite))
+      (scope == Scope::kLedgersWrite || scope == Scope::kAccountsWrite || scope == Scope::kTransfersWrite ||
+       scope == Scope::kPeriodsClose || scope == Scope::kPersonalForget))
     co_return ProblemAt(
         ApiCode::kForbidden, call.path,
         "these books were restored as a drill, to be read; nothing was booked: send it to the real cluster");
+  if (call.spec->Is(kOfLevel5)) {
+    if (std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call)) co_return *std::move(refused);
+  }
   if (std::optional<HttpResponse> refused = RefuseDryRun(call)) co_return *std::move(refused);
   if (!call.ledger.empty() && !context.ledgers.contains(call.ledger)) {
     absl::StatusOr<bool> known = co_await KnowsLedger(context, call.ledger, call.deadline);

@@ -57,7 +57,7 @@ struct ApiContext {
   std::shared_ptr<WorkThread> aside = nullptr;         // reads long batches; null: this thread does
   Monitor* monitor = nullptr;                          // null: this server has none
   std::shared_ptr<audit::JobTable> errands = nullptr;  // see errands.h; the first one makes it
-  Vault* vault = nullptr;  // null: this node keeps no keys of persons
+  Vault* vault = nullptr;                              // null: this node keeps no keys of persons
 };
 
 /// Does what the call asks for: parses, awaits once, maps. An answer for every call, whatever the body holds.

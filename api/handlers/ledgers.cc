@@ -9,9 +9,11 @@
 #include "absl/strings/str_cat.h"
 #include "api/admission/query.h"
 #include "api/answers/render.h"
+#include "api/answers/render_extras.h"
 #include "api/handlers/ask_service.h"
 #include "api/handlers/handlers.h"
 #include "api/requests/body_fields.h"
+#include "api/requests/ledger_fields.h"
 #include "api/wire/fields.h"
 #include "api/wire/json.h"
 #include "base/level.h"
@@ -33,16 +35,19 @@ AccountRow EntryOfMain(const ApiContext& context) {
   return row;
 }
 
-void AppendLedger(std::string* out, std::string_view id, const Account& entry) {
+void AppendLedger(std::string* out, std::string_view id, const Account& entry,
+                  const LedgerRules& rules = {}) {
   JsonFields to(out);
   AddMetadata(to.Text("id", id), entry.spec.metadata);
   to.Text("placement", PlacementOf(entry.spec) == LedgerPlacement::kTogether ? kTogether : kSpread);
   AddTime(to, "created_at", entry.opened_at.value);
+  AddRules(to, rules);
 }
 
 struct ParsedLedger {
   OpenAccountRequest entry;
   std::optional<LedgerPlacement> placement;
+  RulesWish rules;
   std::vector<FieldError> errors;
 };
 
@@ -69,7 +74,7 @@ ParsedLedger ParseLedger(JsonValue value) {
       parsed.placement = wish == kTogether ? LedgerPlacement::kTogether : LedgerPlacement::kSpread;
     } else if (name == "created_at") {
       fields.Wrong(name, kReadOnlyField);
-    } else {
+    } else if (!ReadRulesField(fields, name, *at, &parsed.rules)) {
       fields.Unknown(name);
     }
   }
@@ -103,6 +108,68 @@ bool IsSameButForPlacement(const OpenAccountResult& result, const AccountSpec& a
          result.account.spec.metadata == asked.metadata;
 }
 
+RulesWish ParseRulesWish(JsonValue value, std::vector<FieldError>* errors) {
+  RulesWish wish;
+  const BodyPath top;
+  if (!value.is_object()) {
+    NotAnObject(top, errors);
+    return wish;
+  }
+  BodyFields fields(&top, errors);
+  for (auto at = value.begin(); at != value.end(); ++at) {
+    const std::string_view name = (*at).text();
+    ++at;
+    if (name == "id" || name == "metadata" || name == "placement" || name == "created_at") {
+      fields.Wrong(name, "cannot be changed");
+    } else if (!ReadRulesField(fields, name, *at, &wish)) {
+      fields.Unknown(name);
+    }
+  }
+  return wish;
+}
+
+/// `days`: those that stay where the wish names only a part of them.
+RulesRequest RequestOf(std::string ledger, const RulesWish& wish, const Calendar& days) {
+  RulesRequest request{std::move(ledger), std::nullopt, wish.search};
+  if (wish.names_days())
+    request.calendar =
+        MakeCalendar(wish.zone.value_or(days.zone), wish.ends_minute.value_or(days.ends_minute));
+  return request;
+}
+
+/// The ledger as it is after `request`, which may name nothing.
+Task<HttpResponse> ShowLedger(ApiContext& context, const Call& call, RulesRequest request,
+                              std::optional<Account> entry) {
+  const std::string id = request.ledger;
+  if (!entry.has_value() && id == kMainLedger) entry = EntryOfMain(context).account;
+  if (!entry.has_value()) {
+    absl::StatusOr<AccountRead> read = co_await Ask(context, &LedgerService::ReadAccount, EntryOf(id),
+                                                    ReadMode::kStrong, LogTime{}, call.deadline);
+    if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kLedgerNotFound, call.path);
+    entry = std::move(read->account);
+  }
+  const bool changes = request.calendar.has_value() || request.search.has_value();
+  absl::StatusOr<LedgerRules> rules =
+      LedgerRules{call.dry_run && changes ? 1U : 0U, request.calendar.value_or(Calendar{}), std::nullopt,
+                  request.search.value_or(SearchRules{})};
+  if (!call.dry_run && !RefuseBelowLevel5(context, call).has_value())
+    rules = co_await Ask(context, &LedgerService::ChangeRules, std::move(request), call.deadline);
+  HttpResponse response;
+  if (!entry.has_value()) co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
+  if (rules.ok()) {
+    AppendLedger(&response.body, id, *entry, *rules);
+  } else if (changes) {
+    response.status = 202;  // some shards may have them
+    response.AddHeader("Location", absl::StrCat("/v1/ledgers/", id));
+    JsonFields(&response.body).Text("id", id).Text("status", "in_doubt");
+  } else if (call.route == RouteId::kPostLedger) {
+    AppendLedger(&response.body, id, *entry);
+  } else {
+    response = ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
+  }
+  co_return response;
+}
+
 }  // namespace
 
 Task<absl::StatusOr<bool>> KnowsLedger(ApiContext& context, std::string ledger, Deadline deadline) {
@@ -133,7 +200,8 @@ Task<HttpResponse> PostLedger(ApiContext& context, Call call) {
   if (id == kMainLedger)
     co_return ProblemAt(ApiCode::kIdempotencyConflict, call.path,
                         "the ledger main exists from the start: use it, or choose another id");
-  std::optional<HttpResponse> refused = co_await Place(context, call, parsed.placement, &parsed.entry.spec);
+  std::optional<HttpResponse> refused = parsed.rules.any() ? RefuseBelowLevel5(context, call) : std::nullopt;
+  if (!refused.has_value()) refused = co_await Place(context, call, parsed.placement, &parsed.entry.spec);
   if (refused.has_value()) co_return *std::move(refused);
   Task<std::optional<OpenAccountResult>> opening = call.dry_run
                                                        ? TryToOpen(context, parsed.entry, call.deadline)
@@ -150,11 +218,13 @@ Task<HttpResponse> PostLedger(ApiContext& context, Call call) {
     co_return ProblemAt(
         ApiCode::kIdempotencyConflict, call.path,
         "a ledger with this id exists with other metadata or another placement; nothing was changed");
-  HttpResponse response;
+  RulesRequest first = RequestOf(id, parsed.rules, Calendar{});
+  first.only_first = true;  // sent again, it does not take later changes back
+  HttpResponse response = co_await ShowLedger(context, call, std::move(first), result.account);
+  if (response.status != 200) co_return response;
   response.status = result.status == OpenStatus::kOpened ? 201 : 200;
   response.AddHeader("Location", path);
   if (result.status == OpenStatus::kExists) response.AddHeader("Idempotent-Replayed", "true");
-  AppendLedger(&response.body, id, result.account);
   co_return call.dry_run ? RenderTried(std::move(response)) : std::move(response);
 }
 
@@ -190,16 +260,23 @@ Task<HttpResponse> GetLedgers(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> GetLedger(ApiContext& context, Call call) {
-  HttpResponse response;
-  if (call.ledger == kMainLedger) {
-    AppendLedger(&response.body, kMainLedger, EntryOfMain(context).account);
-    co_return response;
-  }
-  absl::StatusOr<AccountRead> read = co_await Ask(context, &LedgerService::ReadAccount, EntryOf(call.ledger),
-                                                  ReadMode::kStrong, LogTime{}, call.deadline);
-  if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kLedgerNotFound, call.path);
-  if (!read->account.has_value()) co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
-  AppendLedger(&response.body, call.ledger, *read->account);
+  HttpResponse response = co_await ShowLedger(context, call, {call.ledger}, std::nullopt);
+  co_return response;
+}
+
+Task<HttpResponse> PatchLedger(ApiContext& context, Call call) {
+  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
+  std::vector<FieldError> errors;
+  const RulesWish wish = ParseRulesWish(context.json.root(), &errors);
+  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  const absl::StatusOr<LedgerRules> rules =
+      co_await Ask(context, &LedgerService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
+  if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
+  RulesRequest request = RequestOf(call.ledger, wish, rules->calendar);
+  if (wish.names_days() && !request.calendar.has_value())
+    co_return ProblemAt(ApiCode::kUnavailable, call.path,
+                        "this node's tzdata lacks the ledger's zone; nothing was changed");
+  HttpResponse response = co_await ShowLedger(context, call, std::move(request), std::nullopt);
   co_return response;
 }
 

@@ -3,9 +3,11 @@
 #include <utility>
 #include <variant>
 
+#include "api/admission/kept_query.h"
 #include "api/admission/query.h"
 #include "api/answers/render.h"
 #include "api/handlers/ask_service.h"
+#include "api/handlers/days.h"
 #include "api/handlers/handlers.h"
 #include "api/wire/fields.h"
 
@@ -52,12 +54,16 @@ Task<HttpResponse> GetTransfer(ApiContext& context, Call call) {
   }
   std::optional<size_t> n = FindTransfer(found.transaction, call.id);
   if (!n.has_value()) co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
-  AppendTransfer(&response.body, found, *n);
+  AppendTransfer(&response.body, found, *n, call.permit.scopes());
   AddToken({&found.result, 1}, &response);
   co_return response;
 }
 
 Task<HttpResponse> GetTransfers(ApiContext& context, Call call) {
+  if (IsSearch(call)) {
+    HttpResponse response = co_await Search(context, std::move(call));
+    co_return response;
+  }
   TransfersQuery query = ReadTransfersQuery(call);
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
   absl::StatusOr<TransferPage> page =
@@ -73,7 +79,7 @@ Task<HttpResponse> GetTransaction(ApiContext& context, Call call) {
   if (HttpResponse* problem = std::get_if<HttpResponse>(&read)) co_return std::move(*problem);
   const TransferRead& found = std::get<TransferRead>(read);
   HttpResponse response;
-  AppendTransaction(&response.body, call.id, found);
+  AppendTransaction(&response.body, call.id, found, call.permit.scopes());
   AddToken({&found.result, 1}, &response);
   co_return response;
 }

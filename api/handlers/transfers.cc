@@ -7,8 +7,10 @@
 #include "absl/strings/str_cat.h"
 #include "api/admission/disclosure.h"
 #include "api/answers/render.h"
+#include "api/answers/render_extras.h"
 #include "api/handlers/handlers.h"
 #include "api/handlers/recorded_requests.h"
+#include "api/handlers/sealing.h"
 #include "api/requests/parse.h"
 #include "api/requests/same_request.h"
 #include "base/bytes.h"
@@ -37,7 +39,7 @@ void GiveId(std::string id, Transaction* transaction) {
 struct PostedWhole {
   ParsedTransaction (*parse)(JsonValue body, std::string_view ledger);
   std::string_view resource;  // the last word of its path
-  HttpResponse (*render)(const TransferRead& record, std::string_view path);
+  HttpResponse (*render)(const TransferRead& record, std::string_view path, Scopes may);
 };
 
 /// The body as a transaction with an id, or the answer that says why not.
@@ -57,9 +59,31 @@ std::optional<HttpResponse> ReadWhole(ApiContext& context, const Call& call, con
   return RefuseConditions(*out, call);
 }
 
+bool HasExtras(const Transaction& transaction) {
+  return std::ranges::any_of(transaction.transfers,
+                             [](const Transfer& transfer) { return transfer.extras.any(); });
+}
+
+/// Readies what came with level 5 for the journal; an answer says why it cannot go there.
+Task<std::optional<HttpResponse>> AdmitExtras(ApiContext& context, const Call& call,
+                                              std::vector<Transaction>* transactions) {
+  std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call);
+  if (!refused.has_value()) refused = co_await SealTransactions(context, call, *transactions);
+  if (refused.has_value() || transactions->size() > 1) co_return refused;
+  std::string bytes;
+  ByteWriter out(&bytes);
+  WriteTransaction(out, transactions->front());
+  if (bytes.size() <= limits::kTransactionBytesMax) co_return std::nullopt;
+  co_return ProblemAt(ApiCode::kBodyTooLarge, call.path,
+                      absl::StrCat("one transaction has up to ", limits::kTransactionBytesMax,
+                                   " bytes with its personal texts sealed"));
+}
+
 Task<HttpResponse> PostWhole(ApiContext& context, Call call, PostedWhole whole) {
   std::vector<Transaction> transactions(1);
   std::optional<HttpResponse> refused = ReadWhole(context, call, whole, &transactions.front());
+  if (!refused.has_value() && HasExtras(transactions.front()))
+    refused = co_await AdmitExtras(context, call, &transactions);
   if (refused.has_value()) co_return *std::move(refused);
   LimitTime(*FleetOf(context), transactions.front().transfers.front().debit_account, call);
   std::optional<Executed> executed = co_await ExecuteAsMeant(context, std::move(transactions), TermsOf(call));
@@ -73,7 +97,7 @@ Task<HttpResponse> PostWhole(ApiContext& context, Call call, PostedWhole whole) 
   if (record.result.state == TransactionState::kConflict)
     co_return RenderConflict(ApiCode::kIdempotencyConflict, MayKnow(call, executed->differs_at.front()),
                              path);
-  HttpResponse response = whole.render(record, path);
+  HttpResponse response = whole.render(record, path, call.permit.scopes());
   if (call.dry_run) co_return RenderTried(std::move(response));
   AddToken({&record.result, 1}, &response);
   co_return response;
@@ -96,10 +120,7 @@ std::vector<size_t> PlacesOf(const ParsedBatch<Transaction>& batch) {
 }  // namespace
 
 Task<HttpResponse> PostTransfer(ApiContext& context, Call call) {
-  constexpr auto kRender = [](const TransferRead& record, std::string_view path) {
-    return RenderPosted(record, path);
-  };
-  return PostWhole(context, std::move(call), {&ParseTransfer, "transfers", kRender});
+  return PostWhole(context, std::move(call), {&ParseTransfer, "transfers", &RenderPosted});
 }
 
 Task<HttpResponse> PostTransaction(ApiContext& context, Call call) {
@@ -124,12 +145,19 @@ Task<HttpResponse> PostTransfers(ApiContext& context, Call call) {
     items.push_back({transaction.id, transaction.transfers.front().kind});
   }
   if (items.empty()) co_return RenderPostedBatch(items, {}, batch.invalid, call.path);
+  if (std::ranges::any_of(batch.items, HasExtras)) {
+    std::optional<HttpResponse> refused = co_await AdmitExtras(context, call, &batch.items);
+    if (refused.has_value()) co_return *std::move(refused);
+  }
 
   LimitTime(*FleetOf(context), batch.items.front().transfers.front().debit_account, call);
   const std::vector<size_t> places = PlacesOf(batch);
   std::optional<Executed> executed = co_await ExecuteAsMeant(context, std::move(batch.items), TermsOf(call));
   if (!executed.has_value()) co_return AbandonedProblem(call.path);
   for (size_t i = 0; i < items.size(); ++i) {
+    if (executed->results[i].figures.any())
+      items[i].figures =
+          FiguresOf({executed->transactions[i], executed->results[i], {}}, call.permit.scopes());
     items[i].differs_at = MayKnow(call, std::move(executed->differs_at[i]));
     for (std::string& pointer : items[i].differs_at)
       pointer = absl::StrCat("/transfers/", places[i], pointer);

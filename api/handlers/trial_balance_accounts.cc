@@ -9,10 +9,12 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "api/admission/kept_query.h"
 #include "api/admission/query.h"
 #include "api/admission/tokens.h"
 #include "api/answers/render.h"
 #include "api/handlers/ask_service.h"
+#include "api/handlers/days.h"
 #include "api/handlers/handlers.h"
 #include "api/wire/fields.h"
 
@@ -109,6 +111,10 @@ Task<absl::Status> TurnBack(ApiContext& context, std::string ledger, std::span<A
 }  // namespace
 
 Task<HttpResponse> GetTrialBalanceAccounts(ApiContext& context, Call call) {
+  if (NamesDates(call) || HasKeptCursor(call)) {
+    HttpResponse response = co_await GetBalancesOn(context, std::move(call));
+    co_return response;
+  }
   MomentQuery query = ReadMomentQuery(call, context.clock.WallMicros());
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
   // Without a ledger nothing is summed: all that is committed up to the moment is posted, and nothing will be added before it.

@@ -36,10 +36,10 @@ void ReadField(BodyFields& fields, std::string_view name, JsonValue value, Accou
   for (std::string_view fixed : {"id", "asset", "normal_side"}) {
     if (name == fixed) return fields.Wrong(name, "cannot be changed: open another account");
   }
-  for (std::string_view read_only : {"balances", "version", "created_at"}) {
+  for (std::string_view read_only : {"balances", "version", "created_at", "spent", "personal_sealed"}) {
     if (name == read_only) return fields.Wrong(name, kReadOnlyField);
   }
-  fields.Unknown(name);
+  if (!ReadAccountExtra(fields, name, value, &out->extras)) fields.Unknown(name);
 }
 
 }  // namespace
@@ -57,6 +57,8 @@ ParsedAccountChange ParseAccountChange(JsonValue value) {
     ++at;
     ReadField(fields, name, *at, &parsed.change);
   }
+  if (const std::optional<Personal>& personal = parsed.change.extras.personal)
+    CheckPersonal(fields, *personal);
   return parsed;
 }
 
@@ -72,6 +74,7 @@ ChangedSettings ChangeSettings(AccountSettings settings, const AccountChange& ch
     fields.Wrong("overdraft", "needs a limit: set limit too");
   if (change.frozen.has_value()) settings.frozen = *change.frozen;
   if (change.closed.has_value()) settings.closed = *change.closed;
+  if (change.extras.any()) change.extras.ApplyTo(&settings.extras.Edit());
   if (change.metadata == "null") {
     settings.metadata.clear();
   } else if (!change.metadata.empty()) {

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "api/requests/extras_fields.h"
 #include "api/wire/json.h"
 #include "api/wire/problem.h"
 #include "ledger/account.h"
@@ -17,6 +18,7 @@ struct AccountChange {
   std::optional<Frozen> frozen;
   std::optional<bool> closed;
   std::string metadata;  // a merge patch (RFC 7396): an object, or null for all of it; empty: none
+  ExtrasChange extras{};
 };
 
 /// Of no use where `errors` is not empty.

@@ -17,6 +17,7 @@ constexpr uint8_t kStatementVersion = 2;
 constexpr uint8_t kEventsVersion = 3;
 constexpr uint8_t kTransfersVersion = 4;
 constexpr uint8_t kEventsOfRestoredVersion = 5;
+constexpr uint8_t kKeptVersion = 6;
 constexpr size_t kSumBytes = 4;
 
 std::string Seal(std::string bytes) {
@@ -114,6 +115,11 @@ std::optional<TransferListRequest> DecodeTransfersCursor(std::string_view text) 
   if (!in.AtEnd()) return std::nullopt;
   return request;
 }
+
+std::string SealKeptCursor(std::string_view bytes) {
+  return Seal(std::string(1, kKeptVersion).append(bytes));
+}
+std::optional<std::string> UnsealKeptCursor(std::string_view text) { return Unseal(text, kKeptVersion); }
 
 uint32_t EraOf(std::string_view cluster_id, std::string_view books) {
   return cluster_id == books ? 0 : std::max(static_cast<uint32_t>(Checksum64(cluster_id)), uint32_t{1});

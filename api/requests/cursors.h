@@ -29,6 +29,10 @@ std::string EncodeTransfersCursor(const TransferListRequest& request);
 /// `limit` is not part of it.
 std::optional<TransferListRequest> DecodeTransfersCursor(std::string_view text);
 
+/// Of a list that keeps its query: see api/admission/kept_query.h.
+std::string SealKeptCursor(std::string_view bytes);
+std::optional<std::string> UnsealKeptCursor(std::string_view text);
+
 /// Of the events of a ledger: a position for each shard.
 struct EventsCursor {
   std::string ledger;

@@ -4,6 +4,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/requests/body_fields.h"
+#include "api/requests/extras_fields.h"
 #include "api/requests/transfer_fields.h"
 #include "base/limits.h"
 
@@ -37,7 +38,8 @@ void AccountField(BodyFields& fields, std::string_view name, JsonValue value, Op
       fields.Wrong(name, "an account is opened unfrozen: PATCH it once it is open");
     return;
   }
-  for (std::string_view read_only : {"status", "balances", "version", "created_at"}) {
+  for (std::string_view read_only :
+       {"status", "balances", "version", "created_at", "spent", "personal_sealed"}) {
     if (name == read_only) return fields.Wrong(name, kReadOnlyField);
   }
   fields.Unknown(name);
@@ -48,12 +50,15 @@ void ReadAccount(JsonValue value, const BodyPath& path, OpenAccountRequest* out,
   if (!value.is_object()) return NotAnObject(path, errors);
   BodyFields fields(&path, errors);
   bool has_asset = false;
+  ExtrasChange extras;
   for (auto at = value.begin(); at != value.end(); ++at) {
     const std::string_view name = (*at).text();
     ++at;
     has_asset = has_asset || name == "asset";
-    AccountField(fields, name, *at, out);
+    if (!ReadAccountExtra(fields, name, *at, &extras)) AccountField(fields, name, *at, out);
   }
+  if (extras.any()) extras.ApplyTo(&out->spec.extras.Edit());
+  CheckPersonal(fields, out->spec.extras->personal);
   if (!has_asset) fields.Wrong("asset", "is missing");
   if (errors->empty() && out->spec.limit == LimitRule::kNone && out->spec.overdraft > 0) {
     fields.Wrong("overdraft", "needs a limit");

@@ -23,6 +23,7 @@ struct ParsedTransaction {
   Transaction transaction;
   std::vector<FieldError> errors;
 };
+enum class FollowUpOf : uint8_t { kTransfer, kTransaction };
 struct ParsedFollowUp {
   FollowUpRequest request;  // without `ledger` and `of`, which the path names
   std::vector<FieldError> errors;
@@ -34,7 +35,7 @@ ParsedTransaction ParseTransfer(JsonValue value, std::string_view ledger);
 /// `{"id":…,"transfers":[…]}`. The transfers have no ids yet.
 ParsedTransaction ParseTransaction(JsonValue value, std::string_view ledger);
 /// Of a transfer that posts or voids a hold, or reverses a transfer.
-ParsedFollowUp ParseFollowUp(JsonValue value, TransferKind kind);
+ParsedFollowUp ParseFollowUp(JsonValue value, TransferKind kind, FollowUpOf of = FollowUpOf::kTransfer);
 
 /// An item of a batch that is malformed; the others are not touched by it.
 struct InvalidItem {

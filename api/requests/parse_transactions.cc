@@ -3,6 +3,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/requests/body_fields.h"
+#include "api/requests/extras_fields.h"
 #include "api/requests/parse.h"
 #include "api/requests/transfer_fields.h"
 #include "api/wire/fields.h"
@@ -34,7 +35,7 @@ struct PostFields {
   bool is_final = true;
 };
 
-/// What only a post has; false: it is none of these.
+/// What says how much; false: it is none of these.
 bool PostField(BodyFields& fields, std::string_view name, JsonValue value, FollowUpRequest* out,
                PostFields* post) {
   if (name == "amount" && out->kind == TransferKind::kPost) {
@@ -45,9 +46,44 @@ bool PostField(BodyFields& fields, std::string_view name, JsonValue value, Follo
   } else if (name == "amount" && out->kind == TransferKind::kVoid) {
     fields.Wrong(name, "a void gives up all that is held: to keep a part of it, post that part instead");
   } else if (name == "amount" && out->kind == TransferKind::kReverse) {
-    fields.Wrong(name, "a reversal moves the whole amount back: for a part, post a transfer the other way");
+    fields.PositiveAmount(name, value, &out->amount);
+  } else if (name == "rest" && out->kind == TransferKind::kReverse) {
+    fields.Flag(name, value, &out->rest);
   } else {
     return false;
+  }
+  return true;
+}
+
+bool DateField(BodyFields& fields, std::string_view name, JsonValue value, FollowUpRequest* out) {
+  if (out->kind == TransferKind::kVoid) return false;
+  if (name == "effective_at") {
+    ReadEffectiveAt(fields, value, &out->effective_at_us);
+  } else if (name == "effective_date" || name == "concerns") {
+    ReadDateField(fields, name, value, name == "concerns" ? &out->concerns : &out->effective_on);
+  } else {
+    return false;
+  }
+  return true;
+}
+
+/// False: the name is another.
+bool RefundsField(BodyFields& fields, std::string_view name, JsonValue value, FollowUpRequest* out) {
+  if (name != "transfers") return false;
+  const BodyPath path{fields.path(), name, std::nullopt};
+  BodyFields amounts(&path, fields.errors());
+  if (!value.is_object()) {
+    fields.Wrong(name, R"(must be an object of amounts by transfer, such as {"order-7~0":"4000"})");
+    return true;
+  }
+  for (auto at = value.begin(); at != value.end(); ++at) {
+    const std::string_view id = (*at).text();
+    ++at;
+    if (out->amounts.size() == limits::kTransfersPerTransactionMax) {
+      fields.Wrong(name, "names more transfers than a transaction has");
+      break;
+    }
+    amounts.AmountOrZero(id, *at, &out->amounts[std::string(id)]);
   }
   return true;
 }
@@ -90,10 +126,11 @@ ParsedTransaction ParseTransaction(JsonValue value, std::string_view ledger) {
   return parsed;
 }
 
-ParsedFollowUp ParseFollowUp(JsonValue value, TransferKind kind) {
+ParsedFollowUp ParseFollowUp(JsonValue value, TransferKind kind, FollowUpOf of) {
   ParsedFollowUp parsed;
   FollowUpRequest& request = parsed.request;
   request.kind = kind;
+  request.of_transaction = of == FollowUpOf::kTransaction;
   const BodyPath top;
   if (!value.is_object()) {
     NotAnObject(top, &parsed.errors);
@@ -112,10 +149,15 @@ ParsedFollowUp ParseFollowUp(JsonValue value, TransferKind kind) {
       fields.Text(name, *at, limits::kReferenceCharactersMax, &request.reference);
     } else if (name == "metadata") {
       fields.Metadata(*at, &request.metadata);
-    } else if (!PostField(fields, name, *at, &request, &post)) {
-      fields.Unknown(name);
+    } else if (!DateField(fields, name, *at, &request)) {
+      const bool known = request.of_transaction ? RefundsField(fields, name, *at, &request)
+                                                : PostField(fields, name, *at, &request, &post);
+      if (!known) fields.Unknown(name);
     }
   }
+  if (request.rest && request.amount != 0) fields.Wrong("rest", "cannot be given together with an amount");
+  if (request.effective_on.has_value() && request.effective_at_us != 0)
+    fields.Wrong("effective_date", "cannot be given together with effective_at");
   request.keeps_rest = !post.is_final;
   if (request.keeps_rest && !post.names_amount)
     fields.Wrong("amount",

@@ -86,6 +86,17 @@ std::vector<std::string> DifferencesOf(const TransferRead& record, size_t n, con
   differences.Check("reference", recorded.reference, asked.reference);
   differences.Check("conditions", InOrder(recorded.conditions), InOrder(asked.conditions));
   differences.Note("metadata", SameMetadata(recorded.metadata, asked.metadata));
+  const TransferExtras& before = *recorded.extras;
+  const TransferExtras& now = *asked.extras;
+  if (recorded.amount == asked.amount) differences.Check("amount", before.paid, now.paid);
+  differences.Check("effective_date", before.effective_on, now.effective_on);
+  differences.Check("concerns", before.concerns, now.concerns);
+  differences.Check("execute_on", before.execute_on, now.execute_on);
+  differences.Check("retry_until", before.retry_until, now.retry_until);
+  differences.Check("notice_seconds", before.notice_us, now.notice_us);
+  differences.Check("id", before.plan, now.plan);
+  differences.Check("subject", before.personal.subject, now.personal.subject);
+  differences.Check("personal", before.personal.sealed, now.personal.sealed);
   return differences.Take();
 }
 
@@ -167,6 +178,10 @@ std::vector<std::string> DifferencesOf(const Account& account, const AccountSpec
   differences.Check("limit", spec.limit, asked.limit);
   differences.Check("overdraft", spec.overdraft, asked.overdraft);
   differences.Note("metadata", SameMetadata(spec.metadata, asked.metadata));
+  differences.Check("spending", spec.extras->spending, asked.extras->spending);
+  differences.Check("low_balance", spec.extras->low_balance, asked.extras->low_balance);
+  differences.Check("subject", spec.extras->personal.subject, asked.extras->personal.subject);
+  differences.Check("personal", spec.extras->personal.sealed, asked.extras->personal.sealed);
   return differences.Take();
 }
 

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "absl/strings/str_cat.h"
+#include "api/requests/extras_fields.h"
 #include "api/wire/fields.h"
 #include "base/limits.h"
 
@@ -12,20 +13,14 @@ namespace paxledger {
 
 namespace {
 
-constexpr std::array<std::string_view, 13> kReadOnly = {
-    "status",     "refusal",     "transaction_id", "committed_at",  "shards",           "kind",   "follows",
-    "expires_at", "reversed_by", "resolved_by",    "posted_amount", "remaining_amount", "dry_run"};
-
-void EffectiveAt(BodyFields& fields, JsonValue value, int64_t* out) {
-  if (value.kind() == JsonKind::kNull) return;
-  std::optional<int64_t> at = value.is_string() ? ParseTime(value.text()) : std::nullopt;
-  // 0 means "none" in the journal.
-  if (!at.has_value() || *at == 0) {
-    return fields.Wrong("effective_at",
-                        "must be a time such as \"2026-01-31T12:00:00Z\" or \"2026-01-31T14:00:00+02:00\"");
-  }
-  *out = *at;
-}
+constexpr auto kReadOnly =
+    std::to_array<std::string_view>({"status",          "refusal",         "transaction_id",
+                                     "committed_at",    "shards",          "kind",
+                                     "follows",         "expires_at",      "reversed_by",
+                                     "resolved_by",     "posted_amount",   "remaining_amount",
+                                     "dry_run",         "refunded_amount", "refundable_amount",
+                                     "refusal_figures", "personal_sealed", "plan",
+                                     "due_at",          "tries",           "last_refusal"});
 
 void TimeoutSeconds(BodyFields& fields, JsonValue value, int64_t* out_us) {
   constexpr uint64_t kMax = limits::kHoldTimeoutMaxUs / 1'000'000;
@@ -158,7 +153,7 @@ void ReadField(BodyFields& fields, std::string_view name, JsonValue value, std::
   if (name == "code") return fields.Text(name, value, limits::kCodeCharactersMax, &out->code);
   if (name == "reference") return fields.Text(name, value, limits::kReferenceCharactersMax, &out->reference);
   if (name == "metadata") return fields.Metadata(value, &out->metadata);
-  if (name == "effective_at") return EffectiveAt(fields, value, &out->effective_at_us);
+  if (name == "effective_at") return ReadEffectiveAt(fields, value, &out->effective_at_us);
   if (name == "pending") return fields.Flag(name, value, &seen->pending);
   if (name == "timeout_seconds") return TimeoutSeconds(fields, value, &out->timeout_us);
   if (name == "amount_mode") return ReadAmountMode(fields, value, &out->amount_mode);
@@ -167,7 +162,39 @@ void ReadField(BodyFields& fields, std::string_view name, JsonValue value, std::
   if (name == "credit_ledger") return AccountLedger(fields, name, value, ledger, &out->credit_ledger);
   if (std::find(kReadOnly.begin(), kReadOnly.end(), name) != kReadOnly.end())
     return fields.Wrong(name, kReadOnlyField);
-  fields.Unknown(name);
+  if (!ReadTransferExtra(fields, name, value, out)) fields.Unknown(name);
+}
+
+void CheckPlan(BodyFields& fields, const Transfer& plan, TransferPlace place) {
+  const TransferExtras& extras = *plan.extras;
+  if (place == TransferPlace::kInTransaction)
+    return fields.Wrong("execute_on", "is for single transfers: post it alone");
+  if (plan.kind == TransferKind::kHold || plan.amount_mode == AmountMode::kUpTo || !plan.conditions.empty())
+    fields.Wrong("execute_on",
+                 "is for a plain transfer of an exact amount: leave pending, amount_mode and conditions out");
+  if (plan.effective_at_us != 0 || extras.effective_on.has_value())
+    fields.Wrong("execute_on", "goes with no other date: the payment is of the day on which it is made");
+  if (!extras.retry_until.has_value()) return;
+  const int32_t days = extras.retry_until->value - extras.execute_on.value_or(kDateMin).value;
+  if (days < 0 || days > limits::kPlanDaysMax)
+    fields.Wrong("retry_until",
+                 absl::StrCat("must be execute_on, or up to ", limits::kPlanDaysMax, " days later"));
+}
+
+void CheckExtras(BodyFields& fields, Transfer* transfer, TransferPlace place) {
+  const TransferExtras& extras = *transfer->extras;
+  CheckPersonal(fields, extras.personal);
+  if (extras.effective_on.has_value() && transfer->effective_at_us != 0)
+    fields.Wrong("effective_date", "cannot be given together with effective_at");
+  if (extras.notice_us != 0 &&
+      (transfer->kind != TransferKind::kHold || extras.notice_us >= transfer->timeout_us))
+    fields.Wrong("notice_seconds", "is for holds, and must be below their timeout_seconds");
+  if (extras.execute_on.has_value()) {
+    CheckPlan(fields, *transfer, place);
+    transfer->kind = TransferKind::kPlan;
+  } else if (extras.retry_until.has_value()) {
+    fields.Wrong("retry_until", "is for plans: set execute_on, or leave it out");
+  }
 }
 
 /// What each field allows by itself, but not together.
@@ -205,6 +232,7 @@ void ReadTransfer(JsonValue value, const BodyPath& path, std::string_view ledger
   if (!seen.amount) fields.Wrong("amount", "is missing");
   if (seen.pending) out->kind = TransferKind::kHold;
   CheckTogether(fields, *out, place);
+  if (out->extras.any()) CheckExtras(fields, out, place);
 }
 
 }  // namespace paxledger

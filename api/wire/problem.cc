@@ -78,6 +78,20 @@ ProblemKind KindOf(ApiCode code) {
       return {"contended", 503, "Too many requests for the same accounts at once", true};
     case ApiCode::kUnavailable:
       return {"unavailable", 503, "Not available at the moment", true};
+    case ApiCode::kUpgradeUnfinished:
+      return {"upgrade_unfinished", 409, "The cluster's upgrade is not finished", false};
+    case ApiCode::kIndexBuilding:
+      return {"index_building", 503, "An index is being built", true};
+    case ApiCode::kPeriodNotFound:
+      return {"period_not_found", 404, "No period ends on that day", false};
+    case ApiCode::kPeriodNotOver:
+      return {"period_not_over", 422, "The last day of the period has not ended", false};
+    case ApiCode::kSubjectNotFound:
+      return {"subject_not_found", 404, "No such subject", false};
+    case ApiCode::kSubjectForgotten:
+      return {"subject_forgotten", 410, "The subject's key was destroyed", false};
+    case ApiCode::kNoKeyStore:
+      return {"no_key_store", 409, "This node keeps no keys for personal data", false};
   }
   return {"internal", 500, "A fault of the server", false};
 }
@@ -123,6 +137,16 @@ ProblemKind KindOf(Outcome refusal) {
       return {OutcomeCode(refusal), 409, "The transfer is reversed already", false};
     case Outcome::kNotPosted:
       return refused("Only a posted transfer can be reversed");
+    case Outcome::kRefundExceedsPayment:
+      return refused("The amount is more than what is left to refund");
+    case Outcome::kPeriodClosed:
+      return refused("The day lies in a closed period");
+    case Outcome::kSpendingLimitExceeded:
+      return refused("The account would spend more than its limit");
+    case Outcome::kDayIsOver:
+      return refused("The day of the plan is over");
+    case Outcome::kDatedBeforePayment:
+      return refused("The refund is dated before its payment");
   }
   Check(false, "a problem is never made of a committed outcome");
   return {};
@@ -140,6 +164,12 @@ void AppendFieldErrors(std::string* out, const std::vector<FieldError>& errors) 
   });
 }
 
+void AddMembers(std::string* object, std::string_view others) {
+  if (others.size() <= 2) return;
+  object->back() = ',';
+  object->append(others.substr(1));
+}
+
 HttpResponse RenderProblem(const Problem& problem) {
   HttpResponse response;
   response.status = problem.kind.status;
@@ -154,6 +184,7 @@ HttpResponse RenderProblem(const Problem& problem) {
     AppendFieldErrors(to.Value("errors"), problem.errors);
     to.TextIfAny("next_cursor", problem.next_cursor);
   }
+  AddMembers(&response.body, problem.figures);
   if (problem.kind.status == 429 || problem.kind.status == 503) response.AddHeader("Retry-After", "1");
   return response;
 }

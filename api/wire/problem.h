@@ -77,8 +77,11 @@ struct Problem {
   std::string instance;            // the path that it is about
   std::vector<FieldError> errors;  // where fields are at fault
   std::string next_cursor{};  // where a list is to be gone on with, if the one that was given is of no use
-  std::string figures{};  // an object whose members the document has besides
+  std::string figures{};      // an object whose members the document has besides
 };
+
+/// Gives an object that has members those of another, which may be an empty text.
+void AddMembers(std::string* object, std::string_view others);
 
 /// A problem document (RFC 9457) with all its headers: Retry-After where the same may be tried again.
 HttpResponse RenderProblem(const Problem& problem);

@@ -37,3 +37,5 @@ paxledger_test(txn_routing_test LAYER integration
 paxledger_test(load_cost_test LAYER integration
   SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/integration/load_cost_test.cc
   LIBS txn_shell_cluster tools_core)
+
+paxledger_test(index_rows_test SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/unit/index_rows_test.cc LIBS txn_shell)

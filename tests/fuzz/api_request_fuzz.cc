@@ -65,6 +65,7 @@ void Bodies(JsonValue root) {
   }
   for (TransferKind kind : {TransferKind::kPost, TransferKind::kVoid, TransferKind::kReverse})
     (void)ParseFollowUp(root, kind);
+  (void)ParseFollowUp(root, TransferKind::kReverse, FollowUpOf::kTransaction);
   for (ParsedWish wish :
        {ParseNodeWish(root, "dc1"), ParseReplacement(root, "dc1"), ParseShardWish(root, ShardId{1})}) {
     if (!wish.errors.empty()) continue;

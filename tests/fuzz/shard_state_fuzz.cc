@@ -52,8 +52,30 @@ struct SoundState {
     in_doubt.transfers[0].kind = TransferKind::kHold;
     in_doubt.transfers[0].code = "invoice";
     shard.Say(Prepare(in_doubt, kShards));
+    AddCorrections(paid);
     shard.CheckpointNow();
     Check(shard.machine->in_doubt() == 1, "the others are decided");
+  }
+  /// Rules, limits on spending, a refund in part, a plan, and a refusal with its figures.
+  void AddCorrections(const Transaction& paid) {
+    LedgerRules rules;
+    rules.version = 1;
+    rules.search.refused = true;
+    AccountSpec careful = Unlimited();
+    careful.extras.Edit().spending.day = 10;
+    const std::string limited = AccountOn(kHere, kShards, "limited");
+    shard.Apply({SetRulesCommand{"main", rules}, Open(limited, careful)});
+    shard.Say(Execute(Pay(IdHere("within"), limited, shop, 7)));
+    shard.Say(Execute(Pay(IdHere("beyond"), limited, shop, 7)));
+    Transaction part = Pay(IdHere("part"), shop, payer, 20);
+    part.transfers[0].kind = TransferKind::kReverse;
+    part.transfers[0].of = paid.id;
+    part.transfers[0].extras.Edit().paid = 500;
+    shard.Say(Execute(part));
+    Transaction plan = Pay(IdHere("plan"), payer, shop, 5);
+    plan.transfers[0].kind = TransferKind::kPlan;
+    plan.transfers[0].extras.Edit().execute_on = Date{3};
+    shard.Say(Execute(plan));
   }
   const std::string payer = AccountOn(kHere, kShards, "payer");
   const std::string shop = AccountOn(kHere, kShards, "shop");

@@ -4,7 +4,6 @@
 #include <memory>
 #include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "absl/status/status.h"
@@ -100,22 +99,33 @@ class LedgerService {
   // From level 5 on. All are strong. Errors: kDeadlineExceeded, kUnavailable
   //   kFailedPrecondition  an index is being built: nothing happened
   /// The rules as they are, or once all shards have the change. After an error a change may be in force: the same again completes it.
-  virtual void ChangeRules(RulesRequest /*request*/, Deadline /*deadline*/, DoneOr<LedgerRules> done) { done(LedgerRules{}); }
-  /// The same of a request that names nothing; the only one of these that answers below level 5.
-  void ReadRules(std::string ledger, Deadline deadline, DoneOr<LedgerRules> done) {
-    ChangeRules({std::move(ledger)}, deadline, std::move(done));
+  virtual void ChangeRules(RulesRequest /*request*/, Deadline /*deadline*/, DoneOr<LedgerRules> done) {
+    done(LedgerRules{});
   }
   /// After an error nothing happened.
-  virtual void ClosePeriod(CloseRequest /*request*/, Deadline /*deadline*/, DoneOr<CloseResult> done) { done(Lacking()); }
-  virtual void ListPeriods(PeriodsRequest /*request*/, Deadline /*deadline*/, DoneOr<PeriodsPage> done) { done(Lacking()); }
+  virtual void ClosePeriod(CloseRequest /*request*/, Deadline /*deadline*/, DoneOr<CloseResult> done) {
+    done(Lacking());
+  }
+  virtual void ListPeriods(PeriodsRequest /*request*/, Deadline /*deadline*/, DoneOr<PeriodsPage> done) {
+    done(Lacking());
+  }
   /// Errors: kNotFound  there is no such account; kOutOfRange as of a trial balance
-  virtual void ReadDays(DaysRequest /*request*/, Deadline /*deadline*/, DoneOr<DaysPage> done) { done(Lacking()); }
+  virtual void ReadDays(DaysRequest /*request*/, Deadline /*deadline*/, DoneOr<DaysPage> done) {
+    done(Lacking());
+  }
   /// Errors: kNotFound  there is no such account
-  virtual void ReadDayLines(DayLinesRequest /*request*/, Deadline /*deadline*/, DoneOr<DayLinesPage> done) { done(Lacking()); }
+  virtual void ReadDayLines(DayLinesRequest /*request*/, Deadline /*deadline*/, DoneOr<DayLinesPage> done) {
+    done(Lacking());
+  }
   /// Errors: kInvalidArgument  the ledger's rules do not have what is asked for; the message says what to set
   ///         kOutOfRange       the place is of an index that was made anew since
-  virtual void Search(SearchRequest /*request*/, Deadline /*deadline*/, DoneOr<SearchPage> done) { done(Lacking()); }
-  virtual void ReadHolds(HoldsRequest /*request*/, Deadline /*deadline*/, DoneOr<HoldsPage> done) { done(Lacking()); }
+  virtual void Search(SearchRequest /*request*/, Deadline /*deadline*/, DoneOr<SearchPage> done) {
+    done(Lacking());
+  }
+  /// The keys of holds and of their accounts have the names that the books have of ledgers: see `ClientsName`.
+  virtual void ReadHolds(HoldsRequest /*request*/, Deadline /*deadline*/, DoneOr<HoldsPage> done) {
+    done(Lacking());
+  }
 
   /// `indexes`: per shard, an index whose digests are wanted; may be empty.
   virtual void Report(std::vector<LogIndex> indexes, Done<NodeReport> done) = 0;

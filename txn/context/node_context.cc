@@ -238,6 +238,7 @@ TransactionResult ResultOf(const Decision& decision) {
   result.transfer = decision.transfer;
   result.committed_at = decision.committed_at;
   result.moved = decision.amount;
+  result.figures = decision.figures;
   return result;
 }
 

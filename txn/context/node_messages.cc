@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "base/wire_message.h"
 #include "ledger/encoding.h"
+#include "ledger/extras_encoding.h"
 #include "txn/context/node.pb.h"
 #include "txn/context/node_values.h"
 #include "txn/shard/command_view.h"
@@ -33,6 +34,7 @@ bool IsPrintable(const std::string& text, size_t bytes_max) {
          std::all_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) > ' '; });
 }
 bool IsPartOfId(const std::string& text) { return IsPrintable(text, limits::kIdBytesMax); }
+bool IsLedger(const std::string& text) { return !text.empty() && IsPrintable(text, limits::kLedgerBytesMax); }
 bool IsPartOfLedger(const std::string& text) { return IsPrintable(text, limits::kLedgerBytesMax); }
 
 /// Of a host's answer: it goes into a header of HTTP as it is.
@@ -92,7 +94,17 @@ template <>
 constexpr Form<TreeRequest> kForm<TreeRequest> = {WriteTreeRequest, ReadTreeRequest};
 template <>
 constexpr Form<TreeRead> kForm<TreeRead> = {WriteTreeRead, ReadTreeRead};
+template <>
+constexpr Form<LedgerRules> kForm<LedgerRules> = {WriteLedgerRules, ReadLedgerRules};
+template <>
+constexpr Form<RefusalFigures> kForm<RefusalFigures> = {WriteRefusalFigures, ReadRefusalFigures};
+template <>
+constexpr Form<SpendingBase> kForm<SpendingBase> = {WriteSpendingBase, ReadSpendingBase};
+template <>
+constexpr Form<Notice> kForm<Notice> = {WriteNotice, ReadNotice};
 
+constexpr Side Last(const Side*) { return Side::kCredit; }
+constexpr Collection Last(const Collection*) { return Collection::kAccounts; }
 constexpr VoteKind Last(const VoteKind*) { return VoteKind::kFinished; }
 constexpr Freshness Last(const Freshness*) { return Freshness::kBarrier; }
 constexpr ReadMode Last(const ReadMode*) { return ReadMode::kLocal; }
@@ -122,6 +134,10 @@ std::string ToWire(Amount amount) {
 template <class Value>
 std::string ToWire(const std::optional<Value>& value) {
   return value.has_value() ? ToWire(*value) : std::string();
+}
+template <class Value>
+std::string ToWire(const Boxed<Value>& value) {
+  return value.any() ? ToWire(*value) : std::string();
 }
 
 template <class Value>
@@ -158,6 +174,14 @@ bool FromWire(const std::string& from, std::optional<Value>* to) {
   return from.empty() || FromWire(from, &to->emplace());
 }
 template <class Value>
+bool FromWire(const std::string& from, Boxed<Value>* to) {
+  return from.empty() || FromWire(from, &to->Edit());
+}
+bool FromWire(int32_t from, Date* to) {
+  to->value = from;
+  return *to >= kDateMin && *to <= kDateMax;
+}
+template <class Value>
 bool FromWire(const std::string& from, Value* to, Value (*read)(ByteReader&)) {
   return Decoded(from, read, to);
 }
@@ -182,7 +206,12 @@ bool FromWire(const std::string& from, Value* to, Value (*read)(ByteReader&)) {
   EACH(audit_page, AuditPageRequest, AuditPage)            \
   EACH(digests, DigestsQuestion, DigestsAnswer)            \
   EACH(posted, PostedQuestion, PostedAnswer)               \
-  EACH(tree, TreeRequest, TreeRead)
+  EACH(tree, TreeRequest, TreeRead)                        \
+  EACH(rules, RulesQuestion, KeptRules)                    \
+  EACH(days, DaysQuestion, DaysAnswer)                     \
+  EACH(day_lines, DayLinesRequest, DayLinesAnswer)         \
+  EACH(search, SearchQuestion, SearchAnswer)               \
+  EACH(holds, HoldsRequest, HoldsPage)
 #define ASKED(name, question, answer) KIND(name, question)
 #define SAID(name, question, answer) KIND(name, answer)
 #define IS_THERE(name, question, answer) || w.has_##name()
@@ -205,7 +234,8 @@ struct Messages {
     Of<Vote>& vote = *m;
     return FIELD(kind, vote.kind) && FIELD(attempt, vote.of.attempt) && FIELD(at, vote.at) &&
            FIELD(refusal, vote.refusal) && FIELD(transfer, vote.transfer) && FIELD(amount, vote.amount) &&
-           FIELD(made_by, vote.made_by) && LIST(blockers, vote.blockers, limits::kBlockersNamedMax) &&
+           FIELD(made_by, vote.made_by) && FIELD(figures, vote.figures) &&
+           LIST(blockers, vote.blockers, limits::kBlockersNamedMax) &&
            (vote.kind == VoteKind::kFinished ? FIELD(finished, vote.finished) : w.finished().empty()) &&
            vote.of.attempt > 0 && vote.transfer <= limits::kTransfersPerTransactionMax;
   }
@@ -265,6 +295,7 @@ struct Messages {
            FIELD(committed_at, result.committed_at) && LIST(shards, result.shards, limits::kShardsMax) &&
            FIELD(replayed, result.replayed) && FIELD(recovery_token, result.recovery_token) &&
            LIST(assets, result.assets, limits::kTransfersPerTransactionMax) && FIELD(moved, result.moved) &&
+           FIELD(figures, result.figures) &&
            (result.assets.empty() || result.assets.size() == m.transaction.transfers.size()) &&
            std::all_of(result.assets.begin(), result.assets.end(), IsPartOfId) &&
            IsToken(result.recovery_token);
@@ -307,12 +338,13 @@ struct Messages {
   }
   static bool Both(Wire<wire::OutboxQuestion>& w, Of<OutboxQuestion>& m) {
     return FIELD(shard, m.shard) && FIELD(ledger, m.ledger) && FIELD(start, m.start) &&
-           MESSAGE(from, m.from) && FIELD(limit, m.limit) && !m.ledger.empty() && IsPartOfLedger(m.ledger) &&
-           IsPageSize(m.limit);
+           MESSAGE(from, m.from) && FIELD(limit, m.limit) && FIELD(types, m.filter.types) &&
+           FIELD(account, m.filter.account) && IsPartOfId(m.filter.account) && !m.ledger.empty() &&
+           IsPartOfLedger(m.ledger) && IsPageSize(m.limit);
   }
   static bool Both(Wire<wire::OutboxEvent>& w, Of<CommittedEvent>& m) {
-    return MESSAGE(at, m.at) && FIELD(committed_at, m.committed_at) && FIELD(body, m.transaction) &&
-           FIELD(moved, m.moved);
+    return MESSAGE(at, m.at) && FIELD(committed_at, m.committed_at) && FIELD(notice, m.notice) &&
+           FIELD(moved, m.moved) && (m.notice->type > EventType::kRefused || FIELD(body, m.transaction));
   }
   static bool Both(Wire<wire::OutboxAnswer>& w, Of<OutboxPage>& m) {
     return MESSAGES(events, m.events, limits::kPageItemsMax) && MESSAGE(from, m.from) &&
@@ -322,7 +354,8 @@ struct Messages {
   }
 
   static bool Both(Wire<wire::ChangeAccountQuestion>& w, Of<ChangeAccountRequest>& m) {
-    return FIELD(key, m.key) && FIELD(version, m.version) && FIELD(settings, m.settings);
+    return FIELD(key, m.key) && FIELD(version, m.version) && FIELD(settings, m.settings) &&
+           FIELD(base, m.base);
   }
   static bool Both(Wire<wire::ChangeAccountAnswer>& w, Of<ChangeAccountResult>& m) {
     return FIELD(status, m.status) && FIELD(refusal, m.refusal) && FIELD(account, m.account);
@@ -392,6 +425,77 @@ struct Messages {
 
   static bool Both(Wire<wire::TreeQuestion>& w, Of<TreeRequest>& m) { return FIELD(request, m); }
   static bool Both(Wire<wire::TreeAnswer>& w, Of<TreeRead>& m) { return FIELD(read, m); }
+
+  static bool Both(Wire<wire::RulesQuestion>& w, Of<RulesQuestion>& m) {
+    return FIELD(shard, m.shard) && FIELD(ledger, m.ledger) && FIELD(set, m.set) && IsLedger(m.ledger);
+  }
+  static bool Both(Wire<wire::RulesAnswer>& w, Of<KeptRules>& m) {
+    return FIELD(rules, m.rules) && FIELD(gate_at, m.gate_at);
+  }
+
+  static bool Both(Wire<wire::DaysQuestion>& w, Of<DaysQuestion>& m) {
+    return FIELD(shard, m.shard) && FIELD(ledger, m.ledger) && FIELD(from, m.from) &&
+           FIELD(through, m.through) && FIELD(cut, m.cut) &&
+           LIST(accounts, m.accounts, limits::kPageItemsMax) && IsLedger(m.ledger) &&
+           std::ranges::all_of(m.accounts, IsPartOfId);
+  }
+  static bool Both(Wire<wire::PostedSums>& w, Of<PostedSums>& m) {
+    return FIELD(debits, m.debits) && FIELD(credits, m.credits);
+  }
+  static bool Both(Wire<wire::DatedAccount>& w, Of<DatedAccount>& m) {
+    return FIELD(id, m.id) && FIELD(asset, m.asset) && FIELD(normal_side, m.normal_side) &&
+           MESSAGE(before, m.before) && MESSAGE(through, m.through) && IsPartOfId(m.id) &&
+           IsPartOfId(m.asset);
+  }
+  static bool Both(Wire<wire::DaysAnswer>& w, Of<DaysAnswer>& m) {
+    return FIELD(edition, m.edition) && FIELD(cut, m.cut) &&
+           MESSAGES(accounts, m.accounts, limits::kPageItemsMax) && LIST(assets, m.assets, kAssetsMax);
+  }
+
+  static bool Both(Wire<wire::DayLinesQuestion>& w, Of<DayLinesRequest>& m) {
+    if constexpr (!kWrites) {
+      if (!w.line().empty()) m.after.emplace();
+    }
+    return FIELD(ledger, m.ledger) && FIELD(account, m.account) && FIELD(from, m.from) &&
+           FIELD(through, m.through) && FIELD(cut, m.cut) && FIELD(limit, m.limit) &&
+           (!m.after.has_value() ||
+            (FIELD(line, m.after->key) && FIELD(date, m.after->date) && MESSAGE(totals, m.after->totals))) &&
+           IsLedger(m.ledger) && IsPartOfId(m.account) && IsPageSize(m.limit);
+  }
+  static bool Both(Wire<wire::DayLinesAnswer>& w, Of<DayLinesAnswer>& m) {
+    return FIELD(edition, m.edition) && MESSAGE(page, m.page);
+  }
+
+  static bool Both(Wire<wire::WordRange>& w, Of<WordRange>& m) {
+    return FIELD(first, m.first) && FIELD(end, m.end);
+  }
+  static bool Both(Wire<wire::SearchQuestion>& w, Of<SearchQuestion>& m) {
+    return FIELD(shard, m.shard) && FIELD(ledger, m.ledger) && FIELD(collection, m.collection) &&
+           MESSAGES(ranges, m.ranges, limits::kSearchFiltersMax) && FIELD(below, m.below) &&
+           FIELD(limit, m.limit) && IsLedger(m.ledger) && IsPageSize(m.limit);
+  }
+  static bool Both(Wire<wire::SearchHit>& w, Of<SearchHit>& m) {
+    return FIELD(number, m.number) && FIELD(id, m.id) && FIELD(part, m.part) && FIELD(at, m.at) &&
+           IsPrintable(m.id, limits::kTransactionIdBytesMax);
+  }
+  static bool Both(Wire<wire::SearchAnswer>& w, Of<SearchAnswer>& m) {
+    return FIELD(edition, m.edition) && MESSAGES(hits, m.hits, limits::kPageItemsMax) &&
+           FIELD(below, m.below) && FIELD(searched_to, m.searched_to);
+  }
+
+  static bool Both(Wire<wire::HoldsQuestion>& w, Of<HoldsRequest>& m) {
+    return FIELD(ledger, m.ledger) && FIELD(account, m.account) && FIELD(after_ledger, m.after.ledger) &&
+           FIELD(after, m.after.id) && FIELD(limit, m.limit) && IsLedger(m.ledger) && IsPartOfId(m.account) &&
+           IsPageSize(m.limit);
+  }
+  static bool Both(Wire<wire::OpenHold>& w, Of<OpenHold>& m) {
+    return FIELD(key, m.key) && FIELD(hold, m.hold) && m.hold.debit_account.find('\0') != std::string::npos &&
+           m.hold.credit_account.find('\0') != std::string::npos;
+  }
+  static bool Both(Wire<wire::HoldsAnswer>& w, Of<HoldsPage>& m) {
+    return MESSAGE(account, m.account) && MESSAGES(holds, m.holds, limits::kPageItemsMax) &&
+           FIELD(has_more, m.has_more) && (!m.has_more || !m.holds.empty());
+  }
 
   static bool Body(Wire<wire::Question>& w, Of<QuestionBody>& body) {
     int kinds = 0;

@@ -184,12 +184,14 @@ using QuestionBody =
     std::variant<VotesQuestion, AssetsQuestion, OpenQuestion, AccountQuestion, TransactionQuestion,
                  ListQuestion, StatementQuestion, OutboxQuestion, ChangeAccountRequest, FollowUpsQuestion,
                  TryOutQuestion, LookupQuestion, TrialBalanceQuestion, AuditPageRequest, DigestsQuestion,
-                 PostedQuestion, TreeRequest, RulesQuestion, DaysQuestion, DayLinesRequest, SearchQuestion, HoldsRequest>;
+                 PostedQuestion, TreeRequest, RulesQuestion, DaysQuestion, DayLinesRequest, SearchQuestion,
+                 HoldsRequest>;
 /// In the order of the questions.
 using AnswerBody =
     std::variant<VotesAnswer, AssetsAnswer, std::vector<OpenAccountResult>, AccountRead, TransferRead,
                  AccountPage, StatementPage, OutboxPage, ChangeAccountResult, FollowUpsAnswer, TryOutAnswer,
-                 LookupAnswer, TrialBalance, AuditPage, DigestsAnswer, PostedAnswer, TreeRead, KeptRules, DaysAnswer, DayLinesAnswer, SearchAnswer, HoldsPage>;
+                 LookupAnswer, TrialBalance, AuditPage, DigestsAnswer, PostedAnswer, TreeRead, KeptRules,
+                 DaysAnswer, DayLinesAnswer, SearchAnswer, HoldsPage>;
 
 /// What answers a question of this kind.
 template <class Kind>

@@ -93,6 +93,11 @@ void WriteLine(ByteWriter& out, const StatementLine& line) {
   out.I64(line.effective_at_us);
   out.Bytes(line.code);
   out.Bytes(line.reference);
+  if (!line.effective_on.has_value() && !line.date.has_value()) return;
+  for (const std::optional<Date>& date : {line.effective_on, line.date}) {
+    out.U8(date.has_value() ? 1 : 0);
+    if (date.has_value()) WriteDate(out, *date);
+  }
 }
 StatementLine ReadLine(ByteReader& in) {
   StatementLine line;
@@ -110,6 +115,12 @@ StatementLine ReadLine(ByteReader& in) {
   line.effective_at_us = in.I64();
   line.code = std::string(in.Bytes());
   line.reference = std::string(in.Bytes());
+  if (in.remaining() == 0) return line;
+  for (std::optional<Date>* date : {&line.effective_on, &line.date}) {
+    const uint8_t there = in.U8();
+    if (there > 1) in.Fail();
+    if (there == 1) *date = ReadDate(in);
+  }
   return line;
 }
 

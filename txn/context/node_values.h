@@ -3,7 +3,7 @@
 #include <string>
 
 #include "base/bytes.h"
-#include "txn/context/node_messages.h"
+#include "txn/context/requests.h"
 
 /// Values in the canonical encoding that stand in messages between nodes.
 /// Format:  docs/formats.md#node-messages

@@ -125,14 +125,17 @@ struct FollowUpRequest {
   std::optional<Date> concerns{};
 
   /// It needs an id of its own: done again it would be another one.
-  bool refunds_in_part() const { return kind == TransferKind::kReverse && (amount != 0 || rest || of_transaction); }
+  bool refunds_in_part() const {
+    return kind == TransferKind::kReverse && (amount != 0 || rest || of_transaction);
+  }
 };
 
 /// The follow-up and its outcome. Where it is refused the transaction is as it was asked for.
 struct FollowUpResult {
   Transaction transaction;
   TransactionResult result;
-  std::optional<FollowUp> original{};  // of one part: how what it follows up stands now, where that could be read
+  std::optional<FollowUp>
+      original{};  // of one part: how what it follows up stands now, where that could be read
 };
 
 struct AccountPage {

@@ -27,6 +27,31 @@ size_t RoughBytes(const Transaction& transaction) {
 
 QueuePosition Behind(QueuePosition at) { return {at.batch, at.item + 1}; }
 
+/// Whether it needs the body to say more.
+bool MayBeWanted(const OutboxEvent& event, const OutboxQuestion& question) {
+  if (event.ledger != question.ledger) return false;
+  if (!event.notice.any()) return true;
+  const Notice& notice = *event.notice;
+  if (!question.filter.Has(notice.type)) return false;
+  if (question.filter.account.empty() || notice.type == EventType::kRefused) return true;
+  std::string key;
+  AppendLedgerKey(&key, question.ledger, question.filter.account);
+  return notice.debit_account == key || notice.credit_account == key;
+}
+
+bool IsWanted(const OutboxEvent& event, const TransactionView& body, const EventFilter& filter) {
+  const auto typed = [&](const TransferView& transfer) {
+    return filter.types == 0 ? !IsAboutPlan(transfer.kind) : filter.Has(EventTypeOf(transfer.kind));
+  };
+  const auto touches = [&](const TransferView& transfer) {
+    return (transfer.debit_account == filter.account && DebitLedger(transfer, body.ledger) == body.ledger) ||
+           (transfer.credit_account == filter.account && CreditLedger(transfer, body.ledger) == body.ledger);
+  };
+  return std::ranges::any_of(body.transfers, [&](const TransferView& transfer) {
+    return (event.notice.any() || typed(transfer)) && (filter.account.empty() || touches(transfer));
+  });
+}
+
 }  // namespace
 
 bool EventReader::AnythingHereAfter(const std::vector<QueuePosition>& positions) {
@@ -81,7 +106,11 @@ Task<absl::StatusOr<OutboxPage>> EventReader::ReadHere(OutboxQuestion question) 
       break;
     }
     page.next = Behind(event.at);
-    if (event.ledger != question.ledger) continue;
+    if (!MayBeWanted(event, question)) continue;
+    if (event.body_at == LogIndex{}) {
+      page.events.push_back({shard, event.at, event.committed_at, {}, 0, {}, event.notice});
+      continue;
+    }
     absl::StatusOr<const TransactionView*> body = bodies.Read(event.body_at, event.command);
     if (absl::IsUnavailable(body.status()) || absl::IsDataLoss(body.status())) {
       absl::Status fetched = co_await bodies.Fetch(event.body_at, deadline);
@@ -89,7 +118,9 @@ Task<absl::StatusOr<OutboxPage>> EventReader::ReadHere(OutboxQuestion question) 
       body = bodies.Read(event.body_at, event.command);
     }
     if (!body.ok()) co_return body.status();
+    if (!IsWanted(event, **body, question.filter)) continue;
     CommittedEvent& told = page.events.emplace_back();
+    told.notice = event.notice;
     told.at = event.at;
     told.transaction = (*body)->Own();
     told.committed_at = event.committed_at;
@@ -108,6 +139,7 @@ Task<absl::Status> EventReader::Refill(const EventsRequest* request, Ahead* ahea
     OutboxQuestion question;
     question.shard = ahead->shard;
     question.ledger = request->ledger;
+    question.filter = request->filter;
     question.start = first ? request->start : EventsRequest::Start::kPositions;
     bool given = first && request->start == EventsRequest::Start::kPositions;
     question.from = given ? request->from[ahead->shard.value] : ahead->next;
@@ -180,6 +212,7 @@ Task<void> EventReader::Complete(std::vector<CommittedEvent>* events) {
     co_await node_.remote().LearnAssets(std::move(asked), Freshness::kApplied, deadline);
   }
   for (CommittedEvent& event : *events) {
+    if (event.transaction.transfers.empty()) continue;
     event.participants = Participants(event.transaction, node_.shards());
     std::vector<std::string> assets = UnnamedAssets(node_, event.transaction);
     for (size_t i = 0; i < assets.size(); ++i) {

@@ -114,6 +114,7 @@ Task<absl::Status> StatementReader::ReadBodies(ShardId shard, const LedgerKey* a
     out.counterpart = std::string(ends.other);
     if (ends.other_ledger != ends.own_ledger) out.counterpart_ledger = std::string(ends.other_ledger);
     out.effective_at_us = transfer.effective_at_us;
+    out.effective_on = transfer.extras->effective_on;
     out.code = std::string(transfer.code);
     out.reference = std::string(transfer.reference);
     out.line = std::move(line);
@@ -123,6 +124,23 @@ Task<absl::Status> StatementReader::ReadBodies(ShardId shard, const LedgerKey* a
     co_await LetOthersRun(*node_.ports().executor);
   }
   co_return absl::OkStatus();
+}
+
+Task<absl::StatusOr<HoldsPage>> StatementReader::HoldsHere(HoldsRequest request, Deadline deadline) {
+  const LedgerKey key{request.ledger, request.account};
+  const ShardId shard = ShardOfAccount(key.ledger, key.id, node_.shards());
+  const absl::StatusOr<LogTime> closed = co_await reader_.CloseAccount(key, LogTime{}, deadline);
+  if (!closed.ok()) co_return closed.status();
+  if (!node_.Hosts(shard)) co_return MovedAway();
+  ShardMachine& machine = node_.machine(shard);
+  const Account* account = machine.FindAccount(key);
+  if (account == nullptr) co_return absl::NotFoundError("no such account");
+  HoldsPage page{{*account, machine.clock(), 0}, {}, false};
+  for (auto& [hold, row] : machine.HoldsOn(key, request.after, request.limit + 1))
+    page.holds.push_back({std::move(hold), std::move(row)});
+  page.has_more = page.holds.size() > request.limit;
+  if (page.has_more) page.holds.pop_back();
+  co_return page;
 }
 
 }  // namespace paxledger

@@ -16,23 +16,15 @@ std::string TransactionOf(const std::string& transfer_id) {
   return transfer_id.substr(0, transfer_id.find('~'));
 }
 
-/// A committed transfer that nobody followed up is posted; so is one that was reversed, which says so beside.
-FollowUpStatus StatusOf(const std::optional<FollowUp>& follow_up) {
-  if (!follow_up.has_value() || follow_up->status == FollowUpStatus::kReversed)
-    return FollowUpStatus::kPosted;
-  return follow_up->status;
-}
-
 bool Fits(const TransferListRequest& request, const TransferRead& of, size_t i) {
   if (of.result.state != TransactionState::kCommitted || i >= of.transaction.transfers.size()) return false;
   const Transfer& transfer = of.transaction.transfers[i];
   const LedgerKey account{request.ledger, request.account};
   const bool touches = request.account.empty() || DebitKey(of.transaction, transfer) == account ||
                        CreditKey(of.transaction, transfer) == account;
-  const std::optional<FollowUp> follow_up = i < of.follow_ups.size() ? of.follow_ups[i] : std::nullopt;
-  return touches && (request.code.empty() || transfer.code == request.code) &&
+  return touches && !IsAboutPlan(transfer.kind) && (request.code.empty() || transfer.code == request.code) &&
          (request.reference.empty() || transfer.reference == request.reference) &&
-         (!request.status.has_value() || StatusOf(follow_up) == *request.status);
+         (!request.status.has_value() || ListedStatus(of, i) == *request.status);
 }
 
 bool OnlyOpenHolds(const TransferListRequest& request) {
@@ -40,6 +32,15 @@ bool OnlyOpenHolds(const TransferListRequest& request) {
 }
 
 }  // namespace
+
+FollowUpStatus ListedStatus(const TransferRead& read, size_t transfer) {
+  if (transfer >= read.follow_ups.size()) return FollowUpStatus::kPosted;
+  const std::optional<FollowUp>& follow_up = read.follow_ups[transfer];
+  if (!follow_up.has_value() || follow_up->status == FollowUpStatus::kReversed ||
+      follow_up->status == FollowUpStatus::kRefunded)
+    return FollowUpStatus::kPosted;
+  return follow_up->status;
+}
 
 Task<absl::StatusOr<TransferPage>> TransferLister::List(TransferListRequest request, Deadline deadline) {
   const bool holds = OnlyOpenHolds(request);

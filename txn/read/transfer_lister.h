@@ -16,6 +16,9 @@
 
 namespace paxledger {
 
+/// Of a committed transfer, as lists are filtered by it: one that nobody followed up is posted, and so is one that was refunded.
+FollowUpStatus ListedStatus(const TransferRead& read, size_t transfer);
+
 /// Lists transfers by account, code, reference or status: the narrowest of these says where to look, and what is found is read and
 /// held against all of them.
 /// Threads: the node's strand.

@@ -24,8 +24,15 @@ bool AddTo(Amount* sum, Amount amount) {
   return *sum >= amount;
 }
 
-/// One account, or the sums of another shard.
-absl::Status Add(const AssetBalances& more, std::map<std::string, AssetBalances>* sums) {
+TrialBalance Balance(LogTime at, std::map<std::string, AssetBalances> sums) {
+  TrialBalance balance{at, {}};
+  for (auto& [asset, sum] : sums) balance.assets.push_back(std::move(sum));
+  return balance;
+}
+
+}  // namespace
+
+absl::Status AddBalances(const AssetBalances& more, AssetSums* sums) {
   AssetBalances& sum = (*sums)[more.asset];
   sum.asset = more.asset;
   sum.accounts += more.accounts;
@@ -46,14 +53,6 @@ AssetBalances BalancesOf(const std::string& asset, const Totals& totals) {
       debit ? totals.debits_posted - totals.credits_posted : totals.credits_posted - totals.debits_posted;
   return one;
 }
-
-TrialBalance Balance(LogTime at, std::map<std::string, AssetBalances> sums) {
-  TrialBalance balance{at, {}};
-  for (auto& [asset, sum] : sums) balance.assets.push_back(std::move(sum));
-  return balance;
-}
-
-}  // namespace
 
 Task<absl::StatusOr<TrialBalance>> TrialBalancer::Read(std::string ledger, std::optional<LogTime> at,
                                                        Deadline deadline) {
@@ -83,7 +82,8 @@ Task<absl::StatusOr<TrialBalance>> TrialBalancer::AskAll(std::string ledger, std
   Sums sums;
   for (const TrialBalance& part : parts) {
     latest = std::max(latest, part.at);
-    for (size_t i = 0; failure.ok() && i < part.assets.size(); ++i) failure = Add(part.assets[i], &sums);
+    for (size_t i = 0; failure.ok() && i < part.assets.size(); ++i)
+      failure = AddBalances(part.assets[i], &sums);
   }
   if (!failure.ok()) co_return failure;
   co_return Balance(latest, std::move(sums));
@@ -124,7 +124,7 @@ absl::StatusOr<std::vector<TrialBalancer::MovedSince>> TrialBalancer::AddUnmoved
       moved.push_back({asset, node_.machine(shard).ScanListed(row, std::move(range))});
       continue;
     }
-    absl::Status added = Add(BalancesOf(asset, row.account.totals), sums);
+    absl::Status added = AddBalances(BalancesOf(asset, row.account.totals), sums);
     if (!added.ok()) return added;
   }
   return moved;
@@ -138,7 +138,7 @@ Task<absl::Status> TrialBalancer::AddMoved(ShardId shard, std::vector<MovedSince
     }
     absl::StatusOr<Totals> totals = co_await LastTotals(shard, moved[i].scan, deadline);
     if (!totals.ok()) co_return totals.status();
-    absl::Status added = Add(BalancesOf(moved[i].asset, *totals), sums);
+    absl::Status added = AddBalances(BalancesOf(moved[i].asset, *totals), sums);
     if (!added.ok()) co_return added;
   }
   co_return absl::OkStatus();

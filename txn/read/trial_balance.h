@@ -17,6 +17,13 @@
 
 namespace paxledger {
 
+using AssetSums = std::map<std::string, AssetBalances>;  // by asset
+/// Of one account.
+AssetBalances BalancesOf(const std::string& asset, const Totals& totals);
+/// One account, or the sums of another shard.
+/// Errors: kOutOfRange  a sum exceeds 2^128-1
+absl::Status AddBalances(const AssetBalances& more, AssetSums* sums);
+
 /// Sums the accounts of a ledger as they stood at one moment on all shards: a snapshot (transactions.md rule 11). Each shard's clock is
 /// lifted to that moment and what was committed by then is finished; then the totals of each account are read as of it.
 /// Threads: the node's strand, which it gives up between pages of accounts.
@@ -30,7 +37,7 @@ class TrialBalancer {
   Task<absl::StatusOr<TrialBalance>> SumHere(TrialBalanceQuestion question, Deadline deadline);
 
  private:
-  using Sums = std::map<std::string, AssetBalances>;  // by asset
+  using Sums = AssetSums;
   /// An account with lines that are later than the moment: its statement says how it stood.
   struct MovedSince {
     std::string asset;

@@ -102,9 +102,11 @@ void Applier::OpenAccount(const CommandView& command) {
     account.spec = command.spec;
     account.opened_at = at_;
     state_.accounts.Create(key_, std::move(account));
-    const std::optional<ClosedPeriod> period = command.ledger == kBookOfPeriods ? PeriodIn(command.spec.metadata) : std::nullopt;
+    const std::optional<ClosedPeriod> period =
+        command.ledger == kBookOfPeriods ? PeriodIn(command.spec.metadata) : std::nullopt;
     if (period.has_value())
-      state_.outbox.AddNotice(period->ledger, at_, {.type = EventType::kPeriodClosed, .id = {}, .period = command.spec.metadata});
+      state_.outbox.AddNotice(period->ledger, at_,
+                              {.type = EventType::kPeriodClosed, .id = {}, .period = command.spec.metadata});
   }
   observer_.OnOpened(state_.shard, SplitLedgerKey(key_), command.spec, status);
 }
@@ -123,12 +125,14 @@ ChangeResult Applier::Change(CachedAccount& cached, const CommandView& command) 
   ChangeResult result = JudgeChange(cached, command);
   Account& account = cached.account;
   const std::optional<SpendingWindows> windows = WindowsAfter(account, command);
-  if (result.status == ChangeStatus::kDone && !windows.has_value()) result.status = ChangeStatus::kOtherVersion;
+  if (result.status == ChangeStatus::kDone && !windows.has_value())
+    result.status = ChangeStatus::kOtherVersion;
   switch (result.status) {
     case ChangeStatus::kDone:
       if (command.settings == SettingsOf(account)) break;
       state_.accounts.Touch(cached);
-      if (command.settings.extras->spending.any()) account.windows = Boxed(windows.value_or(SpendingWindows{}));
+      if (command.settings.extras->spending.any())
+        account.windows = Boxed(windows.value_or(SpendingWindows{}));
       PutInForce(command.settings, &account);
       state_.statements.Changed(command.position);
       break;
@@ -149,8 +153,10 @@ ChangeResult Applier::Change(CachedAccount& cached, const CommandView& command) 
   return result;
 }
 
-std::optional<SpendingWindows> Applier::WindowsAfter(const Account& account, const CommandView& command) const {
-  if (account.spec.extras->spending.any() || !command.settings.extras->spending.any()) return *account.windows;
+std::optional<SpendingWindows> Applier::WindowsAfter(const Account& account,
+                                                     const CommandView& command) const {
+  if (account.spec.extras->spending.any() || !command.settings.extras->spending.any())
+    return *account.windows;
   if (!command.base.has_value()) return std::nullopt;
   return FirstWindows(account, *command.base, state_.rules.Of(command.ledger).rules.calendar, at_);
 }
@@ -161,7 +167,8 @@ ChangeResult Applier::JudgeChange(CachedAccount& cached, const CommandView& comm
   if (command.settings == with_metadata) return {ChangeStatus::kDone, {}, {}};
   if (account.version != command.version) return {ChangeStatus::kOtherVersion, {}, {}};
   with_metadata.metadata = command.settings.metadata;
-  if (with_metadata.extras->spending == command.settings.extras->spending) with_metadata.extras = command.settings.extras;
+  if (with_metadata.extras->spending == command.settings.extras->spending)
+    with_metadata.extras = command.settings.extras;
   // Rule 14: exact, but for what no transfer is judged by.
   if (command.settings == with_metadata) return {ChangeStatus::kDone, {}, {}};
   const bool in_doubt = AnythingInDoubt(account) || cached.exact > 0;
@@ -436,8 +443,11 @@ void Applier::Record(std::string_view key, const IdRecord& record, uint32_t body
     state_.outbox.Add(ledger, record.decision.committed_at, record.body_at, body_command,
                       record.decision.amount);
   }
-  if (record.decision.figures.any() && record.body_at != LogIndex{} && HomeOf(ledger, key.substr(ledger.size() + 1)) == Home::kHere) {
-    state_.outbox.AddNotice(ledger, record.decision.figures->at, {.type = EventType::kRefused, .id = {}, .decision = record.decision}, record.body_at, body_command);
+  if (record.decision.figures.any() && record.body_at != LogIndex{} &&
+      HomeOf(ledger, key.substr(ledger.size() + 1)) == Home::kHere) {
+    state_.outbox.AddNotice(ledger, record.decision.figures->at,
+                            {.type = EventType::kRefused, .id = {}, .decision = record.decision},
+                            record.body_at, body_command);
   }
   if (const TryTable::OfId* others = state_.tries.Find(key)) {
     for (OpenTry* other : *others) other->id_row_possible = true;

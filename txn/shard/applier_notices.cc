@@ -21,7 +21,8 @@ Notice Applier::NoticeOf(EventType type, std::string_view key) {
   Notice notice{type, SplitLedgerKey(key).id, row->debit_account, row->credit_account};
   notice.amount = row->remaining;
   notice.expires_at = row->expires_at;
-  if (const CachedAccount* debit = state_.accounts.Find(notice.debit_account)) notice.asset = debit->account.spec.asset;
+  if (const CachedAccount* debit = state_.accounts.Find(notice.debit_account))
+    notice.asset = debit->account.spec.asset;
   return notice;
 }
 
@@ -48,7 +49,9 @@ void Applier::NoteRefusedPlan(const OpenTry& t, const Decision& decision) {
   const Claim& claim = t.claims.front();
   const OpenTry* claimant = state_.tries.Claimant(claim.key);
   using enum FollowUpTable::Lapse;
-  if (!state_.follow_ups.RefusePlan(claim, decision.refusal, claimant == nullptr || claimant == &t ? kMayLapse : kStaysOpen)) return;
+  if (!state_.follow_ups.RefusePlan(claim, decision.refusal,
+                                    claimant == nullptr || claimant == &t ? kMayLapse : kStaysOpen))
+    return;
   Mark("plan.lapsed");
   Notice notice = NoticeOf(EventType::kPlanLapsed, claim.key);
   notice.decision = decision;

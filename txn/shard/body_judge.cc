@@ -88,7 +88,8 @@ void BodyJudge::JudgeTransfers(const CommandView& command, Verdict* verdict) {
   }
   ForgetOwnLegs();
   const TransferView& first = command.body.transfers.front();
-  if (verdict->kind == VoteKind::kPrepared && first.amount_mode == AmountMode::kUpTo) FindRoom(command, verdict);
+  if (verdict->kind == VoteKind::kPrepared && first.amount_mode == AmountMode::kUpTo)
+    FindRoom(command, verdict);
   if (verdict->kind != VoteKind::kRefused && first.kind == TransferKind::kReverse && !IsPart(first))
     JudgeReversal(command, verdict);
   if (verdict->kind == VoteKind::kBlocked && Bug("txn.blocked_as_refused"))
@@ -186,9 +187,11 @@ void BodyJudge::ForgetOwnLegs() {
 
 // --- what they do ---------------------------------------------------------------------------------------------------
 
-LogTime BodyJudge::Count(const TransferView& transfer, const SideAt& side, Side of, const Verdict& verdict, LogTime at) {
+LogTime BodyJudge::Count(const TransferView& transfer, const SideAt& side, Side of, const Verdict& verdict,
+                         LogTime at) {
   if (side.account == nullptr) return {};
-  if (ResolvesHold(transfer.kind)) return SpendingSide(side.account->account) == of ? verdict.hold_counted_at : LogTime{};
+  if (ResolvesHold(transfer.kind))
+    return SpendingSide(side.account->account) == of ? verdict.hold_counted_at : LogTime{};
   if (!Spends(transfer, side.account, of)) return {};
   state_.accounts.Touch(*side.account);
   side.account->account.windows.Edit() = WindowsOf(*side.account, at);
@@ -217,8 +220,10 @@ void BodyJudge::Reserve(const CommandView& command, const Verdict& verdict, LogT
     leg.side = Side::kCredit;
     leg.counts_at = Count(transfer, located.credit, Side::kCredit, verdict, at);
     reserve(located.credit, located.debit.shard, i, leg, up_to);
-    if (transfer.kind == TransferKind::kHold && (located.debit.account != nullptr || located.credit.account != nullptr))
-      opened->claims.emplace_back(ClaimOfHold(command, i, at)).counted_at = std::max(debit_counts_at, leg.counts_at);
+    if (transfer.kind == TransferKind::kHold &&
+        (located.debit.account != nullptr || located.credit.account != nullptr))
+      opened->claims.emplace_back(ClaimOfHold(command, i, at)).counted_at =
+          std::max(debit_counts_at, leg.counts_at);
   }
   for (const ConditionAt& condition : conditions_) {
     reserve(condition.side, state_.shard, condition.transfer, Leg{}, true);
@@ -244,7 +249,8 @@ Claim BodyJudge::ClaimOfHold(const CommandView& command, size_t i, LogTime at) c
   const bool arbiter = Here(Bug("txn.expires_by_credit_shard") ? located_[i].credit : located_[i].debit);
   if (!arbiter || transfer.timeout_us == 0) return claim;
   claim.expires_at = LogTime{at.value + transfer.timeout_us};
-  if (transfer.extras->notice_us != 0) claim.notice_at = LogTime{claim.expires_at.value - transfer.extras->notice_us};
+  if (transfer.extras->notice_us != 0)
+    claim.notice_at = LogTime{claim.expires_at.value - transfer.extras->notice_us};
   return claim;
 }
 

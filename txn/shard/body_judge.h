@@ -25,10 +25,10 @@ struct Verdict {
   // kBlocked: what is in doubt on these accounts is in the way, and these tries.
   std::vector<CachedAccount*> blocked_on;
   std::vector<const OpenTry*> blocked_by;
-  Amount amount = 0;    // kPrepared: see Vote
-  Amount released = 0;  // kPrepared, of what resolves a hold: how much of it
-  LogTime hold_counted_at;  // likewise: see FollowUp::counted_at
-  std::vector<Claim> claims;  // of what is followed up, and of a plan; see OpenTry
+  Amount amount = 0;              // kPrepared: see Vote
+  Amount released = 0;            // kPrepared, of what resolves a hold: how much of it
+  LogTime hold_counted_at;        // likewise: see FollowUp::counted_at
+  std::vector<Claim> claims;      // of what is followed up, and of a plan; see OpenTry
   Boxed<RefusalFigures> figures;  // kRefused
 
   /// `by`: null where waiting for nobody in particular may help.
@@ -86,7 +86,8 @@ class BodyJudge {
   /// Of a transfer that is alone and takes what is there.
   void FindRoom(const CommandView& command, Verdict* verdict);
   void ForgetOwnLegs();
-  LogTime Count(const TransferView& transfer, const SideAt& side, Side of, const Verdict& verdict, LogTime at);
+  LogTime Count(const TransferView& transfer, const SideAt& side, Side of, const Verdict& verdict,
+                LogTime at);
   /// Of a hold or a plan.
   Claim ClaimOfOwn(const CommandView& command, size_t i) const;
   Claim ClaimOfHold(const CommandView& command, size_t i, LogTime at) const;

@@ -17,9 +17,12 @@ WideAmount Spent(const OwnLegs& own, Side side) {
 }
 
 std::optional<Side> SideAtFault(Outcome refusal, const Account* debit) {
-  if (refusal == Outcome::kDebitAccountNotFound || refusal == Outcome::kInsufficientFunds) return Side::kDebit;
-  if (refusal == Outcome::kCreditAccountNotFound || refusal == Outcome::kCreditLimitExceeded) return Side::kCredit;
-  if (refusal == Outcome::kAccountClosed) return debit != nullptr && debit->closed ? Side::kDebit : Side::kCredit;
+  if (refusal == Outcome::kDebitAccountNotFound || refusal == Outcome::kInsufficientFunds)
+    return Side::kDebit;
+  if (refusal == Outcome::kCreditAccountNotFound || refusal == Outcome::kCreditLimitExceeded)
+    return Side::kCredit;
+  if (refusal == Outcome::kAccountClosed)
+    return debit != nullptr && debit->closed ? Side::kDebit : Side::kCredit;
   if (refusal == Outcome::kAccountFrozen)
     return debit != nullptr && IsFrozen(*debit, Side::kDebit) ? Side::kDebit : Side::kCredit;
   return std::nullopt;
@@ -54,7 +57,8 @@ bool BodyJudge::JudgeDate(const CommandView& command, size_t i, Verdict* verdict
   for (std::string_view ledger :
        {command.ledger, DebitLedger(transfer, command.ledger), CreditLedger(transfer, command.ledger)}) {
     const LedgerRules& rules = state_.rules.Of(ledger).rules;
-    if (!rules.closed_through.has_value() || NamedDate(transfer, rules.calendar) > rules.closed_through) continue;
+    if (!rules.closed_through.has_value() || NamedDate(transfer, rules.calendar) > rules.closed_through)
+      continue;
     Refuse(command, i, Outcome::kPeriodClosed, verdict);
     verdict->figures.Edit().bound = Bound::kPeriod;
     verdict->figures.Edit().closed_through = *rules.closed_through;

@@ -12,7 +12,9 @@ constexpr size_t kLedgerDigits = 40;
 
 }  // namespace
 
-std::string PeriodsPrefix(std::string_view ledger) { return Sha256(ledger).hex().substr(0, kLedgerDigits) + ":"; }
+std::string PeriodsPrefix(std::string_view ledger) {
+  return Sha256(ledger).hex().substr(0, kLedgerDigits) + ":";
+}
 
 std::string PeriodId(std::string_view ledger, Date through) {
   return absl::StrCat(PeriodsPrefix(ledger), absl::Hex(kDateMax.value - through.value, absl::kZeroPad8));

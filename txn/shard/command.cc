@@ -146,8 +146,8 @@ absl::StatusOr<TxnCommand> DecodeTxnCommand(std::string_view bytes) {
     case CommandKind::kOpenAccount:
       return TxnCommand(OpenAccountCommand{std::move(key), std::move(view.spec)});
     case CommandKind::kChangeAccount:
-      return TxnCommand(
-          ChangeAccountCommand{std::move(key), view.version, std::move(view.settings), view.gate_until, view.base});
+      return TxnCommand(ChangeAccountCommand{std::move(key), view.version, std::move(view.settings),
+                                             view.gate_until, view.base});
     case CommandKind::kSetRules:
       return TxnCommand(SetRulesCommand{std::move(key.ledger), *view.rules});
   }
@@ -182,7 +182,8 @@ Decision Decide(const std::vector<ShardVote>& votes) {
       case VoteKind::kPrepared:
         break;
       case VoteKind::kRefused: {
-        bool first = !any_refused || RankOf(vote.transfer, vote.refusal, vote.figures) < RankOf(refused.transfer, refused.refusal, refused.figures);
+        bool first = !any_refused || RankOf(vote.transfer, vote.refusal, vote.figures) <
+                                         RankOf(refused.transfer, refused.refusal, refused.figures);
         if (first) {
           refused.refusal = vote.refusal;
           refused.transfer = vote.transfer;

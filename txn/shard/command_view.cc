@@ -98,7 +98,8 @@ void ReadParticipants(ByteReader& in, std::vector<ShardId>* participants) {
 
 void WriteSettings(ByteWriter& out, const AccountSettings& settings) {
   out.U8(static_cast<uint8_t>(static_cast<unsigned>(settings.limit) |
-                              static_cast<unsigned>(settings.frozen) << 2 | (settings.closed ? 16u : 0u) | (settings.extras.any() ? kSettingsHaveExtras : 0u)));
+                              static_cast<unsigned>(settings.frozen) << 2 | (settings.closed ? 16u : 0u) |
+                              (settings.extras.any() ? kSettingsHaveExtras : 0u)));
   WriteAmount(out, settings.overdraft);
   out.Bytes(settings.metadata);
   if (settings.extras.any()) WriteAccountExtras(out, *settings.extras);
@@ -107,7 +108,9 @@ void WriteSettings(ByteWriter& out, const AccountSettings& settings) {
 AccountSettings ReadSettings(ByteReader& in) {
   AccountSettings settings;
   uint8_t flags = in.U8();
-  if (flags >= 2 * kSettingsHaveExtras || (flags & 3) > static_cast<uint8_t>(LimitRule::kCreditsMustNotExceedDebits)) in.Fail();
+  if (flags >= 2 * kSettingsHaveExtras ||
+      (flags & 3) > static_cast<uint8_t>(LimitRule::kCreditsMustNotExceedDebits))
+    in.Fail();
   settings.limit = static_cast<LimitRule>(flags & 3);
   settings.frozen = static_cast<Frozen>(flags >> 2 & 3);
   settings.closed = (flags & 16) != 0;

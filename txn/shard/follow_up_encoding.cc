@@ -30,7 +30,8 @@ void ReadTimes(ByteReader& in, auto* of) {
   const std::optional<Outcome> refusal = OutcomeFromNumber(in.U8());
   of->plan.tries = static_cast<uint32_t>(tries);
   of->plan.refusal = refusal.value_or(Outcome::kCommitted);
-  if (of->plan.every_us > kDayUs || tries > limits::kPlanTriesMax || !refusal.has_value() || !HasTimes(*of)) in.Fail();
+  if (of->plan.every_us > kDayUs || tries > limits::kPlanTriesMax || !refusal.has_value() || !HasTimes(*of))
+    in.Fail();
 }
 
 }  // namespace

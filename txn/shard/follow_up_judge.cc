@@ -52,7 +52,8 @@ void BodyJudge::JudgeResolution(const CommandView& command, Verdict* verdict) {
   for (Side side : {Side::kDebit, Side::kCredit}) {
     CachedAccount* account = at.On(side).account;
     if (account == nullptr) continue;
-    if (posts && IsFrozen(account->account, side)) return Refuse(command, 0, Outcome::kAccountFrozen, verdict);
+    if (posts && IsFrozen(account->account, side))
+      return Refuse(command, 0, Outcome::kAccountFrozen, verdict);
     if (Kept(*account)) verdict->BlockOn(account);
   }
   const std::string key = KeyOf(command.ledger, transfer.of);
@@ -88,7 +89,8 @@ void BodyJudge::JudgeResolution(const CommandView& command, Verdict* verdict) {
   verdict->released = transfer.keeps_rest ? verdict->amount : hold->remaining;
   verdict->hold_counted_at = hold->counted_at;
   const bool forgets = Bug("txn.rest_not_reduced_at_credit") && !arbiter && transfer.keeps_rest;
-  verdict->claims.push_back({transfer.kind, 0, key, forgets ? 0 : verdict->released, verdict->amount, {}, {}, {}});
+  verdict->claims.push_back(
+      {transfer.kind, 0, key, forgets ? 0 : verdict->released, verdict->amount, {}, {}, {}});
 }
 
 // The shard of the account that the original debited decides, and that is the one credited now.

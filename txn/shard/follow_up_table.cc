@@ -40,7 +40,8 @@ std::string ElementBytes(std::string_view key, std::string_view row) {
 }
 
 FollowUp Opened(const Claim& claim, LogTime at) {
-  FollowUp opened{FollowUpStatus::kHeld, claim.held, claim.held, 0, claim.expires_at, claim.debit_account, claim.credit_account, {}};
+  FollowUp opened{FollowUpStatus::kHeld, claim.held,          claim.held,           0,
+                  claim.expires_at,      claim.debit_account, claim.credit_account, {}};
   if (claim.kind == TransferKind::kPlan) opened.status = FollowUpStatus::kPlanned;
   opened.counted_at = claim.counted_at;
   // One whose time passed while the hold was in doubt is told by this entry.
@@ -112,7 +113,8 @@ void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
 
 bool FollowUpTable::RefusePlan(const Claim& claim, Outcome refusal, Lapse lapse) {
   const FollowUp* found = Find(claim.key);
-  if (found == nullptr || found->status != FollowUpStatus::kPlanned || claim.plan.tries <= found->plan.tries) return false;
+  if (found == nullptr || found->status != FollowUpStatus::kPlanned || claim.plan.tries <= found->plan.tries)
+    return false;
   const FollowUp before = *found;
   FollowUp now = before;
   now.plan.tries = claim.plan.tries;
@@ -127,7 +129,8 @@ bool FollowUpTable::RefusePlan(const Claim& claim, Outcome refusal, Lapse lapse)
 void FollowUpTable::Put(std::string_view key, const FollowUp* before, FollowUp now) {
   if (before != nullptr) digest_.Remove(ElementOf(key, *before));
   digest_.Add(ElementOf(key, now));
-  if (before != nullptr && before->status == FollowUpStatus::kPlanned) plans_.Remove(before->plan.next_at, key);
+  if (before != nullptr && before->status == FollowUpStatus::kPlanned)
+    plans_.Remove(before->plan.next_at, key);
   if (now.status == FollowUpStatus::kPlanned) plans_.Add(now.plan.next_at, key);
   const std::string name(key);
   const auto open = open_.find(name);
@@ -178,9 +181,11 @@ LogTime FollowUpTable::NextNotice(LogTime now) const {
   return next == notices_.end() ? LogTime{} : next->first;
 }
 
-std::vector<std::string> FollowUpTable::HoldsOn(std::string_view account, std::string_view after, size_t limit) const {
+std::vector<std::string> FollowUpTable::HoldsOn(std::string_view account, std::string_view after,
+                                                size_t limit) const {
   std::vector<std::string> holds;
-  for (auto at = by_account_.upper_bound({account, after}); at != by_account_.end() && at->first == account && holds.size() < limit; ++at)
+  for (auto at = by_account_.upper_bound({account, after});
+       at != by_account_.end() && at->first == account && holds.size() < limit; ++at)
     holds.emplace_back(at->second);
   return holds;
 }

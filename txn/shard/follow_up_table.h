@@ -28,9 +28,10 @@ struct Claim {
   TransferKind kind = TransferKind::kHold;
   uint32_t transfer = 0;  // its number in the body
   std::string key;        // ledger key of the hold, or of the transfer that is followed up
-  Amount held = 0;        // kHold, kPlan: how much; kPost, kVoid, kExpire: what of it is released; a part: what was paid...
-  Amount posted = 0;      // ...and what of that is posted, or given back
-  LogTime expires_at;     // kHold, on its debit account's shard
+  Amount held =
+      0;  // kHold, kPlan: how much; kPost, kVoid, kExpire: what of it is released; a part: what was paid...
+  Amount posted = 0;   // ...and what of that is posted, or given back
+  LogTime expires_at;  // kHold, on its debit account's shard
   std::string debit_account;
   std::string credit_account;
   LogTime counted_at{};  // kHold: as in FollowUp
@@ -75,7 +76,9 @@ class FollowUpTable {
   /// Adds the rows of all that changed since the last call. They stay in memory until `RowsWritten`.
   void AppendRows(EngineBatch* batch);
   void RowsWritten() {
- writing_.clear(); plans_.RowsWritten(); }
+    writing_.clear();
+    plans_.RowsWritten();
+  }
   /// Loads the open holds.
   [[nodiscard]] absl::Status Recover();
   /// Adds what a row, of an open hold or not, is of the state digest.

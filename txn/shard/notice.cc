@@ -36,9 +36,11 @@ EventType EventTypeOf(TransferKind kind) {
 
 void WriteNotice(ByteWriter& out, const Notice& notice) {
   out.U8(static_cast<uint8_t>(notice.type));
-  for (const std::string* text : {&notice.id, &notice.debit_account, &notice.credit_account, &notice.asset, &notice.period})
+  for (const std::string* text :
+       {&notice.id, &notice.debit_account, &notice.credit_account, &notice.asset, &notice.period})
     out.Bytes(*text);
-  for (Amount amount : {notice.amount, notice.totals.debits_posted, notice.totals.credits_posted}) WriteAmount(out, amount);
+  for (Amount amount : {notice.amount, notice.totals.debits_posted, notice.totals.credits_posted})
+    WriteAmount(out, amount);
   out.Varint(static_cast<uint64_t>(notice.expires_at.value));
   out.U8(static_cast<uint8_t>(notice.normal_side));
   WriteDecision(out, notice.decision);
@@ -55,7 +57,8 @@ Notice ReadNotice(ByteReader& in) {
   notice.credit_account = ReadKeyOrNone(in);
   notice.asset = in.Bytes();
   notice.period = in.Bytes();
-  for (Amount* amount : {&notice.amount, &notice.totals.debits_posted, &notice.totals.credits_posted}) *amount = ReadAmount(in);
+  for (Amount* amount : {&notice.amount, &notice.totals.debits_posted, &notice.totals.credits_posted})
+    *amount = ReadAmount(in);
   notice.expires_at = LogTime{ReadTime(in)};
   const uint8_t side = in.U8();
   if (side > 1) in.Fail();

@@ -37,12 +37,12 @@ struct Notice {
   std::string debit_account{};  // ledger keys; of kBalanceLow the one account
   std::string credit_account{};
   std::string asset{};
-  Amount amount = 0;                  // that is held or planned; kBalanceLow: the threshold
-  LogTime expires_at{};               // kHoldExpiring
-  Totals totals{};                    // kBalanceLow: the posted ones, with the side that they are read on
+  Amount amount = 0;     // that is held or planned; kBalanceLow: the threshold
+  LogTime expires_at{};  // kHoldExpiring
+  Totals totals{};       // kBalanceLow: the posted ones, with the side that they are read on
   Side normal_side = Side::kCredit;
-  Decision decision{};                // kRefused, kPlanLapsed
-  std::string period{};               // kPeriodClosed: see `PeriodIn`
+  Decision decision{};   // kRefused, kPlanLapsed
+  std::string period{};  // kPeriodClosed: see `PeriodIn`
   friend bool operator==(const Notice&, const Notice&) = default;
 };
 

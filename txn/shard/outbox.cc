@@ -31,7 +31,8 @@ void Outbox::Add(std::string_view ledger, LogTime committed_at, LogIndex body_at
   if (moved != 0) WriteAmount(out, moved);
 }
 
-void Outbox::AddNotice(std::string_view ledger, LogTime at, const Notice& notice, LogIndex body_at, uint32_t command) {
+void Outbox::AddNotice(std::string_view ledger, LogTime at, const Notice& notice, LogIndex body_at,
+                       uint32_t command) {
   Add(ledger, at, body_at, command, 0);
   ByteWriter out(&entry_.back());
   WriteAmount(out, 0);

@@ -20,8 +20,8 @@ struct OutboxEvent {
   std::string ledger;
   LogTime committed_at;
   LogIndex body_at;
-  uint32_t command = 0;  // of the entry at `body_at`
-  Amount moved = 0;      // where the body does not say it; else 0
+  uint32_t command = 0;    // of the entry at `body_at`
+  Amount moved = 0;        // where the body does not say it; else 0
   Boxed<Notice> notice{};  // where it is no committed transaction; of kRefused alone there is a body
 };
 
@@ -39,7 +39,8 @@ class Outbox {
   /// The entry being applied committed a transaction.
   void Add(std::string_view ledger, LogTime committed_at, LogIndex body_at, uint32_t command, Amount moved);
   /// It did something else that is told.
-  void AddNotice(std::string_view ledger, LogTime at, const Notice& notice, LogIndex body_at = {}, uint32_t command = 0);
+  void AddNotice(std::string_view ledger, LogTime at, const Notice& notice, LogIndex body_at = {},
+                 uint32_t command = 0);
   void EndEntry(LogIndex index);
 
   QueuePosition head() const { return queue_.head(); }

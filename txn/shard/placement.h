@@ -42,7 +42,9 @@ ShardId ShardOfAccount(std::string_view ledger, std::string_view id, uint32_t sh
 ShardId ShardOfTransaction(std::string_view ledger, std::string_view id, uint32_t shards);
 
 /// The one that gives out the versions of a ledger's rules.
-inline ShardId ShardOfRules(std::string_view ledger, uint32_t shards) { return ShardOfAccount(ledger, "", shards); }
+inline ShardId ShardOfRules(std::string_view ledger, uint32_t shards) {
+  return ShardOfAccount(ledger, "", shards);
+}
 
 /// `stem` with the suffix that makes `home` the shard of the id, whatever the number of shards is.
 std::string PlacedTransactionId(std::string_view stem, ShardId home);

@@ -28,8 +28,10 @@ void BodyJudge::JudgePlan(const CommandView& command, Verdict* verdict) {
   const Date day = transfer.extras->execute_on.value_or(kDateMin);
   if (at_ >= calendar.EndOf(day)) return Refuse(command, 0, Outcome::kDayIsOver, verdict);
   Claim claim = ClaimOfOwn(command, 0);
-  claim.plan.due_at = claim.plan.next_at = std::clamp(calendar.BeginOf(day), LogTime{1}, LogTime{kLogTimeMaxUs});
-  claim.plan.until = std::min(calendar.EndOf(transfer.extras->retry_until.value_or(day)), LogTime{kLogTimeMaxUs});
+  claim.plan.due_at = claim.plan.next_at =
+      std::clamp(calendar.BeginOf(day), LogTime{1}, LogTime{kLogTimeMaxUs});
+  claim.plan.until =
+      std::min(calendar.EndOf(transfer.extras->retry_until.value_or(day)), LogTime{kLogTimeMaxUs});
   claim.plan.every_us = calendar.day_us / kTriesOfDay;
   verdict->claims.push_back(std::move(claim));
 }
@@ -39,7 +41,8 @@ bool BodyJudge::ClaimPlan(const CommandView& command, Verdict* verdict) {
   const TransferView& transfer = command.body.transfers.front();
   if (!Here(located_.front().debit)) return true;
   const bool cancels = transfer.kind == TransferKind::kCancel;
-  const std::string key = KeyOf(command.ledger, cancels ? transfer.of : std::string_view(transfer.extras->plan));
+  const std::string key =
+      KeyOf(command.ledger, cancels ? transfer.of : std::string_view(transfer.extras->plan));
   if (!cancels && Bug("plan.id_by_node")) return true;
   if (BlockByClaimantOrOwn(key, verdict)) return false;
   const FollowUp* row = state_.follow_ups.Find(key);

@@ -54,7 +54,8 @@ std::vector<std::string> PlanQueue::Due(LogTime now, size_t limit) {
     for (auto at = changes->lower_bound(floor_); at != changes->end() && take(at->first);) ++at;
   }
   const std::string rows_begin = StateRowKey(shard_, StateRow::kPlanDue, {});
-  const std::unique_ptr<EngineCursor> rows = engine_.Scan(Table::kState, rows_begin + floor_, PrefixEnd(rows_begin));
+  const std::unique_ptr<EngineCursor> rows =
+      engine_.Scan(Table::kState, rows_begin + floor_, PrefixEnd(rows_begin));
   for (taken = 0; rows->valid() && take(rows->key().substr(kRowPrefixBytes));) rows->Next();
   if (!rows->status().ok()) StopOnDamage(rows->status());
   floor_ = first.empty() ? PlaceOf(LogTime{INT64_MAX}, {}) : *first.begin();

@@ -39,7 +39,8 @@ class PlanQueue {
   Engine& engine_;
   Changes changed_;
   Changes writing_;
-  std::string floor_;  // none is before it: a look neither reads the disk in vain, nor walks over what was deleted
+  std::string
+      floor_;  // none is before it: a look neither reads the disk in vain, nor walks over what was deleted
 };
 
 }  // namespace paxledger

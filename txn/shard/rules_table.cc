@@ -55,7 +55,8 @@ void RulesTable::Set(std::string_view ledger, const LedgerRules& rules, LogTime 
 
 void RulesTable::AppendRows(EngineBatch* batch) {
   for (const std::string& ledger : std::exchange(changed_, {}))
-    batch->Add(EngineBatch::Put{Table::kState, StateRowKey(shard_, StateRow::kRules, ledger), Encode(Of(ledger))});
+    batch->Add(
+        EngineBatch::Put{Table::kState, StateRowKey(shard_, StateRow::kRules, ledger), Encode(Of(ledger))});
 }
 
 absl::Status RulesTable::Recover(Engine& engine) {

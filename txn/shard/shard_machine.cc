@@ -31,7 +31,8 @@ std::string Key(const LedgerKey& key) {
   return bytes;
 }
 
-std::vector<std::pair<LedgerKey, FollowUp>> RowsOf(FollowUpTable& table, const std::vector<std::string>& keys) {
+std::vector<std::pair<LedgerKey, FollowUp>> RowsOf(FollowUpTable& table,
+                                                   const std::vector<std::string>& keys) {
   std::vector<std::pair<LedgerKey, FollowUp>> rows;
   for (const std::string& key : keys) {
     if (const FollowUp* row = table.Find(key)) rows.emplace_back(SplitLedgerKey(key), *row);
@@ -125,7 +126,8 @@ absl::Status ShardMachine::Recover() {
 
 void ShardMachine::Release(absl::AnyInvocable<void()> done) {
   generation_ += generation_ % 2;
- state_->checkpoints.Release(std::move(done)); }
+  state_->checkpoints.Release(std::move(done));
+}
 
 absl::Status ShardMachine::Reload(RowsCheck* seen) {
   generation_ += 1 + generation_ % 2;
@@ -318,8 +320,19 @@ std::vector<std::pair<LedgerKey, FollowUp>> ShardMachine::DuePlans(LogTime now, 
   return RowsOf(state_->shard.follow_ups, state_->shard.follow_ups.DuePlans(now, limit));
 }
 
-std::vector<std::pair<LedgerKey, FollowUp>> ShardMachine::HoldsOn(const LedgerKey& account, const LedgerKey& after, size_t limit) {
+std::vector<std::pair<LedgerKey, FollowUp>> ShardMachine::HoldsOn(const LedgerKey& account,
+                                                                  const LedgerKey& after, size_t limit) {
   return RowsOf(state_->shard.follow_ups, state_->shard.follow_ups.HoldsOn(Key(account), Key(after), limit));
+}
+
+std::vector<InDoubt> ShardMachine::DoubtsAtHome(std::string_view ledger) const {
+  std::vector<InDoubt> doubts;
+  for (const OpenTry& t : state_->shard.tries.all()) {
+    const LedgerKey key = SplitLedgerKey(t.key);
+    if (key.ledger == ledger && ShardOfTransaction(key.ledger, key.id, options_.shards) == options_.shard)
+      doubts.push_back(t.AsInDoubt());
+  }
+  return doubts;
 }
 
 LogTime ShardMachine::NextNotice() const { return state_->shard.follow_ups.NextNotice(clock()); }

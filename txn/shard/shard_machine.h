@@ -159,6 +159,8 @@ class ShardMachine : public StateMachine {
   std::vector<LineKey> FindTransfers(const TransferIndex::Range& range) const;
   /// Tries in doubt that may change what `FindTransfers` answers.
   std::vector<InDoubt> DoubtsOf(const TransferIndex::Range& range) const;
+  /// Tries in doubt of transactions of the ledger whose home is this shard.
+  std::vector<InDoubt> DoubtsAtHome(std::string_view ledger) const;
   /// Open holds of accounts of this shard that expire at `now` or before.
   std::vector<std::pair<LedgerKey, FollowUp>> ExpiredHolds(LogTime now, size_t limit);
   /// Open plans of accounts of this shard whose next try is due at `now` or before, the earliest first.
@@ -166,7 +168,8 @@ class ShardMachine : public StateMachine {
   /// An entry of this time or later tells that a hold will expire; 0: none would.
   LogTime NextNotice() const;
   /// Open holds on either side of an account of this shard, in the order of their keys, behind `after`.
-  std::vector<std::pair<LedgerKey, FollowUp>> HoldsOn(const LedgerKey& account, const LedgerKey& after, size_t limit);
+  std::vector<std::pair<LedgerKey, FollowUp>> HoldsOn(const LedgerKey& account, const LedgerKey& after,
+                                                      size_t limit);
   const RulesTable& rules() const;
   /// Differs once its rows may be removed or replaced: whoever keeps rows beside them writes no more of what he read before.
   /// 0: they are being so.

@@ -65,7 +65,7 @@ struct FollowUp {
   // Of a hold, as ledger keys.
   std::string debit_account;
   std::string credit_account;
-  std::string last;  // the transaction that followed it up last; empty: none did
+  std::string last;      // the transaction that followed it up last; empty: none did
   LogTime counted_at{};  // of a hold, where an account here had limits on spending: when it was voted on
   LogTime notice_at{};   // of a hold, on its debit account's shard: when an event says that it will expire
   PlanTries plan{};

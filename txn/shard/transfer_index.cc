@@ -59,7 +59,8 @@ std::vector<Lookup> LookupsOf(const TransactionView& body) {
   std::vector<Lookup> lookups;
   for (uint32_t i = 0; i < body.transfers.size(); ++i) {
     const TransferView& transfer = body.transfers[i];
-    if (IsAboutPlan(transfer.kind)) continue;  // programs that know no plans would take them for money that moved
+    if (IsAboutPlan(transfer.kind))
+      continue;  // programs that know no plans would take them for money that moved
     if (!transfer.code.empty()) lookups.push_back({LookupKind::kCode, std::string(transfer.code), i});
     if (!transfer.reference.empty())
       lookups.push_back({LookupKind::kReference, std::string(transfer.reference), i});

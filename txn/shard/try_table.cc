@@ -81,7 +81,8 @@ std::string EncodeTry(const OpenTry& t) {
     out.Varint(leg.transfer);
     out.U8(static_cast<uint8_t>(static_cast<unsigned>(leg.leg.side) | (leg.leg.held != 0 ? kLegHolds : 0u) |
                                 (leg.leg.released != 0 ? kLegReleases : 0u) | (leg.exact ? kLegIsExact : 0u) |
-                                (leg.leg.at_most ? kLegIsAtMost : 0u) | (leg.leg.counts_at != LogTime{} ? kLegCounts : 0u)));
+                                (leg.leg.at_most ? kLegIsAtMost : 0u) |
+                                (leg.leg.counts_at != LogTime{} ? kLegCounts : 0u)));
     WriteAmount(out, leg.leg.amount);
     if (leg.leg.held != 0) WriteAmount(out, leg.leg.held);
     if (leg.leg.released != 0) WriteAmount(out, leg.leg.released);
@@ -117,7 +118,8 @@ void ReadLeg(ByteReader& in, AccountCache* accounts, OpenTry* t) {
   if (flags & kLegCounts) leg.leg.counts_at = LogTime{in.I64()};
   leg.leg.side = static_cast<Side>(flags & 1);
   if (leg.leg.side == Side::kDebit) leg.credit_account = std::string(in.Bytes());
-  if (counterpart >= limits::kShardsMax || transfer >= limits::kTransfersPerTransactionMax || flags >= 2 * kLegCounts)
+  if (counterpart >= limits::kShardsMax || transfer >= limits::kTransfersPerTransactionMax ||
+      flags >= 2 * kLegCounts)
     in.Fail();
   if (!in.ok()) return;
   leg.counterpart = ShardId{static_cast<uint32_t>(counterpart)};

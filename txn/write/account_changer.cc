@@ -33,7 +33,7 @@ Task<absl::StatusOr<ChangeAccountResult>> AccountChanger::Change(ChangeAccountRe
   bool may_have_proposed = false;
   for (uint32_t round = 0; !deadline.Passed(node_.now_us()); ++round) {
     const ChangeAccountCommand command{request.key, request.version, request.settings,
-                                       LogTime{node_.wall_us() + kGateUs}};
+                                       LogTime{node_.wall_us() + kGateUs}, request.base};
     absl::Status submitted = node_.Submit(shard, EncodeTxnCommand(command), Urgency::kNow, round);
     if (submitted.ok()) {
       may_have_proposed = true;
@@ -63,6 +63,9 @@ Task<absl::StatusOr<ChangeAccountResult>> AccountChanger::Change(ChangeAccountRe
     changed_.Add();
     ChangeAccountResult answer{result->status, result->refusal, {}};
     if (const Account* account = node_.machine(shard).FindAccount(request.key)) answer.account = *account;
+    // What was applied may have been another's change of the same version.
+    if (answer.status == ChangeStatus::kDone && SettingsOf(answer.account) != request.settings)
+      answer.status = ChangeStatus::kOtherVersion;
     co_return answer;
   }
   if (!may_have_proposed) co_return not_sent;

@@ -21,31 +21,13 @@ constexpr int64_t kExpiryTimeUs = 5'000'000;
 
 absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
 
-/// The number of the transfer named `id` in `transaction`.
-std::optional<size_t> Find(const Transaction& transaction, const std::string& id) {
-  const size_t count = transaction.transfers.size();
-  for (size_t i = 0; i < count; ++i) {
-    if (DerivedTransferId(transaction.id, i, count) == id) return i;
-  }
-  return std::nullopt;
-}
-
-FollowUpResult Refused(Transaction transaction, Outcome refusal) {
+FollowUpResult Refused(FollowUpBody body) {
   FollowUpResult result;
-  result.transaction = std::move(transaction);
+  result.transaction = std::move(body.transaction);
   result.result.state = TransactionState::kRefused;
-  result.result.refusal = refusal;
+  result.result.refusal = body.refusal;
+  result.result.transfer = body.transfer;
   return result;
-}
-
-/// Why `original` can never be followed up so; kCommitted: perhaps it can.
-Outcome NeverFollowedUp(const FollowUpRequest& request, const TransferRead& original, size_t transfer) {
-  const bool resolves = ResolvesHold(request.kind);
-  const Outcome refusal = resolves ? Outcome::kNotPending : Outcome::kNotPosted;
-  if (original.result.state != TransactionState::kCommitted) return refusal;
-  const TransferKind kind = original.transaction.transfers[transfer].kind;
-  const bool posted = kind == TransferKind::kMove || kind == TransferKind::kPost;
-  return (resolves ? kind == TransferKind::kHold : posted) ? Outcome::kCommitted : refusal;
 }
 
 /// Whether `last`, which ended the hold `now`, moved what `asked` says; 0 says all that was held, as a number may do too.
@@ -85,38 +67,7 @@ FollowUps::FollowUps(NodeContext& node, Settler& settler, Coordinator& coordinat
 
 // --- for clients ----------------------------------------------------------------------------------------------------
 
-Transaction FollowUps::Compose(const FollowUpRequest& request, const Transaction& original, size_t transfer,
-                               const TransactionResult& result) const {
-  const Transfer& of = original.transfers[transfer];
-  Transfer next;
-  next.kind = request.kind;
-  next.of = request.of;
-  next.debit_account = of.debit_account;
-  next.credit_account = of.credit_account;
-  next.debit_ledger = of.debit_ledger;
-  next.credit_ledger = of.credit_ledger;
-  next.amount = request.amount;
-  next.keeps_rest = request.keeps_rest;
-  next.code = request.code;
-  next.reference = request.reference;
-  next.metadata = request.metadata;
-  if (request.kind == TransferKind::kReverse) {
-    std::swap(next.debit_account, next.credit_account);
-    std::swap(next.debit_ledger, next.credit_ledger);
-    next.amount = result.moved != 0 ? result.moved : of.amount;
-  }
-  Transaction transaction{request.ledger, request.id, {}};
-  if (transaction.id.empty()) {
-    const LedgerKey debit = DebitKey(original, of);
-    transaction.id =
-        PlacedTransactionId(request.stem, ShardOfAccount(debit.ledger, debit.id, node_.shards()));
-  }
-  next.id = transaction.id;
-  transaction.transfers.push_back(std::move(next));
-  return transaction;
-}
-
-Task<absl::StatusOr<FollowUps::Plan>> FollowUps::MakePlan(FollowUpRequest request, Deadline deadline) {
+Task<absl::StatusOr<FollowUpBody>> FollowUps::Compose(FollowUpRequest request, Deadline deadline) {
   const LedgerKey key{request.ledger, request.of.substr(0, request.of.find('~'))};
   absl::StatusOr<TransferRead> original = co_await reader_.Read(key, {}, deadline);
   if (!original.ok()) co_return original.status();
@@ -125,37 +76,64 @@ Task<absl::StatusOr<FollowUps::Plan>> FollowUps::MakePlan(FollowUpRequest reques
   // Its id is free for another attempt, so no refusal could stand.
   if (original->result.state == TransactionState::kContended)
     co_return absl::NotFoundError("the transfer was aborted: nothing of it happened");
-  const std::optional<size_t> transfer = Find(original->transaction, request.of);
-  if (!transfer.has_value()) co_return absl::NotFoundError("the transaction has no such transfer");
-  co_return Plan{Compose(request, original->transaction, *transfer, original->result),
-                 NeverFollowedUp(request, *original, *transfer), original->result.committed_at};
+  absl::StatusOr<KeptRules> kept = KeptRules{};
+  if (request.effective_at_us != 0 || request.effective_on.has_value()) {
+    const ShardId shard = ShardOfRules(request.ledger, node_.shards());
+    kept = co_await AskShard(node_, shard, RulesQuestion{shard, request.ledger}, deadline);
+    if (!kept.ok()) co_return kept.status();
+  }
+  absl::StatusOr<FollowUpBody> body =
+      ComposeFollowUp(request, *original, kept->rules.calendar, node_.shards());
+  if (!body.ok() || !request.of_transaction) co_return body;
+  // Each of its transfers repeats the texts of the request.
+  std::string bytes;
+  ByteWriter out(&bytes);
+  WriteTransaction(out, body->transaction);
+  if (bytes.size() > limits::kTransactionBytesMax)
+    co_return absl::InvalidArgumentError(
+        "are too many for one transaction with such texts: shorten reference and metadata");
+  co_return body;
+}
+
+Task<std::optional<FollowUp>> FollowUps::ReadFollowed(Transaction transaction, Deadline deadline) {
+  const Transfer& transfer = transaction.transfers.front();
+  const LedgerKey debit = transfer.kind == TransferKind::kReverse ? CreditKey(transaction, transfer)
+                                                                  : DebitKey(transaction, transfer);
+  const ShardId shard = ShardOfAccount(debit.ledger, debit.id, node_.shards());
+  FollowUpsQuestion question{shard, {{transaction.ledger, transfer.of}}};
+  absl::StatusOr<FollowUpsAnswer> answer = co_await AskShard(node_, shard, std::move(question), deadline);
+  if (!answer.ok() || answer->follow_ups.empty()) co_return std::nullopt;
+  co_return std::move(answer->follow_ups.front());
 }
 
 Task<absl::StatusOr<FollowUpResult>> FollowUps::Execute(FollowUpRequest request, LogTime after,
                                                         Deadline deadline) {
-  absl::StatusOr<Plan> plan = co_await MakePlan(request, deadline);
-  if (!plan.ok()) co_return plan.status();
-  if (plan->refusal != Outcome::kCommitted) co_return Refused(std::move(plan->transaction), plan->refusal);
+  absl::StatusOr<FollowUpBody> body = co_await Compose(request, deadline);
+  if (!body.ok()) co_return body.status();
+  if (body->refusal != Outcome::kCommitted) co_return Refused(*std::move(body));
   Completion<std::vector<TransactionResult>> done(*node_.ports().executor);
   std::vector<Transaction> transactions;
-  transactions.push_back(plan->transaction);
+  transactions.push_back(body->transaction);
   // Committed later than what it follows up, which may not be finished yet on the shards that both are on (rule 9).
-  after = std::max(after, plan->original_at);
+  after = std::max(after, body->original_at);
   coordinator_.Execute(std::move(transactions), after, deadline,
                        [done](std::vector<TransactionResult> results) { done.Set(std::move(results)); });
   std::vector<TransactionResult> results = co_await done;
-  FollowUpResult result{std::move(plan->transaction), std::move(results.front())};
+  FollowUpResult result{std::move(body->transaction), std::move(results.front())};
+  if (request.refunds_in_part() && !request.of_transaction &&
+      result.result.state == TransactionState::kCommitted)
+    result.original = co_await ReadFollowed(result.transaction, deadline);
   FollowUpResult answer = co_await OrSame(std::move(request), std::move(result), deadline);
   co_return answer;
 }
 
 Task<absl::StatusOr<FollowUpResult>> FollowUps::TryOut(FollowUpRequest request, Deadline deadline) {
-  absl::StatusOr<Plan> plan = co_await MakePlan(request, deadline);
-  if (!plan.ok()) co_return plan.status();
-  if (plan->refusal != Outcome::kCommitted) co_return Refused(std::move(plan->transaction), plan->refusal);
-  absl::StatusOr<TransactionResult> tried = co_await dry_run_.Run(plan->transaction, deadline);
+  absl::StatusOr<FollowUpBody> body = co_await Compose(request, deadline);
+  if (!body.ok()) co_return body.status();
+  if (body->refusal != Outcome::kCommitted) co_return Refused(*std::move(body));
+  absl::StatusOr<TransactionResult> tried = co_await dry_run_.Run(body->transaction, deadline);
   if (!tried.ok()) co_return tried.status();
-  FollowUpResult result{std::move(plan->transaction), *std::move(tried)};
+  FollowUpResult result{std::move(body->transaction), *std::move(tried)};
   FollowUpResult answer = co_await OrSame(std::move(request), std::move(result), deadline);
   co_return answer;
 }
@@ -164,19 +142,14 @@ Task<FollowUpResult> FollowUps::OrSame(FollowUpRequest request, FollowUpResult r
   // Whatever it was refused for: who did not name it may have done it before.
   if (result.result.state != TransactionState::kRefused || !request.id.empty()) co_return result;
   const Transfer& transfer = result.transaction.transfers.front();
-  const bool reverses = request.kind == TransferKind::kReverse;
-  const LedgerKey debit =
-      reverses ? CreditKey(result.transaction, transfer) : DebitKey(result.transaction, transfer);
-  const ShardId shard = ShardOfAccount(debit.ledger, debit.id, node_.shards());
-  FollowUpsQuestion question{shard, {{request.ledger, request.of}}};
-  absl::StatusOr<FollowUpsAnswer> answer = co_await AskShard(node_, shard, std::move(question), deadline);
-  if (!answer.ok() || answer->follow_ups.empty() || !answer->follow_ups.front().has_value()) co_return result;
-  const FollowUp& now = *answer->follow_ups.front();
+  const std::optional<FollowUp> followed = co_await ReadFollowed(result.transaction, deadline);
+  if (!followed.has_value() || followed->last.empty()) co_return result;
+  const FollowUp& now = *followed;
   absl::StatusOr<TransferRead> last = co_await reader_.Read({request.ledger, now.last}, {}, deadline);
   if (!last.ok() || last->transaction.transfers.empty()) co_return result;
   const Transfer& before = last->transaction.transfers.front();
-  const bool same =
-      before.kind == request.kind && SameAmount(*last, transfer.amount, now) && !before.keeps_rest;
+  const bool same = before.kind == transfer.kind && !IsPart(before) &&
+                    SameAmount(*last, transfer.amount, now) && !before.keeps_rest;
   if (!same) co_return result;
   last->result.replayed = true;
   co_return FollowUpResult{std::move(last->transaction), std::move(last->result)};
@@ -239,11 +212,14 @@ Task<absl::StatusOr<FollowUpsAnswer>> FollowUps::ReadHere(FollowUpsQuestion ques
 
 // --- expiry ---------------------------------------------------------------------------------------------------------
 
-Task<void> FollowUps::Sweep() {
+Task<void> FollowUps::Sweep(std::function<void(ShardId)> besides) {
   for (;;) {
     bool stopped = co_await stop_.Wait(node_.now_us() + kSweepEveryUs);
     if (stopped) co_return;
-    for (ShardId shard : node_.HostedShards()) Expire(shard);
+    for (ShardId shard : node_.HostedShards()) {
+      Expire(shard);
+      besides(shard);
+    }
   }
 }
 

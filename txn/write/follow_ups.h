@@ -1,5 +1,7 @@
 #pragma once
 
+#include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -12,6 +14,7 @@
 #include "txn/context/requests.h"
 #include "txn/write/coordinator.h"
 #include "txn/write/dry_run.h"
+#include "txn/write/follow_up_bodies.h"
 #include "txn/write/settler.h"
 #include "txn/write/transaction_reader.h"
 
@@ -37,20 +40,14 @@ class FollowUps {
   Task<absl::StatusOr<FollowUpsAnswer>> ReadHere(FollowUpsQuestion question, Deadline deadline);
 
   /// Sends the expirations of holds on the shards that are hosted here, until `Stop`. The members of a shard are staggered.
-  Task<void> Sweep();
+  /// `besides` is called of each shard as often.
+  Task<void> Sweep(std::function<void(ShardId)> besides);
   void Stop();
 
  private:
-  /// What a request comes to before it is done.
-  struct Plan {
-    Transaction transaction;
-    Outcome refusal = Outcome::kCommitted;  // else: of what was asked for, which can never be done
-    LogTime original_at;                    // when the transfer that is followed up was committed
-  };
-  Task<absl::StatusOr<Plan>> MakePlan(FollowUpRequest request, Deadline deadline);
-  /// The transaction that `request` stands for; `original` is committed.
-  Transaction Compose(const FollowUpRequest& request, const Transaction& original, size_t transfer,
-                      const TransactionResult& result) const;
+  Task<absl::StatusOr<FollowUpBody>> Compose(FollowUpRequest request, Deadline deadline);
+  /// How what the only transfer of `transaction` follows up stands now; nullopt also where that cannot be read.
+  Task<std::optional<FollowUp>> ReadFollowed(Transaction transaction, Deadline deadline);
   /// `result`; or, where it was refused since the same was done before by another transaction, that one as a replay.
   Task<FollowUpResult> OrSame(FollowUpRequest request, FollowUpResult result, Deadline deadline);
   Task<absl::Status> AddFollowUps(TransferRead* read, Deadline deadline);

@@ -248,6 +248,7 @@ absl::StatusOr<TransferRead> TransactionReader::Describe(const LedgerKey& key,
     read.result.transfer = decision->transfer;
     read.result.committed_at = decision->committed_at;
     read.result.moved = decision->amount;
+    read.result.figures = decision->figures;
   } else {
     read.result.recovery_token = EncodeRecoveryToken(next);
   }

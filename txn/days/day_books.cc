@@ -1,0 +1,242 @@
+#include "txn/days/day_books.h"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "base/join.h"
+#include "ledger/spending.h"
+#include "txn/shard/placement.h"
+
+namespace paxledger {
+namespace {
+
+constexpr size_t kAccountsListed = 1000;
+constexpr size_t kAccountsPerTurn = 32;
+
+absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
+
+}  // namespace
+
+Task<absl::StatusOr<PeriodsPage>> DayBooks::ListPeriods(PeriodsRequest request, Deadline deadline) {
+  const absl::StatusOr<LedgerRules> rules = co_await parts_.rules.Read(request.ledger, deadline);
+  if (!rules.ok()) co_return rules.status();
+  PeriodsPage page;
+  const std::optional<Date> last = rules->closed_through;
+  if (!last.has_value()) co_return page;
+  std::string after = request.through == kDateMax ? "" : PeriodId(request.ledger, Next(request.through));
+  const absl::StatusOr<AccountPage> entries =
+      co_await parts_.reader.ListAccounts(std::string(kBookOfPeriods), PeriodsPrefix(request.ledger),
+                                          std::move(after), request.limit, ReadMode::kStrong, deadline);
+  if (!entries.ok()) co_return entries.status();
+  for (const AccountRow& entry : entries->accounts) {
+    std::optional<ClosedPeriod> period = PeriodIn(entry.account.spec.metadata);
+    if (!period.has_value()) co_return absl::DataLossError("the entry of a closed period is damaged");
+    page.periods.push_back(*std::move(period));
+  }
+  page.has_more = entries->has_more;
+  if (*last <= request.through && (page.periods.empty() || page.periods.front().through < *last))
+    page.closing = last;
+  co_return page;
+}
+
+Task<absl::StatusOr<DayBooks::Standing>> DayBooks::StandingOf(std::string ledger, Date through,
+                                                              Deadline deadline) {
+  absl::StatusOr<LedgerRules> rules = co_await parts_.rules.Read(ledger, deadline);
+  if (!rules.ok()) co_return rules.status();
+  Standing standing{*std::move(rules)};
+  if (standing.rules.closed_through < through) co_return standing;
+  const absl::StatusOr<PeriodsPage> newest = co_await ListPeriods({std::move(ledger)}, deadline);
+  if (!newest.ok()) co_return newest.status();
+  standing.is_final = !newest->periods.empty() && newest->periods.front().through >= through;
+  co_return standing;
+}
+
+Task<absl::StatusOr<std::vector<DaysQuestion>>> DayBooks::QuestionsOf(DaysRequest request, Deadline deadline,
+                                                                      DaysPage* page) {
+  if (request.cut == LogTime{} && request.of != DaysRequest::Of::kAccount) {
+    const absl::StatusOr<TrialBalance> moment =
+        co_await parts_.trial_balancer.Read({}, std::nullopt, deadline);
+    if (!moment.ok()) co_return moment.status();
+    request.cut = std::max(moment->at, LogTime{1});
+  }
+  page->cut = request.cut;
+  std::map<ShardId, std::vector<std::string>> accounts;
+  const auto add = [&](const std::string& id) {
+    accounts[ShardOfAccount(request.ledger, id, node_.shards())].push_back(id);
+  };
+  if (request.of == DaysRequest::Of::kAccount) {
+    add(request.account);
+  } else if (request.of == DaysRequest::Of::kAssets) {
+    for (ShardId shard : ShardsOfLedger(request.ledger, node_.shards())) accounts[shard];
+  } else {
+    const absl::StatusOr<AccountPage> listed = co_await parts_.reader.ListAccounts(
+        request.ledger, request.account, request.after, request.limit, ReadMode::kStrong, deadline);
+    if (!listed.ok()) co_return listed.status();
+    for (const AccountRow& row : listed->accounts) add(row.key.id);
+    page->has_more = listed->has_more;
+    if (!listed->accounts.empty()) page->next = listed->accounts.back().key.id;
+  }
+  std::vector<DaysQuestion> questions;
+  questions.reserve(accounts.size());
+  for (auto& [shard, ids] : accounts)
+    questions.push_back({shard, request.ledger, request.from, request.through, request.cut, std::move(ids)});
+  co_return questions;
+}
+
+Task<absl::StatusOr<DaysPage>> DayBooks::ReadDays(DaysRequest request, Deadline deadline) {
+  const absl::StatusOr<Standing> standing = co_await StandingOf(request.ledger, request.through, deadline);
+  if (!standing.ok()) co_return standing.status();
+  DaysPage page;
+  page.is_final = standing->is_final;
+  const absl::StatusOr<std::vector<DaysQuestion>> questions = co_await QuestionsOf(request, deadline, &page);
+  if (!questions.ok()) co_return questions.status();
+  std::vector<DaysAnswer> answers(questions->size());
+  JoinAll all(node_.tasks(), *node_.ports().executor);
+  for (size_t i = 0; i < answers.size(); ++i)
+    all.Spawn(AskShard(node_, (*questions)[i].shard, (*questions)[i], deadline, &answers[i]));
+  absl::Status failure = co_await all.Done();
+  AssetSums sums;
+  for (DaysAnswer& answer : answers) {
+    if (failure.ok() && answer.edition != EditionOf(IndexKind::kDays, standing->rules))
+      failure = co_await parts_.rules.Mend(request.ledger, standing->rules, deadline);
+    page.cut = answer.cut;
+    std::ranges::move(answer.accounts, std::back_inserter(page.accounts));
+    for (const AssetBalances& asset : answer.assets) failure.Update(AddBalances(asset, &sums));
+  }
+  if (!failure.ok()) co_return failure;
+  if (request.of == DaysRequest::Of::kAccount && page.accounts.empty())
+    co_return absl::NotFoundError("no such account");
+  std::ranges::sort(page.accounts, {}, &DatedAccount::id);
+  for (auto& [asset, sum] : sums) page.assets.push_back(std::move(sum));
+  co_return page;
+}
+
+Task<absl::StatusOr<DayLinesPage>> DayBooks::ReadLines(DayLinesRequest request, Deadline deadline) {
+  const absl::StatusOr<Standing> standing = co_await StandingOf(request.ledger, request.through, deadline);
+  if (!standing.ok()) co_return standing.status();
+  const ShardId shard = ShardOfAccount(request.ledger, request.account, node_.shards());
+  absl::StatusOr<DayLinesAnswer> answer = co_await AskShard(node_, shard, request, deadline);
+  if (!answer.ok()) co_return answer.status();
+  if (answer->edition != EditionOf(IndexKind::kDays, standing->rules)) {
+    absl::Status failure = co_await parts_.rules.Mend(request.ledger, standing->rules, deadline);
+    co_return failure;
+  }
+  co_return DayLinesPage{std::move(answer->page), standing->is_final};
+}
+
+Task<absl::Status> DayBooks::AddBase(ChangeAccountRequest* request, Deadline deadline) {
+  if (!request->settings.extras->spending.any()) co_return absl::OkStatus();
+  const LedgerKey& key = request->key;
+  const absl::StatusOr<AccountRead> read =
+      co_await parts_.reader.ReadAccount(key, ReadMode::kStrong, LogTime{}, deadline);
+  if (!read.ok()) co_return read.status();
+  const std::optional<Account>& account = read->account;
+  if (!account.has_value() || account->spec.extras->spending.any()) co_return absl::OkStatus();
+  const bool debits = SpendingSide(*account) == Side::kDebit;
+  const ShardId shard = ShardOfAccount(key.ledger, key.id, node_.shards());
+  const absl::StatusOr<KeptRules> kept =
+      co_await AskShard(node_, shard, RulesQuestion{shard, key.ledger}, deadline);
+  if (!kept.ok()) co_return kept.status();
+  const SpendingWindows windows =
+      WindowsAt({}, kept->rules.calendar, std::max(read->at, LogTime{node_.wall_us()}));
+  SpendingBase& base = request->base.emplace(SpendingBase{windows.day.since, windows.month.since, 0, 0});
+  for (const auto& [since, posted] : {std::pair(base.day_since, &base.posted_before_day),
+                                      std::pair(base.month_since, &base.posted_before_month)}) {
+    const LogTime before{std::max<int64_t>(since.value - 1, 0)};
+    const absl::StatusOr<StatementPage> last =
+        co_await parts_.statements.Read({key, LogTime{}, before, LineOrder::kNewestFirst, std::nullopt, 1},
+                                        ReadMode::kStrong, before, deadline);
+    if (!last.ok()) co_return last.status();
+    if (!last->lines.empty())
+      *posted = debits ? last->lines.front().line.debits_after : last->lines.front().line.credits_after;
+  }
+  co_return absl::OkStatus();
+}
+
+Task<absl::StatusOr<DaysAnswer>> DayBooks::SumHere(DaysQuestion question, Deadline deadline) {
+  const ShardId shard = question.shard;
+  Task<absl::StatusOr<LogTime>> closing =
+      question.accounts.size() == 1
+          ? parts_.reader.CloseAccount({question.ledger, question.accounts.front()}, question.cut, deadline)
+          : parts_.reader.CloseShard(shard, question.cut, deadline);
+  const absl::StatusOr<LogTime> closed = co_await std::move(closing);
+  if (!closed.ok()) co_return closed.status();
+  if (question.cut == LogTime{}) question.cut = *closed;
+  if (!node_.Hosts(shard)) co_return MovedAway();
+  const absl::StatusOr<IndexView> view =
+      co_await parts_.indexer.Reach(shard, {IndexKind::kDays, question.ledger}, deadline);
+  if (!view.ok()) co_return view.status();
+  DayReader days(*view->rows, view->prefix, question.cut);
+  DaysAnswer answer{view->head.edition, question.cut, {}, {}};
+  std::vector<AccountRow> rows;
+  for (const std::string& id : question.accounts) {
+    if (const Account* account = node_.machine(shard).FindAccount({question.ledger, id}))
+      rows.push_back({{question.ledger, id}, *account});
+  }
+  absl::Status status = co_await SumSome(&question, std::move(rows), &days, &answer.accounts);
+  AssetSums sums;
+  std::string after;
+  for (bool more = question.accounts.empty(); more && status.ok();) {
+    if (!node_.Hosts(shard)) co_return MovedAway();
+    if (deadline.Passed(node_.now_us()))
+      co_return absl::DeadlineExceededError("not all accounts were read in time");
+    rows = node_.machine(shard).ListAccounts(question.ledger, "", after, kAccountsListed);
+    more = rows.size() == kAccountsListed;
+    if (more) after = rows.back().key.id;
+    std::vector<DatedAccount> dated;
+    status = co_await SumSome(&question, std::move(rows), &days, &dated);
+    for (const DatedAccount& account : dated)
+      status.Update(AddBalances(
+          BalancesOf(account.asset, {account.through.debits, account.through.credits, 0, 0}), &sums));
+  }
+  if (!status.ok()) co_return status;
+  for (auto& [asset, sum] : sums) answer.assets.push_back(std::move(sum));
+  co_return answer;
+}
+
+Task<absl::Status> DayBooks::SumSome(const DaysQuestion* question, std::vector<AccountRow> rows,
+                                     DayReader* days, std::vector<DatedAccount>* dated) {
+  for (size_t i = 0; i < rows.size(); ++i) {
+    if (i % kAccountsPerTurn == kAccountsPerTurn - 1) co_await LetOthersRun(*node_.ports().executor);
+    const auto& [key, account, chain] = rows[i];
+    if (account.opened_at > question->cut) continue;
+    const absl::StatusOr<PostedSums> before = days->Through(key.id, Date{question->from.value - 1});
+    const absl::StatusOr<PostedSums> through = days->Through(key.id, question->through);
+    if (!before.ok() || !through.ok()) co_return before.ok() ? through.status() : before.status();
+    dated->push_back({key.id, account.spec.asset, account.spec.normal_side, *before, *through});
+  }
+  co_return absl::OkStatus();
+}
+
+Task<absl::StatusOr<DayLinesAnswer>> DayBooks::LinesHere(DayLinesRequest request, Deadline deadline) {
+  const LedgerKey key{request.ledger, request.account};
+  const ShardId shard = ShardOfAccount(key.ledger, key.id, node_.shards());
+  const absl::StatusOr<LogTime> closed = co_await parts_.reader.CloseAccount(key, request.cut, deadline);
+  if (!closed.ok()) co_return closed.status();
+  if (!node_.Hosts(shard)) co_return MovedAway();
+  const Account* account = node_.machine(shard).FindAccount(key);
+  if (account == nullptr) co_return absl::NotFoundError("no such account");
+  DayLinesAnswer answer;
+  StatementPage& page = answer.page;
+  page.spec = account->spec;
+  page.closed_until = request.cut == LogTime{} ? *closed : request.cut;
+  const absl::StatusOr<IndexView> view =
+      co_await parts_.indexer.Reach(shard, {IndexKind::kDays, key.ledger}, deadline);
+  if (!view.ok()) co_return view.status();
+  answer.edition = view->head.edition;
+  auto dated = DayReader(*view->rows, view->prefix, page.closed_until).Lines(request, request.limit + 1);
+  if (!dated.ok()) co_return dated.status();
+  page.has_more = dated->size() > request.limit;
+  if (page.has_more) dated->pop_back();
+  std::vector<LedgerLine> lines;
+  for (auto& [date, line] : *dated) lines.push_back(std::move(line));
+  absl::Status bodies = co_await parts_.statements.ReadBodies(shard, &key, std::move(lines), &page, deadline);
+  if (!bodies.ok()) co_return bodies;
+  for (size_t i = 0; i < page.lines.size(); ++i) page.lines[i].date = (*dated)[i].first;
+  co_return answer;
+}
+
+}  // namespace paxledger

@@ -1,0 +1,291 @@
+#include "txn/index/index_step.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "txn/index/word_index.h"
+#include "txn/index/words.h"
+#include "txn/shard/placement.h"
+#include "txn/shard/state_rows.h"
+
+namespace paxledger {
+namespace {
+
+// In entries, lines, commands and sums. A batch that is much larger holds up the writes of payments behind it.
+constexpr size_t kWorkPerStep = 4096;
+constexpr size_t kWorkPerTurn = 64;
+constexpr int64_t kFetchUs = 5'000'000;
+
+bool HasFullBlock(const IndexHead& head, size_t collection) {
+  return head.counts[collection] >= (head.sealed[collection] + 1) * kBlockDocuments;
+}
+
+}  // namespace
+
+bool IndexLane::HasWork(LogIndex target) const {
+  if (head.at > target) return false;  // the state is replayed from a checkpoint
+  for (size_t collection = 0; collection < kCollections; ++collection) {
+    if (HasFullBlock(head, collection)) return true;
+  }
+  return anew || head.at < target || !head.undecided.empty();
+}
+
+IndexStep::IndexStep(NodeContext& node, ShardId shard, const std::vector<IndexLane*>& lanes)
+    : node_(node),
+      shard_(shard),
+      generation_(node.machine(shard).generation()),
+      kind_(lanes.front()->name.kind),
+      at_(lanes.front()->head.at),
+      clock_(lanes.front()->head.clock),
+      bodies_(node, shard) {
+  for (IndexLane* lane : lanes) {
+    const std::string prefix = lane->name.Prefix(shard);
+    lanes_.emplace(lane->name.ledger, Lane{lane, prefix, DayRows(prefix)});
+  }
+}
+
+IndexStep::Lane* IndexStep::LaneOf(std::string_view ledger) {
+  const auto found = lanes_.find(ledger);
+  return found == lanes_.end() ? nullptr : &found->second;
+}
+
+bool IndexStep::Tired(size_t work) {
+  work_ += work;
+  return work_ >= rested_at_ + kWorkPerTurn;
+}
+
+Task<absl::Status> IndexStep::Rest() {
+  rested_at_ = work_;
+  co_await LetOthersRun(*node_.ports().executor);
+  const bool same =
+      generation_ != 0 && node_.Hosts(shard_) && node_.machine(shard_).generation() == generation_;
+  co_return same ? absl::OkStatus() : absl::UnavailableError("the shard moved to another node meanwhile");
+}
+
+Task<absl::Status> IndexStep::Run(LogIndex target) {
+  absl::Status status = co_await Rest();
+  bool clears = false;
+  for (const auto& [ledger, lane] : lanes_) {
+    if (lane.of->anew)
+      batch_.Add(EngineBatch::DeleteRange{Table::kState, lane.prefix, PrefixEnd(lane.prefix)});
+    clears = clears || lane.of->anew;
+  }
+  if (clears) target = at_;  // else what is added would be added to the old rows
+  if (status.ok() && kind_ == IndexKind::kWords) status = co_await CatchUpWords();
+  for (const size_t before = work_; status.ok() && at_ < target && work_ < before + kWorkPerStep;) {
+    at_ = Next(at_);
+    Task<absl::Status> adding = kind_ == IndexKind::kDays ? AddLines(at_) : AddWords(at_);
+    status = co_await std::move(adding);
+    if (status.ok() && Tired(1)) status = co_await Rest();
+  }
+  if (status.ok()) status = co_await AddSums();
+  if (status.ok()) status = co_await Write();
+  co_return status;
+}
+
+Task<absl::Status> IndexStep::Write() {
+  // In the turn in which the rows are known to be the shard's: whoever removes them does so behind this batch.
+  absl::Status same = co_await Rest();
+  if (!same.ok()) co_return same;
+  for (auto& [ledger, lane] : lanes_) {
+    lane.of->head.at = at_;
+    lane.of->head.clock = clock_;
+    lane.of->anew = false;
+    batch_.Add(
+        EngineBatch::Put{Table::kState, lane.of->name.HeadKey(shard_), EncodeIndexHead(lane.of->head)});
+  }
+  const Completion<bool> written(*node_.ports().executor);
+  node_.ports().engine->Write(std::move(batch_), Durability::kLazy, [written] { written.Set(true); });
+  const bool done = co_await written;
+  (void)done;
+  co_return absl::OkStatus();
+}
+
+// --- days -----------------------------------------------------------------------------------------------------------
+
+Task<absl::Status> IndexStep::AddLines(LogIndex index) {
+  const absl::StatusOr<std::string> bytes = node_.machine(shard_).ReadEntryRow(index);
+  if (!bytes.ok() || bytes->empty()) co_return bytes.status();
+  const absl::StatusOr<EntryRow> row = DecodeEntryRow(index, *bytes);
+  if (!row.ok()) co_return row.status();
+  for (const Posting& posting : row->postings) {
+    const PostedTransaction& of = row->transactions[posting.transaction];
+    absl::Status status;
+    if (Tired(1)) status = co_await Rest();
+    if (!status.ok()) co_return status;
+    absl::StatusOr<const TransactionView*> body = bodies_.Read(of.body_at, of.command);
+    if (!body.ok()) {
+      status = co_await bodies_.Fetch(of.body_at, Deadline{node_.now_us() + kFetchUs});
+      if (status.ok()) status = co_await Rest();
+      if (!status.ok()) co_return status;
+      body = bodies_.Read(of.body_at, of.command);
+    }
+    if (!body.ok()) co_return body.status();
+    const TransactionView& transaction = **body;
+    if (posting.transfer >= transaction.transfers.size())
+      co_return absl::DataLossError("a line names a transfer that its body does not hold");
+    const TransferView& transfer = transaction.transfers[posting.transfer];
+    const bool debit = posting.side == Side::kDebit;
+    Lane* lane = LaneOf(debit ? DebitLedger(transfer, transaction.ledger)
+                              : CreditLedger(transfer, transaction.ledger));
+    if (lane == nullptr) continue;
+    const Calendar& calendar = lane->of->rules.calendar;
+    const std::optional<Date> named = NamedDate(transfer, calendar);
+    const LedgerLine line{{of.committed_at, of.id, posting.transfer},
+                          posting.side,
+                          posting.amount,
+                          0,
+                          0,
+                          of.body_at,
+                          of.command,
+                          {}};
+    lane->days.Add(debit ? transfer.debit_account : transfer.credit_account,
+                   named.has_value() ? *named : calendar.DateOf(of.committed_at), line, &batch_);
+  }
+  co_return absl::OkStatus();
+}
+
+Task<absl::Status> IndexStep::AddSums() {
+  for (auto& [ledger, lane] : lanes_) {
+    for (;;) {
+      const absl::StatusOr<bool> all = lane.days.AddSums(*node_.ports().engine, 2 * kWorkPerTurn, &batch_);
+      if (!all.ok()) co_return all.status();
+      if (*all) break;
+      absl::Status same = co_await Rest();
+      if (!same.ok()) co_return same;
+    }
+  }
+  co_return absl::OkStatus();
+}
+
+// --- words ----------------------------------------------------------------------------------------------------------
+
+Task<absl::Status> IndexStep::Read(LogIndex index, Entry* entry) {
+  if (entry->index == index) co_return absl::OkStatus();
+  absl::StatusOr<SharedBytes> value = node_.replica().ReadEntry(shard_, index);
+  if (!value.ok()) {
+    value = co_await node_.replica().FetchEntry(shard_, index, Deadline{node_.now_us() + kFetchUs});
+    absl::Status same = co_await Rest();
+    if (!same.ok()) co_return same;
+  }
+  if (!value.ok()) co_return value.status();
+  absl::StatusOr<Envelope> envelope = DecodeEnvelope(**value);
+  if (!envelope.ok()) co_return absl::DataLossError("a journal entry cannot be decoded");
+  *entry = {index, *std::move(value), *std::move(envelope)};
+  co_return absl::OkStatus();
+}
+
+Task<absl::Status> IndexStep::CatchUpWords() {
+  absl::Status status;
+  Entry entry;
+  for (auto& [ledger, lane] : lanes_) {
+    IndexHead& head = lane.of->head;
+    for (size_t collection = 0; collection < kCollections; ++collection) {
+      while (status.ok() && HasFullBlock(head, collection)) {
+        status = SealBlock(*node_.ports().engine, lane.prefix, static_cast<Collection>(collection), &head,
+                           &batch_);
+        if (status.ok()) status = co_await Rest();
+      }
+    }
+    const std::vector<IndexHead::Undecided> undecided = std::exchange(head.undecided, {});
+    for (const IndexHead::Undecided& place : undecided) {
+      if (status.ok() && Tired(1)) status = co_await Rest();
+      if (status.ok()) status = co_await Read(place.index, &entry);
+      if (!status.ok()) co_return status;
+      const std::vector<Command>& commands = entry.envelope.commands;
+      if (place.command < commands.size() && command_.Decode(commands[place.command].bytes))
+        AddTransaction(lane, place);
+    }
+  }
+  co_return status;
+}
+
+Task<absl::Status> IndexStep::AddWords(LogIndex index) {
+  Entry entry;
+  absl::Status status = co_await Read(index, &entry);
+  if (!status.ok()) co_return status;
+  const std::vector<Command>& commands = entry.envelope.commands;
+  // As the shard reckons it (transactions.md rule 9).
+  clock_ = LogTime{std::max(std::min(entry.envelope.stamp_us, kLogTimeMaxUs), clock_.value + 1)};
+  std::vector<uint32_t> wanted;
+  for (uint32_t i = 0; i < commands.size(); ++i) {
+    if (commands[i].machine != MachineId::kTxn || !command_.Decode(commands[i].bytes)) continue;
+    clock_ = std::max(clock_, LogTime{command_.not_before_us});
+    if (command_.kind != CommandKind::kClose && LaneOf(command_.ledger) != nullptr) wanted.push_back(i);
+  }
+  if (wanted.empty()) work_ += commands.size() / 16;
+  std::set<Digest> taken;  // an entry may hold a command twice
+  for (uint32_t i : wanted) {
+    if (Tired(1)) status = co_await Rest();
+    if (!status.ok() || !command_.Decode(commands[i].bytes)) break;
+    command_.position = i;
+    Lane& lane = *LaneOf(command_.ledger);
+    if (command_.kind == CommandKind::kOpenAccount || command_.kind == CommandKind::kChangeAccount) {
+      status = AddAccount(lane, index, clock_);
+      if (!status.ok()) break;
+    } else if (command_.kind <= CommandKind::kPrepare && !taken.contains(command_.digest) &&
+               AddTransaction(lane, {index, i, clock_})) {
+      taken.insert(command_.digest);
+    }
+  }
+  co_return status;
+}
+
+// At the home of the id, by the entry that holds the body of the attempt that was decided: so once.
+bool IndexStep::AddTransaction(Lane& lane, const IndexHead::Undecided& place) {
+  const LedgerRules& rules = lane.of->rules;
+  const std::vector<TransferView>& transfers = command_.body.transfers;
+  const auto sought = [&](const TransferView& transfer) { return IsSought(transfer, rules.search); };
+  if (std::ranges::none_of(transfers, sought) ||
+      ShardOfTransaction(command_.ledger, command_.id, node_.shards()) != shard_)
+    return false;
+  const std::vector<TransactionRecord> records =
+      node_.machine(shard_).FindTransaction({std::string(command_.ledger), std::string(command_.id)});
+  if (records.empty() || records.front().of.digest != command_.digest ||
+      records.front().body_at != place.index)
+    return false;
+  const std::optional<Decision>& decision = records.front().decision;
+  if (!decision.has_value()) {
+    lane.of->head.undecided.push_back(place);
+    return true;
+  }
+  const bool refused = decision->kind == DecisionKind::kRefused;
+  if (refused ? !rules.search.refused : decision->kind != DecisionKind::kCommitted) return false;
+  const LogTime at = refused ? place.at : decision->committed_at;
+  for (size_t i = 0; i < transfers.size(); ++i) {
+    if (!sought(transfers[i])) continue;
+    Collection collection =
+        transfers[i].kind == TransferKind::kPlan ? Collection::kPlans : Collection::kTransfers;
+    if (refused) collection = Collection::kRefused;
+    AddDocument(lane.prefix, collection, {0, std::string(command_.id), i, at},
+                WordsOf(transfers[i], command_.ledger, decision->amount, at, rules), &lane.of->head, &batch_);
+  }
+  return true;
+}
+
+// One document for each version: whoever finds one holds it against the account as it is.
+absl::Status IndexStep::AddAccount(Lane& lane, LogIndex index, LogTime at) {
+  const bool opens = command_.kind == CommandKind::kOpenAccount;
+  const std::vector<std::string> words = WordsOf(
+      opens ? command_.spec.metadata : command_.settings.metadata,
+      (opens ? command_.spec.extras : command_.settings.extras)->personal.subject, lane.of->rules.search);
+  if (words.empty()) return absl::OkStatus();
+  const std::string id(command_.id);
+  if (opens) {
+    const Account* account = node_.machine(shard_).FindAccount({std::string(command_.ledger), id});
+    if (account == nullptr || account->opened_at != at || !lane.accounts.insert(id).second)
+      return absl::OkStatus();
+  } else {
+    const absl::StatusOr<std::string> bytes = node_.machine(shard_).ReadEntryRow(index);
+    if (!bytes.ok() || bytes->empty()) return bytes.status();
+    const absl::StatusOr<EntryRow> row = DecodeEntryRow(index, *bytes);
+    if (!row.ok() || std::ranges::find(row->changes, command_.position) == row->changes.end())
+      return row.status();
+  }
+  AddDocument(lane.prefix, Collection::kAccounts, {0, id, opens ? 1 : command_.version + 1, at}, words,
+              &lane.of->head, &batch_);
+  return absl::OkStatus();
+}
+
+}  // namespace paxledger

@@ -1,0 +1,87 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "absl/status/status.h"
+#include "base/task.h"
+#include "replication/core/envelope.h"
+#include "txn/context/node_context.h"
+#include "txn/index/day_index.h"
+#include "txn/index/index_head.h"
+#include "txn/write/body_reader.h"
+
+namespace paxledger {
+
+/// An index, as it stands on the disk or is to be begun.
+struct IndexLane {
+  IndexName name;
+  LedgerRules rules;
+  IndexHead head;
+  bool anew = false;  // rows that are there are of another edition
+
+  /// Entries up to `target`, transactions that were in doubt, or full blocks wait for it.
+  bool HasWork(LogIndex target) const;
+};
+
+/// Takes indexes of one kind that stand at the same entry some way further, and writes what came of it in one batch.
+/// Threads: the node's strand, which it gives up again and again.
+class IndexStep {
+ public:
+  /// Borrows the lanes.
+  IndexStep(NodeContext& node, ShardId shard, const std::vector<IndexLane*>& lanes);
+
+  /// Not beyond `target`, which is applied. After an error nothing was written.
+  /// Errors: kUnavailable  the shard's rows are replaced or gone, or nobody had an entry; kDataLoss
+  Task<absl::Status> Run(LogIndex target);
+
+ private:
+  struct Lane {
+    IndexLane* of;
+    std::string prefix;
+    DayRows days;
+    std::set<std::string> accounts{};  // that got their first document in this step
+  };
+  struct Entry {
+    LogIndex index;
+    SharedBytes value;
+    Envelope envelope;
+  };
+
+  Lane* LaneOf(std::string_view ledger);
+  /// Counts work, and says whether the strand is to be given up.
+  bool Tired(size_t work);
+  Task<absl::Status> Rest();
+  Task<absl::Status> Write();
+
+  Task<absl::Status> AddLines(LogIndex index);
+  Task<absl::Status> AddSums();
+
+  Task<absl::Status> Read(LogIndex index, Entry* entry);
+  Task<absl::Status> CatchUpWords();
+  Task<absl::Status> AddWords(LogIndex index);
+  /// False: it is none that this shard indexes.
+  bool AddTransaction(Lane& lane, const IndexHead::Undecided& place);
+  absl::Status AddAccount(Lane& lane, LogIndex index, LogTime at);
+
+  NodeContext& node_;
+  const ShardId shard_;
+  const uint64_t generation_;
+  std::map<std::string, Lane, std::less<>> lanes_;  // by ledger
+  const IndexKind kind_;
+  LogIndex at_;
+  LogTime clock_;
+  EngineBatch batch_;
+  BodyReader bodies_;
+  CommandView command_;  // that is being indexed
+  size_t work_ = 0;
+  size_t rested_at_ = 0;
+};
+
+}  // namespace paxledger

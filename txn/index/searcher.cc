@@ -1,0 +1,144 @@
+#include "txn/index/searcher.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "base/join.h"
+#include "txn/index/word_index.h"
+#include "txn/index/words.h"
+#include "txn/read/transfer_lister.h"
+#include "txn/shard/placement.h"
+
+namespace paxledger {
+namespace {
+
+/// The newest of what the shards found, but nothing from before where one of them stopped looking: it may have newer ones.
+std::vector<SearchHit> Merge(std::vector<SearchAnswer> answers, size_t limit, SearchPage* page) {
+  const auto frontier = std::ranges::max_element(answers, {}, &SearchAnswer::searched_to);
+  std::vector<SearchHit> hits;
+  std::vector<size_t> taken(answers.size());
+  while (hits.size() < limit) {
+    std::optional<size_t> newest;
+    for (size_t i = 0; i < answers.size(); ++i) {
+      if (taken[i] == answers[i].hits.size()) continue;
+      const LogTime at = answers[i].hits[taken[i]].at;
+      if (at < frontier->searched_to && &answers[i] != &*frontier) continue;
+      if (!newest.has_value() || at > answers[*newest].hits[taken[*newest]].at) newest = i;
+    }
+    if (!newest.has_value()) break;
+    hits.push_back(std::move(answers[*newest].hits[taken[*newest]++]));
+  }
+  for (size_t i = 0; i < answers.size(); ++i) {
+    const SearchHit* left = taken[i] < answers[i].hits.size() ? &answers[i].hits[taken[i]] : nullptr;
+    page->next.below.push_back(left == nullptr ? answers[i].below : left->number + 1);
+    page->has_more = page->has_more || page->next.below.back() > 0;
+    page->searched_to = std::max(page->searched_to, left == nullptr ? answers[i].searched_to : left->at);
+  }
+  return hits;
+}
+
+template <class T>
+Task<absl::Status> Into(Task<absl::StatusOr<T>> reading, T* value) {
+  absl::StatusOr<T> read = co_await std::move(reading);
+  if (!read.ok()) co_return read.status();
+  *value = *std::move(read);
+  co_return absl::OkStatus();
+}
+
+}  // namespace
+
+Task<absl::StatusOr<SearchPage>> Searcher::Search(SearchRequest request, Deadline deadline) {
+  const absl::StatusOr<LedgerRules> rules = co_await parts_.rules.Read(request.ledger, deadline);
+  if (!rules.ok()) co_return rules.status();
+  SearchPage page;
+  page.next.edition = EditionOf(IndexKind::kWords, *rules);
+  const std::vector<ShardId> shards = ShardsOfLedger(request.ledger, node_.shards());
+  std::vector<uint64_t>& below = request.place.below;
+  if (!below.empty() && (request.place.edition != page.next.edition || below.size() != shards.size()))
+    co_return absl::OutOfRangeError("the ledger's rules have changed since the first page");
+  below.resize(shards.size(), UINT64_MAX);
+  const absl::StatusOr<std::vector<WordRange>> ranges =
+      RangesOf(request.filters, request.collection, rules->search);
+  if (!ranges.ok()) co_return ranges.status();
+  std::vector<SearchAnswer> answers(shards.size(), SearchAnswer{page.next.edition, {}, 0, {}});
+  JoinAll all(node_.tasks(), *node_.ports().executor);
+  for (size_t i = 0; i < shards.size(); ++i) {
+    SearchQuestion question{shards[i], request.ledger, request.collection, *ranges, below[i], request.limit};
+    if (below[i] > 0) all.Spawn(AskShard(node_, shards[i], std::move(question), deadline, &answers[i]));
+  }
+  absl::Status failure = co_await all.Done();
+  if (!failure.ok()) co_return failure;
+  if (std::ranges::any_of(answers,
+                          [&](const SearchAnswer& answer) { return answer.edition != page.next.edition; })) {
+    failure = co_await parts_.rules.Mend(request.ledger, *rules, deadline);
+    co_return failure;
+  }
+  std::vector<SearchHit> hits = Merge(std::move(answers), request.limit, &page);
+  failure = co_await ReadHits(&request, std::move(hits), deadline, &page);
+  if (!failure.ok()) co_return failure;
+  co_return page;
+}
+
+Task<absl::Status> Searcher::ReadHits(const SearchRequest* request, std::vector<SearchHit> hits,
+                                      Deadline deadline, SearchPage* page) {
+  const bool of_accounts = request->collection == Collection::kAccounts;
+  std::map<std::string, AccountRead> accounts;
+  std::map<std::string, TransferRead> transactions;
+  JoinAll all(node_.tasks(), *node_.ports().executor);
+  for (const SearchHit& hit : hits) {
+    LedgerKey key{request->ledger, hit.id};
+    if (accounts.contains(hit.id) || transactions.contains(hit.id)) continue;
+    if (of_accounts) {
+      all.Spawn(Into(parts_.reader.ReadAccount(std::move(key), ReadMode::kStrong, LogTime{}, deadline),
+                     &accounts[hit.id]));
+    } else {
+      all.Spawn(Into(parts_.follow_ups.ReadTransaction(std::move(key), {}, deadline), &transactions[hit.id]));
+    }
+  }
+  absl::Status failure = co_await all.Done();
+  if (!failure.ok()) co_return failure;
+  for (const SearchHit& hit : hits) {
+    if (of_accounts) {
+      const std::optional<Account>& account = accounts[hit.id].account;
+      if (account.has_value() && account->version == hit.part)
+        page->accounts.push_back({{request->ledger, hit.id}, *account});
+      continue;
+    }
+    const TransferRead& read = transactions[hit.id];
+    if (hit.part >= read.transaction.transfers.size())
+      co_return absl::DataLossError("an index names a transfer that is not there");
+    if (request->status.has_value() && ListedStatus(read, hit.part) != request->status) continue;
+    TransferRead& listed = page->transfers.emplace_back(read, hit.part).of;
+    // One from before the ledger kept figures.
+    if (request->collection == Collection::kRefused && !listed.result.figures.any())
+      listed.result.figures.Edit().at = hit.at;
+  }
+  co_return absl::OkStatus();
+}
+
+Task<absl::StatusOr<SearchAnswer>> Searcher::FindHere(SearchQuestion question, Deadline deadline) {
+  const ShardId shard = question.shard;
+  const absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(shard, deadline);
+  if (!barrier.ok()) co_return barrier.status();
+  if (!node_.Hosts(shard)) co_return absl::UnavailableError("the shard moved to another node meanwhile");
+  // What was acknowledged has its votes, and is indexed once it is finished.
+  absl::Status finished = co_await parts_.settler.FinishDecided(
+      shard, node_.machine(shard).DoubtsAtHome(question.ledger), deadline);
+  if (!finished.ok()) co_return finished;
+  if (!node_.Hosts(shard)) co_return absl::UnavailableError("the shard moved to another node meanwhile");
+  const absl::StatusOr<IndexView> view =
+      co_await parts_.indexer.Reach(shard, {IndexKind::kWords, question.ledger}, deadline);
+  if (!view.ok()) co_return view.status();
+  WordSearch search(*view->rows, view->prefix, view->head, question);
+  for (;;) {
+    const absl::StatusOr<bool> whole = search.Step();
+    if (!whole.ok()) co_return whole.status();
+    if (*whole) co_return std::move(search.answer());
+    co_await LetOthersRun(*node_.ports().executor);
+  }
+}
+
+}  // namespace paxledger

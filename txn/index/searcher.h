@@ -1,0 +1,42 @@
+#pragma once
+
+#include <vector>
+
+#include "absl/status/statusor.h"
+#include "base/task.h"
+#include "txn/context/node_context.h"
+#include "txn/index/indexer.h"
+#include "txn/read/reader.h"
+#include "txn/write/follow_ups.h"
+#include "txn/write/rules_keeper.h"
+#include "txn/write/settler.h"
+
+namespace paxledger {
+
+/// Finds transfers and accounts in the indexes by words of a ledger's shards, and reads what it found.
+/// Threads: the node's strand.
+class Searcher {
+ public:
+  struct Parts {
+    Settler& settler;
+    FollowUps& follow_ups;
+    Reader& reader;
+    RulesKeeper& rules;
+    Indexer& indexer;
+  };
+  Searcher(NodeContext& node, Parts parts) : node_(node), parts_(parts) {}
+
+  /// See LedgerService::Search.
+  Task<absl::StatusOr<SearchPage>> Search(SearchRequest request, Deadline deadline);
+  /// Of a shard that is hosted here.
+  Task<absl::StatusOr<SearchAnswer>> FindHere(SearchQuestion question, Deadline deadline);
+
+ private:
+  Task<absl::Status> ReadHits(const SearchRequest* request, std::vector<SearchHit> hits, Deadline deadline,
+                              SearchPage* page);
+
+  NodeContext& node_;
+  Parts parts_;
+};
+
+}  // namespace paxledger

@@ -1,0 +1,98 @@
+#include "txn/write/rules_keeper.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/join.h"
+#include "txn/shard/placement.h"
+
+namespace paxledger {
+
+Task<absl::StatusOr<LedgerRules>> RulesKeeper::Read(std::string ledger, Deadline deadline) {
+  const ShardId shard = ShardOfRules(ledger, node_.shards());
+  absl::StatusOr<KeptRules> kept =
+      co_await AskShard(node_, shard, RulesQuestion{shard, std::move(ledger)}, deadline);
+  if (!kept.ok()) co_return kept.status();
+  co_return std::move(kept->rules);
+}
+
+Task<absl::StatusOr<LedgerRules>> RulesKeeper::Propose(std::string ledger, LedgerRules next,
+                                                       Deadline deadline) {
+  const ShardId shard = ShardOfRules(ledger, node_.shards());
+  absl::StatusOr<KeptRules> kept =
+      co_await AskShard(node_, shard, RulesQuestion{shard, std::move(ledger), std::move(next)}, deadline);
+  if (!kept.ok()) co_return kept.status();
+  co_return std::move(kept->rules);
+}
+
+Task<absl::StatusOr<LedgerRules>> RulesKeeper::Change(RulesRequest request, Deadline deadline) {
+  absl::StatusOr<LedgerRules> rules = co_await Read(request.ledger, deadline);
+  if (!request.calendar.has_value() && !request.search.has_value()) co_return rules;
+  while (rules.ok() && !(request.only_first && rules->version != 0)) {
+    LedgerRules next = *rules;
+    if (request.search.has_value()) next.search = *request.search;
+    if (request.calendar.has_value()) {
+      next.calendar = next.closed_through.has_value()
+                          ? Spliced(next.calendar, *next.closed_through, *request.calendar)
+                          : *request.calendar;
+    }
+    if (next == *rules) break;
+    ++next.version;
+    rules = co_await Propose(request.ledger, std::move(next), deadline);
+  }
+  if (!rules.ok() || rules->version == 0) co_return rules;
+  const absl::StatusOr<std::vector<KeptRules>> spread = co_await Spread(request.ledger, *rules, deadline);
+  if (!spread.ok()) co_return spread.status();
+  co_return rules;
+}
+
+Task<absl::StatusOr<std::vector<KeptRules>>> RulesKeeper::Spread(std::string ledger, LedgerRules rules,
+                                                                 Deadline deadline) {
+  const std::vector<ShardId> own = ShardsOfLedger(ledger, node_.shards());
+  std::vector<KeptRules> kept(node_.shards());
+  JoinAll all(node_.tasks(), *node_.ports().executor);
+  for (ShardId shard; shard.value < node_.shards(); ++shard.value) {
+    RulesQuestion question{shard, ledger,
+                           std::ranges::binary_search(own, shard) ? rules : ForOtherShards(rules)};
+    all.Spawn(AskShard(node_, shard, std::move(question), deadline, &kept[shard.value]));
+  }
+  absl::Status failure = co_await all.Done();
+  if (!failure.ok()) co_return failure;
+  co_return kept;
+}
+
+Task<absl::Status> RulesKeeper::Mend(std::string ledger, LedgerRules rules, Deadline deadline) {
+  const absl::StatusOr<std::vector<KeptRules>> spread =
+      co_await Spread(std::move(ledger), std::move(rules), deadline);
+  co_return spread.ok() ? absl::UnavailableError("the ledger's rules are being changed") : spread.status();
+}
+
+Task<absl::StatusOr<KeptRules>> RulesKeeper::AnswerHere(RulesQuestion question, Deadline deadline) {
+  const ShardId shard = question.shard;
+  if (!question.set.has_value()) {
+    const absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(shard, deadline);
+    if (!barrier.ok()) co_return barrier.status();
+  }
+  const SetRulesCommand command{question.ledger, question.set.value_or(LedgerRules{})};
+  Wakeup wakeup(node_.wakes());
+  const VoteBoard::EntryWatch watch(node_.board(), wakeup);
+  int64_t again_us = 0;
+  for (uint32_t round = 0;;) {
+    if (!node_.Hosts(shard)) co_return absl::UnavailableError("the shard moved to another node meanwhile");
+    const KeptRules& kept = node_.machine(shard).rules().Of(question.ledger);
+    if (kept.rules.version >= command.rules.version) co_return kept;
+    if (deadline.Passed(node_.now_us()))
+      co_return absl::DeadlineExceededError("a shard did not take the ledger's rules in time");
+    // Also where the shard's clock had not passed the end of the period.
+    if (node_.now_us() >= again_us) {
+      absl::Status submitted = node_.Submit(shard, EncodeTxnCommand(command), Urgency::kNow, round);
+      if (!submitted.ok() && round == 0) co_return submitted;
+      ++round;
+      again_us = node_.now_us() + node_.PatienceMicros();
+    }
+    const bool applied = co_await wakeup.Wait(std::min(again_us, deadline.monotonic_us));
+    (void)applied;
+  }
+}
+
+}  // namespace paxledger
