@@ -4,6 +4,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "audit/export/names.h"
+#include "audit/fold/calendar.h"
 #include "audit/report/text.h"
 #include "base/characters.h"
 #include "base/decimal.h"
