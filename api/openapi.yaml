@@ -2061,9 +2061,9 @@ components:
       description: Only what belongs to this person
       schema: {$ref: "#/components/schemas/Id"}
     metadata:
-      name: metadata.NAME
+      name: metadata.*
       in: query
-      description: Only where the member NAME of the metadata has this value, as `metadata.order=77`; for names in the ledger's `search`
+      description: Only where a member of the metadata has this value, as `metadata.order=77`; for names in the ledger's `search`
       schema: {type: string}
     "on":
       name: "on"
@@ -2922,6 +2922,7 @@ components:
         at: {type: string, format: date-time}
         transaction: {$ref: "#/components/schemas/Transaction"}
         account: {$ref: "#/components/schemas/Id"}
+        account_ledger: {description: Where that account is in another ledger, $ref: "#/components/schemas/Id"}
         asset: {type: [string, "null"]}
         threshold: {$ref: "#/components/schemas/Total"}
         balance: {$ref: "#/components/schemas/SignedTotal"}
@@ -2929,6 +2930,8 @@ components:
         transfer_id: {type: string}
         debit_account: {$ref: "#/components/schemas/Id"}
         credit_account: {$ref: "#/components/schemas/Id"}
+        debit_ledger: {description: Where that account is in another ledger, $ref: "#/components/schemas/Id"}
+        credit_ledger: {description: Where that account is in another ledger, $ref: "#/components/schemas/Id"}
         amount: {$ref: "#/components/schemas/Total"}
         expires_at: {type: string, format: date-time}
         refusal: {$ref: "#/components/schemas/RefusalOrNull"}
@@ -3204,6 +3207,7 @@ components:
       properties:
         refused_at: {type: string, format: date-time}
         account: {description: The account at fault, $ref: "#/components/schemas/Id"}
+        account_ledger: {description: Where that account is in another ledger, $ref: "#/components/schemas/Id"}
         rule: {type: string, enum: [payment, day, month, overdraft]}
         limit: {$ref: "#/components/schemas/Total"}
         left: {description: What would have fitted at best, $ref: "#/components/schemas/Total"}
@@ -3233,6 +3237,7 @@ components:
         code: {$ref: "#/components/schemas/Code"}
         replayed: {description: The id had this outcome before, type: boolean}
         retryable: {description: Nothing happened; may be sent again, type: boolean}
+        refusal_figures: {$ref: "#/components/schemas/RefusalFigures"}
         recovery: {description: "Where in doubt, the `recovery` of a read of the transfer", type: string}
         errors: {type: array, items: {$ref: "#/components/schemas/FieldError"}}
     Code:

@@ -1,6 +1,7 @@
 #include "audit/export/journal.h"
 
 #include "absl/strings/str_cat.h"
+#include "audit/fold/calendar.h"
 #include "audit/report/text.h"
 #include "base/decimal.h"
 
