@@ -4,7 +4,6 @@
 
 #include "absl/strings/str_cat.h"
 #include "audit/export/names.h"
-#include "audit/fold/calendar.h"
 #include "audit/report/text.h"
 #include "base/characters.h"
 #include "base/decimal.h"
@@ -145,7 +144,7 @@ void Camt053Writer::AddEntry(const ExportedTransfer& transfer, std::string* out)
   out->append("</BookgDt><ValDt>");
   const int64_t value_us =
       transfer.effective_at_us != 0 ? transfer.effective_at_us : transfer.committed_at_us;
-  Element("Dt", transfer.effective_day.has_value() ? DayText(*transfer.effective_day) : DateOf(value_us),
+  Element("Dt", transfer.effective_day.has_value() ? DateOfDay(*transfer.effective_day) : DateOf(value_us),
           out);
   out->append("</ValDt>");
   Element("AcctSvcrRef", Shortened(transfer.id, kReferenceMax), out);

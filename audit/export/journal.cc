@@ -1,7 +1,6 @@
 #include "audit/export/journal.h"
 
 #include "absl/strings/str_cat.h"
-#include "audit/fold/calendar.h"
 #include "audit/report/text.h"
 #include "base/decimal.h"
 
@@ -67,7 +66,7 @@ void JournalWriter::AddTransfer(const ExportedTransfer& transfer, std::string* o
   if (!transfer.reference.empty()) AppendTag("reference", transfer.reference, out);
   AppendTag("committed", TimeText(transfer.committed_at_us), out);
   if (transfer.effective_at_us != 0) AppendTag("effective", TimeText(transfer.effective_at_us), out);
-  if (transfer.effective_day.has_value()) AppendTag("effective", DayText(*transfer.effective_day), out);
+  if (transfer.effective_day.has_value()) AppendTag("effective", DateOfDay(*transfer.effective_day), out);
   absl::StrAppend(out, ToAbsl(indent), JournalAccount(format_, transfer.debit_account), "  ");
   AppendAmount(Sign::kPlus, transfer.amount, transfer.asset, out);
   absl::StrAppend(out, "\n", ToAbsl(indent), JournalAccount(format_, transfer.credit_account), "  ");

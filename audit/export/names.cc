@@ -98,4 +98,8 @@ std::string DateOf(int64_t unix_us) {
   return absl::FormatTime("%Y-%m-%d", absl::FromUnixMicros(unix_us), absl::UTCTimeZone());
 }
 
+std::string DateOfDay(int32_t day) {
+  return absl::FormatTime("%E4Y-%m-%d", absl::UnixEpoch() + absl::Hours(24) * day, absl::UTCTimeZone());
+}
+
 }  // namespace paxledger::audit

@@ -26,5 +26,7 @@ std::string JournalText(JournalFormat format, std::string_view text);
 
 /// "2026-01-31", in UTC.
 std::string DateOf(int64_t unix_us);
+/// The same of days since 1970-01-01.
+std::string DateOfDay(int32_t day);
 
 }  // namespace paxledger::audit
