@@ -20,6 +20,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
+#include "base/check.h"
 #include "base/durable_file.h"
 #include "base/limits.h"
 #include "base/log.h"
@@ -410,6 +411,9 @@ class RocksEngine::State {
           } else if constexpr (std::is_same_v<Kind, EngineBatch::Delete>) {
             return group_.Delete(family(c.table), c.key);
           } else {
+            // RocksDB 7 would insert it with the hint of the rows of its shard and kind (StateFamily), and damage the memtable.
+            Check(c.table != Table::kState || c.begin.size() <= sizeof(uint32_t),
+                  "of the state, only whole shards are deleted as ranges");
             deletions_->Add(c.table, group_.Count() + 1);
             deleted_.push_back(c);
             return group_.DeleteRange(family(c.table), c.begin, c.end);
