@@ -37,7 +37,9 @@ add_library(sim_world
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/audit_checker.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/backup_checker.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/barrier_probe.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/sim/business_days.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/client_calls.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/sim/days_checker.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/faults.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/feed_checker.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/history.cc
@@ -45,23 +47,31 @@ add_library(sim_world
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/http_words_bodies.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/hold_fold.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/journal_fold.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/sim/journal_fold_days.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/journal_fold_end.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/log_checker.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/operators.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/order_graph.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/sim/period_fold.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/plan.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/sim/plan_fold.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/sim/refund_fold.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/restored_cluster.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/resumed_machine.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/runner.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/scheduler.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/sim/search_scan.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/serializability.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/settings_fold.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/sim_api.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/sim_cluster.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/sim_engine.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/sim_network.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/sim/spending_fold.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/summary.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/workload.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/sim/workload_days.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/sim/workload_days_reads.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/workload_follow_ups.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/world.cc)
 target_link_libraries(sim_world PUBLIC audit_core backup_core txn_shell api_handlers replication_codec sim_build_facts)
@@ -112,6 +122,8 @@ if("integration" IN_LIST PAXLEDGER_LAYERS)
   set_tests_properties(Simulator.SeedsOfAbsentWitnesses PROPERTIES LABELS integration TIMEOUT 600 PROCESSORS 2)
   add_test(NAME Simulator.SeedsOfBatches COMMAND ledger-sim --seeds 1..40 --profile batches --seconds 15 --transfers 150 --jobs 2)
   set_tests_properties(Simulator.SeedsOfBatches PROPERTIES LABELS integration TIMEOUT 600 PROCESSORS 2)
+  add_test(NAME Simulator.SeedsOfShortDays COMMAND ledger-sim --seeds 1..80 --profile days --seconds 8 --transfers 100 --jobs 2)
+  set_tests_properties(Simulator.SeedsOfShortDays PROPERTIES LABELS integration TIMEOUT 600 PROCESSORS 2)
   add_test(NAME Simulator.BothFormsOfABatchAreTheSame COMMAND ledger-sim --equivalence 100)
   set_tests_properties(Simulator.BothFormsOfABatchAreTheSame PROPERTIES LABELS integration TIMEOUT 300)
   foreach(scene overload releases two-clusters)

@@ -16,6 +16,34 @@ void LeaveOpen(const Transfer& asked, Transfer* shown) {
   shown->keeps_rest = asked.keeps_rest;
 }
 
+/// What the cluster makes this body of. A refund of several transfers has the last one of its transaction.
+FollowUpRequest RequestFor(const Transaction& body) {
+  const Transfer& first = body.transfers.front();
+  FollowUpRequest request;
+  request.ledger = body.ledger;
+  request.of = first.of;
+  request.kind = first.kind == TransferKind::kCancel ? TransferKind::kVoid : first.kind;
+  request.id = body.id;
+  request.keeps_rest = first.keeps_rest;
+  request.effective_at_us = first.effective_at_us;
+  request.effective_on = first.extras->effective_on;
+  request.concerns = first.extras->concerns;
+  if (body.transfers.size() == 1) {
+    if (first.kind == TransferKind::kPost || IsPart(first)) request.amount = first.amount;
+    request.rest = IsPart(first) && first.amount == 0;
+    return request;
+  }
+  request.of_transaction = true;
+  request.of = first.of.substr(0, first.of.find('~'));
+  for (size_t i = 0; !request.amounts.contains(first.of); ++i)
+    request.amounts[absl::StrCat(request.of, "~", i)] = 0;
+  for (const Transfer& refund : body.transfers) {
+    request.amounts[refund.of] = refund.amount;
+    if (refund.amount == refund.extras->paid) request.amounts.erase(refund.of);
+  }
+  return request;
+}
+
 }  // namespace
 
 Task<absl::StatusOr<HttpResponse>> ClientCalls::Ask(uint32_t machine, HttpRequest request) {
@@ -56,14 +84,7 @@ Task<absl::StatusOr<std::vector<TransactionResult>>> ClientCalls::ExecuteAll(
 }
 
 Task<absl::StatusOr<TransactionResult>> ClientCalls::FollowUp(uint32_t machine, Transaction transaction) {
-  const Transfer& transfer = transaction.transfers.front();
-  FollowUpRequest request;
-  request.ledger = transaction.ledger;
-  request.of = transfer.of;
-  request.kind = transfer.kind;
-  request.id = transaction.id;
-  if (transfer.kind == TransferKind::kPost) request.amount = transfer.amount;
-  request.keeps_rest = transfer.keeps_rest;
+  const FollowUpRequest request = RequestFor(transaction);
   Door::Send<absl::StatusOr<FollowUpResult>> send = [request](SimCluster::Gate gate, Deadline deadline,
                                                               auto done) {
     gate.service.ExecuteFollowUp(request, LogTime{}, deadline, std::move(done));

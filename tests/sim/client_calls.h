@@ -3,6 +3,8 @@
 #include <cstdint>
 #include <functional>
 #include <string>
+#include <type_traits>
+#include <utility>
 #include <vector>
 
 #include "absl/status/statusor.h"
@@ -39,6 +41,19 @@ class ClientCalls {
   Task<absl::StatusOr<absl::StatusOr<TransferRead>>> ReadTransaction(uint32_t machine, Transaction expected,
                                                                      std::string recovery_token);
   Task<absl::StatusOr<absl::StatusOr<AccountPage>>> ListAccounts(uint32_t machine, std::string ledger);
+  /// Any other call, of the node itself; an error may be its answer.
+  template <class Request, class Answer>
+  Task<absl::StatusOr<Answer>> Call(uint32_t machine,
+                                    void (LedgerService::*call)(Request, Deadline, DoneOr<Answer>),
+                                    std::type_identity_t<Request> request) {
+    Door::Send<absl::StatusOr<Answer>> send = [call, request](SimCluster::Gate gate, Deadline deadline,
+                                                              auto done) {
+      (gate.service.*call)(request, deadline, std::move(done));
+    };
+    absl::StatusOr<absl::StatusOr<Answer>> answer = co_await door_.Call(machine, std::move(send));
+    if (!answer.ok()) co_return answer.status();
+    co_return *std::move(answer);
+  }
 
   void OnDeath(uint32_t machine) { door_.OnDeath(machine); }
   void Calm() { door_.Calm(); }

@@ -34,17 +34,27 @@ std::string_view StateName(TransactionState state) {
 /// The body says how much only where it is exact.
 bool IsOpen(const Transfer& transfer) {
   return transfer.amount_mode == AmountMode::kUpTo ||
-         (transfer.kind == TransferKind::kPost && transfer.amount == 0);
+         ((transfer.kind == TransferKind::kPost || transfer.kind == TransferKind::kReverse) &&
+          transfer.amount == 0);
 }
 
 /// Refused by whoever looked the original up, and recorded nowhere.
-bool IsRecorded(Outcome refusal) { return refusal != Outcome::kNotPending && refusal != Outcome::kNotPosted; }
+bool IsRecorded(Outcome refusal) {
+  return refusal != Outcome::kNotPending && refusal != Outcome::kNotPosted &&
+         refusal != Outcome::kDatedBeforePayment;
+}
+
+bool IsDatedBeforeItsPayment(const Transfer& refund, const JournalFold& fold) {
+  const auto payment = fold.transfers().find(refund.of);
+  return payment != fold.transfers().end() &&
+         fold.periods().days().NamedBy(refund).value_or(kDateMax) < fold.DateOf(payment->second);
+}
 
 }  // namespace
 
 Amount History::MovedAtMost(const Transaction& body) const {
   const Transfer& only = body.transfers.front();
-  if (only.kind != TransferKind::kPost) return only.amount;
+  if (only.kind != TransferKind::kPost) return only.amount != 0 ? only.amount : only.extras->paid;
   auto original = by_name_.find(only.of.substr(0, only.of.find('~')));
   Amount most = 0;
   if (original == by_name_.end()) return most;
@@ -60,18 +70,20 @@ Amount History::MovedBy(BodyId name) const {
   return IsOpen(only) ? body.acknowledged->moved : only.amount;
 }
 
+bool History::WasCommittedBefore(const std::string& id, int64_t time_us) const {
+  auto known = by_name_.find(id);
+  return known != by_name_.end() && std::ranges::any_of(ids_[known->second].bodies, [&](const Body& body) {
+           return body.acknowledged.has_value() && body.acknowledged->at_us < time_us &&
+                  body.acknowledged->state == TransactionState::kCommitted;
+         });
+}
+
 void History::ToldNothing(BodyId name, const TransactionResult& result) {
   Body& body = ids_[name.id].bodies[name.body];
   ++body.told_nothing;
   if (result.reason != kNoSuchTransfer) return;
   const std::string& of = body.body.transfers.front().of;
-  auto original = by_name_.find(of.substr(0, of.find('~')));
-  const bool there = original != by_name_.end() &&
-                     std::ranges::any_of(ids_[original->second].bodies, [&](const Body& known) {
-                       return known.acknowledged.has_value() && known.acknowledged->at_us < body.sent_us &&
-                              known.acknowledged->state == TransactionState::kCommitted;
-                     });
-  if (there)
+  if (WasCommittedBefore(of.substr(0, of.find('~')), body.sent_us))
     fail_(absl::StrCat("transfer ", of, " was acknowledged, and ", body.body.id, " did not find it"));
 }
 
@@ -143,7 +155,8 @@ void History::Acknowledged(BodyId name, const TransactionResult& result) {
     fail_(absl::StrCat("transaction ", id.id, " conflicts with a body that nobody sent"));
   }
   auto winners = std::ranges::count_if(id.bodies, [](const Body& b) {
-    return b.acknowledged.has_value() && b.acknowledged->state != TransactionState::kConflict;
+    return b.acknowledged.has_value() && b.acknowledged->state != TransactionState::kConflict &&
+           b.acknowledged->refusal != Outcome::kDatedBeforePayment;
   });
   if (winners > 1) {
     std::string text =
@@ -182,7 +195,9 @@ void History::Read(const std::string& account, int64_t began_us, int64_t ended_u
     bool known = body.acknowledged.has_value();
     Sums effect = EffectOn(account, body.body, known ? body.acknowledged->moved : body.moved_max);
     bool committed = known && body.acknowledged->state == TransactionState::kCommitted;
-    if (committed && body.acknowledged->at_us <= began_us) {
+    // A plan may have been carried out, or not.
+    const bool planned = body.body.transfers.front().kind == TransferKind::kPlan;
+    if (committed && !planned && body.acknowledged->at_us <= began_us) {
       least.debits += effect.debits;
       least.credits += effect.credits;
     }
@@ -300,15 +315,24 @@ void History::CheckOutcome(const Id& id, const Body& body, const std::optional<D
   }
 }
 
-void History::CheckFinal(uint32_t machine) {
+void History::CheckFinal(uint32_t machine, const JournalFold& fold) {
   std::map<std::string, Sums> expected;
   for (const Id& id : ids_) {
     int effects = 0;
     for (const Body& body : id.bodies) {
       std::optional<Decision> decision = DecisionOf(machine, id, body);
       CheckOutcome(id, body, decision);
+      const bool early =
+          body.acknowledged.has_value() && body.acknowledged->refusal == Outcome::kDatedBeforePayment;
+      if (early && !IsDatedBeforeItsPayment(body.body.transfers.front(), fold))
+        fail_(absl::StrCat("refund ", id.id, " is not dated before its payment, as it was told"));
       if (!decision.has_value() || decision->kind != DecisionKind::kCommitted) continue;
       ++effects;
+      if (body.body.transfers.front().kind == TransferKind::kPlan) {
+        const auto plan = fold.plans().all().find(id.id);
+        if (plan == fold.plans().all().end() || plan->second.ended_by.value_or(Carried{}).moved.posted == 0)
+          continue;
+      }
       for (const std::string& account : AccountsOf(body.body)) {
         const Sums effect = EffectOn(account, body.body, decision->amount);
         expected[account].debits += effect.debits;
@@ -349,6 +373,13 @@ const History::Body* History::Find(const std::string& id, const Digest& digest) 
   return nullptr;
 }
 
+int64_t History::PlannedAt(const Transaction& payment) {
+  auto plan = by_name_.find(payment.transfers.front().extras->plan);
+  if (plan != by_name_.end()) return ids_[plan->second].bodies.front().sent_us;
+  fail_(absl::StrCat("transaction ", payment.id, " has an effect and nobody planned it"));
+  return 0;
+}
+
 SerialVerdict History::CheckOrder(const JournalFold& fold) {
   SerialHistory serial;
   std::map<JournalFold::BodyNo, size_t> operations;
@@ -356,6 +387,11 @@ SerialVerdict History::CheckOrder(const JournalFold& fold) {
     if (transaction.id.starts_with('!')) {  // the cluster's own: a hold expired
       operations[number] = serial.operations.size();
       serial.operations.push_back({transaction.id, 0, std::nullopt});
+      continue;
+    }
+    if (transaction.id.starts_with("plan:")) {  // likewise
+      operations[number] = serial.operations.size();
+      serial.operations.push_back({transaction.id, PlannedAt(fold.BodyOf(number)), std::nullopt});
       continue;
     }
     const Body* body = Find(transaction.id, transaction.digest);

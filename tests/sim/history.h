@@ -48,6 +48,8 @@ class History {
     return IsAcknowledged(body) &&
            ids_[body.id].bodies[body.body].acknowledged->state == TransactionState::kCommitted;
   }
+  /// A client had been told so by then.
+  bool WasCommittedBefore(const std::string& id, int64_t time_us) const;
   /// What the only transfer of a committed body moved.
   Amount MovedBy(BodyId body) const;
 
@@ -60,7 +62,7 @@ class History {
   void ReadTransaction(BodyId body, const absl::StatusOr<TransferRead>& read);
 
   /// After everything settled: against the books of a data centre, and against the logs.
-  void CheckFinal(uint32_t machine);
+  void CheckFinal(uint32_t machine, const JournalFold& fold);
   SerialVerdict CheckOrder(const JournalFold& fold);
 
   uint64_t committed() const { return committed_; }
@@ -117,6 +119,8 @@ class History {
   std::optional<Decision> DecisionOf(uint32_t machine, const Id& id, const Body& body);
   const Body* Find(const std::string& id, const Digest& digest) const;
   void CheckOutcome(const Id& id, const Body& body, const std::optional<Decision>& decision);
+  /// When the plan that the cluster carried out by `payment` was sent.
+  int64_t PlannedAt(const Transaction& payment);
   void CheckClearing(uint32_t machine);
 
   SimCluster& cluster_;

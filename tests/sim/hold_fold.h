@@ -50,7 +50,6 @@ class HoldFold {
 
   /// nullptr: not known there.
   const Hold* Find(ShardId shard, const std::string& id) const;
-  bool IsReversed(const std::string& transfer) const { return reversed_.contains(transfer); }
   /// A hold whose timeout is at most `timeout_us` and that is open somewhere; empty: there is none.
   std::string AnyOpen(int64_t timeout_us) const;
 

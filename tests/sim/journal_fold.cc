@@ -27,10 +27,6 @@ std::optional<Signed> RoomOf(const AccountSettings& settings, const JournalFold:
   return std::nullopt;
 }
 
-std::string NameOfTransfer(const Transaction& body, size_t transfer) {
-  return body.transfers.size() == 1 ? body.id : absl::StrCat(body.id, "~", transfer);
-}
-
 bool NeedsExactValues(const Transaction& body) {
   return std::ranges::any_of(body.transfers, [](const Transfer& t) {
     return t.amount_mode == AmountMode::kUpTo || !t.conditions.empty();
@@ -59,6 +55,10 @@ bool ConditionHolds(const Condition& condition, Side normal_side, const JournalF
   return condition.comparison == Comparison::kAtLeast ? there >= 0 : there <= 0;
 }
 
+std::string NameOfTransfer(const Transaction& body, size_t transfer) {
+  return body.transfers.size() == 1 ? body.id : absl::StrCat(body.id, "~", transfer);
+}
+
 std::vector<std::string> AccountsOf(const Transaction& body) {
   std::vector<std::string> accounts;
   for (const Transfer& transfer : body.transfers) {
@@ -78,6 +78,13 @@ ShardId JournalFold::ShardOf(const std::string& account) const {
 const JournalFold::Balance* JournalFold::BalanceOf(const std::string& account) const {
   auto at = accounts_.find(account);
   return at == accounts_.end() ? nullptr : &at->second.balance;
+}
+
+std::vector<std::string> JournalFold::Accounts() const {
+  std::vector<std::string> names;
+  names.reserve(accounts_.size());
+  for (const auto& [name, facts] : accounts_) names.push_back(name);
+  return names;
 }
 
 const SettingsFold* JournalFold::SettingsOfAccount(const std::string& account) const {
@@ -105,15 +112,21 @@ void JournalFold::BeginEntry(ShardId shard, int64_t stamp_us, const std::vector<
       at = std::max(at, close->at.value);
     }
   }
-  books_[shard.value].clock = LogTime{at};
+  ShardBooks& books = books_[shard.value];
+  books.clock = LogTime{at};
+  books.entries.push_back({books.commands, books.clock});
 }
 
 void JournalFold::Add(ShardId shard, LogIndex index, const TxnCommand& command, const Claim& claim) {
   ShardBooks& books = books_[shard.value];
   ++books.commands;
   if (const auto* open = std::get_if<OpenAccountCommand>(&command)) {
-    const AccountSettings settings{open->spec.limit, open->spec.overdraft, open->spec.metadata, Frozen::kNone,
-                                   false};
+    if (open->key.ledger == kBookOfPeriods) {
+      if (const std::optional<ClosedPeriod> period = PeriodIn(open->spec.metadata)) periods_.Close(*period);
+      return;
+    }
+    const AccountSettings settings{
+        open->spec.limit, open->spec.overdraft, open->spec.metadata, Frozen::kNone, false, open->spec.extras};
     accounts_.try_emplace(open->key.id, AccountFacts{open->spec, {}, {}, SettingsFold(settings)});
   } else if (const auto* execute = std::get_if<ExecuteCommand>(&command)) {
     Execute(shard, index, *execute, claim);
@@ -121,6 +134,12 @@ void JournalFold::Add(ShardId shard, LogIndex index, const TxnCommand& command, 
     Begin(shard, prepare->of, prepare->body);
   } else if (const auto* finish = std::get_if<FinishCommand>(&command)) {
     Finish(shard, index, *finish);
+  } else if (const auto* resolve = std::get_if<ResolveCommand>(&command)) {
+    if (!periods_.has_rules()) return;
+    const TryNo number{NumberOf(resolve->of), resolve->of.attempt};
+    if (!books.prepared.contains(number)) books.resolved.insert(number);
+  } else if (const auto* set = std::get_if<SetRulesCommand>(&command)) {
+    periods_.SetRules(shard, {books.commands, books.clock}, set->rules);
   } else if (const auto* change = std::get_if<ChangeAccountCommand>(&command)) {
     auto account = accounts_.find(change->key.id);
     if (account == accounts_.end()) return;
@@ -150,17 +169,14 @@ JournalFold::BodyNo JournalFold::NumberOf(const Try& of) {
 void JournalFold::Begin(ShardId shard, const Try& of, const Transaction& body) {
   TryNo number{NumberOf(of), of.attempt};
   ShardBooks& books = books_[shard.value];
-  if (!books.prepared.try_emplace(number, Voted{books.commands, books.clock}).second) return;
+  if (!books.prepared.try_emplace(number, Moment{books.commands, books.clock}).second) return;
   bodies_.try_emplace(number.first, body);
   // An earlier attempt of the same body ends by it (transactions.md rule 3).
   if (of.attempt > 1) Leave(shard, {number.first, of.attempt - 1});
   const Transfer& first = body.transfers.front();
-  const std::string& arbitrated =
-      first.kind == TransferKind::kReverse ? first.credit_account : first.debit_account;
-  if (FollowsUp(first.kind) && ShardOf(arbitrated) == shard) {
+  if (ResolvesHold(first.kind) && ShardOf(first.debit_account) == shard) {
     const HoldFold::Hold* hold = holds_.Find(shard, first.of);
-    follow_up_sights_[number] = {hold == nullptr ? std::nullopt : std::optional(*hold),
-                                 holds_.IsReversed(first.of), books.clock};
+    follow_up_sights_[number] = {hold == nullptr ? std::nullopt : std::optional(*hold), books.clock};
   }
   for (const std::string& name : AccountsOf(body)) {
     auto account = accounts_.find(name);
@@ -193,13 +209,15 @@ void JournalFold::Execute(ShardId shard, LogIndex index, const ExecuteCommand& c
     return;  // blocked or in conflict: some Finish will say so
   }
   Note(index, command.of, *ended);
+  KeepRefusal(shard, command.of, *ended);
   if (ended->kind == DecisionKind::kCommitted)
-    Post(shard, index, command.of, Voted{books.commands, books.clock}, *ended);
+    Post(shard, index, command.of, Moment{books.commands, books.clock}, *ended);
   Leave(shard, number);
 }
 
 void JournalFold::Finish(ShardId shard, LogIndex index, const FinishCommand& command) {
   Note(index, command.of, command.decision);
+  KeepRefusal(shard, command.of, command.decision);
   ShardBooks& books = books_[shard.value];
   TryNo number{NumberOf(command.of), command.of.attempt};
   Leave(shard, number);
@@ -219,7 +237,7 @@ void JournalFold::Note(LogIndex index, const Try& of, const Decision& decision) 
                      static_cast<int>(decision.kind)));
 }
 
-void JournalFold::Post(ShardId shard, LogIndex index, const Try& of, const Voted& voted,
+void JournalFold::Post(ShardId shard, LogIndex index, const Try& of, const Moment& voted,
                        const Decision& decision) {
   ShardBooks& books = books_[shard.value];
   BodyNo number = NumberOf(of);
@@ -232,6 +250,7 @@ void JournalFold::Post(ShardId shard, LogIndex index, const Try& of, const Voted
                          Committed{of.key.id, of.digest, of.attempt, decision.committed_at, decision.amount});
   const Transaction& body = bodies_.at(number);
   if (NeedsExactValues(body)) CheckExact(number, of.attempt, shard);
+  CheckGate(shard, body, voted);
   std::map<std::string, Sums> posted;
   for (size_t i = 0; i < body.transfers.size(); ++i) {
     const Transfer& transfer = body.transfers[i];
@@ -240,6 +259,8 @@ void JournalFold::Post(ShardId shard, LogIndex index, const Try& of, const Voted
     ShardId credit = ShardOf(transfer.credit_account);
     if (debit != shard && credit != shard) continue;
     const Moved moved = Carry(shard, number, i, voted, decision.amount);
+    Keep({&body, static_cast<uint32_t>(i), NameOfTransfer(body, i), shard, voted, books.commands,
+          decision.committed_at, moved});
     const Balance debits = OnSide(moved, Side::kDebit);
     const Balance credits = OnSide(moved, Side::kCredit);
     if (debit == shard) PostTo(shard, index, transfer.debit_account, debits, transfer);
@@ -248,8 +269,8 @@ void JournalFold::Post(ShardId shard, LogIndex index, const Try& of, const Voted
     if (credit == shard) posted[transfer.credit_account].Add(credits.posted);
     for (const std::string& account : {transfer.debit_account, transfer.credit_account}) {
       const AccountFacts& facts = accounts_.at(account);
-      const bool settled = facts.settings.settled();
-      if (ShardOf(account) == shard && (!settled || RoomOf(facts.settings.now(), facts.balance) == 0))
+      const bool plain = facts.settings.settled() && !facts.settings.now().extras->spending.any();
+      if (ShardOf(account) == shard && (!plain || RoomOf(facts.settings.now(), facts.balance) == 0))
         at_a_limit_.insert(number);
     }
     if (debit == credit) continue;
@@ -263,7 +284,7 @@ void JournalFold::Post(ShardId shard, LogIndex index, const Try& of, const Voted
   }
 }
 
-Moved JournalFold::Carry(ShardId shard, BodyNo number, size_t i, const Voted& voted, Amount decided) {
+Moved JournalFold::Carry(ShardId shard, BodyNo number, size_t i, const Moment& voted, Amount decided) {
   const Transaction& body = bodies_.at(number);
   const Transfer& transfer = body.transfers[i];
   const HoldFold::Place place{shard, ShardOf(transfer.debit_account) == shard, voted.at};
@@ -284,9 +305,12 @@ Moved JournalFold::Carry(ShardId shard, BodyNo number, size_t i, const Voted& vo
         fail_(absl::StrCat("transaction ", body.id, " posts another amount than was decided"));
       break;
     case TransferKind::kReverse:
-      moved.posted = transfer.amount;
-      holds_.Reverse(body.id, transfer.of);
+      moved.posted = transfer.amount == 0 ? decided : transfer.amount;
+      if (transfer.extras->paid == 0) holds_.Reverse(body.id, transfer.of);
       break;
+    case TransferKind::kPlan:
+    case TransferKind::kCancel:
+      return moved_[{number, i}];
   }
   const bool too_much = moved.posted > transfer.amount && transfer.amount != 0;
   if (too_much || moved == Moved{})

@@ -12,9 +12,15 @@
 #include "base/digest.h"
 #include "base/strong_id.h"
 #include "ledger/account.h"
+#include "tests/sim/carried.h"
 #include "tests/sim/hold_fold.h"
+#include "tests/sim/period_fold.h"
+#include "tests/sim/plan_fold.h"
+#include "tests/sim/refund_fold.h"
 #include "tests/sim/settings_fold.h"
+#include "tests/sim/spending_fold.h"
 #include "txn/shard/command.h"
+#include "txn/shard/placement.h"
 
 namespace paxledger::sim {
 
@@ -24,7 +30,8 @@ namespace paxledger::sim {
 ///   - an id has an effect at most once in each shard, and at most one body of it has any
 ///   - no limit is crossed after any transfer, with what is pending counted, and none moves money that conditions or a frozen or
 ///     closed account keep from it; what needs the exact value of an account finds it unchanged (rules 6, 14, 15)
-///   - holds and reversals are as tests/sim/hold_fold says
+///   - holds and reversals are as tests/sim/hold_fold says; refunds, plans, periods and limits on spending as their folds do
+///   - nothing that is dated into a closed period is committed with a vote from behind a gate
 ///   - a transaction is committed at the latest of its votes (rule 9)
 ///   - in the end a transaction has its effect on all of its accounts or on none, and every refusal was true: the rule was
 ///     broken in some order of what was then in doubt
@@ -76,7 +83,8 @@ class JournalFold {
         ledger_(std::move(ledger)),
         books_(shards),
         fail_(std::move(fail)),
-        holds_([this](std::string what) { fail_(std::move(what)); }) {}
+        holds_([this](std::string what) { fail_(std::move(what)); }),
+        periods_(shards, ShardOfRules(ledger_, shards)) {}
   JournalFold(const JournalFold&) = delete;
   JournalFold& operator=(const JournalFold&) = delete;
 
@@ -103,6 +111,23 @@ class JournalFold {
   /// Whatever had an effect somewhere.
   const std::map<BodyNo, Committed>& committed() const { return committed_; }
 
+  const Transaction& BodyOf(BodyNo number) const { return bodies_.at(number); }
+  std::vector<std::string> Accounts() const;
+  /// As it was opened.
+  const AccountSpec& SpecOf(const std::string& account) const { return accounts_.at(account).spec; }
+
+  // Where the ledger has rules.
+  const PeriodFold& periods() const { return periods_; }
+  const PlanFold& plans() const { return plans_; }
+  /// By id, as the shards of their debit accounts carried them out.
+  const std::map<std::string, Carried>& transfers() const { return transfers_; }
+  Date DateOf(const Carried& carried) const;
+  struct Refusal {
+    const Transaction* body;
+    bool known_at_home;  // false: it was decided without its body there
+  };
+  std::vector<Refusal> Refusals() const;
+
   /// When nothing is in doubt any more.
   void CheckEnd() const;
 
@@ -113,6 +138,7 @@ class JournalFold {
     Balance balance;
     std::set<TryNo> in_doubt;
     SettingsFold settings;
+    SpendingFold spending{};
   };
   /// An account as a Prepare or Execute found it.
   struct Sight {
@@ -121,20 +147,17 @@ class JournalFold {
     Balance balance;
     std::vector<TryNo> in_doubt;
   };
-  /// A transfer as the arbiter of its follow-up found it.
+  /// A hold as its arbiter found it.
   struct FollowUpSight {
     std::optional<HoldFold::Hold> hold;
-    bool reversed = false;
-    LogTime at;
-  };
-  struct Voted {
-    int64_t position = 0;
     LogTime at;
   };
   struct ShardBooks {
     int64_t commands = 0;
     LogTime clock;
-    std::map<TryNo, Voted> prepared;
+    std::vector<Moment> entries;  // each with the position before its first command
+    std::map<TryNo, Moment> prepared;
+    std::set<TryNo> resolved;            // before any Prepare
     std::map<std::string, BodyNo> done;  // by id
     Balance all;
     std::map<uint32_t, Balance> clearing;
@@ -145,9 +168,9 @@ class JournalFold {
   void Execute(ShardId shard, LogIndex index, const ExecuteCommand& command, const Claim& claim);
   void Finish(ShardId shard, LogIndex index, const FinishCommand& command);
   void Note(LogIndex index, const Try& of, const Decision& decision);
-  void Post(ShardId shard, LogIndex index, const Try& of, const Voted& voted, const Decision& decision);
+  void Post(ShardId shard, LogIndex index, const Try& of, const Moment& voted, const Decision& decision);
   /// What the transfer does, by the shard's own books.
-  Moved Carry(ShardId shard, BodyNo number, size_t transfer, const Voted& voted, Amount decided);
+  Moved Carry(ShardId shard, BodyNo number, size_t transfer, const Moment& voted, Amount decided);
   void PostTo(ShardId shard, LogIndex index, const std::string& account, const Balance& moved,
               const Transfer& by);
   void CheckExact(BodyNo number, uint32_t attempt, ShardId shard);
@@ -167,11 +190,29 @@ class JournalFold {
   Balance EffectOn(const std::string& account, BodyNo number, size_t transfer) const;
   ShardId ShardOf(const std::string& account) const;
 
+  // tests/sim/journal_fold_days.cc
+  void Complain(std::string wrong) const;
+  void CheckGate(ShardId shard, const Transaction& body, const Moment& voted) const;
+  void Keep(const Carried& carried);
+  void KeepRefusal(ShardId shard, const Try& of, const Decision& decision);
+  void CheckDays() const;
+  /// In the account's shard; nullptr: there was none.
+  const Moment* VoteOn(TryNo number, const std::string& account) const;
+  bool RefundCanFail(TryNo number, const Transfer& refund, const Decision& decision) const;
+  bool PlanCanFail(TryNo number, const Transfer& transfer, Outcome refusal) const;
+  bool GateCanRefuse(TryNo number, const Transfer& transfer, const RefusalFigures& figures) const;
+  bool SpendingCanFail(TryNo number, const Decision& decision) const;
+
   uint32_t shards_;
   std::string ledger_;
   std::vector<ShardBooks> books_;
   Fail fail_;
   HoldFold holds_;
+  PeriodFold periods_;
+  PlanFold plans_;
+  RefundFold refunds_;
+  std::set<std::string> in_parts_;  // payments of which a part was refunded
+  std::map<std::string, Carried> transfers_;
   std::map<std::string, AccountFacts> accounts_;
   std::map<std::pair<std::string, Digest>, BodyNo> numbers_;
   std::map<BodyNo, Transaction> bodies_;
@@ -187,6 +228,7 @@ class JournalFold {
 /// The rules of accounts, again.
 bool CrossesLimit(const AccountSettings& settings, const JournalFold::Balance& balance);
 bool ConditionHolds(const Condition& condition, Side normal_side, const JournalFold::Balance& balance);
+std::string NameOfTransfer(const Transaction& body, size_t transfer);
 /// Of the transfers and conditions of `body`, each once.
 std::vector<std::string> AccountsOf(const Transaction& body);
 

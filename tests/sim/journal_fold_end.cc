@@ -20,6 +20,7 @@ void JournalFold::CheckEnd() const {
   }
   CheckSettings();
   CheckFollowUpsFollow();
+  CheckDays();
   for (const auto& [number, decision] : decisions_) {
     if (decision.kind == DecisionKind::kRefused) CheckRefusal(number, decision);
   }
@@ -67,6 +68,7 @@ void JournalFold::CheckSettings() const {
     const AccountFacts& facts = accounts_.at(account);
     if (facts.settings.eras().size() == 1) continue;
     for (const Effect& effect : effects) {
+      if (IsAboutPlan(bodies_.at(effect.of).transfers.front().kind)) continue;  // it reserves nothing
       const std::string& id = committed_.at(effect.of).id;
       if (facts.settings.ChangedWithin(effect.voted, effect.done))
         fail_(
@@ -122,9 +124,19 @@ bool JournalFold::RefusalHolds(TryNo number, const Decision& decision) const {
       return ConditionCanFail(number, decision.transfer);
     case Outcome::kPendingExpired:
     case Outcome::kAmountExceedsPending:
-    case Outcome::kAlreadyResolved:
-    case Outcome::kAlreadyReversed:
       return FollowUpCanFail(number, transfer, decision.refusal);
+    case Outcome::kAlreadyResolved:
+      return ResolvesHold(transfer.kind) ? FollowUpCanFail(number, transfer, decision.refusal)
+                                         : PlanCanFail(number, transfer, decision.refusal);
+    case Outcome::kDayIsOver:
+      return PlanCanFail(number, transfer, decision.refusal);
+    case Outcome::kAlreadyReversed:
+    case Outcome::kRefundExceedsPayment:
+      return RefundCanFail(number, transfer, decision);
+    case Outcome::kPeriodClosed:
+      return GateCanRefuse(number, transfer, *decision.figures);
+    case Outcome::kSpendingLimitExceeded:
+      return SpendingCanFail(number, decision);
     case Outcome::kCommitted:
     case Outcome::kDebitAccountNotFound:
     case Outcome::kCreditAccountNotFound:
@@ -133,6 +145,7 @@ bool JournalFold::RefusalHolds(TryNo number, const Decision& decision) const {
     case Outcome::kNotPosted:
     case Outcome::kAmountOverflow:
     case Outcome::kAccountNotEmpty:
+    case Outcome::kDatedBeforePayment:
       break;  // the clients give no reason for these, or they stand in no log
   }
   return false;
@@ -142,7 +155,6 @@ bool JournalFold::FollowUpCanFail(TryNo number, const Transfer& transfer, Outcom
   auto found = follow_up_sights_.find(number);
   if (found == follow_up_sights_.end()) return false;
   const FollowUpSight& sight = found->second;
-  if (refusal == Outcome::kAlreadyReversed) return sight.reversed;
   if (!sight.hold.has_value()) return false;
   const HoldFold::Hold& hold = *sight.hold;
   const bool over = hold.expires_at != LogTime{} && sight.at >= hold.expires_at;
@@ -213,6 +225,10 @@ bool JournalFold::LimitCanFail(TryNo number, const std::string& account, uint32_
     if (less != 0 && less >> 127 == 0) sums.Add(effect);
   }
   for (uint32_t i = 0; i <= transfer; ++i) sums.Add(EffectOn(account, number.first, i));
+  if (const Transfer& t = bodies_.at(number.first).transfers[transfer];
+      t.kind == TransferKind::kReverse && t.amount == 0)
+    (t.debit_account == account ? sums.posted.debits : sums.posted.credits) +=
+        refunds_.Left(t, ShardOf(account), sight.at);
   return CrossesLimit(era.settings, sums);
 }
 

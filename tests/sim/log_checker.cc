@@ -186,6 +186,7 @@ void LogChecker::CheckBooks(ShardId shard, ShardMachine& books) {
   JournalFold::Balance all = fold_.SumOf(shard);
   for (const auto& [counterpart, sums] : fold_.ClearingOf(shard)) all.Add(sums);
   for (const AssetTotals& row : books.TotalsByAsset()) {  // one asset is in use
+    if (row.asset == EntryOf(ClosedPeriod{}).asset && row.totals == Totals{}) continue;
     if (row.totals.debits_posted != row.totals.credits_posted ||
         row.totals.debits_pending != row.totals.credits_pending) {
       complain("do not balance");

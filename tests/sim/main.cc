@@ -30,12 +30,13 @@ constexpr char kUsage[] =
     "  --nodes-per-dc 1..4  machines in each (1), of which one hosts each shard\n"
     "  --shards N           1..64; drawn where it is left out\n"
     "  --profile NAME       chaos (default), calm, disk, network, duel, rot, reads, copies, absent, holds, "
-    "batches\n"
+    "batches, days\n"
     "  --seconds S          of virtual time under faults, at least (60)\n"
     "  --transfers T        begun in that time, at least (500)\n"
     "  --jobs N             seeds that run beside each other (1)\n"
     "  --report FILE        writes the summary as JSON\n"
     "  --marks all          a coverage mark that no seed hit is a failure\n"
+    "  --audit-only         nothing is a failure but what the audit finds\n"
     "  --verbose            every event on stderr\n"
     "ledger-sim --equivalence N [--seed FIRST]  N histories of batches, in convoys and each transaction "
     "alone\n"
@@ -108,6 +109,10 @@ std::optional<Arguments> Parse(int argc, char** argv) {
     std::string_view name = argv[i];
     if (name == "--verbose") {
       arguments.run.verbosity = Verbosity::kEveryEvent;
+      continue;
+    }
+    if (name == "--audit-only") {
+      arguments.run.sim.audit_only = true;
       continue;
     }
     if (i + 1 >= argc || !ReadArgument(name, argv[i + 1], &arguments)) return std::nullopt;

@@ -6,9 +6,9 @@
 namespace paxledger::sim {
 namespace {
 
-constexpr Profile kProfiles[] = {Profile::kChaos,  Profile::kCalm,  Profile::kDisk,   Profile::kNetwork,
-                                 Profile::kDuel,   Profile::kRot,   Profile::kReads,  Profile::kCopies,
-                                 Profile::kAbsent, Profile::kHolds, Profile::kBatches};
+constexpr Profile kProfiles[] = {Profile::kChaos,  Profile::kCalm,  Profile::kDisk,    Profile::kNetwork,
+                                 Profile::kDuel,   Profile::kRot,   Profile::kReads,   Profile::kCopies,
+                                 Profile::kAbsent, Profile::kHolds, Profile::kBatches, Profile::kDays};
 
 /// On in `per_hundred` of 100 seeds, then every `low`..`high` seconds.
 int64_t DrawInterval(Random& random, uint64_t per_hundred, int64_t low_s, int64_t high_s) {
@@ -150,6 +150,24 @@ void DrawBatches(Plan& plan, Random& random) {
   plan.batch_max = 2 + static_cast<uint32_t>(random.Below(14));
 }
 
+/// Days end, periods are closed and plans fall due while machines crash and clocks differ.
+void DrawDays(Plan& plan, Random& random) {
+  DrawHolds(plan, random);
+  plan.day_us = random.Between(1'500'000, 2'500'000);
+  if (random.Chance(3, 4)) plan.crash_every_us = random.Between(1'500'000, 6'000'000);
+  plan.down_us_max = random.Between(100'000, 3'000'000);
+  if (random.Chance(1, 2)) plan.cut_every_us = random.Between(1'500'000, 6'000'000);
+  if (random.Chance(1, 2)) plan.clock_skew_us_max = random.Between(20'000, 500'000);
+  plan.checkpoint_commands = 8U << random.Below(4);
+  if (plan.nodes_per_data_centre == 1 && random.Chance(1, 5)) plan.nodes_per_data_centre = 2;
+  if (random.Chance(1, 4)) plan.batch_max = 2 + static_cast<uint32_t>(random.Below(4));
+  plan.http_per_thousand = 0;         // tests/sim/http_words has no words for it
+  plan.client_timeout_us += 700'000;  // a read by date takes many rounds
+  plan.dense_readers = 0;
+  plan.tagged_amounts = false;
+  plan.upgrade = plan.alters_state = plan.busy_account = false;
+}
+
 /// Others take over and start anew while one of them forgets.
 void DrawCopies(Plan& plan, Random& random) {
   DrawDuel(plan, random);
@@ -208,6 +226,7 @@ void DrawMore(Plan& plan, uint64_t seed) {
 uint32_t DrawRicher(const SimOptions& options) {
   Random random(~options.seed + 1);
   if (options.profile == Profile::kHolds) return 700;
+  if (options.profile == Profile::kDays) return 300;
   return options.profile == Profile::kReads ? 0 : DrawRate(random, 75, 250);
 }
 
@@ -300,6 +319,9 @@ void DrawTrouble(Plan& plan, const SimOptions& options, Random& random) {
     case Profile::kBatches:
       DrawBatches(plan, random);
       break;
+    case Profile::kDays:
+      DrawDays(plan, random);
+      break;
   }
 }
 
@@ -329,6 +351,8 @@ std::string_view ProfileName(Profile profile) {
       return "holds";
     case Profile::kBatches:
       return "batches";
+    case Profile::kDays:
+      return "days";
   }
   return "?";
 }
@@ -367,6 +391,7 @@ Plan DrawPlan(const SimOptions& options, Random& random) {
   plan.primary_shards = random.Chance(1, 4) ? 1 + static_cast<uint32_t>(random.Below(plan.shards)) : 0;
   // A state that is altered must be that of a shard with entries.
   plan.together = options.seed % 16 == 5 && !plan.upgrade && !plan.alters_state;
+  if (plan.day_us > 0) plan.together = options.seed % 4 == 0;
   return plan;
 }
 
@@ -382,6 +407,7 @@ std::string Plan::Describe() const {
   if (primary_shards > 0) absl::StrAppend(&text, ", ", primary_shards, " shards with a primary");
   if (alters_state) absl::StrAppend(&text, ", an altered state first");
   if (busy_account) absl::StrAppend(&text, ", a busy account first");
+  if (day_us > 0) absl::StrAppend(&text, ", days of ", day_us / 1'000, " ms");
   if (upgrade) absl::StrAppend(&text, ", an upgrade");
   if (dense_readers > 0) absl::StrAppend(&text, ", ", dense_readers, " dense readers");
   if (richer_per_thousand > 0)

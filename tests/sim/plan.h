@@ -24,6 +24,7 @@ enum class Profile : uint8_t {
   kAbsent,   // an older copy of a disk starts where nobody is who heard its last votes
   kHolds,    // mostly holds, reversals and what needs exact balances, on few accounts, under crashes and cuts
   kBatches,  // clients send many transactions at once, new and known ones, under crashes and cuts
+  kDays,     // business days of seconds: refunds in parts, dates, plans, closings, limits and search
 };
 std::string_view ProfileName(Profile profile);
 std::optional<Profile> ProfileFromName(std::string_view name);
@@ -36,6 +37,7 @@ struct SimOptions {
   uint32_t nodes_per_data_centre = 1;
   uint32_t shards = 0;  // 0: drawn
   Profile profile = Profile::kChaos;
+  bool audit_only = false;  // nothing is a failure but what the audit finds
 };
 
 /// What one seed is made of: a swarm, so that each seed switches some kinds of fault on, with rates of its own. An interval
@@ -126,6 +128,8 @@ struct Plan {
   int64_t barrier_every_us = 0;
   /// Operations that are more than a transfer: holds and what becomes of them, reversals, conditions, changes of accounts.
   uint32_t richer_per_thousand = 0;
+  int64_t day_us =
+      0;  // of the ledger's calendar; 0: it has none, and clients do nothing of docs/corrections.md
   uint32_t duplicates_per_thousand = 60;
   uint32_t batch_max = 0;  // transactions in one request; 0: no client sends batches
   uint32_t other_bodies_per_thousand = 30;

@@ -52,6 +52,7 @@ void Workload::BuildAccounts() {
   add(kWorld, LimitRule::kNone, 0);
   for (uint32_t i = 0; i < plan_.accounts; ++i) {
     uint64_t kind = random_.Below(10);
+    if (plan_.day_us > 0 && i == 0) kind = 2;  // it is funded, so there is a payment to follow up
     if (kind == 0 && i >= plan_.hot_accounts) {
       add(absl::StrCat("loan-", i), LimitRule::kCreditsMustNotExceedDebits, 0);
     } else if (kind == 1) {
@@ -60,6 +61,10 @@ void Workload::BuildAccounts() {
       add(absl::StrCat("acct-", i), LimitRule::kDebitsMustNotExceedCredits,
           random_.Chance(1, 5) ? Units(100) : 0);
     }
+    if (plan_.day_us == 0) continue;
+    AccountExtras& extras = accounts_.back().spec.extras.Edit();
+    if (i < plan_.hot_accounts && random_.Chance(1, 2)) extras.spending = AnyLimits();
+    if (random_.Chance(1, 4)) extras.low_balance = kFunds - 100;
   }
 }
 
@@ -81,6 +86,7 @@ Task<void> Workload::OpenAll() {
 }
 
 Task<void> Workload::Setup() {
+  if (plan_.day_us > 0) co_await SetCalendar();
   co_await OpenAll();
   for (const OpenAccountRequest& account : accounts_) history_.OpenedAccount(account.key.id, account.spec);
   for (const OpenAccountRequest& account : accounts_) {
@@ -190,6 +196,8 @@ Task<void> Workload::OneOperation(uint32_t home) {
       GiveId(id, &other);
     }
     co_await Drive(home, Begin(std::move(other)));
+  } else if (plan_.day_us > 0 && random_.Chance(1, 2)) {
+    co_await DaysOperation(home);
   } else if (random_.Chance(plan_.richer_per_thousand, 1000)) {
     co_await RicherOperation(home);
   } else if (plan_.batch_max > 0 && random_.Chance(1, 2)) {
@@ -320,6 +328,7 @@ Transfer Workload::NewTransfer() {
   transfer.credit_account = AnyAccount();
   transfer.amount = NewAmount();
   if (random_.Chance(1, 2)) transfer.asset = kAsset;
+  if (plan_.day_us > 0) DateSometimes(&transfer);
   return transfer;
 }
 

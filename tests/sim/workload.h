@@ -8,7 +8,9 @@
 #include "base/random.h"
 #include "base/task.h"
 #include "tests/sim/amounts.h"
+#include "tests/sim/business_days.h"
 #include "tests/sim/client_calls.h"
+#include "tests/sim/days_checker.h"
 #include "tests/sim/history.h"
 #include "tests/sim/plan.h"
 #include "tests/sim/sim_cluster.h"
@@ -41,6 +43,9 @@ class Workload {
   /// A barrier on every shard of the data centre, as an operator's listing makes one; then `looked()` counts up.
   void Look(uint32_t machine);
   uint64_t looked() const { return looked_; }
+  /// Once nothing happens to the ledger any more: sums by date and searches through every machine.
+  void LookAtDays();
+  const DaysHeard& heard() const { return heard_; }
   void OnDeath(uint32_t machine) { calls_.OnDeath(machine); }
   uint64_t requests() const { return requests_; }
   uint64_t http_requests() const { return calls_.http_requests(); }
@@ -81,6 +86,40 @@ class Workload {
   Transaction ConditionalTransaction();
   AccountSettings UsualSettings(const std::string& account) const;
 
+  // tests/sim/workload_days.cc
+  Task<void> DaysOperation(uint32_t home);
+  Task<void> SetCalendar();
+  Task<void> ChangeRules(uint32_t machine, RulesRequest request, int64_t after_us);
+  /// Through any machine.
+  void SendLater(Transaction body, int64_t after_us);
+  Task<void> DriveLater(Transaction body, int64_t after_us);
+  Task<void> RefundInParts(uint32_t home);
+  Task<void> RefundTransaction(uint32_t home);
+  Task<void> MakePlan(uint32_t home);
+  Task<void> ChangeLimits(uint32_t machine, std::string account);
+  Task<void> SpendAroundMidnight(uint32_t home);
+  void CloseInARace(uint32_t home);
+  Task<void> Close(uint32_t machine, Date through, int64_t after_us);
+  Date Today() const;
+  void DateOn(Date date, Transfer* transfer);
+  void DateSometimes(Transfer* transfer);
+  Transaction Payment(const std::string& from, Amount amount);
+  /// Of all that was paid.
+  Transaction Refund(const Transfer& payment, Amount paid);
+  SearchRules AnySearchRules();
+  SpendingLimits AnyLimits();
+
+  // tests/sim/workload_days_reads.cc; true: all pages were answered
+  Task<void> ReadByDate(uint32_t machine);
+  Task<bool> ReadSums(uint32_t machine, DaysRequest request);
+  Task<bool> ReadLines(uint32_t machine, DayLinesRequest request);
+  Task<bool> Search(uint32_t machine, DaysHeard::Found found);
+  Task<void> LookAtDaysEverywhere();
+  Task<void> LookAtSums(uint32_t machine);
+  Task<void> SearchAtRest(uint32_t machine, uint64_t kind);
+  SearchRequest AnySearch(uint64_t kind);
+
+  const std::string& ledger() const { return accounts_.front().key.ledger; }
   void BuildAccounts();
   /// Counts the transfers of a body that is about to be sent.
   History::BodyId Begin(Transaction body);
@@ -102,6 +141,9 @@ class Workload {
   ClientCalls calls_;
   TaskGroup tasks_;
   std::vector<OpenAccountRequest> accounts_;
+  BusinessDays days_{Calendar{}};
+  Date closed_ = kDateMin;  // as far as a closer has heard
+  DaysHeard heard_;
   bool ready_ = false;
   bool finishing_ = false;
   uint64_t names_ = 0;

@@ -49,6 +49,8 @@ Task<void> Workload::Hold(uint32_t home) {
     transfer.kind = TransferKind::kHold;
     transfer.timeout_us = random_.Chance(1, 3) ? 0 : random_.Between(1, 4) * kSecond;
     if (random_.Chance(1, 10)) transfer.timeout_us = 3600 * kSecond;
+    if (plan_.day_us > 0 && transfer.timeout_us > kSecond && random_.Chance(1, 2))
+      transfer.extras.Edit().notice_us = kSecond;
   }
   History::BodyId hold = Begin(std::move(body));
   // Some do not wait for the answer. Where ids are reused the hold may turn out to be another's.
@@ -120,10 +122,7 @@ Task<void> Workload::Reverse(uint32_t home) {
   const Amount moved = known && body.transfers.size() == 1 ? history_.MovedBy(original) : transfer.amount;
   const bool twice = random_.Chance(1, 2);
   for (int i = 0; i < (twice ? 2 : 1); ++i) {
-    Transaction reversal = FollowUp(history_.BodyOf(original).transfers[which], TransferKind::kReverse);
-    Transfer& next = reversal.transfers.front();
-    std::swap(next.debit_account, next.credit_account);
-    next.amount = moved;
+    Transaction reversal = Refund(history_.BodyOf(original).transfers[which], moved);
     const uint32_t machine = i == 0 ? home : OtherMachine(home);
     tasks_.Spawn(Drive(machine, Begin(std::move(reversal))));
   }

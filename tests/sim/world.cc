@@ -15,6 +15,7 @@
 #include "tests/sim/audit_checker.h"
 #include "tests/sim/backup_checker.h"
 #include "tests/sim/barrier_probe.h"
+#include "tests/sim/days_checker.h"
 #include "tests/sim/faults.h"
 #include "tests/sim/feed_checker.h"
 #include "tests/sim/history.h"
@@ -123,6 +124,9 @@ class World {
   }
   int64_t now_us() { return cluster_.scheduler().now_us(); }
   void Fail(std::string what) {
+    if (!options_.audit_only) End(std::move(what));
+  }
+  void End(std::string what) {
     if (!failure_.empty()) return;
     failure_ = std::move(what);
     std::fprintf(stderr, "FAILED at %.6f s: %s\nthe last events:\n", static_cast<double>(now_us()) / 1e6,
@@ -240,12 +244,17 @@ class World {
     RunUntil(
         kSettleUsMax, [this] { return checker_.fold().holds().AnyOpen(kSettleUsMax / 2).empty(); },
         "a hold does not expire");
+    const LogTime soon{SimClock::kEpochUs + now_us() + kSettleUsMax / 2};
+    RunUntil(
+        kSettleUsMax, [&] { return plan_.day_us == 0 || PlansEnded(cluster_, checker_.fold(), soon); },
+        "a plan that is due does not end");
     RunUntil(kSettleUsMax, [this] { return NothingInDoubt(); }, "a transaction stays in doubt");
     RunUntil(
         kSettleUsMax, [this] { return cluster_.InPlace(); }, "a shard does not come to where it is wanted");
     for (uint32_t machine = 1; machine <= cluster_.size(); ++machine) {
       if (cluster_.counts(machine)) workload_.Look(machine);
     }
+    if (plan_.day_us > 0) workload_.LookAtDays();
     RunUntil(kSettleUsMax, [this] { return workload_.finished(); }, "a read was not answered in time");
     RunUntil(
         kSettleUsMax, [this] { return cluster_.JournalsWhole(); },
@@ -254,8 +263,16 @@ class World {
     RunUntil(
         kSettleUsMax, [this] { return NothingInDoubt() && Converged(); }, "the replicas do not converge");
     settled_after_us_ = now_us() - began_us;
+    if (!options_.audit_only) CheckEnd();
+    if (!failure_.empty()) return;
+    std::string finding = CheckAudit(cluster_);
+    if (finding.empty() && !options_.audit_only) finding = CheckBackup(cluster_, options_.seed);
+    if (!finding.empty()) End(std::move(finding));
+  }
+
+  void CheckEnd() {
     for (uint32_t machine = 1; machine <= cluster_.size() && failure_.empty(); ++machine) {
-      if (cluster_.counts(machine)) history_.CheckFinal(machine);
+      if (cluster_.counts(machine)) history_.CheckFinal(machine, checker_.fold());
     }
     for (uint32_t machine = 1; machine <= cluster_.size() && failure_.empty(); ++machine) {
       if (!cluster_.counts(machine)) continue;
@@ -265,10 +282,9 @@ class World {
     if (failure_.empty()) checker_.fold().CheckEnd();
     if (failure_.empty()) order_ = history_.CheckOrder(checker_.fold());
     if (!order_.failure.empty()) Fail(order_.failure);
-    if (!failure_.empty()) return;
-    std::string finding = CheckAudit(cluster_);
-    if (finding.empty()) finding = CheckBackup(cluster_, options_.seed);
-    if (!finding.empty()) Fail(std::move(finding));
+    if (!failure_.empty() || plan_.day_us == 0) return;
+    std::string wrong = CheckDays(cluster_, checker_.fold(), history_, workload_.heard());
+    if (!wrong.empty()) Fail(std::move(wrong));
   }
 
   bool NothingInDoubt() {

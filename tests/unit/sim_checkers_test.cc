@@ -1,6 +1,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -9,6 +10,7 @@
 #include "tests/sim/order_graph.h"
 #include "tests/sim/serializability.h"
 #include "tests/sim/settings_fold.h"
+#include "tests/sim/world.h"
 
 namespace paxledger::sim {
 namespace {
@@ -206,8 +208,8 @@ class Journal {
   JournalFold fold_{1, [this](std::string what) { failures.push_back(std::move(what)); }};
 };
 
-constexpr Decision kCommit{DecisionKind::kCommitted, Outcome::kCommitted, 0, LogTime{9}};
-constexpr Decision kPoor{DecisionKind::kRefused, Outcome::kInsufficientFunds, 0, LogTime{}};
+const Decision kCommit{DecisionKind::kCommitted, Outcome::kCommitted, 0, LogTime{9}};
+const Decision kPoor{DecisionKind::kRefused, Outcome::kInsufficientFunds, 0, LogTime{}};
 
 TEST(JournalFold, ALimitIsCrossedByTheTransferThatCrossesIt) {
   Journal journal;
@@ -318,6 +320,100 @@ TEST(JournalFold, ATransferIsReversedOnce) {
   EXPECT_THAT(journal.failures, testing::ElementsAre(HasSubstr("is reversed by back and by again")));
 }
 
+Transaction Part(const std::string& id, Amount amount) {
+  Transaction part = Journal::Pay(id, "poor", "rich", amount);
+  part.transfers[0].kind = TransferKind::kReverse;
+  part.transfers[0].of = "in";
+  part.transfers[0].extras.Edit().paid = 10;
+  return part;
+}
+
+TEST(JournalFold, NoMoreIsRefundedThanWasPaid) {
+  Journal journal;
+  journal.Execute(Journal::Pay("more", "rich", "poor", 100), kCommit);
+  journal.Execute(Journal::Pay("in", "rich", "poor", 10), kCommit);
+  journal.Execute(Part("first", 6), kCommit);
+  EXPECT_THAT(journal.failures, IsEmpty());
+  journal.Execute(Part("second", 5), kCommit);
+  EXPECT_THAT(journal.failures, testing::ElementsAre(HasSubstr("second gives back more than was paid")));
+}
+
+TEST(JournalFold, TheRestIsAllThatIsLeft) {
+  Journal journal;
+  journal.Execute(Journal::Pay("in", "rich", "poor", 10), kCommit);
+  journal.Execute(Part("first", 6), kCommit);
+  journal.Execute(Part("rest", 0), {DecisionKind::kCommitted, Outcome::kCommitted, 0, LogTime{9}, 3});
+  EXPECT_THAT(journal.failures, testing::ElementsAre(HasSubstr("is not the rest of in")));
+}
+
+/// Day n begins at n * 2400.
+const Calendar kShortDays{"", 0, 2'400, {}};
+
+TEST(BusinessDays, ALongDayEndsLater) {
+  const BusinessDays days(Calendar{"", 0, 2'400, {{Date{0}, 0}, {Date{31}, 100}}});
+  EXPECT_EQ(days.At(LogTime{31 * 2'400 + 99}), Date{30});
+  EXPECT_EQ(days.At(LogTime{31 * 2'400 + 100}), Date{31});
+  EXPECT_EQ(days.At(LogTime{-1}), Date{-1});
+  EXPECT_EQ(days.Month(Date{5}).end, days.Day(Date{30}).end);
+}
+
+/// Voted on and done by one command.
+Carried CarriedAt(const Transaction& body, Moment at, Moved moved) {
+  return {&body, 0, body.id, ShardId{0}, at, at.position, at.at, moved};
+}
+
+TEST(PlanFold, APlanIsPaidOnceAndNotEarly) {
+  const BusinessDays days(kShortDays);
+  Transaction plan = Journal::Pay("rent", "rich", "poor", 5);
+  Transaction payment = plan;
+  plan.transfers[0].kind = TransferKind::kPlan;
+  plan.transfers[0].extras.Edit().execute_on = Date{2};
+  payment.transfers[0].extras.Edit().plan = "rent";
+  payment.transfers[0].extras.Edit().plan_try = 2;
+  PlanFold plans;
+  EXPECT_EQ(plans.Add(CarriedAt(plan, {1, LogTime{10}}, {}), days), "");
+  EXPECT_EQ(plans.AnyOpen(LogTime{5'000}), "rent");
+  EXPECT_THAT(PlanFold(plans).Add(CarriedAt(payment, {2, LogTime{4'899}}, {5}), days),
+              HasSubstr("before its time"));
+  EXPECT_EQ(plans.Add(CarriedAt(payment, {2, LogTime{4'900}}, {5}), days), "");
+  EXPECT_EQ(plans.AnyOpen(LogTime{5'000}), "");
+  EXPECT_THAT(plans.Add(CarriedAt(payment, {3, LogTime{5'000}}, {5}), days), HasSubstr("is ended by"));
+}
+
+TEST(PeriodFold, TheCutIsTheLatestOfTheFirstGates) {
+  PeriodFold periods(2, ShardId{0});
+  periods.SetRules(ShardId{0}, {1, LogTime{2'500}}, {1, kShortDays, Date{0}, {}});
+  periods.SetRules(ShardId{1}, {1, LogTime{2'399}}, {1, kShortDays, Date{0}, {}});  // not yet
+  EXPECT_EQ(periods.CutOf(Date{0}), std::nullopt);
+  periods.SetRules(ShardId{1}, {2, LogTime{2'600}}, {1, kShortDays, Date{0}, {}});
+  periods.SetRules(ShardId{0}, {2, LogTime{2'700}}, {2, kShortDays, Date{0}, {}});
+  EXPECT_EQ(periods.CutOf(Date{0}), LogTime{2'600});
+  periods.Close({"main", kDateMin, Date{0}, LogTime{2'400}, LogTime{2'700}, {}});
+  EXPECT_THAT(periods.CheckEnd(), HasSubstr("its latest gate is of 2600"));
+}
+
+TEST(SpendingFold, AHoldOfYesterdayGivesNoRoomToday) {
+  AccountSettings limited;
+  limited.extras.Edit().spending.day = 10;
+  Transaction hold = Journal::Pay("hold", "poor", "rich", 10);
+  hold.transfers[0].kind = TransferKind::kHold;
+  Transaction end = Journal::Pay("void", "poor", "rich", 0);
+  end.transfers[0].kind = TransferKind::kVoid;
+  end.transfers[0].of = "hold";
+  const Transaction first = Journal::Pay("first", "poor", "rich", 10);
+  const Transaction second = Journal::Pay("second", "poor", "rich", 10);
+  auto verdict = [&](LogTime held_at, const Transaction* also) {
+    SpendingFold spending;
+    spending.Add(CarriedAt(hold, {1, held_at}, {0, 10, 0}));
+    spending.Add(CarriedAt(end, {2, LogTime{2'500}}, {0, 0, 10}));
+    spending.Add(CarriedAt(first, {3, LogTime{2'600}}, {10}));
+    if (also != nullptr) spending.Add(CarriedAt(*also, {4, LogTime{2'700}}, {10}));
+    return spending.CheckEnd(SettingsFold(limited), BusinessDays(kShortDays));
+  };
+  EXPECT_EQ(verdict(LogTime{2'400}, nullptr), "");
+  EXPECT_THAT(verdict(LogTime{2'399}, &second), HasSubstr("above its limit for a day with second"));
+}
+
 TEST(JournalFold, WhatNeedsAnExactBalanceFindsItUnchanged) {
   Journal journal;
   journal.Execute(Journal::Pay("in", "rich", "poor", 10), kCommit);
@@ -357,6 +453,17 @@ TEST(SettingsFold, ANewEraBeginsWithTheCommandThatAskedForIt) {
   EXPECT_TRUE(fold.ChangedWithin(7, 9));
   EXPECT_FALSE(fold.ChangedWithin(8, 9));
   EXPECT_NE(fold.Settle(12, 3, open), "") << "nobody asked for it";
+}
+
+TEST(ProfileDays, ReachesPlansAndGatesAtTheirEdges) {
+  std::set<std::string> missed = {"period.not_yet", "plan.too_early", "plan.lapsed", "plan.fired"};
+  SimOptions options{.seconds = 6, .transfers = 80, .profile = Profile::kDays};
+  for (; options.seed <= 60 && !missed.empty(); ++options.seed) {
+    const SimReport report = RunWorld(options, Verbosity::kQuiet);
+    ASSERT_EQ(report.failure, "") << "seed " << options.seed;
+    for (const auto& [mark, hits] : report.marks) missed.erase(mark);
+  }
+  EXPECT_THAT(missed, IsEmpty());
 }
 
 }  // namespace

@@ -1,0 +1,13 @@
+#pragma once
+
+#include <string>
+
+#include "tests/sim/days_checker.h"
+#include "tests/sim/journal_fold.h"
+
+namespace paxledger::sim {
+
+/// What a search found, against a scan of the checker's own books. Returns what is wrong, or nothing.
+std::string CheckSearch(const JournalFold& fold, const DaysHeard::Found& found);
+
+}  // namespace paxledger::sim
