@@ -49,6 +49,7 @@ add_custom_command(
 add_library(api_handlers
   answers/render_fleet.cc
   answers/render_jobs.cc
+  handlers/access_rows.cc
   handlers/account_changes.cc
   handlers/accounts.cc
   handlers/audit_journal.cc

@@ -30,7 +30,8 @@ ROOMS = {
     "files": ("cells", "formats", "rows", "payments"),
     "txn": ("shard", "context", "write", "read", "index", "days", "compare"),
     "audit": ("reconcile", "proof", "report", "fold", "export", "jobs"),
-    "api": ("wire", "requests", "client", "admission", "monitor", "answers", "vault", "handlers", "server"),
+    "api": ("wire", "requests", "client", "outbound", "identity", "traces", "admission", "overload", "monitor", "answers", "vault", "webhooks",
+            "handlers", "server"),
 }
 ROOM_OF = {"api/client.h": "client"}  # programs of others include it by this name
 

@@ -321,6 +321,7 @@ std::variant<Call, HttpResponse> Admit(const HttpRequest& head, std::span<const 
   ReadToken(head, clock, &call, &errors);
   call.accept = head.accept;
   call.books_id = head.books_id;
+  call.sandbox_outcome = head.sandbox_outcome;
   call.wants_event_stream = Accepts(head.accept, "text/event-stream");
   call.last_event_id = head.last_event_id;
   const bool has_body = route.method != "GET" && route.method != "DELETE";

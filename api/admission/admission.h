@@ -18,6 +18,8 @@
 
 namespace paxledger {
 
+class Trace;
+
 /// A request that may be done: its route is known, its key allows it, its parameters and headers make sense.
 struct Call {
   RouteId route = RouteId::kLive;
@@ -42,6 +44,9 @@ struct Call {
   std::string books_id{};  // the books that the client means; empty: any
   /// When it came, where the client named no time limit: then that of the cluster's settings holds.
   std::optional<int64_t> unlimited_since_us{};
+  std::string sandbox_outcome{};  // the header
+  std::string request_id{};
+  Trace* trace = nullptr;  // lives until the call is answered; null: none is made
 
   /// The value of a query parameter; nullptr: it was not given.
   const std::string* Parameter(std::string_view name) const;

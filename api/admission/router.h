@@ -93,6 +93,32 @@ enum class RouteId : uint8_t {
   kTransferPersonal,
   kReadSubjectKey,
   kForgetSubject,
+  kListKeys,
+  kPostKey,
+  kReadKey,
+  kRotateKey,
+  kRevokeKey,
+  kListRefusedTokens,
+  kRefuseTokens,
+  kReadSelf,
+  kPostToken,
+  kAccessJournal,
+  kReadFourEyes,
+  kPutFourEyes,
+  kListApprovals,
+  kReadApproval,
+  kApprove,
+  kDecline,
+  kListWebhooks,
+  kPostWebhook,
+  kReadWebhook,
+  kChangeWebhook,
+  kEndWebhook,
+  kRotateWebhook,
+  kReplayWebhook,
+  kListDeadLetters,
+  kEmptySandbox,
+  kDocs,
 };
 
 struct ApiContext;
@@ -106,6 +132,7 @@ enum RouteTrait : uint8_t {
   kMayLackBody = 4,  // the path says it all: a body may add to it
   kTakesFile = 8,    // its body is a file of any type
   kOfLevel5 = 16,    // refused until the cluster's upgrade to that level is finished
+  kOfLevel6 = 32,
 };
 
 /// One call: who may make it, what it knows, and what does it. Admission, limits and the check of the contract follow from here.

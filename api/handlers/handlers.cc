@@ -18,12 +18,21 @@ std::shared_ptr<const FleetView> FleetOf(const ApiContext& context) {
   return fleet == nullptr ? none : fleet;
 }
 
-std::optional<HttpResponse> RefuseBelowLevel5(const ApiContext& context, const Call& call) {
+bool IsAtLevel(uint32_t level, const ApiContext& context) {
   const std::shared_ptr<const FleetView> fleet = context.service.fleet();
-  if (fleet == nullptr || fleet->directory.level >= kLevelOfCorrections) return std::nullopt;
+  return fleet == nullptr || fleet->directory.level >= level;
+}
+
+std::optional<HttpResponse> RefuseBelowLevel(uint32_t level, const ApiContext& context, const Call& call) {
+  if (IsAtLevel(level, context)) return std::nullopt;
   return ProblemAt(ApiCode::kUpgradeUnfinished, call.path,
-                   "this needs level 5: run ledgerctl cluster upgrade finish once all nodes have this "
-                   "release; nothing was changed");
+                   absl::StrCat("this needs level ", level,
+                                ": run ledgerctl cluster upgrade finish once all nodes have this "
+                                "release; nothing was changed"));
+}
+
+std::optional<HttpResponse> RefuseBelowLevel5(const ApiContext& context, const Call& call) {
+  return RefuseBelowLevel(kLevelOfCorrections, context, call);
 }
 
 void LimitTime(const FleetView& fleet, std::string_view account, Call& call) {
@@ -131,7 +140,8 @@ Task<HttpResponse> GetFrontPage(ApiContext& context, Call) {
   response.content_type = "text/plain; charset=utf-8";
   response.body = absl::StrCat(
       "PaxLedger: a transactional payment ledger, replicated across data centres.\n", "This is data centre ",
-      context.data_centre, ".\n\n", "/openapi.json   the contract (OpenAPI 3.1)\n",
+      context.data_centre, ".\n\n", "/docs           the reference\n",
+      "/openapi.json   the contract (OpenAPI 3.1)\n",
       "/v1/ledgers     the books; send Authorization: Bearer <API key>\n",
       "/readyz         whether this data centre takes requests\n", "/metrics        for Prometheus\n");
   co_return response;
@@ -169,6 +179,16 @@ Task<HttpResponse> GetReady(ApiContext& context, Call call) {
   co_return response;
 }
 
+namespace {
+
+bool ChangesBooks(const Call& call) {
+  constexpr Scopes kOfReadersAndOperators{Scope::kDoorsRead, Scope::kAuditRun, Scope::kClusterWrite,
+                                          Scope::kAccessWrite};
+  return call.spec->method != "GET" && !kOfReadersAndOperators.Has(call.spec->scope);
+}
+
+}  // namespace
+
 Task<HttpResponse> Handle(ApiContext& context, Call call) {
   const std::shared_ptr<const FleetView> fleet = FleetOf(context);
   if (!call.books_id.empty() && call.books_id != fleet->books)
@@ -182,15 +202,14 @@ Task<HttpResponse> Handle(ApiContext& context, Call call) {
     co_return ProblemAt(
         ApiCode::kOverloaded, call.path,
         "the server has more requests than it can answer in time; nothing was booked: send the same again");
-  const Scope scope = call.spec->scope;
-  if (context.origin.drill &&
-      (scope == Scope::kLedgersWrite || scope == Scope::kAccountsWrite || scope == Scope::kTransfersWrite ||
-       scope == Scope::kPeriodsClose || scope == Scope::kPersonalForget))
+  if (context.origin.drill && ChangesBooks(call))
     co_return ProblemAt(
         ApiCode::kForbidden, call.path,
         "these books were restored as a drill, to be read; nothing was booked: send it to the real cluster");
-  if (call.spec->Is(kOfLevel5)) {
-    if (std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call)) co_return *std::move(refused);
+  if (call.spec->Is(kOfLevel5) || call.spec->Is(kOfLevel6)) {
+    const uint32_t level = call.spec->Is(kOfLevel6) ? kLevelOfAccess : kLevelOfCorrections;
+    if (std::optional<HttpResponse> refused = RefuseBelowLevel(level, context, call))
+      co_return *std::move(refused);
   }
   if (std::optional<HttpResponse> refused = RefuseDryRun(call)) co_return *std::move(refused);
   if (!call.ledger.empty() && !context.ledgers.contains(call.ledger)) {
@@ -199,7 +218,10 @@ Task<HttpResponse> Handle(ApiContext& context, Call call) {
     if (!*known) co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
   }
   const std::optional<uint64_t> wait_s = call.preferred_wait_s;
-  HttpResponse response = co_await call.spec->handler(context, std::move(call));
+  const Handler handler = MayBeOfSandbox(call) ? InSandbox
+                          : IsSupervised(call) ? Supervise
+                                               : call.spec->handler;
+  HttpResponse response = co_await handler(context, std::move(call));
   // The deadline was set by the client's wish (RFC 7240).
   if (wait_s.has_value()) response.AddHeader("Preference-Applied", absl::StrCat("wait=", *wait_s));
   co_return response;

@@ -31,8 +31,16 @@ namespace paxledger {
 namespace audit {
 class ReportDesk;
 }
+class DoorKey;
 class Monitor;
+class Outbound;
+class RefusalSums;
 class Vault;
+struct AccessWatch;
+struct Approvals;
+struct Sandboxes;
+struct Webhooks;
+struct WebhookOptions;
 
 /// What the handlers of one thread work with.
 /// Threads: the thread that serves `queue`.
@@ -58,10 +66,35 @@ struct ApiContext {
   Monitor* monitor = nullptr;                          // null: this server has none
   std::shared_ptr<audit::JobTable> errands = nullptr;  // see errands.h; the first one makes it
   Vault* vault = nullptr;                              // null: this node keeps no keys of persons
+  Authenticator* authenticator = nullptr;              // of all threads
+  const DoorKey* door_key = nullptr;                   // null: this node signs no webhooks and no tokens
+  Outbound* outbound = nullptr;                        // null: it calls nobody
+  const WebhookOptions* webhook_options = nullptr;
+  RefusalSums* refusals = nullptr;  // of all threads
+  // What a part keeps on this thread; each makes its own when it first needs it.
+  std::shared_ptr<AccessWatch> access = nullptr;
+  std::shared_ptr<Approvals> approvals = nullptr;
+  std::shared_ptr<Sandboxes> sandboxes = nullptr;
+  std::shared_ptr<Webhooks> webhooks = nullptr;
 };
 
 /// Does what the call asks for: parses, awaits once, maps. An answer for every call, whatever the body holds.
 Task<HttpResponse> Handle(ApiContext& context, Call call);
+
+/// The call's handler, behind the access journal and four eyes where they are about it.
+Task<HttpResponse> Supervise(ApiContext& context, Call call);
+/// `Supervise`, with the outcome that a test asks for where the ledger is a sandbox. For calls of which `MayBeOfSandbox` holds.
+Task<HttpResponse> InSandbox(ApiContext& context, Call call);
+bool MayBeOfSandbox(const Call& call);
+/// False: `Supervise` would only call the handler.
+bool IsSupervised(const Call& call);
+
+// What one thread of a door does by itself, round after round. Each gives the microseconds until its next.
+using Duty = Task<int64_t> (*)(ApiContext& context);
+Task<int64_t> FollowAccess(ApiContext& context);
+Task<int64_t> SendWebhooks(ApiContext& context);
+Task<int64_t> FinishApprovals(ApiContext& context);
+Task<int64_t> WriteRefusalSums(ApiContext& context);
 
 // By resource.
 Task<HttpResponse> OpenAccount(ApiContext& context, Call call);
@@ -134,6 +167,29 @@ Task<HttpResponse> GetHolds(ApiContext& context, Call call);
 Task<HttpResponse> GetPersonal(ApiContext& context, Call call);
 Task<HttpResponse> GetSubjectKey(ApiContext& context, Call call);
 Task<HttpResponse> DeleteSubjectKey(ApiContext& context, Call call);
+Task<HttpResponse> GetKeys(ApiContext& context, Call call);
+Task<HttpResponse> PostKey(ApiContext& context, Call call);
+Task<HttpResponse> GetKey(ApiContext& context, Call call);
+Task<HttpResponse> RotateKey(ApiContext& context, Call call);
+Task<HttpResponse> RevokeKey(ApiContext& context, Call call);
+Task<HttpResponse> GetRefusedTokens(ApiContext& context, Call call);
+Task<HttpResponse> PostRefusedTokens(ApiContext& context, Call call);
+Task<HttpResponse> GetSelf(ApiContext& context, Call call);
+Task<HttpResponse> PostToken(ApiContext& context, Call call);
+Task<HttpResponse> GetAccessJournal(ApiContext& context, Call call);
+Task<HttpResponse> GetFourEyes(ApiContext& context, Call call);
+Task<HttpResponse> PutFourEyes(ApiContext& context, Call call);
+Task<HttpResponse> GetApprovals(ApiContext& context, Call call);
+Task<HttpResponse> GetApproval(ApiContext& context, Call call);
+Task<HttpResponse> DecideApproval(ApiContext& context, Call call);
+Task<HttpResponse> GetWebhooks(ApiContext& context, Call call);
+Task<HttpResponse> PostWebhook(ApiContext& context, Call call);
+Task<HttpResponse> GetWebhook(ApiContext& context, Call call);
+Task<HttpResponse> ChangeWebhook(ApiContext& context, Call call);
+Task<HttpResponse> ReplayWebhook(ApiContext& context, Call call);
+Task<HttpResponse> GetDeadLetters(ApiContext& context, Call call);
+Task<HttpResponse> EmptySandbox(ApiContext& context, Call call);
+Task<HttpResponse> GetDocs(ApiContext& context, Call call);
 /// Errors: as a read of an account.
 Task<absl::StatusOr<bool>> KnowsLedger(ApiContext& context, std::string ledger, Deadline deadline);
 Task<HttpResponse> GetMetrics(ApiContext& context, Call call);
@@ -147,6 +203,9 @@ Task<HttpResponse> GetLive(ApiContext& context, Call call);
 std::shared_ptr<const FleetView> FleetOf(const ApiContext& context);
 /// Of a request that only level 5 can hold (corrections.md); nullopt: the cluster is there.
 std::optional<HttpResponse> RefuseBelowLevel5(const ApiContext& context, const Call& call);
+std::optional<HttpResponse> RefuseBelowLevel(uint32_t level, const ApiContext& context, const Call& call);
+/// Also where there is no cluster behind the service.
+bool IsAtLevel(uint32_t level, const ApiContext& context);
 /// Gives a call that named no time limit the one of the cluster's settings. `account`: who pays, where that is known.
 void LimitTime(const FleetView& fleet, std::string_view account, Call& call);
 

@@ -48,6 +48,9 @@ constexpr std::array kFields = {
     Field{"Consistency-Token", &HttpRequest::consistency_token, Again::kWrong},
     Field{"Request-Id", &HttpRequest::request_id, Again::kIgnored},
     Field{"traceparent", &HttpRequest::traceparent, Again::kIgnored},
+    Field{"Origin", &HttpRequest::origin, Again::kWrong},
+    Field{"Access-Control-Request-Method", &HttpRequest::access_control_request_method, Again::kWrong},
+    Field{"Sandbox-Outcome", &HttpRequest::sandbox_outcome, Again::kWrong},
 };
 constexpr uint32_t kHostSeen = 1;
 

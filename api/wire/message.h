@@ -10,6 +10,8 @@
 
 namespace paxledger {
 
+struct ClientCertificate;
+
 /// A request as it came, without the headers that nobody asks for.
 struct HttpRequest {
   std::string method;
@@ -32,6 +34,10 @@ struct HttpRequest {
   std::string repeated_header;  // the name of one of these that came twice; empty: none did
   std::string body;
   std::string books_id{};
+  std::string origin{};
+  std::string access_control_request_method{};
+  std::string sandbox_outcome{};
+  std::shared_ptr<const ClientCertificate> certificate{};  // of the connection; null: the client showed none
 };
 
 /// Known before the route is: only a statement may have more than limits::kBodyBytesMax.

@@ -92,6 +92,28 @@ ProblemKind KindOf(ApiCode code) {
       return {"subject_forgotten", 410, "The subject's key was destroyed", false};
     case ApiCode::kNoKeyStore:
       return {"no_key_store", 409, "This node keeps no keys for personal data", false};
+    case ApiCode::kAccessNotConfirmed:
+      return {"access_not_confirmed", 503, "This door cannot tell now whether the credential holds", true};
+    case ApiCode::kKeyNotFound:
+      return {"key_not_found", 404, "No such key", false};
+    case ApiCode::kNoDoorKey:
+      return {"no_door_key", 409, "This node has no key to sign webhooks and tokens with", false};
+    case ApiCode::kApprovalNeeded:
+      return {"approval_needed", 409, "A second person has to approve this", false};
+    case ApiCode::kApprovalNotFound:
+      return {"approval_not_found", 404, "No such approval", false};
+    case ApiCode::kApprovalDecided:
+      return {"approval_decided", 409, "It was declined, has run out, or is decided already", false};
+    case ApiCode::kWebhookNotFound:
+      return {"webhook_not_found", 404, "No such webhook", false};
+    case ApiCode::kLimitReached:
+      return {"limit_reached", 409, "There are as many of these as there may be", false};
+    case ApiCode::kQuotaExceeded:
+      return {"quota_exceeded", 429, "The quota of this key or ledger is used up", true};
+    case ApiCode::kDoorBusy:
+      return {"door_busy", 503, "This door is full; another may not be", true};
+    case ApiCode::kNotASandbox:
+      return {"not_a_sandbox", 409, "This ledger is no sandbox", false};
   }
   return {"internal", 500, "A fault of the server", false};
 }

@@ -44,6 +44,17 @@ enum class ApiCode : uint8_t {
   kSubjectNotFound,
   kSubjectForgotten,
   kNoKeyStore,
+  kAccessNotConfirmed,
+  kKeyNotFound,
+  kNoDoorKey,
+  kApprovalNeeded,
+  kApprovalNotFound,
+  kApprovalDecided,
+  kWebhookNotFound,
+  kLimitReached,
+  kQuotaExceeded,
+  kDoorBusy,
+  kNotASandbox,
 };
 
 /// How an error reads on the wire.
