@@ -5,6 +5,7 @@
 #include "absl/strings/escaping.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
+#include "absl/time/time.h"
 #include "base/bytes.h"
 #include "base/host_port.h"
 #include "cluster/json_document.h"
@@ -43,6 +44,7 @@ class Findings {
     if (Text(key, value).empty()) return value;
     return (folder_ / value).lexically_normal().string();  // an absolute `value` replaces the folder
   }
+  std::string PathIfAny(const std::string& value) { return value.empty() ? value : Path("", value); }
   void Address(std::string_view key, const std::string& value, DoorConfig& door) {
     if (Text(key, value).empty()) return;
     auto address = ParseHostPort(value);
@@ -74,7 +76,60 @@ ApiKeyConfig ReadApiKey(const cluster::ApiKey& document, std::string_view at, Fi
   key.sha256 = Digest::FromRaw(raw);
   if (document.scopes().empty()) findings.Wrong(absl::StrCat(ToAbsl(at), ".scopes"), "must be there");
   key.scopes.assign(document.scopes().begin(), document.scopes().end());
+  key.ledgers.assign(document.ledgers().begin(), document.ledgers().end());
+  key.person = document.person();
+  key.rate = document.rate();
+  key.burst = document.burst();
+  if (document.expires_at().empty()) return key;
+  absl::Time end;
+  if (!absl::ParseTime(absl::RFC3339_full, document.expires_at(), &end, nullptr) || end <= absl::UnixEpoch())
+    findings.Wrong(absl::StrCat(ToAbsl(at), ".expires_at"), "must be a time such as 2027-03-31T00:00:00Z");
+  key.expires_us = absl::ToUnixMicros(end);
   return key;
+}
+
+IssuerConfig ReadIssuer(const cluster::Issuer& document, const std::string& at, Findings& findings) {
+  IssuerConfig issuer;
+  issuer.name = document.name();
+  if (!IsNodeName(issuer.name)) findings.Wrong(at + ".name", "must be 1..32 letters, digits, '-' or '_'");
+  issuer.issuer = findings.Text(at + ".issuer", document.issuer());
+  issuer.audience = findings.Text(at + ".audience", document.audience());
+  issuer.key_set_path = findings.PathIfAny(document.key_set_file());
+  issuer.key_set_url = document.key_set_url();
+  if (issuer.key_set_path.empty() == issuer.key_set_url.empty())
+    findings.Wrong(at + ".key_set_url", "or key_set_file must be there, and not both");
+  if (!issuer.key_set_url.empty() && !issuer.key_set_url.starts_with("https://"))
+    findings.Wrong(at + ".key_set_url", "must begin with https://");
+  issuer.ca_path = findings.PathIfAny(document.ca_file());
+  if (document.rights().empty()) findings.Wrong(at + ".rights", "must be there");
+  issuer.rights.assign(document.rights().begin(), document.rights().end());
+  issuer.ledgers.assign(document.ledgers().begin(), document.ledgers().end());
+  if (document.life_s_max() != 0) issuer.life_s_max = document.life_s_max();
+  if (document.outage_s_max() != 0) issuer.outage_s_max = document.outage_s_max();
+  return issuer;
+}
+
+/// Whom the door trusts, and whom it calls.
+void ReadOthers(const cluster::NodeDocument& document, NodeConfig& config, Findings& findings) {
+  config.door_key_path = findings.PathIfAny(document.door_key_file());
+  config.client_ca_path = findings.PathIfAny(document.https().client_ca());
+  for (int i = 0; i < document.issuers_size(); ++i)
+    config.issuers.push_back(ReadIssuer(document.issuers(i), absl::StrCat("issuers[", i, "]"), findings));
+  const cluster::WebhookReach& reach = document.webhooks();
+  config.webhooks.allowed_networks.assign(reach.allowed_networks().begin(), reach.allowed_networks().end());
+  config.webhooks.allowed_hosts.assign(reach.allowed_hosts().begin(), reach.allowed_hosts().end());
+  for (uint32_t port : reach.allowed_ports())
+    config.webhooks.allowed_ports.push_back(
+        static_cast<uint16_t>(findings.Number("webhooks.allowed_ports", port, 1, UINT16_MAX)));
+  config.webhooks.ca_path = findings.PathIfAny(reach.ca_file());
+  config.webhooks.loopback_for_tests = reach.loopback_for_tests();
+  config.webhooks.faster_for_tests = std::max(reach.faster_for_tests(), uint32_t{1});
+  config.traces.endpoint = document.traces().endpoint();
+  const std::string& endpoint = config.traces.endpoint;
+  if (document.has_traces() && !endpoint.starts_with("http://") && !endpoint.starts_with("https://"))
+    findings.Wrong("traces.endpoint", "must be an address such as http://collector:4318/v1/traces");
+  config.traces.ca_path = findings.PathIfAny(document.traces().ca_file());
+  if (document.traces().one_in() != 0) config.traces.one_in = document.traces().one_in();
 }
 
 bool IsLoopback(std::string_view host) {
@@ -146,6 +201,7 @@ NodeConfig ReadConfig(const cluster::NodeDocument& document, Findings& findings)
   if (!document.signing_key().empty())
     config.signing_key_path = findings.Path("signing_key", document.signing_key());
   ReadKeyStore(document, config, findings);
+  ReadOthers(document, config, findings);
 
   for (int i = 0; i < document.api_keys_size(); ++i) {
     config.api_keys.push_back(ReadApiKey(document.api_keys(i), absl::StrCat("api_keys[", i, "]"), findings));
@@ -251,6 +307,11 @@ std::string KeysThatNeedARestart(const NodeConfig& started, const NodeConfig& no
   note("master_key_file", started.master_key_path, now.master_key_path);
   note("key_mirror_dir", started.key_mirror_dir, now.key_mirror_dir);
   note("key_mirror_key_file", started.key_mirror_key_path, now.key_mirror_key_path);
+  note("door_key_file", started.door_key_path, now.door_key_path);
+  note("https.client_ca", started.client_ca_path, now.client_ca_path);
+  note("issuers", started.issuers, now.issuers);
+  note("webhooks", started.webhooks, now.webhooks);
+  note("traces", started.traces, now.traces);
   return keys;
 }
 

@@ -26,7 +26,42 @@ struct DoorConfig {
 struct ApiKeyConfig {
   std::string name;
   Digest sha256;
-  std::vector<std::string> scopes;  // "*" is all
+  std::vector<std::string> scopes;     // "*" is all
+  std::vector<std::string> ledgers{};  // empty: all
+  std::string person{};
+  int64_t expires_us = 0;  // 0: never
+  uint32_t rate = 0;
+  uint32_t burst = 0;
+};
+
+/// As node_config.proto describes them.
+struct IssuerConfig {
+  std::string name;
+  std::string issuer;
+  std::string audience;
+  std::string key_set_path;
+  std::string key_set_url;
+  std::string ca_path;
+  std::vector<std::string> rights;
+  std::vector<std::string> ledgers;
+  uint32_t life_s_max = 3600;
+  uint32_t outage_s_max = 86'400;
+  friend bool operator==(const IssuerConfig&, const IssuerConfig&) = default;
+};
+struct WebhookReachConfig {
+  std::vector<std::string> allowed_networks;
+  std::vector<std::string> allowed_hosts;
+  std::vector<uint16_t> allowed_ports;
+  std::string ca_path;
+  bool loopback_for_tests = false;
+  uint32_t faster_for_tests = 1;
+  friend bool operator==(const WebhookReachConfig&, const WebhookReachConfig&) = default;
+};
+struct CollectorConfig {
+  std::string endpoint;  // empty: there is none
+  std::string ca_path;
+  uint32_t one_in = 1000;
+  friend bool operator==(const CollectorConfig&, const CollectorConfig&) = default;
 };
 
 /// The configuration of one node. Paths are absolute, or relative to the process.
@@ -53,6 +88,11 @@ struct NodeConfig {
   std::string master_key_path;  // empty: the node keeps no keys of personal data
   std::string key_mirror_dir;   // empty: it keeps no mirror of them
   std::string key_mirror_key_path;
+  std::string door_key_path;   // empty: it has none
+  std::string client_ca_path;  // empty: no client is asked for a certificate
+  std::vector<IssuerConfig> issuers;
+  WebhookReachConfig webhooks;
+  CollectorConfig traces;
 };
 
 /// A node's configuration and the cluster that it names.

@@ -14,6 +14,7 @@ add_executable(ledgerd
   ledgerd/clock_alarm.cc
   ledgerd/descriptors.cc
   ledgerd/disk_end.cc
+  ledgerd/door_aids.cc
   ledgerd/init_command.cc
   ledgerd/join.cc
   ledgerd/key_watch.cc

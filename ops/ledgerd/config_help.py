@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 import sys
 
-KINDS = {"string": "text", "uint32": "number"}
+KINDS = {"string": "text", "uint32": "number", "bool": "true or false"}
 
 
 def read_messages(text: str) -> dict[str, list[tuple[str, str, str]]]:
@@ -25,7 +25,7 @@ def lines_of(messages: dict[str, list[tuple[str, str, str]]], message: str, pref
     for field, kind, words in messages[message]:
         many, kind = kind.startswith("repeated "), kind.removeprefix("repeated ")
         shown = f"list of {'objects' if kind in messages else KINDS[kind] + 's'}" if many else KINDS.get(kind, "object")
-        lines.append(f"  {prefix + field:<22} {shown:<16} {words}".rstrip())
+        lines.append(f"  {prefix + field:<28} {shown:<16} {words}".rstrip())
         if kind in messages:
             lines += lines_of(messages, kind, f"{prefix}{field}{'[]' if many else ''}.")
     return lines

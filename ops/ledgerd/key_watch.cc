@@ -21,7 +21,8 @@ std::vector<std::string> NamesBeyond(const std::vector<ApiKey>& some, const std:
   std::vector<std::string> names;
   for (const ApiKey& key : some) {
     const bool is_there = std::any_of(others.begin(), others.end(), [&key](const ApiKey& other) {
-      return other.name == key.name && other.sha256 == key.sha256 && other.scopes == key.scopes;
+      return other.name == key.name && other.sha256 == key.sha256 && other.scopes == key.scopes &&
+             other.ledgers == key.ledgers && other.expires_us == key.expires_us;
     });
     if (!is_there) names.push_back(key.name);
   }
@@ -29,6 +30,18 @@ std::vector<std::string> NamesBeyond(const std::vector<ApiKey>& some, const std:
 }
 
 }  // namespace
+
+std::vector<ApiKey> KeysOf(const NodeConfig& config) {
+  std::vector<ApiKey> keys;
+  for (const ApiKeyConfig& given : config.api_keys) {
+    ApiKey& key = keys.emplace_back(ApiKey{given.name, given.sha256, given.scopes});
+    key.ledgers = given.ledgers;
+    key.person = given.person;
+    key.expires_us = given.expires_us;
+    key.quota = {given.rate, given.burst};
+  }
+  return keys;
+}
 
 KeyWatch::KeyWatch(std::string config_path, Replace replace, Metrics& metrics)
     : config_path_(std::move(config_path)),
@@ -72,9 +85,7 @@ absl::Status KeyWatch::Follow() {
   if (begun_ && *text == seen_) return absl::OkStatus();
   const absl::StatusOr<NodeSetup> setup = LoadNodeSetup(config_path_);
   if (!setup.ok()) return setup.status();
-  std::vector<ApiKey> keys;
-  keys.reserve(setup->config.api_keys.size());
-  for (const ApiKeyConfig& key : setup->config.api_keys) keys.push_back({key.name, key.sha256, key.scopes});
+  std::vector<ApiKey> keys = KeysOf(setup->config);
   if (absl::Status replaced = replace_(keys); !replaced.ok()) return replaced;
   if (on_change_ != nullptr) on_change_(setup->config);
   NoteChange(std::move(keys));

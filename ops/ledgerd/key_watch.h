@@ -15,6 +15,8 @@
 
 namespace paxledger {
 
+std::vector<ApiKey> KeysOf(const NodeConfig& config);
+
 /// Follows `api_keys` in a node's configuration file while the node runs, so that a key that is taken out is refused a second later.
 /// Other settings go to `set_on_change`. A file that cannot be read, is wrong or half written changes nothing: the keys
 /// that were known stay, the log says why, and `paxledger_api_keys_unread` is 1 until it is mended.

@@ -32,6 +32,7 @@
 #include "ops/ledgerd/clock_alarm.h"
 #include "ops/ledgerd/descriptors.h"
 #include "ops/ledgerd/disk_end.h"
+#include "ops/ledgerd/door_aids.h"
 #include "ops/ledgerd/key_watch.h"
 #include "ops/ledgerd/memory_shares.h"
 #include "ops/ledgerd/service_notify.h"
@@ -153,9 +154,7 @@ ApiServerOptions ApiOptionsOf(const NodeSetup& setup) {
                       books.cuts, books.drill};
   }
   options.threads = setup.config.api_threads;
-  for (const ApiKeyConfig& key : setup.config.api_keys) {
-    options.keys.push_back(ApiKey{key.name, key.sha256, key.scopes});
-  }
+  options.keys = KeysOf(setup.config);
   return options;
 }
 
@@ -218,6 +217,7 @@ class NodeProcess::Parts {
   std::shared_ptr<const audit::SigningKey> signing_key_;  // the data centre's; nullptr: it has none
   std::unique_ptr<audit::ReportDesk> reports_;
   std::unique_ptr<Vault> vault_;  // nullptr: the node keeps no keys of personal data
+  std::unique_ptr<DoorAids> aids_;
   std::unique_ptr<ApiServer> api_;
   std::unique_ptr<KeyWatch> keys_;
   std::unique_ptr<CertificateWatch> certificates_;
@@ -342,6 +342,9 @@ std::optional<Failure> NodeProcess::Parts::MakeDoor() {
   api_options.reports = reports_.get();
   names_ = std::make_unique<LedgerNames>(
       *node_, setup_.genesis.main_together ? LedgerPlacement::kTogether : LedgerPlacement::kSpread);
+  aids_ = std::make_unique<DoorAids>();
+  if (absl::Status lent = aids_->Lend(setup_, *node_, clock_, metrics_, &api_options); !lent.ok())
+    return FailureOf(lent, NodeExit::kConfiguration);
   api_ = std::make_unique<ApiServer>(std::move(api_options), *names_, clock_, metrics_);
   if (absl::Status listening = api_->Listen(); !listening.ok()) {
     return FailureOf(listening, NodeExit::kPortTaken);
@@ -502,6 +505,7 @@ void NodeProcess::Parts::Stop() {
   certificates_.reset();
   keys_.reset();
   if (api_ != nullptr) api_->Stop();
+  if (aids_ != nullptr) aids_->Stop();
   if (strand_.joinable()) {
     executor_.Post([this] {
       transport_->Stop();
@@ -511,6 +515,7 @@ void NodeProcess::Parts::Stop() {
   }
   // Against the order of making, with the executor last: the engine still posts what it carries out now.
   api_.reset();
+  aids_.reset();
   vault_.reset();
   reports_.reset();
   alarm_.reset();

@@ -77,7 +77,8 @@ class Cluster:
     say how many shards there are."""
 
     def __init__(self, names=("dc1", "dc2", "dc3"), shards=12, nodes_per_dc=1, mode="leaderless", ledgerd="ledgerd", spread=False,
-                 restore=()):
+                 restore=(), extra_config=None):
+        self.extra_config = extra_config or {}  # for each node's file: `https` is merged, `api_keys` are added
         nodes = [""] if nodes_per_dc == 1 else [f"-{letter}" for letter in "abcdefgh"[:nodes_per_dc]]
         self.data_centres = {dc + node: dc for dc in names for node in nodes}  # by name of the node
         self.names = list(self.data_centres)
@@ -168,6 +169,9 @@ class Cluster:
         if self.founding_release == "ledgerd":  # an older one does not know the keys
             config["stop_notice_ms"] = 0
             config["master_key_file"] = f"master-{name}.key"
+            config["door_key_file"] = os.path.join(self.certificates, "door.key")
+        extra = self.extra_config
+        config |= {**extra, "https": config["https"] | extra.get("https", {}), "api_keys": config["api_keys"] + extra.get("api_keys", [])}
         if self.data_centres[name] != name:
             config["node"] = name
         if name in self.joined:

@@ -1,0 +1,33 @@
+#pragma once
+
+#include <memory>
+
+#include "absl/status/status.h"
+#include "api/identity/door_key.h"
+#include "api/identity/token_verifier.h"
+#include "api/outbound/outbound.h"
+#include "api/server/server.h"
+#include "api/traces/tracer.h"
+#include "cluster/node_config.h"
+
+namespace paxledger {
+
+/// What a door needs to deal with others, as the node's file has it: its key, the issuers of tokens, and the client that calls them,
+/// receivers of webhooks and the collector of traces. It must outlive the server.
+class DoorAids {
+ public:
+  /// Makes them, and enters them in `options`. Borrows service, clock and metrics.
+  /// Errors: kInvalidArgument, kNotFound  a file or an address of the configuration cannot be used
+  [[nodiscard]] absl::Status Lend(const NodeSetup& setup, const LedgerService& service, Clock& clock,
+                                  Metrics& metrics, ApiServerOptions* options);
+  /// Once the server has stopped.
+  void Stop();
+
+ private:
+  std::unique_ptr<DoorKey> key_;
+  std::unique_ptr<Outbound> outbound_;
+  std::unique_ptr<TokenVerifier> tokens_;
+  std::unique_ptr<Tracer> tracer_;
+};
+
+}  // namespace paxledger
