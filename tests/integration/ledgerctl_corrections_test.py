@@ -26,6 +26,7 @@ class Tools(Business):
 
     def test_refunds_and_limits_speak_in_major_units(self):
         self.begin()
+        self.pay("float", 10000, "world")
         self.pay("order", 10000)
         self.assertIn("refundable_amount 70.00", self.ctl(f"transfer reverse order --amount 30.00 --date {day()} --id part"))
         self.assertIn("100.00 USD was paid and 30.00 USD refunded; 70.00 USD is left", self.ctl("transfer reverse order --amount 70.01", code=1))
@@ -40,7 +41,7 @@ class Tools(Business):
         self.ctl("transaction reverse sale 3=1.00", code=2)
         self.assertIn("50.00 USD is left", self.ctl("transaction reverse sale 0=60.00", code=1))
         self.ctl("transaction reverse sale 0=40.00 sale~2=0")
-        self.assertEqual([self.balance(name) for name in ("alice", "shop")], [98900, 1000])
+        self.assertEqual([self.balance(name) for name in ("alice", "shop")], [98900, 11000])
 
         self.ctl("account open card --asset USD/2 --payment 25 --day 30.00")
         self.ctl("transfer hold --debit card --credit shop --amount 20.00 --timeout 1h --notice 5m --id held")
