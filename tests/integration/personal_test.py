@@ -111,8 +111,9 @@ class PersonalTest(unittest.TestCase):
             copy(cluster.data_dir(name), place(cluster, "copies", name))
             if name != "dc2":
                 copy(place(cluster, f"mirror-{name}"), place(cluster, "copies", f"mirror-{name}"))
-        cluster.start("dc1", "dc2")
-        cluster.wait_ready("dc1", "dc2")
+            if name != "dc3":
+                cluster.start(name)
+                cluster.wait_ready()
 
         # Each copy opens the text for as long as the key lives.
         for folder, key_file in [(name, f"master-{name}.key") for name in cluster.names] + [("mirror-dc3", "mirror-dc3.key")]:
