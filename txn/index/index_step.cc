@@ -1,6 +1,7 @@
 #include "txn/index/index_step.h"
 
 #include <algorithm>
+#include <memory>
 #include <optional>
 #include <utility>
 
@@ -19,6 +20,25 @@ constexpr int64_t kFetchUs = 5'000'000;
 
 bool HasFullBlock(const IndexHead& head, size_t collection) {
   return head.counts[collection] >= (head.sealed[collection] + 1) * kBlockDocuments;
+}
+
+// Deletes the head of an index, and some of its rows from `*from` on, which is then where to go on; empty at `end`. Row by row: RocksDB 7 shares
+// the hint for inserts between rows and deleted ranges that begin with the same shard and kind, and damages its memtable.
+Task<absl::Status> DeleteSome(NodeContext& node, std::string head, std::string end, std::string* from) {
+  EngineBatch batch;
+  batch.Add(EngineBatch::Delete{Table::kState, std::move(head)});
+  {
+    const std::unique_ptr<EngineCursor> rows = node.ports().engine->Scan(Table::kState, *from, end);
+    for (size_t taken = 0; rows->valid() && taken < kWorkPerStep; ++taken, rows->Next())
+      batch.Add(EngineBatch::Delete{Table::kState, std::string(rows->key())});
+    if (!rows->status().ok()) co_return rows->status();
+    *from = rows->valid() ? std::string(rows->key()) : std::string();
+  }
+  const Completion<bool> written(*node.ports().executor);
+  node.ports().engine->Write(std::move(batch), Durability::kLazy, [written] { written.Set(true); });
+  const bool done = co_await written;
+  (void)done;
+  co_return absl::OkStatus();
 }
 
 }  // namespace
@@ -67,8 +87,10 @@ Task<absl::Status> IndexStep::Run(LogIndex target) {
   absl::Status status = co_await Rest();
   bool clears = false;
   for (const auto& [ledger, lane] : lanes_) {
-    if (lane.of->anew)
-      batch_.Add(EngineBatch::DeleteRange{Table::kState, lane.prefix, PrefixEnd(lane.prefix)});
+    for (std::string from = lane.prefix; lane.of->anew && status.ok() && !from.empty();) {
+      status = co_await DeleteSome(node_, lane.of->name.HeadKey(shard_), PrefixEnd(lane.prefix), &from);
+      if (status.ok()) status = co_await Rest();
+    }
     clears = clears || lane.of->anew;
   }
   if (clears) target = at_;  // else what is added would be added to the old rows
