@@ -7,6 +7,9 @@ paxledger_test(cluster_test
 
 paxledger_process_test(integration/cluster_test.py)
 paxledger_process_test(integration/holds_test.py)
+paxledger_process_test(integration/corrections_test.py)
+paxledger_process_test(integration/never_too_much_test.py)
+paxledger_process_test(integration/ledgerctl_corrections_test.py)
 paxledger_process_test(integration/lists_test.py)
 paxledger_process_test(integration/audit_test.py)
 paxledger_process_test(integration/proofs_test.py)

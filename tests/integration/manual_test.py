@@ -74,10 +74,13 @@ class Manual(unittest.TestCase):
     def test_guide(self):
         shown = self.type("docs/guide.md")
         self.expect(shown, r'"id":"bob","status":"opened"', r'"id":"sweep-1".*"amount":"3900"', r'"id":"vip-1".*"status":"posted"',
-                    r'"id":"lunch-1~0"', r'"code":"insufficient_funds".*"transfer_id":"lunch-2~1"', r"desk:eur .* -3\.68$",
+                    r"desk:eur .* -3\.68$",
                     r"desk:usd .* 4\.00$", r"accepted +38$", r"insufficient_funds +2$", r'"id":"to-treasury-1".*"status":"posted"',
                     r"1 matched", r"differences: 5",
                     r"verdict: pass", r"verdict: pass", r"verdict: pass", r"^proven")
+        with open(os.path.join(ROOT, "docs/guide.md"), encoding="utf-8") as file:
+            answers = re.findall(r"^#> (.*)$", file.read(), re.M)
+        self.expect(shown, *(".*".join(map(re.escape, answer.split("…"))) + "$" for answer in answers))
         for name in ("rejects.csv", "report.html", "books.hledger", "shop.xml"):
             self.assertGreater(os.path.getsize(os.path.join(self.folder, "var", name)), 0, name)
 

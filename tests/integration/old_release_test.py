@@ -10,11 +10,21 @@ import threading
 import unittest
 
 from books import MAIN, PATHS, Books, missing
+from business import when_indexed
 from cluster import DATA, Cluster, until
 
 RELEASE = os.path.join(DATA, "..", "releases", "8dac9ed")
 COMMANDS = [("account", "get", "alice"), ("account", "list"), ("account", "statement", "shop"), ("transfer", "get", "hold-1"),
             ("ledger", "balance"), ("events",)]
+TRANSFER = {"debit_account": "alice", "credit_account": "shop", "amount": "10"}
+NEW_REQUESTS = [("POST", "/transfers/pay-1/reverse", {"id": "new-part", "amount": "4"}), ("POST", "/transactions/both/reverse", {"id": "new-both"}),
+                ("POST", "/transfers", {"id": "new-date", **TRANSFER, "effective_date": "2024-04-02"}),
+                ("POST", "/transfers", {"id": "new-plan", **TRANSFER, "execute_on": "2099-01-01"}),
+                ("POST", "/accounts", {"id": "new-account", "asset": "USD/2", "low_balance": "1"}),
+                ("PATCH", "/accounts/alice", {"spending": {"day": "100000"}}), ("PATCH", "", {"search": {"reference": True}}),
+                ("POST", "/periods", {"through": "2024-03-31"}), ("GET", "/accounts/alice/balance?on=2024-03-31", None),
+                ("GET", "/transfers?follows=steps", None), ("GET", "/events?types=all", None)]
+NOT_COMPARED = {"committed_at", "shards", "title", "detail"}  # the last two are for people
 
 
 @unittest.skipUnless(os.path.isdir(RELEASE) or "PAXLEDGER_REQUIRE_DATA" in os.environ, f"there is no release at {RELEASE}")
@@ -127,7 +137,7 @@ class OldRelease(Books, unittest.TestCase):
         self.cluster.ledgerctl("cluster", "upgrade", "finish")
         self.assertIn("Nothing is left to do", self.cluster.ledgerctl("cluster", "upgrade", "status").stdout)
         self.pay("dc1", "at-the-new-level")
-        until(lambda: self.format_of("dc2") == "paxledger-data 7", 10, "dc2 has heard of it")
+        until(lambda: self.format_of("dc2") == "paxledger-data 8", 10, "dc2 has heard of it")
         self.assertEqual(self.cluster.stop("dc2")[0], 0)
         before = self.files_of("dc2")
         self.cluster.releases["dc2"] = old
@@ -156,6 +166,12 @@ class OldRelease(Books, unittest.TestCase):
             self.cluster.start()
             self.cluster.wait_ready()
             self.book()
+            self.pay("dc1", "april", 8, effective_at="2024-04-01T00:00:00Z")
+            self.pay("dc2", "march", 7, effective_at="2024-03-31T23:59:59Z")
+            self.pay("dc3", "steps", 50, pending=True)
+            for step in ("step-1", "step-2"):
+                self.post("dc1", "/transfers/steps/post", id=step, amount="20", final=False)
+            answered = self.old_requests("told-old-")
             self.settle()
             before, said = self.answers("dc1"), self.said()
             for name in self.cluster.names:
@@ -171,6 +187,45 @@ class OldRelease(Books, unittest.TestCase):
             now = self.said()
             for words in COMMANDS:
                 self.assertEqual(missing(said[words], now[words]), [], words)
+            for method, path, body in NEW_REQUESTS:
+                status, answer = self.cluster.call("dc2", method, MAIN + path, body)
+                self.assertEqual((status, answer.get("code")), (409, "upgrade_unfinished"), (path, answer))
+            self.cluster.ledgerctl("cluster", "upgrade", "finish")
+            for name in self.cluster.names:
+                until(lambda: self.cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 5, 10, f"{name} has heard of it")
+                self.old_books_answer_new_questions(name)
+            self.assertEqual(self.old_requests("told-new-"), answered)
+            for method, path, body in NEW_REQUESTS:
+                status, answer = self.cluster.call("dc2", method, MAIN + path, body) if body else when_indexed(self.cluster, "dc2", MAIN + path)
+                self.assertLess(status, 300, (path, answer))
+            self.assertEqual(self.post("dc3", "/transfers/step-1/reverse", id="step-back", amount="3")["refundable_amount"], "17")
+            self.assertEqual(self.cluster.call("dc1", "POST", MAIN + "/transfers/pay-3/reverse", {"id": "more", "amount": "1"})[1]["refundable"], "0")
+            self.settle()
+            self.cluster.ledgerctl("audit", "run")
+
+    def old_requests(self, stem):
+        """What a program written for that release is told."""
+        told = []
+        for path, body in [("/transfers", {**TRANSFER, "effective_at": "2099-01-01T00:00:00Z"}), ("/transfers/{0}0/reverse", {}),
+                           ("/transfers/{0}0/reverse", {}), ("/transfers/{0}1/reverse", {}), ("/transfers", {**TRANSFER, "amount": "99999999"}),
+                           ("/transfers", {**TRANSFER, "pending": True}), ("/transfers/{0}5/reverse", {}), ("/transfers/{0}5/post", {"amount": "11"}),
+                           ("/transfers/{0}5/void", {}), ("/transfers/{0}5/post", {}), ("/transfers/{0}0/void", {})]:
+            status, answer = self.cluster.call("dc1", "POST", MAIN + path.format(stem), {"id": f"{stem}{len(told)}", **body})
+            text = json.dumps({member: None if member in NOT_COMPARED else value for member, value in answer.items()})
+            told.append((status, text.replace(stem, "#")))
+        return told
+
+    def old_books_answer_new_questions(self, name):
+        def get(path):
+            status, answer = when_indexed(self.cluster, name, MAIN + path)
+            self.assertEqual(status, 200, answer)
+            return answer
+        self.assertEqual([get(f"/accounts/shop/balance?on={on}")["balances"]["balance"] for on in ("2024-03-30", "2024-03-31", "2024-04-01")],
+                         ["0", "7", "15"])
+        self.assertEqual([line["transfer_id"] for line in get("/accounts/shop/postings?until_date=2024-12-31")["data"]], ["march", "april"])
+        self.assertEqual(get("/accounts/shop/balance?on=2099-12-31")["balances"]["balance"], str(self.cluster.balance(name, "shop")))
+        self.assertEqual([one["id"] for one in get("/transfers?follows=steps")["data"]], ["step-2", "step-1"])
+        self.assertEqual([one["id"] for one in get("/transfers?follows=pay-3")["data"]], ["reversed-3"])
 
 
 if __name__ == "__main__":
