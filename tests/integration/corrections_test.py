@@ -65,6 +65,16 @@ class Corrections(Business):
         self.assertEqual(self.ids("/transfers?follows=pay", 2), ["rest", "r2", "r1"])
         self.assertEqual((self.balance("alice"), self.balance("shop")), (100000, 0))
 
+    def test_the_whole_after_a_part_is_refused_for_that_and_not_for_funds(self):
+        self.begin()
+        seen = set()
+        while len(seen) < 2:  # within one shard, and across two
+            till = f"till-{next(self.numbers)}"
+            self.open(till)
+            seen.add(len(self.pay(till, 10, "alice", till)["shards"]) > 1)
+            self.refund(till, id=till + "-r1", amount="4")
+            self.has(self.refund(till, REVERSED), refundable="6")
+
     def test_a_part_needs_only_its_own_amount(self):
         self.begin()
         self.pay("pay", 100, effective_date=day(-3))
@@ -321,7 +331,8 @@ class Corrections(Business):
                  "amount": str(chance.choice([1, 64, 100, 127, 128, 1050])), "code": chance.choice(["sale", "fee"]),
                  "reference": " ".join(chance.sample(words, 2)), "effective_date": day(-chance.randrange(4)),
                  "metadata": {"order": str(chance.randrange(5)), "tier": chance.choice(["gold", "tin"])}} for number in range(90)]
-        self.ask(200, "POST", "/transfers/batch", {"transfers": sent})
+        for first in range(0, len(sent), 15):
+            self.ask(200, "POST", "/transfers/batch", {"transfers": sent[first:first + 15]})
         filters = {
             "metadata.order=3": lambda t: t["metadata"]["order"] == "3",
             "metadata.tier=gold": lambda t: t["metadata"]["tier"] == "gold",
@@ -340,8 +351,8 @@ class Corrections(Business):
             with self.subTest(query):
                 found = self.walk("/transfers?" + "&".join(query), 9)
                 self.assertCountEqual([one["id"] for one in found], [one["id"] for one in sent if all(filters[name](one) for name in query)])
-                times = [one["committed_at"] for one in found]
-                self.assertEqual(times, sorted(times, reverse=True))
+                batches = [int(one["id"][1:]) // 15 for one in found]  # what ran at the same time comes in any order
+                self.assertEqual(batches, sorted(batches, reverse=True))
         cursor = self.get("/transfers?metadata.tier=gold&limit=1")["next_cursor"]
         self.ask(200, "PATCH", "", {"search": {"metadata": ["tier"]}})
         self.ask((410, "cursor_expired"), "GET", f"/transfers?cursor={cursor}")

@@ -79,6 +79,13 @@ Verdict BodyJudge::Judge(const CommandView& command, LogTime at) {
 }
 
 void BodyJudge::JudgeTransfers(const CommandView& command, Verdict* verdict) {
+  const TransferView& first = command.body.transfers.front();
+  const bool reverses_whole = first.kind == TransferKind::kReverse && !IsPart(first);
+  // After a part the whole is refused for that, by the arbiter, and not because the part is missing from the balance.
+  const FollowUp* row = reverses_whole ? state_.follow_ups.Find(KeyOf(command.ledger, first.of)) : nullptr;
+  if (row != nullptr && row->held != 0 &&
+      (row->status == FollowUpStatus::kRefunded || row->status == FollowUpStatus::kReversed))
+    return Here(located_.front().credit) ? JudgeReversal(command, verdict) : verdict->Block(nullptr);
   for (size_t i = 0; i < located_.size() && verdict->kind != VoteKind::kRefused; ++i) {
     const TransferView& transfer = command.body.transfers[i];
     // What takes the amount that is there is judged as if it were nothing, and then given what fits.
@@ -87,11 +94,9 @@ void BodyJudge::JudgeTransfers(const CommandView& command, Verdict* verdict) {
     if (amount.has_value()) JudgeOne(command, i, *amount, verdict);
   }
   ForgetOwnLegs();
-  const TransferView& first = command.body.transfers.front();
   if (verdict->kind == VoteKind::kPrepared && first.amount_mode == AmountMode::kUpTo)
     FindRoom(command, verdict);
-  if (verdict->kind != VoteKind::kRefused && first.kind == TransferKind::kReverse && !IsPart(first))
-    JudgeReversal(command, verdict);
+  if (verdict->kind != VoteKind::kRefused && reverses_whole) JudgeReversal(command, verdict);
   if (verdict->kind == VoteKind::kBlocked && Bug("txn.blocked_as_refused"))
     Refuse(command, 0, Outcome::kInsufficientFunds, verdict);
 }
