@@ -751,8 +751,9 @@ paths:
         committed comes at `/events`.
 
         Any of the filters from `metadata.NAME` on, or the status `refused`, `planned`, `executed` or `lapsed`, makes it a search, which needs
-        no other filter: newest first, each page within a bounded time, so it may be empty though `has_more`; `searched_to` says how far it
-        came. `follows`, `subject` and plans are always found; for the rest the ledger's `search` must be set, or a 400 says what to set.
+        no other filter: newest first, but transfers that ran at the same time in any order. A page takes a bounded time, so it may be empty
+        though `has_more`; `searched_to` says how far it came.
+        `follows`, `subject` and plans are always found; for the rest the ledger's `search` must be set, or a 400 says what to set.
         503 `index_building` while the index is made; 410 `cursor_expired` after the ledger's rules changed.
       tags: [transfers]
       parameters:
