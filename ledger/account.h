@@ -77,12 +77,12 @@ struct SpendingWindows {
 };
 
 /// The posted total of an account's spending side when this day and this month began: where its first windows count from.
-struct SpendingBase {
+struct SpendingOrigin {
   LogTime day_since;
   LogTime month_since;
   Amount posted_before_day = 0;
   Amount posted_before_month = 0;
-  friend bool operator==(const SpendingBase&, const SpendingBase&) = default;
+  friend bool operator==(const SpendingOrigin&, const SpendingOrigin&) = default;
 };
 
 /// What the client says when it opens an account; the same again is a replay, other fields are a conflict.

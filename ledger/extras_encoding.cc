@@ -133,15 +133,15 @@ SpendingWindows ReadSpendingWindows(ByteReader& in) {
   return windows;
 }
 
-void WriteSpendingBase(ByteWriter& out, const SpendingBase& base) {
+void WriteSpendingOrigin(ByteWriter& out, const SpendingOrigin& base) {
   out.I64(base.day_since.value);
   out.I64(base.month_since.value);
   WriteAmount(out, base.posted_before_day);
   WriteAmount(out, base.posted_before_month);
 }
 
-SpendingBase ReadSpendingBase(ByteReader& in) {
-  SpendingBase base;
+SpendingOrigin ReadSpendingOrigin(ByteReader& in) {
+  SpendingOrigin base;
   base.day_since = LogTime{in.I64()};
   base.month_since = LogTime{in.I64()};
   base.posted_before_day = ReadAmount(in);

@@ -15,7 +15,7 @@ void WriteAccountExtras(ByteWriter& out, const AccountExtras& extras);
 AccountExtras ReadAccountExtras(ByteReader& in);
 void WriteSpendingWindows(ByteWriter& out, const SpendingWindows& windows);
 SpendingWindows ReadSpendingWindows(ByteReader& in);
-void WriteSpendingBase(ByteWriter& out, const SpendingBase& base);
-SpendingBase ReadSpendingBase(ByteReader& in);
+void WriteSpendingOrigin(ByteWriter& out, const SpendingOrigin& base);
+SpendingOrigin ReadSpendingOrigin(ByteReader& in);
 
 }  // namespace paxledger

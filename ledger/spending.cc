@@ -40,7 +40,7 @@ SpendingWindows WindowsAt(SpendingWindows windows, const Calendar& calendar, Log
   return windows;
 }
 
-std::optional<SpendingWindows> FirstWindows(const Account& account, const SpendingBase& base,
+std::optional<SpendingWindows> FirstWindows(const Account& account, const SpendingOrigin& base,
                                             const Calendar& calendar, LogTime at) {
   SpendingWindows windows = WindowsAt({}, calendar, at);
   const bool debits = SpendingSide(account) == Side::kDebit;

@@ -18,7 +18,7 @@ inline Side SpendingSide(const Account& account) {
 SpendingWindows WindowsAt(SpendingWindows windows, const Calendar& calendar, LogTime at);
 
 /// The windows of an account that gets limits at `at`, while nothing is in doubt on it; nullopt: `base` is of other ones.
-std::optional<SpendingWindows> FirstWindows(const Account& account, const SpendingBase& base,
+std::optional<SpendingWindows> FirstWindows(const Account& account, const SpendingOrigin& base,
                                             const Calendar& calendar, LogTime at);
 
 struct SpendingJudgement {

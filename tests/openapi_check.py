@@ -26,7 +26,7 @@ def scope_names():
 
 def routes():
     """(method, path) -> (scope, set of query parameters)."""
-    table = read("api/handlers/routes.cc")
+    table = re.sub(r'"\s*\n\s*"', "", read("api/handlers/routes.cc"))  # a long text stands in pieces
     scopes = scope_names()
     pattern = r'\{RouteId::\w+,\s*"(\w+)",\s*"([^"]+)",\s*Scope::(\w+),\s*\w+(?:,\s*"([^"]*)")?'
     return {

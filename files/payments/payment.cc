@@ -26,7 +26,7 @@ void ForFields(Self& p, Each each) {
   [&](auto&... fields) { (each(fields), ...); }(
       p.standing, p.cause, p.why, p.position, p.number, p.line, p.id, p.debit, p.credit, p.amount, p.fee_id,
       p.fee_account, p.fee, p.at_us, p.reference, p.code, p.metadata, p.subject, p.personal, p.counted,
-      p.distinct, p.day, p.kin, p.says, p.bank, p.balance);
+      p.distinct, p.whole_day, p.day, p.kin, p.says, p.bank, p.balance);
 }
 
 bool IsId(std::string_view text) {
@@ -179,6 +179,7 @@ Payment MakePayment(const File& file, const Row& row) {
   payment.fee_account = row.texts[kFeeAccount];
   payment.day = row.day.value_or(0);
   payment.at_us = row.at_us.value_or(payment.day * kDayMicros);
+  payment.whole_day = row.day.has_value() && !row.at_us.has_value();
   payment.reference = row.texts[kReference].empty() ? EndToEndId(row) : row.texts[kReference];
   payment.code = row.texts[kCode];
   payment.metadata = ObjectOf([&](JsonFields& to) {

@@ -24,7 +24,8 @@ struct Payment {
 
   /// Its id is made of what it says, and still lacks its count.
   bool counted = false;
-  bool distinct = false;  // a time or the bank's id tells it from an equal one
+  bool distinct = false;   // a time or the bank's id tells it from an equal one
+  bool whole_day = false;  // the file names its day, and no time
   Day day = 0;
   uint64_t kin = 0;   // a hash of day, amount and accounts; where it is not counted, of its id
   uint64_t says = 0;  // of all that its transfer carries

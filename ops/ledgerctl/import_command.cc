@@ -253,11 +253,12 @@ ExitCode Finish(const Arguments& arguments, const ImportRun& run, const ImportRe
   return whole ? ExitCode::kOk : ExitCode::kDifference;
 }
 
-ExitCode Execute(const Arguments& arguments, const ImportRun& run, const files::File* accounts) {
+ExitCode Execute(const Arguments& arguments, ImportRun& run, const files::File* accounts) {
   using Doubts = files::PaymentList::Doubts;
   const bool dry = arguments.Given("dry-run"), takes_all = arguments.Given("take-doubtful");
   // Any answer will do: who may post need not be able to read.
   absl::Status status = run.client.Call({.target = "/livez", .timeout = absl::Seconds(10)}).failure;
+  if (status.ok()) status = run.ReadCalendar();
   if (status.ok()) status = run.Recall();
   if (!status.ok()) return ReportFailure(kName, status);
   run.list.Settle(takes_all ? Doubts::kTake : Doubts::kLeave);

@@ -140,7 +140,12 @@ class Window {
     work.items = items.size();
     work.order = OrderOf(items);
     work.encode = [&](uint32_t item, std::string* out) {
-      AppendTransferJson(out, TransferOf(rows_[items[item]].first, part, run_.setup.asset));
+      const Payment& payment = rows_[items[item]].first;
+      TransferFields transfer = TransferOf(payment, part, run_.setup.asset);
+      const std::string day = run_.has_own_days && payment.whole_day ? files::DayText(payment.day) : "";
+      if (!day.empty()) transfer.effective_at_us = 0;
+      transfer.effective_date = day;
+      AppendTransferJson(out, transfer);
     };
     work.on_final = [&](uint32_t item, const ItemResult& result) {
       ++done;

@@ -21,6 +21,10 @@ struct ImportRun {
   files::PaymentList::Order sequence = files::PaymentList::Order::kOfFile;
   const files::File& file;
   files::PaymentList& list;
+  bool has_own_days = false;  // the ledger's are not those of UTC: a day without a time is sent as a day
+
+  /// Finds that out, where the key may read the ledger.
+  [[nodiscard]] absl::Status ReadCalendar();
 
   /// Gives the list the marks of the imports before this file's first, so that running it again decides the same.
   [[nodiscard]] absl::Status Recall() const;

@@ -18,6 +18,7 @@
 #include "base/json_fields.h"
 #include "files/cells/text.h"
 #include "files/rows/reader.h"
+#include "ops/ledgerctl/connection.h"
 #include "ops/ledgerctl/import_run.h"
 #include "ops/ledgerctl/pages.h"
 
@@ -86,6 +87,16 @@ std::string MarksPath(const ImportRun& run) {
 }
 
 }  // namespace
+
+absl::Status ImportRun::ReadCalendar() {
+  if (!file.Has(files::kDate)) return absl::OkStatus();
+  const absl::StatusOr<boost::json::object> ledger =
+      ReadObject(client.Call({.target = ledger_path, .server_deadline = absl::Seconds(20)}));
+  if (absl::IsPermissionDenied(ledger.status()) || absl::IsNotFound(ledger.status())) return absl::OkStatus();
+  has_own_days = ledger.ok() && ledger->contains("time_zone") &&
+                 (JsonText(*ledger, "time_zone") != "UTC" || JsonText(*ledger, "day_ends") != "00:00");
+  return ledger.status();
+}
 
 absl::Status ImportRun::Recall() const {
   if (!list.days().has_value()) return absl::OkStatus();

@@ -94,6 +94,10 @@ class Tools(Business):
             self.assertIn("period_closed; the first open day is 2020-04-01", self.ctl(
                 "import --id {id} --date {day} --amount {amount} --debit alice --credit shop --asset USD/2 " + more, rows, code=5))
 
+        self.begin(time_zone="America/New_York", day_ends="00:00")
+        self.ctl("import --id {id} --date {day} --amount {amount} --debit alice --credit shop --asset USD/2", rows)
+        self.assertEqual([self.balance("shop", on) for on in ("2020-03-29", "2020-03-30")], [0, 100], "a day without a time is the ledger's")
+
     def test_transfers_and_accounts_are_found(self):
         self.begin()
         self.assertIn("search", self.ctl("transfer list --metadata order=1", code=1))

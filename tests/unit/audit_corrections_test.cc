@@ -116,7 +116,8 @@ class AuditCorrections : public testing::Test {
     return world.shards.back()->machine->clock();
   }
   void NextDay() { world.PassAnHour(kOne); }
-  void Limit(const std::string& id, SpendingLimits limits, std::optional<SpendingBase> base = std::nullopt) {
+  void Limit(const std::string& id, SpendingLimits limits,
+             std::optional<SpendingOrigin> base = std::nullopt) {
     const Account& account = *world.shards[0]->machine->FindAccount({"main", id});
     AccountSettings settings = SettingsOf(account);
     settings.extras.Edit().spending = limits;
@@ -397,7 +398,7 @@ TEST_F(AuditPeriods, FindsAShardWithoutAGate) {
 
 TEST_F(AuditCorrections, CountsWhatIsSpentByItsVote) {
   world.MustCommit(Spend("before", 10));
-  Limit(world.alice, {60, 100, 200}, SpendingBase{});
+  Limit(world.alice, {60, 100, 200}, SpendingOrigin{});
   const Transaction kept = Held(Spend("kept", 30));
   const Transaction freed = Held(Spend("freed", 60));
   const Transaction pay = Spend("pay", 50);
@@ -423,7 +424,7 @@ TEST_F(AuditCorrections, CountsWhatIsSpentByItsVote) {
 }
 
 TEST_F(AuditCorrections, ATransactionIsOnePayment) {
-  Limit(world.alice, {10, {}, {}}, SpendingBase{});
+  Limit(world.alice, {10, {}, {}}, SpendingOrigin{});
   Transaction both = Spend("both", 5);
   both.transfers.push_back(both.transfers.front());
   for (size_t i = 0; i < 2; ++i) both.transfers[i].id = absl::StrCat("both~", i);
@@ -433,7 +434,7 @@ TEST_F(AuditCorrections, ATransactionIsOnePayment) {
 }
 
 TEST_F(AuditCorrections, JudgesWindowsAgainAfterAChangeOfCalendar) {
-  Limit(world.alice, {{}, 100, {}}, SpendingBase{});
+  Limit(world.alice, {{}, 100, {}}, SpendingOrigin{});
   world.MustCommit(Spend("first", 50));
   rules.calendar.shifts = {{Date{0}, 0}, {Date{1}, kHourUs / 2}};
   SetRules();

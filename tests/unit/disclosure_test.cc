@@ -46,7 +46,7 @@ struct Row {
 
 constexpr std::string_view kPay = R"({"id":"p","debit_account":"x","credit_account":"y","amount":"5"})";
 
-/// The routes about the fleet, and those that take files and records, tell nothing of accounts and amounts.
+/// The routes about the fleet, files, records, periods and persons. Most tell nothing of accounts and amounts.
 std::vector<Row> WithFleet(std::vector<Row> rows) {
   using enum RouteId;
   for (RouteId route : {kDoors, kSettings, kPutSetting, kChanges, kUndoChange, kAlerts, kFigures, kInDoubt,
@@ -54,6 +54,15 @@ std::vector<Row> WithFleet(std::vector<Row> rows) {
                         kPostImport, kPostImportMarks, kListMappings, kPostMapping})
     rows.push_back({route, {}, "{}", "1"});
   for (RouteId route : {kListImports, kListImportMarks}) rows.push_back({route, {Scope::kTransfersRead}, ""});
+  for (RouteId route : {kForgetSubject, kListPeriods, kAccountPersonal, kReadSubjectKey})
+    rows.push_back({route, {}, ""});
+  rows.insert(rows.end(), {{kReverseTransaction, {}, R"({"id":"r"})", "hold-1"},
+                           {kChangeLedger, {}, R"({"search":null})"},
+                           {kClosePeriod, {}, R"({"through":"2026-03-31"})"},
+                           {kReadPeriod, {}, "", "2026-03-31"},
+                           {kTransferPersonal, {}, "", "back-1"},
+                           {kPeriodReport, {Scope::kAccountsRead}, "", "2026-03-31"},
+                           {kListHolds, {Scope::kAccountsRead}, ""}});
   return rows;
 }
 
@@ -71,10 +80,6 @@ const std::vector<Row>& Table() {
       {RouteId::kPostHold, kNothing, "{}", "hold-1"},
       {RouteId::kVoidHold, kNothing, "{}", "hold-1"},
       {RouteId::kReverseTransfer, kNothing, "{}", "hold-1"},
-      {RouteId::kReverseTransaction, kNothing, R"({"id":"r"})", "hold-1"},
-      {RouteId::kChangeLedger, kNothing, R"({"search":null})"},
-      {RouteId::kClosePeriod, kNothing, R"({"through":"2026-03-31"})"},
-      {RouteId::kForgetSubject, kNothing, ""},
       {RouteId::kOpenAccount, kNothing, R"({"id":"exists","asset":"USD/2"})"},
       {RouteId::kOpenAccounts, kNothing, R"({"accounts":[{"id":"exists","asset":"USD/2"}]})"},
       {RouteId::kChangeAccount, kNothing, "{}"},
@@ -94,8 +99,6 @@ const std::vector<Row>& Table() {
       {RouteId::kListAccounts, kAccounts, ""},
       {RouteId::kTrialBalance, kAccounts, ""},
       {RouteId::kTrialBalanceAccounts, kAccounts, ""},
-      {RouteId::kPeriodReport, kAccounts, "", "2026-03-31"},
-      {RouteId::kListHolds, kAccounts, ""},
       {RouteId::kReadTransfer, kTransfers, "", "back-1"},
       {RouteId::kReadTransaction, kTransfers, "", "back-1"},
       {RouteId::kListTransfers, kTransfers, ""},
@@ -117,11 +120,6 @@ const std::vector<Row>& Table() {
       // Nothing of the books.
       {RouteId::kListLedgers, kNothing, ""},
       {RouteId::kReadLedger, kNothing, ""},
-      {RouteId::kListPeriods, kNothing, ""},
-      {RouteId::kReadPeriod, kNothing, "", "2026-03-31"},
-      {RouteId::kAccountPersonal, kNothing, ""},
-      {RouteId::kTransferPersonal, kNothing, "", "back-1"},
-      {RouteId::kReadSubjectKey, kNothing, ""},
       {RouteId::kCluster, kNothing, ""},
       {RouteId::kClusterNodes, kNothing, ""},
       {RouteId::kLive, kNothing, ""},

@@ -99,7 +99,7 @@ constexpr Form<LedgerRules> kForm<LedgerRules> = {WriteLedgerRules, ReadLedgerRu
 template <>
 constexpr Form<RefusalFigures> kForm<RefusalFigures> = {WriteRefusalFigures, ReadRefusalFigures};
 template <>
-constexpr Form<SpendingBase> kForm<SpendingBase> = {WriteSpendingBase, ReadSpendingBase};
+constexpr Form<SpendingOrigin> kForm<SpendingOrigin> = {WriteSpendingOrigin, ReadSpendingOrigin};
 template <>
 constexpr Form<Notice> kForm<Notice> = {WriteNotice, ReadNotice};
 

@@ -43,7 +43,7 @@ struct ChangeAccountRequest {
   LedgerKey key;
   uint64_t version = 0;
   AccountSettings settings;
-  std::optional<SpendingBase> base{};  // the node adds it
+  std::optional<SpendingOrigin> base{};  // the node adds it
 };
 
 struct ChangeAccountResult {

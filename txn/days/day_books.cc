@@ -142,7 +142,7 @@ Task<absl::Status> DayBooks::AddBase(ChangeAccountRequest* request, Deadline dea
   if (!kept.ok()) co_return kept.status();
   const SpendingWindows windows =
       WindowsAt({}, kept->rules.calendar, std::max(read->at, LogTime{node_.wall_us()}));
-  SpendingBase& base = request->base.emplace(SpendingBase{windows.day.since, windows.month.since, 0, 0});
+  SpendingOrigin& base = request->base.emplace(SpendingOrigin{windows.day.since, windows.month.since, 0, 0});
   for (const auto& [since, posted] : {std::pair(base.day_since, &base.posted_before_day),
                                       std::pair(base.month_since, &base.posted_before_month)}) {
     const LogTime before{std::max<int64_t>(since.value - 1, 0)};

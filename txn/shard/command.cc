@@ -72,7 +72,7 @@ class CommandEncoder {
     out_.Varint(c.version);
     WriteSettings(out_, c.settings);
     Time(c.gate_until.value);
-    if (c.base.has_value()) WriteSpendingBase(out_, *c.base);
+    if (c.base.has_value()) WriteSpendingOrigin(out_, *c.base);
   }
 
   void operator()(const SetRulesCommand& c) {

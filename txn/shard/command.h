@@ -90,7 +90,7 @@ struct ChangeAccountCommand {
   uint64_t version = 0;  // that the account must have
   AccountSettings settings;
   LogTime gate_until;
-  std::optional<SpendingBase> base{};  // where it gets its first limits on spending
+  std::optional<SpendingOrigin> base{};  // where it gets its first limits on spending
 };
 
 /// See RulesTable::Set.

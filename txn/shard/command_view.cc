@@ -41,7 +41,7 @@ void ReadChange(ByteReader& in, CommandView* view) {
   view->settings = ReadSettings(in);
   view->gate_until = LogTime{ReadTime(in)};
   view->base.reset();
-  if (view->settings.extras->spending.any() && in.remaining() > 0) view->base = ReadSpendingBase(in);
+  if (view->settings.extras->spending.any() && in.remaining() > 0) view->base = ReadSpendingOrigin(in);
 }
 
 void ReadAssets(ByteReader& in, std::vector<std::string_view>* assets) {

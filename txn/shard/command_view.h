@@ -44,7 +44,7 @@ struct CommandView {
   uint64_t version = 0;                  // kChangeAccount
   AccountSettings settings;              // kChangeAccount
   LogTime gate_until;                    // kChangeAccount
-  std::optional<SpendingBase> base;      // kChangeAccount
+  std::optional<SpendingOrigin> base;    // kChangeAccount
   Boxed<LedgerRules> rules;              // kSetRules, of `ledger`
   /// The least timestamp of the command's entry (transactions.md rules 9 and 11); 0: none.
   int64_t not_before_us = 0;
