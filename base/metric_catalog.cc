@@ -80,6 +80,11 @@ constexpr MetricSpec kMetrics[] = {
     {"node_messages_malformed_total", "messages", "Unreadable messages about transactions"},
     {"node_messages_sent_total", "messages", "About transactions, to other nodes"},
     {"nodes_away", "nodes", "Active nodes that this one is not connected to"},
+    {"overload_level", "ranks", "What is admitted, of 640: 128 for each class of requests"},
+    {"overload_queue_us", "microseconds", "How long requests queued in the last window"},
+    {"overload_refused_total", "requests", "Refused as overloaded, door_busy or quota_exceeded", 3},
+    {"overload_thread_wait_us", "microseconds", "Mean wait for an API thread, and for the strand and back",
+     2},
     {"payments_bad_permille", "per 1000", "Payments of the last 10 s that failed or took over 100 ms"},
     {"peer_bytes_received_total", "bytes", "From other nodes"},
     {"peer_bytes_sent_total", "bytes", "To other nodes"},
@@ -128,6 +133,14 @@ constexpr MetricSpec kMetrics[] = {
     {"transactions_by_attempts_total", "transactions", "By the attempts that they took", 16},
     {"transactions_total", "transactions", "By outcome", 16},
     {"transactions_waiting", "transactions", "Waiting at this node"},
+    {"webhook_backlog_seconds", "seconds",
+     "Age of the oldest event that a webhook of this node has not delivered"},
+    {"webhook_dead_letters", "events", "Given up by the webhooks that this node sends"},
+    {"webhook_events_total", "events", "Received by the receivers of webhooks"},
+    {"webhook_kept_percent", "percent", "What the fullest outbox keeps, of what it may keep for webhooks"},
+    {"webhook_requests_total", "requests", "To receivers of webhooks, by their end", 4},
+    {"webhooks_expired", "webhooks", "That ended because events were trimmed before they were delivered"},
+    {"webhooks_sent_here", "webhooks", "That this node sends"},
 };
 static_assert(std::ranges::is_sorted(kMetrics, {}, &MetricSpec::name));
 

@@ -106,6 +106,8 @@ IssuerConfig ReadIssuer(const cluster::Issuer& document, const std::string& at, 
   issuer.ledgers.assign(document.ledgers().begin(), document.ledgers().end());
   if (document.life_s_max() != 0) issuer.life_s_max = document.life_s_max();
   if (document.outage_s_max() != 0) issuer.outage_s_max = document.outage_s_max();
+  if (document.reread_s() != 0) issuer.reread_s = document.reread_s();
+  if (document.reread_s_min() != 0) issuer.reread_s_min = document.reread_s_min();
   return issuer;
 }
 

@@ -46,6 +46,8 @@ struct IssuerConfig {
   std::vector<std::string> ledgers;
   uint32_t life_s_max = 3600;
   uint32_t outage_s_max = 86'400;
+  uint32_t reread_s = 300;
+  uint32_t reread_s_min = 30;
   friend bool operator==(const IssuerConfig&, const IssuerConfig&) = default;
 };
 struct WebhookReachConfig {

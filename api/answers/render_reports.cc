@@ -73,7 +73,10 @@ void AppendShard(const ShardReport& shard, std::string* out) {
   } else {
     to.Json("digests_at", "null");
   }
-  to.List("totals", shard.totals, [](const AssetTotals& totals, std::string* one) {
+  // The access journal counts its notes in an asset that no client can name.
+  std::vector<AssetTotals> of_clients = shard.totals;
+  std::erase_if(of_clients, [](const AssetTotals& one) { return one.asset.starts_with('!'); });
+  to.List("totals", of_clients, [](const AssetTotals& totals, std::string* one) {
     JsonFields asset(one);
     AddTotals(asset.Text("asset", totals.asset), totals.totals);
   });

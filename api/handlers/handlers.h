@@ -31,6 +31,7 @@ namespace paxledger {
 namespace audit {
 class ReportDesk;
 }
+class BackgroundPace;
 class DoorKey;
 class Monitor;
 class Outbound;
@@ -70,7 +71,8 @@ struct ApiContext {
   const DoorKey* door_key = nullptr;                   // null: this node signs no webhooks and no tokens
   Outbound* outbound = nullptr;                        // null: it calls nobody
   const WebhookOptions* webhook_options = nullptr;
-  RefusalSums* refusals = nullptr;  // of all threads
+  RefusalSums* refusals = nullptr;       // of all threads
+  BackgroundPace* background = nullptr;  // null: exports give way to nobody
   // What a part keeps on this thread; each makes its own when it first needs it.
   std::shared_ptr<AccessWatch> access = nullptr;
   std::shared_ptr<Approvals> approvals = nullptr;

@@ -82,6 +82,7 @@ VoteBoard::TallyWatch::~TallyWatch() {
 }
 
 void VoteBoard::TallyWatch::See(ShardId shard, const Vote& vote) {
+  if (listener_) listener_(shard, vote);
   const uint32_t attempt = vote.of.attempt;
   const bool counts = attempt > maker_.attempt || (attempt == maker_.attempt && shard == home_);
   if (vote.made_by != ReplicaId{} && counts) maker_ = {attempt, vote.made_by};

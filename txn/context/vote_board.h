@@ -115,6 +115,8 @@ class VoteBoard::TallyWatch {
   void Hear(ShardId shard, const std::optional<Vote>& vote, Hearing hearing);
   /// What was said of `shard` may be wrong; another host is asked.
   void Forget(ShardId shard) { tally_.Forget(shard); }
+  /// It is told each vote before the tally is.
+  void set_listener(std::function<void(ShardId, const Vote&)> listener) { listener_ = std::move(listener); }
 
  private:
   friend class VoteBoard;
@@ -130,6 +132,7 @@ class VoteBoard::TallyWatch {
     ReplicaId gateway;
   };
   Maker maker_;
+  std::function<void(ShardId, const Vote&)> listener_;
   std::vector<uint64_t> remote_;  // watches at hosts
   size_t unheard_ = 0;
   uint32_t round_ = 0;

@@ -90,7 +90,8 @@ std::string TogetherName(std::string_view ledger, uint32_t shards) {
 
 std::string_view ClientsName(std::string_view ledger) {
   if (!NamedShard(ledger, kTogetherMark).has_value()) return ledger;
-  return ledger.substr(0, ledger.size() - kShardDigits - 1);
+  // Between the name of a sandbox and its shard stands its generation.
+  return ledger.substr(0, ledger.find(kTogetherMark, 1));
 }
 
 ShardId ShardOfAccount(std::string_view ledger, std::string_view id, uint32_t shards) {

@@ -37,7 +37,7 @@ enum class TableRow : uint8_t {
 };
 
 /// Queues that a shard keeps in kQueues: shard, this byte, and the rows of the queue.
-enum class QueueRow : uint8_t { kOutbox = 1 };
+enum class QueueRow : uint8_t { kOutbox = 1, kOutboxTimes = 2 };
 
 inline constexpr size_t kRowPrefixBytes = 5;
 

@@ -1,0 +1,89 @@
+#include "ops/ledgerd/door_aids.h"
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "api/identity/client_certificate.h"
+#include "cluster/settings.h"
+
+namespace paxledger {
+namespace {
+
+/// Those of the creation document too: the directory does not repeat their addresses.
+std::vector<std::string> HostsOfNodes(std::vector<std::string> addresses, const LedgerService& service) {
+  if (const std::shared_ptr<const FleetView> fleet = service.fleet()) {
+    for (const NodeEntry& node : fleet->directory.nodes)
+      addresses.insert(addresses.end(), {node.peer_address, node.https_address});
+  }
+  std::vector<std::string> hosts;
+  for (const std::string& address : addresses) {
+    if (auto parsed = ParseHostPort(address); parsed.ok()) hosts.push_back(std::move(parsed->first));
+  }
+  return hosts;
+}
+
+OutboundOptions OutboundOptionsOf(const NodeSetup& setup, const LedgerService& service) {
+  const WebhookReachConfig& reach = setup.config.webhooks;
+  std::vector<std::string> addresses = {setup.config.advertise};
+  for (const Member& member : setup.genesis.members) addresses.push_back(member.peer_address);
+  return {.allowed_networks = reach.allowed_networks,
+          .allowed_hosts = reach.allowed_hosts,
+          .allowed_ports = reach.allowed_ports,
+          .loopback_for_tests = reach.loopback_for_tests,
+          .ca_file = reach.ca_path,
+          .nodes = [addresses, &service] { return HostsOfNodes(addresses, service); }};
+}
+
+std::vector<IssuerOptions> IssuersOf(const NodeConfig& config) {
+  std::vector<IssuerOptions> issuers;
+  issuers.reserve(config.issuers.size());
+  for (const IssuerConfig& one : config.issuers) {
+    issuers.push_back({one.name, one.issuer, one.audience, one.key_set_path, one.key_set_url, one.ca_path,
+                       one.rights, one.ledgers, one.life_s_max, one.outage_s_max, one.reread_s,
+                       one.reread_s_min});
+  }
+  return issuers;
+}
+
+}  // namespace
+
+absl::Status DoorAids::Lend(const NodeSetup& setup, const LedgerService& service, Clock& clock,
+                            Metrics& metrics, ApiServerOptions* options) {
+  const NodeConfig& config = setup.config;
+  if (!config.client_ca_path.empty()) {
+    if (absl::Status apart = CheckClientAuthority(config.client_ca_path, config.peer_ca_path); !apart.ok())
+      return apart;
+  }
+  if (!config.door_key_path.empty()) {
+    absl::StatusOr<DoorKey> key = DoorKey::Read(config.door_key_path);
+    if (!key.ok()) return key.status();
+    key_ = std::make_unique<DoorKey>(*std::move(key));
+  }
+  absl::StatusOr<std::unique_ptr<Outbound>> outbound = Outbound::Create(OutboundOptionsOf(setup, service));
+  if (!outbound.ok()) return outbound.status();
+  outbound_ = *std::move(outbound);
+  if (!config.issuers.empty()) {
+    tokens_ = std::make_unique<TokenVerifier>(IssuersOf(config), config.data_dir + "/key-sets",
+                                              outbound_.get(), clock);
+    if (absl::Status started = tokens_->Start(); !started.ok()) return started;
+  }
+  tracer_ = std::make_unique<Tracer>(
+      TracerOptions{config.traces.endpoint, config.traces.ca_path, setup.self.name, setup.self.data_centre,
+                    config.traces.endpoint.empty() ? 0 : config.traces.one_in},
+      *outbound_, clock, metrics);
+  options->client_ca_path = config.client_ca_path;
+  options->door_key = key_.get();
+  options->outbound = outbound_.get();
+  options->tokens = tokens_.get();
+  options->tracer = tracer_.get();
+  options->webhooks.faster_for_tests = config.webhooks.faster_for_tests;
+  return absl::OkStatus();
+}
+
+void DoorAids::Stop() {
+  if (tokens_ != nullptr) tokens_->Stop();
+  if (outbound_ != nullptr) outbound_->Stop();
+}
+
+}  // namespace paxledger
