@@ -327,6 +327,8 @@ void Fold::Report(AuditReport* report) {
   const int64_t now_us = clocks.empty() ? 0 : *std::max_element(clocks.begin(), clocks.end());
   for (const std::unique_ptr<Shard>& shard : shards_) {
     shard->holds.Report(assets_, now_us, report);
+    if (const FoldedAccount* notes = shard->books.Find(KeyOf(kNotesLedger, kNotesAccount)))
+      report->access_notes = static_cast<uint64_t>(notes->totals.credits_posted);
     uint64_t accounts = 0;
     for (const auto& [key, account] : shard->books.accounts()) {
       // Clearing accounts, and the book of ledgers, are nobody's.

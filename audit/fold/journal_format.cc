@@ -498,7 +498,8 @@ std::optional<PeriodRecord> ReadPeriodRecord(std::string_view metadata) {
 }
 
 std::string_view ClientsName(std::string_view ledger) {
-  return ShardInName(ledger, '!').has_value() ? ledger.substr(0, ledger.size() - kNamedShardBytes) : ledger;
+  // Between the name of a sandbox and its shard stands its generation.
+  return ShardInName(ledger, '!').has_value() ? ledger.substr(0, ledger.find('!', 1)) : ledger;
 }
 
 ShardId ShardOfAccount(std::string_view key, uint32_t shards) {

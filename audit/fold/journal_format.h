@@ -264,6 +264,12 @@ struct PeriodRecord {
 /// nullopt: `metadata` is not one of a known version.
 std::optional<PeriodRecord> ReadPeriodRecord(std::string_view metadata);
 
+// --- the access journal (docs/formats.md#access-journal) ------------------------------------------------------------
+
+/// The ledger whose transfers are notes and no money. Each credits 1 to this account.
+inline constexpr std::string_view kNotesLedger = "!notes!0000";
+inline constexpr std::string_view kNotesAccount = "journal";
+
 // --- placement (docs/formats.md#placement) --------------------------------------------------------------------------
 
 /// What clients call a ledger, of its name in the journal.

@@ -90,7 +90,7 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
   if (credit_here) post(Side::kCredit, credit, debit_shard);
   if (credit_here && transfer.kind == TransferKind::kReverse)
     FollowPayment(effect, transfer, {debit, credit, moved.posted});
-  if (!debit_here) return;
+  if (!debit_here || effect.body.ledger == kNotesLedger) return;
   FollowPlan(effect, transfer, {debit, credit, transfer.amount});
   ++transfers_;
   ++shard.transfers;

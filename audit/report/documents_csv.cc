@@ -66,6 +66,8 @@ void AppendChecked(const AuditReport& report, std::string* out) {
       .Set(kTime, TimeText(report.made_at_us))
       .Set(kCount, absl::StrCat(report.findings_total))
       .AppendTo(out);
+  if (report.access_notes != 0)
+    Row("access_notes").Set(kCount, absl::StrCat(report.access_notes)).AppendTo(out);
   for (const std::string& what : report.not_checked) Row("not_checked").Set(kText, what).AppendTo(out);
   for (const Finding& finding : report.findings) {
     Row("finding")

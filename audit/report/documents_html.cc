@@ -91,6 +91,8 @@ void AppendVerdict(const AuditReport& report, std::string* out) {
                                                     {"in flight", report.in_flight.size()}};
   for (const auto& [what, count] : tiles)
     absl::StrAppend(out, "<div><dt>", what, "</dt><dd>", Count(count), "</dd></div>");
+  if (report.access_notes != 0)
+    absl::StrAppend(out, "<div><dt>notes of access</dt><dd>", Count(report.access_notes), "</dd></div>");
   out->append("</dl>\n");
 }
 

@@ -109,6 +109,7 @@ std::string ReportJson(const AuditReport& report) {
     fields.TextList("not_checked", report.not_checked);
     fields.Number("findings_total", report.findings_total);
     fields.List("findings", report.findings, write);
+    if (report.access_notes != 0) fields.Number("access_notes", report.access_notes);
     fields.List("shards", report.shards, write);
     fields.List("replicas", report.replicas, write);
     if (!report.trusted_disks.empty()) fields.List("trusted_disks", report.trusted_disks, write);

@@ -131,6 +131,7 @@ struct AuditReport {
   std::vector<InFlight> in_flight;
   std::vector<HoldFacts> holds;
   std::vector<LargeTransfer> largest;  // by asset, largest first
+  uint64_t access_notes = 0;           // of the access journal; no other figure counts them
 };
 
 /// "journal_whole", ...

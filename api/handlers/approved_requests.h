@@ -1,0 +1,15 @@
+#pragma once
+
+#include "api/admission/approval.h"
+#include "api/handlers/handlers.h"
+
+namespace paxledger {
+
+/// Carries out what is approved, and gives the answer that its asker would get. Where that is final and could be recorded, the approval is
+/// kDone or kFailed afterwards. Any number of nodes may do this at once, or again: the request has one effect.
+Task<HttpResponse> CarryOut(ApiContext& context, Approval* approval, Deadline deadline);
+
+/// The answer to a call that was approved and is done, when it is sent again.
+Task<HttpResponse> AnswerAgain(ApiContext& context, const Approval& approval, Call call);
+
+}  // namespace paxledger

@@ -1,0 +1,205 @@
+// What stands before the handlers of calls that correct, administer or take data out: first the note, then four eyes.
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "absl/strings/str_cat.h"
+#include "api/handlers/access_journal.h"
+#include "api/handlers/approval_rows.h"
+#include "api/handlers/approved_requests.h"
+#include "api/handlers/handlers.h"
+#include "api/handlers/waiting.h"
+
+namespace paxledger {
+namespace {
+
+constexpr int kTries = 8;  // against others who change the same thing, or send the same request
+constexpr size_t kPendingOfPersonMax = 100;  // in one ledger
+
+bool BodyNames(ApiContext& context, const Call& call, std::initializer_list<std::string_view> names) {
+  if (!context.json.Parse(call.body).ok()) return false;
+  return std::ranges::any_of(
+      names, [&](std::string_view name) { return JsonMember(context.json.root(), name).has_value(); });
+}
+
+bool HasPersonalData(ApiContext& context, const Call& call) {
+  return call.route == RouteId::kChangeAccount && BodyNames(context, call, {"personal"});
+}
+
+/// Of the metadata of an account alone there is nothing to note, and nothing waits.
+bool IsHarmless(ApiContext& context, const Call& call) {
+  return call.route == RouteId::kChangeAccount &&
+         !BodyNames(context, call, {"limit", "overdraft", "spending", "frozen", "status"});
+}
+
+/// What cannot be kept, or would tell of a ledger that is not the caller's.
+std::optional<HttpResponse> RefuseToKeep(ApiContext& context, const Call& call, const Waiting& waiting) {
+  if (!std::ranges::all_of(waiting.ledgers,
+                           [&](const std::string& ledger) { return call.permit.Covers(ledger); }))
+    return ProblemAt(ApiCode::kForbidden, call.path,
+                     "this concerns a ledger that the caller has no rights in");
+  if (call.body.size() > limits::kTransactionBytesMax)
+    return ProblemAt(ApiCode::kBodyTooLarge, call.path,
+                     absl::StrCat("a request that waits has up to ", limits::kTransactionBytesMax, " bytes"));
+  if (!HasPersonalData(context, call)) return std::nullopt;
+  return RenderFieldErrors(
+      {FieldError{ApiCode::kInvalidField, FieldPlace::kBody, "/personal",
+                  "cannot wait for an approval, which is kept in clear: send it by itself"}},
+      call.path);
+}
+
+/// Whether the same request begins a new approval now.
+bool IsSpent(const Approval& approval, const Waiting& waiting, int64_t now_us) {
+  switch (approval.status) {
+    case ApprovalStatus::kApproved:
+      return false;
+    case ApprovalStatus::kDone:
+      // It waits, so it would change something: what it did was undone since.
+      if (waiting.version > approval.at_version) return true;
+      break;
+    case ApprovalStatus::kPending:
+    case ApprovalStatus::kFailed:
+    case ApprovalStatus::kDeclined:
+    case ApprovalStatus::kExpired:
+      break;
+  }
+  return now_us >= approval.expires_us();
+}
+
+Task<HttpResponse> AnswerBy(ApiContext& context, Approval approval, Call call) {
+  const int64_t now_us = context.clock.WallMicros();
+  const Approval::Ending& ending = approval.ending;
+  HttpResponse response;
+  if (approval.status == ApprovalStatus::kApproved) {
+    response = co_await CarryOut(context, &approval, call.deadline);
+  } else if (approval.status == ApprovalStatus::kDone) {
+    response = co_await AnswerAgain(context, approval, std::move(call));
+  } else if (approval.status == ApprovalStatus::kFailed) {
+    response = RenderProblem({{ending.code, ending.status, ending.title}, ending.detail, call.path, {}});
+  } else if (approval.status == ApprovalStatus::kDeclined) {
+    const std::string& remark = approval.decided.remark;
+    response = approval.AsProblem(
+        ApiCode::kApprovalDecided,
+        absl::StrCat(approval.decided.person, " declined this request", remark.empty() ? "" : ": ", remark,
+                     "; to ask anew, send it under another id or Idempotency-Key"),
+        call.path, now_us);
+  } else {
+    response = approval.AsProblem(
+        ApiCode::kApprovalNeeded,
+        absl::StrCat("nothing was changed yet: another person has to approve this (ledgerctl approval show ",
+                     approval.id, " --ledger ", approval.ledger,
+                     "); the same request again tells how it ended"),
+        call.path, now_us);
+  }
+  co_return response;
+}
+
+Task<absl::StatusOr<size_t>> CountPending(ApiContext& context, const Approval& next, Deadline deadline) {
+  size_t pending = 0;
+  for (LedgerKey after{next.ledger, ""};;) {
+    const absl::StatusOr<ApprovalPage> page =
+        co_await ListApprovals(context, after, limits::kPageItemsDefault, deadline);
+    if (!page.ok()) co_return page.status();
+    for (const Approval& one : page->approvals) {
+      if (one.expires_us() <= next.asked.at_us) co_return pending;
+      if (one.status == ApprovalStatus::kPending && one.asked.person == next.asked.person) ++pending;
+      after.id = one.id;
+    }
+    if (!page->has_more) co_return pending;
+  }
+}
+
+Approval NewApproval(const Call& call, const WaitingRequest& request, const Waiting& waiting,
+                     int64_t now_us) {
+  Approval approval;
+  approval.ledger = waiting.ledgers.front();
+  approval.digest = request.Meaning().hex();
+  approval.id = Approval::IdOf(now_us, approval.digest);
+  approval.reason = waiting.reason;
+  approval.method = request.method;
+  approval.path = request.Path();
+  approval.asked = Approval::Act::Of(call.permit, now_us, "");
+  return approval;
+}
+
+Task<HttpResponse> LetWait(ApiContext& context, Call call, Waiting waiting) {
+  if (std::optional<HttpResponse> refused = RefuseToKeep(context, call, waiting))
+    co_return *std::move(refused);
+  const WaitingRequest request = WaitingRequest::Of(call);
+  const Approval next = NewApproval(call, request, waiting, context.clock.WallMicros());
+  for (int i = 0; i < kTries; ++i) {
+    const absl::StatusOr<LatestApproval> latest =
+        co_await FindLatestApproval(context, next.digest, call.deadline);
+    if (!latest.ok()) co_return ReadProblem(latest.status(), ApiCode::kUnavailable, call.path);
+    const std::optional<Approval>& found = latest->approval;
+    if (found.has_value() && !IsSpent(*found, waiting, next.asked.at_us)) {
+      HttpResponse response = co_await AnswerBy(context, *found, std::move(call));
+      co_return response;
+    }
+    const absl::StatusOr<size_t> pending = co_await CountPending(context, next, call.deadline);
+    if (!pending.ok()) co_return ReadProblem(pending.status(), ApiCode::kUnavailable, call.path);
+    if (*pending >= kPendingOfPersonMax)
+      co_return ProblemAt(
+          ApiCode::kLimitReached, call.path,
+          absl::StrCat(kPendingOfPersonMax,
+                       " requests of this person wait for approval already; nothing was changed"));
+    const absl::StatusOr<bool> begun = co_await BeginApproval(context, next, request, *latest, call.deadline);
+    if (!begun.ok()) co_return ReadProblem(begun.status(), ApiCode::kUnavailable, call.path);
+  }
+  co_return ProblemAt(ApiCode::kContended, call.path);
+}
+
+bool MayWait(RouteId route) {
+  using enum RouteId;
+  return route == kReverseTransfer || route == kReverseTransaction || route == kChangeAccount ||
+         route == kClosePeriod || route == kPutFourEyes || route == kPostKey || route == kRotateKey;
+}
+
+Task<HttpResponse> UnderFourEyes(ApiContext& context, Call call) {
+  for (int i = 0; i < kTries; ++i) {
+    absl::StatusOr<Waiting> waiting = co_await JudgeWaiting(context, call);
+    if (!waiting.ok()) co_return JudgementProblem(waiting.status(), call);
+    if (!waiting->ledgers.empty()) {
+      HttpResponse response = co_await LetWait(context, std::move(call), *std::move(waiting));
+      co_return response;
+    }
+    Call pinned = call;
+    PinVersion(waiting->version, &pinned);
+    HttpResponse response = co_await call.spec->handler(context, std::move(pinned));
+    const bool is_outrun =
+        response.status == 412 && waiting->version.has_value() && !call.if_match.has_value();
+    if (!is_outrun) co_return response;
+  }
+  co_return ProblemAt(ApiCode::kContended, call.path,
+                      "other requests kept changing the same; this one changed nothing: send it again");
+}
+
+}  // namespace
+
+bool IsSupervised(const Call& call) {
+  using enum RouteId;
+  const RouteSpec& spec = *call.spec;
+  if (call.dry_run) return false;
+  if (spec.method == "GET")
+    return call.route == kExport || call.route == kAccountPersonal || call.route == kTransferPersonal;
+  constexpr Scopes kAdministers{Scope::kClusterWrite,   Scope::kAccessWrite,   Scope::kLedgersWrite,
+                                Scope::kApprovalsWrite, Scope::kWebhooksWrite, Scope::kPersonalForget};
+  return MayWait(call.route) ||
+         (spec.scope != Scope::kNone && kAdministers.Has(spec.scope) && call.route != kPostMapping);
+}
+
+Task<HttpResponse> Supervise(ApiContext& context, Call call) {
+  Handler handler = call.spec->handler;
+  if (Supervises(context) && !IsHarmless(context, call)) {
+    // A short personal text could be guessed from its digest, also after its subject is forgotten.
+    const Digest body = call.body.empty() || HasPersonalData(context, call) ? Digest() : Sha256(call.body);
+    std::optional<HttpResponse> refused = co_await TakeNote(context, call, body);
+    if (refused.has_value()) co_return *std::move(refused);
+    if (MayWait(call.route)) handler = UnderFourEyes;
+  }
+  HttpResponse response = co_await handler(context, std::move(call));
+  co_return response;
+}
+
+}  // namespace paxledger

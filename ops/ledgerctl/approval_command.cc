@@ -1,0 +1,200 @@
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "absl/strings/str_cat.h"
+#include "base/decimal.h"
+#include "base/json_fields.h"
+#include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/json_read.h"
+#include "ops/ledgerctl/listing.h"
+#include "ops/ledgerctl/table.h"
+#include "ops/ledgerctl/terminal.h"
+
+namespace paxledger {
+namespace {
+
+constexpr std::string_view kName = "ledgerctl approval";
+constexpr char kHelp[] =
+    R"(ledgerctl approval list [--status STATUS]       what waits for a second person, the newest first
+ledgerctl approval show ID                      the request, who asked, and its digest
+ledgerctl approval approve ID --digest DIGEST   the request is then carried out, once
+ledgerctl approval decline ID
+ledgerctl approval rules                        what waits in this ledger
+ledgerctl approval rules ASSET=AMOUNT... [periods]   replaces them: as USD/2=1000.00, refunds and limits wait from that amount on
+ledgerctl approval rules none                   lifts them
+
+Once a ledger has rules, changing them waits too. A request waits for 24 hours.
+
+Flags:
+)";
+constexpr char kExitCodes[] = R"(
+Exit codes: 0 done; 1 refused, it waits for approval, or what was approved has failed; 2 wrong usage;
+            3 the outcome is not known: run it again; 4 no data centre answers
+)";
+
+std::string PathOf(const Arguments& arguments) {
+  return absl::StrCat(LedgerPath(arguments), "/approvals/", UrlEncode(arguments.positional()[1]));
+}
+
+ExitCode NotKnown() {
+  Complain("%s: the outcome is not known yet: run the same command again\n", kName);
+  return ExitCode::kUnfinished;
+}
+
+std::string ActInWords(const boost::json::object& act) {
+  const std::string remark = JsonText(act, "remark");
+  return absl::StrCat(JsonText(act, "person"), " with ", JsonText(act, "caller"), " at ", JsonText(act, "at"),
+                      remark.empty() ? "" : ": ", remark);
+}
+
+void PrintApproval(const boost::json::object& approval) {
+  Table table({"approval", JsonText(approval, "id")});
+  table.Add({"status", JsonText(approval, "status")});
+  table.Add({"asked by", ActInWords(JsonObject(approval, "asked"))});
+  table.Add({"request", absl::StrCat(JsonText(approval, "method"), " ", JsonText(approval, "path"))});
+  for (const auto& member : JsonObject(approval, "request"))
+    table.Add({std::string(member.key()), boost::json::serialize(member.value())});
+  table.Add({"reason", JsonText(approval, "reason")});
+  table.Add({"digest", JsonText(approval, "digest")});
+  if (approval.contains("decided")) {
+    table.Add({"decided by", ActInWords(JsonObject(approval, "decided"))});
+  } else {
+    table.Add({"expires at", JsonText(approval, "expires_at")});
+  }
+  if (const boost::json::object& outcome = JsonObject(approval, "outcome"); !outcome.empty())
+    table.Add({"outcome", absl::StrCat(JsonInteger(outcome, "status"), " ", JsonText(outcome, "code"))});
+  WriteTable(table);
+}
+
+/// `print`: for people.
+ExitCode PrintAnswer(const Arguments& arguments, const ClientAnswer& answer,
+                     void (*print)(const boost::json::object&)) {
+  const absl::StatusOr<boost::json::object> object = ReadObject(answer);
+  if (!object.ok()) return ReportFailure(kName, object.status());
+  if (arguments.Given("json")) {
+    WriteJson(answer.body);
+  } else {
+    print(*object);
+  }
+  const bool has_failed = arguments.positional()[0] == "approve" && JsonText(*object, "status") == "failed";
+  return has_failed ? ExitCode::kRefused : ExitCode::kOk;
+}
+
+ExitCode Write(const Arguments& arguments, const ClientAnswer& answer,
+               void (*print)(const boost::json::object&)) {
+  if (absl::IsDeadlineExceeded(answer.failure) || answer.http_status == 202) return NotKnown();
+  return PrintAnswer(arguments, answer, print);
+}
+
+ExitCode Decide(const Arguments& arguments, Client& client) {
+  ClientRequest request{.method = HttpMethod::kPost,
+                        .target = absl::StrCat(PathOf(arguments), "/", arguments.positional()[0])};
+  JsonFields(&request.body)
+      .TextIfAny("digest", arguments.Get("digest"))
+      .TextIfAny("remark", arguments.Get("remark"));
+  return Write(arguments, client.Call(std::move(request)), PrintApproval);
+}
+
+ExitCode List(const Arguments& arguments, Client& client) {
+  const std::string& status = arguments.Get("status");
+  const ListAddress list{LedgerPath(arguments) + "/approvals",
+                         status == "any" ? "" : "&status=" + UrlEncode(status)};
+  Table table({"id", "status", "asked at", "person", "request", "reason"});
+  return ShowList(kName, arguments, client, list, &table,
+                  [&](const boost::json::object& approval, const auto&) {
+                    const boost::json::object& asked = JsonObject(approval, "asked");
+                    table.Add({JsonText(approval, "id"), JsonText(approval, "status"), JsonText(asked, "at"),
+                               JsonText(asked, "person"),
+                               absl::StrCat(JsonText(approval, "method"), " ", JsonText(approval, "path")),
+                               JsonText(approval, "reason")});
+                  });
+}
+
+void PrintRules(const boost::json::object& rules) {
+  const boost::json::object& amounts = JsonObject(rules, "amounts");
+  for (const auto& member : amounts) {
+    const std::string asset(member.key());
+    Say("refunds and limits in %s wait from %s on\n", asset, JsonMoney(amounts, asset, asset));
+  }
+  if (JsonTrue(rules, "periods")) {
+    Say("closing a period waits\n");
+  } else if (amounts.empty()) {
+    Say("nothing waits in %s\n", JsonText(rules, "ledger"));
+  }
+}
+
+absl::StatusOr<std::string> RulesBody(const Words& wishes) {
+  if (wishes == Words{"none"}) return "{}";
+  boost::json::object amounts;
+  bool periods = false;
+  for (const std::string& wish : wishes) {
+    periods = periods || wish == "periods";
+    if (wish == "periods") continue;
+    const size_t equals = wish.find('=');
+    const std::string asset = wish.substr(0, equals);
+    if (equals == std::string::npos || !IsAsset(asset) || amounts.contains(asset))
+      return absl::InvalidArgumentError(absl::StrCat(
+          "'", wish, "' is neither 'periods' nor one more asset with its amount, as USD/2=1000.00"));
+    const absl::StatusOr<Uint128> amount = InMinorUnits(wish.substr(equals + 1), asset);
+    if (!amount.ok()) return amount.status();
+    amounts[asset] = FormatDecimal(*amount, 0);
+  }
+  std::string body;
+  JsonFields(&body).Json("amounts", boost::json::serialize(amounts)).Flag("periods", periods);
+  return body;
+}
+
+ExitCode Rules(const Arguments& arguments, Client& client) {
+  const std::string path = LedgerPath(arguments) + "/four-eyes";
+  const Words wishes(arguments.positional().begin() + 1, arguments.positional().end());
+  if (wishes.empty()) return PrintAnswer(arguments, client.Call({.target = path}), PrintRules);
+  const absl::StatusOr<std::string> body = RulesBody(wishes);
+  if (!body.ok()) return ReportUsage(kName, body.status());
+  return Write(arguments, client.Call({.method = HttpMethod::kPut, .target = path, .body = *body}),
+               PrintRules);
+}
+
+absl::Status CheckUsage(const Arguments& arguments) {
+  const Words& given = arguments.positional();
+  const std::string verb = given.empty() ? "" : given[0];
+  const bool decides = verb == "approve" || verb == "decline";
+  if (decides || verb == "show" ? given.size() != 2 : verb != "rules" && given != Words{"list"})
+    return absl::InvalidArgumentError(
+        "'list', 'rules', or 'show', 'approve' or 'decline' with an ID is needed");
+  if (verb == "approve" && !arguments.Given("digest"))
+    return absl::InvalidArgumentError(
+        "--digest is needed: `ledgerctl approval show ID` has it, beside what you approve");
+  absl::Status status =
+      verb == "list" ? absl::OkStatus() : arguments.Forbid({"status", "max", "all"}, "list");
+  if (!decides) status.Update(arguments.Forbid({"digest", "remark"}, "approve and decline"));
+  return status;
+}
+
+ExitCode Run(const Arguments& arguments) {
+  if (const absl::Status usage = CheckUsage(arguments); !usage.ok()) return ReportUsage(kName, usage);
+  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
+  if (!client.ok()) return ReportUsage(kName, client.status());
+  const std::string& verb = arguments.positional()[0];
+  if (verb == "list") return List(arguments, **client);
+  if (verb == "rules") return Rules(arguments, **client);
+  if (verb == "show")
+    return PrintAnswer(arguments, (*client)->Call({.target = PathOf(arguments)}), PrintApproval);
+  return Decide(arguments, **client);
+}
+
+}  // namespace
+
+ExitCode ApprovalCommand(const Words& words) {
+  const std::vector<Flag> flags = WithConnectionFlags({
+      {"digest", "DIGEST", "", "approve, decline: of the request, as `show` says it"},
+      {"remark", "TEXT", "", "approve, decline: why"},
+      {"status", "STATUS", "pending", "list: pending, approved, done, failed, declined, expired, or any"},
+      {"max", "N", "100", "list: at most so many; 0: all"},
+      kAllFlag,
+  });
+  return RunCommand({kName, kHelp, flags, kExitCodes}, words, Run);
+}
+
+}  // namespace paxledger
