@@ -23,9 +23,11 @@ add_library(tools_core
 target_link_libraries(tools_core PUBLIC api_client audit_report audit_text Boost::json absl::flat_hash_map absl::str_format)
 
 add_executable(ledgerctl
+  ledgerctl/access_journal_command.cc
   ledgerctl/account_command.cc
   ledgerctl/account_views.cc
   ledgerctl/alerts_command.cc
+  ledgerctl/approval_command.cc
   ledgerctl/audit_command.cc
   ledgerctl/audit_compare.cc
   ledgerctl/audit_decide.cc
@@ -53,6 +55,7 @@ add_executable(ledgerctl
   ledgerctl/import_report.cc
   ledgerctl/import_run.cc
   ledgerctl/import_setup.cc
+  ledgerctl/keys_command.cc
   ledgerctl/ledger_command.cc
   ledgerctl/listing.cc
   ledgerctl/main.cc
@@ -68,8 +71,9 @@ add_executable(ledgerctl
   ledgerctl/settings_command.cc
   ledgerctl/status_command.cc
   ledgerctl/transfer_command.cc
-  ledgerctl/transfer_writes.cc)
-target_link_libraries(ledgerctl PRIVATE tools_core files_core audit_core audit_documents audit_scratch backup_builder backup_stores)
+  ledgerctl/transfer_writes.cc
+  ledgerctl/webhook_command.cc)
+target_link_libraries(ledgerctl PRIVATE tools_core files_core audit_core audit_documents audit_scratch backup_builder backup_stores OpenSSL::Crypto)
 
 # It replays books as a node does.
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")

@@ -7,6 +7,7 @@
 #include "absl/strings/match.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_split.h"
+#include "api/admission/disclosure.h"
 #include "api/admission/tokens.h"
 #include "api/wire/fields.h"
 #include "base/bytes.h"
@@ -24,21 +25,71 @@ bool IsPrintable(std::string_view text) {
   return std::all_of(text.begin(), text.end(), [](char c) { return c > 0x20 && c < 0x7F; });
 }
 
-HttpResponse Refuse(Access access, const RouteSpec& route, std::string_view path) {
-  if (access == Access::kForbidden) {
-    const std::string_view scope = ScopeName(route.scope);
-    HttpResponse response = ProblemAt(
-        ApiCode::kForbidden, path,
-        absl::StrCat("the API key does not have the scope ", ToAbsl(scope), ": use one that has it"));
-    response.AddHeader("WWW-Authenticate",
-                       absl::StrCat("Bearer error=\"insufficient_scope\", scope=\"", ToAbsl(scope), "\""));
-    return response;
-  }
-  HttpResponse response = ProblemAt(ApiCode::kUnauthenticated, path,
-                                    "send a valid API key as Authorization: Bearer; if this one worked "
-                                    "before, it was revoked: ask the operator for a new one");
-  response.AddHeader("WWW-Authenticate", "Bearer realm=\"paxledger\"");
+HttpResponse RefuseStranger(const Identity& identity, std::string_view path) {
+  if (identity.access == Access::kUnconfirmed)
+    return ProblemAt(ApiCode::kAccessNotConfirmed, path, identity.cause);
+  const bool is_known = !identity.cause.empty();
+  HttpResponse response =
+      ProblemAt(ApiCode::kUnauthenticated, path,
+                is_known ? identity.cause
+                         : "send a valid API key as Authorization: Bearer; if this one "
+                           "worked before, it was revoked: ask the operator for a new one");
+  response.AddHeader("WWW-Authenticate", is_known ? R"(Bearer realm="paxledger", error="invalid_token")"
+                                                  : R"(Bearer realm="paxledger")");
   return response;
+}
+
+/// The scope by which `has` opens the route; nullopt: none does.
+std::optional<Scope> OpeningScope(const RouteSpec& route, Scopes has, std::string_view query) {
+  if (has.Has(route.scope)) return route.scope;
+  using enum Scope;
+  if (route.id == RouteId::kReadLedger) {
+    // Whoever works with a ledger needs to know how it is placed.
+    for (const Scope scope : {kTransfersPost, kTransfersCorrect, kAccountsOpen, kAccountsCorrect,
+                              kLedgersWrite, kApprovalsWrite, kWebhooksWrite, kAccessWrite}) {
+      if (has.Has(scope)) return scope;
+    }
+  } else if (route.id == RouteId::kReadTransfer || route.id == RouteId::kReadTransaction) {
+    // The token of a 202 has the digest of the body: who shows it, sent it.
+    std::vector<QueryParameter> parameters;
+    if (!ParseQuery(query, &parameters) || parameters.size() != 1 || parameters.front().name != "recovery" ||
+        parameters.front().value.empty())
+      return std::nullopt;
+    for (const Scope scope : {kTransfersPost, kTransfersCorrect}) {
+      if (has.Has(scope)) return scope;
+    }
+  }
+  return std::nullopt;
+}
+
+/// Of a route without a ledger in its path: whether its handler keeps to the caller's ledgers.
+bool KeepsToLedgers(RouteId route) {
+  using enum RouteId;
+  constexpr RouteId kRoutes[] = {kListLedgers, kPostLedger, kDoors,   kReadSelf,  kPostToken,
+                                 kListKeys,    kPostKey,    kReadKey, kRotateKey, kRevokeKey};
+  return std::ranges::find(kRoutes, route) != std::end(kRoutes);
+}
+
+/// Gives `permit`, or says why not. A ledger of others is answered like one that is not there.
+std::optional<HttpResponse> Authorize(Identity identity, const RouteMatch& match, std::string_view target,
+                                      Permit* permit) {
+  const size_t question = target.find('?');
+  const std::string_view path = target.substr(0, question);
+  if (identity.access != Access::kGranted) return RefuseStranger(identity, path);
+  const std::optional<Scope> scope =
+      OpeningScope(*match.route, identity.principal->scopes,
+                   question == std::string_view::npos ? "" : target.substr(question + 1));
+  if (!scope.has_value()) return RefuseScope(match.route->scope, path);
+  permit->scope = *scope;
+  permit->key_name = identity.principal->name;
+  permit->principal = std::move(identity.principal);
+  if (!match.ledger.empty()) {
+    if (!IsId(match.ledger) || !permit->Covers(match.ledger))
+      return ProblemAt(ApiCode::kLedgerNotFound, path);
+  } else if (!permit->covers_all() && !KeepsToLedgers(match.route->id)) {
+    return RefuseOtherLedgers(path);
+  }
+  return std::nullopt;
 }
 
 /// "application/json", perhaps with charset=utf-8; a change may also call itself what it is.
@@ -301,9 +352,11 @@ std::variant<Call, HttpResponse> Admit(const HttpRequest& head, std::span<const 
   }
   const RouteSpec& route = *match.route;
   Permit permit;
-  const Access access = authenticator.Admit(head.authorization, route.scope, &permit);
-  if (access != Access::kGranted) return Refuse(access, route, path);
-  if (!match.ledger.empty() && !IsId(match.ledger)) return ProblemAt(ApiCode::kLedgerNotFound, path);
+  if (route.scope != Scope::kNone) {
+    std::optional<HttpResponse> refused =
+        Authorize(authenticator.Identify(head, clock), match, target, &permit);
+    if (refused.has_value()) return *std::move(refused);
+  }
 
   Call call;
   call.route = route.id;

@@ -53,7 +53,7 @@ struct Call {
 };
 
 /// Judges everything but the body, before it is read. The order of checks is fixed: form of the header (400),
-/// path (404), method (405), key (401, 403), parameters (400), headers (400), media type (415).
+/// path (404), method (405), who calls (401, 503, 403; 404 for a ledger of others), parameters (400), headers (400), media type (415).
 std::variant<Call, HttpResponse> Admit(const HttpRequest& head, std::span<const RouteSpec> routes,
                                        const Authenticator& authenticator, Clock& clock);
 

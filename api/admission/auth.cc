@@ -1,30 +1,15 @@
 #include "api/admission/auth.h"
 
-#include <algorithm>
-#include <array>
+#include <utility>
 
-#include "absl/strings/str_cat.h"
+#include "absl/strings/escaping.h"
+#include "api/admission/keyring.h"
+#include "api/wire/message.h"
 #include "base/bytes.h"
 
 namespace paxledger {
 
 namespace {
-
-constexpr std::array kScopes = {
-    Scope::kLedgersRead,   Scope::kLedgersWrite,   Scope::kAccountsRead, Scope::kAccountsWrite,
-    Scope::kTransfersRead, Scope::kTransfersWrite, Scope::kEventsRead,   Scope::kAuditRead,
-    Scope::kAuditRun,      Scope::kClusterRead,    Scope::kClusterWrite, Scope::kMetricsRead,
-    Scope::kDoorsRead,     Scope::kPeriodsClose,   Scope::kPersonalRead, Scope::kPersonalForget,
-};
-
-/// Without an early exit, so that the time says nothing of where two digests differ.
-bool SameDigest(const Digest& a, const Digest& b) {
-  volatile uint8_t difference = 0;
-  for (size_t i = 0; i < a.bytes.size(); ++i) {
-    difference = static_cast<uint8_t>(difference | (a.bytes[i] ^ b.bytes[i]));
-  }
-  return difference == 0;
-}
 
 /// The token of "Bearer <token>"; empty: there is none.
 std::string_view BearerToken(std::string_view authorization) {
@@ -41,92 +26,20 @@ std::string_view BearerToken(std::string_view authorization) {
   return token;
 }
 
+Identity OfHead(const Keyring& keyring, const HttpRequest& head, Clock* clock) {
+  const std::string_view token = BearerToken(head.authorization);
+  if (!token.empty()) return keyring.OfBearer(token, head.certificate.get(), clock);
+  if (!head.authorization.empty() || head.certificate == nullptr) return {};
+  // A browser shows its certificate for whichever page asks it to call.
+  if (!head.origin.empty())
+    return {Access::kUnauthenticated, nullptr,
+            "a request with an Origin is not taken by its certificate alone"};
+  return keyring.OfCertificate(*head.certificate, clock);
+}
+
 }  // namespace
 
-std::string_view ScopeName(Scope scope) {
-  switch (scope) {
-    case Scope::kNone:
-      return "";
-    case Scope::kLedgersRead:
-      return "ledgers:read";
-    case Scope::kLedgersWrite:
-      return "ledgers:write";
-    case Scope::kAccountsRead:
-      return "accounts:read";
-    case Scope::kAccountsWrite:
-      return "accounts:write";
-    case Scope::kTransfersRead:
-      return "transfers:read";
-    case Scope::kTransfersWrite:
-      return "transfers:write";
-    case Scope::kEventsRead:
-      return "events:read";
-    case Scope::kAuditRead:
-      return "audit:read";
-    case Scope::kAuditRun:
-      return "audit:run";
-    case Scope::kClusterRead:
-      return "cluster:read";
-    case Scope::kClusterWrite:
-      return "cluster:write";
-    case Scope::kMetricsRead:
-      return "metrics:read";
-    case Scope::kDoorsRead:
-      return "doors:read";
-    case Scope::kPeriodsClose:
-      return "periods:close";
-    case Scope::kPersonalRead:
-      return "personal:read";
-    case Scope::kPersonalForget:
-      return "personal:forget";
-  }
-  return "";
-}
-
-std::optional<Scope> ScopeFromName(std::string_view name) {
-  for (Scope scope : kScopes) {
-    if (ScopeName(scope) == name) return scope;
-  }
-  return std::nullopt;
-}
-
-absl::StatusOr<Authenticator::Entries> Authenticator::Read(const std::vector<ApiKey>& keys) {
-  Entries entries;
-  for (size_t i = 0; i < keys.size(); ++i) {
-    const ApiKey& key = keys[i];
-    if (key.sha256.none()) {
-      return absl::InvalidArgumentError(absl::StrCat("API key '", key.name, "' has no SHA-256 digest"));
-    }
-    for (size_t j = 0; j < i; ++j) {
-      if (keys[j].name == key.name) {
-        return absl::InvalidArgumentError(absl::StrCat("API key '", key.name, "' is given twice"));
-      }
-    }
-    Scopes scopes{Scope::kDoorsRead};
-    for (const std::string& name : key.scopes) {
-      if (name == "*") {
-        for (Scope scope : kScopes) scopes.Add({scope});
-        continue;
-      }
-      std::optional<Scope> scope = ScopeFromName(name);
-      if (!scope.has_value()) {
-        return absl::InvalidArgumentError(
-            absl::StrCat("API key '", key.name, "' has an unknown scope '", name, "'"));
-      }
-      scopes.Add({*scope});
-    }
-    // Under two names it is one key, which may do what either may.
-    const auto same = std::find_if(entries.begin(), entries.end(),
-                                   [&key](const Entry& entry) { return entry.sha256 == key.sha256; });
-    if (same == entries.end()) {
-      entries.push_back({key.sha256, std::make_shared<Grant>(scopes), key.name});
-    } else {
-      scopes.Add(same->grant->scopes());
-      same->grant->set_scopes(scopes);
-    }
-  }
-  return entries;
-}
+Authenticator::Authenticator() : keyring_(std::make_shared<Keyring>()) {}
 
 absl::StatusOr<Authenticator> Authenticator::Create(const std::vector<ApiKey>& keys) {
   Authenticator result;
@@ -134,22 +47,18 @@ absl::StatusOr<Authenticator> Authenticator::Create(const std::vector<ApiKey>& k
   return result;
 }
 
+void Authenticator::set_tokens(TokenVerifier* tokens) { keyring_->set_tokens(tokens); }
+
+void Authenticator::set_door_key(const DoorKey* key) { keyring_->set_door_key(key); }
+
+void Authenticator::set_clock(Clock* clock) { keyring_->set_clock(clock); }
+
 absl::Status Authenticator::Replace(const std::vector<ApiKey>& keys) {
-  absl::StatusOr<Entries> next = Read(keys);
-  if (!next.ok()) return next.status();
-  std::lock_guard lock(shared_->mutex);
-  for (const Entry& old : *shared_->entries) {
-    const auto kept = std::find_if(next->begin(), next->end(),
-                                   [&old](const Entry& entry) { return entry.sha256 == old.sha256; });
-    if (kept == next->end()) {
-      old.grant->set_scopes({});
-    } else {
-      old.grant->set_scopes(kept->grant->scopes());
-      kept->grant = old.grant;
-    }
-  }
-  shared_->entries = std::make_shared<const Entries>(*std::move(next));
-  return absl::OkStatus();
+  return keyring_->ReplaceFileKeys(keys);
+}
+
+Identity Authenticator::Identify(const HttpRequest& head, Clock& clock) const {
+  return OfHead(*keyring_, head, &clock);
 }
 
 Access Authenticator::Admit(std::string_view authorization, Scope scope) const {
@@ -158,24 +67,30 @@ Access Authenticator::Admit(std::string_view authorization, Scope scope) const {
 }
 
 Access Authenticator::Admit(std::string_view authorization, Scope scope, Permit* permit) const {
-  *permit = {scope, nullptr};
+  *permit = {scope};
   if (scope == Scope::kNone) return Access::kGranted;
   const std::string_view token = BearerToken(authorization);
   if (token.empty()) return Access::kUnauthenticated;
-  const Digest digest = Sha256(token);
-  std::shared_ptr<const Entries> entries;
-  {
-    std::lock_guard lock(shared_->mutex);
-    entries = shared_->entries;
-  }
-  const Entry* found = nullptr;
-  for (const Entry& entry : *entries) {
-    if (SameDigest(entry.sha256, digest)) found = &entry;
-  }
-  if (found == nullptr) return Access::kUnauthenticated;
-  if (!found->grant->scopes().Has(scope)) return Access::kForbidden;
-  *permit = {scope, found->grant, found->name};
+  const Identity identity = keyring_->OfBearer(token, nullptr, keyring_->clock());
+  if (identity.access != Access::kGranted) return identity.access;
+  if (!identity.principal->scopes.Has(scope)) return Access::kForbidden;
+  *permit = {scope, identity.principal, identity.principal->name};
   return Access::kGranted;
+}
+
+std::string Authenticator::NameOf(const HttpRequest& head) const {
+  const Identity identity = OfHead(*keyring_, head, keyring_->clock());
+  return identity.principal == nullptr ? "" : identity.principal->name;
+}
+
+std::optional<Permit> Authenticator::Recall(std::string_view reference) const {
+  std::string bytes;
+  if (!absl::WebSafeBase64Unescape(ToAbsl(reference), &bytes)) return std::nullopt;
+  const std::optional<Principal> named = DecodeReference(bytes);
+  if (!named.has_value()) return std::nullopt;
+  const std::shared_ptr<const Principal> principal = keyring_->Recall(*named);
+  if (principal == nullptr) return std::nullopt;
+  return Permit{Scope::kNone, principal, principal->name};
 }
 
 }  // namespace paxledger

@@ -1,10 +1,7 @@
 #pragma once
 
-#include <atomic>
 #include <cstdint>
-#include <initializer_list>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,124 +9,78 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
+#include "api/admission/principal.h"
+#include "api/admission/scopes.h"
 #include "base/digest.h"
 
 namespace paxledger {
 
-/// What a key may do, as openapi.yaml names it for each route. kNone is for routes that ask nobody.
-enum class Scope : uint8_t {
-  kNone = 0,
-  kLedgersRead = 1,
-  kLedgersWrite = 2,
-  kAccountsRead = 3,
-  kAccountsWrite = 4,
-  kTransfersRead = 5,
-  kTransfersWrite = 6,
-  kEventsRead = 7,
-  kAuditRead = 8,
-  kAuditRun = 9,
-  kClusterRead = 10,
-  kClusterWrite = 11,
-  kMetricsRead = 12,
-  kDoorsRead = 13,  // every key has it
-  kPeriodsClose = 14,
-  kPersonalRead = 15,
-  kPersonalForget = 16,
-};
+class Clock;
+class DoorKey;
+class TokenVerifier;
+struct HttpRequest;
 
-/// "accounts:read"; empty for kNone.
-std::string_view ScopeName(Scope scope);
-std::optional<Scope> ScopeFromName(std::string_view name);
-
-/// A set of scopes.
-class Scopes {
- public:
-  constexpr Scopes() = default;
-  constexpr Scopes(std::initializer_list<Scope> scopes) {
-    for (Scope scope : scopes) bits_ |= Bit(scope);
-  }
-  static constexpr Scopes All() { return Scopes(~uint32_t{0}); }
-
-  /// Of kNone always.
-  constexpr bool Has(Scope scope) const { return scope == Scope::kNone || (bits_ & Bit(scope)) != 0; }
-  constexpr bool HasAll(Scopes others) const { return (others.bits_ & ~bits_) == 0; }
-  constexpr void Add(Scopes others) { bits_ |= others.bits_; }
-  friend constexpr bool operator==(Scopes, Scopes) = default;
-
- private:
-  friend class Grant;
-  explicit constexpr Scopes(uint32_t bits) : bits_(bits) {}
-  static constexpr uint32_t Bit(Scope scope) { return uint32_t{1} << static_cast<uint32_t>(scope); }
-  uint32_t bits_ = 0;  // one per Scope
-};
-
-/// What a key allows now. Whoever serves its client for longer than a moment holds this, and looks again.
-/// Threads: any.
-class Grant {
- public:
-  explicit Grant(Scopes scopes) : bits_(scopes.bits_) {}
-  /// None once the key is revoked.
-  Scopes scopes() const { return Scopes(bits_.load(std::memory_order_relaxed)); }
-
- private:
-  friend class Authenticator;
-  void set_scopes(Scopes scopes) { bits_.store(scopes.bits_, std::memory_order_relaxed); }
-  std::atomic<uint32_t> bits_;
-};
-
-/// That a client may do what it asked for, as long as its key allows it.
-struct Permit {
-  Scope scope = Scope::kNone;
-  std::shared_ptr<const Grant> grant{};  // null where nobody was asked
-  std::string key_name{};
-
-  /// False once the key was revoked, or lost the scope.
-  bool stands() const { return grant == nullptr || grant->scopes().Has(scope); }
-  /// What else the client may do and read.
-  Scopes scopes() const { return grant == nullptr ? Scopes() : grant->scopes(); }
-};
-
-/// A client that may call. The key itself is kept nowhere.
+/// A client that the node's file names. The key itself is kept nowhere.
 struct ApiKey {
   std::string name;
-  Digest sha256;                    // of the key
-  std::vector<std::string> scopes;  // "*" is all
+  Digest sha256;                       // of the key
+  std::vector<std::string> scopes;     // and roles; "*" is all
+  std::vector<std::string> ledgers{};  // empty: all
+  std::string person{};                // empty: its name
+  int64_t expires_us = 0;              // 0: never
+  Quota quota{};
+  friend bool operator==(const ApiKey&, const ApiKey&) = default;
 };
 
-enum class Access : uint8_t { kGranted, kUnauthenticated, kForbidden };
+enum class Access : uint8_t { kGranted, kUnauthenticated, kForbidden, kUnconfirmed };
 
-/// The keys of one node.
-/// Threads: any.
+/// Who a proof says that its bearer is.
+struct Identity {
+  Access access = Access::kUnauthenticated;      // never kForbidden
+  std::shared_ptr<const Principal> principal{};  // also of a proof that is known and does not hold
+  std::string cause{};                           // for the client; empty: nothing is known of the proof
+};
+
+/// Who may call this node: the keys of its file, those of the cluster, and the bearers of tokens (docs/access.md).
+/// Threads: any; the setters before the first request.
 class Authenticator {
  public:
   /// Knows no key.
-  Authenticator() = default;
-  /// Errors: kInvalidArgument  an unknown scope, a key without a digest, a name that comes twice
+  Authenticator();
+  Authenticator(Authenticator&&) = default;
+  Authenticator& operator=(Authenticator&&) = default;
+  /// Errors: kInvalidArgument  an unknown scope, a wrong ledger, a key without a digest, a name that comes twice
   static absl::StatusOr<Authenticator> Create(const std::vector<ApiKey>& keys);
 
-  /// `authorization`: the header's value. Takes the same time whichever key it is and wherever it differs.
+  /// Null: no JWT is taken. It must outlive all requests.
+  void set_tokens(TokenVerifier* tokens);
+  /// Null: no short token is made or taken.
+  void set_door_key(const DoorKey* key);
+  /// For all that is given no clock. Without one nothing ends there.
+  void set_clock(Clock* clock);
+
+  /// By the Authorization header; where there is none, by the certificate.
+  Identity Identify(const HttpRequest& head, Clock& clock) const;
+  /// `authorization`: the header's value.
   Access Admit(std::string_view authorization, Scope scope) const;
   /// The same; `permit` is given where access is granted.
   Access Admit(std::string_view authorization, Scope scope, Permit* permit) const;
+  /// For log lines: also of a key that has ended or was revoked. Empty: it is not known.
+  std::string NameOf(const HttpRequest& head) const;
 
-  /// From now on these keys are known. What was granted to one that is gone, or has lost a scope, ends; of the others nothing changes.
+  /// The rights now of whom `Permit::reference` named; the permit's scope is kNone. A key's outlast its rotation; those of a JWT are as it had
+  /// them, within what its issuer may give. nullopt: the key has ended, the token is refused, or its issuer is gone.
+  std::optional<Permit> Recall(std::string_view reference) const;
+
+  /// From now on the file has these keys. What was granted to one that is gone, or has lost a scope, ends; of the others nothing changes.
   /// Errors: as `Create`; then all stays as it is
   absl::Status Replace(const std::vector<ApiKey>& keys);
 
- private:
-  struct Entry {
-    Digest sha256;
-    std::shared_ptr<Grant> grant;
-    std::string name;
-  };
-  using Entries = std::vector<Entry>;
-  struct Shared {
-    std::mutex mutex;
-    std::shared_ptr<const Entries> entries = std::make_shared<const Entries>();  // guarded by `mutex`
-  };
-  static absl::StatusOr<Entries> Read(const std::vector<ApiKey>& keys);
+  /// See keyring.h.
+  Keyring& keyring() const { return *keyring_; }
 
-  std::unique_ptr<Shared> shared_ = std::make_unique<Shared>();
+ private:
+  std::shared_ptr<Keyring> keyring_;
 };
 
 }  // namespace paxledger

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
@@ -11,8 +13,10 @@ namespace paxledger {
 namespace {
 
 /// What is told by whether a request would be done.
-Scopes ToldByDryRun(RouteId route) {
+Scopes ToldByDryRun(RouteId route, Scopes has) {
   switch (route) {
+    case RouteId::kTryTransfers:  // with `transfers:write` it has always been open
+      return has.Has(Scope::kTransfersWrite) ? Scopes() : Scopes{Scope::kAccountsRead};
     case RouteId::kPostTransfer:
     case RouteId::kPostTransaction:
       return {Scope::kAccountsRead};
@@ -26,28 +30,56 @@ Scopes ToldByDryRun(RouteId route) {
   }
 }
 
+HttpResponse Forbidden(std::string detail, std::string_view challenge, std::string_view path) {
+  HttpResponse response = ProblemAt(ApiCode::kForbidden, path, std::move(detail));
+  response.AddHeader("WWW-Authenticate",
+                     absl::StrCat(R"(Bearer error="insufficient_scope")", ToAbsl(challenge)));
+  return response;
+}
+
 }  // namespace
 
-std::optional<HttpResponse> RefuseWithout(Scopes needed, const Permit& permit, std::string_view what,
-                                          std::string_view path) {
-  const Scopes has = permit.scopes();
-  for (Scope scope : {Scope::kAccountsRead, Scope::kTransfersRead}) {
-    if (!needed.Has(scope) || has.Has(scope)) continue;
-    const absl::string_view name = ToAbsl(ScopeName(scope));
-    HttpResponse response =
-        ProblemAt(ApiCode::kForbidden, path,
-                  absl::StrCat(ToAbsl(what),
-                               " shows what is in the books, so the API key also needs the scope ", name));
-    response.AddHeader("WWW-Authenticate",
-                       absl::StrCat("Bearer error=\"insufficient_scope\", scope=\"", name, "\""));
-    return response;
+HttpResponse RefuseScope(Scope scope, std::string_view path) {
+  const absl::string_view name = ToAbsl(ScopeName(scope));
+  std::string challenge = absl::StrCat(", scope=\"", name, "\"");
+  for (const char* wider : {"transfers:write", "accounts:write"}) {
+    if (KnownRights({wider}).Has(scope))
+      absl::StrAppend(&challenge, ", error_description=\"", wider, " has it too\"");
+  }
+  return Forbidden(absl::StrCat("the API key does not have the scope ", name, ": use one that has it"),
+                   challenge, path);
+}
+
+HttpResponse RefuseOtherLedgers(std::string_view path) {
+  return Forbidden("this is about other ledgers than those of the API key: use one that is for them", "",
+                   path);
+}
+
+std::optional<HttpResponse> RefuseForeignAccounts(const Transaction& transaction, const Call& call) {
+  for (const Transfer& transfer : transaction.transfers) {
+    for (const std::string* ledger : {&transfer.debit_ledger, &transfer.credit_ledger}) {
+      if (!ledger->empty() && !call.permit.Covers(*ledger))
+        return ProblemAt(
+            ApiCode::kLedgerNotFound, call.path,
+            "a transfer has an account in a ledger that the API key is not for; nothing was booked");
+    }
   }
   return std::nullopt;
 }
 
+std::optional<HttpResponse> RefuseWithout(Scopes needed, const Permit& permit, std::string_view what,
+                                          std::string_view path) {
+  const std::vector<std::string_view> lacking = ScopeNames(needed.Without(permit.scopes()));
+  if (lacking.empty()) return std::nullopt;
+  const absl::string_view name = ToAbsl(lacking.front());
+  return Forbidden(
+      absl::StrCat(ToAbsl(what), " shows what is in the books, so the API key also needs the scope ", name),
+      absl::StrCat(", scope=\"", name, "\""), path);
+}
+
 std::optional<HttpResponse> RefuseDryRun(const Call& call) {
   if (!call.dry_run) return std::nullopt;
-  return RefuseWithout(ToldByDryRun(call.route), call.permit, "a dry run", call.path);
+  return RefuseWithout(ToldByDryRun(call.route, call.permit.scopes()), call.permit, "a dry run", call.path);
 }
 
 std::optional<HttpResponse> RefuseDryRun(const AccountChange& change, const Call& call) {

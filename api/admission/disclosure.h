@@ -14,6 +14,13 @@ namespace paxledger {
 // A key may write without being allowed to read. An answer to it says how the request ended and what the request said itself
 // (render.h). Requests that would tell what accounts hold without doing anything, by trying again and again, need the scopes to read it.
 
+/// The 403 of a route whose scope the caller lacks.
+HttpResponse RefuseScope(Scope scope, std::string_view path);
+/// The 403 of what is about more ledgers than the caller's.
+HttpResponse RefuseOtherLedgers(std::string_view path);
+/// A 404 where a transfer has an account in a ledger that the caller's rights do not name, whether or not that is there.
+std::optional<HttpResponse> RefuseForeignAccounts(const Transaction& transaction, const Call& call);
+
 /// A 403 where `permit` lacks a scope out of `needed`; `what` of the request needs it, as "a dry run".
 std::optional<HttpResponse> RefuseWithout(Scopes needed, const Permit& permit, std::string_view what,
                                           std::string_view path);

@@ -3,13 +3,16 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "api/admission/disclosure.h"
 #include "api/answers/render.h"
 #include "api/answers/render_extras.h"
 #include "api/handlers/ask_service.h"
 #include "api/handlers/handlers.h"
 #include "api/handlers/recorded_requests.h"
+#include "api/handlers/sandbox.h"
 #include "api/requests/parse.h"
 #include "api/requests/same_request.h"
+#include "api/traces/trace.h"
 #include "api/wire/fields.h"
 #include "base/check.h"
 #include "base/limits.h"
@@ -75,6 +78,18 @@ HttpResponse FollowUpProblem(const absl::Status& status, const Call& call) {
   return ReadProblem(status, ApiCode::kTransferNotFound, call.path);
 }
 
+/// A follow-up moves money in the ledgers of what it follows up.
+Task<std::optional<HttpResponse>> RefuseForeignOriginal(ApiContext& context, const Call& call) {
+  const LedgerKey key{call.ledger, TransactionOfTransfer(call.id).value_or("")};
+  const absl::StatusOr<TransferRead> read =
+      co_await Ask(context, &LedgerService::ReadTransaction, key, std::string(), call.deadline);
+  if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kTransferNotFound, call.path);
+  if (read->transaction.transfers.empty())
+    co_return ProblemAt(ApiCode::kUnavailable, call.path,
+                        "what this follows up is not decided yet; nothing was booked: send the same again");
+  co_return RefuseForeignAccounts(read->transaction, call);
+}
+
 /// Of a hold's id where one of its posts is meant: names the last of them.
 Task<std::string> PostedBy(ApiContext& context, Call call) {
   const LedgerKey key{call.ledger, TransactionOfTransfer(call.id).value_or("")};
@@ -124,9 +139,12 @@ Task<HttpResponse> PostFollowUp(ApiContext& context, Call call) {
     co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
   FollowUpRequest request;
   std::optional<HttpResponse> refused = ReadFollowUpBody(context, call, &request);
+  if (!refused.has_value() && !call.permit.covers_all())
+    refused = co_await RefuseForeignOriginal(context, call);
   if (refused.has_value()) co_return *std::move(refused);
   const bool of_part =
       request.refunds_in_part() && !request.of_transaction && call.permit.scopes().Has(Scope::kTransfersRead);
+  NoteHandover(call.trace);
   Answer<absl::StatusOr<FollowUpResult>> answer(context.queue);
   if (call.dry_run) {
     context.service.TryOutFollowUp(std::move(request), call.deadline, answer.Callback());
@@ -143,6 +161,8 @@ Task<HttpResponse> PostFollowUp(ApiContext& context, Call call) {
   std::optional<Executed> settled = co_await SettleConflicts(context, std::move(executed), TermsOf(call));
   if (!settled.has_value()) co_return AbandonedProblem(call.path);
   TransferRead record{std::move(settled->transactions.front()), std::move(settled->results.front()), {}};
+  HideOutcome(context, call, record.transaction, &record.result);
+  NoteTries(call.trace, record.transaction.id, record.result);
   const TransactionState state = record.result.state;
   if (state == TransactionState::kConflict) {
     co_return RenderConflict(ApiCode::kIdempotencyConflict, MayKnow(call, settled->differs_at.front()),

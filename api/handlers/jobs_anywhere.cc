@@ -10,6 +10,7 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
 #include "api/answers/render_jobs.h"
+#include "api/handlers/access_changes.h"
 #include "api/handlers/neighbour_words.h"
 #include "api/wire/json.h"
 #include "audit/jobs/jobs.h"
@@ -164,6 +165,10 @@ Task<HttpResponse> JobAnywhere(ApiContext& context, Call call, Digest body, std:
 
 Task<void> AnswerNeighbour(ApiContext& context, std::string question,
                            absl::AnyInvocable<void(std::string)> reply) {
+  if (std::optional<std::string> said = AnswerAboutAccess(context, question)) {
+    reply(*std::move(said));
+    co_return;
+  }
   std::optional<NeighbourQuestion> asked = DecodeNeighbourQuestion(question);
   if (!asked.has_value()) {
     reply("");

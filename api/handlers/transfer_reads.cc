@@ -1,3 +1,5 @@
+#include <algorithm>
+#include <iterator>
 #include <optional>
 #include <string>
 #include <utility>
@@ -38,6 +40,27 @@ std::optional<size_t> FindTransfer(const Transaction& transaction, const std::st
   return std::nullopt;
 }
 
+/// Who may post and not read learns how it ended, and not what was recorded.
+void KeepToOutcome(ApiContext& context, const Call& call, std::string* record) {
+  if (call.permit.scopes().Has(Scope::kTransfersRead)) return;
+  constexpr std::string_view kTold[] = {"id",           "status", "refusal",         "transaction_id",
+                                        "committed_at", "shards", "refused_transfer"};
+  std::string outcome;
+  {
+    JsonFields to(&outcome);
+    if (context.json.Parse(*record).ok()) {
+      const JsonValue whole = context.json.root();
+      for (auto at = whole.begin(); at != whole.end(); ++at) {
+        const std::string_view name = (*at).text();
+        const JsonValue value = *++at;
+        if (std::ranges::find(kTold, name) != std::end(kTold)) to.Json(name, value.raw());
+        if (name == "transfers") to.Json(name, "[]");
+      }
+    }
+  }
+  *record = std::move(outcome);
+}
+
 }  // namespace
 
 Task<HttpResponse> GetTransfer(ApiContext& context, Call call) {
@@ -55,6 +78,7 @@ Task<HttpResponse> GetTransfer(ApiContext& context, Call call) {
   std::optional<size_t> n = FindTransfer(found.transaction, call.id);
   if (!n.has_value()) co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
   AppendTransfer(&response.body, found, *n, call.permit.scopes());
+  KeepToOutcome(context, call, &response.body);
   AddToken({&found.result, 1}, &response);
   co_return response;
 }
@@ -80,6 +104,7 @@ Task<HttpResponse> GetTransaction(ApiContext& context, Call call) {
   const TransferRead& found = std::get<TransferRead>(read);
   HttpResponse response;
   AppendTransaction(&response.body, call.id, found, call.permit.scopes());
+  KeepToOutcome(context, call, &response.body);
   AddToken({&found.result, 1}, &response);
   co_return response;
 }

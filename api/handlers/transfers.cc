@@ -10,6 +10,7 @@
 #include "api/answers/render_extras.h"
 #include "api/handlers/handlers.h"
 #include "api/handlers/recorded_requests.h"
+#include "api/handlers/sandbox.h"
 #include "api/handlers/sealing.h"
 #include "api/requests/parse.h"
 #include "api/requests/same_request.h"
@@ -35,6 +36,11 @@ void GiveId(std::string id, Transaction* transaction) {
     transfers[i].id = DerivedTransferId(transaction->id, i, transfers.size());
 }
 
+std::optional<HttpResponse> RefuseBeyondRights(const Transaction& transaction, const Call& call) {
+  if (std::optional<HttpResponse> refused = RefuseForeignAccounts(transaction, call)) return refused;
+  return RefuseConditions(transaction, call);
+}
+
 /// What a call posts as a whole.
 struct PostedWhole {
   ParsedTransaction (*parse)(JsonValue body, std::string_view ledger);
@@ -56,7 +62,7 @@ std::optional<HttpResponse> ReadWhole(ApiContext& context, const Call& call, con
   std::string id = std::move(out->id);
   if (std::optional<HttpResponse> differs = SettleId(call, &id)) return differs;
   GiveId(id.empty() ? MakeId(context, *out) : std::move(id), out);
-  return RefuseConditions(*out, call);
+  return RefuseBeyondRights(*out, call);
 }
 
 bool HasExtras(const Transaction& transaction) {
@@ -86,7 +92,7 @@ Task<HttpResponse> PostWhole(ApiContext& context, Call call, PostedWhole whole) 
     refused = co_await AdmitExtras(context, call, &transactions);
   if (refused.has_value()) co_return *std::move(refused);
   LimitTime(*FleetOf(context), transactions.front().transfers.front().debit_account, call);
-  std::optional<Executed> executed = co_await ExecuteAsMeant(context, std::move(transactions), TermsOf(call));
+  std::optional<Executed> executed = co_await ExecuteCall(context, call, std::move(transactions));
   if (!executed.has_value()) co_return AbandonedProblem(call.path);
   Check(executed->results.size() == 1, "every transaction has one result");
   TransferRead record{std::move(executed->transactions.front()), std::move(executed->results.front()), {}};
@@ -129,6 +135,7 @@ Task<HttpResponse> PostTransaction(ApiContext& context, Call call) {
 
 Task<HttpResponse> PostTransfers(ApiContext& context, Call call) {
   call.dry_run = call.route == RouteId::kTryTransfers;
+  if (std::optional<HttpResponse> refused = RefuseDryRun(call)) co_return *std::move(refused);
   std::optional<ReadBatch<Transaction>> read =
       co_await ReadTransfers(context, std::move(call.body), call.ledger);
   if (!read.has_value()) co_return AbandonedProblem(call.path);
@@ -139,7 +146,7 @@ Task<HttpResponse> PostTransfers(ApiContext& context, Call call) {
   std::vector<PostedItem> items;
   items.reserve(batch.items.size());
   for (Transaction& transaction : batch.items) {
-    if (std::optional<HttpResponse> refused = RefuseConditions(transaction, call))
+    if (std::optional<HttpResponse> refused = RefuseBeyondRights(transaction, call))
       co_return *std::move(refused);
     if (transaction.id.empty()) GiveId(MakeId(context, transaction), &transaction);
     items.push_back({transaction.id, transaction.transfers.front().kind});
@@ -152,7 +159,7 @@ Task<HttpResponse> PostTransfers(ApiContext& context, Call call) {
 
   LimitTime(*FleetOf(context), batch.items.front().transfers.front().debit_account, call);
   const std::vector<size_t> places = PlacesOf(batch);
-  std::optional<Executed> executed = co_await ExecuteAsMeant(context, std::move(batch.items), TermsOf(call));
+  std::optional<Executed> executed = co_await ExecuteCall(context, call, std::move(batch.items));
   if (!executed.has_value()) co_return AbandonedProblem(call.path);
   for (size_t i = 0; i < items.size(); ++i) {
     if (executed->results[i].figures.any())

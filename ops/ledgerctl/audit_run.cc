@@ -137,6 +137,7 @@ void PrintTables(const audit::AuditReport& report) {
     transfers += shard.transfers;
     entries += shard.until.value;
   }
+  if (report.access_notes != 0) Say("access journal: %s notes\n", Grouped(report.access_notes));
   Say("%s: %s transfers in %s entries of %d shards, %d in flight, %.1f s\n", report.data_centre,
       Grouped(transfers), Grouped(entries), report.shards.size(), report.in_flight.size(), report.seconds);
   Say("verdict: %s\n", VerdictName(report.verdict));

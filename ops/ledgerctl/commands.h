@@ -16,9 +16,13 @@ ExitCode RunMapping(const Words& words);
 ExitCode RunAccount(const Words& words);      // open, get, list, statement, limit, freeze, ...
 ExitCode RunTransfer(const Words& words);     // post, hold, void, reverse, transaction, get, list
 ExitCode RunTransaction(const Words& words);  // get, reverse
-ExitCode RunLedger(const Words& words);       // create, get, set, list, balance
+ExitCode RunLedger(const Words& words);       // create, get, set, list, balance, empty
 ExitCode RunPeriod(const Words& words);       // close, list, get, report, verify
 ExitCode RunSubject(const Words& words);      // forget, status
+ExitCode RunKeys(const Words& words);         // make, list, show, rotate, revoke, self, refuse, refused
+ExitCode ApprovalCommand(const Words& words);
+ExitCode AccessJournalCommand(const Words& words);
+ExitCode WebhookCommand(const Words& words);
 ExitCode RunEvents(const Words& words);
 ExitCode RunStatus(const Words& words);
 ExitCode RunAlerts(const Words& words);

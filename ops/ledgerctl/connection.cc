@@ -43,6 +43,22 @@ absl::StatusOr<std::vector<std::string>> SplitEndpoints(const std::string& text)
   return out;
 }
 
+absl::StatusOr<uint32_t> ShardCountAt(Client& client, const std::string& target) {
+  const ClientAnswer answer = client.Call({.target = target, .timeout = absl::Seconds(10)});
+  if (const absl::Status status = AnswerStatus(answer); !status.ok()) return status;
+  boost::json::error_code error;
+  const boost::json::value document = boost::json::parse(answer.body, error);
+  const boost::json::object* cluster = error ? nullptr : document.if_object();
+  const boost::json::value* shards = cluster == nullptr ? nullptr : cluster->if_contains("shards");
+  int64_t count = 0;
+  if (shards != nullptr && shards->is_int64()) count = shards->get_int64();
+  if (shards != nullptr && shards->is_array()) count = static_cast<int64_t>(shards->get_array().size());
+  if (count < 1 || count > static_cast<int64_t>(limits::kShardsMax)) {
+    return absl::InternalError(absl::StrCat("GET ", target, " does not tell the number of shards"));
+  }
+  return static_cast<uint32_t>(count);
+}
+
 }  // namespace
 
 ExitCode ReportFailure(std::string_view name, const absl::Status& status) {
@@ -112,20 +128,12 @@ std::string LedgerPath(const Arguments& arguments) {
   return absl::StrCat("/v1/ledgers/", UrlEncode(arguments.Get("ledger")));
 }
 
-absl::StatusOr<uint32_t> ReadShardCount(Client& client) {
-  const ClientAnswer answer = client.Call({.target = "/v1/cluster", .timeout = absl::Seconds(10)});
-  if (const absl::Status status = AnswerStatus(answer); !status.ok()) return status;
-  boost::json::error_code error;
-  const boost::json::value document = boost::json::parse(answer.body, error);
-  const boost::json::object* cluster = error ? nullptr : document.if_object();
-  const boost::json::value* shards = cluster == nullptr ? nullptr : cluster->if_contains("shards");
-  int64_t count = 0;
-  if (shards != nullptr && shards->is_int64()) count = shards->get_int64();
-  if (shards != nullptr && shards->is_array()) count = static_cast<int64_t>(shards->get_array().size());
-  if (count < 1 || count > static_cast<int64_t>(limits::kShardsMax)) {
-    return absl::InternalError("GET /v1/cluster does not tell the number of shards");
-  }
-  return static_cast<uint32_t>(count);
+absl::StatusOr<uint32_t> ReadShardCount(Client& client, std::string_view ledger) {
+  absl::StatusOr<uint32_t> count = ShardCountAt(client, "/v1/ledgers/" + UrlEncode(ledger));
+  if (count.ok() || absl::IsUnavailable(count.status()) || absl::IsDeadlineExceeded(count.status()))
+    return count;
+  absl::StatusOr<uint32_t> of_cluster = ShardCountAt(client, "/v1/cluster");
+  return absl::IsPermissionDenied(of_cluster.status()) ? count : of_cluster;
 }
 
 std::string UrlEncode(std::string_view text) {

@@ -54,9 +54,10 @@ ExitCode RunCommand(const CommandText& text, const std::vector<std::string>& wor
 /// "/v1/ledgers/main" for the --ledger of the command line.
 std::string LedgerPath(const Arguments& arguments);
 
-/// The number of shards of the cluster, which placement needs.
+/// The number of shards of the cluster, which placement needs: from the ledger's document, which every role may read; of an older release
+/// from the cluster's.
 /// Errors: kUnavailable, kDeadlineExceeded  no data centre answers; kPermissionDenied; kInternal
-[[nodiscard]] absl::StatusOr<uint32_t> ReadShardCount(Client& client);
+[[nodiscard]] absl::StatusOr<uint32_t> ReadShardCount(Client& client, std::string_view ledger = "main");
 
 /// Percent-encodes what may not stand in a path segment or query value.
 std::string UrlEncode(std::string_view text);

@@ -20,15 +20,16 @@ namespace {
 constexpr std::string_view kName = "ledgerctl ledger";
 constexpr absl::Duration kTimeout = absl::Seconds(60);
 constexpr char kHelp[] =
-    R"(ledgerctl ledger create [--placement together|spread] [--time-zone NAME] [--day-ends HH:MM] [--search WHAT,...] ID
+    R"(ledgerctl ledger create [--placement together|spread] [--time-zone NAME] [--day-ends HH:MM] [--search WHAT,...] [--sandbox] ID
 ledgerctl ledger get [ID]
 ledgerctl ledger set [ID] [--time-zone NAME] [--day-ends HH:MM] [--search WHAT,...]
 ledgerctl ledger list
+ledgerctl ledger empty ID
 ledgerctl ledger balance [--accounts [--prefix TEXT]] [--at TIME | --on DATE] [--ledger ID]
 
 Creates a ledger, a namespace of accounts and transactions (again: no change); lists them; or sums the accounts of one at one moment, its
 trial balance, which --accounts shows account by account. `set` says when its business days end, and what `transfer list` and
-`account list` find by; what is not given stays, and closed days keep their times.
+`account list` find by; what is not given stays, and closed days keep their times. `empty` gives a sandbox fresh books under the same name.
 
 Flags:
 )";
@@ -40,6 +41,7 @@ std::vector<Flag> LedgerFlags() {
   return WithConnectionFlags(
       {{"placement", "together|spread", "",
         "create: on one shard, which is the default, or over all, so that several nodes share the work"},
+       {"sandbox", "", "", "create: a place to try, with no real money; ID must begin with sandbox-"},
        {"time-zone", "NAME", "", "create, set: of its business days, as Europe/Berlin; else UTC"},
        {"day-ends", "HH:MM", "",
         "create, set: from 12:00 on a day ends on its own date, before that on the next"},
@@ -152,21 +154,44 @@ absl::StatusOr<ClientRequest> RequestOf(const Arguments& arguments) {
   if (verb == "create" && given.size() == 2) {
     (*rules)["id"] = given[1];
     if (arguments.Given("placement")) (*rules)["placement"] = arguments.Get("placement");
+    if (arguments.Given("sandbox")) (*rules)["sandbox"] = true;
     request.method = HttpMethod::kPost;
     request.target = "/v1/ledgers";
     request.body = boost::json::serialize(*rules);
   } else if (verb == "set" && given.size() <= 2) {
     if (rules->empty()) return absl::InvalidArgumentError("'set' needs --time-zone, --day-ends or --search");
-    if (absl::Status wrong = arguments.Forbid({"placement"}, "'create'"); !wrong.ok()) return wrong;
+    if (absl::Status wrong = arguments.Forbid({"placement", "sandbox"}, "'create'"); !wrong.ok())
+      return wrong;
     request.method = HttpMethod::kPatch;
     request.body = boost::json::serialize(*rules);
   } else if (given == Words{"balance"}) {
     const std::string query = QueryOf(arguments, {"at", "on"});
     absl::StrAppend(&request.target, "/trial-balance", query.empty() ? "" : "?" + query.substr(1));
-  } else if (given != Words{"list"} && (verb != "get" || given.size() > 2)) {
-    return absl::InvalidArgumentError("'create ID', 'get', 'set', 'list' or 'balance' is needed");
+  } else if (given != Words{"list"} && (verb != "get" || given.size() > 2) &&
+             (verb != "empty" || given.size() != 2)) {
+    return absl::InvalidArgumentError("'create ID', 'get', 'set', 'list', 'balance' or 'empty ID' is needed");
   }
   return request;
+}
+
+/// It names the books that it means, so that sending it again does not empty the next ones.
+ExitCode Empty(const Arguments& arguments, Client& client, ClientRequest request) {
+  const std::string& id = arguments.positional()[1];
+  const absl::StatusOr<boost::json::object> ledger = ReadObject(client.Call(request));
+  if (!ledger.ok()) return ReportFailure(kName, ledger.status());
+  if (!ledger->contains("generation"))
+    return ReportFailure(kName, absl::FailedPreconditionError(absl::StrCat(id, " is no sandbox")));
+  request.method = HttpMethod::kPost;
+  request.target += "/empty";
+  request.body = absl::StrCat(R"({"generation":)", JsonInteger(*ledger, "generation"), "}");
+  const ClientAnswer answer = client.Call(std::move(request));
+  if (const absl::Status status = AnswerStatus(answer); !status.ok()) return ReportFailure(kName, status);
+  if (arguments.Given("json")) {
+    WriteJson(answer.body);
+  } else {
+    Say("emptied %s\n", id);
+  }
+  return ExitCode::kOk;
 }
 
 ExitCode Run(const Arguments& arguments) {
@@ -175,6 +200,7 @@ ExitCode Run(const Arguments& arguments) {
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
   const std::string& verb = arguments.positional()[0];
+  if (verb == "empty") return Empty(arguments, **client, *std::move(request));
   if (verb == "list") return List(arguments, **client);
   if (verb == "balance" && (arguments.Given("accounts") || arguments.Given("prefix")))
     return ListBalances(arguments, **client);

@@ -1,10 +1,12 @@
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "ops/ledgerctl/commands.h"
 #include "ops/ledgerctl/terminal.h"
 #include "ops/version.h"
 
+namespace paxledger {
 namespace {
 
 constexpr char kHelp[] = R"(ledgerctl: works on a PaxLedger cluster over its HTTPS interface
@@ -15,10 +17,14 @@ constexpr char kHelp[] = R"(ledgerctl: works on a PaxLedger cluster over its HTT
   ledgerctl account open|get|list|statement|balance|holds|limit|spending|freeze|unfreeze|close|reopen|metadata|personal
   ledgerctl transfer post|hold|void|reverse|transaction|get|list|personal
   ledgerctl transaction       get|reverse: one with all its transfers
-  ledgerctl ledger create|get|set|list|balance
+  ledgerctl ledger create|get|set|list|balance|empty
   ledgerctl period            close|list|get|report|verify: business days that take no more entries
   ledgerctl subject           forget|status: the key to a person's texts
   ledgerctl events            what is committed, as it comes
+  ledgerctl webhook           has events sent to a URL
+  ledgerctl keys              make|list|show|rotate|revoke|self|refuse|refused: who may call
+  ledgerctl approval          what waits for a second person
+  ledgerctl access-journal    who changed or exported what, and who was refused
   ledgerctl status            the data centres: ready, how far behind, clock
   ledgerctl cluster           nodes and shards: add, drain, replace, move, wait; settings and upgrades
   ledgerctl alerts            what needs an operator now
@@ -46,7 +52,27 @@ Exit codes: 0 ok; 1 refused; 2 wrong usage; 3 outcome not known yet, or audit in
             4 no data centre answers; 5 an audit found a difference, or an import left rows out
 )";
 
+struct Command {
+  std::string_view name;
+  ExitCode (*run)(const Words& words);
+};
+
+constexpr Command kCommands[] = {
+    {"import", RunImport},         {"imports", RunImports},
+    {"mapping", RunMapping},       {"account", RunAccount},
+    {"transfer", RunTransfer},     {"transaction", RunTransaction},
+    {"ledger", RunLedger},         {"period", RunPeriod},
+    {"subject", RunSubject},       {"events", RunEvents},
+    {"status", RunStatus},         {"cluster", RunCluster},
+    {"alerts", RunAlerts},         {"capacity", RunCapacity},
+    {"audit", RunAudit},           {"backup", RunBackup},
+    {"proof", RunProof},           {"keys", RunKeys},
+    {"approval", ApprovalCommand}, {"access-journal", AccessJournalCommand},
+    {"webhook", WebhookCommand},
+};
+
 }  // namespace
+}  // namespace paxledger
 
 int main(int argc, char** argv) {
   using namespace paxledger;
@@ -61,43 +87,9 @@ int main(int argc, char** argv) {
     return 0;
   }
   if (!words.empty()) words.erase(words.begin());
-  ExitCode code = ExitCode::kUsage;
-  if (command == "import") {
-    code = RunImport(words);
-  } else if (command == "imports") {
-    code = RunImports(words);
-  } else if (command == "mapping") {
-    code = RunMapping(words);
-  } else if (command == "account") {
-    code = RunAccount(words);
-  } else if (command == "transfer") {
-    code = RunTransfer(words);
-  } else if (command == "transaction") {
-    code = RunTransaction(words);
-  } else if (command == "ledger") {
-    code = RunLedger(words);
-  } else if (command == "period") {
-    code = RunPeriod(words);
-  } else if (command == "subject") {
-    code = RunSubject(words);
-  } else if (command == "events") {
-    code = RunEvents(words);
-  } else if (command == "status") {
-    code = RunStatus(words);
-  } else if (command == "cluster") {
-    code = RunCluster(words);
-  } else if (command == "alerts") {
-    code = RunAlerts(words);
-  } else if (command == "capacity") {
-    code = RunCapacity(words);
-  } else if (command == "audit") {
-    code = RunAudit(words);
-  } else if (command == "backup") {
-    code = RunBackup(words);
-  } else if (command == "proof") {
-    code = RunProof(words);
-  } else {
-    Complain(kHelp);
+  for (const Command& known : kCommands) {
+    if (known.name == command) return static_cast<int>(known.run(words));
   }
-  return static_cast<int>(code);
+  Complain(kHelp);
+  return static_cast<int>(ExitCode::kUsage);
 }

@@ -27,9 +27,15 @@ absl::StatusOr<boost::json::object> Read(const Arguments& arguments, Client& cli
                    .timeout = kTimeout}));
 }
 
+/// A key that may pay need not be able to read what the asset is.
+absl::Status WithoutAsset(const absl::Status& unread) {
+  if (!absl::IsPermissionDenied(unread)) return unread;
+  return absl::PermissionDeniedError(absl::StrCat(unread.message(), "; or name the asset, as --asset USD/2"));
+}
+
 absl::StatusOr<std::string> FindId(const Arguments& arguments, Client& client, const std::string& debit) {
   if (!arguments.Get("id").empty()) return arguments.Get("id");
-  const absl::StatusOr<uint32_t> shards = ReadShardCount(client);
+  const absl::StatusOr<uint32_t> shards = ReadShardCount(client, arguments.Get("ledger"));
   if (!shards.ok()) return shards.status();
   std::random_device device;
   TransferIds ids(arguments.Get("ledger"), *shards, (uint64_t{device()} << 32) | device());
@@ -64,7 +70,7 @@ absl::StatusOr<std::string> FindAsset(const Arguments& arguments, Client& client
                                       const std::string& account) {
   if (!arguments.Get("asset").empty()) return arguments.Get("asset");
   const absl::StatusOr<boost::json::object> read = Read(arguments, client, "accounts", account);
-  if (!read.ok()) return read.status();
+  if (!read.ok()) return WithoutAsset(read.status());
   return JsonText(*read, "asset");
 }
 
@@ -154,8 +160,10 @@ absl::StatusOr<TransferWrite> WriteFollowUp(const Arguments& arguments, Client& 
     return absl::InvalidArgumentError("give --amount or --rest, not both");
   TransferWrite write{{}, arguments.Get("id")};
   if (arguments.Given("amount") || follow_up.rest) {
-    const absl::StatusOr<boost::json::object> original = Read(arguments, client, "transfers", of);
-    if (!original.ok()) return original.status();
+    absl::StatusOr<boost::json::object> original = Read(arguments, client, "transfers", of);
+    if (absl::IsPermissionDenied(original.status()) && arguments.Given("asset"))
+      original = boost::json::object{{"asset", arguments.Get("asset")}};
+    if (!original.ok()) return WithoutAsset(original.status());
     write.asset = JsonText(*original, "asset");
     if (!follow_up.rest) {
       const absl::StatusOr<Amount> amount = InMinorUnits(arguments.Get("amount"), write.asset);

@@ -26,6 +26,8 @@ class HandlerDoor {
       : clock_(clock), jobs_(clock), service_(service) {
     keys.push_back(ApiKey{"door", Sha256(kKey), {"*"}});
     authenticator_ = *Authenticator::Create(keys);
+    authenticator_.set_clock(&clock);
+    context_.authenticator = &authenticator_;
   }
   ~HandlerDoor() {
     jobs_.Stop();
@@ -76,6 +78,13 @@ class HandlerDoor {
     return *std::move(piece);
   }
 
+  /// One round of `FollowAccess`. Before the first the door takes the keys of its file alone.
+  void Follow() {
+    bool done = false;
+    tasks_.Spawn(FollowOnce(&done));
+    RunUntil([&] { return done; });
+  }
+
   ApiContext& context() { return context_; }
   /// Before what they borrow is gone.
   void StopJobs() { jobs_.Stop(); }
@@ -86,6 +95,10 @@ class HandlerDoor {
   Task<void> Serve(Call call, Awaited answer) {
     HttpResponse response = co_await Handle(context_, std::move(call));
     *answer = std::move(response);
+  }
+  Task<void> FollowOnce(bool* done) {
+    const int64_t pause_us = co_await FollowAccess(context_);
+    *done = pause_us > 0;
   }
   static Task<void> ReadPiece(BodyStream& stream, std::optional<std::optional<std::string>>* out) {
     std::optional<std::string> piece = co_await stream.Next();

@@ -1,0 +1,61 @@
+// Short tokens and the bodies under /v1/access, which clients send, and the rows that keep keys: nobody gets in, and what is read can be stored.
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "absl/strings/escaping.h"
+#include "api/admission/access_wishes.h"
+#include "api/admission/auth.h"
+#include "api/identity/door_key.h"
+#include "base/bytes.h"
+#include "base/check.h"
+#include "base/limits.h"
+
+namespace paxledger {
+namespace {
+
+void Store(const AccessChange& change) {
+  const std::string row = EncodeAccessChange(change);
+  Check(row.size() <= limits::kMetadataBytesMax, "a record fits its row");
+  Check(DecodeAccessChange(row) == change, "a record is read as it was written");
+}
+
+void ReadBody(JsonValue body) {
+  std::vector<FieldError> errors;
+  const KeyRecord key = ParseNewKey(body, &errors);
+  if (errors.empty()) Store({1, key});
+  errors.clear();
+  const Rotation rotation = ParseRotation(body, &errors);
+  if (errors.empty())
+    Store({1, Rotated({.name = "k", .proofs = {{ProofKind::kCertificateName, "a"}}}, rotation, 1)});
+  errors.clear();
+  const TokenRefusal refusal = ParseTokenRefusal(body, &errors);
+  if (errors.empty()) Store({1, refusal});
+  ParseShortTokenWish(body, &errors);
+}
+
+void ReadAll(std::string_view input) {
+  Authenticator keys = *Authenticator::Create({{"a", Sha256("a secret"), {"*"}}});
+  const DoorKey door_key = DoorKey::Of("a door key of thirty-two bytes or more");
+  keys.set_door_key(&door_key);
+  const std::string encoded = absl::WebSafeBase64Escape(ToAbsl(input));
+  Check(keys.Admit("Bearer pxl_short_" + encoded + ".seal", Scope::kDoorsRead) != Access::kGranted,
+        "a token without its seal is not taken");
+  if (const std::optional<Permit> permit = keys.Recall(encoded))
+    Check(permit->key_name == "a", "nobody else is known");
+  if (const std::optional<AccessChange> change = DecodeAccessChange(input))
+    Check(DecodeAccessChange(EncodeAccessChange(*change)) == change, "a row is read again");
+  JsonDocument json;
+  if (json.Parse(input).ok()) ReadBody(json.root());
+}
+
+}  // namespace
+}  // namespace paxledger
+
+extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
+  paxledger::ReadAll({reinterpret_cast<const char*>(data), size});
+  return 0;
+}
