@@ -24,9 +24,10 @@ add_executable(ledgerd
   ledgerd/restored_genesis.cc
   ledgerd/run_command.cc
   ledgerd/service_notify.cc
-  ledgerd/signal_watch.cc)
+  ledgerd/signal_watch.cc
+  ledgerd/try_command.cc)
 target_link_libraries(ledgerd PRIVATE paxledger_options
-  base_io base_log cluster_core replication_store replication_net txn_shell api_server audit_text backup_builder backup_stores)
+  base_io base_log cluster_core replication_store replication_net txn_shell api_client api_server OpenSSL::Crypto audit_text backup_builder backup_stores)
 target_include_directories(ledgerd PRIVATE ${PROJECT_BINARY_DIR}/gen)
 # glibc's allocator took a quarter of a busy node's time. The sanitizers bring their own.
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")

@@ -5,9 +5,13 @@
 #include <mutex>
 #include <utility>
 
+#include "txn/write/sandbox_names.h"
+
 namespace paxledger {
 
 namespace {
+
+constexpr int64_t kEntryPatienceUs = 2'000'000;
 
 // What the cluster keeps for itself has one name.
 bool IsOwn(std::string_view ledger) { return ledger.empty() || ledger.front() == '!'; }
@@ -24,17 +28,31 @@ class LedgerNames::View {
   /// Of a ledger that is not known: its own name.
   void ToBooks(std::string* ledger) {
     if (IsOwn(*ledger)) return;
-    if (const std::string* name = Find(*ledger)) *ledger = *name;
+    if (const Books* books = Find(*ledger)) *ledger = books->name;
   }
   void ToBooks(Transaction* transaction) {
-    ToBooks(&transaction->ledger);
+    const Books* own = IsOwn(transaction->ledger) ? nullptr : Find(transaction->ledger);
+    if (own != nullptr) transaction->ledger = own->name;
     for (Transfer& transfer : transaction->transfers) {
-      ToBooks(&transfer.debit_ledger);
-      ToBooks(&transfer.credit_ledger);
+      for (std::string* other : {&transfer.debit_ledger, &transfer.credit_ledger}) {
+        if (IsOwn(*other)) continue;
+        // Nothing crosses the border of a sandbox. Under the clients' name of one there is no account.
+        if (own != nullptr && own->generation != 0) {
+          other->insert(0, kOutOfReach);
+        } else if (const Books* books = Find(*other); books != nullptr && books->generation == 0) {
+          *other = books->name;
+        }
+      }
     }
   }
+  /// 0: it is no sandbox, or not known.
+  uint64_t GenerationOf(const std::string& ledger) {
+    const Books* books = Find(ledger);
+    return books == nullptr ? 0 : books->generation;
+  }
   void AddUnknown(const std::string& ledger, std::vector<std::string>* unknown) {
-    if (IsOwn(ledger) || Find(ledger) != nullptr) return;
+    // With a mark it is the books' name already.
+    if (IsOwn(ledger) || Find(ledger) != nullptr || ledger.find('!') != std::string::npos) return;
     if (unknown->empty() || unknown->back() != ledger) unknown->push_back(ledger);
   }
   void AddUnknown(const Transaction& transaction, std::vector<std::string>* unknown) {
@@ -46,7 +64,7 @@ class LedgerNames::View {
   }
 
  private:
-  const std::string* Find(const std::string& ledger) {
+  const Books* Find(const std::string& ledger) {
     if (last_ != nullptr && last_->first == ledger) return &last_->second;
     const auto found = of_.names_.find(ledger);
     if (found == of_.names_.end()) return nullptr;
@@ -56,20 +74,25 @@ class LedgerNames::View {
 
   const LedgerNames& of_;
   std::shared_lock<std::shared_mutex> lock_;
-  const std::pair<const std::string, std::string>* last_ = nullptr;
+  const std::pair<const std::string, Books>* last_ = nullptr;
 };
 
 LedgerNames::LedgerNames(LedgerService& books, LedgerPlacement main) : books_(books), main_(main) {
   const bool together = main == LedgerPlacement::kTogether;
   names_.emplace(kMainLedger,
-                 together ? TogetherName(kMainLedger, books.shards()) : std::string(kMainLedger));
+                 Books{together ? TogetherName(kMainLedger, books.shards()) : std::string(kMainLedger)});
 }
 
-void LedgerNames::Learn(std::string_view ledger, const AccountSpec& entry) {
-  const bool together = PlacementOf(entry) == LedgerPlacement::kTogether;
-  std::string name = together ? TogetherName(ledger, shards()) : std::string(ledger);
+void LedgerNames::Learn(std::string_view ledger, const Account& entry) {
+  Books books{std::string(ledger), GenerationOf(entry)};
+  if (books.generation != 0) {
+    books.name = SandboxName(ledger, books.generation, shards());
+  } else if (PlacementOf(entry.spec) == LedgerPlacement::kTogether) {
+    books.name = TogetherName(ledger, shards());
+  }
   const std::unique_lock<std::shared_mutex> lock(mutex_);
-  names_.try_emplace(std::string(ledger), std::move(name));
+  Books& known = names_.try_emplace(std::string(ledger), books).first->second;
+  if (known.generation < books.generation) known = std::move(books);
 }
 
 void LedgerNames::LookUp(std::vector<std::string> unknown, Deadline deadline,
@@ -106,13 +129,15 @@ void LedgerNames::Name(std::string ledger, Deadline deadline,
 
 void LedgerNames::ToClients(Transaction* transaction) {
   auto give_back = [this](std::string* ledger) {
+    if (ledger->starts_with(kOutOfReach)) ledger->erase(0, kOutOfReach.size());
     const std::string_view clients = ClientsName(*ledger);
     if (clients.size() == ledger->size()) return;
     std::vector<std::string> unknown;
-    View(*this).AddUnknown(std::string(clients), &unknown);
+    // Only its entry says which books a sandbox has.
+    if (!clients.starts_with(kSandboxPrefix)) View(*this).AddUnknown(std::string(clients), &unknown);
     if (!unknown.empty()) {
       const std::unique_lock<std::shared_mutex> lock(mutex_);
-      names_.try_emplace(unknown.front(), *ledger);
+      names_.try_emplace(unknown.front(), Books{*ledger});
     }
     ledger->resize(clients.size());
   };
@@ -121,6 +146,17 @@ void LedgerNames::ToClients(Transaction* transaction) {
     give_back(&transfer.debit_ledger);
     give_back(&transfer.credit_ledger);
   }
+}
+
+void LedgerNames::ToClients(Transaction* transaction, TransactionResult* result) {
+  TellStaged(UnstageRefusal(transaction), result);
+  ToClients(transaction);
+}
+
+void LedgerNames::ToClients(CommittedEvent* event) {
+  const std::optional<Outcome> staged = UnstageRefusal(&event->transaction);
+  if (staged.has_value()) TellStaged(staged, &event->notice.Edit().decision);
+  ToClients(&event->transaction);
 }
 
 ShardId LedgerNames::ShardOf(const LedgerKey& account) const {
@@ -165,7 +201,7 @@ void LedgerNames::OpenAccounts(std::vector<OpenAccountRequest> requests, Deadlin
                                [this, created = std::move(created),
                                 done = std::move(done)](std::vector<OpenAccountResult> results) mutable {
                                  for (size_t i = 0; i < created.size() && i < results.size(); ++i) {
-                                   if (results[i].failure.ok()) Learn(created[i], results[i].account.spec);
+                                   if (results[i].failure.ok()) Learn(created[i], results[i].account);
                                  }
                                  done(std::move(results));
                                });
@@ -275,7 +311,7 @@ void LedgerNames::ReadAccount(LedgerKey key, ReadMode mode, LogTime after, Deadl
     return books_.ReadAccount(
         std::move(key), mode, after, deadline,
         [this, ledger = std::move(ledger), done = std::move(done)](absl::StatusOr<AccountRead> read) mutable {
-          if (read.ok() && read->account.has_value()) Learn(ledger, read->account->spec);
+          if (read.ok() && read->account.has_value()) Learn(ledger, *read->account);
           done(std::move(read));
         });
   }
@@ -295,7 +331,7 @@ void LedgerNames::ReadTransaction(LedgerKey key, std::string recovery_token, Dea
          if (!name.ok()) return done(name.status());
          books_.ReadTransaction({*std::move(name), std::move(id)}, std::move(token), deadline,
                                 [this, done = std::move(done)](absl::StatusOr<TransferRead> read) mutable {
-                                  if (read.ok()) ToClients(&read->transaction);
+                                  if (read.ok()) ToClients(&read->transaction, &read->result);
                                   done(std::move(read));
                                 });
        });
@@ -347,7 +383,7 @@ void LedgerNames::ListTransfers(TransferListRequest request, Deadline deadline, 
                               [this, done = std::move(done)](absl::StatusOr<TransferPage> page) mutable {
                                 if (page.ok()) {
                                   for (ListedTransfer& listed : page->transfers)
-                                    ToClients(&listed.of.transaction);
+                                    ToClients(&listed.of.transaction, &listed.of.result);
                                 }
                                 done(std::move(page));
                               });
@@ -381,15 +417,38 @@ void LedgerNames::ReadEvents(EventsRequest request, DoneOr<EventsPage> done) {
       std::move(ledger), deadline,
       [this, request = std::move(request), done = std::move(done)](absl::StatusOr<std::string> name) mutable {
         if (!name.ok()) return done(absl::UnavailableError(name.status().message()));
+        if (View(*this).GenerationOf(request.ledger) != 0)
+          done = UnlessEmptied(request, *name, std::move(done));
         request.ledger = *std::move(name);
         books_.ReadEvents(std::move(request),
                           [this, done = std::move(done)](absl::StatusOr<EventsPage> page) mutable {
                             if (page.ok()) {
-                              for (CommittedEvent& event : page->events) ToClients(&event.transaction);
+                              for (CommittedEvent& event : page->events) ToClients(&event);
                             }
                             done(std::move(page));
                           });
       });
+}
+
+// Whoever follows events on his own, as a webhook does, would else go on past those of the new books.
+DoneOr<EventsPage> LedgerNames::UnlessEmptied(EventsRequest request, std::string name,
+                                              DoneOr<EventsPage> done) {
+  return [this, request = std::move(request), name = std::move(name),
+          done = std::move(done)](absl::StatusOr<EventsPage> page) mutable {
+    if (!page.ok()) return done(std::move(page));
+    const Deadline deadline{std::min(request.wait.monotonic_us, INT64_MAX - kEntryPatienceUs) +
+                            kEntryPatienceUs};
+    LedgerKey entry{std::string(kBookOfLedgers), request.ledger};
+    ReadAccount(std::move(entry), ReadMode::kStrong, LogTime{}, deadline,
+                [this, request = std::move(request), name = std::move(name), page = std::move(page),
+                 done = std::move(done)](const absl::StatusOr<AccountRead>& read) mutable {
+                  if (!read.ok()) return done(absl::UnavailableError(read.status().message()));
+                  std::string now = request.ledger;
+                  View(*this).ToBooks(&now);
+                  if (now == name) return done(std::move(page));
+                  ReadEvents(std::move(request), std::move(done));
+                });
+  };
 }
 
 // --- rules, days and search -----------------------------------------------------------------------------------------
@@ -438,7 +497,7 @@ void LedgerNames::ReadDayLines(DayLinesRequest request, Deadline deadline, DoneO
 
 void LedgerNames::Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> done) {
   Named(&LedgerService::Search, std::move(request), deadline, std::move(done), [this](SearchPage& page) {
-    for (ListedTransfer& listed : page.transfers) ToClients(&listed.of.transaction);
+    for (ListedTransfer& listed : page.transfers) ToClients(&listed.of.transaction, &listed.of.result);
     for (AccountRow& row : page.accounts) paxledger::ToClients(&row.key.ledger);
   });
 }

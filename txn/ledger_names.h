@@ -17,6 +17,7 @@ namespace paxledger {
 /// Stands between clients, who call a ledger by its name, and the books, which keep one that stays together under another (ADR 0021):
 /// gives each request the books' names and each answer the clients'. What an audit reads (`ReadAuditPage`) has the books'.
 /// A ledger that is met for the first time is looked up in the book of ledgers; one that is not there keeps its name, and has no accounts.
+/// A sandbox has other books after each emptying: those of the last read of its entry through here, so its callers read that first.
 /// Errors: of each call that names a ledger also those of a read of an account
 /// Threads: any. `books` must outlive it, and it all callbacks of `books`.
 class LedgerNames : public LedgerService {
@@ -77,6 +78,10 @@ class LedgerNames : public LedgerService {
 
  private:
   class View;
+  struct Books {
+    std::string name;
+    uint64_t generation = 0;  // of a sandbox; 0: it is none
+  };
 
   /// Calls `then` when all `unknown` ledgers were looked up; at once where there is none.
   void LookUp(std::vector<std::string> unknown, Deadline deadline,
@@ -88,14 +93,18 @@ class LedgerNames : public LedgerService {
   template <class Request, class Answer, class GiveBack>
   void Named(void (LedgerService::*function)(Request, Deadline, DoneOr<Answer>), Request request,
              Deadline deadline, DoneOr<Answer> done, GiveBack give_back);
-  void Learn(std::string_view ledger, const AccountSpec& entry);
-  /// Gives back the clients' names, and learns of ledgers that stay together.
+  void Learn(std::string_view ledger, const Account& entry);
+  /// Gives back the clients' names, and learns of ledgers that stay together. `result`: its outcome, which may be a staged one.
+  void ToClients(Transaction* transaction, TransactionResult* result);
   void ToClients(Transaction* transaction);
+  void ToClients(CommittedEvent* event);
+  /// Of a sandbox: hands a page that was read of the books `name` to `done` if they are still its books, and else reads again.
+  DoneOr<EventsPage> UnlessEmptied(EventsRequest request, std::string name, DoneOr<EventsPage> done);
 
   LedgerService& books_;
   const LedgerPlacement main_;
   mutable std::shared_mutex mutex_;
-  absl::flat_hash_map<std::string, std::string> names_;  // the books', by the clients'; guarded by mutex_
+  absl::flat_hash_map<std::string, Books> names_;  // by the clients' name; guarded by mutex_
 };
 
 }  // namespace paxledger

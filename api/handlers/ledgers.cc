@@ -1,23 +1,27 @@
 // Ledgers: namespaces of accounts and transactions. `main` is there from the start. The others are entries of a book that no client
 // can name: accounts of the ledger `!ledgers`, so that opening one is idempotent, replicated and listed as accounts are. An entry's asset
-// says how the ledger is placed.
+// says how the ledger is placed, or that it is a sandbox.
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "api/admission/disclosure.h"
 #include "api/admission/query.h"
 #include "api/answers/render.h"
 #include "api/answers/render_extras.h"
 #include "api/handlers/ask_service.h"
 #include "api/handlers/handlers.h"
+#include "api/handlers/sandbox.h"
 #include "api/requests/body_fields.h"
 #include "api/requests/ledger_fields.h"
 #include "api/wire/fields.h"
 #include "api/wire/json.h"
 #include "base/level.h"
 #include "txn/shard/placement.h"
+#include "txn/write/sandbox_names.h"
 
 namespace paxledger {
 
@@ -35,11 +39,14 @@ AccountRow EntryOfMain(const ApiContext& context) {
   return row;
 }
 
-void AppendLedger(std::string* out, std::string_view id, const Account& entry,
+void AppendLedger(std::string* out, std::string_view id, const Account& entry, uint32_t shards,
                   const LedgerRules& rules = {}) {
+  const uint64_t generation = GenerationOf(entry);
+  const bool together = generation != 0 || PlacementOf(entry.spec) == LedgerPlacement::kTogether;
   JsonFields to(out);
   AddMetadata(to.Text("id", id), entry.spec.metadata);
-  to.Text("placement", PlacementOf(entry.spec) == LedgerPlacement::kTogether ? kTogether : kSpread);
+  to.Text("placement", together ? kTogether : kSpread).Number("shards", shards);
+  if (generation != 0) to.Flag("sandbox", true).Number("generation", generation);
   AddTime(to, "created_at", entry.opened_at.value);
   AddRules(to, rules);
 }
@@ -47,6 +54,7 @@ void AppendLedger(std::string* out, std::string_view id, const Account& entry,
 struct ParsedLedger {
   OpenAccountRequest entry;
   std::optional<LedgerPlacement> placement;
+  bool sandbox = false;
   RulesWish rules;
   std::vector<FieldError> errors;
 };
@@ -72,13 +80,39 @@ ParsedLedger ParseLedger(JsonValue value) {
       const std::string_view wish = (*at).is_string() ? (*at).text() : std::string_view();
       if (wish != kTogether && wish != kSpread) fields.Wrong(name, "must be together or spread");
       parsed.placement = wish == kTogether ? LedgerPlacement::kTogether : LedgerPlacement::kSpread;
-    } else if (name == "created_at") {
+    } else if (name == "sandbox") {
+      fields.Flag(name, *at, &parsed.sandbox);
+    } else if (name == "created_at" || name == "shards" || name == "generation") {
       fields.Wrong(name, kReadOnlyField);
     } else if (!ReadRulesField(fields, name, *at, &parsed.rules)) {
       fields.Unknown(name);
     }
   }
   return parsed;
+}
+
+/// Of a new ledger that was read without a fault.
+std::optional<HttpResponse> RefuseNew(const ApiContext& context, const Call& call,
+                                      const ParsedLedger& parsed) {
+  const std::string& id = parsed.entry.key.id;
+  const auto wrong = [&call](std::string pointer, std::string reason) {
+    return RenderFieldErrors(
+        {{ApiCode::kInvalidField, FieldPlace::kBody, std::move(pointer), std::move(reason)}}, call.path);
+  };
+  if (id.empty()) return wrong("/id", "is missing: choose a name for the ledger");
+  if (!call.permit.Covers(id)) return RefuseOtherLedgers(call.path);
+  if (!parsed.sandbox && IsForSandboxesOnly(call.permit))
+    return ProblemAt(ApiCode::kForbidden, call.path,
+                     R"(a test key makes sandboxes only: add "sandbox": true)");
+  if (id == kMainLedger && !parsed.sandbox)
+    return ProblemAt(ApiCode::kIdempotencyConflict, call.path,
+                     "the ledger main exists from the start: use it, or choose another id");
+  if (!parsed.sandbox) return parsed.rules.any() ? RefuseBelowLevel5(context, call) : std::nullopt;
+  if (!id.starts_with(kSandboxPrefix) || id.size() > kSandboxIdBytesMax)
+    return wrong("/id", absl::StrCat("of a sandbox must begin with ", ToAbsl(kSandboxPrefix),
+                                     " and have up to ", kSandboxIdBytesMax, " characters"));
+  if (parsed.placement == LedgerPlacement::kSpread) return wrong("/placement", "of a sandbox is together");
+  return RefuseBelowLevel(kLevelOfAccess, context, call);
 }
 
 /// Gives the new entry its placement, or says why it cannot have the one that is wished for.
@@ -105,7 +139,8 @@ Task<std::optional<HttpResponse>> Place(ApiContext& context, const Call& call,
 /// Who names no placement asks for the ledger that is there, however that is placed.
 bool IsSameButForPlacement(const OpenAccountResult& result, const AccountSpec& asked) {
   return result.status == OpenStatus::kExistsWithOtherFields && result.account.spec.asset != asked.asset &&
-         result.account.spec.metadata == asked.metadata;
+         result.account.spec.metadata == asked.metadata && asked.asset != kSandboxEntry &&
+         GenerationOf(result.account) == 0;
 }
 
 RulesWish ParseRulesWish(JsonValue value, std::vector<FieldError>* errors) {
@@ -119,7 +154,8 @@ RulesWish ParseRulesWish(JsonValue value, std::vector<FieldError>* errors) {
   for (auto at = value.begin(); at != value.end(); ++at) {
     const std::string_view name = (*at).text();
     ++at;
-    if (name == "id" || name == "metadata" || name == "placement" || name == "created_at") {
+    if (name == "id" || name == "metadata" || name == "placement" || name == "created_at" ||
+        name == "shards" || name == "sandbox" || name == "generation") {
       fields.Wrong(name, "cannot be changed");
     } else if (!ReadRulesField(fields, name, *at, &wish)) {
       fields.Unknown(name);
@@ -157,31 +193,106 @@ Task<HttpResponse> ShowLedger(ApiContext& context, const Call& call, RulesReques
   HttpResponse response;
   if (!entry.has_value()) co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
   if (rules.ok()) {
-    AppendLedger(&response.body, id, *entry, *rules);
+    AppendLedger(&response.body, id, *entry, context.service.shards(), *rules);
   } else if (changes) {
     response.status = 202;  // some shards may have them
     response.AddHeader("Location", absl::StrCat("/v1/ledgers/", id));
     JsonFields(&response.body).Text("id", id).Text("status", "in_doubt");
   } else if (call.route == RouteId::kPostLedger) {
-    AppendLedger(&response.body, id, *entry);
+    AppendLedger(&response.body, id, *entry, context.service.shards());
   } else {
     response = ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
   }
   co_return response;
 }
 
+/// The first `wanted` ledgers behind `after` that the caller may know of.
+Task<absl::StatusOr<std::vector<AccountRow>>> ListKnown(ApiContext& context, const Call& call,
+                                                        std::string after, size_t wanted) {
+  std::vector<AccountRow> known;
+  const size_t at_once =
+      call.permit.covers_all() ? std::min(wanted, limits::kPageItemsMax) : limits::kPageItemsMax;
+  for (bool has_more = true; has_more && known.size() < wanted;) {
+    absl::StatusOr<AccountPage> page =
+        co_await Ask(context, &LedgerService::ListAccounts, std::string(kBookOfLedgers), "", after, at_once,
+                     ReadMode::kStrong, call.deadline);
+    if (!page.ok()) co_return page.status();
+    has_more = page->has_more && !page->accounts.empty();
+    for (AccountRow& row : page->accounts) {
+      after = row.key.id;
+      const bool is_hidden = IsForSandboxesOnly(call.permit) && GenerationOf(row.account) == 0;
+      if (known.size() < wanted && !is_hidden && call.permit.Covers(row.key.id))
+        known.push_back(std::move(row));
+    }
+  }
+  co_return known;
+}
+
+/// The generation that the body names; nullopt: whichever there is.
+std::optional<uint64_t> ParseGeneration(JsonValue value, std::vector<FieldError>* errors) {
+  const BodyPath top;
+  if (!value.is_object()) {
+    NotAnObject(top, errors);
+    return std::nullopt;
+  }
+  BodyFields fields(&top, errors);
+  std::optional<uint64_t> generation;
+  for (auto at = value.begin(); at != value.end(); ++at) {
+    const std::string_view name = (*at).text();
+    ++at;
+    if (name != "generation") {
+      fields.Unknown(name);
+      continue;
+    }
+    generation = (*at).is_number() ? ParseUint64((*at).raw()) : std::nullopt;
+    if (generation.value_or(0) == 0) fields.Wrong(name, "must be the generation in the ledger's document");
+  }
+  return generation;
+}
+
+/// Gives the sandbox the books of the generation after that of `entry`, unless somebody else has.
+/// Errors: after kDeadlineExceeded it may have them
+Task<absl::Status> BeginNextBooks(ApiContext& context, std::string id, Account entry, Deadline deadline) {
+  const uint32_t shards = context.service.shards();
+  // The rules go ahead, so that nobody sees the new books without them.
+  RulesRequest of_now{SandboxName(id, entry.version, shards)};
+  const absl::StatusOr<LedgerRules> rules =
+      co_await Ask(context, &LedgerService::ChangeRules, std::move(of_now), deadline);
+  if (!rules.ok()) co_return absl::UnavailableError(rules.status().message());
+  if (rules->version != 0) {
+    RulesRequest of_next{SandboxName(id, entry.version + 1, shards), rules->calendar, rules->search};
+    const absl::StatusOr<LedgerRules> set =
+        co_await Ask(context, &LedgerService::ChangeRules, std::move(of_next), deadline);
+    if (!set.ok()) co_return absl::UnavailableError(set.status().message());
+  }
+  // Any change gives the entry its next version, and nothing is ever paid from it.
+  ChangeAccountRequest change{EntryOf(id), entry.version, SettingsOf(entry)};
+  change.settings.frozen = entry.frozen == Frozen::kNone ? Frozen::kBoth : Frozen::kNone;
+  const absl::StatusOr<ChangeAccountResult> changed =
+      co_await Ask(context, &LedgerService::ChangeAccount, std::move(change), deadline);
+  if (!changed.ok()) co_return changed.status();
+  const bool is_past =
+      changed->status == ChangeStatus::kDone || changed->status == ChangeStatus::kOtherVersion;
+  co_return is_past ? absl::OkStatus() : absl::UnavailableError("the sandbox's entry could not be changed");
+}
+
 }  // namespace
 
 Task<absl::StatusOr<bool>> KnowsLedger(ApiContext& context, std::string ledger, Deadline deadline) {
-  // A ledger is for ever, so what was found once need not be asked for again.
+  // A ledger is for ever, so what was found once need not be asked for again. But a sandbox may have been emptied elsewhere.
   if (ledger == kMainLedger || context.ledgers.contains(ledger)) co_return true;
   if (!IsId(ledger)) co_return false;
   absl::StatusOr<AccountRead> read = co_await Ask(context, &LedgerService::ReadAccount, EntryOf(ledger),
                                                   ReadMode::kStrong, LogTime{}, deadline);
   if (!read.ok()) co_return read.status();
-  const bool known = read->account.has_value();
-  if (known) context.ledgers.insert(std::move(ledger));
-  co_return known;
+  const std::optional<Account>& entry = read->account;
+  if (!entry.has_value()) co_return false;
+  if (GenerationOf(*entry) == 0) {
+    context.ledgers.insert(std::move(ledger));
+  } else {
+    NoteSandbox(context, ledger, GenerationOf(*entry));
+  }
+  co_return true;
 }
 
 Task<HttpResponse> PostLedger(ApiContext& context, Call call) {
@@ -192,16 +303,12 @@ Task<HttpResponse> PostLedger(ApiContext& context, Call call) {
   std::optional<HttpResponse> differs = SettleId(call, &parsed.entry.key.id);
   if (differs.has_value()) co_return *std::move(differs);
   const std::string id = parsed.entry.key.id;
-  if (id.empty()) {
-    FieldError missing{ApiCode::kInvalidField, FieldPlace::kBody, "/id",
-                       "is missing: choose a name for the ledger"};
-    co_return RenderFieldErrors({std::move(missing)}, call.path);
+  std::optional<HttpResponse> refused = RefuseNew(context, call, parsed);
+  if (parsed.sandbox) {
+    parsed.entry.spec.asset = kSandboxEntry;
+  } else if (!refused.has_value()) {
+    refused = co_await Place(context, call, parsed.placement, &parsed.entry.spec);
   }
-  if (id == kMainLedger)
-    co_return ProblemAt(ApiCode::kIdempotencyConflict, call.path,
-                        "the ledger main exists from the start: use it, or choose another id");
-  std::optional<HttpResponse> refused = parsed.rules.any() ? RefuseBelowLevel5(context, call) : std::nullopt;
-  if (!refused.has_value()) refused = co_await Place(context, call, parsed.placement, &parsed.entry.spec);
   if (refused.has_value()) co_return *std::move(refused);
   Task<std::optional<OpenAccountResult>> opening = call.dry_run
                                                        ? TryToOpen(context, parsed.entry, call.deadline)
@@ -217,7 +324,9 @@ Task<HttpResponse> PostLedger(ApiContext& context, Call call) {
   if (result.status == OpenStatus::kExistsWithOtherFields)
     co_return ProblemAt(
         ApiCode::kIdempotencyConflict, call.path,
-        "a ledger with this id exists with other metadata or another placement; nothing was changed");
+        parsed.sandbox == (GenerationOf(result.account) != 0)
+            ? "a ledger with this id exists with other metadata or another placement; nothing was changed"
+            : "a ledger with this id exists, and only one of the two is a sandbox; nothing was changed");
   RulesRequest first = RequestOf(id, parsed.rules, Calendar{});
   first.only_first = true;  // sent again, it does not take later changes back
   HttpResponse response = co_await ShowLedger(context, call, std::move(first), result.account);
@@ -225,7 +334,9 @@ Task<HttpResponse> PostLedger(ApiContext& context, Call call) {
   response.status = result.status == OpenStatus::kOpened ? 201 : 200;
   response.AddHeader("Location", path);
   if (result.status == OpenStatus::kExists) response.AddHeader("Idempotent-Replayed", "true");
-  co_return call.dry_run ? RenderTried(std::move(response)) : std::move(response);
+  if (call.dry_run) response = RenderTried(std::move(response));
+  if (parsed.sandbox) MarkAsSandbox(&response);
+  co_return response;
 }
 
 Task<HttpResponse> GetLedgers(ApiContext& context, Call call) {
@@ -239,22 +350,25 @@ Task<HttpResponse> GetLedgers(ApiContext& context, Call call) {
   }
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   // `main` stands before the others, and is no entry of the book.
-  const bool with_main = !cursor.has_value();
+  const bool with_main =
+      !cursor.has_value() && call.permit.Covers(kMainLedger) && !IsForSandboxesOnly(call.permit);
   AccountCursor next = cursor.value_or(AccountCursor{std::string(kBookOfLedgers), "", ""});
-  absl::StatusOr<AccountPage> page =
-      co_await Ask(context, &LedgerService::ListAccounts, next.ledger, "", next.after,
-                   with_main ? limit - 1 : limit, ReadMode::kStrong, call.deadline);
-  if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kLedgerNotFound, call.path);
-  std::vector<AccountRow> entries = std::move(page->accounts);
+  const size_t room = with_main ? limit - 1 : limit;
+  absl::StatusOr<std::vector<AccountRow>> known = co_await ListKnown(context, call, next.after, room + 1);
+  if (!known.ok()) co_return ReadProblem(known.status(), ApiCode::kLedgerNotFound, call.path);
+  std::vector<AccountRow> entries = *std::move(known);
+  const bool has_more = entries.size() > room;
+  if (has_more) entries.pop_back();
   if (!entries.empty()) next.after = entries.back().key.id;
   if (with_main) entries.insert(entries.begin(), EntryOfMain(context));
+  const uint32_t shards = context.service.shards();
   HttpResponse response;
   {
     JsonFields to(&response.body);
-    to.List("data", entries,
-            [](const AccountRow& row, std::string* out) { AppendLedger(out, row.key.id, row.account); });
-    to.Flag("has_more", page->has_more)
-        .TextOrNull("next_cursor", page->has_more ? EncodeCursor(next) : std::string());
+    to.List("data", entries, [shards](const AccountRow& row, std::string* out) {
+      AppendLedger(out, row.key.id, row.account, shards);
+    });
+    to.Flag("has_more", has_more).TextOrNull("next_cursor", has_more ? EncodeCursor(next) : std::string());
   }
   co_return response;
 }
@@ -277,6 +391,44 @@ Task<HttpResponse> PatchLedger(ApiContext& context, Call call) {
     co_return ProblemAt(ApiCode::kUnavailable, call.path,
                         "this node's tzdata lacks the ledger's zone; nothing was changed");
   HttpResponse response = co_await ShowLedger(context, call, std::move(request), std::nullopt);
+  co_return response;
+}
+
+Task<HttpResponse> EmptySandbox(ApiContext& context, Call call) {
+  if (call.body.empty()) call.body = "{}";
+  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
+  std::vector<FieldError> errors;
+  const std::optional<uint64_t> named = ParseGeneration(context.json.root(), &errors);
+  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  absl::StatusOr<AccountRead> read = co_await Ask(context, &LedgerService::ReadAccount, EntryOf(call.ledger),
+                                                  ReadMode::kStrong, LogTime{}, call.deadline);
+  if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kLedgerNotFound, call.path);
+  const Account entry = read->account.value_or(Account{});
+  const uint64_t generation = GenerationOf(entry);
+  if (generation == 0)
+    co_return ProblemAt(ApiCode::kNotASandbox, call.path,
+                        "real books are never emptied; nothing was changed");
+  const uint64_t meant = named.value_or(generation);
+  if (meant > generation)
+    co_return ProblemAt(ApiCode::kPreconditionFailed, call.path,
+                        absl::StrCat("the sandbox is at generation ", generation, "; nothing was changed"));
+  if (meant == kSandboxGenerationMax)
+    co_return ProblemAt(ApiCode::kLimitReached, call.path,
+                        "this sandbox cannot be emptied again: make another");
+  absl::Status begun;
+  if (meant == generation) begun = co_await BeginNextBooks(context, call.ledger, entry, call.deadline);
+  if (absl::IsUnavailable(begun) || absl::IsResourceExhausted(begun))
+    co_return ReadProblem(begun, ApiCode::kLedgerNotFound, call.path);
+  HttpResponse response;
+  if (begun.ok()) response = co_await ShowLedger(context, call, {call.ledger}, std::nullopt);
+  if (begun.ok() && response.status == 200) {
+    if (meant < generation) response.AddHeader("Idempotent-Replayed", "true");
+    co_return response;
+  }
+  response = HttpResponse{};
+  response.status = 202;
+  response.AddHeader("Location", absl::StrCat("/v1/ledgers/", call.ledger));
+  JsonFields(&response.body).Text("id", call.ledger).Text("status", "in_doubt");
   co_return response;
 }
 

@@ -17,6 +17,7 @@
 #include "ops/ledgerd/node_exit.h"
 #include "ops/ledgerd/restore_command.h"
 #include "ops/ledgerd/run_command.h"
+#include "ops/ledgerd/try_command.h"
 #include "ops/version.h"
 
 namespace paxledger {
@@ -25,6 +26,12 @@ namespace paxledger {
 const char* ConfigHelp();
 
 namespace {
+
+constexpr char kTryHelp[] = R"(
+  ledgerd try [--port 7100] [--folder paxledger-try]
+      Runs one small node for a laptop or a CI job, with a sandbox and no real money, on 127.0.0.1. It makes its certificate and its API key
+      in the folder, says how to call it, and then "ready". With the same folder it goes on where it was.
+)";
 
 constexpr char kInitHelp[] = R"(
   ledgerd init --data-centres dc1,dc2,dc3 --peers dc1=host:port,dc2=host:port,dc3=host:port
@@ -143,18 +150,22 @@ int Main(const std::vector<std::string>& words) {
     return static_cast<int>(NodeExit::kOk);
   }
   if (!words.empty() && (AsksForHelp(words[0]) || words[0] == "help"))
-    return WriteHelp({kInitHelp, kRunHelp, kRejoinHelp, kRestoreHelp, kOtherHelp});
-  if (words.empty() ||
-      (words[0] != "init" && words[0] != "run" && words[0] != "rejoin" && words[0] != "restore")) {
-    std::fputs("usage: ledgerd init ... | ledgerd run|rejoin|restore --config FILE ...; see ledgerd --help\n",
-               stderr);
+    return WriteHelp({kTryHelp, kInitHelp, kRunHelp, kRejoinHelp, kRestoreHelp, kOtherHelp});
+  if (words.empty() || (words[0] != "init" && words[0] != "run" && words[0] != "rejoin" &&
+                        words[0] != "restore" && words[0] != "try")) {
+    std::fputs(
+        "usage: ledgerd try | ledgerd init ... | ledgerd run|rejoin|restore --config FILE ...; see ledgerd "
+        "--help\n",
+        stderr);
     return static_cast<int>(NodeExit::kUsage);
   }
   std::vector<std::string> rest(words.begin() + 1, words.end());
   if (std::any_of(rest.begin(), rest.end(), AsksForHelp)) {
+    if (words[0] == "try") return WriteHelp({kTryHelp});
     if (words[0] == "init") return WriteHelp({kInitHelp, kRestoreHelp});
     return WriteHelp({words[0] == "run" ? kRunHelp : words[0] == "rejoin" ? kRejoinHelp : kRestoreHelp});
   }
+  if (words[0] == "try") return static_cast<int>(RunTry(rest));
   if (words[0] == "init") return static_cast<int>(RunInit(rest));
   if (words[0] == "restore") return static_cast<int>(RunRestore(rest));
   return static_cast<int>(RunNode(words[0] == "run" ? Entry::kRun : Entry::kRejoin, rest));

@@ -123,7 +123,10 @@ absl::StatusOr<std::vector<QueueItem>> FifoQueue::Read(QueuePosition from, size_
 
 void FifoQueue::Trim(EngineBatch* batch) {
   LogIndex old = head_;
-  while (marks_.size() > 1 && appended_ - marks_[1].first >= kept_min_) marks_.pop_front();
+  const auto stays = [this](const Mark& cut) {
+    return cut.batch > spared_from_ ? std::max(kept_min_, spared_max_) : kept_min_;
+  };
+  while (marks_.size() > 1 && appended_ - marks_[1].first >= stays(marks_[1])) marks_.pop_front();
   if (!marks_.empty()) head_ = std::max(head_, marks_.front().batch);
   if (head_ > old) batch->Add(EngineBatch::DeleteRange{Table::kQueues, BatchKey(old), BatchKey(head_)});
 }

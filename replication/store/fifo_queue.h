@@ -51,6 +51,13 @@ class FifoQueue {
   QueuePosition tail() const { return tail_; }
   /// Items ever appended.
   uint64_t appended() const { return appended_; }
+  /// Items that were not trimmed.
+  uint64_t kept() const { return marks_.empty() ? 0 : appended_ - marks_.front().first; }
+  /// Batches from `from` on are not trimmed either, as far as they are among the newest `items_max` items.
+  void Spare(LogIndex from, uint64_t items_max) {
+    spared_from_ = from;
+    spared_max_ = items_max;
+  }
 
   /// Up to `limit` items from `from` on. Where `from` is no item's position, from the next one on.
   /// Errors: kOutOfRange  `from` is below the head: what was there is gone
@@ -79,6 +86,8 @@ class FifoQueue {
 
   std::string prefix_;
   uint64_t kept_min_;
+  LogIndex spared_from_;
+  uint64_t spared_max_ = 0;
   Engine& engine_;
   LogIndex head_{1};
   QueuePosition tail_{LogIndex{1}, 0};

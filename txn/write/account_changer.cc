@@ -60,7 +60,7 @@ Task<absl::StatusOr<ChangeAccountResult>> AccountChanger::Change(ChangeAccountRe
       co_await settler_.SettleAll(std::move(result->blockers), deadline.monotonic_us);
       continue;
     }
-    changed_.Add();
+    if (!request.key.ledger.starts_with('!')) changed_.Add();
     ChangeAccountResult answer{result->status, result->refusal, {}};
     if (const Account* account = node_.machine(shard).FindAccount(request.key)) answer.account = *account;
     // What was applied may have been another's change of the same version.

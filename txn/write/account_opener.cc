@@ -286,8 +286,8 @@ void AccountOpener::Answer(Batch& batch) {
     }
     result.failure = absl::OkStatus();
     result.status = *item.watch->status();
-    if (result.status == OpenStatus::kOpened) opened_.Add();
     const OpenAccountRequest& request = batch.requests[i];
+    if (result.status == OpenStatus::kOpened && !request.key.ledger.starts_with('!')) opened_.Add();
     ShardId shard = ShardOfAccount(request.key.ledger, request.key.id, node_.shards());
     const Account* account = node_.Hosts(shard) ? node_.machine(shard).FindAccount(request.key) : nullptr;
     if (account != nullptr) result.account = *account;

@@ -109,6 +109,7 @@ struct Coordinator::Run {
   bool begun_before = false;    // the id's home had voted on the attempt before it was sent from here
   std::optional<Sending> sent;  // the first attempt, by a convoy, until votes are collected
   uint32_t aborts = 0;
+  Boxed<TryTimes> times;  // of one that came alone, until it is answered
 };
 
 Coordinator::Coordinator(NodeContext& node, Settler& settler)
@@ -246,15 +247,34 @@ void Coordinator::RunAlone(TransactionOrder order, std::optional<Sending> sent) 
   run->weight = order.weight;
   run->sent = sent;
   run->may_have_proposed = sent.has_value() && !Bug("txn.convoy_forgets_it_sent");
+  if (order.weight == 0) KeepTimes(*run);
   running_.emplace(order.digest, run.get());
   node_.tasks().Spawn(Drive(std::move(run)));
+}
+
+void Coordinator::KeepTimes(Run& run) {
+  TryTimes& times = run.times.Edit();
+  times.began_us = run.began_us;
+  times.home = run.watch.home();
+  run.watch.set_listener([this, &run](ShardId shard, const Vote& vote) {
+    // Only the first word of a shard on the attempt that is under way.
+    if (!run.open() || vote.of.attempt < run.tally().of().attempt || !run.tally().IsMissing(shard)) return;
+    NoteStep(run, {.shard = shard, .kind = TryTimes::Kind::kVote, .vote = static_cast<uint8_t>(vote.kind)});
+  });
+}
+
+void Coordinator::NoteStep(Run& run, TryTimes::Step step) {
+  if (run.times->began_us == 0 || run.times->steps.size() >= TryTimes::kStepsMax) return;
+  step.at_us = node_.now_us();
+  step.attempt = run.tally().of().attempt;
+  run.times.Edit().steps.push_back(step);
 }
 
 void Coordinator::OnLeft(TransactionOrder order, Sending sending) { RunAlone(std::move(order), sending); }
 
 void Coordinator::OnArrived(TransactionOrder order, TransactionResult result) {
   attempts_.Add();
-  Count(result, 1, order.began_us, order.weight);
+  Count(order.body, result, 1, order.began_us, order.weight);
   --in_flight_;
   order.caller.batch->Answer(order.caller.item, std::move(result));
 }
@@ -349,6 +369,7 @@ void Coordinator::AskHere(Run& run, Whom whom) {
 }
 
 void Coordinator::BeginAttempt(Run& run) {
+  NoteStep(run, {.kind = TryTimes::Kind::kTry});
   AskHere(run, Whom::kSame);
   run.begun_before = run.HasBegun();
 }
@@ -496,6 +517,9 @@ Task<bool> Coordinator::GiveWay(Run& run) {
   blocked_.Add();
   if (!run.alone()) SendFinish(run, Urgency::kNow, 0);  // an Execute that was blocked holds nothing
   std::vector<Blocker> blockers = run.tally().Blockers();
+  NoteStep(run, {.kind = TryTimes::Kind::kBlocked});
+  if (run.times->began_us != 0 && run.times->blocker.empty() && !blockers.empty())
+    run.times.Edit().blocker = blockers.front().of.key.id;
   do {
     co_await settler_.SettleAll(std::move(blockers), run.deadline_us);
     bool in_time = co_await BackOff(run);
@@ -591,23 +615,27 @@ Task<void> Coordinator::Linger(Run& run) {
   }
 }
 
-void Coordinator::Count(const TransactionResult& result, uint32_t attempts, int64_t began_us, size_t weight) {
+void Coordinator::Count(const Transaction& body, const TransactionResult& result, uint32_t attempts,
+                        int64_t began_us, size_t weight) {
   if (result.state != TransactionState::kInDoubt) again_.OnAnswer();
-  outcomes_[static_cast<size_t>(result.state)]->Add();
   const int64_t now_us = node_.now_us();
-  latency_.Record(now_us - began_us);
   if (weight > 0) {
     if (result.state == TransactionState::kCommitted && !result.replayed) pace_.Committed(now_us - began_us);
     pace_.End(weight, began_us, now_us);
     StartSoon();
   }
+  if (body.ledger.starts_with('!')) return;  // what the cluster notes for itself is no payment
+  outcomes_[static_cast<size_t>(result.state)]->Add();
+  latency_.Record(now_us - began_us);
   attempts_needed_[std::min(attempts, kAttemptsCounted) - 1]->Add();
 }
 
 void Coordinator::Answer(Run& run, TransactionResult result) {
   run.answered = true;
-  Count(result, run.tally().of().attempt, run.began_us, run.weight);
+  Count(run.body, result, run.tally().of().attempt, run.began_us, run.weight);
   run.result = result;
+  if (run.times->began_us != 0) run.times.Edit().answered_us = node_.now_us();
+  result.times = std::exchange(run.times, {});
   Caller first = std::exchange(run.first, Caller{});
   first.batch->Answer(first.item, std::move(result));
   for (Caller& caller : std::exchange(run.joined, {})) {

@@ -67,6 +67,9 @@ class Coordinator : private Convoys::Owner {
   Task<void> FinishEverywhere(Run& run);
   Task<void> Linger(Run& run);
 
+  void KeepTimes(Run& run);
+  /// Gives it the time and the attempt.
+  void NoteStep(Run& run, TryTimes::Step step);
   void AskHere(Run& run, Whom whom);
   void NoteOthers(Run& run);
   /// Looks for what others did of an attempt of which nothing was sent from here.
@@ -82,7 +85,8 @@ class Coordinator : private Convoys::Owner {
   void AnswerInDoubt(Run& run);
   void Leave(Run& run);
   /// Tells metrics and pace of an answer.
-  void Count(const TransactionResult& result, uint32_t attempts, int64_t began_us, size_t weight);
+  void Count(const Transaction& body, const TransactionResult& result, uint32_t attempts, int64_t began_us,
+             size_t weight);
 
   // Convoys::Owner
   void OnArrived(TransactionOrder order, TransactionResult result) override;

@@ -1,0 +1,1 @@
+paxledger_process_test(integration/sandbox_test.py)

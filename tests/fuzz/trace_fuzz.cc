@@ -1,0 +1,22 @@
+// The headers traceparent and Sandbox-Outcome, and what one door tells another of requests: what is taken is taken again as it is written.
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+#include "api/requests/sandbox_outcome.h"
+#include "api/traces/request_lines.h"
+#include "api/traces/trace.h"
+#include "base/check.h"
+
+extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
+  using namespace paxledger;
+  const std::string_view text(reinterpret_cast<const char*>(data), size);
+  if (const auto parent = TraceParent::Parse(text))
+    Check(TraceParent::Parse(parent->Text()) == parent, "a traceparent is read as it was written");
+  if (const auto lines = DecodeRequestLines(text))
+    Check(DecodeRequestLines(EncodeRequestLines(*lines)) == lines, "lines are read as they were written");
+  if (const auto wish = ParseSandboxOutcome(text))
+    Check(wish->late_ms <= SandboxOutcome::kLateMsMax && wish->refusal != Outcome::kCommitted,
+          "a wish is within bounds");
+  return 0;
+}
