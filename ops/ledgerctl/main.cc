@@ -52,12 +52,12 @@ Exit codes: 0 ok; 1 refused; 2 wrong usage; 3 outcome not known yet, or audit in
             4 no data centre answers; 5 an audit found a difference, or an import left rows out
 )";
 
-struct Command {
+struct Subcommand {
   std::string_view name;
   ExitCode (*run)(const Words& words);
 };
 
-constexpr Command kCommands[] = {
+constexpr Subcommand kCommands[] = {
     {"import", RunImport},         {"imports", RunImports},
     {"mapping", RunMapping},       {"account", RunAccount},
     {"transfer", RunTransfer},     {"transaction", RunTransaction},
@@ -87,7 +87,7 @@ int main(int argc, char** argv) {
     return 0;
   }
   if (!words.empty()) words.erase(words.begin());
-  for (const Command& known : kCommands) {
+  for (const Subcommand& known : kCommands) {
     if (known.name == command) return static_cast<int>(known.run(words));
   }
   Complain(kHelp);

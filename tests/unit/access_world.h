@@ -33,7 +33,7 @@ class RowService : public FakeService {
   void JoinCluster() {
     auto fleet = std::make_shared<FleetView>();
     fleet->directory.level = kLevelOfAccess;
-    for (uint32_t n = 1; n <= 3; ++n) {
+    for (uint16_t n = 1; n <= 3; ++n) {
       const std::string name = absl::StrCat("dc", n);
       fleet->directory.nodes.push_back({ReplicaId{n}, name, name, "", name + ".test:443"});
     }
