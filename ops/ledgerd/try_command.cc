@@ -53,13 +53,10 @@ constexpr char kConfiguration[] = R"({
 )";
 
 // $0: the address, $1: the folder, quoted for a shell, $2: the ledger.
-constexpr char kHowToCall[] = R"(A place to try: one node, no copies, no real money. Ctrl-C ends it.
+constexpr char kHowToCall[] = R"text(A place to try: one node, no copies, no real money. Ctrl-C ends it.
 
   url=$0/v1/ledgers/$2
-  call() { curl --silent --cacert $1/ca.pem -H "Authorization: Bearer $$(cat $1/api-key)" -
-                              H 'Content-Type: application/json' "$$@";
-echo;
-}
+  call() { curl --silent --cacert $1/ca.pem -H "Authorization: Bearer $$(cat $1/api-key)" -H 'Content-Type: application/json' "$$@"; echo; }
   call $$url/accounts/batch -d '{"accounts":[{"id":"alice","asset":"USD/2"},{"id":"shop","asset":"USD/2"}]}'
   call $$url/transfers -d '{"id":"pay-1","debit_account":"alice","credit_account":"shop","amount":"250"}'
   call $$url/transfers -d '{"id":"pay-2","debit_account":"alice","credit_account":"shop","amount":"250"}' -H 'Sandbox-Outcome: in_doubt'
@@ -67,205 +64,201 @@ echo;
 
 The reference is at $0/docs.
 ready
-)";
+)text";
 
 std::string RandomHex(size_t bytes) {
-    std::string raw(bytes, '\0');
-    Check(RAND_bytes(reinterpret_cast<unsigned char*>(raw.data()), static_cast<int>(bytes)) == 1,
-          "the machine has random bytes");
-    return ToHex(raw);
+  std::string raw(bytes, '\0');
+  Check(RAND_bytes(reinterpret_cast<unsigned char*>(raw.data()), static_cast<int>(bytes)) == 1,
+        "the machine has random bytes");
+  return ToHex(raw);
+}
+
+uint64_t RandomNumber() { return Checksum64(RandomHex(16)); }
+
+struct Free {
+  void operator()(EVP_PKEY* key) const { EVP_PKEY_free(key); }
+  void operator()(X509* certificate) const { X509_free(certificate); }
+  void operator()(X509_EXTENSION* extension) const { X509_EXTENSION_free(extension); }
+  void operator()(BIO* text) const { BIO_free(text); }
+};
+template <class T>
+using Owned = std::unique_ptr<T, Free>;
+
+struct Certified {
+  Owned<EVP_PKEY> key;
+  Owned<X509> certificate;
+};
+
+/// `issuer` null: it signs itself.
+Certified Certify(const std::string& name, std::vector<std::pair<int, std::string>> extensions,
+                  const Certified* issuer) {
+  Certified made{Owned<EVP_PKEY>(EVP_EC_gen("P-256")), Owned<X509>(X509_new())};
+  X509* it = made.certificate.get();
+  Check(made.key != nullptr && it != nullptr, "OpenSSL makes keys");
+  const Certified& signer = issuer == nullptr ? made : *issuer;
+  X509_set_version(it, X509_VERSION_3);
+  ASN1_INTEGER_set_uint64(X509_get_serialNumber(it), RandomNumber() >> 1 | 1);
+  X509_gmtime_adj(X509_getm_notBefore(it), -3600);
+  X509_gmtime_adj(X509_getm_notAfter(it), kCertificateLifeS - 3600);
+  X509_set_pubkey(it, made.key.get());
+  X509_NAME_add_entry_by_txt(X509_get_subject_name(it), "CN", MBSTRING_UTF8,
+                             reinterpret_cast<const unsigned char*>(name.c_str()), -1, -1, 0);
+  X509_set_issuer_name(it, X509_get_subject_name(signer.certificate.get()));
+  extensions.emplace_back(NID_subject_key_identifier, "hash");
+  if (issuer != nullptr) extensions.emplace_back(NID_authority_key_identifier, "keyid");
+  for (const auto& [kind, value] : extensions) {
+    X509V3_CTX context{};
+    X509V3_set_ctx(&context, signer.certificate.get(), it, nullptr, nullptr, 0);
+    const Owned<X509_EXTENSION> extension(X509V3_EXT_conf_nid(nullptr, &context, kind, value.c_str()));
+    Check(extension != nullptr && X509_add_ext(it, extension.get(), -1) == 1, "an extension is well formed");
   }
+  Check(X509_sign(it, signer.key.get(), EVP_sha256()) > 0, "OpenSSL signs");
+  return made;
+}
 
-  uint64_t RandomNumber() { return Checksum64(RandomHex(16)); }
+template <class Write>
+std::string PemOf(Write write) {
+  const Owned<BIO> text(BIO_new(BIO_s_mem()));
+  Check(text != nullptr && write(text.get()) == 1, "OpenSSL writes into memory");
+  char* bytes = nullptr;
+  const long size = BIO_get_mem_data(text.get(), &bytes);
+  return {bytes, static_cast<size_t>(size)};
+}
 
-  struct Free {
-    void operator()(EVP_PKEY* key) const { EVP_PKEY_free(key); }
-    void operator()(X509* certificate) const { X509_free(certificate); }
-    void operator()(X509_EXTENSION* extension) const { X509_EXTENSION_free(extension); }
-    void operator()(BIO* text) const { BIO_free(text); }
+/// All that stays from one start to the next. The creation document comes last: where it is, the rest is.
+absl::Status MakeCluster(const fs::path& folder) {
+  Random random(RandomNumber());
+  // Nobody dials the only node of a cluster.
+  absl::StatusOr<Genesis> genesis =
+      CreateGenesis(1, {Member{ReplicaId{}, "try", "try", "127.0.0.1:1"}}, random);
+  if (!genesis.ok()) return genesis.status();
+  genesis->level = kLevelMax;
+  genesis->main_together = true;
+  // The key of the authority is kept nowhere, so who trusts it trusts this node alone.
+  const Certified authority = Certify(
+      "ledgerd try",
+      {{NID_basic_constraints, "critical,CA:TRUE,pathlen:0"}, {NID_key_usage, "critical,keyCertSign"}},
+      nullptr);
+  const Certified node = Certify("try." + genesis->cluster_id,
+                                 {{NID_basic_constraints, "critical,CA:FALSE"},
+                                  {NID_key_usage, "critical,digitalSignature"},
+                                  {NID_ext_key_usage, "serverAuth,clientAuth"},
+                                  {NID_subject_alt_name, "IP:127.0.0.1,DNS:localhost"}},
+                                 &authority);
+  absl::Status status = audit::SigningKey::ReadOrMake(folder / "signing.key").status();
+  const auto write = [&](const char* name, const std::string& text) {
+    if (status.ok()) status = ReplaceFile(folder / name, text, 0600);
   };
-  template <class T>
-  using Owned = std::unique_ptr<T, Free>;
+  write("ca.pem", PemOf([&](BIO* to) { return PEM_write_bio_X509(to, authority.certificate.get()); }));
+  write("node.pem", PemOf([&](BIO* to) { return PEM_write_bio_X509(to, node.certificate.get()); }));
+  write("node.key", PemOf([&](BIO* to) {
+          return PEM_write_bio_PrivateKey(to, node.key.get(), nullptr, nullptr, 0, nullptr, nullptr);
+        }));
+  write("door.key", RandomHex(32) + "\n");
+  const std::string secret = absl::StrCat(ToAbsl(kTestKeyPrefix), RandomHex(32));
+  write("api-key", secret + Sha256(secret).hex().substr(0, 8) + "\n");  // with its checksum, as all keys are
+  write("genesis.json", FormatGenesis(*genesis));
+  return status;
+}
 
-  struct Certified {
-    Owned<EVP_PKEY> key;
-    Owned<X509> certificate;
-  };
+/// Readies the folder, and gives the API key.
+absl::StatusOr<std::string> Prepare(const fs::path& folder, uint64_t port) {
+  std::error_code error;
+  const bool is_ours = fs::exists(folder / kMarker, error);
+  if (!is_ours && fs::exists(folder, error) && !fs::is_empty(folder, error))
+    return absl::InvalidArgumentError(folder.string() +
+                                      " holds something else: name a new or an empty --folder");
+  absl::Status status = MakeFolder(folder, 0700);
+  if (status.ok() && !is_ours) status = ReplaceFile(folder / kMarker, "Nothing here is real money.\n", 0600);
+  if (status.ok() && !fs::exists(folder / "genesis.json", error)) status = MakeCluster(folder);
+  if (!status.ok()) return status;
+  std::string key;
+  std::ifstream(folder / "api-key") >> key;
+  if (key.empty())
+    return absl::InvalidArgumentError(folder.string() + " has lost its api-key: remove the folder");
+  const std::string configuration =
+      absl::Substitute(kConfiguration, port, ToHex(Sha256(key).view()), ToAbsl(kLedgersOfTests));
+  status = ReplaceFile(folder / "node.json", configuration, 0600);
+  if (!status.ok()) return status;
+  return key;
+}
 
-  /// `issuer` null: it signs itself.
-  Certified Certify(const std::string& name, std::vector<std::pair<int, std::string>> extensions,
-                    const Certified* issuer) {
-    Certified made{Owned<EVP_PKEY>(EVP_EC_gen("P-256")), Owned<X509>(X509_new())};
-    X509* it = made.certificate.get();
-    Check(made.key != nullptr && it != nullptr, "OpenSSL makes keys");
-    const Certified& signer = issuer == nullptr ? made : *issuer;
-    X509_set_version(it, X509_VERSION_3);
-    ASN1_INTEGER_set_uint64(X509_get_serialNumber(it), RandomNumber() >> 1 | 1);
-    X509_gmtime_adj(X509_getm_notBefore(it), -3600);
-    X509_gmtime_adj(X509_getm_notAfter(it), kCertificateLifeS - 3600);
-    X509_set_pubkey(it, made.key.get());
-    X509_NAME_add_entry_by_txt(X509_get_subject_name(it), "CN", MBSTRING_UTF8,
-                               reinterpret_cast<const unsigned char*>(name.c_str()), -1, -1, 0);
-    X509_set_issuer_name(it, X509_get_subject_name(signer.certificate.get()));
-    extensions.emplace_back(NID_subject_key_identifier, "hash");
-    if (issuer != nullptr) extensions.emplace_back(NID_authority_key_identifier, "keyid");
-    for (const auto& [kind, value] : extensions) {
-      X509V3_CTX context{};
-      X509V3_set_ctx(&context, signer.certificate.get(), it, nullptr, nullptr, 0);
-      const Owned<X509_EXTENSION> extension(X509V3_EXT_conf_nid(nullptr, &context, kind, value.c_str()));
-      Check(extension != nullptr && X509_add_ext(it, extension.get(), -1) == 1,
-            "an extension is well formed");
+std::string ShellWord(const std::string& text) {
+  std::string word = "'";
+  for (const char c : text) word.append(c == '\'' ? "'\\''" : std::string(1, c));
+  return word + "'";
+}
+
+/// Asks the node for the sandbox until it has one. A node that ends meanwhile says why itself.
+absl::Status MakeSandbox(const ClientOptions& options, const std::stop_token& stop) {
+  absl::Status last;
+  for (const absl::Time until = absl::Now() + kStartPatience; absl::Now() < until;) {
+    if (stop.stop_requested()) return absl::CancelledError("");
+    // A new one each time, since a client shuns a door for a while that was closed.
+    absl::StatusOr<std::unique_ptr<Client>> client = Client::Create(options);
+    if (!client.ok()) return client.status();
+    const ClientAnswer answer =
+        (*client)->Call({.method = HttpMethod::kPost,
+                         .target = "/v1/ledgers",
+                         .body = absl::StrCat(R"({"id":")", kLedger, R"(","sandbox":true})"),
+                         .timeout = absl::Seconds(2),
+                         .only = 0});
+    if (answer.http_status == 200 || answer.http_status == 201) return absl::OkStatus();
+    last = answer.failure.ok() ? absl::UnavailableError(answer.body) : answer.failure;
+    (*client)->After(absl::Milliseconds(20), [&client] { (*client)->Stop(); });
+    (*client)->Run();
+  }
+  return last;
+}
+
+NodeExit Refuse(NodeExit code, const absl::Status& why) {
+  std::fprintf(stderr, "ledgerd try: %s\n", std::string(why.message()).c_str());
+  return code;
+}
+
+}  // namespace
+
+NodeExit RunTry(const std::vector<std::string>& words) {
+  const absl::StatusOr<Arguments> line =
+      Arguments::Parse({{"port", "N", "7100", ""}, {"folder", "FOLDER", "paxledger-try", ""}}, words);
+  if (!line.ok()) return Refuse(NodeExit::kUsage, line.status());
+  if (!line->positional().empty() || line->Get("folder").empty())
+    return Refuse(NodeExit::kUsage,
+                  absl::InvalidArgumentError("--port N and --folder FOLDER are all that it takes"));
+  const absl::StatusOr<uint64_t> port = line->GetNumber("port", 1, UINT16_MAX);
+  if (!port.ok()) return Refuse(NodeExit::kUsage, port.status());
+  std::error_code error;
+  fs::path folder = fs::absolute(line->Get("folder"), error).lexically_normal();
+  if (!folder.has_filename()) folder = folder.parent_path();
+  const absl::StatusOr<std::string> key = Prepare(folder, *port);
+  if (!key.ok())
+    return Refuse(absl::IsInvalidArgument(key.status()) ? NodeExit::kConfiguration : NodeExit::kMachine,
+                  key.status());
+
+  ClientOptions options{{absl::StrCat("https://127.0.0.1:", *port)}, folder / "ca.pem", *key};
+  options.discover = false;
+  std::atomic<bool> failed = false;
+  // Signals are the node's to hear, and a thread takes over what its maker blocks.
+  sigset_t all;
+  sigset_t before;
+  sigfillset(&all);
+  pthread_sigmask(SIG_BLOCK, &all, &before);
+  const std::jthread greeter([&](const std::stop_token& stop) {
+    const absl::Status made = MakeSandbox(options, stop);
+    if (made.ok()) {
+      std::fputs(absl::Substitute(kHowToCall, options.endpoints.front(), ShellWord(folder), kLedger).c_str(),
+                 stdout);
+      std::fflush(stdout);
+    } else if (!absl::IsCancelled(made)) {
+      failed = true;
+      Refuse(NodeExit::kMachine,
+             absl::UnavailableError(absl::StrCat("no sandbox was made: ", made.message())));
+      ::kill(::getpid(), SIGTERM);
     }
-    Check(X509_sign(it, signer.key.get(), EVP_sha256()) > 0, "OpenSSL signs");
-    return made;
-  }
+  });
+  pthread_sigmask(SIG_SETMASK, &before, nullptr);
+  const NodeExit ended = RunNode(Entry::kRun, {"--config", folder / "node.json"});
+  return ended == NodeExit::kOk && failed ? NodeExit::kMachine : ended;
+}
 
-  template <class Write>
-  std::string PemOf(Write write) {
-    const Owned<BIO> text(BIO_new(BIO_s_mem()));
-    Check(text != nullptr && write(text.get()) == 1, "OpenSSL writes into memory");
-    char* bytes = nullptr;
-    const long size = BIO_get_mem_data(text.get(), &bytes);
-    return {bytes, static_cast<size_t>(size)};
-  }
-
-  /// All that stays from one start to the next. The creation document comes last: where it is, the rest is.
-  absl::Status MakeCluster(const fs::path& folder) {
-    Random random(RandomNumber());
-    // Nobody dials the only node of a cluster.
-    absl::StatusOr<Genesis> genesis =
-        CreateGenesis(1, {Member{ReplicaId{}, "try", "try", "127.0.0.1:1"}}, random);
-    if (!genesis.ok()) return genesis.status();
-    genesis->level = kLevelMax;
-    genesis->main_together = true;
-    // The key of the authority is kept nowhere, so who trusts it trusts this node alone.
-    const Certified authority = Certify(
-        "ledgerd try",
-        {{NID_basic_constraints, "critical,CA:TRUE,pathlen:0"}, {NID_key_usage, "critical,keyCertSign"}},
-        nullptr);
-    const Certified node = Certify("try." + genesis->cluster_id,
-                                   {{NID_basic_constraints, "critical,CA:FALSE"},
-                                    {NID_key_usage, "critical,digitalSignature"},
-                                    {NID_ext_key_usage, "serverAuth,clientAuth"},
-                                    {NID_subject_alt_name, "IP:127.0.0.1,DNS:localhost"}},
-                                   &authority);
-    absl::Status status = audit::SigningKey::ReadOrMake(folder / "signing.key").status();
-    const auto write = [&](const char* name, const std::string& text) {
-      if (status.ok()) status = ReplaceFile(folder / name, text, 0600);
-    };
-    write("ca.pem", PemOf([&](BIO* to) { return PEM_write_bio_X509(to, authority.certificate.get()); }));
-    write("node.pem", PemOf([&](BIO* to) { return PEM_write_bio_X509(to, node.certificate.get()); }));
-    write("node.key", PemOf([&](BIO* to) {
-            return PEM_write_bio_PrivateKey(to, node.key.get(), nullptr, nullptr, 0, nullptr, nullptr);
-          }));
-    write("door.key", RandomHex(32) + "\n");
-    const std::string secret = absl::StrCat(ToAbsl(kTestKeyPrefix), RandomHex(32));
-    write("api-key",
-          secret + Sha256(secret).hex().substr(0, 8) + "\n");  // with its checksum, as all keys are
-    write("genesis.json", FormatGenesis(*genesis));
-    return status;
-  }
-
-  /// Readies the folder, and gives the API key.
-  absl::StatusOr<std::string> Prepare(const fs::path& folder, uint64_t port) {
-    std::error_code error;
-    const bool is_ours = fs::exists(folder / kMarker, error);
-    if (!is_ours && fs::exists(folder, error) && !fs::is_empty(folder, error))
-      return absl::InvalidArgumentError(folder.string() +
-                                        " holds something else: name a new or an empty --folder");
-    absl::Status status = MakeFolder(folder, 0700);
-    if (status.ok() && !is_ours)
-      status = ReplaceFile(folder / kMarker, "Nothing here is real money.\n", 0600);
-    if (status.ok() && !fs::exists(folder / "genesis.json", error)) status = MakeCluster(folder);
-    if (!status.ok()) return status;
-    std::string key;
-    std::ifstream(folder / "api-key") >> key;
-    if (key.empty())
-      return absl::InvalidArgumentError(folder.string() + " has lost its api-key: remove the folder");
-    const std::string configuration =
-        absl::Substitute(kConfiguration, port, ToHex(Sha256(key).view()), ToAbsl(kLedgersOfTests));
-    status = ReplaceFile(folder / "node.json", configuration, 0600);
-    if (!status.ok()) return status;
-    return key;
-  }
-
-  std::string ShellWord(const std::string& text) {
-    std::string word = "'";
-    for (const char c : text) word.append(c == '\'' ? "'\\''" : std::string(1, c));
-    return word + "'";
-  }
-
-  /// Asks the node for the sandbox until it has one. A node that ends meanwhile says why itself.
-  absl::Status MakeSandbox(const ClientOptions& options, const std::stop_token& stop) {
-    absl::Status last;
-    for (const absl::Time until = absl::Now() + kStartPatience; absl::Now() < until;) {
-      if (stop.stop_requested()) return absl::CancelledError("");
-      // A new one each time, since a client shuns a door for a while that was closed.
-      absl::StatusOr<std::unique_ptr<Client>> client = Client::Create(options);
-      if (!client.ok()) return client.status();
-      const ClientAnswer answer =
-          (*client)->Call({.method = HttpMethod::kPost,
-                           .target = "/v1/ledgers",
-                           .body = absl::StrCat(R"({"id":")", kLedger, R"(","sandbox":true})"),
-                           .timeout = absl::Seconds(2),
-                           .only = 0});
-      if (answer.http_status == 200 || answer.http_status == 201) return absl::OkStatus();
-      last = answer.failure.ok() ? absl::UnavailableError(answer.body) : answer.failure;
-      (*client)->After(absl::Milliseconds(20), [&client] { (*client)->Stop(); });
-      (*client)->Run();
-    }
-    return last;
-  }
-
-  NodeExit Refuse(NodeExit code, const absl::Status& why) {
-    std::fprintf(stderr, "ledgerd try: %s\n", std::string(why.message()).c_str());
-    return code;
-  }
-
-  }  // namespace
-
-  NodeExit RunTry(const std::vector<std::string>& words) {
-    const absl::StatusOr<Arguments> line =
-        Arguments::Parse({{"port", "N", "7100", ""}, {"folder", "FOLDER", "paxledger-try", ""}}, words);
-    if (!line.ok()) return Refuse(NodeExit::kUsage, line.status());
-    if (!line->positional().empty() || line->Get("folder").empty())
-      return Refuse(NodeExit::kUsage,
-                    absl::InvalidArgumentError("--port N and --folder FOLDER are all that it takes"));
-    const absl::StatusOr<uint64_t> port = line->GetNumber("port", 1, UINT16_MAX);
-    if (!port.ok()) return Refuse(NodeExit::kUsage, port.status());
-    std::error_code error;
-    fs::path folder = fs::absolute(line->Get("folder"), error).lexically_normal();
-    if (!folder.has_filename()) folder = folder.parent_path();
-    const absl::StatusOr<std::string> key = Prepare(folder, *port);
-    if (!key.ok())
-      return Refuse(absl::IsInvalidArgument(key.status()) ? NodeExit::kConfiguration : NodeExit::kMachine,
-                    key.status());
-
-    ClientOptions options{{absl::StrCat("https://127.0.0.1:", *port)}, folder / "ca.pem", *key};
-    options.discover = false;
-    std::atomic<bool> failed = false;
-    // Signals are the node's to hear, and a thread takes over what its maker blocks.
-    sigset_t all;
-    sigset_t before;
-    sigfillset(&all);
-    pthread_sigmask(SIG_BLOCK, &all, &before);
-    const std::jthread greeter([&](const std::stop_token& stop) {
-      const absl::Status made = MakeSandbox(options, stop);
-      if (made.ok()) {
-        std::fputs(
-            absl::Substitute(kHowToCall, options.endpoints.front(), ShellWord(folder), kLedger).c_str(),
-            stdout);
-        std::fflush(stdout);
-      } else if (!absl::IsCancelled(made)) {
-        failed = true;
-        Refuse(NodeExit::kMachine,
-               absl::UnavailableError(absl::StrCat("no sandbox was made: ", made.message())));
-        ::kill(::getpid(), SIGTERM);
-      }
-    });
-    pthread_sigmask(SIG_SETMASK, &before, nullptr);
-    const NodeExit ended = RunNode(Entry::kRun, {"--config", folder / "node.json"});
-    return ended == NodeExit::kOk && failed ? NodeExit::kMachine : ended;
-  }
-
-  }  // namespace paxledger
+}  // namespace paxledger
