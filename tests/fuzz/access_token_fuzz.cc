@@ -1,0 +1,60 @@
+// Whatever is read as an access token has all that the door relies on, and no key that has signed nothing takes it.
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "api/identity/access_token.h"
+#include "api/identity/key_set.h"
+#include "base/check.h"
+#include "tests/unit/test_tokens.h"
+
+namespace paxledger {
+namespace {
+
+void Judge(const std::string& text) {
+  static const absl::StatusOr<KeySet> set =
+      KeySet::Parse(R"({"keys":[)" + TestIssuer("ES256").Key() + "," + TestIssuer("EdDSA").Key() + "," +
+                    TestIssuer("RS256").Key() + "]}");
+  const absl::StatusOr<AccessToken> token = AccessToken::Parse(text);
+  if (!token.ok()) return Check(absl::IsUnauthenticated(token.status()), "a token is refused in one way");
+  for (const std::string& name :
+       {token->issuer, token->claims.subject, token->claims.client_id, token->claims.jti})
+    Check(!name.empty() && name.size() <= 255 && name.find('\n') == std::string::npos,
+          "names fit a row and a line");
+  Check(token->issued_us >= 0 && token->issued_us <= token->terms.until_us,
+        "a token ends after it was issued");
+  Check(std::string(token->signed_text) + "." + TestIssuer::Encode(token->signature) == text,
+        "a signature is written in one way, and covers all else");
+  Check(!token->terms.CheckUse(token->terms.until_us + kTokenSkewUs, nullptr).ok(), "a token ends");
+  Check(!set->Find("", token->algorithm)->HasSigned(token->signed_text, token->signature),
+        "nobody has signed this");
+}
+
+}  // namespace
+}  // namespace paxledger
+
+// Random bytes hardly ever make JSON in base64url, so they stand in for each part, and for each member, of a good token too.
+extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
+  using namespace paxledger;
+  if (size < 2) return 0;
+  const std::string in(reinterpret_cast<const char*>(data) + 2, size - 2);
+  const char* algorithms[] = {R"("ES256")", R"("EdDSA")", R"("RS256")"};
+  const char* names[] = {"alg", "typ", "kid", "iss",   "sub", "aud",
+                         "iat", "exp", "nbf", "scope", "cnf", "jti"};
+  const TestMembers header{{"alg", algorithms[data[0] % 3]}, {"typ", R"("at+jwt")"}};
+  const TestMembers claims{{"iss", R"("i")"}, {"sub", R"("s")"}, {"client_id", R"("c")"},
+                           {"jti", R"("j")"}, {"aud", R"("a")"}, {"iat", "1"},
+                           {"exp", "2"}};
+  const TestMembers change{{names[data[1] % std::size(names)], in}};
+  const auto token = [&](const std::string& first, const std::string& second) {
+    return TestIssuer::Encode(first) + "." + TestIssuer::Encode(second) + "." + TestIssuer::Encode(in);
+  };
+  Judge(in);
+  Judge(token(in, TestIssuer::Object(claims)));
+  Judge(token(TestIssuer::Object(header), in));
+  Judge(token(TestIssuer::Object(header), TestIssuer::Object(claims)));
+  Judge(token(TestIssuer::Object(header, change), TestIssuer::Object(claims, change)));
+  return 0;
+}
