@@ -35,7 +35,7 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       reader_(node_, settler_),
       transaction_reader_(node_, settler_),
       statement_reader_(node_, reader_),
-      event_reader_(node_),
+      event_reader_(node_, settler_),
       dry_run_(node_, settler_),
       follow_ups_(node_, settler_, coordinator_, transaction_reader_, dry_run_),
       lister_(node_, settler_, follow_ups_, statement_reader_),

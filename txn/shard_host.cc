@@ -200,7 +200,7 @@ Task<absl::StatusOr<AnswerBody>> ShardHost::AnswerHere(QuestionBody question, De
           [&](StatementQuestion& q) {
             return Any(to.statement_reader.Read(std::move(q.request), q.mode, q.after, until));
           },
-          [&](OutboxQuestion& q) { return Any(to.event_reader.ReadHere(std::move(q))); },
+          [&](OutboxQuestion& q) { return Any(to.event_reader.ReadHere(std::move(q), until)); },
           [&](ChangeAccountRequest& q) { return Any(to.changer.Change(std::move(q), until)); },
           [&](FollowUpsQuestion& q) { return Any(to.follow_ups.ReadHere(std::move(q), until)); },
           [&](TryOutQuestion& q) { return Any(to.dry_run.VoteHere(std::move(q), until)); },

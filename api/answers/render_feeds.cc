@@ -1,3 +1,5 @@
+#include "api/answers/render_feeds.h"
+
 #include "absl/strings/str_cat.h"
 #include "api/answers/render.h"
 #include "api/answers/render_extras.h"
@@ -31,6 +33,12 @@ void AppendAsset(const AssetBalances& asset, std::string* out) {
       .Amount("credit_balances", asset.credit_balances);
 }
 
+}  // namespace
+
+std::string EventId(ShardId shard, QueuePosition at) {
+  return absl::StrCat(shard.value, "-", at.batch.value, "-", at.item);
+}
+
 std::string_view TypeOf(const CommittedEvent& event, const EventFilter& filter) {
   if (filter.types == 0) return "transaction.committed";
   if (event.notice.any()) return NameOf(event.notice->type);
@@ -43,7 +51,7 @@ std::string_view TypeOf(const CommittedEvent& event, const EventFilter& filter) 
 void AppendEvent(const CommittedEvent& event, std::string_view ledger, const EventsForm& form,
                  std::string* out) {
   JsonFields to(out);
-  to.Text("id", absl::StrCat(event.shard.value, "-", event.at.batch.value, "-", event.at.item));
+  to.Text("id", EventId(event.shard, event.at));
   to.Text("type", TypeOf(event, form.filter)).Number("shard", event.shard.value);
   AddTime(to, form.filter.types == 0 ? "committed_at" : "at", event.committed_at.value);
   if (event.transaction.transfers.empty()) return AddNotice(to, *event.notice, ledger);
@@ -61,8 +69,6 @@ void AppendEvent(const CommittedEvent& event, std::string_view ledger, const Eve
   may.Add({Scope::kTransfersRead});  // an event shows its transfers
   AppendTransaction(to.Value("transaction"), event.transaction.id, record, may);
 }
-
-}  // namespace
 
 HttpResponse RenderTrialBalance(std::string_view ledger, const TrialBalance& balance) {
   HttpResponse response;

@@ -91,6 +91,7 @@ class LedgerService {
   ///         kUnavailable, kDeadlineExceeded
   virtual void ReadTree(TreeRequest request, Deadline deadline, DoneOr<TreeRead> done) = 0;
   /// Committed transactions from the outboxes of this data centre, which trail the answers to the clients a little.
+  /// A span lifts the clocks of shards that are behind its end, and ends before what is in doubt.
   /// Errors: kOutOfRange  what was there is gone
   ///         kInvalidArgument  the positions are not one per shard
   ///         kUnavailable

@@ -115,6 +115,7 @@ constexpr ChangeStatus Last(const ChangeStatus*) { return ChangeStatus::kInDoubt
 constexpr TransactionState Last(const TransactionState*) { return TransactionState::kOverloaded; }
 constexpr ToldVote::Why Last(const ToldVote::Why*) { return ToldVote::Why::kRefused; }
 constexpr EventsRequest::Start Last(const EventsRequest::Start*) { return EventsRequest::Start::kPositions; }
+constexpr OutboxQuestion::Step Last(const OutboxQuestion::Step*) { return OutboxQuestion::Step::kTake; }
 constexpr AuditPageRequest::Part Last(const AuditPageRequest::Part*) {
   return AuditPageRequest::Part::kAccounts;
 }
@@ -339,16 +340,19 @@ struct Messages {
   static bool Both(Wire<wire::OutboxQuestion>& w, Of<OutboxQuestion>& m) {
     return FIELD(shard, m.shard) && FIELD(ledger, m.ledger) && FIELD(start, m.start) &&
            MESSAGE(from, m.from) && FIELD(limit, m.limit) && FIELD(types, m.filter.types) &&
-           FIELD(account, m.filter.account) && IsPartOfId(m.filter.account) && !m.ledger.empty() &&
+           FIELD(account, m.filter.account) && FIELD(step, m.step) && FIELD(after, m.after) &&
+           FIELD(until, m.until) && IsPartOfId(m.filter.account) && !m.ledger.empty() &&
            IsPartOfLedger(m.ledger) && IsPageSize(m.limit);
   }
   static bool Both(Wire<wire::OutboxEvent>& w, Of<CommittedEvent>& m) {
     return MESSAGE(at, m.at) && FIELD(committed_at, m.committed_at) && FIELD(notice, m.notice) &&
-           FIELD(moved, m.moved) && (m.notice->type > EventType::kRefused || FIELD(body, m.transaction));
+           FIELD(moved, m.moved) && FIELD(ordered_at, m.ordered_at) &&
+           (m.notice->type > EventType::kRefused || FIELD(body, m.transaction));
   }
   static bool Both(Wire<wire::OutboxAnswer>& w, Of<OutboxPage>& m) {
     return MESSAGES(events, m.events, limits::kPageItemsMax) && MESSAGE(from, m.from) &&
-           MESSAGE(next, m.next) && FIELD(has_more, m.has_more) &&
+           MESSAGE(next, m.next) && FIELD(has_more, m.has_more) && FIELD(until, m.until) &&
+           FIELD(gone_until, m.gone_until) && FIELD(passed, m.passed) && FIELD(cut, m.cut) &&
            // Who asks again must come further.
            m.from <= m.next && (!m.has_more || m.from < m.next);
   }

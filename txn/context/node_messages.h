@@ -100,18 +100,31 @@ struct StatementQuestion {
 };
 /// What the outbox of one shard holds of a ledger.
 struct OutboxQuestion {
+  enum class Step : uint8_t {
+    kFeed = 0,
+    kLook = 1,  // how far a span above `after` should go; `from` may be none
+    kTake = 2,  // the events of the span, once the shard's clock is at `until`
+  };
   ShardId shard;
   std::string ledger;
   EventsRequest::Start start = EventsRequest::Start::kPositions;
   QueuePosition from;  // kPositions
   uint32_t limit = 0;  // events to look at, of whatever ledger
   EventFilter filter{};
+  Step step = Step::kFeed;
+  LogTime after{};
+  LogTime until{};
 };
 struct OutboxPage {
   std::vector<CommittedEvent> events;  // shard and participants are the asker's to add
   QueuePosition from;                  // where it began
   QueuePosition next;                  // where to go on
   bool has_more = false;
+  /// kLook: the time of the latest event that may be wanted; 0: none. kTake: no event up to here will be added.
+  LogTime until{};
+  LogTime gone_until{};  // kLook: see EventsPage
+  uint32_t passed = 0;
+  bool cut = false;  // kLook: it did not look at all
 };
 
 /// What became of transfers whose debit accounts live on the shard.

@@ -20,6 +20,7 @@
 #include "replication/machine_memory.h"
 #include "replication/store/engine.h"
 #include "replication/store/fifo_queue.h"
+#include "txn/context/try_times.h"
 #include "txn/shard/notice.h"
 #include "txn/shard/shard_comparison.h"
 #include "txn/shard/shard_values.h"
@@ -85,6 +86,7 @@ struct TransactionResult {
   /// an account does not exist.
   std::vector<std::string> assets;
   Boxed<RefusalFigures> figures{};  // where refused, and they were kept
+  Boxed<TryTimes> times{};
 };
 
 /// How a read is ordered (api/openapi.yaml, `consistency`).
@@ -252,6 +254,13 @@ struct EventFilter {
   bool Has(EventType type) const { return (types >> static_cast<int>(type) & 1) != 0; }
 };
 
+/// Events by their time, over all shards (docs/webhooks.md): all that will ever have one above `after`, up to a time that the answer names.
+struct EventSpan {
+  LogTime after;
+  LogTime until{INT64_MAX};  // the answer ends here at the latest...
+  LogTime at_least{};        // ...and tries to come this far, which is past, though there is no event
+};
+
 /// Which committed transactions are wanted, out of every shard's outbox.
 struct EventsRequest {
   enum class Start : uint8_t { kOldest, kNewest, kPositions };
@@ -261,6 +270,10 @@ struct EventsRequest {
   size_t limit = 1;
   Deadline wait;  // until when to wait for a first one
   EventFilter filter{};
+  /// From level 6 on. Then `limit` is about, no event is waited for, and `from` is empty or the `next` of an answer that ended at `after` or before.
+  std::optional<EventSpan> span{};
+  /// Nothing is read: the outboxes of this node keep what is later, and need not keep more for webhooks.
+  std::optional<LogTime> owed_after{};
 };
 
 struct CommittedEvent {
@@ -271,6 +284,7 @@ struct CommittedEvent {
   Amount moved = 0;  // see TransactionResult
   std::vector<ShardId> participants;
   Boxed<Notice> notice{};  // where it is no committed transaction; of a refused one there is the body
+  LogTime ordered_at{};    // in a span: see OutboxEvent
 };
 
 struct EventsPage {
@@ -280,6 +294,11 @@ struct EventsPage {
   std::vector<QueuePosition> next;  // ...and where to go on
   bool has_more = false;
   uint32_t era = 0;  // of the books, as the door knows it (api/requests/cursors.h)
+  // Of a span, whose events are by time, then by shard and position:
+  LogTime until{};            // it has all up to here
+  LogTime gone_until{};       // not 0: events up to here may have been trimmed, and nothing was read
+  uint64_t passed = 0;        // events of whatever ledger that `next` has left behind
+  uint32_t kept_percent = 0;  // of `owed_after`: how much the fullest outbox keeps of what it may
 };
 
 /// One shard as this node sees it.

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <optional>
+#include <tuple>
 #include <utility>
 
+#include "base/join.h"
 #include "base/limits.h"
+#include "txn/shard/closed_period.h"
 #include "txn/shard/placement.h"
-#include "txn/write/body_reader.h"
 
 namespace paxledger {
 namespace {
@@ -18,6 +20,38 @@ constexpr size_t kEventsPerTurn = 16;
 constexpr size_t kSkippedReadsMax = 1000;
 // How often outboxes on other nodes are looked at while somebody waits.
 constexpr int64_t kRemoteLookUs = 200'000;
+// Of spans, on one shard.
+constexpr size_t kReadAtOnce = 256;
+constexpr size_t kLookedAtMax = 2048;
+constexpr size_t kSpanBytesMax = 4 << 20;
+constexpr int64_t kLeftToGatewayUs = 500'000;
+// A span ends at the time of some shard, which transactions.md rule 9 keeps near the clocks of all.
+constexpr int64_t kAheadUsMax = 4 * limits::kClockSkewMaxUs;
+
+absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
+
+Deadline Soon(NodeContext& node) { return Deadline{node.now_us() + limits::kRequestTimeoutDefaultUs}; }
+
+std::vector<ShardId> ShardsThatTell(const EventsRequest& request, uint32_t shards) {
+  std::vector<ShardId> telling = ShardsOfLedger(request.ledger, shards);
+  const ShardId of_periods = ShardOfAccount(kBookOfPeriods, "", shards);
+  if (request.filter.Has(EventType::kPeriodClosed) && std::ranges::find(telling, of_periods) == telling.end())
+    telling.push_back(of_periods);
+  return telling;
+}
+
+std::vector<CommittedEvent> InOrder(std::vector<OutboxPage>* parts, LogTime until) {
+  std::vector<CommittedEvent> events;
+  for (OutboxPage& part : *parts) {
+    for (CommittedEvent& event : part.events) {
+      if (event.ordered_at <= until) events.push_back(std::move(event));
+    }
+  }
+  std::ranges::sort(events, {}, [](const CommittedEvent& event) {
+    return std::tie(event.ordered_at, event.shard, event.at);
+  });
+  return events;
+}
 
 size_t RoughBytes(const Transaction& transaction) {
   size_t bytes = 256;
@@ -62,6 +96,11 @@ bool EventReader::AnythingHereAfter(const std::vector<QueuePosition>& positions)
 }
 
 Task<absl::StatusOr<EventsPage>> EventReader::Read(EventsRequest request) {
+  if (request.owed_after.has_value()) co_return Owe(*request.owed_after);
+  if (const std::optional<EventSpan> span = request.span; span.has_value()) {
+    absl::StatusOr<EventsPage> in_order = co_await ReadSpan(std::move(request), *span);
+    co_return in_order;
+  }
   bool positions = request.start == EventsRequest::Start::kPositions;
   if (positions && request.from.size() != node_.shards())
     co_return absl::InvalidArgumentError("there must be a position for each shard");
@@ -83,10 +122,19 @@ Task<absl::StatusOr<EventsPage>> EventReader::Read(EventsRequest request) {
   }
 }
 
-Task<absl::StatusOr<OutboxPage>> EventReader::ReadHere(OutboxQuestion question) {
-  const ShardId shard = question.shard;
-  if (!node_.Hosts(shard)) co_return absl::UnavailableError("the shard moved to another node meanwhile");
-  const Outbox& outbox = node_.machine(shard).outbox();
+Task<absl::StatusOr<OutboxPage>> EventReader::ReadHere(OutboxQuestion question, Deadline deadline) {
+  if (!node_.Hosts(question.shard)) co_return MovedAway();
+  if (question.step == OutboxQuestion::Step::kLook) co_return LookHere(question);
+  if (question.step == OutboxQuestion::Step::kTake) {
+    absl::StatusOr<OutboxPage> taken = co_await TakeHere(std::move(question), deadline);
+    co_return taken;
+  }
+  absl::StatusOr<OutboxPage> page = co_await FeedHere(std::move(question));
+  co_return page;
+}
+
+Task<absl::StatusOr<OutboxPage>> EventReader::FeedHere(OutboxQuestion question) {
+  const Outbox& outbox = node_.machine(question.shard).outbox();
   OutboxPage page;
   page.from = question.from;
   if (question.start == EventsRequest::Start::kOldest) page.from = outbox.head();
@@ -97,8 +145,7 @@ Task<absl::StatusOr<OutboxPage>> EventReader::ReadHere(OutboxQuestion question) 
   absl::StatusOr<std::vector<OutboxEvent>> events = outbox.Read(page.from, question.limit);
   if (!events.ok()) co_return events.status();
   page.has_more = events->size() == question.limit;
-  BodyReader bodies(node_, shard);
-  const Deadline deadline{node_.now_us() + limits::kRequestTimeoutDefaultUs};
+  BodyReader bodies(node_, question.shard);
   size_t bytes = 0;
   for (const OutboxEvent& event : *events) {
     if (bytes >= limits::kEventsPageBytesMax) {
@@ -107,28 +154,34 @@ Task<absl::StatusOr<OutboxPage>> EventReader::ReadHere(OutboxQuestion question) 
     }
     page.next = Behind(event.at);
     if (!MayBeWanted(event, question)) continue;
-    if (event.body_at == LogIndex{}) {
-      page.events.push_back({shard, event.at, event.committed_at, {}, 0, {}, event.notice});
-      continue;
-    }
-    absl::StatusOr<const TransactionView*> body = bodies.Read(event.body_at, event.command);
-    if (absl::IsUnavailable(body.status()) || absl::IsDataLoss(body.status())) {
-      absl::Status fetched = co_await bodies.Fetch(event.body_at, deadline);
-      if (!fetched.ok()) co_return fetched;
-      body = bodies.Read(event.body_at, event.command);
-    }
-    if (!body.ok()) co_return body.status();
-    if (!IsWanted(event, **body, question.filter)) continue;
-    CommittedEvent& told = page.events.emplace_back();
-    told.notice = event.notice;
-    told.at = event.at;
-    told.transaction = (*body)->Own();
-    told.committed_at = event.committed_at;
-    told.moved = event.moved;
-    bytes += RoughBytes(told.transaction);
-    if (page.events.size() % kEventsPerTurn == 0) co_await LetOthersRun(*node_.ports().executor);
+    const absl::StatusOr<size_t> told = co_await Tell(&event, &question, &bodies, &page);
+    if (!told.ok()) co_return told.status();
+    bytes += *told;
   }
   co_return page;
+}
+
+Task<absl::StatusOr<size_t>> EventReader::Tell(const OutboxEvent* event, const OutboxQuestion* question,
+                                               BodyReader* bodies, OutboxPage* page) {
+  CommittedEvent told{question->shard, event->at, event->committed_at, {},
+                      event->moved,    {},        event->notice,       event->ordered_at};
+  if (event->body_at == LogIndex{}) {
+    page->events.push_back(std::move(told));
+    co_return size_t{0};
+  }
+  absl::StatusOr<const TransactionView*> body = bodies->Read(event->body_at, event->command);
+  if (absl::IsUnavailable(body.status()) || absl::IsDataLoss(body.status())) {
+    absl::Status fetched = co_await bodies->Fetch(event->body_at, Soon(node_));
+    if (!fetched.ok()) co_return fetched;
+    body = bodies->Read(event->body_at, event->command);
+  }
+  if (!body.ok()) co_return body.status();
+  if (!IsWanted(*event, **body, question->filter)) co_return size_t{0};
+  told.transaction = (*body)->Own();
+  const size_t bytes = RoughBytes(told.transaction);
+  page->events.push_back(std::move(told));
+  if (page->events.size() % kEventsPerTurn == 0) co_await LetOthersRun(*node_.ports().executor);
+  co_return bytes;
 }
 
 Task<absl::Status> EventReader::Refill(const EventsRequest* request, Ahead* ahead, EventsPage* page) {
@@ -144,8 +197,8 @@ Task<absl::Status> EventReader::Refill(const EventsRequest* request, Ahead* ahea
     bool given = first && request->start == EventsRequest::Start::kPositions;
     question.from = given ? request->from[ahead->shard.value] : ahead->next;
     question.limit = static_cast<uint32_t>(std::clamp(even_part, kReadAheadMin, kReadAheadMax));
-    const Deadline deadline{node_.now_us() + limits::kRequestTimeoutDefaultUs};
-    absl::StatusOr<OutboxPage> read = co_await AskShard(node_, ahead->shard, std::move(question), deadline);
+    absl::StatusOr<OutboxPage> read =
+        co_await AskShard(node_, ahead->shard, std::move(question), Soon(node_));
     if (!read.ok()) co_return read.status();
     if (first) {
       page->from[ahead->shard.value] = read->from;
@@ -219,6 +272,188 @@ Task<void> EventReader::Complete(std::vector<CommittedEvent>* events) {
       if (event.transaction.transfers[i].asset.empty()) event.transaction.transfers[i].asset = assets[i];
     }
   }
+}
+
+// --- spans ----------------------------------------------------------------------------------------------------------
+
+EventsPage EventReader::Owe(LogTime after) {
+  EventsPage page;
+  for (ShardId shard : node_.HostedShards()) {
+    node_.machine(shard).OweEventsAfter(after);
+    page.kept_percent = std::max(page.kept_percent, node_.machine(shard).outbox().kept_percent());
+  }
+  return page;
+}
+
+Task<absl::StatusOr<EventsPage>> EventReader::ReadSpan(EventsRequest request, EventSpan span) {
+  const std::vector<ShardId> shards = ShardsThatTell(request, node_.shards());
+  EventsPage page;
+  page.next = std::move(request.from);
+  page.next.resize(node_.shards());
+  page.until = span.after;
+  // Few shards may have all of the events.
+  const size_t part =
+      std::clamp<size_t>(request.limit / std::min<size_t>(shards.size(), 4), 1, limits::kPageItemsMax);
+  OutboxQuestion question{{},
+                          request.ledger,
+                          EventsRequest::Start::kPositions,
+                          {},
+                          static_cast<uint32_t>(part),
+                          request.filter,
+                          OutboxQuestion::Step::kLook,
+                          span.after,
+                          span.until};
+  std::vector<OutboxPage> parts(shards.size());
+  JoinAll looks(node_.tasks(), *node_.ports().executor);
+  for (size_t i = 0; i < shards.size(); ++i) {
+    question.shard = shards[i];
+    question.from = page.next[shards[i].value];
+    looks.Spawn(AskShard(node_, shards[i], question, Soon(node_), &parts[i]));
+  }
+  absl::Status failure = co_await looks.Done();
+  if (!failure.ok()) co_return failure;
+  LogTime latest = std::min(span.at_least, LogTime{node_.wall_us()});
+  for (size_t i = 0; i < shards.size(); ++i) {
+    page.next[shards[i].value] = parts[i].next;
+    page.passed += parts[i].passed;
+    page.gone_until = std::max(page.gone_until, parts[i].gone_until);
+    page.has_more = page.has_more || parts[i].cut;
+    latest = std::max(latest, parts[i].until);
+    if (parts[i].cut) question.until = std::min(question.until, parts[i].until);
+  }
+  question.until = std::min(question.until, latest);
+  if (page.gone_until != LogTime{} || question.until <= span.after) co_return page;
+  question.step = OutboxQuestion::Step::kTake;
+  question.limit = static_cast<uint32_t>(kReadAtOnce);
+  JoinAll takes(node_.tasks(), *node_.ports().executor);
+  for (size_t i = 0; i < shards.size(); ++i) {
+    question.shard = shards[i];
+    question.from = page.next[shards[i].value];
+    takes.Spawn(TakeAll(question, &parts[i]));
+  }
+  failure = co_await takes.Done();
+  if (!failure.ok()) co_return failure;
+  page.until = std::max(span.after, std::ranges::min_element(parts, {}, &OutboxPage::until)->until);
+  page.has_more = page.has_more && page.until > span.after;
+  page.events = InOrder(&parts, page.until);
+  co_await Complete(&page.events);
+  co_return page;
+}
+
+Task<absl::Status> EventReader::TakeAll(OutboxQuestion question, OutboxPage* taken) {
+  size_t bytes = 0;
+  for (bool more = true; more && question.until > question.after;) {
+    absl::StatusOr<OutboxPage> page = co_await AskShard(node_, question.shard, question, Soon(node_));
+    if (!page.ok()) co_return page.status();
+    more = page->has_more;
+    question.from = page->next;
+    question.until = std::min(question.until, page->until);
+    for (CommittedEvent& event : page->events) {
+      event.shard = question.shard;
+      bytes += RoughBytes(event.transaction);
+      taken->events.push_back(std::move(event));
+    }
+    if (bytes < kSpanBytesMax) continue;
+    // Long transactions: half of them are enough for now.
+    std::ranges::sort(taken->events, {}, &CommittedEvent::ordered_at);
+    question.until = std::min(question.until, taken->events[(taken->events.size() - 1) / 2].ordered_at);
+    std::erase_if(taken->events,
+                  [&](const CommittedEvent& event) { return event.ordered_at > question.until; });
+    bytes /= 2;
+  }
+  taken->until = question.until;
+  co_return absl::OkStatus();
+}
+
+absl::StatusOr<OutboxPage> EventReader::LookHere(const OutboxQuestion& question) {
+  const ShardMachine& machine = node_.machine(question.shard);
+  const Outbox& outbox = machine.outbox();
+  OutboxPage page;
+  page.from = question.from;
+  if (page.from < outbox.head()) {
+    const absl::StatusOr<Outbox::Place> place = outbox.Seek(question.after);
+    if (!place.ok()) return place.status();
+    page.from = place->from;
+    page.gone_until = std::min(place->gone_until, machine.clock());
+  }
+  page.next = page.from;
+  size_t wanted = 0;
+  size_t looked = 0;
+  LogTime seen = question.after;
+  for (QueuePosition from = page.from; from < outbox.tail() && !page.cut;) {
+    const absl::StatusOr<Outbox::TimedEvents> read = outbox.ReadTimed(from, kReadAtOnce);
+    if (!read.ok()) return read.status();
+    if (read->events.empty()) break;
+    for (const OutboxEvent& event : read->events) {
+      page.cut = wanted == question.limit || looked == kLookedAtMax;
+      if (page.cut) break;
+      from = Behind(event.at);
+      seen = std::max(seen, event.ordered_at);
+      ++looked;
+      if (event.ordered_at > question.after && MayBeWanted(event, question)) {
+        ++wanted;
+        page.until = std::max(page.until, event.ordered_at);
+      } else if (wanted == 0) {
+        // An outbox is in the order of finishing: the next look begins at the first that is owed, not behind the last that was taken.
+        page.next = from;
+        ++page.passed;
+      }
+    }
+  }
+  if (page.cut && wanted == 0) page.until = seen;
+  return page;
+}
+
+Task<absl::StatusOr<LogTime>> EventReader::CloseHere(const OutboxQuestion* question, Deadline deadline) {
+  const ShardId shard = question->shard;
+  if (node_.machine(shard).clock() < question->until) {
+    absl::Status raised = co_await node_.RaiseClock(shard, question->until, deadline);
+    if (!raised.ok()) co_return raised;
+  }
+  const LogTime closed = node_.machine(shard).OutboxClosedUntil(question->ledger);
+  if (closed >= question->until || closed.value + kLeftToGatewayUs > node_.wall_us()) co_return closed;
+  // Its gateway may be dead, and recovery would wait for its deadline.
+  std::vector<InDoubt> doubts = node_.machine(shard).DoubtsAtHome(question->ledger);
+  std::erase_if(doubts, [&](const InDoubt& doubt) {
+    return doubt.vote.kind != VoteKind::kPrepared || doubt.vote.at > question->until;
+  });
+  const absl::Status finished =
+      co_await settler_.FinishDecided(shard, std::move(doubts), Deadline{node_.now_us() + kLeftToGatewayUs});
+  (void)finished;  // the span ends before what is left
+  if (!node_.Hosts(shard)) co_return MovedAway();
+  co_return node_.machine(shard).OutboxClosedUntil(question->ledger);
+}
+
+Task<absl::StatusOr<OutboxPage>> EventReader::TakeHere(OutboxQuestion question, Deadline deadline) {
+  if (question.until.value > node_.wall_us() + kAheadUsMax)
+    co_return absl::InvalidArgumentError("the span ends in the future");
+  // Before the outbox is read: what is finished meanwhile is later.
+  const absl::StatusOr<LogTime> closed = co_await CloseHere(&question, deadline);
+  if (!closed.ok()) co_return closed.status();
+  OutboxPage page;
+  page.from = page.next = question.from;
+  page.until = std::min(*closed, question.until);
+  const Outbox& outbox = node_.machine(question.shard).outbox();
+  if (page.until <= question.after || page.from >= outbox.tail()) co_return page;
+  const absl::StatusOr<Outbox::TimedEvents> read = outbox.ReadTimed(page.from, question.limit);
+  if (!read.ok()) co_return read.status();
+  page.has_more = read->events.size() == question.limit && read->closed < page.until;
+  BodyReader bodies(node_, question.shard);
+  size_t bytes = 0;
+  for (const OutboxEvent& event : read->events) {
+    if (bytes >= limits::kEventsPageBytesMax) {
+      page.has_more = true;
+      break;
+    }
+    page.next = Behind(event.at);
+    if (event.ordered_at <= question.after || event.ordered_at > page.until || !MayBeWanted(event, question))
+      continue;
+    const absl::StatusOr<size_t> told = co_await Tell(&event, &question, &bodies, &page);
+    if (!told.ok()) co_return told.status();
+    bytes += *told;
+  }
+  if (page.has_more) co_await LetOthersRun(*node_.ports().executor);
+  co_return page;
 }
 
 }  // namespace paxledger

@@ -10,6 +10,8 @@
 #include "txn/context/node_context.h"
 #include "txn/context/node_messages.h"
 #include "txn/context/requests.h"
+#include "txn/write/body_reader.h"
+#include "txn/write/settler.h"
 
 namespace paxledger {
 
@@ -17,14 +19,14 @@ namespace paxledger {
 /// Threads: the node's strand, which it gives up between a few events.
 class EventReader {
  public:
-  explicit EventReader(NodeContext& node) : node_(node) {}
+  EventReader(NodeContext& node, Settler& settler) : node_(node), settler_(settler) {}
 
   /// See LedgerService::ReadEvents.
   Task<absl::StatusOr<EventsPage>> Read(EventsRequest request);
   /// Of the outbox of one shard, which is hosted here; its events without participants and with those assets
   /// only that the client named.
   /// Errors: kOutOfRange, kUnavailable
-  Task<absl::StatusOr<OutboxPage>> ReadHere(OutboxQuestion question);
+  Task<absl::StatusOr<OutboxPage>> ReadHere(OutboxQuestion question, Deadline deadline);
 
  private:
   /// What was read of one shard's outbox and not yet taken.
@@ -45,7 +47,23 @@ class EventReader {
   /// Adds what the bodies do not say.
   Task<void> Complete(std::vector<CommittedEvent>* events);
 
+  /// Adds the event to the page if it is wanted. Gives its size, about.
+  Task<absl::StatusOr<size_t>> Tell(const OutboxEvent* event, const OutboxQuestion* question,
+                                    BodyReader* bodies, OutboxPage* page);
+  Task<absl::StatusOr<OutboxPage>> FeedHere(OutboxQuestion question);
+
+  // A span is read in two steps: all shards say how far it should go, then each gives what it has up to there.
+  Task<absl::StatusOr<EventsPage>> ReadSpan(EventsRequest request, EventSpan span);
+  /// All pages of one shard, in `taken`.
+  Task<absl::Status> TakeAll(OutboxQuestion question, OutboxPage* taken);
+  absl::StatusOr<OutboxPage> LookHere(const OutboxQuestion& question);
+  Task<absl::StatusOr<OutboxPage>> TakeHere(OutboxQuestion question, Deadline deadline);
+  /// A time up to which the outbox has all that it will ever have of the ledger: `until`, unless something earlier is in doubt.
+  Task<absl::StatusOr<LogTime>> CloseHere(const OutboxQuestion* question, Deadline deadline);
+  EventsPage Owe(LogTime after);
+
   NodeContext& node_;
+  Settler& settler_;
 };
 
 }  // namespace paxledger

@@ -40,6 +40,20 @@ std::vector<std::pair<LedgerKey, FollowUp>> RowsOf(FollowUpTable& table,
   return rows;
 }
 
+// A transaction is committed at the latest of its prepare times, and its home has one (transactions.md rules 1 and 9).
+LogTime ClosedAt(const ShardState& state, LogTime clock, std::string_view ledger) {
+  // The oldest was prepared first.
+  for (const OpenTry& t : state.tries.all()) {
+    if (t.kind != VoteKind::kPrepared) continue;
+    const std::string_view key = t.key;
+    const std::string_view its = key.substr(0, key.find('\0'));
+    if ((ledger.empty() || its == ledger) &&
+        ShardOfTransaction(its, key.substr(its.size() + 1), state.shards) == state.shard)
+      return std::min(clock, LogTime{t.at.value - 1});
+  }
+  return clock;
+}
+
 }  // namespace
 
 class ShardMachine::State {
@@ -49,7 +63,9 @@ class ShardMachine::State {
         observer(observer_port),
         shard(options, engine_port),
         applier(shard, observer_port),
-        checkpoints(shard, engine_port, options.checkpoint_commands) {}
+        checkpoints(shard, engine_port, options.checkpoint_commands) {
+    shard.outbox.set_owed_max(options.events_owed_max);
+  }
 
   void Apply(LogIndex index, const Envelope& entry, const Digest& value_digest);
   DigestsAtIndex Digests() const { return {shard.applied, shard.journal, shard.digest.value()}; }
@@ -98,7 +114,7 @@ void ShardMachine::State::Apply(LogIndex index, const Envelope& entry, const Dig
   }
   applier.EndEntry(shard.clock, at);
   shard.statements.EndEntry(index, shard.tree.size());
-  shard.outbox.EndEntry(index);
+  if (shard.outbox.EndEntry(index)) shard.outbox.NoteTime(index, at, ClosedAt(shard, at, {}));
   shard.accounts.EndEntry();
   shard.books.CheckBalanced();
   shard.clock = at;
@@ -120,8 +136,12 @@ ShardMachine::~ShardMachine() = default;
 
 absl::Status ShardMachine::Recover() {
   absl::Status status = state_->checkpoints.Recover();
-  if (status.ok()) state_->ring.Add(state_->Digests());
-  return status;
+  if (!status.ok()) return status;
+  state_->ring.Add(state_->Digests());
+  ShardState& shard = state_->shard;
+  if (shard.outbox.lacks_times()) shard.outbox.NoteTime(shard.applied, shard.clock, OutboxClosedUntil({}));
+  shard.outbox.Owe(events_owed_after_);
+  return absl::OkStatus();
 }
 
 void ShardMachine::Release(absl::AnyInvocable<void()> done) {
@@ -257,6 +277,16 @@ LogTime ShardMachine::ClosedUntil(const LedgerKey& account) const {
 }
 
 const Outbox& ShardMachine::outbox() const { return state_->shard.outbox; }
+
+LogTime ShardMachine::OutboxClosedUntil(std::string_view ledger) const {
+  return ClosedAt(state_->shard, clock(), ledger);
+}
+
+void ShardMachine::OweEventsAfter(LogTime after) {
+  events_owed_after_ = after;
+  state_->shard.outbox.Owe(after);
+}
+
 TransferTree& ShardMachine::tree() { return state_->shard.tree; }
 
 absl::StatusOr<uint64_t> ShardMachine::LeafOf(const LedgerLine& line) {

@@ -63,6 +63,7 @@ struct ShardMachineOptions {
   size_t cached_accounts_max = 50'000;            // clean accounts kept in memory, where there is no `memory`
   std::shared_ptr<StateMemory> memory = nullptr;  // of all shards of the node
   uint64_t events_kept_min = limits::kEventsKeptMin;
+  uint64_t events_owed_max = Outbox::kOwedMax;
 };
 
 /// A try in doubt: not yet finished here.
@@ -140,6 +141,10 @@ class ShardMachine : public StateMachine {
   LogTime ClosedUntil(const LedgerKey& account) const;
   /// Committed transactions whose home is this shard.
   const Outbox& outbox() const;
+  /// What will be added to it of the ledger from here on has a later time than this. No ledger: of any.
+  LogTime OutboxClosedUntil(std::string_view ledger) const;
+  /// See Outbox::Owe; it holds for states that are read later, too.
+  void OweEventsAfter(LogTime after);
   /// Committed transfers that debit accounts of this shard.
   TransferTree& tree();
   /// The number in the tree of the transfer that made a line, a debit.
@@ -190,6 +195,7 @@ class ShardMachine : public StateMachine {
   ShardMachineOptions options_;
   std::unique_ptr<State> state_;
   uint64_t generation_ = 1;  // even from `Release` to `Reload`
+  LogTime events_owed_after_;
 };
 
 }  // namespace paxledger

@@ -1,0 +1,225 @@
+#include <algorithm>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
+#include "absl/strings/str_split.h"
+#include "base/json_fields.h"
+#include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/json_read.h"
+#include "ops/ledgerctl/listing.h"
+#include "ops/ledgerctl/pages.h"
+#include "ops/ledgerctl/table.h"
+#include "ops/ledgerctl/terminal.h"
+
+namespace paxledger {
+namespace {
+
+constexpr std::string_view kName = "ledgerctl webhook";
+constexpr size_t kRevivedAtOnce = 100;
+constexpr char kHelp[] =
+    R"(ledgerctl webhook create ID --url URL [--types A,B] [--account ID]     shows its secret, which is stored nowhere
+ledgerctl webhook list
+ledgerctl webhook show ID
+ledgerctl webhook change ID [--url URL] ...      what waits for another try is tried at once
+ledgerctl webhook pause ID | resume ID           nothing is lost meanwhile
+ledgerctl webhook rotate ID [--overlap 24h]      shows a new secret; the old one signs too for a while
+ledgerctl webhook dead-letters ID                the events that were given up
+ledgerctl webhook replay ID --from TIME | --dead-letters
+ledgerctl webhook end ID
+
+Sends the events of a ledger to a URL: at least once, in order for each account (docs/webhooks.md).
+
+Flags:
+)";
+constexpr char kExitCodes[] = R"(
+Exit codes: 0 done; 1 refused, or not found; 2 wrong usage; 4 no data centre answers
+)";
+
+std::vector<Flag> WebhookFlags() {
+  return WithConnectionFlags({
+      {"url", "URL", "", "create, change: where events go"},
+      {"types", "A,B", "", "create: of events, as payment,refund; else all"},
+      {"account", "ID", "", "create: only what concerns this account"},
+      {"unordered", "A,B", "", "create, change: accounts whose events need not wait for each other"},
+      {"max-events", "N", "", "create, change: in one message, up to 256; 1 at first"},
+      {"hold-for", "DURATION", "", "create, change: how long others wait for a refused event; 1h at first"},
+      {"overlap", "DURATION", "24h", "rotate: how long the old secret signs too; 0: not at all"},
+      {"from", "TIME", "", "replay: all events since, as 2026-03-31T10:00:00Z"},
+      {"dead-letters", "", "", "replay: each dead letter once more"},
+      {"max", "N", "100", "list, dead-letters: at most so many; 0: all"},
+      kAllFlag,
+  });
+}
+
+std::string PathOf(const Arguments& arguments) {
+  return absl::StrCat(LedgerPath(arguments), "/webhooks/", UrlEncode(arguments.positional()[1]));
+}
+
+absl::Status AddSeconds(const Arguments& arguments, std::string_view flag, std::string_view name,
+                        JsonFields& to) {
+  if (!arguments.Given(flag)) return absl::OkStatus();
+  const absl::StatusOr<absl::Duration> time =
+      arguments.Get(flag) == "0" ? absl::ZeroDuration() : arguments.GetDuration(flag);
+  if (time.ok()) to.Number(name, absl::ToInt64Seconds(*time));
+  return time.status();
+}
+
+absl::Status AddSettings(const Arguments& arguments, JsonFields& to) {
+  to.TextIfAny("url", arguments.Get("url")).TextIfAny("account", arguments.Get("account"));
+  for (const char* list : {"types", "unordered"}) {
+    const std::vector<std::string> names = absl::StrSplit(arguments.Get(list), ',', absl::SkipEmpty());
+    if (arguments.Given(list)) to.TextList(list, names);
+  }
+  if (arguments.Given("max-events")) {
+    const absl::StatusOr<uint64_t> most = arguments.GetNumber("max-events", 1, 256);
+    if (!most.ok()) return most.status();
+    to.Number("max_events", *most);
+  }
+  return AddSeconds(arguments, "hold-for", "hold_for_seconds", to);
+}
+
+absl::Status ForbidOthers(const Arguments& arguments, const std::string& verb) {
+  absl::Status status;
+  if (verb != "create") status.Update(arguments.Forbid({"types", "account"}, "create"));
+  if (verb != "create" && verb != "change")
+    status.Update(arguments.Forbid({"url", "unordered", "max-events", "hold-for"}, "create and change"));
+  if (verb != "rotate") status.Update(arguments.Forbid({"overlap"}, "rotate"));
+  if (verb != "replay") status.Update(arguments.Forbid({"from", "dead-letters"}, "replay"));
+  if (verb == "replay" && arguments.Given("from") == arguments.Given("dead-letters"))
+    status.Update(absl::InvalidArgumentError("one of --from and --dead-letters is needed"));
+  if (verb == "create" && !arguments.Given("url"))
+    status.Update(absl::InvalidArgumentError("--url is needed"));
+  return status;
+}
+
+absl::StatusOr<ClientRequest> RequestOf(const Arguments& arguments, const std::string& verb) {
+  if (verb == "show") return ClientRequest{.target = PathOf(arguments)};
+  if (verb == "end") return ClientRequest{.method = HttpMethod::kDelete, .target = PathOf(arguments)};
+  ClientRequest request{.method = HttpMethod::kPatch, .target = PathOf(arguments)};
+  absl::Status status;
+  {
+    JsonFields to(&request.body);
+    if (verb == "create") to.Text("id", arguments.positional()[1]);
+    if (verb == "pause" || verb == "resume") to.Text("status", verb == "pause" ? "paused" : "active");
+    to.TextIfAny("from", arguments.Get("from"));
+    status = AddSettings(arguments, to);
+    status.Update(AddSeconds(arguments, "overlap", "overlap_seconds", to));
+  }
+  if (!status.ok()) return status;
+  if (verb == "create") request.target = LedgerPath(arguments) + "/webhooks";
+  if (verb == "rotate" || verb == "replay") request.target += "/" + verb;
+  if (verb == "create" || verb == "rotate" || verb == "replay") request.method = HttpMethod::kPost;
+  // A second rotation would end the secret that the receiver has.
+  if (verb == "rotate") request.repeat = Repeat::kNever;
+  return request;
+}
+
+std::string Joined(const boost::json::object& object, std::string_view name) {
+  return absl::StrJoin(JsonArray(object, name), ",", [](std::string* out, const boost::json::value& one) {
+    if (one.is_string()) out->append(one.get_string().c_str());
+  });
+}
+
+ExitCode Print(const Arguments& arguments, const ClientAnswer& answer) {
+  const absl::StatusOr<boost::json::object> webhook = ReadObject(answer);
+  if (!webhook.ok()) return ReportFailure(kName, webhook.status());
+  if (arguments.Given("json")) {
+    WriteJson(answer.body);
+    return ExitCode::kOk;
+  }
+  Table table({"webhook", JsonText(*webhook, "id")});
+  const auto add = [&](const char* name, const std::string& text) {
+    if (!text.empty()) table.Add({name, text});
+  };
+  for (const char* name : {"status", "url", "account", "secret", "old_secret_until", "events_gone_until"})
+    add(name, JsonText(*webhook, name));
+  for (const char* name : {"types", "unordered"}) add(name, Joined(*webhook, name));
+  for (const char* name : {"max_events", "hold_for_seconds"})
+    add(name, std::to_string(JsonInteger(*webhook, name)));
+  const boost::json::object& delivery = JsonObject(*webhook, "delivery");
+  for (const char* name : {"sender", "delivered_until", "trouble", "trouble_since"})
+    add(name, JsonText(delivery, name));
+  add("dead_letters", std::to_string(JsonInteger(delivery, "dead_letters")));
+  WriteTable(table);
+  return ExitCode::kOk;
+}
+
+ExitCode List(const Arguments& arguments, Client& client) {
+  Table table({"webhook", "status", "sender", "delivered until", "dead letters", "trouble", "url"});
+  return ShowList(kName, arguments, client, {LedgerPath(arguments) + "/webhooks", "", "", 100}, &table,
+                  [&](const boost::json::object& webhook, const auto&) {
+                    const boost::json::object& delivery = JsonObject(webhook, "delivery");
+                    table.Add({JsonText(webhook, "id"), JsonText(webhook, "status"),
+                               JsonText(delivery, "sender"), JsonText(delivery, "delivered_until"),
+                               std::to_string(JsonInteger(delivery, "dead_letters")),
+                               JsonText(delivery, "trouble"), JsonText(webhook, "url")});
+                  });
+}
+
+ExitCode ListDeadLetters(const Arguments& arguments, Client& client) {
+  Table table({"at", "event", "type", "transaction", "status", "trouble"});
+  return ShowList(kName, arguments, client, {PathOf(arguments) + "/dead-letters"}, &table,
+                  [&](const boost::json::object& letter, const auto&) {
+                    table.Add({JsonText(letter, "at"), JsonText(letter, "event_id"), JsonText(letter, "type"),
+                               JsonText(letter, "transaction_id"), JsonText(letter, "status"),
+                               JsonText(letter, "trouble")});
+                  });
+}
+
+ExitCode ReplayDeadLetters(const Arguments& arguments, Client& client) {
+  std::vector<std::string> ids;
+  const absl::StatusOr<bool> listed = WalkList(client, {PathOf(arguments) + "/dead-letters"}, UINT64_MAX,
+                                               [&](const boost::json::object& letter, const auto&) {
+                                                 if (JsonText(letter, "status") != "received")
+                                                   ids.push_back(JsonText(letter, "id"));
+                                               });
+  if (!listed.ok()) return ReportFailure(kName, listed.status());
+  const size_t all = ids.size();
+  // The newest first: the oldest may be kept no more.
+  while (!ids.empty()) {
+    const std::vector<std::string> some(
+        ids.end() - static_cast<std::ptrdiff_t>(std::min(ids.size(), kRevivedAtOnce)), ids.end());
+    ids.resize(ids.size() - some.size());
+    std::string body;
+    JsonFields(&body).TextList("dead_letters", some);
+    const absl::Status replayed = PostRecord(client, PathOf(arguments) + "/replay", std::move(body));
+    if (!replayed.ok()) return ReportFailure(kName, replayed);
+  }
+  if (arguments.Given("json")) {
+    WriteJson(absl::StrCat(R"({"replayed":)", all, "}"));
+  } else {
+    Say("dead letters that are sent once more: %d\n", all);
+  }
+  return ExitCode::kOk;
+}
+
+ExitCode Run(const Arguments& arguments) {
+  const Words& given = arguments.positional();
+  const std::string verb = given.empty() ? "" : given[0];
+  const Words of_one = {"create", "show",         "change", "pause", "resume",
+                        "rotate", "dead-letters", "replay", "end"};
+  if (std::ranges::count(of_one, verb) > 0 ? given.size() != 2 : given != Words{"list"})
+    return ReportUsage(kName, absl::InvalidArgumentError("'list' is needed, or one of these with an ID: " +
+                                                         absl::StrJoin(of_one, ", ")));
+  if (const absl::Status fits = ForbidOthers(arguments, verb); !fits.ok()) return ReportUsage(kName, fits);
+  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
+  if (!client.ok()) return ReportUsage(kName, client.status());
+  if (verb == "list") return List(arguments, **client);
+  if (verb == "dead-letters") return ListDeadLetters(arguments, **client);
+  if (arguments.Given("dead-letters")) return ReplayDeadLetters(arguments, **client);
+  absl::StatusOr<ClientRequest> request = RequestOf(arguments, verb);
+  if (!request.ok()) return ReportUsage(kName, request.status());
+  return Print(arguments, (*client)->Call(*std::move(request)));
+}
+
+}  // namespace
+
+ExitCode WebhookCommand(const Words& words) {
+  return RunCommand({kName, kHelp, WebhookFlags(), kExitCodes}, words, Run);
+}
+
+}  // namespace paxledger
