@@ -48,6 +48,9 @@ enum class HttpMethod : uint8_t { kGet, kPost, kPut, kPatch, kDelete };
 /// its own id may (openapi.yaml, Idempotency), and so may reads and changes of accounts.
 enum class Repeat : uint8_t { kSafe, kNever };
 
+/// What becomes of a request that is refused for overload or a quota, or would be (docs/overload.md).
+enum class WhenShed : uint8_t { kWait, kGiveUp };
+
 struct ClientRequest {
   HttpMethod method = HttpMethod::kGet;
   std::string target{};    // path and query
@@ -65,6 +68,7 @@ struct ClientRequest {
   /// Repeat::kNever, since what was taken cannot be taken back.
   std::function<void(std::string_view)> on_piece{};
   std::string content_type{};  // of a body that is no JSON
+  WhenShed when_shed = WhenShed::kWait;
 };
 
 struct ClientAnswer {
@@ -77,6 +81,7 @@ struct ClientAnswer {
   bool replayed = false;  // the id had its outcome before (`Idempotent-Replayed`)
   uint32_t attempts = 0;
   size_t endpoint = 0;  // which one answered last
+  bool shed = false;    // it failed for overload or a quota, and nothing happened
 };
 
 struct ClientCounters {
@@ -84,6 +89,7 @@ struct ClientCounters {
   uint64_t retries = 0;      // attempts after a request that may have been seen
   uint64_t failovers = 0;    // attempts moved to another endpoint
   uint64_t connections = 0;  // opened
+  uint64_t held_back = 0;    // attempts that were not sent, since their door had said that it would shed them
 };
 
 /// A client of the cluster's HTTPS door: keep-alive connections to every data centre, deadlines, retries
@@ -93,6 +99,7 @@ struct ClientCounters {
 /// any other 5xx is sent twice more; where that stays, its outcome is unknown. An empty
 /// budget delays retries, so that a cluster in trouble is not hit harder. What waiting does not mend ends a call at once, with
 /// kUnavailable and what to do: at every door a certificate that does not fit, another protocol, or (`absence_patience`) nobody.
+/// While a door sheds load, what lies above its `Admission-Level` waits here.
 /// Owns:    its sockets and its event loop.
 /// Threads: one. `Send` only notes the request; all happens, callbacks too, inside `Run` and `Call`.
 class Client {

@@ -22,6 +22,12 @@ enum class Setting : uint8_t {
   kScrubMibPerSecond = 6,
   kBackfillMibPerSecond = 7,
   kNodeRest = 8,
+  kOverloadControl = 9,
+  kOverloadQueueMs = 10,
+  kOverloadRequestsMin = 11,
+  kBackgroundPercent = 12,
+  kQuotaPerSecond = 13,
+  kQuotaBurst = 14,
 };
 
 struct SettingSpec {

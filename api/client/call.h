@@ -28,6 +28,7 @@ struct ClientCall {
   bool own = false;  // the client's, not its user's
   bool may_have_had_effect = false;
   bool hedges = false;
+  bool shed = false;              // overload or a quota stood against it last
   std::optional<size_t> late_at;  // the door that had it when a second one was asked
   std::string location;           // of a 202: to be read before the request is sent again
   std::string trouble;            // what went wrong last

@@ -5,23 +5,15 @@
 #include <boost/asio/steady_timer.hpp>
 #include <chrono>
 #include <deque>
-#include <map>
-#include <random>
 #include <tuple>
 #include <utility>
 
 #include "absl/strings/match.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
-#include "api/client/call.h"
-#include "api/client/connection.h"
-#include "api/client/door.h"
-#include "api/client/door_list.h"
-#include "api/client/hedging.h"
+#include "api/client/pool.h"
 #include "api/client/requests.h"
 #include "base/bytes.h"
-#include "base/random.h"
-#include "base/retry_budget.h"
 
 namespace paxledger {
 namespace {
@@ -30,6 +22,8 @@ constexpr int64_t kTickUs = 5'000;
 constexpr int64_t kIdleUsMax = 20'000'000;  // an older connection may be closed by the server at any moment
 constexpr int64_t kPauseUsMin = 10'000;
 constexpr int64_t kPauseUsMax = 1'000'000;
+constexpr int64_t kHeldUsMin = 100'000;  // before a call that a door would shed is looked at again
+constexpr int64_t kHeldUsMax = 500'000;
 constexpr size_t kOpeningMin = 8;   // handshakes at once with a door, until as many connections are there
 constexpr uint32_t kFaultsMax = 3;  // then it is no node that stops, but a fault that lasts
 constexpr int64_t kTellUsMin = 10'000'000;    // between two calls of `on_waiting`
@@ -45,108 +39,6 @@ int64_t NowMicros() {
 }  // namespace
 
 ClientConnection::~ClientConnection() = default;
-
-/// Owns:  everything of the client.
-class Client::Pool : public ClientConnection::Owner {
- public:
-  explicit Pool(ClientOptions options)
-      : options_(std::move(options)),
-        budget_(options_.retries_burst, options_.retries_per_second, options_.retries_per_answer),
-        random_(std::random_device{}()),
-        doors_(options_.endpoints, options_.data_centre) {}
-
-  ~Pool() override {
-    for (auto& endpoint : endpoints_) {
-      for (auto& connection : endpoint->connections) connection->Close();
-    }
-  }
-
-  absl::Status Start();
-  void Send(ClientRequest request, absl::AnyInvocable<void(ClientAnswer)> done);
-  void After(absl::Duration delay, absl::AnyInvocable<void()> then);
-  void Run() {
-    io_.restart();
-    io_.run();
-  }
-  void Stop() { io_.stop(); }
-
-  void OnReady(ClientConnection& connection) override;
-  void OnPiece(ClientConnection& connection, std::string_view piece) override;
-  void OnResponse(ClientConnection& connection, ClientResponse response) override;
-  void OnLost(ClientConnection& connection, DoorTrouble why) override;
-
-  size_t endpoints() const { return endpoints_.size(); }
-  const std::string& endpoint(size_t i) const { return endpoints_[i]->address.url; }
-  const ClientCounters& counters() const { return counters_; }
-
- private:
-  using CallPtr = std::shared_ptr<ClientCall>;
-  struct Endpoint {
-    ClientEndpointAddress address;
-    std::string header;  // the fields that are the same in every request
-    std::deque<CallPtr> queue;
-    std::vector<std::shared_ptr<ClientConnection>> connections;
-    std::vector<ClientConnection*> idle;  // the last one used last
-    size_t opening = 0;
-    CallPtr probe;  // under way; null: none
-    DoorWatch watch;
-    DoorTrouble trouble;  // why the last connection could not be opened; none since one could
-  };
-
-  absl::Status AddEndpoint(const std::string& url);
-  void SendOwn(size_t index, std::string target, absl::AnyInvocable<void(ClientAnswer)> done);
-  void FollowDoors(int64_t now_us);
-  void LearnDoors(const ClientAnswer& answer);
-  size_t NextInTurn(std::optional<size_t> but);
-  void Dispatch(CallPtr call);
-  void Pump(size_t index);
-  static size_t OpeningMax(const Endpoint& endpoint);
-  void Open(size_t index);
-  static void CloseIdle(Endpoint& endpoint);
-  void Begin(ClientConnection& connection, CallPtr call);
-  void Judge(CallPtr call, const ClientConnection& from, ClientResponse response);
-  void TryAgain(CallPtr call, int64_t pause_us_min);
-  void TryAtOnce(CallPtr call);
-  bool UnderWayElsewhere(ClientCall& call);
-  void Resume(CallPtr call, int64_t pause_us);
-  void TakeDown(size_t index, const DoorTrouble& why);
-  void MoveExchanges(size_t index, const DoorTrouble& why);
-  void Blame(ClientCall& call, std::string trouble);
-  bool InVain(const ClientCall& call, int64_t now_us) const;
-  std::string AllTroubles() const;
-  void GiveUp(CallPtr call);
-  void Finish(CallPtr call, ClientAnswer answer);
-  int64_t Pause(const ClientCall& call);
-  void ArmTick();
-  void Tick();
-  void ExcuseDoors(int64_t now_us);
-  void Hedge(int64_t now_us);
-  void NotePace(const ClientCall& call, const ClientConnection& from);
-  void ExpireConnections(int64_t now_us);
-  void Probe(size_t index, int64_t now_us);
-  void ProbeEnded(size_t index, const ClientAnswer& answer);
-  size_t Other(size_t than) { return NextInTurn(than); }
-  std::optional<size_t> UpEndpoint(size_t wished, int64_t now_us, std::optional<size_t> but = {});
-
-  const ClientOptions options_;
-  boost::asio::io_context io_{1};
-  boost::asio::ssl::context tls_{boost::asio::ssl::context::tls_client};
-  boost::asio::steady_timer tick_{io_};
-  RetryBudget budget_;
-  Random random_;
-  Hedging hedging_;
-  DoorList doors_;                    // by the positions of `endpoints_`
-  int64_t ask_doors_us_ = INT64_MAX;  // when the list is to be asked for...
-  int64_t asked_doors_us_ = 0;        // ...and was last
-  size_t told_doors_ = 0;             // who told of it
-  std::vector<std::unique_ptr<Endpoint>> endpoints_;
-  std::multimap<int64_t, CallPtr> later_;  // by the time of their next attempt
-  ClientCounters counters_;
-  size_t turn_ = 0;
-  bool reached_ = false;   // any door, at any time
-  int64_t looked_us_ = 0;  // when `Tick` ran last; 0: never
-  int64_t told_us_ = 0;    // when `on_waiting` was called last; 0: never
-};
 
 absl::Status Client::Pool::Start() {
   boost::system::error_code error;
@@ -322,10 +214,35 @@ void Client::Pool::Dispatch(CallPtr call) {
     }
     if (*up != call->endpoint) ++counters_.failovers;
     call->endpoint = *up;
+    if (IsShed(*call, now_us)) return HoldBack(std::move(call), now_us);
   }
   const size_t index = call->endpoint;
   endpoints_[index]->queue.push_back(std::move(call));
   Pump(index);
+}
+
+/// Whether its door would refuse it. Every data centre applies every write, so another is tried only where the door itself is full.
+bool Client::Pool::IsShed(ClientCall& call, int64_t now_us) {
+  Shedding& shedding = endpoints_[call.endpoint]->shedding;
+  if (!shedding.sheds(now_us) || !call.location.empty() || !shedding.HoldsBack(RankOf(call.request), now_us))
+    return false;
+  if (!shedding.is_of_door()) return true;
+  const std::optional<size_t> other = UpEndpoint(Other(call.endpoint), now_us, call.endpoint);
+  if (!other.has_value() || endpoints_[*other]->shedding.sheds(now_us)) return true;
+  call.endpoint = *other;
+  ++counters_.failovers;
+  return false;
+}
+
+/// Nothing was sent, so the retry budget pays nothing.
+void Client::Pool::HoldBack(CallPtr call, int64_t now_us) {
+  ++counters_.held_back;
+  call->shed = true;
+  Blame(*call, "the cluster is overloaded, and takes no request of this kind now");
+  const int64_t again_us = now_us + random_.Between(kHeldUsMin, kHeldUsMax);
+  if (call->request.when_shed == WhenShed::kGiveUp || again_us >= call->deadline_us)
+    return GiveUp(std::move(call));
+  later_.emplace(again_us, std::move(call));
 }
 
 void Client::Pool::Pump(size_t index) {
@@ -392,6 +309,7 @@ void Client::Pool::Begin(ClientConnection& connection, CallPtr call) {
   connection.expires_us = std::min(
       call->deadline_us, now_us + absl::ToInt64Microseconds(request.server_deadline + options_.answer_grace));
   ++call->attempts;
+  call->shed = false;
   std::string bytes = WriteRequest(*call, endpoints_[connection.endpoint]->header, doors_.books(), now_us);
   connection.call = std::move(call);
   connection.Exchange(std::move(bytes));
@@ -437,6 +355,7 @@ void Client::Pool::OnResponse(ClientConnection& connection, ClientResponse respo
   if (call != endpoint.probe && !call->own) {
     ++counters_.answers;
     budget_.OnAnswer();
+    endpoint.shedding.Hear(response.level, NowMicros());
   }
   if (!call->over) Judge(std::move(call), connection, std::move(response));
   Pump(index);
@@ -457,17 +376,8 @@ void Client::Pool::Judge(CallPtr call, const ClientConnection& from, ClientRespo
   }
   const bool nothing_happened =
       response.status == 429 || (response.status == 503 && SaysRetryable(response.body));
-  if (nothing_happened && !call->request.only.has_value()) {
-    int seconds = 0;
-    const bool names_pause = absl::SimpleAtoi(response.retry_after, &seconds) && seconds > 0;
-    const bool alone = endpoints_.size() == 1;  // with others to ask, ask those
-    Blame(*call, DescribeProblem(response.status, response.body));
-    call->endpoint = Other(from.endpoint);
-    ++counters_.failovers;
-    // It may have lost its majority: then the others need not be refused there one by one.
-    if (response.status == 503) endpoints_[from.endpoint]->watch.Doubt();
-    return TryAgain(std::move(call), names_pause && alone ? int64_t{seconds} * 1'000'000 : 0);
-  }
+  if (nothing_happened && !call->request.only.has_value())
+    return TakeRefusal(std::move(call), from, response);
   // Neither of these says what came of the request.
   const bool writes = call->request.method != HttpMethod::kGet;
   if (writes && may_repeat && response.status >= 500 && ++call->faults < kFaultsMax) {
@@ -488,6 +398,24 @@ void Client::Pool::Judge(CallPtr call, const ClientConnection& from, ClientRespo
   answer.replayed = response.replayed;
   answer.endpoint = from.endpoint;
   Finish(std::move(call), std::move(answer));
+}
+
+/// The door said that nothing happened, and that the same may be sent again.
+void Client::Pool::TakeRefusal(CallPtr call, const ClientConnection& from, const ClientResponse& response) {
+  Blame(*call, DescribeProblem(response.status, response.body));
+  const bool busy = response.status == 503 && ProblemCode(response.body) == "door_busy";
+  call->shed = response.status == 429 || busy;
+  if (call->shed && call->request.when_shed == WhenShed::kGiveUp) return GiveUp(std::move(call));
+  // With others to ask, ask those; unless they all have the same work.
+  const bool all_shed = response.level.has_value() && ProblemCode(response.body) == "overloaded";
+  const bool waits = all_shed || endpoints_.size() == 1;
+  call->endpoint = all_shed ? from.endpoint : Other(from.endpoint);
+  if (!all_shed) ++counters_.failovers;
+  // It may have lost its majority: then the others need not be refused there one by one.
+  if (!call->shed) endpoints_[from.endpoint]->watch.Doubt();
+  int seconds = 0;
+  const bool names_pause = absl::SimpleAtoi(response.retry_after, &seconds) && seconds > 0;
+  TryAgain(std::move(call), names_pause && waits ? int64_t{seconds} * 1'000'000 : 0);
 }
 
 void Client::Pool::OnLost(ClientConnection& connection, DoorTrouble why) {
@@ -564,6 +492,7 @@ void Client::Pool::MoveExchanges(size_t index, const DoorTrouble& why) {
 
 void Client::Pool::Hedge(int64_t now_us) {
   while (CallPtr call = hedging_.NextLate(now_us)) {
+    if (endpoints_[call->endpoint]->shedding.sheds(now_us)) continue;  // it is late for want of room
     const std::optional<size_t> other = UpEndpoint(Other(call->endpoint), now_us, call->endpoint);
     if (!other.has_value() || !endpoints_[*other]->watch.up() || !budget_.TakeIfSpare(now_us)) continue;
     call->late_at = std::exchange(call->endpoint, *other);
@@ -671,6 +600,7 @@ void Client::Pool::GiveUp(CallPtr call) {
   answer.failure =
       call->may_have_had_effect ? absl::DeadlineExceededError(reason) : absl::UnavailableError(reason);
   answer.endpoint = call->endpoint;
+  answer.shed = call->shed && !call->may_have_had_effect;
   Finish(std::move(call), std::move(answer));
 }
 

@@ -22,6 +22,7 @@
 #include "absl/status/statusor.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
+#include "api/client/priority.h"
 #include "api/client/trouble.h"
 #include "api/wire/fields.h"
 #include "base/check.h"
@@ -40,6 +41,7 @@ struct ClientResponse {
   bool keep_alive = true;
   std::optional<uint64_t> doors_version;
   bool closing = false;  // its node is about to stop
+  std::optional<AdmissionLevel> level;
 };
 
 /// Where a connection leads, and the TLS session that shortens the next handshake.
@@ -313,6 +315,8 @@ inline void ClientConnection::Deliver() {
       response.doors_version = ParseUint64(value);
     } else if (boost::beast::iequals(name, "Door-Closing")) {
       response.closing = true;
+    } else if (boost::beast::iequals(name, "Admission-Level")) {
+      response.level = ParseAdmissionLevel(value);
     }
   }
   response.body = std::move(message.body());

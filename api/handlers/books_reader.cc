@@ -1,9 +1,11 @@
 #include "api/handlers/books_reader.h"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
 #include "api/handlers/ask_service.h"
+#include "api/overload/background.h"
 #include "base/limits.h"
 
 namespace paxledger {
@@ -12,6 +14,7 @@ namespace {
 
 constexpr int kAttemptsMax = 4;
 constexpr size_t kAccountsPerPage = 256;  // each with its metadata
+constexpr size_t kItemsBesidePayments = 64;
 
 Deadline NextDeadline(ApiContext& context) {
   return Deadline{context.clock.MonotonicMicros() + limits::kRequestTimeoutDefaultUs};
@@ -31,11 +34,25 @@ Task<absl::StatusOr<LogTime>> BooksReader::Close(ApiContext& context, LogTime at
   co_return closed->at;
 }
 
+Task<bool> BooksReader::GiveWay() {
+  BackgroundPace* pace = context_.background;
+  const int64_t rest_us =
+      pace == nullptr ? 0 : pace->RestAfter(context_.clock.MonotonicMicros() - rested_us_);
+  if (rest_us > 0) {
+    Answer<bool> woken(context_.queue);
+    pace->WakeAfter(rest_us, woken.Callback());
+    co_await woken;  // where the server stops, the read that follows says so
+  }
+  rested_us_ = context_.clock.MonotonicMicros();
+  co_return rest_us > 0;
+}
+
 Task<absl::StatusOr<AccountPage>> BooksReader::ReadAccounts(std::string after) {
+  const bool rested = co_await GiveWay();
+  const size_t limit = rested ? kItemsBesidePayments : kAccountsPerPage;
   for (int attempt = 1;; ++attempt) {
-    absl::StatusOr<AccountPage> page =
-        co_await Ask(context_, &LedgerService::ListAccounts, ledger_, "", after, kAccountsPerPage,
-                     ReadMode::kStrong, NextDeadline(context_));
+    absl::StatusOr<AccountPage> page = co_await Ask(context_, &LedgerService::ListAccounts, ledger_, "",
+                                                    after, limit, ReadMode::kStrong, NextDeadline(context_));
     if (page.ok() || attempt == kAttemptsMax || !MayTryAgain(page.status())) co_return page;
   }
 }
@@ -65,6 +82,8 @@ Task<absl::StatusOr<audit::PostedSums>> BooksReader::ReadSums(std::string accoun
 }
 
 Task<absl::StatusOr<StatementPage>> BooksReader::Read(StatementRequest request) {
+  const bool rested = co_await GiveWay();
+  if (rested) request.limit = std::min(request.limit, kItemsBesidePayments);
   ReadMode mode = ReadMode::kLocal;
   for (int attempt = 1;; ++attempt) {
     absl::StatusOr<StatementPage> page =

@@ -13,6 +13,7 @@ namespace paxledger {
 
 /// Reads a ledger as it stood at one moment that all shards have closed: whatever happens meanwhile, all reads together show each
 /// transfer whole or not at all (transactions.md rule 11). From this data centre where it knows enough, and again where a read fails.
+/// Beside payments its pages are short, and it rests before each.
 /// Threads: the context's.
 class BooksReader {
  public:
@@ -36,11 +37,14 @@ class BooksReader {
   Task<absl::StatusOr<audit::PostedSums>> ReadSums(std::string account, LogTime until);
 
  private:
+  /// False: there are no payments to give way to.
+  Task<bool> GiveWay();
   Task<absl::StatusOr<StatementPage>> Read(StatementRequest request);
 
   ApiContext& context_;
   std::string ledger_;
   LogTime at_;
+  int64_t rested_us_ = context_.clock.MonotonicMicros();  // when last
 };
 
 }  // namespace paxledger

@@ -93,3 +93,38 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations: {summary: "Prometheus cannot reach a backup writer"}
+      - alert: KeyEnds
+        expr: paxledger_api_keys_ending > 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations: {summary: "An API key ends within 14 days"}
+      - alert: AccessUnread
+        expr: paxledger_access_unread_seconds > 10
+        for: 1m
+        labels: {severity: page}
+        annotations: {summary: "This node cannot read the cluster's keys, so no revocation reaches it"}
+      - alert: WebhookBehind
+        expr: paxledger_webhook_backlog_seconds > 900
+        for: 5m
+        labels: {severity: ticket}
+        annotations: {summary: "The receiver of a webhook has taken no events for a quarter of an hour"}
+      - alert: WebhookDeadLetters
+        expr: paxledger_webhook_dead_letters > 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations: {summary: "A webhook has given up events"}
+      - alert: WebhookEventsPileUp
+        expr: paxledger_webhook_kept_percent > 49
+        for: 1m
+        labels: {severity: ticket}
+        annotations: {summary: "Half of the room for undelivered events is in use"}
+      - alert: WebhookAboutToExpire
+        expr: paxledger_webhook_kept_percent > 79
+        for: 1m
+        labels: {severity: page}
+        annotations: {summary: "A webhook will lose events"}
+      - alert: WebhookExpired
+        expr: paxledger_webhooks_expired > 0
+        for: 1m
+        labels: {severity: page}
+        annotations: {summary: "A webhook has lost events"}

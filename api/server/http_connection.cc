@@ -14,11 +14,10 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/handlers/routes.h"
+#include "api/identity/client_certificate.h"
 #include "api/wire/fields.h"
 #include "base/check.h"
 #include "base/limits.h"
-#include "base/log.h"
-#include "cluster/settings.h"
 
 namespace paxledger {
 
@@ -30,7 +29,7 @@ constexpr size_t kReadBytes = 16 << 10;  // a TLS record
 constexpr int64_t kSlowestBytesPerSecond = 64 << 10;
 constexpr size_t kOutBytesKept = 64 << 10;
 // A body up to this long is read although its request is refused: cheaper than a new connection. None is refused for want of room.
-constexpr uint64_t kPoliteBodyBytesMax = 64 << 10;
+constexpr uint64_t kPoliteBodyBytesMax = kDrawnBodyBytesMax;
 constexpr absl::Duration kCloseDeadline = absl::Seconds(2);
 // A client that reads no answer before it has sent its body gets so long to do it; as nginx has it.
 constexpr absl::Duration kLingerDeadline = absl::Seconds(30);
@@ -220,7 +219,9 @@ Task<bool> HttpConnection::Greet() {
     co_return false;
   }
   IoResult handshake = co_await Handshake{*this, {}};
-  co_return !handshake.error;
+  if (handshake.error) co_return false;
+  certificate_ = CertificateOf(stream_.native_handle());
+  co_return true;
 }
 
 Task<void> HttpConnection::AnswerPlainHttp() {
@@ -241,12 +242,7 @@ Task<bool> HttpConnection::Fill() {
   co_return !read.error;
 }
 
-std::string_view HttpConnection::Path() {
-  const std::string_view target = parser_->request().target;
-  const bool printable =
-      std::all_of(target.begin(), target.end(), [](char c) { return c > 0x20 && c < 0x7F; });
-  return printable ? target.substr(0, target.find('?')) : std::string_view();
-}
+std::string_view HttpConnection::Path() { return PathOf(parser_->request()); }
 
 HttpConnection::Got HttpConnection::Refuse(ApiCode code, std::string detail) {
   response_ = ProblemAt(code, Path(), std::move(detail));
@@ -273,9 +269,7 @@ HttpConnection::Got HttpConnection::RefuseParse() {
 
 Task<HttpConnection::Got> HttpConnection::ReadHead() {
   parser_.emplace();
-  request_id_.clear();
-  traceparent_.clear();
-  took_us_.reset();
+  exchange_.emplace(shared_, parser_->request());
   head_only_ = false;
   keep_alive_ = false;
   Enter(in_.size() == 0 ? Phase::kIdle : Phase::kHead,
@@ -298,11 +292,11 @@ Task<HttpConnection::Got> HttpConnection::ReadHead() {
     }
     if (!filled) co_return Got::kNothing;
   }
-  const HttpRequest& head = parser_->request();
+  HttpRequest& head = parser_->request();
+  head.certificate = certificate_;
   keep_alive_ = parser_->keep_alive();
   head_only_ = head.method == "HEAD";
-  if (IsRequestId(head.request_id)) request_id_ = head.request_id;
-  if (IsTraceparent(head.traceparent)) traceparent_ = head.traceparent;
+  exchange_->Open();
   co_return Got::kAll;
 }
 
@@ -358,26 +352,11 @@ std::optional<HttpResponse> HttpConnection::AdmitBody(uint64_t announced) {
 }
 
 Task<HttpResponse> HttpConnection::AnswerOf(Call call) {
-  const RouteSpec& route = *call.spec;
-  const bool polls = call.route == RouteId::kListEvents && call.Parameter("wait") != nullptr;
-  size_t& in_flight = polls ? shared_.polls_in_flight : shared_.requests_in_flight;
-  if (in_flight >= shared_.requests_in_flight_max) {
-    shared_.metrics.CountAnswer(route, 429, 0);
-    co_return ProblemAt(ApiCode::kOverloaded, call.path,
-                        polls ? "too many requests wait for events: ask again in a moment"
-                              : "too many requests at once; nothing was booked: send it again in a moment");
-  }
-  ++in_flight;
-  const int64_t began_us = shared_.api.clock.MonotonicMicros();
   Enter(Phase::kWork, absl::InfiniteDuration());
   permit_ = call.permit;
   streams_ = false;
-  HttpResponse response = co_await Handle(shared_.api, std::move(call));
+  HttpResponse response = co_await exchange_->Answer(std::move(call));
   streams_ = response.stream != nullptr;
-  took_us_ = shared_.api.clock.MonotonicMicros() - began_us;
-  shared_.metrics.request_seconds.Record(*took_us_);
-  shared_.metrics.CountAnswer(route, response.status, *took_us_);
-  --in_flight;
   co_return response;
 }
 
@@ -401,7 +380,11 @@ Task<bool> HttpConnection::ServeOne() {
   }
   // Who asked whether to send the body is told now, and may then send it or another request: nobody could tell which.
   const bool asked = announced > 0 && !parser_->request().expect.empty() && in_.size() == 0;
-  if (refused.has_value() && (asked || announced > kPoliteBodyBytesMax)) {
+  // A short body is read in any case, and tells a retry where nothing in the head does.
+  const bool by_head = asked || announced > kPoliteBodyBytesMax;
+  if (by_head && !refused.has_value())
+    refused = exchange_->Judge(std::get<Call>(admitted), parser_->content_length().value_or(0));
+  if (by_head && refused.has_value()) {
     keep_alive_ = false;
     end_ = End::kLinger;
     co_await Write(*std::move(refused));
@@ -411,31 +394,14 @@ Task<bool> HttpConnection::ServeOne() {
   if (!refused.has_value() && got == Got::kAll) {
     Call& call = std::get<Call>(admitted);
     call.body = std::move(parser_->request().body);
-    refused = co_await AnswerOf(std::move(call));
+    if (!by_head) refused = exchange_->Judge(call, call.body.size());
+    if (!refused.has_value()) refused = co_await AnswerOf(std::move(call));
   }
   shared_.body_bytes_in_flight -= std::exchange(body_bytes_held_, 0);
   if (got == Got::kNothing) co_return false;
   if (got == Got::kProblem) refused = std::move(response_);
   const bool written = co_await Write(*std::move(refused));
   co_return written&& keep_alive_;
-}
-
-void HttpConnection::Sign(HttpResponse* response) {
-  const std::shared_ptr<const FleetView> fleet = FleetOf(shared_.api);
-  if (!fleet->books.empty()) response->AddHeader("Doors-Version", absl::StrCat(fleet->doors_version));
-  if (shared_.api.draining.load(std::memory_order_relaxed)) response->AddHeader("Door-Closing", "true");
-  const bool begun = took_us_.has_value();
-  const bool always = begun && (permit_.scope == Scope::kClusterWrite || response->status == 500);
-  if (!always && fleet->settings.Of(Setting::kLogRequests) == 0) return;
-  Log line(LogLevel::kInfo, "api", "answered");
-  line.With("request_id", request_id_)
-      .With("method", parser_->request().method)
-      .With("path", Path())
-      .With("status", response->status);
-  Permit refused;  // every key may read the doors, so this names one that is known
-  if (!begun) shared_.authenticator.Admit(parser_->request().authorization, Scope::kDoorsRead, &refused);
-  line.With("key", (begun ? permit_ : refused).key_name);
-  if (begun) line.With("took_us", *took_us_);
 }
 
 void HttpConnection::AppendHead(const HttpResponse& response, std::string* out) const {
@@ -450,8 +416,6 @@ void HttpConnection::AppendHead(const HttpResponse& response, std::string* out) 
   } else if (parser_->is_http_1_1()) {
     out->append("\r\nTransfer-Encoding: chunked");
   }
-  out->append("\r\nRequest-Id: ").append(request_id_);
-  if (!traceparent_.empty()) out->append("\r\ntraceparent: ").append(traceparent_);
   out->append("\r\nCache-Control: no-store\r\n");
   out->append(response.headers);
   if (!keep_alive_) {
@@ -467,10 +431,8 @@ Task<bool> HttpConnection::Write(HttpResponse response) {
       !response.stream->is_endless()) {
     response = co_await Gather(std::move(response));
   }
-  shared_.metrics.CountRequest(response.status);
   if (shared_.closing) keep_alive_ = false;
-  if (request_id_.empty()) request_id_ = shared_.api.ids.RequestId();
-  Sign(&response);
+  exchange_->Close(&response);
   // To a client of HTTP/1.0 the end of the connection is the end of a stream.
   if (response.stream != nullptr && !parser_->is_http_1_1()) keep_alive_ = false;
   out_.clear();

@@ -12,29 +12,11 @@
 #include <string>
 #include <string_view>
 
-#include "api/handlers/handlers.h"
-#include "api/server/http_metrics.h"
+#include "api/server/exchange.h"
 #include "api/server/request_parser.h"
-#include "api/server/server.h"
 #include "base/task.h"
 
 namespace paxledger {
-
-/// What the connections of one thread share.
-/// Threads: that thread.
-struct ConnectionShared {
-  ApiContext api;
-  const Authenticator& authenticator;
-  const ApiServerOptions& options;
-  HttpMetrics& metrics;
-  size_t requests_in_flight_max = 0;  // this thread's part of the bounds in `options`
-  size_t body_bytes_in_flight_max = 0;
-  size_t requests_in_flight = 0;
-  size_t body_bytes_in_flight = 0;
-  size_t polls_in_flight = 0;  // that wait for events; as many as requests, but they take no room from them
-  bool closing = false;        // no further request is read
-  std::string date = {};       // of the Date header, renewed by the thread's tick
-};
 
 /// One client: reads requests, has them done and writes the answers, one after the other, so that pipelined
 /// requests are answered in their order. Silent clients, and those that send slowly, are cut off by deadlines; who reads slowly is
@@ -111,17 +93,17 @@ class HttpConnection {
   bool HoldBody();
   /// What stands against reading the body; nullopt: nothing.
   std::optional<HttpResponse> AdmitBody(uint64_t announced);
-  /// Tells of the other doors, and logs the answer where that is wanted.
-  void Sign(HttpResponse* response);
   void AppendHead(const HttpResponse& response, std::string* out) const;
 
   boost::asio::ssl::stream<boost::asio::ip::tcp::socket> stream_;
   ConnectionShared& shared_;
   boost::beast::flat_buffer in_;
   std::string out_;
+  std::shared_ptr<const ClientCertificate> certificate_;  // null: the client showed none
   std::optional<RequestParser> parser_;
-  Permit permit_;         // of the last request
-  bool streams_ = false;  // its answer is a stream, which may go on for long
+  std::optional<Exchange> exchange_;  // of the request of `parser_`
+  Permit permit_;                     // of the last request
+  bool streams_ = false;              // its answer is a stream, which may go on for long
   HttpResponse response_;
   Phase phase_ = Phase::kHandshake;
   int64_t deadline_us_ = INT64_MAX;
@@ -130,9 +112,6 @@ class HttpConnection {
   bool keep_alive_ = false;
   End end_ = End::kPlain;
   size_t body_bytes_held_ = 0;  // of shared_.body_bytes_in_flight
-  std::string request_id_;      // of the request under way
-  std::string traceparent_;
-  std::optional<int64_t> took_us_;  // nullopt: it was refused before it was begun
   bool head_only_ = false;
   std::shared_ptr<BodyStream> body_stream_;  // that is being written
   int64_t looked_us_ = 0;                    // at the socket's queue...

@@ -38,6 +38,9 @@ class HttpMetrics {
     if (status >= 500 || status == 429 || (status == 202 && of == kPayment)) classes_[of].failed->Add();
   }
 
+  /// It was shed: that took no time worth counting.
+  void CountRefusal(const RouteSpec& route) { classes_[ClassOf(route)].failed->Add(); }
+
   void CountRequest(int status) {
     if (status < 100 || status >= 100 + static_cast<int>(by_status_.size())) return;
     Counter*& counter = by_status_[static_cast<size_t>(status - 100)];
@@ -66,7 +69,8 @@ class HttpMetrics {
     if (route.Is(kBatch) || route.id == RouteId::kTrialBalance ||
         route.id == RouteId::kTrialBalanceAccounts || scope == Scope::kAuditRead)
       return kBulk;
-    if (scope == Scope::kTransfersWrite) return route.Is(kPosts) ? kPayment : kBulk;
+    if (scope == Scope::kTransfersPost || scope == Scope::kTransfersCorrect)
+      return route.Is(kPosts) ? kPayment : kBulk;
     return scope == Scope::kAccountsRead || scope == Scope::kTransfersRead || scope == Scope::kLedgersRead
                ? kRead
                : kOther;

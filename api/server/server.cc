@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <atomic>
-#include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/post.hpp>
@@ -14,18 +13,13 @@
 #include <boost/asio/steady_timer.hpp>
 #include <condition_variable>
 #include <mutex>
-#include <random>
 #include <string_view>
-#include <thread>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "api/admission/refusals.h"
-#include "api/handlers/jobs_anywhere.h"
-#include "api/server/connection_list.h"
-#include "api/server/http_connection.h"
-#include "api/server/http_metrics.h"
-#include "api/vault/custody.h"
+#include "api/admission/refusal_sums.h"
+#include "api/identity/client_certificate.h"
+#include "api/server/api_loop.h"
 #include "base/check.h"
 #include "base/log.h"
 
@@ -37,22 +31,10 @@ using ErrorCode = boost::system::error_code;
 
 namespace {
 
-constexpr auto kTick = std::chrono::milliseconds(50);
-constexpr auto kAcceptPause = std::chrono::milliseconds(100);  // where the machine refuses
-constexpr int kTurnedAwayAtOnce = 64;                          // where there is no descriptor for them
+constexpr auto kAcceptPause = std::chrono::milliseconds(100);  // where the machine refuses, or load is shed
+constexpr int kAcceptedAtOnce = 32;    // while load is shed: a handshake costs as much as several payments
+constexpr int kTurnedAwayAtOnce = 64;  // where there is no descriptor for them
 constexpr int64_t kWarningsApartUs = 60'000'000;
-constexpr int64_t kKeyRepairsApartUs = 2'000'000;
-constexpr int64_t kKeyRepairUsMax = 30'000'000;
-
-uint64_t RandomSeed() {
-  std::random_device device;
-  return (uint64_t{device()} << 32) | device();
-}
-
-/// "Sun, 06 Nov 1994 08:49:37 GMT".
-std::string HttpDate(int64_t wall_us) {
-  return absl::FormatTime("%a, %d %b %Y %H:%M:%S GMT", absl::FromUnixMicros(wall_us), absl::UTCTimeZone());
-}
 
 int SelectHttp11(SSL*, const unsigned char** out, unsigned char* out_size, const unsigned char* in,
                  unsigned in_size, void*) {
@@ -129,155 +111,6 @@ class SpareDescriptor {
 
 }  // namespace
 
-/// One thread with its connections.
-class ApiLoop {
- public:
-  ApiLoop(const ApiServerOptions& options, LedgerService& service, Clock& clock, Metrics& metrics,
-          audit::JobTable& jobs, const Authenticator& authenticator, const std::atomic<bool>& draining,
-          asio::ssl::context& tls, DoorRoom& room, size_t thread)
-      : http_metrics_(metrics, thread),
-        queue_(std::make_shared<HandoverQueue>([this] { asio::post(io_, [this] { queue_->Run(); }); })),
-        shared_{ApiContext{service,
-                           clock,
-                           metrics,
-                           jobs,
-                           draining,
-                           options.data_centre,
-                           queue_,
-                           IdMaker(RandomSeed()),
-                           {}},
-                authenticator, options, http_metrics_},
-        tls_(tls),
-        room_(room),
-        connections_(room),
-        refusals_(tls, room.max, (options.refusals_max + options.threads - 1) / options.threads),
-        guard_(asio::make_work_guard(io_)),
-        tick_(io_) {
-    const size_t threads = options.threads;
-    shared_.requests_in_flight_max = std::max<size_t>(1, options.requests_in_flight_max / threads);
-    shared_.body_bytes_in_flight_max =
-        std::max(options.body_bytes_in_flight_max / threads, limits::kBodyBytesMax);
-    shared_.date = HttpDate(clock.WallMicros());
-    shared_.api.reports = options.reports;
-    shared_.api.monitor = options.monitor;
-    shared_.api.vault = options.vault;
-    shared_.api.cluster_id = options.cluster_id;
-    shared_.api.origin = options.origin;
-    shared_.api.signing_key = options.signing_key.get();
-    shared_.api.aside = std::make_shared<WorkThread>();
-  }
-
-  asio::io_context& io() { return io_; }
-  HttpMetrics& http_metrics() { return http_metrics_; }
-
-  /// Answers the doors of other nodes, from now on.
-  void ServeNeighbours() {
-    if (shared_.api.vault != nullptr) queue_->Post([this] { repair_keys_at_us_ = 0; });
-    shared_.api.service.AnswerNeighbours(
-        [this, queue = queue_, vault = shared_.api.vault](std::string question,
-                                                          absl::AnyInvocable<void(std::string)> reply) {
-          if (vault != nullptr && IsAboutKeys(question)) return vault->Answer(question, std::move(reply));
-          queue->Post([this, question = std::move(question), reply = std::move(reply)]() mutable {
-            tasks_.Spawn(AnswerNeighbour(shared_.api, std::move(question), std::move(reply)));
-          });
-        });
-  }
-  void Start() {
-    Tick();
-    thread_ = std::thread([this] { http_metrics_.turns.Run(io_); });
-  }
-  /// Takes a new client; on the loop's own thread.
-  void Adopt(tcp::socket socket) {
-    if (shared_.closing) {
-      --room_.open;
-      return;
-    }
-    const int descriptor = socket.native_handle();
-    tasks_.Spawn(Serve(std::make_unique<HttpConnection>(std::move(socket), tls_, shared_), descriptor));
-  }
-  /// Of a client for whom there is no room; on the loop's own thread.
-  void TurnAway(tcp::socket socket) {
-    if (shared_.closing) return;
-    refusals_.Refuse(std::move(socket), shared_.date, shared_.api.ids.RequestId());
-  }
-  void Drain() {
-    asio::post(io_, [this] {
-      shared_.closing = true;
-      connections_.DrainAll();
-    });
-  }
-  void Stop() {
-    asio::post(io_, [this] {
-      shared_.closing = true;
-      stopping_ = true;
-      connections_.CutAll();
-      refusals_.CutAll();
-      queue_->AbandonAll();
-      FinishIfStopped();
-    });
-    if (thread_.joinable()) thread_.join();
-    shared_.api.errands = nullptr;
-    queue_->Close();
-  }
-
- private:
-  Task<void> Serve(std::unique_ptr<HttpConnection> connection, int socket) {
-    const ConnectionList::Place place = connections_.Add(*connection, socket);
-    http_metrics_.connections_total.Add();
-    co_await connection->Run();
-    connections_.Remove(place);
-    --room_.open;
-    if (stopping_) asio::post(io_, [this] { FinishIfStopped(); });
-  }
-
-  Task<void> RepairKeys() {
-    ApiContext& api = shared_.api;
-    repair_keys_at_us_ = INT64_MAX;
-    Custody custody(api.service, *api.vault, api.clock, queue_,
-                    Deadline{api.clock.MonotonicMicros() + kKeyRepairUsMax});
-    const absl::Status repaired = co_await custody.Repair(&destructions_read_to_);
-    if (!repaired.ok())
-      Log(LogLevel::kDebug, "keys", "a round of repair was not finished")
-          .With("why", ToStd(repaired.message()));
-    repair_keys_at_us_ = api.clock.MonotonicMicros() + kKeyRepairsApartUs;
-  }
-
-  void FinishIfStopped() {
-    if (!stopping_ || tasks_.running() > 0) return;
-    tick_.cancel();
-    guard_.reset();
-  }
-
-  void Tick() {
-    tick_.expires_after(kTick);
-    tick_.async_wait([this](ErrorCode error) {
-      if (error) return;
-      shared_.date = HttpDate(shared_.api.clock.WallMicros());
-      http_metrics_.connections.Set(static_cast<int64_t>(connections_.size()));
-      connections_.Tick(shared_.api.clock.MonotonicMicros());
-      if (!shared_.closing && shared_.api.clock.MonotonicMicros() >= repair_keys_at_us_)
-        tasks_.Spawn(RepairKeys());
-      if (!stopping_ || tasks_.running() > 0) Tick();
-    });
-  }
-
-  asio::io_context io_{1};
-  HttpMetrics http_metrics_;
-  std::shared_ptr<HandoverQueue> queue_;
-  ConnectionShared shared_;
-  asio::ssl::context& tls_;
-  DoorRoom& room_;
-  ConnectionList connections_;
-  DoorRefusals refusals_;
-  asio::executor_work_guard<asio::io_context::executor_type> guard_;
-  asio::steady_timer tick_;
-  TaskGroup tasks_;
-  bool stopping_ = false;
-  int64_t repair_keys_at_us_ = INT64_MAX;  // never, but in the loop that serves the neighbours
-  std::optional<SubjectId> destructions_read_to_;
-  std::thread thread_;
-};
-
 class ApiServer::State {
  public:
   State(ApiServerOptions options, LedgerService& service, Clock& clock, Metrics& metrics)
@@ -285,7 +118,8 @@ class ApiServer::State {
         service_(service),
         clock_(clock),
         metrics_(metrics),
-        jobs_(clock),
+        gate_(clock, metrics),
+        jobs_(clock, [this](int64_t worked_us) { return gate_.RestAfter(worked_us); }),
         room_(options_.connections_max) {
     options_.threads = std::max<size_t>(1, options_.threads);
     metrics_.gauge("paxledger_http_connections_max").Set(static_cast<int64_t>(room_.max));
@@ -295,14 +129,20 @@ class ApiServer::State {
     absl::StatusOr<Authenticator> authenticator = Authenticator::Create(options_.keys);
     if (!authenticator.ok()) return authenticator.status();
     authenticator_ = *std::move(authenticator);
+    authenticator_.set_tokens(options_.tokens);
+    authenticator_.set_door_key(options_.door_key);
+    authenticator_.set_clock(&clock_);
     absl::Status certificate = ReadCertificate(options_, &tls_);
     if (!certificate.ok()) return certificate;
     Harden(&tls_);
     SSL_CTX_set_cert_cb(tls_.native_handle(), ShowNewest, this);
-    for (size_t i = 0; i < options_.threads; ++i) {
-      loops_.push_back(std::make_unique<ApiLoop>(options_, service_, clock_, metrics_, jobs_, authenticator_,
-                                                 draining_, tls_, room_, i));
+    if (!options_.client_ca_path.empty()) {
+      absl::Status asks = AskForClientCertificates(tls_.native_handle(), options_.client_ca_path);
+      if (!asks.ok()) return asks;
     }
+    const DoorParts parts{options_,  service_, clock_,    metrics_, jobs_, authenticator_,
+                          refusals_, gate_,    draining_, tls_,     room_};
+    for (size_t i = 0; i < options_.threads; ++i) loops_.push_back(std::make_unique<ApiLoop>(parts, i));
     return TakePort();
   }
 
@@ -327,7 +167,7 @@ class ApiServer::State {
     Check(acceptor_.has_value(), "the server listens before it starts");
     Accept();
     for (auto& loop : loops_) loop->Start();
-    loops_.front()->ServeNeighbours();
+    loops_.front()->Lead();
     running_ = true;
   }
 
@@ -392,6 +232,7 @@ class ApiServer::State {
       if (!acceptor_->is_open()) return;
       if (error && !IsOfTheClient(error)) return AcceptLater(error);
       if (!error) Assign(std::move(socket), loop);
+      if (++accepted_ % kAcceptedAtOnce == 0 && gate_.sheds()) return AcceptAfterPause();
       Accept();
     });
   }
@@ -427,6 +268,10 @@ class ApiServer::State {
       }
       spare_.Take();
     }
+    AcceptAfterPause();
+  }
+
+  void AcceptAfterPause() {
     auto pause = std::make_shared<asio::steady_timer>(loops_.front()->io(), kAcceptPause);
     pause->async_wait([this, pause](ErrorCode error) {
       if (!error && acceptor_->is_open()) Accept();
@@ -444,8 +289,10 @@ class ApiServer::State {
   LedgerService& service_;
   Clock& clock_;
   Metrics& metrics_;
+  OverloadGate gate_;
   audit::JobTable jobs_;
   Authenticator authenticator_;
+  RefusalSums refusals_;
   DoorRoom room_;
   /// Called as a handshake chooses its certificate, on any thread.
   static int ShowNewest(SSL* connection, void* self) {
@@ -471,6 +318,7 @@ class ApiServer::State {
   std::vector<std::unique_ptr<ApiLoop>> loops_;
   std::optional<tcp::acceptor> acceptor_;
   size_t next_loop_ = 0;
+  int64_t accepted_ = 0;
   SpareDescriptor spare_;             // as what follows: of the first loop's thread
   std::optional<int64_t> warned_us_;  // when it was last said that clients are refused
   uint16_t port_ = 0;

@@ -10,6 +10,7 @@
 #include "absl/time/time.h"
 #include "api/admission/auth.h"
 #include "api/handlers/books_origin.h"
+#include "api/webhooks/options.h"
 #include "audit/proof/signing.h"
 #include "base/clock.h"
 #include "base/limits.h"
@@ -21,7 +22,11 @@ namespace paxledger {
 namespace audit {
 class ReportDesk;
 }
+class DoorKey;
 class Monitor;
+class Outbound;
+class TokenVerifier;
+class Tracer;
 class Vault;
 
 struct ApiServerOptions {
@@ -48,6 +53,13 @@ struct ApiServerOptions {
   Monitor* monitor = nullptr;  // must outlive the server; null: it has none
   Vault* vault =
       nullptr;  // must outlive the server and the service's last question; null: it keeps no personal data
+  std::string client_ca_path = {};  // PEM; empty: no client is asked for a certificate
+  // Each of these must outlive the server.
+  TokenVerifier* tokens = nullptr;    // null: it knows no issuer
+  const DoorKey* door_key = nullptr;  // null: it signs no webhooks and no tokens
+  Outbound* outbound = nullptr;       // null: it calls nobody
+  Tracer* tracer = nullptr;           // null: it makes no spans
+  WebhookOptions webhooks = {};
 };
 
 /// The HTTPS door (openapi.yaml): TLS, HTTP/1.1, JSON and the keys of clients on threads of its own;

@@ -38,7 +38,13 @@ void JobRun::Pause(absl::Duration span) {
   std::mutex mutex;
   std::condition_variable_any never;
   std::unique_lock lock(mutex);
-  never.wait_for(lock, stop_, absl::ToChronoMilliseconds(span), [] { return false; });
+  never.wait_for(lock, stop_, absl::ToChronoMicroseconds(span), [] { return false; });
+}
+
+bool JobRun::GiveWay(int64_t worked_us) {
+  const int64_t rest_us = rest_after_ ? rest_after_(worked_us) : 0;
+  if (rest_us > 0) Pause(absl::Microseconds(rest_us));
+  return rest_us > 0;
 }
 
 absl::StatusOr<BegunJob> JobTable::StartOrFind(JobKind kind, std::string id, const Digest& body, Work work) {
@@ -130,11 +136,12 @@ void JobTable::RunAll(const std::stop_token& stop) {
 }
 
 void JobTable::RunOne(Job& job, const std::stop_token& stop) {
-  JobRun run(stop, [&](uint64_t done, uint64_t total) {
+  const auto report = [&](uint64_t done, uint64_t total) {
     std::lock_guard lock(mutex_);
     job.view.done = done;
     job.view.total = total;
-  });
+  };
+  JobRun run(stop, report, rest_after_);
   Work work = std::move(job.work);
   absl::StatusOr<Documents> made = Do(work, run);
   std::lock_guard lock(mutex_);

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -51,16 +52,21 @@ struct BegunJob {
   bool found = false;  // it was begun before
 };
 
+/// How long a job is to rest for payments, after it has worked for so long; in microseconds. 0: nobody needs that now.
+using RestAfter = std::function<int64_t(int64_t worked_us)>;
+
 /// The job's own view of itself.
 /// Threads: the one that runs it.
 class JobRun {
  public:
-  JobRun(std::stop_token stop, absl::AnyInvocable<void(uint64_t, uint64_t)> report)
-      : stop_(std::move(stop)), report_(std::move(report)) {}
+  JobRun(std::stop_token stop, absl::AnyInvocable<void(uint64_t, uint64_t)> report, RestAfter rest_after)
+      : stop_(std::move(stop)), report_(std::move(report)), rest_after_(std::move(rest_after)) {}
 
   void Progress(uint64_t done, uint64_t total) { report_(done, total); }
   /// Lets `span` pass, or less where the server stops.
   void Pause(absl::Duration span);
+  /// After work that took so long, leaves the machine to payments for a while. False: there are none.
+  bool GiveWay(int64_t worked_us);
   /// The server stops: whatever the job returns now is heard by nobody.
   bool stopped() const { return stop_.stop_requested(); }
 
@@ -88,6 +94,7 @@ class JobRun {
  private:
   std::stop_token stop_;
   absl::AnyInvocable<void(uint64_t, uint64_t)> report_;
+  RestAfter rest_after_;
 };
 
 /// Does what takes longer than a request: one job after another, behind the payments in priority, and keeps the newest results
@@ -98,7 +105,8 @@ class JobTable {
  public:
   using Work = absl::AnyInvocable<absl::StatusOr<Documents>(JobRun&)>;
 
-  explicit JobTable(Clock& clock) : clock_(clock) {}
+  explicit JobTable(Clock& clock, RestAfter rest_after = {})
+      : clock_(clock), rest_after_(std::move(rest_after)) {}
   ~JobTable() { Stop(); }
   JobTable(const JobTable&) = delete;
   JobTable& operator=(const JobTable&) = delete;
@@ -137,6 +145,7 @@ class JobTable {
   void ForgetOld();
 
   Clock& clock_;
+  const RestAfter rest_after_;
   mutable std::mutex mutex_;
   std::condition_variable_any changed_;
   std::deque<std::shared_ptr<Job>> jobs_;  // oldest first

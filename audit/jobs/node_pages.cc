@@ -12,6 +12,8 @@ namespace {
 constexpr int kTriesMax = 10;
 constexpr absl::Duration kBetweenTries = absl::Milliseconds(500);
 constexpr absl::Duration kPageDeadline = absl::Seconds(10);
+constexpr size_t kEntriesBesidePayments = 16;
+constexpr int64_t kCatchUpUsMin = 10'000'000;
 
 }  // namespace
 
@@ -30,14 +32,27 @@ std::vector<absl::StatusOr<std::string>> NodePages::Read(const std::vector<PageW
 
 void NodePages::Pause() { run_.Pause(kBetweenTries); }
 
+// To compare accounts an audit must catch up with what was written meanwhile. Where that takes longer than all before it, the journal may
+// grow faster than it is read between rests, and they end.
+bool NodePages::GiveWay(const PageWish& wish) {
+  const int64_t now_us = clock_.MonotonicMicros();
+  folds_ = folds_ || wish.from > LogIndex{1};
+  if (folds_ && wish.part == PagePart::kAccounts && !rests_end_us_.has_value())
+    rests_end_us_ = now_us + (now_us - began_us_) + kCatchUpUsMin;
+  const bool rested = now_us < rests_end_us_.value_or(INT64_MAX) && run_.GiveWay(now_us - rested_us_);
+  rested_us_ = clock_.MonotonicMicros();
+  return rested;
+}
+
 absl::StatusOr<std::string> NodePages::ReadOne(const PageWish& wish) {
+  const bool rested = GiveWay(wish);
   AuditPageRequest request;
   request.part =
       wish.part == PagePart::kAccounts ? AuditPageRequest::Part::kAccounts : AuditPageRequest::Part::kJournal;
   request.shard = wish.shard;
   request.from = wish.from == LogIndex{} ? LogIndex{1} : wish.from;
   request.after = wish.after;
-  request.limit = limits::kPageItemsMax;
+  request.limit = rested && wish.part != PagePart::kAccounts ? kEntriesBesidePayments : limits::kPageItemsMax;
   using Page = absl::StatusOr<std::string>;
   std::optional<Page> page = run_.Await<Page>([&](absl::AnyInvocable<void(Page)> done) {
     service_.ReadAuditPage(std::move(request), DeadlineAfter(clock_, kPageDeadline), std::move(done));

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,7 +13,7 @@
 
 namespace paxledger::audit {
 
-/// The pages of the node that an audit runs on.
+/// The pages of the node that an audit runs on. Beside payments they are short, with rests between them.
 /// Threads: the job's.
 class NodePages : public PageSource {
  public:
@@ -22,10 +24,16 @@ class NodePages : public PageSource {
 
  private:
   absl::StatusOr<std::string> ReadOne(const PageWish& wish);
+  /// False: it did not rest.
+  bool GiveWay(const PageWish& wish);
 
   LedgerService& service_;
   Clock& clock_;
   JobRun& run_;
+  const int64_t began_us_ = clock_.MonotonicMicros();
+  int64_t rested_us_ = began_us_;        // when last
+  bool folds_ = false;                   // it is past the first pages of the journal
+  std::optional<int64_t> rests_end_us_;  // known once the journal of its beginning is read
 };
 
 }  // namespace paxledger::audit

@@ -18,6 +18,7 @@ constexpr Amount kHotFunds = 1'000 * kFunds;
 constexpr uint64_t kAmountMax = 200;
 constexpr absl::Duration kPace = absl::Milliseconds(1);
 constexpr uint64_t kUnderWayMax = 100'000;
+constexpr int64_t kLateUs = 1'000'000;
 
 int64_t NowMicros() {
   return std::chrono::duration_cast<std::chrono::microseconds>(
@@ -103,11 +104,17 @@ void Load::SendDue() {
   const int64_t now_us = NowMicros();
   now_ms_ = WallMillis();
   if (options_.interrupted()) end_us_ = std::min(end_us_, now_us);
+  size_t unjudged = 0;  // sent in this turn: the client may yet hold them back
   while (under_way_ < kUnderWayMax) {
     const int64_t due_us =
         started_us_ + static_cast<int64_t>(static_cast<double>(due_) * 1e6 / options_.rate);
     if (due_us > now_us || due_us >= end_us_) break;
-    SendOne(due_us, due_ % options_.connections);
+    if (!options_.impatient || under_way_ < options_.connections + unjudged) {
+      SendOne(due_us, due_ % options_.connections);
+      ++unjudged;
+    } else if (Counts(due_us)) {
+      ++result_.unsent;
+    }
     ++due_;
   }
   if (now_us < end_us_) {
@@ -147,6 +154,7 @@ void Load::SendOne(int64_t due_us, size_t loop) {
   ClientRequest request;
   request.method = HttpMethod::kPost;
   request.prefer = loop;
+  if (options_.impatient) request.when_shed = WhenShed::kGiveUp;
   Shape shape;
   if (options_.batch == 1) {
     request.target = absl::StrCat(options_.ledger_path, "/transfers");
@@ -195,7 +203,10 @@ void Load::OnAnswer(int64_t due_us, size_t loop, const Shape& shape, const Clien
   // answer.
   const bool open = options_.rate > 0;
   const int64_t counted_us = open ? due_us : now_us;
-  if (counted_us >= measure_us_ && counted_us < end_us_) {
+  if (Counts(counted_us) && options_.impatient && answer.shed) {
+    ++result_.shed;
+  } else if (Counts(counted_us)) {
+    if (now_us - due_us > kLateUs) ++result_.late;
     result_.latency_us.Record(static_cast<uint64_t>(now_us - due_us));
     Count(shape, answer);
     result_.cpu_seconds = CpuSeconds() - cpu_before_;

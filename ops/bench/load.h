@@ -35,6 +35,8 @@ struct LoadOptions {
   size_t batch = 1;  // transfers in one request; 1: the single call
   size_t connections = 64;
   double rate = 0;  // requests a second in the open loop; 0: closed loop, one request per connection
+  /// In the open loop: what is shed is not sent again, and what is due while all connections are busy is not sent.
+  bool impatient = false;
   absl::Duration warmup = absl::Seconds(3);
   absl::Duration duration = absl::Seconds(15);
   uint64_t transfers_max = 0;  // answered, warm-up included: then it ends before its time; 0: no bound
@@ -51,6 +53,9 @@ struct LoadResult {
   uint64_t accepted = 0;
   std::map<std::string, uint64_t> refused;
   uint64_t failed = 0;
+  uint64_t shed = 0;  // requests of an impatient load, as the next; they are in no other count
+  uint64_t unsent = 0;
+  uint64_t late = 0;           // of those that were answered: after more than a second
   uint64_t transfers = 0;      // of answered requests
   uint64_t transfers_all = 0;  // with the warm-up and the end
   uint64_t crossing = 0;       // with more than one participant
@@ -90,6 +95,7 @@ class Load {
   void SendOne(int64_t due_us, size_t loop);
   void SendRead(int64_t due_us, size_t loop, uint32_t account);
   void SendDue();
+  bool Counts(int64_t at_us) const { return at_us >= measure_us_ && at_us < end_us_; }
   void AppendTransfer(std::string* out, Shape* shape);
   void OnAnswer(int64_t due_us, size_t loop, const Shape& shape, const ClientAnswer& answer);
   void Count(const Shape& shape, const ClientAnswer& answer);

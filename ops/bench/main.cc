@@ -43,6 +43,8 @@ std::vector<Flag> BenchFlags() {
   return WithConnectionFlags({
       {"connections", "N", "64", "in all, spread over the data centres"},
       {"rate", "R", "0", "requests a second, in the open loop; 0: closed loop"},
+      {"impatient", "", "",
+       "with --rate: what is shed is not sent again, nor what is due while all connections are busy"},
       {"batch", "N", "1", "transfers in a request; 1: single transfers"},
       {"accounts", "N", "10000", "how many accounts to draw from"},
       {"hot", "N", "0", "every transfer credits one of N accounts without a limit; 0: uniform"},
@@ -100,6 +102,9 @@ absl::StatusOr<LoadOptions> ReadOptions(const Arguments& arguments) {
   if (!absl::SimpleAtod(arguments.Get("rate"), &options.rate) || options.rate < 0 || options.rate > 1e6) {
     return absl::InvalidArgumentError("--rate must be a number of requests a second");
   }
+  options.impatient = arguments.Given("impatient");
+  if (options.impatient && options.rate == 0)
+    return absl::InvalidArgumentError("--impatient goes with --rate");
   const std::string& ids = arguments.Get("ids");
   if (ids != "placed" && ids != "arbitrary")
     return absl::InvalidArgumentError("--ids must be placed or arbitrary");
@@ -201,10 +206,12 @@ void PrintJson(const Report& r) {
       &out,
       R"("accepted":%d,"refused":%d,"refused_by_code":{%s},"failed":%d,"latency_us":{%s},"crossing_fraction":%.4f,)"
       R"("three_participants_fraction":%.4f,"syncs_per_transfer":{%s},"client_cpu_us_per_request":%.1f,)"
-      R"("retries":%d,"failovers":%d,"connections_opened":%d,"first_failure":)",
+      R"("retries":%d,"failovers":%d,"connections_opened":%d,"shed":%d,"unsent":%d,"late":%d,)"
+      R"("client_cpu_share":%.3f,"first_failure":)",
       r.result.accepted, r.refused(), refused, r.result.failed, latency, r.share(r.result.crossing),
       r.share(r.result.three), syncs, r.cpu_us_per_request(), counters.retries, counters.failovers,
-      counters.connections);
+      counters.connections, r.result.shed, r.result.unsent, r.result.late,
+      r.result.cpu_seconds / r.result.seconds);
   AppendJsonString(&out, r.result.first_failure);
   WriteJson(out + "}");
 }
@@ -222,6 +229,11 @@ void PrintTable(const Report& r) {
   for (const auto& [code, count] : r.result.refused)
     table.Add({absl::StrCat("refused ", code), Grouped(count)});
   table.Add({"failed", Grouped(r.result.failed)});
+  if (r.options.impatient) {
+    table.Add({"requests shed", Grouped(r.result.shed)});
+    table.Add({"requests not sent", Grouped(r.result.unsent)});
+    table.Add({"answered after more than 1 s", Grouped(r.result.late)});
+  }
   for (const auto& [name, share] : kQuantiles) {
     table.Add({absl::StrCat("latency ", name, ", ms"),
                absl::StrFormat("%.2f", static_cast<double>(r.result.latency_us.Quantile(share)) / 1000)});

@@ -17,10 +17,12 @@ from watcher import RULES, Watcher
 NODE, OTHER = "dc2", "dc3"
 # The lab has no service manager and no time daemon: these ask the drill to do what they would.
 STAND_INS = 'ask() { echo "$*" >&0; read -r code; return "$code"; }\nsystemctl() { ask systemctl "$@"; }\nchronyc() { ask chronyc "$@"; }\n'
+# The lab has no keys in its books and no receiver of webhooks.
+NOT_PLAYED = ("KeyEnds", "AccessUnread", "Webhook")
 
 
 def alert_names() -> list[str]:
-    return re.findall(r"- alert: (\w+)", RULES.read_text())
+    return [name for name in re.findall(r"- alert: (\w+)", RULES.read_text()) if not name.startswith(NOT_PLAYED)]
 
 
 def entries() -> dict[str, str]:

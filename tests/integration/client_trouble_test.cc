@@ -287,5 +287,44 @@ TEST_F(ClientTrouble, PassesOverADoorOfAnotherCluster) {
   for (int i = 0; i < 5; ++i) EXPECT_EQ(Pay({}).endpoint, 2u);
 }
 
+class SheddingDoor : public ClientTrouble {
+ protected:
+  /// How many of 200 payments that are not sent again, all meant for the first door, are booked.
+  int PayMany() {
+    auto client = *Client::Create({.endpoints = urls_, .ca_file = files_.ca, .discover = false});
+    int booked = 0;
+    for (int i = 0; i < 200; ++i) {
+      const ClientAnswer answer = client->Call({.method = HttpMethod::kPost,
+                                                .target = "/v1/ledgers/main/transfers",
+                                                .body = absl::StrCat("{\"id\":\"", i, "\"}"),
+                                                .prefer = 0,
+                                                .when_shed = WhenShed::kGiveUp});
+      EXPECT_NE(answer.shed, answer.http_status == 201);
+      if (!answer.shed) ++booked;
+    }
+    return booked;
+  }
+  static ScriptedServer::Answer Refuses(std::string status, std::string code, std::string level) {
+    return [=](const std::string& request) {
+      if (request.starts_with("GET")) return ScriptedServer::Reply("200 OK", "{}");
+      return ScriptedServer::Reply(status, absl::StrCat("{\"code\":\"", code, "\",\"retryable\":true}"),
+                                   absl::StrCat("Admission-Level: ", level, "\r\n"));
+    };
+  }
+};
+
+TEST_F(SheddingDoor, IsSentOneInAHundredOfWhatItWouldRefuseAndNoOtherGetsTheRest) {
+  ScriptedServer& full = Serve(Speech::kTls, files_, Refuses("429 Too Many", "overloaded", "0.127;ttl=60"));
+  Serve(Speech::kTls, files_, Posts);
+  EXPECT_EQ(PayMany(), 0);
+  EXPECT_THAT(full.asked(), testing::Contains(testing::StartsWith("POST")).Times(2));
+}
+
+TEST_F(SheddingDoor, IsPassedByWhereItAloneIsFull) {
+  Serve(Speech::kTls, files_, Refuses("503 Unavailable", "door_busy", "0.127;ttl=60;door"));
+  Serve(Speech::kTls, files_, Posts);
+  EXPECT_EQ(PayMany(), 198);
+}
+
 }  // namespace
 }  // namespace paxledger

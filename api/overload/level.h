@@ -1,0 +1,39 @@
+#pragma once
+
+#include <array>
+#include <cstdint>
+
+#include "api/client/priority.h"
+
+namespace paxledger {
+
+/// The last rank that is admitted, moved once a window by what was asked for in it.
+/// Source:  Zhou et al., "Overload Control for Scaling WeChat Microservices" (DAGOR), section 4.2.3. There it rises by 1% of what was
+///          asked for; here by ranks, since clients keep to themselves what lies above it.
+/// Units:   costs, of which a payment has 1.
+class Level {
+ public:
+  int rank() const { return rank_; }
+  bool is_open() const { return rank_ == kLastRank; }
+
+  /// Counts it, whatever the answer. A rank behind the last counts as the last.
+  bool Admits(int rank, int64_t cost);
+
+  // One of the next three ends a window.
+  /// To 95% of what passed; further where far less was `served`, but by half at most.
+  void Sink(int64_t served);
+  /// By one rank.
+  void Creep();
+  /// By twice as much as in the window before.
+  void Leap();
+
+  /// Without a change of what passes: ranks were given anew.
+  void Shift(int ranks);
+
+ private:
+  int rank_ = kLastRank;
+  int leap_ = 1;
+  std::array<int64_t, kRanks> asked_{};  // in this window, by rank
+};
+
+}  // namespace paxledger
