@@ -277,7 +277,7 @@ ExitCode RunBench(const Arguments& arguments) {
   doors->hedge = true;
   absl::StatusOr<std::unique_ptr<Client>> client = Client::Create(*std::move(doors));
   if (!client.ok()) return ReportUsage(kName, client.status());
-  const absl::StatusOr<uint32_t> shards = ReadShardCount(**client);
+  const absl::StatusOr<uint32_t> shards = ReadShardCount(**client, options->ledger);
   if (!shards.ok()) return ReportFailure(kName, shards.status());
   options->shards = *shards;
   const absl::StatusOr<boost::json::object> ledger =
