@@ -23,33 +23,33 @@ namespace {
 
 constexpr int kTries = 8;  // against others who decide the same
 
-struct Decision {
+struct Ruling {
   std::string digest;
   std::string remark;
 };
 
-Decision ParseDecision(JsonValue value, RouteId route, std::vector<FieldError>* errors) {
-  Decision decision;
+Ruling ParseRuling(JsonValue value, RouteId route, std::vector<FieldError>* errors) {
+  Ruling ruling;
   const BodyPath top;
   if (!value.is_object()) {
     NotAnObject(top, errors);
-    return decision;
+    return ruling;
   }
   BodyFields fields(&top, errors);
   for (auto at = value.begin(); at != value.end(); ++at) {
     const std::string_view name = (*at).text();
     ++at;
     if (name == "digest") {
-      fields.Id(name, *at, &decision.digest);
+      fields.Id(name, *at, &ruling.digest);
     } else if (name == "remark") {
-      fields.Text(name, *at, limits::kRemarkBytesMax, &decision.remark);
+      fields.Text(name, *at, limits::kRemarkBytesMax, &ruling.remark);
     } else {
       fields.Unknown(name);
     }
   }
-  if (errors->empty() && route == RouteId::kApprove && decision.digest.empty())
+  if (errors->empty() && route == RouteId::kApprove && ruling.digest.empty())
     fields.Wrong("digest", "is missing: read the approval, and name the digest of what it shows");
-  return decision;
+  return ruling;
 }
 
 HttpResponse Show(const ApiContext& context, const Approval& approval,
@@ -89,9 +89,11 @@ Task<std::optional<HttpResponse>> Prepare(ApiContext& context, const Call& call,
   std::optional<Call> asked = request->ToCall(Routes());
   if (!asked.has_value())
     co_return ProblemAt(ApiCode::kUnavailable, call.path, "this node does not know such requests");
+  const absl::StatusOr<bool> known = co_await KnowsLedger(context, request->ledger, call.deadline);
+  if (!known.ok()) co_return ReadProblem(known.status(), ApiCode::kLedgerNotFound, call.path);
   asked->deadline = call.deadline;
   // Again, since more ledgers may have rules by now, and the account or the rules another version.
-  const absl::StatusOr<Waiting> waiting = co_await JudgeWaiting(context, *asked);
+  const absl::StatusOr<Judgement> waiting = co_await JudgeWaiting(context, *asked);
   if (!waiting.ok()) co_return ReadProblem(waiting.status(), ApiCode::kNotFound, call.path);
   for (const std::string& ledger : waiting->ledgers) {
     if (!call.permit.Covers(ledger))
@@ -130,12 +132,11 @@ Task<HttpResponse> AnswerDecided(ApiContext& context, const Call& call, Approval
 }
 
 /// nullopt: somebody else wrote the approval in between.
-Task<std::optional<HttpResponse>> TryToDecide(ApiContext& context, const Call& call,
-                                              const Decision& decision) {
+Task<std::optional<HttpResponse>> TryToDecide(ApiContext& context, const Call& call, const Ruling& ruling) {
   const LedgerKey key{call.ledger, call.id};
   absl::StatusOr<Approval> approval = co_await ReadApproval(context, key, call.deadline);
   if (!approval.ok()) co_return ReadProblem(approval.status(), ApiCode::kApprovalNotFound, call.path);
-  if (!decision.digest.empty() && decision.digest != approval->digest)
+  if (!ruling.digest.empty() && ruling.digest != approval->digest)
     co_return ProblemAt(ApiCode::kPreconditionFailed, call.path,
                         "this approval has another digest; nothing was decided: read it again");
   const int64_t now_us = context.clock.WallMicros();
@@ -145,7 +146,7 @@ Task<std::optional<HttpResponse>> TryToDecide(ApiContext& context, const Call& c
     if (approves) refused = co_await Prepare(context, call, &*approval);
     if (refused.has_value()) co_return refused;
     approval->status = approves ? ApprovalStatus::kApproved : ApprovalStatus::kDeclined;
-    approval->decided = Approval::Act::Of(call.permit, now_us, decision.remark);
+    approval->decided = Approval::Act::Of(call.permit, now_us, ruling.remark);
     const absl::StatusOr<bool> written = co_await WriteApproval(context, &*approval, call.deadline);
     if (absl::IsDeadlineExceeded(written.status())) co_return InDoubtAt(approval->id, approval->Url());
     if (!written.ok()) co_return ReadProblem(written.status(), ApiCode::kApprovalNotFound, call.path);
@@ -199,10 +200,10 @@ Task<HttpResponse> DecideApproval(ApiContext& context, Call call) {
   if (call.body.empty()) call.body = "{}";
   if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
   std::vector<FieldError> errors;
-  const Decision decision = ParseDecision(context.json.root(), call.route, &errors);
+  const Ruling ruling = ParseRuling(context.json.root(), call.route, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   for (int i = 0; i < kTries; ++i) {
-    std::optional<HttpResponse> response = co_await TryToDecide(context, call, decision);
+    std::optional<HttpResponse> response = co_await TryToDecide(context, call, ruling);
     if (response.has_value()) co_return *std::move(response);
   }
   co_return ProblemAt(ApiCode::kContended, call.path);

@@ -80,6 +80,9 @@ Task<HttpResponse> CarryOut(ApiContext& context, Approval* approval, Deadline de
   const absl::StatusOr<WaitingRequest> request = co_await LoadRequest(context, *approval, deadline);
   std::optional<Call> call = request.ok() ? request->ToCall(Routes()) : std::nullopt;
   if (!call.has_value()) co_return InDoubtAt(approval->id, approval->Url());
+  // A door that has not met the ledger yet learns here which books it has.
+  const absl::StatusOr<bool> known = co_await KnowsLedger(context, request->ledger, deadline);
+  if (!known.ok()) co_return InDoubtAt(approval->id, approval->Url());
   call->deadline = deadline;
   call->request_id = approval->id;
   Fix(context, *approval, &*call);

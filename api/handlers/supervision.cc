@@ -34,7 +34,7 @@ bool IsHarmless(ApiContext& context, const Call& call) {
 }
 
 /// What cannot be kept, or would tell of a ledger that is not the caller's.
-std::optional<HttpResponse> RefuseToKeep(ApiContext& context, const Call& call, const Waiting& waiting) {
+std::optional<HttpResponse> RefuseToKeep(ApiContext& context, const Call& call, const Judgement& waiting) {
   if (!std::ranges::all_of(waiting.ledgers,
                            [&](const std::string& ledger) { return call.permit.Covers(ledger); }))
     return ProblemAt(ApiCode::kForbidden, call.path,
@@ -50,7 +50,7 @@ std::optional<HttpResponse> RefuseToKeep(ApiContext& context, const Call& call, 
 }
 
 /// Whether the same request begins a new approval now.
-bool IsSpent(const Approval& approval, const Waiting& waiting, int64_t now_us) {
+bool IsSpent(const Approval& approval, const Judgement& waiting, int64_t now_us) {
   switch (approval.status) {
     case ApprovalStatus::kApproved:
       return false;
@@ -110,7 +110,7 @@ Task<absl::StatusOr<size_t>> CountPending(ApiContext& context, const Approval& n
   }
 }
 
-Approval NewApproval(const Call& call, const WaitingRequest& request, const Waiting& waiting,
+Approval NewApproval(const Call& call, const WaitingRequest& request, const Judgement& waiting,
                      int64_t now_us) {
   Approval approval;
   approval.ledger = waiting.ledgers.front();
@@ -123,7 +123,7 @@ Approval NewApproval(const Call& call, const WaitingRequest& request, const Wait
   return approval;
 }
 
-Task<HttpResponse> LetWait(ApiContext& context, Call call, Waiting waiting) {
+Task<HttpResponse> LetWait(ApiContext& context, Call call, Judgement waiting) {
   if (std::optional<HttpResponse> refused = RefuseToKeep(context, call, waiting))
     co_return *std::move(refused);
   const WaitingRequest request = WaitingRequest::Of(call);
@@ -158,7 +158,7 @@ bool MayWait(RouteId route) {
 
 Task<HttpResponse> UnderFourEyes(ApiContext& context, Call call) {
   for (int i = 0; i < kTries; ++i) {
-    absl::StatusOr<Waiting> waiting = co_await JudgeWaiting(context, call);
+    absl::StatusOr<Judgement> waiting = co_await JudgeWaiting(context, call);
     if (!waiting.ok()) co_return JudgementProblem(waiting.status(), call);
     if (!waiting->ledgers.empty()) {
       HttpResponse response = co_await LetWait(context, std::move(call), *std::move(waiting));

@@ -15,7 +15,7 @@
 #include "api/requests/four_eyes.h"
 #include "base/level.h"
 #include "tests/unit/handler_door.h"
-#include "tests/unit/txn_shell_cluster.h"
+#include "tests/unit/nodes_behind_doors.h"
 
 namespace paxledger {
 namespace {
@@ -146,7 +146,7 @@ class World {
         200);
     cluster.RunFor(absl::Milliseconds(300));
     cluster.Fund("alice", 9000);
-    cluster.Open("shop");
+    cluster.Fund("shop", 0);
     EXPECT_EQ(cluster.Pay(1, "pay", "alice", "shop", 5000).state, TransactionState::kCommitted);
     EXPECT_EQ(Ask("ada", "PUT", "/four-eyes", R"({"amounts":{"USD/2":"1000"}})").status, 200);
   }
@@ -202,7 +202,7 @@ class World {
     cluster.Kill(id);
   }
 
-  ShellCluster cluster;
+  NodesBehindDoors cluster;
   RefusalSums refusals;
   std::map<uint32_t, std::unique_ptr<DoorClock>> clocks;
   std::map<uint32_t, std::unique_ptr<HandlerDoor>> doors;
