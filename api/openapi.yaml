@@ -25,9 +25,18 @@ info:
     * **Dates** (`2026-03-31`) are business days of a ledger, which has a time zone and an hour at which its day ends; without them, days of UTC.
     * **Level 5**: refunds in parts, dates, plans, periods, limits on spending, search, typed events and personal data are a 409
       `upgrade_unfinished` until the upgrade of an older cluster is finished. Their members appear in answers only where they are used.
+      Keys of the cluster, short tokens, approvals, webhooks and sandboxes need **level 6** in the same way.
+    * **Ledgers** that the caller's rights do not name are a 404 `ledger_not_found`, also as `debit_ledger` or `credit_ledger`. Routes without a
+      ledger in their path need rights on all ledgers, but for `/v1/ledgers`, `/v1/doors`, and `self`, `tokens` and `keys` of `/v1/access`.
+    * **Overload**: 429 `overloaded` says to wait, 503 `door_busy` to use another door, 429 `quota_exceeded` either. Nothing happened. Probes,
+      metrics, `/v1/cluster`, `/v1/doors`, keys and the pages of the journal are never shed.
+    * **Headers**: those described as of any request or any answer hold for every route, though only payments and problems list them.
+      `x-http-headers` has those of HTTP itself, and `x-limits` the limits.
 
     The order of checks is fixed: form of the header (400), path (404), method (405), key (401, 403), parameters
     and headers (400), media type (415), size (413), ledger (404), JSON (400), fields (400), then what the books say.
+  contact:
+    name: The operator of this cluster
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -36,6 +45,7 @@ servers:
     description: A development data centre
 security:
   - bearer: []
+  - certificate: []
 tags:
   - name: ledgers
     description: Namespaces of accounts and transactions
@@ -47,14 +57,81 @@ tags:
     description: Days of a ledger that are closed for ever
   - name: personal
     description: What belongs to a person, and can be forgotten
+  - name: webhooks
+    description: Events that are sent to others
+  - name: access
+    description: Who may call
+  - name: approvals
+    description: What waits for a second person, and who asked for what
   - name: operations
     description: What operators and auditors read
+x-limits:
+  id_bytes_max: {value: 64, description: "Of an id; 400"}
+  metadata_bytes_max: {value: 4096, description: "Of `metadata`; 400"}
+  personal_bytes_max: {value: 2048, description: "Of `personal`; 400"}
+  code_characters_max: {value: 64, description: "Of a transfer's `code`; 400"}
+  reference_characters_max: {value: 256, description: "Of a transfer's `reference`; 400"}
+  reference_bytes_max: {value: 1024, description: The same in UTF-8}
+  conditions_per_transfer_max: {value: 16, description: "Bounds in `conditions`; 400"}
+  hold_timeout_max_us: {value: 316224000000000, description: "Of a hold, ten years; 400"}
+  plan_days_max: {value: 366, description: "From `execute_on` to `retry_until`; 400"}
+  transfers_per_transaction_max: {value: 1000, description: "Transfers in one transaction; 400"}
+  transaction_bytes_max: {value: 262144, description: Of one transaction}
+  batch_items_max: {value: 8192, description: "Items in one batch; 400"}
+  searched_members_max: {value: 8, description: "Members of metadata that a ledger is searched by; 400"}
+  search_filters_max: {value: 32, description: "In one search, each word of a reference counted; 400"}
+  page_items_max: {value: 1000, description: "The most that `limit` may be; 400"}
+  page_items_default: {value: 100, description: "Without `limit`"}
+  events_page_bytes_max: {value: 1048576, description: A page of events ends with the one that passes it}
+  audit_page_bytes_max: {value: 1048576, description: A page of a journal ends with the entry that passes it}
+  events_wait_max_us: {value: 30000000, description: "The longest `wait` for events; 400"}
+  event_streams_max: {value: 64, description: Streams of events at one thread of a door}
+  exports_max: {value: 4, description: Exports at a time at one thread of a door}
+  reconciliation_rows_max: {value: 200000, description: Lines on either side of a reconciliation}
+  header_bytes_max: {value: 16384, description: "Of a request's line and headers; 431"}
+  body_bytes_max: {value: 8388608, description: "Of a request's body; 413"}
+  statement_bytes_max: {value: 67108864, description: "Of a bank's statement as a body; 413"}
+  json_depth_max: {value: 32, description: "Objects and arrays within each other; 400"}
+  json_nodes_max: {value: 2097152, description: Values and names of members in one body}
+  field_errors_max: {value: 16, description: "In `errors`; the rest are left out"}
+  request_timeout_default_us: {value: 5000000, description: "Without `Request-Timeout-Ms`, unless the setting `request.timeout_ms` says otherwise"}
+  request_timeout_min_us: {value: 50000, description: "The least `Request-Timeout-Ms`; 400"}
+  request_timeout_max_us: {value: 60000000, description: "The most; 400"}
+  connections_max: {value: 16384, description: "At one door, by default; 503"}
+  requests_in_flight_max: {value: 2048, description: "Being answered by one door, by default; 429"}
+  body_bytes_in_flight_max: {value: 268435456, description: "Of all requests that one door reads or answers; 429"}
+x-http-headers:
+  request:
+    Host: {description: Needed in HTTP/1.1, example: "127.0.0.1:7101"}
+    Authorization: {description: "`Bearer` and a key or token; not needed with a client certificate that names a key", example: Bearer KEY}
+    Content-Type: {description: "Of a body: JSON in UTF-8, unless the route says otherwise; 415", example: application/json}
+    Content-Length: {description: "Of a body, unless it comes in chunks", example: "72"}
+    Transfer-Encoding: {description: "Only `chunked`", example: chunked}
+    Content-Encoding: {description: "Only `identity`; 415", example: identity}
+    Accept: {description: Picks the form where a route has several, example: text/event-stream}
+    Accept-Encoding: {description: "Answers are never compressed; 406 where this forbids that", example: gzip}
+    Expect: {description: "Only `100-continue`: the head is judged before the body is sent; 417", example: 100-continue}
+    Origin: {description: "Of a browser. Only the cluster's own doors are allowed", example: "https://127.0.0.1:7102"}
+    Access-Control-Request-Method: {description: "Of a browser's preflight, with `OPTIONS`", example: POST}
+  answer:
+    Date: {description: Of every answer, example: "Tue, 31 Mar 2026 12:00:00 GMT"}
+    Content-Type: {description: "As the route says; of a problem `application/problem+json`", example: application/json}
+    Content-Length: {description: Of all but streams, example: "312"}
+    Transfer-Encoding: {description: Of exports and streams of events, example: chunked}
+    Connection: {description: "`close` where no further request is read", example: close}
+    Cache-Control: {description: Of every answer, example: no-store}
+    Vary: {description: Where the answer depends on a header, example: Accept}
+    Access-Control-Allow-Origin: {description: "The `Origin`, where it is a door of this cluster", example: "https://127.0.0.1:7102"}
+    Access-Control-Expose-Headers: {description: "With it, but for a preflight", example: "*"}
+    Access-Control-Allow-Headers: {description: Of a preflight that is allowed, example: "Authorization, *"}
+    Access-Control-Allow-Methods: {description: Of a preflight that is allowed, example: "GET, HEAD, POST, PUT, PATCH, DELETE"}
+    Access-Control-Max-Age: {description: Seconds for which a preflight holds, example: "600"}
 paths:
   /v1/ledgers:
     get:
       operationId: listLedgers
       summary: List the ledgers
-      description: Needs the scope `ledgers:read`. `main` comes first, the others in order of their ids.
+      description: Needs the scope `ledgers:read`. Those that the caller's rights name; `main` comes first, the others in order of their ids.
       tags: [ledgers]
       parameters:
         - $ref: "#/components/parameters/limit"
@@ -73,7 +150,7 @@ paths:
       summary: Create a ledger
       description: |
         Needs the scope `ledgers:write`. A ledger is a namespace of accounts and transactions, for ever. The same again is a 200; other
-        metadata or another placement under the id is a 409.
+        metadata or another placement under the id is a 409. An id that the caller's rights do not name is a 403.
       tags: [ledgers]
       parameters:
         - $ref: "#/components/parameters/dry_run"
@@ -96,6 +173,7 @@ paths:
                     all shards, so that several nodes of a data centre share the work; each transfer costs about twice as much.
                   type: [string, "null"]
                   enum: [together, spread, null]
+                sandbox: {description: "A place to try, with no real money. Its id begins with `sandbox-` and has up to 56 characters", type: boolean}
                 time_zone: {$ref: "#/components/schemas/TimeZone"}
                 day_ends: {$ref: "#/components/schemas/DayEnds"}
                 search: {$ref: "#/components/schemas/SearchRules"}
@@ -112,7 +190,7 @@ paths:
     get:
       operationId: readLedger
       summary: Read a ledger
-      description: Needs the scope `ledgers:read`.
+      description: Needs the scope `ledgers:read`, or any that writes to a ledger, or `access:write`.
       tags: [ledgers]
       responses:
         "200":
@@ -139,8 +217,6 @@ paths:
           application/json:
             schema: {$ref: "#/components/schemas/LedgerChange"}
             example: {time_zone: America/New_York, day_ends: "17:00", search: {metadata: [order], reference: true}}
-          application/merge-patch+json:
-            schema: {$ref: "#/components/schemas/LedgerChange"}
       responses:
         "200": {$ref: "#/components/responses/Ledger"}
         4XX: {$ref: "#/components/responses/Problem"}
@@ -151,7 +227,7 @@ paths:
     post:
       operationId: openAccount
       summary: Open an account
-      description: Needs the scope `accounts:write`. The same again is a 200; the same id with other fields a 409.
+      description: Needs the scope `accounts:open`. The same again is a 200; the same id with other fields a 409.
       tags: [accounts]
       parameters:
         - $ref: "#/components/parameters/dry_run"
@@ -206,7 +282,7 @@ paths:
       operationId: openAccounts
       summary: Open up to 8192 accounts
       description: |
-        Needs the scope `accounts:write`. A result each, in the order of the request; one that is refused or malformed
+        Needs the scope `accounts:open`. A result each, in the order of the request; one that is refused or malformed
         never hides the others.
       tags: [accounts]
       parameters:
@@ -225,7 +301,11 @@ paths:
                 accounts:
                   type: array
                   maxItems: 8192
-                  items: {$ref: "#/components/schemas/NewAccount"}
+                  items:
+                    anyOf:
+                      - {$ref: "#/components/schemas/NewAccount"}
+                      - {$ref: "#/components/schemas/MalformedItem"}
+            example: {accounts: [{id: alice, asset: USD/2}, {id: bob, asset: USD/2}]}
       responses:
         "200":
           description: A result for each account
@@ -262,13 +342,15 @@ paths:
       operationId: changeAccount
       summary: Change an account's metadata, limits, freeze or status
       description: |
-        Needs the scope `accounts:write`. A merge patch (RFC 7396): what is left out stays, `metadata` is merged member by member,
+        Needs the scope `accounts:correct`. A merge patch (RFC 7396): what is left out stays, `metadata` is merged member by member,
         and null removes one. The answer comes when the change is in force. `If-Match` with the `ETag` that was read makes it
         conditional: 412 `precondition_failed` where another request changed the account first; without it the change is made of the
         account as it is then. What the account has already is a 200, whatever its version, so the same may always be sent again.
 
         422 where the books forbid it: `account_not_empty` (to close it), `insufficient_funds` or `credit_limit_exceeded` (a limit that
         the account is past). 202 where the outcome was not known within the deadline: read the account, or send the same again.
+
+        Where the ledger asks for four eyes it may be a 409 `approval_needed`: nothing happened yet, and the `Location` names what waits.
       tags: [accounts]
       parameters:
         - $ref: "#/components/parameters/dry_run"
@@ -467,10 +549,13 @@ paths:
           in: header
           description: Of a stream, instead of the cursor
           schema: {type: string}
+          example: AwRtYWluAgEAAwFEUdyP
       responses:
         "200":
           description: A page of events, or the stream of them
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers:
+            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            X-Accel-Buffering: {$ref: "#/components/headers/X-Accel-Buffering"}
           content:
             application/json:
               schema: {$ref: "#/components/schemas/EventPage"}
@@ -566,6 +651,8 @@ paths:
         Needs the scope `periods:close`. From then on what is dated into them is refused (422 `period_closed`); payments without a date go on.
         201 closed, 200 closed before, 202 the report is still being made: read the `Location`, or send the same again. 422 `period_not_over`
         where the day has not ended, `period_closed` where it lies within a closed period.
+
+        Where the ledger asks for four eyes it may be a 409 `approval_needed`: nothing happened yet, and the `Location` names what waits.
       tags: [periods]
       parameters:
         - $ref: "#/components/parameters/Request-Timeout-Ms"
@@ -730,7 +817,9 @@ paths:
       responses:
         "200":
           description: The journal, or the statement
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers:
+            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
           content:
             text/plain:
               schema: {type: string}
@@ -802,7 +891,7 @@ paths:
       operationId: postTransfer
       summary: Post one transfer
       description: |
-        Needs the scope `transfers:write`. 201 posted or pending, 200 the same before under the same id and body, 202 outcome unknown,
+        Needs the scope `transfers:post`. 201 posted or pending, 200 the same before under the same id and body, 202 outcome unknown,
         422 refused for good (nothing was booked; a new try needs a new id), 409 the id was used for another request.
 
         With `pending` the amount is held: it counts as gone from the debit account, and has not reached the credit account, until the
@@ -818,6 +907,10 @@ paths:
         - $ref: "#/components/parameters/Consistency-Token"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
         - $ref: "#/components/parameters/Prefer"
+        - $ref: "#/components/parameters/Sandbox-Outcome"
+        - $ref: "#/components/parameters/Books-Id"
+        - $ref: "#/components/parameters/Request-Id"
+        - $ref: "#/components/parameters/traceparent"
       requestBody:
         required: true
         content:
@@ -855,15 +948,20 @@ paths:
       operationId: postTransfers
       summary: Post up to 8192 independent transfers
       description: |
-        Needs the scope `transfers:write`. A result each, in the order of the request; effects in any order, as if sent at
+        Needs the scope `transfers:post`. A result each, in the order of the request; effects in any order, as if sent at
         the same moment. A transfer that depends on another belongs in a later call. Where nothing happened to any of them,
-        because the servers were busy or too few data centres were up, the answer is the 429 or 503 that says so.
+        because the servers were busy or too few data centres were up, the answer is the 429 or 503 that says so. An item that is
+        malformed gets the status `invalid`, and never hides the others.
       tags: [transfers]
       parameters:
         - $ref: "#/components/parameters/dry_run"
         - $ref: "#/components/parameters/Consistency-Token"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
         - $ref: "#/components/parameters/Prefer"
+        - $ref: "#/components/parameters/Sandbox-Outcome"
+        - $ref: "#/components/parameters/Books-Id"
+        - $ref: "#/components/parameters/Request-Id"
+        - $ref: "#/components/parameters/traceparent"
       requestBody:
         required: true
         content:
@@ -876,7 +974,11 @@ paths:
                 transfers:
                   type: array
                   maxItems: 8192
-                  items: {$ref: "#/components/schemas/NewTransfer"}
+                  items:
+                    anyOf:
+                      - {$ref: "#/components/schemas/NewTransfer"}
+                      - {$ref: "#/components/schemas/MalformedItem"}
+            example: {transfers: [{id: pay-1, debit_account: alice, credit_account: bob, amount: "1050"}]}
       responses:
         "200":
           description: A result for each transfer
@@ -905,6 +1007,8 @@ paths:
         Needs the scope `transfers:read`. A hold is `pending` until it is `posted`, `voided` or `expired`; `resolved_by` names the
         transfer that did it. A transfer that was reversed stays `posted` and has `reversed_by`.
         A plan is `planned` until it is `executed`, `voided` or `lapsed`.
+
+        With `recovery`, `transfers:post` or `transfers:correct` is enough, and is told the outcome alone.
       tags: [transfers]
       parameters:
         - $ref: "#/components/parameters/recovery"
@@ -921,7 +1025,7 @@ paths:
       operationId: postHold
       summary: Post a hold, whole or in part
       description: |
-        Needs the scope `transfers:write`. Moves what is held for good and answers with the transfer that did it. Without a body all that
+        Needs the scope `transfers:post`. Moves what is held for good and answers with the transfer that did it. Without a body all that
         is held is posted; with an `amount` that much, and the rest is given up, unless `final` is false: then it stays held, and the
         request needs an `id` (or `Idempotency-Key`), so that it is not done twice.
 
@@ -934,6 +1038,10 @@ paths:
         - $ref: "#/components/parameters/Consistency-Token"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
         - $ref: "#/components/parameters/Prefer"
+        - $ref: "#/components/parameters/Sandbox-Outcome"
+        - $ref: "#/components/parameters/Books-Id"
+        - $ref: "#/components/parameters/Request-Id"
+        - $ref: "#/components/parameters/traceparent"
       requestBody:
         required: false
         content:
@@ -962,7 +1070,7 @@ paths:
       operationId: voidHold
       summary: Give up a hold or a plan
       description: |
-        Needs the scope `transfers:write`. What is held is available again. Voiding again is a 200; a hold that was posted is a 409
+        Needs the scope `transfers:post`. What is held is available again. Voiding again is a 200; a hold that was posted is a 409
         `already_resolved`. It works on frozen accounts.
       tags: [transfers]
       parameters:
@@ -971,6 +1079,10 @@ paths:
         - $ref: "#/components/parameters/Consistency-Token"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
         - $ref: "#/components/parameters/Prefer"
+        - $ref: "#/components/parameters/Sandbox-Outcome"
+        - $ref: "#/components/parameters/Books-Id"
+        - $ref: "#/components/parameters/Request-Id"
+        - $ref: "#/components/parameters/traceparent"
       requestBody:
         required: false
         content:
@@ -995,13 +1107,15 @@ paths:
       operationId: reverseTransfer
       summary: Move a posted transfer back, whole or in parts
       description: |
-        Needs the scope `transfers:write`. Moves the whole amount from the credit account back to the debit account, by the rules of any
+        Needs the scope `transfers:correct`. Moves the whole amount from the credit account back to the debit account, by the rules of any
         transfer. Reversing again is a 200 where it is the same request, else a 409 `already_reversed`. Only what is posted can be
         reversed (422 `not_posted`): a hold is voided, and once it is posted, the transfer that posted it is reversed.
 
         With `amount` a part is refunded, as often as wanted up to what was paid (422 `refund_exceeds_payment`); with `rest`, what is left.
         Both need an `id` (or `Idempotency-Key`), since two equal parts are normal. After a part the whole is a 409 `already_reversed`. A
         refund is not dated before its payment (422 `dated_before_payment`).
+
+        Where the ledger asks for four eyes it may be a 409 `approval_needed`: nothing happened yet, and the `Location` names what waits.
       tags: [transfers]
       parameters:
         - $ref: "#/components/parameters/dry_run"
@@ -1009,6 +1123,7 @@ paths:
         - $ref: "#/components/parameters/Consistency-Token"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
         - $ref: "#/components/parameters/Prefer"
+        - $ref: "#/components/parameters/Sandbox-Outcome"
       requestBody:
         required: false
         content:
@@ -1036,7 +1151,7 @@ paths:
       operationId: postTransaction
       summary: Post up to 1000 transfers, all or nothing
       description: |
-        Needs the scope `transfers:write`. The transfers count in their order, and a limit must hold after each. 201 done, 200 done before
+        Needs the scope `transfers:post`. The transfers count in their order, and a limit must hold after each. 201 done, 200 done before
         under the same id and body, 202 outcome unknown, 409 the id was used for another request. 422: one was refused and none was done;
         `errors` names the transfer by its place and its id. Their ids are `{transaction}~{n}`, from 0; a transfer that is alone has the
         transaction's. The body has up to 256 KiB.
@@ -1047,6 +1162,10 @@ paths:
         - $ref: "#/components/parameters/Consistency-Token"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
         - $ref: "#/components/parameters/Prefer"
+        - $ref: "#/components/parameters/Sandbox-Outcome"
+        - $ref: "#/components/parameters/Books-Id"
+        - $ref: "#/components/parameters/Request-Id"
+        - $ref: "#/components/parameters/traceparent"
       requestBody:
         required: true
         content:
@@ -1078,6 +1197,7 @@ paths:
       summary: Read a transaction, its outcome and its transfers
       description: |
         Needs the scope `transfers:read`. Its `status` is `pending` while one of its transfers is.
+        With `recovery`, `transfers:post` or `transfers:correct` is enough, and is told the outcome alone.
       tags: [transfers]
       parameters:
         - $ref: "#/components/parameters/recovery"
@@ -1094,8 +1214,10 @@ paths:
       operationId: reverseTransaction
       summary: Refund the transfers of a transaction, all or nothing
       description: |
-        Needs the scope `transfers:write`, and an `id` (or `Idempotency-Key`). One transaction of refunds, the last transfer first. Those that
+        Needs the scope `transfers:correct`, and an `id` (or `Idempotency-Key`). One transaction of refunds, the last transfer first. Those that
         `transfers` does not name go back in full, so one that was refunded in part refuses all.
+
+        Where the ledger asks for four eyes it may be a 409 `approval_needed`: nothing happened yet, and the `Location` names what waits.
       tags: [transfers]
       parameters:
         - $ref: "#/components/parameters/dry_run"
@@ -1103,6 +1225,7 @@ paths:
         - $ref: "#/components/parameters/Consistency-Token"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
         - $ref: "#/components/parameters/Prefer"
+        - $ref: "#/components/parameters/Sandbox-Outcome"
       requestBody:
         required: false
         content:
@@ -1256,7 +1379,7 @@ paths:
     post:
       operationId: tryTransfers
       summary: Say what up to 8192 transfers would come to
-      description: Needs the scope `transfers:write`. Each is tried alone, as with `dry_run`; nothing is written.
+      description: Needs the scope `transfers:write`, or `transfers:post` with `accounts:read`. Each is tried alone, as with `dry_run`; nothing is written.
       tags: [transfers]
       parameters:
         - $ref: "#/components/parameters/Consistency-Token"
@@ -1274,7 +1397,11 @@ paths:
                 transfers:
                   type: array
                   maxItems: 8192
-                  items: {$ref: "#/components/schemas/NewTransfer"}
+                  items:
+                    anyOf:
+                      - {$ref: "#/components/schemas/NewTransfer"}
+                      - {$ref: "#/components/schemas/MalformedItem"}
+            example: {transfers: [{id: pay-1, debit_account: alice, credit_account: bob, amount: "1050"}]}
       responses:
         "200":
           description: A result for each transfer
@@ -1316,7 +1443,7 @@ paths:
       operationId: keepImport
       summary: Add to the reports of imports
       description: |
-        Needs the scope `transfers:write`. Up to 2 MiB. What is the newest already is not kept twice.
+        Needs the scope `transfers:post`. Up to 2 MiB. What is the newest already is not kept twice.
       tags: [operations]
       requestBody:
         required: true
@@ -1360,7 +1487,7 @@ paths:
       operationId: keepImportMark
       summary: Add to the marks of the rows that were imported from one source
       description: |
-        Needs the scope `transfers:write`. Up to 2 MiB. What is the newest already is not kept twice.
+        Needs the scope `transfers:post`. Up to 2 MiB. What is the newest already is not kept twice.
       tags: [operations]
       requestBody:
         required: true
@@ -1467,14 +1594,14 @@ paths:
       tags: [operations]
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
-      requestBody: {content: {application/json: {schema: {description: Nothing is read of it, type: object}}}}
+      requestBody: {content: {application/json: {schema: {description: Nothing is read of it, type: object, additionalProperties: true}}}}
       responses:
         "202":
           description: It will be made
           headers:
             Request-Id: {$ref: "#/components/headers/Request-Id"}
             Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
-            Location: {description: The job, schema: {type: string}}
+            Location: {$ref: "#/components/headers/Location"}
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Job"}
@@ -1498,13 +1625,21 @@ paths:
       responses:
         "200":
           description: The report, or the job
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers:
+            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            Report-Signature: {$ref: "#/components/headers/Report-Signature"}
           content:
             application/json:
               schema:
                 anyOf:
                   - {$ref: "#/components/schemas/AuditJob"}
-                  - {description: "docs/audit-report.schema.json", type: object, required: [format, verdict]}
+                  - description: As docs/audit-report.schema.json has it
+                    type: object
+                    required: [format, verdict]
+                    additionalProperties: true
+                    properties:
+                      format: {description: The name and version of the form}
+                      verdict: {type: string, enum: [pass, fail, incomplete]}
             text/csv: {schema: {type: string}}
             text/html: {schema: {type: string}}
         4XX: {$ref: "#/components/responses/Problem"}
@@ -1946,13 +2081,536 @@ paths:
           description: Noted
           content:
             application/json:
-              schema: {type: object}
+              schema: {type: object, additionalProperties: true}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/access/self:
+    get:
+      operationId: readSelf
+      summary: Who the caller is, and what it may do
+      description: Needs the scope `doors:read`, which every caller has.
+      tags: [access]
+      responses:
+        "200":
+          description: The caller
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Caller"}
+              example: {name: shop-1, person: shop-1, source: key, proof: secret, scopes: ["doors:read", "transfers:post"], ledgers: ["shop-*"], expires_at: null, rate: null, burst: null}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/access/tokens:
+    post:
+      operationId: makeShortToken
+      summary: Swap a key or JWT for a token of some minutes
+      description: |
+        Needs the scope `doors:read`, which every caller has. Every data centre takes the token. It ends with what it was made from, and can make neither tokens nor keys (403).
+        409 `no_door_key` where the node has no door key.
+      tags: [access]
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ShortTokenWish"}
+            example: {seconds: 300, scopes: [reader]}
+      responses:
+        "201":
+          description: "The token; it comes with `Cache-Control: no-store`"
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ShortToken"}
+              example: {access_token: pxl_short_example.example, token_type: Bearer, expires_in: 300, expires_at: "2026-01-31T12:05:00.000000Z", scopes: ["accounts:read", "doors:read"], ledgers: ["*"]}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/access/keys:
+    get:
+      operationId: listKeys
+      summary: List the cluster's keys
+      description: Needs the scope `access:write`. By name, revoked ones too; those whose ledgers the caller's include. Keys in a node's file are not listed.
+      tags: [access]
+      parameters:
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+      responses:
+        "200":
+          description: The keys
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/KeyPage"}
+              example: {data: [], has_more: false, next_cursor: null}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: makeKey
+      summary: Make a key
+      description: |
+        Needs the scope `access:write`, and all that the key is to have (403). The secret is made by the client, which sends its SHA-256 alone.
+        Every door takes it within 2 s. The same again is a 200. A name or a proof that another key has, or had when it was revoked, is a 409
+        `idempotency_conflict`; more than 4,096 keys that have not ended are a 409 `limit_reached`.
+        Where a ledger of the key asks for four eyes it may be a 409 `approval_needed`.
+      tags: [access]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/NewKey"}
+            example: {name: shop-1, scopes: [payer], ledgers: ["shop-*"], sha256: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08}
+      responses:
+        "200": {$ref: "#/components/responses/Key"}
+        "201": {$ref: "#/components/responses/Key"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/access/keys/{id}:
+    parameters:
+      - $ref: "#/components/parameters/keyName"
+    get:
+      operationId: readKey
+      summary: Read a key
+      description: Needs the scope `access:write`. 404 `key_not_found` also for a key of ledgers that the caller's do not include.
+      tags: [access]
+      responses:
+        "200": {$ref: "#/components/responses/Key"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: revokeKey
+      summary: Revoke a key, for ever
+      description: Needs the scope `access:write`. No door takes it, or a token made from it, 2 s later; one that is cut off, 10 s later. It may be repeated.
+      tags: [access]
+      responses:
+        "200": {$ref: "#/components/responses/Key"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/access/keys/{id}/rotate:
+    parameters:
+      - $ref: "#/components/parameters/keyName"
+    post:
+      operationId: rotateKey
+      summary: Give a key a new secret or certificate
+      description: |
+        Needs the scope `access:write`, and all that the key has (403). The proof before holds for `overlap_seconds` more; one before that ends at once.
+        With the proof that it has already, only the ends change, as far as they are given. A key that is revoked is a 404 `key_not_found`.
+        Where a ledger of the key asks for four eyes it may be a 409 `approval_needed`.
+      tags: [access]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/KeyRotation"}
+            example: {sha256: 60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752, overlap_seconds: 3600}
+      responses:
+        "200": {$ref: "#/components/responses/Key"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/access/refused-tokens:
+    get:
+      operationId: listRefusedTokens
+      summary: List the JWTs that are refused
+      description: Needs the scope `access:write` on all ledgers.
+      tags: [access]
+      parameters:
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+      responses:
+        "200":
+          description: The refusals that are in force
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RefusedTokensPage"}
+              example: {data: [], has_more: false, next_cursor: null}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: refuseTokens
+      summary: Refuse the JWTs of a subject or a client, or one of them
+      description: |
+        Needs the scope `access:write` on all ledgers. It holds as soon as a revocation does. The same claim again sets another `until`;
+        a time in the past lifts the refusal. More than 4,096 in force are a 409 `limit_reached`.
+      tags: [access]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/RefusedTokens"}
+            example: {issuer: "https://id.example.com", claim: sub, value: alice, until: null}
+      responses:
+        "200":
+          description: The refusal
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RefusedTokens"}
+              example: {issuer: "https://id.example.com", claim: sub, value: alice, until: null}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/webhooks:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    get:
+      operationId: listWebhooks
+      summary: List the webhooks of a ledger
+      description: Needs the scope `webhooks:write`. Those that have ended too; in no order that means anything.
+      tags: [webhooks]
+      parameters:
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+      responses:
+        "200":
+          description: A page
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/WebhookPage"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: createWebhook
+      summary: Have events sent to a URL
+      description: |
+        Needs the scope `webhooks:write`, and `events:read` besides. All that is committed after the answer is sent: at least once, in order for
+        each account. The answer shows the `secret`, which is stored nowhere. The same again is a 200, for ten minutes with the secret; other
+        fields under the id are a 409 `idempotency_conflict`, unless that webhook has ended. 409 `no_door_key` where the node has none, 409
+        `limit_reached` above 16 webhooks of a ledger, 256 of the cluster, or 1,000 ids that were ever used.
+      tags: [webhooks]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/NewWebhook"}
+            example: {id: shop, url: "https://hooks.example.com/ledger", types: [payment, refund], unordered: [fees]}
+      responses:
+        "201": {$ref: "#/components/responses/Webhook"}
+        "200": {$ref: "#/components/responses/Webhook"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/webhooks/{id}:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/webhook"
+    get:
+      operationId: readWebhook
+      summary: Read a webhook, and how far it has come
+      description: Needs the scope `webhooks:write`. `delivery` is as its sender stored it, up to some seconds ago.
+      tags: [webhooks]
+      responses:
+        "200": {$ref: "#/components/responses/Webhook"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    patch:
+      operationId: changeWebhook
+      summary: Change, pause or resume a webhook
+      description: |
+        Needs the scope `webhooks:write`, and `events:read` besides. What waits for another try is tried at once. One that is paused loses
+        nothing. 412 `precondition_failed` where it has ended.
+      tags: [webhooks]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/WebhookChange"}
+            example: {status: paused}
+      responses:
+        "200": {$ref: "#/components/responses/Webhook"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: endWebhook
+      summary: End a webhook
+      description: Needs the scope `webhooks:write`. What it has not sent is not sent. Its id may be used again.
+      tags: [webhooks]
+      responses:
+        "200": {$ref: "#/components/responses/Webhook"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/webhooks/{id}/rotate:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/webhook"
+    post:
+      operationId: rotateWebhookSecret
+      summary: Give a webhook a new secret
+      description: |
+        Needs the scope `webhooks:write`, and `events:read` besides. The answer shows the new `secret`; messages are signed with the one before it
+        too, for `overlap_seconds`. With the `Idempotency-Key` of the last rotation nothing is done, and for ten minutes its secret is shown again.
+      tags: [webhooks]
+      parameters:
+        - $ref: "#/components/parameters/Idempotency-Key"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                overlap_seconds: {type: integer, minimum: 0, maximum: 604800, description: "Left out, 86400"}
+            example: {overlap_seconds: 3600}
+      responses:
+        "200": {$ref: "#/components/responses/Webhook"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/webhooks/{id}/replay:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/webhook"
+    post:
+      operationId: replayWebhook
+      summary: Send events again
+      description: |
+        Needs the scope `webhooks:write`, and `events:read` besides. Either `from`: all events of that time and later are sent again, in their
+        order, before new ones. Or `dead_letters`: each is tried once more. 410 `cursor_expired` where the events are no longer kept; its detail
+        says from when they are.
+      tags: [webhooks]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                from: {type: string, format: date-time}
+                dead_letters: {description: "Their `id`s", type: array, minItems: 1, maxItems: 100, items: {type: string}}
+            example: {from: "2026-03-31T10:00:00Z"}
+      responses:
+        "200": {$ref: "#/components/responses/Webhook"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/webhooks/{id}/dead-letters:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/webhook"
+    get:
+      operationId: listDeadLetters
+      summary: List the events that a webhook has given up
+      description: Needs the scope `webhooks:write`, and `events:read` besides. Oldest first; those that were received later stay in the list.
+      tags: [webhooks]
+      parameters:
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+      responses:
+        "200":
+          description: A page
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DeadLetterPage"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/four-eyes:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    get:
+      operationId: getFourEyes
+      summary: What waits for a second person in this ledger
+      description: Needs the scope `ledgers:read`.
+      tags: [approvals]
+      parameters:
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200": {$ref: "#/components/responses/FourEyes"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    put:
+      operationId: setFourEyes
+      summary: Say what waits for a second person
+      description: |
+        Needs the scope `ledgers:write`. Replaces the rules; `{}` lifts them. Once there are any, a change waits itself (409 `approval_needed`).
+        202: it is not known whether they were changed; send the same again.
+      tags: [approvals]
+      parameters:
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/FourEyesWish"}
+            example: {amounts: {USD/2: "100000"}, periods: true}
+      responses:
+        "200": {$ref: "#/components/responses/FourEyes"}
+        "202": {$ref: "#/components/responses/InDoubt"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/approvals:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    get:
+      operationId: listApprovals
+      summary: List what waits or has waited for a second person, newest first
+      description: Needs the scope `approvals:write`. With `status` a page may be short though there is more. Items have no `request`.
+      tags: [approvals]
+      parameters:
+        - {name: status, in: query, description: Only these, schema: {$ref: "#/components/schemas/ApprovalStatus"}}
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200":
+          description: A page
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ApprovalPage"}
+              example: {data: [], has_more: false, next_cursor: null}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/approvals/{id}:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/approval"
+    get:
+      operationId: getApproval
+      summary: Read an approval, with the request that waits
+      description: Needs the scope `approvals:write`.
+      tags: [approvals]
+      parameters:
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200": {$ref: "#/components/responses/Approval"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/approvals/{id}/approve:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/approval"
+    post:
+      operationId: approve
+      summary: Approve a request, which is then carried out once
+      description: |
+        Needs the scope `approvals:write` for every ledger whose rules make the request wait. 200: it is `done`, or `failed` since the books
+        refused it. 202: not finished yet, or not known to be approved; send the same again. 403: it is the caller's own request, or who asked
+        has lost rights since. 409 `approval_decided`: somebody else decided it, or it has expired. 412: it has another digest.
+      tags: [approvals]
+      parameters:
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [digest]
+              additionalProperties: false
+              properties:
+                digest: {description: Of the approval as it was shown, $ref: "#/components/schemas/Hash"}
+                remark: {description: Up to 255 bytes, type: [string, "null"], maxLength: 255}
+            example: {digest: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08}
+      responses:
+        "200": {$ref: "#/components/responses/Approval"}
+        "202": {$ref: "#/components/responses/InDoubt"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/approvals/{id}/decline:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/approval"
+    post:
+      operationId: decline
+      summary: Decline a request that waits
+      description: Needs the scope `approvals:write`. Who asked may decline too. 202 and 409 as of `approve`.
+      tags: [approvals]
+      parameters:
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                digest: {$ref: "#/components/schemas/Hash"}
+                remark: {description: Up to 255 bytes; who asked reads it, type: [string, "null"], maxLength: 255}
+            example: {remark: the customer was refunded by cheque}
+      responses:
+        "200": {$ref: "#/components/responses/Approval"}
+        "202": {$ref: "#/components/responses/InDoubt"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/access/journal:
+    get:
+      operationId: listAccessJournal
+      summary: Who asked for what, and who was refused, newest first
+      description: Needs the scope `audit:read` for all ledgers. A note says that a request was taken in, not how it ended.
+      tags: [approvals]
+      parameters:
+        - {name: caller, in: query, description: "The name of a key, or `{issuer}/{sub}`", schema: {type: string}}
+        - {name: from, in: query, description: Noted at this time or later, schema: {type: string, format: date-time}}
+        - {name: until, in: query, description: Noted at this time or before, schema: {type: string, format: date-time}}
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200":
+          description: A page
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/AccessNotePage"}
+              example:
+                data:
+                  - {id: 019b5a3e-7c00-7000-8000-5f1d2c3b4a59, noted_at: "2026-03-31T12:00:00.004000Z", kind: request, at: "2026-03-31T12:00:00.000000Z",
+                     node: dc1, caller: support, person: ada, method: POST, route: "/v1/ledgers/{ledger}/transfers/{id}/reverse", ledger: main,
+                     target: pay-1, request_id: 5f1d2c3b4a596877, body_sha256: 44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a}
+                has_more: false
+                next_cursor: null
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/empty:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    post:
+      operationId: emptySandbox
+      summary: Give a sandbox fresh books under the same name
+      description: |
+        Needs the scope `ledgers:write`. From the answer on every data centre shows no account and no transfer, ids may be used again, and old
+        cursors are a 410. With `generation` it may be sent again: where that one is over already, the answer has `Idempotent-Replayed`; one that
+        is yet to come is a 412. A ledger that is no sandbox is a 409 `not_a_sandbox`.
+      tags: [ledgers]
+      parameters:
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                generation: {type: integer, minimum: 1, description: "The one that is to end, as the ledger's document has it"}
+            example: {generation: 1}
+      responses:
+        "200":
+          description: The ledger, with its new generation
+          headers:
+            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            Sandbox: {$ref: "#/components/headers/Sandbox"}
+            Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Ledger"}
+              example: {id: sandbox-shop, metadata: {}, placement: together, shards: 12, sandbox: true, generation: 2, created_at: "2026-12-24T10:00:00.000000Z"}
+        "202":
+          description: It may have been emptied. Send the same again, or read the ledger
+          headers:
+            Location: {$ref: "#/components/headers/Location"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id, status]
+                properties:
+                  id: {$ref: "#/components/schemas/Id"}
+                  status: {type: string, enum: [in_doubt]}
+              example: {id: sandbox-shop, status: in_doubt}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
   /livez:
     get:
       operationId: live
       summary: Whether the process answers
+      description: For a supervisor that restarts it.
       tags: [operations]
       security: []
       responses:
@@ -1963,6 +2621,7 @@ paths:
     get:
       operationId: ready
       summary: Whether this data centre takes requests
+      description: For a load balancer. A 503 says why not.
       tags: [operations]
       security: []
       responses:
@@ -1987,6 +2646,7 @@ paths:
     get:
       operationId: contract
       summary: This document
+      description: The contract as JSON, for generators and proxies.
       tags: [operations]
       security: []
       responses:
@@ -1995,12 +2655,31 @@ paths:
           headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
           content:
             application/json:
-              schema: {type: object}
+              schema: {type: object, additionalProperties: true}
         4XX: {$ref: "#/components/responses/Problem"}
+  /docs:
+    get:
+      operationId: reference
+      summary: This document, for people
+      description: One page that loads nothing else and runs no script.
+      tags: [operations]
+      security: []
+      responses:
+        "200":
+          description: The page
+          headers:
+            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            Content-Security-Policy: {$ref: "#/components/headers/Content-Security-Policy"}
+          content:
+            text/html:
+              schema: {type: string}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
   /:
     get:
       operationId: frontPage
       summary: What this is
+      description: Names the data centre, and where to read on.
       tags: [operations]
       security: []
       responses:
@@ -2011,15 +2690,47 @@ paths:
             text/plain:
               schema: {type: string}
         4XX: {$ref: "#/components/responses/Problem"}
+webhooks:
+  events:
+    post:
+      operationId: receiveEvents
+      summary: What a webhook sends
+      description: Signed as Standard Webhooks 1.0 says. A message may come twice, and an event in two messages.
+      tags: [webhooks]
+      security: []
+      parameters:
+        - {name: webhook-id, in: header, required: true, description: "The same for the same events", schema: {type: string}, example: msg_6f1c0e5a9b3d47e2a8c4f0b1d2e3a4b5}
+        - {name: webhook-timestamp, in: header, required: true, description: "Of this attempt, in Unix seconds", schema: {type: integer}, example: 1774951200}
+        - {name: webhook-signature, in: header, required: true, description: "`v1,` and the HMAC-SHA256 of `id.timestamp.body` in base64; two with a space between them after a rotation", schema: {type: string}, example: "v1,K5oZfzN95Z9UVu1EsfQmfVNQhnkZ2pj9o9NDN/H/pI4="}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/WebhookMessage"}
+      responses:
+        2XX: {description: Received}
+        "410": {description: Ends the webhook}
+        4XX: {description: "This event is refused, and tried again for three days. 408 and 429 count as 5XX"}
+        5XX: {description: "The receiver is away: the whole webhook waits, for `Retry-After` where that is said, and probes"}
 components:
   securitySchemes:
     bearer:
       type: http
       scheme: bearer
       description: |
-        An API key. Its scopes: ledgers:read, ledgers:write, accounts:read, accounts:write, transfers:read, transfers:write,
-        events:read, audit:read, audit:run, cluster:read, cluster:write, metrics:read, periods:close, personal:read, personal:forget.
-        Every key has doors:read.
+        An API key; a short token of `/v1/access/tokens`; or a JWT access token of an issuer that the nodes know (RFC 9068: ES256, EdDSA or RS256, at
+        most 8 KiB; docs/tokens.md).
+
+        Scopes: `ledgers:read`, `ledgers:write`, `accounts:read`, `accounts:open`, `accounts:correct` (both in `accounts:write`),
+        `transfers:read`, `transfers:post`, `transfers:correct` (both in `transfers:write`), `events:read`, `audit:read`, `audit:run`,
+        `cluster:read`, `cluster:write`, `metrics:read`, `periods:close`, `personal:read`, `personal:forget`, `approvals:write`, `access:write`,
+        `webhooks:write`. Every caller has `doors:read`. Roles bundle them: `reader`, `payer`, `opener`, `corrector`, `auditor`, `operator`,
+        `admin` (docs/access.md). A door that cannot tell whether a credential still holds answers 503 `access_not_confirmed`.
+    certificate:
+      type: mutualTLS
+      description: |
+        A client certificate whose SHA-256, or whose name under the client CA, is the proof of a key. A JWT with `cnf` holds only with the
+        certificate that it names (RFC 8705).
   parameters:
     NodeName:
       name: id
@@ -2118,13 +2829,15 @@ components:
     Idempotency-Key:
       name: Idempotency-Key
       in: header
-      description: The id, where the body has none
+      description: The id, where the body has none; where it has one, the same. Not of a batch
       schema: {$ref: "#/components/schemas/Id"}
+      example: pay-1
     Consistency-Token:
       name: Consistency-Token
       in: header
       description: Of an earlier answer; this request is ordered after it
       schema: {type: string}
+      example: t10006637de8f5f1786c2d2aa2
     If-Match:
       name: If-Match
       in: header
@@ -2134,40 +2847,148 @@ components:
     Request-Timeout-Ms:
       name: Request-Timeout-Ms
       in: header
+      description: How long the server may work on it; then a write is a 202, and a read a 503
       schema: {type: integer, minimum: 50, maximum: 60000, default: 5000}
+      example: 2000
     Prefer:
       name: Prefer
       in: header
       description: "`wait=n` bounds the wait before a 202, by 0 to 60 seconds (RFC 7240)"
       schema: {type: string}
       example: wait=2
+    keyName: {name: id, in: path, required: true, description: The key's name, schema: {$ref: "#/components/schemas/Id"}}
+    webhook: {name: id, in: path, required: true, description: The id of a webhook, schema: {$ref: "#/components/schemas/Id"}, example: shop}
+    Sandbox-Outcome:
+      name: Sandbox-Outcome
+      in: header
+      description: |
+        Of any request to a ledger. What a sandbox is to answer; to any other ledger the request is a 400 and does nothing. `unavailable` (503) and `overloaded` (429) do nothing.
+        `late` or `late=MILLISECONDS` (2,000; up to 30,000) does it at once and answers late. `refused=CODE` records that refusal under the id.
+        `in_doubt`, `in_doubt_refused=CODE` and `in_doubt_aborted` are a 202 whose Location then tells that it was done, refused, or never done.
+        The last four are for new transfers, transactions and batches; `in_doubt` also for a post, void or reversal.
+      schema: {type: string, pattern: "^(unavailable|overloaded|late(=[0-9]{1,5})?|(in_doubt_)?refused=[a-z_]+|in_doubt(_aborted)?)$"}
+      example: refused=insufficient_funds
+    approval: {name: id, in: path, required: true, description: The id of an approval, schema: {$ref: "#/components/schemas/Id"}}
+    Books-Id:
+      name: Books-Id
+      in: header
+      description: Of any request. The `books` of `/v1/doors`; a cluster with other books answers 503 and books nothing
+      schema: {type: string}
+      example: e0d3a7ae73fbc2fe56c979f5f243bc76
+    Request-Id:
+      name: Request-Id
+      in: header
+      description: Of any request. Sent back and logged where it has the form of an id; else one is made
+      schema: {type: string}
+      example: checkout-77
+    traceparent:
+      name: traceparent
+      in: header
+      description: Of any request. W3C Trace Context; one that is malformed is ignored
+      schema: {type: string}
+      example: 00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01
   headers:
     Request-Id:
-      description: The request's own, or one made for it
+      description: Of any answer. The request's own, or one made for it; it stands in the nodes' logs
       schema: {type: string}
+      example: 5f1d2c3b4a596877
     Consistency-Token:
       description: The time of the answer, opaque
       schema: {type: string}
+      example: t10006637de8f5f1786c2d2aa2
     Idempotent-Replayed:
       description: |
         `true`: another request with the same id and body has this outcome. Where a node is lost in the moment of both, it may be
         missing, or be said of the first.
       schema: {type: boolean}
+      example: true
     Location:
-      description: Where to read the resource; after a 202, where its outcome will be
+      description: Where to read the resource; after a 202, where its outcome will be; of `approval_needed`, the approval
       schema: {type: string}
+      example: /v1/ledgers/main/transfers/pay-1
     ETag:
       description: Changes with the account's settings, not with postings
       schema: {type: string}
+      example: '"7"'
     Staleness-Ms:
       description: How old a local read may be
       schema: {type: integer}
+      example: 40
     Preference-Applied:
       description: "The `wait` of `Prefer` that was heeded"
       schema: {type: string}
+      example: wait=2
+    Admission-Level:
+      description: |
+        Of any answer, while the node sheds load: `CLASS.LOT;ttl=SECONDS`. For so long it refuses, of this caller, requests of a higher class,
+        and of this class those with a higher lot. Classes: 0 post, void, the Location of a 202; 1 a payment; 2 one account, balance or transfer, events;
+        3 batches, lists, statements; 4 exports, audits, reports. The lot is XXH64 (seed 0) modulo 128 of the `Idempotency-Key`; else of the
+        id in the path; else of a body of up to 64 KiB. With `;door` only this door is full, and another may take the request.
+      schema: {type: string, pattern: "^[0-4]\\.[0-9]{1,3};ttl=[0-9]+(;door)?$"}
+      example: 1.42;ttl=2
+    RateLimit-Policy:
+      description: |
+        Of any answer, where the key or the ledger has a quota: `q` items in `w` seconds at this door, which has its share of the cluster's rate
+        (draft-ietf-httpapi-ratelimit-headers). A batch counts its items.
+      schema: {type: string}
+      example: '"key";q=100;w=3, "ledger";q=5000;w=3'
+    RateLimit:
+      description: "Of any answer with a policy. Of each: `r` items are left at this door; in `t` seconds all are back or, where none is left, the next one"
+      schema: {type: string}
+      example: '"key";r=12;t=1, "ledger";r=1650;t=1'
     Retry-After:
-      description: Seconds
+      description: Seconds. Of shed requests and of quotas 1 to 3, so that clients do not return together, or as long as the quota needs
       schema: {type: integer}
+      example: 2
+    Sandbox:
+      description: Of any answer of a sandbox. This is no real money
+      schema: {type: string, enum: ["true"]}
+      example: "true"
+    traceparent:
+      description: |
+        Of any answer. W3C Trace Context. Where the node has a collector: the request's own span, in the caller's trace or a new one. Else what the request had.
+      schema: {type: string, pattern: "^00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$"}
+      example: 00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01
+    Doors-Version:
+      description: Of any answer. Read `/v1/doors` again when it has grown
+      schema: {type: integer}
+      example: 7
+    Door-Closing:
+      description: Of any answer, while the node is about to stop. Use another door from now on
+      schema: {type: boolean}
+      example: true
+    WWW-Authenticate:
+      description: Of a 401, and of a 403 with the scope that is missing (RFC 6750)
+      schema: {type: string}
+      example: 'Bearer error="insufficient_scope", scope="transfers:post"'
+    Allow:
+      description: Of a 405, and of the answer to `OPTIONS`, the methods of the path
+      schema: {type: string}
+      example: GET, HEAD, POST
+    Accept:
+      description: Of a 415, the media type that would be read
+      schema: {type: string}
+      example: application/json
+    Accept-Patch:
+      description: Of a 415 to the change of an account, the media types that would be read
+      schema: {type: string}
+      example: application/merge-patch+json, application/json
+    Accept-Encoding:
+      description: Of a 415 to a body that is compressed
+      schema: {type: string}
+      example: identity
+    X-Accel-Buffering:
+      description: Of a stream; asks a proxy to pass each event on at once
+      schema: {type: string}
+      example: "no"
+    Report-Signature:
+      description: Of a report, where its data centre has a key. Ed25519 in hexadecimal (docs/proofs.md)
+      schema: {type: string}
+      example: 5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f
+    Content-Security-Policy:
+      description: The page may use its own style, and nothing else
+      schema: {type: string}
+      example: "default-src 'none'; style-src 'sha256-…'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
   responses:
     Ledger:
       description: The ledger
@@ -2211,9 +3032,258 @@ components:
         Request-Id: {$ref: "#/components/headers/Request-Id"}
         Retry-After: {$ref: "#/components/headers/Retry-After"}
         Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
+        Location: {$ref: "#/components/headers/Location"}
+        Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
+        WWW-Authenticate: {$ref: "#/components/headers/WWW-Authenticate"}
+        Allow: {$ref: "#/components/headers/Allow"}
+        Accept: {$ref: "#/components/headers/Accept"}
+        Accept-Patch: {$ref: "#/components/headers/Accept-Patch"}
+        Accept-Encoding: {$ref: "#/components/headers/Accept-Encoding"}
+        traceparent: {$ref: "#/components/headers/traceparent"}
+        Doors-Version: {$ref: "#/components/headers/Doors-Version"}
+        Door-Closing: {$ref: "#/components/headers/Door-Closing"}
+        Admission-Level: {$ref: "#/components/headers/Admission-Level"}
+        RateLimit: {$ref: "#/components/headers/RateLimit"}
+        RateLimit-Policy: {$ref: "#/components/headers/RateLimit-Policy"}
+        Sandbox: {$ref: "#/components/headers/Sandbox"}
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
+          examples:
+            malformed_request:
+              description: "It is no HTTP or no JSON. Also with the statuses 406 and 417, for `Accept-Encoding` and `Expect`"
+              value: {type: "urn:paxledger:problem:malformed_request", title: The request cannot be read, status: 400,
+                      detail: The request cannot be read, instance: /v1/ledgers/main/transfers, code: malformed_request, retryable: false, errors: []}
+            invalid_field:
+              description: "`errors` says which field, parameter or header, and why"
+              value: {type: "urn:paxledger:problem:invalid_field", title: A field has a wrong value, status: 400,
+                      detail: A field has a wrong value, instance: /v1/ledgers/main/transfers, code: invalid_field, retryable: false, errors: [{pointer: /amount, code: invalid_field, reason: must be a positive whole number of minor units}]}
+            unknown_field:
+              description: "`errors` names it; nothing is ignored"
+              value: {type: "urn:paxledger:problem:unknown_field", title: A field is not known, status: 400,
+                      detail: A field is not known, instance: /v1/ledgers/main/transfers, code: unknown_field, retryable: false, errors: [{pointer: /timeout, code: unknown_field, reason: is not a field of this request}]}
+            unauthenticated:
+              description: "No credential, or one that is unknown, expired or revoked"
+              value: {type: "urn:paxledger:problem:unauthenticated", title: No valid API key, status: 401,
+                      detail: No valid API key, instance: /v1/ledgers/main/transfers, code: unauthenticated, retryable: false, errors: []}
+            forbidden:
+              description: "A scope is missing, or rights on all ledgers"
+              value: {type: "urn:paxledger:problem:forbidden", title: The API key does not allow this, status: 403,
+                      detail: The API key does not allow this, instance: /v1/ledgers/main/transfers, code: forbidden, retryable: false, errors: []}
+            account_not_found:
+              description: "The path names an account that the ledger has not"
+              value: {type: "urn:paxledger:problem:account_not_found", title: No such account, status: 404,
+                      detail: No such account, instance: /v1/ledgers/main/accounts/carol, code: account_not_found, retryable: false, errors: []}
+            transfer_not_found:
+              description: "Nothing is recorded under the id so far"
+              value: {type: "urn:paxledger:problem:transfer_not_found", title: No such transfer, status: 404,
+                      detail: No such transfer, instance: /v1/ledgers/main/transfers/pay-9, code: transfer_not_found, retryable: false, errors: []}
+            ledger_not_found:
+              description: "There is none, or the caller's rights do not name it"
+              value: {type: "urn:paxledger:problem:ledger_not_found", title: No such ledger, status: 404,
+                      detail: No such ledger, instance: /v1/ledgers/shop, code: ledger_not_found, retryable: false, errors: []}
+            not_found:
+              description: "No such path, job, report or node"
+              value: {type: "urn:paxledger:problem:not_found", title: No such resource, status: 404,
+                      detail: No such resource, instance: /v1/nowhere, code: not_found, retryable: false, errors: []}
+            method_not_allowed:
+              description: "`Allow` names the methods"
+              value: {type: "urn:paxledger:problem:method_not_allowed", title: The path does not support this method, status: 405,
+                      detail: The path does not support this method, instance: /v1/doors, code: method_not_allowed, retryable: false, errors: []}
+            request_timeout:
+              description: "Its head or body did not come in time; send it again"
+              value: {type: "urn:paxledger:problem:request_timeout", title: The request arrived too slowly, status: 408,
+                      detail: The request arrived too slowly, instance: /v1/ledgers/main/transfers, code: request_timeout, retryable: true, errors: []}
+            account_exists_with_other_fields:
+              description: "Read it, or choose another id"
+              value: {type: "urn:paxledger:problem:account_exists_with_other_fields", title: An account with this id exists with other settings, status: 409,
+                      detail: An account with this id exists with other settings, instance: /v1/ledgers/main/accounts, code: account_exists_with_other_fields, retryable: false, errors: []}
+            idempotency_conflict:
+              description: "An id never takes another body; another payment needs another id"
+              value: {type: "urn:paxledger:problem:idempotency_conflict", title: The id was used before for another request; this one changed nothing, status: 409,
+                      detail: The id was used before for another request; this one changed nothing, instance: /v1/ledgers/main/transfers, code: idempotency_conflict, retryable: false, errors: []}
+            cluster_change_refused:
+              description: "`detail` says what stands against it"
+              value: {type: "urn:paxledger:problem:cluster_change_refused", title: The cluster cannot be changed in this way, status: 409,
+                      detail: The cluster cannot be changed in this way, instance: /v1/cluster/level, code: cluster_change_refused, retryable: false, errors: []}
+            cursor_expired:
+              description: "What it points to is no longer kept, or the sandbox was emptied; begin again without it"
+              value: {type: "urn:paxledger:problem:cursor_expired", title: The cursor is too old, status: 410,
+                      detail: The cursor is too old, instance: /v1/ledgers/main/events, code: cursor_expired, retryable: false, errors: []}
+            books_restored:
+              description: "What came after `next_cursor` is not in the books any more; go on there"
+              value: {type: "urn:paxledger:problem:books_restored", title: "The books were restored from a backup, and the cursor lies behind them", status: 410,
+                      detail: "The books were restored from a backup, and the cursor lies behind them", instance: /v1/ledgers/main/events, code: books_restored, retryable: false, errors: []}
+            precondition_failed:
+              description: "`If-Match`, `if_version` or a digest does not fit, or a webhook has ended; read it again"
+              value: {type: "urn:paxledger:problem:precondition_failed", title: The resource has changed, status: 412,
+                      detail: The resource has changed, instance: /v1/ledgers/main/accounts/alice, code: precondition_failed, retryable: false, errors: []}
+            body_too_large:
+              description: "Send less at once; see `x-limits`"
+              value: {type: "urn:paxledger:problem:body_too_large", title: The body is too large, status: 413,
+                      detail: The body is too large, instance: /v1/ledgers/main/transfers/batch, code: body_too_large, retryable: false, errors: []}
+            unsupported_media_type:
+              description: "`Accept`, `Accept-Patch` or `Accept-Encoding` says what would be read"
+              value: {type: "urn:paxledger:problem:unsupported_media_type", title: The body must be application/json, status: 415,
+                      detail: The body must be application/json, instance: /v1/ledgers/main/transfers, code: unsupported_media_type, retryable: false, errors: []}
+            overloaded:
+              description: "Wait for `Retry-After`, and send the same. With the status 503 where the door has no room for another connection"
+              value: {type: "urn:paxledger:problem:overloaded", title: Too many requests at once, status: 429,
+                      detail: Too many requests at once, instance: /v1/ledgers/main/transfers, code: overloaded, retryable: true, errors: []}
+            header_too_large:
+              description: "See `x-limits`"
+              value: {type: "urn:paxledger:problem:header_too_large", title: The header is too large, status: 431,
+                      detail: The header is too large, instance: /v1/ledgers/main/transfers, code: header_too_large, retryable: false, errors: []}
+            internal:
+              description: "Whether a write was booked is unknown: send the same again under its id"
+              value: {type: "urn:paxledger:problem:internal", title: A fault of the server, status: 500,
+                      detail: A fault of the server, instance: /v1/ledgers/main/transfers, code: internal, retryable: false, errors: []}
+            contended:
+              description: "Nothing happened; send the same again"
+              value: {type: "urn:paxledger:problem:contended", title: Too many requests for the same accounts at once, status: 503,
+                      detail: Too many requests for the same accounts at once, instance: /v1/ledgers/main/transfers, code: contended, retryable: true, errors: []}
+            unavailable:
+              description: "This door reaches no majority, stops, or has other books; send the same to another"
+              value: {type: "urn:paxledger:problem:unavailable", title: Not available at the moment, status: 503,
+                      detail: Not available at the moment, instance: /v1/ledgers/main/transfers, code: unavailable, retryable: true, errors: []}
+            upgrade_unfinished:
+              description: "It needs a level that the cluster has not yet"
+              value: {type: "urn:paxledger:problem:upgrade_unfinished", title: The cluster's upgrade is not finished, status: 409,
+                      detail: The cluster's upgrade is not finished, instance: /v1/ledgers/main/webhooks, code: upgrade_unfinished, retryable: false, errors: []}
+            index_building:
+              description: "After a change of the ledger's `search` or calendar; ask again later"
+              value: {type: "urn:paxledger:problem:index_building", title: An index is being built, status: 503,
+                      detail: An index is being built, instance: /v1/ledgers/main/transfers, code: index_building, retryable: true, errors: []}
+            period_not_found:
+              description: "The periods of the ledger list their last days"
+              value: {type: "urn:paxledger:problem:period_not_found", title: No period ends on that day, status: 404,
+                      detail: No period ends on that day, instance: /v1/ledgers/main/periods/2026-03-30, code: period_not_found, retryable: false, errors: []}
+            period_not_over:
+              description: "Close it after the ledger's day has ended"
+              value: {type: "urn:paxledger:problem:period_not_over", title: The last day of the period has not ended, status: 422,
+                      detail: The last day of the period has not ended, instance: /v1/ledgers/main/periods, code: period_not_over, retryable: false, errors: []}
+            subject_not_found:
+              description: "The person never had a key"
+              value: {type: "urn:paxledger:problem:subject_not_found", title: No such subject, status: 404,
+                      detail: No such subject, instance: /v1/ledgers/main/subjects/p-7/key, code: subject_not_found, retryable: false, errors: []}
+            subject_forgotten:
+              description: "No personal data of it are taken any more"
+              value: {type: "urn:paxledger:problem:subject_forgotten", title: The subject's key was destroyed, status: 410,
+                      detail: The subject's key was destroyed, instance: /v1/ledgers/main/accounts, code: subject_forgotten, retryable: false, errors: []}
+            no_key_store:
+              description: "The operator has to give it `master_key_file`"
+              value: {type: "urn:paxledger:problem:no_key_store", title: This node keeps no keys for personal data, status: 409,
+                      detail: This node keeps no keys for personal data, instance: /v1/ledgers/main/accounts, code: no_key_store, retryable: false, errors: []}
+            access_not_confirmed:
+              description: "It is cut off from the others, or from the token's issuer; send the same to another"
+              value: {type: "urn:paxledger:problem:access_not_confirmed", title: This door cannot tell now whether the credential holds, status: 503,
+                      detail: This door cannot tell now whether the credential holds, instance: /v1/ledgers/main/transfers, code: access_not_confirmed, retryable: true, errors: []}
+            key_not_found:
+              description: "There is none, or it is of ledgers that the caller's do not include"
+              value: {type: "urn:paxledger:problem:key_not_found", title: No such key, status: 404,
+                      detail: No such key, instance: /v1/access/keys/shop-9, code: key_not_found, retryable: false, errors: []}
+            no_door_key:
+              description: "The operator has to give it `door_key_file`"
+              value: {type: "urn:paxledger:problem:no_door_key", title: This node has no key to sign webhooks and tokens with, status: 409,
+                      detail: This node has no key to sign webhooks and tokens with, instance: /v1/ledgers/main/webhooks, code: no_door_key, retryable: false, errors: []}
+            approval_needed:
+              description: "Nothing happened yet. It is carried out once somebody approves `approval`; the same again is the same approval"
+              value: {type: "urn:paxledger:problem:approval_needed", title: A second person has to approve this, status: 409,
+                      detail: A second person has to approve this, instance: /v1/ledgers/main/transfers/pay-1/reverse, code: approval_needed, retryable: false, errors: []}
+            approval_not_found:
+              description: "The ledger has none of this id"
+              value: {type: "urn:paxledger:problem:approval_not_found", title: No such approval, status: 404,
+                      detail: No such approval, instance: /v1/ledgers/main/approvals/f9b1, code: approval_not_found, retryable: false, errors: []}
+            approval_decided:
+              description: "`approval` says how it stands"
+              value: {type: "urn:paxledger:problem:approval_decided", title: "It was declined, has run out, or is decided already", status: 409,
+                      detail: "It was declined, has run out, or is decided already", instance: /v1/ledgers/main/approvals/f9b1/approve, code: approval_decided, retryable: false, errors: []}
+            webhook_not_found:
+              description: "The ledger has none of this id"
+              value: {type: "urn:paxledger:problem:webhook_not_found", title: No such webhook, status: 404,
+                      detail: No such webhook, instance: /v1/ledgers/main/webhooks/shop, code: webhook_not_found, retryable: false, errors: []}
+            limit_reached:
+              description: "Of keys, refused tokens, approvals, webhooks, or a sandbox's generations"
+              value: {type: "urn:paxledger:problem:limit_reached", title: There are as many of these as there may be, status: 409,
+                      detail: There are as many of these as there may be, instance: /v1/ledgers/main/webhooks, code: limit_reached, retryable: false, errors: []}
+            quota_exceeded:
+              description: "Wait for `Retry-After`; each door has its own share"
+              value: {type: "urn:paxledger:problem:quota_exceeded", title: The quota of this key or ledger is used up, status: 429,
+                      detail: The quota of this key or ledger is used up, instance: /v1/ledgers/main/transfers, code: quota_exceeded, retryable: true, errors: []}
+            door_busy:
+              description: "Send the same to another door"
+              value: {type: "urn:paxledger:problem:door_busy", title: This door is full; another may not be, status: 503,
+                      detail: This door is full; another may not be, instance: /v1/ledgers/main/transfers, code: door_busy, retryable: true, errors: []}
+            not_a_sandbox:
+              description: "Real books are never emptied"
+              value: {type: "urn:paxledger:problem:not_a_sandbox", title: This ledger is no sandbox, status: 409,
+                      detail: This ledger is no sandbox, instance: /v1/ledgers/main/empty, code: not_a_sandbox, retryable: false, errors: []}
+            same_account:
+              value: {type: "urn:paxledger:problem:same_account", title: Debit and credit account are the same, status: 422,
+                      detail: Debit and credit account are the same, instance: /v1/ledgers/main/transfers, code: same_account, retryable: false, errors: []}
+            debit_account_not_found:
+              value: {type: "urn:paxledger:problem:debit_account_not_found", title: No such debit account, status: 422,
+                      detail: No such debit account, instance: /v1/ledgers/main/transfers, code: debit_account_not_found, retryable: false, errors: []}
+            credit_account_not_found:
+              value: {type: "urn:paxledger:problem:credit_account_not_found", title: No such credit account, status: 422,
+                      detail: No such credit account, instance: /v1/ledgers/main/transfers, code: credit_account_not_found, retryable: false, errors: []}
+            asset_mismatch:
+              value: {type: "urn:paxledger:problem:asset_mismatch", title: The assets of the transfer and its accounts differ, status: 422,
+                      detail: The assets of the transfer and its accounts differ, instance: /v1/ledgers/main/transfers, code: asset_mismatch, retryable: false, errors: []}
+            account_closed:
+              value: {type: "urn:paxledger:problem:account_closed", title: An account is closed, status: 422,
+                      detail: An account is closed, instance: /v1/ledgers/main/transfers, code: account_closed, retryable: false, errors: []}
+            account_frozen:
+              value: {type: "urn:paxledger:problem:account_frozen", title: An account is frozen, status: 422,
+                      detail: An account is frozen, instance: /v1/ledgers/main/transfers, code: account_frozen, retryable: false, errors: []}
+            not_pending:
+              value: {type: "urn:paxledger:problem:not_pending", title: The transfer is not pending, status: 422,
+                      detail: The transfer is not pending, instance: /v1/ledgers/main/transfers/pay-1/post, code: not_pending, retryable: false, errors: []}
+            pending_expired:
+              value: {type: "urn:paxledger:problem:pending_expired", title: The pending transfer has expired, status: 422,
+                      detail: The pending transfer has expired, instance: /v1/ledgers/main/transfers/hotel-7/post, code: pending_expired, retryable: false, errors: []}
+            amount_exceeds_pending:
+              value: {type: "urn:paxledger:problem:amount_exceeds_pending", title: The amount is more than what is held, status: 422,
+                      detail: The amount is more than what is held, instance: /v1/ledgers/main/transfers/hotel-7/post, code: amount_exceeds_pending, retryable: false, errors: []}
+            condition_failed:
+              value: {type: "urn:paxledger:problem:condition_failed", title: A condition of the request is not met, status: 422,
+                      detail: A condition of the request is not met, instance: /v1/ledgers/main/transfers, code: condition_failed, retryable: false, errors: []}
+            insufficient_funds:
+              value: {type: "urn:paxledger:problem:insufficient_funds", title: The debit account has insufficient funds, status: 422,
+                      detail: The debit account has insufficient funds, instance: /v1/ledgers/main/transfers, code: insufficient_funds, retryable: false, errors: []}
+            credit_limit_exceeded:
+              value: {type: "urn:paxledger:problem:credit_limit_exceeded", title: The credit account would go past its limit, status: 422,
+                      detail: The credit account would go past its limit, instance: /v1/ledgers/main/transfers, code: credit_limit_exceeded, retryable: false, errors: []}
+            amount_overflow:
+              value: {type: "urn:paxledger:problem:amount_overflow", title: A total of an account would become too large to record, status: 422,
+                      detail: A total of an account would become too large to record, instance: /v1/ledgers/main/transfers, code: amount_overflow, retryable: false, errors: []}
+            account_not_empty:
+              value: {type: "urn:paxledger:problem:account_not_empty", title: "The account is not empty, so it cannot be closed", status: 422,
+                      detail: "The account is not empty, so it cannot be closed", instance: /v1/ledgers/main/accounts/alice, code: account_not_empty, retryable: false, errors: []}
+            already_resolved:
+              value: {type: "urn:paxledger:problem:already_resolved", title: The hold was already posted or voided, status: 409,
+                      detail: The hold was already posted or voided, instance: /v1/ledgers/main/transfers/hotel-7/void, code: already_resolved, retryable: false, errors: []}
+            already_reversed:
+              value: {type: "urn:paxledger:problem:already_reversed", title: The transfer is reversed already, status: 409,
+                      detail: The transfer is reversed already, instance: /v1/ledgers/main/transfers/pay-1/reverse, code: already_reversed, retryable: false, errors: []}
+            not_posted:
+              value: {type: "urn:paxledger:problem:not_posted", title: Only a posted transfer can be reversed, status: 422,
+                      detail: Only a posted transfer can be reversed, instance: /v1/ledgers/main/transfers/hotel-7/reverse, code: not_posted, retryable: false, errors: []}
+            refund_exceeds_payment:
+              value: {type: "urn:paxledger:problem:refund_exceeds_payment", title: The amount is more than what is left to refund, status: 422,
+                      detail: The amount is more than what is left to refund, instance: /v1/ledgers/main/transfers/pay-1/reverse, code: refund_exceeds_payment, retryable: false, errors: []}
+            period_closed:
+              value: {type: "urn:paxledger:problem:period_closed", title: The day lies in a closed period, status: 422,
+                      detail: The day lies in a closed period, instance: /v1/ledgers/main/transfers, code: period_closed, retryable: false, errors: []}
+            spending_limit_exceeded:
+              value: {type: "urn:paxledger:problem:spending_limit_exceeded", title: The account would spend more than its limit, status: 422,
+                      detail: The account would spend more than its limit, instance: /v1/ledgers/main/transfers, code: spending_limit_exceeded, retryable: false, errors: []}
+            day_is_over:
+              value: {type: "urn:paxledger:problem:day_is_over", title: The day of the plan is over, status: 422,
+                      detail: The day of the plan is over, instance: /v1/ledgers/main/transfers, code: day_is_over, retryable: false, errors: []}
+            dated_before_payment:
+              value: {type: "urn:paxledger:problem:dated_before_payment", title: The refund is dated before its payment, status: 422,
+                      detail: The refund is dated before its payment, instance: /v1/ledgers/main/transfers/pay-1/reverse, code: dated_before_payment, retryable: false, errors: []}
     Health:
       description: It is
       headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
@@ -2270,6 +3340,13 @@ components:
         Location: {$ref: "#/components/headers/Location"}
         Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
         Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
+        traceparent: {$ref: "#/components/headers/traceparent"}
+        Doors-Version: {$ref: "#/components/headers/Doors-Version"}
+        Door-Closing: {$ref: "#/components/headers/Door-Closing"}
+        Admission-Level: {$ref: "#/components/headers/Admission-Level"}
+        RateLimit: {$ref: "#/components/headers/RateLimit"}
+        RateLimit-Policy: {$ref: "#/components/headers/RateLimit-Policy"}
+        Sandbox: {$ref: "#/components/headers/Sandbox"}
       content:
         application/json:
           schema: {$ref: "#/components/schemas/Transfer"}
@@ -2289,6 +3366,13 @@ components:
         Location: {$ref: "#/components/headers/Location"}
         Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
         Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
+        traceparent: {$ref: "#/components/headers/traceparent"}
+        Doors-Version: {$ref: "#/components/headers/Doors-Version"}
+        Door-Closing: {$ref: "#/components/headers/Door-Closing"}
+        Admission-Level: {$ref: "#/components/headers/Admission-Level"}
+        RateLimit: {$ref: "#/components/headers/RateLimit"}
+        RateLimit-Policy: {$ref: "#/components/headers/RateLimit-Policy"}
+        Sandbox: {$ref: "#/components/headers/Sandbox"}
       content:
         application/json:
           schema: {$ref: "#/components/schemas/Transaction"}
@@ -2301,6 +3385,54 @@ components:
       content:
         application/json:
           schema: {$ref: "#/components/schemas/Transaction"}
+    Key:
+      description: The key, without its secrets
+      headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+      content:
+        application/json:
+          schema: {$ref: "#/components/schemas/Key"}
+          example:
+            {name: shop-1, person: shop-1, status: active, scopes: [payer], ledgers: ["shop-*"], test: false, expires_at: null, rate: null, burst: null,
+             made_at: "2026-01-31T12:00:00.000000Z", made_by: root, revoked_at: null,
+             proofs: [{number: 1, kind: sha256, hint: 9f86d081, made_at: "2026-01-31T12:00:00.000000Z", ends_at: null, last_used_hour: null}]}
+    Webhook:
+      description: The webhook
+      headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+      content:
+        application/json:
+          schema: {$ref: "#/components/schemas/Webhook"}
+          example:
+            id: shop
+            ledger: main
+            url: https://hooks.example.com/ledger
+            types: [payment, refund]
+            account: null
+            unordered: [fees]
+            max_events: 1
+            hold_for_seconds: 3600
+            status: active
+            created_at: "2026-03-31T09:00:00.000000Z"
+            old_secret_until: null
+            events_gone_until: null
+            delivery: {sender: dc2, delivered_until: "2026-03-31T10:00:00.000000Z", dead_letters: 0, trouble: null, trouble_since: null}
+    FourEyes:
+      description: The rules
+      headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+      content:
+        application/json:
+          schema: {$ref: "#/components/schemas/FourEyes"}
+          example: {ledger: main, amounts: {USD/2: "100000"}, periods: true}
+    Approval:
+      description: The approval
+      headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+      content:
+        application/json:
+          schema: {$ref: "#/components/schemas/Approval"}
+          example:
+            {id: f9b1b0e2c5d7ff9f86d081884c, ledger: main, status: pending, digest: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08,
+             reason: it refunds 250000 of USD/2, method: POST, path: /v1/ledgers/main/transfers/pay-1/reverse,
+             asked: {caller: support, person: ada, at: "2026-03-31T12:00:00.000000Z"}, expires_at: "2026-04-01T12:00:00.000000Z",
+             request: {body: {id: refund-1}}}
   schemas:
     Id:
       type: string
@@ -2330,6 +3462,7 @@ components:
     Metadata:
       description: An object of the client's own, up to 4 KiB, kept as it was written
       type: object
+      additionalProperties: true
     Date:
       description: A business day
       type: string
@@ -2370,6 +3503,9 @@ components:
         id: {$ref: "#/components/schemas/Id"}
         metadata: {$ref: "#/components/schemas/Metadata"}
         placement: {type: string, enum: [together, spread]}
+        shards: {description: How many the cluster has, type: integer}
+        sandbox: {description: "Only of a sandbox: no real money", type: boolean, enum: [true]}
+        generation: {description: Of a sandbox; grows by one with each emptying, type: integer, minimum: 1}
         created_at: {type: [string, "null"], format: date-time, description: Null for `main`}
         time_zone: {$ref: "#/components/schemas/TimeZone"}
         day_ends: {$ref: "#/components/schemas/DayEnds"}
@@ -2440,6 +3576,7 @@ components:
     Personal:
       description: Up to 2048 bytes; needs `subject`. Sealed with the subject's key before it enters the books (409 `no_key_store` without one)
       type: object
+      additionalProperties: true
     PersonalSealed: {description: "`personal` as the books have it, in base64url", type: string}
     PersonalData:
       type: object
@@ -2447,7 +3584,7 @@ components:
       properties:
         id: {type: string}
         subject: {type: [string, "null"]}
-        personal: {description: "Null where there is none, or it was forgotten", type: [object, "null"]}
+        personal: {description: "Null where there is none, or it was forgotten", type: [object, "null"], additionalProperties: true}
         forgotten: {type: boolean}
     SubjectKey:
       type: object
@@ -2475,11 +3612,11 @@ components:
       properties:
         id: {$ref: "#/components/schemas/Id"}
         asset: {$ref: "#/components/schemas/Asset"}
-        normal_side: {type: string, enum: [debit, credit], default: credit}
+        normal_side: {description: "Left out, `credit`", type: string, enum: [debit, credit]}
         limit:
+          description: Left out, `none`
           type: string
           enum: [none, debits_must_not_exceed_credits, credits_must_not_exceed_debits]
-          default: none
         overdraft:
           description: With a limit, how far it may be crossed
           $ref: "#/components/schemas/AmountOrZero"
@@ -2507,6 +3644,7 @@ components:
         metadata:
           description: Merged into what is there (RFC 7396); null removes all of it
           type: [object, "null"]
+          additionalProperties: true
         spending: {$ref: "#/components/schemas/Spending"}
         low_balance: {$ref: "#/components/schemas/LowBalance"}
         subject: {description: With `personal` it replaces both; null removes both, type: [string, "null"]}
@@ -2609,7 +3747,7 @@ components:
     DryRun:
       description: Nothing was changed; this is what would happen
       type: boolean
-      const: true
+      enum: [true]
     Job:
       description: What takes longer than a request. One runs at a time; its progress is in steps of its own.
       type: object
@@ -2633,18 +3771,17 @@ components:
       additionalProperties: false
       properties:
         id: {$ref: "#/components/schemas/Id"}
-        ledger: {$ref: "#/components/schemas/Id", default: main}
+        ledger: {description: "Left out, `main`", $ref: "#/components/schemas/Id"}
         account: {$ref: "#/components/schemas/Id"}
         from: {type: string, format: date-time, description: Without it the period begins with the day of the earliest line}
         until: {type: string, format: date-time, description: Without it the period ends with the day of the latest line}
-        days_apart_max: {type: integer, minimum: 0, maximum: 366, default: 3}
+        days_apart_max: {description: "Left out, 3", type: integer, minimum: 0, maximum: 366}
         perspective:
-          description: "`opposite` where the account mirrors one that they keep: what they credit is debited here"
+          description: "`opposite` where the account mirrors one that they keep: what they credit is debited here. Left out, `same`"
           type: string
           enum: [same, opposite]
-          default: same
-        delimiter: {type: string, pattern: "^[^\"\\r\\n]$", default: ","}
-        date_format: {type: string, default: "%Y-%m-%d", description: As of strftime}
+        delimiter: {type: string, pattern: "^[^\"\\r\\n]$", description: "Left out, a comma"}
+        date_format: {type: string, description: "As of strftime; left out, `%Y-%m-%d`"}
         columns:
           description: Text with columns of the file in braces, as `{booking}-{number}`
           type: object
@@ -2746,7 +3883,7 @@ components:
               number: {type: integer}
               who: {type: string, description: The name of the key}
               kept_at: {type: string, format: date-time}
-              record: {type: object, description: As it was sent}
+              record: {type: object, additionalProperties: true, description: As it was sent}
         has_more: {type: boolean}
         next_cursor: {type: [string, "null"]}
     ImportRecord:
@@ -2872,7 +4009,7 @@ components:
         transfer_id: {type: string}
         transaction_id: {$ref: "#/components/schemas/Id"}
         side: {type: string, enum: [debit, credit]}
-        amount: {$ref: "#/components/schemas/Amount"}
+        amount: {$ref: "#/components/schemas/Total"}
         counterpart: {description: The transfer's other account, $ref: "#/components/schemas/Id"}
         counterpart_ledger: {description: Where that account is in another ledger, $ref: "#/components/schemas/Id"}
         committed_at: {type: string, format: date-time}
@@ -2958,10 +4095,9 @@ components:
               description: Unique within the ledger for ever; made by the server where it is left out
               $ref: "#/components/schemas/Id"
             amount_mode:
-              description: "`up_to`: what both accounts can bear, at most the amount; not with `pending`"
+              description: "`up_to`: what both accounts can bear, at most the amount; not with `pending`. Left out, `exact`"
               type: string
               enum: [exact, up_to]
-              default: exact
             execute_on: {description: "Makes it a plan; not with `pending`, `up_to`, conditions or a date", $ref: "#/components/schemas/DateOrNull"}
             retry_until: {description: "Of a plan, the last day on which it is tried; up to 366 days later", $ref: "#/components/schemas/DateOrNull"}
       unevaluatedProperties: false
@@ -2985,13 +4121,12 @@ components:
         metadata: {$ref: "#/components/schemas/Metadata"}
         subject: {$ref: "#/components/schemas/Subject"}
         personal: {$ref: "#/components/schemas/Personal"}
-        pending: {description: "Hold the amount until it is posted, voided or expired", type: boolean, default: false}
+        pending: {description: "Hold the amount until it is posted, voided or expired; left out, false", type: boolean}
         timeout_seconds:
-          description: Of a hold, until it expires; 0, never
+          description: Of a hold, until it expires; 0 or left out, never
           type: integer
           minimum: 0
           maximum: 316224000
-          default: 0
         notice_seconds: {description: "Of a hold: so long before it expires an event `hold_expiring` says so; below `timeout_seconds`", type: integer}
         conditions:
           description: The transfer is refused (`condition_failed`) unless all hold just before it; up to 16 bounds
@@ -3062,7 +4197,7 @@ components:
         - type: object
           properties:
             amount: {description: A part; needs an id, $ref: "#/components/schemas/Amount"}
-            rest: {description: "What earlier parts have left; needs an id, and no `amount`", type: boolean, default: false}
+            rest: {description: "What earlier parts have left; needs an id, and no `amount`. Left out, false", type: boolean}
       unevaluatedProperties: false
     TransactionReversal:
       allOf:
@@ -3081,11 +4216,10 @@ components:
         - {$ref: "#/components/schemas/FollowUpDates"}
         - type: object
           properties:
-            amount: {description: Left out, all that is held, $ref: "#/components/schemas/Amount"}
+            amount: {description: "Left out, all that is held", $ref: "#/components/schemas/Amount"}
             final:
-              description: Whether the rest is given up; with `false`, `amount` and an id are needed
+              description: Whether the rest is given up, as it is where this is left out; with `false`, `amount` and an id are needed
               type: boolean
-              default: true
       unevaluatedProperties: false
     TransferStatus:
       type: string
@@ -3219,6 +4353,10 @@ components:
         posted_by: {description: "Of `not_posted`: the last post of the hold, which can be refunded", type: string}
         closed_through: {$ref: "#/components/schemas/Date"}
         first_open: {$ref: "#/components/schemas/Date"}
+    MalformedItem:
+      description: Whatever else stands in a batch. It is answered as `invalid` and the others go on, so a validating proxy must let it pass
+      type: [object, array, string, number, boolean, "null"]
+      items: {}
     OpenedItem:
       type: object
       required: [id, status]
@@ -3278,6 +4416,17 @@ components:
         - subject_not_found
         - subject_forgotten
         - no_key_store
+        - access_not_confirmed
+        - key_not_found
+        - no_door_key
+        - approval_needed
+        - approval_not_found
+        - approval_decided
+        - webhook_not_found
+        - limit_reached
+        - quota_exceeded
+        - door_busy
+        - not_a_sandbox
         - same_account
         - debit_account_not_found
         - credit_account_not_found
@@ -3328,6 +4477,7 @@ components:
         retryable: {description: Nothing happened; the same request may be sent again, type: boolean}
         errors: {type: array, items: {$ref: "#/components/schemas/FieldError"}}
         next_cursor: {description: "Of `books_restored`: where to go on instead", type: string}
+        approval: {description: "Of `approval_needed` and `approval_decided`", $ref: "#/components/schemas/ApprovalLink"}
     Totals:
       type: object
       required: [asset, debits_posted, credits_posted, debits_pending, credits_pending]
@@ -3562,7 +4712,7 @@ components:
             credit_ledger: {$ref: "#/components/schemas/Id"}
             credit_account: {$ref: "#/components/schemas/Id"}
             asset: {$ref: "#/components/schemas/Asset"}
-            amount: {$ref: "#/components/schemas/Amount"}
+            amount: {$ref: "#/components/schemas/Total"}
             committed_at: {type: string, format: date-time}
             transaction_digest: {$ref: "#/components/schemas/Hash"}
         leaf_index: {type: integer}
@@ -3872,7 +5022,7 @@ components:
       additionalProperties: false
       properties:
         level: {type: integer}
-        without: {description: Nodes that are down, and will need the newer release to come back, type: array, items: {type: string}}
+        without: {description: "Nodes that are down, and will need the newer release to come back", type: array, items: {type: string}}
         if_version: {type: integer}
         request: {$ref: "#/components/schemas/Id"}
     ShardWish:
@@ -3883,3 +5033,308 @@ components:
         unpin: {description: The node that it is not pinned to any more; empty for all, type: string}
         if_version: {type: integer}
         request: {$ref: "#/components/schemas/Id"}
+    Rights: {type: array, description: "Scopes and roles; `*` is all", minItems: 1, maxItems: 32, items: {type: string}}
+    LedgerPatterns:
+      type: array
+      description: "Names of ledgers, beginnings of names (`shop-*`), or `*`"
+      minItems: 1
+      maxItems: 16
+      items: {type: string, pattern: "^([A-Za-z0-9._:@-]{1,64}\\*?|\\*)$"}
+    Caller:
+      type: object
+      required: [name, person, source, proof, scopes, ledgers, expires_at, rate, burst]
+      properties:
+        name: {type: string, description: "Of the key; of a JWT `{issuer}/{sub}`"}
+        person: {type: string}
+        source: {type: string, enum: [file, key, issuer]}
+        proof: {type: string, enum: [secret, certificate, jwt, short_token]}
+        scopes: {$ref: "#/components/schemas/Rights"}
+        ledgers: {$ref: "#/components/schemas/LedgerPatterns"}
+        expires_at: {type: [string, "null"], format: date-time}
+        rate: {type: [integer, "null"]}
+        burst: {type: [integer, "null"]}
+    ShortTokenWish:
+      type: object
+      additionalProperties: false
+      description: Without `scopes` and `ledgers` it has the caller's
+      properties:
+        seconds: {type: integer, minimum: 1, maximum: 900, description: "Left out, 300"}
+        scopes: {$ref: "#/components/schemas/Rights"}
+        ledgers: {$ref: "#/components/schemas/LedgerPatterns"}
+    ShortToken:
+      type: object
+      required: [access_token, token_type, expires_in, expires_at, scopes, ledgers]
+      properties:
+        access_token: {type: string}
+        token_type: {type: string, enum: [Bearer]}
+        expires_in: {type: integer}
+        expires_at: {type: string, format: date-time}
+        scopes: {$ref: "#/components/schemas/Rights"}
+        ledgers: {$ref: "#/components/schemas/LedgerPatterns"}
+    NewKey:
+      type: object
+      additionalProperties: false
+      description: Has exactly one of `sha256`, `certificate_sha256` and `certificate_name`. Without `ledgers` it is for all; a test key for `sandbox-*`.
+      required: [name, scopes]
+      properties:
+        name: {$ref: "#/components/schemas/Id"}
+        person: {type: string, minLength: 1, maxLength: 255, description: "Whose eyes these are; by default the name"}
+        scopes: {$ref: "#/components/schemas/Rights"}
+        ledgers: {$ref: "#/components/schemas/LedgerPatterns"}
+        test: {type: boolean, description: "For sandboxes alone; a secret that begins with `pxl_test_` is taken only so. Left out, false"}
+        expires_at: {type: [string, "null"], format: date-time}
+        rate: {type: integer, minimum: 1, maximum: 1000000000, description: Items a second}
+        burst: {type: integer, minimum: 1, maximum: 1000000000, description: "Items at once; needs `rate`"}
+        sha256: {type: string, pattern: "^[0-9a-f]{64}$", description: Of the secret}
+        certificate_sha256: {type: string, pattern: "^[0-9a-f]{64}$", description: Of a client certificate in DER}
+        certificate_name: {type: string, minLength: 1, maxLength: 255, description: "An alternative name of a certificate of the client CA, without a prefix"}
+    KeyRotation:
+      type: object
+      additionalProperties: false
+      description: Has exactly one of `sha256`, `certificate_sha256` and `certificate_name`. Without `expires_at` the key's end stays.
+      properties:
+        sha256: {type: string, pattern: "^[0-9a-f]{64}$"}
+        certificate_sha256: {type: string, pattern: "^[0-9a-f]{64}$"}
+        certificate_name: {type: string, minLength: 1, maxLength: 255}
+        overlap_seconds: {type: integer, minimum: 0, maximum: 2592000, description: "Left out, 86400"}
+        expires_at: {type: [string, "null"], format: date-time}
+    Key:
+      type: object
+      required: [name, person, status, scopes, ledgers, test, expires_at, rate, burst, made_at, made_by, revoked_at, proofs]
+      properties:
+        name: {$ref: "#/components/schemas/Id"}
+        person: {type: string}
+        status: {type: string, enum: [active, expired, revoked]}
+        scopes: {$ref: "#/components/schemas/Rights"}
+        ledgers: {$ref: "#/components/schemas/LedgerPatterns"}
+        test: {type: boolean}
+        expires_at: {type: [string, "null"], format: date-time}
+        rate: {type: [integer, "null"]}
+        burst: {type: [integer, "null"]}
+        made_at: {type: string, format: date-time}
+        made_by: {type: string}
+        revoked_at: {type: [string, "null"], format: date-time}
+        proofs: {type: array, maxItems: 2, description: The newest first, items: {$ref: "#/components/schemas/KeyProof"}}
+    KeyProof:
+      type: object
+      required: [number, kind, hint, made_at, ends_at, last_used_hour]
+      properties:
+        number: {type: integer, description: Grows with each rotation}
+        kind: {type: string, enum: [sha256, certificate_sha256, certificate_name]}
+        hint: {type: string, description: "The first 8 digits of the digest, or the name"}
+        made_at: {type: string, format: date-time}
+        ends_at: {type: [string, "null"], format: date-time, description: Of the overlap}
+        last_used_hour: {type: [string, "null"], format: date-time, description: Left null in the answers to changes}
+    KeyPage:
+      type: object
+      required: [data, has_more, next_cursor]
+      properties:
+        data: {type: array, items: {$ref: "#/components/schemas/Key"}}
+        has_more: {type: boolean}
+        next_cursor: {type: [string, "null"]}
+    RefusedTokens:
+      type: object
+      additionalProperties: false
+      required: [issuer, claim, value]
+      properties:
+        issuer: {type: string, minLength: 1, maxLength: 255, description: "The `iss` of an issuer in the file of the node"}
+        claim: {type: string, enum: [sub, client_id, jti]}
+        value: {type: string, minLength: 1, maxLength: 255}
+        until: {type: [string, "null"], format: date-time, description: "null: for ever"}
+    RefusedTokensPage:
+      type: object
+      required: [data, has_more, next_cursor]
+      properties:
+        data: {type: array, items: {$ref: "#/components/schemas/RefusedTokens"}}
+        has_more: {type: boolean}
+        next_cursor: {type: [string, "null"]}
+    WebhookUrl: {description: "HTTPS and a host name; docs/webhooks.md says which are allowed. It stands in the journal: put no secret in it", type: string, maxLength: 1024}
+    UnorderedAccounts: {description: "Accounts, such as those of fees, whose events need not wait for each other", type: array, maxItems: 16, items: {$ref: "#/components/schemas/Id"}}
+    MaxEvents: {description: In one message; 1 at first, type: integer, minimum: 1, maximum: 256}
+    HoldFor: {description: How long later events of its accounts wait for one that is refused; 3600 at first, type: integer, minimum: 0, maximum: 259200}
+    NewWebhook:
+      type: object
+      required: [id, url]
+      additionalProperties: false
+      properties:
+        id: {$ref: "#/components/schemas/Id"}
+        url: {$ref: "#/components/schemas/WebhookUrl"}
+        types: {description: "Left out, all of them", type: array, minItems: 1, items: {$ref: "#/components/schemas/EventType"}}
+        account: {description: Only what concerns this account, $ref: "#/components/schemas/Id"}
+        unordered: {$ref: "#/components/schemas/UnorderedAccounts"}
+        max_events: {$ref: "#/components/schemas/MaxEvents"}
+        hold_for_seconds: {$ref: "#/components/schemas/HoldFor"}
+    WebhookChange:
+      type: object
+      additionalProperties: false
+      properties:
+        url: {$ref: "#/components/schemas/WebhookUrl"}
+        status: {type: string, enum: [active, paused]}
+        unordered: {$ref: "#/components/schemas/UnorderedAccounts"}
+        max_events: {$ref: "#/components/schemas/MaxEvents"}
+        hold_for_seconds: {$ref: "#/components/schemas/HoldFor"}
+    Webhook:
+      type: object
+      required: [id, ledger, url, types, account, unordered, max_events, hold_for_seconds, status, created_at, old_secret_until, events_gone_until, delivery]
+      properties:
+        id: {$ref: "#/components/schemas/Id"}
+        ledger: {$ref: "#/components/schemas/Id"}
+        url: {$ref: "#/components/schemas/WebhookUrl"}
+        types: {type: array, items: {$ref: "#/components/schemas/EventType"}}
+        account: {type: [string, "null"]}
+        unordered: {$ref: "#/components/schemas/UnorderedAccounts"}
+        max_events: {$ref: "#/components/schemas/MaxEvents"}
+        hold_for_seconds: {$ref: "#/components/schemas/HoldFor"}
+        status:
+          description: "`gone`: the receiver answered 410. `expired`: events were trimmed before they were delivered. Both have ended"
+          type: string
+          enum: [active, paused, ended, gone, expired]
+        created_at: {type: string, format: date-time}
+        secret: {description: "`whsec_…`; only when it is made or rotated", type: string}
+        old_secret_until: {description: Until then the secret before signs too, type: [string, "null"], format: date-time}
+        events_gone_until: {description: "Where it has expired: events from `delivered_until` to here may be missing", type: [string, "null"], format: date-time}
+        delivery:
+          type: object
+          required: [sender, delivered_until, dead_letters, trouble, trouble_since]
+          properties:
+            sender: {description: The node that sends it, type: [string, "null"]}
+            delivered_until: {description: "Each event up to here was received, or is a dead letter", type: [string, "null"], format: date-time}
+            dead_letters: {type: integer}
+            trouble: {description: "Why something is not delivered: a status such as `503`, or `not_allowed`, `no_address`, `connection`, `tls`, `timeout`, `busy`, `other_door_key`", type: [string, "null"]}
+            trouble_since: {type: [string, "null"], format: date-time}
+    WebhookPage:
+      type: object
+      required: [data, has_more, next_cursor]
+      properties:
+        data: {type: array, items: {$ref: "#/components/schemas/Webhook"}}
+        has_more: {type: boolean}
+        next_cursor: {type: [string, "null"]}
+    DeadLetter:
+      type: object
+      required: [id, event_id, type, at, transaction_id, status, trouble, given_up_at]
+      properties:
+        id: {description: Of the dead letter, type: string}
+        event_id: {type: string, examples: [3-1042-0]}
+        type: {$ref: "#/components/schemas/EventType"}
+        at: {type: string, format: date-time}
+        transaction_id: {type: [string, "null"]}
+        status: {type: string, enum: [dead, replaying, received]}
+        trouble: {description: The receiver's last answer, type: [string, "null"]}
+        given_up_at: {type: string, format: date-time}
+    DeadLetterPage:
+      type: object
+      required: [data, has_more, next_cursor]
+      properties:
+        data: {type: array, items: {$ref: "#/components/schemas/DeadLetter"}}
+        has_more: {type: boolean}
+        next_cursor: {type: [string, "null"]}
+    WebhookMessage:
+      type: object
+      required: [ledger, webhook, data, skipped]
+      properties:
+        ledger: {$ref: "#/components/schemas/Id"}
+        webhook: {$ref: "#/components/schemas/Id"}
+        data: {description: In their order, type: array, minItems: 1, items: {$ref: "#/components/schemas/TypedEvent"}}
+        skipped: {description: "The `id`s of earlier events of these accounts that were not received", type: array, items: {type: string}}
+    FourEyesWish:
+      type: object
+      additionalProperties: false
+      properties:
+        amounts:
+          description: By asset, the amount from which a reversal or the new value of a limit waits. Of other assets nothing waits
+          type: object
+          maxProperties: 32
+          additionalProperties: {$ref: "#/components/schemas/Amount"}
+        periods: {description: Whether closing a period waits, type: boolean}
+    FourEyes:
+      type: object
+      required: [ledger, amounts, periods]
+      properties:
+        ledger: {$ref: "#/components/schemas/Id"}
+        amounts: {type: object, additionalProperties: {$ref: "#/components/schemas/Total"}}
+        periods: {type: boolean}
+    ApprovalStatus:
+      description: "`approved`: it is being carried out. `failed`: it was approved, and then refused"
+      type: string
+      enum: [pending, approved, done, failed, declined, expired]
+    ApprovalLink:
+      type: object
+      required: [id, ledger, status, digest, expires_at, url]
+      properties:
+        id: {$ref: "#/components/schemas/Id"}
+        ledger: {$ref: "#/components/schemas/Id"}
+        status: {$ref: "#/components/schemas/ApprovalStatus"}
+        digest: {$ref: "#/components/schemas/Hash"}
+        expires_at: {type: string, format: date-time}
+        url: {type: string}
+    ApprovalAct:
+      type: object
+      required: [caller, person, at]
+      properties:
+        caller: {type: string}
+        person: {type: string}
+        at: {type: string, format: date-time}
+        remark: {type: string}
+    Approval:
+      type: object
+      required: [id, ledger, status, digest, reason, method, path, asked, expires_at]
+      properties:
+        id: {$ref: "#/components/schemas/Id"}
+        ledger: {$ref: "#/components/schemas/Id"}
+        status: {$ref: "#/components/schemas/ApprovalStatus"}
+        digest: {description: Of the request and of who asked, $ref: "#/components/schemas/Hash"}
+        reason: {description: "Why it waits, for people; amounts in minor units", type: string}
+        method: {type: string}
+        path: {type: string}
+        asked: {$ref: "#/components/schemas/ApprovalAct"}
+        expires_at: {type: string, format: date-time}
+        decided: {$ref: "#/components/schemas/ApprovalAct"}
+        outcome:
+          description: How the request was answered, once it is done or has failed
+          type: object
+          required: [status]
+          properties:
+            status: {type: integer}
+            code: {$ref: "#/components/schemas/Code"}
+        request:
+          description: Only where one approval is read
+          type: object
+          required: [body]
+          properties:
+            body: {type: object, additionalProperties: true}
+            idempotency_key: {type: string}
+            if_match: {description: The versions that the account may have, type: array, items: {type: integer}}
+    ApprovalPage:
+      type: object
+      required: [data, has_more, next_cursor]
+      properties:
+        data: {type: array, items: {$ref: "#/components/schemas/Approval"}}
+        has_more: {type: boolean}
+        next_cursor: {type: [string, "null"]}
+    AccessNote:
+      type: object
+      required: [id, noted_at, kind, at, node]
+      properties:
+        id: {type: string}
+        noted_at: {description: When it was committed, type: string, format: date-time}
+        kind: {type: string, enum: [request, refusals]}
+        at: {description: When the request came; of refusals when their minute began, type: string, format: date-time}
+        node: {type: string}
+        caller: {description: "Absent of refusals where nobody knows it, or where several are summed", type: string}
+        person: {type: string}
+        method: {type: string}
+        route: {description: The path as this document has it, type: string}
+        ledger: {type: string}
+        target: {description: The id in the path, type: string}
+        query: {type: string}
+        request_id: {type: string}
+        body_sha256: {description: "Absent where there was no body, or it held personal data", $ref: "#/components/schemas/Hash"}
+        status: {description: Of refusals; absent where several are summed, type: integer}
+        count: {description: Of refusals, type: integer}
+    AccessNotePage:
+      type: object
+      required: [data, has_more, next_cursor]
+      properties:
+        data: {type: array, items: {$ref: "#/components/schemas/AccessNote"}}
+        has_more: {type: boolean}
+        next_cursor: {type: [string, "null"]}

@@ -1,12 +1,21 @@
 #!/usr/bin/env python3
-"""Answers that are not as api/openapi.yaml says are told from those that are."""
+"""Answers that are not as api/openapi.yaml says are told from those that are; so is a contract that leaves something out. Its page is whole."""
+import base64
+import copy
+import hashlib
 import json
 import os
+import re
 import sys
 import unittest
 
+import jsonschema
+
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from contract import contract  # noqa: E402  (its folder had to be known first)
+sys.path.insert(0, os.path.join(sys.path[0], "..", "api"))
+import openapi_check  # noqa: E402  (their folders had to be known first)
+import reference_page  # noqa: E402
+from contract import contract  # noqa: E402
 
 ACCOUNT = {
     "id": "alice", "asset": "USD/2", "normal_side": "credit", "limit": "none", "overdraft": "0", "metadata": {"any": {"thing": 1}},
@@ -42,6 +51,55 @@ class ContractTest(unittest.TestCase):
         self.assertIn("of type text/plain", self.differences(ACCOUNT, kind="text/plain")[0])
         self.assertIn("no status", self.differences(ACCOUNT, path="/v1/nowhere")[0])
         self.assertIn("has no body", contract().differences("GET", PATH, 200, None, b"")[0])
+
+
+class DocumentTest(unittest.TestCase):
+    def setUp(self):
+        self.document = copy.deepcopy(contract().document)
+        schemas = self.document["components"]["schemas"]
+        self.document["components"]["schemas"] = {name: schema for name, schema in schemas.items() if "." not in name}  # less those it has closed
+
+    def test_what_is_left_out_or_wrong_is_found(self):
+        components = self.document["components"]
+        problem = components["responses"]["Problem"]
+        del problem["headers"]["WWW-Authenticate"], components["parameters"]["Books-Id"], components["headers"]["ETag"]["example"]
+        problem["content"]["application/problem+json"]["examples"]["door_busy"]["value"]["status"] = 429
+        del self.document["x-limits"]["json_depth_max"]
+        self.document["x-limits"]["body_bytes_max"]["value"] += 1
+        components["schemas"]["TransferFields"]["properties"]["pending"]["default"] = False
+        del components["schemas"]["Metadata"]["additionalProperties"]
+        checks = (openapi_check.check_headers, openapi_check.check_problems, openapi_check.check_limits, openapi_check.check_for_generators)
+        found = "\n".join(line for check in checks for line in check(self.document))
+        for word in ("WWW-Authenticate", "Books-Id", "ETag", "door_busy", "kJsonDepthMax", "kBodyBytesMax", "pending", "Metadata"):
+            self.assertIn(word, found)
+
+    def test_a_proxy_lets_a_malformed_item_of_a_batch_pass(self):
+        def takes(path, body):
+            schema = self.document["paths"][f"/v1/ledgers/{{ledger}}/{path}"]["post"]["requestBody"]["content"][JSON]["schema"]
+            return jsonschema.Draft202012Validator(schema, resolver=jsonschema.RefResolver("", self.document)).is_valid(body)
+
+        simplest = {"debit_account": "alice", "credit_account": "bob", "amount": "1"}
+        self.assertTrue(takes("transfers", simplest))
+        for malformed in ({**simplest, "amount": "1.50"}, {**simplest, "timeout": 1}, 5, None):
+            self.assertFalse(takes("transfers", malformed))
+            for path, member in (("transfers", "transfers"), ("trials", "transfers"), ("accounts", "accounts")):
+                self.assertTrue(takes(f"{path}/batch", {member: [simplest, malformed]}))
+        self.assertFalse(takes("transfers/batch", {"transfer": [simplest]}))
+
+    def test_the_page_is_whole_and_escaped(self):
+        hostile = '"><script>alert(1)</script>'
+        operation = self.document["paths"]["/v1/ledgers"]["post"]
+        operation.update(summary=hostile, description=f"* **{hostile}** `{hostile}`")
+        operation["requestBody"]["content"][JSON]["example"] = {hostile: hostile}
+        self.document["components"]["schemas"]["Ledger"]["properties"][hostile] = {"enum": [hostile], "description": hostile}
+        page = reference_page.Page(self.document).html()
+        self.assertNotRegex(page, "<script|<link|<img| style=")
+        places = re.findall(r' id="([^"]+)"', page)
+        self.assertEqual(len(places), len(set(places)))
+        self.assertEqual({target.removeprefix("#") for target in re.findall(r' href="([^"]+)"', page)} - set(places), {"openapi.json"})
+        self.assertEqual({node["operationId"] for _, node in openapi_check.objects(self.document) if "operationId" in node} - set(places), set())
+        style = re.search("<style>(.*)</style>", page, re.S)[1]
+        self.assertIn(base64.b64encode(hashlib.sha256(style.encode()).digest()).decode(), reference_page.POLICY)
 
 
 if __name__ == "__main__":

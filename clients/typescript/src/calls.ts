@@ -1,0 +1,288 @@
+import type { IncomingHttpHeaders } from "node:http";
+import { Agent } from "node:https";
+import { setTimeout as sleep } from "node:timers/promises";
+
+import { parseLevel, type Priority } from "./admission.js";
+import { RetryBudget } from "./budget.js";
+import type { ClientOptions } from "./client.js";
+import { type Door, Doors } from "./doors.js";
+import { NotDoneError, OutcomeUnknownError, ProblemError } from "./errors.js";
+import type { Problem, Received } from "./types.js";
+import { exchange, headerOf, jsonOf, type Reply, type Silence, toJson } from "./wire.js";
+
+export interface CallOptions {
+  /** For all attempts together; the client's by default. */
+  timeoutMs?: number | undefined;
+  /** The `consistencyToken` of a write: this call is ordered after it. */
+  after?: string | undefined;
+  /** Ends the call as its timeout would. */
+  signal?: AbortSignal | undefined;
+  /** Such as `traceparent`, `If-Match` or `Sandbox-Outcome`. */
+  headers?: Record<string, string> | undefined;
+}
+
+export interface Request extends CallOptions {
+  method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
+  /** Such as `/v1/ledgers`. */
+  path: string;
+  query?: Record<string, string | number | bigint | boolean | undefined> | undefined;
+  body?: unknown;
+  /** Sent as `Idempotency-Key`. A POST without one is not sent again once it may have had an effect. */
+  id?: string | undefined;
+}
+
+export interface Answer<T = unknown> {
+  status: number;
+  headers: IncomingHttpHeaders;
+  /** Parsed where it is JSON, else the text. */
+  body: T;
+}
+
+/** What the typed calls know besides. */
+export interface Plan extends Request {
+  priority?: Priority;
+  /** Its body carries ids. */
+  repeats?: boolean;
+  /** How long the server may hold the answer back on purpose. */
+  waitsMs?: number;
+}
+
+/** A call on its way through its attempts. */
+interface Call {
+  readonly plan: Plan;
+  readonly target: string;
+  readonly body: string | undefined;
+  readonly deadline: number;
+  readonly met: Set<Door>;
+  mayHaveHadEffect: boolean;
+  faults: number;
+  trouble: string;
+  /** Of the next attempt, where it must not be another. */
+  door?: Door | undefined;
+}
+
+const PAUSE_MS_MIN = 10;
+const PAUSE_MS_MAX = 1000;
+const ATTEMPT_MS_MIN = 50;
+const GRACE_MS = 1000; // after the server's own deadline
+const IDLE_MS_MAX = 20_000; // an older connection may be closed by the server at any moment
+const FAULTS_MAX = 3; // then it is no node that stops, but a fault that lasts
+const DOORS_AGAIN_MS = 500;
+const DOORS_REFUSED_MS = 30_000;
+const SHED_MS = 100;
+const PROBE_SHARE = 0.01; // of what a level refuses is sent all the same
+
+function targetOf({ path, query = {} }: Request): string {
+  if (!path.startsWith("/")) throw new TypeError(`the path '${path}' does not begin with /`);
+  const given = Object.entries(query).filter(([, value]) => value !== undefined);
+  const pairs = given.map(([name, value]) => `${encodeURIComponent(name)}=${encodeURIComponent(String(value))}`);
+  return pairs.length === 0 ? path : `${path}?${pairs.join("&")}`;
+}
+
+function problemOf(reply: Reply): Problem | undefined {
+  const problem = jsonOf(reply) as Partial<Problem> | null | undefined;
+  return typeof problem?.code === "string" ? (problem as Problem) : undefined;
+}
+
+/** Takes each call through its attempts, to an answer or to one of the three errors. */
+export class Calls {
+  readonly doors: Doors;
+  readonly timeoutMs: number;
+  readonly #agent: Agent;
+  readonly #budget: RetryBudget;
+  #askDoorsAt = 0;
+  #closed = false;
+
+  constructor(private readonly options: ClientOptions) {
+    this.doors = new Doors(options.endpoints, options.dataCentre);
+    this.timeoutMs = options.timeoutMs ?? 30_000;
+    this.#budget = new RetryBudget(options.retries);
+    this.#agent = new Agent({ keepAlive: true, timeout: IDLE_MS_MAX, ca: options.ca, cert: options.certificate, key: options.privateKey });
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#agent.destroy();
+  }
+
+  async run<T>(plan: Plan): Promise<Answer<T>> {
+    const call: Call = {
+      plan,
+      target: targetOf(plan),
+      body: plan.body === undefined ? undefined : toJson(plan.body),
+      deadline: performance.now() + (plan.timeoutMs ?? this.timeoutMs) + (plan.waitsMs ?? 0),
+      met: new Set(),
+      mayHaveHadEffect: false,
+      faults: 0,
+      trouble: "it was ended",
+    };
+    for (let attempts = 1; ; ++attempts) {
+      const door = await this.#admittingDoor(call);
+      const outcome = await this.#attempt(call, door, plan.method, call.target);
+      const next = "why" in outcome ? this.#judgeSilence(call, outcome) : await this.#judge(call, door, outcome);
+      if (typeof next !== "number") return next as Answer<T>;
+      if (!(await this.pause(attempts, next, call.deadline, plan.signal))) throw this.#givenUp(call);
+    }
+  }
+
+  /** Before a retry: at least `leastMs`, longer with each attempt, and by chance. false: there is no time for one. */
+  async pause(attempts: number, leastMs: number, deadline: number, signal: AbortSignal | undefined): Promise<boolean> {
+    const pauseMs = leastMs + Math.min(PAUSE_MS_MIN * 2 ** (attempts - 1), PAUSE_MS_MAX) * (0.5 + Math.random() / 2);
+    const leftMs = deadline - performance.now();
+    const budgetMs = pauseMs < leftMs && !this.#closed ? this.#budget.take(leftMs) : undefined;
+    return budgetMs !== undefined && (await sleep(Math.max(pauseMs, budgetMs), true, { signal }).catch(() => false));
+  }
+
+  #givenUp({ plan, mayHaveHadEffect, trouble }: Call): Error {
+    return new (mayHaveHadEffect && plan.method !== "GET" ? OutcomeUnknownError : NotDoneError)(plan.id, trouble);
+  }
+
+  /** Waits while the door's `Admission-Level` says that it would refuse the request. */
+  async #admittingDoor(call: Call): Promise<Door> {
+    const { priority, signal } = call.plan;
+    const probes = Math.random() < PROBE_SHARE;
+    for (;;) {
+      if (this.#closed || signal?.aborted === true) throw this.#givenUp(call);
+      this.#probeDoors();
+      const door = call.door ?? this.doors.choose(call.met, priority);
+      if (probes || door.refusing(priority) === undefined) {
+        call.door = undefined;
+        call.met.add(door);
+        return door;
+      }
+      call.trouble = `${door.origin} sheds load`;
+      if (performance.now() + SHED_MS >= call.deadline) throw this.#givenUp(call);
+      await sleep(SHED_MS * (0.5 + Math.random() / 2));
+    }
+  }
+
+  async #attempt(call: Call, door: Door, method: string, target: string): Promise<Reply | Silence> {
+    const { plan } = call;
+    const waitsMs = plan.waitsMs ?? 0;
+    const leftMs = call.deadline - waitsMs - performance.now();
+    const withinMs = Math.ceil(Math.max(Math.min(this.options.attemptMs ?? 5000, leftMs), ATTEMPT_MS_MIN));
+    const body = method === "GET" ? undefined : call.body;
+    const headers: Record<string, string> = { "Request-Timeout-Ms": String(withinMs) };
+    if (body !== undefined) headers["Content-Type"] = "application/json";
+    if (plan.id !== undefined && method !== "GET") headers["Idempotency-Key"] = plan.id;
+    if (plan.after !== undefined) headers["Consistency-Token"] = plan.after;
+    const answerMs = withinMs + waitsMs + GRACE_MS;
+    const outcome = await this.#send(door, target, { method, headers: { ...headers, ...plan.headers }, body, answerMs, signal: plan.signal });
+    if ("status" in outcome) this.#budget.onAnswer();
+    return outcome;
+  }
+
+  /** One exchange, and what it tells of the door. */
+  async #send(
+    door: Door,
+    target: string,
+    request: { method: string; headers: Record<string, string>; body?: string | undefined; answerMs: number; signal?: AbortSignal | undefined },
+  ): Promise<Reply | Silence> {
+    const { token, connectMs = 2000, discover = true } = this.options;
+    const headers = { ...request.headers };
+    try {
+      if (token !== undefined) headers.Authorization = `Bearer ${typeof token === "string" ? token : await token()}`;
+    } catch (error) {
+      // Thrown on, it would hide that an earlier attempt may have been booked.
+      return { why: `no token: ${String(error)}`, sent: false, lasting: false };
+    }
+    if (this.doors.books !== undefined) headers["Books-Id"] = this.doors.books;
+    const outcome = await exchange(this.#agent, { ...request, headers, url: new URL(door.origin + target), connectMs });
+    if ("why" in outcome) {
+      if (request.signal?.aborted !== true) door.failed();
+      door.lastingTrouble = outcome.lasting ? outcome.why : undefined;
+      return outcome;
+    }
+    door.lastingTrouble = undefined;
+    if (headerOf(outcome, "door-closing") === "true") door.failed();
+    else if (outcome.status < 300) door.failures = 0;
+    // What is never shed says nothing of the caller's level.
+    if (target !== "/readyz" && target !== "/v1/doors") door.noteLevel(parseLevel(headerOf(outcome, "admission-level")));
+    if (discover && Number(headerOf(outcome, "doors-version")) > this.doors.version) void this.#askForDoors(door);
+    return outcome;
+  }
+
+  #judgeSilence(call: Call, silence: Silence): number {
+    call.trouble = silence.why;
+    call.mayHaveHadEffect ||= silence.sent;
+    if (silence.sent && !this.#repeats(call.plan)) throw this.#givenUp(call);
+    if (this.doors.all.every((door) => door.lastingTrouble !== undefined)) throw this.#givenUp(call);
+    return 0;
+  }
+
+  #repeats(plan: Plan): boolean {
+    return plan.method !== "POST" || plan.id !== undefined || plan.repeats === true;
+  }
+
+  /** The answer, or the least pause before another attempt. */
+  async #judge(call: Call, door: Door, reply: Reply): Promise<Answer | number> {
+    const { plan } = call;
+    const { status, headers } = reply;
+    if (status >= 200 && status < 300) {
+      const body = headerOf(reply, "content-type")?.includes("json") === true ? jsonOf(reply) : reply.text;
+      const inDoubt = status === 202 && (body as { status?: unknown } | null | undefined)?.status === "in_doubt";
+      if (body !== undefined && !inDoubt) return { status, headers, body };
+      call.mayHaveHadEffect = true;
+      call.trouble = inDoubt ? "the outcome is not known yet (202)" : `${door.origin}: the answer is no JSON`;
+      if (!this.#repeats(plan)) throw this.#givenUp(call);
+      // Reading it brings the transaction to its outcome. Whatever it says, the request itself gets the answer of record.
+      if (inDoubt && headers.location?.startsWith("/") === true) await this.#attempt(call, door, "GET", headers.location);
+      return 0;
+    }
+    const error = new ProblemError(status, problemOf(reply), plan.id, headerOf(reply, "request-id"));
+    call.trouble = error.message;
+    if (status === 429 || error.problem?.retryable === true) return this.#afterRefusal(call, door, reply, error);
+    if (status >= 500) {
+      call.mayHaveHadEffect = true;
+      if (++call.faults < FAULTS_MAX && this.#repeats(plan)) return 0;
+      throw plan.method === "GET" ? error : this.#givenUp(call);
+    }
+    // A door that does not take the credential says nothing of what an earlier attempt did.
+    if ((status === 401 || status === 403) && call.mayHaveHadEffect && plan.method !== "GET") throw this.#givenUp(call);
+    throw error;
+  }
+
+  /** Nothing happened. Every data centre applies every write, so another door helps only where the trouble is this door's. */
+  #afterRefusal(call: Call, door: Door, reply: Reply, error: ProblemError): number {
+    const pauseMs = (Number(headerOf(reply, "retry-after")) || 0) * 1000;
+    if (reply.status === 429 && error.code === "overloaded" && headerOf(reply, "admission-level") !== undefined) {
+      call.door = door;
+      return pauseMs;
+    }
+    if (error.code === "unavailable" || error.code === "access_not_confirmed") door.failed();
+    return this.doors.all.some((other) => !call.met.has(other)) ? 0 : pauseMs;
+  }
+
+  #probeDoors(): void {
+    for (const door of this.doors.all) {
+      if (door.failures === 0 || performance.now() < door.probeAt) continue;
+      door.probeAt = Infinity;
+      void this.#send(door, "/readyz", { method: "GET", headers: {}, answerMs: GRACE_MS }).then(() => {
+        if (door.failures > 0 && door.probeAt === Infinity) door.failed();
+      }, ignore);
+    }
+  }
+
+  async #askForDoors(door: Door): Promise<void> {
+    if (this.#closed || performance.now() < this.#askDoorsAt) return;
+    this.#askDoorsAt = Infinity;
+    let againMs = DOORS_AGAIN_MS;
+    try {
+      const outcome = await this.#send(door, "/v1/doors", { method: "GET", headers: {}, answerMs: 5000 });
+      if ("status" in outcome && outcome.status === 200) this.doors.learn(checkedList(jsonOf(outcome)));
+      else if ("status" in outcome && outcome.status < 500) againMs = DOORS_REFUSED_MS;
+    } catch {
+      againMs = DOORS_REFUSED_MS; // what is no list will be none in a moment either
+    }
+    this.#askDoorsAt = performance.now() + againMs;
+  }
+}
+
+/** Of a probe that cannot be made: the call that began it meets the same, and tells it. */
+function ignore(): void {}
+
+function checkedList(json: unknown): Received<"DoorList"> {
+  const list = json as Received<"DoorList">;
+  if (!/^[!-~]+$/.test(list.books ?? "") || !Number.isInteger(list.version) || !Array.isArray(list.data)) throw new TypeError("no list of doors");
+  return list;
+}

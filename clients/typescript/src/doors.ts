@@ -1,0 +1,97 @@
+import { type Level, type Priority, rankOf } from "./admission.js";
+import type { Received } from "./types.js";
+
+const REST_MS_MIN = 250;
+const REST_MS_MAX = 8000;
+const DOORS_MAX = 1024;
+
+/** One node's HTTPS address, and what was heard of it. */
+export class Door {
+  dataCentre: string | undefined;
+  /** It drains or rests, or the cluster does not list it. */
+  spare = false;
+  /** In a row. One that has any is used only where no other is left, until it has answered a probe. */
+  failures = 0;
+  probeAt = 0;
+  /** What waiting does not mend. */
+  lastingTrouble: string | undefined;
+  #level: Level | undefined;
+  #levelUntil = 0;
+
+  constructor(readonly origin: string, readonly isSeed: boolean) {}
+
+  failed(): void {
+    this.probeAt = performance.now() + Math.min(REST_MS_MIN * 2 ** this.failures, REST_MS_MAX);
+    this.failures += 1;
+  }
+
+  noteLevel(level: Level | undefined): void {
+    this.#level = level;
+    this.#levelUntil = performance.now() + (level?.ttlMs ?? 0);
+  }
+
+  /** The level in force, if it refuses such a request. */
+  refusing(priority: Priority | undefined): Level | undefined {
+    if (this.#level === undefined || priority === undefined || performance.now() >= this.#levelUntil) return undefined;
+    return rankOf(priority) > this.#level.rank ? this.#level : undefined;
+  }
+}
+
+function originOf(url: string | undefined): string | undefined {
+  try {
+    const parsed = new URL(url ?? "");
+    return parsed.protocol === "https:" ? parsed.origin : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** The seeds in their order, then those that the cluster lists. */
+export class Doors {
+  all: Door[];
+  /** Of the first list that was read. Sent with each request from then on, so that a cluster with other books takes none. */
+  books: string | undefined;
+  version = -1;
+  #turn = 0;
+
+  constructor(seeds: readonly string[], private readonly dataCentre: string | undefined) {
+    if (seeds.length === 0) throw new TypeError("no endpoint given");
+    this.all = seeds.map((seed) => {
+      const origin = originOf(seed);
+      if (origin === undefined) throw new TypeError(`'${seed}' is no https URL`);
+      return new Door(origin, true);
+    });
+  }
+
+  /** The best of those that a call has not met yet; then it begins again. Those of the wanted data centre take turns. */
+  choose(met: Set<Door>, priority: Priority | undefined): Door {
+    if (this.all.every((door) => met.has(door))) met.clear();
+    const isNear = (door: Door) => this.dataCentre !== undefined && door.dataCentre === this.dataCentre;
+    const cost = (door: Door) =>
+      [met.has(door), door.failures > 0, door.spare, door.refusing(priority)?.ofDoor === true, !isNear(door)].reduce(
+        (sum, bad) => 2 * sum + Number(bad),
+        0,
+      );
+    const costs = this.all.map(cost);
+    const least = Math.min(...costs);
+    const best = this.all.filter((_, i) => costs[i] === least);
+    return best[best.every(isNear) ? this.#turn++ % best.length : 0] as Door;
+  }
+
+  learn(list: Received<"DoorList">): void {
+    this.books ??= list.books;
+    if (list.books !== this.books || list.version < this.version) return;
+    this.version = list.version;
+    const listed = new Map(list.data.slice(0, DOORS_MAX).map((entry) => [originOf(entry.url), entry]));
+    listed.delete(undefined);
+    this.all = this.all.filter((door) => door.isSeed || listed.has(door.origin));
+    for (const origin of listed.keys()) {
+      if (origin !== undefined && !this.all.some((door) => door.origin === origin)) this.all.push(new Door(origin, false));
+    }
+    for (const door of this.all) {
+      const entry = listed.get(door.origin);
+      door.dataCentre = entry?.data_centre;
+      door.spare = listed.size > 0 && entry?.state !== "active";
+    }
+  }
+}

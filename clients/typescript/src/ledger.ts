@@ -1,0 +1,176 @@
+import { type Priority, Work } from "./admission.js";
+import type { CallOptions, Calls, Request } from "./calls.js";
+import { NotDoneError, OutcomeUnknownError, ProblemError } from "./errors.js";
+import type { Account, LedgerEvent, NewAccount, NewTransaction, NewTransfer, Query, Received, Sent, Transaction, Transfer, Written } from "./types.js";
+import { makeId } from "./wire.js";
+
+type Item = Received<"PostedItem"> & { id: string };
+
+interface Page<T> {
+  data: T[];
+  has_more: boolean;
+  next_cursor: string | null;
+}
+
+const EVENTS_WAIT_S = 20;
+
+/** An id as part of a path. */
+function segment(id: string): string {
+  if (id === "" || id === "." || id === "..") throw new TypeError(`'${id}' cannot stand in a URL`);
+  return encodeURIComponent(id);
+}
+
+/**
+ * One ledger; `Client.ledger` makes it. A write without an `id` gets one, under which all its attempts are sent. Give your own, stored
+ * before the call, where a payment must not double after your program has crashed.
+ */
+export class Ledger {
+  readonly #calls: Calls;
+  readonly #path: string;
+
+  constructor(calls: Calls, readonly name: string) {
+    this.#calls = calls;
+    this.#path = `/v1/ledgers/${segment(name)}`;
+  }
+
+  /** To a key that may not read accounts the answer is a receipt. */
+  openAccount(account: NewAccount, options?: CallOptions): Promise<Written<Account | Received<"AccountReceipt">>> {
+    return this.#write("/accounts", account, Work.bulk, options);
+  }
+
+  /** A payment; with `pending` a hold, with `execute_on` a plan. */
+  postTransfer(transfer: NewTransfer, options?: CallOptions): Promise<Written<Transfer>> {
+    return this.#write("/transfers", transfer, Work.payment, options);
+  }
+
+  /** Several transfers, all or nothing. */
+  postTransaction(transaction: NewTransaction, options?: CallOptions): Promise<Written<Transaction>> {
+    return this.#write("/transactions", transaction, Work.payment, options);
+  }
+
+  async postHold(hold: string, posting: Sent<"HoldPosting"> = {}, options?: CallOptions): Promise<Written<Transfer>> {
+    return await this.#write(`/transfers/${segment(hold)}/post`, posting, Work.followUp, options);
+  }
+
+  async voidHold(hold: string, followUp: Sent<"FollowUp"> = {}, options?: CallOptions): Promise<Written<Transfer>> {
+    return await this.#write(`/transfers/${segment(hold)}/void`, followUp, Work.followUp, options);
+  }
+
+  /** A refund: of all, or of an `amount`. */
+  async reverseTransfer(transfer: string, reversal: Sent<"Reversal"> = {}, options?: CallOptions): Promise<Written<Transfer>> {
+    return await this.#write(`/transfers/${segment(transfer)}/reverse`, reversal, Work.payment, options);
+  }
+
+  /**
+   * Up to 8,192 independent transfers; a result each, in their order. Those without an outcome are sent again. When the time is up an
+   * item is `in_doubt` (send it again under its `id`) or `aborted` (nothing happened). Throws only where nothing happened to any.
+   */
+  async postTransfers(transfers: readonly NewTransfer[], options: CallOptions = {}): Promise<Item[]> {
+    const deadline = performance.now() + (options.timeoutMs ?? this.#calls.timeoutMs);
+    const all = transfers.map((transfer) => {
+      const id = transfer.id ?? makeId();
+      const result: Item = { id, status: "aborted" };
+      return { transfer: { ...transfer, id }, result };
+    });
+    let open = all;
+    for (let attempts = 1; open.length > 0; ++attempts) {
+      try {
+        const { body } = await this.#calls.run<{ data: Item[] }>({
+          ...options,
+          method: "POST",
+          path: `${this.#path}/transfers/batch`,
+          body: { transfers: open.map(({ transfer }) => transfer) },
+          repeats: true,
+          timeoutMs: deadline - performance.now(),
+        });
+        open.forEach((item, i) => {
+          const said = body.data[i] ?? { status: "in_doubt" };
+          // That nothing came of this attempt says nothing of the one before.
+          if (said.status !== "aborted" || item.result.status !== "in_doubt") item.result = { ...said, id: item.transfer.id };
+        });
+      } catch (error) {
+        if (error instanceof OutcomeUnknownError) for (const item of open) item.result = { id: item.transfer.id, status: "in_doubt" };
+        else if (attempts === 1 || !(error instanceof NotDoneError || error instanceof ProblemError)) throw error;
+        break;
+      }
+      open = open.filter(({ result }) => result.status === "in_doubt" || result.status === "aborted");
+      if (open.length > 0 && !(await this.#calls.pause(attempts, 0, deadline, options.signal))) break;
+    }
+    return all.map(({ result }) => result);
+  }
+
+  readAccount(id: string, query: Query<"readAccount"> = {}, options?: CallOptions): Promise<Account> {
+    return this.#read("accounts", id, query, options);
+  }
+
+  readTransfer(id: string, options?: CallOptions): Promise<Transfer> {
+    return this.#read("transfers", id, {}, options);
+  }
+
+  readTransaction(id: string, options?: CallOptions): Promise<Transaction> {
+    return this.#read("transactions", id, {}, options);
+  }
+
+  /** Of all pages; so do the next two. */
+  accounts(query: Query<"listAccounts"> = {}, options?: CallOptions): AsyncGenerator<Account> {
+    return this.#pages("/accounts", query, options);
+  }
+
+  transfers(query: Query<"listTransfers"> & Record<`metadata.${string}`, string>, options?: CallOptions): AsyncGenerator<Transfer> {
+    return this.#pages("/transfers", query, options);
+  }
+
+  /** An account's statement. */
+  postings(account: string, query: Query<"listPostings"> = {}, options?: CallOptions): AsyncGenerator<Received<"StatementLine">> {
+    return this.#pages(`/accounts/${segment(account)}/postings`, query, options);
+  }
+
+  /**
+   * Follows what happens, page by page, through any data centre, until the `signal` ends it. Store `cursor` with what you did for the page,
+   * and begin with it next time: then no event is missed or seen twice.
+   */
+  async *events(query: Query<"listEvents"> = {}, options: CallOptions = {}): AsyncGenerator<{ events: LedgerEvent[]; cursor: string }> {
+    const { types = "all", wait = EVENTS_WAIT_S } = query;
+    const ended = () => options.signal?.aborted === true;
+    let { cursor } = query;
+    while (!ended()) {
+      let page: Page<LedgerEvent> & { next_cursor: string };
+      try {
+        const asked = { ...query, types, wait, cursor, start: cursor === undefined ? query.start : undefined };
+        ({ body: page } = await this.#calls.run<typeof page>({ ...options, method: "GET", path: `${this.#path}/events`, query: asked, waitsMs: wait * 1000 }));
+      } catch (error) {
+        if (ended()) return;
+        throw error;
+      }
+      cursor = page.next_cursor;
+      if (page.data.length > 0) yield { events: page.data, cursor };
+    }
+  }
+
+  async #write<T>(path: string, fields: { id?: string }, work: Priority["work"], options: CallOptions | undefined): Promise<Written<T>> {
+    const id = fields.id ?? makeId();
+    const { body, headers } = await this.#calls.run<T>({
+      ...options,
+      method: "POST",
+      path: this.#path + path,
+      body: { ...fields, id },
+      id,
+      priority: { work, mark: id },
+    });
+    return { ...body, replayed: headers["idempotent-replayed"] === "true", consistencyToken: headers["consistency-token"] as string | undefined };
+  }
+
+  async #read<T>(kind: string, id: string, query: Request["query"], options: CallOptions | undefined): Promise<T> {
+    const path = `${this.#path}/${kind}/${segment(id)}`;
+    return (await this.#calls.run<T>({ ...options, method: "GET", path, query, priority: { work: Work.read, mark: id } })).body;
+  }
+
+  async *#pages<T>(path: string, first: NonNullable<Request["query"]>, options: CallOptions | undefined): AsyncGenerator<T> {
+    for (let query = first; ; ) {
+      const { body } = await this.#calls.run<Page<T>>({ ...options, method: "GET", path: this.#path + path, query });
+      yield* body.data;
+      if (!body.has_more || body.next_cursor === null) return;
+      query = { cursor: body.next_cursor, limit: first.limit, consistency: first.consistency }; // a cursor keeps its filters
+    }
+  }
+}

@@ -1,0 +1,32 @@
+import type { components, operations } from "./contract.js";
+
+type Schemas = components["schemas"];
+
+/** The contract takes an amount as a string or a number. A number may have been rounded already, so here it is a string or `Also`. */
+type Exact<T, Also> = unknown extends T ? T : [string | number] extends [T] ? Exclude<T, number> | Also : Members<T, Also>;
+type Members<T, Also> = T extends object ? { [Name in keyof T]: Exact<T[Name], Also> } : T;
+
+/** A schema of the contract, as it is sent: amounts are `bigint`s or decimal strings, in minor units. */
+export type Sent<Name extends keyof Schemas> = Exact<Schemas[Name], bigint>;
+/** A schema of the contract, as it comes: amounts are decimal strings, which `BigInt()` takes. */
+export type Received<Name extends keyof Schemas> = Exact<Schemas[Name], never>;
+/** The query parameters of an operation of the contract. */
+export type Query<Name extends keyof operations> = NonNullable<operations[Name]["parameters"]["query"]>;
+
+export type NewAccount = Sent<"NewAccount">;
+export type NewTransfer = Sent<"NewTransfer">;
+export type NewTransaction = Sent<"NewTransaction">;
+export type Account = Received<"Account">;
+export type Transfer = Received<"Transfer">;
+export type Transaction = Received<"Transaction">;
+export type Problem = Received<"Problem">;
+export type LedgerEvent = Received<"TypedEvent">;
+export type WebhookMessage = Received<"WebhookMessage">;
+
+/** What a write made. */
+export type Written<T> = T & {
+  /** The id had this outcome before: by an earlier call, or by an attempt of this one whose answer was lost. */
+  replayed: boolean;
+  /** Given as `after` to a call of any client, that call is ordered after this write. */
+  consistencyToken: string | undefined;
+};

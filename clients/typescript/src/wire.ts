@@ -1,0 +1,90 @@
+import { randomBytes } from "node:crypto";
+import type { IncomingHttpHeaders } from "node:http";
+import { type Agent, request } from "node:https";
+
+/** An id that nobody else makes: the time, so that ids of one moment lie together in the books, and 96 random bits. */
+export function makeId(): string {
+  return `${Date.now().toString(36)}-${randomBytes(12).toString("hex")}`;
+}
+
+/** JSON with `bigint`s as decimal strings. Throws a RangeError for a number that is rounded, or that JSON would turn into null. */
+export function toJson(body: unknown): string {
+  return JSON.stringify(body, (name, value: unknown) => {
+    if (typeof value === "number" && !(Math.abs(value) <= Number.MAX_SAFE_INTEGER)) {
+      throw new RangeError(`${name}: ${value} is no exact number; give a bigint or a string`);
+    }
+    return typeof value === "bigint" ? value.toString() : value;
+  });
+}
+
+export interface Reply {
+  status: number;
+  headers: IncomingHttpHeaders;
+  text: string;
+}
+
+export interface Silence {
+  why: string;
+  /** The request may have reached the server. */
+  sent: boolean;
+  /** The door's certificate does not fit, which waiting does not mend. */
+  lasting: boolean;
+}
+
+export interface Exchange {
+  url: URL;
+  method: string;
+  headers: Record<string, string>;
+  body?: string | undefined;
+  connectMs: number;
+  answerMs: number;
+  signal?: AbortSignal | undefined;
+}
+
+/** One request and its whole answer, or why none came. */
+export function exchange(agent: Agent, { url, method, headers, body, connectMs, answerMs, signal }: Exchange): Promise<Reply | Silence> {
+  return new Promise((resolve) => {
+    let sent = false;
+    let refusesCertificate = () => false;
+    const outgoing = request(url, { agent, method, headers, signal });
+    const connecting = setTimeout(() => outgoing.destroy(new Error("no connection in time")), connectMs);
+    const waiting = setTimeout(() => outgoing.destroy(new Error("no answer in time")), answerMs);
+    const end = (outcome: Reply | Silence) => {
+      clearTimeout(connecting);
+      clearTimeout(waiting);
+      resolve(outcome);
+    };
+    const fail = (error: Error) => end({ why: `${url.origin}: ${error.message || String(error)}`, sent, lasting: refusesCertificate() });
+    const connected = () => {
+      sent = true;
+      clearTimeout(connecting);
+    };
+    outgoing.on("socket", (socket) => {
+      if (!socket.connecting) return connected();
+      socket.once("secureConnect", connected);
+      refusesCertificate = () => "authorizationError" in socket && Boolean(socket.authorizationError);
+    });
+    outgoing.on("error", fail);
+    outgoing.on("response", (incoming) => {
+      const pieces: Buffer[] = [];
+      incoming.on("data", (piece: Buffer) => pieces.push(piece));
+      incoming.on("error", fail);
+      incoming.on("end", () => end({ status: incoming.statusCode ?? 0, headers: incoming.headers, text: Buffer.concat(pieces).toString() }));
+    });
+    outgoing.end(body);
+  });
+}
+
+export function headerOf(reply: Reply, name: string): string | undefined {
+  const value = reply.headers[name];
+  return Array.isArray(value) ? value[0] : value;
+}
+
+/** undefined: it is no JSON. */
+export function jsonOf(reply: Reply): unknown {
+  try {
+    return JSON.parse(reply.text);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,231 @@
+"""The examples of clients/: all through one table of cases at scripted doors, and at a cluster that loses a data centre."""
+import concurrent.futures
+import contextlib
+import dataclasses
+import http.server
+import json
+import os
+import ssl
+import subprocess
+import threading
+import time
+import unittest
+
+from client_programs import FOLDER, examples, run
+from cluster import KEY, Cluster, free_ports, until
+
+AMOUNT = str(2**127 - 1)  # which no float holds
+LOCATION = "/v1/ledgers/main/transfers/pay?recovery=r1"
+
+
+def transfer(status, word, **headers):
+    return status, {"status": word, "refusal": None, "transaction_id": "pay", "committed_at": None, "shards": [0]}, headers
+
+
+def problem(status, code, **headers):
+    retryable = status in (429, 503)
+    body = {"type": f"urn:paxledger:problem:{code}", "title": code, "status": status, "detail": code, "instance": "/", "code": code,
+            "retryable": retryable, "errors": []}
+    return status, body, {"Content-Type": "application/problem+json", **({"Retry-After": "1"} if retryable else {}), **headers}
+
+
+POSTED = transfer(201, "posted")
+REPLAYED = transfer(200, "posted", **{"Idempotent-Replayed": "true"})
+IN_DOUBT = transfer(202, "in_doubt", Location=LOCATION)
+UNAVAILABLE = problem(503, "unavailable")
+OVERLOADED = problem(429, "overloaded", **{"Admission-Level": "1.127;ttl=2"})
+NO_FUNDS = problem(422, "insufficient_funds")
+NO_KEY = problem(401, "unauthenticated")
+PROXY = 502, "<h1>Bad Gateway</h1>", {"Content-Type": "text/html"}
+LOST, HALF, SILENT = "the connection is closed", "it is closed within the body", "no answer ever"
+DOWN, STRANGER = "nobody listens", "its certificate is of another authority"
+
+
+@dataclasses.dataclass
+class Case:
+    name: str
+    doors: list  # of each what it answers to one attempt after the other, the last for ever; or DOWN, or STRANGER
+    outcome: str
+    attempts: int | None = None  # where the number is promised
+    pause_s: float = 0  # the least between the first two
+    reads_location: bool = False
+
+
+CASES = [
+    Case("posted", [[POSTED]], "posted", attempts=1),
+    Case("a lost answer", [[LOST, REPLAYED]], "posted", attempts=2),
+    Case("half an answer", [[HALF, REPLAYED]], "posted", attempts=2),
+    Case("a lost answer, and another door", [[LOST], [REPLAYED]], "posted"),
+    Case("all answers are lost", [[LOST], [LOST]], "unknown"),
+    Case("a silent door", [[SILENT], [REPLAYED]], "posted"),
+    Case("202, then posted", [[IN_DOUBT, REPLAYED]], "posted", attempts=2, reads_location=True),
+    Case("202, then refused", [[IN_DOUBT, NO_FUNDS]], "refused insufficient_funds", attempts=2, reads_location=True),
+    Case("202 for ever", [[IN_DOUBT]], "unknown", reads_location=True),
+    Case("503, and another door", [[UNAVAILABLE], [POSTED]], "posted"),
+    Case("a door is busy", [[problem(503, "door_busy")], [POSTED]], "posted"),
+    Case("503 for ever", [[UNAVAILABLE], [UNAVAILABLE]], "not_done"),
+    Case("a lost answer, then 503 for ever", [[LOST, UNAVAILABLE]], "unknown"),
+    Case("a quota", [[problem(429, "quota_exceeded"), POSTED]], "posted", attempts=2, pause_s=1),
+    Case("overload is waited out", [[OVERLOADED, POSTED]], "posted", attempts=2, pause_s=1),
+    Case("429 for ever", [[OVERLOADED]], "not_done"),
+    Case("500 once", [[problem(500, "internal"), REPLAYED]], "posted", attempts=2),
+    Case("a proxy's 502 for ever", [[PROXY]], "unknown"),
+    Case("a conflict", [[problem(409, "idempotency_conflict")]], "refused idempotency_conflict", attempts=1),
+    Case("a refusal", [[NO_FUNDS]], "refused insufficient_funds", attempts=1),
+    Case("a wrong key", [[NO_KEY]], "refused unauthenticated", attempts=1),
+    Case("a lost answer, then the key is revoked", [[LOST, NO_KEY]], "unknown"),
+    Case("a door that is down", [DOWN, [POSTED]], "posted", attempts=1),
+    Case("all doors are down", [DOWN, DOWN], "not_done", attempts=0),
+    Case("a stranger's certificate", [STRANGER], "not_done", attempts=0),
+]
+
+
+class Answering(http.server.BaseHTTPRequestHandler):
+    protocol_version = "HTTP/1.1"
+
+    def log_message(self, *_):
+        pass
+
+    def answer(self, status, body, headers, cut=0):
+        data = (body if isinstance(body, str) else json.dumps(body)).encode()
+        self.send_response(status)
+        for name, value in {"Content-Type": "application/json", "Content-Length": len(data), **headers}.items():
+            self.send_header(name, value)
+        self.end_headers()
+        self.wfile.write(data[:len(data) - cut])
+
+    def do_GET(self):
+        self.server.read.append(self.path)
+        if self.server.script == [SILENT]:
+            self.rfile.read()
+        else:
+            self.answer(*transfer(200, "in_doubt"))
+
+    def do_POST(self):
+        body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        self.server.attempts.append((time.monotonic(), body, self.headers["Authorization"]))
+        script = self.server.script
+        step = script.pop(0) if len(script) > 1 else script[0]
+        self.close_connection = step in (LOST, HALF, SILENT)
+        if step == SILENT:
+            self.rfile.read()
+        elif step == HALF:
+            self.answer(*POSTED, cut=10)
+        elif step != LOST:
+            status, said, headers = step
+            self.answer(status, {**said, "id": body["id"]} if status < 300 else said, headers)
+
+
+class Door(http.server.ThreadingHTTPServer):
+    """Answers by its script, and notes what came in lists that it shares with the other doors of its case."""
+
+    def __init__(self, script, pem, attempts, read):
+        super().__init__(("127.0.0.1", 0), Answering)
+        self.script, self.attempts, self.read = list(script), attempts, read
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        tls.load_cert_chain(pem + ".pem", pem + ".key")
+        self.socket = tls.wrap_socket(self.socket, server_side=True, do_handshake_on_connect=False)
+        threading.Thread(target=self.serve_forever, args=(0.1,), daemon=True).start()
+
+    def __exit__(self, *_):
+        self.shutdown()
+        self.server_close()
+
+    def handle_error(self, *_):
+        pass  # clients hang up, and refuse certificates
+
+
+def variables(cluster, ports):
+    return {"PAXLEDGER_ENDPOINTS": ",".join(f"https://127.0.0.1:{port}" for port in ports), "PAXLEDGER_CA": cluster.ca, "PAXLEDGER_API_KEY": KEY}
+
+
+class ClientsTest(unittest.TestCase):
+    def go_through(self, case, example, cluster):
+        attempts, read, ports = [], [], []
+        with contextlib.ExitStack() as stack:
+            for script in case.doors:
+                pem = os.path.join(cluster.certificates, "stranger" if script == STRANGER else "dc1")
+                ports += free_ports(1) if script == DOWN else [
+                    stack.enter_context(Door([POSTED] if script == STRANGER else script, pem, attempts, read)).server_port]
+            seconds = "2" if case.outcome in ("unknown", "not_done") else "30"
+            done = subprocess.run([*example, seconds], input=f"alice bob {AMOUNT}\n", env={**os.environ, **variables(cluster, ports)},
+                                  capture_output=True, text=True, timeout=60, check=False)
+        made, _, outcome = done.stdout.strip().partition(" ")
+        self.assertEqual((done.returncode, outcome), (0, case.outcome), done.stderr)
+        for _, body, authorization in attempts:
+            given = {name: value for name, value in body.items() if value is not None}
+            self.assertEqual(given, {"id": made, "debit_account": "alice", "credit_account": "bob", "amount": AMOUNT})
+            self.assertEqual(authorization, f"Bearer {KEY}")
+        if case.attempts is None:
+            self.assertIn(len(attempts), range(1, 100), "it pauses")
+        else:
+            self.assertEqual(len(attempts), case.attempts)
+        if case.pause_s:
+            self.assertGreaterEqual(attempts[1][0] - attempts[0][0], case.pause_s)
+        self.assertEqual(LOCATION in read, case.reads_location)
+        return made
+
+    def test_all_go_through_the_same_cases(self):
+        programs = examples()
+        with Cluster() as cluster, concurrent.futures.ThreadPoolExecutor(8) as pool:  # its certificates alone
+            run(cluster.certificates, "openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=x",
+                "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", "stranger.key", "-out", "stranger.pem")
+            runs = {(case.name, language): pool.submit(self.go_through, case, example, cluster)
+                    for case in CASES for language, example in programs.items()}
+            ids = []
+            for (name, language), result in runs.items():
+                with self.subTest(case=name, language=language):
+                    ids.append(result.result())
+            self.assertEqual(len(set(ids)), len(ids))
+            run(os.path.join(FOLDER, "typescript"), "node", "--test", "scripted.test.js", PAXLEDGER_CERTIFICATES=cluster.certificates)
+
+    def test_none_is_lost_or_doubled_when_a_data_centre_is_killed(self):
+        programs = examples()
+        with Cluster(shards=4, spread=True) as cluster:
+            cluster.start()
+            cluster.wait_ready()
+            environment = variables(cluster, cluster.https.values())
+            run(os.path.join(FOLDER, "typescript"), "node", "--test", "cluster.test.js", **environment)
+            cluster.open_account("bank")
+            killed = threading.Event()
+            said = {language: [] for language in programs}
+
+            def pay(number, language):
+                """One payment after the other, until 100 after the kill; the n-th is of n."""
+                lines, left = said[language], 100
+                with subprocess.Popen(programs[language], env={**os.environ, **environment}, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                                      text=True, bufsize=1) as payer:
+                    while left > 0 and not (lines and lines[-1][1:] != ["posted"]):
+                        payer.stdin.write(f"bank shop-{number} {len(lines) + 1}\n")
+                        lines.append(payer.stdout.readline().split())
+                        left -= killed.is_set()
+
+            for number in range(len(programs)):
+                cluster.open_account(f"shop-{number}")
+            with concurrent.futures.ThreadPoolExecutor(len(programs)) as pool:
+                paying = [pool.submit(pay, *payer) for payer in enumerate(programs)]
+                try:
+                    until(lambda: all(len(lines) >= 50 for lines in said.values()), 60, "all have paid")
+                    cluster.kill("dc1")  # the door that each was given first
+                finally:
+                    killed.set()
+            for number, (language, lines) in enumerate(said.items()):
+                with self.subTest(language=language):
+                    paying[number].result()
+                    self.assertEqual([line for line in lines if line[1:] != ["posted"]], [])
+                    self.assertEqual(self.statement(cluster, f"shop-{number}"), {(line[0], n) for n, line in enumerate(lines, 1)})
+                    self.assertEqual(cluster.balance("dc3", f"shop-{number}"), len(lines) * (len(lines) + 1) // 2)
+
+    def statement(self, cluster, account):
+        lines, query = set(), "limit=1000"
+        while True:
+            status, page = cluster.call("dc2", "GET", f"/v1/ledgers/main/accounts/{account}/postings?{query}")
+            self.assertEqual(status, 200, page)
+            lines |= {(line["transfer_id"], int(line["amount"])) for line in page["data"]}
+            if not page["has_more"]:
+                return lines
+            query = f"limit=1000&cursor={page['next_cursor']}"
+
+
+if __name__ == "__main__":
+    unittest.main()
