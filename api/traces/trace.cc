@@ -11,11 +11,6 @@
 namespace paxledger {
 namespace {
 
-void AppendHex(std::string* out, uint64_t number, int digits) {
-  for (int digit = digits - 1; digit >= 0; --digit)
-    out->push_back("0123456789abcdef"[number >> (4 * digit) & 15]);
-}
-
 std::string_view OutcomeName(const TransactionResult& result) {
   switch (result.state) {
     case TransactionState::kCommitted:
