@@ -12,7 +12,7 @@ import re
 import sys
 from typing import Any, Iterable, Iterator
 
-import yaml
+import yaml  # type: ignore[import]
 
 Node = dict[str, Any]
 METHODS = ("get", "post", "put", "patch", "delete")
@@ -66,7 +66,8 @@ def kind(schema: Node) -> str:
     if "enum" in schema or "const" in schema:
         return ", ".join(code(value) for value in schema.get("enum") or [schema["const"]])
     names = schema.get("type", "anything")
-    said = " or ".join(f"list of {kind(schema['items'])}" if name == "array" else text(name) for name in ([names] if isinstance(names, str) else names))
+    names = [names] if isinstance(names, str) else names
+    said = " or ".join(f"list of {kind(schema['items'])}" if name == "array" else text(name) for name in names)
     if isinstance(schema.get("additionalProperties"), dict):
         said += f" of {kind(schema['additionalProperties'])}"
     notes = [text(schema["format"])] if "format" in schema else []
@@ -131,14 +132,15 @@ class Page:
         components, of_http = self.contract["components"], self.contract["x-http-headers"]
         taken = {one["name"]: one for one in components["parameters"].values() if one["in"] == "header"} | of_http["request"]
         return "".join(f"<h3>{title}</h3>" + table(("header", "", "example"), [
-            [code(name), prose(one["description"]), code(one["example"])] for name, one in sorted(group.items(), key=lambda one: one[0].lower())])
+            [code(name), prose(one["description"]), code(one["example"])]
+            for name, one in sorted(group.items(), key=lambda one: str(one[0]).lower())])
             for title, group in (("Of requests", taken), ("Of answers", components["headers"] | of_http["answer"])))
 
     def problems(self) -> str:
         found = self.contract["components"]["responses"]["Problem"]["content"]["application/problem+json"]["examples"]
         rows = [[code(name), text(one["value"]["status"]), "yes" if one["value"]["retryable"] else "",
                  text(one["value"]["title"]) + ". " + inline(one.get("description", ""))]
-                for name, one in sorted(found.items(), key=lambda one: one[1]["value"]["status"])]
+                for name, one in sorted(found.items(), key=lambda one: int(one[1]["value"]["status"]))]
         return (f"<p>Each is a {link('schema-Problem', 'Problem')}, as <code>application/problem+json</code>.</p>"
                 + examples({"example": found["invalid_field"]["value"]}) + table(("code", "status", "retryable", ""), rows))
 
@@ -170,7 +172,8 @@ class Page:
             menu += link(title.lower(), title)
             main += f'\n<h2 id="{title.lower()}">{title}</h2>{chapter}'
         return ('<!doctype html>\n<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">'
-                f"<title>{text(info['title'])}: reference</title><style>{STYLE}</style></head>\n<body><nav>{menu}</nav>\n<main>{main}</main></body></html>\n")
+                f"<title>{text(info['title'])}: reference</title><style>{STYLE}</style></head>\n"
+                f"<body><nav>{menu}</nav>\n<main>{main}</main></body></html>\n")
 
 
 def as_source(page: str) -> str:

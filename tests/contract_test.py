@@ -76,7 +76,7 @@ class DocumentTest(unittest.TestCase):
     def test_a_proxy_lets_a_malformed_item_of_a_batch_pass(self):
         def takes(path, body):
             schema = self.document["paths"][f"/v1/ledgers/{{ledger}}/{path}"]["post"]["requestBody"]["content"][JSON]["schema"]
-            return jsonschema.Draft202012Validator(schema, resolver=jsonschema.RefResolver("", self.document)).is_valid(body)
+            return jsonschema.Draft202012Validator({**schema, "components": self.document["components"]}).is_valid(body)
 
         simplest = {"debit_account": "alice", "credit_account": "bob", "amount": "1"}
         self.assertTrue(takes("transfers", simplest))

@@ -1,7 +1,9 @@
 """The examples of clients/: all through one table of cases at scripted doors, and at a cluster that loses a data centre."""
+import base64
 import concurrent.futures
 import contextlib
 import dataclasses
+import hashlib
 import http.server
 import json
 import os
@@ -215,6 +217,19 @@ class ClientsTest(unittest.TestCase):
                     self.assertEqual([line for line in lines if line[1:] != ["posted"]], [])
                     self.assertEqual(self.statement(cluster, f"shop-{number}"), {(line[0], n) for n, line in enumerate(lines, 1)})
                     self.assertEqual(cluster.balance("dc3", f"shop-{number}"), len(lines) * (len(lines) + 1) // 2)
+
+    def test_a_door_shows_the_contract_to_anybody(self):
+        with Cluster(shards=1) as cluster:
+            cluster.start()
+            cluster.wait_ready("dc1")
+            with contextlib.closing(cluster.connect("dc1")) as connection:
+                connection.request("GET", "/docs")
+                answer = connection.getresponse()
+                page = answer.read()
+        self.assertEqual((answer.status, answer.getheader("Content-Type")), (200, "text/html; charset=utf-8"))
+        self.assertIn(b'id="postTransfer"', page)
+        style = base64.b64encode(hashlib.sha256(page.split(b"<style>")[1].split(b"</style>")[0]).digest()).decode()
+        self.assertIn(f"default-src 'none'; style-src 'sha256-{style}';", answer.getheader("Content-Security-Policy"))
 
     def statement(self, cluster, account):
         lines, query = set(), "limit=1000"

@@ -36,7 +36,10 @@ async function door(t: TestContext, say: (request: Seen) => Said): Promise<{ url
     });
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
-  t.after(() => server.close().closeAllConnections());
+  t.after(() => {
+    server.close();
+    server.closeAllConnections();
+  });
   return { url: `https://127.0.0.1:${(server.address() as AddressInfo).port}`, seen };
 }
 
