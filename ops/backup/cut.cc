@@ -176,16 +176,13 @@ class TailReader {
     }
   }
 
-  /// Its report is of all that the shards of its ledger had committed by its cut.
+  /// By its cut every shard had the gate, and had committed all that its report is of.
   void TakePeriod(const audit::Command& command, Tail::Entry* taken) {
     const std::optional<audit::PeriodRecord> period = audit::ReadPeriodRecord(command.metadata);
     if (!period.has_value()) return;
     const TryKey key = absl::StrCat("period ", period->through, " ", period->ledger);
-    const bool spread = audit::ClientsName(period->ledger) == period->ledger;
     std::vector<ShardId>& shards = participants_[key];
-    for (uint32_t shard = 0; shard < tails_.size(); ++shard) {
-      if (spread || ShardId{shard} == ShardOfRules(period->ledger)) shards.push_back(ShardId{shard});
-    }
+    for (uint32_t shard = 0; shard < tails_.size(); ++shard) shards.push_back(ShardId{shard});
     taken->committed.emplace_back(key, period->cut_us);
   }
 

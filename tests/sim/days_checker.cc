@@ -151,8 +151,7 @@ class DatedBooks {
   std::string CheckCut(const std::string& account, const Asked& asked) const {
     for (const Line& line : lines_.at(account)) {
       if (line.date > asked.through || line.key.committed_at <= asked.cut) continue;
-      // A later page keeps the cut of the first, though the period may have been closed since.
-      if (asked.is_final && asked.began_us != 0) return "is called final, and lacks " + line.key.transaction;
+      if (asked.is_final) return "is called final, and lacks " + line.key.transaction;
       if (history_.WasCommittedBefore(line.key.transaction, asked.began_us))
         return absl::StrCat("misses ", line.key.transaction, ", which was acknowledged before");
     }

@@ -107,6 +107,15 @@ TEST_F(CutTest, AClosedPeriodNeedsAllThatItsReportIsOf) {
   EXPECT_EQ(Indexes(NewestCut(store_, Copy(), keys_)), (std::vector<uint64_t>{1, 2}));
 }
 
+TEST_F(CutTest, AClosedPeriodNeedsTheGatesOfShardsWithoutItsAccounts) {
+  const ClosedPeriod period{"main!0000", kDateMin, Date{1}, LogTime{kBeganUs}, committed_at_, {}};
+  const OpenAccountCommand entry{{std::string(kBookOfPeriods), PeriodId(period.ledger, period.through)},
+                                 EntryOf(period)};
+  cluster_.journals[0] = {Entry(97, {entry})};
+  cluster_.journals[1] = {Entry(95)};
+  EXPECT_EQ(Indexes(NewestCut(store_, Copy(), keys_)), (std::vector<uint64_t>{0, 1}));
+}
+
 TEST_F(CutTest, WhatIsFinishedNeedsTheVotesOfAll) {
   cluster_.journals[0] = {Entry(95, {Prepare(body_, 2)}),
                           Entry(97, {Finish(body_, DecisionKind::kCommitted, committed_at_)}), Entry(98)};

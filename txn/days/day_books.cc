@@ -20,6 +20,17 @@ absl::Status MovedAway() { return absl::UnavailableError("the shard moved to ano
 
 }  // namespace
 
+namespace {
+
+/// A later page keeps the cut of the first, which may lack what a period has that was closed since.
+Task<bool> HoldsAllClosed(DayBooks& books, std::string ledger, LogTime cut, Deadline deadline) {
+  if (cut == LogTime{}) co_return true;
+  const absl::StatusOr<PeriodsPage> newest = co_await books.ListPeriods({std::move(ledger)}, deadline);
+  co_return newest.ok() && !newest->periods.empty() && newest->periods.front().cut <= cut;
+}
+
+}  // namespace
+
 Task<absl::StatusOr<PeriodsPage>> DayBooks::ListPeriods(PeriodsRequest request, Deadline deadline) {
   const absl::StatusOr<LedgerRules> rules = co_await parts_.rules.Read(request.ledger, deadline);
   if (!rules.ok()) co_return rules.status();
@@ -56,11 +67,12 @@ Task<absl::StatusOr<DayBooks::Standing>> DayBooks::StandingOf(std::string ledger
 
 Task<absl::StatusOr<std::vector<DaysQuestion>>> DayBooks::QuestionsOf(DaysRequest request, Deadline deadline,
                                                                       DaysPage* page) {
-  if (request.cut == LogTime{} && request.of != DaysRequest::Of::kAccount) {
-    const absl::StatusOr<TrialBalance> moment =
-        co_await parts_.trial_balancer.Read({}, std::nullopt, deadline);
+  // Also for a period's report: so its entry is later than every gate, and no restore has the one without the others.
+  if (request.of != DaysRequest::Of::kAccount && (request.cut == LogTime{} || request.after.empty())) {
+    const std::optional<LogTime> at = request.cut == LogTime{} ? std::nullopt : std::optional(request.cut);
+    const absl::StatusOr<TrialBalance> moment = co_await parts_.trial_balancer.Read({}, at, deadline);
     if (!moment.ok()) co_return moment.status();
-    request.cut = std::max(moment->at, LogTime{1});
+    request.cut = at.value_or(std::max(moment->at, LogTime{1}));
   }
   page->cut = request.cut;
   std::map<ShardId, std::vector<std::string>> accounts;
@@ -90,7 +102,8 @@ Task<absl::StatusOr<DaysPage>> DayBooks::ReadDays(DaysRequest request, Deadline 
   const absl::StatusOr<Standing> standing = co_await StandingOf(request.ledger, request.through, deadline);
   if (!standing.ok()) co_return standing.status();
   DaysPage page;
-  page.is_final = standing->is_final;
+  if (standing->is_final)
+    page.is_final = co_await HoldsAllClosed(*this, request.ledger, request.cut, deadline);
   const absl::StatusOr<std::vector<DaysQuestion>> questions = co_await QuestionsOf(request, deadline, &page);
   if (!questions.ok()) co_return questions.status();
   std::vector<DaysAnswer> answers(questions->size());
@@ -124,7 +137,10 @@ Task<absl::StatusOr<DayLinesPage>> DayBooks::ReadLines(DayLinesRequest request, 
     absl::Status failure = co_await parts_.rules.Mend(request.ledger, standing->rules, deadline);
     co_return failure;
   }
-  co_return DayLinesPage{std::move(answer->page), standing->is_final};
+  DayLinesPage page{std::move(answer->page)};
+  if (standing->is_final)
+    page.is_final = co_await HoldsAllClosed(*this, request.ledger, request.cut, deadline);
+  co_return page;
 }
 
 Task<absl::Status> DayBooks::AddBase(ChangeAccountRequest* request, Deadline deadline) {
