@@ -6,11 +6,14 @@ namespace paxledger {
 namespace {
 
 constexpr MetricSpec kMetrics[] = {
+    {"access_unread_seconds", "seconds", "Since the cluster's keys were last read"},
     {"accounts_changed_total", "accounts", "Changes of limits, state or metadata"},
     {"accounts_memory_bytes", "bytes", "Accounts that are kept in memory"},
     {"accounts_opened_total", "accounts", "Accounts opened through this node"},
     {"api_key_changes_total", "changes", "Times that the API keys changed"},
+    {"api_key_next_end_seconds", "seconds", "When the next API key ends, as Unix time; 0: none does"},
     {"api_keys", "keys", "API keys that are known"},
+    {"api_keys_ending", "keys", "API keys that end within 14 days"},
     {"api_keys_unread", "0 or 1", "The configuration file cannot be used"},
     {"api_long_turns_total", "turns", "Long turns of API threads, by their work", 16},
     {"api_longest_turn_us", "microseconds", "Longest recent turn of an API thread", 64},
@@ -121,11 +124,13 @@ constexpr MetricSpec kMetrics[] = {
     {"shards_owned", "shards", "That this node writes for"},
     {"snapshot_bytes_total", "bytes", "Of snapshots taken from other nodes"},
     {"snapshots_unsound_total", "snapshots", "That did not fit their digest"},
+    {"spans_total", "spans", "Sent to the collector, refused by it, or dropped for want of room", 3},
     {"state_divergences_total", "times", "Replicas were found to differ"},
     {"states_damaged_total", "times", "The state of a shard had to be replaced"},
     {"strand_long_turns_total", "turns", "Long turns of the main thread, by their work", 16},
     {"strand_longest_turn_us", "microseconds", "Longest recent turn of the main thread"},
     {"strand_turn_seconds", "seconds", "Turns of the main thread"},
+    {"traces_passed_over_total", "requests", "Sampled, slow or failed, but beyond the bound of a second"},
     {"transaction_attempts_total", "attempts", "Of transactions"},
     {"transaction_blocked_total", "attempts", "That had to wait for another transaction"},
     {"transaction_latency", "seconds", "Transactions, without HTTP"},

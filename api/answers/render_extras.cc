@@ -100,9 +100,11 @@ std::string FiguresOf(const TransferRead& record, Scopes may) {
   {
     JsonFields to(&object);
     AddTime(to, "refused_at", figures.at.value);
+    bool is_foreign = false;  // the account at fault is of another ledger
     if (figures.side.has_value() && result.transfer < record.transaction.transfers.size()) {
       const Transfer& transfer = record.transaction.transfers[result.transfer];
       const bool debit = figures.side == Side::kDebit;
+      is_foreign = !(debit ? transfer.debit_ledger : transfer.credit_ledger).empty();
       // The accounts of a follow-up are those of a transfer, which its sender need not know.
       if (!FollowsUp(transfer.kind) || may.Has(Scope::kTransfersRead))
         to.Text("account", debit ? transfer.debit_account : transfer.credit_account)
@@ -118,7 +120,8 @@ std::string FiguresOf(const TransferRead& record, Scopes may) {
             .Amount("refundable", figures.left);
     } else if (figures.bound != Bound::kNone) {
       to.Text("rule", kRules[static_cast<size_t>(figures.bound)]);
-      if (may.Has(Scope::kAccountsRead)) to.Amount("limit", figures.limit).Amount("left", figures.left);
+      if (may.Has(Scope::kAccountsRead) && (!is_foreign || may.Has(Scope::kAllLedgers)))
+        to.Amount("limit", figures.limit).Amount("left", figures.left);
       if (figures.resets_at != LogTime{}) AddTime(to, "resets_at", figures.resets_at.value);
     }
   }

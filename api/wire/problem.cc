@@ -25,7 +25,7 @@ std::string_view NameOf(FieldPlace place) {
 
 }  // namespace
 
-ProblemKind KindOf(ApiCode code) {
+ProblemKind KindOf(ApiCode code) {  // tidy:allow(size) one switch, so that the compiler sees a code missing
   switch (code) {
     case ApiCode::kMalformedRequest:
       return {"malformed_request", 400, "The request cannot be read", false};

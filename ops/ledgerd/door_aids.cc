@@ -1,9 +1,12 @@
 #include "ops/ledgerd/door_aids.h"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "absl/strings/str_cat.h"
+#include "api/admission/scopes.h"
 #include "api/identity/client_certificate.h"
 #include "cluster/settings.h"
 
@@ -46,6 +49,14 @@ std::vector<IssuerOptions> IssuersOf(const NodeConfig& config) {
   return issuers;
 }
 
+absl::Status CheckRights(const IssuerConfig& issuer) {
+  absl::Status status = ReadRights(issuer.rights).status();
+  if (!std::ranges::all_of(issuer.ledgers, IsLedgerPattern))
+    status = absl::InvalidArgumentError("a ledger that is no name, \"shop-*\" or \"*\"");
+  if (status.ok()) return status;
+  return absl::InvalidArgumentError(absl::StrCat("issuer '", issuer.name, "' has ", status.message()));
+}
+
 }  // namespace
 
 absl::Status DoorAids::Lend(const NodeSetup& setup, const LedgerService& service, Clock& clock,
@@ -54,6 +65,9 @@ absl::Status DoorAids::Lend(const NodeSetup& setup, const LedgerService& service
   if (!config.client_ca_path.empty()) {
     if (absl::Status apart = CheckClientAuthority(config.client_ca_path, config.peer_ca_path); !apart.ok())
       return apart;
+  }
+  for (const IssuerConfig& issuer : config.issuers) {
+    if (absl::Status sound = CheckRights(issuer); !sound.ok()) return sound;
   }
   if (!config.door_key_path.empty()) {
     absl::StatusOr<DoorKey> key = DoorKey::Read(config.door_key_path);

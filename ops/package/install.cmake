@@ -32,7 +32,8 @@ install(FILES ${texts}/ledgerctl.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-
 install(FILES ${texts}/_ledgerctl DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions COMPONENT server)
 install(PROGRAMS ops/certificates DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
 install(FILES api/monitor/alerts.yaml ops/package/dashboard.json DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
-install(FILES LICENSE SECURITY.md docs/operations.md docs/fleet.md docs/runbook.md docs/backup.md docs/guide.md docs/files.md docs/corrections.md docs/personal.md docs/releases.md DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT server)
+install(FILES LICENSE SECURITY.md docs/operations.md docs/fleet.md docs/runbook.md docs/backup.md docs/guide.md docs/files.md docs/corrections.md docs/personal.md docs/releases.md
+  docs/access.md docs/tokens.md docs/approvals.md docs/webhooks.md docs/overload.md docs/traces.md docs/sandbox.md docs/clients.md DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT server)
 
 # Units name the programs where they will be: known only when they are installed, and of a package not by the folder in which it is put together.
 foreach(unit paxledger paxledger-backup)
