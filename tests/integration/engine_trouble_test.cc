@@ -74,7 +74,7 @@ TEST_F(EngineTroubleTest, DamageWhereAFileBeginsIsAnErrorOfEveryScanThatComesThe
       ASSERT_EQ(files.size(), 3u);
       if (deletions) {
         EngineBatch batch;
-        batch.Add(EngineBatch::DeleteRange{table, "a1100", "a1200"});
+        batch.Add(EngineBatch::DeleteRange{table, "a110", "a120"});
         WriteSynced(std::move(batch));
       }
       engine_.reset();
@@ -121,6 +121,7 @@ TEST_F(EngineTroubleTest, ScansAgreeWithAMapWhateverIsWrittenDeletedAndIngested)
       std::string begin = key();
       std::string end = key();
       if (end < begin) std::swap(begin, end);
+      if (table == Table::kState) begin = begin.substr(0, 4);  // the engine takes no other ranges there
       rows.erase(rows.lower_bound(begin), rows.lower_bound(end));
       EngineBatch batch;
       batch.Add(EngineBatch::DeleteRange{table, begin, end});
