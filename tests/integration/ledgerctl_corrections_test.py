@@ -46,7 +46,8 @@ class Tools(Business):
         self.ctl("account open card --asset USD/2 --payment 25 --day 30.00")
         self.ctl("transfer hold --debit card --credit shop --amount 20.00 --timeout 1h --notice 5m --id held")
         self.assertIn("card may spend 25.00 USD in one payment", self.ctl("transfer post --debit card --credit shop --amount 26", code=1))
-        self.assertIn("card may spend 30.00 USD a day; 10.00 USD is left until", self.ctl("transfer post --debit card --credit shop --amount 11", code=1))
+        self.assertIn("card may spend 30.00 USD a day; 10.00 USD is left until",
+                      self.ctl("transfer post --debit card --credit shop --amount 11", code=1))
         shown = self.ctl("account spending card --payment none --month 99 --low-balance 5")
         self.assertIn("spending per day 30.00", shown)
         self.has(self.get("/accounts/card"), spending={"payment": None, "day": "3000", "month": "9900"}, low_balance="500")

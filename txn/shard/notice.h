@@ -31,7 +31,7 @@ EventType EventTypeOf(TransferKind kind);
 
 /// An event that is no committed transaction. Fields that its type does not have are empty.
 /// Format:  docs/formats.md#outbox
-struct Notice {
+struct Notice {  // NOLINT(clang-analyzer-optin.performance.Padding): few are in memory at a time
   EventType type = EventType::kPayment;
   std::string id;               // the hold or the plan; kBalanceLow: the transaction that lowered it
   std::string debit_account{};  // ledger keys; of kBalanceLow the one account
