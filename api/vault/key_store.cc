@@ -38,7 +38,7 @@ absl::StatusOr<std::string> ReadFile(const std::string& path) {
   char piece[16 << 10];
   ssize_t size = 0;
   while ((size = ::read(fd, piece, sizeof(piece))) > 0) bytes.append(piece, static_cast<size_t>(size));
-  const absl::Status status = size < 0 ? Failed("read", path) : absl::OkStatus();
+  absl::Status status = size < 0 ? Failed("read", path) : absl::OkStatus();
   ::close(fd);
   if (!status.ok()) return status;
   return bytes;

@@ -270,7 +270,7 @@ TEST(Problems, OfEveryRefusalHaveItsOwnCode) {
     EXPECT_EQ(KindOf(*outcome).code, OutcomeCode(*outcome));
     EXPECT_FALSE(KindOf(*outcome).retryable);
   }
-  EXPECT_EQ(refusals, 17);
+  EXPECT_EQ(refusals, 22);
 }
 
 struct PostedCase {

@@ -193,8 +193,7 @@ TEST(FollowUpFields, SayWhatToDoWhereTheyAreWrong) {
               ElementsAre(HasSubstr("/amount must be a positive")));
   EXPECT_THAT(said(R"({"amount":"1"})", TransferKind::kVoid),
               ElementsAre(HasSubstr("post that part instead")));
-  EXPECT_THAT(said(R"({"amount":"1"})", TransferKind::kReverse),
-              ElementsAre(HasSubstr("post a transfer the other way")));
+  EXPECT_THAT(said(R"({"amount":"1"})", TransferKind::kReverse), ElementsAre()) << "a refund in part";
   EXPECT_THAT(said(R"({"final":true})", TransferKind::kVoid),
               ElementsAre("/final is not a field of this request"));
   EXPECT_THAT(said("[]", TransferKind::kVoid), ElementsAre(" must be an object"));

@@ -108,6 +108,22 @@ TEST_F(CorrectionsOnAShard, AGateRefusesOnlyWhatIsNewAndDatedIntoThePeriod) {
   EXPECT_EQ(Run(Dated("opened-again", 0)).refusal, Outcome::kPeriodClosed);
 }
 
+TEST_F(CorrectionsOnAShard, OlderRefusalsAreNamedFirstThenThePeriodThenTheLimit) {
+  const std::string empty = AccountOn(kHere, kShards, "empty");
+  AccountSpec spec = Limited();
+  spec.extras.Edit().spending.day = 100;
+  shard.Apply({Open(empty, spec)});
+  Close(1, 0, kDayUs);
+  const auto refusal = [&](const std::string& stem, const std::string& debit, const std::string& credit) {
+    Transaction body = Homed(stem, debit, credit, 101);
+    body.transfers.front().extras.Edit().effective_on = Date{0};
+    return Run(body).refusal;
+  };
+  EXPECT_EQ(refusal("a", careful, AccountOn(kHere, kShards, "nobody")), Outcome::kCreditAccountNotFound);
+  EXPECT_EQ(refusal("b", empty, shop), Outcome::kInsufficientFunds);
+  EXPECT_EQ(refusal("c", careful, shop), Outcome::kPeriodClosed);
+}
+
 TEST_F(CorrectionsOnAShard, APlanIsPaidOnceAndNotEarly) {
   Transaction plan = Homed("plan", payer, shop, 5, TransferKind::kPlan);
   plan.transfers.front().extras.Edit().execute_on = Date{2};

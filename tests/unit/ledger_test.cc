@@ -36,7 +36,8 @@ TEST(Outcome, NamesAndNumbersAreThoseOfTheContract) {
   EXPECT_EQ(OutcomeCode(Outcome::kAccountNotEmpty), "account_not_empty");
   EXPECT_EQ(OutcomeFromNumber(11), Outcome::kInsufficientFunds);
   EXPECT_EQ(OutcomeFromNumber(17), Outcome::kNotPosted);
-  EXPECT_EQ(OutcomeFromNumber(18), std::nullopt);
+  EXPECT_EQ(OutcomeFromNumber(22), Outcome::kDatedBeforePayment);
+  EXPECT_EQ(OutcomeFromNumber(23), std::nullopt);
 }
 
 TEST(AmountEncoding, IsShortAndHasOneFormPerValue) {

@@ -345,7 +345,8 @@ TEST_P(RefusalOrder, ARuleThatIsBrokenAloneIsNamed) {
 
 TEST_P(RefusalOrder, OfAnyTwoBrokenRulesTheFirstIsNamed) {
   std::vector<Outcome> refusals;
-  for (uint8_t number = 1; OutcomeFromNumber(number).has_value(); ++number)
+  // Those of refunds in parts, periods, limits and plans come after all of these: corrections_core_test.cc.
+  for (uint8_t number = 1; number <= static_cast<uint8_t>(Outcome::kNotPosted); ++number)
     refusals.push_back(*OutcomeFromNumber(number));
   auto rule_of = [](Outcome refusal) { return std::ranges::find(kRules, refusal, &Rule::refusal); };
   for (size_t a = 0; a < refusals.size(); ++a) {
