@@ -53,7 +53,7 @@ std::string PathOf(const Arguments& arguments) {
 
 absl::StatusOr<std::string> AskReport(const Arguments& arguments, Client& client) {
   std::string report;
-  const absl::Status read =
+  absl::Status read =
       AnswerStatus(client.Call({.target = PathOf(arguments) + "/report",
                                 .repeat = Repeat::kNever,
                                 .timeout = absl::Minutes(10),
