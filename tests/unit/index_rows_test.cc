@@ -74,7 +74,7 @@ class WordIndex : public testing::Test {
     return ids;
   }
 
-  std::mt19937 random{21};
+  std::mt19937 random{21};  // NOLINT(bugprone-random-generator-seed): the same in each run
   MemoryEngine engine;
   IndexHead head;
   std::vector<Words> documents;
@@ -127,7 +127,7 @@ TEST(Words, OfAReferenceAreSmallAndEndAtPunctuation) {
 }
 
 TEST(DayIndex, SumsAndLinesAreThoseOfAScanAtAnyCut) {
-  std::mt19937 random(5);
+  std::mt19937 random(5);  // NOLINT(bugprone-random-generator-seed): the same in each run
   MemoryEngine engine;
   std::vector<std::pair<Date, LedgerLine>> lines;
   for (int step = 0; step < 6; ++step) {
