@@ -111,7 +111,7 @@ AccountSettings ReadSettings(ByteReader& in) {
   if (flags >= 2 * kSettingsHaveExtras ||
       (flags & 3) > static_cast<uint8_t>(LimitRule::kCreditsMustNotExceedDebits))
     in.Fail();
-  settings.limit = static_cast<LimitRule>(flags & 3);
+  if (in.ok()) settings.limit = static_cast<LimitRule>(flags & 3);
   settings.frozen = static_cast<Frozen>(flags >> 2 & 3);
   settings.closed = (flags & 16) != 0;
   settings.overdraft = ReadAmount(in);
