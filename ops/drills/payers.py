@@ -114,6 +114,27 @@ class Payers:
                     for row in csv.DictReader(file) if row["id"] and row["outcome"] not in ("posted", "unknown")
                     and f"bench:{row['debit']}" in accounts and self.was_posted(row["id"])]
 
+    def unexplained(self, accounts: set[str]) -> list[str]:
+        """The lines of these accounts that are of no transfer that a client knows as posted, or stand there twice; fundings too."""
+        with open(self.events, newline="", encoding="utf-8") as file:
+            told = {row["id"]: row["outcome"] for row in csv.DictReader(file)}
+        found = []
+        for account in sorted(accounts)[:4]:
+            seen: set[str] = set()
+            query = ""
+            while True:
+                page = self.target.read(self.target.nodes[0], f"/v1/ledgers/{self.ledger}/accounts/{account}/postings?limit=1000{query}")
+                for line in page["data"]:
+                    transfer = line["transfer_id"]
+                    if transfer in seen or told.get(transfer) != "posted":
+                        why = "a second time" if transfer in seen else f"told '{told.get(transfer, 'nothing')}'"
+                        found.append(f"{account}: {line['side']} {line['amount']} by {transfer} at {line['committed_at']}, {why}")
+                    seen.add(transfer)
+                if not page["has_more"]:
+                    break
+                query = "&cursor=" + page["next_cursor"]
+        return found
+
     def compare(self) -> tuple[set[str], set[str]]:
         """Accounts that on any node lack a transfer that clients were told of, and those with one too many."""
         lost: set[str] = set()

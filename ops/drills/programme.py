@@ -103,7 +103,7 @@ def drill(options: argparse.Namespace, rates: dict[str, Rate], target: Target, f
         troubles.append(str(error))
     payers.stop()
     lost, doubled = payers.compare()
-    troubles += payers.untold(doubled)
+    troubles += payers.untold(doubled) + payers.unexplained(doubled)
     try:
         until(lambda: target.ledgerctl("audit", "quick"), 30, "the books balance, and all replicas agree")
         if "restore" in names and options.mode != "year":
