@@ -1,118 +1,122 @@
 #!/usr/bin/env python3
-"""The cluster's keys on real nodes: made, used, rotated and revoked, also where a site is cut off."""
+"""API keys of running nodes: taken out of a node's file, a key is refused there within seconds, and nobody else notices."""
+import hashlib
+import http.client
 import json
 import os
-import signal
+import threading
 import time
 import unittest
 
-from cluster import CHECKS_ANSWERS, KEY, Cluster, check_answer, until
+from cluster import KEY, Cluster, until
+
+SECONDS_MAX = 5  # until a key that was taken out is refused
+
+
+def entry(key, *scopes):
+    return {"name": key, "sha256": hashlib.sha256(key.encode()).hexdigest(), "scopes": list(scopes)}
+
+
+class Client(threading.Thread):
+    """Reads an account again and again over one connection, and notes each status with its time."""
+
+    def __init__(self, cluster, name, key):
+        super().__init__(daemon=True)
+        self.cluster, self.name_of_node, self.key = cluster, name, key
+        self.answers = []
+        self.over = threading.Event()
+
+    def run(self):
+        connection = self.cluster.connect(self.name_of_node)
+        while not self.over.is_set():
+            try:
+                connection.request("GET", "/v1/ledgers/main/accounts/alice", headers={"Authorization": f"Bearer {self.key}"})
+                answer = connection.getresponse()
+                answer.read()
+                self.answers.append((time.monotonic(), answer.status))
+            except (http.client.RemoteDisconnected, ConnectionResetError, BrokenPipeError):
+                self.answers.append((time.monotonic(), 0))
+                connection.close()
+            time.sleep(0.02)
+        connection.close()
+
+    def end(self):
+        self.over.set()
+        self.join(timeout=20)
+        return [status for _, status in self.answers]
 
 
 class Keys(unittest.TestCase):
-    def ask(self, node, secret, method="GET", path="/v1/access/self", body=None, **headers):
-        connection = self.cluster.connect(node)
+    def setUp(self):
+        self.cluster = Cluster()
+        self.addCleanup(self.cluster.__exit__)
+        self.all = [entry(KEY, "*"), entry("shop", "accounts:read"), entry("leaver", "accounts:read", "events:read")]
+        for name in self.cluster.names:
+            self.cluster.write_config(name, api_keys=self.all)
+        self.cluster.start()
+        self.cluster.wait_ready()
+        self.cluster.open_account("alice")
+
+    def status(self, name, key):
+        connection = self.cluster.connect(name)
         try:
-            connection.request(method, path, None if body is None else json.dumps(body),
-                               {"Authorization": f"Bearer {secret}", "Content-Type": "application/json", **headers})
-            answer = connection.getresponse()
-            data = answer.read()
+            connection.request("GET", "/v1/ledgers/main/accounts/alice", headers={"Authorization": f"Bearer {key}"})
+            return connection.getresponse().status
         finally:
             connection.close()
-        if CHECKS_ANSWERS:
-            check_answer(method, path, answer.status, answer.getheader("Content-Type"), data)
-        self.headers = answer.headers
-        return answer.status, json.loads(data)
 
-    def keys(self, *words, file):
-        """Runs `ledgerctl keys` with a file for the secret, and gives that."""
-        path = os.path.join(self.cluster.folder, file + ".secret")
-        said = self.cluster.ledgerctl("keys", *words, "--key-file", path)
-        with open(path, encoding="utf-8") as text:
-            secret = text.read().strip()
-        self.assertEqual(os.stat(path).st_mode & 0o777, 0o600)
-        self.assertNotIn(secret, said.stdout + said.stderr)
-        self.secrets.append(secret)
-        return secret
+    def replace(self, name, keys):
+        """As configuration tools do it: written aside, then renamed."""
+        with open(self.cluster.config_path(name), encoding="utf-8") as file:
+            config = json.load(file)
+        aside = self.cluster.config_path(name) + ".new"
+        with open(aside, "w", encoding="utf-8") as file:
+            json.dump({**config, "api_keys": keys}, file)
+        os.rename(aside, self.cluster.config_path(name))
 
-    def as_payer(self, *words):
-        cluster = self.cluster
-        return cluster.run("ledgerctl", *words, "--endpoints", f"https://127.0.0.1:{cluster.https['dc2']}", "--ca", cluster.ca,
-                           "--api-key-file", os.path.join(cluster.folder, "first.secret"), check=False)
+    def test_a_key_is_revoked_while_requests_run(self):
+        names = self.cluster.names
+        stay = [Client(self.cluster, name, "shop") for name in names]
+        leave = [Client(self.cluster, name, "leaver") for name in names]
+        for client in stay + leave:
+            client.start()
+        stream = self.cluster.connect(names[0], timeout=SECONDS_MAX + 5)
+        stream.request("GET", "/v1/ledgers/main/events", headers={"Authorization": "Bearer leaver", "Accept": "text/event-stream"})
+        events = stream.getresponse()
+        self.assertEqual(events.status, 200)
+        until(lambda: all(len(c.answers) > 10 for c in stay + leave), 20, "all clients are served")
 
-    def statuses(self, secret):
-        return {self.ask(node, secret)[0] for node in self.cluster.names}
+        begin = time.monotonic()
+        for name in names:
+            self.replace(name, self.all[:2])
+        for name in names:
+            until(lambda name=name: self.status(name, "leaver") == 401, SECONDS_MAX, f"{name} refuses the key")
+        try:
+            while events.read1(65536):
+                pass
+        except (http.client.IncompleteRead, OSError):
+            pass
+        self.assertLess(time.monotonic() - begin, SECONDS_MAX, "the stream of the key ended with it")
+        stream.close()
 
-    def pay(self):
-        self.cluster.open_account("alice", limit="none")
-        self.cluster.open_account("bob")
-        payment = ["--debit", "alice", "--credit", "bob", "--amount", "2.50"]
-        self.assertIn("--asset", self.as_payer("transfer", "post", *payment).stderr)
-        for words in (["post", *payment], ["hold", *payment, "--id", "h1"], ["post", "h1", "--amount", "1.00"]):
-            done = self.as_payer("transfer", *words, "--asset", "USD/2")
-            self.assertEqual(done.returncode, 0, done.stderr)
-        self.assertEqual(self.cluster.balance("dc1", "bob"), 350)
-        for words in (["account", "get", "bob"], ["transfer", "reverse", "h1"], ["keys", "list"]):
-            self.assertIn("403", self.as_payer(*words).stderr)
-        self.assertIn("transfers:post", self.as_payer("keys", "self").stdout)
+        until(lambda: all(401 in [status for _, status in client.answers] for client in leave), SECONDS_MAX, "each of them was refused")
+        for client in leave:
+            statuses = client.end()
+            first = statuses.index(401)
+            self.assertEqual(set(statuses[first:]) - {0}, {401}, "once refused it stays refused")
+            self.assertLessEqual(set(statuses[:first]), {0, 200})
+        for client in stay:
+            self.assertEqual(set(client.end()), {200}, "who keeps his key never sees an error")
 
-    def cut_off(self, secret):
-        """dc3 hears nobody."""
-        cluster = self.cluster
-        for node in ("dc1", "dc2"):
-            cluster.processes[node].send_signal(signal.SIGSTOP)
-        began = time.monotonic()
-        self.assertEqual(self.ask("dc3", secret)[0], 200)
-        time.sleep(began + 10.2 - time.monotonic())
-        status, problem = self.ask("dc3", secret)
-        self.assertEqual((status, problem["code"]), (503, "access_not_confirmed"))
-        self.assertEqual(self.ask("dc3", KEY, path="/v1/ledgers/main/accounts/bob?consistency=local")[0], 200)
-        for node in ("dc1", "dc2"):
-            cluster.processes[node].send_signal(signal.SIGCONT)
-        until(lambda: self.statuses(secret) == {200}, 30, "the key holds again")
-
-    def test_a_key_from_its_making_to_its_revocation(self):
-        self.secrets = []
-        with Cluster(shards=3) as cluster:
-            self.cluster = cluster
-            cluster.start()
-            cluster.wait_ready()
-            making = ("make", "shop", "--scopes", "payer", "--ledgers", "main")
-            first = self.keys(*making, file="first")
-            self.assertRegex(first, r"^pxl_live_[0-9a-f]{72}$")
-            self.assertEqual(self.keys(*making, file="first"), first)
-            until(lambda: self.statuses(first) == {200}, 5, "all take the key")
-            self.pay()
-
-            second = self.keys("rotate", "shop", "--overlap", "600", file="second")
-            until(lambda: self.statuses(first) | self.statuses(second) == {200}, 5, "both secrets hold")
-            token = self.ask("dc1", second, "POST", "/v1/access/tokens", {"seconds": 600})[1]["access_token"]
-            self.secrets.append(token)
-            page = f"https://127.0.0.1:{cluster.https['dc1']}"
-            self.assertEqual(self.ask("dc3", token, Origin=page)[0], 200)
-            self.assertEqual(self.headers["Access-Control-Allow-Origin"], page)
-            until(lambda: all(proof["last_used_hour"] for proof in self.ask("dc2", KEY, path="/v1/access/keys/shop")[1]["proofs"]), 10, "uses")
-            self.assertRegex(cluster.ledgerctl("keys", "list").stdout, r"shop +shop +active +payer +main")
-
-            self.cut_off(second)
-            cluster.kill("dc3")
-            cluster.start("dc3")
-            cluster.wait_ready("dc3")
-            until(lambda: self.statuses(second) == {200}, 10, "a node that starts reads the keys")
-
-            self.assertEqual(self.ask("dc2", KEY, "DELETE", "/v1/access/keys/shop")[0], 200)
-            time.sleep(2)
-            self.assertEqual(self.statuses(first) | self.statuses(second) | self.statuses(token), {401})
-            self.assertRegex(cluster.log("dc2"), r"key revoked of=shop key=\w")
-
-            for node in cluster.names:
-                cluster.stop(node)
-            paths = [os.path.join(folder, name) for folder, _, names in os.walk(cluster.folder) for name in names]
-            for path in paths:
-                if os.path.isfile(path) and not path.endswith(".secret"):
-                    with open(path, "rb") as file:
-                        data = file.read()
-                    self.assertFalse([secret for secret in self.secrets if secret.encode() in data], path)
+    def test_each_data_centre_has_its_own_file_and_a_broken_one_changes_nothing(self):
+        first, second, _ = self.cluster.names
+        with open(self.cluster.config_path(first), "r+", encoding="utf-8") as file:
+            file.truncate(200)
+        self.replace(second, self.all[:2])
+        until(lambda: self.status(second, "leaver") == 401, SECONDS_MAX, "the key is refused where the file changed")
+        until(lambda: self.cluster.metric(first, "paxledger_api_keys_unread") == 1, SECONDS_MAX, "the broken file is told of")
+        self.assertEqual([self.status(first, key) for key in ("leaver", "shop", "nobody")], [200, 200, 401])
+        self.assertIn("the earlier keys stay valid", self.cluster.log(first))
 
 
 if __name__ == "__main__":
