@@ -87,7 +87,8 @@ LoadResult Load::Run() {
   measure_us_ = started_us_ + absl::ToInt64Microseconds(options_.warmup);
   end_us_ = measure_us_ + absl::ToInt64Microseconds(options_.duration);
   now_ms_ = WallMillis();
-  if (options_.rate > 0) {
+  pacing_ = options_.rate > 0;
+  if (pacing_) {
     SendDue();
   } else {
     for (size_t loop = 0; loop < options_.connections; ++loop) SendOne(NowMicros(), loop);
@@ -102,7 +103,7 @@ LoadResult Load::Run() {
 void Load::SendDue() {
   const int64_t now_us = NowMicros();
   now_ms_ = WallMillis();
-  if (options_.interrupted()) end_us_ = std::min(end_us_, now_us);
+  if (options_.interrupted() || Over(now_us)) end_us_ = std::min(end_us_, now_us);
   while (under_way_ < kUnderWayMax) {
     const int64_t due_us =
         started_us_ + static_cast<int64_t>(static_cast<double>(due_) * 1e6 / options_.rate);
@@ -112,9 +113,15 @@ void Load::SendDue() {
   }
   if (now_us < end_us_) {
     client_.After(kPace, [this] { SendDue(); });
-  } else if (under_way_ == 0) {
-    client_.Stop();
+    return;
   }
+  pacing_ = false;
+  StopIfDone(now_us);
+}
+
+// Not while `SendDue` is to come back: whoever runs the client's loop next would send transfers that nobody waits for, or counts.
+void Load::StopIfDone(int64_t now_us) {
+  if (Over(now_us) && under_way_ == 0 && !pacing_) client_.Stop();
 }
 
 void Load::AppendTransfer(std::string* out, Shape* shape) {
@@ -180,7 +187,8 @@ void Load::SendRead(int64_t due_us, size_t loop, uint32_t account) {
                             .attempts = answer.attempts,
                             .debit = account,
                             .outcome = answer.http_status == 200 ? "read" : "unread"});
-    if (--under_way_ == 0 && Over(now_us)) client_.Stop();
+    --under_way_;
+    StopIfDone(now_us);
   });
 }
 
@@ -203,9 +211,8 @@ void Load::OnAnswer(int64_t due_us, size_t loop, const Shape& shape, const Clien
   if (!open && !Over(now_us)) {
     now_ms_ = WallMillis();
     SendOne(now_us, loop);
-  } else if (Over(now_us) && under_way_ == 0) {
-    client_.Stop();
   }
+  StopIfDone(now_us);
 }
 
 void Load::Note(int64_t due_us, int64_t now_us, size_t loop, const Shape& shape, const ClientAnswer& answer) {

@@ -90,6 +90,7 @@ class Load {
   void SendOne(int64_t due_us, size_t loop);
   void SendRead(int64_t due_us, size_t loop, uint32_t account);
   void SendDue();
+  void StopIfDone(int64_t now_us);
   void AppendTransfer(std::string* out, Shape* shape);
   void OnAnswer(int64_t due_us, size_t loop, const Shape& shape, const ClientAnswer& answer);
   void Count(const Shape& shape, const ClientAnswer& answer);
@@ -108,7 +109,8 @@ class Load {
   int64_t measure_us_ = 0;
   int64_t end_us_ = 0;
   double cpu_before_ = -1;
-  uint64_t due_ = 0;  // requests sent in the open loop
+  bool pacing_ = false;  // the open loop may send more
+  uint64_t due_ = 0;     // requests sent in the open loop
   uint64_t under_way_ = 0;
   uint64_t sent_ = 0;
 };
