@@ -45,7 +45,8 @@ class Payers:
         bench = ["ledger-bench", "--ledger", self.ledger, "--accounts", str(ACCOUNTS), "--warmup", "1ms",
                  *(["--endpoints", target.doors[first]] if announced else [])]
         run(*bench, "--transfers", 1, "--connections", 1, environment=target.environment)
-        self.expected = self.totals(first)
+        self.baseline = self.totals(first)
+        self.expected = self.baseline.copy()
         self.process = stack.enter_context(subprocess.Popen(
             [*bench, "--opened", "--rate", str(rate), "--connections", "96", "--reads", "10", "--duration", "1000h", "--events", self.events],
             env=target.environment, stdout=subprocess.DEVNULL))
@@ -115,18 +116,21 @@ class Payers:
                     and f"bench:{row['debit']}" in accounts and self.was_posted(row["id"])]
 
     def unexplained(self, accounts: set[str]) -> list[str]:
-        """The lines of these accounts that are of no transfer that a client knows as posted, or stand there twice; fundings too."""
+        """The lines of these accounts that stand there twice, or came after the baseline by no transfer that a client knows as posted."""
         with open(self.events, newline="", encoding="utf-8") as file:
             told = {row["id"]: row["outcome"] for row in csv.DictReader(file)}
         found = []
         for account in sorted(accounts)[:4]:
             seen: set[str] = set()
+            sums = {"debit": 0, "credit": 0}
             query = ""
             while True:
                 page = self.target.read(self.target.nodes[0], f"/v1/ledgers/{self.ledger}/accounts/{account}/postings?limit=1000{query}")
                 for line in page["data"]:
                     transfer = line["transfer_id"]
-                    if transfer in seen or told.get(transfer) != "posted":
+                    sums[line["side"]] += int(line["amount"])
+                    later = sums[line["side"]] > self.baseline[account, line["side"]]
+                    if transfer in seen or (later and told.get(transfer) != "posted"):
                         why = "a second time" if transfer in seen else f"told '{told.get(transfer, 'nothing')}'"
                         found.append(f"{account}: {line['side']} {line['amount']} by {transfer} at {line['committed_at']}, {why}")
                     seen.add(transfer)
