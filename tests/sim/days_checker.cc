@@ -253,7 +253,7 @@ std::string CheckDays(SimCluster& cluster, const JournalFold& fold, const Histor
     if (Sha256(books.ReportOf(period)) != period.report)
       note(absl::StrCat("the report through ", DateText(through), " is not that of what was committed"));
   }
-  for (const DaysHeard::Found& found : heard.searches) note(CheckSearch(fold, found));
+  for (const DaysHeard::Found& found : heard.searches) note(CheckSearch(fold, found, heard.refused_by_rest));
   for (uint32_t machine = 1; machine <= cluster.size(); ++machine) {
     for (ShardId shard; shard.value < cluster.shards() && cluster.counts(machine); ++shard.value) {
       if (!cluster.hosts(machine, shard)) continue;

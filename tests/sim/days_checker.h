@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -22,12 +23,14 @@ struct DaysHeard {
   struct Found {
     SearchRequest request;
     std::vector<std::string> transfers;  // of all pages
-    bool at_rest = false;                // nothing happened to the ledger from then on
+    bool at_rest = false;                // no money moved from then on
   };
   std::vector<Told<DaysRequest, DaysPage>> sums;
   std::vector<Told<DayLinesRequest, DayLinesPage>> statements;
   std::vector<Told<CloseRequest, CloseResult>> closings;
   std::vector<Found> searches;
+  /// The ids that had been refused when the rest began. A try of a plan that was under way when the plan ended may be refused later.
+  std::set<std::string> refused_by_rest;
 };
 
 /// Holds it against the checker's own books, when nothing is in doubt any more. Returns what is wrong, or nothing:

@@ -20,14 +20,16 @@ bool Fits(const SearchFilters& filters, const Transfer& transfer, Amount amount)
 }
 
 /// By id, whether it must be found.
-std::map<std::string, bool> Scan(const JournalFold& fold, const SearchRequest& request) {
+std::map<std::string, bool> Scan(const JournalFold& fold, const SearchRequest& request,
+                                 const std::set<std::string>& refused_by_rest) {
   const SearchFilters& filters = request.filters;
   std::map<std::string, bool> ids;
   if (request.collection == Collection::kRefused) {
     for (const auto& [body, known_at_home] : fold.Refusals()) {
       for (size_t i = 0; i < body->transfers.size(); ++i) {
         const Transfer& transfer = body->transfers[i];
-        if (Fits(filters, transfer, transfer.amount)) ids[NameOfTransfer(*body, i)] = known_at_home;
+        if (Fits(filters, transfer, transfer.amount))
+          ids[NameOfTransfer(*body, i)] = known_at_home && refused_by_rest.contains(body->id);
       }
     }
     return ids;
@@ -44,13 +46,14 @@ std::map<std::string, bool> Scan(const JournalFold& fold, const SearchRequest& r
 
 }  // namespace
 
-std::string CheckSearch(const JournalFold& fold, const DaysHeard::Found& found) {
+std::string CheckSearch(const JournalFold& fold, const DaysHeard::Found& found,
+                        const std::set<std::string>& refused_by_rest) {
   const SearchFilters& filters = found.request.filters;
   const std::string name = absl::StrCat("a search (collection ", static_cast<int>(found.request.collection),
                                         ", account '", filters.account, "', follows '", filters.follows,
                                         "', amounts from ", ShowAmount(filters.amount_min.value_or(0)),
                                         filters.from.has_value() ? ", by date" : "", ")");
-  std::map<std::string, bool> due = Scan(fold, found.request);
+  std::map<std::string, bool> due = Scan(fold, found.request, refused_by_rest);
   for (const std::string& id : found.transfers) {
     if (due.erase(id) == 0) return absl::StrCat(name, " finds ", id, " twice, or where a scan does not");
   }

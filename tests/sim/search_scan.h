@@ -8,6 +8,7 @@
 namespace paxledger::sim {
 
 /// What a search found, against a scan of the checker's own books. Returns what is wrong, or nothing.
-std::string CheckSearch(const JournalFold& fold, const DaysHeard::Found& found);
+std::string CheckSearch(const JournalFold& fold, const DaysHeard::Found& found,
+                        const std::set<std::string>& refused_by_rest);
 
 }  // namespace paxledger::sim

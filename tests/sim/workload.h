@@ -43,8 +43,8 @@ class Workload {
   /// A barrier on every shard of the data centre, as an operator's listing makes one; then `looked()` counts up.
   void Look(uint32_t machine);
   uint64_t looked() const { return looked_; }
-  /// Once nothing happens to the ledger any more: sums by date and searches through every machine.
-  void LookAtDays();
+  /// Once no money moves any more: sums by date and searches through every machine.
+  void LookAtDays(const JournalFold& fold);
   const DaysHeard& heard() const { return heard_; }
   void OnDeath(uint32_t machine) { calls_.OnDeath(machine); }
   uint64_t requests() const { return requests_; }

@@ -105,7 +105,10 @@ Task<bool> Workload::Search(uint32_t machine, DaysHeard::Found found) {
   co_return true;
 }
 
-void Workload::LookAtDays() { tasks_.Spawn(LookAtDaysEverywhere()); }
+void Workload::LookAtDays(const JournalFold& fold) {
+  for (const JournalFold::Refusal& refusal : fold.Refusals()) heard_.refused_by_rest.insert(refusal.body->id);
+  tasks_.Spawn(LookAtDaysEverywhere());
+}
 
 Task<void> Workload::LookAtDaysEverywhere() {
   RulesRequest rules{ledger(), std::nullopt, SearchRules{{}, false, true, true}};

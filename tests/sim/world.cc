@@ -254,7 +254,7 @@ class World {
     for (uint32_t machine = 1; machine <= cluster_.size(); ++machine) {
       if (cluster_.counts(machine)) workload_.Look(machine);
     }
-    if (plan_.day_us > 0) workload_.LookAtDays();
+    if (plan_.day_us > 0) workload_.LookAtDays(checker_.fold());
     RunUntil(kSettleUsMax, [this] { return workload_.finished(); }, "a read was not answered in time");
     RunUntil(
         kSettleUsMax, [this] { return cluster_.JournalsWhole(); },
