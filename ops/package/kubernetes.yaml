@@ -1,6 +1,6 @@
 # A cluster over three zones: a StatefulSet for each, as each is a data centre of its own. Made for zones a, b and c; names of nodes, peers and certificates
 # are those of `ledgerd init --data-centres zone-a,zone-b,zone-c --peers zone-a=paxledger-zone-a:7201,...`. The secrets hold, for each zone, ledgerd.json,
-# genesis.json, and the certificates that it names; ledgerd.json has "listen": "0.0.0.0:7101" under https and "0.0.0.0:7201" under peers.
+# genesis.json, and the certificates and door key that it names; ledgerd.json has "listen": "0.0.0.0:7101" under https and "0.0.0.0:7201" under peers.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: {name: paxledger}
