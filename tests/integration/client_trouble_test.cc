@@ -291,7 +291,7 @@ class SheddingDoor : public ClientTrouble {
  protected:
   /// How many of 200 payments that are not sent again, all meant for the first door, are booked.
   int PayMany() {
-    auto client = *Client::Create({.endpoints = urls_, .ca_file = files_.ca, .discover = false});
+    auto client = *Client::Create({.endpoints = urls_, .ca_file = files_.ca, .api_key = "", .discover = false});
     int booked = 0;
     for (int i = 0; i < 200; ++i) {
       const ClientAnswer answer = client->Call({.method = HttpMethod::kPost,
