@@ -68,21 +68,24 @@ Task<HttpResponse> Exchange::Answer(Call call) {
   call.request_id = request_id_;
   if (trace_.has_value()) call.trace = &*trace_;
   const int64_t began_us = shared_.api.clock.MonotonicMicros();
+  const bool staged = !call.sandbox_outcome.empty();  // what a test asked for is to page nobody
   shared_.gate.Begin(call, pass_, began_us);
   HttpResponse response = co_await Handle(shared_.api, std::move(call));
   const int64_t took_us = shared_.api.clock.MonotonicMicros() - began_us;
   took_us_ = took_us;
   shared_.gate.End(pass_, took_us, began_us + took_us, &response);
-  shared_.metrics.request_seconds.Record(took_us);
-  shared_.metrics.CountAnswer(*route_, response.status, took_us);
+  if (!staged) {
+    shared_.metrics.request_seconds.Record(took_us);
+    shared_.metrics.CountAnswer(*route_, response.status, took_us);
+  }
   --*in_flight;
   co_return response;
 }
 
 void Exchange::AddFields(const FleetView& fleet, HttpResponse* response) const {
   response->AddHeader("Request-Id", request_id_);
-  if (trace_.has_value()) {
-    if (const std::string own = trace_->traceparent(); !own.empty()) response->AddHeader("traceparent", own);
+  if (trace_.has_value() && trace_->exports) {
+    response->AddHeader("traceparent", trace_->traceparent());
   } else if (IsTraceparent(head_.traceparent)) {
     response->AddHeader("traceparent", head_.traceparent);
   }
