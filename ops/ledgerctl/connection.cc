@@ -81,7 +81,7 @@ std::vector<Flag> WithConnectionFlags(std::vector<Flag> own) {
                  "certificate of the CA that signed theirs"});
   own.push_back({"api-key-file", "FILE", FromEnvironment("PAXLEDGER_API_KEY_FILE", "var/dev/api-key"),
                  "holds the API key; PAXLEDGER_API_KEY is the key itself"});
-  own.push_back({"ledger", "NAME", "main", "the ledger to work on"});
+  own.push_back({"ledger", "NAME", FromEnvironment("PAXLEDGER_LEDGER", "main"), "the ledger to work on"});
   own.push_back({"json", "", "", "write JSON for programs"});
   own.push_back({"help", "", "", "explain"});
   return own;
