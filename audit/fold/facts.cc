@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <string>
 
+#include "audit/fold/sandbox_books.h"
+
 namespace paxledger::audit {
 namespace {
 
@@ -11,6 +13,7 @@ constexpr int64_t kHourUs = int64_t{3600} * 1'000'000;
 }  // namespace
 
 void FlowBook::Add(const Movement& m) {
+  if (IsOfSandbox(m.ledger)) return;
   Flow& flow = flows_[{m.asset, m.committed_at_us / kHourUs * kHourUs}];
   ++flow.transfers;
   flow.amount += m.amount;

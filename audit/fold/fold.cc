@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "audit/fold/sandbox_books.h"
 
 namespace paxledger::audit {
 namespace {
@@ -335,6 +336,7 @@ void Fold::Report(AuditReport* report) {
       if (IsClearingKey(key) || key.front() == '!') continue;
       ++accounts;
       const std::string_view ledger = std::string_view(key).substr(0, key.find('\0'));
+      if (IsOfSandbox(ledger)) continue;
       AssetFacts& sum = sums[{ledger, assets_.Name(account.asset)}];
       ++sum.accounts;
       sum.debits_posted += account.totals.debits_posted;
