@@ -76,7 +76,8 @@ ExitCode List(const Arguments& arguments, Client& client) {
   Table table({"ledger", "placement", "created at"});
   return ShowList(
       kName, arguments, client, {"/v1/ledgers"}, &table, [&](const boost::json::object& ledger, const auto&) {
-        table.Add({JsonText(ledger, "id"), JsonText(ledger, "placement"), JsonText(ledger, "created_at")});
+        const std::string placement = JsonTrue(ledger, "sandbox") ? "sandbox" : JsonText(ledger, "placement");
+        table.Add({JsonText(ledger, "id"), placement, JsonText(ledger, "created_at")});
       });
 }
 
@@ -127,6 +128,8 @@ absl::StatusOr<boost::json::object> RulesOf(const Arguments& arguments) {
 
 void PrintLedger(const boost::json::object& ledger) {
   Table table({"ledger", JsonText(ledger, "id")});
+  if (JsonTrue(ledger, "sandbox"))
+    table.Add({"sandbox", absl::StrCat("no real money; generation ", JsonInteger(ledger, "generation"))});
   for (const char* name : {"placement", "created_at", "time_zone", "day_ends", "closed_through"}) {
     if (const std::string text = JsonText(ledger, name); !text.empty()) table.Add({name, text});
   }
