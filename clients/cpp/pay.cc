@@ -1,5 +1,5 @@
 // Posts a payment for each line "DEBIT CREDIT AMOUNT [ID]" of its input, and prints its id and what became of it.
-// usage: PAXLEDGER_ENDPOINTS=URL,... PAXLEDGER_CA=FILE PAXLEDGER_API_KEY=KEY pay [SECONDS FOR EACH]
+// usage: PAXLEDGER_ENDPOINTS=URL,... PAXLEDGER_CA=FILE PAXLEDGER_API_KEY=KEY [PAXLEDGER_LEDGER=main] pay [SECONDS FOR EACH]
 #include <boost/json/object.hpp>
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
@@ -43,6 +43,8 @@ int main(int argc, char** argv) {
   const char* endpoints = std::getenv("PAXLEDGER_ENDPOINTS");
   const char* ca = std::getenv("PAXLEDGER_CA");
   const char* key = std::getenv("PAXLEDGER_API_KEY");
+  const char* ledger = std::getenv("PAXLEDGER_LEDGER");
+  const std::string target = absl::StrFormat("/v1/ledgers/%s/transfers", ledger == nullptr ? "main" : ledger);
   int seconds = 30;
   if (endpoints == nullptr || ca == nullptr || key == nullptr ||
       (argc > 1 && !absl::SimpleAtoi(argv[1], &seconds))) {
@@ -65,7 +67,7 @@ int main(int argc, char** argv) {
     const boost::json::object transfer{
         {"id", id}, {"debit_account", debit}, {"credit_account", credit}, {"amount", amount}};
     const paxledger::ClientAnswer answer = (*client)->Call({.method = paxledger::HttpMethod::kPost,
-                                                            .target = "/v1/ledgers/main/transfers",
+                                                            .target = target,
                                                             .body = boost::json::serialize(transfer),
                                                             .timeout = absl::Seconds(seconds)});
     if (!answer.failure.ok()) std::cerr << answer.failure.message() << '\n';

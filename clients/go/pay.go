@@ -1,7 +1,7 @@
 // Posts a payment for each line "DEBIT CREDIT AMOUNT [ID]" of its input, and prints its id and what became of it.
 // No library: types that quicktype makes of the contract, and the ten rules of docs/clients.md, by their numbers.
 //
-// usage: PAXLEDGER_ENDPOINTS=URL,... PAXLEDGER_CA=FILE PAXLEDGER_API_KEY=KEY pay [SECONDS FOR EACH]
+// usage: PAXLEDGER_ENDPOINTS=URL,... PAXLEDGER_CA=FILE PAXLEDGER_API_KEY=KEY [PAXLEDGER_LEDGER=main] pay [SECONDS FOR EACH]
 package main
 
 import (
@@ -28,6 +28,7 @@ type payer struct {
 	doors  []string
 	door   int // 10: the one in use
 	key    string
+	ledger string
 	client *http.Client
 }
 
@@ -56,7 +57,7 @@ func (p *payer) send(method, path string, body []byte) (answer *http.Response, t
 func (p *payer) pay(body []byte, deadline time.Time) string {
 	unknown := false
 	for pause := 10 * time.Millisecond; ; {
-		answer, text, sent := p.send("POST", "/v1/ledgers/main/transfers", body)
+		answer, text, sent := p.send("POST", "/v1/ledgers/"+p.ledger+"/transfers", body)
 		var transfer Transfer
 		var problem Problem
 		wait := pause/2 + time.Duration(rand.Int63n(int64(pause/2))) // 8
@@ -117,7 +118,11 @@ func main() {
 	p := payer{
 		doors:  strings.Split(os.Getenv("PAXLEDGER_ENDPOINTS"), ","),
 		key:    os.Getenv("PAXLEDGER_API_KEY"),
+		ledger: "main",
 		client: &http.Client{Timeout: 3 * time.Second, Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: authority}}},
+	}
+	if ledger, given := os.LookupEnv("PAXLEDGER_LEDGER"); given {
+		p.ledger = ledger
 	}
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
 		random := make([]byte, 16)

@@ -44,8 +44,10 @@ def build_go(folder):
     for name in ("go.mod", "pay.go"):
         shutil.copy(os.path.join(CLIENTS, "go", name), folder)
     generate(folder, "--package", "main", "--out", "types.go")
-    run(folder, "go", "vet")
-    run(folder, "go", "build", "-buildvcs=false", "-o", "pay")
+    # Go's own packages come compiled for gcc. Without it they are compiled anew, which takes a while.
+    cgo = "1" if shutil.which("gcc") else "0"
+    run(folder, "go", "vet", CGO_ENABLED=cgo)
+    run(folder, "go", "build", "-buildvcs=false", "-o", "pay", CGO_ENABLED=cgo)
 
 
 def examples():

@@ -17,7 +17,7 @@ from client_programs import FOLDER, examples, run
 from cluster import KEY, Cluster, free_ports, until
 
 AMOUNT = str(2**127 - 1)  # which no float holds
-LOCATION = "/v1/ledgers/main/transfers/pay?recovery=r1"
+LOCATION = "/v1/ledgers/shop/transfers/pay?recovery=r1"
 
 
 def transfer(status, word, **headers):
@@ -107,7 +107,7 @@ class Answering(http.server.BaseHTTPRequestHandler):
 
     def do_POST(self):
         body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        self.server.attempts.append((time.monotonic(), body, self.headers["Authorization"]))
+        self.server.attempts.append((time.monotonic(), body, self.headers["Authorization"], self.path))
         script = self.server.script
         step = script.pop(0) if len(script) > 1 else script[0]
         self.close_connection = step in (LOST, HALF, SILENT)
@@ -152,11 +152,13 @@ class ClientsTest(unittest.TestCase):
                 ports += free_ports(1) if script == DOWN else [
                     stack.enter_context(Door([POSTED] if script == STRANGER else script, pem, attempts, read)).server_port]
             seconds = "2" if case.outcome in ("unknown", "not_done") else "30"
-            done = subprocess.run([*example, seconds], input=f"alice bob {AMOUNT}\n", env={**os.environ, **variables(cluster, ports)},
+            environment = {**os.environ, **variables(cluster, ports), "PAXLEDGER_LEDGER": "shop"}
+            done = subprocess.run([*example, seconds], input=f"alice bob {AMOUNT}\n", env=environment,
                                   capture_output=True, text=True, timeout=60, check=False)
         made, _, outcome = done.stdout.strip().partition(" ")
         self.assertEqual((done.returncode, outcome), (0, case.outcome), done.stderr)
-        for _, body, authorization in attempts:
+        for _, body, authorization, path in attempts:
+            self.assertEqual(path, "/v1/ledgers/shop/transfers")
             given = {name: value for name, value in body.items() if value is not None}
             self.assertEqual(given, {"id": made, "debit_account": "alice", "credit_account": "bob", "amount": AMOUNT})
             self.assertEqual(authorization, f"Bearer {KEY}")

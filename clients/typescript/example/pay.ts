@@ -1,5 +1,5 @@
 // Posts a payment for each line "DEBIT CREDIT AMOUNT [ID]" of its input, and prints its id and what became of it.
-// usage: PAXLEDGER_ENDPOINTS=URL,... PAXLEDGER_CA=FILE PAXLEDGER_API_KEY=KEY node pay.js [SECONDS FOR EACH]
+// usage: PAXLEDGER_ENDPOINTS=URL,... PAXLEDGER_CA=FILE PAXLEDGER_API_KEY=KEY [PAXLEDGER_LEDGER=main] node pay.js [SECONDS FOR EACH]
 import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 
@@ -16,7 +16,7 @@ const client = new Client({
   token: PAXLEDGER_API_KEY,
   timeoutMs: 1000 * Number(process.argv[2] ?? 30),
 });
-const ledger = client.ledger("main");
+const ledger = client.ledger(process.env.PAXLEDGER_LEDGER ?? "main");
 
 for await (const line of createInterface({ input: process.stdin })) {
   const [debit = "", credit = "", amount = "", id] = line.trim().split(/\s+/);
