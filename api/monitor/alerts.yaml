@@ -104,10 +104,10 @@ groups:
         labels: {severity: page}
         annotations: {summary: "This node cannot read the cluster's keys, so no revocation reaches it"}
       - alert: WebhookBehind
-        expr: paxledger_webhook_backlog_seconds > 900
+        expr: paxledger_webhook_backlog_seconds > 10
         for: 5m
         labels: {severity: ticket}
-        annotations: {summary: "The receiver of a webhook has taken no events for a quarter of an hour"}
+        annotations: {summary: "A webhook has been behind for minutes"}
       - alert: WebhookDeadLetters
         expr: paxledger_webhook_dead_letters > 0
         for: 1m

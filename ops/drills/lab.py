@@ -14,6 +14,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+import receiver
 from target import BIN, ROOT, DrillError, Target, run
 
 ADDRESSES = {"dc1": "10.77.1.2", "dc2": "10.77.2.2", "dc3": "10.77.3.2"}
@@ -48,6 +49,7 @@ class Lab(Target):
         stack.callback(self.close)
         self.key_file.write_text(secrets.token_hex(32))
         self.make_network()
+        self.receiver = receiver.Receiver(folder, stack)
         self.found("--main-ledger", "spread")
         for node in self.nodes:
             self.data(node).mkdir(parents=True)
@@ -106,11 +108,13 @@ class Lab(Target):
             "-CA", self.ca, "-CAkey", self.folder / "ca.key", "-addext", f"subjectAltName=IP:{ADDRESSES[node]}",
             "-addext", "basicConstraints=CA:FALSE", "-keyout", self.etc(node) / f"{name}.key", "-out", self.etc(node) / f"{name}.pem")
 
-    def configure(self, node: str) -> None:
+    def configure(self, node: str, webhooks_faster: int = 1) -> None:
         door = f"{ADDRESSES[node]}:7101"
         (self.etc(node) / "ledgerd.json").write_text(json.dumps({
             "genesis": "../genesis.json", "data_centre": node, "data_dir": "data", "min_free_mib": RESERVE_MIB, "memory_mib": 512,
-            "stop_notice_ms": 1000, "signing_key": f"../{node}.signing.key",
+            "stop_notice_ms": 1000, "signing_key": f"../{node}.signing.key", "door_key_file": "../door.key",
+            "webhooks": {"allowed_hosts": [receiver.HOST], "allowed_ports": [receiver.PORT], "ca_file": "../receiver.pem",
+                         "faster_for_tests": webhooks_faster},
             "https": {"listen": door, "advertise": door, "certificate": "https.pem", "private_key": "https.key"},
             "peers": {"certificate": f"../{node}.pem", "private_key": f"../{node}.key", "ca": "../ca.pem"},
             "api_keys": [{"name": "drill", "sha256": hashlib.sha256(self.key_file.read_bytes()).hexdigest(), "scopes": ["*"]}]}))

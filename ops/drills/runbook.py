@@ -9,20 +9,22 @@ import subprocess
 import time
 from collections.abc import Callable
 
+import receiver
 from faults import Episode
 from lab import RESERVE_MIB, Lab
 from target import BIN, ROOT, DrillError, run, until
 from watcher import RULES, Watcher
 
 NODE, OTHER = "dc2", "dc3"
+KEY = WEBHOOK = "shop"
 # The lab has no service manager and no time daemon: these ask the drill to do what they would.
 STAND_INS = 'ask() { echo "$*" >&0; read -r code; return "$code"; }\nsystemctl() { ask systemctl "$@"; }\nchronyc() { ask chronyc "$@"; }\n'
-# The lab has no keys in its books and no receiver of webhooks.
-NOT_PLAYED = ("KeyEnds", "AccessUnread", "Webhook")
+# These take tens of millions of events.
+NOT_PLAYED = ("WebhookEventsPileUp", "WebhookAboutToExpire", "WebhookExpired")
 
 
 def alert_names() -> list[str]:
-    return [name for name in re.findall(r"- alert: (\w+)", RULES.read_text()) if not name.startswith(NOT_PLAYED)]
+    return [name for name in re.findall(r"- alert: (\w+)", RULES.read_text()) if name not in NOT_PLAYED]
 
 
 def entries() -> dict[str, str]:
@@ -57,6 +59,29 @@ def alter_a_balance(lab: Lab) -> None:
     lab.ledgerctl("transfer", "post", "--debit", "altered", "--credit", "payee", "--amount", "1.00")
 
 
+def make_a_key_that_ends(lab: Lab) -> None:
+    soon = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() + 3 * 86400))
+    lab.ledgerctl("keys", "make", KEY, "--scopes", "reader", "--expires", soon, "--key-file", lab.folder / "ending.key")
+
+
+def fail_a_webhook(lab: Lab, status: int) -> None:
+    lab.receiver.status = status
+    if not lab.read(NODE, "/v1/ledgers/main/webhooks")["data"]:
+        lab.ledgerctl("webhook", "create", WEBHOOK, "--url", receiver.URL)
+    for account in ("buyer", "seller"):
+        lab.ledgerctl("account", "open", account, "--asset", "USD/2")
+    lab.ledgerctl("transfer", "post", "--debit", "buyer", "--credit", "seller", "--amount", "1.00")
+
+
+def refuse_for_days(lab: Lab) -> None:
+    for node in lab.nodes:
+        lab.configure(node, webhooks_faster=50_000)
+        lab.stop(node)
+        lab.do_start(node)
+        lab.wait_ready()
+    fail_a_webhook(lab, 400)
+
+
 CAUSES: dict[str, Callable[[Lab], object]] = {
     "NodeDown": lambda lab: lab.do_kill(NODE),
     "NodeAway": lambda lab: lab.do_kill(NODE),
@@ -76,6 +101,10 @@ CAUSES: dict[str, Callable[[Lab], object]] = {
     "NodeRests": lambda lab: lab.ledgerctl("cluster", "set", "node.rest=1", "--node", NODE),
     "BackupOld": lambda lab: lab.do_kill("backup"),
     "BackupWriterDown": lambda lab: lab.do_kill("backup"),
+    "KeyEnds": make_a_key_that_ends,
+    "AccessUnread": lose_two,
+    "WebhookBehind": lambda lab: fail_a_webhook(lab, 503),
+    "WebhookDeadLetters": refuse_for_days,
 }
 
 
@@ -84,7 +113,8 @@ def type_commands(lab: Lab, commands: str) -> None:
         "systemctl restart paxledger": [lambda: lab.stop(NODE), lambda: lab.do_start(NODE)],
         "systemctl restart paxledger-backup": [lambda: lab.stop("backup"), lab.start_writer],
         "chronyc makestep": [lambda: lab.do_set_clock(NODE)]}
-    names = {"node": NODE, "etc": str(lab.etc(NODE)), "data": str(lab.data(NODE)), "file": str(lab.data(NODE) / "filler")}
+    names = {"node": NODE, "etc": str(lab.etc(NODE)), "data": str(lab.data(NODE)), "file": str(lab.data(NODE) / "filler"),
+             "key": KEY, "webhook": WEBHOOK, "url": receiver.URL}
     ours, theirs = socket.socketpair()
     log = lab.folder / "runbook.log"
     with ours, theirs, open(log, "ab") as output:
@@ -108,6 +138,7 @@ def rehearse(alert: str, lab: Lab, watcher: Watcher) -> Episode:
     until(lambda: alert in watcher.firing(), 60, f"{alert} fires")
     if not alert.endswith("Down"):  # which only Prometheus can see
         until(lambda: alert in lab.ledgerctl("alerts"), 10, f"a node lists {alert}")
+    lab.receiver.status = 200  # as the runbook asks of its owner
     typed = time.monotonic()
     type_commands(lab, entries()[alert])
     # An alert goes out too while its node cannot be read.
