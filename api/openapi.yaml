@@ -2146,7 +2146,7 @@ paths:
       operationId: makeKey
       summary: Make a key
       description: |
-        Needs the scope `access:write`, and all that the key is to have (403). The secret is made by the client, which sends its SHA-256 alone.
+        Needs the scope `access:write`, and all that the key is to have; to name a certificate, all ledgers (403). The secret is made by the client, which sends its SHA-256 alone.
         Every door takes it within 2 s. The same again is a 200. A name or a proof that another key has, or had when it was revoked, is a 409
         `idempotency_conflict`; more than 4,096 keys that have not ended are a 409 `limit_reached`.
         Where a ledger of the key asks for four eyes it may be a 409 `approval_needed`.
