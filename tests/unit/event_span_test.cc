@@ -38,6 +38,13 @@ struct Follower {
     next = page->next;
     return page->has_more || !page->events.empty();
   }
+  /// False: it came to no end.
+  bool ReadAll(ShellCluster& cluster, uint32_t via, size_t limit = 100) {
+    for (int round = 0; round < 2000; ++round) {
+      if (!Read(cluster, via, limit)) return true;
+    }
+    return false;
+  }
 
   LogTime after;
   std::vector<QueuePosition> next;
@@ -56,8 +63,7 @@ TEST_P(EventSpans, WaitForAPaymentThatIsDecidedAndNotFinishedAtAHomeWithoutAnAcc
   cluster.Fund(bob, 100);
   cluster.RunFor(absl::Seconds(1));
   Follower follower;
-  while (follower.Read(cluster, 1)) {
-  }
+  ASSERT_TRUE(follower.ReadAll(cluster, 1));
   follower.told.clear();
   const Transaction first = Payment(IdAt(ShardId{2}, "first"), alice, bob, 10);
   // Its gateway dies before it finishes anything, and recovery is a minute away.
@@ -104,8 +110,7 @@ TEST_P(EventSpans, TellEachEventOnceAndByTimeWhileGatewaysDie) {
     }
     cluster.RunFor(absl::Seconds(8));
     ASSERT_TRUE(cluster.RunUntil([&] { return cluster.Settled(); }));
-    while (follower.Read(cluster, 1)) {
-    }
+    ASSERT_TRUE(follower.ReadAll(cluster, 1));
     std::multiset<std::string> feed;
     EventsRequest request{"main", EventsRequest::Start::kOldest, {}, 1000, {}, {kAllTypes, ""}};
     for (bool more = true; more; request.start = EventsRequest::Start::kPositions) {
@@ -119,8 +124,7 @@ TEST_P(EventSpans, TellEachEventOnceAndByTimeWhileGatewaysDie) {
     EXPECT_EQ(std::multiset(follower.told.begin(), follower.told.end()), feed);
     EXPECT_TRUE(std::ranges::is_sorted(follower.times));
     Follower later;
-    while (later.Read(cluster, 2, 8)) {
-    }
+    ASSERT_TRUE(later.ReadAll(cluster, 2, 8));
     EXPECT_EQ(later.told, follower.told);
   }
 }
@@ -130,8 +134,7 @@ TEST(EventSpan, OfALedgerWhereNothingHappensWritesNothing) {
   cluster.Fund(AccountOn(ShardId{0}), 100);
   cluster.RunFor(absl::Seconds(1));
   Follower follower;
-  while (follower.Read(cluster, 1)) {
-  }
+  ASSERT_TRUE(follower.ReadAll(cluster, 1));
   const auto entries = [&] {
     cluster.RunFor(absl::Seconds(1));
     uint64_t sum = 0;
@@ -161,7 +164,7 @@ class OwedEvents : public testing::Test {
       const LogIndex index{++applied_};
       const LogTime at{static_cast<int64_t>(applied_)};
       outbox_->Add("main", at, index, 0, 0);
-      if (outbox_->EndEntry(index)) outbox_->NoteTime(index, at, at);
+      if (outbox_->EndEntry(index) && notes_times_) outbox_->NoteTime(index, at, at);
       if (applied_ % 100 != 0) continue;
       EngineBatch batch;
       outbox_->AppendRows(&batch);
@@ -184,6 +187,7 @@ class OwedEvents : public testing::Test {
   MemoryEngine engine_;
   std::unique_ptr<Outbox> outbox_;
   uint64_t applied_ = 0;
+  bool notes_times_ = true;  // older releases do not
 };
 
 TEST_F(OwedEvents, AreKeptAlsoBeforeAnybodyHasSaidWhichTheyAre) {
@@ -200,6 +204,25 @@ TEST_F(OwedEvents, AreKeptAlsoBeforeAnybodyHasSaidWhichTheyAre) {
   AppendUntil(7100);
   EXPECT_NE(GoneUntil(5000), 0);
   EXPECT_EQ(GoneUntil(6400), 0);
+}
+
+TEST_F(OwedEvents, AreFoundAndTrimmedInAnOutboxThatAnOlderReleaseFilled) {
+  notes_times_ = false;
+  outbox_->set_owed_max(kKeptMin);
+  AppendUntil(3000);
+  notes_times_ = true;
+  Restart();
+  ASSERT_TRUE(outbox_->lacks_times());
+  outbox_->NoteTime(LogIndex{3000}, LogTime{3000}, LogTime{3000});
+  EXPECT_EQ(GoneUntil(1000), 3000);
+  AppendUntil(3100);
+  EXPECT_EQ(GoneUntil(3000), 0);
+  Restart();
+  EXPECT_FALSE(outbox_->lacks_times());
+  outbox_->Owe(LogTime{3000});
+  AppendUntil(6000);
+  EXPECT_EQ(GoneUntil(3000), 0);
+  EXPECT_GT(outbox_->head().batch, LogIndex{2900});
 }
 
 TEST_F(OwedEvents, BeyondTheBoundAreGoneAndItIsSaidUntilWhen) {

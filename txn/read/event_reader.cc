@@ -8,6 +8,7 @@
 #include "base/join.h"
 #include "base/limits.h"
 #include "txn/shard/closed_period.h"
+#include "txn/shard/command_view.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -302,7 +303,7 @@ Task<absl::StatusOr<EventsPage>> EventReader::ReadSpan(EventsRequest request, Ev
                           request.filter,
                           OutboxQuestion::Step::kLook,
                           span.after,
-                          span.until};
+                          std::min(span.until, LogTime{kLogTimeMaxUs})};  // other nodes take no later time
   std::vector<OutboxPage> parts(shards.size());
   JoinAll looks(node_.tasks(), *node_.ports().executor);
   for (size_t i = 0; i < shards.size(); ++i) {
