@@ -11,6 +11,7 @@
 #include "txn/shard/audit_pages.h"
 #include "txn/shard/entry_row.h"
 #include "txn/shard/placement.h"
+#include "txn/write/sandbox_names.h"
 
 namespace paxledger::backup {
 namespace {
@@ -77,6 +78,7 @@ Transaction AsClientsKnowIt(Transaction body) {
 
 /// The transfers of an entry that debit accounts of its shard.
 absl::Status TakeRow(const EntryRow& row, Bodies& bodies, ShardMachine& machine,
+                     absl::FunctionRef<bool(std::string_view)> is_emptied,
                      absl::FunctionRef<void(const BuiltBooks::Booked&)> take) {
   auto posting = row.postings.begin();
   for (uint32_t number = 0; number < row.transactions.size(); ++number) {
@@ -85,6 +87,7 @@ absl::Status TakeRow(const EntryRow& row, Bodies& bodies, ShardMachine& machine,
     std::vector<Amount> posted(body->transfers.size());
     for (; posting != row.postings.end() && posting->transaction == number; ++posting)
       posted.at(posting->transfer) = posting->amount;
+    if (is_emptied(body->ledger)) continue;
     const Transaction known = AsClientsKnowIt(*body);
     for (size_t i = 0; i < posted.size(); ++i) {
       const Account* debit = machine.FindAccount(DebitKey(*body, body->transfers[i]));
@@ -150,6 +153,20 @@ absl::StatusOr<std::string> BuiltBooks::ReadPage(const audit::PageWish& wish) co
   return page;
 }
 
+uint64_t BuiltBooks::GenerationOfSandbox(std::string_view ledger) const {
+  if (!ledger.starts_with(kSandboxPrefix)) return 0;
+  const LedgerKey key{std::string(kBookOfLedgers), std::string(ledger)};
+  const Account* entry =
+      builder_->machine(ShardOfAccount(key.ledger, key.id, options_.shards)).FindAccount(key);
+  return entry == nullptr ? 0 : GenerationOf(*entry);
+}
+
+bool BuiltBooks::IsEmptied(std::string_view books) const {
+  const std::string_view ledger = ClientsName(books);
+  const uint64_t generation = GenerationOfSandbox(ledger);
+  return generation != 0 && books != SandboxName(ledger, generation, options_.shards);
+}
+
 std::vector<BuiltBooks::AccountLine> BuiltBooks::AccountsOf(std::string_view ledger) const {
   std::vector<AccountLine> lines;
   for (uint32_t shard = 0; shard < options_.shards; ++shard) {
@@ -157,7 +174,7 @@ std::vector<BuiltBooks::AccountLine> BuiltBooks::AccountsOf(std::string_view led
       const std::vector<AccountRow> rows =
           builder_->machine(ShardId{shard}).ListAllAccounts(after, kAccountsAtOnce);
       for (const AccountRow& row : rows) {
-        if (audit::ClientsName(row.key.ledger) != ledger) continue;
+        if (audit::ClientsName(row.key.ledger) != ledger || IsEmptied(row.key.ledger)) continue;
         lines.push_back({row.key.id, row.account});
       }
       if (rows.size() < kAccountsAtOnce) break;
@@ -182,6 +199,7 @@ absl::Status BuiltBooks::DecideInFlight() {
 }
 
 absl::Status BuiltBooks::ForEachTransfer(absl::FunctionRef<void(const Booked&)> take) const {
+  const auto is_emptied = [this](std::string_view books) { return IsEmptied(books); };
   for (uint32_t shard = 0; shard < options_.shards; ++shard) {
     ShardMachine& machine = builder_->machine(ShardId{shard});
     Bodies bodies(*builder_, ShardId{shard});
@@ -191,7 +209,7 @@ absl::Status BuiltBooks::ForEachTransfer(absl::FunctionRef<void(const Booked&)> 
       if (bytes->empty()) continue;
       const absl::StatusOr<EntryRow> row = DecodeEntryRow(index, *bytes);
       if (!row.ok()) return row.status();
-      if (absl::Status taken = TakeRow(*row, bodies, machine, take); !taken.ok()) return taken;
+      if (absl::Status taken = TakeRow(*row, bodies, machine, is_emptied, take); !taken.ok()) return taken;
     }
   }
   return absl::OkStatus();

@@ -60,6 +60,8 @@ class BuiltBooks {
     std::string id;
     Account account;
   };
+  /// 0: it is none. What a sandbox had before its last emptying is left out of the accounts and the transfers below.
+  uint64_t GenerationOfSandbox(std::string_view ledger) const;
   /// By id. `ledger`: as clients call it.
   std::vector<AccountLine> AccountsOf(std::string_view ledger) const;
 
@@ -77,6 +79,9 @@ class BuiltBooks {
 
  private:
   BuiltBooks(Options options, std::unique_ptr<BookBuilder> builder);
+  /// `books`: a ledger's name in the journal.
+  bool IsEmptied(std::string_view books) const;
+
   Options options_;
   std::unique_ptr<BookBuilder> builder_;
 };

@@ -7,6 +7,7 @@
 #include "absl/strings/str_cat.h"
 #include "audit/export/camt053.h"
 #include "audit/export/journal.h"
+#include "audit/export/sandbox_mark.h"
 #include "audit/report/text.h"
 #include "base/csv.h"
 #include "base/decimal.h"
@@ -45,6 +46,10 @@ audit::PostedSums SumsOf(const Account& account) {
   return {account.totals.debits_posted, account.totals.credits_posted};
 }
 
+void MarkIfSandbox(const LedgerPart& part, std::string* first) {
+  if (part.books.GenerationOfSandbox(part.ledger) != 0) *first = audit::MarkedAsSandbox(*first);
+}
+
 }  // namespace
 
 absl::Status ExportJournal(const LedgerPart& part, audit::JournalFormat format, WritePiece write) {
@@ -55,6 +60,7 @@ absl::Status ExportJournal(const LedgerPart& part, audit::JournalFormat format, 
     out.clear();
   };
   writer.Begin(absl::StrCat("ledger ", part.ledger, ", from a backup"), part.at_us, &out);
+  MarkIfSandbox(part, &out);
   for (const auto& [id, account] : part.accounts) {
     writer.DeclareAccount({part.ledger, id}, account.opened_at.value, &out);
     flush();
@@ -92,6 +98,7 @@ absl::Status ExportCamt053(const LedgerPart& part, WritePiece write) {
   });
   if (!read.ok()) return read;
   writer.Begin(&pieces[INT64_MIN]);
+  MarkIfSandbox(part, &pieces[INT64_MIN]);
   writer.End(&pieces[INT64_MAX]);
   for (const auto& [at_us, piece] : pieces) write(piece);
   return absl::OkStatus();
