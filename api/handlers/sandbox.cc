@@ -12,6 +12,7 @@
 #include "api/overload/background.h"
 #include "api/requests/sandbox_outcome.h"
 #include "api/wire/fields.h"
+#include "audit/export/sandbox_mark.h"
 #include "base/bytes.h"
 #include "base/limits.h"
 #include "txn/write/sandbox_names.h"
@@ -26,16 +27,8 @@ namespace {
 
 using Kind = SandboxOutcome::Kind;
 
-constexpr int64_t kLateSliceUs =
-    250'000;  // a server that goes out of service does not stand in a longer wait
-constexpr std::string_view kNoRealMoney = "SANDBOX: this is no real money";
-
-/// 0: it is no sandbox.
-uint64_t KnownGeneration(const ApiContext& context, std::string_view ledger) {
-  if (context.sandboxes == nullptr) return 0;
-  const auto found = context.sandboxes->generations.find(ToAbsl(ledger));
-  return found == context.sandboxes->generations.end() ? 0 : found->second;
-}
+// A server that goes out of service does not stand in a longer wait.
+constexpr int64_t kLateSliceUs = 250'000;
 
 /// Of a list of what is in the books, rather than of something that an emptying leaves.
 bool HasCursorOfBooks(RouteId route) {
@@ -80,12 +73,16 @@ HttpResponse Emptied(std::string_view path) {
                    "the sandbox was emptied since: begin again without a cursor");
 }
 
-/// Events or an export, for as long as the sandbox has the books with which they began.
+/// Events, an export or a period's report, for as long as the sandbox has the books with which they began.
 class SandboxStream : public BodyStream {
  public:
-  SandboxStream(ApiContext& context, std::string ledger, uint64_t generation,
+  SandboxStream(ApiContext& context, RouteId route, std::string ledger, uint64_t generation,
                 std::shared_ptr<BodyStream> stream)
-      : context_(context), ledger_(std::move(ledger)), generation_(generation), stream_(std::move(stream)) {}
+      : context_(context),
+        route_(route),
+        ledger_(std::move(ledger)),
+        generation_(generation),
+        stream_(std::move(stream)) {}
 
   bool whole() const override { return !cut_ && stream_->whole(); }
   bool is_endless() const override { return stream_->is_endless(); }
@@ -109,12 +106,13 @@ class SandboxStream : public BodyStream {
       const std::string marked = absl::StrCat("\nid: ", CursorMark(generation_));
       return absl::StrReplaceAll("\n" + piece, {{"\nid: ", marked}}).substr(1);
     }
-    if (std::exchange(begun_, true)) return piece;
-    if (!piece.starts_with("<?xml")) return absl::StrCat("; ", ToAbsl(kNoRealMoney), "\n", piece);
-    return piece.insert(piece.find('\n') + 1, absl::StrCat("<!-- ", ToAbsl(kNoRealMoney), " -->\n"));
+    // A period's report is JSON, and its bytes are signed.
+    if (route_ != RouteId::kExport || std::exchange(begun_, true)) return piece;
+    return audit::MarkedAsSandbox(std::move(piece));
   }
 
   ApiContext& context_;
+  const RouteId route_;
   const std::string ledger_;
   const uint64_t generation_;
   const std::shared_ptr<BodyStream> stream_;
@@ -171,15 +169,15 @@ Task<HttpResponse> HandleInBooks(ApiContext& context, Call call, uint64_t genera
   const int64_t due_us = context.clock.MonotonicMicros() + 1000 * wish->late_ms;
   const std::string ledger = call.ledger;
   const std::string path = call.path;
-  const bool polls = call.route == RouteId::kListEvents;
+  const RouteId route = call.route;
   HttpResponse response = co_await HandleUsually(context, std::move(call));
   if (response.stream != nullptr) {
     response.stream =
-        std::make_shared<SandboxStream>(context, ledger, generation, std::move(response.stream));
+        std::make_shared<SandboxStream>(context, route, ledger, generation, std::move(response.stream));
   } else if (lists) {
     MarkNextCursor(generation, &response.body);
   }
-  if (polls && response.stream == nullptr && response.status == 200) {
+  if (route == RouteId::kListEvents && response.stream == nullptr && response.status == 200) {
     // It may have waited for events while the sandbox was emptied.
     const Deadline deadline{context.clock.MonotonicMicros() + limits::kRequestTimeoutDefaultUs};
     const absl::StatusOr<bool> known = co_await KnowsLedger(context, ledger, deadline);
@@ -191,6 +189,12 @@ Task<HttpResponse> HandleInBooks(ApiContext& context, Call call, uint64_t genera
 }
 
 }  // namespace
+
+uint64_t KnownGeneration(const ApiContext& context, std::string_view ledger) {
+  if (context.sandboxes == nullptr) return 0;
+  const auto found = context.sandboxes->generations.find(ToAbsl(ledger));
+  return found == context.sandboxes->generations.end() ? 0 : found->second;
+}
 
 bool IsSandbox(const ApiContext& context, std::string_view ledger) {
   return ledger.starts_with(kSandboxPrefix) && KnownGeneration(context, ledger) != 0;

@@ -48,21 +48,22 @@ constexpr char kConfiguration[] = R"({
   "api_keys": [{"name": "try", "sha256": "$1", "scopes": ["*"], "ledgers": ["$2"]}],
   "signing_key": "signing.key", "door_key_file": "door.key", "master_key_file": "master.key",
   "webhooks": {"loopback_for_tests": true},
-  "memory_mib": 128, "min_free_mib": 64, "connections_max": 512, "stop_notice_ms": 0, "log_level": "warn"
+  "memory_mib": 128, "min_free_mib": 64, "connections_max": 512, "stop_notice_ms": 0, "log_level": "error"
 }
 )";
 
 // $0: the address, $1: the folder, quoted for a shell, $2: the ledger.
 constexpr char kHowToCall[] = R"text(A place to try: one node, no copies, no real money. Ctrl-C ends it.
 
+  export PAXLEDGER_ENDPOINTS=$0 PAXLEDGER_LEDGER=$2 PAXLEDGER_CA=$1/ca.pem PAXLEDGER_API_KEY=$$(cat $1/api-key)
   url=$0/v1/ledgers/$2
-  call() { curl --silent --cacert $1/ca.pem -H "Authorization: Bearer $$(cat $1/api-key)" -H 'Content-Type: application/json' "$$@"; echo; }
+  call() { curl --silent --cacert "$$PAXLEDGER_CA" -H "Authorization: Bearer $$PAXLEDGER_API_KEY" -H 'Content-Type: application/json' "$$@"; echo; }
   call $$url/accounts/batch -d '{"accounts":[{"id":"alice","asset":"USD/2"},{"id":"shop","asset":"USD/2"}]}'
   call $$url/transfers -d '{"id":"pay-1","debit_account":"alice","credit_account":"shop","amount":"250"}'
   call $$url/transfers -d '{"id":"pay-2","debit_account":"alice","credit_account":"shop","amount":"250"}' -H 'Sandbox-Outcome: in_doubt'
   call $$url/empty -X POST
 
-The reference is at $0/docs.
+ledgerctl and the examples of clients read the same variables. The reference is at $0/docs.
 ready
 )text";
 

@@ -13,6 +13,7 @@ import unittest
 from hashlib import sha256
 from xml.etree import ElementTree
 
+from backups import Backup
 from cluster import CHECKS_ANSWERS, KEY, Cluster, check_answer, free_ports, program, until
 
 BOX = "/v1/ledgers/sandbox-a"
@@ -38,7 +39,7 @@ class Sandbox(unittest.TestCase):
             check_answer(method, path, answer.status, kind, data)
         return Answer(answer.status, json.loads(data) if "json" in kind else data.decode(), answer.headers)
 
-    def expect(self, answer, status, **members):
+    def expect(self, answer, status, /, **members):
         self.assertEqual((answer.status, {name: answer.body.get(name) for name in members}), (status, members), answer.body)
         return answer
 
@@ -56,7 +57,8 @@ class Sandbox(unittest.TestCase):
         with Cluster(shards=4) as self.cluster:
             self.cluster.start()
             self.cluster.wait_ready()
-            for part in (self.making, self.outcomes, self.doubts, self.border, self.marks, self.emptying, self.keys_of_tests, self.audits):
+            for part in (self.making, self.outcomes, self.doubts, self.border, self.marks, self.periods, self.emptying, self.keys_of_tests,
+                         self.audits, self.backups):
                 with self.subTest(part.__name__):
                     part()
 
@@ -73,9 +75,14 @@ class Sandbox(unittest.TestCase):
         for ledger in (BOX, "/v1/ledgers/sandbox-real", "/v1/ledgers/main"):
             self.open_accounts("dc1", ledger)
 
+    def failures(self):
+        return self.cluster.metric("dc1", "paxledger_requests_failed_total")
+
     def outcomes(self):
+        failed = self.failures()
         for outcome, status in (("unavailable", 503), ("overloaded", 429), ("refused=posted", 400), ("late=30001", 400)):
             self.expect(self.pay("dc1", "p1", outcome), status)
+        self.assertEqual(self.failures(), failed, "no alert is about what a test asked for")
         self.expect(self.ask("dc2", "GET", BOX + "/transfers/p1"), 404)
         began = time.monotonic()
         self.expect(self.pay("dc1", "p1", "late=400"), 201)
@@ -118,11 +125,20 @@ class Sandbox(unittest.TestCase):
             self.assertEqual(self.ask("dc3", "GET", real + "/accounts/shop").body["balances"]["balance"], "0")
 
     def marks(self):
+        came = "01-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-09"
+        self.assertEqual(self.ask("dc2", "GET", BOX, traceparent=came).headers["traceparent"], came, "there is no collector")
         self.assertEqual(self.ask("dc2", "GET", BOX + "/accounts/nobody").headers["Sandbox"], "true")
         self.assertTrue(self.ask("dc2", "GET", BOX + "/export?format=hledger").body.startswith("; SANDBOX"))
         statement = self.ask("dc2", "GET", BOX + "/export?format=camt.053&account=shop").body
         self.assertIn("<!-- SANDBOX", statement)
         ElementTree.fromstring(statement)
+        self.assertRegex(self.cluster.ledgerctl("ledger", "list").stdout, r"sandbox-a +sandbox .*\nsandbox-real +spread ")
+        self.assertIn("no real money", self.cluster.ledgerctl("ledger", "get", "sandbox-a").stdout)
+
+    def periods(self):
+        self.ask("dc1", "POST", BOX + "/periods", {"through": "2025-03-31"})
+        signed = until(lambda: self.ask("dc1", "GET", BOX + "/periods/2025-03-31").body.get("report_sha256"), 30, "the report is made")
+        self.assertEqual(sha256(self.send("dc1", "GET", BOX + "/periods/2025-03-31/report").read()).hexdigest(), signed)
 
     def emptying(self):
         lists = [BOX + path for path in ("/accounts?limit=1", "/accounts/shop/postings?limit=1", "/events?limit=1")]
@@ -136,6 +152,7 @@ class Sandbox(unittest.TestCase):
         for node in self.cluster.names:
             self.expect(self.ask(node, "GET", BOX + "/accounts"), 200, data=[])
             self.expect(self.ask(node, "GET", BOX + "/transfers/p1"), 404)
+            self.expect(self.ask(node, "GET", BOX + "/periods"), 200, data=[])
         for path in onward:
             self.expect(self.ask("dc3", "GET", path), 410, code="cursor_expired")
         self.expect(self.ask("dc3", "GET", BOX + "/events", Accept="text/event-stream", **{"Last-Event-ID": last_id}), 410)
@@ -166,8 +183,25 @@ class Sandbox(unittest.TestCase):
         self.assertEqual([ledger["id"] for ledger in first["data"] + second["data"]], ["sandbox-a", "sandbox-b"])
 
     def audits(self):
-        self.cluster.ledgerctl("audit", "run")
+        self.expect(self.pay("dc1", "real", None, "/v1/ledgers/sandbox-real", amount="7"), 201)
         self.cluster.ledgerctl("audit", "quick")
+        report = json.loads(self.cluster.ledgerctl("audit", "run", "--json").stdout)
+        self.assertEqual([sums["ledger"] for sums in report["assets"]], ["main", "sandbox-real"])
+        self.assertEqual([flow["amount"] for flow in report["flows"] + report["largest"]], ["7", "7"])
+
+    def backups(self):
+        """Only the books since the emptying are the sandbox's."""
+        backup = Backup(self, self.cluster)
+        backup.copy()
+        rows = backup.read("--ledger", "sandbox-a", "--format", "csv").splitlines()[1:]
+        self.assertEqual([row.split(",")[0] for row in rows], ["r1"])
+        journal = backup.read("--ledger", "sandbox-a", "--format", "hledger")
+        self.assertTrue(journal.startswith("; SANDBOX"), journal)
+        subprocess.run(["hledger", "--file", "-", "check"], input=journal, text=True, check=True)  # each account once, with its balance
+        statement = backup.read("--ledger", "sandbox-a", "--format", "camt.053", "--account", "shop")
+        self.assertIn("<!-- SANDBOX", statement)
+        ElementTree.fromstring(statement)
+        self.assertNotIn("SANDBOX", backup.read("--ledger", "sandbox-real", "--format", "hledger"))
 
 
 class PlaceToTry(unittest.TestCase):
@@ -176,17 +210,20 @@ class PlaceToTry(unittest.TestCase):
         with tempfile.TemporaryDirectory() as top:
             command = [program("ledgerd"), "try", "--port", str(port), "--folder", "it's here"]
             for first in (True, False):
-                with subprocess.Popen(command, cwd=top, stdout=subprocess.PIPE, text=True) as node:
+                with subprocess.Popen(command, cwd=top, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as node:
                     try:
                         script = "".join(line for line in iter(node.stdout.readline, "ready\n") if line.startswith("  ") or self.assertTrue(line))
+                        script += f"'{program('ledgerctl')}' account open after --asset USD/2 --json"
                         said = subprocess.run(["bash", "-c", script], capture_output=True, text=True, check=True).stdout
-                        opened, paid, doubt, emptied = map(json.loads, said.splitlines())
+                        opened, paid, doubt, emptied, by_tool = map(json.loads, said.splitlines())
+                        self.assertEqual(by_tool["id"], "after")
                         self.assertEqual((opened["data"][0]["status"], paid["status"], doubt["status"]), ("opened", "posted", "in_doubt"))
                         self.assertEqual(emptied["generation"], 2 if first else 3)
                         other = subprocess.run(command[:-1] + ["other"], cwd=top, capture_output=True, text=True, check=False)
                         self.assertEqual((other.returncode, other.stdout), (69, ""), other.stderr)
                     finally:
                         node.send_signal(signal.SIGINT)
+                    self.assertEqual(node.stderr.read(), "", "nothing to worry about")
                 self.assertEqual(node.returncode, 0)
             self.assertEqual(subprocess.run(command[:-1] + [top], capture_output=True, check=False).returncode, 78)
             self.assertEqual(sorted(os.listdir(top)), ["it's here", "other"])
