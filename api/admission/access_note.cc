@@ -10,9 +10,9 @@
 namespace paxledger {
 namespace {
 
-// With these a note stays within the 4 KiB of a reference, though escapes may triple a text.
+// With these a note stays within the 4 KiB of a reference, though a byte that is no UTF-8 becomes six.
 constexpr size_t kNameBytesMax = 384;
-constexpr size_t kQueryBytesMax = 256;
+constexpr size_t kQueryBytesMax = 200;
 
 void AddHead(JsonFields& to, std::string_view kind, int64_t at_us, std::string_view node) {
   std::string at;

@@ -43,6 +43,7 @@ void WriteHead(ByteWriter& out, const WaitingRequest& request) {
   for (const std::string& ledger : request.asker.ledgers) out.Bytes(ledger);
   out.Varint(request.if_match.has_value() ? request.if_match->size() + 1 : 0);
   for (const uint64_t version : request.if_match.value_or(std::vector<uint64_t>())) out.Varint(version);
+  out.Varint(request.generation);
 }
 
 std::string TimeText(int64_t at_us) {
@@ -155,6 +156,7 @@ std::optional<WaitingRequest> WaitingRequest::Decode(std::string_view bytes) {
     std::vector<uint64_t>& versions = request.if_match.emplace();
     while (--count > 0 && in.ok()) versions.push_back(in.Varint());
   }
+  request.generation = in.Varint();
   request.body = in.Bytes();
   request.reference = in.Bytes();
   if (!in.AtEnd()) return std::nullopt;

@@ -26,6 +26,7 @@ struct WaitingRequest {
   std::string body;  // JSON
   Principal asker;   // who it is and what it may, without its proof
   std::string reference;
+  uint64_t generation = 0;  // of the books of a sandbox that it is about; 0: none
 
   static WaitingRequest Of(const Call& call);
   /// With the asker's rights as they were; nullopt: there is no such route.

@@ -93,7 +93,8 @@ Task<std::optional<HttpResponse>> Prepare(ApiContext& context, const Call& call,
   if (!known.ok()) co_return ReadProblem(known.status(), ApiCode::kLedgerNotFound, call.path);
   asked->deadline = call.deadline;
   // Again, since more ledgers may have rules by now, and the account or the rules another version.
-  const absl::StatusOr<Judgement> waiting = co_await JudgeWaiting(context, *asked);
+  absl::StatusOr<Judgement> waiting = Judgement{};
+  if (!IsOfEmptiedBooks(context, *request)) waiting = co_await JudgeWaiting(context, *asked);
   if (!waiting.ok()) co_return ReadProblem(waiting.status(), ApiCode::kNotFound, call.path);
   for (const std::string& ledger : waiting->ledgers) {
     if (!call.permit.Covers(ledger))

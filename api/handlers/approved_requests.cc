@@ -7,6 +7,7 @@
 #include "api/handlers/access_journal.h"
 #include "api/handlers/approval_rows.h"
 #include "api/handlers/routes.h"
+#include "api/handlers/sandbox.h"
 #include "api/handlers/waiting.h"
 #include "base/log.h"
 
@@ -28,6 +29,12 @@ void Fix(ApiContext& context, const Approval& approval, Call* call) {
       call->route == RouteId::kReverseTransfer || call->route == RouteId::kReverseTransaction;
   if (refunds && call->idempotency_key.empty() && MemberOfBody(context, *call, "id").empty())
     call->idempotency_key = "approval-" + approval.id;
+}
+
+/// In the new books its ids name other things.
+Task<HttpResponse> RefuseAsEmptied(ApiContext&, Call call) {
+  co_return ProblemAt(ApiCode::kPreconditionFailed, call.path,
+                      "the sandbox was emptied after this was asked for");
 }
 
 bool IsFinal(const HttpResponse& response) {
@@ -76,6 +83,10 @@ Task<absl::Status> Finish(ApiContext& context, DueApproval due) {
 
 }  // namespace
 
+bool IsOfEmptiedBooks(const ApiContext& context, const WaitingRequest& request) {
+  return request.generation != 0 && request.generation != KnownGeneration(context, request.ledger);
+}
+
 Task<HttpResponse> CarryOut(ApiContext& context, Approval* approval, Deadline deadline) {
   const absl::StatusOr<WaitingRequest> request = co_await LoadRequest(context, *approval, deadline);
   std::optional<Call> call = request.ok() ? request->ToCall(Routes()) : std::nullopt;
@@ -86,7 +97,7 @@ Task<HttpResponse> CarryOut(ApiContext& context, Approval* approval, Deadline de
   call->deadline = deadline;
   call->request_id = approval->id;
   Fix(context, *approval, &*call);
-  const Handler handler = call->spec->handler;
+  const Handler handler = IsOfEmptiedBooks(context, *request) ? RefuseAsEmptied : call->spec->handler;
   HttpResponse response = co_await handler(context, *std::move(call));
   if (!IsFinal(response)) co_return response;
   const Approval::Ending ending = Approval::Ending::Of(response);

@@ -5,6 +5,9 @@
 
 namespace paxledger {
 
+/// Whether it is about books of a sandbox that was emptied since, as `KnowsLedger` last found it.
+bool IsOfEmptiedBooks(const ApiContext& context, const WaitingRequest& request);
+
 /// Carries out what is approved, and gives the answer that its asker would get. Where that is final and could be recorded, the approval is
 /// kDone or kFailed afterwards. Any number of nodes may do this at once, or again: the request has one effect.
 Task<HttpResponse> CarryOut(ApiContext& context, Approval* approval, Deadline deadline);

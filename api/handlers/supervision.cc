@@ -9,6 +9,7 @@
 #include "api/handlers/approval_rows.h"
 #include "api/handlers/approved_requests.h"
 #include "api/handlers/handlers.h"
+#include "api/handlers/sandbox.h"
 #include "api/handlers/waiting.h"
 
 namespace paxledger {
@@ -33,12 +34,7 @@ bool IsHarmless(ApiContext& context, const Call& call) {
          !BodyNames(context, call, {"limit", "overdraft", "spending", "frozen", "status"});
 }
 
-/// What cannot be kept, or would tell of a ledger that is not the caller's.
-std::optional<HttpResponse> RefuseToKeep(ApiContext& context, const Call& call, const Judgement& waiting) {
-  if (!std::ranges::all_of(waiting.ledgers,
-                           [&](const std::string& ledger) { return call.permit.Covers(ledger); }))
-    return ProblemAt(ApiCode::kForbidden, call.path,
-                     "this concerns a ledger that the caller has no rights in");
+std::optional<HttpResponse> RefuseToKeep(ApiContext& context, const Call& call) {
   if (call.body.size() > limits::kTransactionBytesMax)
     return ProblemAt(ApiCode::kBodyTooLarge, call.path,
                      absl::StrCat("a request that waits has up to ", limits::kTransactionBytesMax, " bytes"));
@@ -124,9 +120,10 @@ Approval NewApproval(const Call& call, const WaitingRequest& request, const Judg
 }
 
 Task<HttpResponse> LetWait(ApiContext& context, Call call, Judgement waiting) {
-  if (std::optional<HttpResponse> refused = RefuseToKeep(context, call, waiting))
-    co_return *std::move(refused);
-  const WaitingRequest request = WaitingRequest::Of(call);
+  if (std::optional<HttpResponse> refused = RefuseToKeep(context, call)) co_return *std::move(refused);
+  WaitingRequest request = WaitingRequest::Of(call);
+  // The rules outlast an emptying.
+  if (call.route != RouteId::kPutFourEyes) request.generation = KnownGeneration(context, call.ledger);
   const Approval next = NewApproval(call, request, waiting, context.clock.WallMicros());
   for (int i = 0; i < kTries; ++i) {
     const absl::StatusOr<LatestApproval> latest =

@@ -8,9 +8,11 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/admission/access_wishes.h"
+#include "api/admission/disclosure.h"
 #include "api/handlers/access_changes.h"
 #include "api/handlers/approval_rows.h"
 #include "api/handlers/ask_service.h"
+#include "api/handlers/sandbox.h"
 #include "api/requests/account_change.h"
 #include "api/wire/fields.h"
 #include "ledger/encoding.h"
@@ -119,6 +121,8 @@ Task<Judged> JudgeShares(ApiContext& context, const Refund& refund, Deadline dea
     AppendAmount(&amount, share.refunded);
     SmallRefund part{absl::StrCat(request.ledger, " ", refund.payment, " ", of.first, " ", of.second),
                      absl::StrCat(request.id, " ", request.of, " ", amount), share.refunded, *from};
+    if (const uint64_t generation = KnownGeneration(context, request.ledger); generation != 0)
+      absl::StrAppend(&part.payment, " ", generation);
     const bool is_large = part.amount >= part.from;
     absl::StatusOr<bool> counted = false;
     if (!is_large) counted = co_await CountRefund(context, std::move(part), deadline);
@@ -134,8 +138,9 @@ Task<Judged> JudgeShares(ApiContext& context, const Refund& refund, Deadline dea
   co_return waiting;
 }
 
-Task<Judged> JudgeRefund(ApiContext& context, std::optional<FollowUpRequest> wish, Deadline deadline) {
+Task<Judged> JudgeRefund(ApiContext& context, const Call& call, std::optional<FollowUpRequest> wish) {
   if (!wish.has_value()) co_return Judgement{};
+  const Deadline deadline = call.deadline;
   const FollowUpRequest request = *std::move(wish);
   const absl::StatusOr<bool> any_rules = co_await KnowsFourEyes(context, deadline);
   if (!any_rules.ok()) co_return any_rules.status();
@@ -148,6 +153,8 @@ Task<Judged> JudgeRefund(ApiContext& context, std::optional<FollowUpRequest> wis
   if (original->result.state == TransactionState::kContended) co_return absl::NotFoundError("it was aborted");
   if (original->result.state != TransactionState::kCommitted)
     co_return absl::UnavailableError("the outcome of the transfer is not known yet");
+  // Its handler refuses it. Judged, it would tell of the rules of others, and count against them.
+  if (RefuseForeignAccounts(original->transaction, call).has_value()) co_return Judgement{};
   const absl::StatusOr<FollowUpBody> body =
       ComposeFollowUp(request, *original, Calendar{}, context.service.shards());
   // Other refusals depend on the calendar.
@@ -276,7 +283,7 @@ Task<Judged> JudgeWaiting(ApiContext& context, const Call& call) {
     return WaitsForNobody();
   const JsonValue body = context.json.root();
   if (call.route == kReverseTransfer || call.route == kReverseTransaction)
-    return JudgeRefund(context, ReadRefund(body, call), call.deadline);
+    return JudgeRefund(context, call, ReadRefund(body, call));
   if (call.route == kChangeAccount) return JudgeLimits(context, call, ParseAccountChange(body));
   if (call.route == kClosePeriod)
     return JudgePeriod(context, call, ParseDate(JsonMemberText(body, "through")));

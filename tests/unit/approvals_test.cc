@@ -14,8 +14,10 @@
 #include "api/admission/refusal_sums.h"
 #include "api/requests/four_eyes.h"
 #include "base/level.h"
+#include "base/log.h"
 #include "tests/unit/handler_door.h"
 #include "tests/unit/nodes_behind_doors.h"
+#include "txn/ledger_names.h"
 
 namespace paxledger {
 namespace {
@@ -125,6 +127,9 @@ std::string Member(const HttpResponse& response, std::string_view name, std::str
 
 /// Alice has paid 5,000 to the shop as `pay`; from 1,000 on things wait. Each key is its own name.
 class World {
+  std::map<uint32_t, std::unique_ptr<LedgerNames>>
+      names_;  // first, since they must outlive the nodes' callbacks
+
  public:
   static std::vector<ApiKey> Keys() {
     return {{"ada", Sha256("ada"), {"*"}},
@@ -134,9 +139,11 @@ class World {
   }
 
   explicit World(uint64_t seed = 1) : cluster(seed) {
+    SetLogLevel(LogLevel::kError);
     for (uint32_t id = 1; id <= 3; ++id) {
       clocks[id] = std::make_unique<DoorClock>(cluster.clock(id));
-      doors[id] = std::make_unique<HandlerDoor>(cluster.node(id), *clocks[id], Keys());
+      names_[id] = std::make_unique<LedgerNames>(cluster.node(id), LedgerPlacement::kSpread);
+      doors[id] = std::make_unique<HandlerDoor>(*names_[id], *clocks[id], Keys());
       doors[id]->context().ids = IdMaker(id);
       doors[id]->context().refusals = &refusals;
     }
@@ -278,7 +285,54 @@ TEST(FourEyes, TheRulesOfBothLedgersCount) {
   const HttpResponse of_both = refund_of("1000");
   EXPECT_EQ(Member(of_both, "approval", "ledger"), "main");
   EXPECT_EQ(world.Approve("of-main", of_both).status, 403);
-  EXPECT_EQ(Member(world.Approve("bob", of_both), "status"), "done");
+  for (const char* amount : {"9", "10"}) {
+    const HttpResponse foreign = world.Ask("of-main", "POST", "/transfers/x1000/reverse",
+                                           absl::StrCat(R"({"id":"f","amount":")", amount, "\"}"));
+    EXPECT_EQ(Member(foreign, "code"), "ledger_not_found")
+        << "nothing tells from which amount on the other ledger waits";
+  }
+  EXPECT_EQ(world.Ask("ada", "POST", "/transfers/x1000/reverse", R"({"id":"small","amount":"9"})").status,
+            201)
+      << "what was refused does not count";
+  EXPECT_EQ(Member(world.Approve("bob", of_both), "status"), "failed") << "a part is refunded by now";
+  EXPECT_EQ(Member(world.Approve("bob", refund_of("1001")), "status"), "done");
+}
+
+TEST(FourEyes, NothingThatWasAskedOfASandboxCountsInItsNextBooks) {
+  World world;
+  const std::string box = "/v1/ledgers/sandbox-1";
+  ASSERT_EQ(world.Ask("ada", "POST", "/v1/ledgers", R"({"id":"sandbox-1","sandbox":true})").status, 201);
+  ASSERT_EQ(world.Ask("ada", "PUT", box + "/four-eyes", R"({"amounts":{"USD/2":"1000"}})").status, 200);
+  const auto refund = [&](const std::string& id, const std::string& amount) {
+    return world.Ask("ada", "POST", box + "/transfers/pay/reverse",
+                     absl::StrCat(R"({"id":")", id, R"(","amount":")", amount, "\"}"));
+  };
+  const auto fill = [&](const std::string& small_refund) {
+    for (const char* id : {"a", "b"})
+      EXPECT_EQ(world
+                    .Ask("ada", "POST", box + "/accounts",
+                         absl::StrCat(R"({"id":")", id, R"(","asset":"USD/2","limit":"none"})"))
+                    .status,
+                201);
+    EXPECT_EQ(world
+                  .Ask("ada", "POST", box + "/transfers",
+                       R"({"id":"pay","debit_account":"a","credit_account":"b","amount":"5000"})")
+                  .status,
+              201);
+    EXPECT_EQ(refund(small_refund, "999").status, 201);
+  };
+  fill("first");
+  EXPECT_EQ(Member(world.Approve("bob", refund("done", "1000")), "status"), "done");
+  const HttpResponse waits = refund("waits", "1000");
+  const HttpResponse lifts = world.Ask("ada", "PUT", box + "/four-eyes", "{}");
+  ASSERT_EQ(world.Ask("ada", "POST", box + "/empty", "", 2).status, 200);
+
+  fill("second");
+  EXPECT_EQ(Member(refund("done", "1000"), "approval", "status"), "pending");
+  EXPECT_EQ(Member(world.Await(world.SendDecision("bob", waits, "approve", 3)), "outcome", "status"), "412");
+  EXPECT_EQ(Member(world.Ask("ada", "GET", box + "/accounts/b"), "balances", "balance"), "4001");
+  EXPECT_EQ(Member(world.Approve("bob", refund("waits", "1000")), "status"), "done");
+  EXPECT_EQ(Member(world.Approve("bob", lifts), "status"), "done");
 }
 
 TEST(FourEyes, WhatIsDeclinedExpiredOrRefusedChangesNothing) {
