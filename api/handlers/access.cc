@@ -8,6 +8,7 @@
 
 #include "absl/strings/escaping.h"
 #include "absl/strings/str_cat.h"
+#include "api/admission/access_note.h"
 #include "api/admission/access_wishes.h"
 #include "api/admission/disclosure.h"
 #include "api/admission/keyring.h"
@@ -136,8 +137,11 @@ std::optional<HttpResponse> RefuseToGive(const KeyRecord& key, const Call& call)
 }
 
 /// Why a proof cannot become that of one more key, or nullopt.
-std::optional<HttpResponse> RefuseTakenProof(const ApiContext& context, const Call& call,
-                                             const AccessList& list, const KeyProof& proof) {
+std::optional<HttpResponse> RefuseProof(const ApiContext& context, const Call& call, const AccessList& list,
+                                        const KeyProof& proof) {
+  // Anybody knows a certificate, and whoever names it first decides who its holder is.
+  if (proof.kind != ProofKind::kSecret && !call.permit.covers_all())
+    return ProblemAt(ApiCode::kForbidden, call.path, "only an admin of all ledgers can name a certificate");
   const Digest digest = proof.digest();
   bool is_taken = context.authenticator->keyring().FileHas(digest);
   for (const auto& [name, key] : list.keys) {
@@ -162,13 +166,13 @@ AccessDecision DecideNewKey(const ApiContext& context, const Call& call, KeyReco
   const auto same_name = list.keys.find(key.name);
   const KeyRecord* there = same_name == list.keys.end() ? nullptr : &same_name->second;
   key.made_at_us = key.proofs.front().made_at_us = there != nullptr ? there->made_at_us : now_us;
-  key.made_by = there != nullptr ? there->made_by : call.permit.key_name.substr(0, limits::kRemarkBytesMax);
+  key.made_by = there != nullptr ? there->made_by : Clipped(call.permit.key_name, limits::kRemarkBytesMax);
   if (there != nullptr && *there == key) return {RenderKey(key, now_us)};
   if (there != nullptr || context.authenticator->keyring().FileHas(key.name))
     return {ProblemAt(ApiCode::kIdempotencyConflict, call.path,
                       "another key has this name, or had it: choose a new one")};
   if (key.HasEnded(now_us)) return {WrongField(call, "/expires_at", "lies in the past")};
-  std::optional<HttpResponse> refused = RefuseTakenProof(context, call, list, key.proofs.front());
+  std::optional<HttpResponse> refused = RefuseProof(context, call, list, key.proofs.front());
   if (!refused.has_value()) refused = RefuseOneMore(call, list, now_us);
   if (refused.has_value()) return {*std::move(refused)};
   HttpResponse made = RenderKey(key, now_us);
@@ -190,8 +194,7 @@ AccessDecision DecideRotation(const ApiContext& context, const Call& call, const
   if (next == *key) return {RenderKey(next, now_us)};
   if (next.HasEnded(now_us))
     return {WrongField(call, "/expires_at", "must be given as null or a time to come")};
-  if (next.proofs.front() != key->proofs.front())
-    refused = RefuseTakenProof(context, call, list, rotation.proof);
+  if (next.proofs.front() != key->proofs.front()) refused = RefuseProof(context, call, list, rotation.proof);
   if (!refused.has_value() && key->HasEnded(now_us)) refused = RefuseOneMore(call, list, now_us);
   if (refused.has_value()) return {*std::move(refused)};
   return {RenderKey(next, now_us), next, "key rotated"};

@@ -7,8 +7,11 @@
 #include <variant>
 #include <vector>
 
+#include "absl/strings/str_join.h"
+#include "absl/strings/str_replace.h"
 #include "api/admission/access_list.h"
 #include "api/admission/cors.h"
+#include "api/admission/keyring.h"
 #include "tests/unit/access_world.h"
 
 namespace paxledger {
@@ -165,6 +168,47 @@ TEST_F(AccessTest, NobodyGivesOrTakesOverARightThatHeLacks) {
   EXPECT_EQ(Ask(boss, "POST", "/v1/access/tokens", R"({"ledgers":["*"]})").status, 403);
   const std::string page = Ask(boss, "GET", "/v1/access/keys?limit=1&cursor=Ym9zcw").body;  // behind "boss"
   EXPECT_THAT(page, testing::AllOf(HasSubstr("wider"), HasSubstr(R"("has_more":false)")));
+}
+
+TEST_F(AccessTest, AnAdminOfSomeLedgersCannotClaimTheCertificateOfAnother) {
+  const Credential boss = Make("boss", "admin", {{"ledgers", R"(["shop-1"])"}});
+  for (const char* kind : {"certificate_sha256", "certificate_name"}) {
+    const TestMembers proof{{"sha256", ""}, {kind, DigestOf({kind})}};
+    TestMembers own = proof;
+    own["ledgers"] = R"(["shop-1"])";
+    EXPECT_EQ(Ask(boss, "POST", kKeys, NewKey(kind, "admin", own)).status, 403);
+    EXPECT_EQ(Rotate(boss, "boss", {}, proof).status, 403);
+    Make(kind, "admin", own);
+    EXPECT_EQ(Rotate(boss, kind, {}, proof).status, 200) << "the proof that it has";
+  }
+}
+
+TEST_F(AccessTest, TheLongestKeyStillFitsItsRowWhenItIsRevoked) {
+  const auto quotes = [](char last) {
+    return TestIssuer::Quoted(absl::StrReplaceAll(std::string(254, 'q'), {{"q", R"(\")"}}) + last);
+  };
+  std::vector<std::string> ledgers;
+  for (char c = 'a'; c < 'a' + 16; ++c) ledgers.push_back(TestIssuer::Quoted(std::string(64, c)));
+  std::vector<std::string> scopes{R"("reader")",  R"("payer")",    R"("opener")", R"("corrector")",
+                                  R"("auditor")", R"("operator")", R"("admin")"};
+  for (const std::string_view scope : ScopeNames(KnownRights({"*"})))
+    scopes.push_back(TestIssuer::Quoted(scope));
+  const std::string maker = std::string(255, '"');
+  SetFileKeys({{maker, Sha256("maker"), {"*"}}});
+  const std::string name(64, 'n');
+  const TestMembers longest{{"person", quotes('p')},
+                            {"sha256", ""},
+                            {"certificate_name", quotes('1')},
+                            {"ledgers", "[" + absl::StrJoin(ledgers, ",") + "]"},
+                            {"scopes", "[" + absl::StrJoin(scopes, ",") + "]"},
+                            {"rate", "1000000000"},
+                            {"burst", "1000000000"},
+                            {"expires_at", TimeIn(60)}};
+  ASSERT_EQ(Ask({"maker"}, "POST", kKeys, NewKey(name, "", longest)).status, 201);
+  EXPECT_EQ(Rotate(root_, name, {}, {{"sha256", ""}, {"certificate_name", quotes('2')}}).status, 200);
+  EXPECT_EQ(Revoke(name).status, 200);
+  const KeyRecord key = authenticator().keyring().list()->keys.at(name);
+  EXPECT_LE(EncodeAccessChange({UINT64_MAX, key}).size(), limits::kMetadataBytesMax);
 }
 
 TEST_F(AccessTest, ATestKeyIsForSandboxesAlone) {
@@ -343,7 +387,8 @@ TEST_F(AccessTest, NoMoneyMovesInALedgerOfOthers) {
       {"transactions/abroad/reverse", R"({"id":"r"})"}};
   for (const auto& [path, body] : requests)
     EXPECT_THAT(Ask(shop, "POST", main + path, body).body, HasSubstr("ledger_not_found")) << path;
-  EXPECT_EQ(service_.executed(), 0u);
+  for (const Transaction& one : service_.executed_transactions()) EXPECT_EQ(one.ledger, "!notes!0000");
+  EXPECT_TRUE(service_.follow_ups().empty());
   EXPECT_EQ(Ask(shop, "POST", main + "transfers/hold-1/post").status, 201);
 }
 
