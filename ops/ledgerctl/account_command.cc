@@ -14,6 +14,7 @@
 #include "ops/ledgerctl/postings_command.h"
 #include "ops/ledgerctl/table.h"
 #include "ops/ledgerctl/terminal.h"
+#include "ops/ledgerctl/transfer_writes.h"
 
 namespace paxledger {
 namespace {
@@ -46,7 +47,7 @@ Exit codes: 0 done; 1 refused or not found; 2 wrong usage; 3 not known whether i
 
 std::vector<Flag> AccountFlags() {
   return WithConnectionFlags({
-      {"asset", "CODE/SCALE", "", "open: as USD/2; needed"},
+      {"asset", "CODE/SCALE", "", "open: as USD/2; needed. limit, spending: where the key may not read it"},
       {"limit", "RULE", "none",
        "open: none, debits_must_not_exceed_credits or credits_must_not_exceed_debits"},
       {"overdraft", "DECIMAL", "", "limit: how far the account may go beyond it, as 50.00"},
@@ -102,8 +103,13 @@ void PrintAccount(const boost::json::object& account) {
   const absl::StatusOr<uint32_t> scale = AssetScale(JsonText(account, "asset"));
   const boost::json::object& balances = JsonObject(account, "balances");
   Table table({"account", JsonText(account, "id")});
+  const bool is_whole = account.contains("balances");  // who may not read it is told less
   for (const char* name : {"asset", "normal_side", "limit", "frozen"}) {
-    table.Add({name, JsonText(account, name)});
+    if (is_whole || account.contains(name)) table.Add({name, JsonText(account, name)});
+  }
+  if (!is_whole) {
+    table.Add({"version", std::to_string(JsonInteger(account, "version"))});
+    return WriteTable(table);
   }
   table.Add({"status", StatusOf(account)});
   for (const char* name : {"debits_posted", "credits_posted", "debits_pending", "credits_pending"}) {
@@ -201,7 +207,8 @@ ExitCode Get(const Arguments& arguments, Client& client, const std::string& id) 
 absl::StatusOr<std::string> AssetOf(const Arguments& arguments, Client& client, const std::string& id) {
   const absl::StatusOr<boost::json::object> account = ReadObject(client.Call(
       {.target = absl::StrCat(LedgerPath(arguments), "/accounts/", UrlEncode(id)), .timeout = kTimeout}));
-  if (!account.ok()) return account.status();
+  if (absl::IsPermissionDenied(account.status()) && arguments.Given("asset")) return arguments.Get("asset");
+  if (!account.ok()) return WithoutAsset(account.status());
   return JsonText(*account, "asset");
 }
 

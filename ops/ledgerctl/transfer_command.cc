@@ -106,7 +106,7 @@ void PrintTransfer(const boost::json::object& transfer) {
   for (const char* name : {"kind", "follows", "debit_account", "credit_account"}) {
     if (const std::string text = JsonText(transfer, name); !text.empty()) table.Add({name, text});
   }
-  table.Add({"amount", AmountOf(transfer, "amount")});
+  if (transfer.contains("amount")) table.Add({"amount", AmountOf(transfer, "amount")});
   for (const char* name : {"asset", "status", "refusal", "committed_at", "expires_at", "resolved_by",
                            "reversed_by", "code", "reference", "effective_date", "concerns", "execute_on",
                            "retry_until", "due_at", "last_refusal", "plan", "subject"}) {

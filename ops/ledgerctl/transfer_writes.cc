@@ -27,12 +27,6 @@ absl::StatusOr<boost::json::object> Read(const Arguments& arguments, Client& cli
                    .timeout = kTimeout}));
 }
 
-/// A key that may pay need not be able to read what the asset is.
-absl::Status WithoutAsset(const absl::Status& unread) {
-  if (!absl::IsPermissionDenied(unread)) return unread;
-  return absl::PermissionDeniedError(absl::StrCat(unread.message(), "; or name the asset, as --asset USD/2"));
-}
-
 absl::StatusOr<std::string> FindId(const Arguments& arguments, Client& client, const std::string& debit) {
   if (!arguments.Get("id").empty()) return arguments.Get("id");
   const absl::StatusOr<uint32_t> shards = ReadShardCount(client, arguments.Get("ledger"));
@@ -65,6 +59,11 @@ TransferFields WithNotes(const Arguments& arguments, TransferFields transfer) {
 }
 
 }  // namespace
+
+absl::Status WithoutAsset(const absl::Status& unread) {
+  if (!absl::IsPermissionDenied(unread)) return unread;
+  return absl::PermissionDeniedError(absl::StrCat(unread.message(), "; or name the asset, as --asset USD/2"));
+}
 
 absl::StatusOr<std::string> FindAsset(const Arguments& arguments, Client& client,
                                       const std::string& account) {
@@ -161,7 +160,7 @@ absl::StatusOr<TransferWrite> WriteFollowUp(const Arguments& arguments, Client& 
   TransferWrite write{{}, arguments.Get("id")};
   if (arguments.Given("amount") || follow_up.rest) {
     absl::StatusOr<boost::json::object> original = Read(arguments, client, "transfers", of);
-    if (absl::IsPermissionDenied(original.status()) && arguments.Given("asset"))
+    if (absl::IsPermissionDenied(original.status()) && (arguments.Given("asset") || follow_up.rest))
       original = boost::json::object{{"asset", arguments.Get("asset")}};
     if (!original.ok()) return WithoutAsset(original.status());
     write.asset = JsonText(*original, "asset");

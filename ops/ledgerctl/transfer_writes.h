@@ -37,4 +37,7 @@ struct TransferWrite {
 [[nodiscard]] absl::StatusOr<std::string> FindAsset(const Arguments& arguments, Client& client,
                                                     const std::string& account);
 
+/// Why an asset could not be read; to a key that may write and not read, also what to do.
+absl::Status WithoutAsset(const absl::Status& unread);
+
 }  // namespace paxledger

@@ -35,10 +35,10 @@ class ClusterKeys(unittest.TestCase):
         self.secrets.append(secret)
         return secret
 
-    def as_payer(self, *words):
+    def as_payer(self, *words, file="first"):
         cluster = self.cluster
         return cluster.run("ledgerctl", *words, "--endpoints", f"https://127.0.0.1:{cluster.https['dc2']}", "--ca", cluster.ca,
-                           "--api-key-file", os.path.join(cluster.folder, "first.secret"), check=False)
+                           "--api-key-file", os.path.join(cluster.folder, file + ".secret"), check=False)
 
     def statuses(self, secret):
         return {self.ask(node, secret)[0] for node in self.cluster.names}
@@ -55,6 +55,19 @@ class ClusterKeys(unittest.TestCase):
         for words in (["account", "get", "bob"], ["transfer", "reverse", "h1"], ["keys", "list"]):
             self.assertIn("403", self.as_payer(*words).stderr)
         self.assertIn("transfers:post", self.as_payer("keys", "self").stdout)
+
+    def correct(self):
+        """Without the right to read, and so without figures that nobody told."""
+        self.keys("make", "support", "--scopes", "corrector", file="support")
+        self.cluster.ledgerctl("transfer", "post", "--debit", "alice", "--credit", "bob", "--amount", "9.00", "--id", "p1")
+        self.assertIn("--asset", self.as_payer("account", "spending", "bob", "--day", "50.00", file="support").stderr)
+        for words in (["account", "spending", "bob", "--day", "50.00", "--asset", "USD/2"],
+                      ["transfer", "reverse", "p1", "--amount", "1.00", "--asset", "USD/2"], ["transfer", "reverse", "p1", "--rest"]):
+            done = self.as_payer(*words, file="support")
+            self.assertEqual(done.returncode, 0, done.stderr)
+            self.assertNotRegex(done.stdout, "amount|debits_posted")
+        bob = self.cluster.account("dc1", "bob")
+        self.assertEqual((bob["spending"]["day"], bob["balances"]["balance"]), ("5000", "350"))
 
     def cut_off(self, secret):
         """dc3 hears nobody."""
@@ -75,6 +88,8 @@ class ClusterKeys(unittest.TestCase):
         self.secrets = []
         with Cluster(shards=3) as cluster:
             self.cluster = cluster
+            https = cluster.config("dc1")["https"]
+            cluster.write_config("dc1", https=https | {"advertise": https["listen"]})
             cluster.start()
             cluster.wait_ready()
             making = ("make", "shop", "--scopes", "payer", "--ledgers", "main")
@@ -83,14 +98,16 @@ class ClusterKeys(unittest.TestCase):
             self.assertEqual(self.keys(*making, file="first"), first)
             until(lambda: self.statuses(first) == {200}, 5, "all take the key")
             self.pay()
+            self.correct()
 
             second = self.keys("rotate", "shop", "--overlap", "600", file="second")
             until(lambda: self.statuses(first) | self.statuses(second) == {200}, 5, "both secrets hold")
             token = self.ask("dc1", second, "POST", "/v1/access/tokens", {"seconds": 600})[1]["access_token"]
             self.secrets.append(token)
             page = f"https://127.0.0.1:{cluster.https['dc1']}"
-            self.assertEqual(self.ask("dc3", token, Origin=page)[0], 200)
-            self.assertEqual(self.headers["Access-Control-Allow-Origin"], page)
+            until(lambda: self.ask("dc3", token, Origin=page)[0] == 200 and self.headers["Access-Control-Allow-Origin"] == page, 10, "CORS")
+            self.assertEqual(self.ask("dc3", token, Origin="https://elsewhere.test")[0], 200)
+            self.assertIsNone(self.headers["Access-Control-Allow-Origin"])
             until(lambda: all(proof["last_used_hour"] for proof in self.ask("dc2", KEY, path="/v1/access/keys/shop")[1]["proofs"]), 10, "uses")
             self.assertRegex(cluster.ledgerctl("keys", "list").stdout, r"shop +shop +active +payer +main")
 
