@@ -134,6 +134,8 @@ Task<absl::StatusOr<TransferLister::Found>> TransferLister::FindOnAccount(Transf
 
 Task<absl::Status> TransferLister::ReadOne(LedgerKey key, Deadline deadline, TransferRead* read) {
   absl::StatusOr<TransferRead> one = co_await follow_ups_.ReadTransaction(std::move(key), {}, deadline);
+  // An account has lines of transactions of other ledgers too. They are not listed here.
+  if (absl::IsNotFound(one.status())) co_return absl::OkStatus();
   if (!one.ok()) co_return one.status();
   *read = *std::move(one);
   co_return absl::OkStatus();
