@@ -20,6 +20,8 @@ constexpr int64_t kFoundTogetherUs = 100'000;
 constexpr size_t kEventsOfRead = 256;
 // A position is moved past so many events of others: outboxes keep what is behind it, and the next sender looks through all that.
 constexpr uint64_t kPassedMax = 50'000;
+// That holds for the outboxes of shards without its ledger too, whose events it does not count.
+constexpr int64_t kUnmovedUsMax = 3600 * kSecondUs;
 
 // By Schedule::Answer.
 constexpr std::array<std::string_view, 4> kRequestMetrics = {
@@ -38,7 +40,8 @@ WebhookSender::WebhookSender(ApiContext& context, TaskGroup& tasks, Rows rows, R
       trouble_(rows_.lease.trouble),
       trouble_since_us_(rows_.lease.trouble_since_us),
       confirmed_us_(now_us()),
-      found_us_(now_us()) {}
+      found_us_(now_us()),
+      moved_us_(now_us()) {}
 
 Deadline WebhookSender::Soon() const { return Deadline{now_us() + limits::kRequestTimeoutDefaultUs}; }
 
@@ -139,7 +142,9 @@ bool WebhookSender::Expires(int64_t gone_until_us) {
 Task<void> WebhookSender::Read(Self /*self*/) {
   reading_ = true;
   EventSpan span{LogTime{schedule_->read_through().whole_until_us()}};
-  const bool moves_on = passed_ >= kPassedMax;
+  const bool sees_all = std::ranges::count(next_, QueuePosition{}) == 0;
+  const bool moves_on = passed_ >= kPassedMax ||
+                        (!sees_all && now_us() - moved_us_ >= kUnmovedUsMax / options_.faster_for_tests);
   if (moves_on) span.at_least = LogTime{context_.clock.WallMicros() - limits::kClockSkewMaxUs};
   absl::StatusOr<EventsPage> page = co_await ReadSpan(span, next_);
   reading_ = false;
@@ -161,8 +166,10 @@ Task<void> WebhookSender::Read(Self /*self*/) {
   passed_ += page->passed;
   if (moves_on && page->until > span.after) {
     passed_ = 0;
+    moved_us_ = now_us();
     has_news_ = true;
   }
+  if (!context_.draining.load(std::memory_order_relaxed)) Turn();
 }
 
 Task<absl::StatusOr<int64_t>> WebhookSender::Find(std::vector<EventKey> keys) {

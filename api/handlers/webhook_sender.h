@@ -99,6 +99,7 @@ class WebhookSender : public std::enable_shared_from_this<WebhookSender> {
   int64_t keep_at_us_ = 0;  // after a failure
   int64_t store_at_us_ = 0;
   int64_t found_us_ = 0;  // an event
+  int64_t moved_us_ = 0;  // the position, without an event
 };
 
 }  // namespace paxledger

@@ -205,7 +205,7 @@ class Webhooks(unittest.TestCase):
             letter, = self.call("GET", f"{HOOKS}/shop/dead-letters")["data"]
             self.assertEqual((letter["transaction_id"], letter["status"], letter["trouble"]), ("unreadable", "dead", "400"))
             self.assertEqual(receiver.taken[-1]["skipped"], [letter["event_id"]])
-            self.assertEqual(sum(self.cluster.metric(name, "paxledger_webhook_dead_letters") for name in self.alive), 1)
+            until(lambda: sum(self.cluster.metric(name, "paxledger_webhook_dead_letters") for name in self.alive) == 1, 20, "the metric counts it")
             self.assertIn("unreadable", self.cluster.ledgerctl("webhook", "dead-letters", "shop").stdout)
             last_refused = receiver.heard[-1]
             refused.clear()
