@@ -24,6 +24,8 @@ NEW_REQUESTS = [("POST", "/transfers/pay-1/reverse", {"id": "new-part", "amount"
                 ("PATCH", "/accounts/alice", {"spending": {"day": "100000"}}), ("PATCH", "", {"search": {"reference": True}}),
                 ("POST", "/periods", {"through": "2024-03-31"}), ("GET", "/accounts/alice/balance?on=2024-03-31", None),
                 ("GET", "/transfers?follows=steps", None), ("GET", "/events?types=all", None)]
+OF_THE_DOOR = [("POST", "/v1/ledgers", {"id": "sandbox-new", "sandbox": True}), ("GET", "/v1/access/keys", None), ("GET", MAIN + "/webhooks", None),
+               ("GET", MAIN + "/approvals", None)]
 NOT_COMPARED = {"committed_at", "shards", "title", "detail"}  # the last two are for people
 
 
@@ -137,7 +139,7 @@ class OldRelease(Books, unittest.TestCase):
         self.cluster.ledgerctl("cluster", "upgrade", "finish")
         self.assertIn("Nothing is left to do", self.cluster.ledgerctl("cluster", "upgrade", "status").stdout)
         self.pay("dc1", "at-the-new-level")
-        until(lambda: self.format_of("dc2") == "paxledger-data 8", 10, "dc2 has heard of it")
+        until(lambda: self.format_of("dc2") == "paxledger-data 9", 10, "dc2 has heard of it")
         self.assertEqual(self.cluster.stop("dc2")[0], 0)
         before = self.files_of("dc2")
         self.cluster.releases["dc2"] = old
@@ -187,16 +189,19 @@ class OldRelease(Books, unittest.TestCase):
             now = self.said()
             for words in COMMANDS:
                 self.assertEqual(missing(said[words], now[words]), [], words)
-            for method, path, body in NEW_REQUESTS:
-                status, answer = self.cluster.call("dc2", method, MAIN + path, body)
+            for method, path, body in [(method, MAIN + path, body) for method, path, body in NEW_REQUESTS] + OF_THE_DOOR:
+                status, answer = self.cluster.call("dc2", method, path, body)
                 self.assertEqual((status, answer.get("code")), (409, "upgrade_unfinished"), (path, answer))
             self.cluster.ledgerctl("cluster", "upgrade", "finish")
             for name in self.cluster.names:
-                until(lambda: self.cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 5, 10, f"{name} has heard of it")
+                until(lambda: self.cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 6, 10, f"{name} has heard of it")
                 self.old_books_answer_new_questions(name)
             self.assertEqual(self.old_requests("told-new-"), answered)
             for method, path, body in NEW_REQUESTS:
                 status, answer = self.cluster.call("dc2", method, MAIN + path, body) if body else when_indexed(self.cluster, "dc2", MAIN + path)
+                self.assertLess(status, 300, (path, answer))
+            for method, path, body in OF_THE_DOOR:
+                status, answer = self.cluster.call("dc2", method, path, body)
                 self.assertLess(status, 300, (path, answer))
             self.assertEqual(self.post("dc3", "/transfers/step-1/reverse", id="step-back", amount="3")["refundable_amount"], "17")
             self.assertEqual(self.cluster.call("dc1", "POST", MAIN + "/transfers/pay-3/reverse", {"id": "more", "amount": "1"})[1]["refundable"], "0")
