@@ -114,6 +114,9 @@ class Client {
   void Send(ClientRequest request, absl::AnyInvocable<void(ClientAnswer)> done);
   /// Sends and runs the loop until the answer is there. Not from inside a callback.
   ClientAnswer Call(ClientRequest request);
+  /// Runs the loop until `count` connections to each endpoint that answers are open, so that the first requests wait for no handshake.
+  /// Not from inside a callback.
+  void Connect(size_t count);
   /// `then` is called once, about `delay` from now (a millisecond or so late).
   void After(absl::Duration delay, absl::AnyInvocable<void()> then);
   /// Runs the loop until `Stop`.

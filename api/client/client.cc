@@ -24,8 +24,10 @@ constexpr int64_t kPauseUsMin = 10'000;
 constexpr int64_t kPauseUsMax = 1'000'000;
 constexpr int64_t kHeldUsMin = 100'000;  // before a call that a door would shed is looked at again
 constexpr int64_t kHeldUsMax = 500'000;
-constexpr size_t kOpeningMin = 8;   // handshakes at once with a door, until as many connections are there
-constexpr uint32_t kFaultsMax = 3;  // then it is no node that stops, but a fault that lasts
+// Handshakes at once with a door. One costs both sides more than many requests do: dozens would make a door that takes over from another look
+// silent too, and so on in a circle.
+constexpr size_t kOpeningMax = 8;
+constexpr uint32_t kFaultsMax = 3;            // then it is no node that stops, but a fault that lasts
 constexpr int64_t kTellUsMin = 10'000'000;    // between two calls of `on_waiting`
 constexpr int64_t kDoorsAgainUs = 500'000;    // between two questions for the list of doors
 constexpr int64_t kDoorsIdleUs = 30'000'000;  // without an answer that tells its version
@@ -265,18 +267,12 @@ void Client::Pool::Pump(size_t index) {
       endpoint.queue.pop_front();
       Begin(*connection, std::move(call));
     } else if ((probes || endpoint.connections.size() < options_.connections_per_endpoint_max) &&
-               endpoint.opening < std::min(endpoint.queue.size(), OpeningMax(endpoint))) {
+               endpoint.opening < std::min(endpoint.queue.size(), kOpeningMax)) {
       Open(index);
     } else {
       return;
     }
   }
-}
-
-/// A handshake costs both sides more than many requests do. Where hundreds of calls come at once, the first few connections serve most
-/// of them before as many handshakes would be done, and what those would keep waiting would look like a silent door.
-size_t Client::Pool::OpeningMax(const Endpoint& endpoint) {
-  return std::max(kOpeningMin, endpoint.connections.size() - endpoint.opening);
 }
 
 void Client::Pool::Open(size_t index) {
@@ -288,6 +284,18 @@ void Client::Pool::Open(size_t index) {
   ++endpoint.opening;
   ++counters_.connections;
   connection->Open();
+}
+
+void Client::Pool::Connect(size_t count) {
+  count = std::min(count, options_.connections_per_endpoint_max);
+  io_.restart();
+  for (size_t index = 0; index < endpoints_.size(); ++index) {
+    Endpoint& endpoint = *endpoints_[index];
+    for (size_t left = count - std::min(count, endpoint.connections.size()); endpoint.watch.up();) {
+      for (; left > 0 && endpoint.opening < kOpeningMax; --left) Open(index);
+      if (endpoint.opening == 0 || io_.run_one() == 0) break;
+    }
+  }
 }
 
 /// Nobody reads an idle connection, so only its use shows that it is dead. Where one is, the others are likely to be: were each found out by
@@ -356,6 +364,9 @@ void Client::Pool::OnResponse(ClientConnection& connection, ClientResponse respo
     ++counters_.answers;
     budget_.OnAnswer();
     endpoint.shedding.Hear(response.level, NowMicros());
+    if (response.level.has_value() && !response.level->of_door) {
+      for (const auto& each : endpoints_) each->watch.Excuse();
+    }
   }
   if (!call->over) Judge(std::move(call), connection, std::move(response));
   Pump(index);
@@ -706,6 +717,7 @@ ClientAnswer Client::Call(ClientRequest request) {
 void Client::After(absl::Duration delay, absl::AnyInvocable<void()> then) {
   pool_->After(delay, std::move(then));
 }
+void Client::Connect(size_t count) { pool_->Connect(count); }
 void Client::Run() { pool_->Run(); }
 void Client::Stop() { pool_->Stop(); }
 size_t Client::endpoints() const { return pool_->endpoints(); }

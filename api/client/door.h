@@ -51,6 +51,8 @@ class DoorWatch {
     if (++outrun_ >= kOutrunMax) back_us_ = now_us + kShunUs;
   }
   void KeptUp() { outrun_ = 0; }
+  /// The whole cluster has too much work: that it was late says nothing of it.
+  void Excuse() { outrun_ = back_us_ = 0; }
 
   /// For so long, up to now, the client was too busy to read answers: that says nothing of the door.
   void NobodyListened(int64_t for_us, int64_t now_us) {

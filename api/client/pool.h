@@ -46,6 +46,7 @@ class Client::Pool : public ClientConnection::Owner {
     io_.run();
   }
   void Stop() { io_.stop(); }
+  void Connect(size_t count);
 
   void OnReady(ClientConnection& connection) override;
   void OnPiece(ClientConnection& connection, std::string_view piece) override;
@@ -80,7 +81,6 @@ class Client::Pool : public ClientConnection::Owner {
   bool IsShed(ClientCall& call, int64_t now_us);
   void HoldBack(CallPtr call, int64_t now_us);
   void Pump(size_t index);
-  static size_t OpeningMax(const Endpoint& endpoint);
   void Open(size_t index);
   static void CloseIdle(Endpoint& endpoint);
   void Begin(ClientConnection& connection, CallPtr call);

@@ -45,6 +45,7 @@ std::vector<Flag> BenchFlags() {
       {"rate", "R", "0", "requests a second, in the open loop; 0: closed loop"},
       {"impatient", "", "",
        "with --rate: what is shed is not sent again, nor what is due while all connections are busy"},
+      {"connect-first", "", "", "opens the connections before the warm-up, not when they are needed"},
       {"batch", "N", "1", "transfers in a request; 1: single transfers"},
       {"accounts", "N", "10000", "how many accounts to draw from"},
       {"hot", "N", "0", "every transfer credits one of N accounts without a limit; 0: uniform"},
@@ -297,6 +298,7 @@ ExitCode RunBench(const Arguments& arguments) {
   if (!arguments.Given("opened")) {
     if (const absl::Status status = load.Prepare(); !status.ok()) return ReportFailure(kName, status);
   }
+  if (arguments.Given("connect-first")) (*client)->Connect(share);
   Syncs syncs;
   syncs.before = ReadAllSyncs(**client);
   (void)std::signal(SIGINT, Interrupt);

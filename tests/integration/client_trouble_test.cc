@@ -287,11 +287,32 @@ TEST_F(ClientTrouble, PassesOverADoorOfAnotherCluster) {
   for (int i = 0; i < 5; ++i) EXPECT_EQ(Pay({}).endpoint, 2u);
 }
 
+TEST_F(ClientTrouble, ConnectsAheadToThoseThatAnswer) {
+  Serve(Speech::kTls, files_, Posts);
+  urls_.push_back(absl::StrCat("https://127.0.0.1:", FreePort()));
+  const std::unique_ptr<Client> client =
+      Client::Create({.endpoints = urls_, .ca_file = files_.ca, .api_key = "", .discover = false}).value();
+  client->Connect(20);
+  const uint64_t ahead = client->counters().connections;
+  EXPECT_GT(ahead, 20u);
+  EXPECT_LT(ahead, 40u);
+  int open = 20;
+  for (int i = open; i > 0; --i) {
+    client->Send({.target = "/readyz", .only = 0}, [&](const ClientAnswer& answer) {
+      EXPECT_EQ(answer.http_status, 201);
+      if (--open == 0) client->Stop();
+    });
+  }
+  client->Run();
+  EXPECT_LT(client->counters().connections, ahead + 8) << "more than the probes of the absent one";
+}
+
 class SheddingDoor : public ClientTrouble {
  protected:
   /// How many of 200 payments that are not sent again, all meant for the first door, are booked.
   int PayMany() {
-    auto client = *Client::Create({.endpoints = urls_, .ca_file = files_.ca, .api_key = "", .discover = false});
+    auto client =
+        *Client::Create({.endpoints = urls_, .ca_file = files_.ca, .api_key = "", .discover = false});
     int booked = 0;
     for (int i = 0; i < 200; ++i) {
       const ClientAnswer answer = client->Call({.method = HttpMethod::kPost,
