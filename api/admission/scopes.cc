@@ -11,6 +11,7 @@ namespace {
 
 using enum Scope;
 
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): in the order in which the table is read
 struct NamedScope {
   Scope scope;
   std::string_view name;

@@ -45,7 +45,7 @@ absl::StatusOr<std::vector<std::string>> SplitEndpoints(const std::string& text)
 
 absl::StatusOr<uint32_t> ShardCountAt(Client& client, const std::string& target) {
   const ClientAnswer answer = client.Call({.target = target, .timeout = absl::Seconds(10)});
-  if (const absl::Status status = AnswerStatus(answer); !status.ok()) return status;
+  if (absl::Status status = AnswerStatus(answer); !status.ok()) return status;
   boost::json::error_code error;
   const boost::json::value document = boost::json::parse(answer.body, error);
   const boost::json::object* cluster = error ? nullptr : document.if_object();

@@ -21,6 +21,7 @@ using testing::HasSubstr;
 using testing::Not;
 
 constexpr char kKeys[] = "/v1/access/keys";
+constexpr int64_t kDayS = 86'400;
 
 /// Two doors of one cluster.
 class AccessTest : public AccessWorld {
@@ -138,12 +139,12 @@ TEST_F(AccessTest, TheOldSecretHoldsForTheOverlapAndItsTokensNoLonger) {
 }
 
 TEST_F(AccessTest, ALaterEndDoesNotBringAnExpiredSecretBack) {
-  const Credential first = Make("shop", "reader", {{"expires_at", TimeIn(20 * 86'400)}});
+  const Credential first = Make("shop", "reader", {{"expires_at", TimeIn(20 * kDayS)}});
   Pass(1);
   EXPECT_EQ(door_.context().metrics.gauge("paxledger_api_keys_ending").value(), 0);
-  Pass(7 * 86'400);
+  Pass(7 * kDayS);
   EXPECT_EQ(door_.context().metrics.gauge("paxledger_api_keys_ending").value(), 1);
-  Pass(14 * 86'400);
+  Pass(14 * kDayS);
   EXPECT_EQ(Rotate(root_, "shop", SecretOf("second")).status, 400);
   EXPECT_EQ(Rotate(root_, "shop", SecretOf("second"), {{"expires_at", "null"}}).status, 200);
   EXPECT_EQ(Status(first), 401);

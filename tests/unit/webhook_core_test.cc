@@ -136,7 +136,7 @@ class World {
 
   void Deliver(Weather weather) {
     const auto at = requests_.begin() + static_cast<std::ptrdiff_t>(random_.Below(requests_.size()));
-    const Request request = *at;
+    const Request request = std::move(*at);
     requests_.erase(at);
     const auto is_unreadable = [this](EventKey key) { return unreadable_.contains(key); };
     Answer answer =
