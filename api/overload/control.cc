@@ -6,7 +6,9 @@
 namespace paxledger {
 namespace {
 
-constexpr int64_t kForgetUs = 60'000'000;
+constexpr int kWindowsToSink = 4;
+constexpr int64_t kSpiltPercentMax = 12;  // refused by the dam, of those that ended
+constexpr int64_t kFullPercent = 80;
 
 /// So many are let in however long the queue is: it is not theirs then, and fewer would leave the node without work.
 int64_t FewOf(const OverloadRules& rules) { return std::max<int64_t>(1, rules.requests_min / 8); }
@@ -22,12 +24,14 @@ bool OverloadControl::Admits(const Request& request) {
   Shares::Share& share = shares_.Of(request.caller);
   // As he is told it: the first rank passes, whatever his handicap.
   const bool passes = level_.Admits(request.rank == 0 ? 0 : request.rank + share.handicap, request.cost);
-  const bool dammed =
-      request.timed && request.rank >= FirstRankOf(WorkClass::kPayment) && meter_.under_way() >= dam_;
+  // The class that the level cuts meets the dam first.
+  const int64_t under_way = meter_.under_way() / (request.rank / kLots < level_.rank() / kLots ? 2 : 1);
+  const bool dammed = request.timed && request.rank >= FirstRankOf(WorkClass::kPayment) && under_way >= dam_;
   if (passes && !dammed) {
     share.admitted += request.cost;
     return true;
   }
+  if (passes) ++dammed_;
   if (request.timed) meter_.NoteRefused();
   return false;
 }
@@ -42,6 +46,7 @@ void OverloadControl::Tick(const OverloadRules& rules, int64_t now_us) {
   reading_ = meter_.EndWindow(now_us);
   Smooth(&served_per_s_, std::exchange(served_, 0), reading_.span_us);
   Smooth(&ended_per_s_, reading_.ended, reading_.span_us);
+  capacity_per_s_ = wary_ ? std::max(capacity_per_s_, served_per_s_) : served_per_s_;
   crowded_ = rules.on && reading_.crowd >= FewOf(rules);
   if (!rules.on) return Open();
   if (wary_) return Steer(rules, now_us);
@@ -50,24 +55,30 @@ void OverloadControl::Tick(const OverloadRules& rules, int64_t now_us) {
   if (bad_windows_ >= kWindowsToBegin) {
     wary_ = true;
     wary_until_us_ = now_us + kWaryUs;
-  } else if (bad_windows_ == 0 && now_us >= forget_at_us_) {
-    forget_at_us_ = now_us + kForgetUs;
-    meter_.Forget();
   }
 }
 
 void OverloadControl::Steer(const OverloadRules& rules, int64_t now_us) {
-  if (reading_.queue_us > rules.queue_us && crowded_) {
-    level_.Sink(served_per_s_ * reading_.span_us / 1'000'000);
-    // The way to the strand and back ends in the door's queue too.
-    of_door_ = reading_.door_us > rules.queue_us && reading_.node_us < reading_.door_us * 5 / 4;
-  } else if (reading_.queue_us > rules.queue_us / 2) {
-    level_.Creep();
+  // Payments are committed together, so most are served where the dam is full all the time: the level lets a little more pass than that takes.
+  const int64_t spilt_percent = 100 * std::exchange(dammed_, 0) / std::max<int64_t>(1, reading_.ended);
+  const bool queues = reading_.queue_us > rules.queue_us && crowded_;
+  const bool bad = spilt_percent > kSpiltPercentMax || (queues && spilt_percent == 0);
+  bad_windows_ = bad ? std::min(bad_windows_ + 1, kWindowsToSink) : 0;
+  const int64_t capacity =
+      capacity_per_s_ * reading_.span_us / 1'000'000 * (100 + kSpiltPercentMax / 2) / 100;
+  if (bad_windows_ == kWindowsToSink) {
+    level_.Sink(capacity);
+    capacity_per_s_ = capacity_per_s_ * 95 / 100;
+  } else if (bad || spilt_percent > kSpiltPercentMax / 3) {
+    level_.Stay();  // a hiccup is the dam's matter
   } else {
-    level_.Leap();
+    level_.Rise(capacity);
   }
-  // Little's law. It stands above where the level steers, or that would never see a queue.
-  dam_ = std::max(FewOf(rules), ended_per_s_ * (reading_.work_us + rules.queue_us * 3 / 2) / 1'000'000);
+  // Where its threads wait for a core, the work that all nodes have took it, and another door is no help.
+  if (bad) of_door_ = reading_.door_us > rules.queue_us && reading_.door_percent >= kFullPercent;
+  // Little's law, for the time that requests would take with a queue as long as it may be. One waits twice at least.
+  const int64_t took_us = reading_.took_us + 2 * (rules.queue_us - reading_.queue_us);
+  dam_ = std::max(FewOf(rules), ended_per_s_ * std::max(took_us, reading_.took_us / 2) / 1'000'000);
   if (level_.is_open()) {
     shares_ = {};
     of_door_ = false;

@@ -155,11 +155,8 @@ void OverloadGate::Begin(const Call& call, const GatePass& pass, int64_t now_us)
 
 void OverloadGate::End(const GatePass& pass, int64_t took_us, int64_t now_us, HttpResponse* response) {
   const bool paid = pass.timed && pass.work <= WorkClass::kPayment && response->status == 201;
-  // One that was answered from memory says nothing of how long a commit takes.
-  const bool committed = paid && response->headers.find("Idempotent-Replayed") == std::string::npos;
   std::lock_guard lock(mutex_);
   if (pass.timed) control_.meter().End(took_us, now_us);
-  if (committed) control_.meter().NoteCommit(took_us);
   if (paid) payments_until_us_ = now_us + kPaymentsGoOnUs;
   if (pass.work != WorkClass::kVital) control_.NoteServed(pass.cost);
   AddHeaders(pass, now_us, response);
@@ -184,6 +181,11 @@ void OverloadGate::Tick(const FleetView& fleet) {
 void OverloadGate::NoteDoorWait(int64_t wait_us) {
   std::lock_guard lock(mutex_);
   control_.meter().NoteDoorWait(wait_us);
+}
+
+void OverloadGate::NoteDoorWork(int64_t percent) {
+  std::lock_guard lock(mutex_);
+  control_.meter().NoteDoorWork(percent);
 }
 
 void OverloadGate::NoteNodeWait(int64_t wait_us) {

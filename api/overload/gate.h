@@ -43,6 +43,7 @@ class OverloadGate {
   /// Every 50 ms or so.
   void Tick(const FleetView& fleet);
   void NoteDoorWait(int64_t wait_us);
+  void NoteDoorWork(int64_t percent);
   void NoteNodeWait(int64_t wait_us);
   bool wants_probes() const;
   bool sheds() const;

@@ -5,6 +5,11 @@
 #include <numeric>
 
 namespace paxledger {
+namespace {
+
+constexpr int kRanksLookedAt = 16;
+
+}  // namespace
 
 bool Level::Admits(int rank, int64_t cost) {
   rank = std::min(rank, kLastRank);
@@ -12,23 +17,31 @@ bool Level::Admits(int rank, int64_t cost) {
   return rank <= rank_;
 }
 
-void Level::Sink(int64_t served) {
-  int64_t passed = std::accumulate(asked_.begin(), asked_.begin() + rank_ + 1, int64_t{0});
-  const int64_t wanted = std::max(std::min(passed * 95 / 100, served * 110 / 100), (passed + 1) / 2);
+int64_t Level::AskedFrom(int rank) const {
+  return std::accumulate(asked_.begin() + rank, asked_.begin() + rank_ + 1, int64_t{0});
+}
+
+void Level::Sink(int64_t capacity) {
+  int64_t passed = AskedFrom(0);
+  const int64_t wanted = std::max(std::min(passed * 95 / 100, capacity), (passed + 1) / 2);
   while (rank_ > 0 && passed > wanted) passed -= asked_[static_cast<size_t>(rank_--)];
-  leap_ = 1;
+  Stay();
+}
+
+void Level::Stay() {
+  risen_ = 0;
   asked_.fill(0);
 }
 
-void Level::Creep() {
-  Shift(1);
-  leap_ = 1;
-  asked_.fill(0);
-}
-
-void Level::Leap() {
-  Shift(leap_);
-  leap_ = std::min(2 * leap_, kLots);
+void Level::Rise(int64_t capacity) {
+  // Of its own class alone; the next may be crowded, so it is entered with a short step.
+  const int lot = rank_ % kLots;
+  const int looked_at = std::min(lot + 1, kRanksLookedAt);
+  const int64_t below = AskedFrom(rank_ + 1 - looked_at);
+  const int64_t room = below == 0 ? kLots : (capacity - AskedFrom(0)) * looked_at / (2 * below);
+  const int most = std::min(2 * std::max(risen_, 2), kLots - lot + kRanksLookedAt / 4);
+  risen_ = static_cast<int>(std::clamp<int64_t>(room, 1, most));
+  Shift(risen_);
   asked_.fill(0);
 }
 

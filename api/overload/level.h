@@ -19,20 +19,23 @@ class Level {
   /// Counts it, whatever the answer. A rank behind the last counts as the last.
   bool Admits(int rank, int64_t cost);
 
-  // One of the next three ends a window.
-  /// To 95% of what passed; further where far less was `served`, but by half at most.
-  void Sink(int64_t served);
-  /// By one rank.
-  void Creep();
-  /// By twice as much as in the window before.
-  void Leap();
+  // One of the next three ends a window. `capacity`: what the node is thought to serve in one.
+  /// To 95% of what passed, or further to the capacity, but by half at most.
+  void Sink(int64_t capacity);
+  void Stay();
+  /// By as many ranks as take half of the capacity that is left, if they hold as much as those just below. By one at least, and at most by
+  /// twice as many as in the window before.
+  void Rise(int64_t capacity);
 
   /// Without a change of what passes: ranks were given anew.
   void Shift(int ranks);
 
  private:
+  /// Up to the level.
+  int64_t AskedFrom(int rank) const;
+
   int rank_ = kLastRank;
-  int leap_ = 1;
+  int risen_ = 0;                        // ranks, in the window before
   std::array<int64_t, kRanks> asked_{};  // in this window, by rank
 };
 

@@ -4,13 +4,6 @@
 #include <utility>
 
 namespace paxledger {
-namespace {
-
-// How many times as long as a probe a payment may wait for threads: from the door to the shard's owner, through disks, votes and the
-// application of its entry, and back.
-constexpr int64_t kPasses = 12;
-
-}  // namespace
 
 int64_t QueueMeter::Mean::Take(int64_t otherwise) {
   const int64_t mean = count == 0 ? otherwise : sum / count;
@@ -35,12 +28,6 @@ void QueueMeter::End(int64_t took_us, int64_t now_us) {
   took_.Add(took_us);
 }
 
-void QueueMeter::NoteCommit(int64_t took_us) { least_us_ = std::min(least_us_, took_us); }
-
-void QueueMeter::Forget() {
-  if (least_us_ != INT64_MAX) least_before_us_ = std::exchange(least_us_, INT64_MAX);
-}
-
 QueueReading QueueMeter::EndWindow(int64_t now_us) {
   Advance(now_us);
   QueueReading reading;
@@ -50,12 +37,9 @@ QueueReading QueueMeter::EndWindow(int64_t now_us) {
   const QueueReading before = under_way_ > 0 ? last_ : QueueReading{};
   reading.door_us = door_.Take(before.door_us);
   reading.node_us = node_.Take(before.node_us);
-  const int64_t took_us = took_.Take(before.queue_us + before.work_us);
-  const int64_t least_us = std::min(least_us_, least_before_us_);
-  const int64_t beyond_us = took_us - (least_us == INT64_MAX ? 0 : least_us);
-  const int64_t wait_us = std::max(reading.door_us, reading.node_us);
-  reading.queue_us = std::clamp(beyond_us, wait_us, kPasses * wait_us);
-  reading.work_us = std::max<int64_t>(0, took_us - reading.queue_us);
+  reading.door_percent = work_.Take(before.door_percent);
+  reading.queue_us = reading.door_us + reading.node_us;
+  reading.took_us = took_.Take(before.took_us);
   reading.crowd =
       (std::exchange(under_way_us_, 0) + std::exchange(read_, 0) * reading.door_us) / reading.span_us;
   last_ = reading;

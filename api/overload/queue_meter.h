@@ -7,17 +7,17 @@ namespace paxledger {
 /// What a window has shown.
 struct QueueReading {
   int64_t span_us = 0;
-  int64_t queue_us = 0;  // of a request, on average
-  int64_t work_us = 0;   // the rest of its time
-  int64_t door_us = 0;   // the mean wait for an API thread...
-  int64_t node_us = 0;   // ...and for the strand and back
-  int64_t crowd = 0;     // timed requests that were under way, or waited to be read, on average
-  int64_t ended = 0;     // timed requests
+  int64_t door_us = 0;       // the mean wait for an API thread...
+  int64_t node_us = 0;       // ...and for the strand...
+  int64_t queue_us = 0;      // ...and both: until the work on a request begins
+  int64_t took_us = 0;       // a timed request, on average
+  int64_t door_percent = 0;  // of its time that an API thread had a core
+  int64_t crowd = 0;         // timed requests that were under way, or waited to be read, on average
+  int64_t ended = 0;         // timed requests
 };
 
-/// How long requests queue. A payment waits for threads many times, on several nodes, and no one wait tells the sum. So its queuing time is what
-/// it takes beyond the quickest payment of late, as far as the waits of this node's threads can explain that: a far data centre, a slow disk
-/// and a contended account make payments slow and leave the threads idle.
+/// How long requests queue, by probes that wait as they do. How long they take says nothing of that: a far data centre, a slow disk and a
+/// contended account make payments slow and leave the threads idle, and payments that are committed together wait for each other at any load.
 /// Pure: the owner tells the time, in microseconds of the monotonic clock.
 class QueueMeter {
  public:
@@ -25,16 +25,13 @@ class QueueMeter {
   void End(int64_t took_us, int64_t now_us);
   /// A timed request was read, and refused.
   void NoteRefused() { ++read_; }
-  /// A payment was committed in so much time.
-  void NoteCommit(int64_t took_us);
   void NoteDoorWait(int64_t wait_us) { door_.Add(wait_us); }
+  void NoteDoorWork(int64_t percent) { work_.Add(percent); }
   void NoteNodeWait(int64_t wait_us) { node_.Add(wait_us); }
 
   int64_t under_way() const { return under_way_; }
   int64_t window_began_us() const { return window_us_; }
   QueueReading EndWindow(int64_t now_us);
-  /// Now and then, while there is no queue: the quickest payment of before the last call is forgotten.
-  void Forget();
 
  private:
   struct Mean {
@@ -56,10 +53,9 @@ class QueueMeter {
   int64_t read_ = 0;
   Mean took_;
   Mean door_;
+  Mean work_;
   Mean node_;
   QueueReading last_;
-  int64_t least_us_ = INT64_MAX;
-  int64_t least_before_us_ = INT64_MAX;
 };
 
 }  // namespace paxledger

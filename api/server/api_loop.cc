@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/asio/post.hpp>
 #include <chrono>
+#include <ctime>
 #include <random>
 #include <string>
 #include <utility>
@@ -29,6 +30,17 @@ constexpr absl::Duration kNewsDeadline = absl::Seconds(1);
 uint64_t RandomSeed() {
   std::random_device device;
   return (uint64_t{device()} << 32) | device();
+}
+
+int64_t MicrosSince(std::chrono::steady_clock::time_point then) {
+  return std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::steady_clock::now() - then)
+      .count();
+}
+
+int64_t ThreadCpuMicros() {
+  timespec time{};
+  clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
+  return absl::ToInt64Microseconds(absl::DurationFromTimespec(time));
 }
 
 /// "Sun, 06 Nov 1994 08:49:37 GMT".
@@ -186,6 +198,7 @@ void ApiLoop::Tick() {
       return FinishIfStopped();
     }
     NoteLateness(tick_);
+    NoteWork();
     const int64_t now_us = shared_.api.clock.MonotonicMicros();
     shared_.date = HttpDate(shared_.api.clock.WallMicros());
     http_metrics_.connections.Set(static_cast<int64_t>(connections_.size()));
@@ -216,10 +229,10 @@ void ApiLoop::Probe() {
   if (!std::exchange(awaits_strand_, true)) {
     // The strand may answer when this loop is gone: then the queue drops it.
     shared_.api.service.Ready(
-        [this, queue = queue_, sent_us = shared_.api.clock.MonotonicMicros()](const absl::Status&) {
-          queue->Post([this, sent_us] {
+        [this, queue = queue_, sent = std::chrono::steady_clock::now()](const absl::Status&) {
+          queue->Post([this, wait_us = MicrosSince(sent)] {
             awaits_strand_ = false;
-            shared_.gate.NoteNodeWait(shared_.api.clock.MonotonicMicros() - sent_us);
+            shared_.gate.NoteNodeWait(wait_us);
           });
         });
   }
@@ -232,8 +245,13 @@ void ApiLoop::Probe() {
 }
 
 void ApiLoop::NoteLateness(const asio::steady_timer& timer) {
-  const auto late = std::chrono::steady_clock::now() - timer.expiry();
-  shared_.gate.NoteDoorWait(std::chrono::duration_cast<std::chrono::microseconds>(late).count());
+  shared_.gate.NoteDoorWait(MicrosSince(timer.expiry()));
+}
+
+void ApiLoop::NoteWork() {
+  const int64_t cpu_us = ThreadCpuMicros();
+  shared_.gate.NoteDoorWork(100 * (cpu_us - std::exchange(cpu_us_, cpu_us)) /
+                            MicrosSince(tick_.expiry() - kTick));
 }
 
 void ApiLoop::FinishIfStopped() {

@@ -72,6 +72,7 @@ class ApiLoop : private BackgroundPace {
   /// Measures how long work waits for this thread and for the strand, for as long as the gate wants to know.
   void Probe();
   void NoteLateness(const boost::asio::steady_timer& timer);
+  void NoteWork();
   void FinishIfStopped();
 
   boost::asio::io_context io_{1};
@@ -88,6 +89,7 @@ class ApiLoop : private BackgroundPace {
   TaskGroup tasks_;
   bool stopping_ = false;
   bool probing_ = false;
+  int64_t cpu_us_ = 0;          // of this thread, at the last tick
   bool awaits_strand_ = false;  // a probe is on its way
   bool leads_ = false;
   std::vector<Round> rounds_;

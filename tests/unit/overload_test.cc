@@ -93,7 +93,7 @@ class Model {
       payment.answered_us = now_us_ + (random_.Chance(1, 2) ? far_us : 0);
       on_the_way_.push_back(payment);
     }
-    control.meter().NoteNodeWait((now_us_ - round_began_us_) / 4);
+    control.meter().NoteNodeWait((now_us_ - round_began_us_) / 2);
     round_ = std::exchange(waiting_, {});
     round_began_us_ = now_us_;
     round_ends_us_ = now_us_ + kRoundUs + kPaymentUs * static_cast<int64_t>(round_.size());
@@ -103,7 +103,6 @@ class Model {
     Caller& caller = callers[payment.caller];
     took_us.push_back(now_us_ - payment.began_us);
     control.meter().End(took_us.back(), now_us_);
-    control.meter().NoteCommit(took_us.back());
     control.NoteServed(1);
     --caller.under_way;
     ++caller.served;
@@ -123,8 +122,8 @@ TEST(OverloadControl, KeepsGoodputAndShortQueuesAtThreeTimesTheCapacity) {
   model.callers = {{3 * Model::kCapacity}};
   model.Run(3 * kSecondUs);
   model.Run(5 * kSecondUs);
-  EXPECT_GT(model.callers[0].served, 5 * Model::kCapacity * 85 / 100);
-  EXPECT_LT(model.p99_us(), 3 * model.rules.queue_us);
+  EXPECT_GT(model.callers[0].served, 5 * Model::kCapacity * 90 / 100);
+  EXPECT_LT(model.p99_us(), 6 * model.rules.queue_us) << "two rounds, each half again as long as is aimed at";
   model.callers[0].per_second = Model::kCapacity / 2;
   model.Run(2 * kSecondUs);
   model.Run(11 * kSecondUs);
@@ -165,6 +164,7 @@ TEST(OverloadControl, AFarDataCentreIsNoOverload) {
 TEST(OverloadControl, ClientsThatWaitForTheirAnswersAreNoOverload) {
   Model model;
   model.callers = {{.per_second = 3 * Model::kCapacity, .connections = 200}};
+  model.rules.queue_us = 5'000;
   model.Run(5 * kSecondUs);
   EXPECT_GT(model.control.reading().queue_us, model.rules.queue_us);
   EXPECT_EQ(model.callers[0].shed, 0);
@@ -242,8 +242,8 @@ class GateTest : public testing::Test, public Clock {
   Call Payment(int64_t number, const char* key = "free") {
     return CallOf("POST", "/v1/ledgers/main/transfers", absl::StrCat("{\"id\":\"", number, "\"}"), key);
   }
-  /// Until half of the payments are shed. `door_us`: how much of the 50 ms that a probe waits is for the API thread.
-  void Overload(int64_t door_us) {
+  /// Until half of the payments are shed. A probe waits 50 ms for the API thread, which has a core for `percent` of the time.
+  void Overload(int64_t percent) {
     const Call stuck = Payment(0);
     for (int i = 0; i < 1000; ++i) {
       GatePass pass;
@@ -253,8 +253,8 @@ class GateTest : public testing::Test, public Clock {
     for (int window = 0; window < 100 && metrics_.gauge("paxledger_overload_level").value() > kLots * 3 / 2;
          ++window) {
       for (int i = 0; i < 1000; ++i) Ask(Payment(i));
-      gate_.NoteDoorWait(door_us);
-      gate_.NoteNodeWait(50'000);
+      gate_.NoteDoorWait(50'000);
+      gate_.NoteDoorWork(percent);
       now_us_ += OverloadControl::kWindowUs;
       gate_.Tick(fleet_);
     }
@@ -285,7 +285,7 @@ TEST_F(GateTest, AKeysQuotaCountsItemsAndSaysWhenToComeBack) {
 }
 
 TEST_F(GateTest, ShedsByClassAndSaysItsLevel) {
-  Overload(0);
+  Overload(30);
   const HttpResponse export_refused = Ask(CallOf("GET", "/v1/ledgers/main/export"));
   EXPECT_EQ(export_refused.status, 429);
   EXPECT_THAT(export_refused.headers, testing::ContainsRegex("Admission-Level: 1.[0-9]+;ttl=2\r"));
@@ -297,7 +297,7 @@ TEST_F(GateTest, ShedsByClassAndSaysItsLevel) {
 }
 
 TEST_F(GateTest, SendsClientsElsewhereOnlyWhereTheDoorIsFull) {
-  Overload(50'000);
+  Overload(95);
   const HttpResponse refused = Ask(CallOf("GET", "/v1/ledgers/main/accounts"));
   EXPECT_EQ(refused.status, 503);
   EXPECT_THAT(refused.body, HasSubstr("door_busy"));
