@@ -25,13 +25,15 @@ bool OverloadControl::Admits(const Request& request) {
   // As he is told it: the first rank passes, whatever his handicap.
   const bool passes = level_.Admits(request.rank == 0 ? 0 : request.rank + share.handicap, request.cost);
   // The class that the level cuts meets the dam first.
-  const int64_t under_way = meter_.under_way() / (request.rank / kLots < level_.rank() / kLots ? 2 : 1);
+  const bool outranks = request.rank / kLots < level_.rank() / kLots;
+  const int64_t under_way = meter_.under_way() / (outranks ? 2 : 1);
   const bool dammed = request.timed && request.rank >= FirstRankOf(WorkClass::kPayment) && under_way >= dam_;
   if (passes && !dammed) {
     share.admitted += request.cost;
     return true;
   }
   if (passes) ++dammed_;
+  if (passes && outranks) dammed_better_ = true;
   if (request.timed) meter_.NoteRefused();
   return false;
 }
@@ -62,7 +64,8 @@ void OverloadControl::Steer(const OverloadRules& rules, int64_t now_us) {
   // Payments are committed together, so most are served where the dam is full all the time: the level lets a little more pass than that takes.
   const int64_t spilt_percent = 100 * std::exchange(dammed_, 0) / std::max<int64_t>(1, reading_.ended);
   const bool queues = reading_.queue_us > rules.queue_us && crowded_;
-  const bool bad = spilt_percent > kSpiltPercentMax || (queues && spilt_percent == 0);
+  const bool bad = std::exchange(dammed_better_, false) || spilt_percent > kSpiltPercentMax ||
+                   (queues && spilt_percent == 0);
   bad_windows_ = bad ? std::min(bad_windows_ + 1, kWindowsToSink) : 0;
   const int64_t capacity =
       capacity_per_s_ * reading_.span_us / 1'000'000 * (100 + kSpiltPercentMax / 2) / 100;

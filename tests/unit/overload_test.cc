@@ -175,7 +175,7 @@ TEST(OverloadControl, ShedsTheLessImportantFirst) {
   model.callers = {{Model::kCapacity / 2, WorkClass::kPayment}, {2 * Model::kCapacity, WorkClass::kRead}};
   model.Run(4 * kSecondUs);
   model.Run(4 * kSecondUs);
-  EXPECT_LT(model.callers[0].shed, model.callers[0].served / 10);
+  EXPECT_LT(model.callers[0].shed, model.callers[0].served / 50);
   EXPECT_GT(model.callers[1].shed, 2 * model.callers[1].served);
 }
 
