@@ -114,7 +114,7 @@ std::string CheckOutbox(SimCluster& cluster, const JournalFold& fold, uint32_t m
     if (!events.ok()) return absl::StrCat("dc", machine, ": ", events.status().ToString());
     if (events->empty()) return absl::StrCat("dc", machine, ": an outbox ends before its end");
     for (const OutboxEvent& event : *events) {
-      if (!event.notice.any())
+      if (!event.notice.any() && !IsBookOfTheDoor(event.ledger))
         told.push_back({IdAt(cluster, shard, event.body_at, event.command), event.committed_at});
       from = {event.at.batch, event.at.item + 1};
     }

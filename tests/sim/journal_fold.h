@@ -225,6 +225,9 @@ class JournalFold {
   std::set<BodyNo> at_a_limit_;                       // whose accounts could not have borne more
 };
 
+/// Where doors keep keys, approvals and notes of access. The fold passes over what happens there.
+bool IsBookOfTheDoor(std::string_view ledger);
+
 /// The rules of accounts, again.
 bool CrossesLimit(const AccountSettings& settings, const JournalFold::Balance& balance);
 bool ConditionHolds(const Condition& condition, Side normal_side, const JournalFold::Balance& balance);

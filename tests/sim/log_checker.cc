@@ -174,7 +174,7 @@ void LogChecker::CheckTouched(ShardId shard, ShardMachine& books, const std::vec
     const Transaction* body = nullptr;
     if (const auto* execute = std::get_if<ExecuteCommand>(&command)) body = &execute->body;
     if (const auto* finish = std::get_if<FinishCommand>(&command)) body = fold_.BodyOf(finish->of);
-    if (body == nullptr) continue;
+    if (body == nullptr || IsBookOfTheDoor(body->ledger)) continue;
     for (const std::string& account : AccountsOf(*body)) CheckAccount(shard, books, account);
   }
 }
@@ -191,6 +191,7 @@ void LogChecker::CheckBooks(ShardId shard, ShardMachine& books) {
         row.totals.debits_pending != row.totals.credits_pending) {
       complain("do not balance");
     }
+    if (row.asset.starts_with('!')) continue;  // notes of access, which are no money
     if (BalanceIn(row.totals) != all) complain("do not say what the entries add up to");
   }
   for (const ClearingTotals& row : books.Clearing()) {
