@@ -101,7 +101,9 @@ class Fleet(unittest.TestCase):
         cluster = self.begin()
         self.pay(1500)
         self.assertEqual(self.ctl("upgrade", "next", "--program", "2.0", "--step", "1s", "--timeout", "200s"), "dc1\n")
-        for _ in range(3):
+        for _ in range(10):  # three are enough, unless one ends before it has answered the judge
+            if any(change["state"] == "taken_back" for change in self.read("/v1/cluster/changes", "dc2")):
+                break
             cluster.kill("dc1")
             cluster.start("dc1")
             until(lambda: "serving" in cluster.log("dc1").rsplit("memory for caches", 1)[1], 30, "it runs")
