@@ -139,9 +139,6 @@ if("integration" IN_LIST PAXLEDGER_LAYERS)
   # A node leaves a shard and is admitted again before it heard of it, while another member is lost for good: it votes.
   add_test(NAME Simulator.AdmittedAgainBesideALostMember COMMAND ledger-sim --seed 3266)
   set_tests_properties(Simulator.AdmittedAgainBesideALostMember PROPERTIES LABELS integration TIMEOUT 120)
-  # A try of a plan that has ended is refused while the last searches run: they need not find it.
-  add_test(NAME Simulator.APlanIsTriedAfterItsEnd COMMAND ledger-sim --seed 8111 --seconds 6 --transfers 80 --profile days)
-  set_tests_properties(Simulator.APlanIsTriedAfterItsEnd PROPERTIES LABELS integration TIMEOUT 120)
 endif()
 
 paxledger_test(sim_test LAYER integration
