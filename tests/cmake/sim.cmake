@@ -131,14 +131,17 @@ if("integration" IN_LIST PAXLEDGER_LAYERS)
     set_tests_properties(Simulator.Scene.${scene} PROPERTIES LABELS integration TIMEOUT 300)
   endforeach()
   # A transfer that was answered is read where the vote of its other shard is slow to come.
-  add_test(NAME Simulator.AnAnsweredTransferIsNotReadAsInDoubt COMMAND ledger-sim --seed 51 --seconds 20 --transfers 300 --dcs 3 --profile absent)
+  add_test(NAME Simulator.AnAnsweredTransferIsNotReadAsInDoubt COMMAND ledger-sim --level 5 --seed 51 --seconds 20 --transfers 300 --dcs 3 --profile absent)
   set_tests_properties(Simulator.AnAnsweredTransferIsNotReadAsInDoubt PROPERTIES LABELS integration TIMEOUT 120)
   # A shard gets a member while another one is asked about: after the next start nobody is missed there.
-  add_test(NAME Simulator.OnlyWhoWasNotAskedIsAsked COMMAND ledger-sim --seed 6001698 --seconds 15 --transfers 150)
+  add_test(NAME Simulator.OnlyWhoWasNotAskedIsAsked COMMAND ledger-sim --level 5 --seed 6001698 --seconds 15 --transfers 150)
   set_tests_properties(Simulator.OnlyWhoWasNotAskedIsAsked PROPERTIES LABELS integration TIMEOUT 120)
   # A node leaves a shard and is admitted again before it heard of it, while another member is lost for good: it votes.
-  add_test(NAME Simulator.AdmittedAgainBesideALostMember COMMAND ledger-sim --seed 3266)
+  add_test(NAME Simulator.AdmittedAgainBesideALostMember COMMAND ledger-sim --level 5 --seed 3266)
   set_tests_properties(Simulator.AdmittedAgainBesideALostMember PROPERTIES LABELS integration TIMEOUT 120)
+  # A try of a plan that has ended is refused while the last searches run: they need not find it.
+  add_test(NAME Simulator.APlanIsTriedAfterItsEnd COMMAND ledger-sim --level 5 --seed 8111 --seconds 6 --transfers 80 --profile days)
+  set_tests_properties(Simulator.APlanIsTriedAfterItsEnd PROPERTIES LABELS integration TIMEOUT 120)
 endif()
 
 paxledger_test(sim_test LAYER integration

@@ -36,6 +36,8 @@ constexpr char kUsage[] =
     "  --jobs N             seeds that run beside each other (1)\n"
     "  --report FILE        writes the summary as JSON\n"
     "  --marks all          a coverage mark that no seed hit is a failure\n"
+    "  --level N            the highest that nodes know, from 5: a seed runs as it did when that was the "
+    "newest\n"
     "  --audit-only         nothing is a failure but what the audit finds\n"
     "  --verbose            every event on stderr\n"
     "ledger-sim --equivalence N [--seed FIRST]  N histories of batches, in convoys and each transaction "
@@ -89,6 +91,7 @@ bool ReadArgument(std::string_view name, std::string_view value, Arguments* argu
     bool number = ReadNumber<uint32_t>(value, 0, 5, &sim.data_centres);
     return number && (sim.data_centres == 0 || sim.data_centres == 3 || sim.data_centres == 5);
   }
+  if (name == "--level") return ReadNumber<uint32_t>(value, kLevelOfCorrections, kLevelMax, &sim.level);
   if (name == "--profile") {
     std::optional<Profile> profile = ProfileFromName(value);
     if (profile.has_value()) sim.profile = *profile;

@@ -240,7 +240,7 @@ Task<void> Operators::ReplaceNode(uint32_t machine) {
 
 /// Once: where a node still runs the older release it is refused.
 Task<void> Operators::FinishUpgrade() {
-  RaiseLevel raise{.level = kLevelMax};
+  RaiseLevel raise{.level = plan_.level};
   for (uint32_t machine = 1; machine <= cluster_.size(); ++machine) {
     if (cluster_.lost(machine)) raise.without.push_back(cluster_.NameOf(machine));
   }

@@ -366,6 +366,7 @@ std::optional<Profile> ProfileFromName(std::string_view name) {
 
 Plan DrawPlan(const SimOptions& options, Random& random) {
   Plan plan;
+  plan.level = options.level;
   plan.catch_up = CatchUpOf(options.seed);
   plan.richer_per_thousand = DrawRicher(options);
   DrawScenes(plan, options.seed);

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/level.h"
 #include "replication/replica.h"
 #include "tests/sim/sim_engine.h"
 #include "tests/sim/sim_network.h"
@@ -37,7 +38,8 @@ struct SimOptions {
   uint32_t nodes_per_data_centre = 1;
   uint32_t shards = 0;  // 0: drawn
   Profile profile = Profile::kChaos;
-  bool audit_only = false;  // nothing is a failure but what the audit finds
+  uint32_t level = kLevelMax;  // the highest that nodes know: a new one changes the course of a seed
+  bool audit_only = false;     // nothing is a failure but what the audit finds
 };
 
 /// What one seed is made of: a swarm, so that each seed switches some kinds of fault on, with rates of its own. An interval
@@ -46,6 +48,7 @@ struct Plan {
   uint32_t data_centres = 3;
   uint32_t nodes_per_data_centre = 1;
   uint32_t shards = 4;
+  uint32_t level = kLevelMax;
   bool together = false;        // the ledger is on one shard (docs/adr/0021)
   uint32_t primary_shards = 0;  // the first so many are in mode primary (consensus.md rule 15)
   uint32_t checkpoint_commands = 64;

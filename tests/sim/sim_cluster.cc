@@ -67,7 +67,7 @@ Directory SimCluster::Creation() const {
         .number = ReplicaId{static_cast<uint16_t>(m)}, .name = NameOf(m), .data_centre = DataCentreOf(m)});
   }
   creation.next_number = plan_.founders() + 1;
-  creation.level = plan_.upgrade ? 1 : kLevelMax;
+  creation.level = plan_.upgrade ? 1 : plan_.level;
   return creation;
 }
 
@@ -122,14 +122,14 @@ void SimCluster::CheckLevel(uint32_t number) {
 }
 
 uint32_t SimCluster::LevelForNext(uint32_t number) {
-  if (!plan_.upgrade) return kLevelMax;
+  if (!plan_.upgrade) return plan_.level;
   // An operator installs what the disk and the cluster ask for.
   uint32_t needed = machines_[number].disk.level();
   for (uint32_t machine = 1; machine <= size(); ++machine) {
     if (serving(machine)) needed = std::max(needed, node(machine)->registrar().directory().level);
   }
   const bool first = machines_[number].lives == 1;
-  return std::max(needed, first || random_.Chance(1, 4) ? uint32_t{1} : kLevelMax);
+  return std::max(needed, first || random_.Chance(1, 4) ? uint32_t{1} : plan_.level);
 }
 
 void SimCluster::Boot(uint32_t number) {
