@@ -87,6 +87,7 @@ void Node::Start() {
   node_.tasks().Spawn(follow_ups_.Sweep([this](ShardId shard) {
     planner_.Look(shard);
     indexer_.Look(shard);
+    closer_.Look(shard);
   }));
   node_.tasks().Spawn(digest_watch_.Run());
 }

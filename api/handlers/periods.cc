@@ -88,7 +88,8 @@ HttpResponse RenderClosed(const ApiContext& context, const Call& call, Date thro
       break;
     case CloseResult::State::kNotOver:
       AppendTime(&problem.detail.append("the day ends at "), result.period.ends_at.value);
-      return ProblemAt(ApiCode::kPeriodNotOver, call.path, problem.detail + "; nothing was closed");
+      return ProblemAt(ApiCode::kPeriodNotOver, call.path,
+                       problem.detail + " by this node's clock; this request closed nothing");
     case CloseResult::State::kWithinClosed:
       problem.detail = absl::StrCat("the ledger is closed through ", DateText(result.period.through),
                                     " already; nothing was changed");

@@ -142,6 +142,9 @@ if("integration" IN_LIST PAXLEDGER_LAYERS)
   # A try of a plan that has ended is refused while the last searches run: they need not find it.
   add_test(NAME Simulator.APlanIsTriedAfterItsEnd COMMAND ledger-sim --level 5 --seed 8111 --seconds 6 --transfers 80 --profile days)
   set_tests_properties(Simulator.APlanIsTriedAfterItsEnd PROPERTIES LABELS integration TIMEOUT 120)
+  # A node dies while it closes a period, and nobody asks again: the others end the closing.
+  add_test(NAME Simulator.AClosingOutlivesItsNode COMMAND ledger-sim --level 6 --seed 8479 --seconds 6 --transfers 80 --profile days)
+  set_tests_properties(Simulator.AClosingOutlivesItsNode PROPERTIES LABELS integration TIMEOUT 120)
 endif()
 
 paxledger_test(sim_test LAYER integration

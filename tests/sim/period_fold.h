@@ -31,6 +31,11 @@ class PeriodFold {
   /// The latest of the first gates; nullopt: a shard has none.
   std::optional<LogTime> CutOf(Date through) const;
   const std::map<Date, ClosedPeriod>& closed() const { return periods_; }
+  /// A gate stands whose period has no entry yet.
+  bool is_closing() const {
+    const std::map<Date, Moment>& gates = shards_[first_.value].by_day;
+    return !gates.empty() && !periods_.contains(gates.rbegin()->first);
+  }
   /// When nothing is under way. Returns what is wrong, or nothing.
   std::string CheckEnd() const;
 

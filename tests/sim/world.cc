@@ -248,6 +248,8 @@ class World {
     RunUntil(
         kSettleUsMax, [&] { return plan_.day_us == 0 || PlansEnded(cluster_, checker_.fold(), soon); },
         "a plan that is due does not end");
+    RunUntil(
+        kSettleUsMax, [this] { return !checker_.fold().periods().is_closing(); }, "a closing does not end");
     RunUntil(kSettleUsMax, [this] { return NothingInDoubt(); }, "a transaction stays in doubt");
     RunUntil(
         kSettleUsMax, [this] { return cluster_.InPlace(); }, "a shard does not come to where it is wanted");

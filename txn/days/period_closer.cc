@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "base/planted.h"
 #include "base/sha256_stream.h"
 #include "txn/days/period_report.h"
+#include "txn/shard/placement.h"
 
 namespace paxledger {
 namespace {
@@ -12,6 +14,9 @@ constexpr int64_t kStepUs = 10'000'000;
 constexpr absl::Duration kPause = absl::Milliseconds(200);
 constexpr int64_t kClosingUsMax = int64_t{6} * 3600 * 1'000'000;
 constexpr size_t kClosingsMax = 256;
+constexpr int64_t kLeftAloneUs = 10'000'000;  // by the first member of the shard; the second waits twice that
+constexpr size_t kLedgersPerLook = 256;
+constexpr size_t kTakenOverAtOnce = 8;
 
 }  // namespace
 
@@ -59,6 +64,41 @@ Task<absl::StatusOr<CloseResult>> PeriodCloser::Close(CloseRequest request, Dead
   // Whatever kept it from its end, the gate may stand.
   const absl::StatusOr<CloseResult> result = closing->result.value_or(CloseResult{});
   co_return result.value_or(CloseResult{});
+}
+
+// Whether the node that set a gate still lives is not asked: two that make one report only waste work.
+void PeriodCloser::Look(ShardId shard) {
+  const RulesTable::All& all = node_.machine(shard).rules().all();
+  if (stopped_ || all.empty() || Bug("period.closing_left")) return;
+  const std::vector<ReplicaId> members = node_.replica().MembersOf(shard).members;
+  const int64_t wait_us =
+      kLeftAloneUs * (1 + (std::ranges::find(members, node_.options().self) - members.begin()));
+  std::string& until = looked_until_[shard];
+  auto next = all.upper_bound(until);
+  for (size_t n = 0; next != all.end() && n < kLedgersPerLook && taking_over_ < kTakenOverAtOnce;
+       ++n, ++next) {
+    const auto& [ledger, kept] = *next;
+    until = ledger;
+    const std::optional<Date> through = kept.rules.closed_through;
+    if (!through.has_value() || ShardOfRules(ledger, node_.shards()) != shard) continue;
+    const Gate seen{*through, node_.now_us()};
+    Gate& gate = gates_.try_emplace(ledger, seen).first->second;
+    if (gate.through != *through) gate = seen;
+    if (gate.has_period || node_.now_us() < gate.since_us + wait_us || closings_.contains({ledger, *through}))
+      continue;
+    gate = seen;
+    ++taking_over_;
+    node_.tasks().Spawn(TakeOver({ledger, *through}));
+  }
+  if (next == all.end()) until.clear();
+}
+
+Task<void> PeriodCloser::TakeOver(CloseRequest request) {
+  const absl::StatusOr<CloseResult> result = co_await Close(request, Soon());
+  --taking_over_;
+  Gate& gate = gates_[request.ledger];
+  if (result.ok() && result->state == CloseResult::State::kClosed && gate.through == request.through)
+    gate.has_period = true;
 }
 
 Task<void> PeriodCloser::Run(CloseRequest request, std::shared_ptr<Closing> closing) {

@@ -17,7 +17,8 @@
 namespace paxledger {
 
 /// Closes periods: a gate in every shard, then the report, then its entry (corrections.md rules 8 and 9). Each step gives the same whoever
-/// takes it and however often, so anybody can end what another began. A closing outlives the request that asked for it.
+/// takes it and however often, so anybody can end what another began. A closing outlives the request that asked for it,
+/// and the node that began it.
 /// Threads: the node's strand.
 class PeriodCloser {
  public:
@@ -26,6 +27,8 @@ class PeriodCloser {
 
   /// See LedgerService::ClosePeriod.
   Task<absl::StatusOr<CloseResult>> Close(CloseRequest request, Deadline deadline);
+  /// Takes over the closings that stay without an end, of ledgers whose rules this hosted shard gives out. To be called again and again.
+  void Look(ShardId shard);
   void Stop() { stopped_ = true; }
 
  private:
@@ -34,6 +37,14 @@ class PeriodCloser {
     std::vector<std::weak_ptr<Wakeup>> waiting;
   };
 
+  /// The newest of a ledger.
+  struct Gate {
+    Date through;
+    int64_t since_us = 0;  // it was first seen, or last taken over
+    bool has_period = false;
+  };
+
+  Task<void> TakeOver(CloseRequest request);
   /// What is answered without doing anything; nullopt: there is work to do. Of `rules` as they were read before.
   Task<absl::StatusOr<std::optional<CloseResult>>> Known(CloseRequest request, Deadline deadline);
   Task<void> Run(CloseRequest request, std::shared_ptr<Closing> closing);
@@ -47,6 +58,9 @@ class PeriodCloser {
   DayBooks& days_;
   AccountOpener& opener_;
   std::map<std::pair<std::string, Date>, std::shared_ptr<Closing>> closings_;
+  std::map<std::string, Gate> gates_;
+  std::map<ShardId, std::string> looked_until_;  // a ledger
+  size_t taking_over_ = 0;
   bool stopped_ = false;
 };
 
