@@ -43,6 +43,13 @@ std::optional<HttpResponse> RefusalOf(const DirectoryResult& result, std::string
   return std::nullopt;
 }
 
+/// It was proposed, so `retryable`, which says that nothing happened, would be a lie.
+HttpResponse MayHaveChanged(const std::string& path, const absl::Status& why) {
+  Problem problem{KindOf(ApiCode::kUnavailable), std::string(why.message()), path, {}};
+  problem.kind.retryable = false;
+  return RenderProblem(problem);
+}
+
 Task<HttpResponse> Change(ApiContext& context, Call call, ParsedWish wish) {
   if (!wish.errors.empty()) co_return RenderFieldErrors(std::move(wish.errors), call.path);
   std::string& request = wish.command.request;
@@ -53,8 +60,7 @@ Task<HttpResponse> Change(ApiContext& context, Call call, ParsedWish wish) {
   if (absl::IsCancelled(result.status())) co_return AbandonedProblem(call.path);
   if (absl::IsFailedPrecondition(result.status()))
     co_return ProblemAt(ApiCode::kClusterChangeRefused, call.path, std::string(result.status().message()));
-  if (!result.ok())
-    co_return ProblemAt(ApiCode::kUnavailable, call.path, std::string(result.status().message()));
+  if (!result.ok()) co_return MayHaveChanged(call.path, result.status());
   std::optional<HttpResponse> refused = RefusalOf(*result, call.path);
   if (refused.has_value()) co_return *std::move(refused);
   co_return RenderDirectoryResult(*result);

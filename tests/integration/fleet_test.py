@@ -146,6 +146,8 @@ class Fleet(unittest.TestCase):
         began = time.monotonic()
         self.assertIn(cluster.call("dc1", "POST", TRANSFERS, PAYMENT)[0], (202, 503))
         self.assertLess(time.monotonic() - began, 3)
+        status, problem = cluster.call("dc1", "PUT", "/v1/cluster/settings/log.requests", {"value": "1", "at_once": True})
+        self.assertEqual((status, problem["retryable"]), (503, False), "it may come into force when the others are back")
         until(lambda: "NoQuorum" in [alert["name"] for alert in self.read("/v1/alerts")], 20, "the node says what is wrong")
 
     def test_undo_takes_what_is_meant_and_an_upgrade_has_an_end(self):
