@@ -129,6 +129,10 @@ class Holds(unittest.TestCase):
             sums.append(next(row for row in trial["data"] if row["asset"] == "USD/2"))
         self.assertEqual(sum(int(row["debits_posted"]) for row in sums), sum(int(row["credits_posted"]) for row in sums))
         self.assertEqual(sums[1]["credit_balances"], "40")
+        back = {"id": "export", "debit_account": "shop", "credit_account": "abroad", "credit_ledger": "main", "amount": "7"}
+        self.assertEqual(self.cluster.call(next(self.turns), "POST", "/v1/ledgers/eu/transfers", back)[0], 201)
+        listed = self.ask(200, "GET", "/transfers?account=abroad")["data"]
+        self.assertEqual([one["amount"] for one in listed if one["id"] == "export"], ["40"], "an id of another ledger is not this one's")
 
 
 if __name__ == "__main__":

@@ -65,6 +65,8 @@ Task<absl::StatusOr<TransferPage>> TransferLister::List(TransferListRequest requ
   if (!found->places.empty()) page.next = found->places.back();
   for (size_t i = 0; i < found->places.size(); ++i) {
     TransferRead& read = (*reads)[i];
+    // The line may be of another ledger's transaction that has the same id.
+    if (by_account && read.result.committed_at != found->places[i].committed_at) continue;
     size_t transfer = found->places[i].transfer;
     for (size_t n = 0; holds && n < read.transaction.transfers.size(); ++n) {
       if (DerivedTransferId(read.transaction.id, n, read.transaction.transfers.size()) ==
