@@ -18,6 +18,15 @@ namespace {
 // busy cluster makes it busier.
 constexpr int64_t kPatienceMinUs = 1'000'000;
 
+/// Up to a quarter more or less than `usual`. Shards fill at the same pace, and a shard's replicas at the same index: with equal spans all
+/// would write their checkpoints at one moment, and no majority would be quick then.
+uint32_t OwnCheckpointSpan(uint32_t usual, ShardId shard, ReplicaId self) {
+  constexpr uint32_t kParts = 1024;
+  constexpr uint32_t kGoldenStep = 317;  // of 512: neighbours lie far apart
+  const uint32_t lot = (shard.value * 3 + self.value) * kGoldenStep % (kParts / 2);
+  return usual - usual / kParts * (kParts / 4) + usual / kParts * lot;
+}
+
 std::optional<RecordedBody> BodyOf(TxnCommand command, const Try& of, int64_t stamp_us) {
   if (auto* execute = std::get_if<ExecuteCommand>(&command)) {
     if (execute->of.digest != of.digest) return std::nullopt;
@@ -85,7 +94,7 @@ std::unique_ptr<ShardMachine> NodeContext::MakeMachine(ShardId shard) {
   machine.shard = shard;
   machine.shards = options_.shards;
   machine.cluster_id = options_.books.id;
-  machine.checkpoint_commands = options_.checkpoint_commands;
+  machine.checkpoint_commands = OwnCheckpointSpan(options_.checkpoint_commands, shard, options_.self);
   machine.cached_accounts_max = options_.cached_accounts_max;
   machine.memory = state_memory_;
   return std::make_unique<ShardMachine>(std::move(machine), *ports_.engine, board_);
