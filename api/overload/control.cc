@@ -6,16 +6,14 @@
 namespace paxledger {
 namespace {
 
-constexpr int kWindowsToSink = 4;
-constexpr int64_t kSpiltPercentMax = 12;  // refused by the dam, of those that ended
+constexpr int64_t kStepPercent = 15;  // more or less than the capacity, where nobody waits or twice the aim
+constexpr int64_t kDamPercent = 150;  // of the aim
 constexpr int64_t kFullPercent = 80;
 
 /// So many are let in however long the queue is: it is not theirs then, and fewer would leave the node without work.
 int64_t FewOf(const OverloadRules& rules) { return std::max<int64_t>(1, rules.requests_min / 8); }
 
-void Smooth(int64_t* per_s, int64_t count, int64_t span_us) {
-  *per_s += (count * 1'000'000 / span_us - *per_s) / 4;
-}
+void Smooth(int64_t* mean, int64_t value) { *mean += (value - *mean) / 4; }
 
 }  // namespace
 
@@ -32,8 +30,6 @@ bool OverloadControl::Admits(const Request& request) {
     share.admitted += request.cost;
     return true;
   }
-  if (passes) ++dammed_;
-  if (passes && outranks) dammed_better_ = true;
   if (request.timed) meter_.NoteRefused();
   return false;
 }
@@ -46,8 +42,10 @@ std::optional<AdmissionLevel> OverloadControl::LevelFor(std::string_view caller)
 void OverloadControl::Tick(const OverloadRules& rules, int64_t now_us) {
   if (now_us - meter_.window_began_us() < kWindowUs) return;
   reading_ = meter_.EndWindow(now_us);
-  Smooth(&served_per_s_, std::exchange(served_, 0), reading_.span_us);
-  Smooth(&ended_per_s_, reading_.ended, reading_.span_us);
+  Smooth(&served_per_s_, std::exchange(served_, 0) * 1'000'000 / reading_.span_us);
+  Smooth(&ended_per_s_, reading_.ended * 1'000'000 / reading_.span_us);
+  Smooth(&queue_us_, reading_.queue_us);
+  Smooth(&took_us_, reading_.took_us);
   capacity_per_s_ = wary_ ? std::max(capacity_per_s_, served_per_s_) : served_per_s_;
   crowded_ = rules.on && reading_.crowd >= FewOf(rules);
   if (!rules.on) return Open();
@@ -61,27 +59,21 @@ void OverloadControl::Tick(const OverloadRules& rules, int64_t now_us) {
 }
 
 void OverloadControl::Steer(const OverloadRules& rules, int64_t now_us) {
-  // Payments are committed together, so most are served where the dam is full all the time: the level lets a little more pass than that takes.
-  const int64_t spilt_percent = 100 * std::exchange(dammed_, 0) / std::max<int64_t>(1, reading_.ended);
-  const bool queues = reading_.queue_us > rules.queue_us && crowded_;
-  const bool bad = std::exchange(dammed_better_, false) || spilt_percent > kSpiltPercentMax ||
-                   (queues && spilt_percent == 0);
-  bad_windows_ = bad ? std::min(bad_windows_ + 1, kWindowsToSink) : 0;
-  const int64_t capacity =
-      capacity_per_s_ * reading_.span_us / 1'000'000 * (100 + kSpiltPercentMax / 2) / 100;
-  if (bad_windows_ == kWindowsToSink) {
-    level_.Sink(capacity);
-    capacity_per_s_ = capacity_per_s_ * 95 / 100;
-  } else if (bad || spilt_percent > kSpiltPercentMax / 3) {
-    level_.Stay();  // a hiccup is the dam's matter
-  } else {
-    level_.Rise(capacity);
-  }
-  // Where its threads wait for a core, the work that all nodes have took it, and another door is no help.
-  if (bad) of_door_ = reading_.door_us > rules.queue_us && reading_.door_percent >= kFullPercent;
   // Little's law, for the time that requests would take with a queue as long as it may be. One waits twice at least.
-  const int64_t took_us = reading_.took_us + 2 * (rules.queue_us - reading_.queue_us);
-  dam_ = std::max(FewOf(rules), ended_per_s_ * std::max(took_us, reading_.took_us / 2) / 1'000'000);
+  const int64_t took_us = std::max<int64_t>(0, took_us_ - 2 * queue_us_) + 2 * rules.queue_us;
+  const int64_t aim = std::max(FewOf(rules), ended_per_s_ * took_us / 1'000'000);
+  // Payments are committed together, so a node serves most while a crowd waits, and each refusal takes from that. So the level holds the
+  // crowd at its aim by itself, and the dam stands far enough above not to be met until something stalls.
+  dam_ = aim * kDamPercent / 100;
+  const int64_t percent = std::max(kStepPercent * (aim - reading_.crowd) / aim, -kStepPercent);
+  // What was served during a stall says little of what can be after it: the capacity is forgotten slowly, and the level is back at once.
+  if (percent < 0) capacity_per_s_ -= capacity_per_s_ / 100;
+  int64_t base = capacity_per_s_ * reading_.span_us / 1'000'000;
+  // Where requests wait to be read, few have passed, and that is no room for more.
+  if (percent < 0) base = std::min(base, level_.passed());
+  level_.EndWindow(std::max(FewOf(rules), base * (100 + percent) / 100));
+  // Where its threads wait for a core, the work that all nodes have took it, and another door is no help.
+  if (percent < 0) of_door_ = reading_.door_us > rules.queue_us && reading_.door_percent >= kFullPercent;
   if (level_.is_open()) {
     shares_ = {};
     of_door_ = false;

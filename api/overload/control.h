@@ -65,16 +65,16 @@ class OverloadControl {
   bool wary_ = false;
   bool crowded_ = false;
   bool of_door_ = false;
-  int bad_windows_ = 0;  // less the good ones since; while it is wary: in a row
+  int bad_windows_ = 0;  // less the good ones since
   int64_t wary_until_us_ = 0;
   int64_t dam_ = INT64_MAX;     // timed requests under way
-  int64_t dammed_ = 0;          // in this window
-  bool dammed_better_ = false;  // one of them was of a class that the level lets pass whole
   int64_t served_ = 0;          // cost, in this window
+  int64_t capacity_per_s_ = 0;  // the most that was served since it is wary, less what long queues took
+  // Means over the last few windows.
   int64_t served_per_s_ = 0;
-  int64_t capacity_per_s_ =
-      0;  // the most that was served since it is wary, less what long queues took from that
   int64_t ended_per_s_ = 0;  // timed requests
+  int64_t queue_us_ = 0;
+  int64_t took_us_ = 0;
 };
 
 }  // namespace paxledger

@@ -19,18 +19,18 @@ class Level {
   /// Counts it, whatever the answer. A rank behind the last counts as the last.
   bool Admits(int rank, int64_t cost);
 
-  // One of the next three ends a window. `capacity`: what the node is thought to serve in one.
-  /// To 95% of what passed, or further to the capacity, but by half at most.
-  void Sink(int64_t capacity);
-  void Stay();
-  /// By as many ranks as take half of the capacity that is left, if they hold as much as those just below. By one at least, and at most by
-  /// twice as many as in the window before.
-  void Rise(int64_t capacity);
+  /// In this window.
+  int64_t passed() const { return AskedFrom(0); }
+  /// Ends a window, in which `wanted` should have passed. It goes half of the way there, since a window is a small sample.
+  void EndWindow(int64_t wanted);
 
   /// Without a change of what passes: ranks were given anew.
   void Shift(int ranks);
 
  private:
+  void Sink(int64_t by);
+  /// By as many ranks as take `by`, if they hold as much as those just below; at most by twice as many as in the window before.
+  void Rise(int64_t by);
   /// Up to the level.
   int64_t AskedFrom(int rank) const;
 

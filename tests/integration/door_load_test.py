@@ -48,7 +48,7 @@ class DoorLoad(unittest.TestCase):
         return cluster
 
     def p99_ms(self, cluster):
-        run = bench(cluster, "--opened", "--rate", "400", "--connections", "16", "--warmup", "300ms", "--duration", "1500ms")
+        run = bench(cluster, "--opened", "--connect-first", "--rate", "400", "--connections", "16", "--warmup", "300ms", "--duration", "1500ms")
         self.assertEqual((run["failed"], run["accepted"] > 500), (0, True), run)
         return run["latency_us"]["p99"] / 1000
 

@@ -41,11 +41,12 @@ class Model {
     int64_t under_way = 0;
     int64_t served = 0;  // in the last `Run`
     int64_t shed = 0;
+    int64_t refused = 0;  // of those, by the node
   };
 
   void Run(int64_t span_us) {
     took_us.clear();
-    for (Caller& caller : callers) caller.served = caller.shed = 0;
+    for (Caller& caller : callers) caller.served = caller.shed = caller.refused = 0;
     for (const int64_t end_us = now_us_ + span_us; now_us_ < end_us; now_us_ += 100) {
       for (size_t i = 0; i < callers.size(); ++i) SendDue(i);
       if (now_us_ >= round_ends_us_) NextRound();
@@ -84,6 +85,7 @@ class Model {
         waiting_.push_back({i, now_us_});
       } else {
         ++caller.shed;
+        ++caller.refused;
         caller.shedding.Hear(control.LevelFor(name), now_us_);
       }
     }
@@ -129,6 +131,24 @@ TEST(OverloadControl, KeepsGoodputAndShortQueuesAtThreeTimesTheCapacity) {
   model.Run(11 * kSecondUs);
   EXPECT_EQ(model.callers[0].shed, 0) << "it opens again";
   EXPECT_FALSE(model.control.is_wary());
+}
+
+TEST(OverloadControl, LeavesItToTheClientsToShed) {
+  Model model;
+  model.callers = {{3 * Model::kCapacity}};
+  model.Run(3 * kSecondUs);
+  model.Run(5 * kSecondUs);
+  EXPECT_LT(model.callers[0].refused, model.callers[0].served / 12) << "a refusal costs half a payment";
+}
+
+TEST(OverloadControl, IsBackAtItsCapacitySoonAfterAStall) {
+  Model model;
+  model.callers = {{3 * Model::kCapacity}};
+  model.Run(4 * kSecondUs);
+  model.Stall(400'000);
+  model.Run(kSecondUs);
+  model.Run(kSecondUs);
+  EXPECT_GT(model.callers[0].served, Model::kCapacity * 90 / 100);
 }
 
 TEST(OverloadControl, ShedsNothingWhereItIsTurnedOff) {
