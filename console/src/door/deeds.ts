@@ -1,0 +1,170 @@
+import { useEffect } from "preact/hooks";
+import { Cell, keep, recall, useCell } from "./cell";
+import { jsonOf, type Request } from "./doors";
+import { asProblem, type Problem } from "./problem";
+import { send, session } from "./session";
+import type { Schemas } from "./types";
+
+/** A write that may be sent any number of times with one effect. */
+export interface Wish {
+  /** As on its button: "Refund 4.00 EUR to alice". */
+  what: string;
+  /** Ends "Not known yet whether …": "money moved". */
+  whether: string;
+  request: Request;
+  /** A 202 says that a job was begun, not that the outcome is unknown. */
+  beginsJob?: boolean;
+  timeoutMs?: number;
+}
+
+export type Outcome<T> =
+  | { kind: "working" }
+  /** No try was carried out so far. */
+  | { kind: "retrying"; problem: Problem; nextTry: number }
+  | { kind: "unknown"; since: number }
+  /** `already`: it had been done before this tab asked. */
+  | { kind: "done"; answer: T; already: boolean }
+  | { kind: "waits"; approval: Schemas["ApprovalLink"] }
+  /** `doubt`: this is the answer to a repeat, and says nothing of the try before it. */
+  | { kind: "failed"; problem: Problem; doubt: boolean };
+
+export interface Entry<T = unknown> {
+  wish?: Wish;
+  outcome: Outcome<T>;
+  /** The page on which it was begun. */
+  href: string;
+  /** Nobody else's token repeats it. */
+  caller?: string;
+}
+
+const REPEAT_MS = [500, 1000, 2000];
+
+/** By place, the deeds of this tab. */
+export const deeds = new Cell<Record<string, Entry>>({});
+/** Grows when a deed ends, so that what is shown is read again. */
+export const deedsEnded = new Cell(0);
+/** The places whose deeds a page shows now. */
+export const placesShown = new Cell<string[]>([]);
+
+export function isOpen(outcome: Outcome<unknown> | undefined): boolean {
+  return outcome?.kind === "working" || outcome?.kind === "retrying" || outcome?.kind === "unknown";
+}
+
+function note(place: string, entry: Entry | undefined): void {
+  const all = { ...deeds.value };
+  if (entry) all[place] = entry;
+  else delete all[place];
+  // Written before anything is sent: a reload in the middle of a request leaves its outcome unknown too.
+  const unsure = Object.entries(all).filter(
+    ([, { wish, outcome }]) => wish && !(wish.request.body instanceof Blob) && (outcome.kind === "working" || outcome.kind === "unknown"),
+  );
+  keep("sessionStorage", "deeds", unsure);
+  deeds.set(all);
+}
+
+/** Takes an ended deed off the page, or stops one of which no try was carried out. */
+export function dismiss(place: string): void {
+  const kind = deeds.value[place]?.outcome.kind;
+  if (kind !== "working" && kind !== "unknown") note(place, undefined);
+}
+
+/** Whether the books, or the record of approvals, gave this answer, so that it holds for every try of the request. */
+function isRecorded(problem: Problem): boolean {
+  return problem.status === 422 || problem.status === 409;
+}
+
+async function attempt(wish: Wish, doubted: boolean): Promise<Outcome<unknown> | Problem | "unknown"> {
+  const reply = await send(wish.request, { timeoutMs: wish.timeoutMs });
+  const doubt = doubted || reply.doubt;
+  const problem = reply.problem;
+  if (!problem) {
+    if (reply.status === 202 && !wish.beginsJob) return "unknown";
+    return { kind: "done", answer: await jsonOf(reply), already: !doubt && reply.headers.get("Idempotent-Replayed") === "true" };
+  }
+  if (problem.passes || problem.status === 401) return doubt ? "unknown" : problem;
+  if (problem.code === "approval_needed" && problem.approval) return { kind: "waits", approval: problem.approval };
+  return { kind: "failed", problem, doubt: doubt && !isRecorded(problem) };
+}
+
+async function pursue(place: string, entry: Entry, wish: Wish, unknownSince?: number): Promise<void> {
+  for (let tries = 0; ; tries++) {
+    const wait = REPEAT_MS[tries] ?? 5000;
+    let outcome: Outcome<unknown> | undefined;
+    if (session.value?.caller.name === entry.caller) {
+      if (!unknownSince) note(place, { ...entry, outcome: { kind: "working" } });
+      const said = await attempt(wish, unknownSince !== undefined).catch(() => "unknown" as const);
+      if (said === "unknown") unknownSince ??= Date.now();
+      else if ("kind" in said) outcome = said;
+      else if (said.status === 401) outcome = { kind: "failed", problem: said, doubt: false };
+      else outcome = { kind: "retrying", problem: said, nextTry: Date.now() + wait };
+    } else if (!unknownSince) return note(place, undefined);
+    outcome ??= { kind: "unknown", since: unknownSince ?? Date.now() };
+    const noted = { ...entry, outcome };
+    note(place, noted);
+    if (!isOpen(outcome)) return deedsEnded.set(deedsEnded.value + 1);
+    await new Promise((wake) => setTimeout(wake, wait));
+    if (deeds.value[place] !== noted) return;
+  }
+}
+
+async function begin(place: string, make: Wish | (() => Promise<Wish>)): Promise<void> {
+  if (isOpen(deeds.value[place]?.outcome)) return;
+  const entry: Entry = { outcome: { kind: "working" }, href: location.hash, caller: session.value?.caller.name };
+  note(place, entry);
+  let wish: Wish;
+  try {
+    wish = typeof make === "function" ? await make() : make;
+  } catch (thrown) {
+    return note(place, { ...entry, outcome: { kind: "failed", problem: asProblem(thrown), doubt: false } });
+  }
+  await pursue(place, { ...entry, wish }, wish);
+}
+
+/** Takes up what a reload interrupted, and warns before the tab is closed on an unknown outcome. */
+export function resumeDeeds(): void {
+  for (const [place, entry] of recall<[string, Entry][]>("sessionStorage", "deeds") ?? []) {
+    const since = entry.outcome.kind === "unknown" ? entry.outcome.since : Date.now();
+    note(place, { ...entry, outcome: { kind: "unknown", since } });
+    if (entry.wish) void pursue(place, entry, entry.wish, since);
+  }
+  addEventListener("beforeunload", (event) => {
+    if (Object.values(deeds.value).some(({ outcome }) => isOpen(outcome))) event.preventDefault();
+  });
+}
+
+export interface Deed<T> {
+  place: string;
+  wish?: Wish;
+  outcome?: Outcome<T>;
+  /** Under way, or not known: `run` does nothing meanwhile. */
+  busy: boolean;
+  run: (wish: Wish | (() => Promise<Wish>)) => void;
+  dismiss: () => void;
+}
+
+/** The one deed at a time of a place, such as `["refund", ledger, id]`. It goes on when the page is left. */
+export function useDeed<T>(...where: string[]): Deed<T> {
+  const place = JSON.stringify(where);
+  const entry = useCell(deeds)[place] as Entry<T> | undefined;
+  useEffect(() => {
+    placesShown.set([...placesShown.value, place]);
+    return () => {
+      placesShown.set(placesShown.value.filter((other) => other !== place));
+      if (!isOpen(deeds.value[place]?.outcome)) dismiss(place);
+    };
+  }, [place]);
+  return {
+    place,
+    wish: entry?.wish,
+    outcome: entry?.outcome,
+    busy: isOpen(entry?.outcome),
+    run: (wish) => void begin(place, wish),
+    dismiss: () => dismiss(place),
+  };
+}
+
+/** An id that whoever means the same deed makes too: `kind-` and 32 digits of a hash of the parts. */
+export async function deedId(kind: string, ...parts: (string | number)[]): Promise<string> {
+  const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(JSON.stringify(parts))));
+  return `${kind}-${Array.from(digest.slice(0, 16), (byte) => byte.toString(16).padStart(2, "0")).join("")}`;
+}

@@ -1,0 +1,115 @@
+import { Cell, keep, recall } from "./cell";
+import { Problem } from "./problem";
+import type { Method, Schemas } from "./types";
+
+export interface Request {
+  method: Method;
+  /** Path and query. */
+  target: string;
+  /** JSON, or a file. */
+  body?: string | Blob;
+  headers?: Record<string, string>;
+}
+
+export interface Options {
+  signal?: AbortSignal;
+  /** How long the server may work on it; 5 s unless said. */
+  timeoutMs?: number;
+  /** The `url` of the one door to ask, for what each node knows of itself. */
+  door?: string;
+  headers?: Record<string, string>;
+}
+
+export interface Reply {
+  status: number;
+  headers: Headers;
+  body: Blob;
+  problem?: Problem;
+  /** A door that was asked before may have done it. */
+  doubt: boolean;
+}
+
+const SERVER_MS = 5000;
+const WAY_MS = 2000;
+
+/** All doors of the cluster, as last heard. */
+export const doors = new Cell<Schemas["DoorList"] | undefined>(recall("sessionStorage", "doors"));
+/** The address of the door that answered last, and is asked first. */
+export const doorInUse = new Cell(location.origin);
+
+export function learnDoors(list: Schemas["DoorList"]): void {
+  keep("sessionStorage", "doors", list);
+  doors.set(list);
+}
+
+function inOrder(): string[] {
+  const listed = doors.value?.data ?? [];
+  const urls = (active: boolean) => listed.flatMap((door) => (door.url && (door.state === "active") === active ? [new URL(door.url).origin] : []));
+  return [...new Set([doorInUse.value, ...urls(true), location.origin, ...urls(false)])];
+}
+
+async function problemOf(status: number, body: Blob): Promise<Problem> {
+  try {
+    const said = JSON.parse(await body.text()) as Partial<Schemas["Problem"]>;
+    if (said.code) return new Problem({ ...said, code: said.code, status });
+  } catch {
+    // A proxy's own page.
+  }
+  return new Problem({ code: status >= 500 ? "no_answer" : "malformed_request", status, detail: `HTTP status ${status}` });
+}
+
+async function askDoor(door: string, request: Request, secret: string, options: Options): Promise<Omit<Reply, "doubt">> {
+  const headers = new Headers({ Authorization: `Bearer ${secret}`, ...request.headers, ...options.headers });
+  if (request.body !== undefined && !headers.has("Content-Type"))
+    headers.set("Content-Type", typeof request.body === "string" ? "application/json" : "application/octet-stream");
+  if (options.timeoutMs) headers.set("Request-Timeout-Ms", String(options.timeoutMs));
+  // An address may come to belong to another cluster.
+  if (doors.value && door !== location.origin) headers.set("Books-Id", doors.value.books);
+
+  const end = new AbortController();
+  const abort = () => end.abort();
+  options.signal?.addEventListener("abort", abort);
+  // Only silence is limited: a download may take as long as it flows, and a file has time to go up.
+  const patience = (options.timeoutMs ?? SERVER_MS) + WAY_MS;
+  let timer = setTimeout(abort, patience + (request.body instanceof Blob ? request.body.size / 100 : 0));
+  try {
+    const init = { method: request.method.toUpperCase(), headers, body: request.body, signal: end.signal };
+    const answer = await fetch(door + request.target, { ...init, cache: "no-store", credentials: "omit", redirect: "error" });
+    const parts: BlobPart[] = [];
+    const reader = answer.body?.getReader();
+    for (let part = await reader?.read(); part?.value; part = await reader?.read()) {
+      parts.push(part.value);
+      clearTimeout(timer);
+      timer = setTimeout(abort, patience);
+    }
+    const body = new Blob(parts, { type: answer.headers.get("Content-Type") ?? "" });
+    return { status: answer.status, headers: answer.headers, body, problem: answer.ok ? undefined : await problemOf(answer.status, body) };
+  } catch {
+    return { status: 0, headers: new Headers(), body: new Blob(), problem: new Problem({ code: "no_answer" }) };
+  } finally {
+    clearTimeout(timer);
+    options.signal?.removeEventListener("abort", abort);
+  }
+}
+
+/** Asks one door after the other until one has an answer. The request must bear being sent twice. */
+export async function askDoors(request: Request, secret: string, options: Options = {}): Promise<Reply> {
+  let doubt = false;
+  let best: Omit<Reply, "doubt"> | undefined;
+  for (const door of options.door ? [options.door] : inOrder()) {
+    if (best && options.signal?.aborted) break;
+    const reply = await askDoor(door, request, secret, options);
+    if (reply.status !== 0 && reply.status < 500) {
+      if (!options.door && door !== doorInUse.value) doorInUse.set(door);
+      return { ...reply, doubt };
+    }
+    doubt ||= !reply.problem?.retryable;
+    if (!best || reply.status !== 0) best = reply;
+  }
+  return { ...(best as Omit<Reply, "doubt">), doubt };
+}
+
+export async function jsonOf<T>(reply: Reply): Promise<T> {
+  if (reply.problem) throw reply.problem;
+  return (reply.body.size === 0 ? undefined : JSON.parse(await reply.body.text())) as T;
+}

@@ -1,0 +1,153 @@
+import { Cell, keep, recall } from "./cell";
+import { askDoors, doors, jsonOf, learnDoors, type Options, type Reply, type Request } from "./doors";
+import { absent, asProblem, Problem } from "./problem";
+import type { Schemas, Scope } from "./types";
+
+export interface Session {
+  caller: Schemas["Caller"];
+  /** The token is no longer taken. The page stays, with what was typed, until the person signs in again. */
+  ended?: boolean;
+}
+
+/** What is stored in the tab and handed to other tabs: never the key. */
+interface Pass {
+  caller: Schemas["Caller"];
+  token: string;
+  /** By this browser's clock. */
+  until: number;
+}
+
+type Message = { kind: "wanted" } | { kind: "pass"; pass: Pass } | { kind: "out" };
+
+const TOKEN_SECONDS = 900;
+const RENEW_BEFORE_MS = 300_000;
+
+export const session = new Cell<Session | undefined>(undefined);
+const tabs = new BroadcastChannel("session");
+let pass: Pass | undefined;
+// A short token makes no other, so renewing takes the key. It stays in this variable alone, and goes with a reload.
+let key: string | undefined;
+let renewing: Promise<void> | undefined;
+
+function tell(message: Message): void {
+  tabs.postMessage(message);
+}
+
+function take(next: Pass): void {
+  pass = next;
+  keep("sessionStorage", "pass", next);
+  if (!session.value || session.value.ended || session.value.caller.name !== next.caller.name) session.set({ caller: next.caller });
+}
+
+async function shortToken(secret: string): Promise<Omit<Pass, "caller">> {
+  const request: Request = { method: "post", target: "/v1/access/tokens", body: JSON.stringify({ seconds: TOKEN_SECONDS }) };
+  const made = await jsonOf<Schemas["ShortToken"]>(await askDoors(request, secret));
+  return { token: made.access_token, until: Date.now() + 1000 * made.expires_in };
+}
+
+async function readDoors(secret: string): Promise<void> {
+  const list = await jsonOf<Schemas["DoorList"]>(await askDoors({ method: "get", target: "/v1/doors" }, secret)).catch(absent);
+  if (list) learnDoors(list);
+}
+
+function renew(): Promise<void> {
+  const [secret, old] = [key, pass];
+  if (!secret || !old) return Promise.resolve();
+  renewing ??= shortToken(secret)
+    .then((made) => {
+      if (key !== secret) return;
+      const next = { ...made, caller: old.caller };
+      take(next);
+      tell({ kind: "pass", pass: next });
+    })
+    .catch((thrown) => {
+      if (key === secret && !asProblem(thrown).passes) key = undefined;
+    })
+    .finally(() => (renewing = undefined));
+  return renewing;
+}
+
+export async function signIn(secret: string): Promise<void> {
+  if (!/^[\x21-\x7e]+$/.test(secret)) throw new Problem({ code: "unauthenticated", status: 401 });
+  const [caller, made] = await Promise.all([
+    askDoors({ method: "get", target: "/v1/access/self" }, secret).then(jsonOf<Schemas["Caller"]>),
+    // A cluster that makes no short tokens is called with the key itself, from this tab alone.
+    shortToken(secret).catch((thrown) => {
+      if (![403, 409].includes(asProblem(thrown).status)) throw thrown;
+    }),
+    readDoors(secret),
+  ]);
+  key = secret;
+  pass = made ? { ...made, caller } : undefined;
+  keep("sessionStorage", "pass", pass);
+  session.set({ caller });
+  if (pass) tell({ kind: "pass", pass });
+}
+
+function forget(): void {
+  key = pass = undefined;
+  keep("sessionStorage", "pass", undefined);
+}
+
+/** In all tabs. */
+export function signOut(): void {
+  forget();
+  session.set(undefined);
+  tell({ kind: "out" });
+}
+
+/** Goes on with the token of this tab, or asks the other tabs for theirs. */
+export function resumeSession(): void {
+  tabs.onmessage = ({ data }: MessageEvent<Message>) => {
+    if (data.kind === "wanted" && pass && pass.until > Date.now()) tell({ kind: "pass", pass });
+    if (data.kind === "pass" && (!session.value || session.value.caller.name === data.pass.caller.name) && data.pass.until > (pass?.until ?? 0))
+      take(data.pass);
+    if (data.kind === "out") {
+      forget();
+      session.set(undefined);
+    }
+  };
+  const kept = recall<Pass>("sessionStorage", "pass");
+  if (kept && kept.until > Date.now()) take(kept);
+  else tell({ kind: "wanted" });
+  setInterval(() => {
+    if (pass && pass.until - Date.now() < RENEW_BEFORE_MS) void renew();
+  }, 30_000);
+}
+
+let doorsVersionAsked = -1;
+
+/** Sends a request as who is signed in, to whichever door answers. */
+export async function send(request: Request, options: Options = {}): Promise<Reply> {
+  const secret = pass?.token ?? key;
+  if (!secret) return { status: 401, headers: new Headers(), body: new Blob(), problem: new Problem({ code: "unauthenticated", status: 401 }), doubt: false };
+  let reply = await askDoors(request, secret, options);
+  if (reply.status === 401 && !options.door) {
+    await renew();
+    const renewed = pass?.token ?? key;
+    if (renewed && renewed !== secret) {
+      const again = await askDoors(request, renewed, options);
+      reply = { ...again, doubt: again.doubt || reply.doubt };
+    }
+    if (reply.status === 401 && session.value && renewed === (pass?.token ?? key)) {
+      forget();
+      session.set({ ...session.value, ended: true });
+    }
+  }
+  const version = Number(reply.headers.get("Doors-Version") ?? -1);
+  if (!reply.problem && version > Math.max(doors.value?.version ?? -1, doorsVersionAsked)) {
+    doorsVersionAsked = version;
+    readDoors(pass?.token ?? secret).catch(() => (doorsVersionAsked = -1));
+  }
+  return reply;
+}
+
+/** Whether who is signed in has all of these scopes. */
+export function may(...scopes: Scope[]): boolean {
+  return scopes.every((scope) => session.value?.caller.scopes.includes(scope));
+}
+
+/** Whether the rights reach this ledger; `*` asks for all, as routes without a ledger in their path do. */
+export function reaches(ledger: string): boolean {
+  return (session.value?.caller.ledgers ?? []).some((own) => (own.endsWith("*") ? ledger.startsWith(own.slice(0, -1)) : own === ledger));
+}

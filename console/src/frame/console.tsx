@@ -1,0 +1,139 @@
+import { useErrorBoundary, useLayoutEffect, useState } from "preact/hooks";
+import { get } from "../door/calls";
+import { useCell } from "../door/cell";
+import { useRead } from "../door/read";
+import { reaches, session, signOut } from "../door/session";
+import type { Schemas } from "../door/types";
+import { Dialog } from "../parts/dialog";
+import { Headline } from "../parts/headline";
+import { Notice } from "../parts/notice";
+import { Loading, Shown } from "../parts/shown";
+import { knownZone, timeText, zoneText } from "../words/days";
+import { Head, listLedgers } from "./head";
+import { Help } from "./help";
+import { News } from "./news";
+import type { Page, PageProps } from "./page";
+import { GROUPS, isAllowed, loadPage, PAGES, viewOf } from "./pages";
+import { go, href, place, type Place } from "./router";
+import { SignIn } from "./sign-in";
+
+function Menu({ ledger, current }: { ledger: string; current?: string }) {
+  const groups = GROUPS.map(({ title, pages }) => ({ title, pages: pages.filter((page) => !page.under && isAllowed(page)) }));
+  return (
+    <nav class="menu" aria-label="Pages">
+      {groups.filter(({ pages }) => pages.length > 0).map(({ title, pages }) => (
+        <div key={title}>
+          <p>{title}</p>
+          <ul aria-label={title}>
+            {pages.map((page) => (
+              <li key={page.name}>
+                <a href={href(ledger, page.name)} aria-current={page.name === current ? "page" : undefined}>
+                  {page.title}
+                </a>
+              </li>
+            ))}
+          </ul>
+        </div>
+      ))}
+    </nav>
+  );
+}
+
+function View({ page, ...props }: PageProps & { page: Page }) {
+  const [fault] = useErrorBoundary() as [unknown, unknown];
+  const [loading, setLoading] = useState<"done" | "failed">();
+  const Drawn = viewOf(page);
+  useLayoutEffect(() => {
+    if (!Drawn) loadPage(page).then(() => setLoading("done"), () => setLoading("failed"));
+  }, [page]);
+  if (fault || loading === "failed")
+    return <Headline tone="bad" title="This page could not be shown.">Load it again; if its data centre is gone, at another one. {fault instanceof Error && fault.message}</Headline>;
+  return Drawn ? <Drawn {...props} /> : <Loading doing="Loading the page" />;
+}
+
+function Content({ at, page }: { at: Place; page?: Page }) {
+  const { ledger, id, query } = at;
+  const rules = useRead((signal) => get("/v1/ledgers/{ledger}", { ledger }, { signal }), [ledger]);
+  const zone = knownZone(query.zone ?? rules.data?.time_zone);
+  if (!page) return <Headline title="There is no such page.">Choose one from the menu.</Headline>;
+  if (!isAllowed(page)) return <Headline title="Your role may not see this page.">Ask who manages the keys, or sign in with another.</Headline>;
+  if (!rules.data && !page.cluster) return <Shown read={rules} doing={`Opening ${ledger}`} whole>{() => null}</Shown>;
+  return (
+    <>
+      {rules.data?.sandbox && !page.cluster && <Notice tone="wait">{ledger} is a sandbox: no real money.</Notice>}
+      <View key={JSON.stringify([ledger, page.name, id])} page={page} ledger={ledger} id={id} query={query} zone={zone} rules={rules.data} />
+      <p class="print-only lesser">
+        PaxLedger, ledger {ledger}. Opened {timeText(Date.now(), zone)} by {session.value?.caller.person}. Times in {zoneText(zone)}.
+      </p>
+    </>
+  );
+}
+
+async function firstLedger(caller: Schemas["Caller"]): Promise<string | undefined> {
+  return reaches("main") ? "main" : (caller.ledgers.find((name) => !name.endsWith("*")) ?? (await listLedgers())[0]?.id);
+}
+
+/** Leads from an address without a page to the first that the role has. */
+function Start({ at, caller }: { at: Place; caller: Schemas["Caller"] }) {
+  const page = PAGES.find((one) => !one.under && isAllowed(one));
+  const ledger = useRead(async () => at.ledger || firstLedger(caller), [at.ledger]);
+  useLayoutEffect(() => {
+    if (page && ledger.data) go(href(ledger.data, page.name), "replace");
+  }, [page, ledger.data]);
+  if (page && ledger.data) return null;
+  return (
+    <main class="alone">
+      <Shown read={ledger} doing="Looking for your ledgers" whole>
+        {() => (
+          <Headline title={page ? "Your key names no ledger that exists." : "Your role has no page here."}>
+            The console is for the roles reader, corrector, auditor and operator.{" "}
+            <button type="button" class="link" onClick={signOut}>
+              Sign out
+            </button>
+          </Headline>
+        )}
+      </Shown>
+    </main>
+  );
+}
+
+export function Console() {
+  const at = useCell(place);
+  const signedIn = useCell(session);
+  if (!signedIn)
+    return (
+      <main class="alone">
+        <p class="brand">PaxLedger</p>
+        <Headline title="Sign in" />
+        <SignIn />
+      </main>
+    );
+  const { caller, ended } = signedIn;
+  const page = PAGES.find(({ name }) => name === at.page);
+  const current = page?.under ?? page?.name;
+  return (
+    <div key={caller.name}>
+      {at.ledger && at.page ? (
+        <div class="frame">
+          <button type="button" class="skip" onClick={() => document.querySelector<HTMLElement>("main h1")?.focus()}>
+            Skip to the page
+          </button>
+          <Head at={at} stays={current ?? ""} caller={caller} />
+          <Menu ledger={at.ledger} current={current} />
+          <main>
+            <News />
+            <Content at={at} page={page} />
+          </main>
+        </div>
+      ) : (
+        <Start at={at} caller={caller} />
+      )}
+      <Help />
+      {ended && (
+        <Dialog title="You were signed out; what you typed is kept." onClose={signOut}>
+          <SignIn />
+        </Dialog>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,85 @@
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { allRows, get } from "../door/calls";
+import { useRead } from "../door/read";
+import { may, signOut } from "../door/session";
+import type { Schemas } from "../door/types";
+import { Text } from "../parts/text";
+import { helpShown } from "./keyboard";
+import { go, href, type Place } from "./router";
+
+const LEDGERS_LISTED = 1000;
+const WAITING_COUNTED = 100;
+
+export function listLedgers(): Promise<Schemas["Ledger"][]> {
+  return may("ledgers:read") ? allRows((cursor) => get("/v1/ledgers", { limit: LEDGERS_LISTED, cursor }), LEDGERS_LISTED) : Promise.resolve([]);
+}
+
+function LedgerChoice({ at, stays }: { at: Place; stays: string }) {
+  const names = new Set(useRead(listLedgers, []).data?.map(({ id }) => id)).add(at.ledger);
+  return (
+    <select aria-label="Ledger" value={at.ledger} onChange={(event) => go(href(event.currentTarget.value, stays, "", { q: at.query.q }))}>
+      {[...names].map((name) => (
+        <option key={name}>{name}</option>
+      ))}
+    </select>
+  );
+}
+
+function SearchBox({ at }: { at: Place }) {
+  const box = useRef<HTMLInputElement>(null);
+  const asked = at.page === "search" ? (at.query.q ?? "") : undefined;
+  useLayoutEffect(() => {
+    if (!box.current || asked === undefined) return;
+    box.current.value = asked;
+    if (asked === "") box.current.focus();
+  }, [asked]);
+  const submit = (event: Event) => {
+    event.preventDefault();
+    go(href(at.ledger, "search", "", { q: box.current?.value.trim(), open: "1" }));
+  };
+  return (
+    <form role="search" onSubmit={submit}>
+      <input id="search" ref={box} type="search" aria-label="Search" placeholder="Payment, account, reference, amount, day" maxLength={255} autocomplete="off" spellcheck={false} />
+      <kbd aria-hidden="true">/</kbd>
+    </form>
+  );
+}
+
+function WaitingLink({ ledger }: { ledger: string }) {
+  const waiting = useRead(
+    (signal) => allRows((cursor) => get("/v1/ledgers/{ledger}/approvals", { ledger, status: "pending", limit: 1000, cursor }, { signal }), WAITING_COUNTED),
+    [ledger],
+    30_000,
+  );
+  const count = waiting.problem ? 0 : (waiting.data?.length ?? 0);
+  return (
+    <a href={href(ledger, "waiting")}>
+      Waiting {count > 0 && <span class="badge wait">{count >= WAITING_COUNTED ? `${WAITING_COUNTED}+` : count}</span>}
+    </a>
+  );
+}
+
+/** `stays`: the page that is opened in another ledger. */
+export function Head({ at, stays, caller }: { at: Place; stays: string; caller: Schemas["Caller"] }) {
+  return (
+    <header class="head">
+      <a class="brand" href={href(at.ledger, "")}>
+        PaxLedger
+      </a>
+      <LedgerChoice at={at} stays={stays} />
+      {may("transfers:read", "accounts:read") && <SearchBox at={at} />}
+      <div class="who">
+        {may("approvals:write") && <WaitingLink ledger={at.ledger} />}
+        <span class="lesser">
+          <Text>{caller.person}</Text>
+        </span>
+        <button type="button" class="link" aria-label="Keys and colours" title="Keys and colours" onClick={() => helpShown.set(true)}>
+          ?
+        </button>
+        <button type="button" class="link" onClick={signOut}>
+          Sign out
+        </button>
+      </div>
+    </header>
+  );
+}

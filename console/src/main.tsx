@@ -1,0 +1,18 @@
+import { render } from "preact";
+import "./styles/base.css";
+import "./styles/frame.css";
+import "./styles/parts.css";
+import { resumeDeeds } from "./door/deeds";
+import { resumeSession } from "./door/session";
+import { Console } from "./frame/console";
+import { listenToKeys } from "./frame/keyboard";
+import { loadAllPages } from "./frame/pages";
+import { copyAmountsPlainly } from "./parts/amount";
+
+resumeSession();
+resumeDeeds();
+listenToKeys();
+copyAmountsPlainly();
+render(<Console />, document.getElementById("console") ?? document.body);
+// The page has to outlive the data centre that served it.
+setTimeout(loadAllPages, 500);

@@ -1,0 +1,87 @@
+import type { ComponentChildren } from "preact";
+import type { Deed, Wish } from "../door/deeds";
+import type { Problem } from "../door/problem";
+import { useNow } from "../door/read";
+import { may } from "../door/session";
+import { href } from "../frame/router";
+import { problemText } from "../words/problems";
+import { Copy } from "./buttons";
+import { Notice } from "./notice";
+import { Span } from "./shown";
+
+const LONG_MS = 30_000;
+
+function Unknown({ wish, since }: { wish?: Wish; since: number }) {
+  const long = useNow() - since > LONG_MS;
+  const sent = wish?.request;
+  const report = [`Outcome unknown since ${new Date(since).toISOString()}: ${wish?.what}`, `${sent?.method.toUpperCase()} ${sent?.target}`];
+  return (
+    <Notice tone="wait" urgent>
+      <strong>
+        {long ? "Still not known" : "Not known yet"} whether {wish?.whether}.
+      </strong>{" "}
+      {long ? (
+        <>
+          It cannot happen twice. Keep this tab open, and tell operations:{" "}
+          <Copy text={[...report, typeof sent?.body === "string" ? sent.body.slice(0, 1000) : ""].join("\n")}>Copy what they need</Copy>
+        </>
+      ) : (
+        "Checking; just wait."
+      )}
+    </Notice>
+  );
+}
+
+interface Props<T> {
+  deed: Pick<Deed<T>, "wish" | "outcome" | "dismiss">;
+  /** What is said when it is done. */
+  done?: (answer: T) => ComponentChildren;
+  /** Better words for a refusal than its code's, where the page has them. */
+  refused?: (problem: Problem) => ComponentChildren;
+}
+
+/** How a deed stands. Draw it wherever its `useDeed` is. */
+export function DeedNews<T>({ deed: { wish, outcome, dismiss }, done, refused }: Props<T>) {
+  switch (outcome?.kind) {
+    case undefined:
+      return null;
+    case "working":
+      return <Notice>Sending …</Notice>;
+    case "unknown":
+      return <Unknown wish={wish} since={outcome.since} />;
+    case "retrying":
+      return (
+        <Notice tone="wait">
+          <strong>Not carried out.</strong> Nothing was changed. {problemText(outcome.problem)} Next try in <Span until={outcome.nextTry} />.{" "}
+          <button type="button" class="link" onClick={dismiss}>
+            Stop trying
+          </button>
+        </Notice>
+      );
+    case "done":
+      return (
+        <Notice tone="good">
+          {outcome.already && <strong>Already done, perhaps by a colleague. </strong>}
+          {done?.(outcome.answer) ?? "Done."}
+        </Notice>
+      );
+    case "waits":
+      return (
+        <Notice tone="wait">
+          <strong>Waiting for a second person.</strong> Nothing was changed yet; it is carried out when they approve.{" "}
+          {may("approvals:write") && <a href={href(outcome.approval.ledger, "waiting", outcome.approval.id)}>Show the request</a>}
+        </Notice>
+      );
+    case "failed":
+      return outcome.doubt ? (
+        <Notice tone="wait" urgent>
+          <strong>Not known whether {wish?.whether}.</strong> The first try got no answer, and its repeat was turned away ({outcome.problem.code}). Look at how
+          it stands before you try again.
+        </Notice>
+      ) : (
+        <Notice tone="bad">
+          <strong>Not done.</strong> {refused?.(outcome.problem) ?? problemText(outcome.problem)}
+        </Notice>
+      );
+  }
+}

@@ -1,0 +1,64 @@
+import type { ComponentChildren } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import type { Problem } from "../door/problem";
+import { type Read, useNow } from "../door/read";
+import { place, setQuery } from "../frame/router";
+import { spanText } from "../words/days";
+import { problemText } from "../words/problems";
+import { Headline } from "./headline";
+import { Notice } from "./notice";
+
+/** Nothing for 0.2 s, so that a quick answer does not flicker. */
+export function Loading({ doing }: { doing: string }) {
+  const [stage, setStage] = useState(0);
+  useEffect(() => {
+    const timers = [200, 3000].map((ms, index) => setTimeout(() => setStage(index + 1), ms));
+    return () => timers.forEach(clearTimeout);
+  }, []);
+  return (
+    <p class="loading lesser" role="status">
+      {["", `${doing} …`, `Still ${doing.charAt(0).toLowerCase()}${doing.slice(1)} …`][stage]}
+    </p>
+  );
+}
+
+/** A time that counts by itself, and is not spoken anew each second. */
+export function Span({ since, until }: { since?: number; until?: number }) {
+  const now = useNow();
+  return <span aria-live="off">{spanText((until ?? now) - (since ?? now))}</span>;
+}
+
+function Failure({ read, problem }: { read: Read<unknown>; problem: Problem }) {
+  return (
+    <Notice tone={problem.passes ? "wait" : "bad"}>
+      {read.at ? <>These figures are <Span since={read.at} /> old.</> : "Could not be read. Nothing was changed."} {problemText(problem)}{" "}
+      {read.nextTry ? (
+        <>Next try in <Span until={read.nextTry} />.</>
+      ) : place.value.query.cursor ? (
+        <button type="button" class="link" onClick={() => setQuery({})}>First page</button>
+      ) : (
+        <button type="button" class="link" onClick={read.again}>Try again</button>
+      )}
+    </Notice>
+  );
+}
+
+interface Props<T> {
+  read: Read<T>;
+  /** "Looking in main" */
+  doing: string;
+  /** The page's headline is among the children, so a failure needs one of its own. */
+  whole?: boolean;
+  children: (data: T) => ComponentChildren;
+}
+
+/** The result of a read; or that it is loading, failed, or is old. */
+export function Shown<T>({ read, doing, whole, children }: Props<T>) {
+  return (
+    <>
+      {read.problem && whole && !read.at && <Headline title="This cannot be shown just now." />}
+      {read.problem && <Failure read={read} problem={read.problem} />}
+      {read.at ? children(read.data as T) : !read.problem && <Loading doing={doing} />}
+    </>
+  );
+}
