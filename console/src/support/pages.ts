@@ -1,3 +1,12 @@
 import type { Page } from "../frame/page";
+import Payment from "./payment";
+import Search from "./search";
 
-export const pages: Page[] = [];
+// Search and payment come with the frame: they are what somebody waits for with a customer on the line.
+export const pages: Page[] = [
+  { name: "search", title: "Search", needs: ["transfers:read", "accounts:read"], load: { default: Search } },
+  { name: "payment", title: "Payment", needs: ["transfers:read"], under: "search", load: { default: Payment } },
+  { name: "accounts", title: "Accounts", needs: ["accounts:read"], load: () => import("./accounts") },
+  { name: "account", title: "Account", needs: ["accounts:read"], under: "accounts", load: () => import("./account") },
+  { name: "waiting", title: "Waiting", needs: ["approvals:write"], load: () => import("./waiting") },
+];

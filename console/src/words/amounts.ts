@@ -1,5 +1,7 @@
+import type { Schemas } from "../door/types";
+
 /** An amount in the smallest unit, as the API writes it or as a number to reckon with. */
-export type Minor = string | bigint;
+export type Minor = Schemas["Amount"] | bigint;
 
 export const THIN_SPACE = "\u202f";
 const MINUS = "\u2212";

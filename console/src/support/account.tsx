@@ -1,0 +1,129 @@
+import type { VNode } from "preact";
+import { get } from "../door/calls";
+import { absent } from "../door/problem";
+import { useRead } from "../door/read";
+import { may } from "../door/session";
+import type { Schemas } from "../door/types";
+import type { PageProps } from "../frame/page";
+import { href } from "../frame/router";
+import { Amount } from "../parts/amount";
+import { Headline } from "../parts/headline";
+import { Notice } from "../parts/notice";
+import { Shown } from "../parts/shown";
+import { Facts, Pager, Table } from "../parts/table";
+import { Text } from "../parts/text";
+import type { Minor } from "../words/amounts";
+import { timeText, zoneText } from "../words/days";
+import { AccountLink, PaymentLink } from "./links";
+import { hindranceOf } from "./lists";
+import { isId } from "./question";
+import { Statement, versionOf } from "./statement";
+
+type Account = Schemas["Account"];
+type Props = PageProps & { account: Account };
+
+function Holds({ ledger, account, zone, query: { holds: cursor } }: Props) {
+  const { id, asset, normal_side } = account;
+  const read = useRead((signal) => get("/v1/ledgers/{ledger}/accounts/{id}/holds", { ledger, id, limit: 20, cursor }, { signal }), [ledger, id, cursor, versionOf(account)]);
+  return (
+    <Shown read={read} doing="Reading the holds">
+      {(page) => (
+        <>
+          <Table
+            caption={<>Held, not paid yet <span class="lesser">(times in {zoneText(zone)})</span></>}
+            rows={page.data}
+            columns={[
+              { head: "Hold", cell: (hold) => <PaymentLink ledger={hold.ledger ?? ledger} id={hold.id} /> },
+              { head: "Other account", cell: (hold) => <AccountLink ledger={hold.counterpart_ledger ?? ledger} id={hold.counterpart} /> },
+              { head: "Runs out", cell: (hold) => (hold.expires_at ? timeText(hold.expires_at, zone) : "Never") },
+              { head: "If it is paid", figures: true, cell: (hold) => <Amount of={BigInt(hold.remaining_amount) * (hold.side === normal_side ? 1n : -1n)} asset={asset} signed /> },
+            ]}
+          />
+          <Pager page={page} name="holds" />
+        </>
+      )}
+    </Shown>
+  );
+}
+
+function limitText({ limit, normal_side, overdraft, asset }: Account) {
+  if (limit === "none") return "None: the balance may be anything";
+  const floor = (limit === "debits_must_not_exceed_credits") === (normal_side === "credit");
+  return <>The balance may not go {floor ? "below" : "above"} <Amount of={BigInt(overdraft) * (floor ? -1n : 1n)} asset={asset} /></>;
+}
+
+function Limits({ account, zone }: Props) {
+  const { asset, spending, spent } = account;
+  const limit = (most: Minor | null | undefined, used?: Minor | null) =>
+    most && <><Amount of={most} asset={asset} />{used && <>, of which <Amount of={used} asset={asset} /> are used</>}</>;
+  const metadata = Object.entries(account.metadata ?? {});
+  return (
+    <details open={Boolean(spending)}>
+      <summary>Limits and data</summary>
+      <Facts
+        rows={[
+          ["Limit", limitText(account)],
+          ["Most for one payment", limit(spending?.payment)],
+          ["Most in a day", limit(spending?.day, spent?.day)],
+          ["Most in a month", limit(spending?.month, spent?.month)],
+          ["Grows by", `${account.normal_side}s`],
+          ["Opened", account.created_at && timeText(account.created_at, zone)],
+          ...metadata.map(([name, value]): [VNode, VNode] => [<Text>{name}</Text>, <Text>{typeof value === "string" ? value : JSON.stringify(value)}</Text>]),
+        ]}
+      />
+    </details>
+  );
+}
+
+/** Rows never move by themselves: news is offered. */
+function Movement({ ledger, account, since, onShow }: { ledger: string; account: Account; since: number; onShow: () => void }) {
+  const now = useRead((signal) => get("/v1/ledgers/{ledger}/accounts/{id}", { ledger, id: account.id }, { signal }), [ledger, account.id, since], 10_000);
+  if (!now.data || versionOf(now.data) === versionOf(account)) return null;
+  return (
+    <Notice>
+      The account has moved since. <button type="button" class="link" onClick={onShow}>Show how it stands now</button>
+    </Notice>
+  );
+}
+
+function Told({ at, again, ...props }: Props & { at: number; again: () => void }) {
+  const { ledger, account, zone } = props;
+  const { id, asset, balances } = account;
+  const balance = BigInt(balances.balance);
+  const aside = balance - BigInt(balances.available);
+  const hindrance = hindranceOf(account);
+  const hasHolds = BigInt(balances.debits_pending) + BigInt(balances.credits_pending) > 0n;
+  return (
+    <>
+      <Headline
+        about={<>Account in {ledger}, as of {timeText(at, zone, "seconds")} in {zoneText(zone)}</>}
+        title={<><Text>{id}</Text> {balance < 0n ? "is overdrawn by" : "has"} <Amount of={balance < 0n ? -balance : balance} asset={asset} />.</>}
+      >
+        {aside > 0n ? <><Amount of={aside} asset={asset} /> are set aside, which leaves <Amount of={balances.available} asset={asset} /> available.</> : "Nothing is set aside."}
+        {hindrance && <strong class="wait"> {hindrance}.</strong>}
+      </Headline>
+      <Movement ledger={ledger} account={account} since={at} onShow={again} />
+      <Limits {...props} />
+      {hasHolds && may("transfers:read") && <Holds {...props} />}
+      <Statement {...props} />
+    </>
+  );
+}
+
+export default function AccountPage(props: PageProps) {
+  const { ledger, id } = props;
+  const read = useRead(async (signal) => (isId(id) ? get("/v1/ledgers/{ledger}/accounts/{id}", { ledger, id }, { signal }).catch(absent) : undefined), [ledger, id]);
+  return (
+    <Shown read={read} doing={`Looking in ${ledger}`} whole>
+      {(account) =>
+        account ? (
+          <Told {...props} account={account} at={read.at ?? 0} again={read.again} />
+        ) : (
+          <Headline title={<>{ledger} has no account “<Text>{id}</Text>”.</>}>
+            <a href={href(ledger, "accounts", "", { prefix: id.slice(0, 2) })}>Look for a similar one</a>
+          </Headline>
+        )
+      }
+    </Shown>
+  );
+}

@@ -1,0 +1,46 @@
+import { get } from "../door/calls";
+import { useRead } from "../door/read";
+import type { PageProps } from "../frame/page";
+import { setQuery } from "../frame/router";
+import { Field } from "../parts/fields";
+import { Headline } from "../parts/headline";
+import { Shown } from "../parts/shown";
+import { Pager } from "../parts/table";
+import { Text } from "../parts/text";
+import { timeText, zoneText } from "../words/days";
+import { AccountTable } from "./lists";
+import { isId } from "./question";
+
+const NONE = { data: [], has_more: false, next_cursor: null };
+
+export default function Accounts({ ledger, query: { prefix, cursor }, zone }: PageProps) {
+  const begins = prefix?.trim() || undefined;
+  const read = useRead(
+    async (signal) => (begins && !isId(begins) ? NONE : get("/v1/ledgers/{ledger}/accounts", { ledger, prefix: begins, cursor }, { signal })),
+    [ledger, begins, cursor],
+  );
+  if (read.data?.data.length === 0 && !begins && !cursor)
+    return (
+      <Headline title={`No account yet in ${ledger}.`}>
+        Programs open accounts through <a href="/docs">the API</a>, people with <code>ledgerctl account open</code>.
+      </Headline>
+    );
+  return (
+    <>
+      <Headline title={`Accounts in ${ledger}`}>By name, 100 to a page.</Headline>
+      <div class="filters">
+        <Field label="Name begins with" type="search" value={prefix ?? ""} maxLength={64} onInput={(text) => setQuery({ prefix: text })} />
+      </div>
+      <Shown read={read} doing={`Looking in ${ledger}`}>
+        {(page) => (
+          <>
+            {page.data.length === 0 && <p class="empty" role="status">No account begins with “<Text>{begins}</Text>”. Capitals count.</p>}
+            <AccountTable rows={page.data.map((account) => ({ ledger, account }))} />
+            <Pager page={page} />
+            <p class="lesser">As of {timeText(read.at ?? 0, zone, "seconds")} in {zoneText(zone)}.</p>
+          </>
+        )}
+      </Shown>
+    </>
+  );
+}

@@ -1,0 +1,36 @@
+import type { Schemas } from "../door/types";
+import { amountText } from "../words/amounts";
+import { dayText, isDay } from "../words/days";
+
+type Approval = Schemas["Approval"];
+
+/** The payment that a request would refund, and its ledger, which need not be the one whose rules make it wait. */
+export function refundedBy({ path }: Approval): { ledger: string; id: string; whole: boolean } | undefined {
+  const [, ledger, kind, id] = /^\/v1\/ledgers\/([^/]+)\/(transfers|transactions)\/([^/]+)\/reverse$/.exec(path) ?? [];
+  return ledger && id ? { ledger: decodeURIComponent(ledger), id: decodeURIComponent(id), whole: kind === "transactions" } : undefined;
+}
+
+/** The door's reason, with amounts as people write them where it names their asset. */
+export function reasonText({ reason }: Approval): string {
+  const asset = /\b[A-Z][A-Z0-9]*\/\d+\b/.exec(reason)?.[0];
+  const worded = asset ? reason.replace(` of ${asset}`, "").replace(`, in ${asset}`, "").replace(/(?<=\s)\d+(?=[\s,]|$)/g, (minor) => amountText(minor, asset)) : reason;
+  return `${worded.charAt(0).toUpperCase()}${worded.slice(1)}.`;
+}
+
+/** What a request would do, as on a button. */
+export function askedText(approval: Approval): string {
+  const { path, method, reason, request } = approval;
+  const refund = refundedBy(approval);
+  if (refund) {
+    const [, minor, asset] = /refunds (\d+) of (\S+\/\d+)/.exec(reason) ?? [];
+    // Of several payments the reason names one asset only.
+    if (refund.whole) return `Refund the payments of ${refund.id}`;
+    return `Refund ${minor && asset ? `${amountText(minor, asset)} of ` : ""}${refund.id}`;
+  }
+  const name = decodeURIComponent(/\/(?:accounts|keys)\/([^/]+)/.exec(path)?.[1] ?? "");
+  const body: Record<string, unknown> = request?.body ?? {};
+  if (/^\/v1\/ledgers\/[^/]+\/accounts\//.test(path)) return `Change the limits of ${name}`;
+  if (path.startsWith("/v1/access/keys")) return name ? `Give the key ${name} a new secret` : "Make a key";
+  if (path.endsWith("/periods")) return typeof body.through === "string" && isDay(body.through) ? `Close the books through ${dayText(body.through)}` : "Close a period";
+  return path.endsWith("/four-eyes") ? "Change what needs a second person" : `${method} ${path}`;
+}

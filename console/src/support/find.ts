@@ -1,0 +1,141 @@
+import { get, type PageOf } from "../door/calls";
+import { absent, asProblem, type Problem } from "../door/problem";
+import type { Args, Schemas } from "../door/types";
+import { isId, isPaymentId, type Question, readingsOf } from "./question";
+
+type Transfer = Schemas["Transfer"];
+type Filters = Omit<Args<"get", "/v1/ledgers/{ledger}/transfers">, "ledger">;
+
+export interface Found {
+  /** Exact hits first, then the newest. */
+  payments: { ledger: string; payment: Transfer }[];
+  accounts: { ledger: string; account: Schemas["Account"] }[];
+  /** Not all was looked through. */
+  more: boolean;
+  /** Of the ways of asking that failed. */
+  problems: Problem[];
+}
+
+// A page of a search takes a bounded time, and may be empty though there is more.
+const PAGES_MAX = 5;
+
+/** Asks one ledger for one text, in all the ways at once. */
+class Finder {
+  readonly found: Found = { payments: [], accounts: [], more: false, problems: [] };
+  private readonly ledger: string;
+
+  constructor(
+    private readonly rules: Schemas["Ledger"],
+    private readonly limit: number,
+    private readonly signal: AbortSignal,
+  ) {
+    this.ledger = rules.id;
+  }
+
+  async find(text: string, question: Question): Promise<void> {
+    const prefix = isId(text) ? text : question.words;
+    const [byId, byReference, byParts, byWords, accounts] = await Promise.all([
+      this.noted(this.byId(text)),
+      this.noted(this.list({ reference: text })),
+      this.noted(this.byParts(question)),
+      this.noted(this.byWords(text, {})),
+      this.noted(this.accounts(prefix)),
+    ]);
+    const newest = (rows: Transfer[]) => rows.sort((one, other) => timeOf(other).localeCompare(timeOf(one)));
+    const byName = new Map([...byId, ...newest(byReference), ...newest([...byParts, ...byWords])].map((payment) => [payment.id, payment]));
+    this.found.payments = [...byName.values()].map((payment) => ({ ledger: this.ledger, payment }));
+    this.found.accounts = accounts.map((account) => ({ ledger: this.ledger, account }));
+  }
+
+  private noted<Row>(rows: Promise<Row[]>): Promise<Row[]> {
+    return rows.catch((thrown) => {
+      this.found.problems.push(asProblem(thrown));
+      return [];
+    });
+  }
+
+  private async rows<Row>(read: (cursor?: string) => Promise<PageOf<Row>>): Promise<Row[]> {
+    let page = await read();
+    const rows = page.data;
+    for (let pages = 1; page.has_more && page.next_cursor && rows.length < this.limit && pages < PAGES_MAX; pages++) {
+      page = await read(page.next_cursor);
+      rows.push(...page.data);
+    }
+    this.found.more ||= page.has_more;
+    return rows;
+  }
+
+  private list(filters: Filters): Promise<Transfer[]> {
+    const { ledger, limit, signal } = this;
+    return this.rows((cursor) => get("/v1/ledgers/{ledger}/transfers", { ledger, ...filters, limit, cursor }, { signal }));
+  }
+
+  /** Refused payments are found only when they are asked for. */
+  private async search(filters: Filters): Promise<Transfer[]> {
+    const refused = this.rules.search?.refused ? this.list({ ...filters, status: "refused" }) : [];
+    return (await Promise.all([this.list(filters), refused])).flat();
+  }
+
+  private accounts(prefix: string): Promise<Schemas["Account"][]> {
+    const { ledger, limit, signal } = this;
+    return isId(prefix) ? this.rows((cursor) => get("/v1/ledgers/{ledger}/accounts", { ledger, prefix, limit, cursor }, { signal })) : Promise.resolve([]);
+  }
+
+  private async byId(id: string): Promise<Transfer[]> {
+    const { ledger, signal } = this;
+    const [payment, whole] = await Promise.all([
+      isPaymentId(id) ? get("/v1/ledgers/{ledger}/transfers/{id}", { ledger, id }, { signal }).catch(absent) : undefined,
+      isId(id) ? get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id }, { signal }).catch(absent) : undefined,
+    ]);
+    return whole?.transfers?.length ? whole.transfers : payment ? [payment] : [];
+  }
+
+  private byWords(words: string, filters: Filters): Promise<Transfer[]> {
+    if (!this.rules.search?.reference) return Promise.resolve([]);
+    // The door says which texts have no word to look for, or too many: no reference begins so.
+    return this.search({ ...filters, reference_prefix: words }).catch((thrown) => {
+      if (asProblem(thrown).errors.some(({ parameter }) => parameter === "reference_prefix")) return [];
+      throw thrown;
+    });
+  }
+
+  /** The books count in the smallest unit, so an amount is asked for once for each number of decimals that it may have. */
+  private async minors(amount: NonNullable<Question["amount"]>): Promise<string[]> {
+    const some = await get("/v1/ledgers/{ledger}/accounts", { ledger: this.ledger, limit: 100 }, { signal: this.signal });
+    const decimals = Math.min(30, /[.,](\d+)$/.exec(amount.digits)?.[1]?.length ?? 0);
+    const unseen = some.has_more ? [0, 2, 3, decimals].map((scale) => `${amount.code ?? "ANY"}/${scale}`) : [];
+    const assets = [...some.data.map(({ asset }) => asset), ...unseen];
+    return [...new Set(assets.flatMap((asset) => readingsOf(amount, asset)).map(String))];
+  }
+
+  private async byParts({ amount, day, words }: Question): Promise<Transfer[]> {
+    if (!(amount || day) || !this.rules.search || (amount && !this.rules.search.amount)) return [];
+    const asked = (amount ? await this.minors(amount) : [undefined]).flatMap((minor) => {
+      const filters = { amount: minor, on: day?.day };
+      if (!words) return [this.search(filters)];
+      return [this.byWords(words, filters), ...(isId(words) ? [this.search({ ...filters, account: words })] : [])];
+    });
+    const fits = (row: Transfer) => !amount || !row.asset || readingsOf(amount, row.asset).map(String).includes(row.amount ?? "");
+    return (await Promise.all(asked)).flat().filter(fits);
+  }
+}
+
+export function timeOf(payment: Transfer): string {
+  return payment.committed_at ?? payment.refusal_figures?.refused_at ?? "";
+}
+
+/** `limit`: of the hits of each way of asking. */
+export async function find(ledgers: Schemas["Ledger"][], text: string, question: Question, limit: number, signal: AbortSignal): Promise<Found> {
+  const all: Found = { payments: [], accounts: [], more: false, problems: [] };
+  for (const rules of ledgers) {
+    const finder = new Finder(rules, limit, signal);
+    await finder.find(text, question);
+    all.payments.push(...finder.found.payments);
+    all.accounts.push(...finder.found.accounts);
+    all.problems.push(...finder.found.problems);
+    all.more ||= finder.found.more;
+  }
+  // "Nothing fits" would not be true.
+  if (all.problems[0] && all.payments.length + all.accounts.length === 0) throw all.problems[0];
+  return all;
+}

@@ -1,0 +1,183 @@
+import type { ComponentChildren } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { call, get, request } from "../door/calls";
+import { type Deed, deedId } from "../door/deeds";
+import { absent, asProblem, type Problem } from "../door/problem";
+import { useRead } from "../door/read";
+import type { Schemas } from "../door/types";
+import { Amount } from "../parts/amount";
+import { AmountField, Field, typedAmount } from "../parts/fields";
+import { Shown } from "../parts/shown";
+import { amountText } from "../words/amounts";
+import { problemText } from "../words/problems";
+import { Moved } from "./sentences";
+import { refundableOf, refundedOf } from "./standing";
+import { changeOf, payerOf, type Story } from "./story";
+
+type Transfer = Schemas["Transfer"];
+
+interface Props {
+  /** As it stood when the form was opened: what a colleague does meanwhile must not make a second refund out of the same wish. */
+  story: Story;
+  asset: string;
+  deed: Deed<Transfer>;
+  onClose: () => void;
+}
+
+// The numbers that a second person has turned down in this tab.
+const declined = new Set<string>();
+
+/**
+ * The id of the next follow-up of a payment in this state, the same for all who see it so. The amount is no part of it: of two colleagues
+ * with two amounts only one gets through. A refusal stays with its id for ever, so the try after it has the next number.
+ */
+async function nextId(kind: string, { ledger, payment }: Story): Promise<string> {
+  for (let tries = 0; ; tries++) {
+    const id = await deedId(kind, ledger, payment.id, String(refundedOf(payment)), tries);
+    const earlier = await get("/v1/ledgers/{ledger}/transfers/{id}", { ledger, id }).catch(absent);
+    if (earlier ? earlier.status !== "refused" : !declined.has(id)) return id;
+  }
+}
+
+/** After this the same refund is a new request to the second person. */
+export function askAnew(deed: Deed<Transfer>): void {
+  const body = deed.wish?.request.body;
+  if (typeof body === "string") declined.add((JSON.parse(body) as { id: string }).id);
+}
+
+export function refundRefusalText(problem: Problem, story: Story): string {
+  if (problem.code === "approval_decided") return "The second person declined this refund, or let it run out.";
+  const short = problem.code === "insufficient_funds" ? story.credit : problem.code === "credit_limit_exceeded" ? story.debit : undefined;
+  const lessens = short && changeOf(short, short === story.credit ? "debit" : "credit", 1n) === -1n;
+  return lessens ? `${short.id} has too little to give back.` : problemText(problem);
+}
+
+function useSettled<T>(value: T, ms: number): T {
+  const [settled, settle] = useState(value);
+  useEffect(() => {
+    const timer = setTimeout(() => settle(value), ms);
+    return () => clearTimeout(timer);
+  }, [value]);
+  return settled;
+}
+
+/** Undefined where the books would take it. */
+async function refusalOf(dryRun: Promise<unknown>): Promise<Problem | undefined> {
+  try {
+    await dryRun;
+    return undefined;
+  } catch (thrown) {
+    if (![409, 422].includes(asProblem(thrown).status)) throw thrown;
+    return asProblem(thrown);
+  }
+}
+
+interface FormProps extends Pick<Props, "deed" | "onClose"> {
+  title: string;
+  button: string;
+  /** Undefined while it cannot be sent. */
+  onSubmit?: () => void;
+  children: ComponentChildren;
+}
+
+function Form({ title, button, deed, onSubmit, onClose, children }: FormProps) {
+  const submit = (event: Event) => {
+    event.preventDefault();
+    onSubmit?.();
+  };
+  const escape = (event: KeyboardEvent) => {
+    if (event.key !== "Escape" || deed.busy) return;
+    event.preventDefault();
+    onClose();
+  };
+  return (
+    <form class="panel stack no-print" aria-label={title} onSubmit={submit} onKeyDown={escape}>
+      <h2>{title}</h2>
+      {children}
+      <div class="actions">
+        <button class="primary" aria-disabled={deed.busy || !onSubmit}>{button}</button>
+        {!deed.busy && <button type="button" class="link" onClick={onClose}>Cancel</button>}
+      </div>
+    </form>
+  );
+}
+
+function RefundPreview({ story, asset, amount }: { story: Story; asset: string; amount: bigint }) {
+  const back = { ...story, debit: story.credit, credit: story.debit };
+  const after = ([back.debit, back.credit] as const).flatMap((party, index) => {
+    const change = changeOf(party, index === 0 ? "debit" : "credit", amount);
+    return party.account && change !== undefined ? [{ id: party.id, balance: BigInt(party.account.balances.balance) + change }] : [];
+  });
+  return (
+    <>
+      <Moved story={back} amount={amount} tense="future" />.{" "}
+      {after.map(({ id, balance }) => <>{id} will have <Amount of={balance} asset={asset} />. </>)}A refund cannot be undone.
+    </>
+  );
+}
+
+export function RefundForm({ story, asset, deed, onClose }: Props) {
+  const { ledger, payment } = story;
+  const most = refundableOf(payment);
+  const [text, setText] = useState(amountText(most, asset, { bare: true }));
+  const [reason, setReason] = useState("");
+  const typed = typedAmount(text, asset);
+  const wrong = typed === 0n ? "Type more than nothing." : typed !== undefined && typed > most && `Only ${amountText(most, asset)} can still go back.`;
+  const amount = wrong ? undefined : typed;
+  // A whole refund names no amount, and so works in a cluster whose upgrade is unfinished.
+  const part = (minor: bigint) => (String(minor) === payment.amount ? undefined : String(minor));
+
+  const tried = useSettled(amount, 200);
+  const trial = useRead(async (signal) => {
+    if (tried === undefined) return undefined;
+    const body = { id: `trial-${crypto.randomUUID()}`, amount: part(tried) };
+    return refusalOf(call("post", "/v1/ledgers/{ledger}/transfers/{id}/reverse", { ledger, id: payment.id, dry_run: true }, body, { signal }));
+  }, [String(tried)]);
+
+  const sides = [story.debit.account?.normal_side, story.credit.account?.normal_side];
+  const whither = sides[0] && sides[0] === sides[1] ? ` to ${payerOf(story).payer.id}` : "";
+  const what = amount === undefined ? "Refund" : `Refund ${amountText(amount, asset)}${whither}`;
+  const refund = (minor: bigint) =>
+    deed.run(async () => {
+      const body = { id: await nextId("refund", story), amount: part(minor), reference: reason.trim() || undefined };
+      return { what, whether: "money moved", request: request("post", "/v1/ledgers/{ledger}/transfers/{id}/reverse", { ledger, id: payment.id }, body) };
+    });
+  const refused = tried === amount && trial.data;
+  return (
+    <Form title="Refund" button={what} deed={deed} onClose={onClose} onSubmit={amount === undefined || refused ? undefined : () => refund(amount)}>
+      <AmountField label="Amount" asset={asset} value={text} onInput={setText} wrong={wrong} hint={`Up to ${amountText(most, asset)}.`} readOnly={deed.busy} focused />
+      <Field label="Reason (optional)" value={reason} onInput={setReason} maxLength={256} hint="Stays in the books for ever: no names or addresses." readOnly={deed.busy} />
+      <div class="preview" aria-live="polite">
+        {amount !== undefined && tried === amount && !deed.busy && (
+          <Shown read={trial} doing="Trying it out">
+            {(refusal) => (refusal ? <span class="bad">This would be refused. {refundRefusalText(refusal, story)}</span> : <RefundPreview story={story} asset={asset} amount={amount} />)}
+          </Shown>
+        )}
+      </div>
+    </Form>
+  );
+}
+
+export function GiveUpForm({ story, asset, deed, onClose }: Props) {
+  const { ledger, payment } = story;
+  const [reason, setReason] = useState("");
+  const isPlan = payment.kind === "plan";
+  const amount = amountText(payment.remaining_amount ?? payment.amount ?? 0n, asset);
+  const trial = useRead((signal) => refusalOf(call("post", "/v1/ledgers/{ledger}/transfers/{id}/void", { ledger, id: payment.id, dry_run: true }, {}, { signal })), []);
+  const what = `Give up the ${isPlan ? "plan" : "hold"} of ${amount}`;
+  const giveUp = () =>
+    deed.run(async () => {
+      const body = { id: await nextId("void", story), reference: reason.trim() || undefined };
+      return { what, whether: "it was given up", request: request("post", "/v1/ledgers/{ledger}/transfers/{id}/void", { ledger, id: payment.id }, body) };
+    });
+  return (
+    <Form title={isPlan ? "Give up the plan" : "Give up the hold"} button={what} deed={deed} onClose={onClose} onSubmit={trial.data ? undefined : giveUp}>
+      <Field label="Reason (optional)" value={reason} onInput={setReason} maxLength={256} hint="Stays in the books for ever: no names or addresses." readOnly={deed.busy} focused />
+      <div class="preview" aria-live="polite">
+        <Shown read={trial} doing="Trying it out">
+          {(refusal) => (refusal ? <span class="bad">This would be refused. {problemText(refusal)}</span> : `No money moves. ${amount} will not be paid${isPlan ? "" : ", and are no longer set aside"}.`)}
+        </Shown>
+      </div>
+    </Form>
+  );
+}

@@ -1,0 +1,24 @@
+import type { ComponentChildren } from "preact";
+import { may, reaches } from "../door/session";
+import { href, place, type Query } from "../frame/router";
+import { Amount } from "../parts/amount";
+import { Text } from "../parts/text";
+import { countText, type Minor } from "../words/amounts";
+
+/** A link where the role may follow it, else the name alone. */
+export function AccountLink({ ledger, id, query }: { ledger: string; id: string; query?: Query }) {
+  const name = <Text>{ledger === place.value.ledger ? id : `${id} in ${ledger}`}</Text>;
+  return may("accounts:read") && reaches(ledger) ? <a href={href(ledger, "account", id, query)}>{name}</a> : name;
+}
+
+export function PaymentLink({ ledger, id, children }: { ledger: string; id: string; children?: ComponentChildren }) {
+  const name = children ?? <Text>{id}</Text>;
+  // Ids that begin so are the cluster's own, and cannot be read.
+  return may("transfers:read") && reaches(ledger) && !id.startsWith("!") ? <a href={href(ledger, "payment", id)}>{name}</a> : <>{name}</>;
+}
+
+/** Of a payment that was refused before its currency was known, no decimal mark is guessed. */
+export function Money({ of, asset }: { of: Minor | undefined; asset: string | null | undefined }) {
+  if (of === undefined) return <>an unknown amount</>;
+  return asset ? <Amount of={of} asset={asset} /> : <>{countText(BigInt(of))} (smallest units)</>;
+}

@@ -1,0 +1,56 @@
+import type { ComponentChildren } from "preact";
+import type { Schemas } from "../door/types";
+import type { Query } from "../frame/router";
+import { Amount } from "../parts/amount";
+import { Badge } from "../parts/notice";
+import { Table } from "../parts/table";
+import { Text } from "../parts/text";
+import { timeText, zoneText } from "../words/days";
+import { type Found, timeOf } from "./find";
+import { AccountLink, Money, PaymentLink } from "./links";
+import { standingOf } from "./standing";
+
+export function PaymentTable({ caption, rows, zone, empty }: { caption: string; rows: Found["payments"]; zone: string; empty?: ComponentChildren }) {
+  const severalLedgers = new Set(rows.map(({ ledger }) => ledger)).size > 1;
+  return (
+    <Table
+      caption={<>{caption} <span class="lesser">(times in {zoneText(zone)})</span></>}
+      rows={rows}
+      rowKey={({ ledger, payment }) => `${ledger} ${payment.id}`}
+      empty={empty}
+      columns={[
+        { head: "Payment", cell: ({ ledger, payment }) => <PaymentLink ledger={ledger} id={payment.id} /> },
+        severalLedgers && { head: "Ledger", cell: ({ ledger }) => ledger },
+        { head: "State", cell: ({ payment }) => <Badge tone={standingOf(payment).tone}>{standingOf(payment).words}</Badge> },
+        { head: "When", cell: ({ payment }) => timeOf(payment) && <span class="nowrap">{timeText(timeOf(payment), zone)}</span> },
+        { head: "Debited", cell: ({ payment }) => payment.debit_account && <Text>{payment.debit_account}</Text> },
+        { head: "Credited", cell: ({ payment }) => payment.credit_account && <Text>{payment.credit_account}</Text> },
+        { head: "Reference", cell: ({ payment }) => payment.reference && <Text>{payment.reference}</Text> },
+        { head: "Amount", figures: true, cell: ({ payment }) => <Money of={payment.amount} asset={payment.asset} /> },
+      ]}
+    />
+  );
+}
+
+const FROZEN = { debits: "Frozen for debits", credits: "Frozen for credits", both: "Frozen" };
+
+/** Undefined of an account that works as usual. */
+export function hindranceOf(account: Schemas["Account"]): string | undefined {
+  return account.status === "closed" ? "Closed" : account.frozen === "none" ? undefined : FROZEN[account.frozen];
+}
+
+export function AccountTable({ rows, query }: { rows: Found["accounts"]; query?: Query }) {
+  return (
+    <Table
+      caption="Accounts"
+      rows={rows}
+      rowKey={({ ledger, account }) => `${ledger} ${account.id}`}
+      columns={[
+        { head: "Account", cell: ({ ledger, account }) => <AccountLink ledger={ledger} id={account.id} query={query} /> },
+        { head: "State", cell: ({ account }) => (hindranceOf(account) ? <Badge tone="wait">{hindranceOf(account)}</Badge> : "Open") },
+        { head: "Available", figures: true, cell: ({ account }) => <Amount of={account.balances.available} asset={account.asset} /> },
+        { head: "Balance", figures: true, cell: ({ account }) => <Amount of={account.balances.balance} asset={account.asset} /> },
+      ]}
+    />
+  );
+}

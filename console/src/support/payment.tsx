@@ -1,0 +1,170 @@
+import type { VNode } from "preact";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useDeed } from "../door/deeds";
+import { useRead } from "../door/read";
+import { may, reaches } from "../door/session";
+import type { Schemas } from "../door/types";
+import type { PageProps } from "../frame/page";
+import { href } from "../frame/router";
+import { Copy } from "../parts/buttons";
+import { DeedNews } from "../parts/deed";
+import { Headline } from "../parts/headline";
+import { Shown } from "../parts/shown";
+import { Facts } from "../parts/table";
+import { Text } from "../parts/text";
+import { amountText } from "../words/amounts";
+import { dayText, timeText, zoneText } from "../words/days";
+import { timeOf } from "./find";
+import { askAnew, GiveUpForm, RefundForm, refundRefusalText } from "./follow-up";
+import { AccountLink, Money } from "./links";
+import { isPaymentId } from "./question";
+import { Sentence } from "./sentences";
+import { refundableOf, standingOf } from "./standing";
+import { pays, readSequels, readStory, SEQUELS_MAX, type Story } from "./story";
+import { Timeline } from "./timeline";
+
+type Transfer = Schemas["Transfer"];
+
+/** Where a person goes on from a refusal. */
+function stepAfterRefusal({ ledger, payment, debit, credit }: Story): [string, string] | undefined {
+  const account = (words: string, party: { ledger: string; id: string }): [string, string] | undefined =>
+    may("accounts:read") && reaches(party.ledger) && party.id ? [words, href(party.ledger, "account", party.id)] : undefined;
+  const figures = payment.refusal_figures;
+  const atFault = figures?.account && { id: figures.account, ledger: figures.account_ledger ?? ledger };
+  if (payment.refusal === "insufficient_funds") return account("Show balance and holds", debit);
+  if (payment.refusal === "credit_limit_exceeded") return account("Show the limit", credit);
+  if (payment.refusal === "debit_account_not_found" || payment.refusal === "credit_account_not_found") {
+    const missing = payment.refusal === "debit_account_not_found" ? debit : credit;
+    return may("accounts:read") && missing.id ? ["Look for a similar account", href(ledger, "accounts", "", { prefix: missing.id.slice(0, 2) })] : undefined;
+  }
+  if (atFault) return account("Open the account", atFault);
+  return payment.follows ? ["Show the payment", href(ledger, "payment", payment.follows)] : undefined;
+}
+
+function Data({ story: { ledger, payment, debit, credit } }: { story: Story }) {
+  const metadata = Object.entries(payment.metadata ?? {});
+  return (
+    <details>
+      <summary>Numbers and data</summary>
+      <Facts
+        rows={[
+          ["Payment", <Text>{payment.id}</Text>],
+          ["Ledger", ledger],
+          ["Debited", debit.id && <AccountLink {...debit} />],
+          ["Credited", credit.id && <AccountLink {...credit} />],
+          ["Time in UTC", timeOf(payment)],
+          ["Counts for the day", payment.effective_date && dayText(payment.effective_date)],
+          ["Effective, in UTC", payment.effective_at],
+          ["Code", payment.code && <Text>{payment.code}</Text>],
+          ["In the API's words", <code>{[payment.kind, payment.status, payment.refusal, payment.amount, payment.asset].filter(Boolean).join(" ")}</code>],
+          ...metadata.map(([name, value]): [VNode, VNode] => [<Text>{name}</Text>, <Text>{typeof value === "string" ? value : JSON.stringify(value)}</Text>]),
+        ]}
+      />
+    </details>
+  );
+}
+
+function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; summary: () => string }) {
+  const { ledger, payment, asset } = story;
+  const deed = useDeed<Transfer>("follow up", ledger, payment.id);
+  const [form, setForm] = useState<Story>();
+  const steps = useRef<HTMLDivElement>(null);
+  const wasOpen = useRef(false);
+  useLayoutEffect(() => {
+    if (deed.outcome && !deed.busy) setForm(undefined);
+    if (deed.outcome?.kind === "failed" && deed.outcome.problem.code === "approval_decided") askAnew(deed);
+  }, [deed.outcome]);
+  useLayoutEffect(() => {
+    if (wasOpen.current && !form) (deed.outcome ? document.querySelector<HTMLElement>("main h1") : steps.current?.querySelector("button"))?.focus();
+    wasOpen.current = Boolean(form);
+  }, [form]);
+
+  const refundable = refundableOf(payment);
+  const isOpen = payment.status === "pending" || payment.status === "planned";
+  const allowed = asset && may(isOpen ? "transfers:post" : "transfers:correct");
+  const [post] = posts;
+  const next: [string, string] | undefined =
+    payment.status === "refused" ? stepAfterRefusal(story) : post && posts.length === 1 && !isOpen ? [allowed ? "Open the payment, to refund it" : "Open the payment", href(ledger, "payment", post.id)] : undefined;
+  const Form = form && refundableOf(form.payment) > 0n ? RefundForm : GiveUpForm;
+  const open = () => {
+    deed.dismiss();
+    setForm(story);
+  };
+  const done = (answer: Transfer) => (answer.kind === "reverse" ? <><Money of={answer.amount} asset={asset} /> went back.</> : "It was given up. No money moved.");
+  return (
+    <>
+      <DeedNews deed={deed} done={done} refused={(problem) => `No money moved by this. ${refundRefusalText(problem, story)}`} />
+      {form && asset ? (
+        <Form story={form} asset={asset} deed={deed} onClose={() => setForm(undefined)} />
+      ) : (
+        <div class="actions no-print" ref={steps}>
+          {(refundable > 0n || isOpen) && !allowed && <span class="lesser">You can look at payments, not {isOpen ? "give them up" : "refund them"}.</span>}
+          {(refundable > 0n || isOpen) && allowed && !deed.busy && (
+            <button type="button" class="primary" onClick={open}>
+              {isOpen ? `Give up the ${payment.kind === "plan" ? "plan" : "hold"}` : `Refund up to ${amountText(refundable, asset)}`}
+            </button>
+          )}
+          {next && <a class="button primary" href={next[1]}>{next[0]}</a>}
+          <Copy text={summary}>Copy summary</Copy>
+          <Copy text={() => location.href}>Copy link</Copy>
+        </div>
+      )}
+    </>
+  );
+}
+
+function Told({ story, zone }: { story: Story; zone: string }) {
+  const { ledger, payment, asset } = story;
+  // Most payments have no sequel, and say so themselves: then no index is asked.
+  const marks = [payment.refunded_amount, payment.reversed_by, payment.resolved_by, BigInt(payment.posted_amount ?? 0) > 0n && payment.posted_amount];
+  const sequels = useRead(async (signal) => (marks.some(Boolean) ? readSequels(ledger, payment.id, signal) : []), marks);
+  const later = sequels.data ?? [];
+  const backOfPosts = later.filter(({ kind, follows }) => kind === "reverse" && follows !== payment.id).reduce((sum, { amount }) => sum + BigInt(amount ?? 0), 0n);
+  const { words, tone } = standingOf(payment);
+  const sentence = useRef<HTMLSpanElement>(null);
+  const summary = () => {
+    const when = timeOf(payment) && `, ${timeText(timeOf(payment), zone)} (${zoneText(zone)})`;
+    return `Payment ${payment.id} in ${ledger}${when}\n${words}. ${sentence.current?.textContent.trim()}`;
+  };
+  return (
+    <>
+      <Headline about={<>Payment <Text>{payment.id}</Text>{payment.reference && <> · reference <Text>{payment.reference}</Text></>}</>} title={words} tone={tone}>
+        <span ref={sentence}>
+          <Sentence story={story} zone={zone} />
+          {backOfPosts > 0n && later.length < SEQUELS_MAX && <> <Money of={backOfPosts} asset={asset} /> of what was paid went back.</>}
+        </span>
+      </Headline>
+      {payment.transaction_id !== payment.id && (
+        <p>
+          It is one of <a href={href(ledger, "search", "", { q: payment.transaction_id })}>several that were booked together or not at all</a>
+          {payment.status === "refused" && "; the one at fault may be another"}.
+        </p>
+      )}
+      <Steps story={story} posts={later.filter(pays)} summary={summary} />
+      <Shown read={sequels} doing="Reading what happened since">
+        {(all) => <Timeline story={story} sequels={all} zone={zone} />}
+      </Shown>
+      {later.length >= SEQUELS_MAX && <p class="lesser">Only the latest steps are listed. The account's statement has all.</p>}
+      <Data story={story} />
+    </>
+  );
+}
+
+export default function Payment({ ledger, id, zone }: PageProps) {
+  const [unsure, setUnsure] = useState(false);
+  const read = useRead(async (signal) => (isPaymentId(id) ? readStory(ledger, id, signal) : undefined), [ledger, id], unsure ? 1000 : 15_000);
+  useLayoutEffect(() => setUnsure(read.data?.payment.status === "in_doubt"), [read.data]);
+  return (
+    <Shown read={read} doing={`Looking in ${ledger}`} whole>
+      {(story) =>
+        story ? (
+          <Told story={story} zone={zone} />
+        ) : (
+          <Headline title={<>{ledger} has no payment “<Text>{id}</Text>”.</>}>
+            No money moved under this id here. {may("accounts:read") && <a href={href(ledger, "search", "", { q: id })}>Search for it</a>}
+          </Headline>
+        )
+      }
+    </Shown>
+  );
+}

@@ -1,0 +1,178 @@
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { get, request } from "../door/calls";
+import { useDeed } from "../door/deeds";
+import { useRead } from "../door/read";
+import { may } from "../door/session";
+import type { Schemas } from "../door/types";
+import { listLedgers } from "../frame/head";
+import type { PageProps } from "../frame/page";
+import { go, href, hrefWith, setQuery } from "../frame/router";
+import { DeedNews } from "../parts/deed";
+import { Headline } from "../parts/headline";
+import { Notice } from "../parts/notice";
+import { Shown } from "../parts/shown";
+import { Facts } from "../parts/table";
+import { Text } from "../parts/text";
+import { counted } from "../words/amounts";
+import { businessDay, dayText, isDay } from "../words/days";
+import { problemText } from "../words/problems";
+import { find, type Found } from "./find";
+import { AccountTable, PaymentTable } from "./lists";
+import { parseQuestion, type Question } from "./question";
+
+const HITS = 25;
+const HITS_MAX = 500;
+const LEDGERS_MAX = 20;
+
+/** Says what this ledger cannot be searched by, and mends that for who may. */
+function SearchRules({ rules }: { rules?: Schemas["Ledger"] }) {
+  const ledger = rules?.id ?? "";
+  const deed = useDeed("search rules", ledger);
+  const search = rules?.search;
+  const lacks = [!search && "day", !search?.amount && "amount", !search?.reference && "the beginning of a reference"].filter(Boolean);
+  const turnOn = () =>
+    deed.run({
+      what: `Turn on full search in ${ledger}`,
+      whether: "full search is on",
+      request: request("patch", "/v1/ledgers/{ledger}", { ledger }, { search: { ...search, reference: true, amount: true, refused: true } }),
+    });
+  return (
+    <>
+      {lacks.length > 0 && (
+        <Notice>
+          {ledger} is not set up to be searched by {lacks.join(" or by ")}. Ids, accounts and whole references are found.{" "}
+          {may("ledgers:write") ? (
+            <button type="button" class="link" onClick={turnOn}>Turn on full search</button>
+          ) : (
+            "Operations can turn on full search."
+          )}
+        </Notice>
+      )}
+      <DeedNews deed={deed} done={() => "Full search is on. A large ledger takes a while to be prepared."} />
+    </>
+  );
+}
+
+function Beginning({ ledger, rules, zone }: PageProps) {
+  const today = businessDay(rules);
+  const searched = Boolean(rules?.search);
+  const accounts = useRead((signal) => get("/v1/ledgers/{ledger}/accounts", { ledger, limit: 1 }, { signal }), [ledger]);
+  const latest = useRead(async (signal) => (searched ? get("/v1/ledgers/{ledger}/transfers", { ledger, on: today, limit: 10 }, { signal }) : undefined), [ledger, today, searched]);
+  if (accounts.data?.data.length === 0)
+    return (
+      <Headline title={`No payment yet in ${ledger}.`}>
+        It has no account either. Programs open accounts and pay through <a href="/docs">the API</a>; all that they do can be found here at once.
+      </Headline>
+    );
+  return (
+    <>
+      <Headline title="Find a payment by whatever the customer has.">Type it into the box above, and press Enter.</Headline>
+      <Facts
+        rows={[
+          ["Payment or account", "its id; of an account the beginning is enough"],
+          ["Reference", rules?.search?.reference ? "whole, or the beginnings of its words" : "whole"],
+          ["Amount and day", rules?.search?.amount && <><code>12.50 yesterday</code> or <code>alice 12,50 3 Dec</code></>],
+        ]}
+      />
+      <SearchRules rules={rules} />
+      {searched && (
+        <Shown read={latest} doing="Reading today's payments">
+          {(page) => <PaymentTable caption="Latest payments of today" rows={page?.data.map((payment) => ({ ledger, payment })) ?? []} zone={zone} />}
+        </Shown>
+      )}
+    </>
+  );
+}
+
+function TakenFor({ question: { amount, day, words } }: { question: Question }) {
+  const parts = [
+    { says: `Amount ${amount?.typed}`, typed: amount?.typed },
+    { says: day && `Day ${dayText(day.day)}`, typed: day?.typed },
+    { says: `Account or reference ${words}`, typed: words },
+  ].filter(({ typed }) => typed);
+  if (!amount && !day) return null;
+  return (
+    <div class="actions">
+      <span class="lesser">Also taken for</span>
+      {parts.map((part) => (
+        <span class="badge">
+          <Text>{part.says}</Text>{" "}
+          {parts.length > 1 && (
+            <a href={hrefWith({ q: parts.flatMap((other) => (other === part ? [] : [other.typed])).join(" ") })} aria-label={`Remove ${part.says}`}>
+              remove
+            </a>
+          )}
+        </span>
+      ))}
+    </div>
+  );
+}
+
+function titleOf({ payments, accounts, more }: Found, where: string): string {
+  const counts = [payments.length > 0 && counted(payments.length, "payment"), accounts.length > 0 && counted(accounts.length, "account")].filter(Boolean);
+  if (counts.length === 0) return more ? `Nothing among the newest payments in ${where} fits` : `Nothing in ${where} fits`;
+  return `${more ? "At least " : ""}${counts.join(" and ")} in ${where} ${payments.length + accounts.length === 1 ? "fits" : "fit"}`;
+}
+
+function onlyHit({ payments: [payment, ...otherPayments], accounts: [account, ...otherAccounts], more, problems }: Found, question: Question): string | undefined {
+  if (more || problems.length + otherPayments.length + otherAccounts.length > 0 || (payment && account)) return undefined;
+  if (payment) return href(payment.ledger, "payment", payment.payment.id);
+  // Who gives an amount or a day wants a payment, and must see that none fits.
+  return account && (!question.words || !(question.amount || question.day)) ? href(account.ledger, "account", account.account.id) : undefined;
+}
+
+function Results({ ledger, rules, zone, query, text }: PageProps & { text: string }) {
+  const today = isDay(query.today) ? query.today : businessDay(rules);
+  const question = parseQuestion(text, today);
+  const limit = query.many ? HITS_MAX : HITS;
+  const read = useRead(
+    async (signal) => {
+      const ledgers = query.all ? await listLedgers() : rules ? [rules] : [];
+      const where = !query.all ? ledger : ledgers.length > LEDGERS_MAX ? `the first ${LEDGERS_MAX} ledgers` : "your ledgers";
+      return { where, ...(await find(ledgers.slice(0, LEDGERS_MAX), text, question, limit, signal)) };
+    },
+    [rules, text, today, limit, query.all],
+  );
+  // Enter on the same text looks again.
+  const pressed = useRef(0);
+  useLayoutEffect(() => {
+    if (!query.open) return;
+    pressed.current = Date.now();
+    if (read.at) read.again();
+  }, [query.open]);
+  // One hit alone opens. The address that stays behind can be sent on: its "yesterday" remains the same day.
+  useLayoutEffect(() => {
+    if (!query.open || !read.data || (read.at ?? 0) < pressed.current) return;
+    const only = onlyHit(read.data, question);
+    setQuery({ open: undefined, today: question.day && today });
+    if (only) go(only);
+  }, [read.data]);
+  return (
+    <Shown read={read} doing={`Looking in ${query.all ? "all ledgers" : ledger}`} whole>
+      {(found) => (
+        <>
+          <Headline title={<>{titleOf(found, found.where)} “<Text>{text}</Text>”.</>} />
+          <TakenFor question={question} />
+          {found.problems[0] && (
+            <Notice tone="wait">
+              There may be more: not every way of looking worked. {problemText(found.problems[0])}{" "}
+              <button type="button" class="link" onClick={read.again}>Look again</button>
+            </Notice>
+          )}
+          {found.payments.length === 0 && <SearchRules rules={rules} />}
+          <PaymentTable caption="Payments" rows={found.payments} zone={zone} />
+          <AccountTable rows={found.accounts} query={{ from: question.day?.day, until: question.day?.day }} />
+          <div class="actions">
+            {found.more && (query.many ? <span>There may be more. Add an account, an amount or a day.</span> : <a class="button" href={hrefWith({ many: "1" })}>Show more</a>)}
+            {found.payments.length === 0 && !query.all && may("ledgers:read") && <a class="button" href={hrefWith({ all: "1" })}>Look in all ledgers</a>}
+          </div>
+        </>
+      )}
+    </Shown>
+  );
+}
+
+export default function Search(props: PageProps) {
+  const text = props.query.q?.trim().slice(0, 255);
+  return text ? <Results {...props} text={text} /> : <Beginning {...props} />;
+}

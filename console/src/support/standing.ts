@@ -1,0 +1,52 @@
+import type { Schemas } from "../door/types";
+import type { Tone } from "../parts/notice";
+
+type Transfer = Schemas["Transfer"];
+
+export function refundedOf(payment: Transfer): bigint {
+  return BigInt(payment.refunded_amount ?? (payment.reversed_by ? payment.amount : undefined) ?? 0);
+}
+
+/** A hold is refunded by its posts, and a refund is not refunded but paid anew. */
+export function refundableOf(payment: Transfer): bigint {
+  const pays = payment.status === "posted" && (payment.kind === undefined || payment.kind === "post");
+  return pays ? BigInt(payment.amount ?? 0) - refundedOf(payment) : 0n;
+}
+
+function postedWords(payment: Transfer): string {
+  if (payment.kind === "reverse") return "Refund paid";
+  if (payment.kind === "void") return "Given up";
+  if (payment.kind === "expire") return "Hold ran out";
+  if (payment.kind === "hold") return payment.posted_amount && payment.posted_amount !== payment.amount ? "Paid, less than was held" : "Paid";
+  if (refundedOf(payment) === 0n) return "Paid";
+  return refundableOf(payment) > 0n ? "Paid, partly refunded" : "Refunded";
+}
+
+/** How a payment stands, in a few words. */
+export function standingOf(payment: Transfer): { words: string; tone?: Tone } {
+  const partly = BigInt(payment.posted_amount ?? 0) > 0n;
+  switch (payment.status) {
+    case "posted":
+      return { words: postedWords(payment) };
+    case "pending":
+      return { words: partly ? "Partly paid" : "Held, not paid yet", tone: "wait" };
+    case "voided":
+      return { words: payment.kind === "plan" ? "Plan given up" : partly ? "Partly paid, the rest given up" : "Hold given up" };
+    case "expired":
+      return { words: partly ? "Partly paid, the rest ran out" : "Hold ran out" };
+    case "refused":
+      return { words: payment.kind === "reverse" ? "Refund refused" : "Refused", tone: "bad" };
+    case "aborted":
+      return { words: "Not carried out" };
+    case "in_doubt":
+      return { words: "Not known yet", tone: "wait" };
+    case "planned":
+      return { words: "Planned, not paid yet", tone: "wait" };
+    case "executed":
+      return { words: "Paid as planned" };
+    case "lapsed":
+      return { words: "Planned, never paid", tone: "bad" };
+    default:
+      return { words: payment.status satisfies never };
+  }
+}

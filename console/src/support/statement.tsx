@@ -1,0 +1,138 @@
+import { allRows, get } from "../door/calls";
+import { useRead } from "../door/read";
+import type { Schemas } from "../door/types";
+import type { PageProps } from "../frame/page";
+import { setQuery } from "../frame/router";
+import { Amount } from "../parts/amount";
+import { Download } from "../parts/buttons";
+import { Choice, DayField } from "../parts/fields";
+import { Shown } from "../parts/shown";
+import { type Column, Pager, Table } from "../parts/table";
+import { Text } from "../parts/text";
+import { codeOf, plainAmount } from "../words/amounts";
+import { csvFile } from "../words/csv";
+import { addDays, businessDay, dayText, isDay, timeText, zoneText } from "../words/days";
+import { AccountLink, PaymentLink } from "./links";
+
+type Account = Schemas["Account"];
+type Line = Schemas["StatementLine"];
+
+/** Business days, both included. */
+export interface Days {
+  from: string;
+  until: string;
+}
+
+/** One day alone means that day. */
+export function daysOf({ from, until }: PageProps["query"]): Days | undefined {
+  const [first, last] = [from, until].filter(isDay).sort();
+  return first ? { from: first, until: last ?? first } : undefined;
+}
+
+function daysText({ from, until }: Days): string {
+  return from === until ? dayText(from) : `${dayText(from)} to ${dayText(until)}`;
+}
+
+async function statementFile(ledger: string, account: Account, days: Days | undefined): Promise<Blob> {
+  const { id, asset } = account;
+  const lines = await allRows((cursor) => get("/v1/ledgers/{ledger}/accounts/{id}/postings", { ledger, id, from_date: days?.from, until_date: days?.until, limit: 1000, cursor }));
+  const figure = (minor: string) => ({ figure: plainAmount(minor, asset) });
+  return csvFile([
+    ["ledger", "account", "day", "booked (UTC)", "payment", "other account", "code", "reference", "currency", "debit", "credit", "balance"],
+    ...lines.map((line) => [
+      ledger, id, line.date ?? line.effective_date, line.committed_at, line.transfer_id, line.counterpart, line.code, line.reference, codeOf(asset),
+      line.side === "debit" ? figure(line.amount) : null, line.side === "credit" ? figure(line.amount) : null, figure(line.balance),
+    ]),
+  ]);
+}
+
+function columnsOf(ledger: string, { asset, normal_side }: Account, book: boolean, zone: string, byDay: boolean): (Column<Line> | false)[] {
+  const other = normal_side === "debit" ? "credit" : "debit";
+  const side = (head: string, wanted: string): Column<Line> => ({ head, figures: true, cell: (line) => line.side === wanted && <Amount of={line.amount} asset={asset} bare /> });
+  const bookBalance = ({ debits_posted, credits_posted }: Line) => {
+    const debit = BigInt(debits_posted) - BigInt(credits_posted);
+    return <><Amount of={debit < 0n ? -debit : debit} asset={asset} bare />{debit !== 0n && (debit > 0n ? "\u00a0Dr" : "\u00a0Cr")}</>;
+  };
+  return [
+    byDay && { head: "Day", cell: (line) => line.date && dayText(line.date) },
+    { head: "Booked", cell: (line) => <span class="nowrap">{timeText(line.committed_at, zone)}</span> },
+    { head: "Payment", cell: (line) => <PaymentLink ledger={ledger} id={line.transfer_id} /> },
+    { head: "Other account", cell: (line) => <AccountLink ledger={line.counterpart_ledger ?? ledger} id={line.counterpart} /> },
+    book && { head: "Code", cell: (line) => line.code && <Text>{line.code}</Text> },
+    { head: "Reference", cell: (line) => line.reference && <Text>{line.reference}</Text> },
+    book ? side("Debit", "debit") : side("In", normal_side),
+    book ? side("Credit", "credit") : side("Out", other),
+    { head: "Balance", figures: true, cell: book ? bookBalance : (line) => <Amount of={line.balance} asset={asset} bare /> },
+  ];
+}
+
+function Ends({ ledger, account: { id, asset }, days, version }: { ledger: string; account: Account; days: Days; version: string }) {
+  const read = useRead((signal) => {
+    const on = (day: string) => get("/v1/ledgers/{ledger}/accounts/{id}/balance", { ledger, id, on: day }, { signal });
+    return Promise.all([on(addDays(days.from, -1)), on(days.until)]);
+  }, [ledger, id, days, version]);
+  return (
+    <Shown read={read} doing="Adding up">
+      {([start, end]) => {
+        const sum = (total: "debits_posted" | "credits_posted") => <Amount of={BigInt(end.balances[total]) - BigInt(start.balances[total])} asset={asset} />;
+        return (
+          <>
+            <dl class="tiles">
+              <div><dt>{dayText(days.from)}, start</dt><dd><Amount of={start.balances.balance} asset={asset} /></dd></div>
+              <div><dt>Debits</dt><dd>{sum("debits_posted")}</dd></div>
+              <div><dt>Credits</dt><dd>{sum("credits_posted")}</dd></div>
+              <div><dt>{dayText(days.until)}, end</dt><dd><Amount of={end.balances.balance} asset={asset} /></dd></div>
+            </dl>
+            <p class="lesser">{end.final ? "These days are closed. This stands for ever." : "Not closed yet: payments can still be dated into these days."}</p>
+          </>
+        );
+      }}
+    </Shown>
+  );
+}
+
+/** What changes with each line of the account. */
+export function versionOf({ balances }: Account): string {
+  return [balances.debits_posted, balances.credits_posted, balances.debits_pending, balances.credits_pending].join();
+}
+
+export function Statement({ ledger, query, zone, rules, account }: PageProps & { account: Account }) {
+  const { id, asset } = account;
+  const { cursor } = query;
+  const days = daysOf(query);
+  const book = query.view === "book";
+  const version = versionOf(account);
+  const read = useRead((signal) => {
+    const which = days ? { from_date: days.from, until_date: days.until } : ({ order: "newest_first" } as const);
+    return get("/v1/ledgers/{ledger}/accounts/{id}/postings", { ledger, id, ...which, cursor }, { signal });
+  }, [ledger, id, days, cursor, version]);
+  const today = businessDay(rules);
+  return (
+    <>
+      <h2>Statement</h2>
+      <div class="filters">
+        <DayField label="From" value={query.from ?? ""} onChange={(from) => setQuery({ from, until: query.until ?? (from < today ? today : from) })} />
+        <DayField label="Until" value={query.until ?? ""} onChange={(until) => setQuery({ until })} />
+        <Choice label="Columns" value={book ? "book" : "plain"} options={{ plain: "In and out", book: "Debit and credit" }} onChange={(view) => setQuery({ view, cursor })} />
+        {days && <button type="button" onClick={() => setQuery({ from: undefined, until: undefined })}>Latest lines</button>}
+        <Download name={[ledger, id, days?.from, days?.until].filter(Boolean).join("-") + ".csv"} file={() => statementFile(ledger, account, days)}>
+          {days ? "Download statement" : "Download all lines"}
+        </Download>
+      </div>
+      {days && <Ends ledger={ledger} account={account} days={days} version={version} />}
+      <Shown read={read} doing="Reading the statement">
+        {(page) => (
+          <>
+            <Table
+              caption={<>{days ? daysText(days) : "Newest first"} <span class="lesser">(in {codeOf(asset)}, times in {zoneText(zone)})</span></>}
+              rows={page.data}
+              columns={columnsOf(ledger, account, book, zone, Boolean(days))}
+              empty={page.has_more ? undefined : days ? `No movement ${days.from === days.until ? "on this day" : "in these days"}. Balance as before.` : "No payment has touched this account yet."}
+            />
+            <Pager page={page} />
+          </>
+        )}
+      </Shown>
+    </>
+  );
+}

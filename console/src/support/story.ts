@@ -1,0 +1,69 @@
+import { allRows, get } from "../door/calls";
+import { absent, asProblem } from "../door/problem";
+import { may, reaches } from "../door/session";
+import type { Schemas } from "../door/types";
+
+type Transfer = Schemas["Transfer"];
+
+export interface Party {
+  ledger: string;
+  id: string;
+  /** Undefined where it is not there, or the role may not read it. */
+  account?: Schemas["Account"];
+}
+
+/** A payment with both of its accounts. */
+export interface Story {
+  ledger: string;
+  payment: Transfer;
+  asset?: string;
+  debit: Party;
+  credit: Party;
+}
+
+export const SEQUELS_MAX = 200;
+
+async function partyOf(ledger: string, id: string | undefined, signal: AbortSignal): Promise<Party> {
+  const readable = id && may("accounts:read") && reaches(ledger);
+  // A refused payment may name a ledger that does not exist.
+  const unknown = (thrown: unknown) => {
+    if (asProblem(thrown).status !== 404) throw thrown;
+    return undefined;
+  };
+  return { ledger, id: id ?? "", account: readable ? await get("/v1/ledgers/{ledger}/accounts/{id}", { ledger, id }, { signal }).catch(unknown) : undefined };
+}
+
+export async function readStory(ledger: string, id: string, signal: AbortSignal): Promise<Story | undefined> {
+  const payment = await get("/v1/ledgers/{ledger}/transfers/{id}", { ledger, id }, { signal }).catch(absent);
+  if (!payment) return undefined;
+  const [debit, credit] = await Promise.all([
+    partyOf(payment.debit_ledger ?? ledger, payment.debit_account, signal),
+    partyOf(payment.credit_ledger ?? ledger, payment.credit_account, signal),
+  ]);
+  return { ledger, payment, debit, credit, asset: payment.asset ?? debit.account?.asset ?? credit.account?.asset };
+}
+
+/** The posts, voids and refunds of a payment, and the refunds of those posts, oldest first. */
+export async function readSequels(ledger: string, id: string, signal: AbortSignal): Promise<Transfer[]> {
+  const following = (follows: string) => allRows((cursor) => get("/v1/ledgers/{ledger}/transfers", { ledger, follows, cursor }, { signal }), SEQUELS_MAX);
+  const first = await following(id);
+  const second = await Promise.all(first.filter(pays).map((post) => following(post.id)));
+  return [...first, ...second.flat()]
+    .filter((sequel) => sequel.committed_at)
+    .sort((one, other) => (one.committed_at ?? "").localeCompare(other.committed_at ?? ""));
+}
+
+/** Whether it is the payment that a hold or a plan led to. */
+export function pays(sequel: Transfer): boolean {
+  return sequel.status === "posted" && (sequel.kind === "post" || sequel.kind === undefined);
+}
+
+/** Who has less by it, and who more. Between two accounts whose side is debit, money goes from the credited to the debited one. */
+export function payerOf({ debit, credit }: Pick<Story, "debit" | "credit">): { payer: Party; payee: Party } {
+  return debit.account?.normal_side === "debit" && credit.account?.normal_side === "debit" ? { payer: credit, payee: debit } : { payer: debit, payee: credit };
+}
+
+/** What an amount on this side does to the account's balance; undefined where its own side is not known. */
+export function changeOf(party: Party, side: "debit" | "credit", amount: bigint): bigint | undefined {
+  return party.account && (party.account.normal_side === side ? amount : -amount);
+}

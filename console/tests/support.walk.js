@@ -1,0 +1,392 @@
+// Support's tasks, and what the frame does for every page.
+import assert from "node:assert/strict";
+import { keyOf, sha256 } from "./cluster.js";
+import { check, downloaded, sees, shot, signIn, until, walks } from "./walk.js";
+
+const MAIN = "/v1/ledgers/main";
+const NASTY = '=1+1 <img src=x onerror="document.title=1"><b>bold</b>\nsecond line \u202egnp.exe שלום';
+const LONG = "w".repeat(64);
+
+const pay = (cluster, id, amount, more = {}) => cluster.must("POST", `${MAIN}/transfers`, { id, debit_account: "alice", credit_account: "shop", amount, ...more });
+const refunded = async (cluster, id) => {
+  const payment = await cluster.must("GET", `${MAIN}/transfers/${id}`);
+  return payment.refunded_amount ?? (payment.reversed_by ? payment.amount : "0");
+};
+const button = (page, name) => page.getByRole("button", { name });
+const headline = (page, text) => sees(page.locator(".headline"), text);
+const visit = (page, address) => page.evaluate((hash) => (location.hash = hash), address);
+
+async function search(page, text) {
+  await page.getByRole("searchbox", { name: "Search" }).fill(text);
+  await page.keyboard.press("Enter");
+}
+
+async function fillRefund(page, amount) {
+  await button(page, /^Refund up to/).click();
+  await page.getByLabel("Amount in EUR").fill(amount);
+  await sees(page.locator(".preview"), new RegExp(`^${amount}(.00)? EUR will move`));
+}
+
+const submit = (page) => page.locator("form.panel button.primary");
+
+async function prepare(cluster) {
+  await cluster.must("PATCH", MAIN, { time_zone: "Europe/Berlin", search: { reference: true, amount: true, refused: true } });
+  await cluster.must("PUT", `${MAIN}/four-eyes`, { amounts: { "EUR/2": "100000" } });
+  await cluster.must("POST", "/v1/ledgers", { id: "empty" });
+  const limit = "debits_must_not_exceed_credits";
+  const accounts = [
+    { id: "bank", asset: "EUR/2", normal_side: "debit" },
+    ...["alice", "bob", "shop", "hotel", "kiosk"].map((id) => ({ id, asset: "EUR/2", limit })),
+    ...[LONG, "wide"].map((id) => ({ id, asset: "WEI/18", metadata: { [`<i>name</i>`]: NASTY } })),
+    ...Array.from({ length: 120 }, (_, n) => ({ id: `customer:${1000 + n}`, asset: "JPY/0" })),
+  ];
+  await cluster.must("POST", `${MAIN}/accounts/batch`, { accounts });
+  await pay(cluster, "top-up", "1240000", { debit_account: "bank", credit_account: "alice", reference: "salary", effective_date: "2025-12-01" });
+  await pay(cluster, "pay-1", "1050", { reference: "invoice 7001 shirts", effective_date: "2025-12-03" });
+  await pay(cluster, "pay-2", "1250", { reference: "invoice 7002 socks", effective_date: "2025-12-04" });
+  await pay(cluster, "yen", "1250", { debit_account: "customer:1000", credit_account: "customer:1001", effective_date: "2025-12-04" });
+  await pay(cluster, "room", "8000", { credit_account: "hotel", pending: true, timeout_seconds: 86400 });
+  await until(async () => (await cluster.call("GET", `${MAIN}/transfers?amount=1`)).status === 200, "the index is there");
+}
+
+const walk = walks({ prepare });
+
+walk("signing in lands where the link led, keeps no key, and reaches new tabs", async ({ cluster, open }) => {
+  const page = await open(undefined, "#/main/payment/top-up");
+  await page.getByLabel("Key or access token").fill("no such key");
+  await page.keyboard.press("Enter");
+  await sees(page, "This key or token is not taken.");
+  await check(page, "sign-in");
+  await signIn(page, keyOf("rita"));
+  await headline(page, "Paid 12 400.00 EUR came in at bank for alice.");
+  await sees(page, "You can look at payments, not refund them.");
+  assert.equal(await button(page, /Refund/).count(), 0);
+  assert.deepEqual(await page.getByRole("link", { name: /Waiting/ }).all(), []);
+  assert.doesNotMatch(await page.evaluate(() => JSON.stringify([{ ...sessionStorage }, { ...localStorage }, document.cookie, location.href])), /key-of/);
+
+  await page.reload();
+  await headline(page, "Paid");
+  const tab = await page.context().newPage();
+  await tab.goto(`${cluster.urls.dc1}/#/main/waiting`);
+  await headline(tab, "Your role may not see this page.");
+  await button(tab, "Sign out").click();
+  await headline(page, "Sign in");
+});
+
+walk("a token is renewed in time, and who is signed out keeps what was typed", async ({ cluster, open }) => {
+  await cluster.must("POST", "/v1/ledgers", { id: "side" });
+  await cluster.must("POST", "/v1/ledgers/side/accounts", { id: "only", asset: "EUR/2" });
+  await cluster.must("POST", "/v1/access/keys", { name: "temp", scopes: ["reader"], ledgers: ["side"], sha256: sha256("temporary") });
+  await until(async () => (await cluster.call("GET", "/v1/access/self", undefined, { headers: { Authorization: "Bearer temporary" } })).status === 200, "the key holds");
+  const page = await open();
+  await page.clock.install();
+  await page.reload();
+  await signIn(page, "temporary");
+  await headline(page, "Find a payment");
+  assert.match(page.url(), /#\/side\/search$/);
+  const [renewal] = await Promise.all([page.waitForResponse("**/v1/access/tokens"), page.clock.fastForward("11:00")]);
+  assert.equal(renewal.status(), 201);
+
+  await cluster.must("DELETE", "/v1/access/keys/temp");
+  await until(async () => (await cluster.call("GET", "/v1/access/self", undefined, { headers: { Authorization: "Bearer temporary" } })).status === 401, "the key is revoked");
+  await search(page, "onl");
+  await sees(page.getByRole("dialog"), "You were signed out; what you typed is kept.");
+  await signIn(page, keyOf("rita"));
+  await headline(page, "only has 0.00 EUR.");
+});
+
+walk("one box finds by id, reference, its beginning, amount and day, and account", async ({ open }) => {
+  const page = await open("sam");
+  await headline(page, "Find a payment");
+  await sees(page, "Latest payments of today");
+  await check(page, "search-start");
+  for (const [text, found] of [["pay-1", "pay-1"], ["invoice 7002 socks", "pay-2"], ["shir", "pay-1"], ["12,50 4 Dec 2025", "pay-2"], ["alice 10.50", "pay-1"], ["1250 JPY", "yen"]]) {
+    await search(page, text);
+    await headline(page, `Payment ${found}`);
+  }
+  await search(page, "invoice 4.12.2025 99.99");
+  await headline(page, "Nothing in main fits");
+  await page.getByRole("link", { name: "Remove Amount 99.99" }).click();
+  await headline(page, "1 payment in main fits");
+  await search(page, "inv");
+  await headline(page, "2 payments in main fit “inv”.");
+  await check(page, "search");
+  await search(page, "customer:");
+  await headline(page, "At least 25 accounts");
+  for (const odd of ["..", "%", "?#/", "a ".repeat(100).trim(), "9".repeat(60), "<b>x</b>"]) {
+    await search(page, odd);
+    await headline(page, `Nothing in main fits “${odd}”.`);
+  }
+  await search(page, "hotel");
+  await headline(page, "hotel has 0.00 EUR.");
+});
+
+walk("a payment is refunded in parts, and a double click or a second tab pays once", async ({ cluster, open }) => {
+  const page = await open("sam", "#/main/payment/pay-1");
+  await headline(page, "Paid 10.50 EUR moved from alice to shop.");
+  const colleague = await open("sue", "#/main/payment/pay-1", { at: "dc2" });
+  await fillRefund(colleague, "4");
+  await fillRefund(page, "4");
+  await sees(page, "shop will have 19.00 EUR.");
+  await check(page, "refund");
+  await submit(page).dblclick();
+  await headline(page, "Paid, partly refunded 10.50 EUR moved from alice to shop. 4.00 EUR of it went back.");
+  await submit(colleague).click();
+  await sees(colleague, "Already done, perhaps by a colleague.");
+  assert.equal(await refunded(cluster, "pay-1"), "400");
+  await sees(page.getByRole("table"), /Paid −10.50 EUR \+10.50 EUR .* Refunded \+4.00 EUR −4.00 EUR/);
+  await check(page, "payment");
+
+  await headline(colleague, "partly refunded");
+  await fillRefund(colleague, "1");
+  await button(page, /^Refund up to 6.50/).click();
+  await page.getByLabel("Amount in EUR").fill("7");
+  await sees(page, "Only 6.50 EUR can still go back.");
+  await page.getByLabel("Amount in EUR").fill("1.500");
+  await sees(page, "Do you mean 1 500.00 EUR or 1.50 EUR?");
+  await button(page, /^1.50\sEUR$/).click();
+  await button(page, /^Refund 1.50\sEUR to alice$/).click();
+  await headline(page, "5.50 EUR of it went back.");
+  await submit(colleague).click();
+  await sees(colleague, "Somebody else was faster. Nothing of yours was done.");
+  await button(page, /^Refund up to 5.00/).click();
+  await submit(page).click();
+  await headline(page, "Refunded 10.50 EUR moved from alice to shop. All of it went back.");
+  assert.equal(await refunded(cluster, "pay-1"), "1050");
+});
+
+walk("a refund that the books refuse says why, and works once they can bear it", async ({ cluster, open }) => {
+  await pay(cluster, "paper", "300", { credit_account: "kiosk" });
+  const page = await open("sam", "#/main/payment/paper");
+  await fillRefund(page, "3");
+  await pay(cluster, "kiosk-out", "300", { debit_account: "kiosk", credit_account: "bank" });
+  await submit(page).click();
+  await sees(page, "Not done. No money moved by this. kiosk has too little to give back.");
+  await button(page, /^Refund up to/).click();
+  await sees(page, "This would be refused. kiosk has too little to give back.");
+  await button(page, "Cancel").click();
+  await pay(cluster, "kiosk-in", "300", { debit_account: "bank", credit_account: "kiosk" });
+  await fillRefund(page, "3");
+  await submit(page).click();
+  await headline(page, "All of it went back.");
+  await visit(page, "#/main/payment/kiosk-out");
+  await headline(page, "3.00 EUR went out at bank for kiosk.");
+});
+
+walk("refusals, holds and plans are told in plain words", async ({ cluster, open }) => {
+  const refuse = (id, more) => cluster.call("POST", `${MAIN}/transfers`, { id, debit_account: "bob", credit_account: "shop", amount: "1999", ...more });
+  await refuse("no-funds", { reference: "concert" });
+  await refuse("typo", { debit_account: "alcie" });
+  await pay(cluster, "car", "5000", { credit_account: "hotel", pending: true });
+  await cluster.must("POST", `${MAIN}/transfers/car/post`, { id: "car-paid", amount: "3000" });
+  await cluster.must("POST", `${MAIN}/transfers/car-paid/reverse`, { id: "car-back", amount: "500" });
+  await pay(cluster, "bike", "700", { pending: true });
+  await pay(cluster, "rent", "900", { execute_on: `${new Date().getUTCFullYear() + 1}-06-01` });
+  await cluster.must("POST", `${MAIN}/transactions`, { id: "pair", transfers: [1, 2].map((n) => ({ debit_account: "alice", credit_account: "shop", amount: `${n}` })) });
+
+  const page = await open("sam");
+  await search(page, "concert");
+  await headline(page, "Refused No money moved. bob had too little available for 19.99 EUR. At most 0.00 EUR would have fitted.");
+  await check(page, "refused");
+  await search(page, "typo");
+  await headline(page, "main had no account “alcie”.");
+  await visit(page, "#/main/payment/car");
+  await headline(page, "Paid, less than was held 30.00 EUR moved from alice to hotel. The other 20.00 EUR are free for alice again. 5.00 EUR of what was paid went back.");
+  await shot(page, "hold-paid");
+  await page.getByRole("link", { name: "Open the payment, to refund it" }).click();
+  await button(page, /^Refund up to 25.00/).waitFor();
+  await search(page, "pair");
+  await headline(page, "2 payments");
+  for (const [id, before, after] of [["bike", "Held, not paid yet No money moved. 7.00 EUR are set aside at alice", "Hold given up No money moved. 7.00 EUR are free for alice again."], ["rent", "Planned, not paid yet", "Plan given up"]]) {
+    await search(page, id);
+    await headline(page, before);
+    await button(page, /^Give up/).click();
+    await sees(page, "will not be paid");
+    await shot(page, `give-up-${id}`);
+    await submit(page).click();
+    await headline(page, after);
+    assert.equal((await cluster.must("GET", `${MAIN}/transfers/${id}`)).status, "voided");
+  }
+});
+
+walk("an account shows its holds and the statement of any day, and the list turns pages", async ({ open }) => {
+  const page = await open("rita", "#/main/account/alice", { locale: "de-DE" });
+  await headline(page, /alice has 12 \d{3},\d\d EUR\. 80,00 EUR are set aside/);
+  await sees(page, /room hotel .* −80,00 EUR/);
+  await sees(page, "Newest first");
+  await check(page, "account");
+  await page.getByLabel("From").fill("2025-12-03");
+  await page.getByLabel("Until").fill("2025-12-04");
+  await sees(page, "3 Dec 2025, start 12 400,00 EUR Debits 23,00 EUR Credits 0,00 EUR 4 Dec 2025, end 12 377,00 EUR");
+  await page.getByLabel("Columns").selectOption("book");
+  await sees(page, "invoice 7002 socks 12,50 12 377,00 Cr");
+  await shot(page, "statement");
+  const { name, text } = await downloaded(page, "Download statement");
+  assert.equal(name, "main-alice-2025-12-03-2025-12-04.csv");
+  assert.deepEqual(text.trim().split("\r\n").slice(1).map((line) => line.split(",").slice(-3).join()), ["10.50,,12389.50", "12.50,,12377.00"]);
+  await visit(page, "#/main/account/alice?from=2025-11-02");
+  await sees(page, "No movement on this day. Balance as before.");
+
+  await page.getByRole("link", { name: "Accounts", exact: true }).click();
+  await page.getByLabel("Name begins with").fill("customer:");
+  await sees(page, "customer:1099");
+  await button(page, "Next").click();
+  await sees(page, "customer:1119");
+  await check(page, "accounts");
+  await button(page, "Back").click();
+  await sees(page, "customer:1000 Open −1 250 JPY");
+});
+
+walk("markup, line breaks and right-to-left marks stay text, and the longest names stay in place", async ({ cluster, open }) => {
+  await pay(cluster, LONG, "9".repeat(36), { debit_account: LONG, credit_account: "wide", reference: NASTY, metadata: { note: NASTY } });
+  const page = await open("sam", `#/main/payment/${LONG}`);
+  const shown = '=1+1 <img src=x onerror="document.title=1"><b>bold</b>↵second line U+202Egnp.exe שלום';
+  for (const [name, address] of [["payment", `#/main/payment/${LONG}`], ["search", "#/main/search?q=onerror"], ["account", `#/main/account/${LONG}`]]) {
+    await visit(page, address);
+    await sees(page.getByRole("table"), "999 999 999 999 999 999.999999999999999999");
+    await sees(page, shown);
+    assert.equal(await page.locator("main :is(img, b, i)").count(), 0);
+    assert.doesNotMatch(await page.locator("main").textContent(), /[\u202e\n]/);
+    await check(page, `odd-${name}`);
+  }
+  assert.ok((await downloaded(page, "Download all lines")).text.includes(`"'=1+1 <img src=x onerror=""document.title=1"">`));
+});
+
+walk("an empty ledger says what comes first", async ({ cluster, open }) => {
+  const page = await open("root", "#/empty/search");
+  await headline(page, "No payment yet in empty.");
+  await shot(page, "empty");
+  await search(page, "pay-2");
+  await headline(page, "Nothing in empty fits “pay-2”.");
+  await sees(page, "empty is not set up to be searched by day or by amount");
+  await check(page, "nothing");
+  await button(page, "Turn on full search").click();
+  await until(async () => (await cluster.must("GET", "/v1/ledgers/empty")).search?.amount, "search is on");
+  await page.getByRole("link", { name: "Look in all ledgers" }).click();
+  await headline(page, "1 payment in your ledgers fits");
+  await visit(page, "#/empty/accounts");
+  await headline(page, "No account yet in empty.");
+  await visit(page, "#/empty/waiting");
+  await headline(page, "Nothing in empty waits for you.");
+  await visit(page, "#/none/accounts");
+  await sees(page, "There is no such ledger");
+});
+
+walk("the keyboard alone finds and refunds", async ({ cluster, open }) => {
+  await pay(cluster, "keys-1", "100", { reference: "piano one" });
+  await pay(cluster, "keys-2", "200", { reference: "piano two" });
+  const page = await open("sam", "#/main/accounts");
+  const focus = (text) => until(async () => (await page.evaluate(() => document.activeElement.matches("body") ? "" : document.activeElement.textContent)).startsWith(text), `the focus is on ${text}`);
+  const press = async (...keys) => {
+    for (const key of keys) await page.keyboard.press(key);
+  };
+  await headline(page, "Accounts in main");
+  await press("?");
+  await sees(page.getByRole("dialog"), "Next row");
+  await shot(page, "keys");
+  await press("Escape");
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  await press("/");
+  await page.keyboard.type("piano\n");
+  await focus("2 payments");
+  await press("j", "j", "k", "j", "Enter");
+  await focus("Paid");
+  await page.goBack();
+  await focus("keys-1");
+  await press("Enter");
+  await focus("Paid");
+  await press("Tab", "Tab", "Tab", "Enter");
+  await sees(page, "will move");
+  await press("Escape");
+  await focus("Refund up to");
+  await press("Enter");
+  await sees(page, "will move");
+  await page.keyboard.type("0,40\n");
+  await focus("Paid, partly refunded");
+  assert.equal(await refunded(cluster, "keys-1"), "40");
+});
+
+walk("a large refund waits for a second person, who declines or approves", async ({ cluster, open }) => {
+  await pay(cluster, "sofa", "150000");
+  const page = await open("sam", "#/main/payment/sofa");
+  const ask = async () => {
+    await button(page, /^Refund up to/).click();
+    await page.getByLabel("Reason").fill("never delivered");
+    await submit(page).click();
+  };
+  await ask();
+  await sees(page, "Waiting for a second person.");
+  await page.getByRole("link", { name: "Show the request" }).click();
+  await sees(page, "You asked for this, so somebody else has to approve it.");
+  assert.equal(await button(page, /^Approve/).count(), 0);
+
+  const second = await open("sue", "#/main/waiting", { at: "dc3" });
+  await headline(second, "1 request waits for you.");
+  await check(second, "waiting");
+  await second.getByRole("link", { name: /^Refund 1\s500.00\sEUR of sofa$/ }).click();
+  await sees(second, "never delivered");
+  await check(second, "request");
+  await second.getByLabel("Remark").fill("ask the carrier first");
+  await button(second, "Decline").click();
+  await headline(second, "sue declined it. Nothing was changed.");
+
+  await visit(page, "#/main/payment/sofa");
+  await ask();
+  await sees(page, "The second person declined this refund");
+  await ask();
+  await sees(page, "Waiting for a second person.");
+  assert.equal(await refunded(cluster, "sofa"), "0");
+  await visit(second, "#/main/waiting");
+  await second.getByRole("link", { name: /of sofa$/ }).click();
+  await button(second, /^Approve/).dblclick();
+  await headline(second, "sue approved it, and it was carried out.");
+  assert.equal(await refunded(cluster, "sofa"), "150000");
+});
+
+walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid once", async ({ cluster, open }) => {
+  await pay(cluster, "lost", "900");
+  const page = await open("sam", "#/main/payment/lost");
+  await fillRefund(page, "2");
+  let losing = true;
+  await page.route("**/reverse", async (route) => {
+    if (!losing) return route.fallback();
+    await cluster.call("POST", new URL(route.request().url()).pathname, route.request().postDataJSON(), { as: "sam" });
+    await route.abort();
+  });
+  await submit(page).click();
+  await sees(page.getByRole("alert"), "Not known yet whether money moved.");
+  await check(page, "unknown");
+  page.on("dialog", (warning) => warning.accept());
+  await page.reload();
+  await sees(page.getByRole("alert"), "whether money moved.");
+  assert.equal(await button(page, /^Refund/).count(), 0);
+  await visit(page, "#/main/accounts");
+  await sees(page.locator(".news"), /Refund 2.00 EUR to alice.*whether money moved/);
+  losing = false;
+  await sees(page.locator(".news"), "Done.");
+  assert.equal(await refunded(cluster, "lost"), "200");
+});
+
+walk("the page outlives the data centre that served it", async ({ cluster, open }) => {
+  await pay(cluster, "storm", "2000", { reference: "umbrella" });
+  const page = await open("sam", "#/main/payment/storm");
+  await page.locator("html[data-loaded]").waitFor();
+  await fillRefund(page, "5");
+  await Promise.all([cluster.kill("dc1"), submit(page).click()]);
+  await headline(page, "5.00 EUR of it went back.");
+  await search(page, "shop");
+  await headline(page, "shop has");
+  await sees(page, "dc1 did not answer.");
+  await search(page, "umbrella");
+  await fillRefund(page, "1");
+  await submit(page).click();
+  await headline(page, "6.00 EUR of it went back.");
+  await shot(page, "failover");
+  assert.equal(await refunded(cluster, "storm"), "600");
+
+  await cluster.kill("dc2");
+  await cluster.kill("dc3");
+  await search(page, "storm");
+  await sees(page, "Could not be read. Nothing was changed. No data centre answers. Next try in");
+  await shot(page, "down");
+});
