@@ -1,6 +1,6 @@
 include(${CMAKE_CURRENT_SOURCE_DIR}/server.cmake)
 include(${CMAKE_CURRENT_SOURCE_DIR}/http.cmake)
-foreach(part identity access approvals webhooks overload traces sandbox docs)
+foreach(part identity access approvals webhooks overload traces sandbox docs console)
   include(${CMAKE_CURRENT_SOURCE_DIR}/${part}.cmake)
 endforeach()
 include(${CMAKE_CURRENT_SOURCE_DIR}/client.cmake OPTIONAL)

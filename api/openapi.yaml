@@ -109,7 +109,7 @@ x-http-headers:
     Transfer-Encoding: {description: "Only `chunked`", example: chunked}
     Content-Encoding: {description: "Only `identity`; 415", example: identity}
     Accept: {description: Picks the form where a route has several, example: text/event-stream}
-    Accept-Encoding: {description: "Answers are never compressed; 406 where this forbids that", example: gzip}
+    Accept-Encoding: {description: "Only files of the console are compressed; 406 where this forbids answers that are not", example: gzip}
     Expect: {description: "Only `100-continue`: the head is judged before the body is sent; 417", example: 100-continue}
     Origin: {description: "Of a browser. Only the cluster's own doors are allowed", example: "https://127.0.0.1:7102"}
     Access-Control-Request-Method: {description: "Of a browser's preflight, with `OPTIONS`", example: POST}
@@ -119,7 +119,9 @@ x-http-headers:
     Content-Length: {description: Of all but streams, example: "312"}
     Transfer-Encoding: {description: Of exports and streams of events, example: chunked}
     Connection: {description: "`close` where no further request is read", example: close}
-    Cache-Control: {description: Of every answer, example: no-store}
+    Cache-Control: {description: "Of every answer; only files of the console may be kept", example: no-store}
+    Content-Encoding: {description: "Of a file of the console, where `Accept-Encoding` names it", example: gzip}
+    X-Content-Type-Options: {description: Of the console and its files, example: nosniff}
     Vary: {description: Where the answer depends on a header, example: Accept}
     Access-Control-Allow-Origin: {description: "The `Origin`, where it is a door of this cluster", example: "https://127.0.0.1:7102"}
     Access-Control-Expose-Headers: {description: "With it, but for a preflight", example: "*"}
@@ -2678,17 +2680,43 @@ paths:
   /:
     get:
       operationId: frontPage
-      summary: What this is
-      description: Names the data centre, and where to read on.
+      summary: What this is, or the console
+      description: The console where `Accept` names `text/html`. To all others a text that names the data centre, and where to read on.
       tags: [operations]
       security: []
       responses:
         "200":
-          description: A page of text
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          description: A page of text, or the console
+          headers:
+            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            Content-Security-Policy: {$ref: "#/components/headers/Content-Security-Policy"}
           content:
             text/plain:
               schema: {type: string}
+            text/html:
+              schema: {type: string}
+        4XX: {$ref: "#/components/responses/Problem"}
+  /assets/{id}:
+    parameters:
+      - name: id
+        in: path
+        required: true
+        description: The name of the file, as the console's page has it
+        schema: {type: string}
+    get:
+      operationId: consoleAsset
+      summary: A file of the console
+      description: Its name changes with its bytes, so it may be kept for ever. Packed where `Accept-Encoding` names `gzip`.
+      tags: [operations]
+      security: []
+      responses:
+        "200":
+          description: The file
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            text/javascript: {schema: {type: string}}
+            text/css: {schema: {type: string}}
+            image/svg+xml: {schema: {type: string}}
         4XX: {$ref: "#/components/responses/Problem"}
 webhooks:
   events:
@@ -2986,7 +3014,7 @@ components:
       schema: {type: string}
       example: 5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f
     Content-Security-Policy:
-      description: The page may use its own style, and nothing else
+      description: What the page may use. The reference, its own style; the console, its own files and the cluster's doors
       schema: {type: string}
       example: "default-src 'none'; style-src 'sha256-…'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
   responses:
@@ -4954,6 +4982,10 @@ components:
         over_100_ms: {type: integer}
         over_1_s: {type: integer}
         failed: {description: "Answered 5xx, 429 or 202", type: integer}
+        unknown: {description: "Those of `failed` whose client was not told the outcome: 202 or 500", type: integer}
+        seconds: {description: "How many of the minute's seconds were measured", type: integer}
+        p50_us: {description: "Half of `payments` took at most so long, in steps of 1, 2.5 and 5; absent where there were none", type: integer}
+        p99_us: {description: "The same of 99%", type: integer}
         transactions: {description: "Those of batches too", type: integer}
         seconds_without_quorum: {type: integer}
         lag_entries: {type: integer}

@@ -110,6 +110,8 @@ constexpr MetricSpec kMetrics[] = {
     {"remote_questions_total", "calls", "Asked of other nodes"},
     {"request_seconds", "seconds", "Requests by class: payment, read, bulk, other", 4},
     {"requests_failed_total", "requests", "Answered 5xx or 429, a payment also 202; by class", 4},
+    {"requests_unknown_total", "requests",
+     "Payments answered 202 or 500: their clients do not know the outcome"},
     {"resting", "0 or 1", "The setting node.rest is on here"},
     {"rows_sent_bytes_total", "bytes", "Snapshots and old journal given to other nodes"},
     {"scrub_broken_chains_total", "times", "A journal did not fit its hash chain"},

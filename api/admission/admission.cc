@@ -373,6 +373,7 @@ std::variant<Call, HttpResponse> Admit(const HttpRequest& head, std::span<const 
   ReadDeadline(head, clock, &call, &errors);
   ReadToken(head, clock, &call, &errors);
   call.accept = head.accept;
+  if (route.id == RouteId::kConsoleAsset) call.accept_encoding = head.accept_encoding;
   call.books_id = head.books_id;
   call.sandbox_outcome = head.sandbox_outcome;
   call.wants_event_stream = Accepts(head.accept, "text/event-stream");

@@ -45,6 +45,7 @@ struct Call {
   /// When it came, where the client named no time limit: then that of the cluster's settings holds.
   std::optional<int64_t> unlimited_since_us{};
   std::string sandbox_outcome{};  // the header
+  std::string accept_encoding{};  // the header, of a call for a file of the console
   std::string request_id{};
   Trace* trace = nullptr;  // lives until the call is answered; null: none is made
 

@@ -119,6 +119,7 @@ enum class RouteId : uint8_t {
   kListDeadLetters,
   kEmptySandbox,
   kDocs,
+  kConsoleAsset,
 };
 
 struct ApiContext;

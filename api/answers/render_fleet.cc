@@ -112,6 +112,9 @@ HttpResponse RenderFigures(const FleetView& fleet, const Monitor& monitor) {
     AddTime(to, "from", minute.from_us);
     to.Number("payments", minute.payments.answered).Number("over_100_ms", minute.payments.over_100_ms);
     to.Number("over_1_s", minute.payments.over_1_s).Number("failed", minute.payments.failed);
+    to.Number("unknown", minute.payments.unknown).Number("seconds", minute.seconds);
+    if (const int64_t half_us = minute.payments.WithinUs(50); half_us != 0)
+      to.Number("p50_us", half_us).Number("p99_us", minute.payments.WithinUs(99));
     to.Number("transactions", minute.transactions)
         .Number("seconds_without_quorum", minute.seconds_without_quorum);
     to.Number("lag_entries", minute.lag_entries).Number("disk_free_bytes", minute.disk_free_bytes);

@@ -5,6 +5,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/admission/disclosure.h"
+#include "api/handlers/console.h"
 #include "api/wire/fields.h"
 #include "base/bytes.h"
 #include "base/level.h"
@@ -135,8 +136,13 @@ Task<HttpResponse> GetMetrics(ApiContext& context, Call) {
   co_return response;
 }
 
-Task<HttpResponse> GetFrontPage(ApiContext& context, Call) {
+Task<HttpResponse> GetFrontPage(ApiContext& context, Call call) {
+  const bool wants_page = Accepts(call.accept, "text/html");
+  if (wants_page) {
+    if (std::optional<HttpResponse> page = ConsolePage(*FleetOf(context))) co_return *std::move(page);
+  }
   HttpResponse response;
+  response.AddHeader("Vary", "Accept");
   response.content_type = "text/plain; charset=utf-8";
   response.body = absl::StrCat(
       "PaxLedger: a transactional payment ledger, replicated across data centres.\n", "This is data centre ",
@@ -144,6 +150,8 @@ Task<HttpResponse> GetFrontPage(ApiContext& context, Call) {
       "/openapi.json   the contract (OpenAPI 3.1)\n",
       "/v1/ledgers     the books; send Authorization: Bearer <API key>\n",
       "/readyz         whether this data centre takes requests\n", "/metrics        for Prometheus\n");
+  if (wants_page)
+    response.body.append("\nThis program has no console: it was built without Node (docs/console.md).\n");
   co_return response;
 }
 

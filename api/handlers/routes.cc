@@ -1,6 +1,7 @@
 // Every call there is.
 #include "api/handlers/routes.h"
 
+#include "api/handlers/console.h"
 #include "api/handlers/handlers.h"
 
 namespace paxledger {
@@ -182,6 +183,7 @@ constexpr RouteSpec kRoutes[] = {
     {RouteId::kEmptySandbox, "POST", "/v1/ledgers/{ledger}/empty", Scope::kLedgersWrite, EmptySandbox, "",
      kMayLackBody | kOfLevel6},
     {RouteId::kDocs, "GET", "/docs", Scope::kNone, GetDocs},
+    {RouteId::kConsoleAsset, "GET", "/assets/{id}", Scope::kNone, GetConsoleAsset},
 };
 
 }  // namespace

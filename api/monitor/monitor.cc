@@ -15,6 +15,17 @@ constexpr size_t kLooksLately = 10;
 
 }  // namespace
 
+int64_t PaymentFigures::WithinUs(uint64_t percent) const {
+  const uint64_t all = std::accumulate(by_duration.begin(), by_duration.end(), uint64_t{0});
+  if (all == 0) return 0;
+  uint64_t within = 0;
+  for (size_t i = 0; i < DurationHistogram::kBoundsUs.size(); ++i) {
+    within += by_duration.at(i);
+    if (100 * within >= percent * all) return DurationHistogram::kBoundsUs.at(i);
+  }
+  return limits::kRequestTimeoutMaxUs;
+}
+
 void Monitor::Look(int64_t now_us) {
   std::lock_guard lock(mutex_);
   Count(now_us);
@@ -30,8 +41,10 @@ int64_t Monitor::Sum(std::string_view metric) const {
 void Monitor::Count(int64_t now_us) {
   const DurationHistogram& times = metrics_.durations(R"(paxledger_request_seconds{class="payment"})");
   const PaymentFigures before = totals_.back();
-  const PaymentFigures now{times.count(), times.Above(kSecondUs / 10), times.Above(kSecondUs),
-                           metrics_.counter(R"(paxledger_requests_failed_total{class="payment"})").value()};
+  PaymentFigures now{times.count(), times.Above(kSecondUs / 10), times.Above(kSecondUs),
+                     metrics_.counter(R"(paxledger_requests_failed_total{class="payment"})").value(),
+                     metrics_.counter("paxledger_requests_unknown_total").value()};
+  for (size_t i = 0; i < now.by_duration.size(); ++i) now.by_duration.at(i) = times.bucket(i);
   if (totals_.size() > kLooksLately) totals_.pop_front();
   totals_.push_back(now);
 
@@ -40,8 +53,11 @@ void Monitor::Count(int64_t now_us) {
   if (minutes_.size() > kMinutesKept) minutes_.pop_front();
   MinuteFigures& minute = minutes_.back();
   for (auto figure : {&PaymentFigures::answered, &PaymentFigures::over_100_ms, &PaymentFigures::over_1_s,
-                      &PaymentFigures::failed})
+                      &PaymentFigures::failed, &PaymentFigures::unknown})
     minute.payments.*figure += now.*figure - before.*figure;
+  for (size_t i = 0; i < now.by_duration.size(); ++i)
+    minute.payments.by_duration.at(i) += now.by_duration.at(i) - before.by_duration.at(i);
+  ++minute.seconds;
   const auto transactions = static_cast<uint64_t>(Sum("paxledger_transactions_total"));
   minute.transactions += transactions - std::exchange(transactions_, transactions);
   if (Sum("paxledger_quorum") == 0) ++minute.seconds_without_quorum;

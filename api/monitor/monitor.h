@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <deque>
 #include <map>
@@ -38,12 +39,18 @@ struct PaymentFigures {
   uint64_t over_100_ms = 0;
   uint64_t over_1_s = 0;
   uint64_t failed = 0;
+  uint64_t unknown = 0;  // of the failed ones
+  std::array<uint64_t, DurationHistogram::kBoundsUs.size() + 1> by_duration{};
+
+  /// The least bound of a bucket within which so many percent were answered; 0: none was.
+  int64_t WithinUs(uint64_t percent) const;
 };
 
 struct MinuteFigures {
   int64_t from_us = 0;
   PaymentFigures payments{};
   uint64_t transactions = 0;  // those of batches too
+  int64_t seconds = 0;        // in which it was looked at
   int64_t seconds_without_quorum = 0;
   int64_t lag_entries = 0;      // the most
   int64_t disk_free_bytes = 0;  // at its end

@@ -8,8 +8,9 @@ namespace {
 
 using enum RouteId;
 
-// The journal's pages are what backups are made of.
-constexpr RouteId kVitalRoutes[] = {kLive, kReady, kAuditStatus, kAuditJournal, kPutBackup, kInDoubt};
+// The journal's pages are what backups are made of; the console is where an overload is looked at.
+constexpr RouteId kVitalRoutes[] = {kLive,      kReady,   kAuditStatus, kAuditJournal,
+                                    kPutBackup, kInDoubt, kFrontPage,   kConsoleAsset};
 constexpr Scope kVitalScopes[] = {Scope::kClusterRead, Scope::kClusterWrite, Scope::kMetricsRead,
                                   Scope::kDoorsRead, Scope::kAccessWrite};
 constexpr RouteId kReads[] = {kReadAccount,     kReadBalance, kReadTransfer,

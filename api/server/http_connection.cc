@@ -416,7 +416,8 @@ void HttpConnection::AppendHead(const HttpResponse& response, std::string* out) 
   } else if (parser_->is_http_1_1()) {
     out->append("\r\nTransfer-Encoding: chunked");
   }
-  out->append("\r\nCache-Control: no-store\r\n");
+  const bool may_be_kept = response.headers.find("Cache-Control: ") != std::string::npos;
+  out->append(may_be_kept ? "\r\n" : "\r\nCache-Control: no-store\r\n");
   out->append(response.headers);
   if (!keep_alive_) {
     out->append("Connection: close\r\n");

@@ -22,6 +22,7 @@ class HttpMetrics {
         handshakes_failed(metrics.counter("paxledger_http_handshakes_failed_total")),
         deadlines_passed(metrics.counter("paxledger_http_deadlines_passed_total")),
         turns(metrics, "api", thread),
+        unknown_(metrics.counter("paxledger_requests_unknown_total")),
         metrics_(metrics) {
     size_t i = 0;
     for (const char* name : {"payment", "read", "bulk", "other"}) {
@@ -36,6 +37,7 @@ class HttpMetrics {
     const Class of = ClassOf(route);
     classes_[of].seconds->Record(took_us);
     if (status >= 500 || status == 429 || (status == 202 && of == kPayment)) classes_[of].failed->Add();
+    if (of == kPayment && (status == 202 || status == 500)) unknown_.Add();
   }
 
   /// It was shed: that took no time worth counting.
@@ -77,6 +79,7 @@ class HttpMetrics {
   }
 
   std::array<OfClass, 4> classes_;
+  Counter& unknown_;
   Metrics& metrics_;
   std::array<Counter*, 500> by_status_{};
 };

@@ -19,7 +19,7 @@ if(DPKG_QUERY)
     OUTPUT ${texts}/paxledger.spdx.json
     COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/ops/package/parts.py --version ${PROJECT_VERSION} $<TARGET_FILE:ledgerd>
             $<TARGET_FILE:ledgerctl> > ${texts}/paxledger.spdx.json
-    DEPENDS ${PROJECT_SOURCE_DIR}/ops/package/parts.py ${texts}/ledgerctl.bash)
+    DEPENDS ${PROJECT_SOURCE_DIR}/ops/package/parts.py ${PROJECT_SOURCE_DIR}/console/package-lock.json ${texts}/ledgerctl.bash)
   add_custom_target(package_parts ALL DEPENDS ${texts}/paxledger.spdx.json)
   add_dependencies(package_texts package_parts)
   install(FILES ${texts}/paxledger.spdx.json DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT server)
@@ -33,7 +33,16 @@ install(FILES ${texts}/_ledgerctl DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendo
 install(PROGRAMS ops/certificates DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
 install(FILES api/monitor/alerts.yaml ops/package/dashboard.json DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
 install(FILES LICENSE SECURITY.md docs/operations.md docs/fleet.md docs/runbook.md docs/backup.md docs/guide.md docs/files.md docs/corrections.md docs/personal.md docs/releases.md
-  docs/access.md docs/tokens.md docs/approvals.md docs/webhooks.md docs/overload.md docs/traces.md docs/sandbox.md docs/clients.md DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT server)
+  docs/access.md docs/tokens.md docs/approvals.md docs/webhooks.md docs/overload.md docs/traces.md docs/sandbox.md docs/clients.md docs/console.md DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT server)
+
+# What the console holds of others asks that its licence goes with it.
+foreach(part preact uplot)
+  install(FILES console/node_modules/${part}/LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME LICENSE.${part} COMPONENT server OPTIONAL)
+endforeach()
+install(CODE "
+  if(CMAKE_INSTALL_PREFIX MATCHES /_CPack_Packages/ AND NOT EXISTS \"${PROJECT_BINARY_DIR}/api/console/index.html\")
+    message(FATAL_ERROR \"ledgerd was built without the console: run ops/install-packages --no-clients, and build again\")
+  endif()" COMPONENT server)
 
 # Units name the programs where they will be: known only when they are installed, and of a package not by the folder in which it is put together.
 foreach(unit paxledger paxledger-backup)

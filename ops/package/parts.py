@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Lists the parts of our programs as SPDX 2.3 (JSON): each Debian package whose library a program loads, or whose headers went into it.
+"""Lists the parts of our programs as SPDX 2.3 (JSON): each Debian package whose library a program loads, or whose headers went into it,
+and each package of npm that is in the console.
 
 usage: parts.py --version VERSION PROGRAM... > paxledger.spdx.json
 """
@@ -15,6 +16,7 @@ import subprocess
 
 # Whose code is compiled in, without a library of their own.
 HEADERS = ["libboost1.81-dev", "libabsl-dev"]
+CONSOLE_LOCK = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "console", "package-lock.json")
 
 
 def run(*command: str) -> str:
@@ -52,12 +54,30 @@ def describe(package: str) -> dict[str, object]:
     }
 
 
+def console_parts() -> list[dict[str, object]]:
+    with open(CONSOLE_LOCK, encoding="utf-8") as file:
+        locked = json.load(file)["packages"]
+    return [{
+        "SPDXID": "SPDXRef-npm-" + re.sub(r"[^A-Za-z0-9.-]", "-", name),
+        "name": name,
+        "versionInfo": package["version"],
+        "supplier": "NOASSERTION",
+        "downloadLocation": "NOASSERTION",
+        "filesAnalyzed": False,
+        "licenseConcluded": "NOASSERTION",
+        "licenseDeclared": package.get("license", "NOASSERTION"),
+        "copyrightText": "NOASSERTION",
+        "externalRefs": [{"referenceCategory": "PACKAGE-MANAGER", "referenceType": "purl",
+                          "referenceLocator": f"pkg:npm/{name}@{package['version']}"}],
+    } for name in sorted(locked[""]["dependencies"]) for package in [locked[f"node_modules/{name}"]]]
+
+
 def main() -> None:
     parser = argparse.ArgumentParser()
     parser.add_argument("--version", required=True)
     parser.add_argument("programs", nargs="+")
     options = parser.parse_args()
-    parts = [describe(package) for package in sorted(set(HEADERS).union(*map(packages_of, options.programs)))]
+    parts = [describe(package) for package in sorted(set(HEADERS).union(*map(packages_of, options.programs)))] + console_parts()
     digest = hashlib.sha256(json.dumps(parts).encode()).hexdigest()
     own = {"SPDXID": "SPDXRef-paxledger", "name": "paxledger", "versionInfo": options.version, "supplier": "NOASSERTION",
            "downloadLocation": "NOASSERTION", "filesAnalyzed": False, "licenseConcluded": "Apache-2.0", "licenseDeclared": "Apache-2.0",

@@ -406,6 +406,7 @@ class Rights(unittest.TestCase):
     def rows_of_all_ledgers(self):
         for operation, path in (("live", "/livez"), ("ready", "/readyz"), ("frontPage", "/"), ("contract", "/openapi.json"), ("reference", "/docs")):
             yield Row(operation, "nobody", None, lambda path=path: (path, None))
+        yield Row("consoleAsset", "nobody", None, lambda: ("/assets/none.js", None), 404)
         for operation, needs, path in (
                 ("listDoors", "", "/v1/doors"), ("readSelf", "", "/v1/access/self"), ("listLedgers", "ledgers:read", "/v1/ledgers"),
                 ("listKeys", "access:write", "/v1/access/keys?limit=1000")):

@@ -137,6 +137,7 @@ const std::vector<Row>& Table() {
       {RouteId::kOpenApi, kBooks, ""},  // the contract, which names all fields
       {RouteId::kDocs, kBooks, ""},
       {RouteId::kFrontPage, kNothing, ""},
+      {RouteId::kConsoleAsset, kNothing, "none.js"},
   });
   return kTable;
 }
@@ -283,7 +284,7 @@ std::vector<Doorway> DoorwaysOfLedgers() {
 std::vector<Doorway> Doorways() {
   using enum RouteId;
   std::vector<Doorway> all = {
-      {kEveryRole, About::kNothing, {kLive, kReady, kOpenApi, kFrontPage, kDocs}},
+      {kEveryRole, About::kNothing, {kLive, kReady, kOpenApi, kFrontPage, kDocs, kConsoleAsset}},
       {kEveryRole, About::kOwnLedgers, {kDoors, kReadSelf, kPostToken}},
       {"reader auditor operator", About::kOwnLedgers, {kListLedgers}},
       {"operator", About::kOwnLedgers, {kPostLedger}},

@@ -34,6 +34,7 @@ TEST(Monitor, KeepsADayByMinutes) {
   for (int64_t minute = 0; minute < 1500; ++minute) {
     for (int64_t took_us : {100'000, 100'001, 1'000'001, 99'000'000})
       metrics.durations(R"(paxledger_request_seconds{class="payment"})").Record(took_us);
+    metrics.counter("paxledger_requests_unknown_total").Add();
     monitor.Look(minute * 60 * kSecond);
   }
   const MinuteFigures oldest = monitor.minutes().front();
@@ -41,6 +42,11 @@ TEST(Monitor, KeepsADayByMinutes) {
   EXPECT_EQ(oldest.payments.answered, 4U);
   EXPECT_EQ(oldest.payments.over_100_ms, 3U);
   EXPECT_EQ(oldest.payments.over_1_s, 2U);
+  EXPECT_EQ(oldest.payments.WithinUs(50), 250'000);
+  EXPECT_EQ(oldest.payments.WithinUs(99), 60 * kSecond);
+  EXPECT_EQ(PaymentFigures().WithinUs(50), 0);
+  EXPECT_EQ(oldest.payments.unknown, 1U);
+  EXPECT_EQ(oldest.seconds, 1);
   EXPECT_EQ(metrics.gauge("paxledger_payments_bad_permille").value(), 750);
 }
 
