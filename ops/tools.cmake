@@ -34,6 +34,7 @@ add_executable(ledgerctl
   ledgerctl/audit_pages.cc
   ledgerctl/audit_run.cc
   ledgerctl/audit_report.cc
+  ledgerctl/audit_verify.cc
   ledgerctl/audit_watch.cc
   ledgerctl/audit_export.cc
   ledgerctl/audit_reconcile.cc

@@ -96,8 +96,10 @@ Task<HttpResponse> PostAuditReport(ApiContext& context, Call call) {
   const std::optional<absl::Status> room = co_await OnDisk(context, std::move(find));
   if (!room.has_value()) co_return AbandonedProblem(call.path);
   if (!room->ok()) co_return ProblemAt(ApiCode::kUnavailable, call.path, std::string(room->message()));
-  const absl::StatusOr<audit::BegunJob> job = context.jobs.StartOrFind(
-      kKind, id, Digest{}, [reports = context.reports](audit::JobRun& run) { return reports->Run(run); });
+  const absl::StatusOr<audit::BegunJob> job =
+      context.jobs.StartOrFind(kKind, id, Digest{},
+                               [reports = context.reports, by = std::string(call.permit.key_name)](
+                                   audit::JobRun& run) { return reports->Run(run, by); });
   if (!job.ok()) co_return ProblemAt(ApiCode::kOverloaded, call.path, std::string(job.status().message()));
   co_return RenderStarted(*job, path);
 }

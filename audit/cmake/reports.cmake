@@ -3,7 +3,8 @@ add_library(audit_text report/text.cc)
 target_link_libraries(audit_text PUBLIC base_core absl::time)
 
 # What an audit found, as documents.
-add_library(audit_documents report/html.cc report/documents_csv.cc report/documents_html.cc report/documents_json.cc)
+add_library(audit_documents report/html.cc report/documents_csv.cc report/documents_html.cc report/documents_json.cc
+  report/page_cover.cc report/page_seal.cc report/page_words.cc)
 target_link_libraries(audit_documents PUBLIC audit_report audit_text absl::str_format absl::time)
 
 # Reports on a node's disk.

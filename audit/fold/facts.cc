@@ -24,7 +24,7 @@ void FlowBook::Add(const Movement& m) {
                             [&](const LargeTransfer& known) { return known.amount < m.amount; });
   largest.insert(place, LargeTransfer{std::string(ClientsName(m.ledger)), std::string(m.id),
                                       std::string(m.debit_account), std::string(m.credit_account), "",
-                                      m.amount, m.committed_at_us});
+                                      m.amount, m.committed_at_us, std::string(m.reference)});
   if (largest.size() > kLargestOfAsset) largest.pop_back();
 }
 

@@ -25,11 +25,15 @@ class FlowBook {
     std::string_view id;
     std::string_view debit_account;
     std::string_view credit_account;
+    std::string_view reference;
   };
   void Add(const Movement& movement);
   void Report(const AssetNames& assets, AuditReport* report) const;
   void Write(ByteWriter& out) const;
   void Read(ByteReader& in);
+  /// Of the largest transfers that `Write` wrote, and `Read` has read.
+  void WriteReferences(ByteWriter& out) const;
+  void ReadReferences(ByteReader& in);
 
  private:
   struct Flow {

@@ -324,6 +324,7 @@ void Fold::ReportInFlight(const std::vector<int64_t>& clocks, AuditReport* repor
 void Fold::Report(AuditReport* report) {
   std::vector<int64_t> clocks;
   std::map<std::pair<std::string_view, std::string_view>, AssetFacts> sums;  // by ledger and asset
+  std::map<std::string_view, int64_t> moments;                               // by ledger
   for (const std::unique_ptr<Shard>& shard : shards_) clocks.push_back(shard->clock_us);
   const int64_t now_us = clocks.empty() ? 0 : *std::max_element(clocks.begin(), clocks.end());
   for (const std::unique_ptr<Shard>& shard : shards_) {
@@ -338,6 +339,7 @@ void Fold::Report(AuditReport* report) {
       const std::string_view ledger = std::string_view(key).substr(0, key.find('\0'));
       if (IsOfSandbox(ledger)) continue;
       AssetFacts& sum = sums[{ledger, assets_.Name(account.asset)}];
+      sum.as_of_us = std::max(sum.as_of_us, shard->clock_us);
       ++sum.accounts;
       sum.debits_posted += account.totals.debits_posted;
       sum.credits_posted += account.totals.credits_posted;
@@ -346,7 +348,9 @@ void Fold::Report(AuditReport* report) {
     report->shards.push_back(
         {shard->shard, shard->from, shard->at, shard->clock_us, shard->chain, shard->transfers, accounts});
   }
+  for (const auto& [name, sum] : sums) moments[name.first] = std::max(moments[name.first], sum.as_of_us);
   for (auto& [name, sum] : sums) {
+    sum.as_of_us = moments[name.first];
     sum.ledger = ClientsName(name.first);
     sum.asset = name.second;
     report->assets.push_back(std::move(sum));

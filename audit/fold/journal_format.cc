@@ -108,9 +108,9 @@ void ReadTransfer(ByteReader& in, Body* body) {
   if (flags & 1) in.Bytes();  // an id of its own
   if (flags & 2) t.asset = in.Bytes();
   if (flags & 4) t.effective_at_us = in.I64();
-  if (flags & 8) in.Bytes();  // code, reference, metadata
-  if (flags & 16) in.Bytes();
-  if (flags & 32) in.Bytes();
+  if (flags & 8) in.Bytes();  // code
+  if (flags & 16) t.reference = in.Bytes();
+  if (flags & 32) in.Bytes();  // metadata
   if (flags & 64) ReadSpecial(in, &t);
   if (flags & 128) ReadTransferExtras(in, &t);
 }

@@ -136,6 +136,7 @@ struct BodyTransfer {
   Day execute_on = 0;     // kPlan
   std::string_view plan;  // that it carries out...
   uint64_t plan_try = 0;  // ...and in which hour since that was due, from 1
+  std::string_view reference{};
 
   /// It gives back what is left of a payment, and does not say how much that is.
   bool TakesRest() const { return kind == TransferKind::kReverse && amount == 0; }

@@ -98,7 +98,7 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
   if (transfer.kind != TransferKind::kReverse)
     reversals_.Posted(place_, TransferKey(effect.body, number), {debit, credit, moved.posted});
   flows_.Add({here.asset, moved.posted, effect.committed_at_us, effect.body.ledger, effect.body.id,
-              transfer.debit_account, transfer.credit_account});
+              transfer.debit_account, transfer.credit_account, transfer.reference});
 }
 
 void Fold::FollowPayment(const Effect& effect, const BodyTransfer& transfer, const Movement& moved) {

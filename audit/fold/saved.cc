@@ -10,8 +10,9 @@
 namespace paxledger::audit {
 namespace {
 
-constexpr uint8_t kVersion = 3;
-constexpr uint8_t kVersionBeforeRules = 2;  // is still read
+constexpr uint8_t kVersion = 4;
+constexpr uint8_t kVersionBeforeReferences = 3;  // is still read
+constexpr uint8_t kVersionBeforeRules = 2;       // is still read
 
 auto AmountsOf(auto& thresholds) {
   return std::array{&thresholds.payment, &thresholds.day, &thresholds.month, &thresholds.low_balance};
@@ -345,6 +346,18 @@ void FlowBook::Read(ByteReader& in) {
   }
 }
 
+void FlowBook::WriteReferences(ByteWriter& out) const {
+  for (const std::vector<LargeTransfer>& largest : largest_) {
+    for (const LargeTransfer& transfer : largest) out.Bytes(transfer.reference);
+  }
+}
+
+void FlowBook::ReadReferences(ByteReader& in) {
+  for (std::vector<LargeTransfer>& largest : largest_) {
+    for (LargeTransfer& transfer : largest) transfer.reference = in.Bytes();
+  }
+}
+
 void ShardRules::Write(ByteWriter& out) const {
   out.Varint(ledgers_.size());
   for (const auto& [ledger, kept] : ledgers_) {
@@ -465,13 +478,14 @@ std::string Fold::Save() const {
   reversals_.Write(out);
   flows_.Write(out);
   periods_.Write(out);
+  flows_.WriteReferences(out);
   return bytes;
 }
 
 bool Fold::Load(std::string_view saved) {
   ByteReader in(saved);
   const uint8_t version = in.U8();
-  if (version != kVersion && version != kVersionBeforeRules) return false;
+  if (version > kVersion || version < kVersionBeforeRules) return false;
   assets_.Read(in);
   if (in.Varint() != shards_.size()) return false;
   for (const std::unique_ptr<Shard>& shard : shards_) {
@@ -494,6 +508,7 @@ bool Fold::Load(std::string_view saved) {
   reversals_.Read(in);
   flows_.Read(in);
   if (version > kVersionBeforeRules) periods_.Read(in);
+  if (version > kVersionBeforeReferences) flows_.ReadReferences(in);
   return in.AtEnd();
 }
 

@@ -89,9 +89,10 @@ absl::Status ReportDesk::FindRoom(uint64_t reserves) const {
                                                    " MiB are free, and ", wanted >> 20, " are needed"));
 }
 
-absl::StatusOr<Documents> ReportDesk::Run(JobRun& run) {
+absl::StatusOr<Documents> ReportDesk::Run(JobRun& run, const std::string& ordered_by) {
   absl::StatusOr<AuditReport> report = Audit(run);
   if (!report.ok()) return report.status();
+  report->ordered_by = ordered_by;
   absl::StatusOr<StoredReport> stored = reports_.Add(*report);
   if (!stored.ok()) return stored.status();
   return Documents{Document{"application/json", absl::StrCat("{\"report\":\"", stored->id, "\"}")}};

@@ -39,7 +39,7 @@ class ReportDesk {
   /// Errors: kResourceExhausted  the disk has too little room
   [[nodiscard]] absl::Status FindRoom() const { return FindRoom(3); }
   /// The job: an audit. It results in `{"report":ID}`.
-  absl::StatusOr<Documents> Run(JobRun& run);
+  absl::StatusOr<Documents> Run(JobRun& run, const std::string& ordered_by);
   /// To be read on the thread of `disk`.
   const ReportStore& reports() const { return reports_; }
   WorkThread& disk() { return disk_; }

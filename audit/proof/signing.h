@@ -13,7 +13,7 @@ namespace paxledger::audit {
 
 // Ed25519 (RFC 8032). Each text that is signed begins with a line that says of what kind it is, so that no signature can be taken for
 // one of something else: "paxledger tree head 1" (proof.h), "paxledger report 1" (report/store.h), "paxledger audit checkpoint 1"
-// (scratch.h).
+// (scratch.h), "paxledger report page 1" (report/page_seal.h).
 
 /// The public half of a key: whoever has it can check what the owner said.
 /// Threads: any.

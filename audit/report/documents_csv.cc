@@ -12,7 +12,7 @@ namespace {
 
 enum Field : uint8_t {
   kRecord,
-  kName,  // a check, a verdict, an age
+  kName,  // a check, a verdict, an age, a caller, a reference
   kShard,
   kIndex,
   kDataCentre,
@@ -66,6 +66,7 @@ void AppendChecked(const AuditReport& report, std::string* out) {
       .Set(kTime, TimeText(report.made_at_us))
       .Set(kCount, absl::StrCat(report.findings_total))
       .AppendTo(out);
+  if (!report.ordered_by.empty()) Row("ordered_by").Set(kName, report.ordered_by).AppendTo(out);
   if (report.access_notes != 0)
     Row("access_notes").Set(kCount, absl::StrCat(report.access_notes)).AppendTo(out);
   for (const std::string& what : report.not_checked) Row("not_checked").Set(kText, what).AppendTo(out);
@@ -111,17 +112,21 @@ void AppendReplicas(const AuditReport& report, std::string* out) {
   }
 }
 
+void AppendSums(std::string_view record, const AssetFacts& asset, int64_t at_us, std::string* out) {
+  Row(record)
+      .Set(kLedger, asset.ledger)
+      .Set(kAsset, asset.asset)
+      .Set(kTime, TimeText(at_us))
+      .Set(kCount, absl::StrCat(asset.accounts))
+      .Set(kDebits, Plain(asset.debits_posted))
+      .Set(kCredits, Plain(asset.credits_posted))
+      .Set(kAmount, Plain(asset.held))
+      .AppendTo(out);
+}
+
 void AppendMoney(const AuditReport& report, std::string* out) {
-  for (const AssetFacts& asset : report.assets) {
-    Row("balance")
-        .Set(kLedger, asset.ledger)
-        .Set(kAsset, asset.asset)
-        .Set(kCount, absl::StrCat(asset.accounts))
-        .Set(kDebits, Plain(asset.debits_posted))
-        .Set(kCredits, Plain(asset.credits_posted))
-        .Set(kAmount, Plain(asset.held))
-        .AppendTo(out);
-  }
+  for (const AssetFacts& asset : report.assets) AppendSums("balance", asset, asset.as_of_us, out);
+  for (const AssetFacts& total : TotalsByAsset(report)) AppendSums("total", total, BalancesAt(report), out);
   for (const FlowFacts& flow : report.flows) {
     Row("flow")
         .Set(kAsset, flow.asset)
@@ -150,6 +155,7 @@ void AppendTransfers(const AuditReport& report, std::string* out) {
   }
   for (const LargeTransfer& transfer : report.largest) {
     Row("largest")
+        .Set(kName, transfer.reference)
         .Set(kLedger, transfer.ledger)
         .Set(kId, transfer.id)
         .Set(kAsset, transfer.asset)

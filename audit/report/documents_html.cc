@@ -6,6 +6,9 @@
 #include "absl/time/time.h"
 #include "audit/report/documents.h"
 #include "audit/report/html.h"
+#include "audit/report/page_cover.h"
+#include "audit/report/page_seal.h"
+#include "audit/report/page_words.h"
 #include "audit/report/style.h"
 #include "audit/report/text.h"
 #include "base/decimal.h"
@@ -36,19 +39,7 @@ constexpr CheckText kChecks[] = {
     {Check::kReplicasAgree, "Data centres have equal states"},
 };
 
-std::string Count(uint64_t number) { return GroupedText(absl::StrCat(number)); }
-std::string Code(std::string_view text) { return "<code>" + Html(text) + "</code>"; }
-std::string Money(Uint128 amount, std::string_view asset) { return Html(MoneyText(amount, asset)); }
-std::string Currency(std::string_view asset) { return std::string(asset.substr(0, asset.find('/'))); }
 uint32_t ScaleOf(std::string_view asset) { return AssetScale(asset).value_or(0); }
-std::string Moment(int64_t at_us) {
-  return absl::FormatTime("%Y-%m-%d %H:%M:%S", absl::FromUnixMicros(at_us), absl::UTCTimeZone());
-}
-
-void Section(std::string_view title, std::string_view lead, std::string* out) {
-  out->append("<section><h2>").append(Html(title)).append("</h2>");
-  if (!lead.empty()) out->append("<p class=\"lead\">").append(Html(lead)).append("</p>");
-}
 
 void More(size_t all, std::string* out) {
   if (all > kRowsMax)
@@ -79,11 +70,8 @@ void AppendVerdict(const AuditReport& report, std::string* out) {
   std::string_view name = VerdictName(report.verdict);
   absl::StrAppend(out, "<header class=\"verdict ", std::string(name), "\"><p class=\"word\">",
                   std::string(name), "</p><div><h1>");
-  out->append(Sentence(report.verdict)).append("</h1><p>Cluster ").append(Code(report.cluster_id));
-  out->append(", read in data centre ").append(Code(report.data_centre));
-  absl::StrAppend(out, ", ", Moment(report.made_at_us), " UTC, in ",
-                  SpanText(static_cast<int64_t>(report.seconds * 1e6)),
-                  ".</p></div></header>\n<dl class=\"tiles\">");
+  out->append(Sentence(report.verdict)).append("</h1><p>Audit of cluster ").append(Code(report.cluster_id));
+  absl::StrAppend(out, ", ", Moment(report.made_at_us), " UTC.</p></div></header>\n<dl class=\"tiles\">");
   const std::pair<std::string, uint64_t> tiles[] = {{"findings", report.findings_total},
                                                     {"transfers", transfers},
                                                     {"accounts", accounts},
@@ -165,21 +153,39 @@ std::string BalanceState(const AuditReport& report, const AssetFacts& of) {
   return report.in_flight.empty() ? "<span class=\"bad\">differ</span>" : "the rest is in flight";
 }
 
+void AppendTotals(const AuditReport& report, std::string* out) {
+  Section("Totals over all ledgers", "Of each asset, what was debited must have been credited.", out);
+  HtmlTable table("Totals over all ledgers", {{"asset"},
+                                              {"accounts", true},
+                                              {"debits posted", true},
+                                              {"credits posted", true},
+                                              {"held", true},
+                                              {"debits and credits"}});
+  for (const AssetFacts& total : TotalsByAsset(report)) {
+    table.Add({Html(Currency(total.asset)), Count(total.accounts), Money(total.debits_posted, total.asset),
+               Money(total.credits_posted, total.asset), Money(total.held, total.asset),
+               BalanceState(report, total)});
+  }
+  table.AppendTo(out);
+  out->append("</section>\n");
+}
+
 void AppendBalances(const AuditReport& report, std::string* out) {
-  Section("Balances by asset", "Of each asset, what was debited was credited.", out);
-  HtmlTable table("Balances by asset", {{"ledger"},
-                                        {"asset"},
-                                        {"accounts", true},
-                                        {"debits posted", true},
-                                        {"credits posted", true},
-                                        {"held", true},
-                                        {""}});
+  Section("Balances by ledger", "", out);
+  HtmlTable table("Balances by ledger", {{"ledger"},
+                                         {"asset"},
+                                         {"accounts", true},
+                                         {"debits posted", true},
+                                         {"credits posted", true},
+                                         {"held", true},
+                                         {"debits and credits"}});
   for (const AssetFacts& asset : report.assets) {
     table.Add({Html(asset.ledger), Html(Currency(asset.asset)), Count(asset.accounts),
                Money(asset.debits_posted, asset.asset), Money(asset.credits_posted, asset.asset),
                Money(asset.held, asset.asset), BalanceState(report, asset)});
   }
   table.AppendTo(out);
+  AppendWayToAccounts(report, out);
   out->append("</section>\n");
 }
 
@@ -215,7 +221,7 @@ void AppendFlow(std::string_view name, const Periods& periods, int64_t step_us, 
     std::string text = absl::StrCat(label, ": ", Count(period.transfers), " transfers");
     double value = static_cast<double>(period.transfers);
     if (!asset.empty()) {
-      absl::StrAppend(&text, ", ", MoneyText(period.amount, asset), " ", Currency(asset));
+      absl::StrAppend(&text, ", ", Money(period.amount, asset), " ", Currency(asset));
       value = static_cast<double>(period.amount);
       for (uint32_t scale = ScaleOf(asset); scale > 0; --scale) value /= 10;
     }
@@ -263,7 +269,7 @@ void AppendHolds(const AuditReport& report, std::string* out) {
   for (const HoldFacts& hold : report.holds) {
     bars.push_back(
         {absl::StrCat(Currency(hold.asset), ", ", hold.age),
-         absl::StrCat(Count(hold.holds), ", ", MoneyText(hold.amount, hold.asset), " ", Currency(hold.asset)),
+         absl::StrCat(Count(hold.holds), ", ", Money(hold.amount, hold.asset), " ", Currency(hold.asset)),
          static_cast<double>(hold.holds)});
   }
   AppendBarChart("Holds by age", bars, out);
@@ -274,12 +280,13 @@ void AppendLargest(const AuditReport& report, std::string* out) {
   if (report.largest.empty()) return;
   Section("Largest movements", "", out);
   HtmlTable table("Largest movements",
-                  {{"transfer"}, {"from"}, {"to"}, {"amount", true}, {"asset"}, {"committed, UTC"}});
+                  {{"transfer and reference"}, {"debited"}, {"credited"}, {"amount", true}, {"booked, UTC"}});
   for (size_t i = 0; i < std::min(report.largest.size(), kRowsMax); ++i) {
     const LargeTransfer& transfer = report.largest[i];
-    table.Add({Code(transfer.ledger + "/" + transfer.id), Code(transfer.debit_account),
-               Code(transfer.credit_account), Money(transfer.amount, transfer.asset),
-               Html(Currency(transfer.asset)), Moment(transfer.committed_at_us)});
+    table.Add({Code(transfer.ledger + "/" + transfer.id) + "<br><bdi>" + Html(transfer.reference) + "</bdi>",
+               Code(transfer.debit_account), Code(transfer.credit_account),
+               Money(transfer.amount, transfer.asset) + " " + Html(Currency(transfer.asset)),
+               Moment(transfer.committed_at_us)});
   }
   table.AppendTo(out);
   More(report.largest.size(), out);
@@ -363,7 +370,7 @@ void AppendInFlight(const AuditReport& report, std::string* out) {
 }
 
 void AppendShards(const AuditReport& report, std::string* out) {
-  out->append("<section><details><summary>Journals that were read</summary>");
+  out->append("<section><details open><summary>Journals that were read</summary>");
   HtmlTable table("Shards", {{"shard", true},
                              {"entries", true},
                              {"transfers", true},
@@ -373,7 +380,8 @@ void AppendShards(const AuditReport& report, std::string* out) {
   for (const ShardFacts& shard : report.shards) {
     table.Add({absl::StrCat(shard.shard.value),
                absl::StrCat(Count(shard.from.value), "–", Count(shard.until.value)), Count(shard.transfers),
-               Count(shard.accounts), Moment(shard.clock_us), Code(shard.journal.hex().substr(0, 16))});
+               Count(shard.accounts), shard.clock_us == 0 ? "" : Moment(shard.clock_us),
+               Code(shard.journal.hex().substr(0, 16))});
   }
   table.AppendTo(out);
   out->append("</details></section>\n");
@@ -381,15 +389,20 @@ void AppendShards(const AuditReport& report, std::string* out) {
 
 }  // namespace
 
-std::string ReportHtml(const AuditReport& report, std::string_view id) {
+std::string ReportHtml(const AuditReport& report, std::string_view id, const Signer* signer) {
   std::string out =
       "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
       "<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>Audit of ";
   out.append(Html(report.cluster_id)).append(": ").append(VerdictName(report.verdict));
-  out.append("</title><style>").append(kReportStyle).append("</style></head><body><main>\n");
+  out.append("</title><style>").append(kReportStyle);
+  // On each sheet, so that one that is found alone says where it belongs.
+  out.append("@page{@bottom-left{font:7pt sans-serif;content:\"Audit report ").append(Html(id));
+  out.append("\"}}</style></head><body><main>\n");
   AppendVerdict(report, &out);
   AppendFindings(report, &out);
+  AppendScope(report, &out);
   AppendChecks(report, &out);
+  AppendTotals(report, &out);
   AppendBalances(report, &out);
   AppendFlows(report, &out);
   AppendInFlight(report, &out);
@@ -398,10 +411,15 @@ std::string ReportHtml(const AuditReport& report, std::string_view id) {
   AppendHolds(report, &out);
   AppendLargest(report, &out);
   AppendShards(report, &out);
-  out.append("<footer>Report ")
-      .append(Code(id))
-      .append(", the SHA-256 of its JSON.</footer></main></body></html>\n");
-  return out;
+  if (signer == nullptr) {
+    AppendLackOfSignature(report, &out);
+  } else {
+    AppendSignature(report, id, &out);
+  }
+  AppendLinesToSign(&out);
+  out.append("<footer>Report ").append(kReportIdMark).append(Html(id));
+  out.append("</code>, the SHA-256 of its JSON.</footer></main></body></html>\n");
+  return signer == nullptr ? out : SealPage(std::move(out), *signer);
 }
 
 }  // namespace paxledger::audit

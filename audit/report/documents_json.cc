@@ -48,14 +48,24 @@ void Write(const TrustedDiskFacts& disk, std::string* out) {
   fields.Text("at", TimeText(disk.at_us));
 }
 
-void Write(const AssetFacts& asset, std::string* out) {
-  JsonFields fields(out);
-  fields.Text("ledger", asset.ledger);
+void AddSums(const AssetFacts& asset, JsonFields& fields) {
   fields.Text("asset", asset.asset);
   fields.Number("accounts", asset.accounts);
   fields.Amount("debits_posted", asset.debits_posted);
   fields.Amount("credits_posted", asset.credits_posted);
   fields.Amount("held", asset.held);
+}
+
+void Write(const AssetFacts& asset, std::string* out) {
+  JsonFields fields(out);
+  fields.Text("ledger", asset.ledger);
+  AddSums(asset, fields);
+  fields.Text("as_of", TimeText(asset.as_of_us));
+}
+
+void WriteTotal(const AssetFacts& total, std::string* out) {
+  JsonFields fields(out);
+  AddSums(total, fields);
 }
 
 void Write(const FlowFacts& flow, std::string* out) {
@@ -91,6 +101,7 @@ void Write(const LargeTransfer& transfer, std::string* out) {
   fields.Text("asset", transfer.asset);
   fields.Amount("amount", transfer.amount);
   fields.Text("committed_at", TimeText(transfer.committed_at_us));
+  fields.TextIfAny("reference", transfer.reference);
 }
 
 }  // namespace
@@ -106,6 +117,8 @@ std::string ReportJson(const AuditReport& report) {
     fields.Text("data_centre", report.data_centre);
     fields.Text("made_at", TimeText(report.made_at_us));
     absl::StrAppendFormat(fields.Value("seconds"), "%.3f", report.seconds);
+    fields.TextIfAny("ordered_by", report.ordered_by);
+    if (const int64_t at_us = BalancesAt(report); at_us != 0) fields.Text("balances_at", TimeText(at_us));
     fields.TextList("not_checked", report.not_checked);
     fields.Number("findings_total", report.findings_total);
     fields.List("findings", report.findings, write);
@@ -114,6 +127,7 @@ std::string ReportJson(const AuditReport& report) {
     fields.List("replicas", report.replicas, write);
     if (!report.trusted_disks.empty()) fields.List("trusted_disks", report.trusted_disks, write);
     fields.List("assets", report.assets, write);
+    fields.List("totals", TotalsByAsset(report), WriteTotal);
     fields.List("flows", report.flows, write);
     fields.List("in_flight", report.in_flight, write);
     fields.List("holds", report.holds, write);

@@ -1,6 +1,35 @@
 #include "audit/report/report.h"
 
+#include <algorithm>
+#include <map>
+#include <set>
+
 namespace paxledger::audit {
+
+int64_t BalancesAt(const AuditReport& report) {
+  int64_t at_us = 0;
+  for (const ShardFacts& shard : report.shards) at_us = std::max(at_us, shard.clock_us);
+  return at_us;
+}
+
+std::vector<AssetFacts> TotalsByAsset(const AuditReport& report) {
+  std::map<std::string_view, AssetFacts> sums;
+  std::set<std::string_view> too_large;
+  for (const AssetFacts& part : report.assets) {
+    AssetFacts& sum = sums[part.asset];
+    sum.asset = part.asset;
+    sum.accounts += part.accounts;
+    for (const auto figure : {&AssetFacts::debits_posted, &AssetFacts::credits_posted, &AssetFacts::held}) {
+      sum.*figure += part.*figure;
+      if (sum.*figure < part.*figure) too_large.insert(part.asset);
+    }
+  }
+  std::vector<AssetFacts> totals;
+  for (const auto& [asset, sum] : sums) {
+    if (!too_large.contains(asset)) totals.push_back(sum);
+  }
+  return totals;
+}
 
 std::string_view CheckName(Check check) {
   switch (check) {

@@ -76,7 +76,8 @@ struct AssetFacts {
   uint64_t accounts = 0;
   Uint128 debits_posted = 0;
   Uint128 credits_posted = 0;
-  Uint128 held = 0;  // pending debits
+  Uint128 held = 0;      // pending debits
+  int64_t as_of_us = 0;  // the newest entry that was read in the shards that have accounts of the ledger
 };
 
 /// What moved in one hour of log time.
@@ -110,10 +111,11 @@ struct LargeTransfer {
   std::string asset;
   Uint128 amount = 0;
   int64_t committed_at_us = 0;
+  std::string reference{};
 };
 
-/// What an audit found, and the figures that people ask for with it. Everything but `made_at_us`, `seconds` and
-/// `trusted_disks` follows from the journals.
+/// What an audit found, and the figures that people ask for with it. Everything but `made_at_us`, `seconds`,
+/// `ordered_by` and `trusted_disks` follows from the journals.
 struct AuditReport {
   std::string cluster_id;
   std::string data_centre;  // whose journals were read
@@ -132,7 +134,13 @@ struct AuditReport {
   std::vector<HoldFacts> holds;
   std::vector<LargeTransfer> largest;  // by asset, largest first
   uint64_t access_notes = 0;           // of the access journal; no other figure counts them
+  std::string ordered_by{};            // the name of a key, or of a token's bearer; empty: no node was asked
 };
+
+/// The newest entry that was read; 0: there is none.
+int64_t BalancesAt(const AuditReport& report);
+/// Of each asset over all ledgers, by its name; `ledger` is empty. One whose sums pass 128 bits is left out.
+std::vector<AssetFacts> TotalsByAsset(const AuditReport& report);
 
 /// "journal_whole", ...
 std::string_view CheckName(Check check);

@@ -69,9 +69,10 @@ absl::StatusOr<StoredReport> ReportStore::Add(const AuditReport& report) {
   for (const std::string& folder : {FolderOf(folder_), folder_, made.string()}) {
     if (!MakeFolder(folder, 0755).ok()) return Refused(folder);
   }
-  std::vector<std::pair<ReportForm, std::string>> files = {{ReportForm::kCsv, ReportCsv(report)},
-                                                           {ReportForm::kHtml, ReportHtml(report, stored.id)},
-                                                           {ReportForm::kJson, json}};
+  std::vector<std::pair<ReportForm, std::string>> files = {
+      {ReportForm::kCsv, ReportCsv(report)},
+      {ReportForm::kHtml, ReportHtml(report, stored.id, signer_)},
+      {ReportForm::kJson, json}};
   if (signer_ != nullptr) files.emplace_back(ReportForm::kSignature, signer_->Sign(SignedText(stored.id)));
   for (const auto& [form, bytes] : files) {
     if (!WriteSynced(made / FileOf(form), bytes, 0444).ok()) return Refused(made / FileOf(form));

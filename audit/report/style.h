@@ -30,13 +30,18 @@ code{font:.86em ui-monospace,Menlo,Consolas,"DejaVu Sans Mono",monospace;overflo
 caption{position:absolute;width:1px;height:1px;overflow:hidden;clip-path:inset(50%)}
 th{text-align:left;color:var(--soft);font-weight:600;font-size:.84rem}
 th,td{padding:7px 14px 7px 0;border-bottom:1px solid var(--line);vertical-align:top}tbody tr:last-child td{border-bottom:0}
-.n{text-align:right;font-variant-numeric:tabular-nums;white-space:nowrap}
+.n+:not(.n){padding-left:20px}.n{text-align:right;font-variant-numeric:tabular-nums;white-space:nowrap}
 .chart{display:block;width:100%;height:auto}.chart text{fill:var(--soft);font-size:13px;font-variant-numeric:tabular-nums}
 .bar{fill:var(--bar)}.grid,.axis{stroke:var(--line);fill:none}.axis{stroke:var(--soft)}
+.facts{display:grid;grid-template-columns:max-content 1fr;gap:4px 24px;margin:8px 0 0}.facts dt,.facts dd{font-size:1rem;font-weight:400}
+pre{margin:8px 0;padding:8px 12px;border:1px solid var(--line);border-radius:6px;white-space:pre-wrap}bdi{overflow-wrap:anywhere}
+.lines{display:none;gap:24px;margin-top:72px;break-inside:avoid}.lines p{flex:1;border-top:1px solid var(--ink);font-size:.86rem}
+@page{margin:16mm 14mm;@bottom-right{font:7pt sans-serif;content:"Page " counter(page) " of " counter(pages)}}
 summary{cursor:pointer;font-weight:600}footer{margin-top:20px;font-size:.86rem}
 @media(max-width:640px){.verdict{flex-direction:column;align-items:flex-start;gap:12px}.checks{grid-template-columns:1fr}}
 @media print{:root{--page:#fff;--card:#fff;--ink:#000;--soft:#444;--line:#bbb;--bar:#3b6fd4;--good:#11734b;--bad:#b3261e;--open:#8a5a00}
 body{font-size:11pt}main{max-width:none;padding:0}section,.tiles div,.verdict{break-inside:avoid}.scroll{overflow:visible}
+.lines{display:flex}table{font-size:8.5pt}td code{white-space:normal;overflow-wrap:anywhere}.tiles{grid-template-columns:repeat(auto-fit,minmax(90px,1fr))}
 .bar{print-color-adjust:exact;-webkit-print-color-adjust:exact}}
 )";
 

@@ -18,7 +18,7 @@ namespace {
 constexpr std::string_view kName = "ledgerctl audit";
 constexpr absl::Duration kRoundPause = absl::Milliseconds(300);
 constexpr char kHelp[] = R"(ledgerctl audit quick [flags]
-ledgerctl audit run | report | watch | proof | export | reconcile | decide | compare   [--help]
+ledgerctl audit run | report | verify | watch | proof | export | reconcile | decide | compare   [--help]
 
 Compares the books of all data centres by their totals and checksums. In each shard, which is a part of the books,
   - debits equal credits in every asset
@@ -105,8 +105,8 @@ Round AskOnce(Client& client, const std::vector<NodeStatus>& before) {
 ExitCode Run(const Arguments& arguments) {
   if (arguments.positional() != std::vector<std::string>{"quick"}) {
     return ReportUsage(kName,
-                       absl::InvalidArgumentError("'quick', 'run', 'report', 'watch', 'proof', 'export', "
-                                                  "'reconcile', 'decide' or 'compare' is needed"));
+                       absl::InvalidArgumentError("'quick', 'run', 'report', 'verify', 'watch', 'proof', "
+                                                  "'export', 'reconcile', 'decide' or 'compare' is needed"));
   }
   const absl::StatusOr<absl::Duration> wait = arguments.GetDuration("wait");
   if (!wait.ok()) return ReportUsage(kName, wait.status());
@@ -139,6 +139,7 @@ ExitCode RunAudit(const Words& words) {
   const Words rest = words.empty() ? Words() : Words(words.begin() + 1, words.end());
   if (verb == "run") return RunAuditRun(rest);
   if (verb == "report") return RunAuditReport(rest);
+  if (verb == "verify") return RunAuditVerify(rest);
   if (verb == "watch") return RunAuditWatch(rest);
   if (verb == "export") return RunAuditExport(rest);
   if (verb == "reconcile") return RunAuditReconcile(rest);

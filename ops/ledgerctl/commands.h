@@ -31,6 +31,7 @@ ExitCode RunCluster(const Words& words);  // status, add-node, drain, ...
 ExitCode RunAudit(const Words& words);    // quick, and the verbs below
 ExitCode RunAuditRun(const Words& words);
 ExitCode RunAuditReport(const Words& words);
+ExitCode RunAuditVerify(const Words& words);
 ExitCode RunAuditWatch(const Words& words);
 ExitCode RunAuditExport(const Words& words);
 ExitCode RunAuditReconcile(const Words& words);

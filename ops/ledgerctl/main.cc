@@ -32,6 +32,7 @@ constexpr char kHelp[] = R"(ledgerctl: works on a PaxLedger cluster over its HTT
   ledgerctl audit quick       are the books balanced, do all replicas agree?
   ledgerctl audit run         checks the books of a data centre: adds up its whole journal
   ledgerctl audit report      has a server check its books, and keeps the result as a report
+  ledgerctl audit verify      is a saved or printed report what a data centre signed?
   ledgerctl audit watch       compares the copies in all data centres, again and again
   ledgerctl audit export      the books for hledger, ledger and beancount, or as camt.053
   ledgerctl audit reconcile   matches a bank's statement with an account's

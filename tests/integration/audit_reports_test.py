@@ -3,9 +3,13 @@
 import hashlib
 import json
 import os
+import pathlib
+import re
 import unittest
 
-from cluster import KEY, Cluster, until
+import jsonschema
+
+from cluster import KEY, ROOT, Cluster, until
 from proof_verifier import is_report_signed
 
 SHARDS = 12
@@ -84,6 +88,45 @@ class AuditReports(unittest.TestCase):
         self.assertEqual(self.get("dc2", "/v1/audit/reports/none", "*/*")[0], 404)
         watch = self.cluster.ledgerctl("audit", "watch", "--times", "1")
         self.assertIn("equal", watch.stdout)
+
+    def test_a_page_is_verified_by_the_commands_that_stand_on_it(self):
+        for path, body in (("", {"id": "shop"}), *(("/shop/accounts", {"id": name, "asset": "USD/2"}) for name in ("till", "sales")),
+                           ("/shop/transfers", {"id": "big", "debit_account": "till", "credit_account": "sales", "amount": "123456",
+                                                "reference": "<b>invoice 7\u202e"})):
+            self.assertEqual(self.cluster.call("dc1", "POST", "/v1/ledgers" + path, body)[0], 201)
+        for name in self.cluster.names:
+            until(lambda: self.cluster.call(name, "GET", "/v1/ledgers/shop/accounts/till")[0] == 200 and self.compared(name), 20, name)
+        folder = pathlib.Path(self.cluster.folder)
+        report = json.loads(self.cluster.ledgerctl("audit", "report", "--json", "--html", str(folder / "report.html"), check=False).stdout)
+        jsonschema.validate(report, json.loads(pathlib.Path(ROOT, "docs", "audit-report.schema.json").read_text()))
+        self.assertEqual((report["ordered_by"], report["largest"][0]["reference"]), ("test", "<b>invoice 7\u202e"))
+        self.assertEqual([(total["accounts"], total["debits_posted"]) for total in report["totals"]], [(4, "123556")])
+        page = (folder / "report.html").read_text(encoding="utf-8")
+        self.assertIn("&lt;b&gt;invoice 7\ufffd", page)
+        files = {"report.html": folder / "report.html", **{path.name: path for path in folder.glob("certificates/*.signing.pem")}}
+        of_main, of_shop, of_file, of_paper = ([str(files.get(word, word)) for word in command.split()]
+                                               for command in re.findall("<pre><code>ledgerctl (.*?)</code>", page))
+
+        self.pay("later", 700)
+        self.assertRegex(self.cluster.ledgerctl(*of_main).stdout, r"bob .* 1\.00")
+        self.assertNotIn("8.00", self.cluster.ledgerctl(*of_main).stdout)
+        self.assertRegex(self.cluster.ledgerctl(*of_shop).stdout, r"sales .* 1,?234\.56")
+        said = self.cluster.ledgerctl(*of_paper, "--html", str(folder / "again.html")).stdout
+        self.assertRegex(said, r"(?s)ordered by: test\n.*USD/2 +4 +1235\.56 +1235\.56 .*\nverified")
+        self.assertIn(re.search("signature: ([0-9a-f]{128})", said)[1], page)
+        self.assertEqual((folder / "again.html").read_text(encoding="utf-8"), page)
+
+        for name in self.cluster.names:
+            self.cluster.kill(name)
+        self.assertIn(f"report: {of_paper[2]}\nverified", self.cluster.run("ledgerctl", *of_file).stdout)
+        other_key = next(str(path) for name, path in files.items() if name.endswith(".pem") and str(path) != of_file[-1])
+        self.assertEqual(self.cluster.run("ledgerctl", *of_file[:-1], other_key, check=False).returncode, 5)
+        self.assertEqual(self.cluster.run("ledgerctl", *of_file[:-2], check=False).returncode, 2)
+        for changed in (page.replace("1\u202f235.56", "1\u202f235.57", 1), page + "<p>Paid in full", page[:200], ""):
+            self.assertNotEqual(changed, page)
+            (folder / "report.html").write_text(changed, encoding="utf-8")
+            done = self.cluster.run("ledgerctl", *of_file, check=False)
+            self.assertEqual((done.returncode, done.stdout[:12]), (5, "NOT verified"))
 
     def test_a_data_centre_that_is_lost_is_named(self):
         self.cluster.kill("dc3")

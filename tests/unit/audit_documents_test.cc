@@ -9,6 +9,7 @@
 
 #include "audit/report/documents.h"
 #include "audit/report/html.h"
+#include "audit/report/page_seal.h"
 #include "audit/report/store.h"
 #include "audit/report/text.h"
 #include "base/csv.h"
@@ -94,7 +95,7 @@ TEST(Reports, SayWhoseDisksWereTrusted) {
   EXPECT_THAT(ReportJson(report),
               AllOf(HasSubstr("\"trusted_disks\":[{\"node\":\"dc2-<b>\",\"write\":81004"), HasSubstr(said)));
   EXPECT_THAT(ReportCsv(report), AllOf(HasSubstr("trusted_disk,dc2-<b>"), HasSubstr("after write 81004")));
-  EXPECT_THAT(ReportHtml(report, "id"), AllOf(HasSubstr("dc2-&lt;b&gt;"), HasSubstr("81,004")));
+  EXPECT_THAT(ReportHtml(report, "id"), AllOf(HasSubstr("dc2-&lt;b&gt;"), HasSubstr("81\u202F004")));
   EXPECT_THAT(ReportJson(AuditReport()), Not(HasSubstr("trusted")))
       << "where nobody said it nothing is new to a reader";
 }
@@ -103,6 +104,43 @@ class FakeSigner : public Signer {
  public:
   std::string Sign(std::string_view text) const override { return "signed " + std::string(text); }
 };
+
+TEST(Reports, SumEachAssetOverAllLedgersAndNeverWrapAround) {
+  const Uint128 half = Uint128{1} << 127;
+  AuditReport report;
+  report.assets = {{"a", "EUR/2", 1, half, half, 0},
+                   {"a", "USD/2", 1, 0, 150'030, 4},
+                   {"b", "EUR/2", 1, half, half, 0},
+                   {"b", "USD/2", 2, 150'100, 70, 1}};
+  EXPECT_THAT(ReportJson(report),
+              HasSubstr(R"("totals":[{"asset":"USD/2","accounts":3,"debits_posted":"150100",)"
+                        R"("credits_posted":"150100","held":"5"}])"));
+  EXPECT_THAT(ReportCsv(report), HasSubstr(",3,150100,150100,5,"));
+  EXPECT_THAT(ReportHtml(report, "id"), HasSubstr("1\u202F501.00</td><td class=\"n\">1\u202F501.00"));
+}
+
+TEST(PageSeal, CoversEveryOtherByteWhateverAReferenceSays) {
+  AuditReport report = MadeUpReport();
+  report.largest.front().reference =
+      std::string(kSignatureMark).append("00").append(kReportIdMark).append("11");
+  const FakeSigner signer;
+  const std::string page = ReportHtml(report, "abc123", &signer);
+  const auto holds = [&](const std::string& text) {
+    const std::optional<PageSeal> seal = ReadSeal(text);
+    return seal.has_value() && seal->report_id == "abc123" &&
+           signer.Sign(seal->signed_text) == seal->signature;
+  };
+  EXPECT_TRUE(holds(page));
+  EXPECT_FALSE(holds(page + " "));
+  for (size_t at = 0; at < page.size(); at += 61) {
+    std::string changed = page;
+    changed[at] = changed[at] == '1' ? '2' : '1';
+    EXPECT_FALSE(holds(changed)) << at;
+  }
+  const std::string without = ReportHtml(report, "abc123");
+  EXPECT_FALSE(ReadSeal(without).has_value());
+  EXPECT_THAT(without, AllOf(HasSubstr("Not signed"), Not(HasSubstr("audit verify"))));
+}
 
 class ReportStoreTest : public testing::Test {
  protected:
@@ -130,7 +168,7 @@ TEST_F(ReportStoreTest, AReportIsNamedByItsContentSignedAndStays) {
   EXPECT_EQ(again.List()[0].made_at_us, report.made_at_us);
   EXPECT_EQ(*again.Read(stored->id, ReportForm::kJson), ReportJson(report));
   EXPECT_EQ(*again.Read(stored->id, ReportForm::kCsv), ReportCsv(report));
-  EXPECT_EQ(*again.Read(stored->id, ReportForm::kHtml), ReportHtml(report, stored->id));
+  EXPECT_EQ(*again.Read(stored->id, ReportForm::kHtml), ReportHtml(report, stored->id, &signer_));
   EXPECT_EQ(*again.Read(stored->id, ReportForm::kSignature), "signed paxledger report 1\n" + stored->id);
   EXPECT_TRUE(absl::IsNotFound(again.Read("other", ReportForm::kJson).status()));
 }

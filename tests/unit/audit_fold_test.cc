@@ -86,6 +86,29 @@ TEST(AuditFold, SoundBooksPass) {
   EXPECT_EQ(report.in_flight.front().waiting_for, (std::vector<ShardId>{kOne, kTwo}));
 }
 
+TEST(AuditFold, KeepsReferencesInACheckpointAndReadsOneWithout) {
+  World world;
+  Transaction largest = Pay("largest", world.world, world.alice, 1'000'000);
+  largest.transfers.front().reference = "invoice 7";
+  world.MustCommit(largest);
+  IdsInMemory ids;
+  std::string saved;
+  const audit::AuditReport first = AuditedBooks(world.shards).Continue(ids, &saved);
+  ASSERT_FALSE(first.largest.empty());
+  EXPECT_EQ(first.largest.front().reference, "invoice 7");
+
+  // Version 3 is the same without the references at its end; the version stands behind the cluster's id.
+  std::string older = saved;
+  for (const audit::LargeTransfer& transfer : first.largest)
+    older.resize(older.size() - 1 - transfer.reference.size());
+  older[1 + first.cluster_id.size()] = 3;
+  EXPECT_EQ(AuditedBooks(world.shards).Continue(ids, &saved).largest.at(0).reference, "invoice 7");
+  const audit::AuditReport of_older = AuditedBooks(world.shards).Continue(ids, &older);
+  EXPECT_EQ(of_older.verdict, audit::Verdict::kPass) << Text(of_older);
+  EXPECT_EQ(of_older.largest.at(0).id, "largest");
+  EXPECT_EQ(of_older.largest.at(0).reference, "");
+}
+
 TEST(AuditFold, WhatComesTooLateIsNotInFlight) {
   World world;
   const Transaction given_up = Pay("given-up", world.alice, world.bob, 1);

@@ -19,6 +19,7 @@ inline AuditReport MadeUpReport() {
   report.data_centre = "dc1";
   report.made_at_us = kBegin + kHours * kHourUs;
   report.seconds = 41.5;
+  report.ordered_by = "auditor";
   report.verdict = Verdict::kFail;
   report.findings_total = 3;
   report.findings = {{Check::kTotalsEqualFold,
@@ -70,7 +71,7 @@ inline AuditReport MadeUpReport() {
     for (int i = 0; i < 5; ++i) {
       report.largest.push_back({"main", absl::StrCat("settle-2026-0", i + 1), absl::StrCat("bank-", i),
                                 "clearing-house", asset, static_cast<Uint128>(950'000'000 - i * 31'000'000),
-                                kBegin + i * 900 * kHourUs});
+                                kBegin + i * 900 * kHourUs, "Settlement <b>"});
     }
   }
   for (int i = 0; i < 3; ++i)

@@ -1,0 +1,100 @@
+#include "audit/report/page_cover.h"
+
+#include <algorithm>
+#include <set>
+
+#include "absl/strings/str_cat.h"
+#include "audit/report/html.h"
+#include "audit/report/page_seal.h"
+#include "audit/report/page_words.h"
+#include "audit/report/text.h"
+#include "base/limits.h"
+
+namespace paxledger::audit {
+namespace {
+
+constexpr size_t kCommandsMax = 10;
+
+void Fact(std::string_view name, std::string_view html, std::string* out) {
+  out->append("<dt>").append(name).append("</dt><dd>").append(html).append("</dd>");
+}
+
+void Command(std::string_view text, std::string* out) { out->append("<pre>" + Code(text) + "</pre>"); }
+
+std::string PeriodText(const AuditReport& report) {
+  if (report.flows.empty()) return "No money has moved yet.";
+  const std::string first = Moment(std::ranges::min(report.flows, {}, &FlowFacts::hour_us).hour_us);
+  return absl::StrCat("From the first payment, on ", first.substr(0, first.find(',')), ", to ",
+                      Moment(BalancesAt(report)), " UTC");
+}
+
+}  // namespace
+
+void AppendScope(const AuditReport& report, std::string* out) {
+  Section("What it is of", "", out);
+  out->append("<dl class=\"facts\">");
+  Fact("Books", "All ledgers of cluster " + Code(report.cluster_id) + ", but for sandboxes", out);
+  Fact("Period", PeriodText(report), out);
+  if (const int64_t at_us = BalancesAt(report); at_us != 0)
+    Fact("Balances of", Moment(at_us) + " UTC, the newest entry that was read", out);
+  Fact("Ordered by", report.ordered_by.empty() ? "Not recorded" : Code(report.ordered_by), out);
+  Fact("Made",
+       absl::StrCat(Moment(report.made_at_us), " UTC, in data centre ", Code(report.data_centre), ", in ",
+                    SpanText(static_cast<int64_t>(report.seconds * 1e6))),
+       out);
+  out->append("</dl></section>\n");
+}
+
+void AppendWayToAccounts(const AuditReport& report, std::string* out) {
+  if (report.assets.empty()) return;
+  out->append(
+      "<h3>Every account's balance</h3><p class=\"lead\">This lists the accounts of a ledger as they stood "
+      "at "
+      "its moment. The shards of a spread ledger are read one after the other: payments of those last "
+      "moments may be in the list and not in the sums above.</p>");
+  std::set<std::string_view> ledgers;
+  for (const AssetFacts& asset : report.assets) {
+    if (!ledgers.insert(asset.ledger).second || ledgers.size() > kCommandsMax) continue;
+    Command(absl::StrCat("ledgerctl ledger balance --accounts --ledger ", asset.ledger, " --at ",
+                         TimeText(asset.as_of_us)),
+            out);
+  }
+  if (ledgers.size() > kCommandsMax)
+    out->append(
+        "<p class=\"lead\">The moments of the other ledgers are in the JSON, as <code>as_of</code>.</p>");
+}
+
+void AppendSignature(const AuditReport& report, std::string_view id, std::string* out) {
+  Section("Signature", absl::StrCat("Data centre ", report.data_centre, " signed every byte of this page."),
+          out);
+  out->append("<p>").append(kSignatureMark).append("</code></p>");
+  out->append(
+      "<p class=\"lead\">Take its public key from its operators, not from whoever gave you this page.</p>"
+      "<h3>To check a saved page</h3><p>It must be the file as it was downloaded. No network is needed.</p>");
+  const std::string key = absl::StrCat(" --key ", report.data_centre, ".signing.pem");
+  Command("ledgerctl audit verify report.html" + key, out);
+  absl::StrAppend(out,
+                  "<h3>To check paper</h3><p>This fetches the report, checks its signature, and prints "
+                  "verdict, moment, who "
+                  "ordered it, the totals of each asset and the signature. <strong>Compare those with the "
+                  "paper</strong>; "
+                  "for all other figures add <code>--html FILE</code> and compare with that page. A node "
+                  "keeps its newest ",
+                  limits::kReportsKept, " reports, so keep the file with the paper.</p>");
+  Command(std::string("ledgerctl audit verify ").append(id).append(key), out);
+  out->append("</section>\n");
+}
+
+void AppendLackOfSignature(const AuditReport& report, std::string* out) {
+  Section("Not signed",
+          absl::StrCat("Data centre ", report.data_centre,
+                       " has no signing key, so nothing shows that this page is as it was made."),
+          out);
+  out->append("</section>\n");
+}
+
+void AppendLinesToSign(std::string* out) {
+  out->append("<div class=\"lines\"><p>Examined by</p><p>Place and date</p><p>Signature</p></div>\n");
+}
+
+}  // namespace paxledger::audit

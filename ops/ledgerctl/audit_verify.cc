@@ -1,0 +1,141 @@
+#include <algorithm>
+#include <fstream>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "absl/strings/escaping.h"
+#include "absl/strings/str_cat.h"
+#include "audit/report/page_seal.h"
+#include "base/digest.h"
+#include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/json_read.h"
+#include "ops/ledgerctl/proof_file.h"
+#include "ops/ledgerctl/read_file.h"
+#include "ops/ledgerctl/terminal.h"
+
+namespace paxledger {
+namespace {
+
+using Keys = std::vector<audit::PublicKey>;
+
+constexpr std::string_view kName = "ledgerctl audit verify";
+constexpr size_t kReportIdBytes = 64;
+constexpr char kHelp[] = R"(ledgerctl audit verify PAGE.html --key KEYS.pem
+ledgerctl audit verify REPORT_ID --key KEYS.pem [--html FILE]
+
+Checks that the page of an audit's report is, byte for byte, what a data centre signed. A file needs no network. For a printed page
+give the id that stands on it: the report is fetched and checked, and what to compare with the paper is printed.
+
+Flags:
+)";
+constexpr char kExitCodes[] = R"(
+Exit codes: 0 verified; 1 not found, or a file cannot be read or written; 2 wrong usage; 4 no data centre answers; 5 NOT verified
+)";
+
+std::vector<Flag> VerifyFlags() {
+  return WithConnectionFlags({{"key", "FILE", "", "public keys of the data centres, PEM"},
+                              {"html", "FILE", "", "with an id: write the page there, once it is verified"}});
+}
+
+absl::StatusOr<audit::PageSeal> CheckPage(std::string_view page, const Keys& keys) {
+  std::optional<audit::PageSeal> seal = audit::ReadSeal(page);
+  if (!seal.has_value())
+    return absl::InvalidArgumentError(
+        "the page has no signature in it; that of an earlier release is checked by its JSON "
+        "(docs/proofs.md)");
+  const auto fits = [&](const audit::PublicKey& key) {
+    return key.Verifies(seal->signed_text, seal->signature);
+  };
+  if (std::ranges::none_of(keys, fits))
+    return absl::InvalidArgumentError(
+        "the page was changed since it was signed, or none of these keys signed it; a browser that saves a "
+        "\"complete\" page changes it too");
+  return *std::move(seal);
+}
+
+ExitCode NotVerified(const absl::Status& why) {
+  Say("NOT verified: %s\n", why.message());
+  return ExitCode::kDifference;
+}
+
+ExitCode VerifyFile(const std::string& path, const Keys& keys) {
+  const absl::StatusOr<std::string> page = ReadFile(path);
+  if (!page.ok()) return ReportFailure(kName, page.status());
+  const absl::StatusOr<audit::PageSeal> seal = CheckPage(*page, keys);
+  if (!seal.ok()) return NotVerified(seal.status());
+  Say("report: %s\nverified: the page is as it was signed\n", seal->report_id);
+  return ExitCode::kOk;
+}
+
+absl::StatusOr<std::string> Fetch(Client& client, const std::string& id, const std::string& accept) {
+  const ClientAnswer answer = client.Call({.target = "/v1/audit/reports/" + id, .accept = accept});
+  if (absl::Status status = AnswerStatus(answer); !status.ok()) return status;
+  return answer.body;
+}
+
+void PrintFigures(const boost::json::object& report) {
+  Say("cluster: %s\nverdict: %s\nbalances of: %s\nordered by: %s\n", JsonText(report, "cluster_id"),
+      JsonText(report, "verdict"), JsonText(report, "balances_at"), JsonText(report, "ordered_by"));
+  Table table({"asset", "accounts", "debits posted", "credits posted", "held"});
+  for (const boost::json::object& total : JsonObjects(report, "totals")) {
+    const std::string asset = JsonText(total, "asset");
+    table.Add({asset, absl::StrCat(JsonInteger(total, "accounts")), JsonMoney(total, "debits_posted", asset),
+               JsonMoney(total, "credits_posted", asset), JsonMoney(total, "held", asset)});
+  }
+  WriteTable(table);
+}
+
+absl::Status Save(const std::string& path, const std::string& page) {
+  if (path.empty()) return absl::OkStatus();
+  std::ofstream file(path, std::ios::binary | std::ios::trunc);
+  file << page;
+  file.close();
+  return file.good() ? absl::OkStatus() : absl::AbortedError(absl::StrCat(path, ": cannot be written"));
+}
+
+// The signed page names the id, and that is the hash of the JSON: so the figures are signed too.
+ExitCode VerifyId(const Arguments& arguments, const std::string& id, const Keys& keys) {
+  absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
+  if (!client.ok()) return ReportUsage(kName, client.status());
+  const absl::StatusOr<std::string> page = Fetch(**client, id, "text/html");
+  if (!page.ok()) return ReportFailure(kName, page.status());
+  const absl::StatusOr<std::string> json = Fetch(**client, id, "application/json");
+  if (!json.ok()) return ReportFailure(kName, json.status());
+  const absl::StatusOr<audit::PageSeal> seal = CheckPage(*page, keys);
+  if (!seal.ok()) return NotVerified(seal.status());
+  if (seal->report_id != id || Sha256(*json).hex() != id)
+    return NotVerified(absl::InvalidArgumentError("the cluster gave another report than this id stands for"));
+  const absl::StatusOr<boost::json::object> report = ParseJsonObject(*json);
+  if (!report.ok()) return ReportFailure(kName, report.status());
+  if (const absl::Status saved = Save(arguments.Get("html"), *page); !saved.ok())
+    return ReportFailure(kName, saved);
+  PrintFigures(*report);
+  Say("signature: %s\nverified: the lines above are what was signed; now compare them with the paper\n",
+      absl::BytesToHexString(seal->signature));
+  return ExitCode::kOk;
+}
+
+ExitCode Run(const Arguments& arguments) {
+  if (arguments.positional().size() != 1 || !arguments.Given("key"))
+    return ReportUsage(kName,
+                       absl::InvalidArgumentError("a page or the id of a report is needed, and --key"));
+  const std::string& what = arguments.positional().front();
+  const bool is_id =
+      what.size() == kReportIdBytes && what.find_first_not_of("0123456789abcdef") == std::string::npos;
+  if (!is_id && arguments.Given("html"))
+    return ReportUsage(kName, absl::InvalidArgumentError("--html goes with the id of a report"));
+  const absl::StatusOr<std::string> pem = ReadFile(arguments.Get("key"));
+  if (!pem.ok()) return ReportFailure(kName, pem.status());
+  const absl::StatusOr<Keys> keys = ReadKeys(*pem);
+  if (!keys.ok()) return ReportFailure(kName, keys.status());
+  return is_id ? VerifyId(arguments, what, *keys) : VerifyFile(what, *keys);
+}
+
+}  // namespace
+
+ExitCode RunAuditVerify(const Words& words) {
+  return RunCommand({kName, kHelp, VerifyFlags(), kExitCodes}, words, Run);
+}
+
+}  // namespace paxledger
