@@ -1,3 +1,19 @@
+import { may } from "../door/session";
+import type { Scope } from "../door/types";
 import type { Page } from "../frame/page";
 
-export const pages: Page[] = [];
+const OF_CLUSTER = { allLedgers: true, cluster: true };
+
+/** Operators and auditors each see their part of such a page. */
+function eitherRole(): Scope[] {
+  return [may("audit:read") ? "audit:read" : "cluster:read"];
+}
+
+export const pages: Page[] = [
+  { ...OF_CLUSTER, name: "now", title: "Now", needs: ["cluster:read"], load: () => import("./now") },
+  { ...OF_CLUSTER, name: "safety", title: "Safety", get needs() { return eitherRole(); }, load: () => import("./safety") },
+  { ...OF_CLUSTER, name: "report", title: "Audit report", under: "safety", needs: ["audit:read"], load: () => import("./report") },
+  { ...OF_CLUSTER, name: "changes", title: "Changes", needs: ["cluster:read"], load: () => import("./changes") },
+  { ...OF_CLUSTER, name: "access", title: "Access", needs: ["audit:read"], load: () => import("./access") },
+  { ...OF_CLUSTER, name: "runbook", title: "Runbook", needs: ["cluster:read"], load: () => import("./runbook") },
+];

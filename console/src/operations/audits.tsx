@@ -1,0 +1,96 @@
+import { useEffect } from "preact/hooks";
+import { get, request } from "../door/calls";
+import { deedId, useDeed } from "../door/deeds";
+import { absent } from "../door/problem";
+import { type Read, useRead } from "../door/read";
+import { may } from "../door/session";
+import type { Answer, Schemas } from "../door/types";
+import { href, setQuery } from "../frame/router";
+import { DeedNews } from "../parts/deed";
+import { Badge, Notice } from "../parts/notice";
+import { Shown } from "../parts/shown";
+import { Table } from "../parts/table";
+import { timeText } from "../words/days";
+import { listText, VERDICTS } from "./words";
+
+export type Reports = Answer<"get", "/v1/audit/reports">;
+
+const JOB_EVERY_MS = 1000;
+
+function Job({ id, ledger, onEnd }: { id: string; ledger: string; onEnd: () => void }) {
+  const ask = async (signal: AbortSignal) => (await get("/v1/audit/reports/{id}", { id }, { signal }).catch(absent)) as Schemas["AuditJob"] | undefined;
+  const read = useRead(ask, [id]);
+  const isOver = read.at !== undefined && !["waiting", "running"].includes(read.data?.status ?? "");
+  useEffect(() => {
+    if (isOver) return onEnd();
+    if (read.at === undefined) return;
+    const timer = setTimeout(read.again, JOB_EVERY_MS);
+    return () => clearTimeout(timer);
+  }, [read.at]);
+  return (
+    <Shown read={read} doing="Asking how far the audit is">
+      {(job) => {
+        if (!job?.status) return <Notice tone="wait">No node knows this audit any more. If its report is not below, run another.</Notice>;
+        if (job.status === "failed") return <Notice tone="bad"><strong>The audit could not be finished.</strong> {job.failure}</Notice>;
+        if (job.result) return <Notice>The audit is done. <a href={href(ledger, "report", job.result.report)}>Open its report</a></Notice>;
+        return (
+          <Notice>
+            The audit is running; payments go on. <progress aria-label="How far it is" max={job.progress.total || 1} value={job.progress.total ? job.progress.done : undefined} />
+          </Notice>
+        );
+      }}
+    </Shown>
+  );
+}
+
+export function Audits({ read, job, ledger, zone }: { read: Read<Reports | undefined>; job?: string; ledger: string; zone: string }) {
+  const deed = useDeed<Schemas["Job"]>("audit");
+  const begun = deed.outcome?.kind === "done" ? deed.outcome.answer.id : undefined;
+  // In the address the job outlives a reload.
+  useEffect(() => void (begun && setQuery({ job: begun })), [begun]);
+  const run = () =>
+    deed.run(async () => {
+      const newest = read.data?.data[0]?.id ?? "";
+      // Pressed again while it runs it is the same audit. One that ended without a report must not stand in the way of the next.
+      let key = await deedId("audit", newest);
+      for (;;) {
+        const known = (await get("/v1/audit/reports/{id}", { id: key }).catch(() => undefined)) as Schemas["AuditJob"] | undefined;
+        if (known?.status !== "failed" && known?.status !== "done") break;
+        key = await deedId("audit", key);
+      }
+      return { what: "Run an audit", whether: "the audit began", beginsJob: true, request: request("post", "/v1/audit/reports", {}, {}, { "Idempotency-Key": key }) };
+    });
+  return (
+    <section aria-labelledby="audits">
+      <h2 id="audits">Audits</h2>
+      {may("audit:run") ? (
+        <div class="actions">
+          <button type="button" class="primary" aria-disabled={deed.busy} onClick={run}>Run an audit</button>
+          <span class="lesser small">It adds up the whole journal anew, and compares the data centres.</span>
+        </div>
+      ) : (
+        <p class="lesser">You can read audits, not run one.</p>
+      )}
+      {!begun && <DeedNews deed={deed} />}
+      {job && <Job id={job} ledger={ledger} onEnd={read.again} />}
+      <Shown read={read} doing="Asking for reports">
+        {(reports) => (
+          <>
+            {reports?.silent && <Notice tone="wait">Reports of {listText(reports.silent)} are missing here: no answer.</Notice>}
+            <Table
+              caption={<span class="spoken">Reports</span>}
+              rows={reports?.data ?? []}
+              rowKey={({ id }) => id}
+              empty="No audit yet."
+              columns={[
+                { head: "Made", cell: ({ id, made_at }) => <a href={href(ledger, "report", id)}>{timeText(made_at, zone, "seconds")}</a> },
+                { head: "The books are", cell: ({ verdict }) => <Badge tone={VERDICTS[verdict].tone}>{VERDICTS[verdict].word}</Badge> },
+                { head: "Report", cell: ({ id }) => <code>{id.slice(0, 12)}</code> },
+              ]}
+            />
+          </>
+        )}
+      </Shown>
+    </section>
+  );
+}

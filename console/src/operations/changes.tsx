@@ -1,0 +1,145 @@
+import { useState } from "preact/hooks";
+import { get, request } from "../door/calls";
+import { deedId, useDeed } from "../door/deeds";
+import { useRead } from "../door/read";
+import { may } from "../door/session";
+import type { Schemas } from "../door/types";
+import type { PageProps } from "../frame/page";
+import { DeedNews } from "../parts/deed";
+import { Headline } from "../parts/headline";
+import { Badge, Notice } from "../parts/notice";
+import { Shown } from "../parts/shown";
+import { Table } from "../parts/table";
+import { Text } from "../parts/text";
+import { timeText, zoneText } from "../words/days";
+import "./operations.css";
+import { SettingForm, valueText, type Where, whereText } from "./setting-form";
+import { listText } from "./words";
+
+type Change = Schemas["SettingChange"];
+type Setting = Schemas["Setting"];
+
+const EVERY_MS = 5000;
+
+async function readAll(signal: AbortSignal) {
+  const [settings, changes] = await Promise.all([get("/v1/cluster/settings", {}, { signal }), get("/v1/cluster/changes", {}, { signal })]);
+  return { settings, changes: changes.data };
+}
+
+function isEverywhere({ ledger, data_centre, node }: Where): boolean {
+  return !ledger && !data_centre && !node;
+}
+
+function stepText({ step, steps, verdict }: Change): string {
+  const reached = step === 0 ? "The usual times are being measured first." : `Step ${step} of ${steps.length}: ${steps[step - 1]}.`;
+  return verdict ? `${reached} It waits: ${verdict}.` : reached;
+}
+
+function State({ change }: { change: Change }) {
+  if (change.state === "done") return <>Done</>;
+  if (change.state === "under_way") return <Badge tone="wait">Being released</Badge>;
+  return <><Badge>Taken back</Badge> <Text>{change.verdict}</Text></>;
+}
+
+/** Only the last change of a value that came into force can be taken back. */
+function mayBeUndone(change: Change, all: Change[]): boolean {
+  return change === all.find((one) => one.state !== "taken_back" && one.name === change.name && whereText(one) === whereText(change));
+}
+
+function Answer({ changes, said, zone }: { changes: Change[]; said: (change: Change, value: string) => string; zone: string }) {
+  const about = `Times in ${zoneText(zone)}`;
+  const last = changes.find(({ state }) => state === "under_way") ?? changes[0];
+  if (!last) return <Headline about={about} title="No setting has been changed.">All have their defaults.</Headline>;
+  const to = `${last.name} to ${said(last, last.value)}`;
+  const who = <>By <Text>{last.by}</Text>, {timeText(last.at, zone)}, {whereText(last)}.</>;
+  if (last.state === "under_way") return <Headline about={about} tone="wait" title={`Being released: ${to}.`}>{who} {stepText(last)}</Headline>;
+  return <Headline about={about} title={last.state === "done" ? `The last change: ${to}.` : `The last change, ${to}, was taken back.`}>{who}</Headline>;
+}
+
+export default function Changes({ ledger, zone }: PageProps) {
+  const read = useRead(readAll, [], EVERY_MS);
+  const deed = useDeed<unknown>("setting");
+  const [editing, edit] = useState<Setting>();
+  const mayChange = may("cluster:write");
+  const values = (setting: Setting) => read.data?.settings.values.filter(({ name }) => name === setting.name) ?? [];
+  const valueOf = (setting: Setting) => values(setting).find(isEverywhere)?.value ?? String(setting.default);
+  const said = (change: Change, value: string) => {
+    if (value === "") return isEverywhere(change) ? "the default" : "no value of its own";
+    return valueText(read.data?.settings.data.find(({ name }) => name === change.name), value);
+  };
+
+  const set = (setting: Setting, wish: Schemas["SettingWish"], what: string) => {
+    edit(undefined);
+    scrollTo(0, 0);
+    deed.run(async () => {
+      const id = await deedId("set", read.data?.changes[0]?.version ?? 0, setting.name, JSON.stringify(wish));
+      return { what, whether: "it is in force", request: request("put", "/v1/cluster/settings/{id}", { id: setting.name }, { ...wish, request: id }) };
+    });
+  };
+  const undo = ({ version, name }: Change) =>
+    deed.run(async () => {
+      const body = { why: `takes back change ${version}`, request: await deedId("undo", version) };
+      return { what: `Take back ${name}`, whether: "it was taken back", request: request("post", "/v1/cluster/changes/{id}/undo", { id: String(version) }, body) };
+    });
+
+  return (
+    <Shown read={read} doing="Reading the settings" whole>
+      {({ settings, changes }) => (
+        <div class="operations">
+          <Answer changes={changes} said={said} zone={zone} />
+          {!mayChange && <p class="lesser">You can watch, not change.</p>}
+          <DeedNews deed={deed} done={() => `Recorded: ${deed.wish?.what}.`} />
+          {settings.ignored.length > 0 && <Notice tone="wait">{settings.node} does not know, and ignores: {listText(settings.ignored)}.</Notice>}
+          <Table
+            caption="History"
+            rows={changes}
+            rowKey={({ version }) => String(version)}
+            columns={[
+              { head: "Setting", cell: (change) => <>{change.name}<div class="lesser">{whereText(change)}</div></> },
+              { head: "Value", cell: (change) => <><Text>{said(change, change.value)}</Text><div class="lesser">was <Text>{said(change, change.old_value)}</Text></div></> },
+              { head: "When", cell: ({ at, by }) => <><span class="nowrap">{timeText(at, zone)}</span><div class="lesser">by <Text>{by}</Text></div></> },
+              { head: "Why", cell: ({ why }) => <Text>{why}</Text> },
+              { head: "State", cell: (change) => <State change={change} /> },
+              mayChange && {
+                head: "Undo",
+                cell: (change) =>
+                  mayBeUndone(change, changes) && (
+                    <button type="button" class="nowrap" aria-disabled={deed.busy} onClick={() => undo(change)}>
+                      Take back<span class="spoken"> {change.name}</span>
+                    </button>
+                  ),
+              },
+            ]}
+          />
+          <Table
+            caption="Settings"
+            rows={settings.data}
+            rowKey={({ name }) => name}
+            columns={[
+              { head: "Setting", cell: ({ name, help }) => <>{name}<div class="lesser">{help}</div></> },
+              {
+                head: "Value",
+                cell: (setting) => (
+                  <>
+                    {values(setting).some(isEverywhere) ? <strong>{valueText(setting, valueOf(setting))}</strong> : valueText(setting, valueOf(setting))}
+                    {values(setting).filter((one) => !isEverywhere(one)).map((one) => <div><strong>{valueText(setting, one.value)}</strong>, {whereText(one)}</div>)}
+                  </>
+                ),
+              },
+              { head: "Default", cell: (setting) => valueText(setting, String(setting.default)) },
+              mayChange && {
+                head: "Edit",
+                cell: (setting) => (
+                  <button type="button" aria-disabled={deed.busy} onClick={() => deed.busy || edit(setting)}>
+                    Change<span class="spoken"> {setting.name}</span>
+                  </button>
+                ),
+              },
+            ]}
+          />
+          {editing && <SettingForm setting={editing} value={valueOf(editing)} ledger={ledger} onSet={(wish, what) => set(editing, wish, what)} onClose={() => edit(undefined)} />}
+        </div>
+      )}
+    </Shown>
+  );
+}

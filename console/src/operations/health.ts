@@ -1,0 +1,121 @@
+import type { Schemas } from "../door/types";
+import type { Tone } from "../parts/notice";
+import { counted } from "../words/amounts";
+import { listText } from "./words";
+
+type Cluster = Schemas["Cluster"];
+
+/** What the nodes said just now. A part that the role may not read is undefined. */
+export interface Survey {
+  views: [Cluster, ...Cluster[]];
+  alerts?: Map<string, Schemas["AlertList"]>;
+  doubts?: Map<string, Schemas["DoubtList"]>;
+}
+
+export type Standing = "serving" | "unasked" | "behind" | "resting" | "draining" | "stuck" | "alone" | "away";
+
+export interface NodeHealth {
+  node: Schemas["ClusterNode"];
+  standing: Standing;
+}
+
+export interface ShardHealth {
+  shard: Schemas["ShardPlace"];
+  /** How many of its members can confirm a payment. */
+  able: number;
+  works: boolean;
+}
+
+export interface OpenAlert {
+  alert: Schemas["Alert"];
+  nodes: string[];
+}
+
+export interface Health {
+  nodes: NodeHealth[];
+  shards: ShardHealth[];
+  alerts: OpenAlert[];
+  /** The nodes that answered, and whether any of them hears enough others. */
+  asked: string[];
+  hasQuorum: boolean;
+}
+
+function standingOf(node: Schemas["ClusterNode"], { views, alerts }: Survey): Standing {
+  const own = views.find((view) => view.node === node.name);
+  const has = (...names: string[]) => alerts?.get(node.name)?.data.some(({ name }) => names.includes(name));
+  if (own && !own.has_quorum) return "alone";
+  if (!own && !node.up) return "away";
+  if (has("DiskFull", "DiskInDoubt")) return "stuck";
+  if (has("Lagging")) return "behind";
+  if (has("NodeRests")) return "resting";
+  if (node.state === "draining") return "draining";
+  return own ? "serving" : "unasked";
+}
+
+function urgency({ state, severity }: Schemas["Alert"]): number {
+  return (state === "firing" ? 2 : 0) + (severity === "page" ? 1 : 0);
+}
+
+/** Each alert once, as the node that has had it longest tells it; the most urgent first. */
+function openAlerts(lists: Survey["alerts"]): OpenAlert[] {
+  const open = new Map<string, OpenAlert>();
+  for (const { node, data } of lists?.values() ?? []) {
+    for (const alert of data) {
+      const known = open.get(alert.name);
+      open.set(alert.name, { alert: known && known.alert.since < alert.since ? known.alert : alert, nodes: [...(known?.nodes ?? []), node].sort() });
+    }
+  }
+  return [...open.values()].sort((a, b) => urgency(b.alert) - urgency(a.alert) || a.alert.name.localeCompare(b.alert.name));
+}
+
+export function healthOf(survey: Survey): Health {
+  // A node that is cut off sees all others as gone; the one that hears most knows best.
+  const rank = (view: Cluster) => (view.has_quorum ? 1000 : 0) + view.peers_up.length;
+  const best = survey.views.reduce((one, other) => (rank(other) > rank(one) ? other : one));
+  const nodes = best.nodes.map((node) => ({ node, standing: standingOf(node, survey) }));
+  const able = new Set(nodes.filter(({ standing }) => !["away", "alone", "stuck"].includes(standing)).map(({ node }) => node.number));
+  const shards = best.shards.map((shard) => {
+    const count = shard.members.filter((number) => able.has(number)).length;
+    return { shard, able: count, works: 2 * count > shard.members.length };
+  });
+  return { nodes, shards, alerts: openAlerts(survey.alerts), asked: survey.views.map(({ node }) => node).sort(), hasQuorum: best.has_quorum };
+}
+
+export interface Verdict {
+  title: string;
+  more: string;
+  tone?: Tone;
+}
+
+/** Whether payments work, and what is to do. `lately`: the payments of the last minute, where they are known. */
+export function verdictOf(health: Health, lately?: { payments: number; failed: number }): Verdict {
+  const named = (...standings: Standing[]) => health.nodes.filter(({ standing }) => standings.includes(standing)).map(({ node }) => node.name);
+  const sentence = (names: string[], one: string, many: string) => (names.length > 0 ? [`${listText(names)} ${names.length === 1 ? one : many}.`] : []);
+  const lost = [
+    ...sentence(named("away"), "does not answer", "do not answer"),
+    ...sentence(named("stuck"), "cannot use its disk", "cannot use their disks"),
+  ];
+  const safe = "Every payment that was confirmed is safe.";
+  // Those that did not answer may be working with each other.
+  if (!health.hasQuorum)
+    return { tone: "bad", title: `Payments stand still at ${listText(health.asked)}.`, more: [...lost, safe, "Bring back any missing node."].join(" ") };
+  lost.push(...sentence(named("alone"), "is cut off from the others", "are cut off from the others"));
+  const stopped = health.shards.filter(({ works }) => !works).length;
+  if (stopped > 0) {
+    const title = stopped === health.shards.length ? "Payments stand still." : `Payments stand still in ${stopped} of ${counted(health.shards.length, "shard")}.`;
+    return { tone: "bad", title, more: [...lost, safe].join(" ") };
+  }
+  const firing = health.alerts.filter(({ alert }) => alert.state === "firing");
+  const isFrail = health.shards.some(({ shard, able }) => able < shard.members.length && 2 * (able - 1) <= shard.members.length);
+  const more = [
+    ...lost,
+    ...(isFrail ? ["One more loss would stop payments."] : []),
+    ...sentence(named("behind"), "is catching up", "are catching up"),
+    ...(firing.length > 0 ? [`${counted(firing.length, "alert needs", "alerts need")} a person.`] : []),
+  ];
+  if (lately && 2 * lately.failed > lately.payments)
+    return { tone: "bad", title: "Most payments of the last minute failed.", more: ["Enough data centres are there now.", ...more].join(" ") };
+  const tone = firing.some(({ alert }) => alert.severity === "page") ? "bad" : more.length > 0 ? "wait" : undefined;
+  if (tone) return { tone, title: "Payments work.", more: more.join(" ") };
+  return { title: "Payments work.", more: health.alerts.length > 0 ? "An alert has just begun; it may pass by itself." : "Every data centre is there." };
+}

@@ -1,0 +1,116 @@
+import { get, getFile } from "../door/calls";
+import { Problem } from "../door/problem";
+import { useRead } from "../door/read";
+import type { Schemas } from "../door/types";
+import type { PageProps } from "../frame/page";
+import { href } from "../frame/router";
+import { Amount } from "../parts/amount";
+import { Download } from "../parts/buttons";
+import { Headline } from "../parts/headline";
+import { Notice } from "../parts/notice";
+import { Shown } from "../parts/shown";
+import { Facts, Table } from "../parts/table";
+import { Text } from "../parts/text";
+import { codeOf, counted, countText } from "../words/amounts";
+import { timeText, zoneText } from "../words/days";
+import "./operations.css";
+import { VERDICTS } from "./words";
+
+interface Sums {
+  ledger?: string;
+  asset: string;
+  accounts: number;
+  debits_posted: string;
+  credits_posted: string;
+  held: string;
+}
+
+/** What this page shows of docs/audit-report.schema.json. The optional members are missing in reports of earlier releases. */
+interface Report {
+  verdict: Schemas["AuditReportName"]["verdict"];
+  cluster_id: string;
+  data_centre: string;
+  made_at: string;
+  ordered_by?: string;
+  balances_at?: string;
+  not_checked: string[];
+  findings_total: number;
+  findings: { text: string; ids: string[]; expected: string; found: string; data_centre: string }[];
+  shards: { transfers: number; accounts: number }[];
+  assets: Sums[];
+  totals?: Sums[];
+}
+
+async function readReport(id: string, signal: AbortSignal): Promise<Report> {
+  const answer = await get("/v1/audit/reports/{id}", { id }, { signal });
+  if (!("verdict" in answer)) throw new Problem({ code: "not_found", status: 404 });
+  return answer as unknown as Report;
+}
+
+function Totals({ report }: { report: Report }) {
+  const amount = (head: string, figure: "debits_posted" | "credits_posted" | "held") => ({
+    head,
+    figures: true,
+    cell: (sums: Sums) => <Amount of={sums[figure]} asset={sums.asset} bare />,
+  });
+  return (
+    <Table
+      caption={report.totals ? "Totals over all ledgers" : "Totals by ledger"}
+      rows={report.totals ?? report.assets}
+      empty="There was no account yet."
+      columns={[
+        !report.totals && { head: "Ledger", cell: ({ ledger }) => ledger },
+        { head: "Currency", cell: ({ asset }) => codeOf(asset) },
+        { head: "Accounts", figures: true, cell: ({ accounts }) => countText(accounts) },
+        amount("Debits", "debits_posted"),
+        amount("Credits", "credits_posted"),
+        amount("Held", "held"),
+      ]}
+    />
+  );
+}
+
+export default function AuditReport({ ledger, id, zone }: PageProps) {
+  const read = useRead((signal) => readReport(id, signal), [id]);
+  const file = (type: string) => () => getFile("/v1/audit/reports/{id}", { id }, { headers: { Accept: type } });
+  const name = `audit-${id.slice(0, 12)}`;
+  return (
+    <Shown read={read} doing="Reading the report" whole>
+      {(report) => (
+        <>
+          <Headline about={<a href={href(ledger, "safety")}>Audits</a>} tone={VERDICTS[report.verdict].tone} title={VERDICTS[report.verdict].sentence}>
+            {counted(report.shards.reduce((sum, { transfers }) => sum + transfers, 0), "transfer")} and{" "}
+            {counted(report.shards.reduce((sum, { accounts }) => sum + accounts, 0), "account")} were added up anew; {counted(report.findings_total, "finding")}.
+          </Headline>
+          <div class="actions">
+            <Download primary name={`${name}.html`} file={file("text/html")}>Download the page to sign</Download>
+            <Download name={`${name}.csv`} file={file("text/csv")}>Download as CSV</Download>
+          </div>
+          {report.not_checked.map((what) => <Notice tone="wait">Not looked at: <Text>{what}</Text></Notice>)}
+          <Table
+            caption="Findings"
+            rows={report.findings}
+            columns={[
+              { head: "What is wrong", cell: ({ text }) => <Text>{text}</Text> },
+              { head: "About", cell: ({ ids }) => <Text>{ids.join(", ")}</Text> },
+              { head: "Expected", cell: ({ expected }) => <Text>{expected}</Text> },
+              { head: "Found", cell: ({ found }) => <Text>{found}</Text> },
+              { head: "In", cell: ({ data_centre }) => data_centre },
+            ]}
+          />
+          <Totals report={report} />
+          <Facts
+            rows={[
+              ["Balances of", report.balances_at && `${timeText(report.balances_at, zone, "seconds")} (${zoneText(zone)})`],
+              ["Made", `${timeText(report.made_at, zone, "seconds")} (${zoneText(zone)}), in ${report.data_centre}`],
+              ["Ordered by", report.ordered_by && <Text>{report.ordered_by}</Text>],
+              ["Cluster", <code>{report.cluster_id}</code>],
+              ["Report", <code>{id}</code>],
+            ]}
+          />
+          <p class="lesser small">The page to sign has all figures, the way to each account's balance, and the command that checks its signature.</p>
+        </>
+      )}
+    </Shown>
+  );
+}

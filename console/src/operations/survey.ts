@@ -1,0 +1,38 @@
+import { get } from "../door/calls";
+import { doorInUse, doors, type Options } from "../door/doors";
+import { asProblem } from "../door/problem";
+import { may } from "../door/session";
+import type { Schemas } from "../door/types";
+import type { Survey } from "./health";
+
+const NODE_MS = 2000;
+
+/** What each node knows only of itself, by its name. One that this browser cannot ask, or that is silent, is missing. */
+export async function askEach<T extends { node: string }>(ask: (options: Options) => Promise<T>, signal: AbortSignal): Promise<Map<string, T>> {
+  const listed = (doors.value?.data ?? []).flatMap(({ url }) => (url ? [new URL(url).origin] : []));
+  const answers = await Promise.all(
+    [...new Set([doorInUse.value, ...listed])].map((door) =>
+      ask({ signal, door, timeoutMs: NODE_MS }).catch((thrown) => {
+        if (asProblem(thrown).code === "page_fault") throw thrown;
+      }),
+    ),
+  );
+  return new Map(answers.flatMap((answer) => (answer ? [[answer.node, answer] as const] : [])));
+}
+
+/** The names of the nodes that are missing among these answers. */
+export function unheard(answers: Map<string, unknown>): string[] {
+  return (doors.value?.data ?? []).map(({ node }) => node).filter((node) => !answers.has(node));
+}
+
+export async function survey(signal: AbortSignal): Promise<Survey> {
+  const [first, views, alerts, doubts] = await Promise.all([
+    // Through any door: this call finds another one, and notices that the session has ended.
+    get("/v1/cluster", {}, { signal, timeoutMs: NODE_MS }),
+    askEach((options) => get("/v1/cluster", {}, options), signal),
+    may("metrics:read") ? askEach((options) => get("/v1/alerts", {}, options), signal) : undefined,
+    may("audit:read") ? askEach((options) => get("/v1/audit/in-doubt", {}, options), signal) : undefined,
+  ]);
+  const all: Schemas["Cluster"][] = [...new Map([[first.node, first], ...views]).values()];
+  return { views: all as Survey["views"], alerts, doubts };
+}

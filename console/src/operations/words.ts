@@ -1,0 +1,19 @@
+import type { Schemas } from "../door/types";
+import type { Tone } from "../parts/notice";
+import { countText, decimalMark } from "../words/amounts";
+
+/** `dc1, dc2 and dc3` */
+export function listText(names: string[]): string {
+  return names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
+}
+
+/** A measured figure: whole from 10 on, else with up to two decimals. */
+export function figureText(value: number): string {
+  return value >= 10 ? countText(value) : String(Number(value.toFixed(2))).replace(".", decimalMark(globalThis.navigator?.language));
+}
+
+export const VERDICTS: Record<Schemas["AuditReportName"]["verdict"], { word: string; sentence: string; tone: Tone }> = {
+  pass: { word: "Right", sentence: "The books are right.", tone: "good" },
+  fail: { word: "Not right", sentence: "The books are not right.", tone: "bad" },
+  incomplete: { word: "Incomplete", sentence: "Nothing wrong was found, but not everything could be looked at.", tone: "wait" },
+};

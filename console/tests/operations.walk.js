@@ -1,0 +1,143 @@
+import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import path from "node:path";
+import { check, downloaded, sees, shot, until, walks } from "./walk.js";
+
+const NASTY = "<img src=x>\u202eevil";
+const pay = (cluster, id, at) =>
+  cluster.must("POST", "/v1/ledgers/main/transfers", { id, debit_account: "alice", credit_account: "shop", amount: "150000", reference: `order ${id}` }, { at });
+const row = (page, table, text) => page.getByRole("table", { name: table }).getByRole("row").filter({ hasText: text });
+const menu = (page) => page.getByRole("list", { name: "Operations" }).getByRole("link").allInnerTexts();
+
+const walk = walks({
+  async prepare(cluster) {
+    for (const id of ["alice", "shop"]) await cluster.must("POST", "/v1/ledgers/main/accounts", { id, asset: "EUR/2" });
+    for (const at of ["dc1", "dc2", "dc3"]) await pay(cluster, `first-${at}`, at);
+    await cluster.must("GET", "/v1/ledgers/main/accounts/shop", undefined, { at: "dc1" }); // now dc1 has them all, for its audit
+  },
+});
+
+walk("an audit is run once, and its page is saved and verified", async ({ cluster, open }) => {
+  const page = await open("otto", "#/main/safety");
+  await sees(page, /No backup is known\..*No drill yet.*No audit yet/);
+  await shot(page, "safety-empty");
+  await page.getByRole("button", { name: "Run an audit" }).click();
+  await page.getByRole("link", { name: "Open its report" }).click();
+  await sees(page, /3 transfers and 2 accounts were added up anew; 0 findings.*EUR 2 4 500\.00 4 500\.00.*Ordered by otto/);
+  await check(page, "report");
+  assert.equal((await cluster.must("GET", "/v1/audit/reports")).data.length, 1);
+
+  const { name, text } = await downloaded(page, "Download the page to sign");
+  const file = path.join(cluster.folder, name);
+  writeFileSync(file, text);
+  const key = path.join(cluster.folder, "certificates", /--key (\S+\.pem)/.exec(text)[1]);
+  assert.match((await cluster.ledgerctl("audit", "verify", file, "--key", key)).stdout, /\nverified/);
+  const saved = await page.context().newPage();
+  await saved.goto(`file://${file}`);
+  await sees(saved, /Ordered by otto.*order first-dc1/);
+  await shot(saved, "report-to-sign");
+
+  await cluster.must("PUT", "/v1/backups/vault", { age_seconds: 7200, trouble: NASTY }, { at: "dc3" });
+  await cluster.must("POST", "/v1/drills", { passed: true, summary: "70 faults, no payment lost" });
+  await page.getByRole("link", { name: "Safety" }).click();
+  await sees(page, /No backup has the payments of the last 2 h\..*The last drill, .* passed\./);
+  await sees(row(page, "Backup writers", "vault"), /<img src=x> ?U\+202E ?evil/);
+  await check(page, "safety");
+});
+
+walk("a setting is changed and taken back, and the journal says by whom", async ({ cluster, open }) => {
+  const values = async () => (await cluster.must("GET", "/v1/cluster/settings")).values.map(({ name, value }) => `${name}=${value}`);
+  const page = await open("otto", "#/main/changes");
+  await sees(page, "No setting has been changed.");
+  await page.getByRole("button", { name: "Change request.timeout_ms" }).click();
+  await page.getByLabel("Value in ms").fill("7");
+  await page.getByLabel("Why").fill(NASTY);
+  await page.keyboard.press("Enter");
+  await page.getByLabel("Value in ms").fill("3000");
+  await page.getByLabel("At once").check();
+  await check(page, "setting");
+  await page.getByRole("button", { name: /^Set request.timeout_ms to 3/ }).click();
+  await sees(page, "The last change: request.timeout_ms to 3 000 ms. By otto");
+  await sees(row(page, "History", "otto"), /<img src=x> ?U\+202E ?evil/);
+  assert.deepEqual(await values(), ["request.timeout_ms=3000"]);
+
+  await page.getByRole("button", { name: "Change scrub.mib_per_second" }).click();
+  await page.getByLabel("Value in MiB/s").fill("8");
+  await page.getByLabel("Why").fill("the disks are faster now");
+  await page.keyboard.press("Enter");
+  await sees(page, /Being released: scrub.mib_per_second to 8 MiB\/s.*Recorded/);
+  await check(page, "changes");
+  await page.getByRole("button", { name: "Take back scrub.mib_per_second" }).click();
+  await sees(page, "Recorded: Take back scrub");
+  await sees(row(page, "History", "the disks are faster now"), "Taken back");
+  await page.getByRole("button", { name: "Take back request.timeout_ms" }).click();
+  await sees(page, "The last change: request.timeout_ms to the default.");
+  assert.deepEqual(await values(), []);
+
+  await page.getByRole("link", { name: "Access" }).click();
+  await page.getByLabel("Only this key").fill("otto");
+  await page.keyboard.press("Enter");
+  await sees(page, "otto PUT /v1/cluster/settings/request.timeout_ms");
+  await check(page, "access");
+});
+
+walk("a role is shown nothing that it may not do", async ({ open }) => {
+  const watcher = await open("walt", "#/main/changes");
+  await sees(watcher, "You can watch, not change.");
+  assert.equal(await watcher.getByRole("main").getByRole("button").count(), 0);
+  assert.deepEqual(await menu(watcher), ["Now", "Safety", "Changes", "Runbook"]);
+  const auditor = await open("fiona", "#/main/safety");
+  assert.doesNotMatch(await sees(auditor, "Run an audit"), /Backups|Drills/);
+  assert.deepEqual(await menu(auditor), ["Safety", "Access"]);
+});
+
+walk("what is in doubt is listed with its shards", async ({ cluster, open }) => {
+  // A sound cluster ends each doubt before a page could show it, so the answer is played.
+  const page = await open("root", "#/main/runbook");
+  const data = [{ ledger: "main", id: "pay-7", shards: [0, 2], due_at: "2026-03-31T12:00:05.000000Z" }];
+  await page.route(`${cluster.urls.dc1}/v1/audit/in-doubt`, (route) => route.fulfill({ json: { node: "dc1", data } }));
+  await page.getByRole("link", { name: "Now", exact: true }).click();
+  await sees(page, /In doubt now 1 .*pay-7 main 0, 2 31 Mar 2026, 12:00:05/);
+  assert.equal(await page.getByRole("link", { name: "pay-7" }).getAttribute("href"), "#/main/payment/pay-7");
+  await shot(page, "now-in-doubt");
+});
+
+walk("Now follows the loss of the data centre that served it, of a second, and of all", async ({ cluster, open }) => {
+  await until(async () => (await cluster.must("GET", "/v1/figures")).data.some(({ p99_us }) => p99_us > 0), "dc1 has measured a payment");
+  const page = await open("otto", "#/main/now");
+  await page.clock.install();
+  await page.reload();
+  // The page asks every few seconds. Its pauses are skipped, but never the time that it gives a request.
+  const asking = new Set();
+  page.on("request", (request) => asking.add(request));
+  for (const end of ["requestfinished", "requestfailed"]) page.on(end, (request) => asking.delete(request));
+  const soon = (wanted) =>
+    until(async () => {
+      if (wanted.test((await page.getByRole("main").innerText()).replace(/\s+/g, " "))) return true;
+      if (asking.size === 0) await page.clock.fastForward(1000);
+    }, String(wanted));
+  await soon(/Payments work\..*dc1 Serving.*dc2 Serving.*dc3 Serving.*Payments a second/);
+  await page.locator("html[data-loaded]").waitFor();
+  await check(page, "now");
+  await page.getByText("Numbers: Answered within").click();
+  await sees(page.getByRole("table", { name: "Answered within" }), /\d\d:\d\d [\d. ]+ [\d. ]+/);
+  await page.getByText("Numbers: Answered within").click();
+
+  await cluster.kill("dc1");
+  await pay(cluster, "without-dc1", "dc2");
+  await soon(/Payments work\. dc1 does not answer\. One more loss would stop payments\..*NodeAway.*dc1 Does not answer 3 of 3 shards not known.*leave out dc1/);
+  await page.getByText("3 of 3 shards lack a copy").click();
+  await sees(page.getByRole("table", { name: "Shards" }), "0 Work 2 of 3");
+  await check(page, "now-one-lost");
+  await page.getByRole("link", { name: "NodeAway" }).click();
+  await sees(page, /What to do about NodeAway Payments go on and nothing is lost.*systemctl restart paxledger/);
+  await check(page, "runbook");
+  await page.goBack();
+
+  await cluster.kill("dc2");
+  await soon(/Payments stand still at dc3\. dc1 and dc2 do not answer\./);
+  await shot(page, "now-two-lost");
+  await cluster.kill("dc3");
+  await soon(/Not known whether payments work\..*These figures are .* old/);
+  await shot(page, "now-all-lost");
+});
