@@ -1,5 +1,9 @@
 // Support's tasks, and what the frame does for every page.
 import assert from "node:assert/strict";
+import { generateKeyPairSync, sign } from "node:crypto";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
 import { keyOf, sha256 } from "./cluster.js";
 import { check, downloaded, sees, shot, signIn, until, walks } from "./walk.js";
 
@@ -46,10 +50,25 @@ async function prepare(cluster) {
   await pay(cluster, "pay-2", "1250", { reference: "invoice 7002 socks", effective_date: "2025-12-04" });
   await pay(cluster, "yen", "1250", { debit_account: "customer:1000", credit_account: "customer:1001", effective_date: "2025-12-04" });
   await pay(cluster, "room", "8000", { credit_account: "hotel", pending: true, timeout_seconds: 86400 });
+  // So that "today" has a payment also if midnight comes now.
+  await pay(cluster, "night", "3", { debit_account: "customer:1002", credit_account: "customer:1003", effective_at: new Date(Date.now() + 3_600_000).toISOString() });
   await until(async () => (await cluster.call("GET", `${MAIN}/transfers?amount=1`)).status === 200, "the index is there");
 }
 
-const walk = walks({ prepare });
+const issuerKeys = generateKeyPairSync("ed25519");
+const folder = mkdtempSync(path.join(tmpdir(), "paxledger-issuer-"));
+process.on("exit", () => rmSync(folder, { recursive: true }));
+const issuer = { name: "staff", issuer: "https://login.example.com", audience: "ledger", key_set_file: path.join(folder, "keys.json"), rights: ["reader"], ledgers: ["*"] };
+writeFileSync(issuer.key_set_file, JSON.stringify({ keys: [issuerKeys.publicKey.export({ format: "jwk" })] }));
+
+function accessToken(sub) {
+  const iat = Math.floor(Date.now() / 1000);
+  const claims = { iss: issuer.issuer, aud: issuer.audience, iat, exp: iat + 1800, sub, client_id: "console", jti: sub, scope: "reader" };
+  const signed = [{ typ: "at+jwt", alg: "EdDSA" }, claims].map((part) => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
+  return `${signed}.${sign(null, Buffer.from(signed), issuerKeys.privateKey).toString("base64url")}`;
+}
+
+const walk = walks({ prepare, config: { issuers: [issuer] } });
 
 walk("signing in lands where the link led, keeps no key, and reaches new tabs", async ({ cluster, open }) => {
   const page = await open(undefined, "#/main/payment/top-up");
@@ -71,13 +90,28 @@ walk("signing in lands where the link led, keeps no key, and reaches new tabs", 
   await headline(tab, "Your role may not see this page.");
   await button(tab, "Sign out").click();
   await headline(page, "Sign in");
+  await tab.close();
+
+  await signIn(page, accessToken("jo"));
+  await headline(page, "Paid");
+  await sees(page.getByRole("banner"), /jo \?/);
+  await button(page, "Sign out").click();
+  await page.route("**/v1/access/tokens", (route) => route.fulfill({ status: 409, json: { code: "no_door_key" } }));
+  await signIn(page, keyOf("rita"));
+  await headline(page, "Paid");
+  assert.doesNotMatch(await page.evaluate(() => JSON.stringify({ ...sessionStorage })), /key-of|token/);
 });
 
 walk("a token is renewed in time, and who is signed out keeps what was typed", async ({ cluster, open }) => {
   await cluster.must("POST", "/v1/ledgers", { id: "side" });
   await cluster.must("POST", "/v1/ledgers/side/accounts", { id: "only", asset: "EUR/2" });
   await cluster.must("POST", "/v1/access/keys", { name: "temp", scopes: ["reader"], ledgers: ["side"], sha256: sha256("temporary") });
-  await until(async () => (await cluster.call("GET", "/v1/access/self", undefined, { headers: { Authorization: "Bearer temporary" } })).status === 200, "the key holds");
+  const everywhere = async (status) => {
+    const headers = { Authorization: "Bearer temporary" };
+    for (const at of Object.keys(cluster.urls))
+      await until(async () => (await cluster.call("GET", "/v1/access/self", undefined, { at, headers })).status === status, `${at} answers the key with ${status}`);
+  };
+  await everywhere(200);
   const page = await open();
   await page.clock.install();
   await page.reload();
@@ -88,7 +122,7 @@ walk("a token is renewed in time, and who is signed out keeps what was typed", a
   assert.equal(renewal.status(), 201);
 
   await cluster.must("DELETE", "/v1/access/keys/temp");
-  await until(async () => (await cluster.call("GET", "/v1/access/self", undefined, { headers: { Authorization: "Bearer temporary" } })).status === 401, "the key is revoked");
+  await everywhere(401);
   await search(page, "onl");
   await sees(page.getByRole("dialog"), "You were signed out; what you typed is kept.");
   await signIn(page, keyOf("rita"));
@@ -136,6 +170,9 @@ walk("a payment is refunded in parts, and a double click or a second tab pays on
   assert.equal(await refunded(cluster, "pay-1"), "400");
   await sees(page.getByRole("table"), /Paid −10.50 EUR \+10.50 EUR .* Refunded \+4.00 EUR −4.00 EUR/);
   await check(page, "payment");
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await button(page, "Copy summary").click();
+  assert.match(await until(() => page.evaluate(() => navigator.clipboard.readText()), "it is copied"), /^Payment pay-1 in main, .*\(Berlin\)\nPaid, partly refunded\. 10\.50\sEUR moved/);
 
   await headline(colleague, "partly refunded");
   await fillRefund(colleague, "1");
@@ -218,9 +255,14 @@ walk("an account shows its holds and the statement of any day, and the list turn
   await page.getByLabel("From").fill("2025-12-03");
   await page.getByLabel("Until").fill("2025-12-04");
   await sees(page, "3 Dec 2025, start 12 400,00 EUR Debits 23,00 EUR Credits 0,00 EUR 4 Dec 2025, end 12 377,00 EUR");
+  await headline(page, "alice had 12 377,00 EUR at the end of 4 Dec 2025.");
   await page.getByLabel("Columns").selectOption("book");
   await sees(page, "invoice 7002 socks 12,50 12 377,00 Cr");
   await shot(page, "statement");
+  await page.emulateMedia({ media: "print" });
+  assert.doesNotMatch(await sees(page, /PaxLedger, ledger main\. Opened .* by rita\. Times in Berlin\./), /Sign out|Download/);
+  await shot(page, "statement-print");
+  await page.emulateMedia({ media: "screen" });
   const { name, text } = await downloaded(page, "Download statement");
   assert.equal(name, "main-alice-2025-12-03-2025-12-04.csv");
   assert.deepEqual(text.trim().split("\r\n").slice(1).map((line) => line.split(",").slice(-3).join()), ["10.50,,12389.50", "12.50,,12377.00"]);
@@ -320,7 +362,9 @@ walk("a large refund waits for a second person, who declines or approves", async
   await sees(page, "You asked for this, so somebody else has to approve it.");
   assert.equal(await button(page, /^Approve/).count(), 0);
 
-  const second = await open("sue", "#/main/waiting", { at: "dc3" });
+  const second = await open("sue", "#/main/payment/sofa", { at: "dc3" });
+  await sees(second, "sam asked for this, and a second person has yet to decide: Refund 1 500.00 EUR of sofa");
+  await second.getByRole("banner").getByRole("link", { name: "Waiting 1" }).click();
   await headline(second, "1 request waits for you.");
   await check(second, "waiting");
   await second.getByRole("link", { name: /^Refund 1\s500.00\sEUR of sofa$/ }).click();
@@ -354,14 +398,14 @@ walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid
     await route.abort();
   });
   await submit(page).click();
-  await sees(page.getByRole("alert"), "Not known yet whether money moved.");
+  await sees(page.getByRole("alert"), /(Not known yet|Still not known) whether money moved/);
   await check(page, "unknown");
   page.on("dialog", (warning) => warning.accept());
   await page.reload();
   await sees(page.getByRole("alert"), "whether money moved.");
   assert.equal(await button(page, /^Refund/).count(), 0);
-  await visit(page, "#/main/accounts");
-  await sees(page.locator(".news"), /Refund 2.00 EUR to alice.*whether money moved/);
+  await visit(page, "#/main/accounts?prefix=a");
+  await sees(page.locator(".news"), /Refund 2.00 EUR to alice: .* whether money moved/);
   losing = false;
   await sees(page.locator(".news"), "Done.");
   assert.equal(await refunded(cluster, "lost"), "200");

@@ -57,7 +57,9 @@ export async function shot(page, name) {
   if (!SHOTS) return;
   mkdirSync(SHOTS, { recursive: true });
   const { width, height } = page.viewportSize();
-  await page.screenshot({ path: path.join(SHOTS, `${name}.png`), fullPage: true, clip: { x: 0, y: 0, width, height: 2 * height } });
+  const ends = await page.evaluate(() => [...document.querySelectorAll("main > *, nav > *, dialog")].map((part) => part.getBoundingClientRect().bottom + scrollY));
+  const clip = { x: 0, y: 0, width, height: Math.min(2 * height, Math.round(Math.max(200, ...ends)) + 32) };
+  await page.screenshot({ path: path.join(SHOTS, `${name}.png`), fullPage: true, clip });
 }
 
 /** The page as it stands has no fault that axe finds and does not scroll sideways: light, dark and narrow. Takes a shot of each. */

@@ -70,7 +70,7 @@ export function dismiss(place: string): void {
 
 /** Whether the books, or the record of approvals, gave this answer, so that it holds for every try of the request. */
 function isRecorded(problem: Problem): boolean {
-  return problem.status === 422 || problem.status === 409;
+  return problem.status === 422 || ["idempotency_conflict", "already_resolved", "already_reversed", "approval_decided"].includes(problem.code);
 }
 
 async function attempt(wish: Wish, doubted: boolean): Promise<Outcome<unknown> | Problem | "unknown"> {

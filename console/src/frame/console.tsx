@@ -1,6 +1,7 @@
 import { useErrorBoundary, useLayoutEffect, useState } from "preact/hooks";
 import { get } from "../door/calls";
 import { useCell } from "../door/cell";
+import { listLedgers } from "../door/lists";
 import { useRead } from "../door/read";
 import { reaches, session, signOut } from "../door/session";
 import type { Schemas } from "../door/types";
@@ -9,7 +10,7 @@ import { Headline } from "../parts/headline";
 import { Notice } from "../parts/notice";
 import { Loading, Shown } from "../parts/shown";
 import { knownZone, timeText, zoneText } from "../words/days";
-import { Head, listLedgers } from "./head";
+import { Head } from "./head";
 import { Help } from "./help";
 import { News } from "./news";
 import type { Page, PageProps } from "./page";

@@ -1,23 +1,21 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { allRows, get } from "../door/calls";
+import { listLedgers, readWaiting } from "../door/lists";
 import { useRead } from "../door/read";
 import { may, signOut } from "../door/session";
 import type { Schemas } from "../door/types";
 import { Text } from "../parts/text";
 import { helpShown } from "./keyboard";
-import { go, href, type Place } from "./router";
-
-const LEDGERS_LISTED = 1000;
-const WAITING_COUNTED = 100;
-
-export function listLedgers(): Promise<Schemas["Ledger"][]> {
-  return may("ledgers:read") ? allRows((cursor) => get("/v1/ledgers", { limit: LEDGERS_LISTED, cursor }), LEDGERS_LISTED) : Promise.resolve([]);
-}
+import { arrival, go, href, type Place } from "./router";
 
 function LedgerChoice({ at, stays }: { at: Place; stays: string }) {
   const names = new Set(useRead(listLedgers, []).data?.map(({ id }) => id)).add(at.ledger);
+  const change = (ledger: string) => {
+    go(href(ledger, stays, "", { q: at.query.q }));
+    // The arrow keys choose too, and may be on their way to another ledger.
+    arrival.headline = false;
+  };
   return (
-    <select aria-label="Ledger" value={at.ledger} onChange={(event) => go(href(event.currentTarget.value, stays, "", { q: at.query.q }))}>
+    <select aria-label="Ledger" value={at.ledger} onChange={(event) => change(event.currentTarget.value)}>
       {[...names].map((name) => (
         <option key={name}>{name}</option>
       ))}
@@ -46,15 +44,11 @@ function SearchBox({ at }: { at: Place }) {
 }
 
 function WaitingLink({ ledger }: { ledger: string }) {
-  const waiting = useRead(
-    (signal) => allRows((cursor) => get("/v1/ledgers/{ledger}/approvals", { ledger, status: "pending", limit: 1000, cursor }, { signal }), WAITING_COUNTED),
-    [ledger],
-    30_000,
-  );
+  const waiting = useRead((signal) => readWaiting(ledger, signal), [ledger], 30_000);
   const count = waiting.problem ? 0 : (waiting.data?.length ?? 0);
   return (
     <a href={href(ledger, "waiting")}>
-      Waiting {count > 0 && <span class="badge wait">{count >= WAITING_COUNTED ? `${WAITING_COUNTED}+` : count}</span>}
+      Waiting {count > 0 && <span class="badge wait">{count}</span>}
     </a>
   );
 }

@@ -17,6 +17,7 @@ function Unknown({ wish, since }: { wish?: Wish; since: number }) {
   const report = [`Outcome unknown since ${new Date(since).toISOString()}: ${wish?.what}`, `${sent?.method.toUpperCase()} ${sent?.target}`];
   return (
     <Notice tone="wait" urgent>
+      {wish?.what}:{" "}
       <strong>
         {long ? "Still not known" : "Not known yet"} whether {wish?.whether}.
       </strong>{" "}

@@ -26,7 +26,7 @@ export function Field({ label, onInput, hint, wrong, focused, type = "text", ...
   return (
     <div class="field">
       <label for={id}>{label}</label>
-      <input {...rest} type={type as "text"} id={id} ref={input} autocomplete="off" aria-invalid={Boolean(wrong)} aria-describedby={`${id}-hint`} onInput={(event) => onInput(event.currentTarget.value)} />
+      <input {...rest} type={type} id={id} ref={input} autocomplete="off" aria-invalid={Boolean(wrong)} aria-describedby={`${id}-hint`} onInput={(event) => onInput(event.currentTarget.value)} />
       <p id={`${id}-hint`} class={wrong ? "hint bad" : "hint"} aria-live="polite">
         {wrong || hint}
       </p>

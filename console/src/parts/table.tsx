@@ -45,7 +45,7 @@ export function Table<Row>({ caption, columns, rows, rowKey, empty }: Props<Row>
         <tr>
           {shown.map(({ head, figures }) => (
             <th scope="col" class={figures ? "figures" : undefined}>
-              {head}
+              {head.length > 20 ? <span class="text">{head}</span> : head}
             </th>
           ))}
         </tr>
@@ -82,7 +82,8 @@ export function Pager({ page, name = "cursor" }: { page: { has_more: boolean; ne
     turn(cursor);
   };
   return (
-    <div class="actions pager">
+    <div class="actions">
+      <span class="print-only">This is a part of a longer list.</span>
       {now && <button type="button" onClick={() => turn(cursorBefore.get(now))}>{cursorBefore.has(now) ? "Back" : "First page"}</button>}
       {next && <button type="button" onClick={() => forward(next)}>Next</button>}
     </div>

@@ -13,11 +13,11 @@ import { Shown } from "../parts/shown";
 import { Facts, Pager, Table } from "../parts/table";
 import { Text } from "../parts/text";
 import type { Minor } from "../words/amounts";
-import { timeText, zoneText } from "../words/days";
+import { dayText, timeText, zoneText } from "../words/days";
 import { AccountLink, PaymentLink } from "./links";
 import { hindranceOf } from "./lists";
 import { isId } from "./question";
-import { Statement, versionOf } from "./statement";
+import { daysOf, Statement, useEnds, versionOf } from "./statement";
 
 type Account = Schemas["Account"];
 type Props = PageProps & { account: Account };
@@ -93,19 +93,26 @@ function Told({ at, again, ...props }: Props & { at: number; again: () => void }
   const aside = balance - BigInt(balances.available);
   const hindrance = hindranceOf(account);
   const hasHolds = BigInt(balances.debits_pending) + BigInt(balances.credits_pending) > 0n;
+  const days = daysOf(props.query);
+  const ends = useEnds(ledger, account, days);
+  const then = ends.data?.[1].balances.balance;
+  const stands = (minor: bigint, has: string, is: string) => <>{minor < 0n ? `${is} overdrawn by` : has} <Amount of={minor < 0n ? -minor : minor} asset={asset} /></>;
+  const now = stands(balance, "has", "is");
+  const answer = !days ? now : <>{then !== undefined && stands(BigInt(then), "had", "was")} at the end of {dayText(days.until)}</>;
   return (
     <>
       <Headline
         about={<>Account in {ledger}, as of {timeText(at, zone, "seconds")} in {zoneText(zone)}</>}
-        title={<><Text>{id}</Text> {balance < 0n ? "is overdrawn by" : "has"} <Amount of={balance < 0n ? -balance : balance} asset={asset} />.</>}
+        title={<><Text>{id}</Text> {answer}.</>}
       >
+        {days && <>Now it {now}. </>}
         {aside > 0n ? <><Amount of={aside} asset={asset} /> are set aside, which leaves <Amount of={balances.available} asset={asset} /> available.</> : "Nothing is set aside."}
         {hindrance && <strong class="wait"> {hindrance}.</strong>}
       </Headline>
       <Movement ledger={ledger} account={account} since={at} onShow={again} />
       <Limits {...props} />
-      {hasHolds && may("transfers:read") && <Holds {...props} />}
-      <Statement {...props} />
+      {hasHolds && !days && may("transfers:read") && <Holds {...props} />}
+      <Statement {...props} ends={ends} />
     </>
   );
 }

@@ -44,7 +44,8 @@ class Finder {
     const newest = (rows: Transfer[]) => rows.sort((one, other) => timeOf(other).localeCompare(timeOf(one)));
     const byName = new Map([...byId, ...newest(byReference), ...newest([...byParts, ...byWords])].map((payment) => [payment.id, payment]));
     this.found.payments = [...byName.values()].map((payment) => ({ ledger: this.ledger, payment }));
-    this.found.accounts = accounts.map((account) => ({ ledger: this.ledger, account }));
+    // An account that was named to narrow the search down is no hit of its own.
+    if (prefix === text || byParts.length === 0) this.found.accounts = accounts.map((account) => ({ ledger: this.ledger, account }));
   }
 
   private noted<Row>(rows: Promise<Row[]>): Promise<Row[]> {
@@ -94,7 +95,7 @@ class Finder {
     if (!this.rules.search?.reference) return Promise.resolve([]);
     // The door says which texts have no word to look for, or too many: no reference begins so.
     return this.search({ ...filters, reference_prefix: words }).catch((thrown) => {
-      if (asProblem(thrown).errors.some(({ parameter }) => parameter === "reference_prefix")) return [];
+      if (asProblem(thrown).code === "invalid_field") return [];
       throw thrown;
     });
   }

@@ -24,8 +24,8 @@ interface Props {
   onClose: () => void;
 }
 
-// The numbers that a second person has turned down in this tab.
-const declined = new Set<string>();
+// Ids that this tab was told it cannot use: a second person declined, or another request has them.
+const spent = new Set<string>();
 
 /**
  * The id of the next follow-up of a payment in this state, the same for all who see it so. The amount is no part of it: of two colleagues
@@ -35,14 +35,15 @@ async function nextId(kind: string, { ledger, payment }: Story): Promise<string>
   for (let tries = 0; ; tries++) {
     const id = await deedId(kind, ledger, payment.id, String(refundedOf(payment)), tries);
     const earlier = await get("/v1/ledgers/{ledger}/transfers/{id}", { ledger, id }).catch(absent);
-    if (earlier ? earlier.status !== "refused" : !declined.has(id)) return id;
+    const pays = earlier?.status === "posted" || earlier?.status === "in_doubt";
+    if (pays || !(earlier?.status === "refused" || spent.has(id))) return id;
   }
 }
 
-/** After this the same refund is a new request to the second person. */
+/** After this the next try is a new request, unless this one's id has paid. */
 export function askAnew(deed: Deed<Transfer>): void {
   const body = deed.wish?.request.body;
-  if (typeof body === "string") declined.add((JSON.parse(body) as { id: string }).id);
+  if (typeof body === "string") spent.add((JSON.parse(body) as { id: string }).id);
 }
 
 export function refundRefusalText(problem: Problem, story: Story): string {
@@ -148,7 +149,7 @@ export function RefundForm({ story, asset, deed, onClose }: Props) {
       <AmountField label="Amount" asset={asset} value={text} onInput={setText} wrong={wrong} hint={`Up to ${amountText(most, asset)}.`} readOnly={deed.busy} focused />
       <Field label="Reason (optional)" value={reason} onInput={setReason} maxLength={256} hint="Stays in the books for ever: no names or addresses." readOnly={deed.busy} />
       <div class="preview" aria-live="polite">
-        {amount !== undefined && tried === amount && !deed.busy && (
+        {amount !== undefined && tried === amount && (
           <Shown read={trial} doing="Trying it out">
             {(refusal) => (refusal ? <span class="bad">This would be refused. {refundRefusalText(refusal, story)}</span> : <RefundPreview story={story} asset={asset} amount={amount} />)}
           </Shown>

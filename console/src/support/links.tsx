@@ -14,7 +14,8 @@ export function AccountLink({ ledger, id, query }: { ledger: string; id: string;
 export function PaymentLink({ ledger, id, children }: { ledger: string; id: string; children?: ComponentChildren }) {
   const name = children ?? <Text>{id}</Text>;
   // Ids that begin so are the cluster's own, and cannot be read.
-  return may("transfers:read") && reaches(ledger) && !id.startsWith("!") ? <a href={href(ledger, "payment", id)}>{name}</a> : <>{name}</>;
+  if (!may("transfers:read") || !reaches(ledger) || id.startsWith("!")) return <>{name}</>;
+  return <a class="clipped" href={href(ledger, "payment", id)} title={id}>{name}</a>;
 }
 
 /** Of a payment that was refused before its currency was known, no decimal mark is guessed. */

@@ -5,7 +5,7 @@ import { Amount } from "../parts/amount";
 import { Badge } from "../parts/notice";
 import { Table } from "../parts/table";
 import { Text } from "../parts/text";
-import { timeText, zoneText } from "../words/days";
+import { dayText, timeText, zoneText } from "../words/days";
 import { type Found, timeOf } from "./find";
 import { AccountLink, Money, PaymentLink } from "./links";
 import { standingOf } from "./standing";
@@ -23,8 +23,9 @@ export function PaymentTable({ caption, rows, zone, empty }: { caption: string; 
         severalLedgers && { head: "Ledger", cell: ({ ledger }) => ledger },
         { head: "State", cell: ({ payment }) => <Badge tone={standingOf(payment).tone}>{standingOf(payment).words}</Badge> },
         { head: "When", cell: ({ payment }) => timeOf(payment) && <span class="nowrap">{timeText(timeOf(payment), zone)}</span> },
-        { head: "Debited", cell: ({ payment }) => payment.debit_account && <Text>{payment.debit_account}</Text> },
-        { head: "Credited", cell: ({ payment }) => payment.credit_account && <Text>{payment.credit_account}</Text> },
+        rows.some(({ payment }) => payment.effective_date) && { head: "Dated", cell: ({ payment }) => payment.effective_date && dayText(payment.effective_date) },
+        { head: "Debited", cell: ({ payment }) => payment.debit_account && <span class="name"><Text>{payment.debit_account}</Text></span> },
+        { head: "Credited", cell: ({ payment }) => payment.credit_account && <span class="name"><Text>{payment.credit_account}</Text></span> },
         { head: "Reference", cell: ({ payment }) => payment.reference && <Text>{payment.reference}</Text> },
         { head: "Amount", figures: true, cell: ({ payment }) => <Money of={payment.amount} asset={payment.asset} /> },
       ]}

@@ -4,16 +4,19 @@ import { useDeed } from "../door/deeds";
 import { useRead } from "../door/read";
 import { may, reaches } from "../door/session";
 import type { Schemas } from "../door/types";
+import { readWaiting } from "../door/lists";
 import type { PageProps } from "../frame/page";
 import { href } from "../frame/router";
 import { Copy } from "../parts/buttons";
 import { DeedNews } from "../parts/deed";
 import { Headline } from "../parts/headline";
+import { Notice } from "../parts/notice";
 import { Shown } from "../parts/shown";
 import { Facts } from "../parts/table";
 import { Text } from "../parts/text";
 import { amountText } from "../words/amounts";
 import { dayText, timeText, zoneText } from "../words/days";
+import { askedText, refundedBy } from "./asked";
 import { timeOf } from "./find";
 import { askAnew, GiveUpForm, RefundForm, refundRefusalText } from "./follow-up";
 import { AccountLink, Money } from "./links";
@@ -64,6 +67,21 @@ function Data({ story: { ledger, payment, debit, credit } }: { story: Story }) {
   );
 }
 
+/** The refunds of this payment that wait for a second person. */
+function Asked({ story: { ledger, payment } }: { story: Story }) {
+  const read = useRead((signal) => readWaiting(ledger, signal), [ledger, payment.refunded_amount]);
+  const asked = read.data?.filter((approval) => [payment.id, payment.transaction_id].includes(refundedBy(approval)?.id ?? "") && refundedBy(approval)?.ledger === ledger);
+  return (
+    <>
+      {asked?.map((approval) => (
+        <Notice key={approval.id} tone="wait">
+          <Text>{approval.asked.person}</Text> asked for this, and a second person has yet to decide: <a href={href(ledger, "waiting", approval.id)}>{askedText(approval)}</a>
+        </Notice>
+      ))}
+    </>
+  );
+}
+
 function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; summary: () => string }) {
   const { ledger, payment, asset } = story;
   const deed = useDeed<Transfer>("follow up", ledger, payment.id);
@@ -72,7 +90,7 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
   const wasOpen = useRef(false);
   useLayoutEffect(() => {
     if (deed.outcome && !deed.busy) setForm(undefined);
-    if (deed.outcome?.kind === "failed" && deed.outcome.problem.code === "approval_decided") askAnew(deed);
+    if (deed.outcome?.kind === "failed" && ["approval_decided", "idempotency_conflict"].includes(deed.outcome.problem.code)) askAnew(deed);
   }, [deed.outcome]);
   useLayoutEffect(() => {
     if (wasOpen.current && !form) (deed.outcome ? document.querySelector<HTMLElement>("main h1") : steps.current?.querySelector("button"))?.focus();
@@ -90,13 +108,14 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
     deed.dismiss();
     setForm(story);
   };
-  const done = (answer: Transfer) => (answer.kind === "reverse" ? <><Money of={answer.amount} asset={asset} /> went back.</> : "It was given up. No money moved.");
+  const done = (answer: Transfer) => (answer.kind === "reverse" ? <>The refund of <Money of={answer.amount} asset={asset} /> was paid.</> : "It was given up. No money moved.");
   return (
     <>
+      {refundable > 0n && may("approvals:write") && deed.outcome?.kind !== "waits" && <Asked story={story} />}
+      {/* News stands below the form, so that the button stays under the second click of a double one. */}
+      {form && asset && <Form story={form} asset={asset} deed={deed} onClose={() => setForm(undefined)} />}
       <DeedNews deed={deed} done={done} refused={(problem) => `No money moved by this. ${refundRefusalText(problem, story)}`} />
-      {form && asset ? (
-        <Form story={form} asset={asset} deed={deed} onClose={() => setForm(undefined)} />
-      ) : (
+      {!form && (
         <div class="actions no-print" ref={steps}>
           {(refundable > 0n || isOpen) && !allowed && <span class="lesser">You can look at payments, not {isOpen ? "give them up" : "refund them"}.</span>}
           {(refundable > 0n || isOpen) && allowed && !deed.busy && (
@@ -161,7 +180,7 @@ export default function Payment({ ledger, id, zone }: PageProps) {
           <Told story={story} zone={zone} />
         ) : (
           <Headline title={<>{ledger} has no payment “<Text>{id}</Text>”.</>}>
-            No money moved under this id here. {may("accounts:read") && <a href={href(ledger, "search", "", { q: id })}>Search for it</a>}
+            It may be a reference, or the id of several payments that were booked together. {may("accounts:read") && <a href={href(ledger, "search", "", { q: id })}>Search for it</a>}
           </Headline>
         )
       }

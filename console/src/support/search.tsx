@@ -1,10 +1,10 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { get, request } from "../door/calls";
 import { useDeed } from "../door/deeds";
+import { listLedgers } from "../door/lists";
 import { useRead } from "../door/read";
 import { may } from "../door/session";
 import type { Schemas } from "../door/types";
-import { listLedgers } from "../frame/head";
 import type { PageProps } from "../frame/page";
 import { go, href, hrefWith, setQuery } from "../frame/router";
 import { DeedNews } from "../parts/deed";

@@ -66,14 +66,24 @@ function columnsOf(ledger: string, { asset, normal_side }: Account, book: boolea
   ];
 }
 
-function Ends({ ledger, account: { id, asset }, days, version }: { ledger: string; account: Account; days: Days; version: string }) {
-  const read = useRead((signal) => {
+/** The balances before the first day and after the last. */
+export function useEnds(ledger: string, account: Account, days: Days | undefined) {
+  const { id } = account;
+  return useRead(async (signal) => {
+    if (!days) return undefined;
     const on = (day: string) => get("/v1/ledgers/{ledger}/accounts/{id}/balance", { ledger, id, on: day }, { signal });
     return Promise.all([on(addDays(days.from, -1)), on(days.until)]);
-  }, [ledger, id, days, version]);
+  }, [ledger, id, days, versionOf(account)]);
+}
+
+type EndsRead = ReturnType<typeof useEnds>;
+
+function Ends({ read, asset, days }: { read: EndsRead; asset: string; days: Days }) {
   return (
     <Shown read={read} doing="Adding up">
-      {([start, end]) => {
+      {(ends) => {
+        if (!ends) return null;
+        const [start, end] = ends;
         const sum = (total: "debits_posted" | "credits_posted") => <Amount of={BigInt(end.balances[total]) - BigInt(start.balances[total])} asset={asset} />;
         return (
           <>
@@ -96,7 +106,7 @@ export function versionOf({ balances }: Account): string {
   return [balances.debits_posted, balances.credits_posted, balances.debits_pending, balances.credits_pending].join();
 }
 
-export function Statement({ ledger, query, zone, rules, account }: PageProps & { account: Account }) {
+export function Statement({ ledger, query, zone, rules, account, ends }: PageProps & { account: Account; ends: EndsRead }) {
   const { id, asset } = account;
   const { cursor } = query;
   const days = daysOf(query);
@@ -119,7 +129,7 @@ export function Statement({ ledger, query, zone, rules, account }: PageProps & {
           {days ? "Download statement" : "Download all lines"}
         </Download>
       </div>
-      {days && <Ends ledger={ledger} account={account} days={days} version={version} />}
+      {days && <Ends read={ends} asset={asset} days={days} />}
       <Shown read={read} doing="Reading the statement">
         {(page) => (
           <>

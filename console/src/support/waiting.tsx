@@ -1,7 +1,8 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { allRows, get, request } from "../door/calls";
+import { get, request } from "../door/calls";
 import { useDeed } from "../door/deeds";
+import { readWaiting } from "../door/lists";
 import { absent } from "../door/problem";
 import { useRead } from "../door/read";
 import { session } from "../door/session";
@@ -73,7 +74,7 @@ function Earlier({ ledger, zone, query: { cursor, state } }: PageProps) {
 
 function List(props: PageProps) {
   const { ledger, zone } = props;
-  const read = useRead((signal) => allRows((cursor) => get("/v1/ledgers/{ledger}/approvals", { ledger, status: "pending", limit: 1000, cursor }, { signal })), [ledger], 10_000);
+  const read = useRead((signal) => readWaiting(ledger, signal), [ledger], 10_000);
   return (
     <Shown read={read} doing={`Looking in ${ledger}`} whole>
       {(all) => {
