@@ -1461,6 +1461,36 @@ paths:
               schema: {$ref: "#/components/schemas/Kept"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/imports/preview:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    post:
+      operationId: previewImport
+      summary: Say what an import of a file would post
+      description: |
+        Needs the scope `transfers:read`. The body is the file, of any Content-Type: CSV, TSV, XLSX, camt, MT940, OFX or BAI2, up to 8 MiB and
+        20,000 rows. It is read as `ledgerctl import` reads it, and its transfers have the same ids. Nothing is written, and the books are not
+        asked: docs/files.md says how to go on. A file that cannot be read is a 200 too, with the `status` that says so.
+      tags: [operations]
+      parameters:
+        - {name: name, in: query, description: "Of the file, for messages and rejects", schema: {type: string, maxLength: 255}}
+        - {name: mapping, in: query, description: "Lines such as `amount = {Betrag}`; the rest is found from the file", schema: {type: string, maxLength: 8192}}
+        - {name: ready, in: query, description: "A ready mapping; `mapping` wins", schema: {type: string, enum: [paypal, revolut, sparkasse, stripe, wise]}}
+        - {name: take_doubtful, in: query, description: "Take rows in doubt, and a file whose balances do not fit", schema: {type: boolean, default: false}}
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        "200":
+          description: How the file was read, and what it would post
+          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ImportPreview"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/import-marks/{id}:
     parameters:
       - $ref: "#/components/parameters/ledger"
@@ -2718,6 +2748,7 @@ paths:
             text/css: {schema: {type: string}}
             image/svg+xml: {schema: {type: string}}
         4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
 webhooks:
   events:
     post:
@@ -3921,6 +3952,55 @@ components:
       properties:
         file: {type: string}
         mapping: {type: string}
+    ImportPreview:
+      type: object
+      required: [status]
+      properties:
+        status:
+          description: "`ready`: there is a `plan`. `asks`: an option has to decide. `unreadable`: another file is needed"
+          type: string
+          enum: [ready, asks, unreadable]
+        why: {type: string, description: "Unless it is ready; names an option as the flag that it is, as `--decimal`"}
+        reading: {type: array, items: {type: string}, description: What was found of the file's form}
+        mapping: {type: string, description: "What was given, and what the file proved or its header proposed"}
+        columns: {type: array, items: {type: string}}
+        lacking: {type: array, items: {type: string, enum: [debit, credit, asset, amount]}, description: Options that have to be given}
+        findings: {type: array, items: {type: string}, description: Where the file's balances do not fit}
+        plan: {$ref: "#/components/schemas/ImportPlan"}
+
+    ImportPlan:
+      type: object
+      required: [asset, series, marks, ids_count_rows, given_back, reject_columns, rows]
+      properties:
+        asset: {$ref: "#/components/schemas/Asset"}
+        series: {$ref: "#/components/schemas/Id", description: "The `id` of `import-marks`"}
+        marks: {type: array, items: {$ref: "#/components/schemas/MarksRecord"}, description: To be kept there before the first transfer is posted}
+        ids_count_rows: {type: boolean, description: "Ids have `{row}`, which shifts with each download: post nothing if one belongs to another payment"}
+        given_back: {type: boolean, description: The file is the rejects of an import}
+        reject_columns: {type: array, items: {type: string}, description: "The header of its rejects, as fields of CSV"}
+        rows: {type: array, items: {$ref: "#/components/schemas/ImportRow"}}
+
+    ImportRow:
+      type: object
+      required: [row, line, standing]
+      properties:
+        row: {type: integer, description: "As `{row}` counts"}
+        line: {type: integer}
+        standing: {type: string, enum: [payment, skipped, refused, in_doubt], description: "Only the transfers of a `payment` are to be posted"}
+        code: {type: string, description: Unless it is a payment}
+        why: {type: string}
+        day: {type: string, format: date}
+        payment: {$ref: "#/components/schemas/ImportedTransfer"}
+        fee: {$ref: "#/components/schemas/ImportedTransfer", description: To be posted once the payment is}
+        reject: {type: array, items: {type: string}, description: "Unless it is skipped, its line among the rejects: fields of CSV, quoted and safe for spreadsheets"}
+
+    ImportedTransfer:
+      type: object
+      required: [transfer, again_id]
+      properties:
+        transfer: {$ref: "#/components/schemas/NewTransfer"}
+        again_id: {$ref: "#/components/schemas/Id", description: "For `_id` or `_fee_id` of the rejects, where the books keep a refusal under its id"}
+
     MarksRecord:
       description: See "imported-ids" in docs/formats.md
       type: object

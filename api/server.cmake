@@ -68,6 +68,7 @@ add_library(api_handlers
   handlers/fleet.cc
   handlers/follow_ups.cc
   handlers/handlers.cc
+  handlers/import_preview.cc
   handlers/jobs_anywhere.cc
   handlers/ledgers.cc
   handlers/neighbour_words.cc
@@ -91,7 +92,7 @@ add_library(api_handlers
   ${CMAKE_CURRENT_BINARY_DIR}/alert_rules.cc
   ${CMAKE_CURRENT_BINARY_DIR}/openapi_json.cc)
 include(${CMAKE_CURRENT_SOURCE_DIR}/vault.cmake)
-target_link_libraries(api_handlers PUBLIC api_vault txn_shell api_core audit_archive audit_desk audit_exports audit_jobs audit_reconcile cluster_settings)
+target_link_libraries(api_handlers PUBLIC api_vault txn_shell api_core audit_archive audit_desk audit_exports audit_jobs audit_reconcile api_imports cluster_settings)
 
 # The server. Beast and Asio are here alone.
 add_library(api_server server/connection_list.cc admission/refusals.cc server/http_connection.cc server/server.cc)

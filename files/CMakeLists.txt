@@ -21,6 +21,7 @@ add_library(files_core
   formats/zip.cc
   payments/payment.cc
   payments/payment_list.cc
+  payments/posting.cc
   rows/balances.cc
   rows/file.cc
   rows/header.cc

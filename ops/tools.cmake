@@ -74,7 +74,7 @@ add_executable(ledgerctl
   ledgerctl/transfer_command.cc
   ledgerctl/transfer_writes.cc
   ledgerctl/webhook_command.cc)
-target_link_libraries(ledgerctl PRIVATE tools_core files_core audit_core audit_documents audit_scratch backup_builder backup_stores OpenSSL::Crypto)
+target_link_libraries(ledgerctl PRIVATE tools_core api_imports files_core audit_core audit_documents audit_scratch backup_builder backup_stores OpenSSL::Crypto)
 
 # It replays books as a node does.
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")

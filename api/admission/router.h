@@ -78,6 +78,7 @@ enum class RouteId : uint8_t {
   kPostDecisions,
   kListImports,
   kPostImport,
+  kPreviewImport,
   kListImportMarks,
   kPostImportMarks,
   kListMappings,

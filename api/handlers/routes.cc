@@ -3,6 +3,7 @@
 
 #include "api/handlers/console.h"
 #include "api/handlers/handlers.h"
+#include "api/handlers/import_preview.h"
 
 namespace paxledger {
 
@@ -109,6 +110,8 @@ constexpr RouteSpec kRoutes[] = {
     {RouteId::kListImports, "GET", "/v1/ledgers/{ledger}/imports", Scope::kTransfersRead, GetShelf,
      "limit cursor"},
     {RouteId::kPostImport, "POST", "/v1/ledgers/{ledger}/imports", Scope::kTransfersPost, PostToShelf},
+    {RouteId::kPreviewImport, "POST", "/v1/ledgers/{ledger}/imports/preview", Scope::kTransfersRead,
+     PostImportPreview, "name mapping ready take_doubtful", kTakesFile},
     {RouteId::kListImportMarks, "GET", "/v1/ledgers/{ledger}/import-marks/{id}", Scope::kTransfersRead,
      GetShelf, "limit cursor first_day last_day"},
     {RouteId::kPostImportMarks, "POST", "/v1/ledgers/{ledger}/import-marks/{id}", Scope::kTransfersPost,

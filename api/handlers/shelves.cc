@@ -14,6 +14,7 @@
 #include "api/admission/query.h"
 #include "api/answers/render.h"
 #include "api/handlers/errands.h"
+#include "api/handlers/import_preview.h"
 #include "api/requests/body_fields.h"
 #include "api/wire/fields.h"
 #include "base/json_fields.h"
@@ -36,7 +37,7 @@ Shelf ShelfOf(const Call& call) {
   if (call.route == kListMappings || call.route == kPostMapping) return {"mappings", "name text"};
   if (call.route == kListImports || call.route == kPostImport)
     return {"imports/" + call.ledger, "file mapping"};
-  return {files::Cat("marks/", call.ledger, "/", call.id), "digest first_day last_day marks"};
+  return {ShelfOfMarks(call.ledger, call.id), "digest first_day last_day marks"};
 }
 
 void ReadRecord(const Call& call, JsonValue record, audit::Card* card, std::vector<FieldError>* errors) {

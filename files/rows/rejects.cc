@@ -39,15 +39,15 @@ std::string Line(const Cells& cells) {
 
 }  // namespace
 
-std::string RejectsHeader(const File& file) {
+Cells RejectsNames(const File& file) {
   Cells names = {"row", "id", "code"};
   for (size_t i = 0; i < OwnColumns(file); ++i)
     names.push_back(Cat(Listed(Folded(file.header[i]), "row id code") ? kOwn : "", file.header[i]));
   names.insert(names.end(), {"_more", "_id", "_fee_id", "_place", "_why", "_read"});
-  return Line(names);
+  return names;
 }
 
-std::string RejectLine(const File& file, const Reject& reject) {
+Cells RejectCells(const File& file, const Reject& reject) {
   Record record = file.RecordAt(reject.position);
   Cells cells = {Cat(reject.row), reject.id, reject.code};
   std::string more(RejectCell(file, record, kRejectMore));
@@ -61,8 +61,12 @@ std::string RejectLine(const File& file, const Reject& reject) {
     more = "clear this cell once the row is right";
   cells.insert(cells.end(), {more, reject.next_id, reject.next_fee_id,
                              Cat(file.name, ", ", file.Place(record)), reject.why, Reading(file)});
-  return Line(cells);
+  return cells;
 }
+
+std::string RejectsHeader(const File& file) { return Line(RejectsNames(file)); }
+
+std::string RejectLine(const File& file, const Reject& reject) { return Line(RejectCells(file, reject)); }
 
 bool IsRejectsHeader(const Cells& cells) {
   return cells.size() > kRejectColumns && cells.front() == "row" && cells.back() == "_read";

@@ -30,6 +30,9 @@ struct Reject {
   std::string next_id, next_fee_id;  // that it has when it is given back; empty: they are made anew
 };
 
+Cells RejectsNames(const File& file);
+Cells RejectCells(const File& file, const Reject& reject);
+// The same as lines of CSV.
 std::string RejectsHeader(const File& file);
 std::string RejectLine(const File& file, const Reject& reject);
 

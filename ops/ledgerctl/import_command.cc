@@ -15,6 +15,7 @@
 #include "base/json_fields.h"
 #include "base/limits.h"
 #include "files/cells/text.h"
+#include "files/payments/posting.h"
 #include "files/rows/reader.h"
 #include "ops/ledgerctl/commands.h"
 #include "ops/ledgerctl/import_run.h"
@@ -160,16 +161,14 @@ absl::StatusOr<files::File> OpenAccounts(const Arguments& arguments, const files
   return file;
 }
 
-/// A proposed mapping never posts: net would be paid for gross.
 absl::Status CheckComplete(const Arguments& arguments, const files::File& file) {
   std::vector<std::string> lacking;
-  for (const char* needed : {"debit", "credit", "asset"}) {
-    if (file.given.Get(needed).empty()) lacking.push_back(files::Cat("--", needed));
+  for (const std::string_view option : files::LackingOptions(file)) {
+    lacking.push_back(files::Cat("--", option));
+    if (option != "amount") continue;
+    lacking.back() += files::Cat(" '", file.mapping.Get("amount"), "'");
+    if (file.Has(files::kFee)) lacking.back() += files::Cat(" with --fee '", file.mapping.Get("fee"), "'");
   }
-  if (file.Proposed(files::kAmount) && file.table.statements.empty() && !file.rejects)
-    lacking.push_back(
-        files::Cat("--amount '", file.mapping.Get("amount"), "'",
-                   file.Has(files::kFee) ? files::Cat(" with --fee '", file.mapping.Get("fee"), "'") : ""));
   if (!lacking.empty())
     return files::Question(absl::StrJoin(lacking, ", "),
                            " is needed; nothing was posted. The mapping above is a proposal: --save-mapping "

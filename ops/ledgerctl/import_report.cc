@@ -9,6 +9,7 @@
 #include "base/decimal.h"
 #include "base/limits.h"
 #include "files/cells/text.h"
+#include "files/payments/posting.h"
 #include "files/rows/reader.h"
 #include "files/rows/rejects.h"
 #include "ops/ledgerctl/mappings.h"
@@ -45,16 +46,10 @@ ImportReport::ImportReport(const files::File& file, std::string rejects_path, st
 }
 
 void ImportReport::Reject(const files::Payment& payment, const RowOutcome& outcome) {
-  files::Reject reject{payment.position, payment.number, payment.id,    outcome.code,
-                       outcome.why,      payment.id,     payment.fee_id};
-  // There it is the id that has to be mended, or the cell that it is made of may be.
-  const bool given_back =
-      !files::RejectCell(file_, file_.RecordAt(payment.position), files::kRejectId).empty();
-  if (!given_back && !outcome.of_fee &&
-      files::Listed(outcome.code, "invalid_id id_twice idempotency_conflict malformed_row"))
-    reject.next_id = reject.next_fee_id = "";
+  files::Reject reject = files::RejectOf(
+      file_, payment, outcome.of_fee ? files::Part::kFee : files::Part::kPayment, outcome.code, outcome.why);
   std::string& refused = outcome.of_fee ? reject.next_fee_id : reject.next_id;
-  if (outcome.id_spent) refused = files::SuffixedId(refused, ".again");
+  if (outcome.id_spent) refused = files::AgainId(refused);
   rejects_.Append(files::RejectLine(file_, reject));
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "api/client/imported_transfers.h"
 #include "base/limits.h"
 #include "files/cells/text.h"
 #include "ops/ledgerctl/progress.h"
@@ -13,27 +14,8 @@ namespace paxledger {
 namespace {
 
 using enum RowOutcome::Kind;
+using files::Part;
 using files::Payment;
-
-enum class Part : uint8_t { kPayment, kFee };
-
-TransferFields TransferOf(const Payment& payment, Part part, std::string_view asset) {
-  const bool fee = part == Part::kFee;
-  const files::Int128 amount = fee ? payment.fee : payment.amount;
-  TransferFields transfer{.id = fee ? payment.fee_id : payment.id,
-                          .debit_account = fee ? payment.credit : payment.debit,
-                          .credit_account = fee ? payment.fee_account : payment.credit,
-                          .amount = static_cast<Amount>(amount < 0 ? -amount : amount),
-                          .asset = asset,
-                          .code = fee ? std::string_view("fee") : payment.code,
-                          .reference = payment.reference,
-                          .effective_at_us = payment.at_us,
-                          .metadata = payment.metadata,
-                          .subject = payment.subject,
-                          .personal = payment.personal};
-  if (amount < 0) std::swap(transfer.debit_account, transfer.credit_account);
-  return transfer;
-}
 
 /// The rows that are under way together.
 class Window {
@@ -140,12 +122,8 @@ class Window {
     work.items = items.size();
     work.order = OrderOf(items);
     work.encode = [&](uint32_t item, std::string* out) {
-      const Payment& payment = rows_[items[item]].first;
-      TransferFields transfer = TransferOf(payment, part, run_.setup.asset);
-      const std::string day = run_.has_own_days && payment.whole_day ? files::DayText(payment.day) : "";
-      if (!day.empty()) transfer.effective_at_us = 0;
-      transfer.effective_date = day;
-      AppendTransferJson(out, transfer);
+      AppendImportedTransfer(out, rows_[items[item]].first, part, run_.setup.asset,
+                             run_.has_own_days ? LedgerDays::kOwn : LedgerDays::kOfUtc);
     };
     work.on_final = [&](uint32_t item, const ItemResult& result) {
       ++done;

@@ -11,12 +11,11 @@
 #include "absl/functional/function_ref.h"
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
-#include "absl/strings/escaping.h"
 #include "base/bytes.h"
 #include "base/decimal.h"
 #include "base/digest.h"
-#include "base/json_fields.h"
 #include "files/cells/text.h"
+#include "files/payments/posting.h"
 #include "files/rows/reader.h"
 #include "ops/ledgerctl/connection.h"
 #include "ops/ledgerctl/import_run.h"
@@ -100,18 +99,13 @@ absl::Status ImportRun::ReadCalendar() {
 
 absl::Status ImportRun::Recall() const {
   if (!list.days().has_value()) return absl::OkStatus();
-  constexpr files::Day kMovedDays = 7;  // by which a bank may move an entry
-  const auto near = [](files::Day day) {
-    return files::DayText(std::clamp<files::Day>(day, 0, *files::MakeDay(9999, 12, 31)));
-  };
-  const std::string path = files::Cat(MarksPath(*this), "?first_day=", near(list.days()->first - kMovedDays),
-                                      "&last_day=", near(list.days()->second + kMovedDays));
+  const auto [first, last] = files::DaysToRecall(list);
+  const std::string path =
+      files::Cat(MarksPath(*this), "?first_day=", files::DayText(first), "&last_day=", files::DayText(last));
   bool sound = true;
   const absl::Status listed = ForEachListed(client, path, [&](const boost::json::object& kept) {
     const boost::json::object& record = JsonObject(kept, "record");
-    std::string marks;
-    sound = absl::Base64Unescape(JsonText(record, "marks"), &marks) && list.Recall(marks);
-    if (JsonText(record, "digest") == list.digest()) list.Forget();  // the newest come first
+    sound = files::RecallRecord(JsonText(record, "marks"), JsonText(record, "digest"), &list);
     return sound;
   });
   return sound ? listed : absl::InternalError("the marks of an earlier import cannot be read");
@@ -120,13 +114,7 @@ absl::Status ImportRun::Recall() const {
 absl::Status ImportRun::KeepMarks() const {
   absl::Status status;
   list.ForNewMarks([&](std::string_view marks) {
-    std::string record;
-    JsonFields(&record)
-        .Text("digest", list.digest())
-        .Text("first_day", files::DayText(list.days()->first))
-        .Text("last_day", files::DayText(list.days()->second))
-        .Text("marks", absl::Base64Escape(ToAbsl(marks)));
-    status = PostRecord(client, MarksPath(*this), std::move(record));
+    status = PostRecord(client, MarksPath(*this), files::MarksRecord(list, marks));
     return status.ok();
   });
   return status;

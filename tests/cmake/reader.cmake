@@ -5,6 +5,7 @@ paxledger_test(files_test
   LIBS any_file audit_reconcile)
 target_compile_definitions(files_test PRIVATE PAXLEDGER_SAMPLES="${CMAKE_CURRENT_SOURCE_DIR}/files/samples/")
 paxledger_process_test(integration/files_test.py)
+paxledger_process_test(integration/import_preview_test.py)
 
 paxledger_fuzz(fuzz/file_table_fuzz.cc any_file)
 paxledger_fuzz(fuzz/file_camt_fuzz.cc any_file)

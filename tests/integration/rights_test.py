@@ -377,6 +377,7 @@ class Rights(unittest.TestCase):
                 ("postHold", post, lambda: (f"/transfers/{self.payment(pending=True)}/post", {}), 201),
                 ("voidHold", post, lambda: (f"/transfers/{self.payment(pending=True)}/void", {}), 201),
                 ("keepImport", post, lambda: ("/imports", {"file": "f", "mapping": ""}), 200),
+                ("previewImport", "transfers:read", lambda: ("/imports/preview", "Date,Amount\n2026-01-01,1.00"), 200),
                 ("keepImportMark", post, lambda: ("/import-marks/alice", marks), 200),
                 ("reverseTransfer", correct, lambda: (f"/transfers/{self.payment()}/reverse", {}), 201),
                 ("reverseTransfer", correct, drained, 422),

@@ -56,7 +56,8 @@ std::vector<Row> WithFleet(std::vector<Row> rows) {
                         kDrills, kPostDrill, kBackups, kPutBackup, kPostStatement, kPostDecisions,
                         kPostImport, kPostImportMarks, kListMappings, kPostMapping})
     rows.push_back({route, {}, "{}", "1"});
-  for (RouteId route : {kListImports, kListImportMarks}) rows.push_back({route, {Scope::kTransfersRead}, ""});
+  for (RouteId route : {kListImports, kListImportMarks, kPreviewImport})
+    rows.push_back({route, {Scope::kTransfersRead}, ""});
   for (RouteId route : {kForgetSubject, kListPeriods, kAccountPersonal, kReadSubjectKey})
     rows.push_back({route, {}, ""});
   rows.insert(rows.end(), {{kReverseTransaction, {}, R"({"id":"r"})", "hold-1"},
@@ -259,7 +260,7 @@ std::vector<Doorway> DoorwaysOfLedgers() {
        kOne,
        {kListAccounts, kReadAccount, kReadBalance, kListPostings, kListTransfers, kTrialBalance,
         kTrialBalanceAccounts, kReadTransfer, kReadTransaction, kListEvents, kListImports, kListImportMarks,
-        kPeriodReport, kListHolds}},
+        kPreviewImport, kPeriodReport, kListHolds}},
       {"reader auditor operator", kOne, {kListPeriods, kReadPeriod, kReadFourEyes}},
       {"payer",
        kOne,

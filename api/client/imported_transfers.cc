@@ -1,0 +1,34 @@
+#include "api/client/imported_transfers.h"
+
+#include <utility>
+
+namespace paxledger {
+
+TransferFields TransferOf(const files::Payment& payment, files::Part part, std::string_view asset) {
+  const bool fee = part == files::Part::kFee;
+  const files::Int128 amount = fee ? payment.fee : payment.amount;
+  TransferFields transfer{.id = fee ? payment.fee_id : payment.id,
+                          .debit_account = fee ? payment.credit : payment.debit,
+                          .credit_account = fee ? payment.fee_account : payment.credit,
+                          .amount = static_cast<Amount>(amount < 0 ? -amount : amount),
+                          .asset = asset,
+                          .code = fee ? std::string_view("fee") : payment.code,
+                          .reference = payment.reference,
+                          .effective_at_us = payment.at_us,
+                          .metadata = payment.metadata,
+                          .subject = payment.subject,
+                          .personal = payment.personal};
+  if (amount < 0) std::swap(transfer.debit_account, transfer.credit_account);
+  return transfer;
+}
+
+void AppendImportedTransfer(std::string* out, const files::Payment& payment, files::Part part,
+                            std::string_view asset, LedgerDays days) {
+  TransferFields transfer = TransferOf(payment, part, asset);
+  const std::string day = days == LedgerDays::kOwn && payment.whole_day ? files::DayText(payment.day) : "";
+  if (!day.empty()) transfer.effective_at_us = 0;
+  transfer.effective_date = day;
+  AppendTransferJson(out, transfer);
+}
+
+}  // namespace paxledger

@@ -1,0 +1,22 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "api/client/requests.h"
+#include "files/payments/posting.h"
+
+/// The transfers that a row of a file becomes.
+namespace paxledger {
+
+/// Whether a ledger's business days are those of UTC. Where they are not, a day without a time is sent as a day.
+enum class LedgerDays : uint8_t { kOfUtc, kOwn };
+
+/// Borrows all. Its amount is 0 where the row has no such part.
+TransferFields TransferOf(const files::Payment& payment, files::Part part, std::string_view asset);
+/// Appends a JSON object.
+void AppendImportedTransfer(std::string* out, const files::Payment& payment, files::Part part,
+                            std::string_view asset, LedgerDays days);
+
+}  // namespace paxledger
