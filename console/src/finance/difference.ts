@@ -1,0 +1,42 @@
+// The lines of a reconciliation by what is to be done with them, and what they add up to.
+import type { Schemas } from "../door/types";
+import { scaleOf } from "../words/amounts";
+
+export type Side = "debit" | "credit";
+export type Line = Schemas["TheirLine"] | Schemas["OurLine"];
+export type Group = Schemas["ReconciledGroup"];
+export type Kind = "open" | "proposed" | "decided" | "matched";
+
+export function groupsOf(result: Schemas["ReconciliationResult"]): Record<Kind, Group[]> {
+  const ofPair = ({ there, here }: Schemas["ReconciledPair"]): Group => ({ rule: "", there: [there], here: [here] });
+  const open = [
+    ...result.differing.map(ofPair),
+    ...result.missing_here.map((line) => ({ rule: "", there: [line], here: [] })),
+    ...result.missing_there.map((line) => ({ rule: "", there: [], here: [line] })),
+  ];
+  return { open, proposed: result.proposed ?? [], decided: result.decided ?? [], matched: [...result.matched.map(ofPair), ...(result.groups ?? [])] };
+}
+
+/** What the lines add to the balance of an account of this side. */
+export function sumOf(lines: Line[], side: Side): bigint {
+  return lines.reduce((sum, line) => sum + (line.side === side ? 1n : -1n) * BigInt(line.amount), 0n);
+}
+
+/** What the bank has more than the books. */
+export function differenceOf(groups: Group[], side: Side): bigint {
+  return groups.reduce((sum, { there, here }) => sum + sumOf(there, side) - sumOf(here, side), 0n);
+}
+
+/** As a decision names the lines. */
+export function namesOf(groups: Group[]): { there: string[]; here: string[] } {
+  return {
+    there: groups.flatMap(({ there }) => there.map((line) => line.name ?? String(line.line))),
+    here: groups.flatMap(({ here }) => here.map((line) => line.transfer_id)),
+  };
+}
+
+/** Of a balance as a statement has it, `-12.5`. Undefined: there is none, or it has more decimals than the asset. */
+export function statedBalance(text: string | undefined, asset: string): bigint | undefined {
+  const [, whole, fraction = ""] = /^(-?\d+)(?:\.(\d*?)0*)?$/.exec(text ?? "") ?? [];
+  return whole === undefined || fraction.length > scaleOf(asset) ? undefined : BigInt(whole + fraction.padEnd(scaleOf(asset), "0"));
+}

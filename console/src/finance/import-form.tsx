@@ -1,0 +1,79 @@
+import { useState } from "preact/hooks";
+import { get } from "../door/calls";
+import { useRead } from "../door/read";
+import { may, reaches } from "../door/session";
+import type { Schemas } from "../door/types";
+import { Choice } from "../parts/fields";
+import { Notice } from "../parts/notice";
+import { oneLine } from "../parts/text";
+import { type Mapping, optionsAsked, parseMapping } from "./mapping";
+import { ReadingFields } from "./reading";
+import type { Wish } from "./trial";
+
+const READY = { paypal: "PayPal", revolut: "Revolut", sparkasse: "Sparkasse", stripe: "Stripe", wise: "Wise" };
+
+interface Pattern extends Pick<Wish, "ready"> {
+  name: string;
+  mapping?: Mapping;
+}
+
+/** Earlier imports first: with their mapping a row gets the id that it had. */
+async function readPatterns(ledger: string, signal: AbortSignal): Promise<Pattern[]> {
+  const imports = await get("/v1/ledgers/{ledger}/imports", { ledger, limit: 20 }, { signal });
+  const shared = may("ledgers:read") && reaches("*") ? (await get("/v1/mappings", { limit: 100 }, { signal })).data : [];
+  const newest = <T,>(all: T[], key: (one: T) => string) => all.filter((one, index) => all.findIndex((other) => key(other) === key(one)) === index);
+  const earlier = imports.data.map(({ record }) => record as Schemas["ImportRecord"]).filter(({ mapping }) => parseMapping(mapping).credit);
+  return [
+    ...newest(earlier, ({ mapping }) => mapping).map(({ file, mapping }) => ({ name: oneLine(`${file.replace(/.*\//, "")}, into ${parseMapping(mapping).credit}`), mapping: parseMapping(mapping) })),
+    ...newest(shared.map(({ record }) => record as Schemas["MappingRecord"]), ({ name }) => name).map(({ name, text }) => ({ name: `Shared: ${name}`, mapping: parseMapping(text) })),
+  ];
+}
+
+async function assetOf(ledger: string, { credit, debit }: Mapping): Promise<string | undefined> {
+  const read = (id = "") => get("/v1/ledgers/{ledger}/accounts/{id}", { ledger, id }).catch(() => undefined);
+  return ((await read(credit?.trim())) ?? (await read(debit?.trim())))?.asset;
+}
+
+/** A proposed amount is never posted unseen: it stands in the form, with its fee, and counts as given once that is sent. */
+function firstDraft(mapping: Mapping, preview: Schemas["ImportPreview"]): Mapping {
+  const { amount, fee } = preview.lacking?.includes("amount") ? parseMapping(preview.mapping) : {};
+  return { ...(amount && { amount }), ...(fee && { fee }), ...mapping };
+}
+
+export function ImportForm({ ledger, wish, preview, onWish }: { ledger: string; wish: Wish; preview: Schemas["ImportPreview"]; onWish: (wish: Wish) => void }) {
+  const [mapping, setMapping] = useState(() => firstDraft(wish.mapping, preview));
+  const [ready, setReady] = useState(wish.ready);
+  const [chosen, setChosen] = useState(wish.ready ? READY[wish.ready] : "");
+  const [wrong, setWrong] = useState("");
+  const kept = useRead((signal) => readPatterns(ledger, signal), [ledger]);
+  const patterns: Pattern[] = [...(kept.data ?? []), ...Object.entries(READY).map(([key, name]) => ({ name, ready: key as keyof typeof READY }))];
+  const keyOf = (pattern: Pattern, index: number) => (pattern.ready ? pattern.name : `kept ${index}`);
+  const choose = (key: string) => {
+    const pattern = patterns.find((one, index) => keyOf(one, index) === key);
+    const accounts = Object.fromEntries(Object.entries(mapping).filter(([name]) => ["debit", "credit", "asset"].includes(name)));
+    setChosen(key);
+    setReady(pattern?.ready);
+    setMapping(pattern ? { ...accounts, ...pattern.mapping } : firstDraft(accounts, preview));
+  };
+  const submit = async () => {
+    if (!mapping.credit || !mapping.debit) return setWrong("Name both accounts.");
+    const asset = mapping.asset ?? (await assetOf(ledger, mapping));
+    if (!asset) return setWrong("Neither account was found. Check their names, or give currency and decimals, as EUR/2.");
+    onWish({ ...wish, ready, mapping: { ...mapping, asset } });
+  };
+  const asked = preview.status === "asks" ? optionsAsked(preview.why) : [];
+  const first = ["credit", "debit", "asset", ...("amount" in mapping ? ["amount"] : []), ...(mapping.fee ? ["fee", "fee-account"] : []), ...asked];
+  return (
+    <form class="reading" onSubmit={(event) => (event.preventDefault(), void submit())}>
+      <div class="options">
+        <Choice label="Read it like" value={chosen} onChange={choose} options={{ "": "No file before", ...Object.fromEntries(patterns.map((one, index) => [keyOf(one, index), one.name])) }} />
+      </div>
+      <ReadingFields purpose="import" mapping={mapping} onChange={setMapping} found={parseMapping(preview.mapping)} columns={preview.columns} first={first} />
+      <p class="lesser">Keep the accounts and the source the same for all files of one bank account: only then is a row that was posted before known again.</p>
+      {wrong && <Notice tone="bad">{wrong}</Notice>}
+      <div class="actions">
+        <button class="primary">Show the preview</button>
+      </div>
+    </form>
+  );
+}

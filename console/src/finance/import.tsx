@@ -1,0 +1,268 @@
+import { useState } from "preact/hooks";
+import { get, request } from "../door/calls";
+import { Cell, useCell } from "../door/cell";
+import { useDeed } from "../door/deeds";
+import { useRead } from "../door/read";
+import { may } from "../door/session";
+import type { Schemas } from "../door/types";
+import type { PageProps } from "../frame/page";
+import { arrival } from "../frame/router";
+import { Download } from "../parts/buttons";
+import { DeedNews } from "../parts/deed";
+import { Choice } from "../parts/fields";
+import { Headline } from "../parts/headline";
+import { Notice } from "../parts/notice";
+import { Shown } from "../parts/shown";
+import { Pager, Table } from "../parts/table";
+import { Text } from "../parts/text";
+import { codeOf, counted, countText } from "../words/amounts";
+import { timeText, zoneText } from "../words/days";
+import { problemText } from "../words/problems";
+import { ImportForm } from "./import-form";
+import { Rows, Sums } from "./import-rows";
+import { inWords, optionOf, parseMapping } from "./mapping";
+import { FileDrop, once } from "./parts";
+import { deskOf, notePosting, postFile, type Posting, postings } from "./posting";
+import { type Fate, idsHaveShifted, type Plan, rejectsFile, type Trial, tryFile, type Wish } from "./trial";
+
+/** By caller and ledger, the file that is being looked at; it waits while the person looks at a payment. */
+const wishes = new Cell<Record<string, (Wish & { number: number }) | undefined>>({});
+
+const LIMITS = { none: "May be overdrawn", debits_must_not_exceed_credits: "Never more debits than credits", credits_must_not_exceed_debits: "Never more credits than debits" };
+const NAMES_SHOWN = 8;
+
+function Earlier({ ledger, zone, cursor }: { ledger: string; zone: string; cursor?: string }) {
+  const read = useRead((signal) => get("/v1/ledgers/{ledger}/imports", { ledger, cursor, limit: 20 }, { signal }), [ledger, cursor]);
+  // A report is whatever its program said.
+  const count = (value: unknown) => (typeof value === "number" ? countText(value) : "not said");
+  return (
+    <Shown read={read} doing="Looking for earlier imports">
+      {(page) => (
+        <div class="summary">
+          <Table
+            caption={<>Earlier imports <span class="lesser">times in {zoneText(zone)}</span></>}
+            rows={page.data}
+            columns={[
+              { head: "When", cell: ({ kept_at }) => timeText(kept_at, zone) },
+              { head: "File", cell: ({ record }) => <Text>{String(record.file)}</Text> },
+              { head: "By", cell: ({ who }) => <Text>{who}</Text> },
+              { head: "Rows", figures: true, cell: ({ record }) => count(record.rows) },
+              { head: "In the books", figures: true, cell: ({ record }) => count(record.accepted) },
+              { head: "Refused", figures: true, cell: ({ record }) => count(record.refused) },
+            ]}
+          />
+          <Pager page={page} />
+        </div>
+      )}
+    </Shown>
+  );
+}
+
+function Progress({ desk, posting }: { desk: string; posting: Posting }) {
+  const { file, total, posted, refused, unknown, problem, state } = posting;
+  return (
+    <>
+      <Headline about={<Text>{file}</Text>} title={`Posting ${counted(total, "payment")} …`}>
+        Keep this tab open. If it is closed, drop the same file again: nothing is posted twice.
+      </Headline>
+      <progress aria-label="Payments with a known outcome" max={total} value={posted + refused} />
+      <p role="status">{countText(posted)} posted{refused > 0 && `, ${countText(refused)} refused`}.</p>
+      {problem && (
+        <Notice tone="wait" urgent>
+          {unknown > 0 && <strong>Not known yet whether money moved for {counted(unknown, "row")}. </strong>}
+          {problemText(problem)} Checking; just wait.
+        </Notice>
+      )}
+      <div class="actions">
+        <button type="button" aria-disabled={state === "stopping"} onClick={once(() => notePosting(desk, { ...posting, state: "stopping" }))}>Stop posting</button>
+      </div>
+    </>
+  );
+}
+
+/** What a posting that has ended did not get done. */
+function Aftermath({ posting: { total, posted, refused, unknown, problem } }: { posting: Posting }) {
+  const unsent = total - posted - refused - unknown;
+  if (posted === total && !problem) return null;
+  return (
+    <Notice tone={unknown > 0 ? "wait" : "bad"} urgent>
+      {unknown > 0 && <strong>Not known whether money moved for {counted(unknown, "row")}. </strong>}
+      {refused > 0 && `The books refused ${counted(refused, "row")} after all. `}
+      {unsent > 0 && `${counted(unsent, "row was", "rows were")} not sent. `}
+      {posted + refused === total && problem && "The import's report was not kept. "}
+      {problem && problemText(problem)} The rows say how each stands now; posting again pays nothing twice.
+    </Notice>
+  );
+}
+
+function Missing({ ledger, accounts, asset }: { ledger: string; accounts: string[]; asset: string }) {
+  const deed = useDeed<{ data: Schemas["OpenedItem"][] }>("open accounts", ledger);
+  const [limit, setLimit] = useState<keyof typeof LIMITS>("none");
+  const what = `Open ${counted(accounts.length, "account")} in ${codeOf(asset)}`;
+  const open = () =>
+    deed.run({ what, whether: "the accounts are open", request: request("post", "/v1/ledgers/{ledger}/accounts/batch", { ledger }, { accounts: accounts.map((id) => ({ id, asset, limit })) }) });
+  return (
+    <>
+      <DeedNews deed={deed} done={({ data }) => `${counted(data.filter(({ status }) => status === "opened" || status === "exists").length, "account is", "accounts are")} open now.`} />
+      {accounts.length > 0 && (
+        <Notice tone="wait">
+          <strong>{ledger} has no account</strong> <Text>{accounts.slice(0, NAMES_SHOWN).join(", ")}</Text>
+          {accounts.length > NAMES_SHOWN && ` and ${countText(accounts.length - NAMES_SHOWN)} more`}.
+          {may("accounts:open") && (
+            <div class="filters">
+              <Choice label="Their limit" value={limit} options={LIMITS} onChange={setLimit} />
+              <button type="button" aria-disabled={deed.busy} onClick={open}>{what}</button>
+            </div>
+          )}
+        </Notice>
+      )}
+    </>
+  );
+}
+
+interface StepProps {
+  ledger: string;
+  wish: Wish;
+  trial: Trial;
+  onWish: (wish: Wish) => void;
+}
+
+function TakeDoubtful({ wish, onWish, children }: Pick<StepProps, "wish" | "onWish"> & { children: string }) {
+  return (
+    <label class="check">
+      <input type="checkbox" checked={wish.takesDoubtful} onChange={(event) => onWish({ ...wish, takesDoubtful: event.currentTarget.checked })} />
+      {children}
+    </label>
+  );
+}
+
+const About = ({ ledger, wish }: StepProps) => <><Text>{wish.file.name}</Text> into {ledger}</>;
+const Findings = ({ trial }: StepProps) => <>{trial.preview.findings?.map((finding) => <Notice tone="wait"><Text>{finding}</Text></Notice>)}</>;
+
+function Question(props: StepProps) {
+  const { status, why = "", lacking = [] } = props.trial.preview;
+  const unreadable = status === "unreadable";
+  const needsAccounts = !unreadable && lacking.length > 0;
+  const cause = inWords(why.startsWith(`${props.wish.file.name}: `) ? why.slice(props.wish.file.name.length + 2) : why);
+  const title = unreadable ? "This file cannot be imported." : needsAccounts ? "Where do its amounts go?" : "The file leaves a question open.";
+  return (
+    <>
+      <Headline about={<About {...props} />} tone={unreadable ? "bad" : undefined} title={`Nothing has been posted. ${title}`}>
+        {needsAccounts ? "A row with a minus goes the other way. You see every row before anything is posted." : <Text>{cause.charAt(0).toUpperCase() + cause.slice(1)}</Text>}
+      </Headline>
+      <Findings {...props} />
+      {why.includes("--take-doubtful") && <TakeDoubtful {...props}>Take it all the same, with the rows that are in doubt</TakeDoubtful>}
+      {unreadable ? (
+        <details>
+          <summary>Read it another way</summary>
+          <ImportForm {...props} preview={props.trial.preview} />
+        </details>
+      ) : (
+        <ImportForm {...props} preview={props.trial.preview} />
+      )}
+    </>
+  );
+}
+
+function readAs({ preview }: Trial): string {
+  const mapping = parseMapping(preview.mapping);
+  const said = (name: string) => mapping[name] && `${optionOf(name).label.toLowerCase()} from ${mapping[name].replace(/[{}]/g, "")}`;
+  const order = optionOf("date-order").choices?.[mapping["date-order"] ?? ""]?.toLowerCase();
+  return [said("amount"), said("fee"), said("date"), mapping.decimal && `decimal ${mapping.decimal}`, order].filter(Boolean).join(", ");
+}
+
+function Preview({ plan, posting, ...props }: StepProps & { plan: Plan; posting?: Posting }) {
+  const { ledger, wish, trial } = props;
+  const [changing, setChanging] = useState(false);
+  const of = (...fates: Fate[]) => trial.rows.filter(({ fate }) => fates.includes(fate));
+  const [fresh, here, doubtful, rejects] = [of("new").length, of("here").length, of("doubt").length, of("refused", "doubt")];
+  const shifted = idsHaveShifted(plan, trial.rows);
+  const can = shifted ? "Its ids have shifted." : fresh > 0 ? `${counted(fresh, "payment")} can be.` : "No row can be.";
+  const title = posting
+    ? `${counted(posting.posted, "payment was", "payments were")} posted.${posting.unknown > 0 ? " Of others it was not known." : ""}${fresh > 0 ? ` ${countText(fresh)} more can be.` : ""}`
+    : here > 0 && fresh + rejects.length === 0
+      ? "Nothing to post: all of it is here already."
+      : `Nothing has been posted yet. ${can}`;
+  const parts: [number, string][] = [[fresh, "new"], [here, posting ? "in the books" : "here already"], [of("refused").length, "refused"], [doubtful, "in doubt"], [of("skipped").length, "no payment"]];
+  const post = () => {
+    arrival.headline = true;
+    void postFile(ledger, wish.file.name, trial, plan).then(() => (arrival.headline = true));
+  };
+  return (
+    <>
+      <Headline about={<About {...props} />} title={title}>
+        {counted(trial.rows.length, "row")}: {parts.flatMap(([count, words]) => (count > 0 ? `${countText(count)} ${words}` : [])).join(", ") || "none"}.
+      </Headline>
+      <p class="lesser">
+        Read as: <Text>{readAs(trial)}</Text>.{" "}
+        <button type="button" class="link" aria-expanded={changing} onClick={() => setChanging(!changing)}>Change how it is read</button>
+      </p>
+      {changing && (
+        <>
+          <ul class="lines lesser">{trial.preview.reading?.map((line) => <li><Text>{inWords(line)}</Text></li>)}</ul>
+          <ImportForm {...props} preview={trial.preview} />
+        </>
+      )}
+      {!changing && trial.preview.reading?.filter((line) => line.includes("--")).map((line) => <Notice><Text>{inWords(line)}</Text></Notice>)}
+      <Findings {...props} />
+      {shifted && <Notice tone="bad">The ids count the rows, and one belongs to another payment: old payments would be paid again. Take out the rows that were imported, and use no such ids from now on.</Notice>}
+      <Missing ledger={ledger} accounts={trial.missing} asset={plan.asset} />
+      {(doubtful > 0 || wish.takesDoubtful) && <TakeDoubtful {...props}>Take rows in doubt as new payments, although they may have been posted before</TakeDoubtful>}
+      <div class="actions">
+        {fresh > 0 && !shifted && !changing && <button type="button" class="primary" onClick={once(post)}>Post {counted(fresh, "payment")}</button>}
+        {rejects.length > 0 && (
+          <Download name={`${wish.file.name.replace(/\.\w+$/, "")}-rejects.csv`} file={() => rejectsFile(plan, rejects)}>
+            Download {counted(rejects.length, "row")} to mend
+          </Download>
+        )}
+      </div>
+      <Sums rows={trial.rows} asset={plan.asset} />
+      <Rows ledger={ledger} rows={trial.rows} asset={plan.asset} />
+    </>
+  );
+}
+
+function Tried({ number, posting, ...props }: Omit<StepProps, "trial"> & { number: number; posting?: Posting }) {
+  const read = useRead((signal) => tryFile(props.ledger, props.wish, signal), [props.ledger, number]);
+  return (
+    <>
+      {posting && !read.at && <p role="status">{counted(posting.posted, "payment was", "payments were")} posted.</p>}
+      <Shown read={read} doing="Reading the file and asking the books" whole>
+        {(trial) => (trial.preview.plan ? <Preview {...props} trial={trial} plan={trial.preview.plan} posting={posting} /> : <Question {...props} trial={trial} />)}
+      </Shown>
+      {read.problem && !read.problem.passes && <ImportForm {...props} preview={{ status: "asks" }} />}
+    </>
+  );
+}
+
+export default function Import({ ledger, zone, query }: PageProps) {
+  const desk = deskOf(ledger);
+  const wish = useCell(wishes)[desk];
+  const posting = useCell(postings)[desk];
+  const onWish = (next: Wish) => {
+    arrival.headline = true;
+    notePosting(desk, undefined);
+    wishes.set({ ...wishes.value, [desk]: { ...next, number: (wishes.value[desk]?.number ?? 0) + 1 } });
+  };
+  // Rejects come back under the mapping of their file; any other file may be another account's.
+  const onFile = (file: File) => {
+    const same = wish && /-rejects\b/.test(file.name);
+    onWish({ file, mapping: same ? wish.mapping : {}, ready: same ? wish.ready : undefined, takesDoubtful: false });
+  };
+  if (posting && posting.state !== "ended") return <Progress desk={desk} posting={posting} />;
+  if (!wish)
+    return (
+      <>
+        <Headline title="Import a file of payments">You see every row before anything is posted, and a row that is in the books is not posted again.</Headline>
+        <FileDrop onFile={onFile}>CSV, Excel, camt, MT940, OFX or BAI2, as the bank gave it; up to 20&#8239;000 rows and 8 MiB</FileDrop>
+        <Earlier ledger={ledger} zone={zone} cursor={query.cursor} />
+      </>
+    );
+  return (
+    <>
+      <p class="aside"><FileDrop small onFile={onFile} /></p>
+      {posting && <Aftermath posting={posting} />}
+      <Tried key={`${wish.number} ${posting?.begun}`} ledger={ledger} wish={wish} number={wish.number} posting={posting} onWish={onWish} />
+    </>
+  );
+}

@@ -1,0 +1,116 @@
+// Posts the new rows of a file. Each request may come twice: the ids are made of the rows.
+import { call } from "../door/calls";
+import { Cell } from "../door/cell";
+import { asProblem, Problem } from "../door/problem";
+import { session } from "../door/session";
+import { BATCH, type Fate, inBatches, isFinal, type Item, type Plan, type Transfer, type Trial } from "./trial";
+
+export interface Posting {
+  file: string;
+  /** Rows. What is none of the three below was not sent. */
+  total: number;
+  posted: number;
+  refused: number;
+  /** Sent, and no outcome heard. */
+  unknown: number;
+  state: "running" | "stopping" | "ended";
+  /** What holds it up, or ended it. */
+  problem?: Problem;
+  /** Tells one posting from the next. */
+  begun: number;
+}
+
+/** By caller and ledger. They go on when the page is left. */
+export const postings = new Cell<Record<string, Posting | undefined>>({});
+
+export const deskOf = (ledger: string) => JSON.stringify([session.value?.caller.name, ledger]);
+
+export function notePosting(desk: string, posting: Posting | undefined): void {
+  postings.set({ ...postings.value, [desk]: posting });
+}
+
+addEventListener("beforeunload", (event) => {
+  if (Object.values(postings.value).some((posting) => posting && posting.state !== "ended")) event.preventDefault();
+});
+
+const REPEAT_MS = [500, 1000, 2000];
+const PATIENT = { timeoutMs: 25_000 };
+
+class Run {
+  private readonly desk: string;
+
+  constructor(private readonly ledger: string) {
+    this.desk = deskOf(ledger);
+  }
+
+  get now(): Posting {
+    return postings.value[this.desk] as Posting;
+  }
+
+  note(changes: Partial<Posting>): void {
+    notePosting(this.desk, { ...this.now, ...changes });
+  }
+
+  /** Until it works. Throws where waiting cannot mend it, the person has said stop, or another has signed in. */
+  async insist(step: () => Promise<unknown>): Promise<void> {
+    for (let tries = 0; ; tries++) {
+      if (this.now.state !== "running" || deskOf(this.ledger) !== this.desk) throw new Error("stopped");
+      try {
+        await step();
+        return this.note({ problem: undefined });
+      } catch (thrown) {
+        const problem = asProblem(thrown);
+        this.note({ problem });
+        if (!problem.passes && problem.status !== 401) throw problem;
+      }
+      await new Promise((wake) => setTimeout(wake, REPEAT_MS[tries] ?? 5000));
+    }
+  }
+
+  /** Only a recorded outcome ends a transfer's tries. */
+  async post(transfers: Transfer[], outcomes: Map<Transfer, Item>): Promise<void> {
+    if (transfers.length === 0) return;
+    await this.insist(async () => {
+      const open = transfers.filter((transfer) => !outcomes.has(transfer));
+      const { data } = await call("post", "/v1/ledgers/{ledger}/transfers/batch", { ledger: this.ledger }, { transfers: open }, PATIENT);
+      open.forEach((transfer, index) => {
+        const item = data[index];
+        if (isFinal(item)) outcomes.set(transfer, item);
+      });
+      if (open.some((transfer) => !outcomes.has(transfer))) throw new Problem({ code: "unavailable", retryable: true });
+    });
+  }
+}
+
+async function postRows(run: Run, rows: Plan["rows"]): Promise<void> {
+  const outcomes = new Map<Transfer, Item>();
+  const passed = (part: Plan["rows"][number]["fee"]) => !part || outcomes.get(part.transfer)?.status === "posted";
+  run.note({ unknown: rows.length });
+  await run.post(rows.flatMap((row) => row.payment?.transfer ?? []), outcomes);
+  await run.post(rows.flatMap((row) => (passed(row.payment) && row.fee?.transfer) || []), outcomes);
+  const posted = rows.filter((row) => passed(row.payment) && passed(row.fee)).length;
+  run.note({ posted: run.now.posted + posted, refused: run.now.refused + rows.length - posted, unknown: 0 });
+}
+
+/** Does nothing while one is under way. */
+export async function postFile(ledger: string, file: string, { preview, rows }: Trial, plan: Plan): Promise<void> {
+  if ((postings.value[deskOf(ledger)]?.state ?? "ended") !== "ended") return;
+  const of = (wanted: Fate) => rows.filter(({ fate }) => fate === wanted);
+  const fresh = of("new").map(({ row }) => row);
+  notePosting(deskOf(ledger), { file, total: fresh.length, posted: 0, refused: 0, unknown: 0, state: "running", begun: Date.now() });
+  const run = new Run(ledger);
+  try {
+    // Before the first payment: a mark too many only raises a doubt, one too few could pay a changed row twice.
+    for (const marks of plan.marks) await run.insist(() => call("post", "/v1/ledgers/{ledger}/import-marks/{id}", { ledger, id: plan.series }, marks, PATIENT));
+    for (const some of inBatches(fresh, BATCH)) {
+      if (run.now.state === "running") await postRows(run, some);
+    }
+    const [here, { posted, refused }] = [of("here").length, run.now];
+    const counts = { rows: rows.length, accepted: posted + here, already_there: here, refused: refused + of("refused").length, failed: 0 };
+    const report = { file, mapping: preview.mapping ?? "", ...counts, skipped: of("skipped").length, in_doubt: of("doubt").length };
+    await run.insist(() => call("post", "/v1/ledgers/{ledger}/imports", { ledger }, report, PATIENT));
+  } catch {
+    // The counts and the problem say how far it came.
+  }
+  run.note({ state: "ended" });
+}

@@ -1,0 +1,156 @@
+import { useLayoutEffect, useState } from "preact/hooks";
+import { request } from "../door/calls";
+import { useDeed } from "../door/deeds";
+import { may } from "../door/session";
+import type { Schemas } from "../door/types";
+import { href } from "../frame/router";
+import { Amount } from "../parts/amount";
+import { DeedNews } from "../parts/deed";
+import { Field } from "../parts/fields";
+import { Badge } from "../parts/notice";
+import { Text } from "../parts/text";
+import { amountText, counted } from "../words/amounts";
+import { dayText, timeText } from "../words/days";
+import { differenceOf, type Group, type Kind, type Line, namesOf, type Side, sumOf } from "./difference";
+import { LongTable, once } from "./parts";
+
+type Decision = Schemas["Decisions"]["decisions"][number];
+
+interface Props {
+  id: string;
+  kind: Kind;
+  groups: Group[];
+  result: Schemas["ReconciliationResult"];
+  side: Side;
+  zone: string;
+}
+
+const LINES_SHOWN = 20;
+const EMPTY = { open: "No line is open.", proposed: "Nothing is proposed.", decided: "Nothing was decided.", matched: "No line was matched." };
+const CAPTIONS = {
+  open: "Choose the lines that belong together, or one to explain.",
+  proposed: "These agree in amount and day, but no reference proves it.",
+  decided: "Decisions hold when the statement is compared again.",
+  matched: "These name each other, and their amounts are equal.",
+};
+
+const keyOf = (group: Group) => JSON.stringify(namesOf([group]));
+
+function standing({ there: [theirs], here: [ours] }: Group): string {
+  if (!theirs || !ours) return theirs ? "Only at the bank" : "Only in the books";
+  return theirs.amount === ours.amount && theirs.side === ours.side ? "Days differ" : "Amounts differ";
+}
+
+function LineList({ lines, ledger, asset, side }: { lines: Line[]; ledger: string; asset: string; side: Side }) {
+  if (lines.length === 0) return null;
+  return (
+    <ul class="lines">
+      {lines.slice(0, LINES_SHOWN).map((line) => (
+        <li>
+          <span class="lesser nowrap">{dayText(line.date)}</span> <Amount of={sumOf([line], side)} asset={asset} signed />{" "}
+          {"transfer_id" in line ? (
+            <a href={href(ledger, "payment", line.transfer_id)}><Text>{line.reference ?? line.transfer_id}</Text></a>
+          ) : (
+            <Text>{[line.reference, line.text].filter(Boolean).join(" · ") || `line ${line.line}`}</Text>
+          )}{" "}
+          {line.carried && <Badge>from before</Badge>}
+        </li>
+      ))}
+      {lines.length > LINES_SHOWN && <li class="lesser">and {counted(lines.length - LINES_SHOWN, "more line")}, which the download has</li>}
+    </ul>
+  );
+}
+
+function Chosen({ chosen, asset, side, decide }: { chosen: Group[]; asset: string; side: Side; decide: (what: string, decisions: Decision[]) => void }) {
+  const [why, setWhy] = useState("");
+  const [tried, setTried] = useState(false);
+  // It appears at the lower edge, and must not hide the line that was just chosen.
+  useLayoutEffect(() => {
+    document.activeElement?.scrollIntoView({ block: "nearest" });
+  }, []);
+  const names = namesOf(chosen);
+  const lines = counted(names.there.length + names.here.length, "line");
+  const difference = differenceOf(chosen, side);
+  const pairs = chosen.filter(({ there, here }) => there.length > 0 && here.length > 0);
+  const explain = (event: Event) => {
+    event.preventDefault();
+    if (why.trim() === "") return setTried(true);
+    decide(`Explain ${lines}`, [{ action: "explain", why: why.trim(), ...names }]);
+  };
+  return (
+    <form class="chosen" aria-label="The chosen lines" onSubmit={explain}>
+      <p role="status">{lines} chosen. {difference === 0n ? "Their sums are equal." : `They make a difference of ${amountText(difference, asset, { signed: true })}.`}</p>
+      <div class="filters">
+        {difference === 0n && <button type="button" class="primary" onClick={() => decide(`Match ${lines}`, [{ action: "match", ...names }])}>Match {lines}</button>}
+        <Field label="Why this is in order" maxLength={255} value={why} onInput={setWhy} wrong={tried && why.trim() === "" && "Say why, for who reads it later."} />
+        <button class={difference === 0n ? undefined : "primary"}>Explain {lines}</button>
+        {pairs.length === chosen.length && <button type="button" onClick={() => decide(`Part ${lines}`, pairs.map((pair) => ({ action: "reject", ...namesOf([pair]) })))}>These do not belong together</button>}
+      </div>
+    </form>
+  );
+}
+
+/** The lines of one kind, and what can be decided about them. */
+export function Lines({ id, kind, groups, result: { ledger, asset }, side, zone }: Props) {
+  const deed = useDeed<unknown>("decide", id);
+  const [keys, setKeys] = useState<string[]>([]);
+  // A line that is reopened later does not come back chosen.
+  useLayoutEffect(() => {
+    if (deed.outcome?.kind === "done") setKeys([]);
+  }, [deed.outcome]);
+  const chosen = kind === "open" && keys.length > 0 ? groups.filter((group) => keys.includes(keyOf(group))) : [];
+  const decides = may("audit:run");
+  const decide = (what: string, decisions: Decision[]) =>
+    deed.run({ what, whether: "the decision is kept", request: request("post", "/v1/audit/reconciliations/{id}/decisions", { id }, { decisions }), timeoutMs: 25_000 });
+  const action = (words: string, act: Decision["action"], some: Group[], primary?: boolean) => (
+    <button type="button" class={primary ? "primary" : undefined} aria-disabled={deed.busy} onClick={once(() => decide(words, some.map((group) => ({ action: act, ...namesOf([group]) }))))}>
+      {words}
+    </button>
+  );
+  const pick = (group: Group) => {
+    const key = keyOf(group);
+    const toggle = () => setKeys(keys.includes(key) ? keys.filter((other) => other !== key) : [...keys, key]);
+    const line = group.there[0] ?? group.here[0];
+    return (
+      <label class="pick nowrap">
+        <input type="checkbox" checked={keys.includes(key)} onChange={toggle} />
+        {standing(group)}
+        {line && <span class="spoken">: {amountText(line.amount, asset)}, {dayText(line.date)}</span>}
+      </label>
+    );
+  };
+  const list = (lines: Line[]) => <LineList lines={lines} ledger={ledger} asset={asset} side={side} />;
+  return (
+    <>
+      <DeedNews
+        deed={deed}
+        done={() => "The decision is kept, with your name. No money moved."}
+        refused={(problem) => (problem.status === 400 && problem.errors.length === 0 ? "These lines have been decided meanwhile, perhaps by a colleague. The page shows how they stand." : undefined)}
+      />
+      <LongTable
+        key={kind}
+        caption={<span class="lesser">{kind === "open" && !decides ? "These have no partner, or none that is equal." : CAPTIONS[kind]}</span>}
+        rows={groups}
+        empty={EMPTY[kind]}
+        columns={[
+          kind === "open" && { head: "Why open", cell: (group) => (decides ? pick(group) : standing(group)) },
+          { head: "At the bank", cell: ({ there }) => list(there) },
+          { head: "In the books", cell: ({ here }) => list(here) },
+          (kind === "open" || kind === "decided") && { head: "Difference", figures: true, cell: (group) => <Amount of={differenceOf([group], side)} asset={asset} signed /> },
+          kind === "decided" && {
+            head: "Decision",
+            cell: ({ rule, why, who, decided_at }) => (
+              <>
+                {rule === "match" ? "Matched" : <Text>{why}</Text>} <span class="lesser">by <Text>{who}</Text>, {decided_at && timeText(decided_at, zone)}</span>
+              </>
+            ),
+          },
+          decides && kind === "proposed" && { head: "Decide", cell: (group) => <div class="actions close">{action("Accept", "match", [group])}{action("Reject", "reject", [group])}</div> },
+          decides && kind === "decided" && { head: "Undo", cell: (group) => action("Reopen", "reopen", [group]) },
+        ]}
+      />
+      {decides && kind === "proposed" && groups.length > 1 && <div class="actions">{action(`Accept all ${counted(groups.length, "proposal")}`, "match", groups, true)}</div>}
+      {chosen.length > 0 && <Chosen chosen={chosen} asset={asset} side={side} decide={decide} />}
+    </>
+  );
+}

@@ -1,0 +1,129 @@
+import type { ComponentChildren } from "preact";
+import { getFile } from "../door/calls";
+import { may } from "../door/session";
+import type { Schemas } from "../door/types";
+import { href, setQuery } from "../frame/router";
+import { Amount } from "../parts/amount";
+import { Download } from "../parts/buttons";
+import { DeedNews } from "../parts/deed";
+import { Headline } from "../parts/headline";
+import { Notice, type Tone } from "../parts/notice";
+import { Facts, Table } from "../parts/table";
+import { Text } from "../parts/text";
+import { amountText, counted } from "../words/amounts";
+import { dayText, timeText, zoneText } from "../words/days";
+import { differenceOf, type Group, groupsOf, type Kind, type Side, statedBalance, sumOf } from "./difference";
+import { inWords, parseMapping } from "./mapping";
+import { Kinds } from "./parts";
+import { comparisonOf, useCompare } from "./reconcile-form";
+import { Lines } from "./reconcile-lines";
+
+/** The account's side, and its balances as the books have them now, where the statement names its own. */
+export interface Books {
+  side: Side;
+  opening?: bigint;
+  closing?: bigint;
+}
+
+interface Props {
+  job: Schemas["Job"];
+  result: Schemas["ReconciliationResult"];
+  books: Books;
+  zone: string;
+  show?: string;
+}
+
+interface Sum {
+  name: string;
+  bank: bigint;
+  books: bigint;
+}
+
+const KINDS: [Kind, string][] = [["open", "Open"], ["proposed", "Proposed"], ["decided", "Decided"], ["matched", "Matched"]];
+
+function balanceRow(name: string, stated: string | undefined, books: bigint | undefined, asset: string): Sum | undefined {
+  const bank = statedBalance(stated, asset);
+  return bank === undefined || books === undefined ? undefined : { name, bank, books };
+}
+
+function verdict({ result, books: { side } }: Props, groups: Record<Kind, Group[]>, end?: Sum): { title: string; lead: string; tone?: Tone } {
+  const money = (minor: bigint) => amountText(minor < 0n ? -minor : minor, result.asset);
+  const [open, decided] = [differenceOf(groups.open, side), differenceOf(groups.decided, side)];
+  const gap = end && end.bank - end.books;
+  const rest = gap === undefined ? 0n : gap - open - decided;
+  const more = (minor: bigint) => `the bank has ${money(minor)} ${minor > 0n ? "more" : "less"} than the books`;
+  const lead = [
+    decided !== 0n && `By lines that were explained, ${more(decided)}.`,
+    rest !== 0n && `At the end ${gap ? more(gap) : "the balances are equal"}; ${money(rest)} of the difference is not from these lines. Look at the opening balance, at matches across the period's ends, and at what was booked since.`,
+    gap === undefined && "The statement names no closing balance, so only its lines were compared.",
+    groups.open.length > 0 && groups.proposed.length > 0 && `${counted(groups.proposed.length, "proposal waits", "proposals wait")} for you too.`,
+  ].filter(Boolean).join(" ");
+  const count = groups.open.length;
+  if (count > 0 && open === 0n) return { lead, title: `${counted(count, "line is", "lines are")} open; together they make no difference.` };
+  if (count > 0 && gap === open) return { lead: `${more(open).replace("t", "T")}. ${lead}`, title: `${counted(count, "line explains", "lines explain")} the whole difference of ${money(open)}.` };
+  if (count > 0) return { lead, title: `${counted(count, "line is", "lines are")} open, by which ${more(open)}.` };
+  if (groups.proposed.length > 0) return { lead, title: `No line is open, but ${counted(groups.proposed.length, "proposal waits", "proposals wait")} for you.` };
+  if (!result.explained || rest !== 0n) return { lead, tone: "wait", title: "No line is open, but the balances do not fit." };
+  return { lead, tone: "good", title: groups.decided.some(({ rule }) => rule === "explain") ? "Every line is matched or explained." : "The bank agrees with the books." };
+}
+
+export function Result(props: Props) {
+  const { job, result, books, zone, show } = props;
+  const { ledger, account, asset, first_day, last_day } = result;
+  const groups = groupsOf(result);
+  const start = balanceRow(`Balance before ${dayText(first_day)}`, result.opening_balance, books.opening, asset);
+  const end = balanceRow(`Balance after ${dayText(last_day)}`, result.closing_balance, books.closing, asset);
+  const { title, lead, tone } = verdict(props, groups, end);
+  const sums = KINDS.filter(([kind]) => groups[kind].length > 0).reverse().map(([kind, name]) => ({
+    name: `${name} lines`,
+    bank: sumOf(groups[kind].flatMap(({ there }) => there), books.side),
+    books: sumOf(groups[kind].flatMap(({ here }) => here), books.side),
+  }));
+  const kind = (KINDS.find(([one]) => one === show) ?? KINDS.find(([one]) => groups[one].length > 0))?.[0] ?? "open";
+  const { deed, compare } = useCompare(ledger);
+  const comparison = comparisonOf(job.id);
+  const saved = (type: string) => () => getFile("/v1/audit/reconciliations/{id}", { id: job.id }, { headers: { Accept: type }, timeoutMs: 25_000 });
+  const name = `reconciliation-${account}-${last_day}`;
+  const amount = (sum: Sum, of: bigint) => <Amount of={of} asset={asset} signed={sum !== start && sum !== end} />;
+  const statement = href(ledger, "account", account, { from: first_day, until: last_day, view: "book" });
+  const days = `${dayText(first_day)} to ${dayText(last_day)} (${zoneText(parseMapping(result.mapping)["time-zone"] ?? "UTC")})`;
+  return (
+    <>
+      <Headline about={<>Statement against <a href={statement}><Text>{account}</Text></a> in {ledger}, {days}</>} tone={tone} title={title}>{lead}</Headline>
+      {result.findings?.map((finding) => <Notice tone="wait"><Text>{finding}</Text></Notice>)}
+      <div class="summary">
+        <Table
+          caption={<span class="spoken">The difference</span>}
+          rows={[start ?? [], sums, end ?? []].flat()}
+          columns={[
+            { head: "What", cell: (sum) => (sum === end ? <strong>{sum.name}</strong> : sum.name) },
+            { head: "Bank", figures: true, cell: (sum) => amount(sum, sum.bank) },
+            { head: "Books", figures: true, cell: (sum) => amount(sum, sum.books) },
+            { head: "Difference", figures: true, cell: (sum) => <Amount of={sum.bank - sum.books} asset={asset} signed /> },
+          ]}
+        />
+      </div>
+      <Kinds kinds={KINDS.map(([one, words]) => [one, words, groups[one].length])} value={kind} onChange={(one) => setQuery({ show: one })} />
+      <Lines id={job.id} kind={kind} groups={groups[kind]} result={result} side={books.side} zone={zone} />
+      <div class="actions close">
+        <Download name={`${name}.csv`} file={saved("text/csv")}>Download the table</Download>
+        <Download name={`${name}.html`} file={saved("text/html")}>Download the page to sign</Download>
+        {comparison && <button type="button" aria-disabled={deed.busy} onClick={() => compare(comparison)}>Compare again</button>}
+        {!may("audit:run") && <span class="lesser">You can read this, not decide.</span>}
+      </div>
+      <DeedNews deed={deed} done={() => "Comparing …"} />
+      <details>
+        <summary>How the file was read</summary>
+        <Facts
+          rows={[
+            ["Compared", `${timeText(job.created_at, zone)} (${zoneText(zone)}). The books' lines are of then, their balances of now.`],
+            ["Name", job.id],
+            ["Goes on from", result.follows && <a href={href(ledger, "reconcile", result.follows)}>{result.follows}</a>],
+            ...(result.reading ?? []).map((line): [string, ComponentChildren] => ["Found", <Text>{inWords(line)}</Text>]),
+            ...(result.skipped ?? []).map((line): [string, ComponentChildren] => ["No payment", <Text>{line}</Text>]),
+          ]}
+        />
+      </details>
+    </>
+  );
+}

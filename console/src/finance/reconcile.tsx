@@ -1,0 +1,118 @@
+import { useState } from "preact/hooks";
+import { get } from "../door/calls";
+import { absent } from "../door/problem";
+import { useRead } from "../door/read";
+import { may } from "../door/session";
+import type { Schemas } from "../door/types";
+import type { PageProps } from "../frame/page";
+import { href } from "../frame/router";
+import { Headline } from "../parts/headline";
+import { Badge } from "../parts/notice";
+import { Shown } from "../parts/shown";
+import { Table } from "../parts/table";
+import { Text } from "../parts/text";
+import { addDays, timeText, zoneText } from "../words/days";
+import { inWords, optionsAsked } from "./mapping";
+import { FileDrop } from "./parts";
+import { type Comparison, CompareForm, comparisonOf } from "./reconcile-form";
+import { type Books, Result } from "./reconcile-result";
+
+const POLL_MS = 300;
+const STATES = { waiting: "waits", running: "is being compared", done: "compared", failed: "could not be compared" };
+
+function Earlier({ ledger, zone }: { ledger: string; zone: string }) {
+  const read = useRead((signal) => get("/v1/audit/reconciliations", {}, { signal }), []);
+  return (
+    <Shown read={read} doing="Looking for earlier statements">
+      {({ data }) => (
+        <div class="summary">
+          <Table
+            caption={<>Earlier statements <span class="lesser">of all ledgers; times in {zoneText(zone)}</span></>}
+            rows={data}
+            empty="No statement has been compared yet."
+            columns={[
+              { head: "Statement", cell: ({ id }) => <a href={href(ledger, "reconcile", id)}>{id}</a> },
+              { head: "When", cell: ({ created_at }) => timeText(created_at, zone) },
+              { head: "State", cell: ({ status }) => <Badge tone={status === "failed" ? "bad" : undefined}>{STATES[status]}</Badge> },
+            ]}
+          />
+        </div>
+      )}
+    </Shown>
+  );
+}
+
+function Start({ ledger, zone, rules, query }: PageProps) {
+  const [file, setFile] = useState<File>();
+  const own = rules?.time_zone && rules.time_zone !== "UTC" ? rules.time_zone : undefined;
+  const first = (chosen: File): Comparison => ({ ledger, file: chosen, account: query.account ?? "", sides: "own", mapping: own ? { "time-zone": own } : {} });
+  return (
+    <>
+      {file && <p class="aside"><FileDrop small onFile={setFile} /></p>}
+      {file ? (
+        <Headline about={<Text>{file.name}</Text>} title="Which account is this statement of?">Comparing moves no money.</Headline>
+      ) : (
+        <Headline title="Does the bank agree with the books?">
+          {may("audit:run") ? "Its statement is held against an account, line by line. No money moves." : "You can read what was compared, not compare or decide."}
+        </Headline>
+      )}
+      {file && <CompareForm first={first(file)} />}
+      {!file && may("audit:run") && <FileDrop onFile={setFile}>CSV, Excel, camt, MT940, OFX or BAI2, as the bank gave it; up to 200&#8239;000 lines and 64 MiB</FileDrop>}
+      <Earlier ledger={ledger} zone={zone} />
+    </>
+  );
+}
+
+async function readBooks({ ledger, account: id, first_day, last_day, opening_balance, closing_balance }: Schemas["ReconciliationResult"], signal: AbortSignal): Promise<Books> {
+  const balance = async (stated: string | undefined, on: string) =>
+    stated === undefined ? undefined : BigInt((await get("/v1/ledgers/{ledger}/accounts/{id}/balance", { ledger, id, on }, { signal })).balances.balance);
+  const [account, opening, closing] = await Promise.all([
+    get("/v1/ledgers/{ledger}/accounts/{id}", { ledger, id }, { signal }),
+    balance(opening_balance, addDays(first_day, -1)),
+    balance(closing_balance, last_day),
+  ]);
+  return { side: account.normal_side, opening, closing };
+}
+
+async function readEnded(id: string, signal: AbortSignal) {
+  for (;;) {
+    const job = await get("/v1/audit/reconciliations/{id}", { id }, { signal, timeoutMs: 25_000 }).catch(absent);
+    if (signal.aborted || (job?.status !== "waiting" && job?.status !== "running")) return { job, books: job?.result && (await readBooks(job.result, signal)) };
+    await new Promise((wake) => setTimeout(wake, POLL_MS));
+  }
+}
+
+function Failed({ ledger, job }: { ledger: string; job: Schemas["Job"] }) {
+  const comparison = comparisonOf(job.id);
+  const cause = inWords(job.failure ?? "");
+  return (
+    <>
+      <Headline about={job.id} tone={job.asks ? undefined : "bad"} title={job.asks ? "Nothing was compared. The file leaves a question open." : "This file could not be compared."}>
+        <Text>{cause.charAt(0).toUpperCase() + cause.slice(1)}</Text>
+      </Headline>
+      {comparison && <CompareForm first={comparison} asked={optionsAsked(job.failure ?? "")} />}
+      <p><a href={href(ledger, "reconcile")}>Compare another file</a></p>
+    </>
+  );
+}
+
+function One({ ledger, id, zone, query }: PageProps) {
+  const read = useRead((signal) => readEnded(id, signal), [id]);
+  return (
+    <Shown read={read} doing="Comparing" whole>
+      {({ job, books }) =>
+        job?.result && books ? (
+          <Result job={job} result={job.result} books={books} zone={zone} show={query.show} />
+        ) : job ? (
+          <Failed ledger={ledger} job={job} />
+        ) : (
+          <Headline title="No statement was compared under this name."><a href={href(ledger, "reconcile")}>Show the earlier ones</a></Headline>
+        )
+      }
+    </Shown>
+  );
+}
+
+export default function Reconcile(props: PageProps) {
+  return props.id ? <One {...props} /> : <Start {...props} />;
+}

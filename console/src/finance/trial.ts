@@ -1,0 +1,129 @@
+// What each row of a file would come to, as the books stand.
+import { call, get } from "../door/calls";
+import { absent, Problem } from "../door/problem";
+import type { Schemas } from "../door/types";
+import { codeText } from "../words/problems";
+import { type Mapping, mappingText } from "./mapping";
+
+export type Plan = Schemas["ImportPlan"];
+export type Item = Schemas["PostedItem"];
+export type Transfer = Schemas["NewTransfer"];
+export type Fate = "new" | "here" | "refused" | "doubt" | "skipped";
+
+export interface TriedRow {
+  row: Schemas["ImportRow"];
+  fate: Fate;
+  /** Of a new row, its parts that are not in the books yet. */
+  fresh: Schemas["ImportedTransfer"][];
+  /** What the books said against it, and of which part. */
+  refusal?: { item: Item; part: "payment" | "fee" };
+}
+
+export interface Wish {
+  file: File;
+  mapping: Mapping;
+  ready?: "paypal" | "revolut" | "sparkasse" | "stripe" | "wise";
+  takesDoubtful: boolean;
+}
+
+export interface Trial {
+  preview: Schemas["ImportPreview"];
+  rows: TriedRow[];
+  /** The first accounts that rows name and the ledger has not. */
+  missing: string[];
+}
+
+export const BATCH = 500;
+export const FILE_BYTES_MAX = 8 << 20;
+const ACCOUNTS_ASKED_MAX = 200;
+const FATES = { refused: "refused", in_doubt: "doubt", skipped: "skipped" } as const;
+
+export function inBatches<T>(all: T[], size = BATCH): T[][] {
+  return Array.from({ length: Math.ceil(all.length / size) }, (_, index) => all.slice(index * size, (index + 1) * size));
+}
+
+export function isFinal(item: Item | undefined): item is Item {
+  return item !== undefined && item.status !== "in_doubt" && item.status !== "aborted";
+}
+
+function judge(row: Schemas["ImportRow"], items: Map<Transfer, Item>): TriedRow {
+  if (row.standing !== "payment") return { row, fate: FATES[row.standing], fresh: [] };
+  const fresh: TriedRow["fresh"] = [];
+  for (const part of ["payment", "fee"] as const) {
+    const one = row[part];
+    const item = one && items.get(one.transfer);
+    if (!item) continue;
+    // Each is tried alone, so a fee does not find the money that its payment will bring.
+    const funded = fresh.length > 0 && item.code === "insufficient_funds" && !item.replayed;
+    if (item.status !== "posted" && !funded) return { row, fate: "refused", fresh: [], refusal: { item, part } };
+    if (!item.replayed) fresh.push(one);
+  }
+  return { row, fate: fresh.length > 0 ? "new" : "here", fresh };
+}
+
+async function missingAccounts(ledger: string, rows: TriedRow[], signal: AbortSignal): Promise<string[]> {
+  const lacking = rows.filter(({ refusal }) => refusal?.item.code?.endsWith("account_not_found"));
+  const parts = lacking.flatMap(({ row }) => [row.payment, row.fee]);
+  const named = new Set(parts.flatMap((part) => (part ? [part.transfer.debit_account, part.transfer.credit_account] : [])));
+  const missing: string[] = [];
+  for (const some of inBatches([...named].slice(0, ACCOUNTS_ASKED_MAX), 10)) {
+    const found = await Promise.all(some.map((id) => get("/v1/ledgers/{ledger}/accounts/{id}", { ledger, id }, { signal }).catch(absent)));
+    missing.push(...some.filter((_, index) => !found[index]));
+  }
+  return missing;
+}
+
+/** Changes nothing. Throws a `Problem`. */
+export async function tryFile(ledger: string, { file, mapping, ready, takesDoubtful }: Wish, signal: AbortSignal): Promise<Trial> {
+  if (file.size > FILE_BYTES_MAX) return { preview: { status: "unreadable", why: "it has more than 8 MiB: split it, or use ledgerctl import" }, rows: [], missing: [] };
+  const options = { signal, timeoutMs: 25_000 };
+  const args = { ledger, name: [...file.name].slice(-60).join(""), mapping: mappingText(mapping), ready, take_doubtful: takesDoubtful };
+  const preview = await call("post", "/v1/ledgers/{ledger}/imports/preview", args, file, options);
+  const payments = preview.plan?.rows.filter((row) => row.standing === "payment") ?? [];
+  const items = new Map<Transfer, Item>();
+  for (const transfers of inBatches(payments.flatMap((row) => [row.payment?.transfer ?? [], row.fee?.transfer ?? []].flat()))) {
+    const { data } = await call("post", "/v1/ledgers/{ledger}/trials/batch", { ledger }, { transfers }, options);
+    transfers.forEach((transfer, index) => {
+      const item = data[index];
+      if (!isFinal(item)) throw new Problem({ code: "unavailable", retryable: true });
+      items.set(transfer, item);
+    });
+  }
+  const rows = preview.plan?.rows.map((row) => judge(row, items)) ?? [];
+  return { preview, rows, missing: await missingAccounts(ledger, rows, signal) };
+}
+
+const isConflict = ({ refusal }: TriedRow) => refusal?.item.code === "idempotency_conflict";
+
+/** With ids that count rows, one that is taken shows that all have shifted: old payments would be paid again. */
+export function idsHaveShifted(plan: Plan, rows: TriedRow[]): boolean {
+  return plan.ids_count_rows && rows.some(isConflict);
+}
+
+/** Whether the books keep the refusal under the transfer's id, so that only a new id can mend it. */
+export function isSpent(tried: TriedRow): boolean {
+  return Boolean(tried.refusal?.item.replayed) && !isConflict(tried);
+}
+
+export function refusalText(tried: TriedRow): string {
+  const { item, part } = tried.refusal ?? {};
+  const cause = isConflict(tried) ? "Its id belongs to another payment." : codeText(item?.code ?? "invalid_field");
+  return part === "fee" ? `Its fee: ${cause}` : cause;
+}
+
+/** As `ledgerctl import --rejects` writes them, to be mended and dropped again. The door has made the cells safe for spreadsheets. */
+export function rejectsFile(plan: Plan, rows: TriedRow[]): Blob {
+  const line = (tried: TriedRow) => {
+    const { row, refusal } = tried;
+    const fields = [...(row.reject ?? [])];
+    if (!refusal) return fields;
+    // A file's own column may have one of these names; ours come last.
+    const set = (column: string, field: string) => (fields[plan.reject_columns.lastIndexOf(column)] = field);
+    set("code", refusal.item.code ?? "refused");
+    set("_why", `"line ${row.line}: ${refusalText(tried)}"`);
+    if (isSpent(tried)) set(refusal.part === "fee" ? "_fee_id" : "_id", (row[refusal.part]?.again_id ?? "").replace(/^[-@]/, "'$&"));
+    else if (isConflict(tried) && refusal.part === "payment" && !plan.given_back) ["_id", "_fee_id"].forEach((column) => set(column, ""));
+    return fields;
+  };
+  return new Blob(["\ufeff", ...[plan.reject_columns, ...rows.map(line)].map((fields) => `${fields.join(",")}\r\n`)], { type: "text/csv" });
+}

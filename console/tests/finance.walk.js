@@ -1,0 +1,249 @@
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { writeFileSync } from "node:fs";
+import path from "node:path";
+import { check, downloaded, sees, shot, walks } from "./walk.js";
+
+const HOSTILE = "<img src=x onerror=alert(1)> \u202egnp\u2028é";
+
+const press = (page, name) => page.getByRole("button", { name }).first().click();
+const choose = (page, name, bytes) => page.locator("input[type=file]").setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(bytes) });
+const balance = async (cluster, ledger, id) => (await cluster.must("GET", `/v1/ledgers/${ledger}/accounts/${id}`)).balances.balance;
+
+async function makeLedger(cluster, id, accounts, transfers = []) {
+  await cluster.must("POST", "/v1/ledgers", { id, time_zone: "Europe/Berlin" });
+  for (const account of accounts.filter((one) => one.id)) await cluster.must("POST", `/v1/ledgers/${id}/accounts`, { asset: "EUR/2", ...account });
+  await cluster.must("POST", `/v1/ledgers/${id}/accounts/batch`, { accounts: accounts.filter((one) => !one.id).map((name) => ({ id: name, asset: "EUR/2" })) });
+  for (const [index, [effective_date, debit_account, credit_account, amount, reference]] of transfers.entries())
+    await cluster.must("POST", `/v1/ledgers/${id}/transfers`, { id: `t-${index}`, effective_date, debit_account, credit_account, amount, reference });
+}
+
+async function nameAccounts(page, credit, debit) {
+  await page.getByLabel("Account to credit").fill(credit);
+  await page.getByLabel("Account to debit").fill(debit);
+  await press(page, "Show the preview");
+}
+
+const walk = walks();
+
+walk("the month is read for any day, closed by its name, and downloaded", async ({ cluster, open }) => {
+  const customers = Array.from({ length: 120 }, (_, index) => `customer:${String(index).padStart(3, "0")}`);
+  await makeLedger(cluster, "books", [{ id: "bank", normal_side: "debit" }, "-fees", ...customers], [
+    ["2025-11-03", "bank", "customer:000", "1240000"],
+    ["2025-11-30", "customer:000", "-fees", "250"],
+    ["2025-12-01", "bank", "customer:001", "351040"],
+  ]);
+  const page = await open("fiona", "#/main/month");
+  await sees(page, "No account yet.");
+  await page.evaluate(() => (location.hash = "#/books/month"));
+  await sees(page, "122 in EUR 15 912.90 EUR 15 912.90 EUR");
+  await press(page, "Next");
+  await sees(page, "customer:119");
+  await page.getByLabel("Day", { exact: true }).fill("2025-11-30");
+  await sees(page, "122 in EUR 12 402.50 EUR 12 402.50 EUR");
+  await page.getByLabel("Accounts that begin with").fill("customer:00");
+  await sees(page, /Credit balance customer:000 2\.50 EUR 12 400\.00 EUR 12 397\.50 EUR.*customer:009 0\.00 EUR 0\.00 EUR\s*$/);
+  assert.match(await page.getByRole("link", { name: "customer:000" }).getAttribute("href"), /^#\/books\/account\/customer%3A000\?.*until=2025-11-30/);
+  await check(page, "month");
+  const lines = (await downloaded(page, "Download all accounts")).text.trim().split("\r\n");
+  assert.deepEqual([lines.length, lines[1]], [123, `"books","2025-11-30","'-fees","EUR",0.00,2.50,0.00,2.50`]);
+  await page.getByText("for the bookkeeper's program").click();
+  assert.match((await downloaded(page, "Download the journal")).text, /books:customer:001/);
+
+  const reader = await open("rita", "#/books/month?on=2025-11-30");
+  await sees(reader, "You can read November 2025, not close it.");
+  assert.equal(await reader.getByRole("button", { name: /Close/ }).or(reader.getByRole("link", { name: /Import|Reconcile/ })).count(), 0);
+
+  await press(page, "Close November 2025");
+  await page.keyboard.type("October 2025\n");
+  await sees(page, "That is not its name.");
+  await check(page, "month-close");
+  assert.deepEqual((await cluster.must("GET", "/v1/ledgers/books/periods")).data, []);
+  await page.getByLabel("Type “November 2025”").fill("november 2025");
+  await page.keyboard.press("Enter");
+  await sees(page, "The day is closed: this stands for ever.");
+  await page.getByRole("link", { name: "Show its report" }).click();
+  await sees(page, /November 2025 is closed\..*bank 0\.00 EUR 12 400\.00 EUR 0\.00 EUR 12 400\.00 EUR Dr/);
+  await check(page, "period");
+  await sees(page, createHash("sha256").update((await downloaded(page, "Download the original")).text).digest("hex"));
+  assert.match((await downloaded(page, "Download the table")).text, /"customer:000","EUR","credit",0\.00,2\.50,12400\.00,12397\.50/);
+});
+
+walk("a file is previewed, posted once, and its refused rows are mended", async ({ cluster, open }) => {
+  await makeLedger(cluster, "giro", ["bank"]);
+  const file = [
+    "Buchungstag;Verwendungszweck;Betrag",
+    "03.12.2025;Miete Dezember;-1.200,00",
+    `04.12.2025;${HOSTILE};32,00`,
+    "15.12.2025;Kaffee;-2,10",
+    "15.12.2025;Kaffee;-2,10",
+    "16.12.2025;=1+1;7O,00",
+    "17.12.2025;Rechnung 81;4.095,00",
+  ].join("\n");
+  const page = await open("fiona", "#/giro/import");
+  await sees(page, "Import a file of payments");
+  await check(page, "import-empty");
+  await page.evaluate((text) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], "dezember.csv"));
+    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+  }, file);
+  await sees(page, "Where do its amounts go?");
+  await page.getByText("Columns, marks and more").click();
+  await check(page, "import-form");
+  await nameAccounts(page, "bank", "outside");
+  await sees(page, "giro has no account outside");
+  await shot(page, "import-missing");
+  await press(page, "Open 1 account in EUR");
+  await sees(page, "Nothing has been posted yet. 5 payments can be. 6 rows: 5 new, 1 refused.");
+  await sees(page, "<img src=x onerror=alert(1)> U+202Egnp");
+  await sees(page, "bank 1 204.20 EUR 4 127.00 EUR");
+  await check(page, "import");
+  assert.equal(await balance(cluster, "giro", "bank"), "0");
+
+  await page.getByRole("button", { name: "Post 5 payments" }).dblclick();
+  await sees(page, "5 payments were posted. 6 rows: 5 in the books, 1 refused.");
+  await shot(page, "import-posted");
+  writeFileSync(path.join(cluster.folder, "dezember.csv"), file);
+  const flags = ["--ledger", "giro", "--debit", "outside", "--credit", "bank", "--asset", "EUR/2", "--amount", "{Betrag}", "--json"];
+  const command = JSON.parse((await cluster.ledgerctl("import", path.join(cluster.folder, "dezember.csv"), ...flags)).stdout);
+  assert.deepEqual([command.already_there, command.refused_by_code, await balance(cluster, "giro", "bank")], [5, { invalid_amount: 1 }, "292280"]);
+
+  const rejects = await downloaded(page, "Download 1 row to mend");
+  assert.match(rejects.text, /,'=1\+1,/);
+  await choose(page, rejects.name, rejects.text.replace("7O,00", "70,00"));
+  await press(page, "Post 1 payment");
+  await sees(page, "1 payment was posted. 1 row: 1 in the books.");
+  assert.equal(await balance(cluster, "giro", "bank"), "299280");
+
+  await choose(page, "again.csv", file.replace("Miete Dezember", "MIETE 12/25").replace("7O,00", "70,00"));
+  await page.getByLabel("Read it like").selectOption({ label: "dezember-rejects.csv, into bank" });
+  await press(page, "Show the preview");
+  await sees(page, "No row can be. 6 rows: 5 here already, 1 in doubt.");
+  await check(page, "import-doubt");
+  await choose(page, "scan.pdf", "%PDF-1.7\n\0");
+  await sees(page, "This file cannot be imported.");
+});
+
+walk("a question of the reader is answered, and a row that the books have refused comes back under a new id", async ({ cluster, open }) => {
+  await makeLedger(cluster, "wallets", [{ id: "ann", limit: "debits_must_not_exceed_credits" }, "shop", "fees"], [["2025-01-01", "shop", "ann", "200000"]]);
+  const page = await open("fiona", "#/wallets/import");
+  await choose(page, "orders.csv", "date,text,amount,fee\n2025-03-01,one,1.500,1\n2025-03-02,two,1.500,1\n");
+  await sees(page, "The file leaves a question open.");
+  await shot(page, "import-question");
+  await page.getByLabel("Decimal mark").selectOption("comma");
+  await nameAccounts(page, "shop", "ann");
+  await sees(page, "Where do its amounts go?");
+  await page.getByLabel("Account for fees").fill("fees");
+  await press(page, "Show the preview");
+  await sees(page, "ann 3 000.00 EUR 0.00 EUR");
+  await press(page, "Change how it is read");
+  await page.getByText("Columns, marks and more").click();
+  await page.getByLabel("Reference", { exact: true }).selectOption("{text}");
+  await press(page, "Show the preview");
+  // Each alone fits; both do not.
+  await press(page, "Post 2 payments");
+  await sees(page, /The books refused 1 row after all.*1 payment was posted\..*too little available/);
+  await check(page, "import-refused");
+  const rejects = await downloaded(page, "Download 1 row to mend");
+  assert.match(rejects.text, /insufficient_funds.*\.again/);
+  await cluster.must("POST", "/v1/ledgers/wallets/transfers", { id: "more", debit_account: "shop", credit_account: "ann", amount: "100000" });
+  await choose(page, rejects.name, rejects.text);
+  await press(page, "Post 1 payment");
+  await sees(page, "1 payment was posted. 1 row: 1 in the books.");
+  assert.deepEqual([await balance(cluster, "wallets", "ann"), await balance(cluster, "wallets", "fees")], ["0", "200"]);
+});
+
+walk("a statement's difference is explained and its open lines are worked through", async ({ cluster, open }) => {
+  await makeLedger(cluster, "firm", [{ id: "bank:main", normal_side: "debit" }, "sales"], [
+    ["2025-10-15", "bank:main", "sales", "1240000", "opening"],
+    ["2025-12-02", "bank:main", "sales", "350000", "inv-80"],
+    ["2025-12-12", "bank:main", "sales", "10000", "inv-81"],
+    ["2025-12-15", "sales", "bank:main", "4200", "post"],
+    ["2025-12-18", "sales", "bank:main", "7260", "desk"],
+  ]);
+  const statement = [
+    "date,reference,text,amount,balance",
+    "2025-12-02,inv-80,Meyer GmbH,3500.00,15900.00",
+    "2025-12-12,inv-81,Okafor Ltd,95.00,15995.00",
+    "2025-12-15,,Stamps,-42.00,15953.00",
+    "2025-12-18,,Furniture,-72.60,15880.40",
+    "2025-12-31,,=interest <b>Q4</b>,30.00,15910.40",
+  ].join("\n");
+  const page = await open("fiona", "#/firm/reconcile");
+  await sees(page, "No statement has been compared yet.");
+  await choose(page, "december.csv", statement);
+  await page.getByLabel("Account in firm").fill("bank:man");
+  await press(page, /^Compare$/);
+  await sees(page, "There is no such account.");
+  await check(page, "reconcile-start");
+  await page.getByLabel("Account in firm").fill("bank:main");
+  await press(page, /^Compare$/);
+  await sees(page, "2 lines explain the whole difference of 25.00 EUR.");
+  await sees(page, /15 910\.40 EUR 15 885\.40 EUR \+25\.00 EUR.*=interest <b>Q4<\/b>/);
+  await shot(page, "reconcile");
+
+  await page.getByLabel("Amounts differ").check();
+  await press(page, "Explain 2 lines");
+  await sees(page, "Say why");
+  await check(page, "reconcile-chosen");
+  await page.getByLabel("Why this is in order").fill("the bank kept a fee");
+  await page.keyboard.press("Enter");
+  await sees(page, "Open 1 Proposed 2 Decided 1");
+  await press(page, "Proposed 2");
+  await check(page, "reconcile-proposed");
+  await press(page, "Reject");
+  await press(page, "Proposed 1");
+  await press(page, "Accept");
+  await press(page, "Decided 2");
+  await sees(page, "the bank kept a fee by fiona");
+  await shot(page, "reconcile-decided");
+  await press(page, "Open 3");
+  await page.getByLabel(/: 42\.00/).first().check();
+  await page.getByLabel(/: 42\.00/).last().check();
+  await press(page, "Match 2 lines");
+  await sees(page, "Open 1 Proposed 0 Decided 3");
+
+  await cluster.must("POST", "/v1/ledgers/firm/transfers", { id: "q4", debit_account: "bank:main", credit_account: "sales", amount: "3000", effective_date: "2025-12-31" });
+  await press(page, "Compare again");
+  await press(page, "Proposed 1");
+  await press(page, "Accept");
+  await sees(page, "Every line is matched or explained. By lines that were explained, the bank has 5.00 EUR less than the books.");
+  assert.match((await downloaded(page, "Download the table")).text, /decided,.*by fiona: the bank kept a fee/);
+  assert.match((await downloaded(page, "Download the page to sign")).text, /&lt;b&gt;Q4/);
+  await press(page, "Decided 4");
+  await press(page, "Reopen");
+  await sees(page, "Decided 3");
+
+  await page.getByRole("link", { name: "Reconcile" }).click();
+  await sees(page, /(bank:main@december\.csv-.*){2}/);
+  await choose(page, "short.csv", "date,amount\n03/04/2026,5.00\n");
+  await page.getByLabel("Account in firm").fill("sales");
+  await page.keyboard.press("Enter");
+  await sees(page, "The file leaves a question open.");
+  await page.getByLabel("Order of dates").selectOption("dmy");
+  await press(page, /^Compare$/);
+  await sees(page, /3 Apr 2026.*1 line is open, by which the bank has 5\.00 EUR more than the books\./);
+});
+
+walk("an import outlives its data centre and lost answers, and pays each row once", async ({ cluster, open }) => {
+  await makeLedger(cluster, "large", ["bank", "outside"]);
+  const page = await open("fiona", "#/large/import");
+  await choose(page, "many.csv", `date,text,amount\n${Array.from({ length: 1201 }, (_, index) => `2025-03-13,row ${index},1.00\n`).join("")}`);
+  await nameAccounts(page, "bank", "outside");
+  await sees(page, "Rows 1 to 100 of 1 201");
+  // The batches are carried out, and no answer arrives.
+  let losing = true;
+  await page.route("**/transfers/batch", async (route) => {
+    if (!losing) return route.fallback();
+    await route.fetch().catch(() => undefined);
+    await route.abort();
+  });
+  await press(page, /^Post 1.201 payments/);
+  await sees(page, "Not known yet whether money moved for 500 rows.");
+  await check(page, "import-unknown");
+  await cluster.kill("dc1");
+  losing = false;
+  await sees(page, "1 201 payments were posted. 1 201 rows: 1 201 in the books.");
+  assert.equal(await balance(cluster, "large", "bank"), "120100");
+});
