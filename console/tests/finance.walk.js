@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import path from "node:path";
-import { check, downloaded, sees, shot, walks } from "./walk.js";
+import { check, downloaded, sees, shot, until, walks } from "./walk.js";
 
 const HOSTILE = "<img src=x onerror=alert(1)> \u202egnp\u2028é";
 
@@ -13,7 +13,9 @@ const balance = async (cluster, ledger, id) => (await cluster.must("GET", `/v1/l
 async function makeLedger(cluster, id, accounts, transfers = []) {
   await cluster.must("POST", "/v1/ledgers", { id, time_zone: "Europe/Berlin" });
   for (const account of accounts.filter((one) => one.id)) await cluster.must("POST", `/v1/ledgers/${id}/accounts`, { asset: "EUR/2", ...account });
-  await cluster.must("POST", `/v1/ledgers/${id}/accounts/batch`, { accounts: accounts.filter((one) => !one.id).map((name) => ({ id: name, asset: "EUR/2" })) });
+  const plain = { accounts: accounts.filter((one) => !one.id).map((name) => ({ id: name, asset: "EUR/2" })) };
+  const isOpen = ({ status }) => status === "opened" || status === "exists";
+  await until(async () => (await cluster.must("POST", `/v1/ledgers/${id}/accounts/batch`, plain)).data.every(isOpen), "the accounts are open");
   for (const [index, [effective_date, debit_account, credit_account, amount, reference]] of transfers.entries())
     await cluster.must("POST", `/v1/ledgers/${id}/transfers`, { id: `t-${index}`, effective_date, debit_account, credit_account, amount, reference });
 }
@@ -92,7 +94,7 @@ walk("a file is previewed, posted once, and its refused rows are mended", async 
   await page.getByText("Columns, marks and more").click();
   await check(page, "import-form");
   await nameAccounts(page, "bank", "outside");
-  await sees(page, "giro has no account outside");
+  await sees(page, "Not opened in giro yet: outside.");
   await shot(page, "import-missing");
   await press(page, "Open 1 account in EUR");
   await sees(page, "Nothing has been posted yet. 5 payments can be. 6 rows: 5 new, 1 refused.");
@@ -143,7 +145,7 @@ walk("a question of the reader is answered, and a row that the books have refuse
   await press(page, "Show the preview");
   // Each alone fits; both do not.
   await press(page, "Post 2 payments");
-  await sees(page, /The books refused 1 row after all.*1 payment was posted\..*too little available/);
+  await sees(page, /1 payment was posted\..*The books refused 1 row after all.*too little available/);
   await check(page, "import-refused");
   const rejects = await downloaded(page, "Download 1 row to mend");
   assert.match(rejects.text, /insufficient_funds.*\.again/);
@@ -242,8 +244,12 @@ walk("an import outlives its data centre and lost answers, and pays each row onc
   await press(page, /^Post 1.201 payments/);
   await sees(page, "Not known yet whether money moved for 500 rows.");
   await check(page, "import-unknown");
+  await press(page, "Stop posting");
+  await sees(page, /Of 500 no outcome was heard\. 701 more can be\. 1 201 rows: 701 new, 500 in the books\./);
+  await press(page, "Post 701 payments");
+  await sees(page, "Not known yet whether money moved for 500 rows.");
   await cluster.kill("dc1");
   losing = false;
-  await sees(page, "1 201 payments were posted. 1 201 rows: 1 201 in the books.");
+  await sees(page, "701 payments were posted. 1 201 rows: 1 201 in the books.");
   assert.equal(await balance(cluster, "large", "bank"), "120100");
 });

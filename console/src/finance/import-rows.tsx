@@ -9,7 +9,7 @@ import { inWords } from "./mapping";
 import { Kinds, LongTable } from "./parts";
 import { type Fate, isSpent, refusalText, type TriedRow } from "./trial";
 
-const FATES: [Fate, string, Tone?][] = [["new", "New"], ["here", "Here already"], ["refused", "Refused", "bad"], ["doubt", "In doubt", "wait"], ["skipped", "No payment"]];
+const FATES: [Fate, string, Tone?][] = [["new", "New"], ["here", "In the books"], ["refused", "Refused", "bad"], ["doubt", "In doubt", "wait"], ["skipped", "No payment"]];
 
 const SUMS_UNFOLDED = 6;
 
@@ -27,7 +27,7 @@ function Outcome({ ledger, tried }: { ledger: string; tried: TriedRow }) {
   const why = tried.refusal ? refusalText(tried) : inWords(tried.row.why?.replace(/^line \d+[:,] /, "") ?? "");
   return (
     <>
-      <Badge tone={tone}>{name}</Badge> <Text>{why}</Text>
+      <Badge tone={tone}>{name}</Badge> <Text>{why.charAt(0).toUpperCase() + why.slice(1)}</Text>
       {isSpent(tried) && " Recorded under its id: mend the cause, then import the download."}
     </>
   );
@@ -80,7 +80,7 @@ export function Rows({ ledger, rows, asset }: { ledger: string; rows: TriedRow[]
           { head: "Credit", cell: (tried) => mainPart(tried) && <span class="name">{mainPart(tried)?.credit_account}</span> },
           { head: "Amount", figures: true, cell: ({ row }) => row.payment && <Amount of={String(row.payment.transfer.amount)} asset={asset} /> },
           rows.some(({ row }) => row.fee) && { head: "Fee", figures: true, cell: ({ row }) => row.fee && <Amount of={String(row.fee.transfer.amount)} asset={asset} /> },
-          { head: "For", cell: (tried) => whatFor(tried) && <Text>{whatFor(tried)}</Text> },
+          { head: "For", cell: (tried) => whatFor(tried) && <span class="purpose"><Text>{whatFor(tried)}</Text></span> },
           { head: "State", cell: (tried) => <Outcome ledger={ledger} tried={tried} /> },
         ]}
       />

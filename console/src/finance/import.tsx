@@ -66,7 +66,7 @@ function Progress({ desk, posting }: { desk: string; posting: Posting }) {
         Keep this tab open. If it is closed, drop the same file again: nothing is posted twice.
       </Headline>
       <progress aria-label="Payments with a known outcome" max={total} value={posted + refused} />
-      <p role="status">{countText(posted)} posted{refused > 0 && `, ${countText(refused)} refused`}.</p>
+      <p role="status">{countText(posted)} of {countText(total)} are known to be posted{refused > 0 && `, ${countText(refused)} refused`}.</p>
       {problem && (
         <Notice tone="wait" urgent>
           {unknown > 0 && <strong>Not known yet whether money moved for {counted(unknown, "row")}. </strong>}
@@ -106,11 +106,11 @@ function Missing({ ledger, accounts, asset }: { ledger: string; accounts: string
       <DeedNews deed={deed} done={({ data }) => `${counted(data.filter(({ status }) => status === "opened" || status === "exists").length, "account is", "accounts are")} open now.`} />
       {accounts.length > 0 && (
         <Notice tone="wait">
-          <strong>{ledger} has no account</strong> <Text>{accounts.slice(0, NAMES_SHOWN).join(", ")}</Text>
+          <strong>Not opened in {ledger} yet:</strong> <Text>{accounts.slice(0, NAMES_SHOWN).join(", ")}</Text>
           {accounts.length > NAMES_SHOWN && ` and ${countText(accounts.length - NAMES_SHOWN)} more`}.
           {may("accounts:open") && (
             <div class="filters">
-              <Choice label="Their limit" value={limit} options={LIMITS} onChange={setLimit} />
+              <Choice label="Limit" value={limit} options={LIMITS} onChange={setLimit} />
               <button type="button" aria-disabled={deed.busy} onClick={open}>{what}</button>
             </div>
           )}
@@ -166,7 +166,7 @@ function Question(props: StepProps) {
 
 function readAs({ preview }: Trial): string {
   const mapping = parseMapping(preview.mapping);
-  const said = (name: string) => mapping[name] && `${optionOf(name).label.toLowerCase()} from ${mapping[name].replace(/[{}]/g, "")}`;
+  const said = (name: string) => mapping[name] && `${optionOf(name).label.toLowerCase()} from ${mapping[name].replaceAll("{", "“").replaceAll("}", "”")}`;
   const order = optionOf("date-order").choices?.[mapping["date-order"] ?? ""]?.toLowerCase();
   return [said("amount"), said("fee"), said("date"), mapping.decimal && `decimal ${mapping.decimal}`, order].filter(Boolean).join(", ");
 }
@@ -179,10 +179,10 @@ function Preview({ plan, posting, ...props }: StepProps & { plan: Plan; posting?
   const shifted = idsHaveShifted(plan, trial.rows);
   const can = shifted ? "Its ids have shifted." : fresh > 0 ? `${counted(fresh, "payment")} can be.` : "No row can be.";
   const title = posting
-    ? `${counted(posting.posted, "payment was", "payments were")} posted.${posting.unknown > 0 ? " Of others it was not known." : ""}${fresh > 0 ? ` ${countText(fresh)} more can be.` : ""}`
+    ? `${counted(posting.posted, "payment was", "payments were")} posted.${posting.unknown > 0 ? ` Of ${countText(posting.unknown)} no outcome was heard.` : ""}${fresh > 0 ? ` ${countText(fresh)} more can be.` : ""}`
     : here > 0 && fresh + rejects.length === 0
       ? "Nothing to post: all of it is here already."
-      : `Nothing has been posted yet. ${can}`;
+      : `Nothing ${here > 0 ? "new " : ""}has been posted yet. ${can}`;
   const parts: [number, string][] = [[fresh, "new"], [here, posting ? "in the books" : "here already"], [of("refused").length, "refused"], [doubtful, "in doubt"], [of("skipped").length, "no payment"]];
   const post = () => {
     arrival.headline = true;
@@ -193,6 +193,7 @@ function Preview({ plan, posting, ...props }: StepProps & { plan: Plan; posting?
       <Headline about={<About {...props} />} title={title}>
         {counted(trial.rows.length, "row")}: {parts.flatMap(([count, words]) => (count > 0 ? `${countText(count)} ${words}` : [])).join(", ") || "none"}.
       </Headline>
+      {posting && <Aftermath posting={posting} />}
       <p class="lesser">
         Read as: <Text>{readAs(trial)}</Text>.{" "}
         <button type="button" class="link" aria-expanded={changing} onClick={() => setChanging(!changing)}>Change how it is read</button>
@@ -226,7 +227,8 @@ function Tried({ number, posting, ...props }: Omit<StepProps, "trial"> & { numbe
   const read = useRead((signal) => tryFile(props.ledger, props.wish, signal), [props.ledger, number]);
   return (
     <>
-      {posting && !read.at && <p role="status">{counted(posting.posted, "payment was", "payments were")} posted.</p>}
+      {posting && !read.at && <p role="status">{counted(posting.posted, "payment is", "payments are")} known to be posted.</p>}
+      {posting && !read.data?.preview.plan && <Aftermath posting={posting} />}
       <Shown read={read} doing="Reading the file and asking the books" whole>
         {(trial) => (trial.preview.plan ? <Preview {...props} trial={trial} plan={trial.preview.plan} posting={posting} /> : <Question {...props} trial={trial} />)}
       </Shown>
@@ -261,7 +263,6 @@ export default function Import({ ledger, zone, query }: PageProps) {
   return (
     <>
       <p class="aside"><FileDrop small onFile={onFile} /></p>
-      {posting && <Aftermath posting={posting} />}
       <Tried key={`${wish.number} ${posting?.begun}`} ledger={ledger} wish={wish} number={wish.number} posting={posting} onWish={onWish} />
     </>
   );

@@ -7,7 +7,7 @@ import { BATCH, type Fate, inBatches, isFinal, type Item, type Plan, type Transf
 
 export interface Posting {
   file: string;
-  /** Rows. What is none of the three below was not sent. */
+  /** Rows; one whose fee was refused counts as refused. What is none of the three below was not sent. */
   total: number;
   posted: number;
   refused: number;
@@ -51,10 +51,10 @@ class Run {
     notePosting(this.desk, { ...this.now, ...changes });
   }
 
-  /** Until it works. Throws where waiting cannot mend it, the person has said stop, or another has signed in. */
+  /** Until it works. Throws where waiting cannot mend it, the person will not wait, or another has signed in. */
   async insist(step: () => Promise<unknown>): Promise<void> {
     for (let tries = 0; ; tries++) {
-      if (this.now.state !== "running" || deskOf(this.ledger) !== this.desk) throw new Error("stopped");
+      if ((tries > 0 && this.now.state !== "running") || deskOf(this.ledger) !== this.desk) throw new Error("stopped");
       try {
         await step();
         return this.note({ problem: undefined });

@@ -17,6 +17,8 @@ export interface TriedRow {
   fresh: Schemas["ImportedTransfer"][];
   /** What the books said against it, and of which part. */
   refusal?: { item: Item; part: "payment" | "fee" };
+  /** Its fee is refused, and its payment is in the books. */
+  paid?: boolean;
 }
 
 export interface Wish {
@@ -55,7 +57,7 @@ function judge(row: Schemas["ImportRow"], items: Map<Transfer, Item>): TriedRow 
     if (!item) continue;
     // Each is tried alone, so a fee does not find the money that its payment will bring.
     const funded = fresh.length > 0 && item.code === "insufficient_funds" && !item.replayed;
-    if (item.status !== "posted" && !funded) return { row, fate: "refused", fresh: [], refusal: { item, part } };
+    if (item.status !== "posted" && !funded) return { row, fate: "refused", fresh: [], refusal: { item, part }, paid: one === row.fee && Boolean(row.payment) && fresh.length === 0 };
     if (!item.replayed) fresh.push(one);
   }
   return { row, fate: fresh.length > 0 ? "new" : "here", fresh };
@@ -108,7 +110,7 @@ export function isSpent(tried: TriedRow): boolean {
 export function refusalText(tried: TriedRow): string {
   const { item, part } = tried.refusal ?? {};
   const cause = isConflict(tried) ? "Its id belongs to another payment." : codeText(item?.code ?? "invalid_field");
-  return part === "fee" ? `Its fee: ${cause}` : cause;
+  return part === "fee" ? `${tried.paid ? "The payment is in the books but not its fee" : "Its fee"}: ${cause}` : cause;
 }
 
 /** As `ledgerctl import --rejects` writes them, to be mended and dropped again. The door has made the cells safe for spreadsheets. */
