@@ -31,7 +31,8 @@ test("the verdict follows the nodes that know best", () => {
 test("nodes that hear each other do not prove that payments work", () => {
   assert.match(said({ views: whole, alerts: alerts("DiskFull", "page", "dc1", "dc2") }), /^bad: Payments stand still\. dc1 and dc2 cannot use their disks/);
   assert.match(said({ views: whole }, { payments: 10, failed: 9 }), /^bad: Most payments of the last minute failed/);
-  assert.equal(said({ views: whole, alerts: alerts("Lagging", "ticket", "dc3") }), "wait: Payments work. dc3 is catching up. 1 alert needs a person.");
+  assert.equal(said({ views: whole, alerts: alerts("Lagging", "ticket", "dc3") }), "wait: Payments work. dc3 is catching up. 1 alert is open.");
+  assert.equal(said({ views: whole, alerts: alerts("BooksDiffered", "page", "dc3") }), "bad: Payments work, but a person is needed. 1 alert is open.");
 });
 
 test("what was not measured is a gap, and a node that dies keeps its past", () => {

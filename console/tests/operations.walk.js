@@ -116,16 +116,18 @@ walk("Now follows the loss of the data centre that served it, of a second, and o
       if (wanted.test((await page.getByRole("main").innerText()).replace(/\s+/g, " "))) return true;
       if (asking.size === 0) await page.clock.fastForward(1000);
     }, String(wanted));
-  await soon(/Payments work\..*dc1 Serving.*dc2 Serving.*dc3 Serving.*Payments a second/);
+  await soon(/Payments work.*dc1 Serving.*dc2 Serving.*dc3 Serving.*Payments a second/);
   await page.locator("html[data-loaded]").waitFor();
   await check(page, "now");
+  await page.getByRole("img", { name: "Payments a second" }).hover();
+  await sees(page, /dc2: (not measured|\d)/);
   await page.getByText("Numbers: Answered within").click();
   await sees(page.getByRole("table", { name: "Answered within" }), /\d\d:\d\d [\d. ]+ [\d. ]+/);
   await page.getByText("Numbers: Answered within").click();
 
   await cluster.kill("dc1");
   await pay(cluster, "without-dc1", "dc2");
-  await soon(/Payments work\. dc1 does not answer\. One more loss would stop payments\..*NodeAway.*dc1 Does not answer 3 of 3 shards not known.*leave out dc1/);
+  await soon(/Payments work[^.]*\. dc1 does not answer\. One more loss would stop payments\..*NodeAway.*dc1 Does not answer 3 of 3 shards not known.*leave out dc1/);
   await page.getByText("3 of 3 shards lack a copy").click();
   await sees(page.getByRole("table", { name: "Shards" }), "0 Work 2 of 3");
   await check(page, "now-one-lost");

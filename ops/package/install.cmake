@@ -40,7 +40,7 @@ foreach(part preact uplot)
   install(FILES console/node_modules/${part}/LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME LICENSE.${part} COMPONENT server OPTIONAL)
 endforeach()
 install(CODE "
-  if(CMAKE_INSTALL_PREFIX MATCHES /_CPack_Packages/ AND NOT EXISTS \"${PROJECT_BINARY_DIR}/api/console/index.html\")
+  if(\"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}\" MATCHES /_CPack_Packages/ AND NOT EXISTS \"${PROJECT_BINARY_DIR}/api/console/index.html\")
     message(FATAL_ERROR \"ledgerd was built without the console: run ops/install-packages --no-clients, and build again\")
   endif()" COMPONENT server)
 

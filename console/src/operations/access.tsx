@@ -45,7 +45,7 @@ export default function Access({ query, zone }: PageProps) {
   return (
     <>
       <Headline about={`Times in ${zoneText(zone)}`} title="Who asked for what, and who was turned away.">
-        Corrections and administration are noted here before they are carried out. A line says that a request was taken in, not how it ended.
+        Corrections and administration are noted here. A line says that a request was taken in, not how it ended.
       </Headline>
       <Filter key={caller} caller={caller ?? ""} />
       <Shown read={read} doing="Reading the journal">

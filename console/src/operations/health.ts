@@ -111,11 +111,11 @@ export function verdictOf(health: Health, lately?: { payments: number; failed: n
     ...lost,
     ...(isFrail ? ["One more loss would stop payments."] : []),
     ...sentence(named("behind"), "is catching up", "are catching up"),
-    ...(firing.length > 0 ? [`${counted(firing.length, "alert needs", "alerts need")} a person.`] : []),
+    ...(firing.length > 0 ? [`${counted(firing.length, "alert is", "alerts are")} open.`] : []),
   ];
   if (lately && 2 * lately.failed > lately.payments)
     return { tone: "bad", title: "Most payments of the last minute failed.", more: ["Enough data centres are there now.", ...more].join(" ") };
-  const tone = firing.some(({ alert }) => alert.severity === "page") ? "bad" : more.length > 0 ? "wait" : undefined;
-  if (tone) return { tone, title: "Payments work.", more: more.join(" ") };
+  if (firing.some(({ alert }) => alert.severity === "page")) return { tone: "bad", title: "Payments work, but a person is needed.", more: more.join(" ") };
+  if (more.length > 0) return { tone: "wait", title: "Payments work.", more: more.join(" ") };
   return { title: "Payments work.", more: health.alerts.length > 0 ? "An alert has just begun; it may pass by itself." : "Every data centre is there." };
 }
