@@ -71,7 +71,7 @@ inline AuditReport MadeUpReport() {
     for (int i = 0; i < 5; ++i) {
       report.largest.push_back({"main", absl::StrCat("settle-2026-0", i + 1), absl::StrCat("bank-", i),
                                 "clearing-house", asset, static_cast<Uint128>(950'000'000 - i * 31'000'000),
-                                kBegin + i * 900 * kHourUs, "Settlement <b>"});
+                                kBegin + kHourUs * 900 * i, "Settlement <b>"});
     }
   }
   for (int i = 0; i < 3; ++i)
