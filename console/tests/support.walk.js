@@ -72,7 +72,7 @@ const walk = walks({ prepare, config: { issuers: [issuer] } });
 
 walk("signing in lands where the link led, keeps no key, and reaches new tabs", async ({ cluster, open }) => {
   const page = await open(undefined, "#/main/payment/top-up");
-  await page.getByLabel("Key or access token").fill("no such key");
+  await page.getByLabel("Key or access token").fill("no-such-key");
   await page.keyboard.press("Enter");
   await sees(page, "This key or token is not taken.");
   await check(page, "sign-in");
@@ -341,9 +341,13 @@ walk("the keyboard alone finds and refunds", async ({ cluster, open }) => {
   await sees(page, "will move");
   await press("Escape");
   await focus("Refund up to");
+  await page.keyboard.down("Enter");
+  await sees(page, "1.00 EUR will move");
+  await page.keyboard.down("Enter"); // held down, which refunds nothing
+  await page.keyboard.up("Enter");
+  await page.keyboard.type("0,40");
+  await sees(page, "0.40 EUR will move");
   await press("Enter");
-  await sees(page, "will move");
-  await page.keyboard.type("0,40\n");
   await focus("Paid, partly refunded");
   assert.equal(await refunded(cluster, "keys-1"), "40");
 });
@@ -391,12 +395,25 @@ walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid
   await pay(cluster, "lost", "900");
   const page = await open("sam", "#/main/payment/lost");
   await fillRefund(page, "2");
-  let losing = true;
-  await page.route("**/reverse", async (route) => {
-    if (!losing) return route.fallback();
+  const busy = (route) => route.fulfill({ status: 503, json: { code: "unavailable", retryable: true } });
+  const inDoubt = (route) => route.fulfill({ status: 202, json: { status: "in_doubt" } });
+  const lost = async (route) => {
     await cluster.call("POST", new URL(route.request().url()).pathname, route.request().postDataJSON(), { as: "sam" });
     await route.abort();
-  });
+  };
+  let answers = [busy];
+  await page.route("**/reverse", (route) => (answers.length > 1 ? answers.shift() : answers[0])(route));
+  await submit(page).click();
+  await sees(page, "Not carried out. Nothing was changed.");
+  // The button is away during each try, and might go between the press and the release of a real click.
+  await until(async () => {
+    await button(page, "Stop trying").evaluateAll((found) => found[0]?.click());
+    return button(page, "Cancel").isVisible();
+  }, "the page stops trying");
+  assert.equal(await refunded(cluster, "lost"), "0");
+
+  // A 503 to a repeat proves nothing about the try before it.
+  answers = [lost, inDoubt, busy];
   await submit(page).click();
   await sees(page.getByRole("alert"), /(Not known yet|Still not known) whether money moved/);
   await check(page, "unknown");
@@ -406,7 +423,7 @@ walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid
   assert.equal(await button(page, /^Refund/).count(), 0);
   await visit(page, "#/main/accounts?prefix=a");
   await sees(page.locator(".news"), /Refund 2.00 EUR to alice: .* whether money moved/);
-  losing = false;
+  answers = [(route) => route.fallback()];
   await sees(page.locator(".news"), "Done.");
   assert.equal(await refunded(cluster, "lost"), "200");
 });

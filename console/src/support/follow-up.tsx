@@ -53,10 +53,14 @@ export function refundRefusalText(problem: Problem, story: Story): string {
   return lessens ? `${short.id} has too little to give back.` : problemText(problem);
 }
 
-function useSettled<T>(value: T, ms: number): T {
-  const [settled, settle] = useState(value);
+// Nothing is sent before its trial is on the screen, and that comes later than the second Enter of a hasty hand.
+const SETTLE_MS = 300;
+
+/** The value once it has stayed for a while; at first undefined. */
+function useSettled<T>(value: T): T | undefined {
+  const [settled, settle] = useState<T>();
   useEffect(() => {
-    const timer = setTimeout(() => settle(value), ms);
+    const timer = setTimeout(() => settle(value), SETTLE_MS);
     return () => clearTimeout(timer);
   }, [value]);
   return settled;
@@ -86,13 +90,14 @@ function Form({ title, button, deed, onSubmit, onClose, children }: FormProps) {
     event.preventDefault();
     onSubmit?.();
   };
-  const escape = (event: KeyboardEvent) => {
+  const onKey = (event: KeyboardEvent) => {
+    if (event.key === "Enter" && event.repeat) event.preventDefault();
     if (event.key !== "Escape" || deed.busy) return;
     event.preventDefault();
     onClose();
   };
   return (
-    <form class="panel stack no-print" aria-label={title} onSubmit={submit} onKeyDown={escape}>
+    <form class="panel stack no-print" aria-label={title} onSubmit={submit} onKeyDown={onKey}>
       <h2>{title}</h2>
       {children}
       <div class="actions">
@@ -128,7 +133,7 @@ export function RefundForm({ story, asset, deed, onClose }: Props) {
   // A whole refund names no amount, and so works in a cluster whose upgrade is unfinished.
   const part = (minor: bigint) => (String(minor) === payment.amount ? undefined : String(minor));
 
-  const tried = useSettled(amount, 200);
+  const tried = useSettled(amount);
   const trial = useRead(async (signal) => {
     if (tried === undefined) return undefined;
     const body = { id: `trial-${crypto.randomUUID()}`, amount: part(tried) };
@@ -143,9 +148,9 @@ export function RefundForm({ story, asset, deed, onClose }: Props) {
       const body = { id: await nextId("refund", story), amount: part(minor), reference: reason.trim() || undefined };
       return { what, whether: "money moved", request: request("post", "/v1/ledgers/{ledger}/transfers/{id}/reverse", { ledger, id: payment.id }, body) };
     });
-  const refused = tried === amount && trial.data;
+  const wouldWork = tried === amount && trial.at && !trial.data;
   return (
-    <Form title="Refund" button={what} deed={deed} onClose={onClose} onSubmit={amount === undefined || refused ? undefined : () => refund(amount)}>
+    <Form title="Refund" button={what} deed={deed} onClose={onClose} onSubmit={amount === undefined || !wouldWork ? undefined : () => refund(amount)}>
       <AmountField label="Amount" asset={asset} value={text} onInput={setText} wrong={wrong} hint={`Up to ${amountText(most, asset)}.`} readOnly={deed.busy} focused />
       <Field label="Reason (optional)" value={reason} onInput={setReason} maxLength={256} hint="Stays in the books for ever: no names or addresses." readOnly={deed.busy} />
       <div class="preview" aria-live="polite">
@@ -162,6 +167,7 @@ export function RefundForm({ story, asset, deed, onClose }: Props) {
 export function GiveUpForm({ story, asset, deed, onClose }: Props) {
   const { ledger, payment } = story;
   const [reason, setReason] = useState("");
+  const settled = useSettled(true);
   const isPlan = payment.kind === "plan";
   const amount = amountText(payment.remaining_amount ?? payment.amount ?? 0n, asset);
   const trial = useRead((signal) => refusalOf(call("post", "/v1/ledgers/{ledger}/transfers/{id}/void", { ledger, id: payment.id, dry_run: true }, {}, { signal })), []);
@@ -172,7 +178,7 @@ export function GiveUpForm({ story, asset, deed, onClose }: Props) {
       return { what, whether: "it was given up", request: request("post", "/v1/ledgers/{ledger}/transfers/{id}/void", { ledger, id: payment.id }, body) };
     });
   return (
-    <Form title={isPlan ? "Give up the plan" : "Give up the hold"} button={what} deed={deed} onClose={onClose} onSubmit={trial.data ? undefined : giveUp}>
+    <Form title={isPlan ? "Give up the plan" : "Give up the hold"} button={what} deed={deed} onClose={onClose} onSubmit={settled && trial.at && !trial.data ? giveUp : undefined}>
       <Field label="Reason (optional)" value={reason} onInput={setReason} maxLength={256} hint="Stays in the books for ever: no names or addresses." readOnly={deed.busy} focused />
       <div class="preview" aria-live="polite">
         <Shown read={trial} doing="Trying it out">
