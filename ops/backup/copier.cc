@@ -78,6 +78,7 @@ absl::StatusOr<int64_t> Copier::Begin() {
   cluster_id_ = page->head.cluster_id;
   absl::StatusOr<ArchiveView> archive = ReadArchive(store_, cluster_id_);
   if (!archive.ok()) return WaitForStore(archive.status());
+  found_complete_at_us_ = archive->complete_at_us();
   archive->whole.resize(page->head.shards);
   writer_name_ = options_.name_writer();
   copy_.emplace(cluster_id_, archive->whole, archive->main_ledger);

@@ -64,6 +64,8 @@ class Copier {
   const std::string& cluster_id() const { return cluster_id_; }
   /// All that there was then is in the store; 0: not known yet.
   int64_t complete_at_us() const { return complete_at_us_; }
+  /// The same of what earlier writers left; 0: none ever came so far, or the store was not read yet.
+  int64_t found_complete_at_us() const { return found_complete_at_us_; }
   uint64_t copied_entries() const { return copied_entries_; }
   uint64_t copied_bytes() const { return copied_bytes_; }
   uint64_t stored_bytes() const {
@@ -102,6 +104,7 @@ class Copier {
   int64_t noted_us_ = 0;
   int64_t checked_us_ = 0;
   int64_t complete_at_us_ = 0;
+  int64_t found_complete_at_us_ = 0;
   uint64_t copied_entries_ = 0;
   uint64_t copied_bytes_ = 0;
   uint64_t stored_bytes_ = 0;  // by writers before this one

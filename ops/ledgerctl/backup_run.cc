@@ -90,8 +90,11 @@ class Display {
 
   void Show() {
     const int64_t now_us = clock_.WallMicros();
-    if (copier_.complete_at_us() > 0)
-      complete_at_us_.store(copier_.complete_at_us(), std::memory_order_relaxed);
+    // A writer that is started again and again must not make an old backup look new.
+    const int64_t complete_at_us =
+        copier_.complete_at_us() > 0 ? copier_.complete_at_us() : copier_.found_complete_at_us();
+    if (complete_at_us > 0) complete_at_us_.store(complete_at_us, std::memory_order_relaxed);
+    ever_whole_ = complete_at_us > 0;
     entries_.Set(static_cast<int64_t>(copier_.copied_entries()));
     bytes_.Set(static_cast<int64_t>(copier_.stored_bytes()));
     const bool up_to_date = copier_.complete_at_us() > 0 && now_us - copier_.complete_at_us() < kLateUs;
@@ -123,10 +126,11 @@ class Display {
     if (clock_.MonotonicMicros() - told_us_ < kSayUs) return;
     told_us_ = clock_.MonotonicMicros();
     RefreshAge();
+    const std::string trouble = trouble_.empty() && !ever_whole_ ? "no copy is whole yet" : trouble_;
     std::string body;
     JsonFields(&body)
         .Number("age_seconds", age_.value())
-        .Text("trouble", trouble_.substr(0, limits::kRemarkBytesMax / 3));
+        .Text("trouble", trouble.substr(0, limits::kRemarkBytesMax / 3));
     for (size_t i = 0; i < client.endpoints(); ++i)
       client.Send({.method = HttpMethod::kPut,
                    .target = "/v1/backups/" + name,
@@ -146,7 +150,8 @@ class Display {
   Gauge& entries_;
   Gauge& bytes_;
   SystemClock clock_;
-  std::atomic<int64_t> complete_at_us_;  // until the first copy is complete: when it began
+  std::atomic<int64_t> complete_at_us_;  // until a complete copy is known: when it began
+  bool ever_whole_ = false;
   int64_t said_us_ = 0;
   int64_t told_us_ = 0;
   bool up_to_date_ = false;

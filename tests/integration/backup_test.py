@@ -5,6 +5,7 @@ import os
 import re
 import signal
 import subprocess
+import time
 import unittest
 import urllib.request
 
@@ -120,6 +121,19 @@ class BackupTest(unittest.TestCase):
                         file.write(bytes([byte[0] ^ 1]))
         code, drill = self.drill(folder)
         self.assertEqual((code, drill["verdict"]), (3, "incomplete"), drill)
+
+    def test_a_new_writer_does_not_make_an_old_backup_look_new(self):
+        with S3Store() as store:
+            subprocess.run(self.arguments(store.url, "--once"), env={**os.environ, **store.environment}, capture_output=True, check=True)
+            time.sleep(3)
+            self.pay(1)
+            store.stalls, began = 0.4, time.monotonic()
+            with self.writer(store.url, environment=store.environment) as (_, metrics):
+                def is_older_than_the_writer():
+                    with contextlib.suppress(OSError):
+                        return self.metric(metrics, "paxledger_backup_age_seconds") > time.monotonic() - began + 1
+                until(is_older_than_the_writer, 20, "the age is that of the store's copy")
+                store.stalls = 0
 
     def test_an_object_store_that_refuses_stalls_and_loses(self):
         with S3Store() as store, self.writer(store.url, environment=store.environment) as (process, metrics):
