@@ -71,6 +71,30 @@ walk("the month is read for any day, closed by its name, and downloaded", async 
   assert.match((await downloaded(page, "Download the table")).text, /"customer:000","EUR","credit",0\.00,2\.50,12400\.00,12397\.50/);
 });
 
+walk("under four eyes a month stays open until a second person approves, and can be asked for anew", async ({ cluster, open }) => {
+  await makeLedger(cluster, "strict", ["bank", "shop"], [["2025-11-03", "bank", "shop", "100"]]);
+  await cluster.must("PUT", "/v1/ledgers/strict/four-eyes", { periods: true });
+  const page = await open("fiona", "#/strict/month?on=2025-11-30");
+  const ask = async (news) => {
+    await press(page, "Close November 2025");
+    await page.getByLabel("Type “November 2025”").fill("November 2025");
+    await press(page, "Ask for a second person");
+    await sees(page, news);
+  };
+  await ask("Waiting for a second person. Nothing was changed yet");
+  const [{ id, digest }] = (await cluster.must("GET", "/v1/ledgers/strict/approvals")).data;
+  await cluster.must("POST", `/v1/ledgers/strict/approvals/${id}/decline`, { digest }, { as: "sue" });
+  await ask("This closing was declined before.");
+  await ask("Waiting for a second person. Nothing was changed yet");
+  assert.deepEqual((await cluster.must("GET", "/v1/ledgers/strict/periods")).data, []);
+
+  const second = await open("sue", "#/strict/waiting", { at: "dc2" });
+  await second.getByRole("link", { name: "Close a period" }).click();
+  await press(second, /^Approve: Close the books through 30\sNov\s2025$/);
+  await sees(page, /The day is closed: this stands for ever\. A second person approved it\. It was carried out\./);
+  assert.deepEqual((await cluster.must("GET", "/v1/ledgers/strict/periods")).data.map(({ through }) => through), ["2025-11-30"]);
+});
+
 walk("a file is previewed, posted once, and its refused rows are mended", async ({ cluster, open }) => {
   await makeLedger(cluster, "giro", ["bank"]);
   const file = [
@@ -154,6 +178,15 @@ walk("a question of the reader is answered, and a row that the books have refuse
   await press(page, "Post 1 payment");
   await sees(page, "1 payment was posted. 1 row: 1 in the books.");
   assert.deepEqual([await balance(cluster, "wallets", "ann"), await balance(cluster, "wallets", "fees")], ["0", "200"]);
+
+  // Money moves, though the fee that follows is refused.
+  await cluster.must("POST", "/v1/ledgers/wallets/accounts", { id: "till", asset: "EUR/2", limit: "debits_must_not_exceed_credits" });
+  await choose(page, "small.csv", "date,text,amount,fee\n2025-03-05,three,1,2\n");
+  await page.getByLabel("Account for fees").fill("fees");
+  await nameAccounts(page, "till", "shop");
+  await press(page, "Post 1 payment");
+  await sees(page, /1 payment was posted\..*1 payment is in the books without its fee\./);
+  assert.equal(await balance(cluster, "wallets", "till"), "100");
 });
 
 walk("a statement's difference is explained and its open lines are worked through", async ({ cluster, open }) => {
@@ -245,7 +278,7 @@ walk("an import outlives its data centre and lost answers, and pays each row onc
   await sees(page, "Not known yet whether money moved for 500 rows.");
   await check(page, "import-unknown");
   await press(page, "Stop posting");
-  await sees(page, /Of 500 no outcome was heard\. 701 more can be\. 1 201 rows: 701 new, 500 in the books\./);
+  await sees(page, "many.csv into large Of 500 payments no outcome was heard. 701 more can be. 1 201 rows: 701 new, 500 in the books.");
   await press(page, "Post 701 payments");
   await sees(page, "Not known yet whether money moved for 500 rows.");
   await cluster.kill("dc1");

@@ -44,13 +44,15 @@ async function prepare(cluster) {
     ...[LONG, "wide"].map((id) => ({ id, asset: "WEI/18", metadata: { [`<i>name</i>`]: NASTY } })),
     ...Array.from({ length: 120 }, (_, n) => ({ id: `customer:${1000 + n}`, asset: "JPY/0" })),
   ];
-  await cluster.must("POST", `${MAIN}/accounts/batch`, { accounts });
+  const isOpen = ({ status }) => status === "opened" || status === "exists";
+  await until(async () => (await cluster.must("POST", `${MAIN}/accounts/batch`, { accounts })).data.every(isOpen), "the accounts are open");
   await pay(cluster, "top-up", "1240000", { debit_account: "bank", credit_account: "alice", reference: "salary", effective_date: "2025-12-01" });
   await pay(cluster, "pay-1", "1050", { reference: "invoice 7001 shirts", effective_date: "2025-12-03" });
   await pay(cluster, "pay-2", "1250", { reference: "invoice 7002 socks", effective_date: "2025-12-04" });
   await pay(cluster, "yen", "1250", { debit_account: "customer:1000", credit_account: "customer:1001", effective_date: "2025-12-04" });
   await pay(cluster, "room", "8000", { credit_account: "hotel", pending: true, timeout_seconds: 86400 });
-  // So that "today" has a payment also if midnight comes now.
+  // So that "today" has a payment before midnight and after it.
+  await pay(cluster, "day", "3", { debit_account: "customer:1002", credit_account: "customer:1003" });
   await pay(cluster, "night", "3", { debit_account: "customer:1002", credit_account: "customer:1003", effective_at: new Date(Date.now() + 3_600_000).toISOString() });
   await until(async () => (await cluster.call("GET", `${MAIN}/transfers?amount=1`)).status === 200, "the index is there");
 }
@@ -170,6 +172,10 @@ walk("a payment is refunded in parts, and a double click or a second tab pays on
   assert.equal(await refunded(cluster, "pay-1"), "400");
   await sees(page.getByRole("table"), /Paid −10.50 EUR \+10.50 EUR .* Refunded \+4.00 EUR −4.00 EUR/);
   await check(page, "payment");
+  await page.setViewportSize({ width: 360, height: 720 });
+  const step = await button(page, /^Refund up to/).boundingBox();
+  assert.equal(Math.round(step.y + step.height), 712, "on a narrow screen the next step is at the lower edge");
+  await page.setViewportSize({ width: 1200, height: 720 });
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await button(page, "Copy summary").click();
   assert.match(await until(() => page.evaluate(() => navigator.clipboard.readText()), "it is copied"), /^Payment pay-1 in main, .*\(Berlin\)\nPaid, partly refunded\. 10\.50\sEUR moved/);
@@ -192,7 +198,7 @@ walk("a payment is refunded in parts, and a double click or a second tab pays on
   assert.equal(await refunded(cluster, "pay-1"), "1050");
 });
 
-walk("a refund that the books refuse says why, and works once they can bear it", async ({ cluster, open }) => {
+walk("a refund that the books refuse says why, one that a program has made meanwhile is not made again, and the rest is paid", async ({ cluster, open }) => {
   await pay(cluster, "paper", "300", { credit_account: "kiosk" });
   const page = await open("sam", "#/main/payment/paper");
   await fillRefund(page, "3");
@@ -203,7 +209,12 @@ walk("a refund that the books refuse says why, and works once they can bear it",
   await sees(page, "This would be refused. kiosk has too little to give back.");
   await button(page, "Cancel").click();
   await pay(cluster, "kiosk-in", "300", { debit_account: "bank", credit_account: "kiosk" });
-  await fillRefund(page, "3");
+  await fillRefund(page, "1");
+  await cluster.must("POST", `${MAIN}/transfers/paper/reverse`, { id: "by-the-shop", amount: "100" });
+  await submit(page).click();
+  await sees(page, "Somebody else was faster. Nothing of yours was done.");
+  await headline(page, "1.00 EUR of it went back.");
+  await fillRefund(page, "2");
   await submit(page).click();
   await headline(page, "All of it went back.");
   await visit(page, "#/main/payment/kiosk-out");
@@ -211,7 +222,8 @@ walk("a refund that the books refuse says why, and works once they can bear it",
 });
 
 walk("refusals, holds and plans are told in plain words", async ({ cluster, open }) => {
-  const refuse = (id, more) => cluster.call("POST", `${MAIN}/transfers`, { id, debit_account: "bob", credit_account: "shop", amount: "1999", ...more });
+  const refuse = (id, more) =>
+    until(async () => (await cluster.call("POST", `${MAIN}/transfers`, { id, debit_account: "bob", credit_account: "shop", amount: "1999", ...more })).status === 422, `${id} is refused`);
   await refuse("no-funds", { reference: "concert" });
   await refuse("typo", { debit_account: "alcie" });
   await pay(cluster, "car", "5000", { credit_account: "hotel", pending: true });
@@ -277,6 +289,9 @@ walk("an account shows its holds and the statement of any day, and the list turn
   await check(page, "accounts");
   await button(page, "Back").click();
   await sees(page, "customer:1000 Open −1 250 JPY");
+  const all = (await downloaded(page, "Download all")).text.trim().split("\r\n");
+  assert.equal(all.length, 121);
+  assert.match(all[1], /^"main","customer:1000","[^"]+Z","Open","credit","JPY",-1250,-1250$/);
 });
 
 walk("markup, line breaks and right-to-left marks stay text, and the longest names stay in place", async ({ cluster, open }) => {
@@ -358,7 +373,7 @@ walk("a large refund waits for a second person, who declines or approves", async
   const ask = async () => {
     await button(page, /^Refund up to/).click();
     await page.getByLabel("Reason").fill("never delivered");
-    await submit(page).click();
+    await button(page, /^Ask for a second person: Refund 1\s500.00\sEUR to alice$/).click();
   };
   await ask();
   await sees(page, "Waiting for a second person.");
@@ -389,6 +404,7 @@ walk("a large refund waits for a second person, who declines or approves", async
   await button(second, /^Approve/).dblclick();
   await headline(second, "sue approved it, and it was carried out.");
   assert.equal(await refunded(cluster, "sofa"), "150000");
+  assert.doesNotMatch(await sees(page, /All of it went back\..*A second person approved it\. It was carried out\./), /Nothing was changed/);
 });
 
 walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid once", async ({ cluster, open }) => {
@@ -421,7 +437,9 @@ walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid
   await page.reload();
   await sees(page.getByRole("alert"), "whether money moved.");
   assert.equal(await button(page, /^Refund/).count(), 0);
+  await page.route("**/accounts?*", busy);
   await visit(page, "#/main/accounts?prefix=a");
+  assert.doesNotMatch(await sees(page, "Could not be read."), /Nothing was changed/);
   await sees(page.locator(".news"), /Refund 2.00 EUR to alice: .* whether money moved/);
   answers = [(route) => route.fallback()];
   await sees(page.locator(".news"), "Done.");

@@ -115,7 +115,8 @@ async function begin(place: string, make: Wish | (() => Promise<Wish>)): Promise
   try {
     wish = typeof make === "function" ? await make() : make;
   } catch (thrown) {
-    return note(place, { ...entry, outcome: { kind: "failed", problem: asProblem(thrown), doubt: false } });
+    note(place, { ...entry, outcome: { kind: "failed", problem: asProblem(thrown), doubt: false } });
+    return deedsEnded.set(deedsEnded.value + 1);
   }
   await pursue(place, { ...entry, wish }, wish);
 }

@@ -1,4 +1,5 @@
 import { allRows, get } from "./calls";
+import { asProblem } from "./problem";
 import { may } from "./session";
 import type { Schemas } from "./types";
 
@@ -7,6 +8,15 @@ const PAGE = 1000;
 /** The first thousand. */
 export function listLedgers(): Promise<Schemas["Ledger"][]> {
   return may("ledgers:read") ? allRows((cursor) => get("/v1/ledgers", { limit: PAGE, cursor }), PAGE) : Promise.resolve([]);
+}
+
+/** What waits for a second person. Undefined where the role or the cluster cannot tell; the door enforces it all the same. */
+export async function readFourEyes(ledger: string, signal: AbortSignal): Promise<Schemas["FourEyes"] | undefined> {
+  if (!may("ledgers:read")) return undefined;
+  return get("/v1/ledgers/{ledger}/four-eyes", { ledger }, { signal }).catch((thrown) => {
+    if (asProblem(thrown).passes && asProblem(thrown).code !== "upgrade_unfinished") throw thrown;
+    return undefined;
+  });
 }
 
 /** All requests that wait for a second person. */

@@ -1,6 +1,8 @@
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { request } from "../door/calls";
 import { useDeed } from "../door/deeds";
+import { readFourEyes } from "../door/lists";
+import { useRead } from "../door/read";
 import { may } from "../door/session";
 import type { Schemas } from "../door/types";
 import { href } from "../frame/router";
@@ -19,6 +21,13 @@ interface Props {
 
 export function Closing({ ledger, through, closedThrough }: Props) {
   const deed = useDeed<Schemas["Period"]>("close", ledger);
+  const closes = may("periods:close");
+  const needsTwo = useRead(async (signal) => (closes ? readFourEyes(ledger, signal) : undefined), [ledger, closes]).data?.periods;
+  // The same request would meet the same no for a day; named after that no, it is a new one.
+  const [declined, setDeclined] = useState<string>();
+  useLayoutEffect(() => {
+    if (deed.outcome?.kind === "failed" && deed.outcome.problem.code === "approval_decided") setDeclined(deed.outcome.problem.approval?.id);
+  }, [deed.outcome]);
   // The day is fixed when the question is put, whatever the page reads meanwhile.
   const [asked, setAsked] = useState<string>();
   const [typed, setTyped] = useState("");
@@ -31,7 +40,7 @@ export function Closing({ ledger, through, closedThrough }: Props) {
   const close = (event: Event, day: string) => {
     event.preventDefault();
     if (!namesPeriod(typed, day)) return setTried(true);
-    const sent = request("post", "/v1/ledgers/{ledger}/periods", { ledger }, { through: day });
+    const sent = request("post", "/v1/ledgers/{ledger}/periods", { ledger }, { through: day }, declined ? { "Idempotency-Key": `after-${declined}` } : undefined);
     deed.run({ what: `Close ${periodName(day)}`, whether: `${periodName(day)} is closed`, request: sent });
     ask(undefined);
   };
@@ -40,11 +49,12 @@ export function Closing({ ledger, through, closedThrough }: Props) {
       <DeedNews
         deed={deed}
         done={(period) => <>{periodName(period.through)} is closed. <a href={href(ledger, "period", period.through)}>Show its report</a></>}
+        refused={({ code }) => (code === "approval_decided" ? "This closing was declined before. Close it once more to ask anew." : undefined)}
       />
       {through && (
         <div class="actions no-print">
-          {may("periods:close") ? (
-            <button type="button" class="primary" aria-disabled={deed.busy} onClick={() => deed.busy || ask(through)}>
+          {closes ? (
+            <button type="button" class="primary next" aria-disabled={deed.busy} onClick={() => deed.busy || ask(through)}>
               Close {periodName(through)}
             </button>
           ) : (
@@ -57,11 +67,11 @@ export function Closing({ ledger, through, closedThrough }: Props) {
           <form class="stack" onSubmit={(event) => close(event, asked)}>
             <p>
               This closes {daysText(closedThrough && addDays(closedThrough, 1), asked)} in {ledger}. Nothing can be dated into them afterwards, and
-              there is no way back: corrections go to {dayText(addDays(asked, 1))} or later.
+              there is no way back: corrections go to {dayText(addDays(asked, 1))} or later.{needsTwo && " They stay open until a second person approves."}
             </p>
             <Field label={`Type “${periodName(asked)}”`} value={typed} onInput={setTyped} wrong={tried && !namesPeriod(typed, asked) && "That is not its name."} />
             <div class="actions">
-              <button class="primary">Close it for ever</button>
+              <button class="primary">{needsTwo ? "Ask for a second person" : "Close it for ever"}</button>
               <button type="button" onClick={() => ask(undefined)}>Leave it open</button>
             </div>
           </form>

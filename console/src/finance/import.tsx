@@ -81,13 +81,14 @@ function Progress({ desk, posting }: { desk: string; posting: Posting }) {
 }
 
 /** What a posting that has ended did not get done. */
-function Aftermath({ posting: { total, posted, refused, unknown, problem } }: { posting: Posting }) {
+function Aftermath({ posting: { total, posted, refused, unknown, feesRefused, problem } }: { posting: Posting }) {
   const unsent = total - posted - refused - unknown;
-  if (posted === total && !problem) return null;
+  if (posted === total && feesRefused === 0 && !problem) return null;
   return (
     <Notice tone={unknown > 0 ? "wait" : "bad"} urgent>
       {unknown > 0 && <strong>Not known whether money moved for {counted(unknown, "row")}. </strong>}
       {refused > 0 && `The books refused ${counted(refused, "row")} after all. `}
+      {feesRefused > 0 && `${counted(feesRefused, "payment is in the books without its fee", "payments are in the books without their fees")}. `}
       {unsent > 0 && `${counted(unsent, "row was", "rows were")} not sent. `}
       {posted + refused === total && problem && "The import's report was not kept. "}
       {problem && problemText(problem)} The rows say how each stands now; posting again pays nothing twice.
@@ -171,6 +172,12 @@ function readAs({ preview }: Trial): string {
   return [said("amount"), said("fee"), said("date"), mapping.decimal && `decimal ${mapping.decimal}`, order].filter(Boolean).join(", ");
 }
 
+/** With rows in doubt, "0 were posted" would be more than is known. */
+function postedText({ posted, unknown }: Posting): string {
+  if (unknown === 0) return `${counted(posted, "payment was", "payments were")} posted.`;
+  return `${posted > 0 ? `At least ${counted(posted, "payment was", "payments were")} posted. ` : ""}Of ${counted(unknown, "payment")} no outcome was heard.`;
+}
+
 function Preview({ plan, posting, ...props }: StepProps & { plan: Plan; posting?: Posting }) {
   const { ledger, wish, trial } = props;
   const [changing, setChanging] = useState(false);
@@ -179,10 +186,10 @@ function Preview({ plan, posting, ...props }: StepProps & { plan: Plan; posting?
   const shifted = idsHaveShifted(plan, trial.rows);
   const can = shifted ? "Its ids have shifted." : fresh > 0 ? `${counted(fresh, "payment")} can be.` : "No row can be.";
   const title = posting
-    ? `${counted(posting.posted, "payment was", "payments were")} posted.${posting.unknown > 0 ? ` Of ${countText(posting.unknown)} no outcome was heard.` : ""}${fresh > 0 ? ` ${countText(fresh)} more can be.` : ""}`
+    ? `${postedText(posting)}${fresh > 0 ? ` ${countText(fresh)} more can be.` : ""}`
     : here > 0 && fresh + rejects.length === 0
       ? "Nothing to post: all of it is here already."
-      : `Nothing ${here > 0 ? "new " : ""}has been posted yet. ${can}`;
+      : `Nothing ${here > 0 || trial.rows.some(({ paid }) => paid) ? "new " : ""}has been posted yet. ${can}`;
   const parts: [number, string][] = [[fresh, "new"], [here, posting ? "in the books" : "here already"], [of("refused").length, "refused"], [doubtful, "in doubt"], [of("skipped").length, "no payment"]];
   const post = () => {
     arrival.headline = true;
@@ -210,7 +217,7 @@ function Preview({ plan, posting, ...props }: StepProps & { plan: Plan; posting?
       <Missing ledger={ledger} accounts={trial.missing} asset={plan.asset} />
       {(doubtful > 0 || wish.takesDoubtful) && <TakeDoubtful {...props}>Take rows in doubt as new payments, although they may have been posted before</TakeDoubtful>}
       <div class="actions">
-        {fresh > 0 && !shifted && !changing && <button type="button" class="primary" onClick={once(post)}>Post {counted(fresh, "payment")}</button>}
+        {fresh > 0 && !shifted && !changing && <button type="button" class="primary next" onClick={once(post)}>Post {counted(fresh, "payment")}</button>}
         {rejects.length > 0 && (
           <Download name={`${wish.file.name.replace(/\.\w+$/, "")}-rejects.csv`} file={() => rejectsFile(plan, rejects)}>
             Download {counted(rejects.length, "row")} to mend
@@ -229,7 +236,7 @@ function Tried({ number, posting, ...props }: Omit<StepProps, "trial"> & { numbe
     <>
       {posting && !read.at && <p role="status">{counted(posting.posted, "payment is", "payments are")} known to be posted.</p>}
       {posting && !read.data?.preview.plan && <Aftermath posting={posting} />}
-      <Shown read={read} doing="Reading the file and asking the books" whole>
+      <Shown read={read} doing="Reading the file and asking the books" whole afterChange={Boolean(posting)}>
         {(trial) => (trial.preview.plan ? <Preview {...props} trial={trial} plan={trial.preview.plan} posting={posting} /> : <Question {...props} trial={trial} />)}
       </Shown>
       {read.problem && !read.problem.passes && <ImportForm {...props} preview={{ status: "asks" }} />}

@@ -7,12 +7,14 @@ import { BATCH, type Fate, inBatches, isFinal, type Item, type Plan, type Transf
 
 export interface Posting {
   file: string;
-  /** Rows; one whose fee was refused counts as refused. What is none of the three below was not sent. */
+  /** Rows. What is none of the three below was not sent. */
   total: number;
   posted: number;
   refused: number;
   /** Sent, and no outcome heard. */
   unknown: number;
+  /** Of the posted rows, those whose fee was refused. */
+  feesRefused: number;
   state: "running" | "stopping" | "ended";
   /** What holds it up, or ended it. */
   problem?: Problem;
@@ -88,8 +90,9 @@ async function postRows(run: Run, rows: Plan["rows"]): Promise<void> {
   run.note({ unknown: rows.length });
   await run.post(rows.flatMap((row) => row.payment?.transfer ?? []), outcomes);
   await run.post(rows.flatMap((row) => (passed(row.payment) && row.fee?.transfer) || []), outcomes);
-  const posted = rows.filter((row) => passed(row.payment) && passed(row.fee)).length;
-  run.note({ posted: run.now.posted + posted, refused: run.now.refused + rows.length - posted, unknown: 0 });
+  const posted = rows.filter((row) => passed(row.payment ?? row.fee));
+  const feesRefused = run.now.feesRefused + posted.filter((row) => !passed(row.fee)).length;
+  run.note({ posted: run.now.posted + posted.length, refused: run.now.refused + rows.length - posted.length, unknown: 0, feesRefused });
 }
 
 /** Does nothing while one is under way. */
@@ -97,7 +100,7 @@ export async function postFile(ledger: string, file: string, { preview, rows }: 
   if ((postings.value[deskOf(ledger)]?.state ?? "ended") !== "ended") return;
   const of = (wanted: Fate) => rows.filter(({ fate }) => fate === wanted);
   const fresh = of("new").map(({ row }) => row);
-  notePosting(deskOf(ledger), { file, total: fresh.length, posted: 0, refused: 0, unknown: 0, state: "running", begun: Date.now() });
+  notePosting(deskOf(ledger), { file, total: fresh.length, posted: 0, refused: 0, unknown: 0, feesRefused: 0, state: "running", begun: Date.now() });
   const run = new Run(ledger);
   try {
     // Before the first payment: a mark too many only raises a doubt, one too few could pay a changed row twice.
@@ -105,8 +108,8 @@ export async function postFile(ledger: string, file: string, { preview, rows }: 
     for (const some of inBatches(fresh, BATCH)) {
       if (run.now.state === "running") await postRows(run, some);
     }
-    const [here, { posted, refused }] = [of("here").length, run.now];
-    const counts = { rows: rows.length, accepted: posted + here, already_there: here, refused: refused + of("refused").length, failed: 0 };
+    const [here, { posted, refused, feesRefused }] = [of("here").length, run.now];
+    const counts = { rows: rows.length, accepted: posted - feesRefused + here, already_there: here, refused: refused + feesRefused + of("refused").length, failed: 0 };
     const report = { file, mapping: preview.mapping ?? "", ...counts, skipped: of("skipped").length, in_doubt: of("doubt").length };
     await run.insist(() => call("post", "/v1/ledgers/{ledger}/imports", { ledger }, report, PATIENT));
   } catch {

@@ -1,12 +1,15 @@
 import type { ComponentChildren } from "preact";
-import type { Deed, Wish } from "../door/deeds";
+import { useEffect, useState } from "preact/hooks";
+import { get } from "../door/calls";
+import { type Deed, deedsEnded, type Wish } from "../door/deeds";
 import type { Problem } from "../door/problem";
-import { useNow } from "../door/read";
+import { useNow, useRead } from "../door/read";
 import { may } from "../door/session";
+import type { Schemas } from "../door/types";
 import { href } from "../frame/router";
 import { problemText } from "../words/problems";
 import { Copy } from "./buttons";
-import { Notice } from "./notice";
+import { Notice, type Tone } from "./notice";
 import { Span } from "./shown";
 
 const LONG_MS = 30_000;
@@ -29,6 +32,35 @@ function Unknown({ wish, since }: { wish?: Wish; since: number }) {
       ) : (
         "Checking; just wait."
       )}
+    </Notice>
+  );
+}
+
+const DECIDED: Record<Schemas["ApprovalStatus"], [Tone | undefined, string, string]> = {
+  pending: ["wait", "Waiting for a second person.", "Nothing was changed yet; it is carried out when they approve."],
+  approved: ["wait", "A second person approved it.", "Not known yet how it ends; this page finds out."],
+  done: ["good", "A second person approved it.", "It was carried out."],
+  failed: ["bad", "Not done.", "A second person approved it, but then it was refused."],
+  declined: [undefined, "Not done.", "It was declined."],
+  expired: [undefined, "Not done.", "Nobody decided it in time."],
+};
+
+/** It may be approved at any moment, so "nothing was changed" is said only while that can be read. */
+function Waits({ approval: { ledger, id } }: { approval: Schemas["ApprovalLink"] }) {
+  const follows = may("approvals:write");
+  const [ended, setEnded] = useState(false);
+  const read = useRead(async (signal) => (follows ? get("/v1/ledgers/{ledger}/approvals/{id}", { ledger, id }, { signal }) : undefined), [ledger, id], follows && !ended ? 2000 : undefined);
+  const status = read.data?.status;
+  useEffect(() => {
+    if (!status || status === "pending" || status === "approved") return;
+    setEnded(true);
+    deedsEnded.set(deedsEnded.value + 1);
+  }, [status]);
+  const [tone, state, sentence] =
+    status && (ended || !read.problem) ? DECIDED[status] : (["wait", "A second person was asked.", "It is carried out as soon as they approve."] as const);
+  return (
+    <Notice tone={tone}>
+      <strong>{state}</strong> {sentence} {follows && <a href={href(ledger, "waiting", id)}>Show the request</a>}
     </Notice>
   );
 }
@@ -67,12 +99,7 @@ export function DeedNews<T>({ deed: { wish, outcome, dismiss }, done, refused }:
         </Notice>
       );
     case "waits":
-      return (
-        <Notice tone="wait">
-          <strong>Waiting for a second person.</strong> Nothing was changed yet; it is carried out when they approve.{" "}
-          {may("approvals:write") && <a href={href(outcome.approval.ledger, "waiting", outcome.approval.id)}>Show the request</a>}
-        </Notice>
-      );
+      return <Waits key={outcome.approval.id} approval={outcome.approval} />;
     case "failed":
       return outcome.doubt ? (
         <Notice tone="wait" urgent>

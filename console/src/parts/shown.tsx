@@ -1,5 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { useCell } from "../door/cell";
+import { deeds } from "../door/deeds";
 import type { Problem } from "../door/problem";
 import { type Read, useNow } from "../door/read";
 import { place, setQuery } from "../frame/router";
@@ -28,10 +30,12 @@ export function Span({ since, until }: { since?: number; until?: number }) {
   return <span aria-live="off">{spanText((until ?? now) - (since ?? now))}</span>;
 }
 
-function Failure({ read, problem }: { read: Read<unknown>; problem: Problem }) {
+function Failure({ read, problem, afterChange }: { read: Read<unknown>; problem: Problem; afterChange?: boolean }) {
+  // Beside the news of a deed, "nothing was changed" would be taken for its outcome.
+  const changed = Object.keys(useCell(deeds)).length > 0 || afterChange;
   return (
     <Notice tone={problem.passes ? "wait" : "bad"}>
-      {read.at ? <>These figures are <Span since={read.at} /> old.</> : "Could not be read. Nothing was changed."} {problemText(problem)}{" "}
+      {read.at ? <>These figures are <Span since={read.at} /> old.</> : `Could not be read.${changed ? "" : " Nothing was changed."}`} {problemText(problem)}{" "}
       {read.nextTry ? (
         <>Next try in <Span until={read.nextTry} />.</>
       ) : place.value.query.cursor ? (
@@ -49,15 +53,17 @@ interface Props<T> {
   doing: string;
   /** The page's headline is among the children, so a failure needs one of its own. */
   whole?: boolean;
+  /** It is read after a change that was no deed. */
+  afterChange?: boolean;
   children: (data: T) => ComponentChildren;
 }
 
 /** The result of a read; or that it is loading, failed, or is old. */
-export function Shown<T>({ read, doing, whole, children }: Props<T>) {
+export function Shown<T>({ read, doing, whole, afterChange, children }: Props<T>) {
   return (
     <>
       {read.problem && whole && !read.at && <Headline title="This cannot be shown just now." />}
-      {read.problem && <Failure read={read} problem={read.problem} />}
+      {read.problem && <Failure read={read} problem={read.problem} afterChange={afterChange} />}
       {read.at ? children(read.data as T) : !read.problem && <Loading doing={doing} />}
     </>
   );

@@ -1,17 +1,34 @@
-import { get } from "../door/calls";
+import { allRows, get } from "../door/calls";
 import { useRead } from "../door/read";
 import type { PageProps } from "../frame/page";
 import { setQuery } from "../frame/router";
+import { Download } from "../parts/buttons";
 import { Field } from "../parts/fields";
 import { Headline } from "../parts/headline";
 import { Shown } from "../parts/shown";
 import { Pager } from "../parts/table";
 import { Text } from "../parts/text";
+import { codeOf, plainAmount } from "../words/amounts";
+import { csvFile } from "../words/csv";
 import { timeText, zoneText } from "../words/days";
-import { AccountTable } from "./lists";
+import { AccountTable, hindranceOf } from "./lists";
 import { isId } from "./question";
 
 const NONE = { data: [], has_more: false, next_cursor: null };
+
+/** Each thousand rows are of a moment of their own, so each row says when it was read; the page Month has all of one moment. */
+async function accountsFile(ledger: string, prefix: string | undefined): Promise<Blob> {
+  const rows = await allRows(async (cursor) => {
+    const page = await get("/v1/ledgers/{ledger}/accounts", { ledger, prefix, cursor, limit: 1000 }, { timeoutMs: 25_000 });
+    const at = new Date().toISOString();
+    const data = page.data.map((account) => {
+      const figures = [account.balances.available, account.balances.balance].map((minor) => ({ figure: plainAmount(minor, account.asset) }));
+      return [ledger, account.id, at, hindranceOf(account) ?? "Open", account.normal_side, codeOf(account.asset), ...figures];
+    });
+    return { ...page, data };
+  });
+  return csvFile([["ledger", "account", "read (UTC)", "state", "side", "currency", "available", "balance"], ...rows]);
+}
 
 export default function Accounts({ ledger, query: { prefix, cursor }, zone }: PageProps) {
   const begins = prefix?.trim() || undefined;
@@ -30,6 +47,11 @@ export default function Accounts({ ledger, query: { prefix, cursor }, zone }: Pa
       <Headline title={`Accounts in ${ledger}`}>By name, 100 to a page.</Headline>
       <div class="filters">
         <Field label="Name begins with" type="search" value={prefix ?? ""} maxLength={64} onInput={(text) => setQuery({ prefix: text })} />
+        {Boolean(read.data?.data.length) && (
+          <Download name={`${["accounts", ledger, begins].filter(Boolean).join("-")}.csv`} file={() => accountsFile(ledger, begins)}>
+            {begins ? "Download all that begin so" : "Download all"}
+          </Download>
+        )}
       </div>
       <Shown read={read} doing={`Looking in ${ledger}`}>
         {(page) => (

@@ -2,7 +2,8 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { call, get, request } from "../door/calls";
 import { type Deed, deedId } from "../door/deeds";
-import { absent, asProblem, type Problem } from "../door/problem";
+import { readFourEyes } from "../door/lists";
+import { absent, asProblem, Problem } from "../door/problem";
 import { useRead } from "../door/read";
 import type { Schemas } from "../door/types";
 import { Amount } from "../parts/amount";
@@ -36,7 +37,12 @@ async function nextId(kind: string, { ledger, payment }: Story): Promise<string>
     const id = await deedId(kind, ledger, payment.id, String(refundedOf(payment)), tries);
     const earlier = await get("/v1/ledgers/{ledger}/transfers/{id}", { ledger, id }).catch(absent);
     const pays = earlier?.status === "posted" || earlier?.status === "in_doubt";
-    if (pays || !(earlier?.status === "refused" || spent.has(id))) return id;
+    if (pays) return id;
+    if (earlier?.status === "refused" || spent.has(id)) continue;
+    // A program's refund has another id, so only the payment itself tells of it.
+    const now = await get("/v1/ledgers/{ledger}/transfers/{id}", { ledger, id: payment.id });
+    if (refundedOf(now) !== refundedOf(payment)) throw new Problem({ code: "precondition_failed" });
+    return id;
   }
 }
 
@@ -137,7 +143,13 @@ export function RefundForm({ story, asset, deed, onClose }: Props) {
   const trial = useRead(async (signal) => {
     if (tried === undefined) return undefined;
     const body = { id: `trial-${crypto.randomUUID()}`, amount: part(tried) };
-    return refusalOf(call("post", "/v1/ledgers/{ledger}/transfers/{id}/reverse", { ledger, id: payment.id, dry_run: true }, body, { signal }));
+    const [refusal, rules] = await Promise.all([
+      refusalOf(call("post", "/v1/ledgers/{ledger}/transfers/{id}/reverse", { ledger, id: payment.id, dry_run: true }, body, { signal })),
+      readFourEyes(ledger, signal),
+    ]);
+    // A smaller one may wait too, beside earlier ones; the button promises a second person only where that is sure.
+    const from = rules?.amounts[asset];
+    return { refusal, waits: from !== undefined && tried >= BigInt(from) };
   }, [String(tried)]);
 
   const sides = [story.debit.account?.normal_side, story.credit.account?.normal_side];
@@ -148,15 +160,22 @@ export function RefundForm({ story, asset, deed, onClose }: Props) {
       const body = { id: await nextId("refund", story), amount: part(minor), reference: reason.trim() || undefined };
       return { what, whether: "money moved", request: request("post", "/v1/ledgers/{ledger}/transfers/{id}/reverse", { ledger, id: payment.id }, body) };
     });
-  const wouldWork = tried === amount && trial.at && !trial.data;
+  const wouldWork = tried === amount && trial.data && !trial.data.refusal;
+  const waits = wouldWork && trial.data?.waits;
   return (
-    <Form title="Refund" button={what} deed={deed} onClose={onClose} onSubmit={amount === undefined || !wouldWork ? undefined : () => refund(amount)}>
+    <Form title="Refund" button={waits ? `Ask for a second person: ${what}` : what} deed={deed} onClose={onClose} onSubmit={amount === undefined || !wouldWork ? undefined : () => refund(amount)}>
       <AmountField label="Amount" asset={asset} value={text} onInput={setText} wrong={wrong} hint={`Up to ${amountText(most, asset)}.`} readOnly={deed.busy} focused />
       <Field label="Reason (optional)" value={reason} onInput={setReason} maxLength={256} hint="Stays in the books for ever: no names or addresses." readOnly={deed.busy} />
       <div class="preview" aria-live="polite">
         {amount !== undefined && tried === amount && (
           <Shown read={trial} doing="Trying it out">
-            {(refusal) => (refusal ? <span class="bad">This would be refused. {refundRefusalText(refusal, story)}</span> : <RefundPreview story={story} asset={asset} amount={amount} />)}
+            {(said) =>
+              said?.refusal ? (
+                <span class="bad">This would be refused. {refundRefusalText(said.refusal, story)}</span>
+              ) : (
+                <>{waits && "Once a second person approves, "}<RefundPreview story={story} asset={asset} amount={amount} /></>
+              )
+            }
           </Shown>
         )}
       </div>

@@ -69,7 +69,7 @@ function Data({ story: { ledger, payment, debit, credit } }: { story: Story }) {
 
 /** The refunds of this payment that wait for a second person. */
 function Asked({ story: { ledger, payment } }: { story: Story }) {
-  const read = useRead((signal) => readWaiting(ledger, signal), [ledger, payment.refunded_amount]);
+  const read = useRead((signal) => readWaiting(ledger, signal), [ledger, payment.refunded_amount], 15_000);
   const asked = read.data?.filter((approval) => [payment.id, payment.transaction_id].includes(refundedBy(approval)?.id ?? "") && refundedBy(approval)?.ledger === ledger);
   return (
     <>
@@ -108,7 +108,7 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
     deed.dismiss();
     setForm(story);
   };
-  const done = (answer: Transfer) => (answer.kind === "reverse" ? <>The refund of <Money of={answer.amount} asset={asset} /> was paid.</> : "It was given up. No money moved.");
+  const done = (answer: Transfer) => (answer.kind === "reverse" ? <>The refund of <Money of={answer.amount} asset={asset} /> was paid.</> : "It was given up. No money moved by this.");
   return (
     <>
       {refundable > 0n && may("approvals:write") && deed.outcome?.kind !== "waits" && <Asked story={story} />}
@@ -119,11 +119,11 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
         <div class="actions no-print" ref={steps}>
           {(refundable > 0n || isOpen) && !allowed && <span class="lesser">You can look at payments, not {isOpen ? "give them up" : "refund them"}.</span>}
           {(refundable > 0n || isOpen) && allowed && !deed.busy && (
-            <button type="button" class="primary" onClick={open}>
+            <button type="button" class="primary next" onClick={open}>
               {isOpen ? `Give up the ${payment.kind === "plan" ? "plan" : "hold"}` : `Refund up to ${amountText(refundable, asset)}`}
             </button>
           )}
-          {next && <a class="button primary" href={next[1]}>{next[0]}</a>}
+          {next && <a class="button primary next" href={next[1]}>{next[0]}</a>}
           <Copy text={summary}>Copy summary</Copy>
           <Copy text={() => location.href}>Copy link</Copy>
         </div>

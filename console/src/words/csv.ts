@@ -5,11 +5,13 @@ export interface Figure {
 
 export type CsvCell = string | Figure | null | undefined;
 
+// A spreadsheet would run what begins like a formula. One that splits at another sign than the comma heeds no quotes, and begins a cell there.
+const FORMULA = /^(?=[\s'"]*[\t\r\n])|(?<=^|[,;|\t\r\n])(?=(?:(?![\t\r\n])[\s\p{C}'"])*[=+\-@＝＋－＠﹦﹢﹣﹫])/gu;
+
 function cellText(cell: CsvCell): string {
   if (cell === null || cell === undefined) return "";
   if (typeof cell !== "string") return cell.figure;
-  // A spreadsheet would run what begins like a formula.
-  return `"${(/^(\s*[=+\-@]|[\t\r\n])/.test(cell) ? `'${cell}` : cell).replaceAll('"', '""')}"`;
+  return `"${cell.replace(FORMULA, "'").replaceAll('"', '""')}"`;
 }
 
 /** A table for spreadsheets, in which users' text stays text. */
