@@ -123,9 +123,11 @@ walk("a token is renewed in time, and who is signed out keeps what was typed", a
   const [renewal] = await Promise.all([page.waitForResponse("**/v1/access/tokens"), page.clock.fastForward("11:00")]);
   assert.equal(renewal.status(), 201);
 
+  await page.getByRole("searchbox", { name: "Search" }).fill("onl");
   await cluster.must("DELETE", "/v1/access/keys/temp");
   await everywhere(401);
-  await search(page, "onl");
+  // Not by a key: a read that was still under way may have brought up the dialog already.
+  await page.locator("form[role=search]").evaluate((form) => form.requestSubmit());
   await sees(page.getByRole("dialog"), "You were signed out; what you typed is kept.");
   await signIn(page, keyOf("rita"));
   await headline(page, "only has 0.00 EUR.");
@@ -430,8 +432,12 @@ walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid
 
   // A 503 to a repeat proves nothing about the try before it.
   answers = [lost, inDoubt, busy];
+  await page.setViewportSize({ width: 360, height: 480 });
+  await submit(page).evaluate((one) => one.scrollIntoView({ block: "end" }));
   await submit(page).click();
   await sees(page.getByRole("alert"), /(Not known yet|Still not known) whether money moved/);
+  const news = await page.getByRole("alert").boundingBox();
+  assert.ok(news.y >= 0 && news.y < 440, "on a small screen the news comes into sight");
   await check(page, "unknown");
   page.on("dialog", (warning) => warning.accept());
   await page.reload();

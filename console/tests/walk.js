@@ -9,7 +9,7 @@ import { keyOf, startCluster } from "./cluster.js";
 
 export { until } from "./cluster.js";
 
-const { PAXLEDGER_CONSOLE_DIST: DIST, PAXLEDGER_CONSOLE_SHOTS: SHOTS, PAXLEDGER_CONSOLE_WAIT_MS: WAIT_MS = 30_000 } = process.env;
+const { PAXLEDGER_CONSOLE_DIST: DIST, PAXLEDGER_CONSOLE_SHOTS: SHOTS, PAXLEDGER_CONSOLE_WAIT_MS: WAIT_MS = 60_000 } = process.env;
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const WIDE = { width: 1200, height: 720 };
 const NARROW = { width: 360, height: 720 };

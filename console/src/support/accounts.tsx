@@ -49,7 +49,7 @@ export default function Accounts({ ledger, query: { prefix, cursor }, zone }: Pa
         <Field label="Name begins with" type="search" value={prefix ?? ""} maxLength={64} onInput={(text) => setQuery({ prefix: text })} />
         {Boolean(read.data?.data.length) && (
           <Download name={`${["accounts", ledger, begins].filter(Boolean).join("-")}.csv`} file={() => accountsFile(ledger, begins)}>
-            {begins ? "Download all that begin so" : "Download all"}
+            {begins ? "Download all that fit" : "Download all"}
           </Download>
         )}
       </div>

@@ -92,6 +92,11 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
     if (deed.outcome && !deed.busy) setForm(undefined);
     if (deed.outcome?.kind === "failed" && ["approval_decided", "idempotency_conflict"].includes(deed.outcome.problem.code)) askAnew(deed);
   }, [deed.outcome]);
+  // Below the form it may be out of sight, under a headline that still says "Paid".
+  const news = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (deed.outcome?.kind === "unknown") news.current?.scrollIntoView({ block: "nearest" });
+  }, [deed.outcome?.kind]);
   useLayoutEffect(() => {
     if (wasOpen.current && !form) (deed.outcome ? document.querySelector<HTMLElement>("main h1") : steps.current?.querySelector("button"))?.focus();
     wasOpen.current = Boolean(form);
@@ -114,7 +119,9 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
       {refundable > 0n && may("approvals:write") && deed.outcome?.kind !== "waits" && <Asked story={story} />}
       {/* News stands below the form, so that the button stays under the second click of a double one. */}
       {form && asset && <Form story={form} asset={asset} deed={deed} onClose={() => setForm(undefined)} />}
-      <DeedNews deed={deed} done={done} refused={(problem) => `No money moved by this. ${refundRefusalText(problem, story)}`} />
+      <div ref={news}>
+        <DeedNews deed={deed} done={done} refused={(problem) => `No money moved by this. ${refundRefusalText(problem, story)}`} />
+      </div>
       {!form && (
         <div class="actions no-print" ref={steps}>
           {(refundable > 0n || isOpen) && !allowed && <span class="lesser">You can look at payments, not {isOpen ? "give them up" : "refund them"}.</span>}
