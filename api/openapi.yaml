@@ -657,6 +657,7 @@ paths:
         Where the ledger asks for four eyes it may be a 409 `approval_needed`: nothing happened yet, and the `Location` names what waits.
       tags: [periods]
       parameters:
+        - $ref: "#/components/parameters/Idempotency-Key"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
         - $ref: "#/components/parameters/Prefer"
       requestBody:
