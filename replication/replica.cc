@@ -64,6 +64,7 @@ void Replica::SetNodes(std::vector<ReplicaId> nodes, std::vector<ReplicaId> near
   state_->SetNodes(std::move(nodes), std::move(near));
 }
 void Replica::SetLevel(uint32_t level) { state_->lineage.levels.min = level; }
+uint32_t Replica::level() const { return state_->lineage.levels.min; }
 std::optional<uint32_t> Replica::LevelOf(ReplicaId node) const { return state_->peers.LevelOf(node); }
 absl::Status Replica::MayBegin() const { return state_->disk.MayBegin(state_->options.members); }
 ShardStatus Replica::Status(ShardId shard) const { return state_->Status(shard); }

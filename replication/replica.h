@@ -186,6 +186,7 @@ class Replica : public TransportListener {
   void SetNodes(std::vector<ReplicaId> nodes, std::vector<ReplicaId> near);
   /// The level that is in force in the cluster: what is proposed here is of it from now on.
   void SetLevel(uint32_t level);
+  uint32_t level() const;
   /// The highest level that the release of `node` knows; nullopt: the node was not heard for a minute.
   std::optional<uint32_t> LevelOf(ReplicaId node) const;
 

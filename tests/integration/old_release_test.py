@@ -194,7 +194,7 @@ class OldRelease(Books, unittest.TestCase):
                 self.assertEqual((status, answer.get("code")), (409, "upgrade_unfinished"), (path, answer))
             self.cluster.ledgerctl("cluster", "upgrade", "finish")
             for name in self.cluster.names:
-                until(lambda: self.cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 6, 10, f"{name} has heard of it")
+                until(lambda: self.cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 7, 10, f"{name} has heard of it")
                 self.old_books_answer_new_questions(name)
             self.assertEqual(self.old_requests("told-new-"), answered)
             for method, path, body in NEW_REQUESTS:
