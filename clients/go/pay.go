@@ -24,6 +24,16 @@ import (
 	"time"
 )
 
+// An unsure call gives up after this many rejections that are not recorded.
+const rejectionsMax = 3
+
+// problemDocument has the fields of a problem document that the rules need.
+type problemDocument struct {
+	Code      string `json:"code"`
+	Retryable bool   `json:"retryable"`
+	Recorded  bool   `json:"recorded"`
+}
+
 type payer struct {
 	doors  []string
 	door   int // 10: the one in use
@@ -54,37 +64,49 @@ func (p *payer) send(method, path string, body []byte) (answer *http.Response, t
 	return answer, text, true
 }
 
-func (p *payer) pay(body []byte, deadline time.Time) string {
-	unknown := false
+// isRecorded says whether the ledger stores this decline or conflict under the id, so that it holds for every attempt.
+func isRecorded(response *http.Response, problem problemDocument) bool {
+	replayed := response.Header.Get("Idempotent-Replayed") == "true" // older servers do not send "recorded"
+	return problem.Code != "" && (problem.Recorded || replayed || problem.Code == "idempotency_conflict")
+}
+
+func (p *payer) pay(id string, body []byte, deadline time.Time) string {
+	unsure := false // an attempt may have been booked
+	rejections := 0
 	for pause := 10 * time.Millisecond; ; {
 		answer, text, sent := p.send("POST", "/v1/ledgers/"+p.ledger+"/transfers", body)
 		var transfer Transfer
-		var problem Problem
+		var problem problemDocument
 		wait := pause/2 + time.Duration(rand.Int63n(int64(pause/2))) // 8
 		if answer != nil && answer.StatusCode >= 400 {
-			_ = json.Unmarshal(text, &problem) // a proxy's answer is none
+			_ = json.Unmarshal(text, &problem) // a proxy's page leaves it empty
 		}
 		switch {
 		case answer == nil: // 4
-			unknown = unknown || sent
+			unsure = unsure || sent
 			p.door = (p.door + 1) % len(p.doors)
 		case answer.StatusCode == 202: // 5
-			unknown = true
-			p.send("GET", answer.Header.Get("Location"), nil)
-		case answer.StatusCode < 300 && json.Unmarshal(text, &transfer) == nil: // 3
+			unsure = true
+			if location := answer.Header.Get("Location"); strings.HasPrefix(location, "/") {
+				p.send("GET", location, nil)
+			}
+		case answer.StatusCode < 300 && json.Unmarshal(text, &transfer) == nil && transfer.ID == id: // 3
 			return string(transfer.Status)
 		case answer.StatusCode == 429: // 6
 			seconds, _ := strconv.Atoi(answer.Header.Get("Retry-After"))
 			wait += time.Duration(seconds) * time.Second
-		case problem.Retryable: // 6
+		case problem.Code != "" && problem.Retryable: // 6
 			p.door = (p.door + 1) % len(p.doors)
 		case answer.StatusCode/100 != 4: // 4
-			unknown = true
+			unsure = true
 			p.door = (p.door + 1) % len(p.doors)
-		case unknown && (answer.StatusCode == 401 || answer.StatusCode == 403): // 7
-			return "unknown"
+		case !unsure || isRecorded(answer, problem): // 7
+			return "refused " + problem.Code
 		default: // 7
-			return "refused " + string(problem.Code)
+			if rejections++; rejections == rejectionsMax {
+				return "unknown"
+			}
+			p.door = (p.door + 1) % len(p.doors)
 		}
 		if time.Now().Add(wait).After(deadline) {
 			break
@@ -94,7 +116,7 @@ func (p *payer) pay(body []byte, deadline time.Time) string {
 			pause *= 2
 		}
 	}
-	if unknown { // 8
+	if unsure { // 8
 		return "unknown"
 	}
 	return "not_done"
@@ -119,7 +141,12 @@ func main() {
 		doors:  strings.Split(os.Getenv("PAXLEDGER_ENDPOINTS"), ","),
 		key:    os.Getenv("PAXLEDGER_API_KEY"),
 		ledger: "main",
-		client: &http.Client{Timeout: 3 * time.Second, Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: authority}}},
+		client: &http.Client{
+			Timeout:   3 * time.Second,
+			Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: authority}},
+			// The API never redirects, and Go would follow a proxy's redirect with a GET.
+			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+		},
 	}
 	if ledger, given := os.LookupEnv("PAXLEDGER_LEDGER"); given {
 		p.ledger = ledger
@@ -132,6 +159,6 @@ func main() {
 			log.Fatal("a line is DEBIT CREDIT AMOUNT [ID]")
 		}
 		transfer := NewTransfer{ID: &words[3], DebitAccount: words[0], CreditAccount: words[1], Amount: &Amount{String: &words[2]}} // 2
-		fmt.Println(words[3], p.pay(must(json.Marshal(transfer)), time.Now().Add(time.Duration(seconds)*time.Second)))
+		fmt.Println(words[3], p.pay(words[3], must(json.Marshal(transfer)), time.Now().Add(time.Duration(seconds)*time.Second)))
 	}
 }

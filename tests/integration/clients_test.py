@@ -15,6 +15,7 @@ import unittest
 
 from client_programs import FOLDER, examples, run
 from cluster import KEY, Cluster, free_ports, until
+from lossy_proxy import LossyProxy
 
 AMOUNT = str(2**127 - 1)  # which no float holds
 LOCATION = "/v1/ledgers/shop/transfers/pay?recovery=r1"
@@ -24,11 +25,15 @@ def transfer(status, word, **headers):
     return status, {"status": word, "refusal": None, "transaction_id": "pay", "committed_at": None, "shards": [0]}, headers
 
 
-def problem(status, code, **headers):
+def problem(status, code, recorded=False, **headers):
     retryable = status in (429, 503)
     body = {"type": f"urn:paxledger:problem:{code}", "title": code, "status": status, "detail": code, "instance": "/", "code": code,
-            "retryable": retryable, "errors": []}
+            "retryable": retryable, "errors": [], **({"recorded": True} if recorded else {})}
     return status, body, {"Content-Type": "application/problem+json", **({"Retry-After": "1"} if retryable else {}), **headers}
+
+
+def proxy(status):
+    return status, f"<h1>{status}</h1>", {"Content-Type": "text/html"}
 
 
 POSTED = transfer(201, "posted")
@@ -36,9 +41,8 @@ REPLAYED = transfer(200, "posted", **{"Idempotent-Replayed": "true"})
 IN_DOUBT = transfer(202, "in_doubt", Location=LOCATION)
 UNAVAILABLE = problem(503, "unavailable")
 OVERLOADED = problem(429, "overloaded", **{"Admission-Level": "1.127;ttl=2"})
-NO_FUNDS = problem(422, "insufficient_funds")
+NO_FUNDS = problem(422, "insufficient_funds", recorded=True)
 NO_KEY = problem(401, "unauthenticated")
-PROXY = 502, "<h1>Bad Gateway</h1>", {"Content-Type": "text/html"}
 LOST, HALF, SILENT = "the connection is closed", "it is closed within the body", "no answer ever"
 DOWN, STRANGER = "nobody listens", "its certificate is of another authority"
 
@@ -52,6 +56,7 @@ class Case:
     attempts_max: int = 20  # else: pauses grow
     pause_s: float = 0  # the least between the first two
     reads_location: bool = False
+    lookup: tuple = dataclasses.field(default_factory=lambda: transfer(200, "in_doubt"))  # the response to a GET
 
 
 CASES = [
@@ -73,7 +78,7 @@ CASES = [
     Case("overload is waited out", [[OVERLOADED, POSTED]], "posted", attempts=2, pause_s=1),
     Case("429 for ever", [[OVERLOADED]], "not_done"),
     Case("500 once", [[problem(500, "internal"), REPLAYED]], "posted", attempts=2),
-    Case("a proxy's 502 for ever", [[PROXY]], "unknown"),
+    Case("a proxy's 502 for ever", [[proxy(502)]], "unknown"),
     Case("a conflict", [[problem(409, "idempotency_conflict")]], "refused idempotency_conflict", attempts=1),
     Case("a refusal", [[NO_FUNDS]], "refused insufficient_funds", attempts=1),
     Case("a wrong key", [[NO_KEY]], "refused unauthenticated", attempts=1),
@@ -103,7 +108,7 @@ class Answering(http.server.BaseHTTPRequestHandler):
         if self.server.script == [SILENT]:
             self.rfile.read()
         else:
-            self.answer(*transfer(200, "in_doubt"))
+            self.answer(*self.server.lookup)
 
     def do_POST(self):
         body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
@@ -117,15 +122,15 @@ class Answering(http.server.BaseHTTPRequestHandler):
             self.answer(*POSTED, cut=10)
         elif step != LOST:
             status, said, headers = step
-            self.answer(status, {**said, "id": body["id"]} if status < 300 else said, headers)
+            self.answer(status, {**said, "id": body["id"]} if status < 300 and isinstance(said, dict) else said, headers)
 
 
 class Door(http.server.ThreadingHTTPServer):
     """Answers by its script, and notes what came in lists that it shares with the other doors of its case."""
 
-    def __init__(self, script, pem, attempts, read):
+    def __init__(self, script, lookup, pem, attempts, read):
         super().__init__(("127.0.0.1", 0), Answering)
-        self.script, self.attempts, self.read = list(script), attempts, read
+        self.script, self.lookup, self.attempts, self.read = list(script), lookup, attempts, read
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         tls.load_cert_chain(pem + ".pem", pem + ".key")
         self.socket = tls.wrap_socket(self.socket, server_side=True, do_handshake_on_connect=False)
@@ -150,7 +155,7 @@ class ClientsTest(unittest.TestCase):
             for script in case.doors:
                 pem = os.path.join(cluster.certificates, "stranger" if script == STRANGER else "dc1")
                 ports += free_ports(1) if script == DOWN else [
-                    stack.enter_context(Door([POSTED] if script == STRANGER else script, pem, attempts, read)).server_port]
+                    stack.enter_context(Door([POSTED] if script == STRANGER else script, case.lookup, pem, attempts, read)).server_port]
             seconds = "2" if case.outcome in ("unknown", "not_done") else "30"
             environment = {**os.environ, **variables(cluster, ports), "PAXLEDGER_LEDGER": "shop"}
             done = subprocess.run([*example, seconds], input=f"alice bob {AMOUNT}\n", env=environment,
@@ -183,7 +188,7 @@ class ClientsTest(unittest.TestCase):
                 with self.subTest(case=name, language=language):
                     ids.append(result.result())
             self.assertEqual(len(set(ids)), len(ids))
-            run(os.path.join(FOLDER, "typescript"), "node", "--test", "scripted.test.js", PAXLEDGER_CERTIFICATES=cluster.certificates)
+            run(os.path.join(FOLDER, "typescript"), "node", "--test", "scripted.test.js", "outcomes.test.js", PAXLEDGER_CERTIFICATES=cluster.certificates)
 
     def test_none_is_lost_or_doubled_when_a_data_centre_is_killed(self):
         programs = examples()
@@ -221,6 +226,26 @@ class ClientsTest(unittest.TestCase):
                     self.assertEqual([line for line in lines if line[1:] != ["posted"]], [])
                     self.assertEqual(self.statement(cluster, f"shop-{number}"), {(line[0], n) for n, line in enumerate(lines, 1)})
                     self.assertEqual(cluster.balance("dc3", f"shop-{number}"), len(lines) * (len(lines) + 1) // 2)
+
+    def test_a_booked_batch_whose_response_is_withheld_is_posted_or_in_doubt(self):
+        def each(status, **more):
+            return lambda request: (200, {"data": [{"id": item["id"], "status": status, **more} for item in request["transfers"]]})
+
+        cases = [("forwarded", None, "posted"), ("aborted", each("aborted"), "in_doubt"),
+                 ("invalid", each("invalid", errors=[]), "in_doubt"), ("not-found", lambda _: (404, {"message": "no route"}), "in_doubt")]
+        examples()
+        with Cluster(shards=1) as cluster:
+            cluster.start()
+            cluster.wait_ready()
+            cluster.open_account("bank")
+            for account, afterwards, expected in cases:
+                cluster.open_account(account)
+                with self.subTest(afterwards=account), LossyProxy(cluster, "dc1", afterwards) as proxy:
+                    shown = run(os.path.join(FOLDER, "typescript"), "node", "batch.js", account, "500", "5" if account == "aborted" else "30",
+                                **variables(cluster, [proxy.server_port]))
+                    self.assertEqual({item["status"] for item in proxy.withheld["data"]}, {"posted"})
+                    self.assertEqual(json.loads(shown), [expected] * 500)
+                    self.assertEqual(cluster.balance("dc2", account), 500)
 
     def test_a_door_shows_the_contract_to_anybody(self):
         with Cluster(shards=1) as cluster:

@@ -7,6 +7,7 @@ import { RetryBudget } from "./budget.js";
 import type { ClientOptions } from "./client.js";
 import { type Door, Doors } from "./doors.js";
 import { NotDoneError, OutcomeUnknownError, ProblemError } from "./errors.js";
+import { afterUnsureAttempt, hasShape, isRecorded, isWrite, type Shape, shapeOf } from "./outcomes.js";
 import type { Problem, Received } from "./types.js";
 import { exchange, headerOf, jsonOf, type Reply, type Silence, toJson } from "./wire.js";
 
@@ -45,6 +46,8 @@ export interface Plan extends Request {
   repeats?: boolean;
   /** How long the server may hold the answer back on purpose. */
   waitsMs?: number;
+  /** For a read whose response must be JSON. The shape for a write follows from its path. */
+  shape?: Shape;
 }
 
 /** A call on its way through its attempts. */
@@ -54,8 +57,13 @@ interface Call {
   readonly body: string | undefined;
   readonly deadline: number;
   readonly met: Set<Door>;
-  mayHaveHadEffect: boolean;
+  readonly writes: boolean;
+  /** An attempt may have had an effect. From then on only a recorded outcome settles a write. */
+  unsure: boolean;
   faults: number;
+  /** Rejections that did not settle an unsure write. */
+  rejections: number;
+  lastError?: unknown;
   trouble: string;
   /** Of the next attempt, where it must not be another. */
   door?: Door | undefined;
@@ -67,6 +75,7 @@ const ATTEMPT_MS_MIN = 50;
 const GRACE_MS = 1000; // after the server's own deadline
 const IDLE_MS_MAX = 20_000; // an older connection may be closed by the server at any moment
 const FAULTS_MAX = 3; // then it is no node that stops, but a fault that lasts
+const REJECTIONS_MAX = 3; // at least 2: an older server shows that a decline is stored only by replaying it
 const DOORS_AGAIN_MS = 500;
 const DOORS_REFUSED_MS = 30_000;
 const SHED_MS = 100;
@@ -106,14 +115,17 @@ export class Calls {
   }
 
   async run<T>(plan: Plan): Promise<Answer<T>> {
+    const target = targetOf(plan);
     const call: Call = {
       plan,
-      target: targetOf(plan),
+      target,
       body: plan.body === undefined ? undefined : toJson(plan.body),
       deadline: performance.now() + (plan.timeoutMs ?? this.timeoutMs) + (plan.waitsMs ?? 0),
       met: new Set(),
-      mayHaveHadEffect: false,
+      writes: isWrite(plan.method, target),
+      unsure: false,
       faults: 0,
+      rejections: 0,
       trouble: "it was ended",
     };
     for (let attempts = 1; ; ++attempts) {
@@ -133,8 +145,8 @@ export class Calls {
     return budgetMs !== undefined && (await sleep(Math.max(pauseMs, budgetMs), true, { signal }).catch(() => false));
   }
 
-  #givenUp({ plan, mayHaveHadEffect, trouble }: Call): Error {
-    return new (mayHaveHadEffect && plan.method !== "GET" ? OutcomeUnknownError : NotDoneError)(plan.id, trouble);
+  #givenUp({ plan, writes, unsure, trouble, lastError }: Call): Error {
+    return writes && unsure ? new OutcomeUnknownError(plan.id, trouble, lastError) : new NotDoneError(plan.id, trouble);
   }
 
   /** Waits while the door's `Admission-Level` says that it would refuse the request. */
@@ -167,7 +179,11 @@ export class Calls {
     if (plan.id !== undefined && method !== "GET") headers["Idempotency-Key"] = plan.id;
     if (plan.after !== undefined) headers["Consistency-Token"] = plan.after;
     const answerMs = withinMs + waitsMs + GRACE_MS;
-    const outcome = await this.#send(door, target, { method, headers: { ...headers, ...plan.headers }, body, answerMs, signal: plan.signal });
+    const request = { method, headers: { ...headers, ...plan.headers }, body, answerMs, signal: plan.signal };
+    const outcome = await this.#send(door, target, request).catch((error: unknown) => {
+      // Node throws for a request that it cannot send, such as one with a line break in its token.
+      throw call.writes && call.unsure ? new OutcomeUnknownError(plan.id, String(error), error) : error;
+    });
     if ("status" in outcome) this.#budget.onAnswer();
     return outcome;
   }
@@ -204,7 +220,7 @@ export class Calls {
 
   #judgeSilence(call: Call, silence: Silence): number {
     call.trouble = silence.why;
-    call.mayHaveHadEffect ||= silence.sent;
+    call.unsure ||= silence.sent;
     if (silence.sent && !this.#repeats(call.plan)) throw this.#givenUp(call);
     if (this.doors.all.every((door) => door.lastingTrouble !== undefined)) throw this.#givenUp(call);
     return 0;
@@ -216,33 +232,46 @@ export class Calls {
 
   /** The answer, or the least pause before another attempt. */
   async #judge(call: Call, door: Door, reply: Reply): Promise<Answer | number> {
-    const { plan } = call;
-    const { status, headers } = reply;
-    if (status >= 200 && status < 300) {
-      const body = headerOf(reply, "content-type")?.includes("json") === true ? jsonOf(reply) : reply.text;
-      const inDoubt = status === 202 && (body as { status?: unknown } | null | undefined)?.status === "in_doubt";
-      if (body !== undefined && !inDoubt) return { status, headers, body };
-      call.mayHaveHadEffect = true;
-      call.trouble = inDoubt ? "the outcome is not known yet (202)" : `${door.origin}: the answer is no JSON`;
-      if (!this.#repeats(plan)) throw this.#givenUp(call);
-      // Reading it brings the transaction to its outcome. Whatever it says, the request itself gets the answer of record.
-      if (inDoubt && headers.location?.startsWith("/") === true) await this.#attempt(call, door, "GET", headers.location);
-      return 0;
-    }
-    const error = new ProblemError(status, problemOf(reply), plan.id, headerOf(reply, "request-id"));
+    const { status } = reply;
+    if (status >= 200 && status < 300) return await this.#afterSuccess(call, door, reply);
+    const problem = problemOf(reply);
+    const error = new ProblemError(status, problem, call.plan.id, headerOf(reply, "request-id"), isRecorded(reply, problem));
     call.trouble = error.message;
-    if (status === 429 || error.problem?.retryable === true) return this.#afterRefusal(call, door, reply, error);
+    call.lastError = error;
+    if (status === 429 || problem?.retryable === true) return this.#afterRefusal(call, door, reply, error);
     if (status >= 500) {
-      call.mayHaveHadEffect = true;
-      if (++call.faults < FAULTS_MAX && this.#repeats(plan)) return 0;
-      throw plan.method === "GET" ? error : this.#givenUp(call);
+      call.unsure = true;
+      if (++call.faults < FAULTS_MAX && this.#repeats(call.plan)) return 0;
+      throw call.writes ? this.#givenUp(call) : error;
     }
-    // A door that does not take the credential says nothing of what an earlier attempt did.
-    if ((status === 401 || status === 403) && call.mayHaveHadEffect && plan.method !== "GET") throw this.#givenUp(call);
-    throw error;
+    if (!call.writes || !call.unsure || error.recorded) throw error;
+    // The rejection says nothing about the earlier attempt. Another endpoint, or a later attempt, may still get the recorded outcome.
+    if (++call.rejections < REJECTIONS_MAX) return 0;
+    throw this.#givenUp(call);
   }
 
-  /** Nothing happened. Every data centre applies every write, so another door helps only where the trouble is this door's. */
+  async #afterSuccess(call: Call, door: Door, reply: Reply): Promise<Answer | number> {
+    const { plan } = call;
+    const { status, headers } = reply;
+    const shape = plan.shape ?? shapeOf(plan.method, call.target);
+    const body = headerOf(reply, "content-type")?.includes("json") === true ? jsonOf(reply) : reply.text;
+    const saysInDoubt = (body as { status?: unknown } | null | undefined)?.status === "in_doubt";
+    // Other routes respond with 202 when they have started a job.
+    const inDoubt = call.writes && (saysInDoubt || (status === 202 && (shape === "resource" || shape === "list")));
+    if (!inDoubt && hasShape(body, shape)) {
+      if (shape !== "list" || !call.writes || !call.unsure) return { status, headers, body };
+      const batch = body as { data: { status: string }[] };
+      return { status, headers, body: { ...batch, data: batch.data.map(afterUnsureAttempt) } };
+    }
+    call.unsure = true;
+    call.trouble = inDoubt ? `the outcome is not known yet (${status})` : `${door.origin} responded with ${status}, but not with the API's JSON`;
+    if (!this.#repeats(plan) || (!inDoubt && ++call.faults >= FAULTS_MAX)) throw this.#givenUp(call);
+    // The read makes the server resolve the transaction. Its result is not used: a 404 only means "not yet".
+    if (inDoubt && headers.location?.startsWith("/") === true) await this.#attempt(call, door, "GET", headers.location);
+    return 0;
+  }
+
+  /** This attempt had no effect. Every data centre applies every write, so another door helps only where the trouble is this door's. */
   #afterRefusal(call: Call, door: Door, reply: Reply, error: ProblemError): number {
     const pauseMs = (Number(headerOf(reply, "retry-after")) || 0) * 1000;
     if (reply.status === 429 && error.code === "overloaded" && headerOf(reply, "admission-level") !== undefined) {

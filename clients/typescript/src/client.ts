@@ -26,7 +26,7 @@ export interface ClientOptions {
 }
 
 /**
- * A client of all data centres of one cluster. Each call ends with its answer, or with a `ProblemError` (a final no), an
+ * A client of all data centres of one cluster. Each call ends with its answer, or with a `ProblemError` (declined or rejected), an
  * `OutcomeUnknownError` (it may have been booked) or a `NotDoneError` (it was not). Keep one for the life of the program.
  */
 export class Client {

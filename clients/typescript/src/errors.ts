@@ -1,6 +1,6 @@
 import type { Problem } from "./types.js";
 
-/** The cluster's final no. After a 422 the refusal is recorded under the id: another try needs another id. */
+/** The request was declined or rejected, and this call booked nothing. After a 422, a new payment needs a new id. */
 export class ProblemError extends Error {
   override readonly name = "ProblemError";
   readonly code: Problem["code"] | undefined;
@@ -11,22 +11,24 @@ export class ProblemError extends Error {
     readonly problem: Problem | undefined,
     readonly id: string | undefined,
     readonly requestId: string | undefined,
+    /** The response shows that the ledger stores this outcome under the id. Only then does it also settle an earlier call with that id. */
+    readonly recorded = false,
   ) {
     super(problem === undefined ? `HTTP ${status}` : `${status} ${problem.code}: ${problem.detail}`);
     this.code = problem?.code;
   }
 }
 
-/** It may have been booked. Send the same again under `id`, now or later; never under a new one. */
+/** It may have been booked. Send the same again under `id`, now or later; never under a new one. `cause` is the last error, if any. */
 export class OutcomeUnknownError extends Error {
   override readonly name = "OutcomeUnknownError";
 
-  constructor(readonly id: string | undefined, why: string) {
-    super(`the outcome${id === undefined ? "" : ` of ${id}`} is unknown: ${why}`);
+  constructor(readonly id: string | undefined, why: string, cause?: unknown) {
+    super(`the outcome${id === undefined ? "" : ` of ${id}`} is unknown: ${why}`, cause === undefined ? undefined : { cause });
   }
 }
 
-/** This call changed nothing: no door was reached, or each said that nothing happened. */
+/** This call changed nothing: it reached no endpoint, or no attempt had an effect. It says nothing about an earlier call with the same id. */
 export class NotDoneError extends Error {
   override readonly name = "NotDoneError";
 

@@ -1,6 +1,7 @@
 import { type Priority, Work } from "./admission.js";
 import type { CallOptions, Calls, Request } from "./calls.js";
 import { NotDoneError, OutcomeUnknownError, ProblemError } from "./errors.js";
+import { afterUnsureAttempt } from "./outcomes.js";
 import type { Account, LedgerEvent, NewAccount, NewTransaction, NewTransfer, Query, Received, Sent, Transaction, Transfer, Written } from "./types.js";
 import { makeId } from "./wire.js";
 
@@ -18,6 +19,13 @@ const EVENTS_WAIT_S = 20;
 function segment(id: string): string {
   if (id === "" || id === "." || id === "..") throw new TypeError(`'${id}' cannot stand in a URL`);
   return encodeURIComponent(id);
+}
+
+/** The result of a batch item after one more attempt. `latest` is undefined if that attempt brought no result for it. */
+function nextResult({ id, status, recovery }: Item, latest: Item | undefined): Item {
+  const reported: Item = { status: "in_doubt", ...latest, id };
+  const result = status === "in_doubt" ? afterUnsureAttempt(reported) : reported;
+  return result.status === "in_doubt" && recovery !== undefined ? { recovery, ...result } : result;
 }
 
 /**
@@ -62,8 +70,9 @@ export class Ledger {
   }
 
   /**
-   * Up to 8,192 independent transfers; a result each, in their order. Those without an outcome are sent again. When the time is up an
-   * item is `in_doubt` (send it again under its `id`) or `aborted` (nothing happened). Throws only where nothing happened to any.
+   * Posts up to 8,192 independent transfers and returns a result for each, in order. Items without an outcome are sent again until the
+   * timeout. An `in_doubt` item may be booked: send it again under its `id`. An item is `aborted` or `invalid` only if no attempt of this
+   * call can have booked it. Throws only if the call booked nothing.
    */
   async postTransfers(transfers: readonly NewTransfer[], options: CallOptions = {}): Promise<Item[]> {
     const deadline = performance.now() + (options.timeoutMs ?? this.#calls.timeoutMs);
@@ -84,16 +93,15 @@ export class Ledger {
           timeoutMs: deadline - performance.now(),
         });
         open.forEach((item, i) => {
-          const said = body.data[i] ?? { status: "in_doubt" };
-          // That nothing came of this attempt says nothing of the one before.
-          if (said.status !== "aborted" || item.result.status !== "in_doubt") item.result = { ...said, id: item.transfer.id };
+          item.result = nextResult(item.result, body.data[i]);
         });
       } catch (error) {
-        if (error instanceof OutcomeUnknownError) for (const item of open) item.result = { id: item.transfer.id, status: "in_doubt" };
+        if (error instanceof OutcomeUnknownError) for (const item of open) item.result = nextResult(item.result, undefined);
         else if (attempts === 1 || !(error instanceof NotDoneError || error instanceof ProblemError)) throw error;
         break;
       }
-      open = open.filter(({ result }) => result.status === "in_doubt" || result.status === "aborted");
+      // An item with `errors` was invalid, and would be so again.
+      open = open.filter(({ result }) => (result.status === "in_doubt" || result.status === "aborted") && result.errors === undefined);
       if (open.length > 0 && !(await this.#calls.pause(attempts, 0, deadline, options.signal))) break;
     }
     return all.map(({ result }) => result);
@@ -137,7 +145,7 @@ export class Ledger {
       let page: Page<LedgerEvent> & { next_cursor: string };
       try {
         const asked = { ...query, types, wait, cursor, start: cursor === undefined ? query.start : undefined };
-        ({ body: page } = await this.#calls.run<typeof page>({ ...options, method: "GET", path: `${this.#path}/events`, query: asked, waitsMs: wait * 1000 }));
+        ({ body: page } = await this.#calls.run<typeof page>({ ...options, method: "GET", path: `${this.#path}/events`, query: asked, waitsMs: wait * 1000, shape: "list" }));
       } catch (error) {
         if (ended()) return;
         throw error;
@@ -162,12 +170,12 @@ export class Ledger {
 
   async #read<T>(kind: string, id: string, query: Request["query"], options: CallOptions | undefined): Promise<T> {
     const path = `${this.#path}/${kind}/${segment(id)}`;
-    return (await this.#calls.run<T>({ ...options, method: "GET", path, query, priority: { work: Work.read, mark: id } })).body;
+    return (await this.#calls.run<T>({ ...options, method: "GET", path, query, shape: "resource", priority: { work: Work.read, mark: id } })).body;
   }
 
   async *#pages<T>(path: string, first: NonNullable<Request["query"]>, options: CallOptions | undefined): AsyncGenerator<T> {
     for (let query = first; ; ) {
-      const { body } = await this.#calls.run<Page<T>>({ ...options, method: "GET", path: this.#path + path, query });
+      const { body } = await this.#calls.run<Page<T>>({ ...options, method: "GET", path: this.#path + path, query, shape: "list" });
       yield* body.data;
       if (!body.has_more || body.next_cursor === null) return;
       query = { cursor: body.next_cursor, limit: first.limit, consistency: first.consistency }; // a cursor keeps its filters

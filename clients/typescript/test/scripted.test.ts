@@ -1,53 +1,12 @@
 // What only this client does, at doors that answer as a test says. tests/integration/clients_test.py runs it, and has the cases of all clients.
 import assert from "node:assert/strict";
 import { createHmac } from "node:crypto";
-import { once } from "node:events";
-import { readFileSync } from "node:fs";
-import type { IncomingHttpHeaders } from "node:http";
-import { createServer } from "node:https";
-import type { AddressInfo } from "node:net";
-import { test, type TestContext } from "node:test";
+import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 
-import { Client, type ClientOptions, NotDoneError, OutcomeUnknownError, verifyWebhook, WebhookError } from "paxledger";
+import { NotDoneError, OutcomeUnknownError, verifyWebhook, WebhookError } from "paxledger";
 
-const pem = (name: string) => readFileSync(`${process.env.PAXLEDGER_CERTIFICATES}/${name}`);
-const PAYMENT = { debit_account: "alice", credit_account: "bob", amount: 5n };
-
-interface Seen {
-  url: string;
-  headers: IncomingHttpHeaders;
-  body: string;
-}
-/** Status, body and headers; or the connection is cut. */
-type Said = [number, unknown, Record<string, string>?] | "hang up";
-
-async function door(t: TestContext, say: (request: Seen) => Said): Promise<{ url: string; seen: Seen[] }> {
-  const seen: Seen[] = [];
-  const server = createServer({ cert: pem("dc1.pem"), key: pem("dc1.key") }, (request, response) => {
-    let body = "";
-    request.on("data", (piece) => (body += piece));
-    request.on("end", () => {
-      const one = { url: request.url ?? "", headers: request.headers, body };
-      if (one.url.startsWith("/v1/ledgers")) seen.push(one);
-      const said = say(one);
-      if (said === "hang up") response.destroy();
-      else response.writeHead(said[0], { "Content-Type": "application/json", ...said[2] }).end(JSON.stringify(said[1]));
-    });
-  });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  t.after(() => {
-    server.close();
-    server.closeAllConnections();
-  });
-  return { url: `https://127.0.0.1:${(server.address() as AddressInfo).port}`, seen };
-}
-
-function connect(t: TestContext, options: ClientOptions): Client {
-  const client = new Client({ ca: pem("ca.pem"), ...options });
-  t.after(() => client.close());
-  return client;
-}
+import { connect, door, PAYMENT, type Said } from "./scripted.js";
 
 async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
   for (let tries = 0; !(await condition()); ++tries) {
@@ -56,7 +15,7 @@ async function until(condition: () => boolean | Promise<boolean>): Promise<void>
   }
 }
 
-const posted = (headers?: Record<string, string>): Said => [201, { status: "posted" }, headers];
+const posted = (headers?: Record<string, string>): Said => [201, { id: "pay", status: "posted" }, headers];
 const unavailable: Said = [503, { code: "unavailable", retryable: true }];
 
 test("a number that may be rounded is not sent", async (t) => {
