@@ -422,7 +422,7 @@ walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid
   let answers = [busy];
   await page.route("**/reverse", (route) => (answers.length > 1 ? answers.shift() : answers[0])(route));
   await submit(page).click();
-  await sees(page, "Not carried out. Nothing was changed.");
+  assert.doesNotMatch(await sees(page, "The last attempt was not carried out."), /Nothing was changed/);
   // The button is away during each try, and might go between the press and the release of a real click.
   await until(async () => {
     await button(page, "Stop trying").evaluateAll((found) => found[0]?.click());

@@ -1,6 +1,7 @@
 import { useEffect } from "preact/hooks";
 import { Cell, keep, recall, useCell } from "./cell";
 import { jsonOf, type Request } from "./doors";
+import { isSettled } from "./outcomes";
 import { asProblem, type Problem } from "./problem";
 import { send, session } from "./session";
 import type { Schemas } from "./types";
@@ -19,13 +20,13 @@ export interface Wish {
 
 export type Outcome<T> =
   | { kind: "working" }
-  /** No try was carried out so far. */
+  /** Every response so far said that its attempt had no effect. */
   | { kind: "retrying"; problem: Problem; nextTry: number }
   | { kind: "unknown"; since: number }
   /** `already`: it had been done before this tab asked. */
   | { kind: "done"; answer: T; already: boolean }
-  | { kind: "waits"; approval: Schemas["ApprovalLink"] }
-  /** `doubt`: this is the answer to a repeat, and says nothing of the try before it. */
+  /** `doubt`, here and below: an earlier attempt may have had an effect, and this response says nothing about it. */
+  | { kind: "waits"; approval: Schemas["ApprovalLink"]; doubt: boolean }
   | { kind: "failed"; problem: Problem; doubt: boolean };
 
 export interface Entry<T = unknown> {
@@ -38,11 +39,15 @@ export interface Entry<T = unknown> {
 }
 
 const REPEAT_MS = [500, 1000, 2000];
+// After so many rejections by the API the page stops, and says that the outcome is not known. An older server needs two to show a stored decline.
+const REJECTIONS_MAX = 3;
 
 /** By place, the deeds of this tab. */
 export const deeds = new Cell<Record<string, Entry>>({});
 /** Grows when a deed ends, so that what is shown is read again. */
 export const deedsEnded = new Cell(0);
+/** Whether an import of this tab is running, or ended with rows whose outcome is unknown. */
+export const importUnsettled = new Cell(false);
 /** The places whose deeds a page shows now. */
 export const placesShown = new Cell<string[]>([]);
 
@@ -68,32 +73,36 @@ export function dismiss(place: string): void {
   if (kind !== "working" && kind !== "unknown") note(place, undefined);
 }
 
-/** Whether the books, or the record of approvals, gave this answer, so that it holds for every try of the request. */
-function isRecorded(problem: Problem): boolean {
-  return problem.status === 422 || ["idempotency_conflict", "already_resolved", "already_reversed", "approval_decided"].includes(problem.code);
-}
-
-async function attempt(wish: Wish, doubted: boolean): Promise<Outcome<unknown> | Problem | "unknown"> {
+/** `unsure`: an earlier attempt may have had an effect. A `Problem` means that it can be tried again, and that no attempt had an effect. */
+async function attempt(wish: Wish, unsure: boolean): Promise<Outcome<unknown> | Problem | "unknown"> {
   const reply = await send(wish.request, { timeoutMs: wish.timeoutMs });
-  const doubt = doubted || reply.doubt;
+  const doubt = unsure || reply.doubt;
   const problem = reply.problem;
   if (!problem) {
-    if (reply.status === 202 && !wish.beginsJob) return "unknown";
-    return { kind: "done", answer: await jsonOf(reply), already: !doubt && reply.headers.get("Idempotent-Replayed") === "true" };
+    const answer = await jsonOf<object>(reply);
+    if ((reply.status === 202 && !wish.beginsJob) || !isSettled(wish.request.target, answer, doubt)) return "unknown";
+    return { kind: "done", answer, already: !doubt && reply.headers.get("Idempotent-Replayed") === "true" };
   }
   if (problem.passes || problem.status === 401) return doubt ? "unknown" : problem;
-  if (problem.code === "approval_needed" && problem.approval) return { kind: "waits", approval: problem.approval };
-  return { kind: "failed", problem, doubt: doubt && !isRecorded(problem) };
+  // A browser resends a request by itself when a reused connection closes, so even a proxy's first response may follow a lost one.
+  if (problem.code === "proxy_response") return doubt ? "unknown" : { kind: "failed", problem, doubt: true };
+  if (problem.code === "approval_needed" && problem.approval) return { kind: "waits", approval: problem.approval, doubt };
+  return { kind: "failed", problem, doubt: doubt && !problem.recorded };
+}
+
+function isUnrecorded(outcome: Outcome<unknown>): boolean {
+  return outcome.kind === "failed" && outcome.doubt && outcome.problem.code !== "proxy_response";
 }
 
 async function pursue(place: string, entry: Entry, wish: Wish, unknownSince?: number): Promise<void> {
-  for (let tries = 0; ; tries++) {
+  for (let tries = 0, rejections = 0; ; tries++) {
     const wait = REPEAT_MS[tries] ?? 5000;
     let outcome: Outcome<unknown> | undefined;
     if (session.value?.caller.name === entry.caller) {
       if (!unknownSince) note(place, { ...entry, outcome: { kind: "working" } });
       const said = await attempt(wish, unknownSince !== undefined).catch(() => "unknown" as const);
       if (said === "unknown") unknownSince ??= Date.now();
+      else if ("kind" in said && isUnrecorded(said) && ++rejections < REJECTIONS_MAX) unknownSince ??= Date.now();
       else if ("kind" in said) outcome = said;
       else if (said.status === 401) outcome = { kind: "failed", problem: said, doubt: false };
       else outcome = { kind: "retrying", problem: said, nextTry: Date.now() + wait };
@@ -151,7 +160,9 @@ export function useDeed<T>(...where: string[]): Deed<T> {
     placesShown.set([...placesShown.value, place]);
     return () => {
       placesShown.set(placesShown.value.filter((other) => other !== place));
-      if (!isOpen(deeds.value[place]?.outcome)) dismiss(place);
+      const outcome = deeds.value[place]?.outcome;
+      // An outcome that is not known stays on every page until the person hides it.
+      if (outcome && !isOpen(outcome) && !("doubt" in outcome && outcome.doubt)) dismiss(place);
     };
   }, [place]);
   return {

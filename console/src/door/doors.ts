@@ -1,5 +1,5 @@
 import { Cell, keep, recall } from "./cell";
-import { Problem } from "./problem";
+import { Problem, proxyResponse } from "./problem";
 import type { Method, Schemas } from "./types";
 
 export interface Request {
@@ -25,7 +25,7 @@ export interface Reply {
   headers: Headers;
   body: Blob;
   problem?: Problem;
-  /** A door that was asked before may have done it. */
+  /** An attempt that got no clear response, at this endpoint or an earlier one, may have had an effect. */
   doubt: boolean;
 }
 
@@ -48,14 +48,23 @@ function inOrder(): string[] {
   return [...new Set([doorInUse.value, ...urls(true), location.origin, ...urls(false)])];
 }
 
-async function problemOf(status: number, body: Blob): Promise<Problem> {
+/** Undefined for anything but a JSON object, such as a proxy's own page. */
+async function documentOf(body: Blob): Promise<object | undefined> {
   try {
-    const said = JSON.parse(await body.text()) as Partial<Schemas["Problem"]>;
-    if (said.code) return new Problem({ ...said, code: said.code, status });
+    const parsed: unknown = JSON.parse(await body.text());
+    return typeof parsed === "object" && parsed !== null ? parsed : undefined;
   } catch {
-    // A proxy's own page.
+    return undefined;
   }
-  return new Problem({ code: status >= 500 ? "no_answer" : "malformed_request", status, detail: `HTTP status ${status}` });
+}
+
+async function problemOf(request: Request, { ok, status, headers }: Response, body: Blob): Promise<Problem | undefined> {
+  // A read may return a file. The API responds to everything else with a JSON object.
+  if (ok) return request.method === "get" || (await documentOf(body)) ? undefined : proxyResponse(status);
+  const said: (Partial<Schemas["Problem"]> & { recorded?: boolean }) | undefined = await documentOf(body);
+  if (typeof said?.code !== "string") return status >= 500 ? new Problem({ code: "no_answer", status, detail: `HTTP status ${status}` }) : proxyResponse(status);
+  // Older servers do not send `recorded`, but they mark a stored decline as a replay when it is sent again.
+  return new Problem({ ...said, code: said.code, status, recorded: said.recorded === true || headers.get("Idempotent-Replayed") === "true" });
 }
 
 async function askDoor(door: string, request: Request, secret: string, options: Options): Promise<Omit<Reply, "doubt">> {
@@ -83,7 +92,7 @@ async function askDoor(door: string, request: Request, secret: string, options: 
       timer = setTimeout(abort, patience);
     }
     const body = new Blob(parts, { type: answer.headers.get("Content-Type") ?? "" });
-    return { status: answer.status, headers: answer.headers, body, problem: answer.ok ? undefined : await problemOf(answer.status, body) };
+    return { status: answer.status, headers: answer.headers, body, problem: await problemOf(request, answer, body) };
   } catch {
     return { status: 0, headers: new Headers(), body: new Blob(), problem: new Problem({ code: "no_answer" }) };
   } finally {
@@ -99,11 +108,11 @@ export async function askDoors(request: Request, secret: string, options: Option
   for (const door of options.door ? [options.door] : inOrder()) {
     if (best && options.signal?.aborted) break;
     const reply = await askDoor(door, request, secret, options);
-    if (reply.status !== 0 && reply.status < 500) {
+    if (reply.status !== 0 && reply.status < 500 && reply.problem?.code !== "proxy_response") {
       if (!options.door && door !== doorInUse.value) doorInUse.set(door);
       return { ...reply, doubt };
     }
-    doubt ||= !reply.problem?.retryable;
+    doubt ||= !reply.problem?.retryable && (reply.status < 400 || reply.status >= 500);
     if (!best || reply.status !== 0) best = reply;
   }
   return { ...(best as Omit<Reply, "doubt">), doubt };
@@ -111,5 +120,7 @@ export async function askDoors(request: Request, secret: string, options: Option
 
 export async function jsonOf<T>(reply: Reply): Promise<T> {
   if (reply.problem) throw reply.problem;
-  return (reply.body.size === 0 ? undefined : JSON.parse(await reply.body.text())) as T;
+  const parsed = await documentOf(reply.body);
+  if (!parsed) throw proxyResponse(reply.status);
+  return parsed as T;
 }

@@ -1,9 +1,12 @@
 // Posts the new rows of a file. Each request may come twice: the ids are made of the rows.
-import { call } from "../door/calls";
+import { call, request } from "../door/calls";
 import { Cell } from "../door/cell";
+import { importUnsettled } from "../door/deeds";
+import { jsonOf } from "../door/doors";
+import { isItemSettled } from "../door/outcomes";
 import { asProblem, Problem } from "../door/problem";
-import { session } from "../door/session";
-import { BATCH, type Fate, inBatches, isFinal, type Item, type Plan, type Transfer, type Trial } from "./trial";
+import { send, session } from "../door/session";
+import { BATCH, type Fate, inBatches, type Item, type Plan, type Transfer, type Trial } from "./trial";
 
 export interface Posting {
   file: string;
@@ -29,6 +32,7 @@ export const deskOf = (ledger: string) => JSON.stringify([session.value?.caller.
 
 export function notePosting(desk: string, posting: Posting | undefined): void {
   postings.set({ ...postings.value, [desk]: posting });
+  importUnsettled.set(Object.values(postings.value).some((one) => one && (one.state !== "ended" || one.unknown > 0)));
 }
 
 addEventListener("beforeunload", (event) => {
@@ -40,6 +44,8 @@ const PATIENT = { timeoutMs: 25_000 };
 
 class Run {
   private readonly desk: string;
+  /** Transfers without an outcome that an attempt may have booked. */
+  private readonly unsure = new Set<Transfer>();
 
   constructor(private readonly ledger: string) {
     this.desk = deskOf(ledger);
@@ -63,7 +69,7 @@ class Run {
       } catch (thrown) {
         const problem = asProblem(thrown);
         this.note({ problem });
-        if (!problem.passes && problem.status !== 401) throw problem;
+        if (!problem.passes && problem.status !== 401 && !(problem.code === "proxy_response" && this.unsure.size > 0)) throw problem;
       }
       await new Promise((wake) => setTimeout(wake, REPEAT_MS[tries] ?? 5000));
     }
@@ -74,11 +80,16 @@ class Run {
     if (transfers.length === 0) return;
     await this.insist(async () => {
       const open = transfers.filter((transfer) => !outcomes.has(transfer));
-      const { data } = await call("post", "/v1/ledgers/{ledger}/transfers/batch", { ledger: this.ledger }, { transfers: open }, PATIENT);
+      const reply = await send(request("post", "/v1/ledgers/{ledger}/transfers/batch", { ledger: this.ledger }, { transfers: open }), PATIENT);
+      const data = reply.problem ? undefined : (await jsonOf<{ data?: Item[] }>(reply)).data;
       open.forEach((transfer, index) => {
-        const item = data[index];
-        if (isFinal(item)) outcomes.set(transfer, item);
+        const item = data?.[index];
+        if (reply.doubt || (!reply.problem && (!item || item.status === "in_doubt"))) this.unsure.add(transfer);
+        if (!item || !isItemSettled(item, this.unsure.has(transfer))) return;
+        outcomes.set(transfer, item);
+        this.unsure.delete(transfer);
       });
+      if (reply.problem) throw reply.problem;
       if (open.some((transfer) => !outcomes.has(transfer))) throw new Problem({ code: "unavailable", retryable: true });
     });
   }

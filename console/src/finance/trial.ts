@@ -1,5 +1,6 @@
 // What each row of a file would come to, as the books stand.
 import { call, get } from "../door/calls";
+import { isItemSettled } from "../door/outcomes";
 import { absent, Problem } from "../door/problem";
 import type { Schemas } from "../door/types";
 import { codeText } from "../words/problems";
@@ -44,10 +45,6 @@ export function inBatches<T>(all: T[], size = BATCH): T[][] {
   return Array.from({ length: Math.ceil(all.length / size) }, (_, index) => all.slice(index * size, (index + 1) * size));
 }
 
-export function isFinal(item: Item | undefined): item is Item {
-  return item !== undefined && item.status !== "in_doubt" && item.status !== "aborted";
-}
-
 function judge(row: Schemas["ImportRow"], items: Map<Transfer, Item>): TriedRow {
   if (row.standing !== "payment") return { row, fate: FATES[row.standing], fresh: [] };
   const fresh: TriedRow["fresh"] = [];
@@ -87,7 +84,7 @@ export async function tryFile(ledger: string, { file, mapping, ready, takesDoubt
     const { data } = await call("post", "/v1/ledgers/{ledger}/trials/batch", { ledger }, { transfers }, options);
     transfers.forEach((transfer, index) => {
       const item = data[index];
-      if (!isFinal(item)) throw new Problem({ code: "unavailable", retryable: true });
+      if (!item || !isItemSettled(item, false)) throw new Problem({ code: "unavailable", retryable: true });
       items.set(transfer, item);
     });
   }

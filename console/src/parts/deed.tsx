@@ -46,7 +46,7 @@ const DECIDED: Record<Schemas["ApprovalStatus"], [Tone | undefined, string, stri
 };
 
 /** It may be approved at any moment, so "nothing was changed" is said only while that can be read. */
-function Waits({ approval: { ledger, id } }: { approval: Schemas["ApprovalLink"] }) {
+function Waits({ approval: { ledger, id }, doubt, wish }: { approval: Schemas["ApprovalLink"]; doubt: boolean; wish?: Wish }) {
   const follows = may("approvals:write");
   const [ended, setEnded] = useState(false);
   const read = useRead(async (signal) => (follows ? get("/v1/ledgers/{ledger}/approvals/{id}", { ledger, id }, { signal }) : undefined), [ledger, id], follows && !ended ? 2000 : undefined);
@@ -58,9 +58,16 @@ function Waits({ approval: { ledger, id } }: { approval: Schemas["ApprovalLink"]
   }, [status]);
   const [tone, state, sentence] =
     status && (ended || !read.problem) ? DECIDED[status] : (["wait", "A second person was asked.", "It is carried out as soon as they approve."] as const);
+  const link = follows && <a href={href(ledger, "waiting", id)}>Show the request</a>;
+  if (doubt && status !== "done")
+    return (
+      <Notice tone="wait" urgent>
+        <strong>Not known whether {wish?.whether}.</strong> An attempt got no response, and the next one asked for a second person. {ended && sentence} {link}
+      </Notice>
+    );
   return (
     <Notice tone={tone}>
-      <strong>{state}</strong> {sentence} {follows && <a href={href(ledger, "waiting", id)}>Show the request</a>}
+      <strong>{state}</strong> {sentence} {link}
     </Notice>
   );
 }
@@ -83,9 +90,10 @@ export function DeedNews<T>({ deed: { wish, outcome, dismiss }, done, refused }:
     case "unknown":
       return <Unknown wish={wish} since={outcome.since} />;
     case "retrying":
+      // Only the last attempt is certain: the browser may have resent the request by itself after a lost response.
       return (
         <Notice tone="wait">
-          <strong>Not carried out.</strong> Nothing was changed. {problemText(outcome.problem)} Next try in <Span until={outcome.nextTry} />.{" "}
+          <strong>The last attempt was not carried out.</strong> {problemText(outcome.problem)} Next try in <Span until={outcome.nextTry} />.{" "}
           <button type="button" class="link" onClick={dismiss}>
             Stop trying
           </button>
@@ -99,12 +107,12 @@ export function DeedNews<T>({ deed: { wish, outcome, dismiss }, done, refused }:
         </Notice>
       );
     case "waits":
-      return <Waits key={outcome.approval.id} approval={outcome.approval} />;
+      return <Waits key={outcome.approval.id} approval={outcome.approval} doubt={outcome.doubt} wish={wish} />;
     case "failed":
       return outcome.doubt ? (
         <Notice tone="wait" urgent>
-          <strong>Not known whether {wish?.whether}.</strong> The first try got no answer, and its repeat was turned away ({outcome.problem.code}). Look at how
-          it stands before you try again.
+          <strong>Not known whether {wish?.whether}.</strong> An attempt may have been carried out without a response. The last one was rejected (
+          {outcome.problem.code}). Check the current state before you try again.
         </Notice>
       ) : (
         <Notice tone="bad">

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { useCell } from "../door/cell";
-import { deeds } from "../door/deeds";
+import { deeds, importUnsettled } from "../door/deeds";
 import type { Problem } from "../door/problem";
 import { type Read, useNow } from "../door/read";
 import { place, setQuery } from "../frame/router";
@@ -32,7 +32,8 @@ export function Span({ since, until }: { since?: number; until?: number }) {
 
 function Failure({ read, problem, afterChange }: { read: Read<unknown>; problem: Problem; afterChange?: boolean }) {
   // Beside the news of a deed, "nothing was changed" would be taken for its outcome.
-  const changed = Object.keys(useCell(deeds)).length > 0 || afterChange;
+  const importing = useCell(importUnsettled);
+  const changed = Object.keys(useCell(deeds)).length > 0 || importing || afterChange;
   return (
     <Notice tone={problem.passes ? "wait" : "bad"}>
       {read.at ? <>These figures are <Span since={read.at} /> old.</> : `Could not be read.${changed ? "" : " Nothing was changed."}`} {problemText(problem)}{" "}

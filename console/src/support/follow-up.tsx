@@ -78,7 +78,7 @@ async function refusalOf(dryRun: Promise<unknown>): Promise<Problem | undefined>
     await dryRun;
     return undefined;
   } catch (thrown) {
-    if (![409, 422].includes(asProblem(thrown).status)) throw thrown;
+    if (![409, 422].includes(asProblem(thrown).status) || asProblem(thrown).code === "proxy_response") throw thrown;
     return asProblem(thrown);
   }
 }

@@ -90,7 +90,7 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
   const wasOpen = useRef(false);
   useLayoutEffect(() => {
     if (deed.outcome && !deed.busy) setForm(undefined);
-    if (deed.outcome?.kind === "failed" && ["approval_decided", "idempotency_conflict"].includes(deed.outcome.problem.code)) askAnew(deed);
+    if (deed.outcome?.kind === "failed" && !deed.outcome.doubt && ["approval_decided", "idempotency_conflict"].includes(deed.outcome.problem.code)) askAnew(deed);
   }, [deed.outcome]);
   // Below the form it may be out of sight, under a headline that still says "Paid".
   const news = useRef<HTMLDivElement>(null);
@@ -187,7 +187,8 @@ export default function Payment({ ledger, id, zone }: PageProps) {
           <Told story={story} zone={zone} />
         ) : (
           <Headline title={<>{ledger} has no payment “<Text>{id}</Text>”.</>}>
-            It may be a reference, or the id of several payments that were booked together. {may("accounts:read") && <a href={href(ledger, "search", "", { q: id })}>Search for it</a>}
+            It may be a reference, or the id of several payments that were booked together. A payment that was sent and got no response can still appear here.{" "}
+            {may("accounts:read") && <a href={href(ledger, "search", "", { q: id })}>Search for it</a>}
           </Headline>
         )
       }

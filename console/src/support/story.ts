@@ -27,8 +27,7 @@ async function partyOf(ledger: string, id: string | undefined, signal: AbortSign
   const readable = id && may("accounts:read") && reaches(ledger);
   // A refused payment may name a ledger that does not exist.
   const unknown = (thrown: unknown) => {
-    if (asProblem(thrown).status !== 404) throw thrown;
-    return undefined;
+    return asProblem(thrown).code === "ledger_not_found" ? undefined : absent(thrown);
   };
   return { ledger, id: id ?? "", account: readable ? await get("/v1/ledgers/{ledger}/accounts/{id}", { ledger, id }, { signal }).catch(unknown) : undefined };
 }

@@ -3,6 +3,7 @@ import type { Problem } from "../door/problem";
 // The contract's codes are the keys, so a code without a sentence does not compile.
 const SENTENCES: Record<Problem["code"], string> = {
   no_answer: "No data centre answers.",
+  proxy_response: "A proxy responded instead of the ledger.",
   page_fault: "The console made a mistake. Load the page again.",
   malformed_request: "The request was not understood.",
   invalid_field: "Something in the request is not valid.",
@@ -71,7 +72,7 @@ const SENTENCES: Record<Problem["code"], string> = {
 };
 
 // Only the door's own words say what is wrong with these.
-const WITH_DETAIL: string[] = ["page_fault", "malformed_request", "invalid_field", "unknown_field", "cluster_change_refused", "limit_reached", "forbidden", "body_too_large"];
+const WITH_DETAIL: string[] = ["proxy_response", "page_fault", "malformed_request", "invalid_field", "unknown_field", "cluster_change_refused", "limit_reached", "forbidden", "body_too_large"];
 
 /** A code that only a newer node knows is shown as it is. */
 export function codeText(code: string): string {
