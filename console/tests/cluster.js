@@ -72,6 +72,8 @@ export async function startCluster({ people = {}, config = {}, shards = 3 } = {}
       assert.ok(answer.status < 300, `${method} ${path}: ${answer.status} ${JSON.stringify(answer.body)}`);
       return answer.body;
     },
+    /** The node that owns this shard, as a running node sees it. */
+    ownerOf: (shard) => tell("owner", shard, Object.keys(urls).find((name) => !down.has(name))),
     kill: (name) => (down.add(name), tell("kill", name)),
     start: (name) => tell("start", name).then(() => down.delete(name)),
     /** {code, stdout, stderr} */

@@ -1,7 +1,7 @@
 """Runs a cluster of three data centres for the walks of the console, until its input ends.
 
-It prints one line of JSON that says where the cluster is. Each line that it reads, `["kill", "dc1"]`, `["start", "dc1"]` or
-`["ledgerctl", WORD...]`, is answered by one more.
+It prints one line of JSON that says where the cluster is. Each line that it reads, `["kill", "dc1"]`, `["start", "dc1"]`,
+`["owner", SHARD, "dc1"]` (as that node sees it) or `["ledgerctl", WORD...]`, is answered by one more.
 """
 import json
 import os
@@ -9,11 +9,14 @@ import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "tests", "integration"))
 from cluster import KEY, Cluster, until  # noqa: E402
+from takeover import shards_seen_by  # noqa: E402
 
 
 def obey(cluster, verb, *words):
     if verb == "kill":
         return cluster.kill(*words)
+    if verb == "owner":
+        return shards_seen_by(cluster, words[1])[words[0]][0]
     if verb == "start":
         cluster.start(*words)
         return cluster.wait_ready(*words)

@@ -262,8 +262,10 @@ walk("a statement's difference is explained and its open lines are worked throug
 });
 
 walk("an import outlives its data centre and lost answers, and pays each row once", async ({ cluster, open }) => {
-  await makeLedger(cluster, "large", ["bank", "outside"]);
-  const page = await open("fiona", "#/large/import");
+  await makeLedger(cluster, "large", ["bank", "outside", "probe"]);
+  const [shard] = (await cluster.must("POST", "/v1/ledgers/large/transfers", { id: "probe", debit_account: "outside", credit_account: "probe", amount: "1" })).shards;
+  const owner = await cluster.ownerOf(shard);
+  const page = await open("fiona", "#/large/import", { at: owner });
   await choose(page, "many.csv", `date,text,amount\n${Array.from({ length: 1201 }, (_, index) => `2025-03-13,row ${index},1.00\n`).join("")}`);
   await nameAccounts(page, "bank", "outside");
   await sees(page, "Rows 1 to 100 of 1 201");
@@ -281,8 +283,9 @@ walk("an import outlives its data centre and lost answers, and pays each row onc
   await sees(page, "many.csv into large Of 500 payments no outcome was heard. 701 more can be. 1 201 rows: 701 new, 500 in the books.");
   await press(page, "Post 701 payments");
   await sees(page, "Not known yet whether money moved for 500 rows.");
-  await cluster.kill("dc1");
+  await cluster.kill(owner);
   losing = false;
   await sees(page, "701 payments were posted. 1 201 rows: 1 201 in the books.");
   assert.equal(await balance(cluster, "large", "bank"), "120100");
+  assert.ok(![null, owner].includes(await cluster.ownerOf(shard)), "another data centre has taken the shard over");
 });

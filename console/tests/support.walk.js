@@ -452,25 +452,27 @@ walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid
   assert.equal(await refunded(cluster, "lost"), "200");
 });
 
-walk("the page outlives the data centre that served it", async ({ cluster, open }) => {
-  await pay(cluster, "storm", "2000", { reference: "umbrella" });
-  const page = await open("sam", "#/main/payment/storm");
+walk("the page outlives the data centre that served it and owned the ledger's shard", async ({ cluster, open }) => {
+  const [shard] = (await pay(cluster, "storm", "2000", { reference: "umbrella" })).shards;
+  const owner = await cluster.ownerOf(shard);
+  const survivors = Object.keys(cluster.urls).filter((name) => name !== owner);
+  const page = await open("sam", "#/main/payment/storm", { at: owner });
   await page.locator("html[data-loaded]").waitFor();
   await fillRefund(page, "5");
-  await Promise.all([cluster.kill("dc1"), submit(page).click()]);
+  await Promise.all([cluster.kill(owner), submit(page).click()]);
   await headline(page, "5.00 EUR of it went back.");
   await search(page, "shop");
   await headline(page, "shop has");
-  await sees(page, "dc1 did not answer.");
+  await sees(page, `${owner} did not answer.`);
   await search(page, "umbrella");
   await fillRefund(page, "1");
   await submit(page).click();
   await headline(page, "6.00 EUR of it went back.");
   await shot(page, "failover");
   assert.equal(await refunded(cluster, "storm"), "600");
+  assert.ok(survivors.includes(await cluster.ownerOf(shard)), "another data centre has taken the shard over");
 
-  await cluster.kill("dc2");
-  await cluster.kill("dc3");
+  for (const name of survivors) await cluster.kill(name);
   await search(page, "storm");
   await sees(page, "Could not be read. Nothing was changed. No data centre answers. Next try in");
   await shot(page, "down");

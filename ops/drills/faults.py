@@ -17,6 +17,7 @@ class Fault:
     actions: tuple[str, ...]
     play: Callable[[Fault, Target, str, float], str]  # on a node, for seconds; returns a remark for the report
     of_all: bool = False
+    needs_takeover: bool = False  # the node must own a shard, and another node must take it over
 
 
 @dataclass(frozen=True)
@@ -34,9 +35,14 @@ def hold(fault: Fault, target: Target, node: str, seconds: float) -> str:
     def everywhere(action: str) -> None:
         with ThreadPoolExecutor() as pool:
             list(pool.map(lambda name: target.act(action, name), target.nodes if fault.of_all else [node]))
+    survivors = [name for name in target.nodes if name != node] if fault.needs_takeover else []
+    owned = [shard for shard, owner in target.shard_owners(node).items() if owner == node] if survivors else []
     try:
         everywhere(fault.actions[0])
         time.sleep(seconds)
+        if survivors:
+            until(lambda: any(target.shard_owners(survivors[0]).get(shard, node) != node for shard in owned), 30,
+                  f"another node takes over a shard of {node}")
     finally:
         everywhere(fault.actions[1])
     return ""
@@ -75,7 +81,7 @@ def once(fault: Fault, target: Target, node: str, _seconds: float) -> str:
 
 
 FAULTS = {
-    "crash": Fault("a node is killed", ("kill", "start"), hold),
+    "crash": Fault("a node is killed", ("kill", "start"), hold, needs_takeover=True),
     "stall": Fault("a node stands still", ("freeze", "thaw"), hold),
     "outage": Fault("nobody hears a data centre", ("unplug", "reconnect"), hold),
     "partition": Fault("a data centre is cut off from the others, not from clients", ("cut", "reconnect"), hold),
@@ -94,8 +100,17 @@ FAULTS = {
 ACTIONS = {action for fault in FAULTS.values() for action in fault.actions}
 
 
+def an_owner(target: Target, preferred: str) -> str:
+    """`preferred` if it owns a shard, else the node that owns the most. The drill's load writes every shard."""
+    owners = list(target.shard_owners(preferred).values())
+    return preferred if preferred in owners else max(target.nodes, key=owners.count)
+
+
 def play(name: str, target: Target, node: str, seconds: float) -> Episode:
-    fault, began = FAULTS[name], time.monotonic()
+    fault = FAULTS[name]
+    if fault.needs_takeover:
+        node = an_owner(target, node)
+    began = time.monotonic()
     remark = fault.play(fault, target, node, seconds)
     episode = Episode(name, "all" if fault.of_all else node, began, time.monotonic(), remark)
     target.wait_ready()

@@ -72,6 +72,12 @@ class Target:
             raise DrillError(f"{node}{path}: {status} {answer.get('detail', answer)}")
         return answer
 
+    def shard_owners(self, at: str) -> dict[int, str]:
+        """The name of each shard's owner, as the node `at` sees it. A shard that was never written has none."""
+        view = self.read(at, "/v1/cluster")
+        names = {node["number"]: node["name"] for node in view["nodes"]}
+        return {shard["shard"]: names[shard["owner"]] for shard in view["shards"] if shard["owner"] in names}
+
     def ledgerctl(self, *words: object) -> str:
         return run("ledgerctl", *words, environment=self.environment)
 

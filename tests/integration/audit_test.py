@@ -7,6 +7,7 @@ import threading
 import unittest
 
 from cluster import Cluster, until
+from takeover import Takeover
 
 LEDGER = "/v1/ledgers/main"
 PAYERS = 12
@@ -57,14 +58,16 @@ class Audit(unittest.TestCase):
         return json.loads(done.stdout)
 
     def test_books_pass_in_every_data_centre_after_one_was_lost(self):
+        takeover = Takeover(self.cluster)
         workers = [threading.Thread(target=self.live, args=(name, worker, 12))
-                   for worker, name in enumerate(("dc1", "dc3") * 3)]
+                   for worker, name in enumerate(takeover.survivors * 3)]
         for worker in workers:
             worker.start()
-        self.cluster.kill("dc2")
+        takeover.kill()
         # While it is away the others are audited, and money moves.
-        self.assertEqual(self.audit("--data-centre", "dc1")["verdict"], "pass")
-        self.cluster.start("dc2")
+        self.assertEqual(self.audit("--data-centre", takeover.survivors[0])["verdict"], "pass")
+        takeover.assert_moved()
+        self.cluster.start(takeover.owner)
         for worker in workers:
             worker.join()
         self.cluster.wait_ready()

@@ -16,6 +16,7 @@ import unittest
 from client_programs import FOLDER, examples, run
 from cluster import KEY, Cluster, free_ports, until
 from lossy_proxy import LossyProxy
+from takeover import Takeover, shards_seen_by
 
 AMOUNT = str(2**127 - 1)  # which no float holds
 LOCATION = "/v1/ledgers/shop/transfers/pay?recovery=r1"
@@ -188,16 +189,21 @@ class ClientsTest(unittest.TestCase):
                 with self.subTest(case=name, language=language):
                     ids.append(result.result())
             self.assertEqual(len(set(ids)), len(ids))
-            run(os.path.join(FOLDER, "typescript"), "node", "--test", "scripted.test.js", "outcomes.test.js", PAXLEDGER_CERTIFICATES=cluster.certificates)
+            run(os.path.join(FOLDER, "typescript"), "node", "--test", "scripted.test.js", "outcomes.test.js",
+                PAXLEDGER_CERTIFICATES=cluster.certificates)
 
     def test_none_is_lost_or_doubled_when_a_data_centre_is_killed(self):
         programs = examples()
         with Cluster(shards=4, spread=True) as cluster:
             cluster.start()
             cluster.wait_ready()
-            environment = variables(cluster, cluster.https.values())
-            run(os.path.join(FOLDER, "typescript"), "node", "--test", "cluster.test.js", **environment)
+            run(os.path.join(FOLDER, "typescript"), "node", "--test", "cluster.test.js", **variables(cluster, cluster.https.values()))
             cluster.open_account("bank")
+            for number in range(len(programs)):
+                cluster.open_account(f"shop-{number}")
+            takeover = Takeover(cluster, self.shard_of(cluster, "bank"))  # every payment below writes it
+            # Each client starts at the node that will be killed.
+            environment = variables(cluster, [cluster.https[name] for name in (takeover.owner, *takeover.survivors)])
             killed = threading.Event()
             said = {language: [] for language in programs}
 
@@ -211,21 +217,21 @@ class ClientsTest(unittest.TestCase):
                         lines.append(payer.stdout.readline().split())
                         left -= killed.is_set()
 
-            for number in range(len(programs)):
-                cluster.open_account(f"shop-{number}")
             with concurrent.futures.ThreadPoolExecutor(len(programs)) as pool:
                 paying = [pool.submit(pay, *payer) for payer in enumerate(programs)]
                 try:
                     until(lambda: all(len(lines) >= 50 for lines in said.values()), 60, "all have paid")
-                    cluster.kill("dc1")  # the door that each was given first
+                    takeover.kill()
                 finally:
                     killed.set()
+            takeover.assert_moved()
             for number, (language, lines) in enumerate(said.items()):
                 with self.subTest(language=language):
                     paying[number].result()
                     self.assertEqual([line for line in lines if line[1:] != ["posted"]], [])
-                    self.assertEqual(self.statement(cluster, f"shop-{number}"), {(line[0], n) for n, line in enumerate(lines, 1)})
-                    self.assertEqual(cluster.balance("dc3", f"shop-{number}"), len(lines) * (len(lines) + 1) // 2)
+                    self.assertEqual(self.statement(cluster, takeover.survivors[0], f"shop-{number}"),
+                                     {(line[0], n) for n, line in enumerate(lines, 1)})
+                    self.assertEqual(cluster.balance(takeover.survivors[1], f"shop-{number}"), len(lines) * (len(lines) + 1) // 2)
 
     def test_a_booked_batch_whose_response_is_withheld_is_posted_or_in_doubt(self):
         def each(status, **more):
@@ -260,10 +266,18 @@ class ClientsTest(unittest.TestCase):
         style = base64.b64encode(hashlib.sha256(page.split(b"<style>")[1].split(b"</style>")[0]).digest()).decode()
         self.assertIn(f"default-src 'none'; style-src 'sha256-{style}';", answer.getheader("Content-Security-Policy"))
 
-    def statement(self, cluster, account):
+    def shard_of(self, cluster, account):
+        """The shard whose journal grows when the account is changed."""
+        before = shards_seen_by(cluster, "dc1")
+        for number in range(10):
+            self.assertEqual(cluster.call("dc1", "PATCH", f"/v1/ledgers/main/accounts/{account}", {"metadata": {"n": str(number)}})[0], 200)
+        after = shards_seen_by(cluster, "dc1")
+        return max(after, key=lambda shard: after[shard][1] - before[shard][1])
+
+    def statement(self, cluster, name, account):
         lines, query = set(), "limit=1000"
         while True:
-            status, page = cluster.call("dc2", "GET", f"/v1/ledgers/main/accounts/{account}/postings?{query}")
+            status, page = cluster.call(name, "GET", f"/v1/ledgers/main/accounts/{account}/postings?{query}")
             self.assertEqual(status, 200, page)
             lines |= {(line["transfer_id"], int(line["amount"])) for line in page["data"]}
             if not page["has_more"]:

@@ -11,6 +11,7 @@ import time
 import unittest
 
 from cluster import Cluster, until
+from takeover import Takeover
 
 
 class Commits(unittest.TestCase):
@@ -130,6 +131,7 @@ class Stops(unittest.TestCase):
             cluster.wait_ready()
             cluster.open_account("bank", normal_side="debit", limit="none")
             cluster.open_account("alice")
+            takeover = Takeover(cluster)
             refused = []
             stop = threading.Event()
 
@@ -138,7 +140,7 @@ class Stops(unittest.TestCase):
                 while not stop.is_set():
                     n += 1
                     status, body = cluster.call(
-                        "dc2", "POST", "/v1/ledgers/main/transfers",
+                        takeover.survivors[0], "POST", "/v1/ledgers/main/transfers",
                         {"id": f"d-{n}", "debit_account": "bank", "credit_account": "alice", "amount": "1"})
                     if status != 201:
                         refused.append((status, body))
@@ -146,20 +148,21 @@ class Stops(unittest.TestCase):
             payer = threading.Thread(target=pay)
             payer.start()
             time.sleep(0.5)
-            code, seconds = cluster.stop("dc1")
+            code, seconds = cluster.stop(takeover.owner)
             time.sleep(0.5)
             stop.set()
             payer.join()
-            self.assertEqual(code, 0, cluster.log("dc1"))
+            self.assertEqual(code, 0, cluster.log(takeover.owner))
             self.assertLess(seconds, 10)
             self.assertEqual(refused, [])  # those who were not stopped went on
-            cluster.start("dc1")
-            cluster.wait_ready("dc1")
-            self.assertEqual(cluster.balance("dc1", "alice"), cluster.balance("dc3", "alice"))
+            takeover.assert_moved()
+            cluster.start(takeover.owner)
+            cluster.wait_ready(takeover.owner)
+            self.assertEqual(cluster.balance(takeover.owner, "alice"), cluster.balance(takeover.survivors[-1], "alice"))
 
 
 class LosesADataCentre(unittest.TestCase):
-    """During an import with many clients, kill -9 of one data centre: no row fails, the books balance, it catches up."""
+    """During an import with many clients, kill -9 of the busiest shard's owner: another takes over, no row fails, the books balance."""
 
     ROWS = 120000  # so that it goes on for seconds after the kill, on a fast machine too
     ACCOUNTS = 500
@@ -192,22 +195,24 @@ class LosesADataCentre(unittest.TestCase):
             worker.start()
             until(lambda: cluster.metric("dc1", "paxledger_clock_alarm") == 0, 10, "metrics answer")
             until(lambda: self.committed(cluster) > 2000 or not worker.is_alive(), 60, "the import is under way")
+            takeover = Takeover(cluster)
             self.assertTrue(worker.is_alive(), f"the import ended before the kill: {done}")
-            cluster.kill("dc2")
+            takeover.kill()
             worker.join(timeout=300)
             result = done["import"]
             self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
+            takeover.assert_moved()
             with open(rejects, encoding="utf-8") as file:
                 self.assertLessEqual(len(file.readlines()), 1, "only a header: nothing was refused")
             for account in (0, 7, self.ACCOUNTS - 1):
-                self.assertEqual(cluster.balance("dc3", f"from:{account}"), 0)
+                self.assertEqual(cluster.balance(takeover.survivors[-1], f"from:{account}"), 0)
 
-            cluster.start("dc2")
-            cluster.wait_ready("dc2")
+            cluster.start(takeover.owner)
+            cluster.wait_ready(takeover.owner)
             audit = cluster.ledgerctl("audit", "quick", check=False)
             self.assertEqual(audit.returncode, 0, audit.stdout + audit.stderr)
             for account in (0, 7, self.ACCOUNTS - 1):
-                self.assertEqual(cluster.balance("dc2", f"to:{account}"), cluster.balance("dc1", f"to:{account}"))
+                self.assertEqual(cluster.balance(takeover.owner, f"to:{account}"), cluster.balance(takeover.survivors[0], f"to:{account}"))
 
     def committed(self, cluster):
         """Asks no account: a strong read waits for what is in doubt on it, and the import could be over by then."""

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The drill of ops/drill, bounded: a data centre is killed, and one frozen, under load, and no client notices more than a pause.
+"""The drill of ops/drill, bounded: the owner of the shard under load is killed, or frozen, and no client notices more than a pause.
 
 What is promised is asserted without allowance: no request fails, no outcome stays unknown, no transfer is lost or doubled,
 digests are equal. Times are printed, and asserted with room for a machine that does other things as well.
@@ -18,19 +18,19 @@ SECONDS = by_size(9, 30)
 
 
 class LosesADataCentreUnderLoad(unittest.TestCase):
-    def drill(self, fault, name, *load):
+    def drill(self, fault, *load):
         environment = {**os.environ, "PAXLEDGER_BIN": BIN}
         environment.pop("PAXLEDGER_CHECK_ANSWERS", None)  # which takes time that is measured
         done = subprocess.run(
             [sys.executable, os.path.join(ROOT, "ops", "drill"), fault, "--clients", str(CLIENTS), "--seconds", str(SECONDS),
-             "--data-centres", name, "--json", "-", *load],
+             "--data-centres", "owner", "--json", "-", *load],
             env=environment, capture_output=True, text=True, timeout=300, check=False)
         self.assertIn(done.returncode, (0, 1, 3), done.stdout + done.stderr)
         document = json.loads(done.stdout)
         self.assertEqual(document["load"]["loop"], "closed" if "--saturate" in load else "open")
         run = document["runs"][0]
         shown = {key: run[key] for key in run if key not in ("per_100_ms", "client", "marks")}
-        print(f"{fault} {name}:", json.dumps(shown, indent=1))
+        print(f"{fault} {run['data_centre']}:", json.dumps(shown, indent=1))
         print("transfers per 100 ms:", run["per_100_ms"])
         return run
 
@@ -40,15 +40,17 @@ class LosesADataCentreUnderLoad(unittest.TestCase):
         self.assertGreater(run["transfers"], 1000)
         self.assertIsNotNone(run["ready_after_ms"])
         self.assertEqual(run["owned_shards"]["without it"][run["data_centre"]], 0)
+        self.assertEqual(run["shard_under_load"]["owner_before"], run["data_centre"])
+        self.assertNotIn(run["shard_under_load"]["owner_without_it"], (None, run["data_centre"]))
 
     def test_kill(self):
-        run = self.drill("kill", "dc2")
+        run = self.drill("kill")
         self.assert_promises(run)
         self.assertLess(run["phases"]["without"]["longest_gap_ms"], 400)  # target: 100
         self.assertLess(run["slowest_request_ms"], 5000)
 
     def test_freeze(self):
-        run = self.drill("freeze", "dc3", "--saturate")
+        run = self.drill("freeze", "--saturate")
         self.assert_promises(run)
         self.assertLess(run["phases"]["without"]["longest_gap_ms"], 900)  # target: 500
         self.assertLess(run["slowest_request_ms"], 5000)  # the frozen door was asked, and its deadline not waited for

@@ -68,7 +68,9 @@ class Manual(unittest.TestCase):
     def test_readme(self):
         shown = self.type("README.md", failing=["$ledgerctl status"])  # since a data centre is away then
         self.expect(shown, r"a first transfer is in the books", r"pay-1 +hello-alice +2\.50 +2\.50$", r" 3\.00 +5\.50$",
-                    r'"id":"pay-2".*"status":"posted"', r"https://127\.0\.0\.1:7102 +NO", r"verdict: pass")
+                    r'"id":"pay-2".*"status":"posted"', r"(dc\d) took over from (?!\1)dc\d$", r"verdict: pass")
+        lost = re.search(r"took over from dc(\d)$", shown, re.M)[1]
+        self.expect(shown, rf"https://127\.0\.0\.1:710{lost} +NO")
         self.expect(shown, r"^failed +0$")
 
     def test_guide(self):

@@ -12,6 +12,7 @@ import time
 import unittest
 
 from cluster import Cluster, until
+from takeover import Takeover
 
 CONFIGURATION, DATA, REFUSED_BY_PEERS = 78, 65, 70
 
@@ -157,20 +158,24 @@ class Membership(unittest.TestCase):
             cluster.start()
             cluster.wait_ready()
             with Load(cluster) as load:
-                cluster.kill("dc3")
-                shutil.rmtree(cluster.data_dir("dc3"))
-                until(lambda: not next(n["up"] for n in self.place(cluster)["nodes"] if n["name"] == "dc3"), 20, "dc3 is down")
-                answer = self.ctl(cluster, "replace", "dc3")
+                takeover = Takeover(cluster)
+                lost = takeover.owner
+                takeover.kill()
+                takeover.assert_moved()
+                shutil.rmtree(cluster.data_dir(lost))
+                until(lambda: not next(n["up"] for n in self.place(cluster, takeover.survivors[0])["nodes"] if n["name"] == lost), 20,
+                      f"{lost} is down")
+                answer = self.ctl(cluster, "replace", lost)
                 self.assertEqual(answer["number"], 4)
-                self.ctl(cluster, "replace", "dc3")
+                self.ctl(cluster, "replace", lost)
                 # A second number could only be given out where the first one had held something.
-                cluster.start("dc3", entry="rejoin")
+                cluster.start(lost, entry="rejoin")
                 self.settled(cluster)
                 self.assertTrue(all(names == ["dc1", "dc2", "dc3"] for names in self.members(cluster).values()))
                 # From then on it is a node like any other.
-                self.assertEqual(cluster.stop("dc3")[0], 0)
-                cluster.start("dc3")
-                cluster.wait_ready("dc3")
+                self.assertEqual(cluster.stop(lost)[0], 0)
+                cluster.start(lost)
+                cluster.wait_ready(lost)
             load.check(self)
             self.audit(cluster)
 
@@ -179,26 +184,30 @@ class Membership(unittest.TestCase):
             cluster.start()
             cluster.wait_ready()
             with Load(cluster) as load:
+                takeover = Takeover(cluster)
+                lost = takeover.owner
                 # Twice as the same node, so that the peers know of an incarnation that the new process cannot have.
-                self.assertEqual(cluster.stop("dc2")[0], 0)
-                cluster.start("dc2")
-                cluster.wait_ready("dc2")
-                cluster.kill("dc2")
-                shutil.rmtree(cluster.data_dir("dc2"))
-                cluster.start("dc2")
-                self.assertEqual(cluster.end_of("dc2"), REFUSED_BY_PEERS, cluster.log("dc2")[-2000:])
-                self.assertIn("ledgerd rejoin --config", cluster.log("dc2"))
-                cluster.start("dc2", entry="rejoin")
-                self.assertEqual(cluster.end_of("dc2"), DATA, cluster.log("dc2")[-2000:])  # not empty: data, though void
-                shutil.rmtree(cluster.data_dir("dc2"))
-                cluster.start("dc2", entry="rejoin")
+                self.assertEqual(cluster.stop(lost)[0], 0)
+                cluster.start(lost)
+                cluster.wait_ready(lost)
+                until(lambda: takeover.new_owner() is None, 60, f"{lost} owns the shard again")
+                takeover.kill()
+                takeover.assert_moved()
+                shutil.rmtree(cluster.data_dir(lost))
+                cluster.start(lost)
+                self.assertEqual(cluster.end_of(lost), REFUSED_BY_PEERS, cluster.log(lost)[-2000:])
+                self.assertIn("ledgerd rejoin --config", cluster.log(lost))
+                cluster.start(lost, entry="rejoin")
+                self.assertEqual(cluster.end_of(lost), DATA, cluster.log(lost)[-2000:])  # not empty: data, though void
+                shutil.rmtree(cluster.data_dir(lost))
+                cluster.start(lost, entry="rejoin")
                 self.settled(cluster)
-                self.assertEqual(self.number(cluster, "dc2"), 4)
+                self.assertEqual(self.number(cluster, lost), 4)
                 # A supervisor may run the same command for ever.
-                cluster.kill("dc2")
-                cluster.start("dc2", entry="rejoin")
-                cluster.wait_ready("dc2")
-                self.assertEqual(self.number(cluster, "dc2"), 4)
+                cluster.kill(lost)
+                cluster.start(lost, entry="rejoin")
+                cluster.wait_ready(lost)
+                self.assertEqual(self.number(cluster, lost), 4)
             load.check(self)
             self.audit(cluster)
 
@@ -213,14 +222,16 @@ class Membership(unittest.TestCase):
                 self.assertTrue(all(len(names) == 5 for names in self.members(cluster).values()), self.members(cluster))
             load.check(self)
             self.audit(cluster)
-            for name in ("dc1", "dc2"):
+            takeover = Takeover(cluster)
+            for name in (takeover.owner, takeover.survivors[0]):
                 cluster.kill(name)
                 cluster.names.remove(name)
             transfer = {"id": "after-two", "debit_account": "bank", "credit_account": "alice", "amount": "5"}
             cluster.open_account("bank", normal_side="debit", limit="none")
             cluster.open_account("alice")
-            status, body = cluster.call("dc4", "POST", "/v1/ledgers/main/transfers", transfer)
+            status, body = cluster.call(cluster.names[1], "POST", "/v1/ledgers/main/transfers", transfer)
             self.assertEqual(status, 201, body)
+            takeover.assert_moved()
 
     def test_moves_go_on_though_the_nodes_that_make_them_are_killed(self):
         with Cluster(shards=24, spread=True) as cluster:
@@ -256,10 +267,12 @@ class Membership(unittest.TestCase):
             members = self.members(cluster)
             self.assertEqual({name for names in members.values() for name in names}, set(cluster.names))
             with Load(cluster) as load:
-                cluster.kill("dc2-a")
+                takeover = Takeover(cluster)
+                takeover.kill()
                 time.sleep(2)
-                cluster.start("dc2-a")
-                cluster.wait_ready("dc2-a")
+                takeover.assert_moved()
+                cluster.start(takeover.owner)
+                cluster.wait_ready(takeover.owner)
             load.check(self)
             self.audit(cluster)
 

@@ -10,6 +10,7 @@ import unittest
 
 from business import Business
 from cluster import KEY, by_size, until
+from takeover import Takeover
 
 CLIENTS = 64
 PAID = by_size(700, 7000)
@@ -63,21 +64,22 @@ class NeverTooMuch(Business):
         # The merchant is in another shard than the payer, so that parts are in doubt, and could pay back more than it got.
         merchant = next(f"m{n}" for n in itertools.count()
                         if self.open(f"m{n}", limit="none") and len(self.pay(f"probe-{n}", 1, "alice", f"m{n}")["shards"]) > 1)
-        self.pay("pay", PAID, "alice", merchant)
+        takeover = Takeover(self.cluster, self.pay("pay", PAID, "alice", merchant)["shards"][0])  # every refund writes this shard
         given = {"refund": {}, "spend": {}}
         with concurrent.futures.ThreadPoolExecutor(CLIENTS) as pool:
             clients = [pool.submit(self.client, number, given) for number in range(CLIENTS)]
             end = time.monotonic() + 60
             while min(map(len, given.values())) < 20 and time.monotonic() < end:
                 time.sleep(0.001)
-            self.cluster.kill("dc2")
+            takeover.kill()
             at_the_kill = {what: sum(list(amounts.values())) for what, amounts in given.items()}
             for client in clients:
                 client.result()
         self.assertTrue(0 < at_the_kill["refund"] < PAID and 0 < at_the_kill["spend"] < LIMIT, at_the_kill)
         self.assertEqual((sum(given["refund"].values()), sum(given["spend"].values())), (PAID, LIMIT))
-        self.cluster.start("dc2")
-        self.cluster.wait_ready("dc2")
+        takeover.assert_moved()
+        self.cluster.start(takeover.owner)
+        self.cluster.wait_ready(takeover.owner)
         for _ in self.cluster.names:
             self.has(self.get("/transfers/pay"), refunded_amount=str(PAID), refundable_amount="0")
         for _ in self.cluster.names:

@@ -11,6 +11,7 @@ import unittest
 import amlsim
 from cluster import Cluster, by_size, until
 from import_test import needs_data
+from takeover import Takeover
 
 SHARDS = 12
 ROWS = int(os.environ.get("PAXLEDGER_AMLSIM_ROWS", by_size(8000, 120_558)))  # the whole takes minutes
@@ -28,7 +29,7 @@ class PlantedFaults(unittest.TestCase):
         cls.cluster.__exit__()
 
     def import_books(self):
-        """dc2 is killed when half is there, and comes back."""
+        """The owner of the busiest shard is killed when half is there, and comes back."""
         result = {}
         importing = threading.Thread(target=lambda: result.update(amlsim.import_first(ROWS, self.cluster)))
         importing.start()
@@ -39,12 +40,14 @@ class PlantedFaults(unittest.TestCase):
             return 200 in found or not importing.is_alive()
 
         until(half_is_there, 600, "half of the transfers are there")
+        takeover = Takeover(self.cluster)
         self.assertTrue(importing.is_alive(), "the import was over before the data centre died")
-        self.cluster.kill("dc2")
+        takeover.kill()
         time.sleep(1)
-        self.cluster.start("dc2")
+        takeover.assert_moved()
+        self.cluster.start(takeover.owner)
         importing.join()
-        self.cluster.wait_ready("dc2")
+        self.cluster.wait_ready(takeover.owner)
         return result
 
     def audit(self, name):

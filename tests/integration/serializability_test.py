@@ -12,6 +12,7 @@ import unittest
 
 from cluster import Cluster
 from serializability import Line, Read, Transfer, violation
+from takeover import Takeover
 
 ACCOUNTS = ("a", "b", "c", "d")
 PATH = "/v1/ledgers/main/"
@@ -165,11 +166,14 @@ class RealProcesses(unittest.TestCase):
             clients = [Client(cluster, number, stopping) for number in range(self.CLIENTS)]
             for client in clients:
                 client.start()
+            self.addCleanup(stopping.set)
             time.sleep(3)
-            cluster.kill("dc2")
+            takeover = Takeover(cluster)
+            takeover.kill()
             time.sleep(3)
-            cluster.start("dc2")
-            cluster.wait_ready("dc2")
+            takeover.assert_moved()
+            cluster.start(takeover.owner)
+            cluster.wait_ready(takeover.owner)
             time.sleep(3)
             stopping.set()
             for client in clients:
