@@ -2,6 +2,7 @@
 add_library(api_client
   client/client.cc
   client/door_list.cc
+  client/outcome.cc
   client/requests.cc)
 target_link_libraries(api_client
   PUBLIC base_core ledger_core api_core

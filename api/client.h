@@ -69,19 +69,24 @@ struct ClientRequest {
   std::function<void(std::string_view)> on_piece{};
   std::string content_type{};  // of a body that is no JSON
   WhenShed when_shed = WhenShed::kWait;
+  /// Set this when you send a write again after a call that ended with an unknown outcome. The call then starts as unsure (see `Client`).
+  bool unsure = false;
 };
 
 struct ClientAnswer {
-  /// Not OK: no final HTTP answer within the timeout.
-  ///   kUnavailable       no server was reached, or each said that nothing happened
-  ///   kDeadlineExceeded  outcome UNKNOWN: some attempt may have had an effect; ask again with the same id
+  /// Check this first. If it is not OK, the call has no outcome:
+  ///   kUnavailable       nothing happened: no server was reached, or each one said so
+  ///   kDeadlineExceeded  outcome UNKNOWN: an attempt may have had an effect. Send the request again with the same id, or cancel the id
   absl::Status failure;
-  int http_status = 0;
+  int http_status = 0;  // with a `failure`: 0, or the 5xx that ended the call
   std::string body;
   bool replayed = false;  // the id had its outcome before (`Idempotent-Replayed`)
   uint32_t attempts = 0;
   size_t endpoint = 0;  // which one answered last
   bool shed = false;    // it failed for overload or a quota, and nothing happened
+  /// The request is a write, and an attempt of it may have had an effect that no response reported. With a `failure`, the outcome is unknown.
+  bool unsure = false;
+  int last_http_status = 0;  // of the last response to the request, also with a `failure`; 0: there was none
 };
 
 struct ClientCounters {
@@ -100,6 +105,12 @@ struct ClientCounters {
 /// budget delays retries, so that a cluster in trouble is not hit harder. What waiting does not mend ends a call at once, with
 /// kUnavailable and what to do: at every door a certificate that does not fit, another protocol, or (`absence_patience`) nobody.
 /// While a door sheds load, what lies above its `Admission-Level` waits here.
+///
+/// A write is *unsure* once an attempt got no response, a 202, a 5xx without `retryable` or a 2xx that is not from the API, and while a
+/// second attempt is in flight. An unsure write ends only with a recorded outcome: a 200 or 201, or a 409 or 422 that the ledger stores
+/// under the id. After any other response it is sent twice more, and then fails with kDeadlineExceeded. In the response to an unsure batch,
+/// items that the server called `aborted` or `invalid` have the status `in_doubt`.
+///
 /// Owns:    its sockets and its event loop.
 /// Threads: one. `Send` only notes the request; all happens, callbacks too, inside `Run` and `Call`.
 class Client {

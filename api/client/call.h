@@ -7,6 +7,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/client.h"
+#include "api/client/outcome.h"
 #include "base/bytes.h"
 #include "base/limits.h"
 
@@ -23,7 +24,10 @@ struct ClientCall {
   size_t endpoint = 0;  // of the next attempt, or the last one
   uint32_t attempts = 0;
   uint32_t places = 1;
-  uint32_t faults = 0;  // answers of a server or a proxy that broke off
+  uint32_t faults = 0;      // answers of a server or a proxy that broke off
+  uint32_t rejections = 0;  // responses that were no recorded outcome, while the call was unsure
+  int last_http_status = 0;
+  WriteKind kind = WriteKind::kNone;
   bool over = false;
   bool own = false;  // the client's, not its user's
   bool may_have_had_effect = false;
@@ -48,15 +52,6 @@ inline std::string_view MethodName(HttpMethod method) {
       return "DELETE";
   }
   return "";
-}
-
-/// `"retryable": true` of a problem document. A scan is enough: the field is a bool of the contract, and a
-/// wrong guess only means one more attempt of a request that may be repeated.
-inline bool SaysRetryable(std::string_view body) {
-  const size_t at = body.find("\"retryable\"");
-  if (at == std::string_view::npos) return false;
-  const size_t value = body.find_first_not_of(": \t\r\n", at + 11);
-  return value != std::string_view::npos && body.substr(value, 4) == "true";
 }
 
 /// The next attempt. `header`: the fields that are the same in every request.

@@ -38,6 +38,28 @@ int64_t NowMicros() {
       .count();
 }
 
+bool MayRepeat(const ClientRequest& request) {
+  return request.repeat == Repeat::kSafe && !request.only.has_value();
+}
+
+/// Whether a response that says "nothing happened" cannot be relied on.
+bool MayHideEffect(const ClientCall& call, const ClientResponse& response) {
+  if (call.kind == WriteKind::kNone || response.status == 429) return false;
+  const std::string code = ProblemCode(response.body);
+  // Hedged attempts ran at the same time under one id, so one of them may have carried on what the other began.
+  if (call.late_at.has_value()) return code != "door_busy";
+  return call.kind == WriteKind::kAdministrative && code == "unavailable";
+}
+
+/// Whether the response may hide an effect of this attempt: a server or a proxy failed, or something other than the API responded.
+bool IsFault(const ClientCall& call, const ClientAnswer& answer) {
+  const ClientRequest& request = call.request;
+  if (request.method == HttpMethod::kGet) return false;
+  if (answer.http_status >= 500) return !SaysRetryable(answer.body);
+  const bool expects_json = request.accept.empty() && !request.on_piece;
+  return answer.http_status < 300 && expects_json && !IsApiDocument(call.kind, answer.body);
+}
+
 }  // namespace
 
 ClientConnection::~ClientConnection() = default;
@@ -138,6 +160,8 @@ void Client::Pool::Send(ClientRequest request, absl::AnyInvocable<void(ClientAns
       request.only.value_or(request.prefer.has_value() ? *request.prefer : NextInTurn(std::nullopt)) %
       endpoints_.size();
   call->hedges = options_.hedge && Hedging::Fits(request);
+  call->kind = WriteKindOf(request);
+  call->may_have_had_effect = request.unsure;
   call->request = std::move(request);
   call->done = std::move(done);
   boost::asio::post(io_, [this, call = std::move(call)]() mutable {
@@ -373,42 +397,65 @@ void Client::Pool::OnResponse(ClientConnection& connection, ClientResponse respo
 }
 
 void Client::Pool::Judge(CallPtr call, const ClientConnection& from, ClientResponse response) {
-  const bool may_repeat = call->request.repeat == Repeat::kSafe && !call->request.only.has_value();
   if (from.reads_location) {
-    // Whatever the Location said, the request itself gets the answer of record under its id.
+    // Whatever the Location said (a 404 means "not yet"), the request itself gets the answer of record under its id.
     if (call->places == 1) call->location.clear();
     return TryAgain(std::move(call), 0);
   }
-  if (response.status == 202 && may_repeat) {
+  call->last_http_status = response.status;
+  if (response.status == 202 && MayRepeat(call->request)) {
     call->may_have_had_effect = true;
     Blame(*call, "the outcome is not known yet (202)");
     if (call->places == 1) call->location = std::move(response.location);
     return TryAgain(std::move(call), 0);
   }
-  const bool nothing_happened =
-      response.status == 429 || (response.status == 503 && SaysRetryable(response.body));
-  if (nothing_happened && !call->request.only.has_value())
-    return TakeRefusal(std::move(call), from, response);
-  // Neither of these says what came of the request.
-  const bool writes = call->request.method != HttpMethod::kGet;
-  if (writes && may_repeat && response.status >= 500 && ++call->faults < kFaultsMax) {
-    call->may_have_had_effect = true;
-    Blame(*call, DescribeProblem(response.status, response.body));
-    call->endpoint = Other(from.endpoint);
-    return TryAgain(std::move(call), 0);
+  if (response.status == 429 || (response.status >= 500 && SaysRetryable(response.body))) {
+    if (MayHideEffect(*call, response)) call->may_have_had_effect = true;
+    // A write that must not be repeated is sent again only while it is certain that nothing happened.
+    const bool unsure = call->kind != WriteKind::kNone && call->may_have_had_effect;
+    if (unsure && !MayRepeat(call->request)) {
+      Blame(*call, DescribeProblem(response.status, response.body));
+      return GiveUp(std::move(call));
+    }
+    if (!call->request.only.has_value()) return TakeRefusal(std::move(call), from, response);
   }
-  const bool others_know = call->may_have_had_effect || call->places > 1;
-  if (writes && others_know && (response.status == 401 || response.status == 403)) {
-    Blame(*call, DescribeProblem(response.status, response.body));
-    return GiveUp(std::move(call));
-  }
-  if (call->hedges) NotePace(*call, from);
   ClientAnswer answer;
   answer.http_status = response.status;
   answer.body = std::move(response.body);
   answer.replayed = response.replayed;
   answer.endpoint = from.endpoint;
+  if (IsFault(*call, answer)) return TakeFault(std::move(call), std::move(answer));
+  const bool unsure = call->kind != WriteKind::kNone && (call->may_have_had_effect || call->places > 1);
+  if (unsure && answer.http_status >= 300 && !IsRecordedDecline(answer))
+    return TakeRejection(std::move(call), answer);
+  if (call->hedges) NotePace(*call, from);
   Finish(std::move(call), std::move(answer));
+}
+
+/// The response does not say what this attempt did.
+void Client::Pool::TakeFault(CallPtr call, ClientAnswer answer) {
+  call->may_have_had_effect = true;
+  Blame(*call, answer.http_status >= 500
+                   ? DescribeProblem(answer.http_status, answer.body)
+                   : "the response is not from the API: " + DescribeProblem(answer.http_status, answer.body));
+  if (call->places > 1 || (MayRepeat(call->request) && ++call->faults < kFaultsMax)) {
+    call->endpoint = Other(answer.endpoint);
+    return TryAgain(std::move(call), 0);
+  }
+  if (answer.http_status < 500) return GiveUp(std::move(call));
+  answer.failure = absl::DeadlineExceededError(call->trouble);
+  Finish(std::move(call), std::move(answer));
+}
+
+/// This attempt had no effect, but another one may have. Asking again gets past a proxy's error. It also shows whether a server that does
+/// not send `recorded` has stored its decline, because a stored decline comes back as a replay.
+void Client::Pool::TakeRejection(CallPtr call, const ClientAnswer& answer) {
+  Blame(*call, absl::StrCat("an earlier attempt may have had an effect; the last one got ",
+                            DescribeProblem(answer.http_status, answer.body)));
+  if (UnderWayElsewhere(*call)) return;
+  if (!MayRepeat(call->request) || ++call->rejections >= kFaultsMax) return GiveUp(std::move(call));
+  call->endpoint = Other(answer.endpoint);
+  TryAgain(std::move(call), 0);
 }
 
 /// The door said that nothing happened, and that the same may be sent again.
@@ -617,6 +664,10 @@ void Client::Pool::GiveUp(CallPtr call) {
 
 void Client::Pool::Finish(CallPtr call, ClientAnswer answer) {
   answer.attempts = call->attempts;
+  answer.last_http_status = call->last_http_status;
+  answer.unsure = call->kind != WriteKind::kNone && call->may_have_had_effect;
+  if (answer.unsure && answer.failure.ok() && call->kind == WriteKind::kBatch)
+    MarkUnrecordedItemsInDoubt(&answer.body);
   call->over = true;
   absl::AnyInvocable<void(ClientAnswer)> done = std::move(call->done);
   call.reset();

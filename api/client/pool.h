@@ -85,6 +85,8 @@ class Client::Pool : public ClientConnection::Owner {
   static void CloseIdle(Endpoint& endpoint);
   void Begin(ClientConnection& connection, CallPtr call);
   void Judge(CallPtr call, const ClientConnection& from, ClientResponse response);
+  void TakeFault(CallPtr call, ClientAnswer answer);
+  void TakeRejection(CallPtr call, const ClientAnswer& answer);
   void TakeRefusal(CallPtr call, const ClientConnection& from, const ClientResponse& response);
   void TryAgain(CallPtr call, int64_t pause_us_min);
   void TryAtOnce(CallPtr call);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
+#include <boost/url/encode.hpp>
+#include <boost/url/rfc/pchars.hpp>
 #include <utility>
 
 #include "absl/status/status.h"
@@ -33,6 +35,9 @@ absl::StatusOr<ItemStatus> StatusFromName(std::string_view name) {
   if (name == "exists") return ItemStatus::kExists;
   if (name == "pending" || name == "planned") return ItemStatus::kPending;
   if (name == "invalid") return ItemStatus::kInvalid;
+  if (name == "cancelled") return ItemStatus::kCancelled;
+  if (name == "voided" || name == "expired" || name == "executed" || name == "lapsed")
+    return ItemStatus::kExists;
   return absl::InvalidArgumentError(absl::StrCat("unknown item status '", ToAbsl(name), "'"));
 }
 
@@ -40,6 +45,13 @@ absl::StatusOr<ItemStatus> StatusFromName(std::string_view name) {
 std::string_view FirstOpenDay(const json::object& object) {
   const json::value* figures = object.if_contains("refusal_figures");
   return TextOf(figures != nullptr && figures->is_object() ? figures->get_object() : object, "first_open");
+}
+
+/// Whether a problem document has `"retryable": false`.
+bool DeniesRetry(std::string_view problem) {
+  const json::value document = json::parse(problem);
+  const json::value* retryable = document.as_object().if_contains("retryable");
+  return retryable != nullptr && retryable->is_bool() && !retryable->get_bool();
 }
 
 /// The `reason` of the first field at fault, for people.
@@ -105,6 +117,15 @@ void AppendFollowUpJson(std::string* out, const FollowUpFields& follow_up) {
   to.TextIfAny("effective_date", follow_up.effective_date).TextIfAny("concerns", follow_up.concerns);
 }
 
+ClientRequest CancelRequest(std::string_view ledger, CancelTarget target, std::string_view id) {
+  const auto segment = [](std::string_view text) { return boost::urls::encode(text, boost::urls::pchars); };
+  return {.method = HttpMethod::kPost,
+          .target = absl::StrCat("/v1/ledgers/", segment(ledger),
+                                 target == CancelTarget::kTransfer ? "/transfers/" : "/transactions/",
+                                 segment(id), "/cancel"),
+          .body = "{}"};
+}
+
 void AppendAccountJson(std::string* out, const AccountFields& account) {
   JsonFields to(out);
   to.Text("id", account.id).Text("asset", account.asset);
@@ -152,6 +173,9 @@ absl::StatusOr<ItemResult> ParseSingleAnswer(int http_status, std::string_view b
                       .code = std::move(code),
                       .first_open = std::string(FirstOpenDay(json::parse(body).as_object()))};
   }
+  // Without a code it is a proxy's 503, which does not say what happened behind the proxy.
+  if (http_status == 503 && (code.empty() || DeniesRetry(body)))
+    return ItemResult{.status = ItemStatus::kInDoubt};
   if (http_status == 503 || http_status == 429)
     return ItemResult{.status = ItemStatus::kAborted, .code = std::move(code)};
   return absl::InternalError(DescribeProblem(http_status, body));

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "api/client.h"
 #include "base/random.h"
 #include "ledger/account.h"
 #include "ledger/transfer.h"
@@ -54,6 +55,11 @@ struct FollowUpFields {
 };
 void AppendFollowUpJson(std::string* out, const FollowUpFields& follow_up);
 
+enum class CancelTarget : uint8_t { kTransfer, kTransaction };
+/// Settles an id whose outcome is unknown. The response is a 200: either with the status `cancelled`, and nothing was or will be booked under
+/// the id, or with the record of the request that came first. It is safe to send again. `ledger` and `id` are not percent-encoded.
+ClientRequest CancelRequest(std::string_view ledger, CancelTarget target, std::string_view id);
+
 struct AccountFields {
   std::string_view id;
   std::string_view asset;
@@ -71,7 +77,8 @@ enum class ItemStatus : uint8_t {
   kInDoubt,  // outcome unknown: ask again with the same id
   kAborted,  // nothing happened: may be tried again with the same id
   kOpened,
-  kExists,
+  kExists,     // an account that was open before; or a hold or scheduled transfer that has ended since
+  kCancelled,  // final: nothing was or will be booked under the id
 };
 struct ItemResult {
   ItemStatus status = ItemStatus::kInDoubt;
@@ -88,6 +95,7 @@ struct ItemResult {
 /// Errors: kInvalidArgument   the answer is of neither kind
 ///         kPermissionDenied  401 or 403
 ///         kInternal          500 and other statuses that no retry mends
+/// It judges one response. Check `ClientAnswer::failure` first, which covers the call's other attempts.
 [[nodiscard]] absl::StatusOr<ItemResult> ParseSingleAnswer(int http_status, std::string_view body);
 
 /// "422 insufficient_funds: ..." of a problem document, or the status and the body's beginning.

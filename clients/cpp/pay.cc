@@ -31,8 +31,7 @@ std::string Member(const std::string& json, const char* name) {
 
 std::string Outcome(const paxledger::ClientAnswer& answer) {
   if (absl::IsUnavailable(answer.failure)) return "not_done";
-  if (!answer.failure.ok() || answer.http_status >= 500)
-    return "unknown";  // give the line again, with its id
+  if (!answer.failure.ok()) return "unknown";  // give the line again with its id, or cancel the id
   if (answer.http_status >= 300) return "refused " + Member(answer.body, "code");
   return Member(answer.body, "status");
 }

@@ -41,6 +41,37 @@ double CpuSeconds() {
   return seconds(usage.ru_utime) + seconds(usage.ru_stime);
 }
 
+/// A result for each transfer of a call. A call that has none gives kAborted only if it is certain that nothing was booked, and the reason
+/// as `code`.
+std::vector<ItemResult> ResultsOf(const ClientAnswer& answer, size_t transfers) {
+  const auto all = [&](ItemStatus status, absl::string_view why) {
+    return std::vector<ItemResult>(transfers, {.status = status, .code = std::string(why)});
+  };
+  if (!answer.failure.ok()) {
+    return all(absl::IsUnavailable(answer.failure) ? ItemStatus::kAborted : ItemStatus::kInDoubt,
+               answer.failure.message());
+  }
+  if (answer.http_status == 201) return all(ItemStatus::kPosted, "");
+  if (transfers == 1) {
+    if (absl::StatusOr<ItemResult> item = ParseSingleAnswer(answer.http_status, answer.body); item.ok())
+      return {*std::move(item)};
+  } else if (answer.http_status == 200) {
+    if (absl::StatusOr<std::vector<ItemResult>> items = ParseBatchAnswer(answer.body, transfers); items.ok())
+      return *std::move(items);
+  }
+  return all(answer.http_status < 300 ? ItemStatus::kInDoubt : ItemStatus::kAborted,
+             DescribeProblem(answer.http_status, answer.body));
+}
+
+/// As the event log spells it.
+std::string OutcomeName(const ItemResult& item) {
+  if (item.status == ItemStatus::kPosted) return "posted";
+  if (item.status == ItemStatus::kAborted) return "failed";
+  if (item.status == ItemStatus::kRefused || item.status == ItemStatus::kInvalid)
+    return "refused:" + item.code;
+  return "unknown";
+}
+
 }  // namespace
 
 Load::Load(Client& client, LoadOptions options)
@@ -227,18 +258,7 @@ void Load::OnAnswer(int64_t due_us, size_t loop, const Shape& shape, const Clien
 }
 
 void Load::Note(int64_t due_us, int64_t now_us, size_t loop, const Shape& shape, const ClientAnswer& answer) {
-  std::string outcome = "failed";
-  if (!answer.failure.ok()) {
-    if (absl::IsDeadlineExceeded(answer.failure)) outcome = "unknown";
-  } else if (answer.http_status == 201) {
-    outcome = "posted";
-  } else if (answer.http_status >= 500) {
-    outcome = "unknown";
-  } else if (const absl::StatusOr<ItemResult> item = ParseSingleAnswer(answer.http_status, answer.body);
-             item.ok()) {
-    const bool posted = item->status == ItemStatus::kPosted;
-    outcome = posted ? "posted" : absl::StrCat("refused:", item->code);
-  }
+  const std::string outcome = OutcomeName(ResultsOf(answer, 1).front());
   options_.events->Write({.sent_us = due_us,
                           .done_us = now_us,
                           .client = loop,
@@ -255,25 +275,8 @@ void Load::Note(int64_t due_us, int64_t now_us, size_t loop, const Shape& shape,
 
 void Load::Count(const Shape& shape, const ClientAnswer& answer) {
   ++result_.requests;
-  const auto fail = [&](const absl::Status& why) {
-    result_.failed += shape.transfers;
-    if (result_.first_failure.empty()) result_.first_failure = std::string(why.message());
-  };
-  if (!answer.failure.ok()) return fail(answer.failure);
-  if (options_.batch == 1) {
-    absl::StatusOr<ItemResult> item = answer.http_status == 201
-                                          ? ItemResult{.status = ItemStatus::kPosted}
-                                          : ParseSingleAnswer(answer.http_status, answer.body);
-    if (!item.ok()) return fail(item.status());
-    CountItem(*item);
-  } else {
-    if (answer.http_status != 200) {
-      return fail(absl::InternalError(DescribeProblem(answer.http_status, answer.body)));
-    }
-    const absl::StatusOr<std::vector<ItemResult>> items = ParseBatchAnswer(answer.body, shape.transfers);
-    if (!items.ok()) return fail(items.status());
-    for (const ItemResult& item : *items) CountItem(item);
-  }
+  for (const ItemResult& item : ResultsOf(answer, shape.transfers)) CountItem(item);
+  if (!answer.failure.ok() || (options_.batch > 1 && answer.http_status != 200)) return;
   result_.transfers += shape.transfers;
   result_.crossing += shape.crossing;
   result_.three += shape.three;
@@ -293,7 +296,9 @@ void Load::CountItem(const ItemResult& item) {
     case ItemStatus::kAborted:
     case ItemStatus::kOpened:
     case ItemStatus::kExists:
+    case ItemStatus::kCancelled:
       ++result_.failed;
+      if (item.status == ItemStatus::kInDoubt) ++result_.unknown;
       if (result_.first_failure.empty()) result_.first_failure = item.code.empty() ? "in_doubt" : item.code;
       return;
   }

@@ -52,8 +52,9 @@ struct LoadResult {
   uint64_t requests = 0;
   uint64_t accepted = 0;
   std::map<std::string, uint64_t> refused;
-  uint64_t failed = 0;
-  uint64_t shed = 0;  // requests of an impatient load, as the next; they are in no other count
+  uint64_t failed = 0;   // transfers that were neither accepted nor declined
+  uint64_t unknown = 0;  // of those: they may be booked
+  uint64_t shed = 0;     // requests of an impatient load, as the next; they are in no other count
   uint64_t unsent = 0;
   uint64_t late = 0;           // of those that were answered: after more than a second
   uint64_t transfers = 0;      // of answered requests

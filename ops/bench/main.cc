@@ -36,7 +36,7 @@ accounts have limits and are opened and funded first. Interrupted, it waits for 
 Flags:
 )";
 constexpr char kExitCodes[] = R"(
-Exit codes: 0 done; 1 refused; 2 wrong usage; 3 some transfers failed; 4 no data centre answers
+Exit codes: 0 done; 1 refused; 2 wrong usage; 3 some transfers failed or have an unknown outcome; 4 no data centre answers
 )";
 
 std::vector<Flag> BenchFlags() {
@@ -205,13 +205,13 @@ void PrintJson(const Report& r) {
       static_cast<double>(r.result.requests) / r.result.seconds, r.result.transfers, r.rate());
   absl::StrAppendFormat(
       &out,
-      R"("accepted":%d,"refused":%d,"refused_by_code":{%s},"failed":%d,"latency_us":{%s},"crossing_fraction":%.4f,)"
+      R"("accepted":%d,"refused":%d,"refused_by_code":{%s},"failed":%d,"unknown":%d,"latency_us":{%s},"crossing_fraction":%.4f,)"
       R"("three_participants_fraction":%.4f,"syncs_per_transfer":{%s},"client_cpu_us_per_request":%.1f,)"
       R"("retries":%d,"failovers":%d,"connections_opened":%d,"shed":%d,"unsent":%d,"late":%d,)"
       R"("client_cpu_share":%.3f,"first_failure":)",
-      r.result.accepted, r.refused(), refused, r.result.failed, latency, r.share(r.result.crossing),
-      r.share(r.result.three), syncs, r.cpu_us_per_request(), counters.retries, counters.failovers,
-      counters.connections, r.result.shed, r.result.unsent, r.result.late,
+      r.result.accepted, r.refused(), refused, r.result.failed, r.result.unknown, latency,
+      r.share(r.result.crossing), r.share(r.result.three), syncs, r.cpu_us_per_request(), counters.retries,
+      counters.failovers, counters.connections, r.result.shed, r.result.unsent, r.result.late,
       r.result.cpu_seconds / r.result.seconds);
   AppendJsonString(&out, r.result.first_failure);
   WriteJson(out + "}");
@@ -230,6 +230,7 @@ void PrintTable(const Report& r) {
   for (const auto& [code, count] : r.result.refused)
     table.Add({absl::StrCat("refused ", code), Grouped(count)});
   table.Add({"failed", Grouped(r.result.failed)});
+  if (r.result.unknown > 0) table.Add({"of these, possibly booked", Grouped(r.result.unknown)});
   if (r.options.impatient) {
     table.Add({"requests shed", Grouped(r.result.shed)});
     table.Add({"requests not sent", Grouped(r.result.unsent)});

@@ -79,7 +79,7 @@ class Payers:
                     second = self.seconds[done_us // 1_000_000]
                     second.posted += 1
                     second.gap_ms, last_us = max(second.gap_ms, (done_us - (last_us or done_us)) / 1000), done_us
-                if row["outcome"] == "posted" or (row["outcome"] == "unknown" and self.was_posted(row["id"])):
+                if row["outcome"] == "posted" or (row["outcome"] == "unknown" and self.settle(row["id"])):
                     for side in ("debit", "credit"):
                         self.expected[f"bench:{row[side]}", side] += int(row["amount"])
 
@@ -97,6 +97,14 @@ class Payers:
                     second.bad[what, "library", limit] += 1
                 if not right or took_ms > limit or row["attempts"] != "1":
                     second.bad[what, "plain", limit] += 1
+
+    def settle(self, transfer: str) -> bool:
+        """Whether a transfer of unknown outcome is posted. A 404 only means "not yet", so its id is cancelled first."""
+        def is_final() -> bool:
+            code, _ = self.target.call(self.target.nodes[0], f"/v1/ledgers/{self.ledger}/transfers/{transfer}/cancel", {})
+            return code in (200, 404, 409)  # 404 and 409: the cluster is too old to cancel
+        until(is_final, 60, f"{transfer} is cancelled or has an outcome")
+        return self.was_posted(transfer)
 
     def was_posted(self, transfer: str) -> bool:
         said: list[object] = []

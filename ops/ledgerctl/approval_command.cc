@@ -38,11 +38,6 @@ std::string PathOf(const Arguments& arguments) {
   return absl::StrCat(LedgerPath(arguments), "/approvals/", UrlEncode(arguments.positional()[1]));
 }
 
-ExitCode NotKnown() {
-  Complain("%s: the outcome is not known yet: run the same command again\n", kName);
-  return ExitCode::kUnfinished;
-}
-
 std::string ActInWords(const boost::json::object& act) {
   const std::string remark = JsonText(act, "remark");
   return absl::StrCat(JsonText(act, "person"), " with ", JsonText(act, "caller"), " at ", JsonText(act, "at"),
@@ -82,19 +77,13 @@ ExitCode PrintAnswer(const Arguments& arguments, const ClientAnswer& answer,
   return has_failed ? ExitCode::kRefused : ExitCode::kOk;
 }
 
-ExitCode Write(const Arguments& arguments, const ClientAnswer& answer,
-               void (*print)(const boost::json::object&)) {
-  if (absl::IsDeadlineExceeded(answer.failure) || answer.http_status == 202) return NotKnown();
-  return PrintAnswer(arguments, answer, print);
-}
-
 ExitCode Decide(const Arguments& arguments, Client& client) {
   ClientRequest request{.method = HttpMethod::kPost,
                         .target = absl::StrCat(PathOf(arguments), "/", arguments.positional()[0])};
   JsonFields(&request.body)
       .TextIfAny("digest", arguments.Get("digest"))
       .TextIfAny("remark", arguments.Get("remark"));
-  return Write(arguments, client.Call(std::move(request)), PrintApproval);
+  return PrintAnswer(arguments, client.Call(std::move(request)), PrintApproval);
 }
 
 ExitCode List(const Arguments& arguments, Client& client) {
@@ -152,8 +141,8 @@ ExitCode Rules(const Arguments& arguments, Client& client) {
   if (wishes.empty()) return PrintAnswer(arguments, client.Call({.target = path}), PrintRules);
   const absl::StatusOr<std::string> body = RulesBody(wishes);
   if (!body.ok()) return ReportUsage(kName, body.status());
-  return Write(arguments, client.Call({.method = HttpMethod::kPut, .target = path, .body = *body}),
-               PrintRules);
+  return PrintAnswer(arguments, client.Call({.method = HttpMethod::kPut, .target = path, .body = *body}),
+                     PrintRules);
 }
 
 absl::Status CheckUsage(const Arguments& arguments) {

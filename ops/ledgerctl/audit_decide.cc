@@ -32,7 +32,8 @@ each decision with the name of the key, and it holds when the statement is recon
 Flags:
 )";
 constexpr char kExitCodes[] =
-    "\nExit codes: 0 everything is explained; 1 refused; 2 wrong usage; 4 no data centre answers; 5 "
+    "\nExit codes: 0 everything is explained; 1 refused; 2 wrong usage; 3 the outcome is not known;\n        "
+    "    4 no data centre answers; 5 "
     "something is still open\n";
 
 Words ListOf(const std::string& text) {
@@ -96,7 +97,9 @@ ExitCode Run(const Arguments& arguments) {
     job = files::Unreadable("it has no result: its status is ", JsonText(*job, "status"));
   if (job.ok() && words.size() == 2) {
     const absl::Status decided = Decide(arguments, **client, JsonObject(*job, "result"));
-    job = decided.ok() ? read() : decided;
+    if (!decided.ok()) return ReportFailure(kName, decided);
+    job = read();
+    if (!job.ok()) job = UnreadAfterWrite(job.status());
   }
   return job.ok() ? ShowReconciliation(kName, arguments, **client, *job) : ReportFailure(kName, job.status());
 }

@@ -33,7 +33,7 @@ Flags:
 )";
 constexpr char kExitCodes[] = R"(
 Exit codes: 0 everything is explained; 1 refused, or the file cannot be read; 2 wrong usage, or a flag has to decide;
-            4 no data centre answers; 5 something differs, is missing or only proposed, or balances do not fit
+            3 the outcome is not known; 4 no data centre answers; 5 something differs, is missing or only proposed, or balances do not fit
 )";
 
 std::vector<Flag> ReconcileFlags() {

@@ -188,6 +188,10 @@ absl::Status Send(Client& client, Transaction transaction, const std::vector<std
   }
   ClientAnswer answer = Try(client, original, &transaction);
   if (AnswerStatus(answer).ok()) answer = client.Call(RequestOf(transaction, original));
+  if (!answer.failure.ok()) {
+    const absl::Status failure = AnswerStatus(answer);
+    return {failure.code(), absl::StrCat(transaction.id, ": ", failure.message())};
+  }
   if (transaction.transfers.front().kind == TransferKind::kExpire &&
       ProblemCode(answer.body) == "pending_expired") {
     ++tally->there;
@@ -199,9 +203,6 @@ absl::Status Send(Client& client, Transaction transaction, const std::vector<std
     return absl::OkStatus();
   }
   if (absl::Status sent = AnswerStatus(answer); !sent.ok()) return sent;
-  if (answer.http_status == 202)
-    return absl::DeadlineExceededError(
-        absl::StrCat("the outcome of ", transaction.id, " is not known yet: run it again"));
   ++(answer.replayed ? tally->there : tally->posted);
   if (sealed) tally->notes.push_back(SealedNote(transaction.id));
   return absl::OkStatus();
@@ -242,7 +243,9 @@ absl::Status Resend(const Arguments& arguments, Tally* tally) {
 ExitCode Run(const Arguments& arguments) {
   Tally tally;
   const absl::Status resent = Resend(arguments, &tally);
-  if (!resent.ok() && !absl::IsDeadlineExceeded(resent)) return ReportBackupTrouble(kName, resent);
+  // After a transaction was posted, no failure may be reported as if nothing had happened.
+  const bool unfinished = absl::IsUnknown(resent) || absl::IsDeadlineExceeded(resent) || tally.posted > 0;
+  if (!resent.ok() && !unfinished) return ReportBackupTrouble(kName, resent);
   if (arguments.Given("json")) {
     std::string out;
     {

@@ -26,7 +26,8 @@ BatchSender::BatchSender(Client& client, BatchWork work, BatchLimits limits)
       work_(std::move(work)),
       limits_(limits),
       first_sent_us_(work_.items, 0),
-      tries_(work_.items, 0) {}
+      tries_(work_.items, 0),
+      unsure_(work_.items, false) {}
 
 absl::Status BatchSender::Run() {
   if (work_.items == 0) return absl::OkStatus();
@@ -34,7 +35,10 @@ absl::Status BatchSender::Run() {
   Fill();
   while (!stopped_) client_.Run();
   *alive_ = false;
-  return status_;
+  const auto unknown = std::count(unsure_.begin(), unsure_.end(), true);
+  if (status_.ok() || unknown == 0) return status_;
+  return absl::UnknownError(
+      absl::StrCat("the outcome of ", unknown, " items is not known: ", status_.message()));
 }
 
 void BatchSender::ArmTick() {
@@ -47,6 +51,11 @@ void BatchSender::ArmTick() {
 }
 
 void BatchSender::Fill() {
+  // Requests in flight may still book something, so an error ends the run only after their responses.
+  if (!status_.ok()) {
+    if (under_way_ == 0) Stop();
+    return;
+  }
   const int64_t now_us = NowMicros();
   while (!stopped_ && under_way_ < limits_.clients) {
     std::vector<uint32_t> items;
@@ -74,6 +83,7 @@ void BatchSender::SendItems(std::vector<uint32_t> items) {
   request.timeout = limits_.give_up;
   request.target = work_.single_path;
   if (limits_.batch == 1) {
+    request.unsure = unsure_[items.front()];
     work_.encode(items.front(), &request.body);
   } else {
     absl::StrAppend(&request.target, "/batch");
@@ -111,25 +121,47 @@ absl::StatusOr<std::vector<ItemResult>> BatchSender::Read(size_t count, const Cl
 
 void BatchSender::OnAnswer(std::vector<uint32_t> items, ClientAnswer answer) {
   --under_way_;
-  if (!answer.failure.ok()) {
-    if (!reached_ && absl::IsUnavailable(answer.failure)) return Stop(answer.failure);
-    for (const uint32_t item : items) TryAgain(item, std::string(answer.failure.message()));
-    return Fill();
+  if (answer.failure.ok()) {
+    OnResponse(items, answer);
+  } else {
+    OnFailure(items, answer);
   }
-  reached_ = true;
-  absl::StatusOr<std::vector<ItemResult>> results = Read(items.size(), answer);
-  if (!results.ok()) {
-    if (!absl::IsInternal(results.status())) return Stop(results.status());
-    for (const uint32_t item : items) TryAgain(item, std::string(results.status().message()));
-    return Fill();
-  }
-  for (size_t i = 0; i < items.size(); ++i) OnResult(items[i], (*results)[i]);
   if (!stopped_) Fill();
 }
 
+void BatchSender::OnFailure(const std::vector<uint32_t>& items, const ClientAnswer& answer) {
+  if (!reached_ && absl::IsUnavailable(answer.failure)) return status_.Update(answer.failure);
+  const std::string why(answer.failure.message());
+  const int last = answer.last_http_status;
+  const bool rejected = last >= 300 && last < 500 && last != 408 && last != 429;
+  for (const uint32_t item : items) {
+    const bool was_unsure = unsure_[item];
+    if (answer.unsure) unsure_[item] = true;
+    // A second call that ends with a rejection shows that waiting does not help.
+    was_unsure&& rejected ? GiveUp(item, why) : TryAgain(item, why);
+  }
+}
+
+void BatchSender::OnResponse(const std::vector<uint32_t>& items, const ClientAnswer& answer) {
+  reached_ = true;
+  const absl::StatusOr<std::vector<ItemResult>> results = Read(items.size(), answer);
+  if (results.ok()) {
+    for (size_t i = 0; i < items.size(); ++i) OnResult(items[i], (*results)[i]);
+    return;
+  }
+  for (const uint32_t item : items) {
+    if (answer.http_status < 300) unsure_[item] = true;  // it was accepted, but its results cannot be read
+    if (absl::IsInternal(results.status())) TryAgain(item, std::string(results.status().message()));
+  }
+  if (!absl::IsInternal(results.status())) status_.Update(results.status());
+}
+
 void BatchSender::OnResult(uint32_t item, const ItemResult& result) {
+  if (result.status == ItemStatus::kInvalid && unsure_[item])
+    return GiveUp(item, "an earlier attempt may have been booked; the last one got " + result.code);
   switch (result.status) {
     case ItemStatus::kInDoubt:
+      unsure_[item] = true;
       return TryAgain(item, "in_doubt");
     case ItemStatus::kAborted:
       return TryAgain(item, result.code.empty() ? "aborted" : result.code);
@@ -139,6 +171,8 @@ void BatchSender::OnResult(uint32_t item, const ItemResult& result) {
     case ItemStatus::kInvalid:
     case ItemStatus::kOpened:
     case ItemStatus::kExists:
+    case ItemStatus::kCancelled:
+      unsure_[item] = false;
       work_.on_final(item, result);
       return Settle(item);
   }
@@ -146,23 +180,24 @@ void BatchSender::OnResult(uint32_t item, const ItemResult& result) {
 
 void BatchSender::TryAgain(uint32_t item, std::string why) {
   const int64_t now_us = NowMicros();
-  if (now_us - first_sent_us_[item] >= absl::ToInt64Microseconds(limits_.give_up)) {
-    work_.on_failed(item, why);
-    return Settle(item);
-  }
+  if (now_us - first_sent_us_[item] >= absl::ToInt64Microseconds(limits_.give_up)) return GiveUp(item, why);
   const int64_t pause_us = std::min(kAgainUsMin << std::min<int>(tries_[item], 8), kAgainUsMax);
   if (tries_[item] < UINT8_MAX) ++tries_[item];
   ++retried_;
   again_.push_back({now_us + pause_us, item});
 }
 
-void BatchSender::Settle(uint32_t item) {
-  work_.order.Done(item);
-  if (++settled_ == work_.items) Stop(absl::OkStatus());
+void BatchSender::GiveUp(uint32_t item, const std::string& why) {
+  work_.on_failed(item, why);
+  Settle(item);
 }
 
-void BatchSender::Stop(absl::Status status) {
-  status_ = std::move(status);
+void BatchSender::Settle(uint32_t item) {
+  work_.order.Done(item);
+  if (++settled_ == work_.items) Stop();
+}
+
+void BatchSender::Stop() {
   stopped_ = true;
   work_.on_tick(retried_);
   client_.Stop();

@@ -26,7 +26,7 @@ struct BatchWork {
   absl::AnyInvocable<void(uint32_t item, std::string* out)> encode;
   /// Called once for each item that came to a final outcome.
   absl::AnyInvocable<void(uint32_t item, const ItemResult& result)> on_final;
-  /// Called once for each item that has none after `give_up`.
+  /// Called once for each item that has none: its time is up, or it was rejected after an attempt that may be booked.
   absl::AnyInvocable<void(uint32_t item, const std::string& why)> on_failed;
   /// Called now and then, for a progress bar.
   absl::AnyInvocable<void(uint64_t retried)> on_tick;
@@ -48,6 +48,7 @@ class BatchSender {
   /// Errors: kPermissionDenied, kInvalidArgument, kInternal  the cluster will not take this list; what was
   /// sent before stands
   ///         kUnavailable  no data centre was reached from the beginning
+  ///         kUnknown      one of the above, and an item without a final outcome may have been booked
   [[nodiscard]] absl::Status Run();
 
  private:
@@ -58,11 +59,14 @@ class BatchSender {
   void Fill();
   void SendItems(std::vector<uint32_t> items);
   void OnAnswer(std::vector<uint32_t> items, ClientAnswer answer);
+  void OnFailure(const std::vector<uint32_t>& items, const ClientAnswer& answer);
+  void OnResponse(const std::vector<uint32_t>& items, const ClientAnswer& answer);
   absl::StatusOr<std::vector<ItemResult>> Read(size_t count, const ClientAnswer& answer) const;
   void OnResult(uint32_t item, const ItemResult& result);
   void TryAgain(uint32_t item, std::string why);
+  void GiveUp(uint32_t item, const std::string& why);
   void Settle(uint32_t item);
-  void Stop(absl::Status status);
+  void Stop();
   void ArmTick();
 
   Client& client_;
@@ -70,6 +74,7 @@ class BatchSender {
   const BatchLimits limits_;
   std::vector<int64_t> first_sent_us_;  // per item; 0: not yet
   std::vector<uint8_t> tries_;
+  std::vector<bool> unsure_;    // per item: it may be booked, and has no final outcome
   std::vector<Waiting> again_;  // items to be sent again
   size_t under_way_ = 0;        // requests
   size_t settled_ = 0;

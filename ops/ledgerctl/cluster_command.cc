@@ -66,8 +66,8 @@ all is there, unless --no-wait; interrupting them stops nothing.
 Flags:
 )";
 constexpr char kExitCodes[] = R"(
-Exit codes: 0 done; 1 refused; 2 wrong usage; 3 not everything is in place within --timeout; 4 no data centre answers;
-            5 a release was taken back
+Exit codes: 0 done; 1 refused; 2 wrong usage; 3 the outcome is not known, or not everything is in place within --timeout;
+            4 no data centre answers; 5 a release was taken back
 )";
 
 std::vector<Flag> ClusterFlags() {
@@ -350,7 +350,8 @@ ExitCode ClusterCommand::Wait() {
       return ExitCode::kOk;
     }
     if (absl::Now() > give_up) {
-      if (!view.ok()) return ReportFailure(kName, view.status());
+      if (!view.ok())
+        return ReportFailure(kName, version_ == 0 ? view.status() : UnreadAfterWrite(view.status()));
       Complain("%s: not everything is in place: %s\n", kName, view->next_step());
       return ExitCode::kUnfinished;
     }

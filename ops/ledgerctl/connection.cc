@@ -63,6 +63,7 @@ absl::StatusOr<uint32_t> ShardCountAt(Client& client, const std::string& target)
 
 ExitCode ReportFailure(std::string_view name, const absl::Status& status) {
   Complain("%s: %s\n", name, status.message());
+  if (absl::IsUnknown(status)) return ExitCode::kUnfinished;
   const bool unreachable = absl::IsUnavailable(status) || absl::IsDeadlineExceeded(status);
   return unreachable ? ExitCode::kUnreachable : ExitCode::kRefused;
 }
@@ -154,6 +155,10 @@ std::string UrlEncode(std::string_view text) {
 }
 
 absl::Status AnswerStatus(const ClientAnswer& answer) {
+  if (!answer.failure.ok() && answer.unsure) {
+    return absl::UnknownError(absl::StrCat("the outcome is not known, and the change may have been made (",
+                                           answer.failure.message(), ")"));
+  }
   if (!answer.failure.ok()) return answer.failure;
   if (answer.http_status >= 200 && answer.http_status < 300) return absl::OkStatus();
   const std::string text = DescribeProblem(answer.http_status, answer.body);
@@ -161,6 +166,11 @@ absl::Status AnswerStatus(const ClientAnswer& answer) {
   if (answer.http_status == 404) return absl::NotFoundError(text);
   if (answer.http_status == 503 || answer.http_status == 429) return absl::UnavailableError(text);
   return absl::FailedPreconditionError(text);
+}
+
+absl::Status UnreadAfterWrite(const absl::Status& read) {
+  return absl::UnknownError(
+      absl::StrCat("the change was accepted, but its result could not be read: ", read.message()));
 }
 
 }  // namespace paxledger

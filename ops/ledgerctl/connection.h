@@ -22,7 +22,7 @@ enum class ExitCode : int {
   kDifference = 5,   // an audit found a difference
 };
 
-/// Prints "name: message" and gives the exit code that fits the status.
+/// Prints "name: message" and gives the exit code that fits the status. kUnknown is a write whose outcome is unknown.
 ExitCode ReportFailure(std::string_view name, const absl::Status& status);
 ExitCode ReportUsage(std::string_view name, const absl::Status& status);
 
@@ -62,7 +62,10 @@ std::string LedgerPath(const Arguments& arguments);
 /// Percent-encodes what may not stand in a path segment or query value.
 std::string UrlEncode(std::string_view text);
 
-/// The status of an answer that is not 2xx; OK otherwise.
+/// The status of an answer that is not 2xx; OK otherwise. It is kUnknown for a write that may have had an effect.
 absl::Status AnswerStatus(const ClientAnswer& answer);
+
+/// For a read that failed after the command's write succeeded. It is kUnknown, so that the exit code does not say "nothing was changed".
+absl::Status UnreadAfterWrite(const absl::Status& read);
 
 }  // namespace paxledger

@@ -51,7 +51,7 @@ absl::Status Import::RunSetup(std::string what, BatchWork work) {
   BatchSender sender(client_, std::move(work), limits);
   absl::Status status = sender.Run();
   if (status.ok() && unknown.count() > 0) {
-    status = absl::UnavailableError(absl::StrCat(
+    status = absl::UnknownError(absl::StrCat(
         what, ": ", unknown.count(), " without a known outcome, run it again (", unknown.text(), ")"));
   }
   return status;

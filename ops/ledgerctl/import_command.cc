@@ -242,7 +242,8 @@ ExitCode Finish(const Arguments& arguments, const ImportRun& run, const ImportRe
   if (run.file.Has(files::kSubject)) json = WithoutQuotes(json);
   const absl::Status kept =
       dry ? absl::OkStatus() : PostRecord(run.client, run.ledger_path + "/imports", json);
-  if (!kept.ok()) Complain("%s: the cluster keeps no report of it: %s\n", kName, kept.message());
+  if (!kept.ok())
+    Complain("%s: the report of this import could not be saved in the cluster: %s\n", kName, kept.message());
   if (report.count(kUnknown) > 0) {
     Complain("%s: the outcome of some rows is not known: run it again, and nothing is booked twice\n", kName);
     return ExitCode::kUnfinished;

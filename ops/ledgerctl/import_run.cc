@@ -139,7 +139,7 @@ class Window {
     BatchLimits limits = run_.limits;
     limits.batch = std::min(tries_ ? 1000 : limits.batch, limits::kBodyBytesMax / (text_bytes + 512));
     absl::Status status = BatchSender(run_.client, std::move(work), limits).Run();
-    if (status.ok() || !reached_) return status;
+    if (status.ok() || (!reached_ && !absl::IsUnknown(status))) return status;
     for (size_t item = 0; item < items.size(); ++item) {
       if (!answered[item]) unknown(items[item], ToStd(status.message()));
     }

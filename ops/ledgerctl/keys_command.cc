@@ -158,15 +158,9 @@ void PrintRecord(const boost::json::object& record) {
 }
 
 ExitCode Ask(const Arguments& arguments, Client& client, ClientRequest request) {
-  const bool writes = request.method != HttpMethod::kGet;
   const ClientAnswer answer = client.Call(std::move(request));
   const absl::StatusOr<boost::json::object> record = ReadObject(answer);
-  if (!record.ok()) {
-    const ExitCode code = ReportFailure(kName, record.status());
-    if (!writes || code != ExitCode::kUnreachable) return code;
-    Complain("%s: it is not known whether this was done: run the same command again\n", kName);
-    return ExitCode::kUnfinished;
-  }
+  if (!record.ok()) return ReportFailure(kName, record.status());
   if (arguments.Given("json")) {
     WriteJson(answer.body);
   } else {

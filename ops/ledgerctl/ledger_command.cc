@@ -34,7 +34,7 @@ trial balance, which --accounts shows account by account. `set` says when its bu
 Flags:
 )";
 constexpr char kExitCodes[] = R"(
-Exit codes: 0 done; 1 refused or not found; 2 wrong usage; 3 not known whether it was set: run it again; 4 no data centre answers
+Exit codes: 0 done; 1 refused or not found; 2 wrong usage; 3 the outcome is not known: run it again; 4 no data centre answers
 )";
 
 std::vector<Flag> LedgerFlags() {
@@ -208,11 +208,6 @@ ExitCode Run(const Arguments& arguments) {
   if (verb == "balance" && (arguments.Given("accounts") || arguments.Given("prefix")))
     return ListBalances(arguments, **client);
   const ClientAnswer answer = (*client)->Call(*std::move(request));
-  if (verb == "set" && absl::IsDeadlineExceeded(answer.failure)) {
-    Complain("%s: the outcome is not known yet (%s): run the same command again\n", kName,
-             answer.failure.message());
-    return ExitCode::kUnfinished;
-  }
   const absl::StatusOr<boost::json::object> object = ReadObject(answer);
   if (!object.ok()) return ReportFailure(kName, object.status());
   if (arguments.Given("json")) {

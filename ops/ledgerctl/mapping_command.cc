@@ -36,7 +36,8 @@ The imports of a ledger, newest first. --json has each with its mapping, and the
 
 Flags:
 )";
-constexpr char kExitCodes[] = "\nExit codes: 0 ok; 1 refused; 2 wrong usage; 4 no data centre answers\n";
+constexpr char kExitCodes[] =
+    "\nExit codes: 0 ok; 1 refused; 2 wrong usage; 3 the outcome is not known; 4 no data centre answers\n";
 
 ExitCode Show(const Arguments& arguments, std::string_view name, const absl::Status& status,
               const boost::json::array& data, const Table& table) {

@@ -88,7 +88,8 @@ ExitCode Close(const Arguments& arguments, Client& client) {
   JsonFields(&request.body).Text("through", arguments.positional()[1]);
   const ClientAnswer answer = client.Call(std::move(request));
   if (absl::IsDeadlineExceeded(answer.failure)) {
-    Complain("%s: it is not known to be closed yet: run the same command again\n", kName);
+    Complain("%s: it is not known to be closed yet (%s): run the same command again\n", kName,
+             answer.failure.message());
     return ExitCode::kUnfinished;
   }
   const ExitCode code = PrintPeriod(arguments, answer);

@@ -49,10 +49,6 @@ ExitCode Run(const Arguments& arguments) {
        .target = absl::StrCat(LedgerPath(arguments), "/subjects/", UrlEncode(given[1]), "/key"),
        .repeat = forgets ? Repeat::kNever : Repeat::kSafe});
   const absl::StatusOr<boost::json::object> subject = ReadObject(answer);
-  if (forgets && absl::IsDeadlineExceeded(subject.status())) {
-    Complain("%s: the outcome is not known (%s): run it again\n", kName, subject.status().message());
-    return ExitCode::kUnfinished;
-  }
   if (!subject.ok()) return ReportFailure(kName, subject.status());
   if (arguments.Given("json")) {
     WriteJson(answer.body);

@@ -104,11 +104,12 @@ class SettingsCommand {
   const Arguments& arguments_;
   Client& client_;
   size_t door_ = 0;
+  bool changed_ = false;  // the cluster accepted a change from this command
 };
 
 absl::StatusOr<Json> SettingsCommand::Find(Test wanted) {
   const absl::StatusOr<Json> changes = Read("/v1/cluster/changes");
-  if (!changes.ok()) return changes.status();
+  if (!changes.ok()) return changed_ ? UnreadAfterWrite(changes.status()) : changes.status();
   for (const Json& change : JsonObjects(*changes, "data")) {
     if (wanted(change)) return change;
   }
@@ -123,6 +124,7 @@ absl::StatusOr<int64_t> SettingsCommand::Change(HttpMethod method, std::string t
   door_ = answer.endpoint;
   const absl::StatusOr<Json> result = ReadObject(answer);
   if (!result.ok()) return result.status();
+  changed_ = true;
   return JsonInteger(*result, "version");
 }
 

@@ -185,7 +185,7 @@ ExitCode Send(const Arguments& arguments, Client& client, absl::StatusOr<Transfe
   if (absl::IsInvalidArgument(write.status())) return ReportUsage(command, write.status());
   if (!write.ok()) return ReportFailure(command, write.status());
   const ClientAnswer answer = client.Call(std::move(write->request));
-  if (absl::IsDeadlineExceeded(answer.failure) && !arguments.Given("dry-run")) {
+  if (absl::IsUnknown(AnswerStatus(answer))) {
     Complain("%s: it is not known yet whether this was booked: run the same command again%s%s\n", command,
              write->id.empty() ? "" : ", with --id ", write->id);
   } else if (!AnswerStatus(answer).ok() && !write->id.empty()) {

@@ -36,7 +36,7 @@ Sends the events of a ledger to a URL: at least once, in order for each account 
 Flags:
 )";
 constexpr char kExitCodes[] = R"(
-Exit codes: 0 done; 1 refused, or not found; 2 wrong usage; 4 no data centre answers
+Exit codes: 0 done; 1 refused, or not found; 2 wrong usage; 3 the outcome is not known; 4 no data centre answers
 )";
 
 std::vector<Flag> WebhookFlags() {

@@ -1,5 +1,5 @@
 paxledger_test(client_trouble_test LAYER integration
-  SOURCES integration/client_trouble_test.cc integration/ledgerctl_text_test.cc
+  SOURCES integration/client_outcome_test.cc integration/client_trouble_test.cc integration/ledgerctl_text_test.cc
   LIBS api_client OpenSSL::SSL OpenSSL::Crypto)
 if(TARGET client_trouble_test)
   target_compile_definitions(client_trouble_test PRIVATE PAXLEDGER_LEDGERCTL="$<TARGET_FILE:ledgerctl>")

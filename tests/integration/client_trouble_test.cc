@@ -136,6 +136,7 @@ TEST_F(ClientTrouble, GivesAFaultThatLastsToItsCaller) {
   Serve(Speech::kTls, files_,
         [](const std::string&) { return ScriptedServer::Reply("500 Internal Server Error", ""); });
   const ClientAnswer answer = Pay({});
+  EXPECT_EQ(answer.failure.code(), absl::StatusCode::kDeadlineExceeded);
   EXPECT_EQ(answer.http_status, 500);
   EXPECT_EQ(answer.attempts, 3u);
 }
