@@ -7,6 +7,7 @@ add_library(tools_core
   ledgerctl/capacity.cc
   ledgerctl/change_words.cc
   ledgerctl/cluster_view.cc
+  ledgerctl/command_table.cc
   ledgerctl/connection.cc
   ledgerctl/id_list.cc
   ledgerctl/import.cc
@@ -22,7 +23,8 @@ add_library(tools_core
   ledgerctl/terminal.cc)
 target_link_libraries(tools_core PUBLIC api_client audit_report audit_text Boost::json absl::flat_hash_map absl::str_format)
 
-add_executable(ledgerctl
+# A library, so that a test can walk the commands.
+add_library(ledgerctl_commands
   ledgerctl/access_journal_command.cc
   ledgerctl/account_command.cc
   ledgerctl/account_views.cc
@@ -50,6 +52,8 @@ add_executable(ledgerctl
   ledgerctl/backup_writer.cc
   ledgerctl/capacity_command.cc
   ledgerctl/cluster_command.cc
+  ledgerctl/commands.cc
+  ledgerctl/consistency.cc
   ledgerctl/events_command.cc
   ledgerctl/filters.cc
   ledgerctl/import_command.cc
@@ -59,7 +63,6 @@ add_executable(ledgerctl
   ledgerctl/keys_command.cc
   ledgerctl/ledger_command.cc
   ledgerctl/listing.cc
-  ledgerctl/main.cc
   ledgerctl/mapping_command.cc
   ledgerctl/mappings.cc
   ledgerctl/metrics_door.cc
@@ -67,6 +70,7 @@ add_executable(ledgerctl
   ledgerctl/period_command.cc
   ledgerctl/personal.cc
   ledgerctl/postings_command.cc
+  ledgerctl/qualified_id.cc
   ledgerctl/reconciliation_view.cc
   ledgerctl/recorded_request.cc
   ledgerctl/settings_command.cc
@@ -74,13 +78,15 @@ add_executable(ledgerctl
   ledgerctl/transfer_command.cc
   ledgerctl/transfer_writes.cc
   ledgerctl/webhook_command.cc)
-target_link_libraries(ledgerctl PRIVATE tools_core api_imports files_core audit_core audit_documents audit_scratch backup_builder backup_stores OpenSSL::Crypto)
+target_link_libraries(ledgerctl_commands PUBLIC tools_core api_imports files_core audit_core audit_documents audit_scratch backup_builder backup_stores OpenSSL::Crypto)
+target_include_directories(ledgerctl_commands PUBLIC ${PROJECT_BINARY_DIR}/gen)
 
+add_executable(ledgerctl ledgerctl/main.cc)
+target_link_libraries(ledgerctl PRIVATE ledgerctl_commands)
 # It replays books as a node does.
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_link_libraries(ledgerctl PRIVATE jemalloc)
 endif()
-target_include_directories(ledgerctl PRIVATE ${PROJECT_BINARY_DIR}/gen)
 
 add_executable(ledger-bench
   bench/event_log.cc

@@ -23,7 +23,8 @@ struct TransferEvent {
   uint32_t debit_shard = 0;
   uint32_t credit_shard = 0;
   uint64_t amount = 0;
-  std::string_view outcome;  // "posted", "refused:<code>", "failed", "unknown"; of a read "read", "unread"
+  /// "posted", "refused:<code>", "failed" (nothing was booked) or "unknown" (it may be booked); of a read "read" or "unread"
+  std::string_view outcome;
   std::string_view id{};
 };
 

@@ -14,6 +14,7 @@
 #include "api/wire/json.h"
 #include "base/limits.h"
 #include "ops/bench/load.h"
+#include "ops/ledgerctl/command_table.h"
 #include "ops/ledgerctl/connection.h"
 #include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/table.h"
@@ -264,8 +265,6 @@ void Interrupt(int signal) {
 }
 
 ExitCode RunBench(const Arguments& arguments) {
-  if (!arguments.positional().empty())
-    return ReportUsage(kName, absl::InvalidArgumentError("too many words"));
   absl::StatusOr<LoadOptions> options = ReadOptions(arguments);
   if (!options.ok()) return ReportUsage(kName, options.status());
   // In the closed loop each endpoint has room for all, so that the others take over when one dies.
@@ -322,6 +321,7 @@ ExitCode RunBench(const Arguments& arguments) {
 
 int main(int argc, char** argv) {
   using namespace paxledger;
-  return static_cast<int>(
-      RunCommand({kName, kHelp, BenchFlags(), kExitCodes}, {argv + 1, argv + argc}, RunBench));
+  const Command bench{
+      kName, kHelp, BenchFlags(), kExitCodes, {{"", kEveryFlag, RunBench, {Needs("reads", "events")}}}};
+  return static_cast<int>(RunCommand(bench, {argv + 1, argv + argc}));
 }

@@ -38,12 +38,6 @@ std::string InWords(const boost::json::object& note) {
 }
 
 ExitCode Run(const Arguments& arguments) {
-  if (!arguments.positional().empty())
-    return ReportUsage(kName, absl::InvalidArgumentError("only flags are expected"));
-  if (const absl::Status alone =
-          arguments.Forbid({"ledger"}, "other commands: the journal is of all ledgers");
-      !alone.ok())
-    return ReportUsage(kName, alone);
   const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
   ListAddress list{"/v1/access/journal"};
@@ -61,7 +55,7 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode AccessJournalCommand(const Words& words) {
+Command AccessJournalCommand() {
   const std::vector<Flag> flags = WithConnectionFlags({
       {"caller", "NAME", "", "only of this key, or ISSUER/SUB"},
       {"from", "TIME", "", "noted at this time or later, as 2026-03-31T12:00:00Z"},
@@ -69,7 +63,7 @@ ExitCode AccessJournalCommand(const Words& words) {
       {"max", "N", "100", "at most so many; 0: all"},
       kAllFlag,
   });
-  return RunCommand({kName, kHelp, flags, kExitCodes}, words, Run);
+  return {kName, kHelp, flags, kExitCodes, {{"", kEveryFlag, Run, {kAllOrMax}, "ledger"}}};
 }
 
 }  // namespace paxledger

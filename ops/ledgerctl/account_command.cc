@@ -7,6 +7,7 @@
 #include "ops/ledgerctl/account_views.h"
 #include "ops/ledgerctl/change_words.h"
 #include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/consistency.h"
 #include "ops/ledgerctl/filters.h"
 #include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/listing.h"
@@ -49,8 +50,8 @@ std::vector<Flag> AccountFlags() {
   return WithConnectionFlags({
       {"asset", "CODE/SCALE", "", "open: as USD/2; needed. limit, spending: where the key may not read it"},
       {"limit", "RULE", "none",
-       "open: none, debits_must_not_exceed_credits or credits_must_not_exceed_debits"},
-      {"overdraft", "DECIMAL", "", "limit: how far the account may go beyond it, as 50.00"},
+       "open, limit: none, debits_must_not_exceed_credits or credits_must_not_exceed_debits"},
+      {"overdraft", "DECIMAL", "", "open, limit: how far the account may go beyond its limit, as 50.00"},
       {"side", "SIDE", "both", "freeze: debits, credits or both"},
       {"if-version", "N", "",
        "limit, freeze, ...: only if the account still has this version, as `get` shows it"},
@@ -73,7 +74,10 @@ std::vector<Flag> AccountFlags() {
       {"until-date", "DATE", "", "statement: by business days, through this one"},
       {"newest-first", "", "", "statement: the newest line first"},
       {"dry-run", "", "", "open, limit, freeze, ...: show what would happen, and change nothing"},
-      {"local", "", "", "get, list, statement: from one data centre alone, perhaps not up to date"},
+      {"local", "", "", "get, list, statement, balance: from one data centre alone, perhaps not up to date"},
+      {"snapshot", "", "",
+       "get, list, statement, balance: has every acknowledged write and never delays a payment; use it for "
+       "polling"},
   });
 }
 
@@ -133,8 +137,8 @@ void PrintAccount(const boost::json::object& account) {
 
 ExitCode PrintAnswer(const Arguments& arguments, const ClientAnswer& answer) {
   if (absl::IsDeadlineExceeded(answer.failure)) {
-    ReportFailure(kName, answer.failure);
-    Complain("%s: the outcome is not known yet: run the same command again\n", kName);
+    ReportFailure(kName, AnswerStatus(answer));
+    Complain("%s: run the same command again\n", kName);
     return ExitCode::kUnfinished;
   }
   if (const absl::Status status = AnswerStatus(answer); !status.ok()) return ReportFailure(kName, status);
@@ -181,45 +185,59 @@ std::string WithPersonal(const Arguments& arguments, boost::json::object object)
   return json;
 }
 
-ExitCode Open(const Arguments& arguments, Client& client, const std::string& id) {
+ExitCode Open(const Arguments& arguments, Client& client) {
+  if (const absl::Status personal = CheckPersonal(arguments); !personal.ok())
+    return ReportUsage(kName, personal);
   if (const absl::StatusOr<uint32_t> scale = AssetScale(arguments.Get("asset")); !scale.ok()) {
     return ReportUsage(kName,
                        absl::InvalidArgumentError(absl::StrCat("--asset: ", scale.status().message())));
   }
   absl::StatusOr<boost::json::object> account = SpendingOf(arguments, arguments.Get("asset"));
   if (!account.ok()) return ReportUsage(kName, account.status());
-  account->insert({{"id", id},
+  account->insert({{"id", arguments.positional()[1]},
                    {"asset", arguments.Get("asset")},
                    {"normal_side", arguments.Get("normal-side")},
                    {"limit", arguments.Get("limit")}});
+  if (arguments.Given("overdraft")) {
+    const absl::StatusOr<Amount> overdraft = InMinorUnits(arguments.Get("overdraft"), arguments.Get("asset"));
+    if (!overdraft.ok())
+      return ReportUsage(
+          kName, absl::InvalidArgumentError(absl::StrCat("--overdraft: ", overdraft.status().message())));
+    if (*overdraft > 0 && arguments.Get("limit") == "none")
+      return ReportUsage(kName, absl::InvalidArgumentError(
+                                    "--overdraft needs a --limit other than none in 'account open ID'"));
+    (*account)["overdraft"] = FormatDecimal(*overdraft, 0);
+  }
   return PrintAnswer(arguments, client.Call({.method = HttpMethod::kPost,
                                              .target = WritePath(arguments, "/accounts"),
                                              .body = WithPersonal(arguments, *std::move(account)),
                                              .timeout = kTimeout}));
 }
 
-ExitCode Get(const Arguments& arguments, Client& client, const std::string& id) {
-  std::string target = absl::StrCat(LedgerPath(arguments), "/accounts/", UrlEncode(id));
-  if (arguments.Given("local")) target += "?consistency=local";
-  return PrintAnswer(arguments, client.Call({.target = std::move(target), .timeout = kTimeout}));
+ExitCode Get(const Arguments& arguments, Client& client) {
+  const std::string path =
+      absl::StrCat(LedgerPath(arguments), "/accounts/", UrlEncode(arguments.positional()[1]));
+  return PrintAnswer(arguments, CallRead(client, {.target = WithQuery(path, ConsistencyQuery(arguments)),
+                                                  .timeout = kTimeout}));
 }
 
-absl::StatusOr<std::string> AssetOf(const Arguments& arguments, Client& client, const std::string& id) {
-  const absl::StatusOr<boost::json::object> account = ReadObject(client.Call(
-      {.target = absl::StrCat(LedgerPath(arguments), "/accounts/", UrlEncode(id)), .timeout = kTimeout}));
-  if (absl::IsPermissionDenied(account.status()) && arguments.Given("asset")) return arguments.Get("asset");
-  if (!account.ok()) return WithoutAsset(account.status());
-  return JsonText(*account, "asset");
+absl::StatusOr<std::string> AssetOf(const Arguments& arguments, Client& client) {
+  return CheckedAsset(arguments, ReadAssetOfAccount(arguments, client, arguments.positional()[1]));
 }
 
 /// `given`: verb, id and what follows them.
 /// Errors: kInvalidArgument  the command line is wrong; others: the account cannot be read
 absl::StatusOr<std::string> PatchOf(const Arguments& arguments, Client& client, const Words& given) {
   AccountVerb verb{given[0], {given.begin() + 2, given.end()}, arguments.Get("side"), ""};
+  if (arguments.Given("limit")) {
+    if (verb.words.empty()) verb.words = {arguments.Get("limit")};
+    if (verb.words.front() != arguments.Get("limit"))
+      return absl::InvalidArgumentError("--limit contradicts the RULE in 'account limit ID RULE'");
+  }
   if (verb.name == "personal") return WithPersonal(arguments, {});
   if (verb.name != "spending" && (verb.name != "limit" || !arguments.Given("overdraft")))
     return AccountChangeJson(verb);
-  const absl::StatusOr<std::string> asset = AssetOf(arguments, client, given[1]);
+  const absl::StatusOr<std::string> asset = AssetOf(arguments, client);
   if (!asset.ok()) return asset.status();
   if (verb.name == "spending") {
     const absl::StatusOr<boost::json::object> members = SpendingOf(arguments, *asset);
@@ -232,7 +250,8 @@ absl::StatusOr<std::string> PatchOf(const Arguments& arguments, Client& client, 
   return AccountChangeJson(verb);
 }
 
-ExitCode Change(const Arguments& arguments, Client& client, const Words& given) {
+ExitCode Change(const Arguments& arguments, Client& client) {
+  const Words& given = arguments.positional();
   absl::StatusOr<std::string> body = PatchOf(arguments, client, given);
   if (absl::IsInvalidArgument(body.status())) return ReportUsage(kName, body.status());
   if (!body.ok()) return ReportFailure(kName, body.status());
@@ -253,8 +272,7 @@ ExitCode List(const Arguments& arguments, Client& client) {
   const absl::StatusOr<std::string> metadata = MetadataQuery(arguments);
   if (!metadata.ok()) return ReportUsage(kName, metadata.status());
   const ListAddress list{LedgerPath(arguments) + "/accounts",
-                         QueryOf(arguments, {"prefix", "subject"}) + *metadata,
-                         arguments.Given("local") ? "&consistency=local" : ""};
+                         QueryOf(arguments, {"prefix", "subject"}) + *metadata, ConsistencyQuery(arguments)};
   return ShowList(kName, arguments, client, list, &table,
                   [&](const boost::json::object& account, const auto&) {
                     table.Add({JsonText(account, "id"), JsonText(account, "asset"),
@@ -262,56 +280,61 @@ ExitCode List(const Arguments& arguments, Client& client) {
                   });
 }
 
-absl::Status CheckFlags(const Arguments& arguments, const std::string& verb) {
-  absl::Status status = CheckPersonal(arguments);
-  if (verb != "open" && verb != "spending")
-    status.Update(arguments.Forbid({"payment", "day", "month", "low-balance"}, "'open' and 'spending'"));
-  if (verb != "open" && verb != "personal" && verb != "list")
-    status.Update(arguments.Forbid({"subject"}, "'open', 'personal' and 'list'"));
-  if (verb != "list") status.Update(arguments.Forbid({"metadata"}, "'list'"));
-  if (verb != "balance") status.Update(arguments.Forbid({"at"}, "'balance'"));
-  if (verb == "statement" || verb == "postings") return status;
-  status.Update(arguments.Forbid({"from-date", "until-date"}, "'statement'"));
-  if (verb != "balance") status.Update(arguments.Forbid({"on"}, "'balance' and 'statement'"));
-  return status;
+ExitCode Spending(const Arguments& arguments, Client& client) {
+  const bool shows = QueryOf(arguments, {"payment", "day", "month", "low-balance"}).empty();
+  return shows ? Get(arguments, client) : Change(arguments, client);
 }
 
-ExitCode Run(const Arguments& arguments) {
-  const std::vector<std::string>& given = arguments.positional();
-  const std::string verb = given.empty() ? "" : given[0];
-  const bool statement = verb == "statement" || verb == "postings";
-  const bool one = verb == "open" || verb == "get" || statement || verb == "balance" || verb == "holds" ||
-                   verb == "spending" || verb == "personal";
-  const bool sound = verb == "list" ? given.size() == 1
-                     : one          ? given.size() == 2
-                                    : ChangesAccount(verb) && given.size() >= 2;
-  if (!sound) {
-    return ReportUsage(kName,
-                       absl::InvalidArgumentError(
-                           "'list', or 'open', 'get', 'statement', 'balance', 'holds', 'limit', 'spending', "
-                           "'freeze', 'unfreeze', 'close', "
-                           "'reopen', 'metadata' or 'personal' with an ID is needed"));
-  }
-  if (const absl::Status flags = CheckFlags(arguments, verb); !flags.ok()) return ReportUsage(kName, flags);
-  absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
-  if (!client.ok()) return ReportUsage(kName, client.status());
-  if (verb == "open") return Open(arguments, **client, given[1]);
-  if (verb == "balance") return PrintAccountBalance(arguments, **client, given[1]);
-  if (verb == "holds") return PrintHolds(arguments, **client, given[1]);
-  if (verb == "personal" && !arguments.Given("subject"))
-    return PrintPersonal(kName, arguments, **client, "accounts", given[1]);
-  const bool only_shows =
-      verb == "spending" && QueryOf(arguments, {"payment", "day", "month", "low-balance"}).empty();
-  if (verb == "get" || only_shows) return Get(arguments, **client, given[1]);
-  if (statement) return PrintPostings(arguments, **client, given[1]);
-  if (verb == "list") return List(arguments, **client);
-  return Change(arguments, **client, given);
+ExitCode ShowOrSetPersonal(const Arguments& arguments, Client& client) {
+  if (const absl::Status personal = CheckPersonal(arguments); !personal.ok())
+    return ReportUsage(kName, personal);
+  if (arguments.Given("subject")) return Change(arguments, client);
+  return PrintPersonal(kName, arguments, client, "accounts", arguments.positional()[1]);
 }
 
 }  // namespace
 
-ExitCode RunAccount(const Words& words) {
-  return RunCommand({kName, kHelp, AccountFlags(), kExitCodes}, words, Run);
+Command AccountCommand() {
+  constexpr FlagRule kOneConsistency = Excludes("local", "snapshot");
+  constexpr std::string_view kLimits = "payment day month low-balance";
+  return {
+      kName,
+      kHelp,
+      AccountFlags(),
+      kExitCodes,
+      {
+          {"open ID",
+           "asset limit overdraft normal-side payment day month low-balance subject personal dry-run", Open},
+          {"get ID", "local snapshot", Get, {kOneConsistency}},
+          {"list", "prefix subject metadata max all local snapshot", List, {kAllOrMax, kOneConsistency}},
+          {"statement|postings ID",
+           "from until on from-date until-date newest-first max all local snapshot",
+           PrintPostings,
+           {kAllOrMax, kOneConsistency, Excludes("on", "from-date until-date")}},
+          {"balance ID",
+           "on at local snapshot",
+           PrintAccountBalance,
+           {kOneConsistency, Excludes("on", "at")}},
+          {"holds ID", "max all", PrintHolds, {kAllOrMax}},
+          {"limit ID [RULE]",
+           "limit overdraft asset if-version dry-run",
+           Change,
+           {Needs("asset", "overdraft")}},
+          {"spending ID",
+           "payment day month low-balance asset if-version dry-run local snapshot",
+           Spending,
+           {Needs("asset if-version dry-run", kLimits), Excludes("local snapshot", kLimits),
+            kOneConsistency}},
+          {"personal ID",
+           "subject personal if-version dry-run",
+           ShowOrSetPersonal,
+           {Needs("if-version dry-run", "subject")}},
+          {"freeze ID", "side if-version dry-run", Change},
+          {"unfreeze ID", "if-version dry-run", Change},
+          {"close ID", "if-version dry-run", Change},
+          {"reopen ID", "if-version dry-run", Change},
+          {"metadata ID NAME=TEXT...", "if-version dry-run", Change},
+      }};
 }
 
 }  // namespace paxledger

@@ -3,9 +3,11 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "ops/ledgerctl/consistency.h"
 #include "ops/ledgerctl/filters.h"
 #include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/listing.h"
+#include "ops/ledgerctl/qualified_id.h"
 #include "ops/ledgerctl/table.h"
 #include "ops/ledgerctl/terminal.h"
 
@@ -14,8 +16,8 @@ namespace {
 
 constexpr std::string_view kName = "ledgerctl account";
 
-std::string PathOf(const Arguments& arguments, const std::string& account) {
-  return absl::StrCat(LedgerPath(arguments), "/accounts/", UrlEncode(account));
+std::string PathOf(const Arguments& arguments) {
+  return absl::StrCat(LedgerPath(arguments), "/accounts/", UrlEncode(arguments.positional()[1]));
 }
 
 void PrintBalances(const boost::json::object& answer) {
@@ -30,12 +32,6 @@ void PrintBalances(const boost::json::object& answer) {
   WriteTable(table);
 }
 
-/// With its ledger, where that is another.
-std::string NameOf(const boost::json::object& hold, std::string_view ledger, std::string_view id) {
-  const std::string other = JsonText(hold, ledger);
-  return absl::StrCat(other, other.empty() ? "" : "/", JsonText(hold, id));
-}
-
 }  // namespace
 
 std::string MomentInWords(const boost::json::object& balance) {
@@ -45,11 +41,10 @@ std::string MomentInWords(const boost::json::object& balance) {
       JsonTrue(balance, "final") ? ": closed, and final" : ", as booked until " + JsonText(balance, "at"));
 }
 
-ExitCode PrintAccountBalance(const Arguments& arguments, Client& client, const std::string& account) {
-  const std::string query = QueryOf(arguments, {"at", "on"});
+ExitCode PrintAccountBalance(const Arguments& arguments, Client& client) {
   const ClientAnswer answer =
-      client.Call({.target = absl::StrCat(PathOf(arguments, account), "/balance",
-                                          query.empty() ? "" : "?" + query.substr(1))});
+      CallRead(client, {.target = WithQuery(PathOf(arguments) + "/balance",
+                                            QueryOf(arguments, {"at", "on"}) + ConsistencyQuery(arguments))});
   const absl::StatusOr<boost::json::object> balance = ReadObject(answer);
   if (!balance.ok()) return ReportFailure(kName, balance.status());
   if (arguments.Given("json")) {
@@ -60,8 +55,8 @@ ExitCode PrintAccountBalance(const Arguments& arguments, Client& client, const s
   return ExitCode::kOk;
 }
 
-ExitCode PrintHolds(const Arguments& arguments, Client& client, const std::string& account) {
-  ListAddress list{PathOf(arguments, account) + "/holds"};
+ExitCode PrintHolds(const Arguments& arguments, Client& client) {
+  ListAddress list{PathOf(arguments) + "/holds"};
   bool titled = arguments.Given("json");
   list.on_page = [&](const boost::json::object& page) {
     if (std::exchange(titled, true)) return;
@@ -73,8 +68,8 @@ ExitCode PrintHolds(const Arguments& arguments, Client& client, const std::strin
       kName, arguments, client, list, &table,
       [&](const boost::json::object& hold, const boost::json::object& page) {
         const std::string asset = JsonText(page, "asset");
-        table.Add({NameOf(hold, "ledger", "id"), JsonText(hold, "side"),
-                   NameOf(hold, "counterpart_ledger", "counterpart"), JsonMoney(hold, "amount", asset),
+        const QualifiedIds ids(hold, arguments.Get("ledger"));
+        table.Add({ids.Id("id"), JsonText(hold, "side"), ids.Counterpart(), JsonMoney(hold, "amount", asset),
                    JsonMoney(hold, "remaining_amount", asset), JsonText(hold, "expires_at")});
       });
 }

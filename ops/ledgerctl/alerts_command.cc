@@ -20,8 +20,6 @@ Exit codes: 0 listed; 1 refused; 2 wrong usage; 4 no data centre answers
 )";
 
 ExitCode Run(const Arguments& arguments) {
-  if (!arguments.positional().empty())
-    return ReportUsage(kName, absl::InvalidArgumentError("only flags are expected"));
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
   Table table({"node", "alert", "state", "since (UTC)", "what"});
@@ -65,8 +63,8 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode RunAlerts(const Words& words) {
-  return RunCommand({kName, kHelp, WithConnectionFlags({}), kExitCodes}, words, Run);
+Command AlertsCommand() {
+  return {kName, kHelp, WithConnectionFlags({}), kExitCodes, {{"", kEveryFlag, Run}}};
 }
 
 }  // namespace paxledger

@@ -1,4 +1,3 @@
-#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
@@ -78,6 +77,10 @@ ExitCode PrintAnswer(const Arguments& arguments, const ClientAnswer& answer,
 }
 
 ExitCode Decide(const Arguments& arguments, Client& client) {
+  if (arguments.positional()[0] == "approve" && !arguments.Given("digest"))
+    return ReportUsage(
+        kName, absl::InvalidArgumentError(
+                   "--digest is needed: `ledgerctl approval show ID` has it, beside what you approve"));
   ClientRequest request{.method = HttpMethod::kPost,
                         .target = absl::StrCat(PathOf(arguments), "/", arguments.positional()[0])};
   JsonFields(&request.body)
@@ -145,37 +148,13 @@ ExitCode Rules(const Arguments& arguments, Client& client) {
                      PrintRules);
 }
 
-absl::Status CheckUsage(const Arguments& arguments) {
-  const Words& given = arguments.positional();
-  const std::string verb = given.empty() ? "" : given[0];
-  const bool decides = verb == "approve" || verb == "decline";
-  if (decides || verb == "show" ? given.size() != 2 : verb != "rules" && given != Words{"list"})
-    return absl::InvalidArgumentError(
-        "'list', 'rules', or 'show', 'approve' or 'decline' with an ID is needed");
-  if (verb == "approve" && !arguments.Given("digest"))
-    return absl::InvalidArgumentError(
-        "--digest is needed: `ledgerctl approval show ID` has it, beside what you approve");
-  absl::Status status =
-      verb == "list" ? absl::OkStatus() : arguments.Forbid({"status", "max", "all"}, "list");
-  if (!decides) status.Update(arguments.Forbid({"digest", "remark"}, "approve and decline"));
-  return status;
-}
-
-ExitCode Run(const Arguments& arguments) {
-  if (const absl::Status usage = CheckUsage(arguments); !usage.ok()) return ReportUsage(kName, usage);
-  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
-  if (!client.ok()) return ReportUsage(kName, client.status());
-  const std::string& verb = arguments.positional()[0];
-  if (verb == "list") return List(arguments, **client);
-  if (verb == "rules") return Rules(arguments, **client);
-  if (verb == "show")
-    return PrintAnswer(arguments, (*client)->Call({.target = PathOf(arguments)}), PrintApproval);
-  return Decide(arguments, **client);
+ExitCode Show(const Arguments& arguments, Client& client) {
+  return PrintAnswer(arguments, client.Call({.target = PathOf(arguments)}), PrintApproval);
 }
 
 }  // namespace
 
-ExitCode ApprovalCommand(const Words& words) {
+Command ApprovalCommand() {
   const std::vector<Flag> flags = WithConnectionFlags({
       {"digest", "DIGEST", "", "approve, decline: of the request, as `show` says it"},
       {"remark", "TEXT", "", "approve, decline: why"},
@@ -183,7 +162,17 @@ ExitCode ApprovalCommand(const Words& words) {
       {"max", "N", "100", "list: at most so many; 0: all"},
       kAllFlag,
   });
-  return RunCommand({kName, kHelp, flags, kExitCodes}, words, Run);
+  return {kName,
+          kHelp,
+          flags,
+          kExitCodes,
+          {
+              {"list", "status max all", List, {kAllOrMax}},
+              {"show ID", "", Show},
+              {"approve ID", "digest remark", Decide},
+              {"decline ID", "digest remark", Decide},
+              {"rules [RULE...]", "", Rules},
+          }};
 }
 
 }  // namespace paxledger

@@ -83,14 +83,6 @@ absl::StatusOr<absl::Duration> Arguments::GetDuration(std::string_view name) con
   return duration;
 }
 
-absl::Status Arguments::Forbid(std::initializer_list<std::string_view> names, std::string_view verbs) const {
-  for (std::string_view name : names) {
-    if (Given(name))
-      return absl::InvalidArgumentError(absl::StrCat("--", ToAbsl(name), " is for ", ToAbsl(verbs)));
-  }
-  return absl::OkStatus();
-}
-
 std::string DescribeFlags(const std::vector<Flag>& flags) {
   constexpr size_t kHelpColumn = 34;
   std::string out;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <initializer_list>
+#include <cstdint>
 #include <map>
 #include <string>
 #include <string_view>
@@ -18,6 +18,9 @@ struct Flag {
   std::string_view value;          // what the value is called in the help text; empty: a switch
   std::string_view default_value;  // shown in the help text
   std::string_view help;
+  /// A path need not be UTF-8. A value that is called FILE or DIR is always a path.
+  enum class Content : uint8_t { kText, kTextOrPath };
+  Content content = Content::kText;
 };
 
 /// A parsed command line. What is asked of it must have been declared.
@@ -39,10 +42,6 @@ class Arguments {
   /// "250ms", "30s", "2m", or a number of seconds; above 0.
   /// Errors: kInvalidArgument, naming the flag
   [[nodiscard]] absl::StatusOr<absl::Duration> GetDuration(std::string_view name) const;
-  /// For flags that would be left out in silence. `verbs`: what they go with.
-  /// Errors: kInvalidArgument  one of them is given
-  [[nodiscard]] absl::Status Forbid(std::initializer_list<std::string_view> names,
-                                    std::string_view verbs) const;
 
  private:
   std::vector<std::string> positional_;

@@ -103,11 +103,6 @@ Round AskOnce(Client& client, const std::vector<NodeStatus>& before) {
 }
 
 ExitCode Run(const Arguments& arguments) {
-  if (arguments.positional() != std::vector<std::string>{"quick"}) {
-    return ReportUsage(kName,
-                       absl::InvalidArgumentError("'quick', 'run', 'report', 'verify', 'watch', 'proof', "
-                                                  "'export', 'reconcile', 'decide' or 'compare' is needed"));
-  }
   const absl::StatusOr<absl::Duration> wait = arguments.GetDuration("wait");
   if (!wait.ok()) return ReportUsage(kName, wait.status());
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 2);
@@ -134,19 +129,6 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode RunAudit(const Words& words) {
-  const std::string verb = words.empty() ? std::string() : words.front();
-  const Words rest = words.empty() ? Words() : Words(words.begin() + 1, words.end());
-  if (verb == "run") return RunAuditRun(rest);
-  if (verb == "report") return RunAuditReport(rest);
-  if (verb == "verify") return RunAuditVerify(rest);
-  if (verb == "watch") return RunAuditWatch(rest);
-  if (verb == "export") return RunAuditExport(rest);
-  if (verb == "reconcile") return RunAuditReconcile(rest);
-  if (verb == "decide") return RunAuditDecide(rest);
-  if (verb == "compare") return RunAuditCompare(rest);
-  if (verb == "proof") return RunProof(rest);
-  return RunCommand({kName, kHelp, AuditFlags(), kExitCodes}, words, Run);
-}
+Command AuditCommand() { return {kName, kHelp, AuditFlags(), kExitCodes, {{"quick", "wait", Run}}}; }
 
 }  // namespace paxledger

@@ -171,8 +171,7 @@ ExitCode Run(const Arguments& arguments) {
   absl::Status status = mapping.ok() && arguments.Given("account")
                             ? mapping->Set("credit", arguments.Get("account"))
                             : mapping.status();
-  if (status.ok() && (arguments.positional().size() != 1 || mapping->Get("credit").empty()))
-    status = files::Question("one file and --account are needed");
+  if (status.ok() && mapping->Get("credit").empty()) status = files::Question("--account is needed");
   if (status.ok()) mapping->Forget("asset");  // each account has its own
   const absl::StatusOr<files::Spool> bytes =
       status.ok() ? files::Spool::OfFile(arguments.positional()[0]) : status;
@@ -191,11 +190,14 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode RunAuditCompare(const Words& words) {
+Command AuditCompareCommand() {
   const std::vector<Flag> flags = {{"account", "TEMPLATE", "", "our id of a row's account"},
                                    {"prefix", "TEXT", "", "only accounts whose id begins so"}};
-  return RunCommand({kName, kHelp, WithReadingFlags(files::Purpose::kAccounts, flags), kExitCodes}, words,
-                    Run);
+  return {kName,
+          kHelp,
+          WithReadingFlags(files::Purpose::kAccounts, flags),
+          kExitCodes,
+          {{"FILE", kEveryFlag, Run}}};
 }
 
 }  // namespace paxledger

@@ -78,14 +78,9 @@ absl::Status Decide(const Arguments& arguments, Client& client, const boost::jso
 
 ExitCode Run(const Arguments& arguments) {
   const Words& words = arguments.positional();
-  if (words.size() != 1 &&
-      !(words.size() == 2 && files::Listed(words[1], "accept reject match explain reopen")))
-    return ReportUsage(
-        kName, files::Question(
-                   "the ID of a reconciliation is needed, then accept, reject, match, explain or reopen"));
-  if (words.back() == "explain" && arguments.Get("why").empty())
+  if (words.size() == 2 && words[1] == "explain" && arguments.Get("why").empty())
     return ReportUsage(kName, files::Question("explain needs --why"));
-  const absl::Status max = arguments.GetNumber("max", 0, UINT32_MAX).status();
+  const absl::Status max = CheckResultFlags(arguments);
   const absl::StatusOr<std::unique_ptr<Client>> client = max.ok() ? Connect(arguments, 1) : max;
   if (!client.ok()) return ReportUsage(kName, client.status());
   const auto read = [&] {
@@ -106,12 +101,23 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode RunAuditDecide(const Words& words) {
+Command AuditDecideCommand() {
   const std::vector<Flag> flags = {{"lines", "A,B", "", "of the statement, as the column `line` has them"},
                                    {"transfers", "ID,ID", "", "ours"},
                                    {"all", "", "", "accept every proposal"},
                                    {"why", "TEXT", "", "for who reads it later"}};
-  return RunCommand({kName, kHelp, WithConnectionFlags(WithResultFlags(flags)), kExitCodes}, words, Run);
+  return {kName,
+          kHelp,
+          WithConnectionFlags(WithResultFlags(flags)),
+          kExitCodes,
+          {
+              {"ID", "max csv html", Run},
+              {"ID accept", "lines all why max csv html", Run, {Excludes("lines", "all")}},
+              {"ID reject", "lines transfers why max csv html", Run},
+              {"ID match", "lines transfers why max csv html", Run},
+              {"ID explain", "lines transfers why max csv html", Run},
+              {"ID reopen", "lines transfers why max csv html", Run},
+          }};
 }
 
 }  // namespace paxledger

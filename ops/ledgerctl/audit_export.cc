@@ -23,11 +23,14 @@ Exit codes: 0 all was written; 1 refused, or standard output cannot be written; 
 )";
 
 std::vector<Flag> ExportFlags() {
-  return WithConnectionFlags(
+  std::vector<Flag> flags = WithConnectionFlags(
       {{"format", "FORMAT", "", "hledger, ledger, beancount or camt.053"},
        {"account", "ID", "", "only this account"},
        {"from", "TIME", "", "only what was committed then or later, as 2026-01-31T00:00:00Z"},
        {"until", "TIME", "", "only what was committed then or before"}});
+  std::erase_if(flags,
+                [](const Flag& flag) { return flag.name == "json"; });  // --format says what is written
+  return flags;
 }
 
 std::string Target(const Arguments& arguments) {
@@ -64,8 +67,6 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode RunAuditExport(const Words& words) {
-  return RunCommand({kName, kHelp, ExportFlags(), kExitCodes}, words, Run);
-}
+Command AuditExportCommand() { return {kName, kHelp, ExportFlags(), kExitCodes, {{"", kEveryFlag, Run}}}; }
 
 }  // namespace paxledger

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
 #include "base/decimal.h"
 #include "ops/ledgerctl/commands.h"
 #include "ops/ledgerctl/json_read.h"
@@ -118,9 +119,20 @@ absl::StatusOr<std::vector<audit::PublicKey>> TrustedKeys(const Arguments& argum
   return ReadKeys(*pem);
 }
 
-ExitCode NotProven(const absl::Status& why) {
-  Say("NOT proven: %s\n", why.message());
-  return ExitCode::kDifference;
+/// Prints the end of a check: `lines` for people, or with --json one object.
+ExitCode Conclude(const Arguments& arguments, ExitCode code, const std::vector<std::string>& lines) {
+  if (arguments.Given("json")) {
+    WriteJson(boost::json::serialize(boost::json::object{{"proven", code == ExitCode::kOk},
+                                                         {"key_checked", arguments.Given("key")},
+                                                         {"detail", absl::StrJoin(lines, "; ")}}));
+  } else {
+    for (const std::string& line : lines) Say("%s\n", line);
+  }
+  return code;
+}
+
+ExitCode NotProven(const Arguments& arguments, const absl::Status& why) {
+  return Conclude(arguments, ExitCode::kDifference, {absl::StrCat("NOT proven: ", why.message())});
 }
 
 /// The proof of the same transfer as the books are now; nullopt: they have none of its id.
@@ -144,7 +156,7 @@ absl::StatusOr<std::optional<boost::json::object>> AskAgain(Client& client,
 /// Says what became of a transfer that was proven once.
 ExitCode Recheck(const Arguments& arguments, const audit::TransferProof& old,
                  const std::vector<audit::PublicKey>& trusted) {
-  if (trusted.empty())
+  if (trusted.empty() && !arguments.Given("json"))
     Say("if the key in the file is really that of the data centre: compare it, or give --key\n");
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
@@ -153,37 +165,38 @@ ExitCode Recheck(const Arguments& arguments, const audit::TransferProof& old,
   if (!heads.ok()) return ReportFailure(kName, heads.status());
   const absl::StatusOr<audit::TreeHead> head =
       CheckHead(FindHead(*heads, old.head.shard).value_or(KeptHead{}), trusted);
-  if (!head.ok()) return NotProven(head.status());
+  if (!head.ok()) return NotProven(arguments, head.status());
   if (head->cluster_id != old.head.cluster_id)
-    return NotProven(absl::InvalidArgumentError("the proof is of other books than this cluster has"));
+    return NotProven(arguments,
+                     absl::InvalidArgumentError("the proof is of other books than this cluster has"));
   const absl::StatusOr<std::optional<boost::json::object>> again = AskAgain(**client, old.transfer);
   if (!again.ok()) return ReportFailure(kName, again.status());
   bool posted_again = false;
   if (again->has_value()) {
     const absl::StatusOr<Proven> now = CheckProofFile(**again, trusted);
-    if (!now.ok()) return NotProven(now.status());
+    if (!now.ok()) return NotProven(arguments, now.status());
     audit::ProvenTransfer transfer = now->proof.transfer;
     const bool same_time =
         std::exchange(transfer.committed_at_us, old.transfer.committed_at_us) == old.transfer.committed_at_us;
     posted_again = audit::LeafBytes(transfer) == audit::LeafBytes(old.transfer);
     if (posted_again && same_time) {
-      Say("it is still in the books, as %s vouches at %s\n", now->proof.head.data_centre,
-          now->proof.head.time);
-      return ExitCode::kOk;
+      return Conclude(arguments, ExitCode::kOk,
+                      {absl::StrCat("it is still in the books, as ", now->proof.head.data_centre,
+                                    " vouches at ", now->proof.head.time)});
     }
   }
   const std::optional<audit::RestoreRecord> cut = CutOf(old, *head);
   if (!cut.has_value())
-    return NotProven(absl::InvalidArgumentError("it is not in the books as it was, and no restore says why"));
-  if (again->has_value() && !posted_again) {
-    Say("it %s\nits id was booked since with OTHER content: look at that before anything is paid again\n",
-        BehindText(*cut));
-    return ExitCode::kUnfinished;
-  }
-  Say("it %s\n%s\n", BehindText(*cut),
-      posted_again ? "it was posted again since, and is in the books"
-                   : "it is NOT in the books: send it again under its id");
-  return posted_again ? ExitCode::kOk : ExitCode::kUnfinished;
+    return NotProven(arguments,
+                     absl::InvalidArgumentError("it is not in the books as it was, and no restore says why"));
+  const std::string behind = "it " + BehindText(*cut);
+  if (posted_again)
+    return Conclude(arguments, ExitCode::kOk, {behind, "it was posted again since, and is in the books"});
+  return Conclude(
+      arguments, ExitCode::kUnfinished,
+      {behind, again->has_value()
+                   ? "its id was booked since with OTHER content: look at that before anything is paid again"
+                   : "it is NOT in the books: send it again under its id"});
 }
 
 ExitCode Verify(const Arguments& arguments) {
@@ -193,29 +206,29 @@ ExitCode Verify(const Arguments& arguments) {
   if (!keys.ok()) return ReportFailure(kName, keys.status());
   const std::vector<audit::PublicKey>& trusted = *keys;
   absl::StatusOr<Proven> proven = CheckProofFile(*file, trusted);
-  if (!proven.ok()) return NotProven(proven.status());
-  Print(*proven);
+  if (!proven.ok()) return NotProven(arguments, proven.status());
+  if (!arguments.Given("json")) Print(*proven);
   if (arguments.positional()[0] == "recheck") return Recheck(arguments, proven->proof, trusted);
-  Say("proven%s\n",
-      trusted.empty()
-          ? ", if the key in the file is really that of the data centre: compare it, or give --key"
-          : "");
-  return ExitCode::kOk;
-}
-
-ExitCode Run(const Arguments& arguments) {
-  const std::vector<std::string>& given = arguments.positional();
-  const std::string verb = given.empty() ? "" : given[0];
-  if ((verb == "verify" || verb == "recheck") && given.size() == 2) return Verify(arguments);
-  if ((verb == "get" && given.size() == 3) || (verb == "heads" && given.size() == 1)) return Get(arguments);
-  return ReportUsage(kName, absl::InvalidArgumentError(
-                                "'get LEDGER TRANSFER', 'heads', 'verify FILE' or 'recheck FILE' is needed"));
+  return Conclude(
+      arguments, ExitCode::kOk,
+      {trusted.empty()
+           ? "proven, if the key in the file is really that of the data centre: compare it, or give --key"
+           : "proven"});
 }
 
 }  // namespace
 
-ExitCode RunProof(const Words& words) {
-  return RunCommand({kName, kHelp, ProofFlags(), kExitCodes}, words, Run);
+Command AuditProofCommand() {
+  return {kName,
+          kHelp,
+          ProofFlags(),
+          kExitCodes,
+          {
+              {"get LEDGER TRANSFER", "since", Get},
+              {"heads", "", Get},
+              {"verify FILE", "key", Verify},
+              {"recheck FILE", "key", Verify},
+          }};
 }
 
 }  // namespace paxledger

@@ -95,13 +95,12 @@ ClientAnswer Upload(const Arguments& arguments, Client& client, uint64_t days, c
 }
 
 ExitCode Run(const Arguments& arguments) {
-  if (arguments.positional().size() != 1 || arguments.Get("account").empty())
-    return ReportUsage(kName, files::Question("one file and --account are needed"));
+  if (arguments.Get("account").empty()) return ReportUsage(kName, files::Question("--account is needed"));
   const std::string& path = arguments.positional().front();
   const absl::StatusOr<uint64_t> days = arguments.GetNumber("days", 0, 366);
   absl::StatusOr<files::Mapping> mapping =
       days.ok() ? ReadMapping(arguments, files::Purpose::kReconcile) : days.status();
-  absl::Status status = mapping.ok() ? arguments.GetNumber("max", 0, UINT32_MAX).status() : mapping.status();
+  absl::Status status = mapping.ok() ? CheckResultFlags(arguments) : mapping.status();
   if (status.ok() && arguments.Given("debit")) status = mapping->Set("amount-out", arguments.Get("debit"));
   const absl::StatusOr<files::Spool> file = status.ok() ? files::Spool::OfFile(path) : status;
   if (!file.ok()) return ReportReading(kName, file.status());
@@ -131,8 +130,12 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode RunAuditReconcile(const Words& words) {
-  return RunCommand({kName, kHelp, ReconcileFlags(), kExitCodes}, words, Run);
+Command AuditReconcileCommand() {
+  return {kName,
+          kHelp,
+          ReconcileFlags(),
+          kExitCodes,
+          {{"FILE", kEveryFlag, Run, {Excludes("debit", "amount-out")}}}};
 }
 
 }  // namespace paxledger

@@ -73,8 +73,6 @@ ExitCode CodeOf(const std::string& verdict) {
 }
 
 ExitCode Run(const Arguments& arguments) {
-  if (!arguments.positional().empty())
-    return ReportUsage(kName, absl::InvalidArgumentError("too many words"));
   const absl::StatusOr<absl::Duration> wait = arguments.GetDuration("wait");
   if (!wait.ok()) return ReportUsage(kName, wait.status());
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
@@ -111,8 +109,6 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode RunAuditReport(const Words& words) {
-  return RunCommand({kName, kHelp, ReportFlags(), kExitCodes}, words, Run);
-}
+Command AuditReportCommand() { return {kName, kHelp, ReportFlags(), kExitCodes, {{"", kEveryFlag, Run}}}; }
 
 }  // namespace paxledger

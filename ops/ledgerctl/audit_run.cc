@@ -156,8 +156,6 @@ ExitCode CodeOf(audit::Verdict verdict) {
 }
 
 ExitCode Run(const Arguments& arguments) {
-  if (!arguments.positional().empty())
-    return ReportUsage(kName, absl::InvalidArgumentError("only flags are expected"));
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 8);
   if (!client.ok()) return ReportUsage(kName, client.status());
   std::vector<audit::TrustedDiskFacts> trusted_disks;
@@ -197,8 +195,8 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode RunAuditRun(const Words& words) {
-  return RunCommand({kName, kHelp, RunFlags(), kExitCodes}, words, Run);
+Command AuditRunCommand() {
+  return {kName, kHelp, RunFlags(), kExitCodes, {{"", kEveryFlag, Run, {Needs("state-key", "state")}}}};
 }
 
 }  // namespace paxledger

@@ -54,16 +54,30 @@ absl::StatusOr<audit::PageSeal> CheckPage(std::string_view page, const Keys& key
   return *std::move(seal);
 }
 
-ExitCode NotVerified(const absl::Status& why) {
-  Say("NOT verified: %s\n", why.message());
+ExitCode NotVerified(const Arguments& arguments, const absl::Status& why) {
+  if (arguments.Given("json")) {
+    WriteJson(
+        boost::json::serialize(boost::json::object{{"verified", false}, {"why", ToStd(why.message())}}));
+  } else {
+    Say("NOT verified: %s\n", why.message());
+  }
   return ExitCode::kDifference;
 }
 
-ExitCode VerifyFile(const std::string& path, const Keys& keys) {
+ExitCode WriteVerified(const audit::PageSeal& seal) {
+  WriteJson(
+      boost::json::serialize(boost::json::object{{"verified", true},
+                                                 {"report", seal.report_id},
+                                                 {"signature", absl::BytesToHexString(seal.signature)}}));
+  return ExitCode::kOk;
+}
+
+ExitCode VerifyFile(const Arguments& arguments, const std::string& path, const Keys& keys) {
   const absl::StatusOr<std::string> page = ReadFile(path);
   if (!page.ok()) return ReportFailure(kName, page.status());
   const absl::StatusOr<audit::PageSeal> seal = CheckPage(*page, keys);
-  if (!seal.ok()) return NotVerified(seal.status());
+  if (!seal.ok()) return NotVerified(arguments, seal.status());
+  if (arguments.Given("json")) return WriteVerified(*seal);
   Say("report: %s\nverified: the page is as it was signed\n", seal->report_id);
   return ExitCode::kOk;
 }
@@ -103,13 +117,15 @@ ExitCode VerifyId(const Arguments& arguments, const std::string& id, const Keys&
   const absl::StatusOr<std::string> json = Fetch(**client, id, "application/json");
   if (!json.ok()) return ReportFailure(kName, json.status());
   const absl::StatusOr<audit::PageSeal> seal = CheckPage(*page, keys);
-  if (!seal.ok()) return NotVerified(seal.status());
+  if (!seal.ok()) return NotVerified(arguments, seal.status());
   if (seal->report_id != id || Sha256(*json).hex() != id)
-    return NotVerified(absl::InvalidArgumentError("the cluster gave another report than this id stands for"));
+    return NotVerified(arguments,
+                       absl::InvalidArgumentError("the cluster gave another report than this id stands for"));
   const absl::StatusOr<boost::json::object> report = ParseJsonObject(*json);
   if (!report.ok()) return ReportFailure(kName, report.status());
   if (const absl::Status saved = Save(arguments.Get("html"), *page); !saved.ok())
     return ReportFailure(kName, saved);
+  if (arguments.Given("json")) return WriteVerified(*seal);
   PrintFigures(*report);
   Say("signature: %s\nverified: the lines above are what was signed; now compare them with the paper\n",
       absl::BytesToHexString(seal->signature));
@@ -117,9 +133,7 @@ ExitCode VerifyId(const Arguments& arguments, const std::string& id, const Keys&
 }
 
 ExitCode Run(const Arguments& arguments) {
-  if (arguments.positional().size() != 1 || !arguments.Given("key"))
-    return ReportUsage(kName,
-                       absl::InvalidArgumentError("a page or the id of a report is needed, and --key"));
+  if (!arguments.Given("key")) return ReportUsage(kName, absl::InvalidArgumentError("--key is needed"));
   const std::string& what = arguments.positional().front();
   const bool is_id =
       what.size() == kReportIdBytes && what.find_first_not_of("0123456789abcdef") == std::string::npos;
@@ -129,13 +143,13 @@ ExitCode Run(const Arguments& arguments) {
   if (!pem.ok()) return ReportFailure(kName, pem.status());
   const absl::StatusOr<Keys> keys = ReadKeys(*pem);
   if (!keys.ok()) return ReportFailure(kName, keys.status());
-  return is_id ? VerifyId(arguments, what, *keys) : VerifyFile(what, *keys);
+  return is_id ? VerifyId(arguments, what, *keys) : VerifyFile(arguments, what, *keys);
 }
 
 }  // namespace
 
-ExitCode RunAuditVerify(const Words& words) {
-  return RunCommand({kName, kHelp, VerifyFlags(), kExitCodes}, words, Run);
+Command AuditVerifyCommand() {
+  return {kName, kHelp, VerifyFlags(), kExitCodes, {{"FILE|REPORT_ID", kEveryFlag, Run}}};
 }
 
 }  // namespace paxledger

@@ -1,6 +1,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <boost/json.hpp>
 #include <string>
 
 #include "absl/strings/str_cat.h"
@@ -16,6 +17,7 @@ constexpr std::string_view kName = "ledgerctl audit watch";
 constexpr char kHelp[] = R"(ledgerctl audit watch [flags]
 
 Shows, until it is interrupted, how far behind each data centre is, and whether its accounts are the same as in the others.
+With --json it writes one line each time it looks.
 
 Flags:
 )";
@@ -42,7 +44,14 @@ uint64_t Behind(const NodeStatus& node) {
   return entries;
 }
 
-ExitCode Show(const std::vector<NodeStatus>& nodes) {
+boost::json::object JsonOf(const NodeStatus& node) {
+  if (!node.failure.ok()) return {{"endpoint", node.endpoint}, {"failure", ToStd(node.failure.message())}};
+  return {{"endpoint", node.endpoint},         {"data_centre", node.data_centre},
+          {"applied", node.applied_total()},   {"behind", Behind(node)},
+          {"in_doubt", node.in_doubt_total()}, {"shards_differing", Differing(node)}};
+}
+
+ExitCode Show(const Arguments& arguments, const std::vector<NodeStatus>& nodes) {
   Table table({"data centre", "shards", "entries applied", "behind by", "in doubt", "accounts"});
   std::vector<std::string> differences;
   size_t answered = 0;
@@ -64,27 +73,33 @@ ExitCode Show(const std::vector<NodeStatus>& nodes) {
             absl::StrCat(node.data_centre, ", shard ", shard.shard, ": ", shard.divergence));
     }
   }
-  WriteTable(table);
-  for (const std::string& difference : differences) Say("%s\n", difference);
+  if (arguments.Given("json")) {
+    boost::json::array each;
+    for (const NodeStatus& node : nodes) each.emplace_back(JsonOf(node));
+    WriteJson(boost::json::serialize(
+        boost::json::object{{"data_centres", each},
+                            {"differences", boost::json::array(differences.begin(), differences.end())}}));
+  } else {
+    WriteTable(table);
+    for (const std::string& difference : differences) Say("%s\n", difference);
+  }
   FlushOutput();
   if (answered == 0) return ExitCode::kUnreachable;
   return differences.empty() ? ExitCode::kOk : ExitCode::kDifference;
 }
 
 ExitCode Run(const Arguments& arguments) {
-  if (!arguments.positional().empty())
-    return ReportUsage(kName, absl::InvalidArgumentError("too many words"));
   const absl::StatusOr<absl::Duration> every = arguments.GetDuration("every");
   if (!every.ok()) return ReportUsage(kName, every.status());
   const absl::StatusOr<uint64_t> times = arguments.GetNumber("times", 0, UINT32_MAX);
   if (!times.ok()) return ReportUsage(kName, times.status());
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
-  const bool terminal = isatty(STDOUT_FILENO) == 1;
+  const bool terminal = isatty(STDOUT_FILENO) == 1 && !arguments.Given("json");
   for (uint64_t look = 1;; ++look) {
     const std::vector<NodeStatus> nodes = ReadNodeStatuses(**client, {});
     if (terminal) ClearScreen();
-    const ExitCode code = Show(nodes);
+    const ExitCode code = Show(arguments, nodes);
     if (look == *times) return code;
     (*client)->After(*every, [&] { (*client)->Stop(); });
     (*client)->Run();
@@ -93,8 +108,6 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode RunAuditWatch(const Words& words) {
-  return RunCommand({kName, kHelp, WatchFlags(), kExitCodes}, words, Run);
-}
+Command AuditWatchCommand() { return {kName, kHelp, WatchFlags(), kExitCodes, {{"", kEveryFlag, Run}}}; }
 
 }  // namespace paxledger

@@ -60,7 +60,7 @@ class ScratchFolder {
 const std::string& BackupBooks::folder() const { return folder_->path(); }
 
 std::vector<Flag> WithBackupFlags(std::vector<Flag> own) {
-  own.push_back({"from", "URL", "", "where the backup is kept"});
+  own.push_back({"from", "URL", "", "where the backup is kept", Flag::Content::kTextOrPath});
   own.push_back({"identity", "FILE", "", "the private key of the backup"});
   own.push_back(
       {"scratch", "DIR", "", "an empty folder with room for the books, about as much as a node needs"});
@@ -72,7 +72,6 @@ std::vector<Flag> WithBackupFlags(std::vector<Flag> own) {
 }
 
 absl::StatusOr<BackupBooks> BackupBooks::Open(const Arguments& arguments) {
-  if (!arguments.positional().empty()) return absl::InvalidArgumentError("only flags are expected");
   for (const char* flag : {"from", "identity", "scratch"}) {
     if (!arguments.Given(flag)) return absl::InvalidArgumentError(absl::StrCat("--", flag, " is missing"));
   }

@@ -54,7 +54,7 @@ absl::Status WriteNew(const std::string& path, std::string_view text) {
 
 ExitCode MakeKey(const Arguments& arguments) {
   const std::string& path = arguments.Get("out");
-  if (path.empty() || !arguments.positional().empty())
+  if (path.empty())
     return ReportUsage(kKeyName, absl::InvalidArgumentError("--out FILE says where the private key goes"));
   const backup::Identity identity = backup::Identity::Make();
   const std::string recipient = identity.recipient().text();
@@ -194,47 +194,25 @@ ExitCode ShowStatus(const Arguments& arguments) {
   return whole ? ExitCode::kOk : ExitCode::kUnfinished;
 }
 
-constexpr char kHelp[] = R"(ledgerctl backup run       copies the books to a store, and goes on with it
-ledgerctl backup status    what a store has, until when, and whether anything is missing
-ledgerctl backup verify    restores a backup to a folder, audits it, and throws it away
-ledgerctl backup read      shows a ledger as it was at a moment, without a cluster
-ledgerctl backup resend    posts transactions again that a restore left out
-ledgerctl backup salvage   adds to a backup what only the disks of a lost cluster have
-ledgerctl backup key       makes the key that it takes to read them
-
-`ledgerctl backup VERB --help` explains the flags.
-)";
+constexpr Flag kJsonFlag = {"json", "", "", "write JSON for programs"};
+constexpr Flag kHelpFlag = {"help", "", "", "explain"};
 
 }  // namespace
 
-ExitCode RunBackup(const Words& words) {
-  const std::string verb = words.empty() ? "" : words.front();
-  const Words rest(words.begin() + (words.empty() ? 0 : 1), words.end());
-  const Flag json = {"json", "", "", "write JSON for programs"};
-  const Flag help = {"help", "", "", "explain"};
-  if (verb == "run") return RunBackupRun(rest);
-  if (verb == "verify") return RunBackupVerify(rest);
-  if (verb == "read") return RunBackupRead(rest);
-  if (verb == "resend") return RunBackupResend(rest);
-  if (verb == "salvage") return RunBackupSalvage(rest);
-  if (verb == "key")
-    return RunCommand({kKeyName,
-                       kKeyHelp,
-                       {{"out", "FILE", "", "for the private key; must not be there yet"}, json, help},
-                       kKeyExitCodes},
-                      rest, MakeKey);
-  if (verb == "status") {
-    const std::string text = absl::StrCat(kStatusHelp, backup::kStoreHelp, "\nFlags:\n");
-    return RunCommand(
-        {kStatusName, text, {{"from", "URL", "", "where the backup is kept"}, json, help}, kStatusExitCodes},
-        rest, ShowStatus);
-  }
-  if (verb == "--help" || verb == "-h" || verb == "help") {
-    WriteDocument(kHelp);
-    return ExitCode::kOk;
-  }
-  Complain(kHelp);
-  return ExitCode::kUsage;
+Command BackupKeyCommand() {
+  return {kKeyName,
+          kKeyHelp,
+          {{"out", "FILE", "", "for the private key; must not be there yet"}, kJsonFlag, kHelpFlag},
+          kKeyExitCodes,
+          {{"", kEveryFlag, MakeKey}}};
+}
+
+Command BackupStatusCommand() {
+  return {kStatusName,
+          absl::StrCat(kStatusHelp, backup::kStoreHelp, "\nFlags:\n"),
+          {{"from", "URL", "", "where the backup is kept", Flag::Content::kTextOrPath}, kJsonFlag, kHelpFlag},
+          kStatusExitCodes,
+          {{"", kEveryFlag, ShowStatus}}};
 }
 
 }  // namespace paxledger

@@ -140,9 +140,12 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode RunBackupRead(const Words& words) {
-  const std::string help = absl::StrCat(kHelp, backup::kStoreHelp, "\nFlags:\n");
-  return RunCommand({kName, help, ReadFlags(), kExitCodes}, words, Run);
+Command BackupReadCommand() {
+  return {kName,
+          absl::StrCat(kHelp, backup::kStoreHelp, "\nFlags:\n"),
+          ReadFlags(),
+          kExitCodes,
+          {{"", kEveryFlag, Run}}};
 }
 
 }  // namespace paxledger

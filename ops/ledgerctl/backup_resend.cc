@@ -271,12 +271,12 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode RunBackupResend(const Words& words) {
-  const std::string help = absl::StrCat(kHelp, backup::kStoreHelp, "\nFlags:\n");
-  return RunCommand(
-      {kName, help, WithBackupFlags(WithConnectionFlags({{"ids", "FILE", "", "which transactions"}})),
-       kExitCodes},
-      words, Run);
+Command BackupResendCommand() {
+  return {kName,
+          absl::StrCat(kHelp, backup::kStoreHelp, "\nFlags:\n"),
+          WithBackupFlags(WithConnectionFlags({{"ids", "FILE", "", "which transactions"}})),
+          kExitCodes,
+          {{"", kEveryFlag, Run}}};
 }
 
 }  // namespace paxledger

@@ -43,9 +43,10 @@ Exit codes: 0 stopped, or --once and all is copied; 1 the store refuses, or the 
 
 std::vector<Flag> RunFlags() {
   return WithConnectionFlags(
-      {{"to", "URL", "", "where the backup is kept"},
+      {{"to", "URL", "", "where the backup is kept", Flag::Content::kTextOrPath},
        {"recipient", "KEY,...", "",
-        "public keys whose owners can read it, or a file that has them line by line"},
+        "public keys whose owners can read it, or a file that has them line by line",
+        Flag::Content::kTextOrPath},
        {"every", "DURATION", "1s", "how often to look for what is new"},
        {"rate", "MIB", "32", "read at most so many MiB of journal a second"},
        {"data-centre", "NAME", "", "read this one only; else the first that answers"},
@@ -163,7 +164,8 @@ ExitCode ReportDone(const Arguments& arguments, const backup::Copier& copier) {
     std::string out;
     JsonFields(&out)
         .Text("cluster_id", copier.cluster_id())
-        .Text("complete_at", audit::TimeText(copier.complete_at_us()))
+        .TextOrNull("complete_at",
+                    copier.complete_at_us() > 0 ? audit::TimeText(copier.complete_at_us()) : "")
         .Number("entries", copier.copied_entries())
         .Number("stored_bytes", copier.stored_bytes());
     WriteJson(out);
@@ -172,8 +174,6 @@ ExitCode ReportDone(const Arguments& arguments, const backup::Copier& copier) {
 }
 
 ExitCode Run(const Arguments& arguments) {
-  if (!arguments.positional().empty())
-    return ReportUsage(kName, absl::InvalidArgumentError("only flags are expected"));
   if (!arguments.Given("to"))
     return ReportUsage(kName, absl::InvalidArgumentError("--to is missing: where the backup is kept"));
   if (!IsId(arguments.Get("name")))
@@ -224,14 +224,17 @@ ExitCode Run(const Arguments& arguments) {
       return ReportFailure(kName, absl::UnavailableError(copier.trouble()));
     Wait(**client, *wait_us);
   }
-  return ExitCode::kOk;
+  return ReportDone(arguments, copier);
 }
 
 }  // namespace
 
-ExitCode RunBackupRun(const Words& words) {
-  const std::string help = absl::StrCat(kHelp, backup::kStoreHelp, "\nFlags:\n");
-  return RunCommand({kName, help, RunFlags(), kExitCodes}, words, Run);
+Command BackupRunCommand() {
+  return {kName,
+          absl::StrCat(kHelp, backup::kStoreHelp, "\nFlags:\n"),
+          RunFlags(),
+          kExitCodes,
+          {{"", kEveryFlag, Run, {Excludes("name", "once")}}}};
 }
 
 }  // namespace paxledger

@@ -27,8 +27,8 @@ Exit codes: 0 ok; 1 the store refuses, or a disk is damaged or of other books; 2
 )";
 
 absl::StatusOr<backup::Salvaged> Add(const Arguments& arguments) {
-  if (!arguments.Given("to") || !arguments.Given("genesis") || arguments.positional().empty())
-    return absl::InvalidArgumentError("--to, --genesis and a data directory are needed");
+  if (!arguments.Given("to") || !arguments.Given("genesis"))
+    return absl::InvalidArgumentError("--to and --genesis are needed");
   absl::StatusOr<std::vector<backup::Recipient>> recipients = ReadRecipients(arguments.Get("recipient"));
   if (!recipients.ok()) return recipients.status();
   const absl::StatusOr<std::string> document = ReadFile(arguments.Get("genesis"));
@@ -68,17 +68,16 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode RunBackupSalvage(const Words& words) {
-  const std::string help = absl::StrCat(kHelp, backup::kStoreHelp, "\nFlags:\n");
-  return RunCommand({kName,
-                     help,
-                     {{"to", "URL", "", "where the backup is kept"},
-                      {"recipient", "KEY,...", "", "as of `ledgerctl backup run`"},
-                      {"genesis", "FILE", "", "genesis.json of the cluster that is lost"},
-                      {"json", "", "", "write JSON for programs"},
-                      {"help", "", "", "explain"}},
-                     kExitCodes},
-                    words, Run);
+Command BackupSalvageCommand() {
+  return {kName,
+          absl::StrCat(kHelp, backup::kStoreHelp, "\nFlags:\n"),
+          {{"to", "URL", "", "where the backup is kept", Flag::Content::kTextOrPath},
+           {"recipient", "KEY,...", "", "as of `ledgerctl backup run`", Flag::Content::kTextOrPath},
+           {"genesis", "FILE", "", "genesis.json of the cluster that is lost"},
+           {"json", "", "", "write JSON for programs"},
+           {"help", "", "", "explain"}},
+          kExitCodes,
+          {{"DATA_DIR...", kEveryFlag, Run}}};
 }
 
 }  // namespace paxledger

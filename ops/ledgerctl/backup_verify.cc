@@ -265,9 +265,12 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode RunBackupVerify(const Words& words) {
-  const std::string help = absl::StrCat(kHelp, backup::kStoreHelp, "\nFlags:\n");
-  return RunCommand({kName, help, VerifyFlags(), kExitCodes}, words, Run);
+Command BackupVerifyCommand() {
+  return {kName,
+          absl::StrCat(kHelp, backup::kStoreHelp, "\nFlags:\n"),
+          VerifyFlags(),
+          kExitCodes,
+          {{"", kEveryFlag, Run}}};
 }
 
 }  // namespace paxledger

@@ -1,6 +1,6 @@
 #include <boost/json.hpp>
 #include <cmath>
-#include <deque>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -95,36 +95,39 @@ void Write(const Capacity& plan, const Arguments& arguments) {
         Rounded(plan.ledger_transfers_max), Rounded(plan.ledger_accounts_max));
 }
 
-}  // namespace
-
-ExitCode RunCapacity(const Words& words) {
+ExitCode Run(const Arguments& arguments) {
   Demand demand;
   UnitCosts costs;
   Offer offer;
-  const std::vector<Input> inputs = InputsOf(demand, costs, offer);
-  std::deque<std::string> presets;
+  const auto wrong = [](const std::string& why) {
+    return ReportUsage(kName, absl::InvalidArgumentError(why));
+  };
+  for (const Input& input : InputsOf(demand, costs, offer)) {
+    if (absl::SimpleAtod(arguments.Get(input.flag), input.value) && *input.value >= input.least &&
+        *input.value <= input.most)
+      continue;
+    return wrong(absl::StrCat("--", ToAbsl(input.flag), " must be a number from ", input.least, " to ",
+                              input.most, ", without thousands marks"));
+  }
+  if (demand.data_centres != std::floor(demand.data_centres))
+    return wrong("--data-centres must be a whole number");
+  Write(PlanCapacity(demand, costs, offer), arguments);
+  return ExitCode::kOk;
+}
+
+}  // namespace
+
+Command CapacityCommand() {
+  static std::set<std::string> defaults;  // the flags point to these
+  Demand demand;
+  UnitCosts costs;
+  Offer offer;
   std::vector<Flag> flags;
-  for (const Input& input : inputs)
+  for (const Input& input : InputsOf(demand, costs, offer))
     flags.push_back(
-        {input.flag, "N", presets.emplace_back(absl::StrFormat("%.0f", *input.value)), input.help});
+        {input.flag, "N", *defaults.insert(absl::StrFormat("%.0f", *input.value)).first, input.help});
   flags.insert(flags.end(), {{"json", "", "", "write JSON for programs"}, {"help", "", "", "explain"}});
-  return RunCommand({kName, kHelp, flags, kExitCodes}, words, [&](const Arguments& arguments) {
-    const auto wrong = [](const std::string& why) {
-      return ReportUsage(kName, absl::InvalidArgumentError(why));
-    };
-    if (!arguments.positional().empty()) return wrong("only flags are expected");
-    for (const Input& input : inputs) {
-      if (absl::SimpleAtod(arguments.Get(input.flag), input.value) && *input.value >= input.least &&
-          *input.value <= input.most)
-        continue;
-      return wrong(absl::StrCat("--", ToAbsl(input.flag), " must be a number from ", input.least, " to ",
-                                input.most, ", without thousands marks"));
-    }
-    if (demand.data_centres != std::floor(demand.data_centres))
-      return wrong("--data-centres must be a whole number");
-    Write(PlanCapacity(demand, costs, offer), arguments);
-    return ExitCode::kOk;
-  });
+  return {kName, kHelp, flags, kExitCodes, {{"", kEveryFlag, Run}}};
 }
 
 }  // namespace paxledger

@@ -1,8 +1,5 @@
 #include "ops/ledgerctl/change_words.h"
 
-#include <algorithm>
-#include <array>
-
 #include "absl/status/status.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_split.h"
@@ -12,9 +9,6 @@
 
 namespace paxledger {
 namespace {
-
-constexpr std::array<std::string_view, 6> kChanges = {"limit", "freeze", "unfreeze",
-                                                      "close", "reopen", "metadata"};
 
 absl::StatusOr<std::string> LimitJson(const AccountVerb& verb) {
   if (verb.words.empty() && verb.overdraft.empty()) {
@@ -56,10 +50,6 @@ absl::StatusOr<std::string> MetadataJson(const std::vector<std::string>& words) 
 }
 
 }  // namespace
-
-bool ChangesAccount(std::string_view verb) {
-  return std::find(kChanges.begin(), kChanges.end(), verb) != kChanges.end();
-}
 
 absl::StatusOr<std::string> AccountChangeJson(const AccountVerb& verb) {
   if (verb.name == "metadata") return MetadataJson(verb.words);

@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "absl/status/statusor.h"
@@ -16,7 +15,6 @@ struct AccountVerb {
   std::string side;                // --side
   std::string overdraft;           // --overdraft in minor units; empty: as it is
 };
-bool ChangesAccount(std::string_view verb);
 
 /// The body of the PATCH that does it.
 ///     {"metadata", {"tier=gold", "trial="}}   {"metadata":{"tier":"gold","trial":null}}

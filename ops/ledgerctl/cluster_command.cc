@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iostream>
+#include <iterator>
 #include <optional>
 #include <string>
 #include <vector>
@@ -91,24 +92,29 @@ std::vector<Flag> ClusterFlags() {
 }
 
 /// One run of the command.
-class ClusterCommand {
+class ClusterSession {
  public:
-  ClusterCommand(const Arguments& arguments, Client& client) : arguments_(arguments), client_(client) {}
+  ClusterSession(const Arguments& arguments, Client& client) : arguments_(arguments), client_(client) {}
 
   ExitCode Status();
-  ExitCode AddNode(const std::string& name, const std::string& data_centre);
+  ExitCode AddNode() { return Add(operand(), arguments_.Get("dc")); }
   ExitCode Grow();
-  ExitCode SetState(const std::string& name, std::string_view state);
-  ExitCode Remove(const std::string& name);
-  ExitCode Replace(const std::string& name);
-  ExitCode Pin(const std::string& shard);
-  ExitCode Unpin(const std::string& shard);
+  ExitCode Drain() { return SetState(operand(), "draining"); }
+  ExitCode Activate() { return SetState(operand(), "active"); }
+  ExitCode Remove();
+  ExitCode Replace();
+  ExitCode Pin();
+  ExitCode Unpin();
   ExitCode Wait();
-  ExitCode Upgrade(const std::string& what);
-  ExitCode TrustDisk(const std::string& name);
-  ExitCode CanStop(const std::string& name);
+  ExitCode Upgrade();
+  ExitCode TrustDisk();
+  ExitCode CanStop();
 
  private:
+  /// The word after the verb.
+  const std::string& operand() const { return arguments_.positional()[1]; }
+  ExitCode Add(const std::string& name, const std::string& data_centre);
+  ExitCode SetState(const std::string& name, std::string_view state);
   absl::StatusOr<ClusterView> Read();
   /// Reads until the node that answers has heard who holds each shard.
   /// Errors: those of `Read`; kUnavailable  it does not hear it
@@ -127,14 +133,14 @@ class ClusterCommand {
   absl::Time shown_ = absl::InfinitePast();
 };
 
-absl::StatusOr<ClusterView> ClusterCommand::Read() {
+absl::StatusOr<ClusterView> ClusterSession::Read() {
   ClientAnswer answer = client_.Call({.target = "/v1/cluster", .timeout = kTimeout});
   if (absl::Status status = AnswerStatus(answer); !status.ok()) return status;
   raw_ = std::move(answer.body);
   return ParseClusterView(raw_);
 }
 
-absl::StatusOr<ClusterView> ClusterCommand::ReadHolders() {
+absl::StatusOr<ClusterView> ClusterSession::ReadHolders() {
   const absl::Time give_up = absl::Now() + kHearingPatience;
   while (true) {
     absl::StatusOr<ClusterView> view = Read();
@@ -149,12 +155,12 @@ absl::StatusOr<ClusterView> ClusterCommand::ReadHolders() {
   }
 }
 
-void ClusterCommand::Rest() {
+void ClusterSession::Rest() {
   client_.After(kLook, [this] { client_.Stop(); });
   client_.Run();
 }
 
-ExitCode ClusterCommand::Change(HttpMethod method, std::string target, std::string body) {
+ExitCode ClusterSession::Change(HttpMethod method, std::string target, std::string body) {
   ClientRequest request{
       .method = method, .target = std::move(target), .body = std::move(body), .timeout = kTimeout};
   ClientAnswer answer = client_.Call(request);
@@ -171,14 +177,14 @@ ExitCode ClusterCommand::Change(HttpMethod method, std::string target, std::stri
   return ExitCode::kOk;
 }
 
-ExitCode ClusterCommand::Status() {
+ExitCode ClusterSession::Status() {
   absl::StatusOr<ClusterView> view = Read();
   if (!view.ok()) return ReportFailure(kName, view.status());
   WriteDocument(arguments_.Given("json") ? raw_ + "\n" : RenderClusterView(*view));
   return ExitCode::kOk;
 }
 
-ExitCode ClusterCommand::AddNode(const std::string& name, const std::string& data_centre) {
+ExitCode ClusterSession::Add(const std::string& name, const std::string& data_centre) {
   std::string body;
   JsonFields(&body)
       .TextIfAny("data_centre", data_centre)
@@ -202,7 +208,7 @@ ExitCode ClusterCommand::AddNode(const std::string& name, const std::string& dat
   return ExitCode::kOk;
 }
 
-ExitCode ClusterCommand::Grow() {
+ExitCode ClusterSession::Grow() {
   const std::string& data_centre = arguments_.Get("dc");
   const std::string name = arguments_.Get("node").empty() ? data_centre : arguments_.Get("node");
   absl::StatusOr<ClusterView> view = Read();
@@ -212,10 +218,10 @@ ExitCode ClusterCommand::Grow() {
     return ReportFailure(kName, absl::FailedPreconditionError(
                                     absl::StrCat(data_centre, " has nodes already: add-node adds another")));
   }
-  return AddNode(name, data_centre);
+  return Add(name, data_centre);
 }
 
-ExitCode ClusterCommand::SetState(const std::string& name, std::string_view state) {
+ExitCode ClusterSession::SetState(const std::string& name, std::string_view state) {
   std::string body;
   {
     JsonFields to(&body);
@@ -228,7 +234,8 @@ ExitCode ClusterCommand::SetState(const std::string& name, std::string_view stat
   return Finish(absl::StrCat(name, " is ", ToAbsl(state)));
 }
 
-ExitCode ClusterCommand::Remove(const std::string& name) {
+ExitCode ClusterSession::Remove() {
+  const std::string& name = operand();
   absl::StatusOr<ClusterView> view = ReadHolders();
   if (!view.ok()) return ReportFailure(kName, view.status());
   const ClusterView::Node* node = view->FindNode(name);
@@ -252,7 +259,8 @@ ExitCode ClusterCommand::Remove(const std::string& name) {
   return ExitCode::kOk;
 }
 
-ExitCode ClusterCommand::Replace(const std::string& name) {
+ExitCode ClusterSession::Replace() {
+  const std::string& name = operand();
   absl::StatusOr<ClusterView> view = Read();
   const ClusterView::Node* node = view.ok() ? view->FindNode(name) : nullptr;
   if (node != nullptr && node->replicas == 0) {
@@ -268,6 +276,11 @@ ExitCode ClusterCommand::Replace(const std::string& name) {
                    name, " is running: replace is for a lost node; to take this one out, use drain")));
   }
   number_ = node->number;
+  if (node->replicas == 0 && arguments_.Given("peer") && arguments_.Get("peer") != node->peer_address) {
+    return ReportFailure(kName, absl::FailedPreconditionError(absl::StrCat(
+                                    name, " holds no data and is expected at ", node->peer_address,
+                                    ", so --peer cannot be applied; nothing was changed")));
+  }
   // A number that holds nothing yet is one that waits for its machine: the same command again gives out no other.
   if (node->replicas > 0) {
     std::string body;
@@ -292,7 +305,8 @@ ExitCode ClusterCommand::Replace(const std::string& name) {
   return ExitCode::kOk;
 }
 
-ExitCode ClusterCommand::Pin(const std::string& shard) {
+ExitCode ClusterSession::Pin() {
+  const std::string& shard = operand();
   std::string body;
   JsonFields(&body).Text("pin", arguments_.Get("to"));
   ExitCode changed =
@@ -301,7 +315,8 @@ ExitCode ClusterCommand::Pin(const std::string& shard) {
   return Finish(absl::StrCat("shard ", shard, " is to be on ", arguments_.Get("to")));
 }
 
-ExitCode ClusterCommand::Unpin(const std::string& shard) {
+ExitCode ClusterSession::Unpin() {
+  const std::string& shard = operand();
   std::string body;
   JsonFields(&body).Text("unpin", "");  // whatever it is pinned to
   ExitCode changed =
@@ -310,14 +325,14 @@ ExitCode ClusterCommand::Unpin(const std::string& shard) {
   return Finish(absl::StrCat("shard ", shard, " is placed by the cluster again"));
 }
 
-ExitCode ClusterCommand::Finish(const std::string& said) {
+ExitCode ClusterSession::Finish(const std::string& said) {
   if (!arguments_.Given("json")) Say("%s\n", said);
   if (!arguments_.Given("no-wait")) return Wait();
   if (arguments_.Given("json")) Say("{\"version\":%d}\n", version_);
   return ExitCode::kOk;
 }
 
-void ClusterCommand::ShowProgress(const ClusterView& view, size_t total) {
+void ClusterSession::ShowProgress(const ClusterView& view, size_t total) {
   if (arguments_.Given("json")) return;
   const bool terminal = isatty(STDERR_FILENO) == 1;
   if (!terminal && absl::Now() - shown_ < absl::Seconds(3)) return;
@@ -332,7 +347,7 @@ void ClusterCommand::ShowProgress(const ClusterView& view, size_t total) {
   if (terminal && done == total) Complain("\n");
 }
 
-ExitCode ClusterCommand::Wait() {
+ExitCode ClusterSession::Wait() {
   absl::StatusOr<absl::Duration> timeout = arguments_.GetDuration("timeout");
   if (!timeout.ok()) return ReportUsage(kName, timeout.status());
   const absl::Time give_up = absl::Now() + *timeout;
@@ -359,11 +374,8 @@ ExitCode ClusterCommand::Wait() {
   }
 }
 
-ExitCode ClusterCommand::Upgrade(const std::string& what) {
-  const bool finishes = what == "finish";
-  if (!finishes && what != "status")
-    return ReportUsage(
-        kName, absl::InvalidArgumentError("it is `upgrade status`, `next`, `watch NAME` or `finish`"));
+ExitCode ClusterSession::Upgrade() {
+  const bool finishes = operand() == "finish";
   absl::StatusOr<ClusterView> view = Read();
   if (!view.ok()) return ReportFailure(kName, view.status());
   const std::vector<std::string> without = absl::StrSplit(arguments_.Get("except"), ',', absl::SkipEmpty());
@@ -395,7 +407,8 @@ ExitCode ClusterCommand::Upgrade(const std::string& what) {
   return ExitCode::kOk;
 }
 
-ExitCode ClusterCommand::CanStop(const std::string& name) {
+ExitCode ClusterSession::CanStop() {
+  const std::string& name = operand();
   absl::StatusOr<ClusterView> view = ReadHolders();
   if (!view.ok()) return ReportFailure(kName, view.status());
   if (view->FindNode(name) == nullptr)
@@ -426,7 +439,8 @@ ExitCode ClusterCommand::CanStop(const std::string& name) {
   return stopped == 0 ? ExitCode::kOk : ExitCode::kRefused;
 }
 
-ExitCode ClusterCommand::TrustDisk(const std::string& name) {
+ExitCode ClusterSession::TrustDisk() {
+  const std::string& name = operand();
   std::optional<size_t> at;
   for (size_t i = 0; i < client_.endpoints() && !at.has_value(); ++i) {
     const ClientAnswer answer =
@@ -464,66 +478,48 @@ ExitCode ClusterCommand::TrustDisk(const std::string& name) {
   return ExitCode::kOk;
 }
 
-/// Words that a command needs after its name, and flags.
-struct Needs {
-  std::string_view command;
-  size_t words;
-  std::vector<std::string_view> flags;
-};
+/// Flags without which the subcommand cannot work.
+absl::Status CheckRequiredFlags(const Arguments& arguments) {
+  const std::string& verb = arguments.positional()[0];
+  const Words required = verb == "add-node" || verb == "grow" ? Words{"dc", "peer"}
+                         : verb == "move"                     ? Words{"to"}
+                                                              : Words{};
+  for (const std::string& flag : required) {
+    if (arguments.Get(flag).empty()) return absl::InvalidArgumentError(absl::StrCat(verb, " needs --", flag));
+  }
+  return absl::OkStatus();
+}
 
-ExitCode Run(const Arguments& arguments) {
-  if (std::optional<ExitCode> ran = RunSettingsCommand(arguments)) return *ran;
-  const std::vector<std::string>& given = arguments.positional();
-  const std::string verb = given.empty() ? "" : given[0];
-  const std::vector<Needs> commands = {{"status", 0, {}},
-                                       {"add-node", 1, {"dc", "peer"}},
-                                       {"grow", 0, {"dc", "peer"}},
-                                       {"drain", 1, {}},
-                                       {"activate", 1, {}},
-                                       {"remove", 1, {}},
-                                       {"replace", 1, {}},
-                                       {"move", 1, {"to"}},
-                                       {"unpin", 1, {}},
-                                       {"wait", 0, {}},
-                                       {"upgrade", 1, {}},
-                                       {"trust-disk", 1, {}},
-                                       {"can-stop", 1, {}}};
-  const Needs* needs = nullptr;
-  for (const Needs& each : commands) {
-    if (each.command == verb) needs = &each;
-  }
-  if (needs == nullptr)
-    return ReportUsage(kName, absl::InvalidArgumentError("one of the commands that --help lists is needed"));
-  if (given.size() != needs->words + 1) {
-    return ReportUsage(kName,
-                       absl::InvalidArgumentError(absl::StrCat(verb, " takes ", needs->words, " words")));
-  }
-  for (std::string_view flag : needs->flags) {
-    if (!arguments.Get(flag).empty()) continue;
-    return ReportUsage(kName, absl::InvalidArgumentError(absl::StrCat(verb, " needs --", ToAbsl(flag))));
-  }
-  absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
-  if (!client.ok()) return ReportUsage(kName, client.status());
-  ClusterCommand command(arguments, **client);
-  if (verb == "status") return command.Status();
-  if (verb == "wait") return command.Wait();
-  if (verb == "grow") return command.Grow();
-  if (verb == "add-node") return command.AddNode(given[1], arguments.Get("dc"));
-  if (verb == "drain") return command.SetState(given[1], "draining");
-  if (verb == "activate") return command.SetState(given[1], "active");
-  if (verb == "remove") return command.Remove(given[1]);
-  if (verb == "replace") return command.Replace(given[1]);
-  if (verb == "can-stop") return command.CanStop(given[1]);
-  if (verb == "trust-disk") return command.TrustDisk(given[1]);
-  if (verb == "upgrade") return command.Upgrade(given[1]);
-  if (verb == "move") return command.Pin(given[1]);
-  return command.Unpin(given[1]);
+template <ExitCode (ClusterSession::*kRun)()>
+ExitCode Run(const Arguments& arguments, Client& client) {
+  absl::Status usage = CheckRequiredFlags(arguments);
+  usage.Update(CheckClusterDurations(arguments));
+  return usage.ok() ? (ClusterSession(arguments, client).*kRun)() : ReportUsage(kName, usage);
 }
 
 }  // namespace
 
-ExitCode RunCluster(const Words& words) {
-  return RunCommand({kName, kHelp, ClusterFlags(), kExitCodes}, words, Run);
+Command ClusterCommand() {
+  constexpr FlagRule kWaitOrNot = Excludes("no-wait", "timeout");
+  std::vector<Subcommand> subcommands = {
+      {"status", "", Run<&ClusterSession::Status>},
+      // These two never wait, so --no-wait is true of them.
+      {"add-node NAME", "dc peer https no-wait", Run<&ClusterSession::AddNode>},
+      {"grow", "dc peer https node no-wait", Run<&ClusterSession::Grow>},
+      {"drain NAME", "give-up-data-centre no-wait timeout", Run<&ClusterSession::Drain>, {kWaitOrNot}},
+      {"activate NAME", "no-wait timeout", Run<&ClusterSession::Activate>, {kWaitOrNot}},
+      {"remove NAME", "", Run<&ClusterSession::Remove>},
+      {"replace NAME", "peer https", Run<&ClusterSession::Replace>},
+      {"move SHARD", "to no-wait timeout", Run<&ClusterSession::Pin>, {kWaitOrNot}},
+      {"unpin SHARD", "no-wait timeout", Run<&ClusterSession::Unpin>, {kWaitOrNot}},
+      {"wait", "timeout", Run<&ClusterSession::Wait>},
+      {"can-stop NAME", "", Run<&ClusterSession::CanStop>},
+      {"trust-disk NAME", "yes", Run<&ClusterSession::TrustDisk>},
+      {"upgrade status", "except", Run<&ClusterSession::Upgrade>, {Needs("except", "json")}},
+      {"upgrade finish", "except", Run<&ClusterSession::Upgrade>},
+  };
+  std::ranges::move(SettingsSubcommands(), std::back_inserter(subcommands));
+  return {kName, kHelp, ClusterFlags(), kExitCodes, std::move(subcommands)};
 }
 
 }  // namespace paxledger

@@ -88,15 +88,6 @@ std::vector<Flag> WithConnectionFlags(std::vector<Flag> own) {
   return own;
 }
 
-ExitCode RunCommand(const CommandText& text, const std::vector<std::string>& words,
-                    absl::FunctionRef<ExitCode(const Arguments&)> run) {
-  const absl::StatusOr<Arguments> arguments = Arguments::Parse(text.flags, words);
-  if (!arguments.ok()) return ReportUsage(text.name, arguments.status());
-  if (!arguments->Given("help")) return run(*arguments);
-  WriteHelp(text.help, text.flags, text.exit_codes);
-  return ExitCode::kOk;
-}
-
 absl::StatusOr<std::unique_ptr<Client>> Connect(const Arguments& arguments, size_t connections_max) {
   absl::StatusOr<ClientOptions> options = ReadClientOptions(arguments, connections_max);
   if (!options.ok()) return options.status();

@@ -5,7 +5,6 @@
 #include <string_view>
 #include <vector>
 
-#include "absl/functional/function_ref.h"
 #include "absl/status/statusor.h"
 #include "api/client.h"
 #include "ops/ledgerctl/arguments.h"
@@ -30,17 +29,6 @@ ExitCode ReportUsage(std::string_view name, const absl::Status& status);
 /// PAXLEDGER_ENDPOINTS, PAXLEDGER_CA, PAXLEDGER_API_KEY_FILE; PAXLEDGER_API_KEY is the key itself. `own`
 /// comes first.
 std::vector<Flag> WithConnectionFlags(std::vector<Flag> own);
-
-/// What `--help` says of a command, and its flags.
-struct CommandText {
-  std::string_view name;
-  std::string_view help;
-  std::vector<Flag> flags;
-  std::string_view exit_codes;
-};
-/// Reads `words` and gives them to `run`. Where they ask for help that is printed, and where a flag is wrong it is said.
-ExitCode RunCommand(const CommandText& text, const std::vector<std::string>& words,
-                    absl::FunctionRef<ExitCode(const Arguments&)> run);
 
 /// `connections_max` is per endpoint.
 /// Errors: kInvalidArgument  flags, files

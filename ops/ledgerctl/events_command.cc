@@ -9,6 +9,7 @@
 #include "ops/ledgerctl/filters.h"
 #include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/listing.h"
+#include "ops/ledgerctl/qualified_id.h"
 #include "ops/ledgerctl/terminal.h"
 
 namespace paxledger {
@@ -20,6 +21,7 @@ constexpr char kHelp[] = R"(ledgerctl events [flags]
 
 Prints committed transactions, a line each, as the cluster's feed has them: every one once, in the order of each shard. The
 last line names the cursor from which a later call goes on; give the same --types and --account with it.
+An id of another ledger is shown as LEDGER/ID.
 Types: payment, hold, hold_released, refund, plan, plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed.
 
 Flags:
@@ -40,49 +42,39 @@ std::vector<Flag> EventFlags() {
   });
 }
 
-/// Of an event that is no transaction.
-std::string NoticeInWords(const boost::json::object& event) {
-  const auto text = [&](std::string_view name) { return JsonText(event, name); };
-  const auto money = [&](std::string_view name) {
-    return absl::StrCat(JsonMoney(event, name, text("asset")), " ", text("asset"));
-  };
-  if (event.contains("period")) return "through " + JsonText(JsonObject(event, "period"), "through");
-  if (event.contains("threshold"))
-    return absl::StrCat(text("transaction_id"), "  ", text("account"), " has ", money("balance"), ", below ",
-                        money("threshold"));
-  return absl::StrCat(text("transfer_id"), "  ", text("debit_account"), " -> ", text("credit_account"), "  ",
-                      money("amount"), "  ",
-                      event.contains("expires_at") ? "expires at " + text("expires_at") : text("refusal"));
+/// "10.50 USD/2"
+std::string Money(const boost::json::object& object, std::string_view name) {
+  const std::string asset = JsonText(object, "asset");
+  return absl::StrCat(JsonMoney(object, name, asset), " ", asset.empty() ? "minor units" : asset);
 }
 
-void PrintTyped(const boost::json::object& event) {
-  const std::string head = absl::StrCat(JsonText(event, "at"), "  ", JsonText(event, "type"));
-  if (!event.contains("transaction")) return Say("%s  %s\n", head, NoticeInWords(event));
+/// Of an event that is no transaction.
+std::string NoticeInWords(const boost::json::object& event, const QualifiedIds& ids) {
+  if (event.contains("period")) return "through " + JsonText(JsonObject(event, "period"), "through");
+  if (event.contains("threshold"))
+    return absl::StrCat(ids.Id("transaction_id"), "  ", ids.Account("account", "account_ledger"), " has ",
+                        Money(event, "balance"), ", below ", Money(event, "threshold"));
+  return absl::StrCat(ids.Id("transfer_id"), "  ", ids.Debit(), " -> ", ids.Credit(), "  ",
+                      Money(event, "amount"), "  ",
+                      event.contains("expires_at") ? "expires at " + JsonText(event, "expires_at")
+                                                   : JsonText(event, "refusal"));
+}
+
+void PrintEvent(const Arguments& arguments, const boost::json::value& value) {
+  if (!value.is_object()) return;
+  if (arguments.Given("json")) return WriteJson(boost::json::serialize(value));
+  const boost::json::object& event = value.get_object();
+  const QualifiedIds of_event(event, arguments.Get("ledger"));
+  const std::string head = event.contains("at")
+                               ? absl::StrCat(JsonText(event, "at"), "  ", JsonText(event, "type"))
+                               : JsonText(event, "committed_at");
+  if (!event.contains("transaction")) return Say("%s  %s\n", head, NoticeInWords(event, of_event));
   const boost::json::object& transaction = JsonObject(event, "transaction");
   const std::string refusal = JsonText(transaction, "refusal");
   for (const boost::json::object& transfer : JsonObjects(transaction, "transfers")) {
-    const std::string asset = JsonText(transfer, "asset");
-    Say("%s  %s  %s -> %s  %s %s%s%s\n", head, JsonText(transfer, "id"), JsonText(transfer, "debit_account"),
-        JsonText(transfer, "credit_account"), JsonMoney(transfer, "amount", asset),
-        asset.empty() ? "minor units" : asset, refusal.empty() ? "" : "  ", refusal);
-  }
-}
-
-void PrintEvent(const boost::json::value& value, const bool json) {
-  if (!value.is_object()) return;
-  if (json) {
-    WriteJson(boost::json::serialize(value));
-    return;
-  }
-  const boost::json::object& event = value.get_object();
-  if (event.contains("at")) return PrintTyped(event);
-  const boost::json::object& transaction = JsonObject(event, "transaction");
-  for (const boost::json::value& item : JsonArray(transaction, "transfers")) {
-    if (!item.is_object()) continue;
-    const boost::json::object& transfer = item.get_object();
-    Say("%s  %s  %s -> %s  %s %s\n", JsonText(event, "committed_at"), JsonText(transfer, "id"),
-        JsonText(transfer, "debit_account"), JsonText(transfer, "credit_account"),
-        JsonText(transfer, "amount"), JsonText(transfer, "asset"));
+    const QualifiedIds ids = of_event.Of(transaction).Of(transfer);
+    Say("%s  %s  %s -> %s  %s%s%s\n", head, ids.Id("id"), ids.Debit(), ids.Credit(),
+        Money(transfer, "amount"), refusal.empty() ? "" : "  ", refusal);
   }
 }
 
@@ -109,7 +101,7 @@ ExitCode Follow(const Arguments& arguments, Client& client, uint64_t left) {
                                 .server_deadline = absl::Seconds(kWaitSeconds + 5)}));
     if (!page.ok()) return ReportFailure(kName, page.status());
     const boost::json::array& events = JsonArray(*page, "data");
-    for (const boost::json::value& event : events) PrintEvent(event, json);
+    for (const boost::json::value& event : events) PrintEvent(arguments, event);
     FlushOutput();
     left -= std::min<uint64_t>(left, events.size());
     cursor = JsonText(*page, "next_cursor");
@@ -127,8 +119,6 @@ ExitCode Follow(const Arguments& arguments, Client& client, uint64_t left) {
 }
 
 ExitCode Run(const Arguments& arguments) {
-  if (!arguments.positional().empty())
-    return ReportUsage(kName, absl::InvalidArgumentError("too many words"));
   const absl::StatusOr<uint64_t> max = ListedMax(arguments);
   if (!max.ok()) return ReportUsage(kName, max.status());
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
@@ -139,8 +129,12 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode RunEvents(const Words& words) {
-  return RunCommand({kName, kHelp, EventFlags(), kExitCodes}, words, Run);
+Command EventsCommand() {
+  return {kName,
+          kHelp,
+          EventFlags(),
+          kExitCodes,
+          {{"", kEveryFlag, Run, {kAllOrMax, Excludes("start", "cursor")}}}};
 }
 
 }  // namespace paxledger

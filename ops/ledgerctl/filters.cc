@@ -18,6 +18,10 @@ std::string QueryOf(const Arguments& arguments, std::initializer_list<std::strin
   return query;
 }
 
+std::string WithQuery(const std::string& path, const std::string& query) {
+  return query.empty() ? path : absl::StrCat(path, "?", query.substr(1));
+}
+
 absl::StatusOr<std::string> MetadataQuery(const Arguments& arguments) {
   std::string query;
   if (!arguments.Given("metadata")) return query;

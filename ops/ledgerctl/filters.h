@@ -16,6 +16,8 @@ inline constexpr Flag kMetadataFilterFlag{
 
 /// Of those that are given: --from-date D is "&from_date=D".
 std::string QueryOf(const Arguments& arguments, std::initializer_list<std::string_view> flags);
+/// `query`: as QueryOf gives it.
+std::string WithQuery(const std::string& path, const std::string& query);
 /// Of --metadata. A comma that no NAME= follows is part of the text.
 /// Errors: kInvalidArgument
 [[nodiscard]] absl::StatusOr<std::string> MetadataQuery(const Arguments& arguments);

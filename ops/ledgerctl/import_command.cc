@@ -281,7 +281,6 @@ ExitCode Execute(const Arguments& arguments, ImportRun& run, const files::File* 
 }
 
 ExitCode Run(const Arguments& arguments) {
-  if (arguments.positional().size() != 1) return ReportUsage(kName, files::Question("one FILE is needed"));
   const absl::StatusOr<BatchLimits> limits = ReadLimits(arguments);
   const absl::StatusOr<files::Mapping> mapping =
       limits.ok() ? ReadMapping(arguments, files::Purpose::kImport) : limits.status();
@@ -319,8 +318,17 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode RunImport(const Words& words) {
-  return RunCommand({kName, kHelp, ImportFlags(), kExitCodes}, words, Run);
+Command ImportCommand() {
+  return {
+      kName,
+      kHelp,
+      ImportFlags(),
+      kExitCodes,
+      {{"FILE",
+        kEveryFlag,
+        Run,
+        {Needs("fund-id", "fund account-fund"), Needs("funding-account", "fund account-fund open-accounts"),
+         Needs("accounts-delimiter", "accounts"), Needs("accounts", "open-accounts account-fund")}}}};
 }
 
 }  // namespace paxledger

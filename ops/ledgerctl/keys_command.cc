@@ -193,10 +193,7 @@ ExitCode MakeOrRotate(const Arguments& arguments, Client& client) {
   const std::string& name = arguments.positional()[1];
   const bool makes = arguments.positional()[0] == "make";
   absl::StatusOr<boost::json::object> body = FieldsOf(arguments);
-  absl::Status wrong =
-      makes ? arguments.Forbid({"overlap"}, "'rotate'")
-            : arguments.Forbid({"scopes", "ledgers", "person", "test", "rate", "burst"}, "'make'");
-  wrong.Update(body.status());
+  absl::Status wrong = body.status();
   if (makes && !arguments.Given("scopes")) wrong.Update(absl::InvalidArgumentError("--scopes is needed"));
   if (!wrong.ok()) return ReportUsage(kName, wrong);
   bool is_test = arguments.Given("test");
@@ -243,38 +240,47 @@ ExitCode ListRefused(const Arguments& arguments, Client& client) {
                   });
 }
 
-ExitCode Run(const Arguments& arguments) {
+ExitCode Self(const Arguments& arguments, Client& client) {
+  return Ask(arguments, client, {.target = "/v1/access/self"});
+}
+
+ExitCode Refuse(const Arguments& arguments, Client& client) {
   const Words& given = arguments.positional();
-  const auto is = [&given](std::string_view verb, size_t words) {
-    return given.size() == words && given[0] == verb;
-  };
-  if (!is("make", 2) && !is("rotate", 2) && !is("show", 2) && !is("revoke", 2) && !is("list", 1) &&
-      !is("self", 1) && !is("refuse", 4) && !is("refused", 1))
-    return ReportUsage(
-        kName, absl::InvalidArgumentError("'make NAME', 'rotate NAME', 'show NAME', 'revoke NAME', 'list', "
-                                          "'self', 'refuse ISSUER CLAIM VALUE' or 'refused' is needed"));
-  const absl::StatusOr<std::unique_ptr<Client>> connected = Connect(arguments, 1);
-  if (!connected.ok()) return ReportUsage(kName, connected.status());
-  Client& client = **connected;
-  if (is("make", 2) || is("rotate", 2)) return MakeOrRotate(arguments, client);
-  if (is("list", 1)) return List(arguments, client);
-  if (is("refused", 1)) return ListRefused(arguments, client);
-  if (is("self", 1)) return Ask(arguments, client, {.target = "/v1/access/self"});
-  if (is("refuse", 4)) {
-    boost::json::object body{{"issuer", given[1]}, {"claim", given[2]}, {"value", given[3]}};
-    if (arguments.Given("until")) body["until"] = arguments.Get("until");
-    return Ask(arguments, client,
-               {.method = HttpMethod::kPost, .target = kRefused, .body = boost::json::serialize(body)});
-  }
+  boost::json::object body{{"issuer", given[1]}, {"claim", given[2]}, {"value", given[3]}};
+  if (arguments.Given("until")) body["until"] = arguments.Get("until");
   return Ask(arguments, client,
-             {.method = is("revoke", 2) ? HttpMethod::kDelete : HttpMethod::kGet,
+             {.method = HttpMethod::kPost, .target = kRefused, .body = boost::json::serialize(body)});
+}
+
+ExitCode ShowOrRevoke(const Arguments& arguments, Client& client) {
+  const Words& given = arguments.positional();
+  return Ask(arguments, client,
+             {.method = given[0] == "revoke" ? HttpMethod::kDelete : HttpMethod::kGet,
               .target = absl::StrCat(kKeys, "/", UrlEncode(given[1]))});
 }
 
 }  // namespace
 
-ExitCode RunKeys(const Words& words) {
-  return RunCommand({kName, kHelp, KeysFlags(), kExitCodes}, words, Run);
+Command KeysCommand() {
+  const std::string proof = " key-file certificate-sha256 certificate-name";
+  return {kName,
+          kHelp,
+          KeysFlags(),
+          kExitCodes,
+          {
+              // --ledger alone looks like a restriction, but would make a key for all ledgers.
+              {"make NAME",
+               "scopes ledgers person expires test rate burst" + proof,
+               MakeOrRotate,
+               {Needs("burst", "rate"), Needs("ledger", "ledgers")}},
+              {"rotate NAME", "overlap expires" + proof, MakeOrRotate},
+              {"list", "max all", List, {kAllOrMax}},
+              {"show NAME", "", ShowOrRevoke},
+              {"revoke NAME", "", ShowOrRevoke},
+              {"self", "", Self},
+              {"refuse ISSUER CLAIM VALUE", "until", Refuse},
+              {"refused", "max all", ListRefused, {kAllOrMax}},
+          }};
 }
 
 }  // namespace paxledger

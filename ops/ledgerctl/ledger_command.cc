@@ -2,6 +2,7 @@
 #include <utility>
 #include <vector>
 
+#include "absl/functional/function_ref.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
 #include "absl/strings/str_split.h"
@@ -145,86 +146,93 @@ void PrintLedger(const boost::json::object& ledger) {
   WriteTable(table);
 }
 
-/// Errors: kInvalidArgument  the words make no sense
-absl::StatusOr<ClientRequest> RequestOf(const Arguments& arguments) {
+/// The ledger that the command line names, as its argument or with --ledger.
+std::string PathOf(const Arguments& arguments) {
   const Words& given = arguments.positional();
-  const std::string verb = given.empty() ? "" : given[0];
-  absl::StatusOr<boost::json::object> rules = RulesOf(arguments);
-  if (!rules.ok()) return rules.status();
-  ClientRequest request{
-      .target = given.size() == 2 ? "/v1/ledgers/" + UrlEncode(given[1]) : LedgerPath(arguments),
-      .timeout = kTimeout};
-  if (verb == "create" && given.size() == 2) {
-    (*rules)["id"] = given[1];
-    if (arguments.Given("placement")) (*rules)["placement"] = arguments.Get("placement");
-    if (arguments.Given("sandbox")) (*rules)["sandbox"] = true;
-    request.method = HttpMethod::kPost;
-    request.target = "/v1/ledgers";
-    request.body = boost::json::serialize(*rules);
-  } else if (verb == "set" && given.size() <= 2) {
-    if (rules->empty()) return absl::InvalidArgumentError("'set' needs --time-zone, --day-ends or --search");
-    if (absl::Status wrong = arguments.Forbid({"placement", "sandbox"}, "'create'"); !wrong.ok())
-      return wrong;
-    request.method = HttpMethod::kPatch;
-    request.body = boost::json::serialize(*rules);
-  } else if (given == Words{"balance"}) {
-    const std::string query = QueryOf(arguments, {"at", "on"});
-    absl::StrAppend(&request.target, "/trial-balance", query.empty() ? "" : "?" + query.substr(1));
-  } else if (given != Words{"list"} && (verb != "get" || given.size() > 2) &&
-             (verb != "empty" || given.size() != 2)) {
-    return absl::InvalidArgumentError("'create ID', 'get', 'set', 'list', 'balance' or 'empty ID' is needed");
-  }
-  return request;
+  return given.size() == 2 ? "/v1/ledgers/" + UrlEncode(given[1]) : LedgerPath(arguments);
+}
+
+/// `print`: for people.
+ExitCode Send(const Arguments& arguments, Client& client, ClientRequest request,
+              absl::FunctionRef<void(const boost::json::object&)> print) {
+  request.timeout = kTimeout;
+  const ClientAnswer answer = client.Call(std::move(request));
+  const absl::StatusOr<boost::json::object> object = ReadObject(answer);
+  if (!object.ok()) return ReportFailure(kName, object.status());
+  arguments.Given("json") ? WriteJson(answer.body) : print(*object);
+  return ExitCode::kOk;
+}
+
+ExitCode Create(const Arguments& arguments, Client& client) {
+  absl::StatusOr<boost::json::object> body = RulesOf(arguments);
+  if (!body.ok()) return ReportUsage(kName, body.status());
+  (*body)["id"] = arguments.positional()[1];
+  if (arguments.Given("placement")) (*body)["placement"] = arguments.Get("placement");
+  if (arguments.Given("sandbox")) (*body)["sandbox"] = true;
+  return Send(arguments, client,
+              {.method = HttpMethod::kPost, .target = "/v1/ledgers", .body = boost::json::serialize(*body)},
+              [](const boost::json::object& ledger) {
+                Say("ledger %s is there\n", JsonText(ledger, "id"));
+                if (ledger.contains("time_zone")) PrintLedger(ledger);
+              });
+}
+
+ExitCode Get(const Arguments& arguments, Client& client) {
+  return Send(arguments, client, {.target = PathOf(arguments)}, PrintLedger);
+}
+
+ExitCode Set(const Arguments& arguments, Client& client) {
+  const absl::StatusOr<boost::json::object> rules = RulesOf(arguments);
+  if (!rules.ok()) return ReportUsage(kName, rules.status());
+  if (rules->empty())
+    return ReportUsage(kName, absl::InvalidArgumentError("'set' needs --time-zone, --day-ends or --search"));
+  return Send(
+      arguments, client,
+      {.method = HttpMethod::kPatch, .target = PathOf(arguments), .body = boost::json::serialize(*rules)},
+      PrintLedger);
 }
 
 /// It names the books that it means, so that sending it again does not empty the next ones.
-ExitCode Empty(const Arguments& arguments, Client& client, ClientRequest request) {
+ExitCode Empty(const Arguments& arguments, Client& client) {
   const std::string& id = arguments.positional()[1];
-  const absl::StatusOr<boost::json::object> ledger = ReadObject(client.Call(request));
+  const absl::StatusOr<boost::json::object> ledger =
+      ReadObject(client.Call({.target = PathOf(arguments), .timeout = kTimeout}));
   if (!ledger.ok()) return ReportFailure(kName, ledger.status());
   if (!ledger->contains("generation"))
     return ReportFailure(kName, absl::FailedPreconditionError(absl::StrCat(id, " is no sandbox")));
-  request.method = HttpMethod::kPost;
-  request.target += "/empty";
-  request.body = absl::StrCat(R"({"generation":)", JsonInteger(*ledger, "generation"), "}");
-  const ClientAnswer answer = client.Call(std::move(request));
-  if (const absl::Status status = AnswerStatus(answer); !status.ok()) return ReportFailure(kName, status);
-  if (arguments.Given("json")) {
-    WriteJson(answer.body);
-  } else {
-    Say("emptied %s\n", id);
-  }
-  return ExitCode::kOk;
+  return Send(arguments, client,
+              {.method = HttpMethod::kPost,
+               .target = PathOf(arguments) + "/empty",
+               .body = absl::StrCat(R"({"generation":)", JsonInteger(*ledger, "generation"), "}")},
+              [&](const boost::json::object&) { Say("emptied %s\n", id); });
 }
 
-ExitCode Run(const Arguments& arguments) {
-  absl::StatusOr<ClientRequest> request = RequestOf(arguments);
-  if (!request.ok()) return ReportUsage(kName, request.status());
-  absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
-  if (!client.ok()) return ReportUsage(kName, client.status());
-  const std::string& verb = arguments.positional()[0];
-  if (verb == "empty") return Empty(arguments, **client, *std::move(request));
-  if (verb == "list") return List(arguments, **client);
-  if (verb == "balance" && (arguments.Given("accounts") || arguments.Given("prefix")))
-    return ListBalances(arguments, **client);
-  const ClientAnswer answer = (*client)->Call(*std::move(request));
-  const absl::StatusOr<boost::json::object> object = ReadObject(answer);
-  if (!object.ok()) return ReportFailure(kName, object.status());
-  if (arguments.Given("json")) {
-    WriteJson(answer.body);
-  } else if (verb == "balance") {
-    PrintBalance(*object);
-  } else {
-    if (verb == "create") Say("ledger %s is there\n", JsonText(*object, "id"));
-    if (verb != "create" || object->contains("time_zone")) PrintLedger(*object);
-  }
-  return ExitCode::kOk;
+ExitCode Balance(const Arguments& arguments, Client& client) {
+  if (arguments.Given("accounts") || arguments.Given("prefix")) return ListBalances(arguments, client);
+  return Send(
+      arguments, client,
+      {.target = WithQuery(LedgerPath(arguments) + "/trial-balance", QueryOf(arguments, {"at", "on"}))},
+      PrintBalance);
 }
 
 }  // namespace
 
-ExitCode RunLedger(const Words& words) {
-  return RunCommand({kName, kHelp, LedgerFlags(), kExitCodes}, words, Run);
+Command LedgerCommand() {
+  return {kName,
+          kHelp,
+          LedgerFlags(),
+          kExitCodes,
+          {
+              {"create ID", "placement sandbox time-zone day-ends search", Create},
+              {"get [ID]", "", Get},
+              {"set [ID]", "time-zone day-ends search", Set},
+              {"list", "max all", List, {kAllOrMax}},
+              {"empty ID", "", Empty},
+              {"balance",
+               "on at accounts prefix max all",
+               Balance,
+               {kAllOrMax, Excludes("on", "at"), Needs("max all", "accounts prefix")}},
+          }};
 }
 
 }  // namespace paxledger

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "ops/ledgerctl/consistency.h"
 #include "ops/ledgerctl/terminal.h"
 
 namespace paxledger {
@@ -15,8 +16,6 @@ constexpr int kEmptyPagesMax = 20;
 }  // namespace
 
 absl::StatusOr<uint64_t> ListedMax(const Arguments& arguments) {
-  if (arguments.Given("all") && arguments.Given("max"))
-    return absl::InvalidArgumentError("give --all or --max, not both");
   absl::StatusOr<uint64_t> max = arguments.GetNumber("max", 0, UINT32_MAX);
   if (max.ok() && (*max == 0 || arguments.Given("all"))) *max = UINT64_MAX;
   return max;
@@ -29,9 +28,9 @@ absl::StatusOr<bool> WalkList(Client& client, const ListAddress& list, uint64_t 
   int empty_pages = 0;
   for (std::string query = list.first_query; max > 0;) {
     const absl::StatusOr<boost::json::object> page = ReadObject(
-        client.Call({.target = absl::StrCat(list.path, "?limit=", std::min(max, list.page_items_max), query,
-                                            list.every_query),
-                     .timeout = kPageTimeout}));
+        CallRead(client, {.target = absl::StrCat(list.path, "?limit=", std::min(max, list.page_items_max),
+                                                 query, list.every_query),
+                          .timeout = kPageTimeout}));
     if (!page.ok()) return page.status();
     if (list.on_page) list.on_page(*page);
     for (const boost::json::value& item : JsonArray(*page, "data")) {

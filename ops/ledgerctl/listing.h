@@ -9,6 +9,7 @@
 #include "absl/status/statusor.h"
 #include "base/limits.h"
 #include "ops/ledgerctl/arguments.h"
+#include "ops/ledgerctl/command_table.h"
 #include "ops/ledgerctl/connection.h"
 #include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/table.h"
@@ -17,6 +18,7 @@
 namespace paxledger {
 
 inline constexpr Flag kAllFlag{"all", "", "", "list all, as --max 0 does"};
+inline constexpr FlagRule kAllOrMax = Excludes("all", "max");
 
 /// By --max and --all; UINT64_MAX: all.
 /// Errors: kInvalidArgument

@@ -68,24 +68,20 @@ ExitCode List(const Arguments& arguments, Client& client) {
   return Show(arguments, kName, listed, data, table);
 }
 
-ExitCode Run(const Arguments& arguments) {
-  const Words& words = arguments.positional();
-  if (words != Words{"list"} && !(words.size() == 2 && files::Listed(words[0], "show share")))
-    return ReportUsage(kName, files::Question("'list', 'show NAME' or 'share NAME' is needed"));
-  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
-  if (!client.ok() && words[0] != "show") return ReportUsage(kName, client.status());
-  if (words[0] == "list") return List(arguments, **client);
-  const absl::StatusOr<files::Mapping> mapping = FindMapping(arguments, words[1]);
+/// `client`: null to show the mapping without sharing it.
+ExitCode ShowOrShare(const Arguments& arguments, Client* client) {
+  const std::string& name = arguments.positional()[1];
+  const absl::StatusOr<files::Mapping> mapping = FindMapping(arguments, name);
   if (!mapping.ok()) return ReportReading(kName, mapping.status());
   std::string record;
-  JsonFields(&record).Text("name", words[1].substr(words[1].rfind('/') + 1)).Text("text", mapping->Text());
+  JsonFields(&record).Text("name", name.substr(name.rfind('/') + 1)).Text("text", mapping->Text());
   const absl::Status shared =
-      words[0] == "share" ? PostRecord(**client, "/v1/mappings", record) : absl::OkStatus();
+      client != nullptr ? PostRecord(*client, "/v1/mappings", record) : absl::OkStatus();
   if (!shared.ok()) return ReportFailure(kName, shared);
   if (arguments.Given("json")) {
     WriteJson(record);
   } else {
-    for (const auto& [name, value] : mapping->values()) Say("%s = %s\n", name, value);
+    for (const auto& [option, value] : mapping->values()) Say("%s = %s\n", option, value);
   }
   return ExitCode::kOk;
 }
@@ -108,15 +104,26 @@ ExitCode ListImports(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode RunMapping(const Words& words) {
-  return RunCommand({kName, kHelp, WithConnectionFlags({}), kExitCodes}, words, Run);
+Command MappingCommand() {
+  return {
+      kName,
+      kHelp,
+      WithConnectionFlags({}),
+      kExitCodes,
+      {
+          {"list", "", List},
+          {"show NAME|FILE", "", [](const Arguments& arguments) { return ShowOrShare(arguments, nullptr); }},
+          {"share NAME|FILE", "",
+           [](const Arguments& arguments, Client& client) { return ShowOrShare(arguments, &client); }},
+      }};
 }
 
-ExitCode RunImports(const Words& words) {
-  return RunCommand(
-      {"ledgerctl imports", kImportsHelp,
-       WithConnectionFlags({{"max", "N", "20", "at most so many; 0: all"}, kAllFlag}), kExitCodes},
-      words, ListImports);
+Command ImportsCommand() {
+  return {"ledgerctl imports",
+          kImportsHelp,
+          WithConnectionFlags({{"max", "N", "20", "at most so many; 0: all"}, kAllFlag}),
+          kExitCodes,
+          {{"", kEveryFlag, ListImports, {kAllOrMax}}}};
 }
 
 }  // namespace paxledger

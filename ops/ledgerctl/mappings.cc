@@ -67,9 +67,11 @@ std::string MappingFolder() {
 
 std::vector<Flag> WithReadingFlags(files::Purpose purpose, const std::vector<Flag>& own) {
   std::vector<Flag> flags = own;
+  flags.push_back({"mapping", "NAME", "",
+                   "the flags below, as they were saved; with a / a file. The command line wins",
+                   Flag::Content::kTextOrPath});
   flags.push_back(
-      {"mapping", "NAME", "", "the flags below, as they were saved; with a / a file. The command line wins"});
-  flags.push_back({"save-mapping", "NAME", "", "keep them, with what the file proved"});
+      {"save-mapping", "NAME", "", "keep them, with what the file proved", Flag::Content::kTextOrPath});
   for (const files::Option& option : files::OptionsFor(purpose))
     flags.push_back({option.name, option.name == "format" ? "NAME" : option.value, "", option.help});
   return WithConnectionFlags(std::move(flags));

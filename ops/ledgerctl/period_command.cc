@@ -187,28 +187,30 @@ ExitCode Verify(const Arguments& arguments, Client* client) {
   return PrintVerdict(arguments, *period, CheckPeriod(*period, *report, *std::move(keys)));
 }
 
-ExitCode Run(const Arguments& arguments) {
-  const Words& given = arguments.positional();
-  const std::string verb = given.empty() ? "" : given[0];
-  const bool of_one = verb == "close" || verb == "get" || verb == "report" || verb == "verify";
-  if (of_one ? given.size() != 2 : given != Words{"list"})
-    return ReportUsage(kName, absl::InvalidArgumentError(
-                                  "'list', or 'close', 'get', 'report' or 'verify' with a DATE is needed"));
-  if (verb == "verify" && arguments.Given("period") && arguments.Given("report"))
-    return Verify(arguments, nullptr);
+ExitCode VerifyOnlineOrOffline(const Arguments& arguments) {
+  if (arguments.Given("period") && arguments.Given("report")) return Verify(arguments, nullptr);
   const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
-  if (!client.ok()) return ReportUsage(kName, client.status());
-  if (verb == "list") return List(arguments, **client);
-  if (verb == "close") return Close(arguments, **client);
-  if (verb == "report") return PrintReport(arguments, **client);
-  if (verb == "verify") return Verify(arguments, client->get());
-  return PrintPeriod(arguments, (*client)->Call({.target = PathOf(arguments)}));
+  return client.ok() ? Verify(arguments, client->get()) : ReportUsage(kName, client.status());
+}
+
+ExitCode Get(const Arguments& arguments, Client& client) {
+  return PrintPeriod(arguments, client.Call({.target = PathOf(arguments)}));
 }
 
 }  // namespace
 
-ExitCode RunPeriod(const Words& words) {
-  return RunCommand({kName, kHelp, PeriodFlags(), kExitCodes}, words, Run);
+Command PeriodCommand() {
+  return {kName,
+          kHelp,
+          PeriodFlags(),
+          kExitCodes,
+          {
+              {"close DATE", "wait", Close},
+              {"list", "max all", List, {kAllOrMax}},
+              {"get DATE", "", Get},
+              {"report DATE", "", PrintReport},
+              {"verify DATE", "key report period", VerifyOnlineOrOffline},
+          }};
 }
 
 }  // namespace paxledger

@@ -1,6 +1,5 @@
 #include "ops/ledgerctl/personal.h"
 
-#include <memory>
 #include <vector>
 
 #include "absl/strings/str_cat.h"
@@ -36,18 +35,14 @@ void PrintSubject(const boost::json::object& subject) {
       nodes.empty() ? "" : "; waiting for ", absl::StrJoin(nodes, ", "));
 }
 
-ExitCode Run(const Arguments& arguments) {
+ExitCode Run(const Arguments& arguments, Client& client) {
   const Words& given = arguments.positional();
-  if (given.size() != 2 || (given[0] != "forget" && given[0] != "status"))
-    return ReportUsage(kName, absl::InvalidArgumentError("'forget ID' or 'status ID' is needed"));
-  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
-  if (!client.ok()) return ReportUsage(kName, client.status());
   const bool forgets = given[0] == "forget";
   // Repeated, it would wait for a node that may be away for days.
-  const ClientAnswer answer = (*client)->Call(
-      {.method = forgets ? HttpMethod::kDelete : HttpMethod::kGet,
-       .target = absl::StrCat(LedgerPath(arguments), "/subjects/", UrlEncode(given[1]), "/key"),
-       .repeat = forgets ? Repeat::kNever : Repeat::kSafe});
+  const ClientAnswer answer =
+      client.Call({.method = forgets ? HttpMethod::kDelete : HttpMethod::kGet,
+                   .target = absl::StrCat(LedgerPath(arguments), "/subjects/", UrlEncode(given[1]), "/key"),
+                   .repeat = forgets ? Repeat::kNever : Repeat::kSafe});
   const absl::StatusOr<boost::json::object> subject = ReadObject(answer);
   if (!subject.ok()) return ReportFailure(kName, subject.status());
   if (arguments.Given("json")) {
@@ -92,8 +87,9 @@ ExitCode PrintPersonal(std::string_view command, const Arguments& arguments, Cli
   return ExitCode::kOk;
 }
 
-ExitCode RunSubject(const Words& words) {
-  return RunCommand({kName, kHelp, WithConnectionFlags({}), kExitCodes}, words, Run);
+Command SubjectCommand() {
+  return {
+      kName, kHelp, WithConnectionFlags({}), kExitCodes, {{"forget ID", "", Run}, {"status ID", "", Run}}};
 }
 
 }  // namespace paxledger

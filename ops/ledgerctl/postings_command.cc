@@ -4,9 +4,11 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "ops/ledgerctl/consistency.h"
 #include "ops/ledgerctl/filters.h"
 #include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/listing.h"
+#include "ops/ledgerctl/qualified_id.h"
 #include "ops/ledgerctl/table.h"
 
 namespace paxledger {
@@ -14,13 +16,12 @@ namespace {
 
 constexpr std::string_view kName = "ledgerctl account statement";
 
-void AddLine(const boost::json::object& line, std::string_view asset, Table* table) {
+void AddLine(const boost::json::object& line, const QualifiedIds& ids, std::string_view asset, Table* table) {
   const bool debit = JsonText(line, "side") == "debit";
   const std::string amount = JsonMoney(line, "amount", asset);
-  std::vector<std::string> row({JsonText(line, "committed_at"), JsonText(line, "transfer_id"),
-                                JsonText(line, "counterpart"), debit ? amount : "", debit ? "" : amount,
-                                JsonMoney(line, "balance", asset), JsonText(line, "code"),
-                                JsonText(line, "reference")});
+  std::vector<std::string> row({JsonText(line, "committed_at"), ids.Id("transfer_id"), ids.Counterpart(),
+                                debit ? amount : "", debit ? "" : amount, JsonMoney(line, "balance", asset),
+                                JsonText(line, "code"), JsonText(line, "reference")});
   if (line.contains("date")) row.insert(row.begin(), JsonText(line, "date"));
   table->Add(std::move(row));
 }
@@ -33,16 +34,17 @@ std::string FirstPage(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode PrintPostings(const Arguments& arguments, Client& client, const std::string& account) {
+ExitCode PrintPostings(const Arguments& arguments, Client& client) {
   std::vector<std::string> header(
       {"committed at", "transfer", "counterpart", "debit", "credit", "balance", "code", "reference"});
   if (!QueryOf(arguments, {"on", "from-date", "until-date"}).empty()) header.insert(header.begin(), "date");
   Table table(std::move(header));
-  const ListAddress list{absl::StrCat(LedgerPath(arguments), "/accounts/", UrlEncode(account), "/postings"),
-                         FirstPage(arguments), arguments.Given("local") ? "&consistency=local" : ""};
+  const ListAddress list{
+      absl::StrCat(LedgerPath(arguments), "/accounts/", UrlEncode(arguments.positional()[1]), "/postings"),
+      FirstPage(arguments), ConsistencyQuery(arguments)};
   return ShowList(kName, arguments, client, list, &table,
                   [&](const boost::json::object& line, const boost::json::object& page) {
-                    AddLine(line, JsonText(page, "asset"), &table);
+                    AddLine(line, {line, arguments.Get("ledger")}, JsonText(page, "asset"), &table);
                   });
 }
 

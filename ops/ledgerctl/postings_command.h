@@ -1,7 +1,5 @@
 #pragma once
 
-#include <string>
-
 #include "api/client.h"
 #include "ops/ledgerctl/arguments.h"
 #include "ops/ledgerctl/connection.h"
@@ -9,6 +7,6 @@
 namespace paxledger {
 
 /// `ledgerctl account statement ID`: the statement as one list, whatever the number of its pages.
-ExitCode PrintPostings(const Arguments& arguments, Client& client, const std::string& account);
+ExitCode PrintPostings(const Arguments& arguments, Client& client);
 
 }  // namespace paxledger

@@ -90,6 +90,13 @@ std::vector<Flag> WithResultFlags(std::vector<Flag> own) {
   return own;
 }
 
+absl::Status CheckResultFlags(const Arguments& arguments) {
+  const absl::StatusOr<uint64_t> max = arguments.GetNumber("max", 0, UINT32_MAX);
+  if (max.ok() && *max > 0 && arguments.Given("max") && arguments.Given("json"))
+    return absl::InvalidArgumentError("--max cannot be combined with --json, which has all lines");
+  return max.status();
+}
+
 std::string ReconciliationPath(std::string_view id) { return "/v1/audit/reconciliations/" + UrlEncode(id); }
 
 std::string NameOfLine(const Object& line) {

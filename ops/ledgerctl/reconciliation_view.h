@@ -11,6 +11,8 @@ namespace paxledger {
 
 /// --max, --csv and --html, behind `own`.
 std::vector<Flag> WithResultFlags(std::vector<Flag> own);
+/// Errors: kInvalidArgument
+[[nodiscard]] absl::Status CheckResultFlags(const Arguments& arguments);
 std::string ReconciliationPath(std::string_view id);
 /// Prints the result of a job that is done, and writes the files that are asked for. kOk only where everything is explained.
 ExitCode ShowReconciliation(std::string_view name, const Arguments& arguments, Client& client,

@@ -244,8 +244,6 @@ ExitCode SettingsCommand::Undo() {
 }
 
 ExitCode SettingsCommand::TakeBack(Test wanted) {
-  if (arguments_.Given("dc") || arguments_.Given("node") || arguments_.Given("ledger"))
-    return Usage("a change is undone wherever it holds: leave out --dc, --node and --ledger");
   const absl::StatusOr<Json> change = Find(wanted);
   if (!change.ok()) return ReportFailure(kName, change.status());
   const absl::StatusOr<int64_t> version = Change(
@@ -257,8 +255,6 @@ ExitCode SettingsCommand::TakeBack(Test wanted) {
 }
 
 ExitCode SettingsCommand::Release() {
-  if (word(1) != "status" && word(1) != "wait" && word(1) != "undo")
-    return Usage("it is `release status`, `release wait` or `release undo`");
   const absl::StatusOr<Json> release = Find(IsRelease);
   if (absl::IsNotFound(release.status()) && !arguments_.Given("json")) {
     Say("no release is under way, or among the last 100 changes\n");
@@ -312,33 +308,40 @@ ExitCode SettingsCommand::UpgradeWatch() {
   return end;
 }
 
+template <ExitCode (SettingsCommand::*kRun)()>
+ExitCode Run(const Arguments& arguments, Client& client) {
+  if (const absl::Status durations = CheckClusterDurations(arguments); !durations.ok())
+    return ReportUsage(kName, durations);
+  return (SettingsCommand(arguments, client).*kRun)();
+}
+
 }  // namespace
 
-std::optional<ExitCode> RunSettingsCommand(const Arguments& arguments) {
-  struct Verb {
-    std::string_view first, second;
-    size_t words;
-    ExitCode (SettingsCommand::*run)();
+absl::Status CheckClusterDurations(const Arguments& arguments) {
+  absl::Status status = arguments.GetDuration("timeout").status();
+  status.Update(arguments.GetDuration("step").status());
+  return status;
+}
+
+std::vector<Subcommand> SettingsSubcommands() {
+  // A change is undone wherever it applies, so --ledger would not narrow it.
+  return {
+      {"settings", "", Run<&SettingsCommand::List>},
+      {"history", "", Run<&SettingsCommand::History>},
+      {"set NAME=VALUE",
+       "why dc node step shares at-once",
+       Run<&SettingsCommand::Set>,
+       {Excludes("at-once", "step shares")}},
+      {"undo VERSION", "why", Run<&SettingsCommand::Undo>, {}, "ledger"},
+      {"release status", "", Run<&SettingsCommand::Release>},
+      {"release wait", "timeout", Run<&SettingsCommand::Release>},
+      {"release undo", "why", Run<&SettingsCommand::Release>, {}, "ledger"},
+      {"upgrade next",
+       "program step at-once why timeout",
+       Run<&SettingsCommand::UpgradeNext>,
+       {Excludes("at-once", "step")}},
+      {"upgrade watch NAME", "timeout", Run<&SettingsCommand::UpgradeWatch>},
   };
-  static constexpr Verb kVerbs[] = {{"settings", "", 1, &SettingsCommand::List},
-                                    {"history", "", 1, &SettingsCommand::History},
-                                    {"set", "", 2, &SettingsCommand::Set},
-                                    {"undo", "", 2, &SettingsCommand::Undo},
-                                    {"release", "", 2, &SettingsCommand::Release},
-                                    {"upgrade", "next", 2, &SettingsCommand::UpgradeNext},
-                                    {"upgrade", "watch", 3, &SettingsCommand::UpgradeWatch}};
-  const std::vector<std::string>& words = arguments.positional();
-  for (const Verb& verb : kVerbs) {
-    if (words.empty() || words[0] != verb.first) continue;
-    if (!verb.second.empty() && (words.size() < 2 || words[1] != verb.second)) continue;
-    if (words.size() != verb.words)
-      return Usage(words.size() < verb.words ? "a word is missing" : "too many words");
-    absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
-    if (!client.ok()) return ReportUsage(kName, client.status());
-    SettingsCommand command(arguments, **client);
-    return (command.*verb.run)();
-  }
-  return std::nullopt;
 }
 
 }  // namespace paxledger

@@ -1,12 +1,16 @@
 #pragma once
 
-#include <optional>
+#include <vector>
 
-#include "ops/ledgerctl/connection.h"
+#include "ops/ledgerctl/command_table.h"
 
 namespace paxledger {
 
-/// The commands of `ledgerctl cluster` that are about settings and releases. nullopt: the words name none of them.
-std::optional<ExitCode> RunSettingsCommand(const Arguments& arguments);
+/// The subcommands of `ledgerctl cluster` that are about settings and their rollout.
+std::vector<Subcommand> SettingsSubcommands();
+
+/// Checks --timeout and --step, so that a wrong one is not found after the change was sent.
+/// Errors: kInvalidArgument
+[[nodiscard]] absl::Status CheckClusterDurations(const Arguments& arguments);
 
 }  // namespace paxledger

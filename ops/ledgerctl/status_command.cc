@@ -115,8 +115,6 @@ void PrintJson(const std::vector<NodeStatus>& nodes, const std::vector<bool>& re
 }
 
 ExitCode Run(const Arguments& arguments) {
-  if (!arguments.positional().empty())
-    return ReportUsage(kName, absl::InvalidArgumentError("too many words"));
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
   const std::vector<bool> ready = ReadReady(**client);
@@ -134,8 +132,8 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-ExitCode RunStatus(const Words& words) {
-  return RunCommand({kName, kHelp, WithConnectionFlags({}), kExitCodes}, words, Run);
+Command StatusCommand() {
+  return {kName, kHelp, WithConnectionFlags({}), kExitCodes, {{"", kEveryFlag, Run}}};
 }
 
 }  // namespace paxledger

@@ -1,13 +1,17 @@
 #include <optional>
 #include <utility>
 
+#include "absl/functional/function_ref.h"
 #include "absl/strings/str_cat.h"
+#include "api/client/requests.h"
 #include "base/decimal.h"
 #include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/consistency.h"
 #include "ops/ledgerctl/filters.h"
 #include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/listing.h"
 #include "ops/ledgerctl/personal.h"
+#include "ops/ledgerctl/qualified_id.h"
 #include "ops/ledgerctl/refusal_words.h"
 #include "ops/ledgerctl/table.h"
 #include "ops/ledgerctl/terminal.h"
@@ -26,13 +30,16 @@ ledgerctl transfer post ID [--amount DECIMAL [--keep-rest]]        posts a hold,
 ledgerctl transfer void ID                                         gives up a hold or a plan
 ledgerctl transfer reverse ID                                      moves a posted transfer back, once
 ledgerctl transfer reverse ID --amount DECIMAL | --rest            refunds a part, or what the parts have left
-ledgerctl transfer transaction DEBIT,CREDIT,AMOUNT...              several, all or nothing
+ledgerctl transfer transaction DEBIT,CREDIT,AMOUNT...              several, all or nothing; with --timeout they are holds
+ledgerctl transfer cancel ID                                       makes sure that a transfer of unknown outcome is never booked
 ledgerctl transfer get ID                                          shows one with its outcome
 ledgerctl transfer personal ID                                     opens its sealed text
 ledgerctl transfer list --account ID | --reference TEXT | --code TEXT | --status pending | ...    finds them; all that is given must fit
 
 The same transfer again under the same --id is booked once, and shows the first outcome, at any data centre. Without --id every run
 is a new transfer: running it twice pays twice. A DATE is a business day of the ledger, as 2026-03-31.
+`cancel` cannot undo a transfer that came first: it shows that transfer, and exits with 1 unless it was declined.
+In a list, an id of another ledger is shown as LEDGER/ID.
 To find by metadata, words, amounts or refusals the ledger needs `ledgerctl ledger set --search`.
 
 Flags:
@@ -40,16 +47,19 @@ Flags:
 constexpr std::string_view kTransactionName = "ledgerctl transaction";
 constexpr char kTransactionHelp[] = R"(ledgerctl transaction get ID
 ledgerctl transaction reverse ID [TRANSFER=AMOUNT...]
+ledgerctl transaction cancel ID
 
 Shows a transaction with its outcome and all of its transfers, or refunds them, all or nothing. `ledgerctl transfer transaction` posts one.
 A TRANSFER is its id, or its number from 0. One that is not named is refunded in full; an AMOUNT of 0 leaves it out.
 Without --id every run is a new refund.
+`cancel` makes sure that a transaction of unknown outcome is never booked. It cannot undo one that came first: it shows that transaction,
+and exits with 1 unless it was declined.
 
 Flags:
 )";
 constexpr char kExitCodes[] = R"(
 Exit codes: 0 done, or found; 1 refused, or not found; 2 wrong usage; 3 the outcome is not known: send it again with the
-            same --id; 4 no data centre answers
+            same --id, or cancel that id; 4 no data centre answers
 )";
 
 std::vector<Flag> WithWritingFlags(std::vector<Flag> own) {
@@ -70,8 +80,8 @@ std::vector<Flag> TransferFlags() {
       {"amount", "DECIMAL", "",
        "as 10.50; of 'post ID': all that is held where it is absent; list: just so much"},
       {"up-to", "", "", "post: as much as the limits of both accounts allow, at most the amount"},
-      {"timeout", "DURATION", "", "hold: until it expires, as 30m or 168h; else never"},
-      {"notice", "DURATION", "", "hold: so long before it expires an event says so"},
+      {"timeout", "DURATION", "", "hold, transaction: until it expires, as 30m or 168h; else never"},
+      {"notice", "DURATION", "", "hold, transaction: so long before it expires an event says so"},
       {"execute-on", "DATE", "", "post: the cluster pays on this day, and tries each hour until it can"},
       {"retry-until", "DATE", "", "with --execute-on: the last day on which it tries; else that one"},
       {"rest", "", "", "reverse: what earlier refunds have left"},
@@ -103,7 +113,8 @@ std::string AmountOf(const boost::json::object& transfer, std::string_view name)
 
 void PrintTransfer(const boost::json::object& transfer) {
   Table table({"transfer", JsonText(transfer, "id")});
-  for (const char* name : {"kind", "follows", "debit_account", "credit_account"}) {
+  for (const char* name :
+       {"kind", "follows", "debit_account", "debit_ledger", "credit_account", "credit_ledger"}) {
     if (const std::string text = JsonText(transfer, name); !text.empty()) table.Add({name, text});
   }
   if (transfer.contains("amount")) table.Add({"amount", AmountOf(transfer, "amount")});
@@ -125,17 +136,18 @@ void PrintTransfer(const boost::json::object& transfer) {
   WriteTable(table);
 }
 
-void PrintTransaction(const boost::json::object& transaction) {
+void PrintTransaction(const boost::json::object& transaction, const std::string& ledger) {
   Say("transaction %s: %s\n", JsonText(transaction, "id"), JsonText(transaction, "status"));
   for (const char* name : {"refusal", "committed_at"}) {
     if (const std::string text = JsonText(transaction, name); !text.empty()) Say("%s: %s\n", name, text);
   }
   Table table({"transfer", "debit", "credit", "amount", "asset", "status"});
+  const QualifiedIds of_transaction(transaction, ledger);
   for (const boost::json::value& value : JsonArray(transaction, "transfers")) {
     if (!value.is_object()) continue;
     const boost::json::object& transfer = value.get_object();
-    table.Add({JsonText(transfer, "id"), JsonText(transfer, "debit_account"),
-               JsonText(transfer, "credit_account"), AmountOf(transfer, "amount"),
+    const QualifiedIds ids = of_transaction.Of(transfer);
+    table.Add({ids.Id("id"), ids.Debit(), ids.Credit(), AmountOf(transfer, "amount"),
                JsonText(transfer, "asset"), JsonText(transfer, "status")});
   }
   WriteTable(table);
@@ -144,7 +156,7 @@ void PrintTransaction(const boost::json::object& transaction) {
 ExitCode PrintAnswer(const Arguments& arguments, const ClientAnswer& answer,
                      std::string_view command = kName) {
   if (absl::IsDeadlineExceeded(answer.failure)) {
-    ReportFailure(command, answer.failure);
+    ReportFailure(command, AnswerStatus(answer));
     return ExitCode::kUnfinished;
   }
   if (const absl::Status status = AnswerStatus(answer); !status.ok()) return ReportFailure(command, status);
@@ -155,8 +167,10 @@ ExitCode PrintAnswer(const Arguments& arguments, const ClientAnswer& answer,
   const absl::StatusOr<boost::json::object> record = ParseJsonObject(answer.body);
   if (!record.ok()) return ReportFailure(command, record.status());
   if (JsonTrue(*record, "dry_run")) Say("dry run: nothing was changed\n");
-  if (record->if_contains("transfers") != nullptr) {
-    PrintTransaction(*record);
+  if (JsonText(*record, "status") == "cancelled") {
+    Say("%s is cancelled: nothing was booked under this id, and nothing will be\n", JsonText(*record, "id"));
+  } else if (record->if_contains("transfers") != nullptr) {
+    PrintTransaction(*record, arguments.Get("ledger"));
   } else {
     PrintTransfer(*record);
   }
@@ -169,29 +183,50 @@ void TellFigures(std::string_view command, const Arguments& arguments, Client& c
   const boost::json::object problem = ParseJsonObject(answer.body).value_or(boost::json::object());
   const Words& given = arguments.positional();
   std::string known_by;
-  if (problem.contains("limit")) known_by = "/accounts/" + UrlEncode(JsonText(problem, "account"));
+  if (problem.contains("limit"))
+    known_by = absl::StrCat("/accounts/", UrlEncode(JsonText(problem, "account")), "?", kSnapshotParameter);
   if (problem.contains("paid") && given.size() > 1) known_by = "/transfers/" + UrlEncode(given[1]);
   if (asset.empty() && !known_by.empty()) {
     const ClientAnswer read =
-        client.Call({.target = LedgerPath(arguments) + known_by, .timeout = absl::Seconds(5)});
+        CallRead(client, {.target = LedgerPath(arguments) + known_by, .timeout = absl::Seconds(5)});
     asset = JsonText(ReadObject(read).value_or(boost::json::object()), "asset");
   }
   if (const std::string words = FiguresInWords(problem, asset); !words.empty())
     Complain("%s: %s\n", command, words);
 }
 
-ExitCode Send(const Arguments& arguments, Client& client, absl::StatusOr<TransferWrite> write,
-              std::string_view command = kName) {
+/// What to do about a write whose outcome is unknown. `id`: empty if the server makes it.
+void ExplainUnknown(std::string_view command, const Arguments& arguments, const std::string& id) {
+  if (id.empty())
+    return Complain("%s: it is not known yet whether this was booked: run the same command again\n", command);
+  const bool is_transaction = command == kTransactionName || arguments.positional()[0] == "transaction";
+  Complain(
+      "%s: it is not known yet whether this was booked: run the same command again, with --id %s\n"
+      "To make sure that it is not booked later, run: ledgerctl %s cancel %s --ledger %s\n",
+      command, id, is_transaction ? "transaction" : "transfer", id, arguments.Get("ledger"));
+}
+
+/// Flag values that would be dropped from the request without notice.
+absl::Status CheckValues(const Arguments& arguments) {
+  for (const char* name : {"id", "date", "concerns"}) {
+    if (arguments.Given(name) && arguments.Get(name).empty())
+      return absl::InvalidArgumentError(absl::StrCat("--", name, " is empty"));
+  }
+  return absl::OkStatus();
+}
+
+ExitCode Send(const Arguments& arguments, Client& client,
+              absl::FunctionRef<absl::StatusOr<TransferWrite>()> prepare, std::string_view command = kName) {
+  const absl::Status values = CheckValues(arguments);
+  absl::StatusOr<TransferWrite> write = values.ok() ? prepare() : values;
   if (absl::IsInvalidArgument(write.status())) return ReportUsage(command, write.status());
   if (!write.ok()) return ReportFailure(command, write.status());
   const ClientAnswer answer = client.Call(std::move(write->request));
-  if (absl::IsUnknown(AnswerStatus(answer))) {
-    Complain("%s: it is not known yet whether this was booked: run the same command again%s%s\n", command,
-             write->id.empty() ? "" : ", with --id ", write->id);
-  } else if (!AnswerStatus(answer).ok() && !write->id.empty()) {
+  const absl::Status status = AnswerStatus(answer);
+  if (!status.ok() && !absl::IsUnknown(status) && !write->id.empty())
     Complain("%s: id %s\n", command, write->id);
-  }
   const ExitCode code = PrintAnswer(arguments, answer, command);
+  if (absl::IsUnknown(status)) ExplainUnknown(command, arguments, write->id);
   if (code == ExitCode::kRefused) TellFigures(command, arguments, client, answer, write->asset);
   return code;
 }
@@ -218,14 +253,15 @@ absl::StatusOr<std::string> FiltersOf(const Arguments& arguments, Client& client
   return filters;
 }
 
-std::vector<std::string> RowOf(const boost::json::object& t) {
+std::vector<std::string> RowOf(const boost::json::object& t, const std::string& ledger) {
+  const QualifiedIds ids(t, ledger);
   const boost::json::object& figures = JsonObject(t, "refusal_figures");
   const std::string refusal = JsonText(t, "refusal");
   std::vector<std::string> row = {
       refusal.empty() ? JsonText(t, "committed_at") : JsonText(figures, "refused_at"),
-      JsonText(t, "id"),
-      JsonText(t, "debit_account"),
-      JsonText(t, "credit_account"),
+      ids.Id("id"),
+      ids.Debit(),
+      ids.Credit(),
       AmountOf(t, "amount"),
       JsonText(t, "asset"),
       refusal.empty() ? JsonText(t, "status") : refusal,
@@ -257,7 +293,7 @@ ExitCode PrintList(const Arguments& arguments, Client& client) {
                    last = t;
                    return;
                  }
-                 table.Add(RowOf(t));
+                 table.Add(RowOf(t, arguments.Get("ledger")));
                });
   if (!last.has_value() && arguments.Given("json") && more.value_or(false)) last.emplace();
   if (last.has_value()) {
@@ -270,95 +306,127 @@ ExitCode PrintList(const Arguments& arguments, Client& client) {
   return ExitCode::kOk;
 }
 
-/// What is wrong with the words; empty: nothing.
-std::string WrongWords(const Arguments& arguments) {
-  const std::vector<std::string>& given = arguments.positional();
-  const std::string verb = given.empty() ? "" : given[0];
-  if (verb == "post" && given.size() <= 2) return "";
-  if (verb == "hold" && given.size() == 1) return "";
-  if ((verb == "void" || verb == "reverse" || verb == "get" || verb == "personal") && given.size() == 2)
-    return "";
-  if (verb == "transaction" || (verb == "list" && given.size() == 1)) return "";
-  return "'post', 'hold', 'post ID', 'void ID', 'reverse ID', 'transaction DEBIT,CREDIT,AMOUNT...', 'get "
-         "ID', "
-         "'personal ID' or "
-         "'list' is needed";
-}
-
-/// What would be left out in silence: money would move at once, or in full.
-absl::Status CheckFlags(const Arguments& arguments) {
-  const std::string& verb = arguments.positional()[0];
-  const bool is_new = verb == "transaction" || (verb != "list" && arguments.positional().size() == 1);
-  absl::Status status = CheckPersonal(arguments);
-  for (const char* name : {"date", "concerns", "execute-on", "retry-until"}) {
+/// `post`, `hold` and `transaction`.
+ExitCode Pay(const Arguments& arguments, Client& client) {
+  for (const char* name : {"execute-on", "retry-until"}) {
     if (arguments.Given(name) && arguments.Get(name).empty())
-      status.Update(absl::InvalidArgumentError(absl::StrCat("--", name, " is a date, as 2026-03-31")));
+      return ReportUsage(kName, absl::InvalidArgumentError(absl::StrCat("--", name, " is empty")));
   }
-  if (verb != "post" || !is_new)
-    status.Update(arguments.Forbid({"execute-on", "retry-until"}, "'post' of a new transfer"));
-  if (verb != "hold") status.Update(arguments.Forbid({"notice"}, "'hold'"));
-  if (verb != "reverse") status.Update(arguments.Forbid({"rest"}, "'reverse ID'"));
-  if (verb == "void" || verb == "list")
-    status.Update(arguments.Forbid({"date", "concerns"}, "what moves money; 'list' takes --on"));
-  if (!is_new) status.Update(arguments.Forbid({"personal"}, "new transfers"));
-  if (verb == "list") return status;
-  if (!is_new) status.Update(arguments.Forbid({"subject"}, "new transfers, and 'list'"));
-  status.Update(arguments.Forbid({"on", "from-date", "until-date"},
-                                 "'list'; --date dates a transfer, --execute-on plans one"));
-  status.Update(
-      arguments.Forbid({"metadata", "reference-prefix", "amount-min", "amount-max", "follows"}, "'list'"));
-  return status;
+  if (const absl::Status personal = CheckPersonal(arguments); !personal.ok())
+    return ReportUsage(kName, personal);
+  const Words& given = arguments.positional();
+  return Send(arguments, client, [&] {
+    return given[0] == "transaction" ? WriteTransaction(arguments, client, {given.begin() + 1, given.end()})
+                                     : WritePayment(arguments, client, given[0]);
+  });
 }
 
-ExitCode Run(const Arguments& arguments) {
-  if (const std::string wrong = WrongWords(arguments); !wrong.empty())
-    return ReportUsage(kName, absl::InvalidArgumentError(wrong));
-  if (const absl::Status flags = CheckFlags(arguments); !flags.ok()) return ReportUsage(kName, flags);
-  absl::StatusOr<std::unique_ptr<Client>> connected = Connect(arguments, 1);
-  if (!connected.ok()) return ReportUsage(kName, connected.status());
-  Client& client = **connected;
-  const std::vector<std::string>& given = arguments.positional();
-  const std::string& verb = given[0];
-  if (verb == "list") return PrintList(arguments, client);
-  if (verb == "personal") return PrintPersonal(kName, arguments, client, "transfers", given[1]);
-  if (verb == "transaction")
-    return Send(arguments, client, WriteTransaction(arguments, client, {given.begin() + 1, given.end()}));
-  if (given.size() == 1) return Send(arguments, client, WritePayment(arguments, client, verb));
-  if (verb != "get") return Send(arguments, client, WriteFollowUp(arguments, client, verb, given[1]));
-  return PrintAnswer(
-      arguments,
-      client.Call({.target = absl::StrCat(LedgerPath(arguments), "/transfers/", UrlEncode(given[1])),
-                   .timeout = kTimeout}));
+/// `post ID`, `void ID` and `reverse ID`.
+ExitCode Resolve(const Arguments& arguments, Client& client) {
+  const Words& given = arguments.positional();
+  return Send(arguments, client, [&] { return WriteFollowUp(arguments, client, given[0], given[1]); });
 }
 
-ExitCode OfTransaction(const Arguments& arguments) {
-  const std::vector<std::string>& given = arguments.positional();
-  const bool reverses = given.size() >= 2 && given[0] == "reverse";
-  if (!reverses && (given.size() != 2 || given[0] != "get"))
-    return ReportUsage(kTransactionName, absl::InvalidArgumentError("'get ID' or 'reverse ID' is needed"));
-  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
-  if (!client.ok()) return ReportUsage(kTransactionName, client.status());
-  if (reverses) {
-    return Send(arguments, **client,
-                WriteTransactionRefund(arguments, **client, given[1], {given.begin() + 2, given.end()}),
-                kTransactionName);
-  }
-  return PrintAnswer(
-      arguments,
-      (*client)->Call({.target = absl::StrCat(LedgerPath(arguments), "/transactions/", UrlEncode(given[1])),
-                       .timeout = kTimeout}),
+ExitCode RefundTransaction(const Arguments& arguments, Client& client) {
+  const Words& given = arguments.positional();
+  return Send(
+      arguments, client,
+      [&] { return WriteTransactionRefund(arguments, client, given[1], {given.begin() + 2, given.end()}); },
       kTransactionName);
+}
+
+constexpr std::string_view CommandOf(CancelTarget target) {
+  return target == CancelTarget::kTransfer ? kName : kTransactionName;
+}
+
+template <CancelTarget kTarget>
+ExitCode Cancel(const Arguments& arguments, Client& client) {
+  const std::string_view command = CommandOf(kTarget);
+  const std::string& id = arguments.positional()[1];
+  const ClientAnswer answer = client.Call(CancelRequest(arguments.Get("ledger"), kTarget, id));
+  if (const ExitCode code = PrintAnswer(arguments, answer, command); code != ExitCode::kOk) {
+    Complain("%s: %s is not known to be cancelled, so it may be booked now or later%s\n", command, id,
+             code == ExitCode::kRefused ? "" : ": run the same command again");
+    return code;
+  }
+  const std::string status = JsonText(ReadObject(answer).value_or(boost::json::object()), "status");
+  if (status == "cancelled") return ExitCode::kOk;
+  if (status == "refused") {
+    Complain("%s: %s was already declined: nothing was booked under this id, and nothing will be\n", command,
+             id);
+    return ExitCode::kOk;
+  }
+  Complain("%s: %s was NOT cancelled: a request with this id came first, and its status is %s\n", command, id,
+           status);
+  return status == "in_doubt" ? ExitCode::kUnfinished : ExitCode::kRefused;
+}
+
+ExitCode GetTransfer(const Arguments& arguments, Client& client) {
+  return PrintAnswer(arguments, client.Call({.target = absl::StrCat(LedgerPath(arguments), "/transfers/",
+                                                                    UrlEncode(arguments.positional()[1])),
+                                             .timeout = kTimeout}));
+}
+
+ExitCode GetTransaction(const Arguments& arguments, Client& client) {
+  return PrintAnswer(arguments,
+                     client.Call({.target = absl::StrCat(LedgerPath(arguments), "/transactions/",
+                                                         UrlEncode(arguments.positional()[1])),
+                                  .timeout = kTimeout}),
+                     kTransactionName);
+}
+
+ExitCode GetPersonal(const Arguments& arguments, Client& client) {
+  return PrintPersonal(kName, arguments, client, "transfers", arguments.positional()[1]);
 }
 
 }  // namespace
 
-ExitCode RunTransaction(const Words& words) {
-  return RunCommand({kTransactionName, kTransactionHelp, WithWritingFlags({}), kExitCodes}, words,
-                    OfTransaction);
+Command TransactionCommand() {
+  return {
+      kTransactionName,
+      kTransactionHelp,
+      WithWritingFlags({}),
+      kExitCodes,
+      {
+          {"get ID", "", GetTransaction},
+          {"reverse ID [TRANSFER=AMOUNT...]", "id date concerns code reference dry-run", RefundTransaction},
+          {"cancel ID", "", Cancel<CancelTarget::kTransaction>},
+      }};
 }
 
-ExitCode RunTransfer(const Words& words) {
-  return RunCommand({kName, kHelp, TransferFlags(), kExitCodes}, words, Run);
+Command TransferCommand() {
+  const std::string of_write = " id date concerns code reference dry-run";
+  const std::string of_payment = " asset subject personal" + of_write;
+  return {kName,
+          kHelp,
+          TransferFlags(),
+          kExitCodes,
+          {
+              {"post",
+               "debit credit amount up-to execute-on retry-until" + of_payment,
+               Pay,
+               {Needs("retry-until", "execute-on"), Excludes("execute-on", "up-to date")}},
+              {"hold", "debit credit amount timeout notice" + of_payment, Pay, {Needs("notice", "timeout")}},
+              {"post ID", "amount keep-rest asset" + of_write, Resolve, {Needs("keep-rest asset", "amount")}},
+              {"void ID", "id code reference dry-run", Resolve},
+              {"reverse ID",
+               "amount rest asset" + of_write,
+               Resolve,
+               {Excludes("amount", "rest"), Needs("asset", "amount rest")}},
+              {"transaction DEBIT,CREDIT,AMOUNT...",
+               "timeout notice" + of_payment,
+               Pay,
+               {Needs("notice", "timeout")}},
+              {"cancel ID", "", Cancel<CancelTarget::kTransfer>},
+              {"get ID", "", GetTransfer},
+              {"personal ID", "", GetPersonal},
+              {"list",
+               "account status code reference reference-prefix metadata amount amount-min amount-max asset "
+               "on from-date until-date follows subject max all",
+               PrintList,
+               {kAllOrMax, Needs("asset", "amount amount-min amount-max"),
+                Excludes("amount", "amount-min amount-max"), Excludes("on", "from-date until-date")}},
+          }};
 }
 
 }  // namespace paxledger

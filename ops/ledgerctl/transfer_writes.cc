@@ -13,6 +13,7 @@
 #include "base/decimal.h"
 #include "ops/ledgerctl/change_words.h"
 #include "ops/ledgerctl/connection.h"
+#include "ops/ledgerctl/consistency.h"
 #include "ops/ledgerctl/json_read.h"
 
 namespace paxledger {
@@ -58,19 +59,51 @@ TransferFields WithNotes(const Arguments& arguments, TransferFields transfer) {
   return transfer;
 }
 
-}  // namespace
+/// --timeout and --notice.
+absl::Status AddExpiry(const Arguments& arguments, TransferFields* hold) {
+  for (const auto& [flag, seconds] :
+       {std::pair("timeout", &hold->timeout_seconds), std::pair("notice", &hold->notice_seconds)}) {
+    if (!arguments.Given(flag)) continue;
+    const absl::StatusOr<absl::Duration> duration = arguments.GetDuration(flag);
+    if (!duration.ok()) return duration.status();
+    *seconds = absl::ToInt64Seconds(absl::Ceil(*duration, absl::Seconds(1)));
+  }
+  return absl::OkStatus();
+}
 
+/// Why an asset could not be read; to a key that may write and not read, also what to do.
 absl::Status WithoutAsset(const absl::Status& unread) {
   if (!absl::IsPermissionDenied(unread)) return unread;
   return absl::PermissionDeniedError(absl::StrCat(unread.message(), "; or name the asset, as --asset USD/2"));
 }
 
+}  // namespace
+
+absl::StatusOr<std::string> ReadAssetOfAccount(const Arguments& arguments, Client& client,
+                                               const std::string& account) {
+  const absl::StatusOr<boost::json::object> read =
+      ReadObject(CallRead(client, {.target = absl::StrCat(LedgerPath(arguments), "/accounts/",
+                                                          UrlEncode(account), "?", kSnapshotParameter),
+                                   .timeout = kTimeout}));
+  if (!read.ok()) return read.status();
+  return JsonText(*read, "asset");
+}
+
+absl::StatusOr<std::string> CheckedAsset(const Arguments& arguments, absl::StatusOr<std::string> read) {
+  const std::string& named = arguments.Get("asset");
+  if (absl::IsPermissionDenied(read.status()) && !named.empty()) return named;
+  if (!read.ok()) return WithoutAsset(read.status());
+  if (read->empty()) return named;
+  if (!named.empty() && named != *read)
+    return absl::InvalidArgumentError(
+        absl::StrCat("--asset is ", named, ", but the asset is ", *read, "; nothing was changed"));
+  return read;
+}
+
 absl::StatusOr<std::string> FindAsset(const Arguments& arguments, Client& client,
                                       const std::string& account) {
   if (!arguments.Get("asset").empty()) return arguments.Get("asset");
-  const absl::StatusOr<boost::json::object> read = Read(arguments, client, "accounts", account);
-  if (!read.ok()) return WithoutAsset(read.status());
-  return JsonText(*read, "asset");
+  return CheckedAsset(arguments, ReadAssetOfAccount(arguments, client, account));
 }
 
 absl::StatusOr<TransferWrite> WritePayment(const Arguments& arguments, Client& client,
@@ -92,13 +125,7 @@ absl::StatusOr<TransferWrite> WritePayment(const Arguments& arguments, Client& c
                                                   .asset = *asset});
   if (verb == "hold") transfer.kind = TransferKind::kHold;
   if (arguments.Given("up-to")) transfer.amount_mode = AmountMode::kUpTo;
-  for (const auto& [flag, seconds] :
-       {std::pair("timeout", &transfer.timeout_seconds), std::pair("notice", &transfer.notice_seconds)}) {
-    if (!arguments.Given(flag)) continue;
-    const absl::StatusOr<absl::Duration> duration = arguments.GetDuration(flag);
-    if (!duration.ok()) return duration.status();
-    *seconds = absl::ToInt64Seconds(absl::Ceil(*duration, absl::Seconds(1)));
-  }
+  if (absl::Status expiry = AddExpiry(arguments, &transfer); !expiry.ok()) return expiry;
   const absl::StatusOr<std::string> id = FindId(arguments, client, debit);
   if (!id.ok()) return id.status();
   transfer.id = *id;
@@ -109,7 +136,6 @@ absl::StatusOr<TransferWrite> WritePayment(const Arguments& arguments, Client& c
 
 absl::StatusOr<TransferWrite> WriteTransaction(const Arguments& arguments, Client& client,
                                                const std::vector<std::string>& moves) {
-  if (moves.empty()) return absl::InvalidArgumentError("'transaction DEBIT,CREDIT,AMOUNT...' is needed");
   std::vector<MoveWord> words;  // which the transfers point into
   for (const std::string& move : moves) {
     absl::StatusOr<MoveWord> word = ParseMove(move);
@@ -131,6 +157,8 @@ absl::StatusOr<TransferWrite> WriteTransaction(const Arguments& arguments, Clien
                                               .credit_account = word.credit_account,
                                               .amount = *amount,
                                               .asset = asset}));
+    if (arguments.Given("timeout")) transfers.back().kind = TransferKind::kHold;
+    if (absl::Status expiry = AddExpiry(arguments, &transfers.back()); !expiry.ok()) return expiry;
   }
   const absl::StatusOr<std::string> id = FindId(arguments, client, words.front().debit_account);
   if (!id.ok()) return id.status();
@@ -149,21 +177,15 @@ absl::StatusOr<TransferWrite> WriteFollowUp(const Arguments& arguments, Client& 
                            .rest = arguments.Given("rest"),
                            .effective_date = arguments.Get("date"),
                            .concerns = arguments.Get("concerns")};
-  if (verb == "void" && (arguments.Given("amount") || follow_up.keeps_rest))
-    return absl::InvalidArgumentError("--amount and --keep-rest are for 'post ID'");
-  if (verb == "reverse" && follow_up.keeps_rest)
-    return absl::InvalidArgumentError("--keep-rest is for 'post ID'");
-  if (follow_up.keeps_rest && !arguments.Given("amount"))
-    return absl::InvalidArgumentError("--keep-rest needs --amount: how much of the hold to post now");
-  if (follow_up.rest && arguments.Given("amount"))
-    return absl::InvalidArgumentError("give --amount or --rest, not both");
   TransferWrite write{{}, arguments.Get("id")};
   if (arguments.Given("amount") || follow_up.rest) {
     absl::StatusOr<boost::json::object> original = Read(arguments, client, "transfers", of);
     if (absl::IsPermissionDenied(original.status()) && (arguments.Given("asset") || follow_up.rest))
-      original = boost::json::object{{"asset", arguments.Get("asset")}};
+      original = boost::json::object();
     if (!original.ok()) return WithoutAsset(original.status());
-    write.asset = JsonText(*original, "asset");
+    const absl::StatusOr<std::string> asset = CheckedAsset(arguments, JsonText(*original, "asset"));
+    if (!asset.ok()) return asset.status();
+    write.asset = *asset;
     if (!follow_up.rest) {
       const absl::StatusOr<Amount> amount = InMinorUnits(arguments.Get("amount"), write.asset);
       if (!amount.ok()) return amount.status();

@@ -23,7 +23,7 @@ struct TransferWrite {
 /// `post` and `hold`: one transfer, of --debit, --credit and --amount.
 [[nodiscard]] absl::StatusOr<TransferWrite> WritePayment(const Arguments& arguments, Client& client,
                                                          const std::string& verb);
-/// `transaction DEBIT,CREDIT,AMOUNT...`
+/// `transaction DEBIT,CREDIT,AMOUNT...`. With --timeout its transfers are holds.
 [[nodiscard]] absl::StatusOr<TransferWrite> WriteTransaction(const Arguments& arguments, Client& client,
                                                              const std::vector<std::string>& moves);
 /// `post ID`, `void ID` and `reverse ID`.
@@ -36,8 +36,11 @@ struct TransferWrite {
 /// That of --asset, or else of the account.
 [[nodiscard]] absl::StatusOr<std::string> FindAsset(const Arguments& arguments, Client& client,
                                                     const std::string& account);
-
-/// Why an asset could not be read; to a key that may write and not read, also what to do.
-absl::Status WithoutAsset(const absl::Status& unread);
+/// The read does not delay the account's payments.
+[[nodiscard]] absl::StatusOr<std::string> ReadAssetOfAccount(const Arguments& arguments, Client& client,
+                                                             const std::string& account);
+/// The asset that was `read`, which --asset must not contradict. For a key that may not read, it is that of --asset.
+[[nodiscard]] absl::StatusOr<std::string> CheckedAsset(const Arguments& arguments,
+                                                       absl::StatusOr<std::string> read);
 
 }  // namespace paxledger

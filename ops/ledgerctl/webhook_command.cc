@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
@@ -12,6 +11,7 @@
 #include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/listing.h"
 #include "ops/ledgerctl/pages.h"
+#include "ops/ledgerctl/qualified_id.h"
 #include "ops/ledgerctl/table.h"
 #include "ops/ledgerctl/terminal.h"
 
@@ -80,20 +80,6 @@ absl::Status AddSettings(const Arguments& arguments, JsonFields& to) {
     to.Number("max_events", *most);
   }
   return AddSeconds(arguments, "hold-for", "hold_for_seconds", to);
-}
-
-absl::Status ForbidOthers(const Arguments& arguments, const std::string& verb) {
-  absl::Status status;
-  if (verb != "create") status.Update(arguments.Forbid({"types", "account"}, "create"));
-  if (verb != "create" && verb != "change")
-    status.Update(arguments.Forbid({"url", "unordered", "max-events", "hold-for"}, "create and change"));
-  if (verb != "rotate") status.Update(arguments.Forbid({"overlap"}, "rotate"));
-  if (verb != "replay") status.Update(arguments.Forbid({"from", "dead-letters"}, "replay"));
-  if (verb == "replay" && arguments.Given("from") == arguments.Given("dead-letters"))
-    status.Update(absl::InvalidArgumentError("one of --from and --dead-letters is needed"));
-  if (verb == "create" && !arguments.Given("url"))
-    status.Update(absl::InvalidArgumentError("--url is needed"));
-  return status;
 }
 
 absl::StatusOr<ClientRequest> RequestOf(const Arguments& arguments, const std::string& verb) {
@@ -165,8 +151,8 @@ ExitCode ListDeadLetters(const Arguments& arguments, Client& client) {
   return ShowList(kName, arguments, client, {PathOf(arguments) + "/dead-letters"}, &table,
                   [&](const boost::json::object& letter, const auto&) {
                     table.Add({JsonText(letter, "at"), JsonText(letter, "event_id"), JsonText(letter, "type"),
-                               JsonText(letter, "transaction_id"), JsonText(letter, "status"),
-                               JsonText(letter, "trouble")});
+                               QualifiedIds(letter, arguments.Get("ledger")).Id("transaction_id"),
+                               JsonText(letter, "status"), JsonText(letter, "trouble")});
                   });
 }
 
@@ -187,6 +173,11 @@ ExitCode ReplayDeadLetters(const Arguments& arguments, Client& client) {
     std::string body;
     JsonFields(&body).TextList("dead_letters", some);
     const absl::Status replayed = PostRecord(client, PathOf(arguments) + "/replay", std::move(body));
+    if (!replayed.ok() && ids.size() + some.size() < all) {
+      Complain("%s: only %d of %d dead letters are known to be sent again: %s\n", kName,
+               all - ids.size() - some.size(), all, replayed.message());
+      return ExitCode::kUnfinished;
+    }
     if (!replayed.ok()) return ReportFailure(kName, replayed);
   }
   if (arguments.Given("json")) {
@@ -197,29 +188,43 @@ ExitCode ReplayDeadLetters(const Arguments& arguments, Client& client) {
   return ExitCode::kOk;
 }
 
-ExitCode Run(const Arguments& arguments) {
-  const Words& given = arguments.positional();
-  const std::string verb = given.empty() ? "" : given[0];
-  const Words of_one = {"create", "show",         "change", "pause", "resume",
-                        "rotate", "dead-letters", "replay", "end"};
-  if (std::ranges::count(of_one, verb) > 0 ? given.size() != 2 : given != Words{"list"})
-    return ReportUsage(kName, absl::InvalidArgumentError("'list' is needed, or one of these with an ID: " +
-                                                         absl::StrJoin(of_one, ", ")));
-  if (const absl::Status fits = ForbidOthers(arguments, verb); !fits.ok()) return ReportUsage(kName, fits);
-  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
-  if (!client.ok()) return ReportUsage(kName, client.status());
-  if (verb == "list") return List(arguments, **client);
-  if (verb == "dead-letters") return ListDeadLetters(arguments, **client);
-  if (arguments.Given("dead-letters")) return ReplayDeadLetters(arguments, **client);
-  absl::StatusOr<ClientRequest> request = RequestOf(arguments, verb);
+/// The subcommands that are one request.
+ExitCode Send(const Arguments& arguments, Client& client) {
+  absl::StatusOr<ClientRequest> request = RequestOf(arguments, arguments.positional()[0]);
   if (!request.ok()) return ReportUsage(kName, request.status());
-  return Print(arguments, (*client)->Call(*std::move(request)));
+  return Print(arguments, client.Call(*std::move(request)));
+}
+
+ExitCode Create(const Arguments& arguments, Client& client) {
+  if (!arguments.Given("url")) return ReportUsage(kName, absl::InvalidArgumentError("--url is needed"));
+  return Send(arguments, client);
+}
+
+ExitCode Replay(const Arguments& arguments, Client& client) {
+  if (arguments.Given("dead-letters")) return ReplayDeadLetters(arguments, client);
+  if (arguments.Given("from")) return Send(arguments, client);
+  return ReportUsage(kName, absl::InvalidArgumentError("one of --from and --dead-letters is needed"));
 }
 
 }  // namespace
 
-ExitCode WebhookCommand(const Words& words) {
-  return RunCommand({kName, kHelp, WebhookFlags(), kExitCodes}, words, Run);
+Command WebhookCommand() {
+  return {kName,
+          kHelp,
+          WebhookFlags(),
+          kExitCodes,
+          {
+              {"create ID", "url types account unordered max-events hold-for", Create},
+              {"list", "max all", List, {kAllOrMax}},
+              {"show ID", "", Send},
+              {"change ID", "url unordered max-events hold-for", Send},
+              {"pause ID", "", Send},
+              {"resume ID", "", Send},
+              {"rotate ID", "overlap", Send},
+              {"dead-letters ID", "max all", ListDeadLetters, {kAllOrMax}},
+              {"replay ID", "from dead-letters", Replay, {Excludes("from", "dead-letters")}},
+              {"end ID", "", Send},
+          }};
 }
 
 }  // namespace paxledger

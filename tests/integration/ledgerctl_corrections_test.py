@@ -24,6 +24,16 @@ class Tools(Business):
         path.write_text(text, encoding="utf-8")
         return path
 
+    def test_transactions_of_holds_overdrafts_and_events(self):
+        self.begin()
+        self.ctl(f"account open card --asset USD/2 --limit {NOT_OVERDRAWN} --overdraft 5.00")
+        self.ctl("transfer transaction card,shop,4.00 alice,shop,0.25 --timeout 1h --id pair")
+        self.has(self.get("/transactions/pair"), status="pending")
+        self.assertEqual(self.balance("shop"), 0)
+        self.ctl("transfer post pair~0")
+        self.assertIn("balance -4.00", self.ctl("account get card --snapshot"))
+        self.assertIn("fund world -> alice 1000.00 USD/2", self.ctl("events"))
+
     def test_refunds_and_limits_speak_in_major_units(self):
         self.begin()
         self.pay("float", 10000, "world")
