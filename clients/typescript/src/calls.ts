@@ -16,6 +16,8 @@ export interface CallOptions {
   timeoutMs?: number | undefined;
   /** The `consistencyToken` of a write: this call is ordered after it. */
   after?: string | undefined;
+  /** Set it when you send a write again after an unknown outcome. The call then ends with a recorded outcome, or is unknown again. */
+  unsure?: boolean | undefined;
   /** Ends the call as its timeout would. */
   signal?: AbortSignal | undefined;
   /** Such as `traceparent`, `If-Match` or `Sandbox-Outcome`. */
@@ -123,7 +125,7 @@ export class Calls {
       deadline: performance.now() + (plan.timeoutMs ?? this.timeoutMs) + (plan.waitsMs ?? 0),
       met: new Set(),
       writes: isWrite(plan.method, target),
-      unsure: false,
+      unsure: plan.unsure === true,
       faults: 0,
       rejections: 0,
       trouble: "it was ended",

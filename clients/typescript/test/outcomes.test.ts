@@ -51,6 +51,13 @@ test("a rejection of the first attempt is final, and says that it is not recorde
   assert.equal(seen.length, 1);
 });
 
+test("a call that repeats an unknown one starts as unsure", async (t) => {
+  const ledger = (await scripted(t, [problem(403, "forbidden")])).client.ledger();
+  await assert.rejects(ledger.postTransfer({ ...PAYMENT, id: "pay" }, { unsure: true }), OutcomeUnknownError);
+  const batches = (await scripted(t, [items("invalid", "posted")])).client.ledger();
+  assert.deepEqual((await batches.postTransfers([PAYMENT, PAYMENT], { unsure: true })).map(({ status }) => status), ["in_doubt", "posted"]);
+});
+
 test("an unknown outcome has the last rejection as its cause", async (t) => {
   const { client } = await scripted(t, [page(504), problem(409, "approval_needed")]);
   const error = await client.ledger().reverseTransfer("pay", { id: "refund" }).catch((thrown: unknown) => thrown);
