@@ -32,8 +32,20 @@ export function request<M extends Method, P extends Route<M>>(
   return { method, target: targetOf(route, args), body: sent === undefined || sent instanceof Blob ? sent : JSON.stringify(sent), headers };
 }
 
-/** Reads. Throws a `Problem`. */
+// A strong read of a busy account can delay its payments. A snapshot read never does, and still has every acknowledged write.
+const SNAPSHOT_ROUTES = new Set<Route<"get">>([
+  "/v1/ledgers/{ledger}/accounts/{id}",
+  "/v1/ledgers/{ledger}/accounts/{id}/balance",
+  "/v1/ledgers/{ledger}/accounts/{id}/holds",
+]);
+
+/** Reads; an account, its balance and its holds with `consistency=snapshot`. Throws a `Problem`. */
 export async function get<P extends Route<"get">>(route: P, args: Args<"get", P>, options?: Options): Promise<Answer<"get", P>> {
+  if (SNAPSHOT_ROUTES.has(route)) {
+    const reply = await send({ method: "get", target: targetOf(route, { ...args, consistency: "snapshot" }) }, options);
+    // During an upgrade the request may reach an older node. That node rejects the parameter, and its default is a snapshot read.
+    if (!["invalid_field", "unknown_field", "upgrade_unfinished"].includes(reply.problem?.code ?? "")) return jsonOf(reply);
+  }
   return jsonOf(await send({ method: "get", target: targetOf(route, args) }, options));
 }
 

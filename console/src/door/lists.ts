@@ -23,3 +23,8 @@ export async function readFourEyes(ledger: string, signal: AbortSignal): Promise
 export function readWaiting(ledger: string, signal: AbortSignal): Promise<Schemas["Approval"][]> {
   return allRows((cursor) => get("/v1/ledgers/{ledger}/approvals", { ledger, status: "pending", limit: PAGE, cursor }, { signal }));
 }
+
+/** The ledger that owns the id of an item in a list of `listed`. Lists include transfers of other ledgers that touch this one's accounts. */
+export function ledgerOf(item: object, listed: string): string {
+  return "ledger" in item && typeof item.ledger === "string" ? item.ledger : listed;
+}

@@ -1,6 +1,7 @@
 import { useLayoutEffect, useState } from "preact/hooks";
 import { request } from "../door/calls";
 import { useDeed } from "../door/deeds";
+import { ledgerOf } from "../door/lists";
 import { may } from "../door/session";
 import type { Schemas } from "../door/types";
 import { href } from "../frame/router";
@@ -49,7 +50,7 @@ function LineList({ lines, ledger, asset, side }: { lines: Line[]; ledger: strin
         <li>
           <span class="lesser nowrap">{dayText(line.date)}</span> <Amount of={sumOf([line], side)} asset={asset} signed />{" "}
           {"transfer_id" in line ? (
-            <a href={href(ledger, "payment", line.transfer_id)}><Text>{line.reference ?? line.transfer_id}</Text></a>
+            <a href={href(ledgerOf(line, ledger), "payment", line.transfer_id)}><Text>{line.reference ?? line.transfer_id}</Text></a>
           ) : (
             <Text>{[line.reference, line.text].filter(Boolean).join(" · ") || `line ${line.line}`}</Text>
           )}{" "}

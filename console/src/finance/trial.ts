@@ -106,7 +106,7 @@ export function isSpent(tried: TriedRow): boolean {
 
 export function refusalText(tried: TriedRow): string {
   const { item, part } = tried.refusal ?? {};
-  const cause = isConflict(tried) ? "Its id belongs to another payment." : codeText(item?.code ?? "invalid_field");
+  const cause = isConflict(tried) ? "Its id belongs to another payment, or was cancelled." : codeText(item?.code ?? "invalid_field");
   return part === "fee" ? `${tried.paid ? "The payment is in the books but not its fee" : "Its fee"}: ${cause}` : cause;
 }
 

@@ -1,4 +1,5 @@
 import { get, type PageOf } from "../door/calls";
+import { ledgerOf } from "../door/lists";
 import { absent, asProblem, type Problem } from "../door/problem";
 import type { Args, Schemas } from "../door/types";
 import { isId, isPaymentId, type Question, readingsOf } from "./question";
@@ -7,7 +8,7 @@ type Transfer = Schemas["Transfer"];
 type Filters = Omit<Args<"get", "/v1/ledgers/{ledger}/transfers">, "ledger">;
 
 export interface Found {
-  /** Exact hits first, then the newest. */
+  /** Exact hits first, then the newest. `ledger` owns the payment's id, and may not be the ledger that was searched. */
   payments: { ledger: string; payment: Transfer }[];
   accounts: { ledger: string; account: Schemas["Account"] }[];
   /** Not all was looked through. */
@@ -42,8 +43,8 @@ class Finder {
       this.noted(this.accounts(prefix)),
     ]);
     const newest = (rows: Transfer[]) => rows.sort((one, other) => timeOf(other).localeCompare(timeOf(one)));
-    const byName = new Map([...byId, ...newest(byReference), ...newest([...byParts, ...byWords])].map((payment) => [payment.id, payment]));
-    this.found.payments = [...byName.values()].map((payment) => ({ ledger: this.ledger, payment }));
+    const hits = [...byId, ...newest(byReference), ...newest([...byParts, ...byWords])];
+    this.found.payments = hits.map((payment) => ({ ledger: ledgerOf(payment, this.ledger), payment }));
     // An account that was named to narrow the search down is no hit of its own.
     if (prefix === text || byParts.length === 0) this.found.accounts = accounts.map((account) => ({ ledger: this.ledger, account }));
   }
@@ -136,6 +137,8 @@ export async function find(ledgers: Schemas["Ledger"][], text: string, question:
     all.problems.push(...finder.found.problems);
     all.more ||= finder.found.more;
   }
+  // A payment can be found in several ways, and in both of its ledgers.
+  all.payments = [...new Map(all.payments.map((hit) => [`${hit.ledger} ${hit.payment.id}`, hit])).values()];
   // "Nothing fits" would not be true.
   if (all.problems[0] && all.payments.length + all.accounts.length === 0) throw all.problems[0];
   return all;

@@ -12,7 +12,7 @@ import { Shown } from "../parts/shown";
 import { amountText } from "../words/amounts";
 import { problemText } from "../words/problems";
 import { Moved } from "./sentences";
-import { refundableOf, refundedOf } from "./standing";
+import { isCancelled, refundableOf, refundedOf } from "./standing";
 import { changeOf, payerOf, type Story } from "./story";
 
 type Transfer = Schemas["Transfer"];
@@ -38,7 +38,7 @@ async function nextId(kind: string, { ledger, payment }: Story): Promise<string>
     const earlier = await get("/v1/ledgers/{ledger}/transfers/{id}", { ledger, id }).catch(absent);
     const pays = earlier?.status === "posted" || earlier?.status === "in_doubt";
     if (pays) return id;
-    if (earlier?.status === "refused" || spent.has(id)) continue;
+    if (earlier?.status === "refused" || (earlier && isCancelled(earlier)) || spent.has(id)) continue;
     // A program's refund has another id, so only the payment itself tells of it.
     const now = await get("/v1/ledgers/{ledger}/transfers/{id}", { ledger, id: payment.id });
     if (refundedOf(now) !== refundedOf(payment)) throw new Problem({ code: "precondition_failed" });

@@ -12,7 +12,7 @@ export function AccountLink({ ledger, id, query }: { ledger: string; id: string;
 }
 
 export function PaymentLink({ ledger, id, children }: { ledger: string; id: string; children?: ComponentChildren }) {
-  const name = children ?? <Text>{id}</Text>;
+  const name = children ?? <Text>{ledger === place.value.ledger ? id : `${id} in ${ledger}`}</Text>;
   // Ids that begin so are the cluster's own, and cannot be read.
   if (!may("transfers:read") || !reaches(ledger) || id.startsWith("!")) return <>{name}</>;
   return <a class="clipped" href={href(ledger, "payment", id)} title={id}>{name}</a>;

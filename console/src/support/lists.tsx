@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import type { Schemas } from "../door/types";
-import type { Query } from "../frame/router";
+import { place, type Query } from "../frame/router";
 import { Amount } from "../parts/amount";
 import { Badge } from "../parts/notice";
 import { Table } from "../parts/table";
@@ -8,10 +8,10 @@ import { Text } from "../parts/text";
 import { dayText, timeText, zoneText } from "../words/days";
 import { type Found, timeOf } from "./find";
 import { AccountLink, Money, PaymentLink } from "./links";
-import { standingOf } from "./standing";
+import { isCancelled, standingOf } from "./standing";
 
 export function PaymentTable({ caption, rows, zone, empty }: { caption: string; rows: Found["payments"]; zone: string; empty?: ComponentChildren }) {
-  const severalLedgers = new Set(rows.map(({ ledger }) => ledger)).size > 1;
+  const otherLedgers = rows.some(({ ledger }) => ledger !== place.value.ledger);
   return (
     <Table
       caption={<>{caption} <span class="lesser">(times in {zoneText(zone)})</span></>}
@@ -19,15 +19,15 @@ export function PaymentTable({ caption, rows, zone, empty }: { caption: string; 
       rowKey={({ ledger, payment }) => `${ledger} ${payment.id}`}
       empty={empty}
       columns={[
-        { head: "Payment", cell: ({ ledger, payment }) => <PaymentLink ledger={ledger} id={payment.id} /> },
-        severalLedgers && { head: "Ledger", cell: ({ ledger }) => ledger },
+        { head: "Payment", cell: ({ ledger, payment }) => <PaymentLink ledger={ledger} id={payment.id}><Text>{payment.id}</Text></PaymentLink> },
+        otherLedgers && { head: "Ledger", cell: ({ ledger }) => ledger },
         { head: "State", cell: ({ payment }) => <Badge tone={standingOf(payment).tone}>{standingOf(payment).words}</Badge> },
         { head: "When", cell: ({ payment }) => timeOf(payment) && <span class="nowrap">{timeText(timeOf(payment), zone)}</span> },
         rows.some(({ payment }) => payment.effective_date) && { head: "Dated", cell: ({ payment }) => payment.effective_date && dayText(payment.effective_date) },
         { head: "Debited", cell: ({ payment }) => payment.debit_account && <span class="name"><Text>{payment.debit_account}</Text></span> },
         { head: "Credited", cell: ({ payment }) => payment.credit_account && <span class="name"><Text>{payment.credit_account}</Text></span> },
         { head: "Reference", cell: ({ payment }) => payment.reference && <Text>{payment.reference}</Text> },
-        { head: "Amount", figures: true, cell: ({ payment }) => <Money of={payment.amount} asset={payment.asset} /> },
+        { head: "Amount", figures: true, cell: ({ payment }) => !isCancelled(payment) && <Money of={payment.amount} asset={payment.asset} /> },
       ]}
     />
   );

@@ -22,7 +22,7 @@ import { askAnew, GiveUpForm, RefundForm, refundRefusalText } from "./follow-up"
 import { AccountLink, Money } from "./links";
 import { isPaymentId } from "./question";
 import { Sentence } from "./sentences";
-import { refundableOf, standingOf } from "./standing";
+import { isCancelled, refundableOf, standingOf } from "./standing";
 import { pays, readSequels, readStory, SEQUELS_MAX, type Story } from "./story";
 import { Timeline } from "./timeline";
 
@@ -160,7 +160,7 @@ function Told({ story, zone }: { story: Story; zone: string }) {
           {backOfPosts > 0n && later.length < SEQUELS_MAX && <> <Money of={backOfPosts} asset={asset} /> of what was paid went back.</>}
         </span>
       </Headline>
-      {payment.transaction_id !== payment.id && (
+      {!isCancelled(payment) && payment.transaction_id !== payment.id && (
         <p>
           It is one of <a href={href(ledger, "search", "", { q: payment.transaction_id })}>several that were booked together or not at all</a>
           {payment.status === "refused" && "; the one at fault may be another"}.

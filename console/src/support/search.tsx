@@ -1,9 +1,9 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { get, request } from "../door/calls";
 import { useDeed } from "../door/deeds";
-import { listLedgers } from "../door/lists";
+import { ledgerOf, listLedgers } from "../door/lists";
 import { useRead } from "../door/read";
-import { may } from "../door/session";
+import { may, reaches } from "../door/session";
 import type { Schemas } from "../door/types";
 import type { PageProps } from "../frame/page";
 import { go, href, hrefWith, setQuery } from "../frame/router";
@@ -77,7 +77,7 @@ function Beginning({ ledger, rules, zone }: PageProps) {
       <SearchRules rules={rules} />
       {searched && (
         <Shown read={latest} doing="Reading today's payments">
-          {(page) => <PaymentTable caption="Latest payments of today" rows={page?.data.map((payment) => ({ ledger, payment })) ?? []} zone={zone} />}
+          {(page) => <PaymentTable caption="Latest payments of today" rows={page?.data.map((payment) => ({ ledger: ledgerOf(payment, ledger), payment })) ?? []} zone={zone} />}
         </Shown>
       )}
     </>
@@ -116,7 +116,7 @@ function titleOf({ payments, accounts, more }: Found, where: string): string {
 
 function onlyHit({ payments: [payment, ...otherPayments], accounts: [account, ...otherAccounts], more, problems }: Found, question: Question): string | undefined {
   if (more || problems.length + otherPayments.length + otherAccounts.length > 0 || (payment && account)) return undefined;
-  if (payment) return href(payment.ledger, "payment", payment.payment.id);
+  if (payment) return reaches(payment.ledger) ? href(payment.ledger, "payment", payment.payment.id) : undefined;
   // Who gives an amount or a day wants a payment, and must see that none fits.
   return account && (!question.words || !(question.amount || question.day)) ? href(account.ledger, "account", account.account.id) : undefined;
 }

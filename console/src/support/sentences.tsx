@@ -5,7 +5,7 @@ import type { Minor } from "../words/amounts";
 import { dayText, timeText } from "../words/days";
 import { codeText } from "../words/problems";
 import { AccountLink, Money, PaymentLink } from "./links";
-import { refundableOf, refundedOf } from "./standing";
+import { isCancelled, refundableOf, refundedOf } from "./standing";
 import { type Party, payerOf, type Story } from "./story";
 
 function named({ ledger, id }: Party) {
@@ -113,6 +113,7 @@ export function Sentence({ story, zone }: { story: Story; zone: string }) {
   const { ledger, payment, asset } = story;
   const original = payment.follows && <PaymentLink ledger={ledger} id={payment.follows} />;
   if (payment.status === "in_doubt") return <>Not known yet whether money moved. It happened once or not at all; this page finds out.</>;
+  if (isCancelled(payment)) return <>No money moved. This id was cancelled before anything was booked under it, and it cannot be used again.</>;
   if (payment.status === "aborted") return <>No money moved. Nothing was wrong with the payment; it may be sent again.</>;
   if (payment.status === "refused")
     return <>No money moved. {payment.debit_account ? <Refusal story={story} code={payment.refusal ?? ""} zone={zone} /> : codeText(payment.refusal ?? "")}</>;

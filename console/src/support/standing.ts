@@ -3,6 +3,15 @@ import type { Tone } from "../parts/notice";
 
 type Transfer = Schemas["Transfer"];
 
+function statusOf(payment: Transfer): Transfer["status"] | "cancelled" {
+  return payment.status;
+}
+
+/** Nothing was or will be booked under a cancelled id. It has no accounts and no amount. */
+export function isCancelled(payment: Transfer): boolean {
+  return statusOf(payment) === "cancelled";
+}
+
 export function refundedOf(payment: Transfer): bigint {
   return BigInt(payment.refunded_amount ?? (payment.reversed_by ? payment.amount : undefined) ?? 0);
 }
@@ -25,7 +34,8 @@ function postedWords(payment: Transfer): string {
 /** How a payment stands, in a few words. */
 export function standingOf(payment: Transfer): { words: string; tone?: Tone } {
   const partly = BigInt(payment.posted_amount ?? 0) > 0n;
-  switch (payment.status) {
+  const status = statusOf(payment);
+  switch (status) {
     case "posted":
       return { words: postedWords(payment) };
     case "pending":
@@ -46,7 +56,9 @@ export function standingOf(payment: Transfer): { words: string; tone?: Tone } {
       return { words: "Paid as planned" };
     case "lapsed":
       return { words: "Planned, never paid", tone: "bad" };
+    case "cancelled":
+      return { words: "Cancelled" };
     default:
-      return { words: payment.status satisfies never };
+      return { words: status satisfies never };
   }
 }

@@ -1,4 +1,6 @@
 import { allRows, get } from "../door/calls";
+import { ledgerOf } from "../door/lists";
+import { asProblem } from "../door/problem";
 import { useRead } from "../door/read";
 import type { Schemas } from "../door/types";
 import type { PageProps } from "../frame/page";
@@ -35,7 +37,12 @@ function daysText({ from, until }: Days): string {
 
 async function statementFile(ledger: string, account: Account, days: Days | undefined): Promise<Blob> {
   const { id, asset } = account;
-  const lines = await allRows((cursor) => get("/v1/ledgers/{ledger}/accounts/{id}/postings", { ledger, id, from_date: days?.from, until_date: days?.until, limit: 1000, cursor }));
+  const readAll = () => allRows((cursor) => get("/v1/ledgers/{ledger}/accounts/{id}/postings", { ledger, id, from_date: days?.from, until_date: days?.until, limit: 1000, cursor }));
+  // A change of the ledger's calendar ends the cursor, because the pages so far have the old days.
+  const lines = await readAll().catch((thrown) => {
+    if (asProblem(thrown).status !== 410) throw thrown;
+    return readAll();
+  });
   const figure = (minor: string) => ({ figure: plainAmount(minor, asset) });
   return csvFile([
     ["ledger", "account", "day", "booked (UTC)", "payment", "other account", "code", "reference", "currency", "debit", "credit", "balance"],
@@ -56,7 +63,7 @@ function columnsOf(ledger: string, { asset, normal_side }: Account, book: boolea
   return [
     byDay && { head: "Day", cell: (line) => line.date && dayText(line.date) },
     { head: "Booked", cell: (line) => <span class="nowrap">{timeText(line.committed_at, zone)}</span> },
-    { head: "Payment", cell: (line) => <PaymentLink ledger={ledger} id={line.transfer_id} /> },
+    { head: "Payment", cell: (line) => <PaymentLink ledger={ledgerOf(line, ledger)} id={line.transfer_id} /> },
     { head: "Other account", cell: (line) => <AccountLink ledger={line.counterpart_ledger ?? ledger} id={line.counterpart} /> },
     book && { head: "Code", cell: (line) => line.code && <Text>{line.code}</Text> },
     { head: "Reference", cell: (line) => line.reference && <Text>{line.reference}</Text> },

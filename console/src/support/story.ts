@@ -1,4 +1,5 @@
 import { allRows, get } from "../door/calls";
+import { ledgerOf } from "../door/lists";
 import { absent, asProblem } from "../door/problem";
 import { may, reaches } from "../door/session";
 import type { Schemas } from "../door/types";
@@ -44,7 +45,11 @@ export async function readStory(ledger: string, id: string, signal: AbortSignal)
 
 /** The posts, voids and refunds of a payment, and the refunds of those posts, oldest first. */
 export async function readSequels(ledger: string, id: string, signal: AbortSignal): Promise<Transfer[]> {
-  const following = (follows: string) => allRows((cursor) => get("/v1/ledgers/{ledger}/transfers", { ledger, follows, cursor }, { signal }), SEQUELS_MAX);
+  const following = async (follows: string) => {
+    const rows = await allRows((cursor) => get("/v1/ledgers/{ledger}/transfers", { ledger, follows, cursor }, { signal }), SEQUELS_MAX);
+    // A transfer of another ledger follows that ledger's payment with the same id.
+    return rows.filter((row) => ledgerOf(row, ledger) === ledger);
+  };
   const first = await following(id);
   const second = await Promise.all(first.filter(pays).map((post) => following(post.id)));
   return [...first, ...second.flat()]
