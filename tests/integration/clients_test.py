@@ -44,6 +44,11 @@ UNAVAILABLE = problem(503, "unavailable")
 OVERLOADED = problem(429, "overloaded", **{"Admission-Level": "1.127;ttl=2"})
 NO_FUNDS = problem(422, "insufficient_funds", recorded=True)
 NO_KEY = problem(401, "unauthenticated")
+# An older server does not say "recorded". It marks a stored decline when it replays it.
+OLD_NO_FUNDS = problem(422, "insufficient_funds")
+OLD_NO_FUNDS_REPLAYED = problem(422, "insufficient_funds", **{"Idempotent-Replayed": "true"})
+STORED_DECLINE = 200, {**transfer(200, "refused")[1], "refusal": "insufficient_funds"}, {}
+NOT_YET = problem(404, "transfer_not_found")
 LOST, HALF, SILENT = "the connection is closed", "it is closed within the body", "no answer ever"
 DOWN, STRANGER = "nobody listens", "its certificate is of another authority"
 
@@ -84,6 +89,22 @@ CASES = [
     Case("a refusal", [[NO_FUNDS]], "refused insufficient_funds", attempts=1),
     Case("a wrong key", [[NO_KEY]], "refused unauthenticated", attempts=1),
     Case("a lost answer, then the key is revoked", [[LOST, NO_KEY]], "unknown"),
+    *(Case(f"a lost response, then a proxy's {status}", [[LOST, proxy(status)]], "unknown") for status in (200, 404, 408, 429, 502, 503, 504)),
+    *(Case(f"a lost response, then {code}", [[LOST, problem(status, code)]], "unknown")
+      for status, code in ((400, "invalid_field"), (403, "forbidden"), (404, "ledger_not_found"), (408, "request_timeout"))),
+    Case("a proxy's 503 for ever", [[proxy(503)]], "unknown"),
+    Case("a proxy's 504, then its 404", [[proxy(504), proxy(404)]], "unknown"),
+    Case("a proxy's 200 for ever", [[proxy(200)]], "unknown"),
+    Case("a proxy's 200, then posted", [[proxy(200), REPLAYED]], "posted", attempts=2),
+    Case("a lost response, a proxy's 404, then posted", [[LOST, proxy(404), REPLAYED]], "posted", attempts=3),
+    Case("a lost response, then a recorded decline", [[LOST, NO_FUNDS]], "refused insufficient_funds", attempts=2),
+    Case("a lost response, then a conflict", [[LOST, problem(409, "idempotency_conflict")]], "refused idempotency_conflict", attempts=2),
+    Case("a lost response, then a decline that is not stored", [[LOST, OLD_NO_FUNDS]], "unknown", lookup=NOT_YET),
+    Case("a lost response, then an older server's stored decline", [[LOST, OLD_NO_FUNDS, OLD_NO_FUNDS_REPLAYED]], "refused insufficient_funds",
+         lookup=STORED_DECLINE),
+    Case("an older server's decline", [[OLD_NO_FUNDS]], "refused insufficient_funds", attempts=1),
+    Case("202, not found yet, then posted", [[IN_DOUBT, REPLAYED]], "posted", attempts=2, reads_location=True, lookup=NOT_YET),
+    Case("202, not found yet, then a proxy's 404", [[IN_DOUBT, proxy(404)]], "unknown", reads_location=True, lookup=NOT_YET),
     Case("a door that is down", [DOWN, [POSTED]], "posted", attempts=1),
     Case("all doors are down", [DOWN, DOWN], "not_done", attempts=0),
     Case("a stranger's certificate", [STRANGER], "not_done", attempts=0),
