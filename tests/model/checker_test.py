@@ -1,0 +1,117 @@
+#!/usr/bin/env python3
+"""Proves that the model test can fail: it detects wrong responses in every view, and it finds and shrinks a wrong rule."""
+import dataclasses
+import datetime
+import json
+import re
+import unittest
+from unittest import mock
+
+from harness import runner
+from harness.client import Client
+from harness.deployment import Options, deploy
+from harness.receiver import Receiver
+from harness.shrinker import shrink
+from protocol import CHECK, Request, format_time, parse_time
+from reference import rules
+from reference.business_days import Calendar
+from views.catalog import VIEWS
+
+HISTORY = [Request.parse(line) for line in """\
+POST / {"id": "one{run}", "search": {"metadata": ["order"], "amount": true}}
+POST /one{run}/webhooks {"id": "hook", "url": "{receiver}"}
+POST /one{run}/accounts {"id": "a", "asset": "USD/2", "subject": "7", "personal": {"name": "N"}}
+POST /one{run}/accounts {"id": "b", "asset": "USD/2", "metadata": {"order": "x"}}
+POST /one{run}/transfers {"id": "early", "debit_account": "a", "credit_account": "b", "amount": "4711", "effective_date": "2024-05-06"}
+POST /one{run}/transfers {"id": "hold", "debit_account": "a", "credit_account": "b", "amount": "4711", "pending": true}
+POST /one{run}/transfers {"debit_account": "b", "credit_account": "a", "amount": "9"} => id1
+POST /one{run}/periods {"through": "2024-05-31"}""".splitlines()]
+
+# For each view: the request whose response is changed, and how.
+WRONG_RESPONSES = {
+    "accounts": ("GET .*/accounts/a($|[?])", '"available":"-9413"', '"available":"-4702"'),
+    "holds": ("GET .*/holds", '"remaining_amount":"4711"', '"remaining_amount":"4710"'),
+    "personal": ("GET .*/personal", '"forgotten":false', '"forgotten":true'),
+    "transfers": ("GET .*/transfers/hold", '"status":"pending"', '"status":"posted"'),
+    "statements": ("GET .*/postings.*from_date", '"date":"2024-05-06"', '"date":"2024-05-07"'),
+    "balances": ("GET .*/balance", '_posted":"', '_posted":"1'),
+    "trial-balance": ("GET .*/trial-balance$", '"accounts":2', '"accounts":3'),
+    "periods": ("GET .*/report", '"opening":"0"', '"opening":"1"'),
+    "lists": ("GET .*/transfers[?]amount=4711", '"id":"early"', '"id":"other"'),
+    "account-search": ("GET .*/accounts[?]metadata", '"id":"b"', '"id":"a"'),
+    "exports": ("GET .*/export", "-47.11", "-47.12"),
+    "events": ("GET .*/events", '"type":"hold"', '"type":"payment"'),
+    "replays": ("POST .*/transfers$", '"amount":"4711"', '"amount":"4712"'),
+    "cursors": ("GET .*/postings[?]cursor", '"side":"', '"side":"no '),
+}
+
+
+def with_wrong_response(request_pattern, right, wrong):
+    send = Client.send
+
+    def altered(client, method, path, body=""):
+        response = send(client, method, path, body)
+        if not re.match(request_pattern, f"{method} {path}") or (method == "POST" and not response.replayed):
+            return response
+        text = response.text.replace(right, wrong)
+        return dataclasses.replace(response, text=text, body=json.loads(text) if response.body else {})
+
+    return mock.patch.object(Client, "send", altered)
+
+
+class Detection(unittest.TestCase):
+    def test_each_view_detects_a_wrong_response(self):
+        self.assertEqual({*WRONG_RESPONSES, "webhooks"}, set(VIEWS), "a new view needs a wrong response here")
+        deliveries = Receiver.deliveries
+        faults = {view: with_wrong_response(*fault) for view, fault in WRONG_RESPONSES.items()}
+        faults["webhooks"] = mock.patch.object(Receiver, "deliveries", lambda *arguments: [
+            dataclasses.replace(delivery, body=delivery.body.replace(b'"4711"', b'"4712"')) for delivery in deliveries(*arguments)])
+        with deploy(Options()) as deployment:
+            for view, fault in faults.items():
+                with self.subTest(view):
+                    steps = HISTORY + [Request(CHECK, view)]
+                    self.assertEqual(runner.replay(deployment, 0, steps).differences, [])
+                    with fault:
+                        self.assertEqual({difference.view for difference in runner.replay(deployment, 0, steps).differences}, {view})
+
+    def test_a_wrong_rule_is_found_and_shrunk(self):
+        room = rules.room
+
+        def room_without_overdraft(settings, totals, side):
+            return room(dataclasses.replace(settings, overdraft=0), totals, side)
+
+        with mock.patch.object(rules, "room", room_without_overdraft):
+            summary = runner.run_seeds(Options(), range(1, 25), jobs=12, keep_going=True)
+            failures = [failure for kind, failure in summary.failures.items() if kind.endswith("balances.overdraft_left")]
+            self.assertTrue(failures, list(summary.failures))
+            with deploy(Options()) as deployment:
+                shrunk = runner.shrink_failure(deployment, max(failures, key=lambda failure: len(failure.steps)), jobs=12)
+                printed = runner.describe(shrunk, "run.py")
+                steps = [Request.parse(line) for line in printed.splitlines() if not line.startswith("#")]
+                self.assertIsNotNone(runner.replay(deployment, 0, steps).find(shrunk.difference.kind), printed)
+        self.assertLessEqual(len(steps), 4, printed)
+        self.assertIn('"overdraft"', printed.splitlines()[-1] + printed.splitlines()[-2])
+
+
+class Parts(unittest.TestCase):
+    def test_the_shrinker_keeps_only_the_steps_and_members_that_matter(self):
+        steps = [Request("PATCH", f"/l/accounts/a{n}", {"frozen": "both", "low_balance": "1"}) for n in range(40)]
+
+        def fails(candidate):
+            return {"a3", "a29"} <= {step.parts[2] for step in candidate if "frozen" in step.body}
+
+        self.assertEqual([str(step) for step in shrink(steps, fails, jobs=3)],
+                         ['PATCH /l/accounts/a3 {"frozen": "both"}', 'PATCH /l/accounts/a29 {"frozen": "both"}'])
+
+    def test_closed_days_keep_their_bounds_under_a_new_calendar(self):
+        day = datetime.date(2025, 3, 31)
+        old = Calendar("America/New_York", "17:00")
+        new = Calendar("Pacific/Pago_Pago", "04:00", closed=(day, old))
+        self.assertEqual(format_time(new.end_of(day)), "2025-03-31T21:00:00.000000Z")
+        self.assertEqual(new.day_of(parse_time("2025-03-31T20:59:59Z")), day)
+        self.assertEqual(str(new.day_of(parse_time("2025-03-31T21:00:00Z"))), "2025-04-01")
+        self.assertEqual(format_time(new.end_of(datetime.date(2025, 4, 1))), "2025-04-02T15:00:00.000000Z")
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,82 @@
+"""Mixes the actions into a history."""
+import dataclasses
+from collections.abc import Callable, Iterator
+
+from generator import administration, combinations, follow_ups, payments
+from generator.chooser import Chooser
+from protocol import CHECK, Json, Request
+from reference.state import World
+
+Action = Callable[[Chooser], Iterator[Request]]
+
+# Views that build an index or read a cache. Checking them within a history shows whether later writes keep those right.
+_EARLY_VIEWS = ("statements", "balances", "trial-balance", "lists", "account-search", "accounts")
+
+
+def _check_view(choose: Chooser) -> Iterator[Request]:
+    yield Request(CHECK, choose.pick(_EARLY_VIEWS))
+
+
+def _repeat(choose: Chooser) -> Iterator[Request]:
+    """An earlier request: unchanged, in other words that mean the same, or with another value."""
+    step = choose.pick([step for step in choose.steps if step.method == "POST" and not step.dry_run])
+    body = step.body or {}
+    changes: list[Json] = [{}]
+    if step.route == "POST /*/transfers":
+        changes += [{"pending": body.get("pending", False), "code": body.get("code")}, {"credit_ledger": body.get("credit_ledger", step.parts[0])},
+                    {"reference": "other"}, {"amount": min(int(body["amount"]), 2**53)}, choose.personal() if "id" in body else {}]
+    elif step.route.startswith("POST /*/trans") and step.parts[-1] in ("post", "void", "reverse"):
+        changes += [{"reference": body.get("reference")}, {"code": "other"}]
+    elif step.route == "POST /*/accounts":
+        changes += [{"normal_side": "credit"}, {"low_balance": "3"}, choose.personal()]
+    yield dataclasses.replace(step, body=step.body and body | choose.pick(changes), label=step.label and choose.new_label())
+
+
+# The action, its weight, and the features that it needs.
+ACTIONS: list[tuple[Action, float, set[str]]] = [
+    (payments.transfer, 10, set()),
+    (payments.transaction, 4, {"transactions"}),
+    (payments.batch, 3, {"batches"}),
+    (payments.schedule, 3, {"scheduled"}),
+    (payments.expiring_holds, 1.5, {"expiry"}),
+    (payments.cancel, 1.5, {"cancel"}),
+    (follow_ups.capture, 4, {"holds"}),
+    (follow_ups.void, 2, {"holds"}),
+    (follow_ups.void, 1, {"scheduled"}),
+    (follow_ups.refund, 6, {"refunds"}),
+    (follow_ups.refund_transaction, 3, {"refunds", "transactions"}),
+    (administration.create_ledger, 2, {"cross_ledger"}),
+    (administration.create_ledger_again, 0.4, {"repeats"}),
+    (administration.change_calendar, 2, {"calendar_changes"}),
+    (administration.change_search, 0.5, {"search"}),
+    (administration.close_period, 1.5, {"periods"}),
+    (administration.empty_sandbox, 0.7, {"sandbox"}),
+    (administration.create_webhook, 0.7, {"webhooks"}),
+    (administration.open_account, 1, set()),
+    (administration.change_account, 3, set()),
+    (administration.close_or_reopen_account, 2, {"closing"}),
+    (administration.erase_subject, 1, {"personal"}),
+    (combinations.calendar_change_under_scheduled_transfer, 1, {"calendar_changes", "scheduled"}),
+    (combinations.calendar_change_under_spending_limit, 1, {"calendar_changes", "spending"}),
+    (_repeat, 3, {"repeats"}),
+    (_check_view, 0.6, set()),
+]
+
+
+def _allows_dry_run(step: Request) -> bool:
+    return step.method != CHECK and step.route != "PATCH /*" and not step.route.endswith(("/batch", "/cancel", "/empty", "/webhooks", "/key"))
+
+
+def generate(seed: int, world: World, generated_ids: dict[str, str], old_release: bool) -> Iterator[Request]:
+    """The caller must apply each step to `world` before it asks for the next."""
+    choose = Chooser(seed, world, generated_ids, old_release)
+    actions, weights = zip(*[(action, weight) for action, weight, needs in ACTIONS if needs <= choose.features])
+    opening = [administration.create_ledger] * choose.pick((1, 2, 2))
+    for action in opening + choose.random.choices(actions, weights, k=choose.pick((12, 25, 40))):
+        for step in action(choose):
+            if _allows_dry_run(step) and choose.uses("dry_runs", 0.25):
+                yield dataclasses.replace(step, path=step.path + "?dry_run=true", label=None)
+                if action is not administration.create_ledger and choose.chance(0.25):
+                    continue
+            choose.steps.append(step)
+            yield step

@@ -1,0 +1,1 @@
+"""Runs histories against a cluster and the model, and shrinks those that fail."""

@@ -1,0 +1,64 @@
+"""The system under test: three nodes and a webhook receiver."""
+import collections
+import contextlib
+import dataclasses
+import os
+import sys
+import threading
+from collections.abc import Iterator
+
+from harness.client import Client, Connection
+from harness.receiver import Receiver
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "integration"))
+import cluster  # type: ignore  # noqa: E402
+
+SHARDS = 4
+
+
+@dataclasses.dataclass(frozen=True)
+class Options:
+    programs: str = cluster.BIN
+    old_release: bool = False  # Tolerate the absence of the fields and routes of format level 7.
+    check_contract: bool = False
+    patience_seconds: float = 60  # The deadline for what the cluster does asynchronously.
+
+
+class Deployment:
+    def __init__(self, nodes: cluster.Cluster, receiver: Receiver, options: Options) -> None:
+        self._nodes = nodes
+        self._runs: collections.Counter[int] = collections.Counter()
+        self._lock = threading.Lock()
+        self.receiver = receiver
+        self.options = options
+
+    def new_client(self, seed: int) -> Client:
+        """A client whose ledger names are not in use yet. The names decide on which shards accounts lie, so they depend on the seed."""
+        with self._lock:
+            self._runs[seed] += 1
+            run = f"Q{seed:06}R{self._runs[seed]:03}Z"
+        return Client(self._connect, len(self._nodes.names), run, _check_contract if self.options.check_contract else None)
+
+    def _connect(self, node: int) -> Connection:
+        return Connection(self._nodes.https[self._nodes.names[node]], self._nodes.tls, cluster.KEY)
+
+    def audit(self) -> str | None:
+        """Audits the whole journal, and returns what is wrong."""
+        for name, process in self._nodes.processes.items():
+            if process.poll() is not None:
+                return f"node {name} ended with {process.returncode}:\n{self._nodes.log(name)[-3000:]}"
+        done = self._nodes.ledgerctl("audit", "run", check=False)
+        return f"ledgerctl audit run ended with {done.returncode}:\n{done.stdout[-3000:]}{done.stderr[-3000:]}" if done.returncode else None
+
+
+def _check_contract(method: str, target: str, status: int, headers: dict[str, str], body: bytes) -> None:
+    cluster.check_answer(method, target, status, headers.get("content-type"), body)
+
+
+@contextlib.contextmanager
+def deploy(options: Options) -> Iterator[Deployment]:
+    cluster.BIN = options.programs
+    with cluster.Cluster(shards=SHARDS, extra_config={"webhooks": {"loopback_for_tests": True}}) as nodes, contextlib.closing(Receiver()) as receiver:
+        nodes.start()
+        nodes.wait_ready()
+        yield Deployment(nodes, receiver, options)

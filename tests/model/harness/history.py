@@ -1,0 +1,75 @@
+"""Runs one history in fresh ledgers."""
+import contextlib
+import dataclasses
+import time
+from collections.abc import Callable, Iterable
+
+from harness.deployment import Deployment
+from harness.session import Difference, Diverged, Session, Stop
+from harness.settling import await_expiries
+from harness.steps import execute
+from protocol import CHECK, SECOND, Request, wall_clock
+from reference.state import World
+from views.catalog import VIEWS
+
+# The generator puts every boundary in time on a quarter of an hour: ends of days, effective times, hourly tries of scheduled transfers.
+QUARTER_HOUR = 900 * SECOND
+_MARGIN = 2 * SECOND
+
+# Produces the steps one by one. It may look at the model and at the generated ids in between.
+Script = Callable[[World, dict[str, str]], Iterable[Request]]
+
+
+@dataclasses.dataclass
+class Result:
+    seed: int
+    steps: list[Request]
+    differences: list[Difference]
+    requests: int
+    world: World
+
+    def find(self, kind: str) -> Difference | None:
+        return next((difference for difference in self.differences if difference.kind == kind), None)
+
+
+def run_history(deployment: Deployment, seed: int, script: Script, views: Iterable[str] = VIEWS, effort: int = 1) -> Result:
+    """The model's time stands still. So a run that crosses a quarter of an hour is discarded, whatever its result, and made again."""
+    for _ in range(3):
+        while not _MARGIN < wall_clock() % QUARTER_HOUR < QUARTER_HOUR - 2 * _MARGIN:
+            time.sleep(0.5)
+        result = _run(deployment, seed, script, views, effort)
+        if (wall_clock() + _MARGIN) // QUARTER_HOUR == result.world.now // QUARTER_HOUR:
+            return result
+    raise TimeoutError(f"seed {seed} does not finish within a quarter of an hour")
+
+
+def _run(deployment: Deployment, seed: int, script: Script, views: Iterable[str], effort: int) -> Result:
+    steps = []
+    with contextlib.closing(deployment.new_client(seed)) as client:
+        session = Session(deployment, client, World(wall_clock()), seed, effort)
+        try:
+            for step in script(session.world, session.generated_ids):
+                steps.append(step)
+                if step.method == CHECK:
+                    _check_view(session, step.path)
+                else:
+                    execute(session, step)
+            for view in views:
+                _check_view(session, view)
+        except (Stop, Diverged):
+            pass
+        except OSError as error:
+            session.report("connection failed", repr(error))
+            return Result(seed, steps, session.differences, client.requests, session.world)
+        for ledger, webhook in session.webhook_secrets:  # A cluster has room for 256.
+            session.send("DELETE", f"/{ledger}/webhooks/{webhook}")
+    return Result(seed, steps, session.differences, client.requests, session.world)
+
+
+def _check_view(session: Session, view: str) -> None:
+    await_expiries(session)
+    session.view = view
+    for ledger in list(session.world.ledgers.values()):
+        with contextlib.suppress(Stop):
+            VIEWS[view](session, ledger)
+    session.view = "write"

@@ -1,0 +1,69 @@
+"""Waits for what the cluster does by itself, and brings the model to the same point."""
+from harness.session import Diverged, Session
+from protocol import Json, parse_time
+from reference import background, booking
+from reference.state import Transfer
+
+
+def _await(session: Session, transfer: Transfer, what: str, status: str, or_declined: bool = False) -> Json:
+    def is_declined(document: Json) -> bool:
+        return or_declined and document["status"] == "planned" and document["last_refusal"] is not None
+
+    def has_changed(document: Json) -> bool:
+        return document["status"] != transfer.status or is_declined(document)
+
+    path = f"/{transfer.ledger}/transfers/{transfer.id}"
+    document = session.wait(lambda: session.get(what, path), has_changed)
+    if document["status"] != status and not is_declined(document):
+        session.report(f"{what}: expected {status}, got {document['status']}", f"GET {path}: {document}")
+        raise Diverged
+    return document
+
+
+def await_expiries(session: Session) -> None:
+    for hold in [transfer for transfer in session.world.transfers() if background.expires_soon(transfer)]:
+        _await(session, hold, "hold past its timeout", "posted" if hold.captured else "expired")
+        background.expire(session.world, hold)
+
+
+def await_scheduled_transfers(session: Session) -> None:
+    world = session.world
+    for plan in background.open_plans(world, "over"):
+        _await(session, plan, "scheduled transfer past its last day", "lapsed")
+        background.lapse(world, plan)
+    due = [plan for plan in background.open_plans(world, "due") if plan.last_decline is None]
+    if not due:
+        return
+    payments, declines = [], {}
+    for plan in due:
+        document = _await(session, plan, "scheduled transfer that is due", "executed", or_declined=True)
+        if document["status"] == "executed":
+            payment = session.get("scheduled payment", f"/{plan.ledger}/transfers/{document['resolved_by']}")
+            payments.append((parse_time(payment["committed_at"]), payment["id"], plan))
+        else:
+            declines[plan] = document["last_refusal"]
+    _apply_tries(session, payments, declines)
+    booking.loosen_concurrent_notices(world)
+
+
+def _apply_tries(session: Session, payments: list[tuple[int, str, Transfer]], declines: dict[Transfer, str]) -> None:
+    """Tries run concurrently. Payments count in the order of their commit times, and a decline must be right at some point in between."""
+    world = session.world
+    while True:
+        for plan, code in list(declines.items()):
+            if code in [rule.code for rule in background.broken_rules(world, plan, code)]:
+                background.decline_payment(world, plan, declines.pop(plan))
+        if not payments:
+            break
+        earliest = min(committed_at for committed_at, _, _ in payments)
+        payment = next((p for p in payments if p[0] == earliest and not background.broken_rules(world, p[2], None)), None)
+        if payment is None:
+            session.report("scheduled payment breaks a rule", f"one of {[plan.id for _, _, plan in payments]}")
+            raise Diverged
+        payments.remove(payment)
+        committed_at, payment_id, plan = payment
+        background.pay(world, plan, payment_id, committed_at)
+        session.generated_ids[f"payment-of-{plan.id}-in-{plan.ledger.removesuffix('{run}')}"] = payment_id
+    for plan, code in declines.items():
+        session.report(f"scheduled payment was wrongly declined with {code}", f"{plan.id}")
+        raise Diverged

@@ -1,0 +1,80 @@
+"""Sends a write to the cluster, applies it to the model, and compares the response with the prediction."""
+import dataclasses
+import re
+
+from harness.session import Diverged, Session
+from harness.settling import await_expiries, await_scheduled_transfers
+from protocol import Request, Response, parse_time
+from reference import background, routes
+from reference.outcome import Observed
+
+_LABEL = re.compile(r"\{(?!run\})([^{}]+)\}")
+
+
+def execute(session: Session, step: Request) -> None:
+    """Skips a step that names an id that was not generated, as happens while a history is shrunk."""
+    if any(label not in session.generated_ids for label in _LABEL.findall(step.path)):
+        return
+    request = dataclasses.replace(step, path=_LABEL.sub(lambda label: session.generated_ids[label[1]], step.path))
+    if not routes.is_specified(session.world, request):
+        return
+    if not _resolves_expiring_hold(session, request):
+        await_expiries(session)
+    response = _send(session, request)
+    session.sent.append(request)
+    _compare(session, request, response)
+    if step.label and response.status == 201:
+        session.generated_ids[step.label] = response.body["id"]
+    if "secret" in response.body:
+        session.webhook_secrets[request.parts[0], response.body["id"]] = response.body["secret"]
+    await_scheduled_transfers(session)
+
+
+def _resolves_expiring_hold(session: Session, request: Request) -> bool:
+    """Only such a request may race with an expiry: its outcome depends on nothing but its own hold."""
+    if request.route not in ("POST /*/transfers/*/post", "POST /*/transfers/*/void") or request.parts[0] not in session.world.ledgers:
+        return False
+    hold = session.world.ledgers[request.parts[0]].transfer(request.parts[2])
+    return hold is not None and background.expires_soon(hold)
+
+
+def _send(session: Session, request: Request) -> Response:
+    response = session.send(request.method, request.path, request.body)
+    if response.status == 202 and request.route == "POST /*/periods":  # The report is made asynchronously.
+        path = f"{request.path}/{response.body['through']}"
+        closed = session.wait(lambda: session.read("period", path), _is_closed)
+        return dataclasses.replace(closed, status=201)
+    return response
+
+
+def _is_closed(period: Response) -> bool:
+    return bool(period.body["status"] == "closed")
+
+
+def _commit_times(session: Session, request: Request, response: Response) -> dict[str, int]:
+    """The results of a batch have no times."""
+    if request.parts[2:] != ["batch"]:
+        return {}
+    member = "created_at" if request.parts[1] == "accounts" else "committed_at"
+    new = [item["id"] for item in response.body.get("data", [])
+           if item["status"] in ("opened", "posted", "pending", "planned") and not item.get("replayed")]
+    return {name: parse_time(session.get("item of a batch", request.path.removesuffix("batch") + name)[member]) for name in new}
+
+
+def _compare(session: Session, request: Request, response: Response) -> None:
+    seen = Observed(response.sent_at, response.received_at, response.status, response.code, response.body, _commit_times(session, request, response))
+    expected = routes.apply(session.world, request, seen)
+    what = request.route + " (dry run)" * request.dry_run
+    if expected.verdict != response.verdict:
+        session.report(f"{what}: expected {expected.verdict}, got {response.verdict}", f"{request}: {response.text[:600]}")
+        if request.dry_run or {expected.status, response.status} <= {400, 404, 410}:
+            return  # Neither side has changed.
+        raise Diverged
+    if expected.first_rule:
+        session.report(f"order of checks: {response.code} before {expected.first_rule}", f"{request}: {response.text[:600]}")
+    before = len(session.differences)
+    session.compare(f"{what} {expected.verdict}", str(request), expected.body, response.body)
+    if len(session.differences) > before and response.status < 400 and not request.dry_run:
+        raise Diverged
+    if expected.replayed not in (None, response.replayed):
+        session.report(f"{what} {expected.verdict}: Idempotent-Replayed", f"{request}: expected {expected.replayed}")

@@ -1,0 +1,87 @@
+"""Stores the outcome of a transaction in the world."""
+from patterns import ANYTHING
+from protocol import Json
+from reference import rules
+from reference.state import Account, Decline, Notice, Posting, Transaction, Transfer, World
+
+FIRST_STATUS = {"hold": "pending", "plan": "planned"}
+
+
+def store_decline(world: World, transaction: Transaction, decline: Decline) -> None:
+    mark_declined(world, transaction, decline)
+    store(world, transaction)
+
+
+def mark_declined(world: World, transaction: Transaction, decline: Decline) -> None:
+    transaction.decline = decline
+    transaction.keeps_details = (rules.ORDER.index(decline.code) >= rules.ORDER.index("refund_exceeds_payment")
+                                 or "refundable" in decline.details or world.ledgers[transaction.ledger].search["refused"])
+    for transfer in transaction.transfers:
+        transfer.status = "refused"
+
+
+def store(world: World, transaction: Transaction) -> None:
+    transaction.step = world.step
+    world.journal.append(transaction)
+    if transaction.id is not None:
+        world.ledgers[transaction.ledger].transactions[transaction.id] = transaction
+
+
+def commit(world: World, transaction: Transaction, committed_at: int | None) -> None:
+    transaction.committed_at = committed_at
+    store(world, transaction)
+    balances_before: dict[Account, int] = {}
+    for transfer in transaction.transfers:
+        for side, key in transfer.sides:
+            account = world.account(key)
+            assert account is not None
+            balances_before.setdefault(account, account.balance(account.totals.debits, account.totals.credits))
+            rules.add_to_totals(account, account.totals, transfer, side)
+            if transfer.kind in ("move", "post", "reverse"):
+                account.postings.append(Posting(transfer, side, account.settings))
+        transfer.status = FIRST_STATUS.get(transfer.kind, "posted")
+        transfer.remaining = transfer.amount if transfer.kind == "hold" else 0
+        if transfer.follows:
+            _update_target(transfer, transfer.follows)
+    for account, before in balances_before.items():
+        _notice_low_balance(world, transaction, account, before)
+
+
+def _update_target(transfer: Transfer, target: Transfer) -> None:
+    if transfer.kind == "reverse":
+        target.refunds.append(transfer)
+        return
+    target.expired = transfer.kind == "expire"
+    if not target.expired:
+        target.resolved_by = transfer
+    if target.kind == "plan":
+        target.status = "voided" if transfer.kind == "void" else "executed"
+        return
+    target.remaining -= rules.released(transfer)
+    if transfer.kind == "post":
+        target.captured += transfer.amount
+        target.last_capture = transfer
+    if target.remaining == 0:
+        target.status = "posted" if target.captured else "voided" if transfer.kind == "void" else "expired"
+
+
+def _notice_low_balance(world: World, transaction: Transaction, account: Account, before: int) -> None:
+    threshold = account.settings.low_balance
+    after = account.balance(account.totals.debits, account.totals.credits)
+    if threshold is not None and after < threshold <= before:
+        pattern = {"account": account.key[1], "asset": account.asset, "threshold": str(threshold), "balance": str(after),
+                   "transaction_id": transaction.id}
+        world.notices.append(Notice("balance_low", account.key[0], world.step, (account.key,), pattern, owner=transaction.ledger))
+
+
+def loosen_concurrent_notices(world: World) -> None:
+    """Call after a step that committed several transactions. Which of them took a balance below its threshold depends on their order."""
+    for account in world.accounts():
+        concurrent = {posting.transfer.transaction for posting in account.postings if posting.transfer.transaction.step == world.step}
+        if len(concurrent) < 2 or account.settings.low_balance is None:
+            continue
+        world.notices = [notice for notice in world.notices
+                         if (notice.type, notice.step, notice.accounts) != ("balance_low", world.step, (account.key,))]
+        for transaction in concurrent:
+            pattern: Json = {"account": account.key[1], "balance": ANYTHING, "transaction_id": transaction.id}
+            world.notices.append(Notice("balance_low", account.key[0], world.step, (account.key,), pattern, False, transaction.ledger))

@@ -1,0 +1,72 @@
+"""Captures, voids and refunds."""
+from protocol import Json, Request, parse_time
+from reference.bodies import normal_form
+from reference.outcome import Expected, Observed, problem
+from reference.state import Ledger, Transaction, Transfer, World
+from reference.writes import Write
+
+
+def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) -> Expected:
+    _, _, target_id, kind = request.parts
+    fields = normal_form(request.body or {}, ledger.id)
+    content = (kind, target_id, fields)
+    write = Write(world, ledger, request, seen)
+    target = ledger.transfer(target_id)
+
+    def build() -> Transaction | Expected:
+        if target is None:
+            return problem(404, "transfer_not_found")
+        earlier = _took_effect(target, kind)
+        if write.id is None and earlier and earlier.transaction.content == content:
+            return write.respond(earlier.transaction, replayed=True)
+        return Transaction(ledger.id, write.id, content, [_new_follow_up(world, kind, target, fields)])
+
+    return write.run(content, build)
+
+
+def _took_effect(target: Transfer, kind: str) -> Transfer | None:
+    """The request that a request without an id may repeat."""
+    if kind == "reverse":
+        return target.refunds[-1] if target.refunds else None
+    return target.resolved_by if target.status != "pending" and not target.expired else None
+
+
+def _new_follow_up(world: World, kind: str, target: Transfer, fields: Json) -> Transfer:
+    if kind != "reverse":
+        return Transfer(target.ledger, kind, target.debit, target.credit, fields.get("amount", target.remaining) if kind == "post" else 0,
+                        fields, target)
+    amount = target.refundable if "rest" in fields else fields.get("amount", target.amount)
+    refund = Transfer(target.ledger, kind, target.credit, target.debit, amount, fields, target)
+    if not refund.is_dated:
+        refund.fields = fields | _future_date(world, target)
+        refund.inherits_date = refund.is_dated
+    return refund
+
+
+def _future_date(world: World, payment: Transfer) -> Json:
+    """A refund without a date takes the date of its payment if that has not come yet."""
+    if "effective_at" in payment.fields and parse_time(payment.fields["effective_at"]) > world.now:
+        return {"effective_at": payment.fields["effective_at"]}
+    if "effective_date" in payment.fields and any(world.day_of(payment, name) > world.today(name) for name in payment.ledgers):
+        return {"effective_date": payment.fields["effective_date"]}
+    return {}
+
+
+def refund_transaction(world: World, ledger: Ledger, request: Request, seen: Observed) -> Expected:
+    fields = normal_form(request.body or {}, ledger.id)
+    amounts = {name: int(amount) for name, amount in fields.pop("transfers", {}).items()}
+    write = Write(world, ledger, request, seen)
+    content = ("reverse transaction", request.parts[2], fields, amounts)
+
+    def build() -> Transaction | Expected:
+        target = ledger.transactions.get(request.parts[2])
+        if target is None or not target.transfers:
+            return problem(404, "transfer_not_found")
+        # A leg that is left out goes back as one part of its full amount.
+        refunds = [_new_follow_up(world, "reverse", leg, fields | {"amount": amounts.get(leg.id, leg.amount)})
+                   for leg in reversed(target.transfers) if amounts.get(leg.id) != 0]
+        if not refunds or set(amounts) - {leg.id for leg in target.transfers}:
+            return problem(400, "invalid_field")
+        return Transaction(ledger.id, write.id, content, refunds)
+
+    return write.run(content, build)

@@ -1,0 +1,54 @@
+"""The entry point of the model: applies a request to the world and predicts its response."""
+from collections.abc import Callable
+
+from protocol import Request
+from reference import accounts, background, follow_ups, ledgers, personal, transfers
+from reference.outcome import Expected, Observed, problem
+from reference.state import Ledger, World
+
+ROUTES: dict[str, Callable[[World, Ledger, Request, Observed], Expected]] = {
+    "PATCH /*": ledgers.change_ledger,
+    "POST /*/periods": ledgers.close_period,
+    "POST /*/empty": ledgers.empty_sandbox,
+    "POST /*/webhooks": ledgers.create_webhook,
+    "POST /*/accounts": accounts.open_account,
+    "POST /*/accounts/batch": accounts.open_accounts,
+    "PATCH /*/accounts/*": accounts.change_account,
+    "DELETE /*/subjects/*/key": personal.erase,
+    "POST /*/transfers": transfers.post,
+    "POST /*/transactions": transfers.post,
+    "POST /*/transfers/batch": transfers.post_batch,
+    "POST /*/transfers/*/cancel": transfers.cancel,
+    "POST /*/transactions/*/cancel": transfers.cancel,
+    "POST /*/transfers/*/post": follow_ups.follow_up,
+    "POST /*/transfers/*/void": follow_ups.follow_up,
+    "POST /*/transfers/*/reverse": follow_ups.follow_up,
+    "POST /*/transactions/*/reverse": follow_ups.refund_transaction,
+}
+
+
+def apply(world: World, request: Request, seen: Observed) -> Expected:
+    world.step += 1
+    if not request.parts:
+        return ledgers.create_ledger(world, request)
+    ledger = world.ledgers.get(request.parts[0])
+    return ROUTES[request.route](world, ledger, request, seen) if ledger else problem(404, "ledger_not_found")
+
+
+def is_specified(world: World, request: Request) -> bool:
+    """False for the few requests whose effect the manual leaves open. They are not sent."""
+    ledger = world.ledgers.get(request.parts[0]) if request.parts else None
+    if ledger is None:
+        return True
+    if request.route == "PATCH /*":
+        # Tries are numbered by the hours since `due_at`. If that moves, a declined payment may be tried again at any time.
+        calendar = ledgers.changed_calendar(ledger, request.body or {})
+        return calendar == ledger.calendar or not any(
+            plan.status == "planned" and plan.last_decline and plan.debit[0] == ledger.id and background.phase(plan, calendar, world.now) == "due"
+            for plan in world.transfers())
+    if request.route == "POST /*/transfers/*/cancel":
+        stored = ledger.transactions.get(request.parts[2])
+        return stored is None or len(stored.transfers) < 2
+    if request.route == "POST /*/empty":
+        return not ledger.webhooks  # What a webhook had not read yet is lost.
+    return True

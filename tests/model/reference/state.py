@@ -1,0 +1,228 @@
+"""Everything that the model remembers."""
+import dataclasses
+from collections.abc import Iterator
+from typing import Any
+
+from protocol import Json, parse_time
+from reference.business_days import Calendar, Date
+
+AccountKey = tuple[str, str]  # The ledger and the account's id.
+
+DEBIT_LIMIT = "debits_must_not_exceed_credits"
+CREDIT_LIMIT = "credits_must_not_exceed_debits"
+NO_SEARCH: Json = {"metadata": [], "reference": False, "amount": False, "refused": False}
+
+
+@dataclasses.dataclass
+class Totals:
+    debits: int = 0
+    credits: int = 0
+    debits_pending: int = 0
+    credits_pending: int = 0
+    spent: int = 0  # A history lies within one business day, so one sum serves the day and the month.
+
+
+@dataclasses.dataclass
+class Settings:
+    """What PATCH can change on an account."""
+
+    limit: str = "none"
+    overdraft: int = 0
+    metadata: Json = dataclasses.field(default_factory=dict)
+    frozen: str = "none"
+    status: str = "open"
+    spending: dict[str, int] = dataclasses.field(default_factory=dict)
+    low_balance: int | None = None
+    subject: str | None = None
+    personal: Json | None = None
+
+
+@dataclasses.dataclass(eq=False)
+class Account:
+    key: AccountKey
+    asset: str
+    normal_side: str
+    settings: Settings
+    opened_with: Settings
+    created_at: int = 0
+    version: int = 1
+    totals: Totals = dataclasses.field(default_factory=Totals)
+    spent_margin: int = 0  # How much more than `totals.spent` a recounted window may hold (docs/corrections.md, rule 12).
+    postings: "list[Posting]" = dataclasses.field(default_factory=list)
+
+    def balance(self, debits: int, credits: int) -> int:
+        return debits - credits if self.normal_side == "debit" else credits - debits
+
+    def available(self, totals: Totals) -> int:
+        held = totals.credits_pending if self.normal_side == "debit" else totals.debits_pending
+        return self.balance(totals.debits, totals.credits) - held
+
+    @property
+    def spending_side(self) -> str:
+        return "credit" if self.normal_side == "debit" else "debit"
+
+
+@dataclasses.dataclass
+class Decline:
+    code: str
+    details: Json = dataclasses.field(default_factory=dict)  # A pattern for the members of `RefusalFigures`.
+    leg: int = 0
+    certain: bool = True  # False where the rules allow both outcomes.
+
+
+@dataclasses.dataclass(eq=False)
+class Transfer:
+    ledger: str  # The ledger that owns the id.
+    kind: str  # move, hold, post, void, expire, reverse or plan
+    debit: AccountKey
+    credit: AccountKey
+    amount: int
+    fields: Json  # The request's fields in normal form.
+    follows: "Transfer | None" = None  # For the payment of a scheduled transfer, that scheduled transfer.
+    transaction: "Transaction" = dataclasses.field(init=False, repr=False)
+    status: str = "posted"
+    resolved_by: "Transfer | None" = None
+    last_capture: "Transfer | None" = None
+    captured: int = 0
+    expired: bool = False  # A hold that was captured in part stays `posted` when the rest expires.
+    remaining: int = 0
+    refunds: "list[Transfer]" = dataclasses.field(default_factory=list)
+    last_decline: str | None = None  # Of a scheduled transfer.
+    inherits_date: bool = False  # Of a refund whose date in `fields` is that of its payment.
+
+    @property
+    def id(self) -> str | None:
+        owner = self.transaction
+        return owner.id if owner.id is None or len(owner.transfers) == 1 else f"{owner.id}~{owner.transfers.index(self)}"
+
+    @property
+    def ledgers(self) -> set[str]:
+        return {self.ledger, self.debit[0], self.credit[0]}
+
+    @property
+    def sides(self) -> tuple[tuple[str, AccountKey], ...]:
+        return ("debit", self.debit), ("credit", self.credit)
+
+    @property
+    def refundable(self) -> int:
+        return self.amount - sum(refund.amount for refund in self.refunds)
+
+    @property
+    def is_partial_refund(self) -> bool:
+        return self.kind == "reverse" and ("amount" in self.fields or "rest" in self.fields)
+
+    @property
+    def is_dated(self) -> bool:
+        return "effective_date" in self.fields or "effective_at" in self.fields
+
+
+@dataclasses.dataclass(eq=False)
+class Transaction:
+    """The outcome that is stored under an id. A cancelled id has no transfers."""
+
+    ledger: str
+    id: str | None  # None where the server generated an id and did not return it.
+    content: Any  # Two requests are the same if these are equal.
+    transfers: list[Transfer]
+    decline: Decline | None = None
+    keeps_details: bool = False
+    committed_at: int | None = None
+    sent_at: int = 0
+    step: int = 0  # Transactions of one step ran concurrently.
+
+    def __post_init__(self) -> None:
+        for transfer in self.transfers:
+            transfer.transaction = self
+
+
+@dataclasses.dataclass
+class Posting:
+    transfer: Transfer
+    side: str
+    settings: Settings  # Of the account at that time.
+
+    @property
+    def committed_at(self) -> int:
+        return self.transfer.transaction.committed_at or 0
+
+
+@dataclasses.dataclass
+class Notice:
+    """An event that is not a transaction."""
+
+    type: str
+    ledger: str
+    step: int
+    accounts: tuple[AccountKey, ...]
+    pattern: Json
+    certain: bool = True
+    owner: str | None = None  # The ledger of the transaction that caused it.
+
+
+@dataclasses.dataclass
+class Period:
+    start: Date | None
+    through: Date
+    ends_at: int
+    report_sha256: str | None
+
+
+@dataclasses.dataclass
+class Webhook:
+    fields: Json
+    step: int
+
+
+@dataclasses.dataclass(eq=False)
+class Ledger:
+    id: str
+    created_with: Json
+    calendar: Calendar
+    search: Json
+    generation: int = 1
+    accounts: dict[str, Account] = dataclasses.field(default_factory=dict)
+    transactions: dict[str, Transaction] = dataclasses.field(default_factory=dict)
+    periods: list[Period] = dataclasses.field(default_factory=list)
+    webhooks: dict[str, Webhook] = dataclasses.field(default_factory=dict)
+    # `active`, `forgotten`, or `unknown` if only a request that stored nothing could have created the key.
+    subjects: dict[str, str] = dataclasses.field(default_factory=dict)
+
+    @property
+    def is_sandbox(self) -> bool:
+        return bool(self.created_with["sandbox"])
+
+    def transfer(self, transfer_id: str) -> Transfer | None:
+        transaction = self.transactions.get(transfer_id.partition("~")[0])
+        return next((t for t in transaction.transfers if t.id == transfer_id), None) if transaction else None
+
+
+@dataclasses.dataclass
+class World:
+    now: int  # When the history began. No business day begins or ends while it runs.
+    step: int = 0
+    ledgers: dict[str, Ledger] = dataclasses.field(default_factory=dict)
+    journal: list[Transaction] = dataclasses.field(default_factory=list)
+    notices: list[Notice] = dataclasses.field(default_factory=list)
+
+    def account(self, key: AccountKey) -> Account | None:
+        return self.ledgers[key[0]].accounts.get(key[1]) if key[0] in self.ledgers else None
+
+    def accounts(self) -> Iterator[Account]:
+        return (account for ledger in self.ledgers.values() for account in ledger.accounts.values())
+
+    def transfers(self) -> Iterator[Transfer]:
+        return (transfer for transaction in self.journal for transfer in transaction.transfers)
+
+    def calendar(self, ledger: str) -> Calendar:
+        return self.ledgers[ledger].calendar if ledger in self.ledgers else Calendar()
+
+    def today(self, ledger: str) -> Date:
+        return self.calendar(ledger).day_of(self.now)
+
+    def day_of(self, transfer: Transfer, ledger: str) -> Date:
+        """The transfer's business day in a ledger."""
+        named = transfer.fields.get("effective_date") or transfer.fields.get("execute_on")
+        if named:
+            return Date.fromisoformat(named)
+        at = transfer.fields.get("effective_at")
+        return self.calendar(ledger).day_of(parse_time(at) if at else self.now)

@@ -1,0 +1,25 @@
+"""All views by name, in the order in which they are checked after a history."""
+from collections.abc import Callable
+
+from harness.session import Session
+from reference.state import Ledger
+from views import accounts, cursors, events, exports, lists, periods, replays, statements, transfers, webhooks
+
+READS: dict[str, Callable[[Session, Ledger], None]] = {
+    "accounts": accounts.check_accounts,
+    "holds": accounts.check_holds,
+    "personal": accounts.check_personal_data,
+    "transfers": transfers.check_transfers,
+    "statements": statements.check_statements,
+    "balances": periods.check_past_balances,
+    "trial-balance": periods.check_trial_balance,
+    "periods": periods.check_periods,
+    "lists": lists.check_transfer_lists,
+    "account-search": lists.check_account_search,
+    "exports": exports.check_exports,
+    "events": events.check_events,
+    "webhooks": webhooks.check_webhooks,
+}
+
+# The last two send writes.
+VIEWS = READS | {"replays": replays.check_replays, "cursors": cursors.check_cursors}

@@ -1,0 +1,21 @@
+"""Transfers and transactions, read by id."""
+from harness.session import Session
+from reference import documents
+from reference.state import Ledger
+
+
+def check_transfers(session: Session, ledger: Ledger) -> None:
+    world = session.world
+    for name, transaction in ledger.transactions.items():
+        what = f"decline {transaction.decline.code}" if transaction.decline else "booked" if transaction.transfers else "cancelled"
+        if len(transaction.transfers) > 1 or session.random.random() < 0.2:
+            session.check(what, f"/{ledger.id}/transactions/{name}", documents.transaction_now(world, transaction))
+        elif not transaction.transfers:
+            session.check(what, f"/{ledger.id}/transfers/{name}", {"id": name, "status": "cancelled"})
+        for transfer in session.sample(transaction.transfers, 1):
+            session.check(what, f"/{ledger.id}/transfers/{transfer.id}", documents.transfer_now(world, transfer, ledger.id))
+    # Ids of dry runs, of rejected requests and of other ledgers.
+    bodies = [request.body or {} for request in session.sent if request.parts[1:2] in (["transfers"], ["transactions"])]
+    unused = sorted({body["id"] for body in bodies if "id" in body} - set(ledger.transactions))
+    for name in session.sample(unused, 2):
+        session.check_error("unused id", f"/{ledger.id}/transactions/{name}", "404 transfer_not_found")
