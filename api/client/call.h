@@ -31,11 +31,16 @@ struct ClientCall {
   bool over = false;
   bool own = false;  // the client's, not its user's
   bool may_have_had_effect = false;
+  bool overlapped = false;  // two of its attempts were in flight at the same time
   bool hedges = false;
   bool shed = false;              // overload or a quota stood against it last
   std::optional<size_t> late_at;  // the door that had it when a second one was asked
   std::string location;           // of a 202: to be read before the request is sent again
+  std::string doubt;              // what had gone wrong last when the first rejection of an unsure call came
   std::string trouble;            // what went wrong last
+
+  /// It is a write, and an attempt other than the one that is being judged may have had an effect, or may still have one.
+  bool unsure() const { return kind != WriteKind::kNone && (may_have_had_effect || places > 1); }
 };
 
 inline std::string_view MethodName(HttpMethod method) {

@@ -46,8 +46,8 @@ bool MayRepeat(const ClientRequest& request) {
 bool MayHideEffect(const ClientCall& call, const ClientResponse& response) {
   if (call.kind == WriteKind::kNone || response.status == 429) return false;
   const std::string code = ProblemCode(response.body);
-  // Hedged attempts ran at the same time under one id, so one of them may have carried on what the other began.
-  if (call.late_at.has_value()) return code != "door_busy";
+  // Two attempts ran at the same time under one id, so one of them may have carried on what the other began.
+  if (call.overlapped) return code != "door_busy";
   return call.kind == WriteKind::kAdministrative && code == "unavailable";
 }
 
@@ -412,8 +412,7 @@ void Client::Pool::Judge(CallPtr call, const ClientConnection& from, ClientRespo
   if (response.status == 429 || (response.status >= 500 && SaysRetryable(response.body))) {
     if (MayHideEffect(*call, response)) call->may_have_had_effect = true;
     // A write that must not be repeated is sent again only while it is certain that nothing happened.
-    const bool unsure = call->kind != WriteKind::kNone && call->may_have_had_effect;
-    if (unsure && !MayRepeat(call->request)) {
+    if (call->unsure() && !MayRepeat(call->request)) {
       Blame(*call, DescribeProblem(response.status, response.body));
       return GiveUp(std::move(call));
     }
@@ -425,8 +424,7 @@ void Client::Pool::Judge(CallPtr call, const ClientConnection& from, ClientRespo
   answer.replayed = response.replayed;
   answer.endpoint = from.endpoint;
   if (IsFault(*call, answer)) return TakeFault(std::move(call), std::move(answer));
-  const bool unsure = call->kind != WriteKind::kNone && (call->may_have_had_effect || call->places > 1);
-  if (unsure && answer.http_status >= 300 && !IsRecordedDecline(answer))
+  if (call->unsure() && answer.http_status >= 300 && !IsRecordedDecline(answer))
     return TakeRejection(std::move(call), answer);
   if (call->hedges) NotePace(*call, from);
   Finish(std::move(call), std::move(answer));
@@ -450,7 +448,8 @@ void Client::Pool::TakeFault(CallPtr call, ClientAnswer answer) {
 /// This attempt had no effect, but another one may have. Asking again gets past a proxy's error. It also shows whether a server that does
 /// not send `recorded` has stored its decline, because a stored decline comes back as a replay.
 void Client::Pool::TakeRejection(CallPtr call, const ClientAnswer& answer) {
-  Blame(*call, absl::StrCat("an earlier attempt may have had an effect; the last one got ",
+  if (call->doubt.empty()) call->doubt = call->trouble.empty() ? "no response" : call->trouble;
+  Blame(*call, absl::StrCat("an earlier attempt may have had an effect: ", call->doubt, "; the last one got ",
                             DescribeProblem(answer.http_status, answer.body)));
   if (UnderWayElsewhere(*call)) return;
   if (!MayRepeat(call->request) || ++call->rejections >= kFaultsMax) return GiveUp(std::move(call));
@@ -540,7 +539,7 @@ void Client::Pool::MoveExchanges(size_t index, const DoorTrouble& why) {
   }
   for (CallPtr& call : moving) {
     Blame(*call, absl::StrCat(endpoints_[index]->address.url, ": ", why.text));
-    call->may_have_had_effect = true;
+    call->overlapped = true;
     call->endpoint = Other(index);
     ++call->places;
     ++counters_.failovers;
@@ -554,6 +553,7 @@ void Client::Pool::Hedge(int64_t now_us) {
     const std::optional<size_t> other = UpEndpoint(Other(call->endpoint), now_us, call->endpoint);
     if (!other.has_value() || !endpoints_[*other]->watch.up() || !budget_.TakeIfSpare(now_us)) continue;
     call->late_at = std::exchange(call->endpoint, *other);
+    call->overlapped = true;
     ++call->places;
     ++counters_.retries;
     endpoints_[*other]->queue.push_back(std::move(call));
@@ -665,7 +665,7 @@ void Client::Pool::GiveUp(CallPtr call) {
 void Client::Pool::Finish(CallPtr call, ClientAnswer answer) {
   answer.attempts = call->attempts;
   answer.last_http_status = call->last_http_status;
-  answer.unsure = call->kind != WriteKind::kNone && call->may_have_had_effect;
+  answer.unsure = call->unsure();
   if (answer.unsure && answer.failure.ok() && call->kind == WriteKind::kBatch)
     MarkUnrecordedItemsInDoubt(&answer.body);
   call->over = true;

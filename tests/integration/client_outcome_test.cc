@@ -58,11 +58,14 @@ class ClientOutcome : public testing::Test {
     return Connect({server.url()})->Call(std::move(request));
   }
 
-  /// The first endpoint holds its response back until the second one has responded to the hedged attempt.
-  ClientAnswer CallHedged(const std::string& first, const std::string& second) {
+  /// The first endpoint holds its response back until the second one has responded to another attempt.
+  ClientAnswer CallOverlapping(const std::string& first, const std::string& second,
+                               ClientRequest request = Post(kTransfers)) {
     std::promise<void> release;
     const auto serve = [](auto respond) {
-      return [respond](const std::string& asked) { return asked.ends_with("late") ? respond() : Posted(); };
+      return [respond](const std::string& asked) {
+        return asked.ends_with("late") ? respond() : Reply(200, R"({"id":"x","status":"posted","data":[]})");
+      };
     };
     ScriptedServer slow(Speech::kTls, files_, serve([&, released = release.get_future().share()] {
                           released.wait();
@@ -70,14 +73,11 @@ class ClientOutcome : public testing::Test {
                         }));
     ScriptedServer quick(Speech::kTls, files_, serve([&] { return second; }));
     const std::unique_ptr<Client> client = Connect({slow.url(), quick.url()});
-    ClientRequest request = Post(kTransfers);
     request.prefer = 0;
     for (int i = 0; i < Hedging::kAnswersMin; ++i) client->Call(request);
     const uint64_t answers = client->counters().answers;
     std::optional<ClientAnswer> answer;
     request.body = "late";
-    request.timeout = absl::Seconds(3);
-    request.when_shed = WhenShed::kGiveUp;
     client->Send(request, [&](ClientAnswer done) { answer = std::move(done); });
     const auto run_until = [&](auto condition) {
       while (!condition()) {
@@ -130,6 +130,11 @@ TEST_F(ClientOutcome, AnUnsureWriteStaysUnknownWithoutARecordedOutcome) {
   for (const std::string& first : unsure) {
     for (const std::string& then : unrecorded) EXPECT_THAT(Call({first, then}), IsUnknown()) << first << then;
   }
+}
+
+TEST_F(ClientOutcome, AnUnknownOutcomeNamesItsCauseAndTheLastResponse) {
+  EXPECT_THAT(std::string(Call({Page(504), Problem(403, "forbidden")}).failure.message()),
+              testing::ContainsRegex("HTTP 504 .*the last one got HTTP 403 forbidden"));
 }
 
 TEST_F(ClientOutcome, AnUnsureWriteStaysUnknownWhileItIsTurnedAway) {
@@ -200,11 +205,27 @@ TEST_F(ClientOutcome, AbortedAndInvalidItemsOfAnUnsureBatchAreInDoubt) {
 TEST_F(ClientOutcome, ARejectedHedgeWaitsForTheFirstAttempt) {
   for (const std::string& rejection :
        {Problem(404, "ledger_not_found"), Page(408), Problem(422, "not_posted")})
-    EXPECT_THAT(CallHedged(Posted(), rejection), EndsWithStatus(200)) << rejection;
+    EXPECT_THAT(CallOverlapping(Posted(), rejection), EndsWithStatus(200)) << rejection;
 }
 
 TEST_F(ClientOutcome, OverlappingAttemptsThatBothGetA503AreUnknown) {
-  EXPECT_THAT(CallHedged(Retryable("contended"), Retryable("contended")), IsUnknown());
+  ClientRequest request = Post(kTransfers);
+  request.timeout = absl::Seconds(3);
+  EXPECT_THAT(CallOverlapping(Retryable("contended"), Retryable("contended"), request), IsUnknown());
+}
+
+TEST_F(ClientOutcome, OverlappingAttemptsThatAreBothRejectedAreRejected) {
+  const std::string rejection = Problem(409, "upgrade_unfinished");
+  EXPECT_THAT(CallOverlapping(rejection, rejection), EndsWithStatus(409));
+  // This one is not hedged. It is sent again because the first endpoint seems dead.
+  EXPECT_THAT(CallOverlapping(rejection, rejection, Post("/v1/cluster/changes/1/undo")), EndsWithStatus(409));
+}
+
+TEST_F(ClientOutcome, ABatchIsUnsureWhileAnotherAttemptIsInFlight) {
+  const ClientAnswer answer = CallOverlapping(Reply(200, R"({"data":[{"status":"posted"}]})"),
+                                              Reply(200, R"({"data":[{"status":"aborted"}]})"),
+                                              Post(absl::StrCat(kTransfers, "/batch")));
+  EXPECT_EQ(ParseBatchAnswer(answer.body, 1).value()[0].status, ItemStatus::kInDoubt);
 }
 
 TEST(ClientRequests, CancelsAnId) {

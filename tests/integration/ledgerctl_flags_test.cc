@@ -134,6 +134,8 @@ TEST(LedgerctlFlags, RejectsFlagsThatContradictEachOtherOrWouldBeIgnored) {
       {"account", "unfreeze a --side debits", "--side is not a flag of 'account unfreeze ID'"},
       {"account", "spending a --dry-run", "--dry-run needs --payment"},
       {"account", "get a --local --snapshot", "--local cannot be combined with --snapshot"},
+      {"account", "list --prefix a --subject s", "--prefix cannot be combined with --subject"},
+      {"account", "statement a --from t --on d", "--from cannot be combined with --on"},
       {"ledger", "empty sandbox-a --placement spread", "--placement is not a flag of 'ledger empty ID'"},
       {"keys", "make shop --ledger shop", "--ledger needs --ledgers"},
       {"events", "--start newest --cursor c", "--start cannot be combined with --cursor"},
