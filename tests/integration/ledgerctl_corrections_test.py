@@ -24,6 +24,18 @@ class Tools(Business):
         path.write_text(text, encoding="utf-8")
         return path
 
+    def test_audit_checks_write_json(self):
+        self.begin()
+        self.assertEqual(len(json.loads(self.ctl("audit watch --times 1 --json"))["data_centres"]), 3)
+        proof = self.file("proof.json", self.ctl(f"audit proof get {self.ledger} fund --json"))
+        for verb in ("verify", "recheck"):
+            self.has(json.loads(self.ctl(f"audit proof {verb} {proof} --json")), proven=True, key_checked=False)
+        keys = self.file("keys.pem", "".join(self.cluster.call(name, "GET", "/v1/audit/tree-heads")[1]["public_key"] for name in self.cluster.names))
+        page = self.file("report.html")
+        self.ctl(f"audit report --html {page}")
+        self.has(json.loads(self.ctl(f"audit verify {page} --key {keys} --json")), verified=True)
+        self.has(json.loads(self.ctl(f"audit verify {proof} --key {keys} --json", code=5)), verified=False)
+
     def test_transactions_of_holds_overdrafts_and_events(self):
         self.begin()
         self.ctl(f"account open card --asset USD/2 --limit {NOT_OVERDRAWN} --overdraft 5.00")

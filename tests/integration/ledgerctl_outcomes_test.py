@@ -5,6 +5,9 @@ import json
 import os
 import unittest
 
+from backups import Backup
+from business import Business
+from lossy_proxy import LossyProxy
 from scripted_api import ANYTHING, LOST, ScriptedApi, in_turn, page, problem
 
 PAY = "transfer post --debit a --credit b --amount 1.00 --id pay"
@@ -118,6 +121,33 @@ class Outcomes(unittest.TestCase):
                 self.assertEqual(json.loads(done.stdout)["unknown"], unknown)
         report = json.loads(self.api.run(bench + " --batch 3", payments(LOST, items("invalid")), tool="ledger-bench").stdout)
         self.assertEqual((report["unknown"], report["refused"]), (3, 0))
+
+
+class OutcomesOfACluster(Business):
+    def through_lossy_proxy(self, words, afterwards=None):
+        with LossyProxy(self.cluster, "dc1", afterwards) as proxy:
+            return self.cluster.run("ledgerctl", *words.split(), "--ledger", self.ledger, "--endpoints", f"https://127.0.0.1:{proxy.server_port}",
+                                    "--ca", self.cluster.ca, "--api-key-file", self.cluster.key_file, check=False).returncode
+
+    def test_a_payment_whose_response_is_lost(self):
+        self.begin()
+        pay = "transfer post --debit alice --credit shop --amount"
+        self.assertEqual(self.through_lossy_proxy(f"{pay} 1.00 --id found"), 0)
+        self.assertEqual(self.through_lossy_proxy(f"{pay} 9999.00 --id declined"), 1)
+        self.assertEqual(self.through_lossy_proxy(f"{pay} 2.00 --id hidden", lambda _: (404, {"message": "no route"})), 3)
+        self.assertEqual(self.balance("shop"), 300)
+
+    def test_a_resent_transaction_that_may_be_booked_is_not_called_refused(self):
+        self.begin()
+        backup = Backup(self, self.cluster)
+        backup.copy()
+        api = self.enterContext(ScriptedApi())
+        api.file("ids", "fund\n")
+        for last, code in ((page(404), 3), (problem(422, "frozen"), 3), (problem(422, "frozen", recorded=True), 1)):
+            real = in_turn(LOST, last)
+            done = api.run(["backup", "resend", *backup.source, "--ids", "ids", "--ledger", self.ledger, "--json"],
+                           lambda path, _, real=real: real() if path.endswith("/transfers") else (200, ANYTHING))
+            self.assertEqual((done.returncode, len(json.loads(done.stdout)["refused"])), (code, int(code == 1)), done.stderr)
 
 
 if __name__ == "__main__":
