@@ -15,6 +15,7 @@ from harness.shrinker import shrink
 from protocol import CHECK, Request, format_time, parse_time
 from reference import rules
 from reference.business_days import Calendar
+from views.audit import audit_differences
 from views.catalog import VIEWS
 
 HISTORY = [Request.parse(line) for line in """\
@@ -73,6 +74,15 @@ class Detection(unittest.TestCase):
                     self.assertEqual(runner.replay(deployment, 0, steps).differences, [])
                     with fault:
                         self.assertEqual({difference.view for difference in runner.replay(deployment, 0, steps).differences}, {view})
+
+    def test_a_wrong_sum_of_an_audit_is_detected(self):
+        with deploy(Options()) as deployment:
+            result = runner.replay(deployment, 0, HISTORY)
+            report = deployment.audit()
+        self.assertEqual(list(audit_differences(report, result.world, result.run)), [])
+        report["assets"][0]["credits_posted"] = "4721"
+        self.assertEqual(list(audit_differences(report, result.world, result.run)),
+                         ["USD/2 of one{run}: credits_posted: expected '4720', got '4721'"])
 
     def test_a_wrong_rule_is_found_and_shrunk(self):
         room = rules.room

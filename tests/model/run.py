@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """Compares a three-node cluster with the reference model, for generated histories. See README.md in this folder."""
 import argparse
 import re
@@ -26,7 +26,7 @@ def _parse_arguments() -> argparse.Namespace:
     parser.add_argument("--shrink", default="", metavar="REGEX", help="shrink only the kinds of failure that match (default: all)")
     parser.add_argument("--no-shrink", action="store_true", help="print only the kind of each failure and one example")
     parser.add_argument("--replay", metavar="FILE", help="run the requests that a failure printed, instead of seeds")
-    parser.add_argument("--contract", action="store_true", help="also check each response against api/openapi.yaml (slow)")
+    parser.add_argument("--contract", action="store_true", help="also check responses against api/openapi.yaml")
     parser.add_argument("--old-release", action="store_true", help="tolerate the absence of the fields and routes of format level 7")
     parser.add_argument("--patience", type=float, default=Options.patience_seconds, metavar="SECONDS",
                         help="the deadline for events, webhooks, expiries and scheduled payments (default: %(default)s)")

@@ -125,7 +125,7 @@ def change_account(choose: Chooser) -> Iterator[Request]:
         "freezing": [{"frozen": choose.pick(("debits", "credits", "both"))}, {"frozen": "none"}],
         "texts": [{"metadata": choose.pick((choose.metadata(), choose.metadata(), {"order": None}, {"tags": {"inner": None, "x": 1}}, None))}],
         "personal": [{"subject": subject}, {"personal": choose.personal_text()}, {"subject": subject, "personal": choose.personal_text()},
-                     choose.pick(({"subject": None}, {"personal": None}, {"subject": subject, "personal": None}))]}
+                     choose.pick(({"subject": None}, {"personal": None}, {"subject": choose.pick((subject, None)), "personal": None}))]}
     choices = [patch for feature, some in patches.items() if feature in choose.features for patch in some] or [{}]
     patch = choose.pick(choices) | (choose.pick(choices) if choose.chance(0.1) else {})
     if patch.get("personal") and patch.get("subject", subject) is None:

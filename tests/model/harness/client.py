@@ -2,12 +2,10 @@
 import json
 import socket
 import ssl
-import threading
 from collections.abc import Callable
 
+from harness.contract_check import ContractCheck
 from protocol import Response, wall_clock
-
-ContractCheck = Callable[[str, str, int, dict[str, str], bytes], None]
 
 
 class Connection:
@@ -50,12 +48,11 @@ class Connection:
 class Client:
     """Sends each request to the next node. Not thread-safe. The caller sees `{run}` where the server sees `run`."""
 
-    _contract_lock = threading.Lock()  # The validator is not thread-safe.
-
-    def __init__(self, connect: Callable[[int], Connection], nodes: int, run: str, check_contract: ContractCheck | None) -> None:
+    def __init__(self, connect: Callable[[int], Connection], nodes: int, run: str, contract: ContractCheck | None) -> None:
         self._connect = connect
         self._connections: list[Connection | None] = [None] * nodes
-        self._check_contract = check_contract
+        self._contract = contract
+        self.violations: list[str] = []  # Of the contract. The first line of each names the route and the status.
         self.run = run
         self.requests = 0
 
@@ -74,9 +71,8 @@ class Client:
         if headers.get("connection") == "close":
             connection.close()
             self._connections[node] = None
-        if self._check_contract:
-            with self._contract_lock:
-                self._check_contract(method, target, status, headers, raw)
         text = raw.decode().replace(self.run, "{run}")
         document = json.loads(text) if "json" in headers.get("content-type", "") else {}
+        if self._contract and (violation := self._contract.violation(method, target, status, headers, raw, document)):
+            self.violations.append(violation)
         return Response(status, document, text, raw, "idempotent-replayed" in headers, sent_at, received_at)

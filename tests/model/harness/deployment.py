@@ -2,13 +2,16 @@
 import collections
 import contextlib
 import dataclasses
+import json
 import os
 import sys
 import threading
 from collections.abc import Iterator
 
 from harness.client import Client, Connection
+from harness.contract_check import ContractCheck
 from harness.receiver import Receiver
+from protocol import Json
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "integration"))
 import cluster  # type: ignore  # noqa: E402
@@ -29,6 +32,7 @@ class Deployment:
         self._nodes = nodes
         self._runs: collections.Counter[int] = collections.Counter()
         self._lock = threading.Lock()
+        self._contract = _CONTRACT if options.check_contract else None
         self.receiver = receiver
         self.options = options
 
@@ -37,22 +41,27 @@ class Deployment:
         with self._lock:
             self._runs[seed] += 1
             run = f"Q{seed:06}R{self._runs[seed]:03}Z"
-        return Client(self._connect, len(self._nodes.names), run, _check_contract if self.options.check_contract else None)
+        return Client(self._connect, len(self._nodes.names), run, self._contract)
 
     def _connect(self, node: int) -> Connection:
         return Connection(self._nodes.https[self._nodes.names[node]], self._nodes.tls, cluster.KEY)
 
-    def audit(self) -> str | None:
-        """Audits the whole journal, and returns what is wrong."""
+    def audit(self) -> Json | str:
+        """Audits the whole journal. Returns the report if it passed, else what is wrong."""
         for name, process in self._nodes.processes.items():
             if process.poll() is not None:
                 return f"node {name} ended with {process.returncode}:\n{self._nodes.log(name)[-3000:]}"
-        done = self._nodes.ledgerctl("audit", "run", check=False)
-        return f"ledgerctl audit run ended with {done.returncode}:\n{done.stdout[-3000:]}{done.stderr[-3000:]}" if done.returncode else None
+        done = self._nodes.ledgerctl("audit", "run", "--json", check=False)
+        if done.returncode != 0:
+            return f"ledgerctl audit run ended with {done.returncode}:\n{done.stdout[:3000]}{done.stderr[-3000:]}"
+        return dict(json.loads(done.stdout))
 
 
-def _check_contract(method: str, target: str, status: int, headers: dict[str, str], body: bytes) -> None:
+def _validate(method: str, target: str, status: int, headers: dict[str, str], body: bytes) -> None:
     cluster.check_answer(method, target, status, headers.get("content-type"), body)
+
+
+_CONTRACT = ContractCheck(_validate)  # Shared by all clusters of a run, because it remembers what has passed.
 
 
 @contextlib.contextmanager

@@ -25,8 +25,10 @@ class Result:
     seed: int
     steps: list[Request]
     differences: list[Difference]
-    requests: int
     world: World
+    run: str  # What `{run}` stood for.
+    requests: int = 0
+    finished: bool = False  # If not, the model and the cluster may have diverged.
 
     def find(self, kind: str) -> Difference | None:
         return next((difference for difference in self.differences if difference.kind == kind), None)
@@ -44,26 +46,26 @@ def run_history(deployment: Deployment, seed: int, script: Script, views: Iterab
 
 
 def _run(deployment: Deployment, seed: int, script: Script, views: Iterable[str], effort: int) -> Result:
-    steps = []
     with contextlib.closing(deployment.new_client(seed)) as client:
         session = Session(deployment, client, World(wall_clock()), seed, effort)
+        result = Result(seed, [], session.differences, session.world, client.run)
         try:
-            for step in script(session.world, session.generated_ids):
-                steps.append(step)
-                if step.method == CHECK:
-                    _check_view(session, step.path)
-                else:
-                    execute(session, step)
-            for view in views:
-                _check_view(session, view)
-        except (Stop, Diverged):
-            pass
+            with contextlib.suppress(Stop, Diverged):
+                for step in script(session.world, session.generated_ids):
+                    result.steps.append(step)
+                    if step.method == CHECK:
+                        _check_view(session, step.path)
+                    else:
+                        execute(session, step)
+                for view in views:
+                    _check_view(session, view)
+                result.finished = True
+            for ledger, webhook in session.webhook_secrets:  # A cluster has room for 256.
+                session.send("DELETE", f"/{ledger}/webhooks/{webhook}")
         except OSError as error:
             session.report("connection failed", repr(error))
-            return Result(seed, steps, session.differences, client.requests, session.world)
-        for ledger, webhook in session.webhook_secrets:  # A cluster has room for 256.
-            session.send("DELETE", f"/{ledger}/webhooks/{webhook}")
-    return Result(seed, steps, session.differences, client.requests, session.world)
+        result.requests = client.requests
+    return result
 
 
 def _check_view(session: Session, view: str) -> None:

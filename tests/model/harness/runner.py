@@ -10,8 +10,9 @@ from harness.history import Result, run_history
 from harness.session import Difference
 from harness.shrinker import Steps, shrink
 from protocol import CHECK, Request
+from views.audit import audit_differences
 
-SEEDS_PER_CLUSTER = 200  # Ledgers are never deleted, and a cluster accepts only 1,000 webhook ids.
+SEEDS_PER_CLUSTER = 50  # The indexes of each new ledger are built from the whole journal, so a cluster gets slower with each seed.
 _SHRINKING_EFFORT = 8
 
 
@@ -50,16 +51,20 @@ def run_seeds(options: Options, seeds: Sequence[int], jobs: int, keep_going: boo
     summary = Summary()
     for first in range(0, len(seeds), SEEDS_PER_CLUSTER):
         with deploy(options) as deployment:
-            _run_on(deployment, seeds[first:first + SEEDS_PER_CLUSTER], jobs, keep_going, summary)
-            if finding := deployment.audit():
-                summary.audit_findings.append(finding)
+            results = _run_on(deployment, seeds[first:first + SEEDS_PER_CLUSTER], jobs, keep_going)
+            report = deployment.audit()
+        for result in results:
+            summary.add(result)
+        summary.audit_findings += [report] if isinstance(report, str) else [
+            f"audit: seed {result.seed}: {difference}" for result in results if result.finished
+            for difference in audit_differences(report, result.world, result.run)]
         progress(summary)
         if not keep_going and (summary.failures or summary.audit_findings):
             break
     return summary
 
 
-def _run_on(deployment: Deployment, seeds: Sequence[int], jobs: int, keep_going: bool, summary: Summary) -> None:
+def _run_on(deployment: Deployment, seeds: Sequence[int], jobs: int, keep_going: bool) -> list[Result]:
     stopped = threading.Event()
 
     def run(seed: int) -> Result | None:
@@ -76,8 +81,7 @@ def _run_on(deployment: Deployment, seeds: Sequence[int], jobs: int, keep_going:
 
     with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
         try:
-            for result in filter(None, pool.map(run, seeds)):
-                summary.add(result)
+            return [result for result in pool.map(run, seeds) if result]
         finally:
             stopped.set()
 

@@ -78,6 +78,9 @@ class Session:
         while (response := self.client.send(method, path, text)).code in _WAIT_CODES and time.monotonic() < deadline:
             time.sleep(pause)
             pause = min(0.3, pause * 2)
+        while self.client.violations:
+            where, _, detail = self.client.violations.pop().partition("\n")
+            self.report(f"contract: {where}", detail)
         return response
 
     def read(self, what: str, path: str) -> Response:

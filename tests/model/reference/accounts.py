@@ -63,8 +63,8 @@ def _changed(old: Settings, patch: Json) -> Settings:
         new.spending = {rule: int(limit) for rule, limit in (merge_patch(old.spending, patch["spending"]) or {}).items()}
     if "low_balance" in patch:
         new.low_balance = None if patch["low_balance"] is None else int(patch["low_balance"])
-    if "personal" in patch or new.subject is None:
-        new.personal = patch.get("personal") or None
+    if "personal" in patch:
+        new.personal = patch["personal"] or None
     return new
 
 
@@ -108,6 +108,7 @@ def _broken_rule(world: World, account: Account, new: Settings) -> str | None:
 
 
 def recount_spending(account: Account) -> None:
-    """A window that is counted from the account's totals may include the refunds that the account paid."""
-    account.spent_margin = sum(posting.transfer.amount for posting in account.postings
-                               if posting.transfer.kind == "reverse" and posting.side == account.spending_side)
+    """A window that is counted from the account's totals may include the refunds that it paid, and holds that are released later."""
+    side, totals = account.spending_side, account.totals
+    refunds = sum(posting.transfer.amount for posting in account.postings if posting.transfer.kind == "reverse" and posting.side == side)
+    account.spent_margin += refunds + (totals.debits_pending if side == "debit" else totals.credits_pending)

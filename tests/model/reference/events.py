@@ -51,7 +51,9 @@ def events(world: World, selection: Selection) -> list[Event]:
 
 def _transaction_event(world: World, transaction: Transaction, selection: Selection) -> Event | None:
     own = transaction.ledger == selection.ledger
-    if transaction.step <= selection.after_step or not (own or selection.cross_ledger):
+    is_new = transaction.step > selection.after_step
+    # A decline is recorded after its response, so a webhook that is created in between gets it.
+    if not (is_new or transaction.decline) or not (own or selection.cross_ledger):
         return None
     if transaction.decline and not (own and transaction.keeps_details):
         return None
@@ -72,7 +74,7 @@ def _transaction_event(world: World, transaction: Transaction, selection: Select
     event_type = one_of(*map(type_of, of_type[:1] + asked[:1]))
     head = {"type": event_type, "at": at} if selection.types else {"type": "transaction.committed", "committed_at": at}
     description = f"decline {transaction.decline.code}" if transaction.decline else of_type[0].kind if own else "transaction of another ledger"
-    return Event(head | {"transaction": document}, description, certain=bool(asked))
+    return Event(head | {"transaction": document}, description, certain=is_new and bool(asked))
 
 
 def _notice_events(notice: Notice, selection: Selection) -> Iterator[Event]:

@@ -57,16 +57,18 @@ def refund_transaction(world: World, ledger: Ledger, request: Request, seen: Obs
     amounts = {name: int(amount) for name, amount in fields.pop("transfers", {}).items()}
     write = Write(world, ledger, request, seen)
     content = ("reverse transaction", request.parts[2], fields, amounts)
+    target = ledger.transactions.get(request.parts[2])
+    legs = {leg.id for leg in target.transfers} if target else set()
+    is_invalid = bool(legs) and (not legs >= set(amounts) or all(amounts.get(leg or "") == 0 for leg in legs))
+    if is_invalid and (write.id not in ledger.transactions or seen.status == 400):  # Under an id that is in use, the 409 is true as well.
+        return problem(400, "invalid_field")
 
     def build() -> Transaction | Expected:
-        target = ledger.transactions.get(request.parts[2])
         if target is None or not target.transfers:
             return problem(404, "transfer_not_found")
         # A leg that is left out goes back as one part of its full amount.
         refunds = [_new_follow_up(world, "reverse", leg, fields | {"amount": amounts.get(leg.id, leg.amount)})
                    for leg in reversed(target.transfers) if amounts.get(leg.id) != 0]
-        if not refunds or set(amounts) - {leg.id for leg in target.transfers}:
-            return problem(400, "invalid_field")
         return Transaction(ledger.id, write.id, content, refunds)
 
     return write.run(content, build)

@@ -9,15 +9,15 @@ from reference.outcome import Expected, Observed, problem
 from reference.state import NO_SEARCH, Ledger, Notice, Period, Webhook, World
 
 
-def _merged_search(old: Json, patch: Json | None) -> Json:
-    merged = NO_SEARCH if patch is None else old | patch
-    return merged | {"metadata": sorted(merged["metadata"])}
+def _search_settings(given: Json | None) -> Json:
+    settings = NO_SEARCH | (given or {})
+    return settings | {"metadata": sorted(settings["metadata"])}
 
 
 def create_ledger(world: World, request: Request) -> Expected:
     body = request.body or {}
     fields: Json = {"metadata": {}, "placement": "together", "sandbox": False, "time_zone": "UTC", "day_ends": "00:00"} | body
-    fields["search"] = _merged_search(NO_SEARCH, body.get("search"))
+    fields["search"] = _search_settings(body.get("search"))
     marks = {"dry_run": request.dry_run or None}
     if existing := world.ledgers.get(body["id"]):
         if existing.created_with != fields:
@@ -35,11 +35,11 @@ def changed_calendar(ledger: Ledger, patch: Json) -> Calendar:
 
 def change_ledger(world: World, ledger: Ledger, request: Request, seen: Observed) -> Expected:
     patch = request.body or {}
-    changed = dataclasses.replace(ledger, calendar=changed_calendar(ledger, patch), search=_merged_search(ledger.search, patch.get("search", {})))
-    if changed.calendar != ledger.calendar:
+    calendar = changed_calendar(ledger, patch)
+    if calendar != ledger.calendar:
         for account in ledger.accounts.values():
             recount_spending(account)
-    ledger.calendar, ledger.search = changed.calendar, changed.search
+    ledger.calendar, ledger.search = calendar, _search_settings(patch.get("search", ledger.search))
     return Expected(200, ledger_document(ledger), replayed=None)
 
 

@@ -4,7 +4,7 @@ import operator
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from patterns import amount_between
+from patterns import Matcher, amount_between
 from protocol import SECOND, Json, format_time
 from reference.business_days import DAY, Date
 from reference.state import CREDIT_LIMIT, DEBIT_LIMIT, Account, AccountKey, Decline, Settings, Totals, Transfer, World
@@ -17,6 +17,7 @@ ORDER = ["same_account", "debit_account_not_found", "credit_account_not_found", 
          "not_pending", "pending_expired", "amount_exceeds_pending", "condition_failed", "insufficient_funds", "credit_limit_exceeded",
          "amount_overflow", "account_not_empty", "already_resolved", "already_reversed", "not_posted", "refund_exceeds_payment",
          "period_closed", "spending_limit_exceeded", "day_is_over", "dated_before_payment"]
+_NEVER_BLOCKED = {*ORDER[:ORDER.index("pending_expired")], "not_posted"}
 
 
 class Allowance(NamedTuple):
@@ -74,6 +75,9 @@ class Trial:
         self._sent_at, self._received_at = sent_at, received_at
         self._totals: dict[AccountKey, Totals] = {}
         self._before: dict[AccountKey, Totals] = {}  # The totals when the running transaction began.
+        # A transaction over several shards is finished after its response, so it may still be in doubt at the next request.
+        self._may_be_in_doubt = any(len(transfer.ledgers) > 1 or world.ledgers[transfer.ledger].created_with["placement"] == "spread"
+                                    for transfer in world.transfers())
 
     def run(self, transfers: list[Transfer], seen: Json) -> list[Decline]:
         """Returns the rules that the first transfer at fault breaks, in order. Sets the amount of an `up_to` transfer that passes.
@@ -81,18 +85,27 @@ class Trial:
         `seen` is the server's result. It counts only where the rules allow several outcomes.
         """
         self._before = {key: dataclasses.replace(totals) for key, totals in self._totals.items()}
+        asked = transfers[0].amount
+        broken: list[Decline] = []
         for leg, transfer in enumerate(transfers):
-            asked = transfer.amount
-            broken = [rule for rule in self._broken_rules(transfer, seen) if rule.certain or _was_seen(rule, leg, seen)]
-            if broken:
-                transfer.amount = asked
-                self._totals = self._before
-                return sorted((dataclasses.replace(rule, leg=leg) for rule in broken), key=lambda rule: ORDER.index(rule.code))
+            found = [dataclasses.replace(rule, leg=leg) for rule in self._broken_rules(transfer, seen)]
+            broken += [rule for rule in found if rule.certain or _was_seen(rule, transfer, seen)]
             for side, key in transfer.sides:
-                account = self.world.account(key)
-                if account:
+                if account := self.world.account(key):
                     add_to_totals(account, self._totals_of(account), transfer, side)
-        return []
+        if not broken:
+            return []
+        transfers[0].amount, self._totals = asked, self._before
+        broken.sort(key=lambda rule: (rule.leg, ORDER.index(rule.code)))
+        # A shard that is blocked by a transaction in doubt does not decline, so another broken rule may be named (docs/transactions.md, rule 2).
+        if self._may_be_in_doubt and (broken[0].leg > 0 or broken[0].code not in _NEVER_BLOCKED):
+            if named := [dataclasses.replace(rule, certain=False) for rule in broken if _was_seen(rule, transfers[rule.leg], seen)]:
+                return named
+        return [rule for rule in broken if rule.leg == broken[0].leg]
+
+    def _left(self, least: int, most: int, amount: int) -> Matcher:
+        """A decline says what would have fitted at best, which is more while something is in doubt."""
+        return amount_between(max(0, least), max(most, amount - 1) if self._may_be_in_doubt else most)
 
     def _totals_of(self, account: Account) -> Totals:
         if account.key not in self._totals:
@@ -191,7 +204,7 @@ class Trial:
             totals = self._totals_of(account)
             left = room(account.settings, totals, side)
             if left is not None and transfer.amount > left:
-                details = {"rule": "overdraft", "limit": str(account.settings.overdraft), "left": str(left)}
+                details = {"rule": "overdraft", "limit": str(account.settings.overdraft), "left": self._left(left, left, transfer.amount)}
                 yield Decline("insufficient_funds" if side == "debit" else "credit_limit_exceeded", _at_fault(transfer, account.key) | details)
             if transfer.amount > _room_below_overflow(totals, side):
                 yield Decline("amount_overflow")
@@ -214,7 +227,7 @@ class Trial:
                 details = _at_fault(transfer, account.key) | {"rule": rule, "limit": str(limit)}
                 if rule != "payment":
                     resets_at = self.world.calendar(account.key[0]).window(rule, self.world.now)[1]
-                    details |= {"left": amount_between(least, most), "resets_at": format_time(resets_at)}
+                    details |= {"left": self._left(least, most, transfer.amount), "resets_at": format_time(resets_at)}
                 yield Decline("spending_limit_exceeded", details, certain=transfer.amount > most)
 
     def _refund(self, refund: Transfer) -> Iterator[Decline]:
@@ -236,9 +249,11 @@ class Trial:
                 yield Decline("period_closed", {"closed_through": str(periods[-1].through), "first_open": str(periods[-1].through + DAY)})
 
 
-def _was_seen(rule: Decline, leg: int, seen: Json) -> bool:
-    pointer = (seen.get("errors") or [{}])[0].get("pointer", "/transfers")
-    return rule.code == seen.get("code") and pointer in ("/transfers", f"/transfers/{leg}")
+def _was_seen(rule: Decline, transfer: Transfer, seen: Json) -> bool:
+    error = (seen.get("errors") or [{}])[0]
+    if transfer.follows:
+        return rule.code == seen.get("code") and error.get("transfer_id") in (None, transfer.follows.id)
+    return rule.code == seen.get("code") and error.get("pointer") in (None, f"/transfers/{rule.leg}")
 
 
 def _wrong_target(transfer: Transfer) -> Decline | None:

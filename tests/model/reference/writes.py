@@ -45,10 +45,11 @@ class Write:
         decline = choose_decline(broken, self.seen.code, self.seen.body)
         booking.mark_declined(self.world, transaction, decline)
         if not self.request.dry_run:
-            decline.details = decline.details | {name: self.seen.body[name] for name in ("refused_at",) if name in self.seen.body}
             booking.store(self.world, transaction)
             note_keys(self.ledger, transaction)
         expected = self.respond(transaction, replayed=False)
+        # The model cannot predict these exactly, but every later response must repeat them.
+        decline.details = decline.details | {name: self.seen.body[name] for name in ("refused_at", "left") if name in self.seen.body}
         # What exceeds the rest of a payment may be declined at once (docs/corrections.md, rule 2), and so may a repeat without an id.
         may_come_first = "refundable" in decline.details or (self.id is None and decline.code in CONFLICTS) or not decline.certain
         if decline.code != broken[0].code and not may_come_first:

@@ -19,7 +19,7 @@ def transfer_key(document: Json) -> str:
     if document.get("kind") == "expire":
         return f"expiry of {document['follows']}"
     unknown = not isinstance(document["id"], str) or (document["status"] == "refused" and "@" in document["id"])
-    return "decline with a generated id" if unknown else str(document["id"])
+    return f"decline {document['refusal']} with a generated id" if unknown else str(document["id"])
 
 
 def pair_up(session: Session, expected: list[Item], found: list[Json], key: Callable[[Json], str]) -> list[tuple[Item | None, Json | None]]:
