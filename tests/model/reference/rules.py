@@ -17,7 +17,7 @@ ORDER = ["same_account", "debit_account_not_found", "credit_account_not_found", 
          "not_pending", "pending_expired", "amount_exceeds_pending", "condition_failed", "insufficient_funds", "credit_limit_exceeded",
          "amount_overflow", "account_not_empty", "already_resolved", "already_reversed", "not_posted", "refund_exceeds_payment",
          "period_closed", "spending_limit_exceeded", "day_is_over", "dated_before_payment"]
-_NEVER_BLOCKED = {*ORDER[:ORDER.index("pending_expired")], "not_posted"}
+_NEVER_BLOCKED = ORDER[:ORDER.index("pending_expired")]
 
 
 class Allowance(NamedTuple):
@@ -84,6 +84,9 @@ class Trial:
 
         `seen` is the server's result. It counts only where the rules allow several outcomes.
         """
+        for leg, transfer in enumerate(transfers):
+            if wrong_target := _wrong_target(transfer):
+                return [dataclasses.replace(wrong_target, leg=leg)]
         self._before = {key: dataclasses.replace(totals) for key, totals in self._totals.items()}
         asked = transfers[0].amount
         broken: list[Decline] = []
@@ -120,9 +123,6 @@ class Trial:
         return account
 
     def _broken_rules(self, transfer: Transfer, seen: Json) -> Iterator[Decline]:
-        if wrong_target := _wrong_target(transfer):
-            yield wrong_target
-            return
         if transfer.debit == transfer.credit:
             yield Decline("same_account")
         accounts = {}
