@@ -43,7 +43,7 @@ WRONG_RESPONSES = {
     "exports": ("GET .*/export", "-47.11", "-47.12"),
     "events": ("GET .*/events", '"type":"hold"', '"type":"payment"'),
     "replays": ("POST .*/transfers$", '"amount":"4711"', '"amount":"4712"'),
-    "cursors": ("GET .*/postings[?]cursor", '"side":"', '"side":"no '),
+    "cursors": ("GET .*[?]cursor", '"code":"cursor_expired"', '"code":"not_found"'),
 }
 
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from generator import follow_ups
 from generator.administration import ACCOUNT_IDS
 from generator.chooser import Chooser
-from protocol import Json, Request
+from protocol import CHECK, Json, Request
 from reference import background, rules
 from reference.business_days import DAY
 from reference.state import AccountKey, Ledger
@@ -112,12 +112,14 @@ def batch(choose: Chooser) -> Iterator[Request]:
 
 
 def expiring_holds(choose: Chooser) -> Iterator[Request]:
-    """Holds that expire within seconds, and captures and voids that race with the expiry."""
+    """Holds that expire within seconds, and captures and voids that race with the expiry or come after it."""
     ledger = choose.ledger()
     legs = [_leg(choose, ledger, may_expire=True) for _ in range(choose.pick((1, 2, 2)))]
     yield _post(choose, ledger, "transactions", {"transfers": legs}) if len(legs) > 1 else _post(choose, ledger, "transfers", legs[0])
     for hold in [transfer for transfer in choose.world.transfers() if background.expires_soon(transfer)]:
-        if choose.chance(0.5):
+        if choose.chance(0.3):
+            yield Request(CHECK, "holds")  # This waits for the expiry.
+        if choose.chance(0.6):
             yield from choose.pick((follow_ups.capture, follow_ups.void))(choose, hold)
 
 
