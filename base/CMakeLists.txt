@@ -18,7 +18,8 @@ add_library(base_core
   sha256_stream.cc
   timer_wheel.cc
   turn_meter.cc
-  utf8.cc)
+  utf8.cc
+  wide_amount.cc)
 target_link_libraries(base_core PUBLIC paxledger_options
   absl::status absl::statusor absl::strings absl::time absl::any_invocable absl::flat_hash_map absl::span
   OpenSSL::Crypto xxhash)

@@ -96,6 +96,10 @@ absl::StatusOr<Uint128> ParseDecimal(std::string_view text, uint32_t scale) {
 std::string FormatDecimal(Uint128 amount, uint32_t scale) {
   std::string digits;
   AppendAmount(&digits, amount);
+  return WithDecimalPoint(std::move(digits), scale);
+}
+
+std::string WithDecimalPoint(std::string digits, uint32_t scale) {
   if (scale == 0) return digits;
   if (digits.size() <= scale) digits.insert(0, scale + 1 - digits.size(), '0');
   digits.insert(digits.size() - scale, 1, '.');

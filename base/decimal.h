@@ -23,6 +23,8 @@ void AppendAmount(std::string* out, Uint128 amount);
 
 /// 16330 at scale 2 is "163.30".
 std::string FormatDecimal(Uint128 amount, uint32_t scale);
+/// The same for decimal digits of any length.
+std::string WithDecimalPoint(std::string digits, uint32_t scale);
 
 /// The scale of `USD/2`.
 /// Errors: kInvalidArgument

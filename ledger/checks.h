@@ -1,30 +1,14 @@
 #pragma once
 
-#include <compare>
 #include <cstdint>
 #include <string_view>
 
+#include "base/wide_amount.h"
 #include "ledger/account.h"
 #include "ledger/outcome.h"
 #include "ledger/transfer.h"
 
 namespace paxledger {
-
-/// A sum of amounts that cannot overflow: up to 2^32 of them.
-struct WideAmount {
-  uint32_t high = 0;  // times 2^128
-  Amount low = 0;
-  void Add(Amount amount) {
-    low += amount;
-    if (low < amount) ++high;
-  }
-  void Add(const WideAmount& other) {
-    Add(other.low);
-    high += other.high;
-  }
-  friend constexpr bool operator==(const WideAmount&, const WideAmount&) = default;
-  friend constexpr auto operator<=>(const WideAmount&, const WideAmount&) = default;
-};
 
 /// What the transfers of one transaction, up to the one that is judged and with it, do to one account (rule
 /// 8).

@@ -16,7 +16,7 @@ void FlowBook::Add(const Movement& m) {
   if (IsOfSandbox(m.ledger)) return;
   Flow& flow = flows_[{m.asset, m.committed_at_us / kHourUs * kHourUs}];
   ++flow.transfers;
-  flow.amount += m.amount;
+  flow.amount.Add(m.amount);
   if (largest_.size() <= m.asset) largest_.resize(m.asset + 1);
   std::vector<LargeTransfer>& largest = largest_[m.asset];
   if (largest.size() == kLargestOfAsset && largest.back().amount >= m.amount) return;

@@ -34,11 +34,14 @@ class FlowBook {
   /// Of the largest transfers that `Write` wrote, and `Read` has read.
   void WriteReferences(ByteWriter& out) const;
   void ReadReferences(ByteReader& in);
+  /// What the sums have above 128 bits. Nothing is written if no sum is that large.
+  void WriteCarries(ByteWriter& out) const;
+  void ReadCarries(ByteReader& in);
 
  private:
   struct Flow {
     uint64_t transfers = 0;
-    Amount amount = 0;
+    WideAmount amount;
   };
   std::map<std::pair<uint32_t, int64_t>, Flow> flows_;  // by asset and hour
   std::vector<std::vector<LargeTransfer>> largest_;     // by asset, largest first

@@ -341,9 +341,9 @@ void Fold::Report(AuditReport* report) {
       AssetFacts& sum = sums[{ledger, assets_.Name(account.asset)}];
       sum.as_of_us = std::max(sum.as_of_us, shard->clock_us);
       ++sum.accounts;
-      sum.debits_posted += account.totals.debits_posted;
-      sum.credits_posted += account.totals.credits_posted;
-      sum.held += account.totals.debits_pending;
+      sum.debits_posted.Add(account.totals.debits_posted);
+      sum.credits_posted.Add(account.totals.credits_posted);
+      sum.held.Add(account.totals.debits_pending);
     }
     report->shards.push_back(
         {shard->shard, shard->from, shard->at, shard->clock_us, shard->chain, shard->transfers, accounts});

@@ -75,9 +75,9 @@ void OpenHolds::Report(const AssetNames& assets, int64_t now_us, AuditReport* re
       return known.asset == asset && known.age == age->name;
     });
     if (facts == report->holds.end())
-      facts = report->holds.insert(facts, HoldFacts{asset, std::string(age->name), 0, 0});
+      facts = report->holds.insert(facts, HoldFacts{asset, std::string(age->name), 0, {}});
     ++facts->holds;
-    facts->amount += hold.remaining;
+    facts->amount.Add(hold.remaining);
   }
 }
 

@@ -1,5 +1,6 @@
 #include "audit/fold/saved.h"
 
+#include <algorithm>
 #include <array>
 #include <optional>
 #include <string>
@@ -310,7 +311,7 @@ void FlowBook::Write(ByteWriter& out) const {
     out.Varint(of.first);
     out.I64(of.second);
     out.Varint(flow.transfers);
-    out.U128(flow.amount);
+    out.U128(flow.amount.low);
   }
   out.Varint(largest_.size());
   for (const std::vector<LargeTransfer>& largest : largest_) {
@@ -344,6 +345,16 @@ void FlowBook::Read(ByteReader& in) {
       transfer.committed_at_us = in.I64();
     }
   }
+}
+
+void FlowBook::WriteCarries(ByteWriter& out) const {
+  if (std::ranges::all_of(flows_, [](const auto& flow) { return flow.second.amount.high == 0; })) return;
+  for (const auto& [of, flow] : flows_) out.Varint(flow.amount.high);
+}
+
+void FlowBook::ReadCarries(ByteReader& in) {
+  if (in.AtEnd()) return;
+  for (auto& [of, flow] : flows_) flow.amount.high = in.Varint();
 }
 
 void FlowBook::WriteReferences(ByteWriter& out) const {
@@ -479,6 +490,7 @@ std::string Fold::Save() const {
   flows_.Write(out);
   periods_.Write(out);
   flows_.WriteReferences(out);
+  flows_.WriteCarries(out);
   return bytes;
 }
 
@@ -508,7 +520,10 @@ bool Fold::Load(std::string_view saved) {
   reversals_.Read(in);
   flows_.Read(in);
   if (version > kVersionBeforeRules) periods_.Read(in);
-  if (version > kVersionBeforeReferences) flows_.ReadReferences(in);
+  if (version > kVersionBeforeReferences) {
+    flows_.ReadReferences(in);
+    flows_.ReadCarries(in);
+  }
   return in.AtEnd();
 }
 

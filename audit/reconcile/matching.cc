@@ -181,7 +181,7 @@ std::vector<OpenLines::Both> Linked(const OpenLines& open, Amounts amounts, Keys
     return i;
   };
   const auto with_amount = [&](std::string key, const MoneyLine& line) {
-    if (amounts == Amounts::kEqual) ByteWriter(&key).U128(SignedAmountOf(line));
+    if (amounts == Amounts::kEqual) ByteWriter(&key).U128(SignedAmountOf(line).low);
     return key;
   };
   absl::flat_hash_map<std::string, std::vector<size_t>> holders;

@@ -44,7 +44,7 @@ bool Contradict(const OpenLines& open, const OpenLines::Both& lines) {
 
 /// Equal amounts with no more than `gap` days between one and the next; as many on both sides are one proposal, so none is paired crosswise.
 void ProposeEqual(OpenLines& open, int64_t gap) {
-  std::vector<std::tuple<Uint128, int64_t, Side, size_t>> all;
+  std::vector<std::tuple<WideAmount, int64_t, Side, size_t>> all;
   for (Side side : {kOurs, kTheirs}) {
     for (size_t line : open.Left(side))
       all.emplace_back(SignedAmountOf(open.lines(side)[line]), open.lines(side)[line].day, side, line);
@@ -82,9 +82,9 @@ class SumSearch {
   }
 
   void RunsOfDays() {
-    std::vector<std::pair<size_t, Uint128>> days;  // where each begins, and the sum before that
-    Uint128 sum = 0;
-    for (size_t i = 0; i < left_.size(); sum += SignedAmountOf(open_.lines(many_)[left_[i++]])) {
+    std::vector<std::pair<size_t, WideAmount>> days;  // where each begins, and the sum before that
+    WideAmount sum;
+    for (size_t i = 0; i < left_.size(); sum.Add(SignedAmountOf(open_.lines(many_)[left_[i++]]))) {
       if (i == 0 || DayOf(left_[i]) != DayOf(left_[i - 1])) days.emplace_back(i, sum);
     }
     days.emplace_back(left_.size(), sum);
@@ -115,11 +115,11 @@ class SumSearch {
         continue;
       std::vector<size_t> lines(window.begin(), window.end());
       std::erase_if(lines, [&](size_t line) { return !open_.IsOpen(many_, line); });
-      std::vector<Uint128> sums(size_t{1} << lines.size());
+      std::vector<WideAmount> sums(size_t{1} << lines.size());
       for (size_t set = 1; set < sums.size(); ++set)
         sums[set] = sums[set & (set - 1)] +
                     SignedAmountOf(open_.lines(many_)[lines[static_cast<size_t>(std::countr_zero(set))]]);
-      const Uint128 wanted = SignedAmountOf(single(one));
+      const WideAmount wanted = SignedAmountOf(single(one));
       if (std::ranges::count(sums, wanted) != 1) continue;
       std::vector<size_t> subset;
       for (auto set = static_cast<size_t>(std::ranges::find(sums, wanted) - sums.begin()); set != 0;
@@ -134,7 +134,7 @@ class SumSearch {
   int64_t DayOf(size_t line) const { return open_.lines(many_)[line].day; }
 
   /// To the line of that amount, where just one is near the last of them.
-  bool Offer(std::string_view rule, std::span<const size_t> lines, Uint128 sum) {
+  bool Offer(std::string_view rule, std::span<const size_t> lines, WideAmount sum) {
     if (lines.size() < 2) return false;
     const int64_t day = DayOf(lines.back());
     const auto first = by_amount_.lower_bound({sum, day - open_.days(), 0}),
@@ -151,7 +151,7 @@ class SumSearch {
   OpenLines& open_;
   Side many_;
   std::vector<size_t> left_, singles_;
-  std::set<std::tuple<Uint128, int64_t, size_t>> by_amount_;
+  std::set<std::tuple<WideAmount, int64_t, size_t>> by_amount_;
 };
 
 }  // namespace

@@ -76,9 +76,9 @@ class Decider {
 
 }  // namespace
 
-Uint128 SumOf(const std::vector<MoneyLine>& lines, std::span<const size_t> numbers) {
-  Uint128 sum = 0;
-  for (size_t number : numbers) sum += SignedAmountOf(lines[number]);
+WideAmount SumOf(const std::vector<MoneyLine>& lines, std::span<const size_t> numbers) {
+  WideAmount sum;
+  for (size_t number : numbers) sum.Add(SignedAmountOf(lines[number]));
   return sum;
 }
 

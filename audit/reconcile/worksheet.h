@@ -9,6 +9,7 @@
 
 #include "audit/reconcile/reconcile.h"
 #include "base/bytes.h"
+#include "base/wide_amount.h"
 
 namespace paxledger::audit {
 
@@ -78,10 +79,10 @@ std::optional<Worksheet> DecodeWorksheet(std::string_view bytes);
 std::string EncodeDecisions(const std::vector<LineDecision>& decisions);
 std::optional<std::vector<LineDecision>> DecodeDecisions(std::string_view bytes);
 
-/// Credits less debits, modulo 2^128.
-inline Uint128 SignedAmountOf(const MoneyLine& line) {
-  return line.flow == Flow::kCredit ? line.amount : -line.amount;
+/// Credits less debits. Two sums of such values are equal only if the exact sums are.
+inline WideAmount SignedAmountOf(const MoneyLine& line) {
+  return line.flow == Flow::kCredit ? WideAmount(line.amount) : WideAmount() - line.amount;
 }
-Uint128 SumOf(const std::vector<MoneyLine>& lines, std::span<const size_t> numbers);
+WideAmount SumOf(const std::vector<MoneyLine>& lines, std::span<const size_t> numbers);
 
 }  // namespace paxledger::audit

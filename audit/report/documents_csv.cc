@@ -33,11 +33,7 @@ constexpr std::string_view kHeader =
     "record,name,shard,index,data_centre,ledger,id,asset,time,count,debits,credits,amount,expected,found,"
     "text\n";
 
-std::string Plain(Uint128 amount) {
-  std::string text;
-  AppendAmount(&text, amount);
-  return text;
-}
+std::string Plain(const WideAmount& amount) { return amount.Text(); }
 
 /// One line, whose fields are given by name.
 class Row {

@@ -139,12 +139,12 @@ bool Found(const AuditReport& report, Check check) {
 /// once everything has arrived.
 std::string BalanceState(const AuditReport& report, const AssetFacts& of) {
   if (of.debits_posted == of.credits_posted) return "<span class=\"good\">equal</span>";
-  Uint128 debits = 0;
-  Uint128 credits = 0;
+  WideAmount debits;
+  WideAmount credits;
   for (const AssetFacts& asset : report.assets) {
     if (asset.asset != of.asset) continue;
-    debits += asset.debits_posted;
-    credits += asset.credits_posted;
+    debits.Add(asset.debits_posted);
+    credits.Add(asset.credits_posted);
   }
   if (debits == credits) return "<span class=\"good\">equal with other ledgers</span>";
   if (Found(report, Check::kTransactionsBalance) || Found(report, Check::kClearingPairs))
@@ -191,7 +191,7 @@ void AppendBalances(const AuditReport& report, std::string* out) {
 
 struct Period {
   uint64_t transfers = 0;
-  Uint128 amount = 0;
+  WideAmount amount;
 };
 using Periods = std::map<int64_t, Period>;  // by beginning
 
@@ -222,7 +222,7 @@ void AppendFlow(std::string_view name, const Periods& periods, int64_t step_us, 
     double value = static_cast<double>(period.transfers);
     if (!asset.empty()) {
       absl::StrAppend(&text, ", ", Money(period.amount, asset), " ", Currency(asset));
-      value = static_cast<double>(period.amount);
+      value = static_cast<double>(period.amount.high) * 0x1p128 + static_cast<double>(period.amount.low);
       for (uint32_t scale = ScaleOf(asset); scale > 0; --scale) value /= 10;
     }
     columns.push_back({std::move(label), std::move(text), value});
@@ -246,7 +246,7 @@ void AppendFlows(const AuditReport& report, std::string* out) {
     const int64_t at = flow.hour_us - (flow.hour_us - begin_us) % step_us;
     for (Period* period : {&all[at], &by_asset[flow.asset][at]}) {
       period->transfers += flow.transfers;
-      period->amount += flow.amount;
+      period->amount.Add(flow.amount);
     }
     transfers[flow.asset] += flow.transfers;
   }

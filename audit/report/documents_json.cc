@@ -51,9 +51,9 @@ void Write(const TrustedDiskFacts& disk, std::string* out) {
 void AddSums(const AssetFacts& asset, JsonFields& fields) {
   fields.Text("asset", asset.asset);
   fields.Number("accounts", asset.accounts);
-  fields.Amount("debits_posted", asset.debits_posted);
-  fields.Amount("credits_posted", asset.credits_posted);
-  fields.Amount("held", asset.held);
+  fields.Text("debits_posted", asset.debits_posted.Text());
+  fields.Text("credits_posted", asset.credits_posted.Text());
+  fields.Text("held", asset.held.Text());
 }
 
 void Write(const AssetFacts& asset, std::string* out) {
@@ -73,7 +73,7 @@ void Write(const FlowFacts& flow, std::string* out) {
   fields.Text("asset", flow.asset);
   fields.Text("hour", TimeText(flow.hour_us));
   fields.Number("transfers", flow.transfers);
-  fields.Amount("amount", flow.amount);
+  fields.Text("amount", flow.amount.Text());
 }
 
 void Write(const InFlight& one, std::string* out) {
@@ -89,7 +89,7 @@ void Write(const HoldFacts& hold, std::string* out) {
   fields.Text("asset", hold.asset);
   fields.Text("age", hold.age);
   fields.Number("holds", hold.holds);
-  fields.Amount("amount", hold.amount);
+  fields.Text("amount", hold.amount.Text());
 }
 
 void Write(const LargeTransfer& transfer, std::string* out) {

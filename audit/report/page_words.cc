@@ -14,7 +14,9 @@ std::string Spaced(const std::string& grouped) { return absl::StrReplaceAll(grou
 }  // namespace
 
 std::string Count(uint64_t number) { return Spaced(GroupedText(absl::StrCat(number))); }
-std::string Money(Uint128 amount, std::string_view asset) { return Spaced(MoneyText(amount, asset)); }
+std::string Money(const WideAmount& amount, std::string_view asset) {
+  return Spaced(MoneyText(amount, asset));
+}
 std::string Currency(std::string_view asset) { return std::string(asset.substr(0, asset.find('/'))); }
 std::string Code(std::string_view text) { return "<code>" + Html(text) + "</code>"; }
 

@@ -4,14 +4,14 @@
 #include <string>
 #include <string_view>
 
-#include "base/bytes.h"
+#include "base/wide_amount.h"
 
 /// How a report's page writes things. A mark in a number is always the decimal mark: thousands stand apart by a thin space.
 namespace paxledger::audit {
 
 std::string Count(uint64_t number);
 /// Without its currency.
-std::string Money(Uint128 amount, std::string_view asset);
+std::string Money(const WideAmount& amount, std::string_view asset);
 /// "USD" of "USD/2".
 std::string Currency(std::string_view asset);
 /// "3 Apr 2026, 14:03:07", in UTC.

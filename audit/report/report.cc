@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 namespace paxledger::audit {
 
@@ -14,20 +13,16 @@ int64_t BalancesAt(const AuditReport& report) {
 
 std::vector<AssetFacts> TotalsByAsset(const AuditReport& report) {
   std::map<std::string_view, AssetFacts> sums;
-  std::set<std::string_view> too_large;
   for (const AssetFacts& part : report.assets) {
     AssetFacts& sum = sums[part.asset];
     sum.asset = part.asset;
     sum.accounts += part.accounts;
-    for (const auto figure : {&AssetFacts::debits_posted, &AssetFacts::credits_posted, &AssetFacts::held}) {
-      sum.*figure += part.*figure;
-      if (sum.*figure < part.*figure) too_large.insert(part.asset);
-    }
+    for (const auto figure : {&AssetFacts::debits_posted, &AssetFacts::credits_posted, &AssetFacts::held})
+      (sum.*figure).Add(part.*figure);
   }
   std::vector<AssetFacts> totals;
-  for (const auto& [asset, sum] : sums) {
-    if (!too_large.contains(asset)) totals.push_back(sum);
-  }
+  totals.reserve(sums.size());
+  for (const auto& [asset, sum] : sums) totals.push_back(sum);
   return totals;
 }
 

@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "base/digest.h"
 #include "base/strong_id.h"
+#include "base/wide_amount.h"
 
 namespace paxledger::audit {
 
@@ -74,9 +75,9 @@ struct AssetFacts {
   std::string ledger;
   std::string asset;  // "USD/2": amounts are in units of 10^-2
   uint64_t accounts = 0;
-  Uint128 debits_posted = 0;
-  Uint128 credits_posted = 0;
-  Uint128 held = 0;      // pending debits
+  WideAmount debits_posted{};
+  WideAmount credits_posted{};
+  WideAmount held{};     // pending debits
   int64_t as_of_us = 0;  // the newest entry that was read in the shards that have accounts of the ledger
 };
 
@@ -85,7 +86,7 @@ struct FlowFacts {
   std::string asset;
   int64_t hour_us = 0;  // its beginning
   uint64_t transfers = 0;
-  Uint128 amount = 0;
+  WideAmount amount{};
 };
 
 /// A transaction that was voted on, and not finished in all of its shards when the journals were read.
@@ -100,7 +101,7 @@ struct HoldFacts {
   std::string asset;
   std::string age;  // "under an hour", "under a day", ...
   uint64_t holds = 0;
-  Uint128 amount = 0;
+  WideAmount amount{};
 };
 
 struct LargeTransfer {
@@ -139,7 +140,7 @@ struct AuditReport {
 
 /// The newest entry that was read; 0: there is none.
 int64_t BalancesAt(const AuditReport& report);
-/// Of each asset over all ledgers, by its name; `ledger` is empty. One whose sums pass 128 bits is left out.
+/// Of each asset over all ledgers, by its name; `ledger` is empty.
 std::vector<AssetFacts> TotalsByAsset(const AuditReport& report);
 
 /// "journal_whole", ...

@@ -19,8 +19,8 @@ std::string GroupedText(std::string digits) {
   return digits;
 }
 
-std::string MoneyText(Uint128 amount, std::string_view asset) {
-  return GroupedText(FormatDecimal(amount, AssetScale(asset).value_or(0)));
+std::string MoneyText(const WideAmount& amount, std::string_view asset) {
+  return GroupedText(WithDecimalPoint(amount.Text(), AssetScale(asset).value_or(0)));
 }
 
 std::string SpanText(int64_t span_us) {

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "base/bytes.h"
+#include "base/wide_amount.h"
 
 namespace paxledger::audit {
 
@@ -13,7 +13,7 @@ std::string TimeText(int64_t at_us);
 /// "1,234,567".
 std::string GroupedText(std::string digits);
 /// 123456 of USD/2 is "1,234.56".
-std::string MoneyText(Uint128 amount, std::string_view asset);
+std::string MoneyText(const WideAmount& amount, std::string_view asset);
 /// "3 days", "12 ms": in the largest unit of which there are two at least.
 std::string SpanText(int64_t span_us);
 

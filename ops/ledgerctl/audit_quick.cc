@@ -27,9 +27,10 @@ void CheckBooks(const NodeStatus& node, AuditFindings* findings) {
       const Totals& t = asset.totals;
       if (t.debits_posted == t.credits_posted && t.debits_pending == t.credits_pending) continue;
       findings->books_balanced = false;
-      findings->differences.push_back(absl::StrCat(
-          Place(node, shard.shard), " ", asset.asset, ": debits ", Text(t.debits_posted), ", credits ",
-          Text(t.credits_posted), ", pending ", Text(t.debits_pending), " and ", Text(t.credits_pending)));
+      findings->differences.push_back(
+          absl::StrCat(Place(node, shard.shard), " ", asset.asset, ": debits ", Text(t.debits_posted),
+                       ", credits ", Text(t.credits_posted), ", pending ", Text(t.debits_pending), " and ",
+                       Text(t.credits_pending), " (modulo 2^128)"));
     }
   }
 }
@@ -104,7 +105,7 @@ void CheckPairs(const NodeStatus& node, const std::vector<NodeStatus>& nodes,
     unpaired.push_back(absl::StrCat(node.data_centre, " transfers between shards ", shard, "-", counterpart,
                                     " ", asset, ": ", Text(mine.credits_posted), " against ",
                                     Text(theirs.debits_posted), ", ", Text(mine.debits_posted), " against ",
-                                    Text(theirs.credits_posted)));
+                                    Text(theirs.credits_posted), " (modulo 2^128)"));
   }
   if (unpaired.empty()) return;
   findings->pairs_settled = false;

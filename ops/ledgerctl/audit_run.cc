@@ -113,8 +113,8 @@ absl::StatusOr<size_t> FindEndpoint(Client& client, const std::string& data_cent
 void PrintTables(const audit::AuditReport& report) {
   Table assets({"ledger", "asset", "accounts", "debits posted", "credits posted", "held"});
   for (const audit::AssetFacts& asset : report.assets) {
-    assets.Add({asset.ledger, asset.asset, Grouped(asset.accounts), audit::AmountText(asset.debits_posted),
-                audit::AmountText(asset.credits_posted), audit::AmountText(asset.held)});
+    assets.Add({asset.ledger, asset.asset, Grouped(asset.accounts), asset.debits_posted.Text(),
+                asset.credits_posted.Text(), asset.held.Text()});
   }
   WriteTable(assets);
   Say("\n");

@@ -95,6 +95,10 @@ absl::Status PlanFunding(const ImportOptions& options, ImportPlan* plan) {
   for (const ImportPlan::Row& row : plan->rows) {
     if (sums[row.debit] == 0) sources.push_back(row.debit);
     sums[row.debit] += row.amount;
+    if (options.fund == "exact" && sums[row.debit] > kTransferAmountMax)
+      return absl::InvalidArgumentError(absl::StrCat(
+          "account ", plan->accounts[row.debit],
+          " pays more than 2^127-1 in total, which one funding transfer cannot hold. Nothing was booked"));
   }
   for (const uint32_t source : sources) {
     const Amount amount = options.fund == "exact" ? sums[source] : fixed;

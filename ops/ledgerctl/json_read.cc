@@ -47,15 +47,17 @@ int64_t JsonInteger(const json::object& object, std::string_view name) {
 Uint128 JsonAmount(const json::object& object, std::string_view name) {
   const std::string text = JsonText(object, name);
   if (text.empty()) return static_cast<Uint128>(JsonInteger(object, name));
-  return ParseAmount(text).value_or(0);
+  // Unlike the amount of a transfer, a total may use all 128 bits.
+  absl::uint128 amount = 0;
+  return absl::SimpleAtoi(text, &amount) ? static_cast<Uint128>(amount) : 0;
 }
 
 std::string JsonMoney(const json::object& object, std::string_view name, std::string_view asset) {
   const std::string text = JsonText(object, name);
   if (text.empty()) return "";
   const bool negative = text.starts_with('-');
-  const Uint128 units = ParseAmount(std::string_view(text).substr(negative ? 1 : 0)).value_or(0);
-  return (negative ? "-" : "") + FormatDecimal(units, AssetScale(asset).value_or(0));
+  return (negative ? "-" : "") +
+         WithDecimalPoint(text.substr(negative ? 1 : 0), AssetScale(asset).value_or(0));
 }
 
 absl::StatusOr<Uint128> InMinorUnits(std::string_view decimal, std::string_view asset) {

@@ -113,9 +113,14 @@ TEST(Reports, SumEachAssetOverAllLedgersAndNeverWrapAround) {
                    {"b", "EUR/2", 1, half, half, 0},
                    {"b", "USD/2", 2, 150'100, 70, 1}};
   EXPECT_THAT(ReportJson(report),
-              HasSubstr(R"("totals":[{"asset":"USD/2","accounts":3,"debits_posted":"150100",)"
+              HasSubstr(R"("totals":[{"asset":"EUR/2","accounts":2,)"
+                        R"("debits_posted":"340282366920938463463374607431768211456",)"
+                        R"("credits_posted":"340282366920938463463374607431768211456","held":"0"},)"
+                        R"({"asset":"USD/2","accounts":3,"debits_posted":"150100",)"
                         R"("credits_posted":"150100","held":"5"}])"));
   EXPECT_THAT(ReportCsv(report), HasSubstr(",3,150100,150100,5,"));
+  EXPECT_THAT(ReportCsv(report), HasSubstr(",2,340282366920938463463374607431768211456,"));
+  EXPECT_THAT(ReportHtml(report, "id"), HasSubstr("682\u202F114.56"));
   EXPECT_THAT(ReportHtml(report, "id"), HasSubstr("1\u202F501.00</td><td class=\"n\">1\u202F501.00"));
 }
 

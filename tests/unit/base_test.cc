@@ -10,6 +10,7 @@
 #include "base/memory_limit.h"
 #include "base/metrics.h"
 #include "base/timer_wheel.h"
+#include "base/wide_amount.h"
 
 namespace paxledger {
 namespace {
@@ -67,6 +68,16 @@ TEST(Bytes, BigEndianKeysSortByNumber) {
   AppendBigEndian64(&high, 256);
   EXPECT_LT(low, high);
   EXPECT_EQ(ReadBigEndian64(high), 256u);
+}
+
+TEST(WideAmountTest, CarriesAndBorrowsPast128Bits) {
+  const WideAmount most = ~Uint128{0};
+  EXPECT_EQ(WideAmount().Text(), "0");
+  EXPECT_EQ(most.Text(), "340282366920938463463374607431768211455");
+  EXPECT_EQ((most + most + 12).Text(), "680564733841876926926749214863536422922");
+  EXPECT_EQ(most + most - most, most);
+  EXPECT_EQ(WideAmount(5) - most + most, 5);
+  EXPECT_GT(most + 1, most);
 }
 
 TEST(DigestTest, IsSha256OfTheParts) {

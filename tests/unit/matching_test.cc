@@ -163,6 +163,13 @@ TEST(ApplyDecisions, TouchOnlyWhatIsOpen) {
   EXPECT_EQ(decide("reopen", 1, 1), "0=0");
 }
 
+TEST(Matching, SumsThatDifferByAMultipleOf2To128AreNotEqual) {
+  Lines here{Line("payout", 1), Line("payout", 2), Line("payout", 7)};
+  EXPECT_EQ(SheetOf(here, {Line("payout", 10)}).groups.at(0).here.size(), 3u);
+  here[0].amount = here[1].amount = (Uint128{1} << 127) - 1;
+  for (const LineGroup& group : SheetOf(here, {Line("payout", 5)}).groups) EXPECT_LT(group.here.size(), 3u);
+}
+
 }  // namespace
 
 }  // namespace paxledger::audit
