@@ -18,6 +18,7 @@ add_library(replication_driver
   disk_trust.cc
   disk_watch.cc
   entry_fetch.cc
+  guarded_clock.cc
   journal_repair.cc
   log_row.cc
   log_store.cc

@@ -31,11 +31,22 @@ struct Lineage {
   friend bool operator==(const Lineage&, const Lineage&) = default;
 };
 
+/// What a process knows about the time that it uses (transactions.md rule 19). The numbers are sent between nodes.
+enum class ClockStanding : uint8_t {
+  kUnguarded = 0,  // an older release, which uses the clock of its machine unchecked
+  kStarting = 1,   // nobody has confirmed the time yet
+  kConfirmed = 2,  // peers or an operator confirmed the time, and no unconfirmed step was followed since
+};
+
 /// The clocks of a process as they stood when it spoke.
 struct ClockReading {
   Incarnation process;
   int64_t wall_us = 0;
   int64_t monotonic_us = 0;  // 0: it does not say
+  ClockStanding standing = ClockStanding::kUnguarded;
+  int64_t withheld_us = 0;  // how far the clock of its machine is ahead of `wall_us`
+  int64_t unconfirmed_us =
+      0;  // how much of `wall_us` comes from small steps that it followed without confirmation
 };
 
 /// What a process says of itself as it connects.

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/check.h"
+#include "replication/guarded_clock.h"
 #include "replication/replica_state.h"
 
 namespace paxledger {
@@ -76,6 +77,9 @@ Task<absl::StatusOr<SharedBytes>> Replica::FetchEntry(ShardId shard, LogIndex in
 }
 absl::Duration Replica::TypicalCommit() const { return absl::Microseconds(state_->commit_us); }
 int64_t Replica::ClockOffsetMicros() const { return -state_->peers.clock_offset_us(); }
+int64_t Replica::ClockWithheldMicros() const {
+  return state_->ports.guard == nullptr ? 0 : state_->ports.guard->Read().withheld_us;
+}
 
 void Replica::SendApp(ReplicaId to, AppMessage message) {
   state_->ports.transport->Send(to, std::move(message));

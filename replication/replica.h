@@ -31,6 +31,8 @@
 
 namespace paxledger {
 
+class GuardedClock;
+
 /// When a replica takes a snapshot instead of entries, and how fast it does in the background what can wait.
 struct CatchUpOptions {
   uint64_t snapshot_behind_entries = limits::kSnapshotBehindEntries;
@@ -80,6 +82,8 @@ struct ReplicaPorts {
   Transport* transport = nullptr;
   Metrics* metrics = nullptr;
   MachineMemory* memory = nullptr;  // null: nothing is asked of a disk (consensus.md rule 22)
+  GuardedClock* guard =
+      nullptr;  // the same object as `clock`; null: as in releases before transactions.md rule 19
 };
 
 /// Of a shard that is not hosted here: as last heard of it.
@@ -203,6 +207,8 @@ class Replica : public TransportListener {
   absl::Duration TypicalCommit() const;
   /// The largest distance of this node's clock from the median of its peers', signed, in microseconds.
   int64_t ClockOffsetMicros() const;
+  /// How far the clock of the machine is ahead of the time that this node uses (transactions.md rule 19).
+  int64_t ClockWithheldMicros() const;
   /// How far the clock of `peer` is ahead of this node's; nullopt: not known.
   std::optional<int64_t> ClockAheadMicros(ReplicaId peer) const;
 

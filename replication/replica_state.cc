@@ -8,6 +8,7 @@
 #include "base/mark.h"
 #include "base/planted.h"
 #include "base/turn_meter.h"
+#include "replication/guarded_clock.h"
 
 namespace paxledger {
 namespace {
@@ -76,6 +77,8 @@ Moment Replica::State::Now(const ShardReplica& shard) const {
   moment.now_us = ports.clock->MonotonicMicros();
   moment.wall_us = ports.clock->WallMicros();
   moment.stamp_max_us = moment.wall_us + peers.clock_offset_us() + limits::kClockSkewMaxUs;
+  // Only no-ops are proposed then. Without a stamp, their time is that of the entry before them plus one.
+  if (!ClockIsUsable()) moment.wall_us = 0;
   moment.level = lineage.levels.min;
   if (Bug("level.raised_by_clock") && moment.now_us > 5'000'000) moment.level = lineage.levels.max;
   moment.round_trip_us = std::max(commit_us, router.MajorityRoundTrip(shard.log->configuration()));
@@ -195,7 +198,8 @@ void Replica::State::Handle(ReplicaId from, DiskNotice& notice) {
 }
 
 void Replica::State::Handle(ReplicaId from, ForwardedCommands& forwarded) {
-  if (ready_ && !disk.backlogged() && shards.Has(forwarded.shard)) router.Take(from, forwarded);
+  if (ready_ && ClockIsUsable() && !disk.backlogged() && shards.Has(forwarded.shard))
+    router.Take(from, forwarded);
 }
 
 void Replica::State::Handle(ReplicaId from, RowsRequest& request) {
@@ -224,12 +228,14 @@ void Replica::State::OnPeerClock(ReplicaId peer, const ClockReading& clock) {
   const int64_t now_us = ports.clock->MonotonicMicros();
   ExcuseOwnStall(now_us);
   resumed_.Hear(peer, clock);
+  if (ports.guard != nullptr) ports.guard->Hear(peer, clock);
   peers.OnClock(peer, clock.wall_us, now_us);
   UpdateHealth();
 }
 
 void Replica::State::AdmitPeer(ReplicaId peer, const Greeting& greeting,
                                absl::AnyInvocable<void(Admission)> admitted) {
+  if (ports.guard != nullptr && peers.Find(peer) != nullptr) ports.guard->Hear(peer, greeting.clock);
   resumed_.Greet(peer, greeting.clock, [this, peer, greeting, admitted = std::move(admitted)]() mutable {
     peers.Admit(peer, greeting, std::move(admitted));
   });
@@ -383,6 +389,7 @@ void Replica::State::ExcuseOwnStall(int64_t now_us) {
 }
 
 void Replica::State::WatchHealth() {
+  if (ports.guard != nullptr) ports.guard->Tick(peers.all().size() + 1);
   trust.Tick();
   UpdateHealth();
   if (HasQuorum()) {
@@ -398,13 +405,15 @@ void Replica::State::LoseTouch() {
   if (std::exchange(in_touch_, false) && out_of_touch_handler) out_of_touch_handler();
 }
 
+bool Replica::State::ClockIsUsable() const { return ports.guard == nullptr || ports.guard->usable(); }
+
 bool Replica::State::HasQuorum(const ShardReplica& shard) const {
   const Configuration& members = shard.members();
   size_t heard = 0;
   for (ReplicaId member : members.members) {
     if (peers.HeardLately(member) && !disk.IsInDoubt(member)) ++heard;
   }
-  return ready_ && heard >= (shard.hosted() ? members.majority() : 1);
+  return ready_ && ClockIsUsable() && heard >= (shard.hosted() ? members.majority() : 1);
 }
 
 bool Replica::State::HasQuorum() const {

@@ -142,6 +142,7 @@ class Replica::State : public ReplicaTurn {
 
   // Time and the peers' health.
   bool HasQuorum(const ShardReplica& shard) const;
+  bool ClockIsUsable() const;
   void UpdateHealth();
   void ExcuseOwnStall(int64_t now_us);
   void WatchHealth();

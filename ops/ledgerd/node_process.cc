@@ -37,6 +37,7 @@
 #include "ops/ledgerd/memory_shares.h"
 #include "ops/ledgerd/service_notify.h"
 #include "ops/version.h"
+#include "replication/guarded_clock.h"
 #include "replication/net/tls_transport.h"
 #include "replication/store/rocks_engine.h"
 #include "replication/store/tmpfs_memory.h"
@@ -201,7 +202,8 @@ class NodeProcess::Parts {
   const uint64_t descriptors_max_;
   const std::function<void()> on_failure_;
   Random random_;
-  SystemClock clock_;
+  SystemClock machine_clock_;
+  GuardedClock clock_{machine_clock_};
   Metrics metrics_;
   Monitor monitor_{metrics_};
   boost::asio::io_context context_{1};
@@ -272,6 +274,7 @@ std::optional<Failure> NodeProcess::Parts::TakePorts() {
   };
   options->level = [this] { return node_->registrar().directory().level; };
   options->written = [this] { return node_->replica().written(); };
+  options->read_clock = [this] { return clock_.Read(); };
   options->asks = [this] { return node_->replica().asks(); };
   options->is_gone = [this](ReplicaId number) { return node_->registrar().IsGone(number); };
   options->on_guest = [this](Guest guest, AppMessage message, std::function<void(AppMessage)> reply) {
@@ -297,7 +300,8 @@ std::optional<Failure> NodeProcess::Parts::TakePorts() {
                                                                        .engine = engine_.get(),
                                                                        .transport = transport_.get(),
                                                                        .metrics = &metrics_,
-                                                                       .memory = memory_.get()});
+                                                                       .memory = memory_.get(),
+                                                                       .guard = &clock_});
   node_->replica().set_set_back_handler([] {
     {
       Log(LogLevel::kError, "ledgerd",
@@ -306,7 +310,9 @@ std::optional<Failure> NodeProcess::Parts::TakePorts() {
     ::_exit(static_cast<int>(NodeExit::kSetBack));
   });
   alarm_ = std::make_unique<ClockAlarm>(
-      executor_, [this] { return node_->replica().ClockOffsetMicros(); }, metrics_);
+      executor_,
+      [this] { return node_->replica().ClockOffsetMicros() + node_->replica().ClockWithheldMicros(); },
+      metrics_);
   return MakeDoor();
 }
 

@@ -125,7 +125,8 @@ absl::Status CheckPeerMessage(const PeerMessage& message) {
 absl::Status CheckPeerFrame(const PeerFrame& frame) {
   const FrameTimes& times = frame.times;
   bool sound = IsTime(times.wall_us, kWallMaxUs) && IsTime(times.sent_us, kMonotonicMaxUs) &&
-               IsTime(times.echo_us, kMonotonicMaxUs) && IsTime(times.held_us, kMonotonicMaxUs);
+               IsTime(times.echo_us, kMonotonicMaxUs) && IsTime(times.held_us, kMonotonicMaxUs) &&
+               IsTime(times.withheld_us, kWallMaxUs) && IsTime(times.unconfirmed_us, kWallMaxUs);
   if (!sound) return absl::InvalidArgumentError("a frame names a time that no clock shows");
   for (const PeerMessage& message : frame.messages) {
     if (absl::Status checked = CheckPeerMessage(message); !checked.ok()) return checked;

@@ -22,11 +22,14 @@ constexpr uint8_t kSentTag = (6 << 3) | 1;
 constexpr uint8_t kEchoTag = (7 << 3) | 1;
 constexpr uint8_t kHeldTag = (8 << 3) | 1;
 constexpr uint8_t kWrittenTag = (9 << 3) | 0;
+constexpr uint8_t kStandingTag = (10 << 3) | 0;
+constexpr uint8_t kWithheldTag = (11 << 3) | 0;
+constexpr uint8_t kUnconfirmedTag = (12 << 3) | 0;
 constexpr uint8_t kValueTag = (15 << 3) | 2;
 constexpr uint32_t kMessagesField = 3;
 constexpr uint32_t kHelloField = 4;
 constexpr uint32_t kRejectField = 5;
-constexpr size_t kFrameTailBytes = 2 + 4 * 9 + 11;
+constexpr size_t kFrameTailBytes = 2 + 4 * 9 + 11 + 2 + 2 * 11;
 constexpr size_t kReasonBytesMax = 1024;       // of a refusal, for the log
 constexpr size_t kPartsMax = size_t{1} << 19;  // of a frame
 // A scratch object that once held more messages than this is thrown away.
@@ -377,6 +380,18 @@ void FrameWriter::EndFrame(const FrameTimes& times) {
     out.U8(kWrittenTag);
     out.Varint(times.written);
   }
+  if (times.standing != ClockStanding::kUnguarded) {
+    out.U8(kStandingTag);
+    out.U8(static_cast<uint8_t>(times.standing));
+  }
+  if (times.withheld_us != 0) {
+    out.U8(kWithheldTag);
+    out.Varint(static_cast<uint64_t>(times.withheld_us));
+  }
+  if (times.unconfirmed_us != 0) {
+    out.U8(kUnconfirmedTag);
+    out.Varint(static_cast<uint64_t>(times.unconfirmed_us));
+  }
   std::string length;
   ByteWriter(&length).U32(static_cast<uint32_t>(buffer_.size() - frame_at_ - kFrameHeadBytes));
   buffer_.replace(frame_at_, kFrameHeadBytes, length);
@@ -406,6 +421,12 @@ absl::Status FrameReader::Decode(std::string_view body, PeerFrame* frame) {
     return Malformed("not of its Protobuf type");
   if (from.version() != kPeerProtocol) return Malformed("of an unknown version");
   frame->times = {from.sent_wall_us(), from.sent_us(), from.echo_us(), from.held_us(), from.written()};
+  // A standing that a later release adds confirms nothing here.
+  const bool known = from.clock_standing() <= static_cast<uint32_t>(ClockStanding::kConfirmed);
+  frame->times.standing =
+      known ? static_cast<ClockStanding>(from.clock_standing()) : ClockStanding::kStarting;
+  frame->times.withheld_us = static_cast<int64_t>(from.withheld_us());
+  frame->times.unconfirmed_us = static_cast<int64_t>(from.unconfirmed_us());
   frame->messages.clear();
   frame->hello.reset();
   frame->reject.reset();

@@ -52,6 +52,20 @@ struct FrameTimes {
   int64_t echo_us = 0;   // `sent_us` of the last frame that it had from the receiver; 0: none
   int64_t held_us = 0;   // how long ago that came
   uint64_t written = 0;  // number of the sender's newest durable write of votes; 0: it does not say
+  ClockStanding standing = ClockStanding::kUnguarded;
+  int64_t withheld_us = 0;  // see ClockReading
+  int64_t unconfirmed_us = 0;
+
+  static FrameTimes Of(const ClockReading& clock) {
+    return {.wall_us = clock.wall_us,
+            .sent_us = clock.monotonic_us,
+            .standing = clock.standing,
+            .withheld_us = clock.withheld_us,
+            .unconfirmed_us = clock.unconfirmed_us};
+  }
+  ClockReading ClocksOf(Incarnation sender) const {
+    return {sender, wall_us, sent_us, standing, withheld_us, unconfirmed_us};
+  }
   friend bool operator==(const FrameTimes&, const FrameTimes&) = default;
 };
 

@@ -32,7 +32,7 @@ PeerReject RejectOf(Admission refused) {
 }
 
 Greeting GreetingOf(const PeerHello& hello, const FrameTimes& times) {
-  return {hello.lineage, {hello.lineage.incarnation, times.wall_us, times.sent_us}, times.written};
+  return {hello.lineage, times.ClocksOf(hello.lineage.incarnation), times.written};
 }
 
 std::string TlsProblem(Stream& stream, const ErrorCode& error) {

@@ -176,7 +176,9 @@ void TlsTransport::State::Flush() {
 }
 
 FrameTimes TlsTransport::State::TimesFor(ReplicaId to) const {
-  FrameTimes times{.wall_us = clock_.WallMicros(), .sent_us = clock_.MonotonicMicros()};
+  FrameTimes times = options_.read_clock != nullptr
+                         ? FrameTimes::Of(options_.read_clock())
+                         : FrameTimes{.wall_us = clock_.WallMicros(), .sent_us = clock_.MonotonicMicros()};
   if (options_.written != nullptr) times.written = options_.written();
   auto it = peers_.find(to);
   if (it != peers_.end() && it->second->echo_us != 0) {
@@ -194,7 +196,7 @@ void TlsTransport::State::TakeTimes(ReplicaId from, Incarnation process, const F
     it->second->echo_at_us = now_us;
     if (round_trip_us > 0) it->second->round_trip_us.Set(round_trip_us);
   }
-  listener_->OnPeerClock(from, {process, times.wall_us, times.sent_us});
+  listener_->OnPeerClock(from, times.ClocksOf(process));
   if (times.echo_us != 0) listener_->OnRoundTrip(from, round_trip_us);
 }
 

@@ -45,6 +45,8 @@ struct TlsTransportOptions {
   std::function<uint32_t()> level;
   /// The number of the newest durable write of votes here (DiskWrite). None: 0.
   std::function<uint64_t()> written;
+  /// See GuardedClock::Read. None: the transport's clock, as an unguarded one.
+  std::function<ClockReading()> read_clock;
   /// See Lineage::asks. None: false.
   std::function<bool()> asks;
   /// A guest's message of machine `cluster`; `reply` may be called later, and does nothing where the guest has left.

@@ -79,7 +79,7 @@ target_link_libraries(sim_world PUBLIC audit_core backup_core txn_shell api_hand
 add_library(sim_equivalence ${CMAKE_CURRENT_SOURCE_DIR}/sim/batch_equivalence.cc)
 target_link_libraries(sim_equivalence PUBLIC txn_shell_cluster)
 
-add_library(sim_scenes sim/overload_scene.cc sim/release_scene.cc sim/two_clusters_scene.cc)
+add_library(sim_scenes sim/clock_scene.cc sim/overload_scene.cc sim/release_scene.cc sim/two_clusters_scene.cc)
 target_link_libraries(sim_scenes PUBLIC txn_shell_cluster)
 
 add_executable(ledger-sim ${CMAKE_CURRENT_SOURCE_DIR}/sim/main.cc)
@@ -126,7 +126,7 @@ if("integration" IN_LIST PAXLEDGER_LAYERS)
   set_tests_properties(Simulator.SeedsOfShortDays PROPERTIES LABELS integration TIMEOUT 600 PROCESSORS 2)
   add_test(NAME Simulator.BothFormsOfABatchAreTheSame COMMAND ledger-sim --equivalence 100)
   set_tests_properties(Simulator.BothFormsOfABatchAreTheSame PROPERTIES LABELS integration TIMEOUT 300)
-  foreach(scene overload releases two-clusters)
+  foreach(scene overload releases two-clusters clocks)
     add_test(NAME Simulator.Scene.${scene} COMMAND ledger-sim --scene ${scene} --seeds 1..3)
     set_tests_properties(Simulator.Scene.${scene} PROPERTIES LABELS integration TIMEOUT 300)
   endforeach()

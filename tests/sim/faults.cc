@@ -12,6 +12,7 @@ void Faults::Start() {
   Every(plan_.partition_every_us, "partition", &Faults::Partition);
   Every(plan_.reset_every_us, "reset", &Faults::ResetConnection);
   Every(plan_.clock_jump_every_us, "clock jump", &Faults::JumpClock);
+  Every(plan_.wrong_source_every_us, "clock days ahead", &Faults::FollowWrongSource);
   Every(plan_.slow_disk_every_us, "slow disk", &Faults::SlowDisk);
   Every(plan_.full_disk_every_us, "full disk", &Faults::FullDisk);
   Every(plan_.failing_write_every_us, "failing write", &Faults::FailingWrite);
@@ -178,6 +179,16 @@ void Faults::ResetConnection() {
 void Faults::JumpClock() {
   uint32_t machine = AnyMachine();
   int64_t offset_us = random_.Between(-plan_.clock_jump_us_max, plan_.clock_jump_us_max);
+  cluster_.scheduler().Note(EventKind::kFault, machine, 0, "clock jumps to offset",
+                            static_cast<uint64_t>(offset_us));
+  cluster_.clock(machine).set_offset_us(offset_us);
+}
+
+// Always the same machine: a majority that restarts with wrong clocks cannot know it. Its next jump ends this.
+void Faults::FollowWrongSource() {
+  constexpr int64_t kDayUs = int64_t{86'400} * 1'000'000;
+  const uint32_t machine = OldCopy();
+  const int64_t offset_us = random_.Between(kDayUs, 30 * kDayUs);
   cluster_.scheduler().Note(EventKind::kFault, machine, 0, "clock jumps to offset",
                             static_cast<uint64_t>(offset_us));
   cluster_.clock(machine).set_offset_us(offset_us);

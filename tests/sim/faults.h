@@ -60,6 +60,7 @@ class Faults {
   void Swizzle();
   void ResetConnection();
   void JumpClock();
+  void FollowWrongSource();
   void SlowDisk();
   void FullDisk();
   void FailingWrite();

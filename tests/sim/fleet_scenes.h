@@ -12,12 +12,15 @@ void PlayOverload(uint64_t seed);
 void PlayReleases(uint64_t seed);
 /// Transfers go between two clusters (ADR 0026), while couriers and nodes die.
 void PlayTwoClusters(uint64_t seed);
+/// Wall clocks step forward and back, and nodes restart with wrong clocks. The time of the ledger must not follow.
+void PlayClocks(uint64_t seed);
 
 /// False: there is no such scene.
 inline bool PlayScene(std::string_view name, uint64_t seed) {
   void (*play)(uint64_t) = name == "overload"       ? PlayOverload
                            : name == "releases"     ? PlayReleases
                            : name == "two-clusters" ? PlayTwoClusters
+                           : name == "clocks"       ? PlayClocks
                                                     : nullptr;
   if (play != nullptr) play(seed);
   return play != nullptr;

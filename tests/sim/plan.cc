@@ -258,6 +258,13 @@ void DrawOldCopies(Plan& plan, const SimOptions& options) {
   if (resumed) plan.resumed_after_us = 6'000'000 + random.Between(0, options.seconds * 300'000);
 }
 
+/// Likewise. Older releases would follow the clock.
+void DrawWrongSource(Plan& plan, const SimOptions& options) {
+  if (options.level < kLevelOfStrictOrder || plan.upgrade || plan.clock_jump_every_us == 0) return;
+  Random random(~options.seed + 19);
+  plan.wrong_source_every_us = DrawInterval(random, 50, 3, 20);
+}
+
 // Without a draw, so that what a seed does besides is as it was. In three of four seeds machines are far behind within a minute.
 CatchUpOptions CatchUpOf(uint64_t seed) {
   CatchUpOptions catch_up;
@@ -382,6 +389,7 @@ Plan DrawPlan(const SimOptions& options, Random& random) {
   DrawClients(plan, random);
   DrawTrouble(plan, options, random);
   DrawOldCopies(plan, options);
+  DrawWrongSource(plan, options);
   if (plan.nodes_per_data_centre > 1) {
     plan.move_every_us = DrawInterval(random, 60, 1, 10);
     plan.node_state_every_us = DrawInterval(random, 40, 2, 15);
@@ -419,6 +427,7 @@ std::string Plan::Describe() const {
   every(partition_every_us, "partition");
   every(reset_every_us, "reset");
   every(clock_jump_every_us, "clock jump");
+  every(wrong_source_every_us, "clock days ahead");
   every(slow_disk_every_us, "slow disk");
   every(full_disk_every_us, "full disk");
   every(failing_write_every_us, "failing write");

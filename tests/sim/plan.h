@@ -68,6 +68,7 @@ struct Plan {
   int64_t clock_jump_every_us = 0;
   int64_t clock_jump_us_max = 0;
   int64_t clock_skew_us_max = 0;           // steady
+  int64_t wrong_source_every_us = 0;       // the clock of one machine is days ahead for a while
   uint32_t rare_choices_per_thousand = 0;  // Fault points
 
   int64_t slow_disk_every_us = 0;  // one machine's disk, for a while

@@ -18,7 +18,8 @@ constexpr int64_t kStopNoteUs = 20'000'000;
 }  // namespace
 
 SimCluster::Process::Process(SimCluster& cluster, uint32_t machine, uint64_t seed)
-    : strand(cluster.scheduler_, machine),
+    : guarded_clock(cluster.machines_[machine].clock),
+      strand(cluster.scheduler_, machine),
       random(seed),
       engine(cluster.scheduler_, strand, cluster.machines_[machine].disk, cluster.plan_.disk, seed + 1),
       transport(cluster.network_, strand, cluster.machines_[machine].clock) {}
@@ -50,6 +51,11 @@ SimCluster::~SimCluster() {
   for (Machine& machine : machines_) {
     if (machine.process != nullptr) machine.process->Die();
   }
+}
+
+void SimCluster::Process::GuardClock(ReplicaPorts* ports) {
+  ports->clock = ports->guard = &guarded_clock;
+  transport.read_clock = [this] { return guarded_clock.Read(); };
 }
 
 void SimCluster::Process::Die() {
@@ -158,6 +164,7 @@ void SimCluster::Boot(uint32_t number) {
   }
   const uint32_t level_max = LevelForNext(number);
   if (level_max > 1) ports.memory = &machine.memory;  // the release before does not know it
+  if (level_max >= kLevelOfStrictOrder) process->GuardClock(&ports);
   process->engine.on_failed_write = [this, number] { OnFailedWrite(number); };
   process->engine.on_ingested = [this, number] { on_ingested(number); };
   process->transport.is_gone = [process](ReplicaId peer) { return process->node->registrar().IsGone(peer); };
@@ -177,7 +184,7 @@ void SimCluster::Boot(uint32_t number) {
       [this, number] { EndSoon(number, "ends: its machine went back in time"); });
   process->names = std::make_unique<LedgerNames>(
       *process->node, plan_.together ? LedgerPlacement::kTogether : LedgerPlacement::kSpread);
-  process->api = std::make_unique<SimApi>(*process->names, machine.clock, process->metrics, process->strand,
+  process->api = std::make_unique<SimApi>(*process->names, *ports.clock, process->metrics, process->strand,
                                           machine.data_centre, random_.Next());
   absl::Status recovered = process->node->Recover([this, process, number] {
     process->ready = true;

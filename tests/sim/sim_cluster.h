@@ -14,6 +14,7 @@
 #include "base/random.h"
 #include "base/task.h"
 #include "cluster/directory_command.h"
+#include "replication/guarded_clock.h"
 #include "tests/sim/plan.h"
 #include "tests/sim/scheduler.h"
 #include "tests/sim/sim_api.h"
@@ -160,6 +161,7 @@ class SimCluster {
  private:
   struct Process {
     Process(SimCluster& cluster, uint32_t machine, uint64_t seed);
+    GuardedClock guarded_clock;  // unused by a release that does not know transactions.md rule 19
     SimExecutor strand;
     Random random;
     SimEngine engine;
@@ -171,6 +173,7 @@ class SimCluster {
     TaskGroup probes;
     bool ready = false;
     bool draining = false;
+    void GuardClock(ReplicaPorts* ports);
     /// Nothing of it runs any more.
     void Die();
   };

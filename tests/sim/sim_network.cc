@@ -301,7 +301,7 @@ Greeting SimNetwork::GreetingOf(const SimTransport& from, const SimTransport& to
   absl::Status read = Decode(frame);
   Check(read.ok() && frame_.hello == hello, "a greeting is read as it was written");
   const FrameTimes& times = frame_.times;
-  return {frame_.hello->lineage, {hello.lineage.incarnation, times.wall_us, times.sent_us}, times.written};
+  return {frame_.hello->lineage, times.ClocksOf(hello.lineage.incarnation), times.written};
 }
 
 void SimNetwork::GreetingDone(Hello& hello) {
@@ -442,7 +442,7 @@ void SimNetwork::Deliver(uint32_t from, uint32_t to, Frame frame) {
       });
       return;
     }
-    listener.OnPeerClock(peer, {frame.process, frame_.times.wall_us, frame_.times.sent_us});
+    listener.OnPeerClock(peer, frame_.times.ClocksOf(frame.process));
     if (frame_.times.written != 0) listener.OnPeerWrite(peer, frame_.times.written);
     // What the echo of a frame measures where both ways take as long.
     listener.OnRoundTrip(peer, 2 * (scheduler_.now_us() - frame.sent_us));

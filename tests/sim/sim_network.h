@@ -164,6 +164,8 @@ class SimTransport : public Transport {
   /// See Lineage::asks.
   std::function<bool()> asks = [] { return false; };
   std::function<uint64_t()> written = [] { return uint64_t{0}; };
+  /// See TlsTransportOptions::read_clock.
+  std::function<ClockReading()> read_clock;
 
   /// Starts, for a listener that has recovered.
   void Listen(TransportListener& listener, Lineage lineage);
@@ -183,7 +185,11 @@ class SimTransport : public Transport {
   /// Whether it would greet `node`. All, until it was told who its peers are.
   bool Knows(ReplicaId node) const { return !peers_.has_value() || peers_->contains(node); }
   FrameTimes Times() const {
-    return {.wall_us = clock_.WallMicros(), .sent_us = clock_.MonotonicMicros(), .written = written()};
+    FrameTimes times = read_clock != nullptr
+                           ? FrameTimes::Of(read_clock())
+                           : FrameTimes{.wall_us = clock_.WallMicros(), .sent_us = clock_.MonotonicMicros()};
+    times.written = written();
+    return times;
   }
   Levels levels() const { return {level(), lineage_.levels.max}; }
   ReplicaId id() const { return ReplicaId{static_cast<uint16_t>(strand_.node())}; }

@@ -39,6 +39,8 @@ constexpr int64_t kNoticeUsMax = 10'000'000;  // until a resumed machine knows t
 constexpr int64_t kSnapshotAgeUsMin =
     5'900'000;                               // ResumeWatch::kLeapUs, and room for clocks that are adjusted
 constexpr int64_t kLastVotesUs = 1'000'000;  // before a machine is resumed
+// Ordinary clock jumps are 3 s at most, and a node may follow them. Stamps and reads add up to a second.
+constexpr int64_t kLogTimeAheadUsMax = 5'000'000;
 constexpr size_t kLinesShown = 60;
 
 // The trace to print when a Check ends the process.
@@ -172,6 +174,7 @@ class World {
   void Step(int64_t end_us) {
     cluster_.scheduler().RunUntil(std::min(end_us, now_us() + kLookUs));
     cluster_.TellTheTruth();
+    CheckLogTime();
     if (plan_.resumed_after_us == 0 || healed_) return;
     if (snapshot_hash_ == 0 && now_us() >= plan_.snapshot_at_us) {
       snapshot_hash_ = cluster_.scheduler().trace().hash();
@@ -184,6 +187,18 @@ class World {
       faults_.BeforeResumed();
     }
     if (!resumed_ && now_us() >= resume_at_us_) Resume();
+  }
+
+  /// transactions.md rule 19.
+  void CheckLogTime() {
+    const int64_t latest_us = SimClock::kEpochUs + now_us() + kLogTimeAheadUsMax;
+    for (uint32_t machine = 1; machine <= cluster_.size(); ++machine) {
+      for (uint32_t s = 0; cluster_.counts(machine) && s < plan_.shards; ++s) {
+        Node& node = *cluster_.node(machine);
+        if (node.Hosts(ShardId{s}) && node.machine(ShardId{s}).clock().value > latest_us)
+          return Fail(absl::StrCat("the time of shard ", s, " ran ahead of the true time"));
+      }
+    }
   }
 
   /// Plays this run again up to the snapshot; from there a machine goes on in this one.

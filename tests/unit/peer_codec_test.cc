@@ -97,6 +97,18 @@ TEST(PeerCodec, GivesBackEveryFieldOfEveryMessageInOrder) {
 }
 
 // An older release skips the field that says so, and has a command that must leave now.
+TEST(PeerCodec, CarriesWhatANodeKnowsOfItsClock) {
+  const FrameTimes times =
+      FrameTimes::Of({Incarnation{}, 1'000, 20, ClockStanding::kConfirmed, int64_t{1} << 50, 300});
+  FrameWriter writer;
+  writer.EndFrame(times);
+  std::string bytes;
+  writer.Exchange(&bytes);
+  PeerFrame frame;
+  ASSERT_TRUE(FrameReader().Decode(std::string_view(bytes).substr(kFrameHeadBytes), &frame).ok());
+  EXPECT_EQ(frame.times, times);
+}
+
 TEST(PeerCodec, ForwardsBulkWorkAsSuch) {
   FrameWriter writer;
   ASSERT_TRUE(writer.Add(ForwardedCommands{ShardId{5}, 1, Urgency::kBulk, {Shared("a")}, LogIndex{9}}));

@@ -133,7 +133,9 @@ void ShellCluster::StartNode(uint32_t id) {
       std::make_unique<sim::SimEngine>(scheduler_, *machine.executor, machine.disk, Disk(), random_.Next());
   machine.transport = std::make_unique<sim::SimTransport>(network_, *machine.executor, *machine.clock);
   ReplicaPorts ports;
-  ports.clock = machine.clock.get();
+  machine.guarded_clock = std::make_unique<GuardedClock>(*machine.clock);
+  machine.transport->read_clock = [&machine] { return machine.guarded_clock->Read(); };
+  ports.clock = ports.guard = machine.guarded_clock.get();
   ports.executor = machine.executor.get();
   ports.random = machine.random.get();
   ports.engine = machine.engine.get();

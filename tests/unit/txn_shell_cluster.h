@@ -11,6 +11,7 @@
 #include "base/mark.h"
 #include "base/metrics.h"
 #include "base/random.h"
+#include "replication/guarded_clock.h"
 #include "tests/sim/scheduler.h"
 #include "tests/sim/sim_engine.h"
 #include "tests/sim/sim_memory.h"
@@ -48,6 +49,8 @@ class ShellCluster {
   /// Between two lives of `id`.
   sim::SimDisk& DiskOf(uint32_t id) { return machines_[id].disk; }
   sim::SimClock& clock(uint32_t id) { return *machines_[id].clock; }
+  /// The time that the node uses.
+  GuardedClock& guarded_clock(uint32_t id) { return *machines_[id].guarded_clock; }
   /// How often a place was reached, on any node.
   uint64_t Hits(std::string_view mark) const;
   uint64_t Metric(uint32_t id, std::string_view name) { return machines_[id].metrics->counter(name).value(); }
@@ -130,6 +133,7 @@ class ShellCluster {
     sim::SimDisk disk;
     sim::SimMemory memory;
     std::unique_ptr<sim::SimClock> clock;
+    std::unique_ptr<GuardedClock> guarded_clock;
     std::unique_ptr<Random> random;
     std::unique_ptr<Metrics> metrics;
     std::unique_ptr<sim::SimExecutor> executor;
