@@ -58,6 +58,7 @@ add_library(api_handlers
   handlers/trial_balance_accounts.cc
   handlers/batches.cc
   handlers/books_reader.cc
+  handlers/future_times.cc
   handlers/cluster.cc
   handlers/days.cc
   handlers/errands.cc

@@ -399,6 +399,19 @@ void LedgerNames::ReadTrialBalance(std::string ledger, std::optional<LogTime> at
        });
 }
 
+void LedgerNames::ReadMoment(std::string ledger, std::optional<LogTime> at, Deadline deadline,
+                             DoneOr<TrialBalance> done) {
+  Name(std::move(ledger), deadline,
+       [this, at, deadline, done = std::move(done)](absl::StatusOr<std::string> name) mutable {
+         if (!name.ok()) return done(name.status());
+         books_.ReadMoment(*std::move(name), at, deadline, std::move(done));
+       });
+}
+
+void LedgerNames::AwaitTime(LogTime at, Deadline deadline, DoneOr<bool> done) {
+  books_.AwaitTime(at, deadline, std::move(done));
+}
+
 void LedgerNames::ReadTree(TreeRequest request, Deadline deadline, DoneOr<TreeRead> done) {
   std::string ledger = request.debit_account.ledger;
   Name(std::move(ledger), deadline,
@@ -521,6 +534,10 @@ void LedgerNames::ReadCluster(Done<ClusterReport> done) { books_.ReadCluster(std
 void LedgerNames::ChangeCluster(DirectoryCommand command, Deadline deadline, DoneOr<DirectoryResult> done) {
   books_.ChangeCluster(std::move(command), deadline, std::move(done));
 }
+void LedgerNames::AcceptClock(std::string node, DoneOr<int64_t> done) {
+  books_.AcceptClock(std::move(node), std::move(done));
+}
+
 void LedgerNames::TrustDisk(std::string node, DoneOr<DiskStanding> done) {
   books_.TrustDisk(std::move(node), std::move(done));
 }

@@ -6,6 +6,8 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
+#include "replication/guarded_clock.h"
+#include "txn/read/moments.h"
 
 namespace paxledger {
 
@@ -48,7 +50,7 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       planner_(node_, settler_, coordinator_),
       indexer_(node_),
       searcher_(node_, {settler_, follow_ups_, reader_, rules_, indexer_}),
-      days_(node_, {reader_, statement_reader_, trial_balancer_, rules_, indexer_}),
+      days_(node_, {reader_, statement_reader_, rules_, indexer_}),
       closer_(node_, rules_, days_, opener_),
       neighbours_(node_, cluster_.registrar()),
       host_(node_, {opener_, changer_, reader_, transaction_reader_, statement_reader_, event_reader_,
@@ -296,6 +298,15 @@ void Node::ReadTrialBalance(std::string ledger, std::optional<LogTime> at, Deadl
   Run(trial_balancer_.Read(std::move(ledger), at, deadline), std::move(done));
 }
 
+void Node::ReadMoment(std::string ledger, std::optional<LogTime> at, Deadline deadline,
+                      DoneOr<TrialBalance> done) {
+  Run(CloseMoment(node_, std::move(ledger), at, deadline), std::move(done));
+}
+
+void Node::AwaitTime(LogTime at, Deadline deadline, DoneOr<bool> done) {
+  Run(AwaitLogTime(node_, at, deadline), std::move(done));
+}
+
 void Node::ReadAuditPage(AuditPageRequest request, Deadline deadline, DoneOr<std::string> done) {
   Run(journal_reader_.Read(std::move(request), deadline), std::move(done));
 }
@@ -364,7 +375,8 @@ NodeReport Node::ReportNow(const std::vector<LogIndex>& indexes) {
   report.disk_standing = node_.replica().disk_doubt();
   report.disk_waits_for = DiskWaitsFor();
   report.trusted_disks = cluster_.registrar().directory().trusted_disks;
-  report.clock_offset_us = node_.replica().ClockOffsetMicros();
+  report.clock_withheld_us = node_.replica().ClockWithheldMicros();
+  report.clock_offset_us = node_.replica().ClockOffsetMicros() + report.clock_withheld_us;
   for (ReplicaId node : cluster_.registrar().Up()) {
     if (node != report.self) report.peers_up.push_back(node);
   }
@@ -430,6 +442,17 @@ void Node::TrustDisk(std::string name, DoneOr<DiskStanding> done) {
     const absl::Status told = node_.replica().TrustDisk();
     if (!told.ok()) return done(told);
     done(DiskStanding::kSure);
+  });
+}
+
+void Node::AcceptClock(std::string name, DoneOr<int64_t> done) {
+  node_.ports().executor->Post([this, name = std::move(name), done = std::move(done)]() mutable {
+    const NodeEntry* self = cluster_.registrar().directory().Find(node_.options().self);
+    if (self == nullptr || self->name != name) {
+      return done(absl::FailedPreconditionError(absl::StrCat(
+          "this endpoint is not node ", name, ". Nothing was changed. Send the request to that node")));
+    }
+    done(node_.guards_clock() ? node_.ports().guard->Accept() : 0);
   });
 }
 

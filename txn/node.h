@@ -95,6 +95,9 @@ class Node : public LedgerService {
   void ReadAuditPage(AuditPageRequest request, Deadline deadline, DoneOr<std::string> done) override;
   void ReadTrialBalance(std::string ledger, std::optional<LogTime> at, Deadline deadline,
                         DoneOr<TrialBalance> done) override;
+  void ReadMoment(std::string ledger, std::optional<LogTime> at, Deadline deadline,
+                  DoneOr<TrialBalance> done) override;
+  void AwaitTime(LogTime at, Deadline deadline, DoneOr<bool> done) override;
   void ReadTree(TreeRequest request, Deadline deadline, DoneOr<TreeRead> done) override;
   void ReadEvents(EventsRequest request, DoneOr<EventsPage> done) override;
   void ChangeRules(RulesRequest request, Deadline deadline, DoneOr<LedgerRules> done) override;
@@ -109,6 +112,7 @@ class Node : public LedgerService {
   void ReadCluster(Done<ClusterReport> done) override;
   void ChangeCluster(DirectoryCommand command, Deadline deadline, DoneOr<DirectoryResult> done) override;
   void TrustDisk(std::string node, DoneOr<DiskStanding> done) override;
+  void AcceptClock(std::string node, DoneOr<int64_t> done) override;
   void AskNeighbours(std::string question, std::optional<ReplicaId> only, Deadline deadline,
                      Done<std::vector<NeighbourAnswer>> done) override;
   void AnswerNeighbours(NeighbourHandler handler) override;

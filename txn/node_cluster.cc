@@ -153,7 +153,7 @@ ClusterReport NodeCluster::Report() {
   report.self = node_.options().self;
   if (const NodeEntry* self = directory.Find(report.self)) report.node = self->name;
   report.has_quorum = node_.replica().HasQuorum();
-  report.clock_offset_us = node_.replica().ClockOffsetMicros();
+  report.clock_offset_us = node_.replica().ClockOffsetMicros() + node_.replica().ClockWithheldMicros();
   report.directory = directory;
   for (ReplicaId node : registrar_.Up()) {
     if (node != report.self) report.peers_up.push_back(node);

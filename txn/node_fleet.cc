@@ -131,8 +131,11 @@ void NodeFleet::Measure() {
     node_.ports().metrics->gauge(name).Set(static_cast<int64_t>(value));
   };
   uint64_t lag = 0, in_doubt = 0, owned = 0;
+  const int64_t wall_us = node_.wall_us() - node_.replica().ClockOffsetMicros();  // as most nodes have it
+  int64_t ahead_us = 0;
   for (ShardId shard : node_.replica().Hosted()) {
     lag += LagEntries(shard);
+    if (node_.Hosts(shard)) ahead_us = std::max(ahead_us, node_.machine(shard).clock().value - wall_us);
     if (node_.Hosts(shard)) in_doubt += node_.machine(shard).in_doubt();
     if (node_.replica().Status(shard).owner.replica == node_.options().self) ++owned;
   }
@@ -144,6 +147,8 @@ void NodeFleet::Measure() {
         return node.state == NodeState::kActive && !up.contains(node.number);
       }));
   set("paxledger_lag_entries", lag);
+  set("paxledger_clock_withheld_us", node_.replica().ClockWithheldMicros());
+  set("paxledger_shard_time_ahead_us", ahead_us);
   set("paxledger_shards_owned", owned);
   set("paxledger_in_doubt", in_doubt);
   set("paxledger_in_doubt_overdue", Doubtful().size());

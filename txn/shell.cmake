@@ -31,6 +31,7 @@ add_library(txn_shell
   node_fleet.cc
   read/event_reader.cc
   read/journal_reader.cc
+  read/moments.cc
   read/reader.cc
   read/statement_reader.cc
   read/transfer_lister.cc

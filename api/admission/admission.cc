@@ -178,15 +178,12 @@ void ReadDeadline(const HttpRequest& head, Clock& clock, Call* call, std::vector
     call->unlimited_since_us = call->deadline.monotonic_us - timeout_us;
 }
 
-void ReadToken(const HttpRequest& head, Clock& clock, Call* call, std::vector<FieldError>* errors) {
+void ReadToken(const HttpRequest& head, Call* call, std::vector<FieldError>* errors) {
   if (head.consistency_token.empty()) return;
   std::optional<LogTime> at = DecodeConsistencyToken(head.consistency_token);
   if (!at.has_value()) {
     errors->push_back(Wrong(FieldPlace::kHeader, "Consistency-Token",
                             "must be the Consistency-Token of an earlier answer"));
-  } else if (at->value > clock.WallMicros() + limits::kClockSkewMaxUs) {
-    // transactions.md rule 9: it would push the shards' clocks ahead.
-    errors->push_back(Wrong(FieldPlace::kHeader, "Consistency-Token", "lies in the future"));
   } else {
     call->after = *at;
   }
@@ -371,7 +368,7 @@ std::variant<Call, HttpResponse> Admit(const HttpRequest& head, std::span<const 
   std::vector<FieldError> errors;
   if (!call.query.empty()) ReadQuery(route, &call, &errors);
   ReadDeadline(head, clock, &call, &errors);
-  ReadToken(head, clock, &call, &errors);
+  ReadToken(head, &call, &errors);
   call.accept = head.accept;
   if (route.id == RouteId::kConsoleAsset) call.accept_encoding = head.accept_encoding;
   call.books_id = head.books_id;

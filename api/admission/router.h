@@ -50,6 +50,7 @@ enum class RouteId : uint8_t {
   kPutClusterNode,
   kReplaceClusterNode,
   kTrustDisk,
+  kAcceptClock,
   kPutClusterLevel,
   kPutClusterShard,
   kLive,

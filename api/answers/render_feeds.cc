@@ -27,10 +27,10 @@ void AppendAsset(const AssetBalances& asset, std::string* out) {
   JsonFields(out)
       .Text("asset", asset.asset)
       .Number("accounts", asset.accounts)
-      .Amount("debits_posted", asset.debits_posted)
-      .Amount("credits_posted", asset.credits_posted)
-      .Amount("debit_balances", asset.debit_balances)
-      .Amount("credit_balances", asset.credit_balances);
+      .Text("debits_posted", asset.debits_posted.Text())
+      .Text("credits_posted", asset.credits_posted.Text())
+      .Text("debit_balances", asset.debit_balances.Text())
+      .Text("credit_balances", asset.credit_balances.Text());
 }
 
 }  // namespace

@@ -120,6 +120,7 @@ HttpResponse RenderAuditStatus(const NodeReport& report) {
             [](const std::string& node, std::string* out) { AppendJsonString(out, node); });
     AddTrustedDisks(to, report.trusted_disks);
     to.Number("clock_offset_us", report.clock_offset_us);
+    to.Number("clock_withheld_us", report.clock_withheld_us);
     AppendDiskUse(to.Value("disk_bytes"), report.disk);
     to.IdList("peers_up", report.peers_up).List("shards", report.shards, AppendShard);
   }

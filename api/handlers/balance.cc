@@ -8,12 +8,17 @@
 #include "api/answers/render.h"
 #include "api/handlers/ask_service.h"
 #include "api/handlers/days.h"
+#include "api/handlers/future_times.h"
 #include "api/handlers/handlers.h"
 #include "api/wire/fields.h"
 
 namespace paxledger {
 
 namespace {
+
+FieldError AtInFuture() {
+  return WrongParameter("at", "lies in the future: leave it out for the balances now");
+}
 
 /// With the token of that moment; `balances` is an object.
 HttpResponse RenderBalance(const Call& call, std::string_view asset, LogTime at, std::string_view balances) {
@@ -38,7 +43,7 @@ Task<HttpResponse> GetPastBalance(ApiContext& context, Call call, LogTime at) {
   absl::StatusOr<StatementPage> read =
       co_await Ask(context, &LedgerService::ReadStatement, std::move(request), call.mode,
                    std::max(call.after, at), call.deadline);
-  if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
+  if (!read.ok()) co_return ProblemOfReadAt(read.status(), ApiCode::kAccountNotFound, call, AtInFuture());
   const StatementPage& page = *read;
   Amount debits = 0;
   Amount credits = 0;
@@ -66,9 +71,9 @@ Task<HttpResponse> GetBalance(ApiContext& context, Call call) {
   }
   std::vector<FieldError> errors;
   const std::optional<LogTime> at = ReadTimeParameter(call, "at", &errors);
-  if (at.has_value() && at->value > context.clock.WallMicros())
-    errors.push_back(WrongParameter("at", "lies in the future: leave it out for the balance now"));
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  std::optional<HttpResponse> early = co_await AwaitTime(context, call, at, AtInFuture());
+  if (early.has_value()) co_return *std::move(early);
   if (!IsId(call.id)) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
   if (at.has_value()) {
     HttpResponse past = co_await GetPastBalance(context, std::move(call), *at);
@@ -94,12 +99,12 @@ Task<HttpResponse> GetTrialBalance(ApiContext& context, Call call) {
   }
   std::vector<FieldError> errors;
   const std::optional<LogTime> at = ReadTimeParameter(call, "at", &errors);
-  if (at.has_value() && at->value > context.clock.WallMicros())
-    errors.push_back(WrongParameter("at", "lies in the future: leave it out for the balances now"));
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  std::optional<HttpResponse> early = co_await AwaitTime(context, call, at, AtInFuture());
+  if (early.has_value()) co_return *std::move(early);
   absl::StatusOr<TrialBalance> read =
       co_await Ask(context, &LedgerService::ReadTrialBalance, call.ledger, at, call.deadline);
-  if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kLedgerNotFound, call.path);
+  if (!read.ok()) co_return ProblemOfReadAt(read.status(), ApiCode::kLedgerNotFound, call, AtInFuture());
   HttpResponse response = RenderTrialBalance(call.ledger, *read);
   if (read->at.value > 0) response.AddHeader("Consistency-Token", EncodeConsistencyToken(read->at));
   co_return response;

@@ -26,9 +26,10 @@ bool MayTryAgain(const absl::Status& status) {
 
 }  // namespace
 
-Task<absl::StatusOr<LogTime>> BooksReader::Close(ApiContext& context, LogTime at, Deadline deadline) {
+Task<absl::StatusOr<LogTime>> BooksReader::Close(ApiContext& context, std::string ledger, LogTime at,
+                                                 Deadline deadline) {
   absl::StatusOr<TrialBalance> closed =
-      co_await Ask(context, &LedgerService::ReadTrialBalance, "",
+      co_await Ask(context, &LedgerService::ReadMoment, std::move(ledger),
                    at == LogTime{} ? std::nullopt : std::optional(at), deadline);
   if (!closed.ok()) co_return closed.status();
   co_return closed->at;

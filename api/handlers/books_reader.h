@@ -23,7 +23,8 @@ class BooksReader {
   /// Has all shards close their past up to `at`, or, where that is 0, up to a time that holds all that was acknowledged before; says
   /// which.
   /// Errors: kDeadlineExceeded, kUnavailable
-  static Task<absl::StatusOr<LogTime>> Close(ApiContext& context, LogTime at, Deadline deadline);
+  static Task<absl::StatusOr<LogTime>> Close(ApiContext& context, std::string ledger, LogTime at,
+                                             Deadline deadline);
 
   const std::string& ledger() const { return ledger_; }
   LogTime at() const { return at_; }

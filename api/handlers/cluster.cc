@@ -43,13 +43,6 @@ std::optional<HttpResponse> RefusalOf(const DirectoryResult& result, std::string
   return std::nullopt;
 }
 
-/// It was proposed, so `retryable`, which says that nothing happened, would be a lie.
-HttpResponse MayHaveChanged(const std::string& path, const absl::Status& why) {
-  Problem problem{KindOf(ApiCode::kUnavailable), std::string(why.message()), path, {}};
-  problem.kind.retryable = false;
-  return RenderProblem(problem);
-}
-
 Task<HttpResponse> Change(ApiContext& context, Call call, ParsedWish wish) {
   if (!wish.errors.empty()) co_return RenderFieldErrors(std::move(wish.errors), call.path);
   std::string& request = wish.command.request;
@@ -60,7 +53,7 @@ Task<HttpResponse> Change(ApiContext& context, Call call, ParsedWish wish) {
   if (absl::IsCancelled(result.status())) co_return AbandonedProblem(call.path);
   if (absl::IsFailedPrecondition(result.status()))
     co_return ProblemAt(ApiCode::kClusterChangeRefused, call.path, std::string(result.status().message()));
-  if (!result.ok()) co_return MayHaveChanged(call.path, result.status());
+  if (!result.ok()) co_return UnknownOutcome(call.path);
   std::optional<HttpResponse> refused = RefusalOf(*result, call.path);
   if (refused.has_value()) co_return *std::move(refused);
   co_return RenderDirectoryResult(*result);
@@ -105,18 +98,28 @@ Task<HttpResponse> ReplaceClusterNode(ApiContext& context, Call call) {
 
 Task<HttpResponse> TrustDisk(ApiContext& context, Call call) {
   if (!IsNodeName(call.id)) co_return ProblemAt(ApiCode::kNotFound, call.path);
-  if (!call.body.empty()) {
-    absl::Status json = context.json.Parse(call.body);
-    if (!json.ok()) co_return ProblemAt(ApiCode::kMalformedRequest, call.path, std::string(json.message()));
-    std::vector<FieldError> errors = ParseNothing(context.json.root());
-    if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
-  }
+  if (std::optional<HttpResponse> rejected = RejectFields(context, call)) co_return *std::move(rejected);
   absl::StatusOr<DiskStanding> told = co_await Ask(context, &LedgerService::TrustDisk, std::string(call.id));
   if (absl::IsCancelled(told.status())) co_return AbandonedProblem(call.path);
   if (!told.ok())
     co_return ProblemAt(ApiCode::kClusterChangeRefused, call.path, std::string(told.status().message()));
   HttpResponse response;
   JsonFields(&response.body).Text("node", call.id).Text("disk_standing", DiskStandingName(*told));
+  co_return response;
+}
+
+Task<HttpResponse> AcceptClock(ApiContext& context, Call call) {
+  if (!IsNodeName(call.id)) co_return ProblemAt(ApiCode::kNotFound, call.path);
+  if (std::optional<HttpResponse> rejected = RejectFields(context, call)) co_return *std::move(rejected);
+  const absl::StatusOr<int64_t> moved_us = co_await Ask(context, &LedgerService::AcceptClock, call.id);
+  if (absl::IsCancelled(moved_us.status())) co_return AbandonedProblem(call.path);
+  if (!moved_us.ok())
+    co_return ProblemAt(ApiCode::kClusterChangeRefused, call.path, std::string(moved_us.status().message()));
+  HttpResponse response;
+  {
+    JsonFields to(&response.body);
+    AddTime(to.Text("node", call.id).Number("moved_us", *moved_us), "time", context.clock.WallMicros());
+  }
   co_return response;
 }
 

@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <string>
@@ -9,6 +10,7 @@
 #include "api/handlers/books_reader.h"
 #include "api/handlers/export_statement.h"
 #include "api/handlers/export_stream.h"
+#include "api/handlers/future_times.h"
 #include "api/handlers/handlers.h"
 #include "api/wire/fields.h"
 #include "base/limits.h"
@@ -41,15 +43,12 @@ void ReadFormat(const Call& call, ExportQuery* query) {
   }
 }
 
-ExportQuery ReadExportQuery(ApiContext& context, const Call& call) {
+ExportQuery ReadExportQuery(const Call& call) {
   ExportQuery query;
   ReadFormat(call, &query);
   query.from = ReadTimeParameter(call, "from", &query.errors).value_or(LogTime{});
   query.until = ReadTimeParameter(call, "until", &query.errors).value_or(LogTime{});
-  const int64_t now_us = context.clock.WallMicros();
-  if (query.until.value > now_us)
-    query.errors.push_back(WrongParameter("until", "lies in the future: leave it out for all there is"));
-  if (query.from.value > (query.until == LogTime{} ? now_us : query.until.value))
+  if (query.until != LogTime{} && query.from > query.until)
     query.errors.push_back(WrongParameter("from", "is later than the end of the export"));
   if (const std::string* account = call.Parameter("account")) {
     query.account = *account;
@@ -98,16 +97,23 @@ HttpResponse StreamStatement(ApiContext& context, Slots::Slot slot, BooksReader 
 }  // namespace
 
 Task<HttpResponse> GetExport(ApiContext& context, Call call) {
-  ExportQuery query = ReadExportQuery(context, call);
+  ExportQuery query = ReadExportQuery(call);
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
+  const FieldError in_future =
+      query.until == LogTime{} ? WrongParameter("from", "is later than the end of the export")
+                               : WrongParameter("until", "lies in the future: leave it out for all there is");
+  const LogTime latest = std::max(query.from, query.until);
+  std::optional<HttpResponse> early = co_await AwaitTime(context, call, latest, in_future);
+  if (early.has_value()) co_return *std::move(early);
   Slots::Slot slot = context.exports.Take();
   if (slot == nullptr)
     co_return ProblemAt(ApiCode::kOverloaded, call.path,
                         "too many exports are running: start this one again a little later");
-  absl::StatusOr<LogTime> at = co_await BooksReader::Close(context, query.until, call.deadline);
+  absl::StatusOr<LogTime> at = co_await BooksReader::Close(context, call.ledger, query.until, call.deadline);
   // The clocks of the shards may trail the one that `from` was taken of.
-  if (at.ok() && *at < query.from) at = co_await BooksReader::Close(context, query.from, call.deadline);
-  if (!at.ok()) co_return ReadProblem(at.status(), ApiCode::kLedgerNotFound, call.path);
+  if (at.ok() && *at < query.from)
+    at = co_await BooksReader::Close(context, call.ledger, query.from, call.deadline);
+  if (!at.ok()) co_return ProblemOfReadAt(at.status(), ApiCode::kLedgerNotFound, call, in_future);
   BooksReader books(context, call.ledger, *at);
   std::optional<AccountRow> account;
   if (!query.account.empty()) {

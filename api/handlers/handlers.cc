@@ -6,6 +6,8 @@
 #include "absl/strings/str_cat.h"
 #include "api/admission/disclosure.h"
 #include "api/handlers/console.h"
+#include "api/handlers/future_times.h"
+#include "api/requests/cluster_wish.h"
 #include "api/wire/fields.h"
 #include "base/bytes.h"
 #include "base/level.h"
@@ -46,6 +48,14 @@ std::optional<HttpResponse> ReadJson(ApiContext& context, const Call& call) {
   absl::Status parsed = context.json.Parse(call.body);
   if (parsed.ok()) return std::nullopt;
   return ProblemAt(ApiCode::kMalformedRequest, call.path, std::string(parsed.message()));
+}
+
+std::optional<HttpResponse> RejectFields(ApiContext& context, const Call& call) {
+  if (call.body.empty()) return std::nullopt;
+  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) return malformed;
+  std::vector<FieldError> errors = ParseNothing(context.json.root());
+  if (errors.empty()) return std::nullopt;
+  return RenderFieldErrors(std::move(errors), call.path);
 }
 
 std::optional<HttpResponse> SettleId(const Call& call, std::string* id) {
@@ -121,6 +131,15 @@ HttpResponse ReadProblem(const absl::Status& status, ApiCode not_found, std::str
       return ProblemAt(ApiCode::kUnavailable, path,
                        "it cannot be read now; nothing was changed: send the same again");
   }
+}
+
+HttpResponse UnknownOutcome(std::string_view path, std::string_view advice) {
+  Problem problem{KindOf(ApiCode::kUnavailable),
+                  absl::StrCat("The outcome is unknown: the request may have taken effect. ", ToAbsl(advice)),
+                  std::string(path),
+                  {}};
+  problem.kind.retryable = false;
+  return RenderProblem(problem);
 }
 
 HttpResponse AbandonedProblem(std::string_view path) {
@@ -225,11 +244,18 @@ Task<HttpResponse> Handle(ApiContext& context, Call call) {
     if (!known.ok()) co_return ReadProblem(known.status(), ApiCode::kLedgerNotFound, call.path);
     if (!*known) co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
   }
+  const ReadMode wanted_mode = call.mode;
+  const bool token_is_ahead = HasTokenAhead(context, call);
+  if (token_is_ahead) {
+    std::optional<HttpResponse> problem = co_await ReplaceTokenAhead(context, call);
+    if (problem.has_value()) co_return *std::move(problem);
+  }
   const std::optional<uint64_t> wait_s = call.preferred_wait_s;
   const Handler handler = MayBeOfSandbox(call) ? InSandbox
                           : IsSupervised(call) ? Supervise
                                                : call.spec->handler;
   HttpResponse response = co_await handler(context, std::move(call));
+  if (token_is_ahead && response.status == 200) AddStaleness(wanted_mode, 0, &response);
   // The deadline was set by the client's wish (RFC 7240).
   if (wait_s.has_value()) response.AddHeader("Preference-Applied", absl::StrCat("wait=", *wait_s));
   co_return response;

@@ -141,6 +141,7 @@ Task<HttpResponse> GetClusterNodes(ApiContext& context, Call call);
 Task<HttpResponse> PutClusterNode(ApiContext& context, Call call);
 Task<HttpResponse> ReplaceClusterNode(ApiContext& context, Call call);
 Task<HttpResponse> TrustDisk(ApiContext& context, Call call);
+Task<HttpResponse> AcceptClock(ApiContext& context, Call call);
 Task<HttpResponse> PutClusterLevel(ApiContext& context, Call call);
 Task<HttpResponse> PutClusterShard(ApiContext& context, Call call);
 Task<HttpResponse> GetDoors(ApiContext& context, Call call);
@@ -232,6 +233,8 @@ Task<std::optional<ReadBatch<OpenAccountRequest>>> ReadAccounts(ApiContext& cont
 
 /// Parses the body into `context.json`; an answer says why it cannot.
 std::optional<HttpResponse> ReadJson(ApiContext& context, const Call& call);
+/// For a request that takes no fields: returns the problem unless the body is empty or `{}`.
+std::optional<HttpResponse> RejectFields(ApiContext& context, const Call& call);
 /// Of the id that a body has and the Idempotency-Key: either will do, two must be the same. It stays empty where there is none.
 std::optional<HttpResponse> SettleId(const Call& call, std::string* id);
 std::string AccountPath(const LedgerKey& key);
@@ -246,6 +249,8 @@ std::optional<std::string> TransactionOfTransfer(std::string_view transfer_id);
 
 /// Of a failed read: nothing happened, so it may be tried again.
 HttpResponse ReadProblem(const absl::Status& status, ApiCode not_found, std::string_view path);
+/// For a write that may have taken effect: a 503 that is not `retryable`. `advice` says how to find out.
+HttpResponse UnknownOutcome(std::string_view path, std::string_view advice = "Send the same request again");
 /// Of a call whose answer will not come, since the server stops.
 HttpResponse AbandonedProblem(std::string_view path);
 

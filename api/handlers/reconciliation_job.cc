@@ -61,13 +61,16 @@ absl::Status ReadBooks(LedgerService& service, Clock& clock, const Wanted& wante
   const std::string zone_name(
       files::Mapping::Parse(sheet->mapping).value_or(files::Mapping()).Get("time-zone"));
   if (!zone_name.empty()) absl::LoadTimeZone(zone_name, &zone);  // the reader has checked it
-  const int64_t end_us = clock.WallMicros() + limits::kClockSkewMaxUs;
+  const int64_t soon_us = clock.WallMicros() + limits::kClockSkewMaxUs;
+  std::optional<int64_t> end_us;
   for (bool more = true; more;) {
     absl::StatusOr<StatementPage> page = ReadPage(service, clock, request, run);
     if (!page.ok()) return page.status();
+    // The time of the account's shard may be ahead of the wall clock.
+    end_us = end_us.value_or(std::max(soon_us, page->closed_until.value));
     for (StatementLine& line : page->lines) {
       const LogTime at = line.line.key.committed_at;
-      if (at.value > end_us) return absl::OkStatus();
+      if (at.value > *end_us) return absl::OkStatus();
       sheet->read_at_us = std::max(sheet->read_at_us, at.value);
       const int64_t day = BusinessDay(line, zone);
       if (day > wanted.last_day || day < (at.value > wanted.since_us ? wanted.since_day : wanted.first_day))
@@ -87,7 +90,7 @@ absl::Status ReadBooks(LedgerService& service, Clock& clock, const Wanted& wante
     request.after = std::move(page->lines.back().line.key);
     const auto passed = static_cast<Uint128>(request.after->committed_at.value - request.from.value);
     run.Progress(
-        static_cast<uint64_t>(passed * kWhole / static_cast<Uint128>(end_us + 1 - request.from.value)),
+        static_cast<uint64_t>(passed * kWhole / static_cast<Uint128>(*end_us + 1 - request.from.value)),
         kWhole);
   }
   return absl::OkStatus();

@@ -15,6 +15,7 @@
 #include "api/answers/render.h"
 #include "api/handlers/ask_service.h"
 #include "api/handlers/days.h"
+#include "api/handlers/future_times.h"
 #include "api/handlers/handlers.h"
 #include "api/wire/fields.h"
 
@@ -51,7 +52,7 @@ void TakeCursor(const Call& call, std::string_view text, MomentQuery* query) {
   query->place = *std::move(place);
 }
 
-MomentQuery ReadMomentQuery(const Call& call, int64_t now_us) {
+MomentQuery ReadMomentQuery(const Call& call) {
   MomentQuery query;
   query.place.ledger = call.ledger;
   query.at = ReadTimeParameter(call, "at", &query.errors);
@@ -59,12 +60,7 @@ MomentQuery ReadMomentQuery(const Call& call, int64_t now_us) {
   if (const std::string* prefix = call.Parameter("prefix")) query.place.prefix = *prefix;
   if (!query.place.prefix.empty() && !IsId(query.place.prefix))
     query.errors.push_back(WrongParameter("prefix", "must be the beginning of an id"));
-  // The moment that a first page chose may lie a little ahead of this node's clock.
-  if (const std::string* cursor = call.Parameter("cursor")) {
-    TakeCursor(call, *cursor, &query);
-  } else if (query.at.has_value() && query.at->value > now_us) {
-    query.errors.push_back(WrongParameter("at", "lies in the future: leave it out for the balances now"));
-  }
+  if (const std::string* cursor = call.Parameter("cursor")) TakeCursor(call, *cursor, &query);
   return query;
 }
 
@@ -115,12 +111,17 @@ Task<HttpResponse> GetTrialBalanceAccounts(ApiContext& context, Call call) {
     HttpResponse response = co_await GetBalancesOn(context, std::move(call));
     co_return response;
   }
-  MomentQuery query = ReadMomentQuery(call, context.clock.WallMicros());
+  MomentQuery query = ReadMomentQuery(call);
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
-  // Without a ledger nothing is summed: all that is committed up to the moment is posted, and nothing will be added before it.
+  const FieldError in_future =
+      call.Parameter("cursor") != nullptr
+          ? WrongCursor()
+          : WrongParameter("at", "lies in the future: leave it out for the balances now");
+  std::optional<HttpResponse> early = co_await AwaitTime(context, call, query.at, in_future);
+  if (early.has_value()) co_return *std::move(early);
   const absl::StatusOr<TrialBalance> moment =
-      co_await Ask(context, &LedgerService::ReadTrialBalance, std::string(), query.at, call.deadline);
-  if (!moment.ok()) co_return ReadProblem(moment.status(), ApiCode::kLedgerNotFound, call.path);
+      co_await Ask(context, &LedgerService::ReadMoment, call.ledger, query.at, call.deadline);
+  if (!moment.ok()) co_return ProblemOfReadAt(moment.status(), ApiCode::kLedgerNotFound, call, in_future);
   const LogTime at = moment->at;
   absl::StatusOr<AccountPage> page =
       co_await Ask(context, &LedgerService::ListAccounts, call.ledger, query.place.prefix, query.place.after,

@@ -6,7 +6,9 @@
 
 #include "api/admission/disclosure.h"
 #include "api/admission/query.h"
+#include "api/answers/render.h"
 #include "api/handlers/ask_service.h"
+#include "api/handlers/future_times.h"
 #include "api/handlers/webhook_rows.h"
 #include "api/webhooks/messages.h"
 #include "api/webhooks/wishes.h"
@@ -33,8 +35,7 @@ using OrProblem = std::variant<Value, HttpResponse>;
 
 HttpResponse WriteProblem(const absl::Status& status, std::string_view path) {
   if (absl::IsCancelled(status)) return AbandonedProblem(path);
-  return ProblemAt(ApiCode::kUnavailable, path,
-                   "no answer in time; it may have been stored: send the same again");
+  return UnknownOutcome(path);
 }
 
 HttpResponse Contended(std::string_view path) {
@@ -89,16 +90,25 @@ enum class Secret : uint8_t { kHidden, kShown };
 Task<HttpResponse> Show(ApiContext& context, const Call& call, Subscription subscription, Secret secret) {
   absl::StatusOr<WebhookView> view = co_await ViewOf(context, std::move(subscription), call.deadline);
   if (!view.ok())
-    co_return call.spec->method == "GET" ? ReadProblem(view.status(), ApiCode::kWebhookNotFound, call.path)
-                                         : WriteProblem(view.status(), call.path);
+    co_return call.spec->method == "GET" || call.dry_run
+        ? ReadProblem(view.status(), ApiCode::kWebhookNotFound, call.path)
+        : WriteProblem(view.status(), call.path);
   const Subscription& shown = view->subscription;
   const bool is_fresh =
       context.clock.WallMicros() - std::max(shown.created_us, shown.rotated_us) < kShownAgainUs;
-  if (secret == Secret::kShown && is_fresh && context.door_key->id() == shown.door_key)
+  if (secret == Secret::kShown && !call.dry_run && is_fresh && context.door_key->id() == shown.door_key)
     view->secret = SecretOf(*context.door_key, shown);
   HttpResponse response;
   AppendWebhook(*view, &response.body);
+  if (call.dry_run) MarkDryRun(&response.body);
   co_return response;
+}
+
+/// A dry run writes nothing and always succeeds.
+Task<absl::StatusOr<bool>> Write(ApiContext& context, const Call& call, AccessRow row) {
+  if (call.dry_run) co_return true;
+  absl::StatusOr<bool> written = co_await WriteAccessRow(context, std::move(row), call.deadline);
+  co_return written;
 }
 
 /// Changes the subscription, or gives the problem.
@@ -113,7 +123,7 @@ Task<HttpResponse> Change(ApiContext& context, const Call& call, Edit edit, Secr
       co_return ProblemAt(ApiCode::kPreconditionFailed, call.path, "the webhook has ended: create it anew");
     if (std::optional<HttpResponse> refused = edit(hook.subscription)) co_return *std::move(refused);
     hook.row.json = EncodeRow(hook.subscription);
-    const absl::StatusOr<bool> written = co_await WriteAccessRow(context, hook.row, call.deadline);
+    const absl::StatusOr<bool> written = co_await Write(context, call, hook.row);
     if (!written.ok()) co_return WriteProblem(written.status(), call.path);
     if (!*written) continue;
     HttpResponse response = co_await Show(context, call, std::move(hook.subscription), secret);
@@ -165,19 +175,19 @@ Task<std::optional<HttpResponse>> Create(ApiContext& context, const Call& call, 
     co_return again;
   }
   if (std::optional<HttpResponse> refused = RefuseOneMore(context, call, *rows, row)) co_return refused;
-  // All shards have closed their past up to here: what is committed from now on is later, whatever their clocks say.
-  const absl::StatusOr<TrialBalance> moment = co_await Ask(
-      context, &LedgerService::ReadTrialBalance, std::string(), std::optional<LogTime>(), call.deadline);
+  // The ledger's shards have closed their past up to here: what is committed from now on is later, whatever their clocks say.
+  const absl::StatusOr<TrialBalance> moment =
+      co_await Ask(context, &LedgerService::ReadMoment, call.ledger, std::optional<LogTime>(), call.deadline);
   if (!moment.ok()) co_return ReadProblem(moment.status(), ApiCode::kWebhookNotFound, call.path);
   made.start_us = moment->at.value;
   made.created_us = context.clock.WallMicros();
   row.json = EncodeRow(made);
-  const absl::StatusOr<bool> written = co_await WriteAccessRow(context, std::move(row), call.deadline);
+  const absl::StatusOr<bool> written = co_await Write(context, call, std::move(row));
   if (!written.ok()) co_return WriteProblem(written.status(), call.path);
   if (!*written) co_return std::nullopt;
   const std::string location = absl::StrCat("/v1/ledgers/", made.ledger, "/webhooks/", made.id);
   HttpResponse response = co_await Show(context, call, std::move(made), Secret::kShown);
-  if (response.status != 200) co_return response;
+  if (response.status != 200 || call.dry_run) co_return response;
   response.status = 201;
   response.AddHeader("Location", location);
   co_return response;
@@ -257,9 +267,9 @@ Task<std::optional<HttpResponse>> Revive(ApiContext& context, const Call& call, 
       co_await RefuseTrimmed(context, call, subscription.types, earliest_us);
   if (trimmed.has_value()) co_return trimmed;
   for (AccessRow& row : rows) {
-    const absl::StatusOr<bool> written = co_await WriteAccessRow(context, std::move(row), call.deadline);
+    const absl::StatusOr<bool> written = co_await Write(context, call, std::move(row));
     if (!written.ok()) co_return WriteProblem(written.status(), call.path);
-    if (!*written) co_return Contended(call.path);
+    if (!*written) co_return &row == &rows.front() ? Contended(call.path) : UnknownOutcome(call.path);
   }
   co_return std::nullopt;
 }
@@ -331,9 +341,9 @@ Task<HttpResponse> PostWebhook(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> ChangeWebhook(ApiContext& context, Call call) {
-  if (call.route != RouteId::kEndWebhook) {
-    if (std::optional<HttpResponse> refused = RefuseNonReader(call)) co_return *std::move(refused);
-  }
+  std::optional<HttpResponse> refused =
+      call.route == RouteId::kEndWebhook ? RejectFields(context, call) : RefuseNonReader(call);
+  if (refused.has_value()) co_return *std::move(refused);
   Edit edit = [&context, &call](Subscription& subscription) -> std::optional<HttpResponse> {
     if (call.route == RouteId::kRotateWebhook) return Rotate(context, call, &subscription);
     if (call.route == RouteId::kChangeWebhook) {
@@ -354,9 +364,12 @@ Task<HttpResponse> ReplayWebhook(ApiContext& context, Call call) {
   if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
   std::vector<FieldError> errors;
   ReplayWish wish = ReadReplay(context.json.root(), &errors);
-  if (wish.from_us.value_or(0) > context.clock.WallMicros())
-    errors.push_back({ApiCode::kInvalidField, FieldPlace::kBody, "/from", "must not be later than now"});
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  const FieldError in_future{ApiCode::kInvalidField, FieldPlace::kBody, "/from",
+                             "must not be later than now"};
+  std::optional<HttpResponse> early =
+      co_await AwaitTime(context, call, LogTime{wish.from_us.value_or(0)}, in_future);
+  if (early.has_value()) co_return *std::move(early);
   OrProblem<Hook> hook = co_await ReadHook(context, call);
   if (auto* problem = std::get_if<HttpResponse>(&hook)) co_return std::move(*problem);
   const Subscription& before = std::get<Hook>(hook).subscription;
@@ -382,6 +395,9 @@ Task<HttpResponse> ReplayWebhook(ApiContext& context, Call call) {
     return std::nullopt;
   };
   HttpResponse response = co_await Change(context, call, std::move(edit), Secret::kHidden);
+  // The dead letters are marked already, so they will be sent even if this last write failed.
+  const bool marked = from_us == 0 && !call.dry_run;
+  if (marked && (response.status == 503 || response.status == 429)) co_return UnknownOutcome(call.path);
   co_return response;
 }
 

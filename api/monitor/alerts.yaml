@@ -53,6 +53,16 @@ groups:
         for: 1m
         labels: {severity: ticket}
         annotations: {summary: "The clock is more than 500 ms off the others"}
+      - alert: ClockStepNotFollowed
+        expr: paxledger_clock_withheld_us > 0
+        for: 3s
+        labels: {severity: page}
+        annotations: {summary: "The clock of the machine moved ahead, and the node keeps its earlier time"}
+      - alert: ShardTimeAhead
+        expr: paxledger_shard_time_ahead_us > 2000000
+        for: 3s
+        labels: {severity: page}
+        annotations: {summary: "The time of a shard is ahead of the wall clock"}
       - alert: CertificateExpires
         expr: paxledger_certificate_left_seconds < 1209600
         for: 1m

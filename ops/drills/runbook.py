@@ -36,6 +36,16 @@ def entries() -> dict[str, str]:
     return found
 
 
+def accept_wrong_clocks(lab: Lab) -> None:
+    nodes = ("dc1", NODE, OTHER)
+    for node in nodes:
+        lab.do_jump_clock(node)
+    lab.ledgerctl("cluster", "accept-clock", "--yes")
+    time.sleep(2)  # the payers book at the wrong time
+    for node in nodes:
+        lab.do_set_clock(node)
+
+
 def lose_two(lab: Lab) -> None:
     for action in ("freeze", "kill"):  # so that both are lost in the same moment
         for node in (NODE, OTHER):
@@ -93,6 +103,8 @@ CAUSES: dict[str, Callable[[Lab], object]] = {
     "DiskFull": lambda lab: lab.do_fill_disk(NODE),
     "Lagging": lambda lab: lab.do_fill_disk(NODE),
     "ClockOff": lambda lab: lab.do_jump_clock(NODE),
+    "ClockStepNotFollowed": lambda lab: lab.do_jump_clock(NODE),
+    "ShardTimeAhead": accept_wrong_clocks,
     "CertificateExpires": lambda lab: lab.issue(NODE, "https", days=3),
     "CertificateUnread": lambda lab: (lab.etc(NODE) / "https.pem").write_text("cut off"),
     "ConfigurationUnread": lambda lab: (lab.etc(NODE) / "ledgerd.json").write_text("{"),

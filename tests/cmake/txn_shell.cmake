@@ -17,6 +17,7 @@ paxledger_test(txn_shell_test
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/reads_shell_test.cc
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/recovery_token_test.cc
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/replay_shell_test.cc
+    ${CMAKE_CURRENT_SOURCE_DIR}/unit/shard_ahead_test.cc
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/tally_test.cc
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/transfer_list_test.cc
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/tree_reader_test.cc

@@ -61,7 +61,7 @@ TEST_P(TrialBalances, BalanceWhileMoneyMoves) {
     ASSERT_TRUE(again.ok());
     EXPECT_TRUE(again->assets.front().debits_posted == then.assets.front().debits_posted);
   }
-  const Amount moved = BalanceOf(cluster, 3)->assets.front().debits_posted;
+  const WideAmount moved = BalanceOf(cluster, 3)->assets.front().debits_posted;
   EXPECT_TRUE(moved == 8000 + 7 * static_cast<Amount>(next)) << "all that was acknowledged is in it";
 }
 
@@ -80,6 +80,27 @@ TEST_P(TrialBalances, OfAPastMomentHoldWhatWasOpenThen) {
     const absl::StatusOr<TrialBalance> before_all = BalanceOf(cluster, via, LogTime{0});
     EXPECT_TRUE(before_all->assets.empty()) << "1970 is not now";
     EXPECT_EQ(before_all->at, LogTime{0});
+  }
+}
+
+TEST_P(TrialBalances, AreExactAbove128Bits) {
+  ShellCluster cluster(1, GetParam());
+  // Three of the six pairs are on one shard, so its own sums are too large as well.
+  for (int pair = 0; pair < 6; ++pair) {
+    const ShardId shard{pair < 3 ? 1 : static_cast<uint32_t>(pair) - 3};
+    const std::string from = AccountOn(shard, 2 * pair), to = AccountOn(shard, 2 * pair + 1);
+    cluster.Open(from, LimitRule::kNone);
+    cluster.Open(to);
+    ASSERT_EQ(cluster.Pay(1, absl::StrCat("issue-", pair), from, to, kTransferAmountMax).state,
+              TransactionState::kCommitted);
+  }
+  for (uint32_t via = 1; via <= cluster.nodes(); ++via) {
+    const absl::StatusOr<TrialBalance> balance = BalanceOf(cluster, via);
+    ASSERT_TRUE(balance.ok()) << balance.status();
+    const AssetBalances& sums = balance->assets.at(0);
+    for (const WideAmount& sum :
+         {sums.debits_posted, sums.credits_posted, sums.debit_balances, sums.credit_balances})
+      EXPECT_EQ(sum.Text(), "1020847100762815390390123822295304634362");
   }
 }
 

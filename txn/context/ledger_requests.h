@@ -24,6 +24,7 @@ struct RulesRequest {
 struct CloseRequest {
   std::string ledger;
   Date through;
+  bool dry_run = false;  // nothing is written; a period that would be closed has the state kClosing
 };
 struct CloseResult {
   enum class State : uint8_t {

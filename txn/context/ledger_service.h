@@ -75,12 +75,20 @@ class LedgerService {
   ///         kNotFound         there is no such account
   ///         kDeadlineExceeded, kUnavailable
   virtual void ListTransfers(TransferListRequest request, Deadline deadline, DoneOr<TransferPage> done) = 0;
-  /// A snapshot of all accounts that were open at `at`, or, without it, at a time that holds all that was acknowledged before the call. Where
-  /// no ledger is named only the moment is found: all shards have closed their past up to there.
-  /// Errors: kOutOfRange  a sum exceeds 2^128-1
+  /// A snapshot of all accounts that were open at `at`, or, without it, at a time that holds all that was acknowledged before the call.
+  /// Errors: kInvalidArgument  `at` is in the future, and the ledger has not reached it
   ///         kDeadlineExceeded, kUnavailable
   virtual void ReadTrialBalance(std::string ledger, std::optional<LogTime> at, Deadline deadline,
                                 DoneOr<TrialBalance> done) = 0;
+  /// The same when only the time of the snapshot is needed: everything of the ledger up to then is posted, and nothing will be added.
+  virtual void ReadMoment(std::string ledger, std::optional<LogTime> at, Deadline deadline,
+                          DoneOr<TrialBalance> done) {
+    ReadTrialBalance(std::move(ledger), at, deadline, std::move(done));
+  }
+  /// Whether `at` has come (transactions.md rule 19). Waits for a time that is at most the allowed skew ahead of this node's clock. A later
+  /// time has come only if a shard has reached it.
+  /// Errors: kDeadlineExceeded, kUnavailable
+  virtual void AwaitTime(LogTime /*at*/, Deadline /*deadline*/, DoneOr<bool> done) { done(false); }
   /// A page as docs/formats.md#audit-pages has it: about limits::kAuditPageBytesMax at most, and fewer entries than were asked for
   /// where the journal ends. The accounts of a page are of one index.
   /// Errors: kDataLoss    a row is damaged here
@@ -110,7 +118,7 @@ class LedgerService {
   virtual void ListPeriods(PeriodsRequest /*request*/, Deadline /*deadline*/, DoneOr<PeriodsPage> done) {
     done(Lacking());
   }
-  /// Errors: kNotFound  there is no such account; kOutOfRange as of a trial balance
+  /// Errors: kNotFound  there is no such account
   virtual void ReadDays(DaysRequest /*request*/, Deadline /*deadline*/, DoneOr<DaysPage> done) {
     done(Lacking());
   }
@@ -140,6 +148,9 @@ class LedgerService {
   /// An operator's word that the disk of `node`, which must be this one, is the newest that there was.
   /// Errors: kFailedPrecondition  it is another node's, or known to be an older copy; the message says what to do
   virtual void TrustDisk(std::string node, DoneOr<DiskStanding> done) = 0;
+  /// Makes `node`, which must be this one, follow the clock of its machine (rule 19). Returns the microseconds by which its time moved.
+  /// Errors: kFailedPrecondition  `node` is another node
+  virtual void AcceptClock(std::string /*node*/, DoneOr<int64_t> done) { done(Lacking()); }
   /// Asks the doors of all other nodes, or of `only` one, what they alone know. Waits a second at most for those that are silent.
   virtual void AskNeighbours(std::string /*question*/, std::optional<ReplicaId> /*only*/,
                              Deadline /*deadline*/, Done<std::vector<NeighbourAnswer>> done) {

@@ -147,6 +147,15 @@ int64_t NodeContext::WallOf(int64_t monotonic_us) {
   return wall_us() + std::min(monotonic_us - now_us(), limits::kRequestTimeoutMaxUs);
 }
 
+Task<absl::Status> NodeContext::SleepUntil(LogTime at, Deadline deadline) {
+  const int64_t wait_us = at.value - wall_us();
+  if (wait_us <= 0) co_return absl::OkStatus();
+  if (deadline.Passed(now_us() + wait_us))
+    co_return absl::DeadlineExceededError("the time was not reached before the deadline");
+  co_await SleepFor(*ports_.executor, absl::Microseconds(wait_us));
+  co_return absl::OkStatus();
+}
+
 int64_t NodeContext::DrawPatienceMicros(uint32_t tries) {
   const int64_t patience_us = PatienceMicros() << std::min(tries, 3u);
   return patience_us + static_cast<int64_t>(ports_.random->Below(static_cast<uint64_t>(patience_us) / 4));

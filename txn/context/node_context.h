@@ -114,6 +114,13 @@ class NodeContext {
   /// A point on this node's wall clock as one on its monotonic clock, and back. Both saturate.
   int64_t MonotonicOf(int64_t wall_us);
   int64_t WallOf(int64_t monotonic_us);
+  /// False only where a simulation plays a release from before transactions.md rule 19.
+  bool guards_clock() const { return ports_.guard != nullptr; }
+  /// Whether `time` is more than the allowed skew ahead of this node's clock (rule 19).
+  bool IsAhead(LogTime time) { return guards_clock() && time.value > wall_us() + limits::kClockSkewMaxUs; }
+  /// Waits for as long as this node's clock needs to reach `at`.
+  /// Errors: kDeadlineExceeded  that would take until after the deadline; returned at once
+  Task<absl::Status> SleepUntil(LogTime at, Deadline deadline);
   /// After how long a command that was not seen applied is submitted again: as long as several commits
   /// usually take.
   int64_t PatienceMicros();

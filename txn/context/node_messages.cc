@@ -116,6 +116,9 @@ constexpr TransactionState Last(const TransactionState*) { return TransactionSta
 constexpr ToldVote::Why Last(const ToldVote::Why*) { return ToldVote::Why::kRefused; }
 constexpr EventsRequest::Start Last(const EventsRequest::Start*) { return EventsRequest::Start::kPositions; }
 constexpr OutboxQuestion::Step Last(const OutboxQuestion::Step*) { return OutboxQuestion::Step::kTake; }
+constexpr OutboxQuestion::IfAhead Last(const OutboxQuestion::IfAhead*) {
+  return OutboxQuestion::IfAhead::kSkip;
+}
 constexpr AuditPageRequest::Part Last(const AuditPageRequest::Part*) {
   return AuditPageRequest::Part::kAccounts;
 }
@@ -341,8 +344,8 @@ struct Messages {
     return FIELD(shard, m.shard) && FIELD(ledger, m.ledger) && FIELD(start, m.start) &&
            MESSAGE(from, m.from) && FIELD(limit, m.limit) && FIELD(types, m.filter.types) &&
            FIELD(account, m.filter.account) && FIELD(step, m.step) && FIELD(after, m.after) &&
-           FIELD(until, m.until) && IsPartOfId(m.filter.account) && !m.ledger.empty() &&
-           IsPartOfLedger(m.ledger) && IsPageSize(m.limit);
+           FIELD(until, m.until) && FIELD(if_ahead, m.if_ahead) && IsPartOfId(m.filter.account) &&
+           !m.ledger.empty() && IsPartOfLedger(m.ledger) && IsPageSize(m.limit);
   }
   static bool Both(Wire<wire::OutboxEvent>& w, Of<CommittedEvent>& m) {
     return MESSAGE(at, m.at) && FIELD(committed_at, m.committed_at) && FIELD(notice, m.notice) &&
@@ -391,7 +394,8 @@ struct Messages {
   }
 
   static bool Both(Wire<wire::TrialBalanceQuestion>& w, Of<TrialBalanceQuestion>& m) {
-    return FIELD(shard, m.shard) && FIELD(ledger, m.ledger) && FIELD(at, m.at) && IsPartOfLedger(m.ledger);
+    return FIELD(shard, m.shard) && FIELD(ledger, m.ledger) && FIELD(at, m.at) && FIELD(reached, m.reached) &&
+           FIELD(wants_last_change, m.wants_last_change) && IsPartOfLedger(m.ledger);
   }
   static bool Both(Wire<wire::TrialBalanceAnswer>& w, Of<TrialBalance>& m) {
     return FIELD(at, m.at) && LIST(assets, m.assets, kAssetsMax);

@@ -105,6 +105,12 @@ struct OutboxQuestion {
     kLook = 1,  // how far a span above `after` should go; `from` may be none
     kTake = 2,  // the events of the span, once the shard's clock is at `until`
   };
+  /// What a shard does that has not reached an `until` which is ahead of its wall clock (transactions.md rule 19).
+  enum class IfAhead : uint8_t {
+    kReject = 0,
+    kRaise = 1,  // another shard of the ledger has reached it
+    kSkip = 2,   // the shard keeps its time: it will get no event of the ledger up to `until`
+  };
   ShardId shard;
   std::string ledger;
   EventsRequest::Start start = EventsRequest::Start::kPositions;
@@ -114,6 +120,7 @@ struct OutboxQuestion {
   Step step = Step::kFeed;
   LogTime after{};
   LogTime until{};
+  IfAhead if_ahead = IfAhead::kReject;
 };
 struct OutboxPage {
   std::vector<CommittedEvent> events;  // shard and participants are the asker's to add
@@ -156,9 +163,12 @@ struct LookupAnswer {
 
 /// The accounts of a ledger on one shard at `at`; no ledger: only by when the shard is closed.
 struct TrialBalanceQuestion {
-  ShardId shard;
-  std::string ledger;
-  LogTime at;
+  ShardId shard{};
+  std::string ledger{};
+  LogTime at{};
+  bool reached = false;  // see SnapshotTime
+  bool wants_last_change =
+      false;  // no sums, only the latest time at which an account of the ledger was opened or posted to
 };
 
 /// See LedgerService::ReadAuditPage; the question is its request.

@@ -1,6 +1,7 @@
 #include "txn/context/node_values.h"
 
 #include <algorithm>
+#include <array>
 #include <string>
 
 #include "base/limits.h"
@@ -124,22 +125,27 @@ StatementLine ReadLine(ByteReader& in) {
   return line;
 }
 
+namespace {
+constexpr std::array kSumsOfAsset{&AssetBalances::debits_posted, &AssetBalances::credits_posted,
+                                  &AssetBalances::debit_balances, &AssetBalances::credit_balances};
+}  // namespace
+
+// The carries follow only if there are any. An older release rejects such a value; it failed on these sums anyway.
 void WriteAssetBalances(ByteWriter& out, const AssetBalances& balances) {
   out.Bytes(balances.asset);
   out.Varint(balances.accounts);
-  WriteAmount(out, balances.debits_posted);
-  WriteAmount(out, balances.credits_posted);
-  WriteAmount(out, balances.debit_balances);
-  WriteAmount(out, balances.credit_balances);
+  for (const auto sum : kSumsOfAsset) WriteAmount(out, (balances.*sum).low);
+  if (std::ranges::all_of(kSumsOfAsset, [&](auto sum) { return (balances.*sum).high == 0; })) return;
+  for (const auto sum : kSumsOfAsset) out.Varint((balances.*sum).high);
 }
 AssetBalances ReadAssetBalances(ByteReader& in) {
   AssetBalances balances;
   balances.asset = std::string(ReadId(in));
   balances.accounts = in.Varint();
-  balances.debits_posted = ReadAmount(in);
-  balances.credits_posted = ReadAmount(in);
-  balances.debit_balances = ReadAmount(in);
-  balances.credit_balances = ReadAmount(in);
+  for (const auto sum : kSumsOfAsset) (balances.*sum).low = ReadAmount(in);
+  if (in.AtEnd()) return balances;
+  for (const auto sum : kSumsOfAsset) (balances.*sum).high = in.Varint();
+  if (std::ranges::all_of(kSumsOfAsset, [&](auto sum) { return (balances.*sum).high == 0; })) in.Fail();
   return balances;
 }
 

@@ -13,6 +13,7 @@
 #include "base/clock.h"
 #include "base/merkle.h"
 #include "base/strong_id.h"
+#include "base/wide_amount.h"
 #include "cluster/directory.h"
 #include "ledger/account.h"
 #include "ledger/outcome.h"
@@ -205,10 +206,10 @@ struct TransferPage {
 struct AssetBalances {
   std::string asset;
   uint64_t accounts = 0;
-  Amount debits_posted = 0;
-  Amount credits_posted = 0;
-  Amount debit_balances = 0;   // of accounts with more debits than credits, what they have more
-  Amount credit_balances = 0;  // of the others
+  WideAmount debits_posted{};
+  WideAmount credits_posted{};
+  WideAmount debit_balances{};   // of accounts with more debits than credits, what they have more
+  WideAmount credit_balances{};  // of the others
 };
 
 /// A ledger at one moment. Debits and credits are equal but for what crossed its border.
@@ -327,7 +328,8 @@ struct NodeReport {
   std::string data_centre;
   ReplicaId self;
   bool has_quorum = false;
-  int64_t clock_offset_us = 0;
+  int64_t clock_offset_us = 0;    // of the machine's clock
+  int64_t clock_withheld_us = 0;  // see Replica::ClockWithheldMicros
   DiskUse disk;
   DiskStanding disk_standing = DiskStanding::kSure;
   std::vector<std::string> disk_waits_for;  // names of nodes

@@ -8,6 +8,7 @@
 
 #include "base/join.h"
 #include "ledger/spending.h"
+#include "txn/read/moments.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -70,7 +71,7 @@ Task<absl::StatusOr<std::vector<DaysQuestion>>> DayBooks::QuestionsOf(DaysReques
   // Also for a period's report: so its entry is later than every gate, and no restore has the one without the others.
   if (request.of != DaysRequest::Of::kAccount && (request.cut == LogTime{} || request.after.empty())) {
     const std::optional<LogTime> at = request.cut == LogTime{} ? std::nullopt : std::optional(request.cut);
-    const absl::StatusOr<TrialBalance> moment = co_await parts_.trial_balancer.Read({}, at, deadline);
+    const absl::StatusOr<TrialBalance> moment = co_await CloseMoment(node_, request.ledger, at, deadline);
     if (!moment.ok()) co_return moment.status();
     request.cut = at.value_or(std::max(moment->at, LogTime{1}));
   }
@@ -117,7 +118,7 @@ Task<absl::StatusOr<DaysPage>> DayBooks::ReadDays(DaysRequest request, Deadline 
       failure = co_await parts_.rules.Mend(request.ledger, standing->rules, deadline);
     page.cut = answer.cut;
     std::ranges::move(answer.accounts, std::back_inserter(page.accounts));
-    for (const AssetBalances& asset : answer.assets) failure.Update(AddBalances(asset, &sums));
+    for (const AssetBalances& asset : answer.assets) AddBalances(asset, &sums);
   }
   if (!failure.ok()) co_return failure;
   if (request.of == DaysRequest::Of::kAccount && page.accounts.empty())
@@ -205,8 +206,7 @@ Task<absl::StatusOr<DaysAnswer>> DayBooks::SumHere(DaysQuestion question, Deadli
     std::vector<DatedAccount> dated;
     status = co_await SumSome(&question, std::move(rows), &days, &dated);
     for (const DatedAccount& account : dated)
-      status.Update(AddBalances(
-          BalancesOf(account.asset, {account.through.debits, account.through.credits, 0, 0}), &sums));
+      AddBalances(BalancesOf(account.asset, {account.through.debits, account.through.credits, 0, 0}), &sums);
   }
   if (!status.ok()) co_return status;
   for (auto& [asset, sum] : sums) answer.assets.push_back(std::move(sum));

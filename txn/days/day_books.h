@@ -22,7 +22,6 @@ class DayBooks {
   struct Parts {
     Reader& reader;
     StatementReader& statements;
-    TrialBalancer& trial_balancer;
     RulesKeeper& rules;
     Indexer& indexer;
   };

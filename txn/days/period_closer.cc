@@ -5,6 +5,7 @@
 #include "base/planted.h"
 #include "base/sha256_stream.h"
 #include "txn/days/period_report.h"
+#include "txn/read/moments.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -44,10 +45,23 @@ Task<absl::StatusOr<std::optional<CloseResult>>> PeriodCloser::Known(CloseReques
   co_return std::optional(result);
 }
 
+// transactions.md rule 19: the client's clock may be ahead of this node's by the allowed skew.
+bool PeriodCloser::EndsSoon(const CloseResult& result) {
+  return result.state == CloseResult::State::kNotOver && node_.guards_clock() &&
+         !node_.IsAhead(result.period.ends_at);
+}
+
 Task<absl::StatusOr<CloseResult>> PeriodCloser::Close(CloseRequest request, Deadline deadline) {
   absl::StatusOr<std::optional<CloseResult>> known = co_await Known(request, deadline);
   if (!known.ok()) co_return known.status();
+  if (const std::optional<CloseResult> early = *known; early.has_value() && EndsSoon(*early)) {
+    const absl::Status waited = co_await node_.SleepUntil(early->period.ends_at, deadline);
+    if (!waited.ok()) co_return waited;
+    known = co_await Known(request, deadline);
+    if (!known.ok()) co_return known.status();
+  }
   if (std::optional<CloseResult>& result = *known) co_return *std::move(result);
+  if (request.dry_run) co_return CloseResult{};
   if (closings_.size() >= kClosingsMax)
     co_return absl::ResourceExhaustedError("too many periods are being closed");
   const auto [running, first] =
@@ -157,6 +171,18 @@ Task<absl::Status> PeriodCloser::Complete(ClosedPeriod period, LedgerRules rules
     if (gate.rules.closed_through != period.through)
       co_return absl::OkStatus();  // somebody else has ended it, and closed the next
     period.cut = std::max(period.cut, gate.gate_at);
+  }
+  if (node_.IsAhead(period.cut)) {
+    // Every shard has a gate, so the cut may come from another ledger's shard. The report then waits, rather than move this ledger ahead.
+    std::vector<ShardId> shards = ShardsOfLedger(period.ledger, node_.shards());
+    const absl::StatusOr<SnapshotTime> own =
+        co_await ChooseSnapshotTime(node_, period.ledger, shards, std::nullopt, Soon());
+    if (!own.ok()) co_return own.status();
+    if (!node_.IsAhead(own->at)) co_return absl::UnavailableError("the time of another shard is ahead");
+    // The entry must be later than every gate, or a restore or a webhook could miss one of them.
+    shards.push_back(ShardOfAccount(kBookOfPeriods, "", node_.shards()));
+    const absl::Status raised = co_await CloseShards(node_, std::move(shards), {period.cut, true}, Soon());
+    if (!raised.ok()) co_return raised;
   }
   PeriodReport report;
   Sha256Stream hash;

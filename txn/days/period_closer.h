@@ -51,6 +51,7 @@ class PeriodCloser {
   /// Sets the gate, or ends the closing that is under way, be it an earlier one.
   Task<absl::Status> Advance(CloseRequest request);
   Task<absl::Status> Complete(ClosedPeriod period, LedgerRules rules);
+  bool EndsSoon(const CloseResult& result);
   Deadline Soon();
 
   NodeContext& node_;

@@ -41,6 +41,11 @@ std::vector<ShardId> ShardsThatTell(const EventsRequest& request, uint32_t shard
   return telling;
 }
 
+bool HoldsLedger(ShardId shard, const EventsRequest& request, uint32_t shards) {
+  const std::vector<ShardId> own = ShardsOfLedger(request.ledger, shards);
+  return std::ranges::find(own, shard) != own.end();
+}
+
 std::vector<CommittedEvent> InOrder(std::vector<OutboxPage>* parts, LogTime until) {
   std::vector<CommittedEvent> events;
   for (OutboxPage& part : *parts) {
@@ -319,15 +324,21 @@ Task<absl::StatusOr<EventsPage>> EventReader::ReadSpan(EventsRequest request, Ev
     page.passed += parts[i].passed;
     page.gone_until = std::max(page.gone_until, parts[i].gone_until);
     page.has_more = page.has_more || parts[i].cut;
-    latest = std::max(latest, parts[i].until);
+    if (MovesSpanEnd(shards[i], request, span, parts[i])) latest = std::max(latest, parts[i].until);
     if (parts[i].cut) question.until = std::min(question.until, parts[i].until);
   }
   question.until = std::min(question.until, latest);
   if (page.gone_until != LogTime{} || question.until <= span.after) co_return page;
   question.step = OutboxQuestion::Step::kTake;
   question.limit = static_cast<uint32_t>(kReadAtOnce);
+  const absl::StatusOr<bool> skips_periods = co_await MaySkipPeriods(&request, question.until);
+  if (!skips_periods.ok()) co_return skips_periods.status();
   JoinAll takes(node_.tasks(), *node_.ports().executor);
   for (size_t i = 0; i < shards.size(); ++i) {
+    if (node_.IsAhead(question.until)) {
+      const bool skips = *skips_periods && !HoldsLedger(shards[i], request, node_.shards());
+      question.if_ahead = skips ? OutboxQuestion::IfAhead::kSkip : OutboxQuestion::IfAhead::kRaise;
+    }
     question.shard = shards[i];
     question.from = page.next[shards[i].value];
     takes.Spawn(TakeAll(question, &parts[i]));
@@ -339,6 +350,24 @@ Task<absl::StatusOr<EventsPage>> EventReader::ReadSpan(EventsRequest request, Ev
   page.events = InOrder(&parts, page.until);
   co_await Complete(&page.events);
   co_return page;
+}
+
+// Rule 19: a time that is ahead raises the ledger's shards only if it is the time of an event on one of them, or they are ahead already.
+bool EventReader::MovesSpanEnd(ShardId shard, const EventsRequest& request, const EventSpan& span,
+                               const OutboxPage& look) {
+  if (!node_.IsAhead(look.until)) return true;
+  return look.passed < kLookedAtMax &&
+         (node_.IsAhead(span.after) || HoldsLedger(shard, request, node_.shards()));
+}
+
+// A period that is closed later has a gate after `until`, and raises the shard of periods to that gate before its entry is written.
+Task<absl::StatusOr<bool>> EventReader::MaySkipPeriods(const EventsRequest* request, LogTime until) {
+  if (!node_.IsAhead(until) || !request->filter.Has(EventType::kPeriodClosed)) co_return false;
+  const ShardId shard = ShardOfRules(request->ledger, node_.shards());
+  const absl::StatusOr<KeptRules> kept =
+      co_await AskShard(node_, shard, RulesQuestion{shard, request->ledger}, Soon(node_));
+  if (!kept.ok()) co_return kept.status();
+  co_return !node_.IsAhead(kept->gate_at);
 }
 
 Task<absl::Status> EventReader::TakeAll(OutboxQuestion question, OutboxPage* taken) {
@@ -407,6 +436,7 @@ absl::StatusOr<OutboxPage> EventReader::LookHere(const OutboxQuestion& question)
 
 Task<absl::StatusOr<LogTime>> EventReader::CloseHere(const OutboxQuestion* question, Deadline deadline) {
   const ShardId shard = question->shard;
+  if (question->if_ahead == OutboxQuestion::IfAhead::kSkip) co_return question->until;
   if (node_.machine(shard).clock() < question->until) {
     absl::Status raised = co_await node_.RaiseClock(shard, question->until, deadline);
     if (!raised.ok()) co_return raised;
@@ -426,7 +456,8 @@ Task<absl::StatusOr<LogTime>> EventReader::CloseHere(const OutboxQuestion* quest
 }
 
 Task<absl::StatusOr<OutboxPage>> EventReader::TakeHere(OutboxQuestion question, Deadline deadline) {
-  if (question.until.value > node_.wall_us() + kAheadUsMax)
+  if (question.if_ahead == OutboxQuestion::IfAhead::kReject &&
+      question.until.value > node_.wall_us() + kAheadUsMax)
     co_return absl::InvalidArgumentError("the span ends in the future");
   // Before the outbox is read: what is finished meanwhile is later.
   const absl::StatusOr<LogTime> closed = co_await CloseHere(&question, deadline);

@@ -54,6 +54,11 @@ class EventReader {
 
   // A span is read in two steps: all shards say how far it should go, then each gives what it has up to there.
   Task<absl::StatusOr<EventsPage>> ReadSpan(EventsRequest request, EventSpan span);
+  /// Whether the span should go as far as `look` of this shard says.
+  bool MovesSpanEnd(ShardId shard, const EventsRequest& request, const EventSpan& span,
+                    const OutboxPage& look);
+  /// Whether a span may end at `until` while the shard of closed periods keeps its earlier time.
+  Task<absl::StatusOr<bool>> MaySkipPeriods(const EventsRequest* request, LogTime until);
   /// All pages of one shard, in `taken`.
   Task<absl::Status> TakeAll(OutboxQuestion question, OutboxPage* taken);
   absl::StatusOr<OutboxPage> LookHere(const OutboxQuestion& question);

@@ -29,6 +29,7 @@ void Finish(size_t limit, AccountPage* page) {
 }
 
 absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
+absl::Status InFuture() { return absl::InvalidArgumentError("the time lies in the future"); }
 
 // A read that met something committed later than it looked lifts the clock past that, by this and then twice as much each time: clocks of
 // other shards may run ahead. Where many pay, it lifts the clock ahead of all that is under way, which is then committed before its end; no
@@ -96,13 +97,14 @@ Task<absl::StatusOr<AccountRead>> Reader::ReadHosted(AccountQuestion question, S
 }
 
 Task<absl::Status> Reader::Arrive(ShardId shard, LogTime after, Deadline deadline) {
-  if (after.value > node_.wall_us() + limits::kClockSkewMaxUs) {
-    co_return absl::InvalidArgumentError("the consistency token lies in the future");
-  }
+  // Rule 19: a time in the future is valid only on a shard that has reached it.
+  const bool in_future = after.value > node_.wall_us() + limits::kClockSkewMaxUs;
+  if (in_future && !node_.guards_clock()) co_return InFuture();
   strong_reads_.Add();
   absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(shard, deadline);
   if (!barrier.ok()) co_return barrier.status();
   if (node_.machine(shard).clock() < after) {
+    if (in_future) co_return InFuture();
     absl::Status raised = co_await node_.RaiseClock(shard, after, deadline);
     if (!raised.ok()) co_return raised;
   }

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/join.h"
-#include "ledger/checks.h"
+#include "txn/read/moments.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -18,12 +18,6 @@ constexpr size_t kLinesPerTurn = 256;
 
 absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
 
-/// False: the sum would not fit.
-bool AddTo(Amount* sum, Amount amount) {
-  *sum += amount;
-  return *sum >= amount;
-}
-
 TrialBalance Balance(LogTime at, std::map<std::string, AssetBalances> sums) {
   TrialBalance balance{at, {}};
   for (auto& [asset, sum] : sums) balance.assets.push_back(std::move(sum));
@@ -32,14 +26,14 @@ TrialBalance Balance(LogTime at, std::map<std::string, AssetBalances> sums) {
 
 }  // namespace
 
-absl::Status AddBalances(const AssetBalances& more, AssetSums* sums) {
+void AddBalances(const AssetBalances& more, AssetSums* sums) {
   AssetBalances& sum = (*sums)[more.asset];
   sum.asset = more.asset;
   sum.accounts += more.accounts;
-  const bool fits =
-      AddTo(&sum.debits_posted, more.debits_posted) && AddTo(&sum.credits_posted, more.credits_posted) &&
-      AddTo(&sum.debit_balances, more.debit_balances) && AddTo(&sum.credit_balances, more.credit_balances);
-  return fits ? absl::OkStatus() : absl::OutOfRangeError("the sums of an asset exceed 2^128-1");
+  sum.debits_posted.Add(more.debits_posted);
+  sum.credits_posted.Add(more.credits_posted);
+  sum.debit_balances.Add(more.debit_balances);
+  sum.credit_balances.Add(more.credit_balances);
 }
 
 AssetBalances BalancesOf(const std::string& asset, const Totals& totals) {
@@ -56,46 +50,36 @@ AssetBalances BalancesOf(const std::string& asset, const Totals& totals) {
 
 Task<absl::StatusOr<TrialBalance>> TrialBalancer::Read(std::string ledger, std::optional<LogTime> at,
                                                        Deadline deadline) {
-  if (!at.has_value()) {
-    // Rule 11: the latest time at which something that was acknowledged before the call may stand.
-    absl::StatusOr<TrialBalance> closed = co_await AskAll(ledger, std::nullopt, deadline);
-    if (!closed.ok()) co_return closed;
-    at = closed->at;
-  }
-  absl::StatusOr<TrialBalance> sums = co_await AskAll(std::move(ledger), *at, deadline);
-  if (sums.ok()) sums->at = *at;
-  co_return sums;
-}
-
-Task<absl::StatusOr<TrialBalance>> TrialBalancer::AskAll(std::string ledger, std::optional<LogTime> at,
-                                                         Deadline deadline) {
   const std::vector<ShardId> shards = ShardsOfLedger(ledger, node_.shards());
-  if (!at.has_value()) ledger.clear();  // only the clocks are wanted
+  const absl::StatusOr<SnapshotTime> time = co_await ChooseSnapshotTime(node_, ledger, shards, at, deadline);
+  if (!time.ok()) co_return time.status();
   std::vector<TrialBalance> parts(shards.size());
   JoinAll all(node_.tasks(), *node_.ports().executor);
   for (size_t i = 0; i < shards.size(); ++i) {
-    TrialBalanceQuestion question{shards[i], ledger, at.value_or(LogTime{})};
+    TrialBalanceQuestion question{shards[i], ledger, time->at, time->reached};
     all.Spawn(AskShard(node_, shards[i], std::move(question), deadline, &parts[i]));
   }
-  absl::Status failure = co_await all.Done();
-  LogTime latest;
+  const absl::Status failure = co_await all.Done();
+  if (!failure.ok()) co_return failure;
   Sums sums;
   for (const TrialBalance& part : parts) {
-    latest = std::max(latest, part.at);
-    for (size_t i = 0; failure.ok() && i < part.assets.size(); ++i)
-      failure = AddBalances(part.assets[i], &sums);
+    for (const AssetBalances& asset : part.assets) AddBalances(asset, &sums);
   }
-  if (!failure.ok()) co_return failure;
-  co_return Balance(latest, std::move(sums));
+  co_return Balance(time->at, std::move(sums));
 }
 
 Task<absl::StatusOr<TrialBalance>> TrialBalancer::SumHere(TrialBalanceQuestion question, Deadline deadline) {
   const ShardId shard = question.shard;
+  if (question.reached && node_.IsAhead(question.at)) {
+    const absl::Status raised = co_await node_.RaiseClock(shard, question.at, deadline);
+    if (!raised.ok()) co_return raised;
+  }
   absl::StatusOr<LogTime> closed = co_await reader_.CloseShard(shard, question.at, deadline);
   if (!closed.ok()) co_return closed.status();
   if (question.ledger.empty()) co_return TrialBalance{*closed, {}};
   std::map<std::string, AssetBalances> sums;
   std::string after;
+  LogTime last_change;
   for (bool more = true; more;) {
     if (!node_.Hosts(shard)) co_return MovedAway();
     if (deadline.Passed(node_.now_us()))
@@ -104,17 +88,22 @@ Task<absl::StatusOr<TrialBalance>> TrialBalancer::SumHere(TrialBalanceQuestion q
         node_.machine(shard).ListAccounts(question.ledger, "", after, kAccountsPerTurn);
     more = rows.size() == kAccountsPerTurn;
     if (more) after = rows.back().key.id;
-    absl::StatusOr<std::vector<MovedSince>> moved = AddUnmoved(shard, rows, question.at, &sums);
-    if (!moved.ok()) co_return moved.status();
-    absl::Status added = co_await AddMoved(shard, *std::move(moved), deadline, &sums);
-    if (!added.ok()) co_return added;
+    if (question.wants_last_change) {
+      for (const AccountRow& row : rows)
+        last_change = std::max({last_change, row.account.opened_at, row.chain.latest});
+    } else {
+      absl::Status added =
+          co_await AddMoved(shard, AddUnmoved(shard, rows, question.at, &sums), deadline, &sums);
+      if (!added.ok()) co_return added;
+    }
     if (more) co_await LetOthersRun(*node_.ports().executor);
   }
-  co_return Balance(*closed, std::move(sums));
+  co_return Balance(question.wants_last_change ? last_change : *closed, std::move(sums));
 }
 
-absl::StatusOr<std::vector<TrialBalancer::MovedSince>> TrialBalancer::AddUnmoved(
-    ShardId shard, const std::vector<AccountRow>& rows, LogTime at, Sums* sums) {
+std::vector<TrialBalancer::MovedSince> TrialBalancer::AddUnmoved(ShardId shard,
+                                                                 const std::vector<AccountRow>& rows,
+                                                                 LogTime at, Sums* sums) {
   std::vector<MovedSince> moved;
   for (const AccountRow& row : rows) {
     const std::string& asset = row.account.spec.asset;
@@ -124,8 +113,7 @@ absl::StatusOr<std::vector<TrialBalancer::MovedSince>> TrialBalancer::AddUnmoved
       moved.push_back({asset, node_.machine(shard).ScanListed(row, std::move(range))});
       continue;
     }
-    absl::Status added = AddBalances(BalancesOf(asset, row.account.totals), sums);
-    if (!added.ok()) return added;
+    AddBalances(BalancesOf(asset, row.account.totals), sums);
   }
   return moved;
 }
@@ -138,8 +126,7 @@ Task<absl::Status> TrialBalancer::AddMoved(ShardId shard, std::vector<MovedSince
     }
     absl::StatusOr<Totals> totals = co_await LastTotals(shard, moved[i].scan, deadline);
     if (!totals.ok()) co_return totals.status();
-    absl::Status added = AddBalances(BalancesOf(moved[i].asset, *totals), sums);
-    if (!added.ok()) co_return added;
+    AddBalances(BalancesOf(moved[i].asset, *totals), sums);
   }
   co_return absl::OkStatus();
 }

@@ -21,8 +21,7 @@ using AssetSums = std::map<std::string, AssetBalances>;  // by asset
 /// Of one account.
 AssetBalances BalancesOf(const std::string& asset, const Totals& totals);
 /// One account, or the sums of another shard.
-/// Errors: kOutOfRange  a sum exceeds 2^128-1
-absl::Status AddBalances(const AssetBalances& more, AssetSums* sums);
+void AddBalances(const AssetBalances& more, AssetSums* sums);
 
 /// Sums the accounts of a ledger as they stood at one moment on all shards: a snapshot (transactions.md rule 11). Each shard's clock is
 /// lifted to that moment and what was committed by then is finished; then the totals of each account are read as of it.
@@ -43,11 +42,9 @@ class TrialBalancer {
     std::string asset;
     StatementScan scan;
   };
-  /// Asks every shard of the ledger; the latest time and, where `at` is given, the sums as of then.
-  Task<absl::StatusOr<TrialBalance>> AskAll(std::string ledger, std::optional<LogTime> at, Deadline deadline);
   /// Of accounts that were listed in this turn. Returns those that are not added yet.
-  absl::StatusOr<std::vector<MovedSince>> AddUnmoved(ShardId shard, const std::vector<AccountRow>& rows,
-                                                     LogTime at, Sums* sums);
+  std::vector<MovedSince> AddUnmoved(ShardId shard, const std::vector<AccountRow>& rows, LogTime at,
+                                     Sums* sums);
   Task<absl::Status> AddMoved(ShardId shard, std::vector<MovedSince> moved, Deadline deadline, Sums* sums);
   Task<absl::StatusOr<Totals>> LastTotals(ShardId shard, StatementScan& scan, Deadline deadline);
 
