@@ -17,10 +17,13 @@ info:
       what accounts hold need `accounts:read` too, dry runs of what follows up a transfer also `transfers:read`.
     * **202 means unknown**: whether it was booked was not known within the deadline. Read the `Location`, or send the same again
       under the same id.
-    * **Errors** are problem documents (RFC 9457) with a stable `code` and with `retryable`.
+    * **Errors** are problem documents (RFC 9457) with a stable `code` and with `retryable`. A 5xx with `"retryable": false` means that the
+      outcome is unknown: the request may have taken effect.
+    * **Times in the future**: an `at` up to 500 ms ahead of the node's clock is waited for. A later one is a 400, unless the ledger's own time has
+      reached it. The same holds for `from` and `until` of an export.
     * **Deadlines**: 5 s, or `Request-Timeout-Ms`; `Prefer: wait=n` bounds the wait before a 202.
     * **Holds**: a transfer with `pending` is held until it is posted, voided or expired; each of these is a transfer too.
-    * **Dry runs**: `?dry_run=true` on any write to a ledger but a batch answers what would happen, and changes nothing.
+    * **Dry runs**: `?dry_run=true` on any write under `/v1/ledgers`, except a batch, returns what would happen and changes nothing.
     * **Consistency**: reads are strong. Answers carry a `Consistency-Token`; a request that carries it is ordered after.
     * **Dates** (`2026-03-31`) are business days of a ledger, which has a time zone and an hour at which its day ends; without them, days of UTC.
     * **Level 5**: refunds in parts, dates, plans, periods, limits on spending, search, typed events and personal data are a 409
@@ -30,8 +33,8 @@ info:
       ledger in their path need rights on all ledgers, but for `/v1/ledgers`, `/v1/doors`, and `self`, `tokens` and `keys` of `/v1/access`.
     * **Overload**: 429 `overloaded` says to wait, 503 `door_busy` to use another door, 429 `quota_exceeded` either. Nothing happened. Probes,
       metrics, `/v1/cluster`, `/v1/doors`, keys and the pages of the journal are never shed.
-    * **Headers**: those described as of any request or any answer hold for every route, though only payments and problems list them.
-      `x-http-headers` has those of HTTP itself, and `x-limits` the limits.
+    * **Headers**: every response lists its headers. A request header that is described as "of any request" works on every route.
+      `x-http-headers` has the headers of HTTP itself, and `x-limits` the limits.
 
     The order of checks is fixed: form of the header (400), path (404), method (405), key (401, 403), parameters
     and headers (400), media type (415), size (413), ledger (404), JSON (400), fields (400), then what the books say.
@@ -128,6 +131,22 @@ x-http-headers:
     Access-Control-Allow-Headers: {description: Of a preflight that is allowed, example: "Authorization, *"}
     Access-Control-Allow-Methods: {description: Of a preflight that is allowed, example: "GET, HEAD, POST, PUT, PATCH, DELETE"}
     Access-Control-Max-Age: {description: Seconds for which a preflight holds, example: "600"}
+x-common-headers: &common-headers
+  Request-Id: {$ref: "#/components/headers/Request-Id"}
+  Doors-Version: {$ref: "#/components/headers/Doors-Version"}
+  Door-Closing: {$ref: "#/components/headers/Door-Closing"}
+  Preference-Applied: {$ref: "#/components/headers/Preference-Applied"}
+  Admission-Level: {$ref: "#/components/headers/Admission-Level"}
+  RateLimit: {$ref: "#/components/headers/RateLimit"}
+  RateLimit-Policy: {$ref: "#/components/headers/RateLimit-Policy"}
+  Sandbox: {$ref: "#/components/headers/Sandbox"}
+  traceparent: {$ref: "#/components/headers/traceparent"}
+x-required-headers:
+  Location: &required-location
+    description: Where to read the outcome
+    required: true
+    schema: {type: string, pattern: "^/v1/"}
+    example: /v1/ledgers/main/transfers/pay-1
 paths:
   /v1/ledgers:
     get:
@@ -141,7 +160,7 @@ paths:
       responses:
         "200":
           description: The ledgers
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/LedgerPage"}
@@ -197,7 +216,7 @@ paths:
       responses:
         "200":
           description: The ledger
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Ledger"}
@@ -207,11 +226,12 @@ paths:
       operationId: changeLedger
       summary: Set a ledger's time zone, the end of its day, and what it is searched by
       description: |
-        Needs the scope `ledgers:write`. What is left out stays. The answer comes when every shard has the change; after a 503 send the same
+        Needs the scope `ledgers:write`. What is left out stays. The answer comes when every shard has the change; after a 202 send the same
         again. A new calendar holds for the past too, but for days that are closed. Indexes are then made anew, and what needs them is a 503
         `index_building` meanwhile.
       tags: [ledgers]
       parameters:
+        - $ref: "#/components/parameters/dry_run"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       requestBody:
         required: true
@@ -221,6 +241,7 @@ paths:
             example: {time_zone: America/New_York, day_ends: "17:00", search: {metadata: [order], reference: true}}
       responses:
         "200": {$ref: "#/components/responses/Ledger"}
+        "202": {$ref: "#/components/responses/InDoubt"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/accounts:
@@ -271,7 +292,9 @@ paths:
       responses:
         "200":
           description: A page
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers:
+            <<: *common-headers
+            Staleness-Ms: {$ref: "#/components/headers/Staleness-Ms"}
           content:
             application/json:
               schema: {$ref: "#/components/schemas/AccountPage"}
@@ -311,7 +334,7 @@ paths:
       responses:
         "200":
           description: A result for each account
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema:
@@ -415,7 +438,7 @@ paths:
         "200":
           description: The balances
           headers:
-            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            <<: *common-headers
             Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
             Staleness-Ms: {$ref: "#/components/headers/Staleness-Ms"}
           content:
@@ -476,7 +499,7 @@ paths:
         "200":
           description: A page of lines
           headers:
-            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            <<: *common-headers
             Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
             Staleness-Ms: {$ref: "#/components/headers/Staleness-Ms"}
           content:
@@ -500,7 +523,7 @@ paths:
       responses:
         "200":
           description: A page
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/HoldPage"}
@@ -556,7 +579,7 @@ paths:
         "200":
           description: A page of events, or the stream of them
           headers:
-            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            <<: *common-headers
             X-Accel-Buffering: {$ref: "#/components/headers/X-Accel-Buffering"}
           content:
             application/json:
@@ -587,7 +610,9 @@ paths:
       responses:
         "200":
           description: The sums
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers:
+            <<: *common-headers
+            Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
           content:
             application/json:
               schema: {$ref: "#/components/schemas/TrialBalance"}
@@ -619,7 +644,7 @@ paths:
       responses:
         "200":
           description: A page
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/TrialBalanceAccounts"}
@@ -640,7 +665,7 @@ paths:
       responses:
         "200":
           description: A page
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/PeriodPage"}
@@ -652,11 +677,13 @@ paths:
       description: |
         Needs the scope `periods:close`. From then on what is dated into them is refused (422 `period_closed`); payments without a date go on.
         201 closed, 200 closed before, 202 the report is still being made: read the `Location`, or send the same again. 422 `period_not_over`
-        where the day has not ended, `period_closed` where it lies within a closed period.
+        where the day has not ended, `period_closed` where it lies within a closed period. If the day ends within 500 ms, the request waits for that.
+        A dry run of a period that can be closed returns 200 with the status `closing`.
 
         Where the ledger asks for four eyes it may be a 409 `approval_needed`: nothing happened yet, and the `Location` names what waits.
       tags: [periods]
       parameters:
+        - $ref: "#/components/parameters/dry_run"
         - $ref: "#/components/parameters/Idempotency-Key"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
         - $ref: "#/components/parameters/Prefer"
@@ -706,7 +733,7 @@ paths:
       responses:
         "200":
           description: The report
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/PeriodReport"}
@@ -726,7 +753,7 @@ paths:
       responses:
         "200":
           description: The data, unless they were forgotten
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/PersonalData"}
@@ -746,7 +773,7 @@ paths:
       responses:
         "200":
           description: The data, unless they were forgotten
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/PersonalData"}
@@ -775,6 +802,7 @@ paths:
         have not yet said that their copy is gone, 200 once all have. New personal data of the subject are a 410 `subject_forgotten`.
       tags: [personal]
       parameters:
+        - $ref: "#/components/parameters/dry_run"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       responses:
         "200": {$ref: "#/components/responses/SubjectKey"}
@@ -821,7 +849,7 @@ paths:
         "200":
           description: The journal, or the statement
           headers:
-            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            <<: *common-headers
             Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
           content:
             text/plain:
@@ -884,7 +912,7 @@ paths:
       responses:
         "200":
           description: A page
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/TransferPage"}
@@ -986,7 +1014,7 @@ paths:
         "200":
           description: A result for each transfer
           headers:
-            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            <<: *common-headers
             Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
           content:
             application/json:
@@ -1250,7 +1278,7 @@ paths:
       responses:
         "200":
           description: The jobs, without their results
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema:
@@ -1283,9 +1311,9 @@ paths:
         "202":
           description: The job was taken
           headers:
-            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            <<: *common-headers
             Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
-            Location: {$ref: "#/components/headers/Location"}
+            Location: *required-location
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Job"}
@@ -1307,7 +1335,7 @@ paths:
       responses:
         "200":
           description: The job
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Reconciliation"}
@@ -1335,7 +1363,7 @@ paths:
       responses:
         "200":
           description: They are kept
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Kept"}
@@ -1368,9 +1396,9 @@ paths:
         "202":
           description: The job was taken
           headers:
-            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            <<: *common-headers
             Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
-            Location: {$ref: "#/components/headers/Location"}
+            Location: *required-location
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Job"}
@@ -1408,8 +1436,7 @@ paths:
       responses:
         "200":
           description: A result for each transfer
-          headers:
-            Request-Id: {$ref: "#/components/headers/Request-Id"}
+          headers: *common-headers
           content:
             application/json:
               schema:
@@ -1436,7 +1463,7 @@ paths:
       responses:
         "200":
           description: A page
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/KeptPage"}
@@ -1448,6 +1475,8 @@ paths:
       description: |
         Needs the scope `transfers:post`. Up to 2 MiB. What is the newest already is not kept twice.
       tags: [operations]
+      parameters:
+        - $ref: "#/components/parameters/dry_run"
       requestBody:
         required: true
         content:
@@ -1456,7 +1485,7 @@ paths:
       responses:
         "200":
           description: It is kept
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Kept"}
@@ -1486,7 +1515,7 @@ paths:
       responses:
         "200":
           description: How the file was read, and what it would post
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ImportPreview"}
@@ -1510,7 +1539,7 @@ paths:
       responses:
         "200":
           description: A page
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/KeptPage"}
@@ -1522,6 +1551,8 @@ paths:
       description: |
         Needs the scope `transfers:post`. Up to 2 MiB. What is the newest already is not kept twice.
       tags: [operations]
+      parameters:
+        - $ref: "#/components/parameters/dry_run"
       requestBody:
         required: true
         content:
@@ -1530,7 +1561,7 @@ paths:
       responses:
         "200":
           description: It is kept
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Kept"}
@@ -1549,7 +1580,7 @@ paths:
       responses:
         "200":
           description: A page
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/KeptPage"}
@@ -1569,7 +1600,7 @@ paths:
       responses:
         "200":
           description: It is kept
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Kept"}
@@ -1591,7 +1622,7 @@ paths:
       responses:
         "200":
           description: The status
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/AuditStatus"}
@@ -1606,7 +1637,7 @@ paths:
       responses:
         "200":
           description: The reports
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema:
@@ -1627,14 +1658,14 @@ paths:
       tags: [operations]
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
-      requestBody: {content: {application/json: {schema: {description: Nothing is read of it, type: object, additionalProperties: true}}}}
+      requestBody: {content: {application/json: {schema: {description: It has no fields, type: object, additionalProperties: false}}}}
       responses:
         "202":
           description: It will be made
           headers:
-            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            <<: *common-headers
             Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
-            Location: {$ref: "#/components/headers/Location"}
+            Location: *required-location
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Job"}
@@ -1659,7 +1690,7 @@ paths:
         "200":
           description: The report, or the job
           headers:
-            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            <<: *common-headers
             Report-Signature: {$ref: "#/components/headers/Report-Signature"}
           content:
             application/json:
@@ -1733,7 +1764,7 @@ paths:
       responses:
         "200":
           description: The heads
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/TreeHeads"}
@@ -1764,7 +1795,7 @@ paths:
       responses:
         "200":
           description: The proof
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ConsistencyProof"}
@@ -1786,7 +1817,7 @@ paths:
       responses:
         "200":
           description: The proof
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/TransferProof"}
@@ -1801,7 +1832,7 @@ paths:
       responses:
         "200":
           description: The cluster
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Cluster"}
@@ -1816,7 +1847,7 @@ paths:
       responses:
         "200":
           description: The nodes
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ClusterNodes"}
@@ -1878,10 +1909,36 @@ paths:
       responses:
         "200":
           description: It votes again
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/DiskTrust"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/cluster/nodes/{id}/accept-clock:
+    post:
+      operationId: acceptClock
+      summary: Make a node follow the clock of its machine
+      description: |
+        A node does not follow a forward step of its clock above 500 ms unless another node confirms the new time. Use this request if the new
+        time is right and no node can confirm it. **The ledger's time cannot be set back afterwards**: holds expire and scheduled transfers are
+        paid up to the new time. Send it to the node itself; any other node returns a 409. Nodes whose clocks show the same time then follow
+        too. Needs the scope `cluster:write`.
+      tags: [operations]
+      parameters: [{$ref: "#/components/parameters/NodeName"}]
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {type: object, additionalProperties: false}
+      responses:
+        "200":
+          description: The node follows its clock
+          headers: *common-headers
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/AcceptedClock"}
+              example: {node: dc1, moved_us: 3600000000, time: "2026-03-31T10:00:00.000000Z"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/cluster/level:
@@ -1932,6 +1989,7 @@ paths:
       responses:
         "200":
           description: The list
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/DoorList"}
@@ -1947,6 +2005,7 @@ paths:
       responses:
         "200":
           description: The list
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/SettingList"}
@@ -1981,6 +2040,7 @@ paths:
       responses:
         "200":
           description: The list
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/SettingChangeList"}
@@ -2014,6 +2074,7 @@ paths:
       responses:
         "200":
           description: The list
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/AlertList"}
@@ -2029,6 +2090,7 @@ paths:
       responses:
         "200":
           description: The list
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/MinuteList"}
@@ -2045,6 +2107,7 @@ paths:
       responses:
         "200":
           description: The list
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/DoubtList"}
@@ -2060,6 +2123,7 @@ paths:
       responses:
         "200":
           description: The list
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/DrillList"}
@@ -2090,6 +2154,7 @@ paths:
       responses:
         "200":
           description: The list
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/BackupList"}
@@ -2112,6 +2177,7 @@ paths:
       responses:
         "200":
           description: Noted
+          headers: *common-headers
           content:
             application/json:
               schema: {type: object, additionalProperties: true}
@@ -2126,7 +2192,7 @@ paths:
       responses:
         "200":
           description: The caller
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Caller"}
@@ -2149,7 +2215,7 @@ paths:
       responses:
         "201":
           description: "The token; it comes with `Cache-Control: no-store`"
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ShortToken"}
@@ -2168,7 +2234,7 @@ paths:
       responses:
         "200":
           description: The keys
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/KeyPage"}
@@ -2249,7 +2315,7 @@ paths:
       responses:
         "200":
           description: The refusals that are in force
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/RefusedTokensPage"}
@@ -2272,7 +2338,7 @@ paths:
       responses:
         "200":
           description: The refusal
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/RefusedTokens"}
@@ -2293,7 +2359,7 @@ paths:
       responses:
         "200":
           description: A page
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/WebhookPage"}
@@ -2308,6 +2374,8 @@ paths:
         fields under the id are a 409 `idempotency_conflict`, unless that webhook has ended. 409 `no_door_key` where the node has none, 409
         `limit_reached` above 16 webhooks of a ledger, 256 of the cluster, or 1,000 ids that were ever used.
       tags: [webhooks]
+      parameters:
+        - $ref: "#/components/parameters/dry_run"
       requestBody:
         required: true
         content:
@@ -2339,6 +2407,8 @@ paths:
         Needs the scope `webhooks:write`, and `events:read` besides. What waits for another try is tried at once. One that is paused loses
         nothing. 412 `precondition_failed` where it has ended.
       tags: [webhooks]
+      parameters:
+        - $ref: "#/components/parameters/dry_run"
       requestBody:
         required: true
         content:
@@ -2354,6 +2424,8 @@ paths:
       summary: End a webhook
       description: Needs the scope `webhooks:write`. What it has not sent is not sent. Its id may be used again.
       tags: [webhooks]
+      parameters:
+        - $ref: "#/components/parameters/dry_run"
       responses:
         "200": {$ref: "#/components/responses/Webhook"}
         4XX: {$ref: "#/components/responses/Problem"}
@@ -2370,6 +2442,7 @@ paths:
         too, for `overlap_seconds`. With the `Idempotency-Key` of the last rotation nothing is done, and for ten minutes its secret is shown again.
       tags: [webhooks]
       parameters:
+        - $ref: "#/components/parameters/dry_run"
         - $ref: "#/components/parameters/Idempotency-Key"
       requestBody:
         content:
@@ -2396,6 +2469,8 @@ paths:
         order, before new ones. Or `dead_letters`: each is tried once more. 410 `cursor_expired` where the events are no longer kept; its detail
         says from when they are.
       tags: [webhooks]
+      parameters:
+        - $ref: "#/components/parameters/dry_run"
       requestBody:
         required: true
         content:
@@ -2426,7 +2501,7 @@ paths:
       responses:
         "200":
           description: A page
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/DeadLetterPage"}
@@ -2454,6 +2529,7 @@ paths:
         202: it is not known whether they were changed; send the same again.
       tags: [approvals]
       parameters:
+        - $ref: "#/components/parameters/dry_run"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       requestBody:
         required: true
@@ -2482,7 +2558,7 @@ paths:
       responses:
         "200":
           description: A page
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ApprovalPage"}
@@ -2517,6 +2593,7 @@ paths:
         has lost rights since. 409 `approval_decided`: somebody else decided it, or it has expired. 412: it has another digest.
       tags: [approvals]
       parameters:
+        - $ref: "#/components/parameters/dry_run"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       requestBody:
         required: true
@@ -2545,6 +2622,7 @@ paths:
       description: Needs the scope `approvals:write`. Who asked may decline too. 202 and 409 as of `approve`.
       tags: [approvals]
       parameters:
+        - $ref: "#/components/parameters/dry_run"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       requestBody:
         content:
@@ -2577,7 +2655,7 @@ paths:
       responses:
         "200":
           description: A page
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/AccessNotePage"}
@@ -2602,6 +2680,7 @@ paths:
         is yet to come is a 412. A ledger that is no sandbox is a 409 `not_a_sandbox`.
       tags: [ledgers]
       parameters:
+        - $ref: "#/components/parameters/dry_run"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       requestBody:
         required: false
@@ -2617,8 +2696,7 @@ paths:
         "200":
           description: The ledger, with its new generation
           headers:
-            Request-Id: {$ref: "#/components/headers/Request-Id"}
-            Sandbox: {$ref: "#/components/headers/Sandbox"}
+            <<: *common-headers
             Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
           content:
             application/json:
@@ -2627,7 +2705,8 @@ paths:
         "202":
           description: It may have been emptied. Send the same again, or read the ledger
           headers:
-            Location: {$ref: "#/components/headers/Location"}
+            <<: *common-headers
+            Location: *required-location
           content:
             application/json:
               schema:
@@ -2670,7 +2749,7 @@ paths:
       responses:
         "200":
           description: Prometheus text format 0.0.4
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             text/plain:
               schema: {type: string}
@@ -2685,7 +2764,7 @@ paths:
       responses:
         "200":
           description: OpenAPI 3.1
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             application/json:
               schema: {type: object, additionalProperties: true}
@@ -2701,7 +2780,7 @@ paths:
         "200":
           description: The page
           headers:
-            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            <<: *common-headers
             Content-Security-Policy: {$ref: "#/components/headers/Content-Security-Policy"}
           content:
             text/html:
@@ -2719,7 +2798,7 @@ paths:
         "200":
           description: A page of text, or the console
           headers:
-            Request-Id: {$ref: "#/components/headers/Request-Id"}
+            <<: *common-headers
             Content-Security-Policy: {$ref: "#/components/headers/Content-Security-Policy"}
           content:
             text/plain:
@@ -2743,7 +2822,7 @@ paths:
       responses:
         "200":
           description: The file
-          headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+          headers: *common-headers
           content:
             text/javascript: {schema: {type: string}}
             text/css: {schema: {type: string}}
@@ -2872,7 +2951,7 @@ components:
       in: query
       description: |
         Answer what would happen now, and change nothing: 200 with `"dry_run": true`, or the refusal. It binds nobody: what others do
-        meanwhile may change it. For single requests; `true` on a batch is a 400.
+        meanwhile may change it. It does not say whether the request will need an approval. For single requests; `true` on a batch is a 400.
       schema: {type: boolean, default: false}
     consistency:
       name: consistency
@@ -2895,7 +2974,9 @@ components:
     Consistency-Token:
       name: Consistency-Token
       in: header
-      description: Of an earlier answer; this request is ordered after it
+      description: |
+        Of an earlier response; this request is ordered after it. The token of a shard whose time is ahead of the wall clock makes a read strong,
+        and does not raise the commit time of a write.
       schema: {type: string}
       example: t10006637de8f5f1786c2d2aa2
     If-Match:
@@ -2950,6 +3031,7 @@ components:
   headers:
     Request-Id:
       description: Of any answer. The request's own, or one made for it; it stands in the nodes' logs
+      required: true
       schema: {type: string}
       example: 5f1d2c3b4a596877
     Consistency-Token:
@@ -2972,11 +3054,11 @@ components:
       example: '"7"'
     Staleness-Ms:
       description: How old a local read may be
-      schema: {type: integer}
+      schema: {type: integer, minimum: 0}
       example: 40
     Preference-Applied:
-      description: "The `wait` of `Prefer` that was heeded"
-      schema: {type: string}
+      description: "Of any response. The `wait` of the `Prefer` header, if the server applied it"
+      schema: {type: string, pattern: "^wait=[0-9]+$"}
       example: wait=2
     Admission-Level:
       description: |
@@ -3053,7 +3135,7 @@ components:
     Ledger:
       description: The ledger
       headers:
-        Request-Id: {$ref: "#/components/headers/Request-Id"}
+        <<: *common-headers
         Location: {$ref: "#/components/headers/Location"}
         Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
       content:
@@ -3062,7 +3144,7 @@ components:
     Period:
       description: The period
       headers:
-        Request-Id: {$ref: "#/components/headers/Request-Id"}
+        <<: *common-headers
         Location: {$ref: "#/components/headers/Location"}
         Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
       content:
@@ -3070,26 +3152,28 @@ components:
           schema: {$ref: "#/components/schemas/Period"}
     SubjectKey:
       description: How the key stands
-      headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+      headers:
+        <<: *common-headers
+        Location: {$ref: "#/components/headers/Location"}
       content:
         application/json:
           schema: {$ref: "#/components/schemas/SubjectKey"}
     ClusterChange:
       description: It is so, now or already
-      headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+      headers: *common-headers
       content:
         application/json:
           schema: {$ref: "#/components/schemas/ClusterChange"}
     AuditPage:
       description: "Bytes as `docs/formats.md#audit-pages` has them"
-      headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+      headers: *common-headers
       content:
         application/octet-stream:
           schema: {type: string, format: binary}
     Problem:
       description: What went wrong (RFC 9457)
       headers:
-        Request-Id: {$ref: "#/components/headers/Request-Id"}
+        <<: *common-headers
         Retry-After: {$ref: "#/components/headers/Retry-After"}
         Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
         Location: {$ref: "#/components/headers/Location"}
@@ -3099,13 +3183,6 @@ components:
         Accept: {$ref: "#/components/headers/Accept"}
         Accept-Patch: {$ref: "#/components/headers/Accept-Patch"}
         Accept-Encoding: {$ref: "#/components/headers/Accept-Encoding"}
-        traceparent: {$ref: "#/components/headers/traceparent"}
-        Doors-Version: {$ref: "#/components/headers/Doors-Version"}
-        Door-Closing: {$ref: "#/components/headers/Door-Closing"}
-        Admission-Level: {$ref: "#/components/headers/Admission-Level"}
-        RateLimit: {$ref: "#/components/headers/RateLimit"}
-        RateLimit-Policy: {$ref: "#/components/headers/RateLimit-Policy"}
-        Sandbox: {$ref: "#/components/headers/Sandbox"}
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
@@ -3346,7 +3423,7 @@ components:
                       detail: The refund is dated before its payment, instance: /v1/ledgers/main/transfers/pay-1/reverse, code: dated_before_payment, retryable: false, errors: []}
     Health:
       description: It is
-      headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+      headers: *common-headers
       content:
         application/json:
           schema:
@@ -3357,7 +3434,7 @@ components:
     Account:
       description: The account
       headers:
-        Request-Id: {$ref: "#/components/headers/Request-Id"}
+        <<: *common-headers
         Location: {$ref: "#/components/headers/Location"}
         ETag: {$ref: "#/components/headers/ETag"}
         Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
@@ -3369,7 +3446,7 @@ components:
     WrittenAccount:
       description: The account; to a key without the scope `accounts:read`, a receipt
       headers:
-        Request-Id: {$ref: "#/components/headers/Request-Id"}
+        <<: *common-headers
         Location: {$ref: "#/components/headers/Location"}
         ETag: {$ref: "#/components/headers/ETag"}
         Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
@@ -3382,9 +3459,8 @@ components:
     InDoubt:
       description: Unknown whether it was opened or changed; send the same again, or read the Location
       headers:
-        Request-Id: {$ref: "#/components/headers/Request-Id"}
-        Preference-Applied: {$ref: "#/components/headers/Preference-Applied"}
-        Location: {$ref: "#/components/headers/Location"}
+        <<: *common-headers
+        Location: *required-location
       content:
         application/json:
           schema:
@@ -3396,58 +3472,44 @@ components:
     Transfer:
       description: The transfer and its outcome
       headers:
-        Request-Id: {$ref: "#/components/headers/Request-Id"}
+        <<: *common-headers
         Location: {$ref: "#/components/headers/Location"}
         Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
         Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
-        traceparent: {$ref: "#/components/headers/traceparent"}
-        Doors-Version: {$ref: "#/components/headers/Doors-Version"}
-        Door-Closing: {$ref: "#/components/headers/Door-Closing"}
-        Admission-Level: {$ref: "#/components/headers/Admission-Level"}
-        RateLimit: {$ref: "#/components/headers/RateLimit"}
-        RateLimit-Policy: {$ref: "#/components/headers/RateLimit-Policy"}
-        Sandbox: {$ref: "#/components/headers/Sandbox"}
       content:
         application/json:
           schema: {$ref: "#/components/schemas/Transfer"}
     TransferInDoubt:
       description: It is not known yet whether it was booked; read the Location, or send the same again under the same id
       headers:
-        Request-Id: {$ref: "#/components/headers/Request-Id"}
-        Preference-Applied: {$ref: "#/components/headers/Preference-Applied"}
-        Location: {$ref: "#/components/headers/Location"}
+        <<: *common-headers
+        Location: *required-location
       content:
         application/json:
           schema: {$ref: "#/components/schemas/Transfer"}
     Transaction:
       description: The transaction, its outcome and its transfers
       headers:
-        Request-Id: {$ref: "#/components/headers/Request-Id"}
+        <<: *common-headers
         Location: {$ref: "#/components/headers/Location"}
         Idempotent-Replayed: {$ref: "#/components/headers/Idempotent-Replayed"}
         Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
-        traceparent: {$ref: "#/components/headers/traceparent"}
-        Doors-Version: {$ref: "#/components/headers/Doors-Version"}
-        Door-Closing: {$ref: "#/components/headers/Door-Closing"}
-        Admission-Level: {$ref: "#/components/headers/Admission-Level"}
-        RateLimit: {$ref: "#/components/headers/RateLimit"}
-        RateLimit-Policy: {$ref: "#/components/headers/RateLimit-Policy"}
-        Sandbox: {$ref: "#/components/headers/Sandbox"}
       content:
         application/json:
           schema: {$ref: "#/components/schemas/Transaction"}
     TransactionInDoubt:
       description: It is not known yet whether it was booked; read the Location, or send the same again under the same id
       headers:
-        Request-Id: {$ref: "#/components/headers/Request-Id"}
-        Preference-Applied: {$ref: "#/components/headers/Preference-Applied"}
-        Location: {$ref: "#/components/headers/Location"}
+        <<: *common-headers
+        Location: *required-location
       content:
         application/json:
           schema: {$ref: "#/components/schemas/Transaction"}
     Key:
       description: The key, without its secrets
-      headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+      headers:
+        <<: *common-headers
+        Location: {$ref: "#/components/headers/Location"}
       content:
         application/json:
           schema: {$ref: "#/components/schemas/Key"}
@@ -3457,7 +3519,9 @@ components:
              proofs: [{number: 1, kind: sha256, hint: 9f86d081, made_at: "2026-01-31T12:00:00.000000Z", ends_at: null, last_used_hour: null}]}
     Webhook:
       description: The webhook
-      headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+      headers:
+        <<: *common-headers
+        Location: {$ref: "#/components/headers/Location"}
       content:
         application/json:
           schema: {$ref: "#/components/schemas/Webhook"}
@@ -3477,14 +3541,14 @@ components:
             delivery: {sender: dc2, delivered_until: "2026-03-31T10:00:00.000000Z", dead_letters: 0, trouble: null, trouble_since: null}
     FourEyes:
       description: The rules
-      headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+      headers: *common-headers
       content:
         application/json:
           schema: {$ref: "#/components/schemas/FourEyes"}
           example: {ledger: main, amounts: {USD/2: "100000"}, periods: true}
     Approval:
       description: The approval
-      headers: {Request-Id: {$ref: "#/components/headers/Request-Id"}}
+      headers: *common-headers
       content:
         application/json:
           schema: {$ref: "#/components/schemas/Approval"}
@@ -3516,6 +3580,10 @@ components:
       description: Integer minor units, 0 to 2^128-1
       type: string
       pattern: "^(0|[1-9][0-9]{0,38})$"
+    Sum:
+      description: The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1
+      type: string
+      pattern: "^(0|[1-9][0-9]{0,57})$"
     SignedTotal:
       type: string
       pattern: "^-?(0|[1-9][0-9]{0,38})$"
@@ -3584,6 +3652,7 @@ components:
       type: object
       required: [through, status]
       properties:
+        dry_run: {$ref: "#/components/schemas/DryRun"}
         ledger: {$ref: "#/components/schemas/Id"}
         from: {description: Null for the first period, $ref: "#/components/schemas/DateOrNull"}
         through: {$ref: "#/components/schemas/Date"}
@@ -3650,6 +3719,7 @@ components:
       type: object
       required: [subject, status]
       properties:
+        dry_run: {$ref: "#/components/schemas/DryRun"}
         subject: {$ref: "#/components/schemas/Id"}
         status: {type: string, enum: [active, forgetting, forgotten]}
         waiting_for: {description: Nodes that may still have the key, type: array, items: {type: string}}
@@ -3929,6 +3999,7 @@ components:
       type: object
       required: [status]
       properties:
+        dry_run: {$ref: "#/components/schemas/DryRun"}
         status: {type: string, enum: [kept]}
     KeptPage:
       type: object
@@ -3950,6 +4021,7 @@ components:
       description: What the importing program says, as `ledgerctl import --json` does. The cluster does not hold it against the books.
       type: object
       required: [file, mapping]
+      additionalProperties: true
       properties:
         file: {type: string}
         mapping: {type: string}
@@ -4006,6 +4078,7 @@ components:
       description: See "imported-ids" in docs/formats.md
       type: object
       required: [digest, first_day, last_day, marks]
+      additionalProperties: false
       properties:
         digest: {type: string}
         first_day: {type: string, format: date}
@@ -4014,6 +4087,7 @@ components:
     MappingRecord:
       type: object
       required: [name, text]
+      additionalProperties: false
       properties:
         name: {$ref: "#/components/schemas/Id"}
         text: {type: string, maxLength: 8192, description: "Lines such as `amount = {Betrag}`"}
@@ -4063,12 +4137,12 @@ components:
             properties:
               asset: {$ref: "#/components/schemas/Asset"}
               accounts: {type: integer}
-              debits_posted: {$ref: "#/components/schemas/Total"}
-              credits_posted: {$ref: "#/components/schemas/Total"}
+              debits_posted: {$ref: "#/components/schemas/Sum"}
+              credits_posted: {$ref: "#/components/schemas/Sum"}
               debit_balances:
                 description: Of accounts with more debits than credits, what they have more
-                $ref: "#/components/schemas/Total"
-              credit_balances: {$ref: "#/components/schemas/Total"}
+                $ref: "#/components/schemas/Sum"
+              credit_balances: {$ref: "#/components/schemas/Sum"}
     TrialBalanceAccounts:
       type: object
       required: [ledger, at, data, has_more, next_cursor]
@@ -4588,6 +4662,7 @@ components:
         next_cursor: {description: "Of `books_restored`: where to go on instead", type: string}
         approval: {description: "Of `approval_needed` and `approval_decided`", $ref: "#/components/schemas/ApprovalLink"}
     Totals:
+      description: Check sums for comparing shards and replicas, counted modulo 2^128. A trial balance has the exact sums
       type: object
       required: [asset, debits_posted, credits_posted, debits_pending, credits_pending]
       properties:
@@ -4605,7 +4680,8 @@ components:
         data_centre: {type: string}
         replica: {type: integer}
         has_quorum: {type: boolean}
-        clock_offset_us: {type: integer}
+        clock_offset_us: {description: How far the clock of the machine is ahead of the time of most nodes, type: integer}
+        clock_withheld_us: {description: Only in the audit status. A forward step of the machine's clock that this node does not follow, type: integer}
         peers_up: {type: array, items: {type: integer}}
     DiskBytes:
       description: What the data take on this node's disk, some seconds ago
@@ -4629,6 +4705,13 @@ components:
       properties:
         node: {type: string}
         disk_standing: {$ref: "#/components/schemas/DiskStanding"}
+    AcceptedClock:
+      type: object
+      required: [node, moved_us, time]
+      properties:
+        node: {type: string}
+        moved_us: {description: How far the time of the node moved; 0 if it followed its clock already, type: integer, minimum: 0}
+        time: {description: The time that the node uses now, type: string, format: date-time}
     TableBytes:
       type: object
       required: [rows, blobs]
@@ -5290,6 +5373,7 @@ components:
       type: object
       required: [id, ledger, url, types, account, unordered, max_events, hold_for_seconds, status, created_at, old_secret_until, events_gone_until, delivery]
       properties:
+        dry_run: {$ref: "#/components/schemas/DryRun"}
         id: {$ref: "#/components/schemas/Id"}
         ledger: {$ref: "#/components/schemas/Id"}
         url: {$ref: "#/components/schemas/WebhookUrl"}
@@ -5363,6 +5447,7 @@ components:
       type: object
       required: [ledger, amounts, periods]
       properties:
+        dry_run: {$ref: "#/components/schemas/DryRun"}
         ledger: {$ref: "#/components/schemas/Id"}
         amounts: {type: object, additionalProperties: {$ref: "#/components/schemas/Total"}}
         periods: {type: boolean}
@@ -5392,6 +5477,7 @@ components:
       type: object
       required: [id, ledger, status, digest, reason, method, path, asked, expires_at]
       properties:
+        dry_run: {$ref: "#/components/schemas/DryRun"}
         id: {$ref: "#/components/schemas/Id"}
         ledger: {$ref: "#/components/schemas/Id"}
         status: {$ref: "#/components/schemas/ApprovalStatus"}

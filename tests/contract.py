@@ -1,5 +1,5 @@
-"""Holds answers of the HTTPS door against api/openapi.yaml: status, type and body are as it says, and a body has no member that it does
-not describe."""
+"""Holds answers of the HTTPS door against api/openapi.yaml: status, headers, type and body are as it says, and a response has no header
+or member that it does not describe."""
 import copy
 import datetime
 import functools
@@ -26,6 +26,15 @@ def _with_short_lists(body):
         return body
     return {name: value[:ENDS] + value[-ENDS:] if isinstance(value, list) and len(value) > 2 * ENDS else value
             for name, value in body.items()}
+
+
+def _header_value(text, schema):
+    """The text of a header as the JSON value that its schema describes; the text itself if it is no such value."""
+    if schema.get("type") == "integer" and re.fullmatch(r"-?[0-9]+", text):
+        return int(text)
+    if schema.get("type") == "boolean" and text in ("true", "false"):
+        return text == "true"
+    return text
 
 
 class Contract:
@@ -79,8 +88,23 @@ class Contract:
                 closed, resolver=jsonschema.RefResolver("", self.document), format_checker=FORMATS)
         return self.validators[key]
 
-    def differences(self, method, target, status, content_type, body):
-        """What is wrong with an answer, in words; nothing where it is as the contract says. `body`: bytes."""
+    def _header_differences(self, response, headers):
+        declared = {name.lower(): self._resolve(header) for name, header in response.get("headers", {}).items()}
+        of_http = {name.lower() for name in self.document["x-http-headers"]["answer"]}
+        for name, text in headers:
+            header = declared.get(name.lower())
+            if header is not None:
+                schema = header["schema"]
+                for error in self._validator(schema, id(schema)).iter_errors(_header_value(text, schema)):
+                    yield f"header {name}: {error.message}"
+            elif name.lower() not in of_http:
+                yield f"header {name} is not declared"
+        sent = {name.lower() for name, _ in headers}
+        yield from (f"header {name} is missing" for name, header in declared.items() if header.get("required") and name not in sent)
+
+    def differences(self, method, target, status, content_type, body, headers=None):
+        """What is wrong with an answer, in words; nothing where it is as the contract says. `body`: bytes. `headers`: pairs of name and
+        value; None leaves them unchecked."""
         path = re.sub(r"^https?://[^/]+", "", target).split("?")[0]
         verb = "get" if method == "HEAD" else method.lower()
         item = next((item for pattern, item in self.operations if pattern.fullmatch(path) and verb in item), None)
@@ -92,7 +116,12 @@ class Contract:
         response = responses.get(str(status)) or responses.get(f"{status // 100}XX") or responses.get("default")
         if response is None:
             return [f"{where} is no status that the contract knows there"]
-        content = self._resolve(response).get("content", {})
+        response = self._resolve(response)
+        of_headers = [] if headers is None else [f"{where}: {text}" for text in self._header_differences(response, headers)]
+        return of_headers + self._body_differences(where, response, method, content_type, body)
+
+    def _body_differences(self, where, response, method, content_type, body):
+        content = response.get("content", {})
         kind = (content_type or "").split(";")[0].strip()
         if method == "HEAD" or not body:
             return [f"{where} has no body"] if content and method != "HEAD" else []
@@ -111,8 +140,8 @@ def contract():
         return Contract(yaml.load(file, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader)))
 
 
-def check(method, target, status, content_type, body):
+def check(method, target, status, content_type, body, headers=None):
     """Raises AssertionError where an answer is not as the contract says."""
-    differences = contract().differences(method, target, status, content_type, body)
+    differences = contract().differences(method, target, status, content_type, body, headers)
     if differences:
         raise AssertionError("not as api/openapi.yaml says:\n" + "\n".join(differences))

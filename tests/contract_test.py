@@ -46,6 +46,17 @@ class ContractTest(unittest.TestCase):
         found = self.differences({"data": accounts, "has_more": False, "next_cursor": None}, path="/v1/ledgers/main/accounts")
         self.assertIn("'balnce'", found[0])
 
+    def test_headers_are_declared_present_and_well_formed(self):
+        def differences(*headers):
+            return contract().differences("GET", PATH, 200, JSON, json.dumps(ACCOUNT).encode(), headers)
+
+        usual = ("request-id", "7")
+        self.assertEqual(differences(usual, ("Date", "any"), ("Staleness-Ms", "12"), ("Door-Closing", "true"), ("Preference-Applied", "wait=1")), [])
+        self.assertIn("request-id is missing", differences()[0])
+        self.assertIn("Report-Signature is not declared", differences(usual, ("Report-Signature", "00"))[0])
+        for wrong in (("Staleness-Ms", "-1"), ("Doors-Version", "new"), ("Door-Closing", "yes"), ("Preference-Applied", "wait")):
+            self.assertIn(f"header {wrong[0]}:", differences(usual, wrong)[0])
+
     def test_statuses_types_and_paths(self):
         self.assertIn("no status", self.differences(ACCOUNT, status=204)[0])
         self.assertIn("of type text/plain", self.differences(ACCOUNT, kind="text/plain")[0])

@@ -196,6 +196,10 @@ def check_operation(document, key, shared, operation, scope, query):
     for status in operation["responses"]:
         if not re.fullmatch(r"[1-5](\d\d|XX)", str(status)):
             yield f"{where}: {status} is no status"
+    for status, response in operation["responses"].items():
+        headers = (resolve(document, response["$ref"]) or {} if "$ref" in response else response).get("headers", {})
+        if missing := sorted(document["x-common-headers"].keys() - headers.keys()):
+            yield f"{where}: the response {status} does not declare {missing}; add `*common-headers`"
 
 
 def check(document):

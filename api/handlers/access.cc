@@ -281,6 +281,7 @@ Task<HttpResponse> RotateKey(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> RevokeKey(ApiContext& context, Call call) {
+  if (std::optional<HttpResponse> rejected = RejectFields(context, call)) co_return *std::move(rejected);
   const auto decide = [&](const AccessList& list) { return DecideRevocation(context, call, list); };
   HttpResponse response = co_await ChangeAccess(context, call, decide);
   co_return response;

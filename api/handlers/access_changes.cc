@@ -206,9 +206,7 @@ Task<HttpResponse> ChangeAccess(ApiContext& context, Call call,
     if (!decision.record.has_value()) co_return std::move(decision.answer);
     const AccessChange next{head->number() + 1, *std::move(decision.record)};
     const absl::StatusOr<bool> written = co_await Succeed(context, *std::move(head), next, call.deadline);
-    if (!written.ok())
-      co_return ProblemAt(ApiCode::kUnavailable, call.path,
-                          "whether it was changed is not known: send the same again, which does no harm");
+    if (!written.ok()) co_return UnknownOutcome(call.path);
     if (!*written) continue;
     const KeyRecord* key = std::get_if<KeyRecord>(&next.record);
     Log(LogLevel::kInfo, "access", decision.deed)

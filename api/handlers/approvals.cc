@@ -8,6 +8,7 @@
 #include "absl/strings/str_cat.h"
 #include "api/admission/kept_query.h"
 #include "api/admission/query.h"
+#include "api/answers/render.h"
 #include "api/handlers/access_changes.h"
 #include "api/handlers/approval_rows.h"
 #include "api/handlers/approved_requests.h"
@@ -92,6 +93,7 @@ Task<std::optional<HttpResponse>> Prepare(ApiContext& context, const Call& call,
   const absl::StatusOr<bool> known = co_await KnowsLedger(context, request->ledger, call.deadline);
   if (!known.ok()) co_return ReadProblem(known.status(), ApiCode::kLedgerNotFound, call.path);
   asked->deadline = call.deadline;
+  asked->dry_run = call.dry_run;
   // Again, since more ledgers may have rules by now, and the account or the rules another version.
   absl::StatusOr<Judgement> waiting = Judgement{};
   if (!IsOfEmptiedBooks(context, *request)) waiting = co_await JudgeWaiting(context, *asked);
@@ -101,6 +103,7 @@ Task<std::optional<HttpResponse>> Prepare(ApiContext& context, const Call& call,
       co_return Forbidden(call, "it needs somebody who may approve in all ledgers that it concerns");
   }
   approval->at_version = waiting->version;
+  if (call.dry_run) co_return std::nullopt;
   DueApproval due{{approval->ledger, approval->id}, approval->version, context.clock.WallMicros()};
   const absl::StatusOr<bool> added = co_await AddDue(context, std::move(due), call.deadline);
   if (!added.ok()) co_return ReadProblem(added.status(), ApiCode::kApprovalNotFound, call.path);
@@ -125,7 +128,7 @@ Task<HttpResponse> AnswerDecided(ApiContext& context, const Call& call, Approval
         absl::StrCat(approval.decided.person, status == ApprovalStatus::kDeclined ? " declined" : " approved",
                      " it before"),
         call.path, now_us);
-  if (status == ApprovalStatus::kApproved) {
+  if (status == ApprovalStatus::kApproved && !call.dry_run) {
     const HttpResponse for_the_asker = co_await CarryOut(context, &approval, call.deadline);
     if (approval.status == ApprovalStatus::kApproved) co_return InDoubtAt(approval.id, approval.Url());
   }
@@ -148,9 +151,9 @@ Task<std::optional<HttpResponse>> TryToDecide(ApiContext& context, const Call& c
     if (refused.has_value()) co_return refused;
     approval->status = approves ? ApprovalStatus::kApproved : ApprovalStatus::kDeclined;
     approval->decided = Approval::Act::Of(call.permit, now_us, ruling.remark);
+    if (call.dry_run) co_return Show(context, *approval);
     const absl::StatusOr<bool> written = co_await WriteApproval(context, &*approval, call.deadline);
-    if (absl::IsDeadlineExceeded(written.status())) co_return InDoubtAt(approval->id, approval->Url());
-    if (!written.ok()) co_return ReadProblem(written.status(), ApiCode::kApprovalNotFound, call.path);
+    if (!written.ok()) co_return InDoubtAt(approval->id, approval->Url());
     if (!*written) co_return std::nullopt;
   }
   HttpResponse response = co_await AnswerDecided(context, call, *std::move(approval));
@@ -205,7 +208,9 @@ Task<HttpResponse> DecideApproval(ApiContext& context, Call call) {
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   for (int i = 0; i < kTries; ++i) {
     std::optional<HttpResponse> response = co_await TryToDecide(context, call, ruling);
-    if (response.has_value()) co_return *std::move(response);
+    if (!response.has_value()) continue;
+    if (call.dry_run && response->status == 200) MarkDryRun(&response->body);
+    co_return *std::move(response);
   }
   co_return ProblemAt(ApiCode::kContended, call.path);
 }

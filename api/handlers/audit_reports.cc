@@ -83,6 +83,7 @@ Task<std::optional<T>> OnDisk(ApiContext& context, absl::AnyInvocable<T()> work)
 
 Task<HttpResponse> PostAuditReport(ApiContext& context, Call call) {
   if (context.reports == nullptr) co_return ProblemAt(ApiCode::kNotFound, call.path);
+  if (std::optional<HttpResponse> rejected = RejectFields(context, call)) co_return *std::move(rejected);
   const std::string id =
       call.idempotency_key.empty() ? context.ids.Uuid7(context.clock.WallMicros()) : call.idempotency_key;
   const std::string path = absl::StrCat("/v1/audit/reports/", id);

@@ -6,11 +6,14 @@
 #include <utility>
 
 #include "absl/status/status.h"
-#include "absl/strings/str_cat.h"
 
 namespace paxledger {
 
-Task<HttpResponse> RunErrand(ApiContext& context, std::string path, Errand errand) {
+namespace {
+
+enum class Effect : uint8_t { kReads, kWrites };
+
+Task<HttpResponse> Run(ApiContext& context, std::string path, Errand errand, Effect effect) {
   if (context.errands == nullptr) context.errands = std::make_shared<audit::JobTable>(context.clock);
   Answer<absl::StatusOr<HttpResponse>> answer(context.queue);
   const absl::StatusOr<audit::BegunJob> begun = context.errands->StartOrFind(
@@ -34,10 +37,19 @@ Task<HttpResponse> RunErrand(ApiContext& context, std::string path, Errand erran
                        : absl::IsInvalidArgument(status) ? ApiCode::kInvalidField
                        : absl::IsDataLoss(status)        ? ApiCode::kInternal
                                                          : ApiCode::kUnavailable;
-  co_return ProblemAt(
-      code, path,
-      absl::StrCat(status.message(),
-                   absl::IsDeadlineExceeded(status) ? "; what was sent may have been kept" : ""));
+  if (code == ApiCode::kUnavailable && effect == Effect::kWrites)
+    co_return UnknownOutcome(path, "Read the resource to see whether it was stored");
+  co_return ProblemAt(code, path, std::string(status.message()));
+}
+
+}  // namespace
+
+Task<HttpResponse> RunErrand(ApiContext& context, std::string path, Errand errand) {
+  return Run(context, std::move(path), std::move(errand), Effect::kReads);
+}
+
+Task<HttpResponse> RunWritingErrand(ApiContext& context, std::string path, Errand errand) {
+  return Run(context, std::move(path), std::move(errand), Effect::kWrites);
 }
 
 absl::StatusOr<HttpResponse> Kept(const absl::Status& status) {

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "api/answers/render.h"
 #include "api/handlers/approval_rows.h"
 #include "api/handlers/handlers.h"
 
@@ -24,7 +25,7 @@ Task<HttpResponse> PutFourEyes(ApiContext& context, Call call) {
   const FourEyes wish = ParseFourEyes(context.json.root(), call.ledger, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   // Who comes second reads again: the first may have written the same.
-  for (bool done = false; !done;) {
+  for (bool done = call.dry_run; !done;) {
     absl::StatusOr<KeptFourEyes> kept = co_await ReadFourEyes(context, call.ledger, call.deadline);
     if (!kept.ok()) co_return ReadProblem(kept.status(), ApiCode::kLedgerNotFound, call.path);
     if (kept->rules == wish) break;
@@ -34,12 +35,12 @@ Task<HttpResponse> PutFourEyes(ApiContext& context, Call call) {
                           "the rules were changed meanwhile; this request changed nothing");
     kept->rules = wish;
     const absl::StatusOr<bool> written = co_await WriteFourEyes(context, *kept, call.deadline);
-    if (absl::IsDeadlineExceeded(written.status())) co_return InDoubtAt(call.ledger, call.path);
-    if (!written.ok()) co_return ReadProblem(written.status(), ApiCode::kLedgerNotFound, call.path);
+    if (!written.ok()) co_return InDoubtAt(call.ledger, call.path);
     done = *written;
   }
   HttpResponse response;
   response.body = EncodeFourEyes(wish);
+  if (call.dry_run) MarkDryRun(&response.body);
   co_return response;
 }
 

@@ -206,6 +206,32 @@ Task<HttpResponse> ShowLedger(ApiContext& context, const Call& call, RulesReques
   co_return response;
 }
 
+/// The response of a dry run: the ledger with these rules and, of a sandbox, with so many more generations.
+Task<HttpResponse> ShowTried(ApiContext& context, const Call& call, LedgerRules rules, uint64_t generations) {
+  std::optional<Account> entry = EntryOfMain(context).account;
+  if (call.ledger != kMainLedger) {
+    absl::StatusOr<AccountRead> read =
+        co_await Ask(context, &LedgerService::ReadAccount, EntryOf(call.ledger), ReadMode::kStrong, LogTime{},
+                     call.deadline);
+    if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kLedgerNotFound, call.path);
+    entry = std::move(read->account);
+  }
+  if (!entry.has_value()) co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
+  entry->version += generations;
+  HttpResponse response;
+  AppendLedger(&response.body, call.ledger, *entry, context.service.shards(), rules);
+  MarkDryRun(&response.body);
+  co_return response;
+}
+
+/// `rules` as they would be after `request`.
+LedgerRules Changed(LedgerRules rules, const RulesRequest& request) {
+  if (request.calendar.has_value() || request.search.has_value()) ++rules.version;
+  rules.calendar = request.calendar.value_or(rules.calendar);
+  rules.search = request.search.value_or(rules.search);
+  return rules;
+}
+
 /// The first `wanted` ledgers behind `after` that the caller may know of.
 Task<absl::StatusOr<std::vector<AccountRow>>> ListKnown(ApiContext& context, const Call& call,
                                                         std::string after, size_t wanted) {
@@ -390,7 +416,9 @@ Task<HttpResponse> PatchLedger(ApiContext& context, Call call) {
   if (wish.names_days() && !request.calendar.has_value())
     co_return ProblemAt(ApiCode::kUnavailable, call.path,
                         "this node's tzdata lacks the ledger's zone; nothing was changed");
-  HttpResponse response = co_await ShowLedger(context, call, std::move(request), std::nullopt);
+  Task<HttpResponse> shown = call.dry_run ? ShowTried(context, call, Changed(*rules, request), 0)
+                                          : ShowLedger(context, call, std::move(request), std::nullopt);
+  HttpResponse response = co_await std::move(shown);
   co_return response;
 }
 
@@ -415,6 +443,15 @@ Task<HttpResponse> EmptySandbox(ApiContext& context, Call call) {
   if (meant == kSandboxGenerationMax)
     co_return ProblemAt(ApiCode::kLimitReached, call.path,
                         "this sandbox cannot be emptied again: make another");
+  if (call.dry_run) {
+    absl::StatusOr<LedgerRules> rules =
+        co_await Ask(context, &LedgerService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
+    if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
+    const bool empties = meant == generation;
+    if (empties) rules->closed_through.reset();
+    HttpResponse tried = co_await ShowTried(context, call, *std::move(rules), empties ? 1 : 0);
+    co_return tried;
+  }
   absl::Status begun;
   if (meant == generation) begun = co_await BeginNextBooks(context, call.ledger, entry, call.deadline);
   if (absl::IsUnavailable(begun) || absl::IsResourceExhausted(begun))

@@ -83,7 +83,7 @@ HttpResponse RenderClosed(const ApiContext& context, const Call& call, Date thro
       if (result.replayed) response.AddHeader("Idempotent-Replayed", "true");
       break;
     case CloseResult::State::kClosing:
-      response.status = 202;
+      response.status = call.dry_run ? 200 : 202;
       AppendClosing(call, through, &response.body);
       break;
     case CloseResult::State::kNotOver:
@@ -98,7 +98,11 @@ HttpResponse RenderClosed(const ApiContext& context, const Call& call, Date thro
           .Text("first_open", DateText(Next(result.period.through)));
       return RenderProblem(problem);
   }
-  response.AddHeader("Location", PathOf(call, through));
+  if (call.dry_run) {
+    MarkDryRun(&response.body);
+  } else {
+    response.AddHeader("Location", PathOf(call, through));
+  }
   return response;
 }
 
@@ -166,7 +170,7 @@ Task<HttpResponse> PostPeriod(ApiContext& context, Call call) {
   std::vector<FieldError> errors;
   const std::optional<Date> through = ParsePeriod(context.json.root(), &errors);
   if (!through.has_value()) co_return RenderFieldErrors(std::move(errors), call.path);
-  const CloseRequest request{call.ledger, *through};
+  const CloseRequest request{call.ledger, *through, call.dry_run};
   const absl::StatusOr<CloseResult> result =
       co_await Ask(context, &LedgerService::ClosePeriod, request, call.deadline);
   if (!result.ok()) co_return ReadProblem(result.status(), ApiCode::kLedgerNotFound, call.path);

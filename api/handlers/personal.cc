@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "api/answers/render.h"
 #include "api/handlers/ask_service.h"
 #include "api/handlers/handlers.h"
 #include "api/vault/custody.h"
@@ -77,6 +78,7 @@ HttpResponse RenderKey(const Call& call, std::string_view status,
       .Text("subject", call.id)
       .Text("status", status)
       .TextList("waiting_for", waiting_for);
+  if (call.dry_run) MarkDryRun(&response.body);
   return response;
 }
 
@@ -108,11 +110,11 @@ Task<HttpResponse> AnswerOfKey(ApiContext& context, Call call) {
     if (subject.key_id.empty() && subject.keys.empty())
       co_return ProblemAt(ApiCode::kSubjectNotFound, call.path);
     if (call.route != RouteId::kForgetSubject) co_return RenderKey(call, "active", {});
+    if (call.dry_run) co_return RenderKey(call, "forgotten", {});
     status = co_await EnterDestruction(custody, call, subject.id);
-    if (!status.ok())
-      co_return ProblemAt(ApiCode::kUnavailable, call.path,
-                          "the destruction may not have begun: send the same again");
+    if (!status.ok()) co_return UnknownOutcome(call.path);
   }
+  if (call.dry_run) co_return RenderKey(call, "forgotten", {});
   const absl::StatusOr<std::vector<std::string>> waiting = co_await custody.Destroy(subject.id);
   if (!waiting.ok()) co_return AbandonedProblem(call.path);
   co_return RenderKey(call, waiting->empty() ? "forgotten" : "forgetting", *waiting);
@@ -159,6 +161,7 @@ Task<HttpResponse> DeleteSubjectKey(ApiContext& context, Call call) {
   if (context.origin.drill)
     co_return ProblemAt(ApiCode::kForbidden, call.path,
                         "these books were restored as a drill, to be read: send it to the real cluster");
+  if (std::optional<HttpResponse> rejected = RejectFields(context, call)) co_return *std::move(rejected);
   HttpResponse response = co_await AnswerOfKey(context, std::move(call));
   co_return response;
 }

@@ -123,7 +123,7 @@ Task<HttpResponse> PostDecisions(ApiContext& context, Call call) {
   Errand decide = [id = call.id, decisions](audit::Archive& archive) {
     return Kept(audit::KeptReconciliations(archive).Decide(id, decisions));
   };
-  HttpResponse response = co_await RunErrand(context, call.path, std::move(decide));
+  HttpResponse response = co_await RunWritingErrand(context, call.path, std::move(decide));
   co_return response;
 }
 

@@ -1,4 +1,5 @@
 // What clients keep in the cluster: the reports of imports, the marks of their rows, and mappings. Lists that only grow.
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -44,12 +45,16 @@ void ReadRecord(const Call& call, JsonValue record, audit::Card* card, std::vect
   const BodyPath top;
   if (!record.is_object()) return NotAnObject(top, errors);
   BodyFields fields(&top, errors);
+  const std::vector<std::string_view> known = files::Split(ShelfOf(call).texts, " ");
   std::map<std::string_view, std::string_view> texts;
   for (auto at = record.begin(); at != record.end(); ++at) {
     const std::string_view name = (*at).text();
     if ((*++at).is_string()) texts[name] = (*at).text();
+    // The report of an import has whatever else the importing program says.
+    if (call.route != RouteId::kPostImport && std::ranges::find(known, name) == known.end())
+      fields.Unknown(name);
   }
-  for (std::string_view name : files::Split(ShelfOf(call).texts, " ")) {
+  for (std::string_view name : known) {
     if (!texts.contains(name)) return fields.Wrong(name, "must be a string");
   }
   if (call.route == RouteId::kPostMapping) {
@@ -131,12 +136,17 @@ Task<HttpResponse> PostToShelf(ApiContext& context, Call call) {
   std::vector<FieldError> errors;
   ReadRecord(call, context.json.root(), &card, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  if (call.dry_run) {
+    HttpResponse tried = *Kept(absl::OkStatus());
+    MarkDryRun(&tried.body);
+    co_return tried;
+  }
   Errand keep = [shelf = ShelfOf(call).name, record = std::string(context.json.root().raw()),
                  card](audit::Archive& archive) mutable {
     const absl::Status stored = archive.Store(record, &card);
     return Kept(stored.ok() ? archive.Append(shelf, card) : stored);
   };
-  HttpResponse response = co_await RunErrand(context, call.path, std::move(keep));
+  HttpResponse response = co_await RunWritingErrand(context, call.path, std::move(keep));
   co_return response;
 }
 

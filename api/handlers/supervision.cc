@@ -69,6 +69,8 @@ Task<HttpResponse> AnswerBy(ApiContext& context, Approval approval, Call call) {
   HttpResponse response;
   if (approval.status == ApprovalStatus::kApproved) {
     response = co_await CarryOut(context, &approval, call.deadline);
+    // Any node will carry out an approved request later, so this failure does not mean that nothing happens.
+    if (response.status == 503 || response.status == 429) response = UnknownOutcome(call.path);
   } else if (approval.status == ApprovalStatus::kDone) {
     response = co_await AnswerAgain(context, approval, std::move(call));
   } else if (approval.status == ApprovalStatus::kFailed) {
@@ -125,26 +127,32 @@ Task<HttpResponse> LetWait(ApiContext& context, Call call, Judgement waiting) {
   // The rules outlast an emptying.
   if (call.route != RouteId::kPutFourEyes) request.generation = KnownGeneration(context, call.ledger);
   const Approval next = NewApproval(call, request, waiting, context.clock.WallMicros());
+  // Once an approval may be stored, somebody can approve it, and the request then takes effect.
+  bool may_be_stored = false;
+  const auto failed = [&](const absl::Status& status) {
+    return may_be_stored ? UnknownOutcome(call.path) : ReadProblem(status, ApiCode::kUnavailable, call.path);
+  };
   for (int i = 0; i < kTries; ++i) {
     const absl::StatusOr<LatestApproval> latest =
         co_await FindLatestApproval(context, next.digest, call.deadline);
-    if (!latest.ok()) co_return ReadProblem(latest.status(), ApiCode::kUnavailable, call.path);
+    if (!latest.ok()) co_return failed(latest.status());
     const std::optional<Approval>& found = latest->approval;
     if (found.has_value() && !IsSpent(*found, waiting, next.asked.at_us)) {
       HttpResponse response = co_await AnswerBy(context, *found, std::move(call));
       co_return response;
     }
     const absl::StatusOr<size_t> pending = co_await CountPending(context, next, call.deadline);
-    if (!pending.ok()) co_return ReadProblem(pending.status(), ApiCode::kUnavailable, call.path);
+    if (!pending.ok()) co_return failed(pending.status());
     if (*pending >= kPendingOfPersonMax)
       co_return ProblemAt(
           ApiCode::kLimitReached, call.path,
           absl::StrCat(kPendingOfPersonMax,
                        " requests of this person wait for approval already; nothing was changed"));
     const absl::StatusOr<bool> begun = co_await BeginApproval(context, next, request, *latest, call.deadline);
-    if (!begun.ok()) co_return ReadProblem(begun.status(), ApiCode::kUnavailable, call.path);
+    if (!begun.ok()) co_return UnknownOutcome(call.path);
+    may_be_stored = may_be_stored || *begun;
   }
-  co_return ProblemAt(ApiCode::kContended, call.path);
+  co_return may_be_stored ? UnknownOutcome(call.path) : ProblemAt(ApiCode::kContended, call.path);
 }
 
 bool MayWait(RouteId route) {

@@ -106,6 +106,7 @@ struct Refund {
   const FollowUpRequest& request;
   std::string payment;  // the transaction
   Shares shares;
+  bool dry_run = false;  // a small refund is not counted
 };
 
 Task<Judged> JudgeShares(ApiContext& context, const Refund& refund, Deadline deadline) {
@@ -125,7 +126,7 @@ Task<Judged> JudgeShares(ApiContext& context, const Refund& refund, Deadline dea
       absl::StrAppend(&part.payment, " ", generation);
     const bool is_large = part.amount >= part.from;
     absl::StatusOr<bool> counted = false;
-    if (!is_large) counted = co_await CountRefund(context, std::move(part), deadline);
+    if (!is_large && !refund.dry_run) counted = co_await CountRefund(context, std::move(part), deadline);
     if (!counted.ok()) co_return counted.status();
     if (*counted) continue;
     waiting.ledgers.push_back(of.first);
@@ -165,7 +166,7 @@ Task<Judged> JudgeRefund(ApiContext& context, const Call& call, std::optional<Fo
   if (*decided) co_return Judgement{};
   absl::StatusOr<Shares> shares = co_await SharesOf(context, *original, body->transaction, deadline);
   if (!shares.ok()) co_return shares.status();
-  const Refund refund{request, key.id, *std::move(shares)};
+  const Refund refund{request, key.id, *std::move(shares), call.dry_run};
   Judged judged = co_await JudgeShares(context, refund, deadline);
   co_return judged;
 }
@@ -217,6 +218,15 @@ Task<Judged> JudgeRules(ApiContext& context, std::optional<FourEyes> wish, Deadl
   co_return Judgement{{rules.ledger},
                       rules.any() ? "it changes the rules of four eyes" : "it lifts the rules of four eyes",
                       kept->version};
+}
+
+/// nullopt: the body is malformed, or has other fields.
+std::optional<Date> ReadPeriodEnd(JsonValue body) {
+  if (!body.is_object()) return std::nullopt;
+  for (auto at = body.begin(); at != body.end(); ++at, ++at) {
+    if ((*at).text() != "through") return std::nullopt;
+  }
+  return ParseDate(JsonMemberText(body, "through"));
 }
 
 Task<Judged> JudgePeriod(ApiContext& context, const Call& call, std::optional<Date> through) {
@@ -286,7 +296,7 @@ Task<Judged> JudgeWaiting(ApiContext& context, const Call& call) {
     return JudgeRefund(context, call, ReadRefund(body, call));
   if (call.route == kChangeAccount) return JudgeLimits(context, call, ParseAccountChange(body));
   if (call.route == kClosePeriod)
-    return JudgePeriod(context, call, ParseDate(JsonMemberText(body, "through")));
+    return JudgePeriod(context, call, ReadPeriodEnd(body));
   if (call.body.empty() && !call.spec->Is(kMayLackBody)) return WaitsForNobody();
   if (call.route == kPutFourEyes) return JudgeRules(context, ReadRulesWish(body, call), call.deadline);
   if (call.route == kPostKey || call.route == kRotateKey)

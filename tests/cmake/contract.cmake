@@ -9,3 +9,5 @@ paxledger_test(neighbours_test
   LIBS txn_shell_cluster api_handlers)
 cmake_language(DEFER CALL paxledger_process_test integration/jobs_anywhere_test.py)  # which a later part defines
 cmake_language(DEFER CALL paxledger_process_test integration/answers_test.py)
+cmake_language(DEFER CALL paxledger_process_test integration/contract_routes_test.py)
+cmake_language(DEFER CALL paxledger_process_test integration/huge_sums_test.py)

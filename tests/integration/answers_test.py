@@ -17,9 +17,10 @@ def answers(path):
         while line := file.readline():
             method, target = line.decode().rstrip("\n").split(" ", 1)
             status, kind = file.readline().decode().rstrip("\n").split(" ", 1)
+            headers = [tuple(header.split(": ", 1)) for header in file.readline().decode().split("\t")[:-1]]
             body = file.read(int(file.readline()))
             file.readline()
-            yield method, target, int(status), kind, body
+            yield method, target, int(status), kind, body, headers
 
 
 class AnswersTest(unittest.TestCase):

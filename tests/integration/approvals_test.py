@@ -20,7 +20,7 @@ class ApprovalsTest(unittest.TestCase):
             answer = connection.getresponse()
             data = answer.read()
             if CHECKS_ANSWERS:
-                check_answer(method, path, answer.status, answer.getheader("Content-Type"), data)
+                check_answer(method, path, answer.status, answer.getheader("Content-Type"), data, answer.getheaders())
             return answer.status, json.loads(data)
         finally:
             connection.close()

@@ -240,7 +240,7 @@ class Cluster:
             answer = http_connection.getresponse()
             data = answer.read()
             if CHECKS_ANSWERS:
-                check_answer(method, path, answer.status, answer.getheader("Content-Type"), data)
+                check_answer(method, path, answer.status, answer.getheader("Content-Type"), data, answer.getheaders())
             is_json = "json" in (answer.getheader("Content-Type") or "")
             return answer.status, json.loads(data) if is_json and data else data.decode()
         finally:

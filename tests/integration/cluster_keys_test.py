@@ -20,7 +20,7 @@ class ClusterKeys(unittest.TestCase):
         finally:
             connection.close()
         if CHECKS_ANSWERS:
-            check_answer(method, path, answer.status, answer.getheader("Content-Type"), data)
+            check_answer(method, path, answer.status, answer.getheader("Content-Type"), data, answer.getheaders())
         self.headers = answer.headers
         return answer.status, json.loads(data)
 

@@ -23,7 +23,7 @@ class ConsoleDoorTest(unittest.TestCase):
             body = answer.read()
         finally:
             connection.close()
-        check_answer(method, path, answer.status, answer.getheader("Content-Type"), body)
+        check_answer(method, path, answer.status, answer.getheader("Content-Type"), body, answer.getheaders())
         return answer.status, answer.headers, body
 
     def test_every_node_serves_it_without_a_key(self):

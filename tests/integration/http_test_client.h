@@ -130,9 +130,13 @@ class HttpClient {
     const char* path = std::getenv("PAXLEDGER_ANSWERS");
     if (path == nullptr || answer.status == 0 || answer.headers.contains("transfer-encoding")) return;
     const auto type = answer.headers.find("content-type");
+    std::string headers;
+    for (const auto& [name, value] : answer.headers)
+      headers.append(name).append(": ").append(value).push_back('\t');
     std::ofstream(path, std::ios::app)
         << method << ' ' << target << '\n'
         << answer.status << ' ' << (type == answer.headers.end() ? "" : type->second) << '\n'
+        << headers << '\n'
         << answer.body.size() << '\n'
         << answer.body << '\n';
   }

@@ -44,7 +44,7 @@ class Preview(unittest.TestCase):
         body = answer.read()
         self.assertEqual(answer.status, status, body)
         if len(body) < 1 << 20:  # the largest would take minutes
-            check_answer("POST", path, answer.status, answer.getheader("Content-Type"), body)
+            check_answer("POST", path, answer.status, answer.getheader("Content-Type"), body, answer.getheaders())
         return json.loads(body)
 
     def send(self, plan, route):

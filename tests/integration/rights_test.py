@@ -148,7 +148,7 @@ class Rights(unittest.TestCase):
         data = answer.read()
         if CHECKS_ANSWERS and (method, path.count("/"), answer.status, len(data) // 64) not in self.checked:
             self.checked.add((method, path.count("/"), answer.status, len(data) // 64))
-            check_answer(method, path, answer.status, answer.getheader("Content-Type"), data)
+            check_answer(method, path, answer.status, answer.getheader("Content-Type"), data, answer.getheaders())
         return answer.status, str(answer.headers), data.decode(errors="replace")
 
     def do(self, method, path, body=None, status=(200, 201, 202)):
@@ -451,6 +451,7 @@ class Rights(unittest.TestCase):
                 ("putShard", write, lambda: ("cluster/shards/0", {"pin": "dc1"}), 200),
                 ("putNode", write, lambda: ("cluster/nodes/dc1", {"state": "active"}), 200),
                 ("trustDisk", write, lambda: ("cluster/nodes/dc1/trust-disk", {}), 200),
+                ("acceptClock", write, lambda: ("cluster/nodes/dc1/accept-clock", {}), 200),
                 ("replaceNode", write, lambda: ("cluster/nodes/dc1/replace", {"if_version": 999999}), 412)):  # it is the only node
             yield Row(operation, needs, "*", lambda request=request: ("/v1/" + (made := request())[0], made[1]), status)
 

@@ -36,7 +36,7 @@ class Sandbox(unittest.TestCase):
         answer = self.send(node, method, path, *arguments, **more)
         data, kind = answer.read(), answer.getheader("Content-Type")
         if CHECKS_ANSWERS:
-            check_answer(method, path, answer.status, kind, data)
+            check_answer(method, path, answer.status, kind, data, answer.getheaders())
         return Answer(answer.status, json.loads(data) if "json" in kind else data.decode(), answer.headers)
 
     def expect(self, answer, status, /, **members):

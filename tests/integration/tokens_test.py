@@ -142,7 +142,7 @@ class Tokens(unittest.TestCase):
         finally:
             connection.close()
         if CHECKS_ANSWERS:
-            check_answer("GET", path, answer.status, answer.getheader("Content-Type"), data)
+            check_answer("GET", path, answer.status, answer.getheader("Content-Type"), data, answer.getheaders())
         return answer.status, json.loads(data).get("code")
 
     def status(self, *arguments, **named):

@@ -101,6 +101,7 @@ const std::vector<Row>& Table() {
       {RouteId::kPutClusterNode, kNothing, "{}"},
       {RouteId::kReplaceClusterNode, kNothing, "{}"},
       {RouteId::kTrustDisk, kNothing, "{}"},
+      {RouteId::kAcceptClock, kNothing, "{}"},
       {RouteId::kPutClusterLevel, kNothing, "{}"},
       {RouteId::kPutClusterShard, kNothing, "{}", "0"},
       // What they are for.
@@ -299,9 +300,9 @@ std::vector<Doorway> Doorways() {
         kPostStatement, kPostDecisions, kInDoubt, kPutBackup, kAccessJournal}},
       {"operator",
        About::kAllLedgers,
-       {kCluster, kClusterNodes, kPutClusterNode, kReplaceClusterNode, kTrustDisk, kPutClusterLevel,
-        kPutClusterShard, kMetrics, kSettings, kPutSetting, kChanges, kUndoChange, kAlerts, kFigures, kDrills,
-        kPostDrill, kBackups, kPostMapping}},
+       {kCluster, kClusterNodes, kPutClusterNode, kReplaceClusterNode, kTrustDisk, kAcceptClock,
+        kPutClusterLevel, kPutClusterShard, kMetrics, kSettings, kPutSetting, kChanges, kUndoChange, kAlerts,
+        kFigures, kDrills, kPostDrill, kBackups, kPostMapping}},
   };
   for (Doorway& doorway : DoorwaysOfLedgers()) all.push_back(std::move(doorway));
   return all;
