@@ -51,6 +51,7 @@ add_library(ledgerctl_commands
   ledgerctl/backup_verify.cc
   ledgerctl/backup_writer.cc
   ledgerctl/capacity_command.cc
+  ledgerctl/accept_clock.cc
   ledgerctl/cluster_command.cc
   ledgerctl/commands.cc
   ledgerctl/consistency.cc

@@ -14,6 +14,7 @@
 #include "absl/time/clock.h"
 #include "base/json_fields.h"
 #include "base/json_string.h"
+#include "ops/ledgerctl/accept_clock.h"
 #include "ops/ledgerctl/cluster_view.h"
 #include "ops/ledgerctl/commands.h"
 #include "ops/ledgerctl/json_read.h"
@@ -47,6 +48,7 @@ constexpr char kHelp[] = R"(ledgerctl cluster COMMAND [flags]
   wait                         until every shard is where it is to be
   can-stop NAME                whether payments go on while the node is stopped; exit code 1: they do not
   trust-disk NAME [--yes]      says that the disk of a node is the newest there was, where a lost node cannot say so any more
+  accept-clock [NAME] [--yes]  makes the node, or all nodes, follow a clock that stepped forward; this cannot be undone
   settings                     what can be set, and what is
   set NAME=VALUE [--why TEXT] [--ledger NAME] [--dc DC] [--node NAME] [--step DURATION] [--shares N,...] [--at-once]
                                releases the value in steps, and takes it back if payments get worse; NAME= takes the value out
@@ -78,7 +80,7 @@ std::vector<Flag> ClusterFlags() {
        {"peer", "HOST:PORT", "", "where the node listens for the others"},
        {"https", "HOST:PORT", "", "where it listens for clients"},
        {"to", "NAME", "", "the node that a shard moves to"},
-       {"yes", "", "", "of `trust-disk`: do not ask"},
+       {"yes", "", "", "of `trust-disk` and `accept-clock`: do not ask"},
        {"except", "NAME,...", "", "of `upgrade finish`: nodes that are down"},
        {"give-up-data-centre", "", "", "drain a node although it is the last of its data centre"},
        {"why", "TEXT", "", "the reason for a change, kept in the history"},
@@ -515,6 +517,7 @@ Command ClusterCommand() {
       {"wait", "timeout", Run<&ClusterSession::Wait>},
       {"can-stop NAME", "", Run<&ClusterSession::CanStop>},
       {"trust-disk NAME", "yes", Run<&ClusterSession::TrustDisk>},
+      {"accept-clock [NAME]", "yes", AcceptClock},
       {"upgrade status", "except", Run<&ClusterSession::Upgrade>, {Needs("except", "json")}},
       {"upgrade finish", "except", Run<&ClusterSession::Upgrade>},
   };
