@@ -2259,6 +2259,7 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Key"}
         "201": {$ref: "#/components/responses/Key"}
+        "202": {$ref: "#/components/responses/InDoubt"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/access/keys/{id}:
@@ -2301,6 +2302,7 @@ paths:
             example: {sha256: 60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752, overlap_seconds: 3600}
       responses:
         "200": {$ref: "#/components/responses/Key"}
+        "202": {$ref: "#/components/responses/InDoubt"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/access/refused-tokens:
@@ -3089,7 +3091,7 @@ components:
     traceparent:
       description: |
         Of any answer. W3C Trace Context. Where the node has a collector: the request's own span, in the caller's trace or a new one. Else what the request had.
-      schema: {type: string, pattern: "^00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$"}
+      schema: {type: string, pattern: "^[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$"}
       example: 00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01
     Doors-Version:
       description: Of any answer. Read `/v1/doors` again when it has grown

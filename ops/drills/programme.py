@@ -152,6 +152,6 @@ def main(words: list[str]) -> int:
         return 130
     print(f"\n{'':26}{'gap, ms':>8}{'lost at 100 ms, s':>19}{'at 1 s':>8}")
     for event in result["events"]:
-        print(f"{event['fault']:20}{event['node']:6}{event['longest_gap_ms']:8}{event['lost_s'][0]:19.2f}{event['lost_s'][1]:8.2f}", event["remark"])
+        print(f"{event['fault']:19} {event['node']:6}{event['longest_gap_ms']:8}{event['lost_s'][0]:19.2f}{event['lost_s'][1]:8.2f}", event["remark"])
     print("", *result["problems"], f"{result['verdict']}: {result['summary']}", options.out / "report.html", sep="\n")
     return 1 if result["problems"] else 0
