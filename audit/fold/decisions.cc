@@ -71,6 +71,10 @@ void Decisions::Execute(const Place& place, std::string_view key, const Digest& 
   NoteFate(place, key, digest, decision);
 }
 
+void Decisions::Cancel(std::string_view key, const Digest& digest) {
+  if (!ids_.Find(key).has_value()) ids_.Put(key, {IdFate::Kind::kRefused, HeadOf(digest)});
+}
+
 void Decisions::Begin(const Place& place, std::string_view key, const Digest& digest, const OpenTry& open,
                       const Decision& decision) {
   NoteFate(place, key, digest, decision);

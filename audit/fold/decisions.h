@@ -48,6 +48,8 @@ class Decisions {
   bool IsAborted(const Digest& digest, uint64_t attempt);
   /// An effect of a transaction that concerns one shard alone.
   void Execute(const Place& place, std::string_view key, const Digest& digest);
+  /// Gives an id that has no outcome that of a decline, so that a later commit is found.
+  void Cancel(std::string_view key, const Digest& digest);
   /// `open`, a try of `digest`, ends in the shard of `place`.
   void Finish(const Place& place, std::string_view key, const Digest& digest, const OpenTry& open,
               const Decision& decision);

@@ -6,6 +6,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "audit/fold/sandbox_books.h"
+#include "base/level.h"
 
 namespace paxledger::audit {
 namespace {
@@ -79,6 +80,7 @@ void Fold::End(Shard& shard) {
 void Fold::Add(ShardId id, const JournalEntry& entry, const JournalValue& value) {
   Shard& shard = *shards_[id.value];
   Begin(shard, entry, TimeOf(id, value));
+  level_ = value.level;
   for (const Command& command : value.commands) Apply(shard, command);
   End(shard);
 }
@@ -139,6 +141,8 @@ void Fold::Apply(Shard& shard, const Command& command) {
       return Finish(shard, command);
     case CommandKind::kClose:
       return;  // it only moves the clock
+    case CommandKind::kFence:
+      return;  // it only delays other commands
     case CommandKind::kOpenAccount:
       return OpenAccount(shard, command);
     case CommandKind::kChangeAccount:
@@ -182,6 +186,17 @@ const RowTransaction* Fold::Claimed(LogIndex body_at, uint32_t command) {
   return nullptr;
 }
 
+ByRules Fold::JudgeByRules(Shard& shard, const Body& body) {
+  ByRules judged = shard.rules.Judge(body);
+  if (body.transfers.empty()) return judged;
+  const BodyTransfer& first = body.transfers.front();
+  judged.follows_calendar = first.kind == TransferKind::kPlan && level_ >= kLevelOfStrictOrder;
+  if (!first.plan.empty())
+    plans_.Time(KeyOf(body.ledger, first.plan), shard.rules.DaysOf(first.debit_ledger), place_.at_us,
+                &judged);
+  return judged;
+}
+
 void Fold::Execute(Shard& shard, const Command& command) {
   // Those that the entry executes are claimed in its order: this one was refused or blocked, or came twice.
   if (first_left_ == taken_.size()) return;
@@ -191,7 +206,7 @@ void Fold::Execute(Shard& shard, const Command& command) {
   if (claim == nullptr) return;
   Effect effect{
       command.body, KeyOf(command.ledger, command.id), command.digest, place_.at_us, place_.at_us, 0,
-      claim,        shard.rules.Judge(command.body)};
+      claim,        JudgeByRules(shard, command.body)};
   const BodyTransfer& first = command.body.transfers.front();
   if ((first.up_to || first.TakesRest()) && claim->first_posting < claim->postings_end)
     effect.decided = row_.postings[claim->first_posting].amount;
@@ -216,6 +231,7 @@ void Fold::Prepare(Shard& shard, const Command& command) {
   const bool resolves = command.kind == CommandKind::kResolve;
   if (!Contains(command.participants, shard.shard)) return;
   if (!resolves && !Concerns(command.body, command.participants)) return;
+  if (resolves && command.attempt == kCancellationAttempt) return Cancel(shard, command);
   // Of one shard alone: then there was an Execute, and the journal does not say whether that was refused.
   if (resolves && command.participants.size() == 1) return;
   std::string key = KeyOf(command.ledger, command.id);
@@ -232,13 +248,20 @@ void Fold::Prepare(Shard& shard, const Command& command) {
   opened.attempt = command.attempt;
   opened.has_vote = !resolves;
   opened.voted_at_us = place_.at_us;
-  opened.by_rules = shard.rules.Judge(command.body);
+  opened.by_rules = JudgeByRules(shard, command.body);
   opened.body_at = place_.index;
   opened.command = command.number;
   opened.participants = command.participants;
   opened.body = command.body.bytes;
   tries_bytes_ += opened.Bytes();
   shard.tries.emplace(command.digest, std::move(opened));
+}
+
+// An attempt that is open at the home may still commit. Otherwise nothing may commit under the id from here on.
+void Fold::Cancel(Shard& shard, const Command& command) {
+  const std::string key = KeyOf(command.ledger, command.id);
+  if (std::ranges::none_of(shard.tries, [&key](const auto& open) { return open.second.key == key; }))
+    decisions_.Cancel(key, command.digest);
 }
 
 void Fold::Finish(Shard& shard, const Command& command) {

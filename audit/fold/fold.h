@@ -114,7 +114,10 @@ class Fold {
   void Apply(Shard& shard, const Command& command);
   void Execute(Shard& shard, const Command& command);
   void Prepare(Shard& shard, const Command& command);
+  void Cancel(Shard& shard, const Command& command);
   void Finish(Shard& shard, const Command& command);
+  /// Of a body that is voted on in the current entry.
+  ByRules JudgeByRules(Shard& shard, const Body& body);
   void OpenAccount(Shard& shard, const Command& command);
   void ChangeAccount(Shard& shard, const Command& command);
   void SetRules(Shard& shard, const Command& command);
@@ -164,6 +167,7 @@ class Fold {
   size_t tries_bytes_ = 0;
   // Of the entry that is being added.
   Place place_;
+  uint64_t level_ = 1;
   EntryRow row_;
   std::vector<uint8_t> taken_;  // by transaction of the row
   size_t first_left_ = 0;

@@ -28,7 +28,7 @@ struct IdFate {
   uint64_t body =
       0;  // HeadOf: of a transaction its body, of a transfer what it moved. Of a try: the latest attempt that was given up
   int64_t at_us = 0;   // when it was committed; kPlanned: when it is due
-  Uint128 figure = 0;  // kRefunded: all parts so far; kPlanned: microseconds between its tries
+  Uint128 figure = 0;  // kRefunded: all parts so far; kPlanned: see Plans::Made
   friend bool operator==(const IdFate&, const IdFate&) = default;
 };
 

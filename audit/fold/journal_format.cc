@@ -11,9 +11,11 @@ constexpr uint8_t kPageVersion = 1;
 constexpr uint8_t kValueVersion = 1;
 constexpr uint8_t kCommandVersion = 1;
 constexpr uint8_t kCommandWithSender = 2;
+constexpr uint8_t kCommandWithDecline = 3;
 constexpr uint8_t kBodyVersion = 1;
 constexpr uint8_t kAccountVersion = 1;
 constexpr uint8_t kRowVersion = 2;
+constexpr uint8_t kMachineOfNothing = 0;
 constexpr uint8_t kMachineOfTransactions = 1;
 constexpr uint8_t kPeriodVersion = 1;
 constexpr uint64_t kTransfersMax = 1000;
@@ -87,7 +89,7 @@ void ReadTransferExtras(ByteReader& in, BodyTransfer* t) {
   if (has & 2) t->effective_on = ReadDay(in);
   if (has & 4) ReadDay(in);  // that it concerns
   if (has & 8) t->execute_on = ReadDay(in);
-  if (has & 16) ReadDay(in);  // until which it is tried
+  if (has & 16) t->retry_until = ReadDay(in);
   if (has & 32) {
     t->plan = in.Bytes();
     t->plan_try = in.Varint();
@@ -251,11 +253,15 @@ bool ReadCommand(std::string_view bytes, Command* to) {
   ByteReader in(bytes);
   const uint8_t version = in.U8();
   const uint8_t kind = in.U8();
-  if (kind == 0 || kind > static_cast<uint8_t>(CommandKind::kSetRules)) return false;
+  if (kind == 0 || kind > static_cast<uint8_t>(CommandKind::kFence)) return false;
   to->kind = static_cast<CommandKind>(kind);
   if (version == kCommandWithSender && to->kind <= CommandKind::kPrepare) {
     const uint64_t sender = in.Varint();
     if (sender == 0 || sender > UINT16_MAX) return false;
+  } else if (version == kCommandWithDecline && to->kind <= CommandKind::kPrepare) {
+    in.Varint();  // the sender
+    in.U8();      // the reason
+    in.Varint();  // the transfer
   } else if (version != kCommandVersion) {
     return false;
   }
@@ -295,6 +301,11 @@ bool ReadCommand(std::string_view bytes, Command* to) {
       break;
     case CommandKind::kSetRules:
       ReadSetRules(in, to);
+      break;
+    case CommandKind::kFence:
+      ReadKey(in, to);
+      in.U8();
+      ReadTime(in);
       break;
   }
   return in.AtEnd();
@@ -437,6 +448,7 @@ bool ReadBody(std::string_view bytes, Body* body) {
 bool ReadJournalValue(std::string_view bytes, JournalValue* value) {
   ByteReader in(bytes);
   value->commands.clear();
+  value->level = 1;
   if (in.U8() != kValueVersion) in.Fail();
   in.U16();  // the owner
   in.U64();
@@ -450,6 +462,8 @@ bool ReadJournalValue(std::string_view bytes, JournalValue* value) {
   for (uint64_t i = 0; i < count && in.ok(); ++i) {
     const uint8_t machine = in.U8();
     const std::string_view command = in.Bytes();
+    if (i == 0 && machine == kMachineOfNothing && !command.empty())
+      value->level = ByteReader(command).Varint();
     if (machine != kMachineOfTransactions) continue;
     Command& read = value->commands.emplace_back();
     read.number = static_cast<uint32_t>(i);

@@ -132,8 +132,9 @@ struct BodyTransfer {
   std::vector<std::string_view> condition_accounts;  // in the transaction's ledger
   int64_t effective_at_us = 0;                       // 0: none
   std::optional<Day> effective_on;
-  Amount paid = 0;        // of a refund in part: what its payment moved
-  Day execute_on = 0;     // kPlan
+  Amount paid = 0;     // of a refund in part: what its payment moved
+  Day execute_on = 0;  // kPlan
+  std::optional<Day> retry_until;
   std::string_view plan;  // that it carries out...
   uint64_t plan_try = 0;  // ...and in which hour since that was due, from 1
   std::string_view reference{};
@@ -170,7 +171,11 @@ enum class CommandKind : uint8_t {
   kOpenAccount = 6,
   kChangeAccount = 7,
   kSetRules = 8,
+  kFence = 9,
 };
+
+/// The attempt of a Resolve that cancels an id (transactions.md rule 22).
+inline constexpr uint64_t kCancellationAttempt = UINT32_MAX - 1;
 
 /// Of a ledger (docs/formats.md#ledger-rules), but for what it can be searched by.
 struct Rules {
@@ -207,6 +212,7 @@ struct Command {
 
 struct JournalValue {
   int64_t stamp_us = 0;
+  uint64_t level = 1;
   std::vector<Command> commands;  // about transactions and accounts; what cannot be read counts as nothing
 };
 

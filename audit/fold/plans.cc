@@ -1,5 +1,6 @@
 #include "audit/fold/plans.h"
 
+#include <algorithm>
 #include <optional>
 #include <string>
 
@@ -16,9 +17,31 @@ const char* Verb(IdFate::Kind how) { return how == IdFate::Kind::kCarriedOut ? "
 
 }  // namespace
 
-void Plans::Made(std::string_view plan, const Movement& wished, const ByRules& rules) {
-  ids_.Put(MadeKey(plan),
-           {IdFate::Kind::kPlanned, HeadOf(wished), rules.due_at_us, static_cast<Uint128>(rules.every_us)});
+// The figure has the microseconds between tries in its lower half. Its upper half has the first and the last day, counted from 1, if
+// the plan follows the calendar.
+void Plans::Made(std::string_view plan, const BodyTransfer& transfer, const Movement& wished,
+                 const ByRules& rules) {
+  auto figure = static_cast<Uint128>(rules.every_us);
+  if (rules.follows_calendar) {
+    figure |= static_cast<Uint128>(transfer.execute_on - kFirstDay + 1) << 64;
+    figure |= static_cast<Uint128>(transfer.retry_until.value_or(transfer.execute_on) - kFirstDay + 1) << 96;
+  }
+  ids_.Put(MadeKey(plan), {IdFate::Kind::kPlanned, HeadOf(wished), rules.due_at_us, figure});
+}
+
+void Plans::Time(std::string_view plan, const BusinessDays& days, int64_t voted_at_us, ByRules* payment) {
+  const std::optional<IdFate> made = ids_.Find(MadeKey(plan));
+  if (!made.has_value()) return;
+  if (made->figure >> 64 == 0) {
+    // An older plan follows a change of calendar only if that came after the upgrade, so its time is not known then.
+    if (days.DayAround(made->at_us).since_us != made->at_us) payment->due_at_us = 1;
+    return;
+  }
+  const auto day = [&made](int shift) {
+    return static_cast<Day>(made->figure >> shift & UINT32_MAX) - 1 + kFirstDay;
+  };
+  TimePlan(days, day(64), payment);
+  payment->too_late = voted_at_us >= std::max(days.EndOf(day(96)), payment->due_at_us + payment->every_us);
 }
 
 std::optional<IdFate> Plans::End(const Place& place, std::string_view by, std::string_view plan,
@@ -46,7 +69,13 @@ void Plans::CarriedOut(const Place& place, std::string_view by, std::string_view
         Check::kHoldsResolvedOnce, place, by,
         absl::StrCat("plan ", NameOfKey(plan), " was carried out with another amount, or other accounts"));
   }
-  const int64_t due_at_us = made->at_us + static_cast<int64_t>(made->figure * (payment.number - 1));
+  ByRules times = payment.by_rules;
+  if (times.too_late) {
+    findings_.Add(Check::kHoldsResolvedOnce, place, by,
+                  absl::StrCat("plan ", NameOfKey(plan), " was carried out after its last day"));
+  }
+  if (times.due_at_us == 0) times = {false, made->at_us, static_cast<int64_t>(made->figure)};
+  const int64_t due_at_us = times.due_at_us + times.every_us * static_cast<int64_t>(payment.number - 1);
   if (payment.voted_at_us >= due_at_us) return;
   findings_.Add(Check::kHoldsResolvedOnce, place, by,
                 absl::StrCat("plan ", NameOfKey(plan), " was carried out before its time"),

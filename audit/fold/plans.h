@@ -10,18 +10,22 @@
 
 namespace paxledger::audit {
 
-/// Plans: each is carried out as it was made and not before its time, or given up, once (corrections.md rules 6 and 7). What is said here of a
+/// Plans: each is carried out as it was made and within its days, or given up, once (corrections.md rules 6 and 7). What is said here of a
 /// plan comes in the order of one journal, that of its debit account. All is kept with the ids.
 class Plans {
  public:
   Plans(IdBook& ids, Findings& findings) : ids_(ids), findings_(findings) {}
 
   /// `plan` and `by`, a transaction, are ledger keys.
-  void Made(std::string_view plan, const Movement& wished, const ByRules& rules);
+  void Made(std::string_view plan, const BodyTransfer& transfer, const Movement& wished,
+            const ByRules& rules);
+  /// Adds to `payment` when the plan is due by `days`, the calendar at the payment's vote.
+  void Time(std::string_view plan, const BusinessDays& days, int64_t voted_at_us, ByRules* payment);
   struct Payment {
     Movement moved;
     uint64_t number = 1;  // of the try
     int64_t voted_at_us = 0;
+    ByRules by_rules;
   };
   void CarriedOut(const Place& place, std::string_view by, std::string_view plan, const Payment& payment);
   void Voided(const Place& place, std::string_view by, std::string_view plan);

@@ -111,12 +111,12 @@ void Fold::FollowPayment(const Effect& effect, const BodyTransfer& transfer, con
 
 void Fold::FollowPlan(const Effect& effect, const BodyTransfer& transfer, const Movement& wished) {
   if (transfer.kind == TransferKind::kPlan) {
-    plans_.Made(effect.key, wished, effect.by_rules);
+    plans_.Made(effect.key, transfer, wished, effect.by_rules);
   } else if (transfer.kind == TransferKind::kCancel) {
     plans_.Voided(place_, effect.key, KeyOf(effect.body.ledger, transfer.of));
   } else if (!transfer.plan.empty()) {
     plans_.CarriedOut(place_, effect.key, KeyOf(effect.body.ledger, transfer.plan),
-                      {wished, transfer.plan_try, effect.voted_at_us});
+                      {wished, transfer.plan_try, effect.voted_at_us, effect.by_rules});
   }
 }
 

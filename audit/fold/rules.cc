@@ -10,6 +10,11 @@ constexpr int64_t kTriesOfDay = 24;
 
 }  // namespace
 
+void TimePlan(const BusinessDays& days, Day day, ByRules* plan) {
+  plan->due_at_us = std::clamp<int64_t>(days.BeginOf(day), 1, kTimeMaxUs);
+  plan->every_us = days.day_us / kTriesOfDay;
+}
+
 std::optional<BusinessDays> ShardRules::Set(const Place& place, std::string_view ledger, const Rules& rules) {
   const auto found = ledgers_.find(ledger);
   const Rules none;
@@ -43,11 +48,8 @@ bool ShardRules::IsClosed(std::string_view ledger, const BodyTransfer& transfer)
 ByRules ShardRules::Judge(const Body& body) const {
   ByRules judged;
   for (const BodyTransfer& transfer : body.transfers) {
-    if (transfer.kind == TransferKind::kPlan) {
-      const BusinessDays& days = DaysOf(transfer.debit_ledger);
-      judged.due_at_us = std::clamp<int64_t>(days.BeginOf(transfer.execute_on), 1, kTimeMaxUs);
-      judged.every_us = days.day_us / kTriesOfDay;
-    }
+    if (transfer.kind == TransferKind::kPlan)
+      TimePlan(DaysOf(transfer.debit_ledger), transfer.execute_on, &judged);
     // What names no day is of the day of its commit, and no gate comes before the end of its period.
     if (transfer.IsAboutPlan() || (transfer.effective_at_us == 0 && !transfer.effective_on.has_value()))
       continue;

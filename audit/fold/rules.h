@@ -16,10 +16,15 @@ namespace paxledger::audit {
 
 /// What the rules of a shard made of a body when it was voted on. They may be others by the time it is finished.
 struct ByRules {
-  bool behind_gate = false;  // it is dated into a period that was closed there
-  int64_t due_at_us = 0;     // of a plan
-  int64_t every_us = 0;      // between its tries
+  bool behind_gate = false;       // it is dated into a period that was closed there
+  int64_t due_at_us = 0;          // of a plan, or of the plan that it pays; 0: as it was when that was made
+  int64_t every_us = 0;           // between its tries
+  bool follows_calendar = false;  // a plan of level 7, whose times change with the calendar
+  bool too_late = false;          // it pays such a plan after its last day
 };
+
+/// Sets `due_at_us` and `every_us` for a plan whose first day is `day`.
+void TimePlan(const BusinessDays& days, Day day, ByRules* plan);
 
 /// The rules of ledgers as one shard took them over, and when it first had each closing (corrections.md rules 4 and 8).
 class ShardRules {

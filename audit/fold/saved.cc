@@ -79,7 +79,8 @@ void WriteTry(ByteWriter& out, const OpenTry& open) {
   out.Varint(open.command);
   WriteShards(out, open.participants);
   out.Bytes(open.body);
-  out.U8(open.by_rules.behind_gate ? 1 : 0);
+  out.U8((open.by_rules.behind_gate ? 1 : 0) | (open.by_rules.follows_calendar ? 2 : 0) |
+         (open.by_rules.too_late ? 4 : 0));
   out.I64(open.by_rules.due_at_us);
   out.I64(open.by_rules.every_us);
 }
@@ -94,7 +95,10 @@ OpenTry ReadTry(ByteReader& in, uint8_t version) {
   open.command = static_cast<uint32_t>(in.Varint());
   open.participants = ReadShards(in);
   open.body = in.Bytes();
-  if (version > kVersionBeforeRules) open.by_rules = {in.U8() != 0, in.I64(), in.I64()};
+  if (version > kVersionBeforeRules) {
+    const unsigned flags = in.U8();
+    open.by_rules = {(flags & 1) != 0, in.I64(), in.I64(), (flags & 2) != 0, (flags & 4) != 0};
+  }
   return open;
 }
 
