@@ -17,6 +17,9 @@ info:
       what accounts hold need `accounts:read` too, dry runs of what follows up a transfer also `transfers:read`.
     * **202 means unknown**: whether it was booked was not known within the deadline. Read the `Location`, or send the same again
       under the same id.
+    * **Unknown stays unknown**: after a lost response, a 202, or a 5xx without `retryable`, only a recorded outcome tells you what happened: 200, 201,
+      409 `idempotency_conflict`, or a problem with `recorded`. A 503 with `retryable` speaks only of that attempt. A 404 for a transfer means "not
+      yet". To make sure that it never happens, `POST .../cancel`.
     * **Errors** are problem documents (RFC 9457) with a stable `code` and with `retryable`. A 5xx with `"retryable": false` means that the
       outcome is unknown: the request may have taken effect.
     * **Times in the future**: an `at` up to 500 ms ahead of the node's clock is waited for. A later one is a 400, unless the ledger's own time has
@@ -28,7 +31,7 @@ info:
     * **Dates** (`2026-03-31`) are business days of a ledger, which has a time zone and an hour at which its day ends; without them, days of UTC.
     * **Level 5**: refunds in parts, dates, plans, periods, limits on spending, search, typed events and personal data are a 409
       `upgrade_unfinished` until the upgrade of an older cluster is finished. Their members appear in answers only where they are used.
-      Keys of the cluster, short tokens, approvals, webhooks and sandboxes need **level 6** in the same way.
+      Keys of the cluster, short tokens, approvals, webhooks and sandboxes need **level 6** in the same way, and `cancel` and `cross_ledger` **level 7**.
     * **Ledgers** that the caller's rights do not name are a 404 `ledger_not_found`, also as `debit_ledger` or `credit_ledger`. Routes without a
       ledger in their path need rights on all ledgers, but for `/v1/ledgers`, `/v1/doors`, and `self`, `tokens` and `keys` of `/v1/access`.
     * **Overload**: 429 `overloaded` says to wait, 503 `door_busy` to use another door, 429 `quota_exceeded` either. Nothing happened. Probes,
@@ -170,8 +173,8 @@ paths:
       operationId: createLedger
       summary: Create a ledger
       description: |
-        Needs the scope `ledgers:write`. A ledger is a namespace of accounts and transactions, for ever. The same again is a 200; other
-        metadata or another placement under the id is a 409. An id that the caller's rights do not name is a 403.
+        Needs the scope `ledgers:write`. A ledger is a namespace of accounts and transactions, for ever. Creating it again changes nothing: it is
+        a 200 if every field equals what the ledger was created with, and a 409 otherwise. An id that the caller's rights do not name is a 403.
       tags: [ledgers]
       parameters:
         - $ref: "#/components/parameters/dry_run"
@@ -194,7 +197,7 @@ paths:
                     all shards, so that several nodes of a data centre share the work; each transfer costs about twice as much.
                   type: [string, "null"]
                   enum: [together, spread, null]
-                sandbox: {description: "A place to try, with no real money. Its id begins with `sandbox-` and has up to 56 characters", type: boolean}
+                sandbox: {description: "A place to try, with no real money. Its id begins with `sandbox-` and has up to 56 characters. It cannot be `spread`", type: boolean}
                 time_zone: {$ref: "#/components/schemas/TimeZone"}
                 day_ends: {$ref: "#/components/schemas/DayEnds"}
                 search: {$ref: "#/components/schemas/SearchRules"}
@@ -227,8 +230,8 @@ paths:
       summary: Set a ledger's time zone, the end of its day, and what it is searched by
       description: |
         Needs the scope `ledgers:write`. What is left out stays. The answer comes when every shard has the change; after a 202 send the same
-        again. A new calendar holds for the past too, but for days that are closed. Indexes are then made anew, and what needs them is a 503
-        `index_building` meanwhile.
+        again. A new calendar also applies to the past, except for closed days, and to open scheduled transfers and spending windows. Cursors of
+        reads by day and of search are then a 410 `cursor_expired`. While the indexes are rebuilt, such reads are a 503 `index_building`.
       tags: [ledgers]
       parameters:
         - $ref: "#/components/parameters/dry_run"
@@ -372,7 +375,7 @@ paths:
         conditional: 412 `precondition_failed` where another request changed the account first; without it the change is made of the
         account as it is then. What the account has already is a 200, whatever its version, so the same may always be sent again.
 
-        422 where the books forbid it: `account_not_empty` (to close it), `insufficient_funds` or `credit_limit_exceeded` (a limit that
+        422 where the books forbid it: `account_not_empty` (to close it: it has a balance, a hold or an open scheduled transfer), `insufficient_funds` or `credit_limit_exceeded` (a limit that
         the account is past). 202 where the outcome was not known within the deadline: read the account, or send the same again.
 
         Where the ledger asks for four eyes it may be a 409 `approval_needed`: nothing happened yet, and the `Location` names what waits.
@@ -469,7 +472,7 @@ paths:
       operationId: listPostings
       summary: Read an account's statement
       description: |
-        Needs the scope `accounts:read`. Lines in the order of `committed_at`, then transaction, then its transfers; from the
+        Needs the scope `accounts:read`. Lines in the order of `committed_at`, and within one time in the order of execution; from the
         oldest or from the newest on, committed from `from` to `until`, both included. A strong read holds every transfer
         that was acknowledged before it. A page ends at `closed_until`: no line up to there will ever be added, so pages
         read one after the other neither skip nor repeat a line, from whichever data centres. A cursor keeps its filters.
@@ -514,11 +517,12 @@ paths:
     get:
       operationId: listHolds
       summary: Read an account's balances and its open holds, of one moment
-      description: Needs the scopes `accounts:read` and `transfers:read`. Each page is of a moment of its own.
+      description: Needs the scopes `accounts:read` and `transfers:read`. Each page is of a moment of its own. `consistency=local` is served as `snapshot`.
       tags: [accounts]
       parameters:
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/cursor"
+        - $ref: "#/components/parameters/consistency"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       responses:
         "200":
@@ -549,6 +553,9 @@ paths:
 
         With `types` each event says what happened, and there are more of them: plans, refusals, low balances, holds about to expire, closed
         periods. A cursor keeps no filter: send `types` and `account` again with it.
+
+        The feed includes transactions of other ledgers that move money on this ledger's accounts. Such a transaction has only the transfers that touch
+        this ledger, and its `ledger` names the ledger that owns its id. Ids are unique only within a ledger.
       tags: [transfers]
       parameters:
         - $ref: "#/components/parameters/cursor"
@@ -561,6 +568,12 @@ paths:
           in: query
           description: Only what concerns this account
           schema: {$ref: "#/components/schemas/Id"}
+        - name: cross_ledger
+          in: query
+          description: >-
+            `false` leaves out transactions that other ledgers own. Without it a cursor goes on as it began, and a new feed includes them. Cursors from
+            before format level 7 do not
+          schema: {type: boolean}
         - name: start
           in: query
           description: Where to begin without a cursor
@@ -870,6 +883,9 @@ paths:
         cursor keeps its filters; where several are given a page may be short, or empty, though `has_more` is true. All that is
         committed comes at `/events`.
 
+        The list has booked transfers: payments, holds, captures, voids and refunds, including those that another ledger owns and that touch an account
+        of this one. `status=refused` and `scheduled=true` select other collections. Within a collection, adding a filter never adds a result.
+
         Any of the filters from `metadata.NAME` on, or the status `refused`, `planned`, `executed` or `lapsed`, makes it a search, which needs
         no other filter: newest first, but transfers that ran at the same time in any order. A page takes a bounded time, so it may be empty
         though `has_more`; `searched_to` says how far it came.
@@ -879,11 +895,15 @@ paths:
       parameters:
         - name: account
           in: query
-          description: On either side
+          description: On either side. An unknown account is a 404
           schema: {$ref: "#/components/schemas/Id"}
         - name: status
           in: query
           schema: {type: string, enum: [pending, posted, voided, expired, refused, planned, executed, lapsed]}
+        - name: scheduled
+          in: query
+          description: Lists scheduled transfers instead of booked ones. The status `planned`, `executed` or `lapsed` implies it
+          schema: {type: boolean, default: false}
         - name: code
           in: query
           schema: {type: string, maxLength: 64}
@@ -893,7 +913,7 @@ paths:
         - $ref: "#/components/parameters/metadata"
         - name: reference_prefix
           in: query
-          description: Each of its words begins a word of the reference
+          description: Each of its words begins a word of the reference. Letter case is ignored, and anything but letters and digits separates words
           schema: {type: string, maxLength: 256}
         - {name: amount, in: query, schema: {$ref: "#/components/schemas/Total"}}
         - {name: amount_min, in: query, description: Included, schema: {$ref: "#/components/schemas/Total"}}
@@ -927,7 +947,7 @@ paths:
 
         With `pending` the amount is held: it counts as gone from the debit account, and has not reached the credit account, until the
         hold is posted, voided, or expired after `timeout_seconds`. With `amount_mode: up_to` as much is moved as both accounts can
-        bear, and the answer's `amount` says how much; nothing at all is `insufficient_funds`.
+        bear within their limits, and the response's `amount` says how much. If that is nothing, it is `insufficient_funds` or `spending_limit_exceeded`.
 
         With `execute_on` it is a plan: nothing is held or judged. When that day begins the cluster posts the payment, and where that is
         refused tries again each hour until the day ends, or `retry_until`. A day that is over is a 422 `day_is_over`.
@@ -1036,8 +1056,10 @@ paths:
       summary: Read a transfer, its outcome and what became of it
       description: |
         Needs the scope `transfers:read`. A hold is `pending` until it is `posted`, `voided` or `expired`; `resolved_by` names the
-        transfer that did it. A transfer that was reversed stays `posted` and has `reversed_by`.
+        transfer that did it. A hold that was captured in part ends as `posted`. A transfer that was reversed stays `posted` and has `reversed_by`.
         A plan is `planned` until it is `executed`, `voided` or `lapsed`.
+
+        A 404 means "not yet": a request that is still on its way may book the transfer later. `cancel` rules that out.
 
         With `recovery`, `transfers:post` or `transfers:correct` is enough, and is told the outcome alone.
       tags: [transfers]
@@ -1046,6 +1068,38 @@ paths:
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       responses:
         "200": {$ref: "#/components/responses/Transfer"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/transfers/{id}/cancel:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - name: id
+        in: path
+        required: true
+        description: The id of the request whose outcome you do not know
+        schema: {$ref: "#/components/schemas/Id"}
+    post:
+      operationId: cancelTransfer
+      summary: Make sure that a transfer with an unknown outcome is never booked
+      description: |
+        Needs the scope `transfers:post` or `transfers:correct`. **Check the `status` of the response.** `cancelled` means that nothing was booked under
+        this id and nothing ever will be: any later request with it is a 409 `idempotency_conflict`. Any other status is the outcome that came first, and
+        nothing was changed. To undo a booked transfer, void or refund it. Without `transfers:read` the response has only the outcome.
+
+        202 means that it is not known yet which came first. Send the cancellation again.
+      tags: [transfers]
+      parameters:
+        - $ref: "#/components/parameters/dry_run"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {type: object, additionalProperties: false, properties: {}}
+            example: {}
+      responses:
+        "200": {$ref: "#/components/responses/Transfer"}
+        "202": {$ref: "#/components/responses/InDoubt"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transfers/{id}/post:
@@ -1144,7 +1198,8 @@ paths:
 
         With `amount` a part is refunded, as often as wanted up to what was paid (422 `refund_exceeds_payment`); with `rest`, what is left.
         Both need an `id` (or `Idempotency-Key`), since two equal parts are normal. After a part the whole is a 409 `already_reversed`. A
-        refund is not dated before its payment (422 `dated_before_payment`).
+        refund is not dated before its payment in any of their ledgers (422 `dated_before_payment`). If it names no date and the payment's date lies in
+        the future, it gets the payment's date.
 
         Where the ledger asks for four eyes it may be a 409 `approval_needed`: nothing happened yet, and the `Location` names what waits.
       tags: [transfers]
@@ -1227,7 +1282,8 @@ paths:
       operationId: readTransaction
       summary: Read a transaction, its outcome and its transfers
       description: |
-        Needs the scope `transfers:read`. Its `status` is `pending` while one of its transfers is.
+        Needs the scope `transfers:read`. Its `status` is `pending` while one of its transfers is. If it posted nothing, it is `expired` when all its
+        holds expired, and `voided` otherwise. A 404 means "not yet": `cancel` rules out that it is booked later.
         With `recovery`, `transfers:post` or `transfers:correct` is enough, and is told the outcome alone.
       tags: [transfers]
       parameters:
@@ -1235,6 +1291,38 @@ paths:
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       responses:
         "200": {$ref: "#/components/responses/Transaction"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/transactions/{id}/cancel:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - name: id
+        in: path
+        required: true
+        description: The id of the request whose outcome you do not know
+        schema: {$ref: "#/components/schemas/Id"}
+    post:
+      operationId: cancelTransaction
+      summary: Make sure that a transaction with an unknown outcome is never booked
+      description: |
+        Needs the scope `transfers:post` or `transfers:correct`. **Check the `status` of the response.** `cancelled` means that nothing was booked under
+        this id and nothing ever will be: any later request with it is a 409 `idempotency_conflict`. Any other status is the outcome that came first, and
+        nothing was changed. To undo a booked transaction, refund it. Without `transfers:read` the response has only the outcome.
+
+        202 means that it is not known yet which came first. Send the cancellation again.
+      tags: [transfers]
+      parameters:
+        - $ref: "#/components/parameters/dry_run"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {type: object, additionalProperties: false, properties: {}}
+            example: {}
+      responses:
+        "200": {$ref: "#/components/responses/Transaction"}
+        "202": {$ref: "#/components/responses/InDoubt"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transactions/{id}/reverse:
@@ -2959,9 +3047,10 @@ components:
       name: consistency
       in: query
       description: |
-        `strong` shows every transfer acknowledged before the read began; `local` answers from the copy in this data centre, which may be
-        older
-      schema: {type: string, enum: [strong, local], default: strong}
+        `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. `snapshot` also shows every
+        transfer that was acknowledged before the read began, and never delays a payment: use it for polling. `local` reads the replica in this data
+        centre, which may be behind
+      schema: {type: string, enum: [strong, snapshot, local], default: strong}
     recovery:
       name: recovery
       in: query
@@ -3459,7 +3548,7 @@ components:
               - {$ref: "#/components/schemas/Account"}
               - {$ref: "#/components/schemas/AccountReceipt"}
     InDoubt:
-      description: Unknown whether it was opened or changed; send the same again, or read the Location
+      description: Unknown whether it was opened, changed or cancelled; send the same again, or read the Location
       headers:
         <<: *common-headers
         Location: *required-location
@@ -3733,7 +3822,7 @@ components:
       type: [object, "null"]
       additionalProperties: false
       properties:
-        payment: {$ref: "#/components/schemas/AmountOrNull"}
+        payment: {description: Of the sum of the account's transfers in one transaction, $ref: "#/components/schemas/AmountOrNull"}
         day: {$ref: "#/components/schemas/AmountOrNull"}
         month: {$ref: "#/components/schemas/AmountOrNull"}
     LowBalance: {description: A balance that falls below it is an event `balance_low`, $ref: "#/components/schemas/AmountOrNull"}
@@ -3772,14 +3861,16 @@ components:
             Transfers, holds and posts that are kept from the account: those that debit it, credit it, or both. Voids and expiries go through
           type: string
           enum: [none, debits, credits, both]
-        status: {description: To be closed it must be empty and hold nothing, type: string, enum: [open, closed]}
+        status: {description: "To be closed, the account must have no balance, no hold and no open scheduled transfer", type: string, enum: [open, closed]}
         metadata:
           description: Merged into what is there (RFC 7396); null removes all of it
           type: [object, "null"]
           additionalProperties: true
         spending: {$ref: "#/components/schemas/Spending"}
         low_balance: {$ref: "#/components/schemas/LowBalance"}
-        subject: {description: With `personal` it replaces both; null removes both, type: [string, "null"]}
+        subject:
+          description: Personal data is encrypted for its subject. To change the subject of an account that has some, send `personal` too. A null subject removes both
+          type: [string, "null"]
         personal: {$ref: "#/components/schemas/Personal"}
     Account:
       type: object
@@ -4193,6 +4284,7 @@ components:
       properties:
         transfer_id: {type: string}
         transaction_id: {$ref: "#/components/schemas/Id"}
+        ledger: {description: The ledger that owns these ids, type: string}
         side: {type: string, enum: [debit, credit]}
         amount: {$ref: "#/components/schemas/Total"}
         counterpart: {description: The transfer's other account, $ref: "#/components/schemas/Id"}
@@ -4408,11 +4500,14 @@ components:
       unevaluatedProperties: false
     TransferStatus:
       type: string
-      enum: [posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed]
+      enum: [posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed, cancelled]
     Transfer:
       description: |
         Of a transfer whose request never reached a shard only the outcome is known: then `id`, `status`, `refusal`,
-        `transaction_id`, `committed_at` and `shards` stand alone.
+        `transaction_id`, `ledger`, `committed_at` and `shards` stand alone. So it is with a cancelled id.
+
+        In a list or event of a ledger that does not own the transfer, `debit_ledger` and `credit_ledger` are relative to the listed ledger, and
+        `conditions` and personal data are left out.
       type: object
       required: [id, status, refusal, transaction_id, committed_at, shards]
       properties:
@@ -4440,6 +4535,7 @@ components:
             - {$ref: "#/components/schemas/Refusal"}
             - {type: "null"}
         transaction_id: {type: string}
+        ledger: {description: The ledger that owns the id, type: string}
         committed_at: {type: [string, "null"], format: date-time}
         shards: {type: array, items: {type: integer}}
         kind:
@@ -4480,6 +4576,7 @@ components:
             - {$ref: "#/components/schemas/Refusal"}
             - {type: "null"}
         transaction_id: {type: string}
+        ledger: {description: The ledger that owns the id, type: string}
         committed_at: {type: [string, "null"], format: date-time}
         shards: {type: array, items: {type: integer}}
         refused_transfer: {description: The id of the transfer that broke the rule, type: [string, "null"]}
@@ -4489,8 +4586,9 @@ components:
     Refusal:
       description: |
         The first rule that the first transfer at fault breaks, in this order. Whether there is anything to post, void or reverse at all
-        (`not_pending`, `not_posted`) is looked at before; what ends a hold is not judged again by the rules that the hold met, but for
-        a freeze.
+        (`not_pending`, `not_posted`) is checked first, together with `dated_before_payment`. For a partial refund, `already_reversed` and
+        `refund_exceeds_payment` come next. A capture or void is not checked again by the rules that the hold met, except for a freeze.
+        If rules of accounts on different shards are broken, either may be reported.
       type: string
       enum:
         - same_account
@@ -4521,7 +4619,7 @@ components:
         - {type: "null"}
     RefusalFigures:
       description: |
-        What a refusal was judged by, the same at each repetition. Kept of the refusals from `refund_exceeds_payment` on, of refunds in parts,
+        What a refusal was judged by, the same at each repetition. Kept of the refusals from `refund_exceeds_payment` on, of `already_reversed` after a partial refund,
         and of all in a ledger with `search.refused`. `limit` and `left` are told to keys with the scope `accounts:read`.
       type: object
       properties:
@@ -4659,7 +4757,12 @@ components:
         detail: {type: string}
         instance: {type: string}
         code: {$ref: "#/components/schemas/Code"}
-        retryable: {description: Nothing happened; the same request may be sent again, type: boolean}
+        retryable: {description: "This attempt had no effect, and the same request may be sent again. It says nothing about an earlier attempt", type: boolean}
+        recorded:
+          description: >-
+            Present, and true, if the ledger stores this decline under the id: no request with that id was or will be booked. A capture, void or refund
+            without an id has it only if no attempt can ever be booked
+          type: boolean
         errors: {type: array, items: {$ref: "#/components/schemas/FieldError"}}
         next_cursor: {description: "Of `books_restored`: where to go on instead", type: string}
         approval: {description: "Of `approval_needed` and `approval_decided`", $ref: "#/components/schemas/ApprovalLink"}
@@ -5359,6 +5462,7 @@ components:
         url: {$ref: "#/components/schemas/WebhookUrl"}
         types: {description: "Left out, all of them", type: array, minItems: 1, items: {$ref: "#/components/schemas/EventType"}}
         account: {description: Only what concerns this account, $ref: "#/components/schemas/Id"}
+        cross_ledger: {description: "`false` leaves out transactions that other ledgers own. True by default", type: boolean}
         unordered: {$ref: "#/components/schemas/UnorderedAccounts"}
         max_events: {$ref: "#/components/schemas/MaxEvents"}
         hold_for_seconds: {$ref: "#/components/schemas/HoldFor"}
@@ -5381,6 +5485,7 @@ components:
         url: {$ref: "#/components/schemas/WebhookUrl"}
         types: {type: array, items: {$ref: "#/components/schemas/EventType"}}
         account: {type: [string, "null"]}
+        cross_ledger: {description: Whether it includes transactions that other ledgers own, type: boolean}
         unordered: {$ref: "#/components/schemas/UnorderedAccounts"}
         max_events: {$ref: "#/components/schemas/MaxEvents"}
         hold_for_seconds: {$ref: "#/components/schemas/HoldFor"}

@@ -89,5 +89,6 @@ void ReadTransaction(ByteReader& in, TransactionView* view);
 /// `ledger`, a zero byte, `id`: how keys are hashed and stored.
 void AppendLedgerKey(std::string* out, std::string_view ledger, std::string_view id);
 LedgerKey SplitLedgerKey(std::string_view key);
+inline std::string_view LedgerOfKey(std::string_view key) { return key.substr(0, key.find('\0')); }
 
 }  // namespace paxledger

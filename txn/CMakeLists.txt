@@ -13,18 +13,23 @@ add_library(txn_core
   shard/closed_period.cc
   shard/command.cc
   shard/command_view.cc
+  shard/current_windows.cc
   shard/entry_row.cc
+  shard/fence_table.cc
   shard/follow_up_judge.cc
   shard/follow_up_encoding.cc
   shard/follow_up_table.cc
   shard/id_filter.cc
   shard/id_index.cc
+  shard/key_set.cc
+  shard/line_key.cc
   shard/notice.cc
   shard/outbox.cc
   shard/packed_changes.cc
   shard/placement.cc
   shard/plan_judge.cc
   shard/plan_queue.cc
+  shard/plan_times.cc
   shard/rules_table.cc
   shard/shard_machine.cc
   shard/state_rows.cc

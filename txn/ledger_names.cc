@@ -18,6 +18,11 @@ bool IsOwn(std::string_view ledger) { return ledger.empty() || ledger.front() ==
 
 void ToClients(std::string* ledger) { ledger->resize(ClientsName(*ledger).size()); }
 
+void ToClients(StatementLine* line) {
+  ToClients(&line->counterpart_ledger);
+  ToClients(&line->ledger);
+}
+
 }  // namespace
 
 /// The names that are known, while nobody changes them. Most requests name one ledger again and again.
@@ -263,6 +268,11 @@ void LedgerNames::ExecuteFollowUp(FollowUpRequest request, LogTime after, Deadli
        });
 }
 
+void LedgerNames::CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) {
+  Named(&LedgerService::CancelTransaction, std::move(key), deadline, std::move(done),
+        [this](TransferRead& read) { ToClients(&read.transaction, &read.result); });
+}
+
 void LedgerNames::TryOut(Transaction transaction, Deadline deadline, DoneOr<TransactionResult> done) {
   std::vector<std::string> unknown;
   View(*this).AddUnknown(transaction, &unknown);
@@ -364,8 +374,7 @@ void LedgerNames::ReadStatement(StatementRequest request, ReadMode mode, LogTime
          books_.ReadStatement(std::move(request), mode, after, deadline,
                               [done = std::move(done)](absl::StatusOr<StatementPage> page) mutable {
                                 if (page.ok()) {
-                                  for (StatementLine& line : page->lines)
-                                    paxledger::ToClients(&line.counterpart_ledger);
+                                  for (StatementLine& line : page->lines) paxledger::ToClients(&line);
                                 }
                                 done(std::move(page));
                               });
@@ -504,7 +513,7 @@ void LedgerNames::ReadDays(DaysRequest request, Deadline deadline, DoneOr<DaysPa
 
 void LedgerNames::ReadDayLines(DayLinesRequest request, Deadline deadline, DoneOr<DayLinesPage> done) {
   Named(&LedgerService::ReadDayLines, std::move(request), deadline, std::move(done), [](DayLinesPage& lines) {
-    for (StatementLine& line : lines.page.lines) paxledger::ToClients(&line.counterpart_ledger);
+    for (StatementLine& line : lines.page.lines) paxledger::ToClients(&line);
   });
 }
 

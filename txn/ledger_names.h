@@ -61,6 +61,7 @@ class LedgerNames : public LedgerService {
   void ReadDayLines(DayLinesRequest request, Deadline deadline, DoneOr<DayLinesPage> done) override;
   void Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> done) override;
   void ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) override;
+  void CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) override;
   void Report(std::vector<LogIndex> indexes, Done<NodeReport> done) override;
   void CompareReplicas(Deadline deadline, Done<std::vector<ShardComparison>> done) override;
   void ReadCluster(Done<ClusterReport> done) override;

@@ -49,6 +49,7 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       rules_(node_),
       planner_(node_, settler_, coordinator_),
       indexer_(node_),
+      lookup_backfill_(node_),
       searcher_(node_, {settler_, follow_ups_, reader_, rules_, indexer_}),
       days_(node_, {reader_, statement_reader_, rules_, indexer_}),
       closer_(node_, rules_, days_, opener_),
@@ -89,6 +90,7 @@ void Node::Start() {
   node_.tasks().Spawn(follow_ups_.Sweep([this](ShardId shard) {
     planner_.Look(shard);
     indexer_.Look(shard);
+    lookup_backfill_.Look(shard);
     closer_.Look(shard);
   }));
   node_.tasks().Spawn(digest_watch_.Run());
@@ -154,6 +156,7 @@ Task<void> Node::DrainTask(absl::AnyInvocable<void()> done) {
   settler_.Stop();
   follow_ups_.Stop();
   indexer_.Stop();
+  lookup_backfill_.Stop();
   closer_.Stop();
   digest_watch_.Stop();
   cluster_.Stop();
@@ -347,6 +350,10 @@ void Node::Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> d
 void Node::ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) {
   const ShardId shard = ShardOfAccount(request.ledger, request.account, node_.shards());
   Run(AskShard(node_, shard, std::move(request), deadline), std::move(done));
+}
+
+void Node::CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) {
+  RunWrite(follow_ups_.Cancel(std::move(key), deadline), std::move(done));
 }
 
 void Node::AskNeighbours(std::string question, std::optional<ReplicaId> only, Deadline deadline,

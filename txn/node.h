@@ -17,6 +17,7 @@
 #include "txn/days/day_books.h"
 #include "txn/days/period_closer.h"
 #include "txn/index/indexer.h"
+#include "txn/index/lookup_backfill.h"
 #include "txn/index/searcher.h"
 #include "txn/node_cluster.h"
 #include "txn/read/event_reader.h"
@@ -107,6 +108,7 @@ class Node : public LedgerService {
   void ReadDayLines(DayLinesRequest request, Deadline deadline, DoneOr<DayLinesPage> done) override;
   void Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> done) override;
   void ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) override;
+  void CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) override;
   void Report(std::vector<LogIndex> indexes, Done<NodeReport> done) override;
   void CompareReplicas(Deadline deadline, Done<std::vector<ShardComparison>> done) override;
   void ReadCluster(Done<ClusterReport> done) override;
@@ -170,6 +172,7 @@ class Node : public LedgerService {
   RulesKeeper rules_;
   Planner planner_;
   Indexer indexer_;
+  LookupBackfill lookup_backfill_;
   Searcher searcher_;
   DayBooks days_;
   PeriodCloser closer_;

@@ -22,7 +22,9 @@ add_library(txn_shell
   index/index_head.cc
   index/index_step.cc
   index/indexer.cc
+  index/lookup_backfill.cc
   index/searcher.cc
+  index/text_words.cc
   index/word_index.cc
   index/words.cc
   ledger_names.cc
@@ -34,6 +36,7 @@ add_library(txn_shell
   read/moments.cc
   read/reader.cc
   read/statement_reader.cc
+  read/strong_read.cc
   read/transfer_lister.cc
   read/tree_reader.cc
   read/trial_balance.cc
@@ -44,10 +47,12 @@ add_library(txn_shell
   write/convoys.cc
   write/coordinator.cc
   write/dry_run.cc
+  write/fences.cc
   write/follow_up_bodies.cc
   write/follow_ups.cc
+  write/open_plans.cc
   write/planner.cc
   write/rules_keeper.cc
   write/settler.cc
   write/transaction_reader.cc)
-target_link_libraries(txn_shell PUBLIC txn_core txn_messages replication_driver cluster_shell)
+target_link_libraries(txn_shell PUBLIC txn_core txn_messages replication_driver cluster_shell PRIVATE icuuc)

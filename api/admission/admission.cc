@@ -58,6 +58,8 @@ std::optional<Scope> OpeningScope(const RouteSpec& route, Scopes has, std::strin
     for (const Scope scope : {kTransfersPost, kTransfersCorrect}) {
       if (has.Has(scope)) return scope;
     }
+  } else if (route.id == RouteId::kCancelTransfer || route.id == RouteId::kCancelTransaction) {
+    if (has.Has(kTransfersCorrect)) return kTransfersCorrect;  // the id may be that of a refund
   }
   return std::nullopt;
 }
@@ -134,8 +136,11 @@ void ReadQuery(const RouteSpec& route, Call* call, std::vector<FieldError>* erro
   if (const std::string* consistency = call->Parameter("consistency")) {
     if (*consistency == "local") {
       call->mode = ReadMode::kLocal;
+    } else if (*consistency == "snapshot") {
+      call->mode = ReadMode::kSnapshot;
     } else if (*consistency != "strong") {
-      errors->push_back(Wrong(FieldPlace::kQuery, "consistency", "must be \"strong\" or \"local\""));
+      errors->push_back(
+          Wrong(FieldPlace::kQuery, "consistency", R"(must be "strong", "snapshot" or "local")"));
     }
   }
   if (const std::string* dry_run = call->Parameter("dry_run")) ReadDryRun(*dry_run, call, errors);

@@ -190,7 +190,7 @@ bool IsSearch(const Call& call) {
   const auto is_new = [](const QueryParameter& parameter) {
     const std::string& name = parameter.name;
     return name.starts_with(kMember) || name.starts_with("amount") || name == "reference_prefix" ||
-           name == "follows" || name == "subject";
+           name == "follows" || name == "subject" || (name == "scheduled" && parameter.value != "false");
   };
   const Status* status = StatusOf(call);
   return std::ranges::any_of(call.query, is_new) || NamesDates(call) || HasKeptCursor(call) ||
@@ -216,6 +216,14 @@ SearchRequest ReadSearchQuery(Call& call, std::vector<FieldError>* errors) {
     request.status = status->of_transfer;
   } else if (call.Parameter("status") != nullptr) {
     errors->push_back(WrongParameter("status", kNoStatus));
+  }
+  if (const std::optional<bool> scheduled = ReadFlagParameter(call, "scheduled", errors)) {
+    const bool any = call.Parameter("status") == nullptr || request.status == FollowUpStatus::kVoided;
+    if (any && *scheduled) request.collection = Collection::kPlans;
+    if (*scheduled != (request.collection == Collection::kPlans))
+      errors->push_back(WrongParameter(
+          "status",
+          "does not go with scheduled: a scheduled transfer is planned, executed, lapsed or voided"));
   }
   return request;
 }

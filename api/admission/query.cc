@@ -149,6 +149,15 @@ TransfersQuery ReadTransfersQuery(const Call& call) {
   return query;
 }
 
+std::optional<bool> ReadFlagParameter(const Call& call, std::string_view name,
+                                      std::vector<FieldError>* errors) {
+  const std::string* text = call.Parameter(name);
+  if (text == nullptr) return std::nullopt;
+  if (*text == "true" || *text == "false") return *text == "true";
+  errors->push_back(WrongParameter(name, "must be true or false"));
+  return std::nullopt;
+}
+
 EventsQuery ReadEventsQuery(const Call& call, uint32_t shards) {
   EventsQuery query;
   EventsRequest& request = query.request;
@@ -164,6 +173,7 @@ EventsQuery ReadEventsQuery(const Call& call, uint32_t shards) {
       query.wait_us = static_cast<int64_t>(*seconds) * 1'000'000;
     }
   }
+  query.cross_ledger = ReadFlagParameter(call, "cross_ledger", &query.errors);
   const std::string* start = call.Parameter("start");
   if (start != nullptr && *start == "newest") {
     request.start = EventsRequest::Start::kNewest;
@@ -186,6 +196,7 @@ EventsQuery ReadEventsQuery(const Call& call, uint32_t shards) {
     request.start = EventsRequest::Start::kPositions;
     request.from = std::move(cursor->positions);
     query.era = cursor->era;
+    query.cross_ledger = query.cross_ledger.value_or(cursor->cross_ledger);
   }
   return query;
 }

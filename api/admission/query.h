@@ -40,11 +40,16 @@ TransfersQuery ReadTransfersQuery(const Call& call);
 
 struct EventsQuery {
   EventsRequest request;
-  int64_t wait_us = 0;          // for the first event
-  std::optional<uint32_t> era;  // of the books that the cursor is of; nullopt: there is none
+  int64_t wait_us = 0;               // for the first event
+  std::optional<uint32_t> era;       // of the books that the cursor is of; nullopt: there is none
+  std::optional<bool> cross_ledger;  // as the parameter says, or else the cursor
   std::vector<FieldError> errors;
 };
 /// `shards`: of the cluster; a cursor has a position for each.
 EventsQuery ReadEventsQuery(const Call& call, uint32_t shards);
+
+/// nullopt: it is not given, or is neither "true" nor "false".
+std::optional<bool> ReadFlagParameter(const Call& call, std::string_view name,
+                                      std::vector<FieldError>* errors);
 
 }  // namespace paxledger

@@ -120,6 +120,8 @@ enum class RouteId : uint8_t {
   kReplayWebhook,
   kListDeadLetters,
   kEmptySandbox,
+  kCancelTransfer,
+  kCancelTransaction,
   kDocs,
   kConsoleAsset,
 };
@@ -136,6 +138,7 @@ enum RouteTrait : uint8_t {
   kTakesFile = 8,    // its body is a file of any type
   kOfLevel5 = 16,    // refused until the cluster's upgrade to that level is finished
   kOfLevel6 = 32,
+  kOfLevel7 = 64,
 };
 
 /// One call: who may make it, what it knows, and what does it. Admission, limits and the check of the contract follow from here.

@@ -52,12 +52,17 @@ std::string_view StatusName(TransactionState state);
 /// Transfer `n` of the transaction as a record with its outcome, and with what became of it since, where that was read. `may`: what the
 /// reader's key allows. Who may not read transfers is not told by a follow-up what it followed up, but for the id, which he named.
 void AppendTransfer(std::string* out, const TransferRead& record, size_t n, Scopes may = Scopes::All());
+/// Of a transfer of `owner` that is shown in `ledger`: it has an account there, or that is the owner.
+bool IsVisibleIn(std::string_view ledger, std::string_view owner, const Transfer& transfer);
+/// Readies a transaction for a list or the events of `ledger`, which need not own it. Its transfers then name other ledgers relative to that
+/// one, so that a reader who knows only one ledger books them rightly, and lose what means something only to the owner.
+void ShowIn(std::string_view ledger, Transaction* transaction);
 /// A transaction with all its transfers, where they are known.
 void AppendTransaction(std::string* out, std::string_view id, const TransferRead& record,
                        Scopes may = Scopes::All());
 /// Only how it ended, for a transfer whose body nobody knows.
 void AppendOutcomeOf(std::string* out, std::string_view id, std::string_view transaction_id,
-                     const TransactionResult& result);
+                     const TransactionResult& result, std::string_view ledger = {});
 
 /// The answer to one transfer that was posted. `path`: of the transfer.
 HttpResponse RenderPosted(const TransferRead& record, std::string_view path, Scopes may = Scopes::All());

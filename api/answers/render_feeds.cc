@@ -12,7 +12,9 @@ namespace {
 void AppendLine(std::string* out, const StatementLine& line, Side normal_side) {
   const LedgerLine& posting = line.line;
   JsonFields to(out);
-  to.Text("transfer_id", line.transfer_id).TextOrNull("transaction_id", posting.key.transaction);
+  to.Text("transfer_id", line.transfer_id)
+      .TextOrNull("transaction_id", posting.key.transaction)
+      .TextIfAny("ledger", line.ledger);
   to.Text("side", posting.side == Side::kDebit ? "debit" : "credit").Amount("amount", posting.amount);
   to.TextOrNull("counterpart", line.counterpart).TextIfAny("counterpart_ledger", line.counterpart_ledger);
   AddTime(to, "committed_at", posting.key.committed_at.value);
@@ -39,11 +41,17 @@ std::string EventId(ShardId shard, QueuePosition at) {
   return absl::StrCat(shard.value, "-", at.batch.value, "-", at.item);
 }
 
-std::string_view TypeOf(const CommittedEvent& event, const EventFilter& filter) {
+std::string_view TypeOf(const CommittedEvent& event, std::string_view ledger, const EventFilter& filter) {
   if (filter.types == 0) return "transaction.committed";
   if (event.notice.any()) return NameOf(event.notice->type);
+  const auto is_asked = [&](const LedgerKey& account) {
+    return account.ledger == ledger && account.id == filter.account;
+  };
   for (const Transfer& transfer : event.transaction.transfers) {
-    if (filter.Has(EventTypeOf(transfer.kind))) return NameOf(EventTypeOf(transfer.kind));
+    const bool touches = filter.account.empty() ? IsVisibleIn(ledger, event.transaction.ledger, transfer)
+                                                : is_asked(DebitKey(event.transaction, transfer)) ||
+                                                      is_asked(CreditKey(event.transaction, transfer));
+    if (filter.Has(EventTypeOf(transfer.kind)) && touches) return NameOf(EventTypeOf(transfer.kind));
   }
   return "";
 }
@@ -52,11 +60,14 @@ void AppendEvent(const CommittedEvent& event, std::string_view ledger, const Eve
                  std::string* out) {
   JsonFields to(out);
   to.Text("id", EventId(event.shard, event.at));
-  to.Text("type", TypeOf(event, form.filter)).Number("shard", event.shard.value);
+  to.Text("type", TypeOf(event, ledger, form.filter)).Number("shard", event.shard.value);
   AddTime(to, form.filter.types == 0 ? "committed_at" : "at", event.committed_at.value);
   if (event.transaction.transfers.empty()) return AddNotice(to, *event.notice, ledger);
   TransferRead record;
   record.transaction = event.transaction;
+  std::erase_if(record.transaction.transfers,
+                [&](const Transfer& one) { return !IsVisibleIn(ledger, event.transaction.ledger, one); });
+  ShowIn(ledger, &record.transaction);
   TransactionResult& result = record.result;
   result.state = event.notice.any() ? TransactionState::kRefused : TransactionState::kCommitted;
   result.refusal = event.notice->decision.refusal;
@@ -126,7 +137,8 @@ HttpResponse RenderEvents(const std::string& ledger, const EventsPage& page, con
     to.List("data", page.events,
             [&](const CommittedEvent& event, std::string* out) { AppendEvent(event, ledger, form, out); });
     to.Flag("has_more", page.has_more)
-        .TextOrNull("next_cursor", EncodeEventsCursor({ledger, page.next, page.era}));
+        .TextOrNull("next_cursor",
+                    EncodeEventsCursor({ledger, page.next, page.era, form.filter.cross_ledger}));
   }
   return response;
 }
@@ -135,15 +147,17 @@ std::string RenderEventStream(const std::string& ledger, const EventsPage& page,
   std::string out;
   if (page.events.empty()) {
     // Its place moves on all the same, past the events of other ledgers.
-    out.append(": still here\nid: ").append(EncodeEventsCursor({ledger, page.next, page.era})).append("\n\n");
+    out.append(": still here\nid: ")
+        .append(EncodeEventsCursor({ledger, page.next, page.era, form.filter.cross_ledger}))
+        .append("\n\n");
     return out;
   }
-  EventsCursor cursor{ledger, page.from, page.era};
+  EventsCursor cursor{ledger, page.from, page.era, form.filter.cross_ledger};
   for (const CommittedEvent& event : page.events) {
     // Behind this event: who saw it last goes on there.
     cursor.positions[event.shard.value] = {event.at.batch, event.at.item + 1};
     out.append("id: ").append(EncodeEventsCursor(cursor));
-    out.append("\nevent: ").append(TypeOf(event, form.filter)).append("\ndata: ");
+    out.append("\nevent: ").append(TypeOf(event, ledger, form.filter)).append("\ndata: ");
     AppendEvent(event, ledger, form, &out);
     out.append("\n\n");
   }

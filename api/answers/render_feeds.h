@@ -10,7 +10,7 @@
 namespace paxledger {
 
 std::string EventId(ShardId shard, QueuePosition at);
-std::string_view TypeOf(const CommittedEvent& event, const EventFilter& filter);
+std::string_view TypeOf(const CommittedEvent& event, std::string_view ledger, const EventFilter& filter);
 void AppendEvent(const CommittedEvent& event, std::string_view ledger, const EventsForm& form,
                  std::string* out);
 

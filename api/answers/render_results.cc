@@ -33,8 +33,14 @@ std::optional<ProblemKind> KindOf(const TransactionResult& result) {
       return KindOf(ApiCode::kUnavailable);
     case TransactionState::kOverloaded:
       return KindOf(ApiCode::kOverloaded);
+    case TransactionState::kCancelled:
+      return KindOf(ApiCode::kIdempotencyConflict);
   }
   return std::nullopt;
+}
+
+bool IsRecordedDecline(const TransactionResult& result) {
+  return result.state == TransactionState::kRefused && !result.unrecorded;
 }
 
 /// What people read of a transaction that did not commit: why, and that it moved no money.
@@ -161,8 +167,13 @@ HttpResponse RenderPosted(const TransferRead& record, std::string_view path, Sco
   const TransactionResult& result = record.result;
   std::optional<ProblemKind> kind = KindOf(result);
   if (kind.has_value()) {
-    HttpResponse response =
-        RenderProblem({*kind, DetailOf(*kind, result), std::string(path), {}, {}, FiguresOf(record, may)});
+    HttpResponse response = RenderProblem({*kind,
+                                           DetailOf(*kind, result),
+                                           std::string(path),
+                                           {},
+                                           {},
+                                           FiguresOf(record, may),
+                                           IsRecordedDecline(result)});
     if (result.replayed) AddReplayed(&response);
     return response;
   }
@@ -176,7 +187,8 @@ HttpResponse RenderPostedTransaction(const TransferRead& record, std::string_vie
   const std::vector<Transfer>& transfers = record.transaction.transfers;
   std::optional<ProblemKind> kind = KindOf(result);
   if (kind.has_value()) {
-    Problem problem{*kind, DetailOf(*kind, result), std::string(path), {}, {}, FiguresOf(record, may)};
+    Problem problem{*kind, DetailOf(*kind, result), std::string(path),        {},
+                    {},    FiguresOf(record, may),  IsRecordedDecline(result)};
     if (result.state == TransactionState::kRefused && result.transfer < transfers.size()) {
       const std::string& id = transfers[result.transfer].id;
       problem.detail = absl::StrCat("transfer ", id, " was refused: ", ToAbsl(kind->title), "; none of the ",
@@ -187,8 +199,10 @@ HttpResponse RenderPostedTransaction(const TransferRead& record, std::string_vie
                                 .transfer_id = id});
       // Of a refund the client knows the payment, and wrote no array.
       if (const Transfer& refund = transfers[result.transfer]; refund.kind == TransferKind::kReverse) {
-        problem.detail = absl::StrCat("the refund of ", refund.of, " was refused: ", ToAbsl(kind->title),
-                                      "; nothing was booked");
+        problem.detail =
+            absl::StrCat("the refund of ", refund.of,
+                         " was refused: ", result.reason.empty() ? std::string(kind->title) : result.reason,
+                         "; nothing was booked");
         problem.errors.back().name = "/transfers";
         problem.errors.back().transfer_id = refund.of;
       }

@@ -61,7 +61,7 @@ std::string_view StatusOf(const TransferRead& record, size_t n) {
   return "";
 }
 
-/// Of all transfers together: pending while one is, voided or expired where all are.
+/// Of all transfers together: pending while one is, else posted if one is; of holds that all came to nothing, expired only if all are.
 std::string_view StatusOf(const TransferRead& record) {
   const size_t count = record.transaction.transfers.size();
   if (count == 0) return StatusName(record.result.state);
@@ -70,16 +70,16 @@ std::string_view StatusOf(const TransferRead& record) {
   for (size_t n = 0; n < count; ++n) {
     const std::string_view one = StatusOf(record, n);
     if (one == "pending") return one;
-    if (one != first) status = "posted";
+    if (one != first && status != "posted") status = one == "posted" ? "posted" : "voided";
   }
   return status;
 }
 
 void AddOutcome(JsonFields& to, std::string_view status, std::string_view transaction_id,
-                const TransactionResult& result) {
+                std::string_view ledger, const TransactionResult& result) {
   const bool refused = result.state == TransactionState::kRefused;
   to.Text("status", status).TextOrNull("refusal", refused ? OutcomeCode(result.refusal) : std::string_view());
-  to.Text("transaction_id", transaction_id);
+  to.Text("transaction_id", transaction_id).TextIfAny("ledger", ledger);
   AddTime(to, "committed_at", result.state == TransactionState::kCommitted ? result.committed_at.value : 0);
   to.IdList("shards", result.shards);
 }
@@ -130,6 +130,8 @@ std::string_view StatusName(TransactionState state) {
     case TransactionState::kUnavailable:
     case TransactionState::kOverloaded:
       return "aborted";
+    case TransactionState::kCancelled:
+      return "cancelled";
   }
   return "";
 }
@@ -141,7 +143,7 @@ void AppendTransfer(std::string* out, const TransferRead& record, size_t n, Scop
   JsonFields to(out);
   to.Text("id", transfer.id);
   if (FollowsUp(transfer.kind) && !may.Has(Scope::kTransfersRead)) {
-    AddOutcome(to, StatusOf(record, n), record.transaction.id, record.result);
+    AddOutcome(to, StatusOf(record, n), record.transaction.id, record.transaction.ledger, record.result);
     AddRelations(to, transfer, nullptr);
     return;
   }
@@ -157,17 +159,33 @@ void AppendTransfer(std::string* out, const TransferRead& record, size_t n, Scop
   to.Text("amount_mode", transfer.amount_mode == AmountMode::kUpTo ? "up_to" : "exact");
   to.List("conditions", transfer.conditions, AppendCondition);
   to.TextOrNull("debit_ledger", transfer.debit_ledger).TextOrNull("credit_ledger", transfer.credit_ledger);
-  AddOutcome(to, StatusOf(record, n), record.transaction.id, record.result);
+  AddOutcome(to, StatusOf(record, n), record.transaction.id, record.transaction.ledger, record.result);
   AddRelations(to, transfer, RowOf(record, n));
   if (transfer.extras.any()) AddTransferExtras(to, *transfer.extras);
   if (const std::string figures = n == record.result.transfer ? FiguresOf(record, may) : ""; !figures.empty())
     to.Json("refusal_figures", figures);
 }
 
+bool IsVisibleIn(std::string_view ledger, std::string_view owner, const Transfer& transfer) {
+  return ledger == owner || transfer.debit_ledger == ledger || transfer.credit_ledger == ledger;
+}
+
+void ShowIn(std::string_view ledger, Transaction* transaction) {
+  if (transaction->ledger == ledger || transaction->ledger.empty()) return;
+  for (Transfer& transfer : transaction->transfers) {
+    for (std::string* side : {&transfer.debit_ledger, &transfer.credit_ledger}) {
+      if (side->empty()) *side = transaction->ledger;
+      if (*side == ledger) side->clear();
+    }
+    transfer.conditions.clear();
+    if (transfer.extras.any()) transfer.extras.Edit().personal = {};
+  }
+}
+
 void AppendOutcomeOf(std::string* out, std::string_view id, std::string_view transaction_id,
-                     const TransactionResult& result) {
+                     const TransactionResult& result, std::string_view ledger) {
   JsonFields to(out);
-  AddOutcome(to.Text("id", id), StatusName(result.state), transaction_id, result);
+  AddOutcome(to.Text("id", id), StatusName(result.state), transaction_id, ledger, result);
 }
 
 void AppendTransaction(std::string* out, std::string_view id, const TransferRead& record, Scopes may) {
@@ -175,7 +193,7 @@ void AppendTransaction(std::string* out, std::string_view id, const TransferRead
   const std::vector<Transfer>& transfers = record.transaction.transfers;
   const bool refused = result.state == TransactionState::kRefused && result.transfer < transfers.size();
   JsonFields to(out);
-  AddOutcome(to.Text("id", id), StatusOf(record), id, result);
+  AddOutcome(to.Text("id", id), StatusOf(record), id, record.transaction.ledger, result);
   to.TextOrNull("refused_transfer", refused ? std::string_view(transfers[result.transfer].id) : "");
   size_t next = 0;
   to.List("transfers", transfers,

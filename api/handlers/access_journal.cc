@@ -103,6 +103,9 @@ std::string PlaceOf(const LineKey& key) {
   ByteWriter out(&place);
   out.I64(key.committed_at.value);
   out.Bytes(key.transaction);
+  if (key.vote == VotePosition{}) return place;
+  out.Varint(key.vote.entry.value);
+  out.U32(key.vote.command);
   return place;
 }
 
@@ -111,6 +114,7 @@ StatementRequest ReadJournalQuery(Call& call, std::vector<FieldError>* errors) {
   if (const std::string place = ResumeQuery(call, errors); !place.empty()) {
     ByteReader in(place);
     request.after = LineKey{LogTime{in.I64()}, std::string(in.Bytes())};
+    if (in.remaining() > 0) request.after->vote = {LogIndex{in.Varint()}, in.U32()};
     if (!in.AtEnd()) errors->push_back(WrongCursor());
   }
   const std::string* caller = call.Parameter("caller");

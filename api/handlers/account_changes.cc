@@ -46,7 +46,14 @@ HttpResponse ChangeFailed(const absl::Status& status, const Call& call) {
   return response;
 }
 
-HttpResponse Refused(Outcome refusal, const Call& call) {
+HttpResponse Refused(const ChangeAccountResult& result, const Call& call) {
+  const Outcome refusal = result.refusal;
+  if (const std::optional<LedgerKey>& plan = result.open_plan) {
+    std::string detail = "the account has an open scheduled transfer";
+    if (call.permit.scopes().Has(Scope::kTransfersRead))
+      absl::StrAppend(&detail, ", ", plan->id, " in the ledger ", ToAbsl(ClientsName(plan->ledger)));
+    return RenderProblem({KindOf(refusal), detail + "; nothing was changed. Void it first", call.path, {}});
+  }
   const bool is_past_limit =
       refusal == Outcome::kInsufficientFunds || refusal == Outcome::kCreditLimitExceeded;
   return RenderProblem(
@@ -89,10 +96,32 @@ Plan PlanChange(const Call& call, const AccountRead& read, const AccountChange& 
   return plan;
 }
 
+/// Encrypts the personal data of a change, for the subject that the account has unless the change names one.
+Task<std::optional<HttpResponse>> SealPersonal(ApiContext& context, const Call& call, ExtrasChange* change) {
+  if (!change->personal.has_value() || change->personal->clear.empty()) co_return std::nullopt;
+  Personal* personal = &*change->personal;
+  if (!change->names_subject) {
+    const absl::StatusOr<AccountRead> read =
+        co_await Ask(context, &LedgerService::ReadAccount, LedgerKey{call.ledger, call.id},
+                     ReadMode::kSnapshot, call.after, call.deadline);
+    if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
+    const std::optional<Account>& account = read->account;
+    if (!account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
+    personal->subject = account->spec.extras->personal.subject;
+    const BodyPath top;
+    std::vector<FieldError> errors;
+    BodyFields fields(&top, &errors);
+    CheckPersonal(fields, *personal);
+    if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  }
+  std::optional<HttpResponse> refused = co_await SealChange(context, call, personal);
+  co_return refused;
+}
+
 /// One round of read, merge, write; nullopt: somebody else changed the account in between.
 Task<std::optional<HttpResponse>> TryChange(ApiContext& context, Call call, AccountChange change) {
   absl::StatusOr<AccountRead> read =
-      co_await Ask(context, &LedgerService::ReadAccount, LedgerKey{call.ledger, call.id}, ReadMode::kStrong,
+      co_await Ask(context, &LedgerService::ReadAccount, LedgerKey{call.ledger, call.id}, ReadMode::kSnapshot,
                    call.after, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
   Plan plan = PlanChange(call, *read, change);
@@ -114,7 +143,7 @@ Task<std::optional<HttpResponse>> TryChange(ApiContext& context, Call call, Acco
     case ChangeStatus::kNotFound:
       co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
     case ChangeStatus::kRefused:
-      co_return Refused((*done)->refusal, call);
+      co_return Refused(**done, call);
     case ChangeStatus::kOtherVersion:
     case ChangeStatus::kInDoubt:
       break;
@@ -134,8 +163,7 @@ Task<HttpResponse> PatchAccount(ApiContext& context, Call call) {
   call.body.clear();
   if (ExtrasChange& extras = parsed.change.extras; extras.any()) {
     std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call);
-    if (!refused.has_value() && extras.personal.has_value())
-      refused = co_await SealChange(context, call, &*extras.personal);
+    if (!refused.has_value()) refused = co_await SealPersonal(context, call, &extras);
     if (refused.has_value()) co_return *std::move(refused);
   }
   for (int i = 0; i < kTries; ++i) {

@@ -94,8 +94,8 @@ Task<std::optional<OpenAccountResult>> OpenOne(ApiContext& context, OpenAccountR
 
 Task<std::optional<OpenAccountResult>> TryToOpen(ApiContext& context, OpenAccountRequest request,
                                                  Deadline deadline) {
-  absl::StatusOr<AccountRead> read =
-      co_await Ask(context, &LedgerService::ReadAccount, request.key, ReadMode::kStrong, LogTime{}, deadline);
+  absl::StatusOr<AccountRead> read = co_await Ask(context, &LedgerService::ReadAccount, request.key,
+                                                  ReadMode::kSnapshot, LogTime{}, deadline);
   if (absl::IsCancelled(read.status())) co_return std::nullopt;
   OpenAccountResult result;
   if (!read.ok()) {
@@ -130,6 +130,14 @@ Task<HttpResponse> OpenAccount(ApiContext& context, Call call) {
   if (result->failure.ok() && result->status == OpenStatus::kExistsWithOtherFields)
     co_return RenderConflict(ApiCode::kAccountExistsWithOtherFields, MayKnow(call, request.spec, *result),
                              path);
+  if (result->failure.ok() && result->status == OpenStatus::kExists && !call.dry_run &&
+      call.permit.scopes().Has(Scope::kAccountsRead)) {
+    // The response shows balances, and the opener took them from a replica that may be behind.
+    const absl::StatusOr<AccountRead> read = co_await Ask(context, &LedgerService::ReadAccount, request.key,
+                                                          ReadMode::kSnapshot, LogTime{}, call.deadline);
+    if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kUnavailable, call.path);
+    result->account = read->account.value_or(result->account);
+  }
   HttpResponse response = RenderOpened(request, *result, path, call.permit.scopes());
   co_return call.dry_run ? RenderTried(std::move(response)) : std::move(response);
 }
@@ -184,7 +192,7 @@ Task<HttpResponse> GetAccounts(ApiContext& context, Call call) {
   ListQuery query = ReadListQuery(call);
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
   // A local list could be older than the token; a strong one is ordered after everything that was answered.
-  ReadMode mode = call.after.value > 0 ? ReadMode::kStrong : call.mode;
+  ReadMode mode = call.after.value > 0 && call.mode == ReadMode::kLocal ? ReadMode::kSnapshot : call.mode;
   absl::StatusOr<AccountPage> read =
       co_await Ask(context, &LedgerService::ListAccounts, call.ledger, query.prefix, query.after, query.limit,
                    mode, call.deadline);

@@ -52,8 +52,9 @@ Task<absl::StatusOr<AccountPage>> BooksReader::ReadAccounts(std::string after) {
   const bool rested = co_await GiveWay();
   const size_t limit = rested ? kItemsBesidePayments : kAccountsPerPage;
   for (int attempt = 1;; ++attempt) {
-    absl::StatusOr<AccountPage> page = co_await Ask(context_, &LedgerService::ListAccounts, ledger_, "",
-                                                    after, limit, ReadMode::kStrong, NextDeadline(context_));
+    absl::StatusOr<AccountPage> page =
+        co_await Ask(context_, &LedgerService::ListAccounts, ledger_, "", after, limit, ReadMode::kSnapshot,
+                     NextDeadline(context_));
     if (page.ok() || attempt == kAttemptsMax || !MayTryAgain(page.status())) co_return page;
   }
 }

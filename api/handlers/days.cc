@@ -11,6 +11,7 @@
 #include "api/answers/render_extras.h"
 #include "api/handlers/ask_service.h"
 #include "api/wire/fields.h"
+#include "base/level.h"
 #include "ledger/encoding.h"
 #include "txn/context/node_values.h"
 #include "txn/shard/command_view.h"
@@ -36,6 +37,7 @@ DaysRequest ReadDaysQuery(Call& call, std::vector<FieldError>* errors) {
     ByteReader in(place);
     request.cut = LogTime{ReadTime(in)};
     request.after = ReadId(in);
+    if (in.remaining() > 0) request.edition = in.U64();
     if (!in.AtEnd() || call.Parameter("on") == nullptr) errors->push_back(WrongCursor());
   }
   request.through = ReadDateParameter(call, "on", errors).value_or(kDateMin);
@@ -65,7 +67,13 @@ HttpResponse RenderBalanceOn(const DatedAccount& account, LogTime cut) {
   return response;
 }
 
-HttpResponse RenderAccountsOn(const Call& call, const DaysPage& page) {
+/// Ends a cursor with the edition of the calendar. Releases before level 7 would reject it.
+std::string CursorOf(const ApiContext& context, const Call& call, std::string place, uint64_t edition) {
+  if (IsAtLevel(kLevelOfStrictOrder, context)) ByteWriter(&place).U64(edition);
+  return KeptCursor(call, place);
+}
+
+HttpResponse RenderAccountsOn(const ApiContext& context, const Call& call, const DaysPage& page) {
   AccountPage rows;
   rows.has_more = page.has_more;
   for (const DatedAccount& dated : page.accounts) {
@@ -79,7 +87,8 @@ HttpResponse RenderAccountsOn(const Call& call, const DaysPage& page) {
   ByteWriter out(&place);
   out.Varint(static_cast<uint64_t>(page.cut.value));
   out.Bytes(page.next);
-  return RenderTrialBalanceAccounts(call.ledger, page.cut, rows, KeptCursor(call, place));
+  return RenderTrialBalanceAccounts(call.ledger, page.cut, rows,
+                                    CursorOf(context, call, std::move(place), page.edition));
 }
 
 DayLinesRequest ReadDayLinesQuery(Call& call, std::vector<FieldError>* errors) {
@@ -88,6 +97,7 @@ DayLinesRequest ReadDayLinesQuery(Call& call, std::vector<FieldError>* errors) {
     ByteReader in(place);
     request.cut = LogTime{ReadTime(in)};
     request.after = {ReadDate(in), node_values::ReadLineKey(in), {ReadAmount(in), ReadAmount(in)}};
+    if (in.remaining() > 0) request.edition = in.U64();
     if (!in.AtEnd()) errors->push_back(WrongCursor());
   }
   const DateRange days = ReadDateRange(call, errors);
@@ -101,7 +111,8 @@ DayLinesRequest ReadDayLinesQuery(Call& call, std::vector<FieldError>* errors) {
   return request;
 }
 
-std::string CursorBehind(const Call& call, const StatementPage& page) {
+std::string CursorBehind(const ApiContext& context, const Call& call, const DayLinesPage& lines) {
+  const StatementPage& page = lines.page;
   if (!page.has_more) return "";
   const StatementLine& last = page.lines.back();
   std::string place;
@@ -111,11 +122,14 @@ std::string CursorBehind(const Call& call, const StatementPage& page) {
   node_values::WriteLineKey(out, last.line.key);
   WriteAmount(out, last.line.debits_after);
   WriteAmount(out, last.line.credits_after);
-  return KeptCursor(call, place);
+  return CursorOf(context, call, std::move(place), lines.edition);
 }
 
 /// A cut that lies ahead is none that a page gave.
 HttpResponse DaysProblem(const absl::Status& status, const Call& call) {
+  if (absl::IsAlreadyExists(status))
+    return ProblemAt(ApiCode::kCursorExpired, call.path,
+                     "the ledger's calendar has changed since the first page: begin without a cursor");
   if (absl::IsInvalidArgument(status) && call.Parameter("cursor") != nullptr)
     return RenderFieldErrors({WrongCursor()}, call.path);
   return ReadProblem(absl::IsInvalidArgument(status)
@@ -142,7 +156,7 @@ Task<HttpResponse> GetBalancesOn(ApiContext& context, Call call) {
   } else if (request.of == DaysRequest::Of::kAssets) {
     response = RenderTrialBalance(call.ledger, {page->cut, page->assets});
   } else {
-    response = RenderAccountsOn(call, *page);
+    response = RenderAccountsOn(context, call, *page);
   }
   AddDay(&response, request.through, page->is_final);
   co_return response;
@@ -156,7 +170,7 @@ Task<HttpResponse> GetPostingsByDay(ApiContext& context, Call call) {
   const absl::StatusOr<DayLinesPage> lines =
       co_await Ask(context, &LedgerService::ReadDayLines, request, call.deadline);
   if (!lines.ok()) co_return DaysProblem(lines.status(), call);
-  HttpResponse response = RenderStatement(call.id, lines->page, CursorBehind(call, lines->page));
+  HttpResponse response = RenderStatement(call.id, lines->page, CursorBehind(context, call, *lines));
   AddDay(&response, std::nullopt, lines->is_final);
   co_return response;
 }

@@ -119,7 +119,7 @@ Task<HttpResponse> GetExport(ApiContext& context, Call call) {
   if (!query.account.empty()) {
     const LedgerKey key{call.ledger, query.account};
     absl::StatusOr<AccountRead> read =
-        co_await Ask(context, &LedgerService::ReadAccount, key, ReadMode::kStrong, *at, call.deadline);
+        co_await Ask(context, &LedgerService::ReadAccount, key, ReadMode::kSnapshot, *at, call.deadline);
     if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
     if (!read->account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
     account = AccountRow{key, *read->account};

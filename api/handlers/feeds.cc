@@ -15,6 +15,7 @@
 #include "api/handlers/handlers.h"
 #include "api/requests/cursors.h"
 #include "api/wire/fields.h"
+#include "base/level.h"
 #include "base/limits.h"
 
 namespace paxledger {
@@ -56,7 +57,8 @@ std::optional<HttpResponse> BehindTheBooks(const ApiContext& context, const Even
   problem.detail =
       "some events before this cursor are not in the books any more: take back what came of them, and go on "
       "with next_cursor";
-  problem.next_cursor = EncodeEventsCursor({query.request.ledger, std::move(there), context.origin.era});
+  problem.next_cursor = EncodeEventsCursor(
+      {query.request.ledger, std::move(there), context.origin.era, query.request.filter.cross_ledger});
   return RenderProblem(problem);
 }
 
@@ -174,8 +176,14 @@ Task<HttpResponse> GetPostings(ApiContext& context, Call call) {
 
 Task<HttpResponse> GetEvents(ApiContext& context, Call call) {
   EventsQuery query = ReadEventsQuery(call, context.service.shards());
-  const EventsForm form{ReadEventFilter(call, &query.errors), call.permit.scopes()};
+  EventsForm form{ReadEventFilter(call, &query.errors), call.permit.scopes()};
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
+  form.filter.cross_ledger = query.cross_ledger.value_or(IsAtLevel(kLevelOfStrictOrder, context));
+  // A cursor proves the level, though this node may not have heard of it yet.
+  if (form.filter.cross_ledger && call.Parameter("cross_ledger") != nullptr) {
+    if (std::optional<HttpResponse> refused = RefuseBelowLevel(kLevelOfStrictOrder, context, call))
+      co_return *std::move(refused);
+  }
   query.request.filter = form.filter;
   if (form.filter.types != 0 || !form.filter.account.empty()) {
     if (std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call)) co_return *std::move(refused);

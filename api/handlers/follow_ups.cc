@@ -13,6 +13,7 @@
 #include "api/requests/parse.h"
 #include "api/requests/same_request.h"
 #include "api/traces/trace.h"
+#include "api/wire/canonical_json.h"
 #include "api/wire/fields.h"
 #include "base/check.h"
 #include "base/limits.h"
@@ -63,6 +64,7 @@ std::optional<HttpResponse> ReadFollowUpBody(ApiContext& context, Call& call, Fo
   }
   out->ledger = call.ledger;
   out->of = call.id;
+  out->same_metadata = &SameMetadata;
   if (out->id.empty()) out->stem = context.ids.Uuid7(context.clock.WallMicros());
   return std::nullopt;
 }
@@ -84,36 +86,44 @@ Task<std::optional<HttpResponse>> RefuseForeignOriginal(ApiContext& context, con
   const absl::StatusOr<TransferRead> read =
       co_await Ask(context, &LedgerService::ReadTransaction, key, std::string(), call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kTransferNotFound, call.path);
+  if (read->result.state == TransactionState::kCancelled)
+    co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
   if (read->transaction.transfers.empty())
     co_return ProblemAt(ApiCode::kUnavailable, call.path,
                         "what this follows up is not decided yet; nothing was booked: send the same again");
   co_return RefuseForeignAccounts(read->transaction, call);
 }
 
-/// Of a hold's id where one of its posts is meant: names the last of them.
-Task<std::string> PostedBy(ApiContext& context, Call call) {
-  const LedgerKey key{call.ledger, TransactionOfTransfer(call.id).value_or("")};
+/// The id of the last capture of the transfer `hold`; empty: it is no hold, nothing of it was captured, or that cannot be read now.
+Task<std::string> LastCapture(ApiContext& context, std::string ledger, std::string hold, Deadline deadline) {
+  const LedgerKey key{ledger, TransactionOfTransfer(hold).value_or("")};
   const absl::StatusOr<TransferRead> read =
-      co_await Ask(context, &LedgerService::ReadTransaction, key, std::string(), call.deadline);
-  std::string object;
+      co_await Ask(context, &LedgerService::ReadTransaction, key, std::string(), deadline);
+  LedgerKey last{ledger, ""};
   for (size_t i = 0; read.ok() && i < read->follow_ups.size(); ++i) {
-    const std::optional<FollowUp>& hold = read->follow_ups[i];
+    const std::optional<FollowUp>& row = read->follow_ups[i];
     const Transfer& transfer = read->transaction.transfers[i];
-    if (transfer.id != call.id || transfer.kind != TransferKind::kHold || !hold.has_value() ||
-        hold->posted == 0)
-      continue;
-    SearchRequest posts;
-    posts.ledger = call.ledger;
-    posts.filters.follows = call.id;
-    posts.limit = 2;  // the last may be a void
-    const absl::StatusOr<SearchPage> found =
-        co_await Ask(context, &LedgerService::Search, posts, call.deadline);
-    for (size_t k = 0; found.ok() && k < found->transfers.size() && object.empty(); ++k) {
-      const Transaction& post = found->transfers[k].of.transaction;
-      if (post.transfers.front().kind == TransferKind::kPost) JsonFields(&object).Text("posted_by", post.id);
-    }
+    if (transfer.id == hold && transfer.kind == TransferKind::kHold && row.has_value() && row->posted != 0)
+      last.id = row->last;
   }
-  co_return object;
+  if (last.id.empty()) co_return "";
+  const auto captures = [](const Transaction& one) {
+    return !one.transfers.empty() && one.transfers.front().kind == TransferKind::kPost;
+  };
+  const absl::StatusOr<TransferRead> ended_by =
+      co_await Ask(context, &LedgerService::ReadTransaction, last, std::string(), deadline);
+  if (ended_by.ok() && captures(ended_by->transaction)) co_return last.id;
+  // The rest was voided, or has expired.
+  SearchRequest follow_ups;
+  follow_ups.ledger = ledger;
+  follow_ups.filters.follows = hold;
+  follow_ups.limit = 2;
+  const absl::StatusOr<SearchPage> found =
+      co_await Ask(context, &LedgerService::Search, follow_ups, deadline);
+  for (size_t i = 0; found.ok() && i < found->transfers.size(); ++i) {
+    if (captures(found->transfers[i].of.transaction)) co_return found->transfers[i].of.transaction.id;
+  }
+  co_return "";
 }
 
 HttpResponse RenderFollowUp(const Call& call, const TransferRead& record) {
@@ -169,13 +179,22 @@ Task<HttpResponse> PostFollowUp(ApiContext& context, Call call) {
                              call.path);
   }
   NameAssets(record.result, &record.transaction);
-  HttpResponse response = RenderFollowUp(call, record);
   std::string more;
+  const std::vector<Transfer>& transfers = record.transaction.transfers;
+  if (record.result.refusal == Outcome::kNotPosted && record.result.transfer < transfers.size() &&
+      call.permit.scopes().Has(Scope::kTransfersRead)) {
+    const std::string hold = transfers[record.result.transfer].of;
+    const std::string capture = co_await LastCapture(context, call.ledger, hold, call.deadline);
+    if (!capture.empty()) {
+      JsonFields(&more).Text("posted_by", capture);
+      record.result.reason = absl::StrCat(hold, " is a hold: refund its capture ", capture, " instead");
+    }
+  }
+  HttpResponse response = RenderFollowUp(call, record);
   if (of_part && payment.has_value()) {
     JsonFields to(&more);
     AddRefunds(to, *payment);
   }
-  if (of_part && record.result.refusal == Outcome::kNotPosted) more = co_await PostedBy(context, call);
   AddMembers(&response.body, more);
   co_return response;
 }

@@ -214,6 +214,13 @@ bool ChangesBooks(const Call& call) {
   return call.spec->method != "GET" && !kOfReadersAndOperators.Has(call.spec->scope);
 }
 
+/// The format level that the route needs.
+uint32_t LevelOf(const RouteSpec& route) {
+  if (route.Is(kOfLevel7)) return kLevelOfStrictOrder;
+  if (route.Is(kOfLevel6)) return kLevelOfAccess;
+  return route.Is(kOfLevel5) ? kLevelOfCorrections : 1;
+}
+
 }  // namespace
 
 Task<HttpResponse> Handle(ApiContext& context, Call call) {
@@ -233,8 +240,7 @@ Task<HttpResponse> Handle(ApiContext& context, Call call) {
     co_return ProblemAt(
         ApiCode::kForbidden, call.path,
         "these books were restored as a drill, to be read; nothing was booked: send it to the real cluster");
-  if (call.spec->Is(kOfLevel5) || call.spec->Is(kOfLevel6)) {
-    const uint32_t level = call.spec->Is(kOfLevel6) ? kLevelOfAccess : kLevelOfCorrections;
+  if (const uint32_t level = LevelOf(*call.spec); level > 1) {
     if (std::optional<HttpResponse> refused = RefuseBelowLevel(level, context, call))
       co_return *std::move(refused);
   }

@@ -115,6 +115,7 @@ Task<HttpResponse> PostFollowUp(ApiContext& context, Call call);
 Task<HttpResponse> GetTransfer(ApiContext& context, Call call);
 Task<HttpResponse> GetTransfers(ApiContext& context, Call call);
 Task<HttpResponse> GetTransaction(ApiContext& context, Call call);
+Task<HttpResponse> CancelId(ApiContext& context, Call call);
 Task<HttpResponse> GetPostings(ApiContext& context, Call call);
 Task<HttpResponse> GetEvents(ApiContext& context, Call call);
 Task<HttpResponse> GetExport(ApiContext& context, Call call);

@@ -17,6 +17,7 @@
 #include "api/handlers/sandbox.h"
 #include "api/requests/body_fields.h"
 #include "api/requests/ledger_fields.h"
+#include "api/requests/same_request.h"
 #include "api/wire/fields.h"
 #include "api/wire/json.h"
 #include "base/level.h"
@@ -136,11 +137,65 @@ Task<std::optional<HttpResponse>> Place(ApiContext& context, const Call& call,
   co_return std::nullopt;
 }
 
-/// Who names no placement asks for the ledger that is there, however that is placed.
-bool IsSameButForPlacement(const OpenAccountResult& result, const AccountSpec& asked) {
-  return result.status == OpenStatus::kExistsWithOtherFields && result.account.spec.asset != asked.asset &&
-         result.account.spec.metadata == asked.metadata && asked.asset != kSandboxEntry &&
-         GenerationOf(result.account) == 0;
+/// Names the rules that a new ledger gets by `wish`, defaults included. From level 7 on the ledger's entry keeps it, as its `low_balance`.
+Amount FingerprintOf(const RulesWish& wish) {
+  LedgerRules rules;
+  rules.calendar.zone = wish.zone.value_or("") == "UTC" ? "" : wish.zone.value_or("");
+  rules.calendar.ends_minute = wish.ends_minute.value_or(0);
+  rules.search = wish.search.value_or(SearchRules{});
+  std::string bytes;
+  ByteWriter out(&bytes);
+  WriteLedgerRules(out, rules);
+  return Checksum64(bytes);
+}
+
+/// The ledger of `entry` has the metadata and the kind that are asked for. Who names no placement asks for that which it has.
+bool HasFieldsOf(const Account& entry, const ParsedLedger& parsed) {
+  AccountSpec asked = parsed.entry.spec;
+  asked.extras = entry.spec.extras;
+  if (!parsed.placement.has_value() && !parsed.sandbox && GenerationOf(entry) == 0)
+    asked.asset = entry.spec.asset;
+  return IsOpenedAsMeant(entry, asked);
+}
+
+/// Whether the ledger of `entry` was created with these rules, or its creation is still to be finished with them.
+Task<absl::StatusOr<bool>> WasCreatedWith(ApiContext& context, std::string ledger, Account entry,
+                                          RulesWish wish, Deadline deadline) {
+  if (const std::optional<Amount>& fingerprint = entry.spec.extras->low_balance)
+    co_return *fingerprint == FingerprintOf(wish);
+  // It is from before level 7.
+  if (!wish.any()) co_return true;
+  const absl::StatusOr<LedgerRules> rules =
+      co_await Ask(context, &LedgerService::ChangeRules, RulesRequest{ledger}, deadline);
+  if (!rules.ok()) co_return rules.status();
+  if (rules->version > 1)
+    co_return true;  // its first rules are gone, and the response shows those that it has
+  if (rules->version == 1)
+    co_return FingerprintOf({rules->calendar.zone, rules->calendar.ends_minute, rules->search}) ==
+        FingerprintOf(wish);
+  const absl::StatusOr<AccountPage> accounts = co_await Ask(context, &LedgerService::ListAccounts, ledger, "",
+                                                            "", size_t{1}, ReadMode::kSnapshot, deadline);
+  if (!accounts.ok()) co_return accounts.status();
+  co_return accounts->accounts.empty();
+}
+
+/// Of a ledger that exists already: why the request is not the one that created it.
+Task<std::optional<HttpResponse>> RefuseOther(ApiContext& context, const Call& call,
+                                              const ParsedLedger& parsed, const Account& entry) {
+  const auto conflict = [&call](std::string_view why) {
+    return ProblemAt(ApiCode::kIdempotencyConflict, call.path,
+                     absl::StrCat("a ledger with this id exists", ToAbsl(why), "; nothing was changed"));
+  };
+  if (parsed.sandbox != (GenerationOf(entry) != 0))
+    co_return conflict(", and only one of the two is a sandbox");
+  if (!HasFieldsOf(entry, parsed)) co_return conflict(" with other metadata or another placement");
+  const absl::StatusOr<bool> same =
+      co_await WasCreatedWith(context, parsed.entry.key.id, entry, parsed.rules, call.deadline);
+  if (!same.ok()) co_return ReadProblem(same.status(), ApiCode::kLedgerNotFound, call.path);
+  if (!*same)
+    co_return conflict(
+        ", and was created with another time_zone, day_ends or search, which only PATCH changes");
+  co_return std::nullopt;
 }
 
 RulesWish ParseRulesWish(JsonValue value, std::vector<FieldError>* errors) {
@@ -190,6 +245,13 @@ Task<HttpResponse> ShowLedger(ApiContext& context, const Call& call, RulesReques
                   request.search.value_or(SearchRules{})};
   if (!call.dry_run && !RefuseBelowLevel5(context, call).has_value())
     rules = co_await Ask(context, &LedgerService::ChangeRules, std::move(request), call.deadline);
+  const bool exists = entry.has_value() && (id == kMainLedger || entry->opened_at != LogTime{});
+  if (call.dry_run && exists && !RefuseBelowLevel5(context, call).has_value()) {
+    absl::StatusOr<LedgerRules> kept =
+        co_await Ask(context, &LedgerService::ChangeRules, RulesRequest{id}, call.deadline);
+    if (!kept.ok()) co_return ReadProblem(kept.status(), ApiCode::kLedgerNotFound, call.path);
+    if (kept->version > 0) rules = std::move(kept);
+  }
   HttpResponse response;
   if (!entry.has_value()) co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
   if (rules.ok()) {
@@ -336,30 +398,27 @@ Task<HttpResponse> PostLedger(ApiContext& context, Call call) {
     refused = co_await Place(context, call, parsed.placement, &parsed.entry.spec);
   }
   if (refused.has_value()) co_return *std::move(refused);
+  if (IsAtLevel(kLevelOfStrictOrder, context))
+    parsed.entry.spec.extras.Edit().low_balance = FingerprintOf(parsed.rules);
   Task<std::optional<OpenAccountResult>> opening = call.dry_run
                                                        ? TryToOpen(context, parsed.entry, call.deadline)
                                                        : OpenOne(context, parsed.entry, call.deadline);
   std::optional<OpenAccountResult> opened = co_await std::move(opening);
   if (!opened.has_value()) co_return AbandonedProblem(call.path);
   OpenAccountResult& result = *opened;
-  if (!parsed.placement.has_value() && IsSameButForPlacement(result, parsed.entry.spec))
-    result.status = OpenStatus::kExists;
   const std::string path = absl::StrCat("/v1/ledgers/", id);
   if (absl::IsDeadlineExceeded(result.failure)) co_return RenderOpened(parsed.entry, result, path);
   if (!result.failure.ok()) co_return ReadProblem(result.failure, ApiCode::kLedgerNotFound, call.path);
-  if (result.status == OpenStatus::kExistsWithOtherFields)
-    co_return ProblemAt(
-        ApiCode::kIdempotencyConflict, call.path,
-        parsed.sandbox == (GenerationOf(result.account) != 0)
-            ? "a ledger with this id exists with other metadata or another placement; nothing was changed"
-            : "a ledger with this id exists, and only one of the two is a sandbox; nothing was changed");
+  if (result.status != OpenStatus::kOpened)
+    refused = co_await RefuseOther(context, call, parsed, result.account);
+  if (refused.has_value()) co_return *std::move(refused);
   RulesRequest first = RequestOf(id, parsed.rules, Calendar{});
   first.only_first = true;  // sent again, it does not take later changes back
   HttpResponse response = co_await ShowLedger(context, call, std::move(first), result.account);
   if (response.status != 200) co_return response;
   response.status = result.status == OpenStatus::kOpened ? 201 : 200;
   response.AddHeader("Location", path);
-  if (result.status == OpenStatus::kExists) response.AddHeader("Idempotent-Replayed", "true");
+  if (result.status != OpenStatus::kOpened) response.AddHeader("Idempotent-Replayed", "true");
   if (call.dry_run) response = RenderTried(std::move(response));
   if (parsed.sandbox) MarkAsSandbox(&response);
   co_return response;
@@ -413,6 +472,8 @@ Task<HttpResponse> PatchLedger(ApiContext& context, Call call) {
       co_await Ask(context, &LedgerService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
   if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
   RulesRequest request = RequestOf(call.ledger, wish, rules->calendar);
+  // It took the half of the calendar that it does not name from these rules.
+  if (wish.zone.has_value() != wish.ends_minute.has_value()) request.made_of = rules->version;
   if (wish.names_days() && !request.calendar.has_value())
     co_return ProblemAt(ApiCode::kUnavailable, call.path,
                         "this node's tzdata lacks the ledger's zone; nothing was changed");

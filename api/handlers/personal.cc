@@ -22,7 +22,7 @@ Task<absl::StatusOr<Personal>> OfAccount(ApiContext& context, const Call& call) 
   if (!IsId(call.id)) co_return absl::NotFoundError("");
   const LedgerKey key{call.ledger, call.id};
   const absl::StatusOr<AccountRead> read =
-      co_await Ask(context, &LedgerService::ReadAccount, key, ReadMode::kStrong, call.after, call.deadline);
+      co_await Ask(context, &LedgerService::ReadAccount, key, ReadMode::kSnapshot, call.after, call.deadline);
   if (!read.ok()) co_return read.status();
   const std::optional<Account>& account = read->account;
   if (!account.has_value()) co_return absl::NotFoundError("");

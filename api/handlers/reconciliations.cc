@@ -70,7 +70,7 @@ Task<HttpResponse> Begin(ApiContext& context, Call call, ParsedReconciliation pa
   const std::string path = absl::StrCat(kPath, "/", id);
 
   absl::StatusOr<AccountRead> read = co_await Ask(context, &LedgerService::ReadAccount, request.account,
-                                                  ReadMode::kStrong, call.after, call.deadline);
+                                                  ReadMode::kSnapshot, call.after, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
   if (!read->account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
   request.asset = read->account->spec.asset;

@@ -54,6 +54,7 @@ RecordedRequest Compare(absl::StatusOr<TransferRead> read, const Transaction& as
   if (read->transaction.transfers.empty()) return recorded;  // no shard ever saw its body
   recorded.differs_at = DifferencesOf(*read, asked);
   if (recorded.differs_at.empty()) recorded.same = std::move(read->transaction);
+  recorded.outcome = std::move(read->result);
   return recorded;
 }
 
@@ -135,7 +136,9 @@ Task<std::optional<std::vector<RecordedRequest>>> FindRecorded(ApiContext& conte
     const size_t first = all.size();
     const size_t last = std::min(first + kReadAtOnce, asked.size());
     if (deadline.Passed(context.clock.MonotonicMicros())) {
-      all.resize(asked.size(), {std::nullopt, {}, absl::DeadlineExceededError("the time was too short")});
+      RecordedRequest unknown;
+      unknown.unread = absl::DeadlineExceededError("the time was too short");
+      all.resize(asked.size(), unknown);
       break;
     }
     std::vector<LedgerKey> keys;
@@ -163,6 +166,7 @@ Task<std::optional<Executed>> SettleConflicts(ApiContext& context, Executed exec
 
   std::vector<size_t> same_items;
   std::vector<Transaction> same;
+  std::vector<TransactionResult> outcomes;
   for (size_t k = 0; k < items.size(); ++k) {
     RecordedRequest& found = (*recorded)[k];
     if (!found.unread.ok()) executed.results[items[k]] = NotComparable(found.unread);
@@ -170,12 +174,18 @@ Task<std::optional<Executed>> SettleConflicts(ApiContext& context, Executed exec
     if (!found.same.has_value()) continue;
     same_items.push_back(items[k]);
     same.push_back(*std::move(found.same));
+    outcomes.push_back(std::move(found.outcome));
   }
   if (same.empty()) co_return executed;
   for (size_t k = 0; k < same.size(); ++k) executed.transactions[same_items[k]] = same[k];
   std::optional<Results> results = co_await ExecuteOnce(context, std::move(same), terms);
   if (!results.has_value()) co_return std::nullopt;
-  for (size_t k = 0; k < same_items.size(); ++k) executed.results[same_items[k]] = std::move((*results)[k]);
+  for (size_t k = 0; k < same_items.size(); ++k) {
+    // A ledger that it names may have been created since, which gives the same words other bytes.
+    const bool stands =
+        (*results)[k].state == TransactionState::kConflict && outcomes[k].state == TransactionState::kRefused;
+    executed.results[same_items[k]] = std::move(stands ? outcomes[k] : (*results)[k]);
+  }
   co_return executed;
 }
 

@@ -18,6 +18,7 @@ namespace paxledger {
 struct RecordedRequest {
   /// It is the same request in other bytes: executed as it was recorded it is a replay, or goes on where the first one was left.
   std::optional<Transaction> same;
+  TransactionResult outcome;            // of that one, as it was read
   std::vector<std::string> differs_at;  // else, see `DifferencesOf`; may be empty
   absl::Status unread;                  // not ok: nobody can say which it is now
 };

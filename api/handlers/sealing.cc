@@ -9,6 +9,7 @@
 #include "api/vault/custody.h"
 #include "api/vault/gather.h"
 #include "ledger/encoding.h"
+#include "ledger/settings.h"
 
 namespace paxledger {
 namespace {
@@ -29,22 +30,27 @@ const Subject& SubjectOf(const Text& text, const std::vector<Subject>& subjects)
   return *std::ranges::lower_bound(subjects, text.subject, {}, &Subject::id);
 }
 
-/// What the books have in the place of the text; nothing, where they do not know the request.
+/// What takes the place of a text whose key is destroyed, so that the id decides the response; nothing if the id is not in use.
 void ReadRecorded(LedgerService& service, const Text& text, Deadline deadline, DoneOr<Personal> done) {
   LedgerKey key{text.place.ledger, text.request};
+  Personal erased;
+  erased.subject = text.personal->subject;
+  erased.sealed = kErasedText;
   if (text.place.kind == TextPlace::Kind::kAccount) {
-    return service.ReadAccount(std::move(key), ReadMode::kStrong, LogTime{}, deadline,
-                               [done = std::move(done)](absl::StatusOr<AccountRead> read) mutable {
+    return service.ReadAccount(std::move(key), ReadMode::kSnapshot, LogTime{}, deadline,
+                               [erased, done = std::move(done)](absl::StatusOr<AccountRead> read) mutable {
                                  if (!read.ok()) return done(read.status());
-                                 done(read->account.value_or(Account{}).spec.extras->personal);
+                                 done(read->account.has_value() ? erased : Personal{});
                                });
   }
   service.ReadTransaction(
       std::move(key), "", deadline,
-      [n = text.transfer, done = std::move(done)](absl::StatusOr<TransferRead> read) mutable {
-        if (!read.ok() && !absl::IsNotFound(read.status())) return done(read.status());
-        const bool is_there = read.ok() && n < read->transaction.transfers.size();
-        done(is_there ? read->transaction.transfers[n].extras->personal : Personal{});
+      [erased, n = text.transfer, done = std::move(done)](absl::StatusOr<TransferRead> read) mutable {
+        if (!read.ok()) return absl::IsNotFound(read.status()) ? done(Personal{}) : done(read.status());
+        const std::vector<Transfer>& transfers = read->transaction.transfers;
+        if (transfers.empty() && read->result.state != TransactionState::kCancelled) return done(Personal{});
+        const Personal recorded = n < transfers.size() ? transfers[n].extras->personal : Personal{};
+        done(recorded.subject == erased.subject && !recorded.sealed.empty() ? recorded : erased);
       });
 }
 
@@ -72,8 +78,7 @@ Task<std::optional<HttpResponse>> TakeRecorded(ApiContext& context, const Call& 
       absl::StatusOr<Personal>& recorded = (*found)[i];
       const Text& text = texts[first + i];
       if (!recorded.ok()) co_return ReadProblem(recorded.status(), ApiCode::kUnavailable, call.path);
-      if (recorded->subject != text.personal->subject || recorded->sealed.empty())
-        co_return Forgotten(call, text);
+      if (recorded->sealed.empty()) co_return Forgotten(call, text);
       *text.personal = *std::move(recorded);
     }
   }

@@ -50,7 +50,10 @@ Task<HttpResponse> Search(ApiContext& context, Call call) {
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   absl::StatusOr<SearchPage> page = co_await Ask(context, &LedgerService::Search, request, call.deadline);
   if (!page.ok()) co_return SearchProblem(page.status(), call);
-  for (ListedTransfer& listed : page->transfers) NameAssets(listed.of.result, &listed.of.transaction);
+  for (ListedTransfer& listed : page->transfers) {
+    NameAssets(listed.of.result, &listed.of.transaction);
+    ShowIn(call.ledger, &listed.of.transaction);
+  }
   HttpResponse response;
   {
     JsonFields to(&response.body);
@@ -76,6 +79,7 @@ Task<HttpResponse> GetHolds(ApiContext& context, Call call) {
   if (!IsId(call.id)) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
   std::vector<FieldError> errors;
   HoldsRequest request{call.ledger, call.id, {}, ReadLimit(call, &errors)};
+  request.mode = call.mode == ReadMode::kStrong ? ReadMode::kStrong : ReadMode::kSnapshot;
   const std::string place = ResumeQuery(call, &errors);
   if (!place.empty() && !node_values::Decoded(place, node_values::ReadKey, &request.after))
     errors.push_back(WrongCursor());

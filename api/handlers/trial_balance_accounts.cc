@@ -125,7 +125,7 @@ Task<HttpResponse> GetTrialBalanceAccounts(ApiContext& context, Call call) {
   const LogTime at = moment->at;
   absl::StatusOr<AccountPage> page =
       co_await Ask(context, &LedgerService::ListAccounts, call.ledger, query.place.prefix, query.place.after,
-                   query.limit, ReadMode::kStrong, call.deadline);
+                   query.limit, ReadMode::kSnapshot, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kLedgerNotFound, call.path);
   if (!page->accounts.empty()) query.place.after = page->accounts.back().key.id;
   std::erase_if(page->accounts, [at](const AccountRow& row) { return row.account.opened_at > at; });

@@ -74,7 +74,7 @@ Task<absl::StatusOr<Shares>> SharesOf(ApiContext& context, const TransferRead& o
     std::string asset = i < original.result.assets.size() ? original.result.assets[i] : transfer.asset;
     if (asset.empty()) {
       const absl::StatusOr<AccountRead> read =
-          co_await Ask(context, &LedgerService::ReadAccount, debit, ReadMode::kStrong, LogTime{}, deadline);
+          co_await Ask(context, &LedgerService::ReadAccount, debit, ReadMode::kSnapshot, LogTime{}, deadline);
       if (!read.ok()) co_return read.status();
       asset = read->account.value_or(Account{}).spec.asset;
     }
@@ -99,7 +99,7 @@ Task<absl::StatusOr<bool>> IsDecided(ApiContext& context, LedgerKey key, Deadlin
   if (absl::IsNotFound(read.status())) co_return false;
   if (!read.ok()) co_return read.status();
   co_return read->result.state == TransactionState::kCommitted ||
-      read->result.state == TransactionState::kRefused;
+      read->result.state == TransactionState::kRefused || read->result.state == TransactionState::kCancelled;
 }
 
 struct Refund {
@@ -151,15 +151,17 @@ Task<Judged> JudgeRefund(ApiContext& context, const Call& call, std::optional<Fo
       co_await Ask(context, &LedgerService::ReadTransaction, key, "", deadline);
   if (!original.ok()) co_return original.status();
   if (original->result.state == TransactionState::kRefused) co_return Judgement{};
-  if (original->result.state == TransactionState::kContended) co_return absl::NotFoundError("it was aborted");
+  if (original->result.state == TransactionState::kContended ||
+      original->result.state == TransactionState::kCancelled)
+    co_return absl::NotFoundError("nothing happened under its id");
   if (original->result.state != TransactionState::kCommitted)
     co_return absl::UnavailableError("the outcome of the transfer is not known yet");
   // Its handler refuses it. Judged, it would tell of the rules of others, and count against them.
   if (RefuseForeignAccounts(original->transaction, call).has_value()) co_return Judgement{};
   const absl::StatusOr<FollowUpBody> body =
-      ComposeFollowUp(request, *original, Calendar{}, context.service.shards());
+      ComposeFollowUp(request, *original, RefundDating{}, context.service.shards());
   // Other refusals depend on the calendar.
-  if (!body.ok() || body->refusal == Outcome::kNotPosted) co_return Judgement{};
+  if (!body.ok() || body->decline.reason == Outcome::kNotPosted) co_return Judgement{};
   const LedgerKey own{request.ledger, request.id};
   const absl::StatusOr<bool> decided = co_await IsDecided(context, own, deadline);
   if (!decided.ok()) co_return decided.status();
@@ -184,7 +186,7 @@ Task<Judged> JudgeLimits(ApiContext& context, const Call& call, ParsedAccountCha
   if (kept->version == 0) co_return Judgement{};
   const LedgerKey key{call.ledger, call.id};
   const absl::StatusOr<AccountRead> read =
-      co_await Ask(context, &LedgerService::ReadAccount, key, ReadMode::kStrong, call.after, call.deadline);
+      co_await Ask(context, &LedgerService::ReadAccount, key, ReadMode::kSnapshot, call.after, call.deadline);
   if (!read.ok()) co_return read.status();
   const std::optional<Account>& account = read->account;
   if (!account.has_value()) co_return absl::NotFoundError("no such account");
@@ -295,8 +297,7 @@ Task<Judged> JudgeWaiting(ApiContext& context, const Call& call) {
   if (call.route == kReverseTransfer || call.route == kReverseTransaction)
     return JudgeRefund(context, call, ReadRefund(body, call));
   if (call.route == kChangeAccount) return JudgeLimits(context, call, ParseAccountChange(body));
-  if (call.route == kClosePeriod)
-    return JudgePeriod(context, call, ReadPeriodEnd(body));
+  if (call.route == kClosePeriod) return JudgePeriod(context, call, ReadPeriodEnd(body));
   if (call.body.empty() && !call.spec->Is(kMayLackBody)) return WaitsForNobody();
   if (call.route == kPutFourEyes) return JudgeRules(context, ReadRulesWish(body, call), call.deadline);
   if (call.route == kPostKey || call.route == kRotateKey)

@@ -127,7 +127,7 @@ Task<absl::StatusOr<EventsPage>> WebhookSender::ReadSpan(EventSpan span, std::ve
                         std::move(from),
                         kEventsOfRead,
                         Soon(),
-                        {subscription.types, subscription.account},
+                        {subscription.types, subscription.account, subscription.cross_ledger.value_or(false)},
                         span};
   return Ask(context_, &LedgerService::ReadEvents, std::move(request));
 }

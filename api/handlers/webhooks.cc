@@ -15,6 +15,7 @@
 #include "api/wire/fields.h"
 #include "base/digest.h"
 #include "base/json_fields.h"
+#include "base/level.h"
 #include "cluster/settings.h"
 
 namespace paxledger {
@@ -132,7 +133,9 @@ Task<HttpResponse> Change(ApiContext& context, const Call& call, Edit edit, Secr
   co_return Contended(call.path);
 }
 
+/// `b` is asked for. Where it leaves `cross_ledger` out, the default may have been another when `a` was made.
 bool IsSameWish(const Subscription& a, const Subscription& b) {
+  if (b.cross_ledger.has_value() && *b.cross_ledger != a.cross_ledger.value_or(false)) return false;
   return a.url == b.url && a.types == b.types && a.account == b.account && a.unordered == b.unordered &&
          a.max_events == b.max_events && a.hold_for_s == b.hold_for_s;
 }
@@ -175,6 +178,9 @@ Task<std::optional<HttpResponse>> Create(ApiContext& context, const Call& call, 
     co_return again;
   }
   if (std::optional<HttpResponse> refused = RefuseOneMore(context, call, *rows, row)) co_return refused;
+  made.cross_ledger = made.cross_ledger.value_or(IsAtLevel(kLevelOfStrictOrder, context));
+  if (*made.cross_ledger && !IsAtLevel(kLevelOfStrictOrder, context))
+    co_return RefuseBelowLevel(kLevelOfStrictOrder, context, call);
   // The ledger's shards have closed their past up to here: what is committed from now on is later, whatever their clocks say.
   const absl::StatusOr<TrialBalance> moment =
       co_await Ask(context, &LedgerService::ReadMoment, call.ledger, std::optional<LogTime>(), call.deadline);

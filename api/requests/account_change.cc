@@ -27,6 +27,18 @@ void ReadMetadataPatch(BodyFields& fields, JsonValue value, std::string* out) {
   *out = value.raw();
 }
 
+/// A text is encrypted for its subject, so it can go with no other.
+void CheckPersonalChange(BodyFields& fields, const Personal& kept, const ExtrasChange& change) {
+  if (!change.personal.has_value() || change.personal->subject == kept.subject) return;
+  if (!change.names_text && !kept.sealed.empty() && !change.personal->subject.empty()) {
+    fields.Wrong("subject",
+                 "cannot change while the account has personal data of its present subject: send personal "
+                 "too, or null to remove it");
+  } else if (!change.names_subject && !change.personal->sealed.empty()) {
+    fields.Wrong("subject", "was changed by another request meanwhile: send it with personal");
+  }
+}
+
 void ReadField(BodyFields& fields, std::string_view name, JsonValue value, AccountChange* out) {
   if (name == "limit") return ReadLimitRule(fields, value, &out->limit.emplace());
   if (name == "overdraft") return fields.AmountOrZero(name, value, &out->overdraft.emplace());
@@ -57,8 +69,8 @@ ParsedAccountChange ParseAccountChange(JsonValue value) {
     ++at;
     ReadField(fields, name, *at, &parsed.change);
   }
-  if (const std::optional<Personal>& personal = parsed.change.extras.personal)
-    CheckPersonal(fields, *personal);
+  const ExtrasChange& extras = parsed.change.extras;
+  if (extras.personal.has_value() && extras.names_subject) CheckPersonal(fields, *extras.personal);
   return parsed;
 }
 
@@ -74,6 +86,7 @@ ChangedSettings ChangeSettings(AccountSettings settings, const AccountChange& ch
     fields.Wrong("overdraft", "needs a limit: set limit too");
   if (change.frozen.has_value()) settings.frozen = *change.frozen;
   if (change.closed.has_value()) settings.closed = *change.closed;
+  CheckPersonalChange(fields, settings.extras->personal, change.extras);
   if (change.extras.any()) change.extras.ApplyTo(&settings.extras.Edit());
   if (change.metadata == "null") {
     settings.metadata.clear();

@@ -18,6 +18,7 @@ constexpr uint8_t kEventsVersion = 3;
 constexpr uint8_t kTransfersVersion = 4;
 constexpr uint8_t kEventsOfRestoredVersion = 5;
 constexpr uint8_t kKeptVersion = 6;
+constexpr uint8_t kCrossLedgerEventsVersion = 7;
 constexpr size_t kSumBytes = 4;
 
 std::string Seal(std::string bytes) {
@@ -43,6 +44,24 @@ LogTime ReadLogTime(ByteReader& in) {
   return LogTime{at};
 }
 
+/// What level 7 adds to a place ends its cursor, and only if there is any.
+void WriteStrictPlace(ByteWriter& out, const LineKey& place) {
+  if (place.vote == VotePosition{} && place.ledger.empty()) return;
+  out.Varint(place.vote.entry.value);
+  out.U32(place.vote.command);
+  out.Bytes(place.ledger);
+}
+
+void ReadStrictPlace(ByteReader& in, LineKey* place) {
+  if (in.remaining() == 0) return;
+  place->vote = {LogIndex{in.Varint()}, in.U32()};
+  place->ledger = in.Bytes();
+  const auto is_printable = [](char c) { return static_cast<unsigned char>(c) > ' '; };
+  if (place->ledger.size() > limits::kLedgerBytesMax || !std::ranges::all_of(place->ledger, is_printable))
+    in.Fail();
+  if (place->vote.entry == LogIndex{} && (place->vote.command != 0 || place->ledger.empty())) in.Fail();
+}
+
 }  // namespace
 
 std::string EncodeStatementCursor(const StatementCursor& cursor) {
@@ -57,6 +76,7 @@ std::string EncodeStatementCursor(const StatementCursor& cursor) {
   out.I64(cursor.after.committed_at.value);
   out.Bytes(cursor.after.transaction);
   out.U32(cursor.after.transfer);
+  WriteStrictPlace(out, cursor.after);
   return Seal(std::move(bytes));
 }
 
@@ -75,6 +95,7 @@ std::optional<StatementCursor> DecodeStatementCursor(std::string_view text) {
   cursor.after.committed_at = ReadLogTime(in);
   cursor.after.transaction = ReadId(in);
   cursor.after.transfer = in.U32();
+  ReadStrictPlace(in, &cursor.after);
   if (cursor.after.transfer >= limits::kTransfersPerTransactionMax) in.Fail();
   if (!in.AtEnd()) return std::nullopt;
   return cursor;
@@ -90,6 +111,7 @@ std::string EncodeTransfersCursor(const TransferListRequest& request) {
   out.I64(request.after.committed_at.value);
   out.Bytes(request.after.transaction);
   out.U32(request.after.transfer);
+  WriteStrictPlace(out, request.after);
   return Seal(std::move(bytes));
 }
 
@@ -108,6 +130,7 @@ std::optional<TransferListRequest> DecodeTransfersCursor(std::string_view text) 
   request.after.committed_at = ReadLogTime(in);
   request.after.transaction = in.Bytes();
   request.after.transfer = in.U32();
+  ReadStrictPlace(in, &request.after);
   if (request.after.transaction.size() > limits::kTransferIdBytesMax ||
       request.after.transfer >= limits::kTransfersPerTransactionMax) {
     in.Fail();
@@ -128,8 +151,9 @@ uint32_t EraOf(std::string_view cluster_id, std::string_view books) {
 std::string EncodeEventsCursor(const EventsCursor& cursor) {
   std::string bytes;
   ByteWriter out(&bytes);
-  out.U8(cursor.era == 0 ? kEventsVersion : kEventsOfRestoredVersion);
-  if (cursor.era > 0) out.Varint(cursor.era);
+  const uint8_t own_version = cursor.era == 0 ? kEventsVersion : kEventsOfRestoredVersion;
+  out.U8(cursor.cross_ledger ? kCrossLedgerEventsVersion : own_version);
+  if (cursor.era > 0 || cursor.cross_ledger) out.Varint(cursor.era);
   out.Bytes(cursor.ledger);
   out.Varint(cursor.positions.size());
   for (const QueuePosition& position : cursor.positions) {
@@ -140,15 +164,17 @@ std::string EncodeEventsCursor(const EventsCursor& cursor) {
 }
 
 std::optional<EventsCursor> DecodeEventsCursor(std::string_view text) {
+  EventsCursor cursor;
   std::optional<std::string> bytes = Unseal(text, kEventsVersion);
-  const bool restored = !bytes.has_value();
-  if (restored) bytes = Unseal(text, kEventsOfRestoredVersion);
+  const bool has_era = !bytes.has_value();
+  if (has_era) bytes = Unseal(text, kEventsOfRestoredVersion);
+  cursor.cross_ledger = !bytes.has_value();
+  if (cursor.cross_ledger) bytes = Unseal(text, kCrossLedgerEventsVersion);
   if (!bytes.has_value()) return std::nullopt;
   ByteReader in(*bytes);
-  EventsCursor cursor;
-  if (restored) {
+  if (has_era) {
     const uint64_t era = in.Varint();
-    if (era == 0 || era > UINT32_MAX) in.Fail();
+    if ((era == 0 && !cursor.cross_ledger) || era > UINT32_MAX) in.Fail();
     cursor.era = static_cast<uint32_t>(era);
   }
   cursor.ledger = in.Bytes();

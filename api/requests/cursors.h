@@ -37,7 +37,8 @@ std::optional<std::string> UnsealKeptCursor(std::string_view text);
 struct EventsCursor {
   std::string ledger;
   std::vector<QueuePosition> positions;
-  uint32_t era = 0;  // of the books in which those are: see EraOf
+  uint32_t era = 0;           // of the books in which those are: see EraOf
+  bool cross_ledger = false;  // see EventFilter: a feed that began before level 7 goes on as it was
 };
 /// By this a cursor is known again after the books were taken over by another cluster; 0: of the cluster in which they began.
 uint32_t EraOf(std::string_view cluster_id, std::string_view books);

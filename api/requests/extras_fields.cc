@@ -117,7 +117,11 @@ void ExtrasChange::ApplyTo(AccountExtras* extras) const {
   SpendingLimits& spending = extras->spending;
   spending = {payment.value_or(spending.payment), day.value_or(spending.day), month.value_or(spending.month)};
   extras->low_balance = low_balance.value_or(extras->low_balance);
-  if (personal.has_value()) extras->personal = *personal;
+  if (!personal.has_value()) return;
+  if (names_subject) extras->personal.subject = personal->subject;
+  if (!names_text && !personal->subject.empty()) return;  // a text cannot stay without a subject
+  extras->personal.sealed = personal->sealed;
+  extras->personal.clear = personal->clear;
 }
 
 bool ReadAccountExtra(BodyFields& fields, std::string_view name, JsonValue value, ExtrasChange* out) {
@@ -126,6 +130,7 @@ bool ReadAccountExtra(BodyFields& fields, std::string_view name, JsonValue value
   } else if (name == "low_balance") {
     ReadWish(fields, name, value, &out->low_balance);
   } else if (name == "subject" || name == "personal") {
+    (name == "subject" ? out->names_subject : out->names_text) = true;
     ReadPersonalField(fields, name, value,
                       out->personal.has_value() ? &*out->personal : &out->personal.emplace());
   } else {

@@ -31,6 +31,8 @@ struct ExtrasChange {
   using Wish = std::optional<std::optional<Amount>>;  // the inner nullopt: none any more
   Wish payment, day, month, low_balance;
   std::optional<Personal> personal;
+  bool names_subject = false;  // the members of `personal` that were given, be it as null
+  bool names_text = false;
 
   bool any() const;
   void ApplyTo(AccountExtras* extras) const;

@@ -27,6 +27,8 @@ std::string_view OutcomeName(const TransactionResult& result) {
       return "unavailable";
     case TransactionState::kOverloaded:
       return "overloaded";
+    case TransactionState::kCancelled:
+      return "cancelled";
   }
   return "";
 }

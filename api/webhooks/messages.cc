@@ -54,7 +54,8 @@ OwedEvent Owed(const Subscription& subscription, const CommittedEvent& event) {
   std::string json;
   AppendEvent(event, subscription.ledger, form, &json);
   Schedule::Event order{KeyOf(event), OrderedAccounts(subscription, event), json.size()};
-  return {std::move(order), std::move(json), std::string(TypeOf(event, form.filter)), event.transaction.id};
+  return {std::move(order), std::move(json), std::string(TypeOf(event, subscription.ledger, form.filter)),
+          event.transaction.id};
 }
 
 std::string SecretOf(const DoorKey& door_key, const Subscription& subscription) {

@@ -128,6 +128,7 @@ class RowReader {
     ok_ = ok_ && found != members_.end() && Read(found->second, &value);
   }
   bool ok() const { return ok_; }
+  bool Has(std::string_view name) const { return members_.contains(name); }
 
  private:
   template <class Value>
@@ -160,6 +161,8 @@ class RowReader {
   std::map<std::string_view, JsonValue> members_;
   bool ok_ = false;
 };
+
+constexpr std::string_view kCrossLedger = "cross_ledger";  // only there if it is set, from level 7 on
 
 void SubscriptionMembers(auto& member, auto& s) {
   member("ledger", s.ledger);
@@ -226,7 +229,10 @@ std::string_view NameOf(Subscription::Status status) { return kStatuses[static_c
 std::string_view NameOf(DeadLetter::Status status) { return kLetterStatuses[static_cast<size_t>(status)]; }
 
 std::string EncodeRow(const Subscription& subscription) {
-  return Encoded([&](RowWriter& writer) { SubscriptionMembers(writer, subscription); });
+  return Encoded([&](RowWriter& writer) {
+    SubscriptionMembers(writer, subscription);
+    if (subscription.cross_ledger.value_or(false)) writer(kCrossLedger, 1U);
+  });
 }
 std::string EncodeRow(const Lease& lease) {
   return Encoded([&](RowWriter& writer) { LeaseMembers(writer, lease); });
@@ -239,6 +245,7 @@ std::optional<Subscription> DecodeSubscription(std::string_view json) {
   RowReader reader(json);
   Subscription subscription;
   SubscriptionMembers(reader, subscription);
+  if (reader.Has(kCrossLedger)) subscription.cross_ledger = true;
   if (!reader.ok() || subscription.types == 0 || subscription.max_events == 0) return std::nullopt;
   return subscription;
 }

@@ -22,6 +22,7 @@ struct Subscription {
   std::string url{};
   uint32_t types = 0;  // see EventFilter
   std::string account{};
+  std::optional<bool> cross_ledger{};  // see EventFilter; nullopt: not said, which in a row means no
   std::vector<std::string> unordered{};
   uint32_t max_events = 1;
   uint32_t hold_for_s = 3600;

@@ -104,6 +104,8 @@ Subscription ReadNewWebhook(JsonValue body, std::vector<FieldError>* errors) {
       fields.Id(name, value, &made.account);
     } else if (name == "types") {
       ReadTypes(fields, value, &made.types);
+    } else if (name == "cross_ledger") {
+      if (value.kind() != JsonKind::kNull) fields.Flag(name, value, &made.cross_ledger.emplace());
     } else {
       return ReadSetting(fields, name, value, &made);
     }
@@ -121,7 +123,7 @@ void ReadWebhookChange(JsonValue body, Subscription* subscription, std::vector<F
         fields.Wrong(name, R"(must be "active" or "paused")");
       subscription->status =
           value.text() == "active" ? Subscription::Status::kActive : Subscription::Status::kPaused;
-    } else if (name == "id" || name == "types" || name == "account") {
+    } else if (name == "id" || name == "types" || name == "account" || name == "cross_ledger") {
       fields.Wrong(name, "cannot be changed: make another webhook");
     } else {
       return ReadSetting(fields, name, value, subscription);
@@ -168,6 +170,7 @@ void AppendWebhook(const WebhookView& view, std::string* out) {
   to.Text("id", subscription.id).Text("ledger", subscription.ledger).Text("url", subscription.url);
   to.TextList("types", types)
       .TextOrNull("account", subscription.account)
+      .Flag("cross_ledger", subscription.cross_ledger.value_or(false))
       .TextList("unordered", subscription.unordered);
   to.Number("max_events", subscription.max_events).Number("hold_for_seconds", subscription.hold_for_s);
   to.Text("status", NameOf(subscription.status));

@@ -203,6 +203,7 @@ HttpResponse RenderProblem(const Problem& problem) {
     to.Text("detail", problem.detail.empty() ? problem.kind.title : std::string_view(problem.detail));
     to.Text("instance", problem.instance).Text("code", problem.kind.code);
     to.Flag("retryable", problem.kind.retryable);
+    if (problem.recorded) to.Flag("recorded", true);
     AppendFieldErrors(to.Value("errors"), problem.errors);
     to.TextIfAny("next_cursor", problem.next_cursor);
   }

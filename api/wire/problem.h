@@ -89,6 +89,8 @@ struct Problem {
   std::vector<FieldError> errors;  // where fields are at fault
   std::string next_cursor{};  // where a list is to be gone on with, if the one that was given is of no use
   std::string figures{};      // an object whose members the document has besides
+  bool recorded =
+      false;  // it is a decline that the ledger keeps under the id: the same request gets it for ever
 };
 
 /// Gives an object that has members those of another, which may be an empty text.

@@ -43,6 +43,7 @@ add_library(sim_world
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/faults.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/feed_checker.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/history.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/sim/history_order.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/http_words.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/http_words_bodies.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/hold_fold.cc
@@ -73,6 +74,7 @@ add_library(sim_world
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/workload_days.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/workload_days_reads.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/workload_follow_ups.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/sim/workload_observers.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sim/world.cc)
 target_link_libraries(sim_world PUBLIC audit_core backup_core txn_shell api_handlers replication_codec sim_build_facts)
 

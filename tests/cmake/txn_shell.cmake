@@ -5,6 +5,7 @@ target_link_libraries(txn_shell_cluster PUBLIC sim_world txn_proto)
 # The shell of `txn` on them.
 paxledger_test(txn_shell_test
   SOURCES
+    ${CMAKE_CURRENT_SOURCE_DIR}/unit/calendar_change_test.cc
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/catch_up_test.cc
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/commit_cost_test.cc
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/dry_run_shell_test.cc
@@ -15,9 +16,12 @@ paxledger_test(txn_shell_test
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/membership_shell_test.cc
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/read_cost_test.cc
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/reads_shell_test.cc
+    ${CMAKE_CURRENT_SOURCE_DIR}/unit/recorded_outcomes_test.cc
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/recovery_token_test.cc
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/replay_shell_test.cc
+    ${CMAKE_CURRENT_SOURCE_DIR}/unit/search_paging_test.cc
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/shard_ahead_test.cc
+    ${CMAKE_CURRENT_SOURCE_DIR}/unit/strong_reads_test.cc
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/tally_test.cc
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/transfer_list_test.cc
     ${CMAKE_CURRENT_SOURCE_DIR}/unit/tree_reader_test.cc

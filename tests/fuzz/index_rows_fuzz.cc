@@ -11,6 +11,7 @@
 #include "txn/index/word_index.h"
 #include "txn/index/words.h"
 #include "txn/shard/closed_period.h"
+#include "txn/shard/line_key.h"
 
 namespace paxledger {
 namespace {
@@ -73,6 +74,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   (void)paxledger::DecodeIndexHead(input);
   (void)paxledger::PeriodIn(input);
   (void)paxledger::WordsOfText(input);
+  (void)paxledger::WordsOfText(input, paxledger::kLevelOfAccess);
+  (void)paxledger::ParseLineKey(input);
   if (size >= 2) paxledger::Read(input);
   return 0;
 }

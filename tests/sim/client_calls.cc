@@ -4,6 +4,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/check.h"
+#include "tests/sim/history.h"
 #include "tests/sim/http_words.h"
 
 namespace paxledger::sim {
@@ -95,7 +96,7 @@ Task<absl::StatusOr<TransactionResult>> ClientCalls::FollowUp(uint32_t machine, 
   nothing.state = TransactionState::kUnavailable;
   if (absl::IsNotFound(answer->status())) nothing.reason = kNoSuchTransfer;
   if (!answer->ok()) co_return nothing;
-  if ((*answer)->transaction != transaction)
+  if (!IsMadeOf((*answer)->transaction, transaction))
     fail_(absl::StrCat("follow-up ", transaction.id, " was made another body than its client asked for"));
   co_return (*answer)->result;
 }
@@ -122,14 +123,18 @@ Task<absl::StatusOr<std::vector<OpenAccountResult>>> ClientCalls::OpenAccounts(
   co_return results;
 }
 
-Task<absl::StatusOr<absl::StatusOr<AccountRead>>> ClientCalls::ReadAccount(uint32_t machine, LedgerKey key) {
+Task<absl::StatusOr<absl::StatusOr<AccountRead>>> ClientCalls::ReadAccount(uint32_t machine, LedgerKey key,
+                                                                           ReadMode mode) {
   if (DrawsHttp()) {
-    absl::StatusOr<HttpResponse> response = co_await Ask(machine, GetAccountRequest(key));
+    HttpRequest request = GetAccountRequest(key);
+    if (mode == ReadMode::kSnapshot) request.target += "?consistency=snapshot";
+    absl::StatusOr<HttpResponse> response = co_await Ask(machine, std::move(request));
     if (!response.ok()) co_return response.status();
     co_return Understood(ReadAccountAnswer(*response));
   }
-  Door::Send<absl::StatusOr<AccountRead>> send = [key](SimCluster::Gate gate, Deadline deadline, auto done) {
-    gate.service.ReadAccount(key, ReadMode::kStrong, LogTime{}, deadline, std::move(done));
+  Door::Send<absl::StatusOr<AccountRead>> send = [key, mode](SimCluster::Gate gate, Deadline deadline,
+                                                             auto done) {
+    gate.service.ReadAccount(key, mode, LogTime{}, deadline, std::move(done));
   };
   absl::StatusOr<absl::StatusOr<AccountRead>> read = co_await door_.Call(machine, std::move(send));
   co_return read;
@@ -156,13 +161,24 @@ Task<absl::StatusOr<absl::StatusOr<TransferRead>>> ClientCalls::ReadTransaction(
 }
 
 Task<absl::StatusOr<absl::StatusOr<AccountPage>>> ClientCalls::ListAccounts(uint32_t machine,
-                                                                            std::string ledger) {
-  Door::Send<absl::StatusOr<AccountPage>> send = [ledger](SimCluster::Gate gate, Deadline deadline,
-                                                          auto done) {
-    gate.service.ListAccounts(ledger, "", "", 1, ReadMode::kStrong, deadline, std::move(done));
+                                                                            std::string ledger,
+                                                                            size_t limit) {
+  Door::Send<absl::StatusOr<AccountPage>> send = [ledger, limit](SimCluster::Gate gate, Deadline deadline,
+                                                                 auto done) {
+    gate.service.ListAccounts(ledger, "", "", limit, ReadMode::kStrong, deadline, std::move(done));
   };
   absl::StatusOr<absl::StatusOr<AccountPage>> page = co_await door_.Call(machine, std::move(send));
   co_return page;
+}
+
+Task<absl::StatusOr<TrialBalance>> ClientCalls::ReadTrialBalance(uint32_t machine, std::string ledger) {
+  Door::Send<absl::StatusOr<TrialBalance>> send = [ledger](SimCluster::Gate gate, Deadline deadline,
+                                                           auto done) {
+    gate.service.ReadTrialBalance(ledger, std::nullopt, deadline, std::move(done));
+  };
+  absl::StatusOr<absl::StatusOr<TrialBalance>> balance = co_await door_.Call(machine, std::move(send));
+  if (!balance.ok()) co_return balance.status();
+  co_return *std::move(balance);
 }
 
 }  // namespace paxledger::sim

@@ -36,11 +36,14 @@ class ClientCalls {
   Task<absl::StatusOr<std::vector<OpenAccountResult>>> OpenAccounts(uint32_t machine,
                                                                     std::vector<OpenAccountRequest> accounts);
   /// The inner status is the answer's.
-  Task<absl::StatusOr<absl::StatusOr<AccountRead>>> ReadAccount(uint32_t machine, LedgerKey key);
+  Task<absl::StatusOr<absl::StatusOr<AccountRead>>> ReadAccount(uint32_t machine, LedgerKey key,
+                                                                ReadMode mode = ReadMode::kStrong);
   /// `expected`: the body that the client knows.
   Task<absl::StatusOr<absl::StatusOr<TransferRead>>> ReadTransaction(uint32_t machine, Transaction expected,
                                                                      std::string recovery_token);
-  Task<absl::StatusOr<absl::StatusOr<AccountPage>>> ListAccounts(uint32_t machine, std::string ledger);
+  Task<absl::StatusOr<absl::StatusOr<AccountPage>>> ListAccounts(uint32_t machine, std::string ledger,
+                                                                 size_t limit);
+  Task<absl::StatusOr<TrialBalance>> ReadTrialBalance(uint32_t machine, std::string ledger);
   /// Any other call, of the node itself; an error may be its answer.
   template <class Request, class Answer>
   Task<absl::StatusOr<Answer>> Call(uint32_t machine,

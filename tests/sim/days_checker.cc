@@ -20,7 +20,12 @@ struct Line {
   LineKey key;
   Side side = Side::kDebit;
   Amount amount = 0;
+  int64_t order = 0;  // JournalFold::OrderOf
 
+  /// The product counts the positions of votes in another way.
+  bool Is(std::optional<Date> other_date, const LineKey& other) const {
+    return date == other_date && key == LineKey{other.committed_at, other.transaction, other.transfer};
+  }
   void AddTo(PostedSums* sums) const { (side == Side::kDebit ? sums->debits : sums->credits) += amount; }
 };
 
@@ -51,8 +56,13 @@ class DatedBooks {
       lines_[carried.transfer().credit_account].push_back({date, key, Side::kCredit, carried.moved.posted});
     }
     for (auto& [account, lines] : lines_) {
-      std::ranges::sort(lines, [](const Line& a, const Line& b) {
-        return std::tie(a.date, a.key) < std::tie(b.date, b.key);
+      if (lines.empty()) continue;
+      std::map<std::string, int64_t> orders;
+      for (const JournalFold::Effect& effect : fold.effects().at(account))
+        orders[fold.committed().at(effect.of).id] = fold.OrderOf(account, effect);
+      for (Line& line : lines) line.order = orders.at(line.key.transaction);
+      std::ranges::sort(lines, {}, [](const Line& line) {
+        return std::tie(line.date, line.key.committed_at, line.order, line.key);
       });
     }
   }
@@ -91,19 +101,20 @@ class DatedBooks {
         request.account, {request.through, cut, request.cut == LogTime{} ? began_us : 0, answer.is_final});
     auto shown = answer.page.lines.begin();
     PostedSums totals;
+    bool before_page = request.after.has_value();
     for (const Line& line : lines_.at(request.account)) {
       if (line.key.committed_at > cut || line.date > request.through || !wrong.empty()) continue;
       line.AddTo(&totals);
-      const bool passed = request.after.has_value() &&
-                          std::tie(line.date, line.key) <= std::tie(request.after->date, request.after->key);
+      const bool passed = before_page;
+      before_page = before_page && !line.Is(request.after->date, request.after->key);
       if (passed || line.date < request.from) continue;
       if (shown == answer.page.lines.end()) {
         if (!answer.page.has_more) wrong = "lacks " + line.key.transaction;
         break;
       }
       const LedgerLine& is = shown->line;
-      if (shown->date != line.date || is.key != line.key || is.side != line.side ||
-          is.amount != line.amount || PostedSums{is.debits_after, is.credits_after} != totals)
+      if (!line.Is(shown->date, is.key) || is.side != line.side || is.amount != line.amount ||
+          PostedSums{is.debits_after, is.credits_after} != totals)
         wrong = absl::StrCat("is not what was committed by then, at ", line.key.transaction);
       ++shown;
     }

@@ -30,20 +30,30 @@ std::vector<Line> LinesDue(const JournalFold& fold, const std::string& account) 
   std::vector<Line> due;
   auto effects = fold.effects().find(account);
   if (effects == fold.effects().end()) return due;
-  for (const JournalFold::Effect& effect : effects->second) {
+  std::vector<JournalFold::Effect> ordered = effects->second;
+  std::ranges::sort(ordered, {}, [&](const JournalFold::Effect& effect) {
+    const JournalFold::Committed& transaction = fold.committed().at(effect.of);
+    return std::tuple(transaction.at, fold.OrderOf(account, effect), std::string_view(transaction.id));
+  });
+  for (const JournalFold::Effect& effect : ordered) {
     if (effect.sums == JournalFold::Sums{}) continue;  // a hold, or what became of it
     const JournalFold::Committed& transaction = fold.committed().at(effect.of);
     due.push_back({transaction.at, transaction.id, effect.sums});
   }
-  std::sort(due.begin(), due.end(),
-            [](const Line& a, const Line& b) { return std::tie(a.at, a.id) < std::tie(b.at, b.id); });
   return due;
+}
+
+/// Whether the totals are beyond every limit that the account ever had.
+bool IsBeyondItsLimit(const SettingsFold& settings, const JournalFold::Sums& totals) {
+  return std::ranges::all_of(settings.eras(), [&](const SettingsFold::Era& era) {
+    return era.certain && CrossesLimit(era.settings, {totals, {}});
+  });
 }
 
 /// The statement of an account, read page by page; a line for each transaction. A complaint instead, where a page or a total
 /// is wrong in itself.
-std::optional<std::string> ReadStatement(ShardMachine& books, const LedgerKey& account,
-                                         std::vector<Line>* lines) {
+std::optional<std::string> ReadStatement(ShardMachine& books, const LedgerKey& account, ShardId shard,
+                                         const JournalFold& fold, std::vector<Line>* lines) {
   StatementRange range;
   range.until = books.ClosedUntil(account);
   range.limit = kPageLines;
@@ -63,6 +73,9 @@ std::optional<std::string> ReadStatement(ShardMachine& books, const LedgerKey& a
       (line.side == Side::kDebit ? moved.debits : moved.credits) = line.amount;
       sum.Add(moved);
       if (line.debits_after != sum.debits || line.credits_after != sum.credits) return "has wrong totals";
+      if (fold.IsStrict(shard, line.key.committed_at) &&
+          IsBeyondItsLimit(*fold.SettingsOfAccount(account.id), sum))
+        return "shows it beyond its limit after " + line.key.transaction;
       bool another = lines->empty() || lines->back().id != line.key.transaction;
       if (another) lines->push_back({line.key.committed_at, line.key.transaction, {}});
       lines->back().sums.Add(moved);
@@ -75,7 +88,7 @@ std::string CheckStatements(SimCluster& cluster, const JournalFold& fold, uint32
   ShardMachine& books = cluster.node(machine)->machine(shard);
   for (const AccountRow& row : books.ListAccounts(cluster.ledger(), "", "", SIZE_MAX)) {
     std::vector<Line> lines;
-    std::optional<std::string> complaint = ReadStatement(books, row.key, &lines);
+    std::optional<std::string> complaint = ReadStatement(books, row.key, shard, fold, &lines);
     if (!complaint.has_value() && lines != LinesDue(fold, row.key.id))
       complaint = "is not what was committed";
     if (complaint.has_value())

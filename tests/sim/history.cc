@@ -11,6 +11,21 @@
 namespace paxledger::sim {
 namespace {
 
+/// The body says how much only where it is exact.
+bool IsOpen(const Transfer& transfer) {
+  return transfer.amount_mode == AmountMode::kUpTo ||
+         ((transfer.kind == TransferKind::kPost || transfer.kind == TransferKind::kReverse) &&
+          transfer.amount == 0);
+}
+
+bool IsDatedBeforeItsPayment(const Transfer& refund, const JournalFold& fold) {
+  const auto payment = fold.transfers().find(refund.of);
+  return payment != fold.transfers().end() &&
+         fold.periods().days().NamedBy(refund).value_or(kDateMax) < fold.DateOf(payment->second);
+}
+
+}  // namespace
+
 std::string_view StateName(TransactionState state) {
   switch (state) {
     case TransactionState::kCommitted:
@@ -27,30 +42,26 @@ std::string_view StateName(TransactionState state) {
       return "unavailable";
     case TransactionState::kOverloaded:
       return "overloaded";
+    case TransactionState::kCancelled:
+      return "cancelled";
   }
   return "?";
 }
 
-/// The body says how much only where it is exact.
-bool IsOpen(const Transfer& transfer) {
-  return transfer.amount_mode == AmountMode::kUpTo ||
-         ((transfer.kind == TransferKind::kPost || transfer.kind == TransferKind::kReverse) &&
-          transfer.amount == 0);
+bool IsMadeOf(Transaction made, const Transaction& asked) {
+  if (made.transfers.size() != asked.transfers.size()) return false;
+  made.ledger = asked.ledger;  // the books may have another name for it
+  for (size_t i = 0; i < made.transfers.size(); ++i) {
+    const Transfer& refund = asked.transfers[i];
+    if (refund.kind != TransferKind::kReverse || refund.effective_at_us != 0 ||
+        refund.extras->effective_on.has_value())
+      continue;
+    made.transfers[i].effective_at_us = 0;
+    if (made.transfers[i].extras->effective_on.has_value())
+      made.transfers[i].extras.Edit().effective_on.reset();
+  }
+  return made == asked;
 }
-
-/// Refused by whoever looked the original up, and recorded nowhere.
-bool IsRecorded(Outcome refusal) {
-  return refusal != Outcome::kNotPending && refusal != Outcome::kNotPosted &&
-         refusal != Outcome::kDatedBeforePayment;
-}
-
-bool IsDatedBeforeItsPayment(const Transfer& refund, const JournalFold& fold) {
-  const auto payment = fold.transfers().find(refund.of);
-  return payment != fold.transfers().end() &&
-         fold.periods().days().NamedBy(refund).value_or(kDateMax) < fold.DateOf(payment->second);
-}
-
-}  // namespace
 
 Amount History::MovedAtMost(const Transaction& body) const {
   const Transfer& only = body.transfers.front();
@@ -135,9 +146,12 @@ void History::Acknowledged(BodyId name, const TransactionResult& result) {
   Id& id = ids_[name.id];
   Body& body = id.bodies[name.body];
   const Amount moved = IsOpen(body.body.transfers.front()) ? result.moved : 0;
-  Acknowledgement now{result.state, result.refusal, result.committed_at, moved,
-                      cluster_.scheduler().now_us()};
-  if (body.acknowledged.has_value()) {
+  Acknowledgement now{
+      result.state,      result.refusal, result.committed_at, moved, cluster_.scheduler().now_us(),
+      !result.unrecorded};
+  if (result.unrecorded && cluster_.began_strict())
+    fail_(absl::StrCat("transaction ", id.id, " was declined, and the decline is not recorded"));
+  if (body.acknowledged.has_value() && (result.unrecorded || body.acknowledged->recorded)) {
     const Acknowledgement& before = *body.acknowledged;
     if (before.state != now.state || before.refusal != now.refusal ||
         before.committed_at != now.committed_at || before.moved != now.moved) {
@@ -151,12 +165,12 @@ void History::Acknowledged(BodyId name, const TransactionResult& result) {
   committed_ += now.state == TransactionState::kCommitted ? 1 : 0;
   refused_ += now.state == TransactionState::kRefused ? 1 : 0;
   conflicts_ += now.state == TransactionState::kConflict ? 1 : 0;
-  if (now.state == TransactionState::kConflict && id.bodies.size() == 1) {
+  if (now.state == TransactionState::kConflict && id.bodies.size() == 1 && !id.cancel_sent) {
     fail_(absl::StrCat("transaction ", id.id, " conflicts with a body that nobody sent"));
   }
   auto winners = std::ranges::count_if(id.bodies, [](const Body& b) {
     return b.acknowledged.has_value() && b.acknowledged->state != TransactionState::kConflict &&
-           b.acknowledged->refusal != Outcome::kDatedBeforePayment;
+           b.acknowledged->recorded;
   });
   if (winners > 1) {
     std::string text =
@@ -168,6 +182,34 @@ void History::Acknowledged(BodyId name, const TransactionResult& result) {
     }
     fail_(std::move(text));
   }
+}
+
+void History::Cancelled(BodyId name, TransactionState state) {
+  Id& id = ids_[name.id];
+  if (id.told_to_cancel.value_or(state) != state) {
+    fail_(absl::StrCat("cancellations of ", id.id, " were told ", ToAbsl(StateName(*id.told_to_cancel)),
+                       " and ", ToAbsl(StateName(state))));
+  }
+  id.told_to_cancel = state;
+}
+
+void History::CheckCancellation(const Id& id, std::optional<DecisionKind> outcome) {
+  TransactionState due = TransactionState::kCancelled;
+  if (outcome.has_value())
+    due = outcome == DecisionKind::kCommitted ? TransactionState::kCommitted : TransactionState::kRefused;
+  if (id.told_to_cancel.value_or(due) == due) return;
+  fail_(absl::StrCat("a cancellation of ", id.id, " was told ", ToAbsl(StateName(*id.told_to_cancel)),
+                     ", but the record says ", ToAbsl(StateName(due))));
+}
+
+void History::ReadTrialBalance(int64_t began_us, const TrialBalance& balance) {
+  ++reads_;
+  Sums sums;
+  for (const AssetBalances& asset : balance.assets) {
+    sums.debits += asset.debits_posted.low;
+    sums.credits += asset.credits_posted.low;
+  }
+  cuts_.push_back({began_us, cluster_.scheduler().now_us(), balance.at, sums});
 }
 
 History::Sums History::EffectOn(const std::string& account, const Transaction& body, Amount open) {
@@ -182,7 +224,8 @@ History::Sums History::EffectOn(const std::string& account, const Transaction& b
   return sums;
 }
 
-void History::Read(const std::string& account, int64_t began_us, int64_t ended_us, const AccountRead& read) {
+void History::Read(const std::string& account, int64_t began_us, int64_t ended_us, const AccountRead& read,
+                   ReadMode mode) {
   ++reads_;
   if (!read.account.has_value())
     return fail_(absl::StrCat("account ", account, " was opened and is not found"));
@@ -222,19 +265,19 @@ void History::Read(const std::string& account, int64_t began_us, int64_t ended_u
       fail_(absl::StrCat("a strong read of ", account, " shows less than one that had ended before"));
     }
   }
-  facts.reads.push_back({began_us, ended_us, shown});
+  facts.reads.push_back({began_us, ended_us, shown, mode});
 }
 
 void History::ReadTransaction(BodyId name, const absl::StatusOr<TransferRead>& read) {
   ++reads_;
   const Id& id = ids_[name.id];
   Body& body = ids_[name.id].bodies[name.body];
-  if (read.ok() && read->result.state == TransactionState::kCommitted && read->transaction == body.body &&
-      !body.seen_committed_us.has_value()) {
+  if (read.ok() && read->result.state == TransactionState::kCommitted &&
+      IsMadeOf(read->transaction, body.body) && !body.seen_committed_us.has_value()) {
     body.seen_committed_us = cluster_.scheduler().now_us();
   }
   bool final = body.acknowledged.has_value() && body.acknowledged->state != TransactionState::kConflict;
-  if (!final || !IsRecorded(body.acknowledged->refusal)) return;
+  if (!final || !body.acknowledged->recorded) return;
   if (!read.ok()) {
     if (read.status().code() == absl::StatusCode::kNotFound) {
       fail_(absl::StrCat("transaction ", id.id, " was acknowledged and is not found"));
@@ -275,11 +318,14 @@ ShardMachine& History::BooksOf(uint32_t machine, ShardId shard) {
   return cluster_.node(machine)->machine(shard);
 }
 
-std::optional<Decision> History::DecisionOf(uint32_t machine, const Id& id, const Body& body) {
+std::optional<Decision> History::DecisionOf(uint32_t machine, const Id& id, const Body& body,
+                                            const JournalFold& fold) {
   LedgerKey key{cluster_.ledger(), id.id};
   ShardId home = ShardOfTransaction(key.ledger, key.id, cluster_.shards());
   for (const TransactionRecord& record : BooksOf(machine, home).FindTransaction(key)) {
-    if (record.of.digest == body.digest) return record.decision;
+    const Transaction* made = fold.BodyOf(record.of);
+    if (record.of.digest == body.digest || (made != nullptr && IsMadeOf(*made, body.body)))
+      return record.decision;
   }
   return std::nullopt;
 }
@@ -294,7 +340,7 @@ void History::CheckOutcome(const Id& id, const Body& body, const std::optional<D
       break;
     case TransactionState::kRefused:
       holds = kind == DecisionKind::kRefused && decision->refusal == body.acknowledged->refusal;
-      if (!IsRecorded(body.acknowledged->refusal)) holds = !kind.has_value();
+      if (!body.acknowledged->recorded) holds = kind != DecisionKind::kCommitted;
       break;
     case TransactionState::kConflict:
       holds = kind != DecisionKind::kCommitted && kind != DecisionKind::kRefused;
@@ -303,6 +349,7 @@ void History::CheckOutcome(const Id& id, const Body& body, const std::optional<D
     case TransactionState::kContended:
     case TransactionState::kUnavailable:
     case TransactionState::kOverloaded:
+    case TransactionState::kCancelled:
       break;
   }
   if (!holds) {
@@ -319,9 +366,13 @@ void History::CheckFinal(uint32_t machine, const JournalFold& fold) {
   std::map<std::string, Sums> expected;
   for (const Id& id : ids_) {
     int effects = 0;
+    std::optional<DecisionKind> outcome;
     for (const Body& body : id.bodies) {
-      std::optional<Decision> decision = DecisionOf(machine, id, body);
+      std::optional<Decision> decision = DecisionOf(machine, id, body, fold);
       CheckOutcome(id, body, decision);
+      if (decision.has_value() &&
+          (decision->kind == DecisionKind::kCommitted || decision->kind == DecisionKind::kRefused))
+        outcome = decision->kind;
       const bool early =
           body.acknowledged.has_value() && body.acknowledged->refusal == Outcome::kDatedBeforePayment;
       if (early && !IsDatedBeforeItsPayment(body.body.transfers.front(), fold))
@@ -340,6 +391,7 @@ void History::CheckFinal(uint32_t machine, const JournalFold& fold) {
       }
     }
     if (effects > 1) fail_(absl::StrCat("two bodies of transaction ", id.id, " committed"));
+    CheckCancellation(id, outcome);
   }
   for (const auto& [name, facts] : accounts_) {
     ShardId shard = ShardOfAccount(cluster_.ledger(), name, cluster_.shards());
@@ -362,93 +414,6 @@ void History::CheckFinal(uint32_t machine, const JournalFold& fold) {
     }
   }
   CheckClearing(machine);
-}
-
-const History::Body* History::Find(const std::string& id, const Digest& digest) const {
-  auto at = by_name_.find(id);
-  if (at == by_name_.end()) return nullptr;
-  for (const Body& body : ids_[at->second].bodies) {
-    if (body.digest == digest) return &body;
-  }
-  return nullptr;
-}
-
-int64_t History::PlannedAt(const Transaction& payment) {
-  auto plan = by_name_.find(payment.transfers.front().extras->plan);
-  if (plan != by_name_.end()) return ids_[plan->second].bodies.front().sent_us;
-  fail_(absl::StrCat("transaction ", payment.id, " has an effect and nobody planned it"));
-  return 0;
-}
-
-SerialVerdict History::CheckOrder(const JournalFold& fold) {
-  SerialHistory serial;
-  std::map<JournalFold::BodyNo, size_t> operations;
-  for (const auto& [number, transaction] : fold.committed()) {
-    if (transaction.id.starts_with('!')) {  // the cluster's own: a hold expired
-      operations[number] = serial.operations.size();
-      serial.operations.push_back({transaction.id, 0, std::nullopt});
-      continue;
-    }
-    if (transaction.id.starts_with("plan:")) {  // likewise
-      operations[number] = serial.operations.size();
-      serial.operations.push_back({transaction.id, PlannedAt(fold.BodyOf(number)), std::nullopt});
-      continue;
-    }
-    const Body* body = Find(transaction.id, transaction.digest);
-    if (body == nullptr) {
-      fail_(absl::StrCat("transaction ", transaction.id, " has an effect and nobody asked for it"));
-      continue;
-    }
-    if (body->requests > 0 && body->told_nothing == body->requests) {
-      fail_(absl::StrCat("transaction ", transaction.id,
-                         " has an effect, though all who asked for it were told that nothing happened"));
-    }
-    std::optional<int64_t> told_us = body->seen_committed_us;
-    if (body->acknowledged.has_value()) {
-      told_us = std::min(body->acknowledged->at_us, told_us.value_or(INT64_MAX));
-      if (body->acknowledged->state != TransactionState::kCommitted) {
-        fail_(absl::StrCat("transaction ", transaction.id, " was acknowledged as ",
-                           ToAbsl(StateName(body->acknowledged->state)), " and has an effect"));
-      }
-    }
-    operations[number] = serial.operations.size();
-    serial.operations.push_back({transaction.id, body->sent_us, told_us});
-  }
-  for (const auto& [account, effects] : fold.effects()) {
-    std::vector<SerialHistory::Effect>& to = serial.effects[account];
-    for (const JournalFold::Effect& effect : effects) {
-      auto operation = operations.find(effect.of);
-      if (operation == operations.end()) continue;
-      to.push_back({operation->second, effect.voted, effect.done, effect.sums.debits, effect.sums.credits});
-    }
-  }
-  for (const auto& [account, facts] : accounts_) {
-    for (const PastRead& read : facts.reads) {
-      serial.reads.push_back({serial.operations.size(), account, read.sums.debits, read.sums.credits});
-      serial.operations.push_back(
-          {absl::StrCat("a read of ", account, " (", read.began_us, "..", read.ended_us, " us)"),
-           read.began_us, read.ended_us});
-    }
-  }
-  AddChanges(fold, &serial);
-  return CheckSerializable(serial);
-}
-
-// Whoever asks for something after an account is known to have new settings meets them (transactions.md rule 14).
-void History::AddChanges(const JournalFold& fold, SerialHistory* serial) const {
-  for (const auto& [account, facts] : accounts_) {
-    const SettingsFold* settings = fold.SettingsOfAccount(account);
-    if (facts.changes.empty() || settings == nullptr) continue;
-    std::vector<SerialHistory::Effect>& effects = serial->effects[account];
-    for (const SettingsFold::Era& era : settings->eras()) {
-      auto told = facts.changes.find(era.version);
-      if (told == facts.changes.end() || !era.certain || era.version == 1) continue;
-      effects.push_back({serial->operations.size(), era.from, era.from, 0, 0});
-      serial->operations.push_back(
-          {absl::StrCat("version ", era.version, " of account ", account), 0, told->second});
-    }
-    std::sort(effects.begin(), effects.end(), [](const auto& a, const auto& b) { return a.done < b.done; });
-  }
 }
 
 void History::CheckClearing(uint32_t machine) {

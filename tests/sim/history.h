@@ -14,6 +14,10 @@
 
 namespace paxledger::sim {
 
+std::string_view StateName(TransactionState state);
+/// Whether the cluster may record `made` for a client that asks for `asked`: a refund that names no date may take its payment's.
+bool IsMadeOf(Transaction made, const Transaction& asked);
+
 /// What clients sent and were told, and whether it can all be true:
 ///   - a body has one outcome, whoever asks and how often; of two bodies under one id at most one has an effect
 ///   - a body has no effect where each request for it was told that nothing happened (transactions.md rule 17)
@@ -21,6 +25,7 @@ namespace paxledger::sim {
 ///     a later read never shows less than an earlier one
 ///   - in the end, on every replica: what was acknowledged stands as acknowledged, and each account holds exactly the sum
 ///     of the transactions that committed, so none was lost, doubled or done by halves
+///   - an id that was called cancelled never has an outcome, and a cancellation that came too late was told the outcome
 ///   - one order of all transactions and strong reads explains all of it (tests/sim/serializability)
 /// Threads: one.
 class History {
@@ -56,8 +61,14 @@ class History {
   void OpenedAccount(const std::string& id, const AccountSpec& spec) { accounts_[id].spec = spec; }
   /// A client was told that this version of the account's settings is in force.
   void Changed(const std::string& account, uint64_t version);
-  /// A strong read of `account` that began and ended at these times.
-  void Read(const std::string& account, int64_t began_us, int64_t ended_us, const AccountRead& read);
+  /// A strong or snapshot read of `account`, also as a row of a list, that began and ended at these times.
+  void Read(const std::string& account, int64_t began_us, int64_t ended_us, const AccountRead& read,
+            ReadMode mode);
+  /// A trial balance of now that began then, and has just ended.
+  void ReadTrialBalance(int64_t began_us, const TrialBalance& balance);
+  /// A request to cancel the body's id leaves; and it is told what stands under the id.
+  void Cancelling(BodyId body) { ids_[body.id].cancel_sent = true; }
+  void Cancelled(BodyId body, TransactionState state);
   /// A strong read of a transaction by id.
   void ReadTransaction(BodyId body, const absl::StatusOr<TransferRead>& read);
 
@@ -77,6 +88,7 @@ class History {
     LogTime committed_at;
     Amount moved;  // where the body leaves it open
     int64_t at_us;
+    bool recorded;  // false: a decline below level 7, which leaves the id free
   };
   struct Body {
     Transaction body;
@@ -91,6 +103,8 @@ class History {
   struct Id {
     std::string id;
     std::vector<Body> bodies;
+    bool cancel_sent = false;
+    std::optional<TransactionState> told_to_cancel{};
   };
   struct Sums {
     Amount debits = 0;
@@ -99,6 +113,13 @@ class History {
   struct PastRead {
     int64_t began_us;
     int64_t ended_us;
+    Sums sums;
+    ReadMode mode;
+  };
+  struct PastCut {
+    int64_t began_us;
+    int64_t ended_us;
+    LogTime at;
     Sums sums;
   };
   struct AccountFacts {
@@ -113,11 +134,17 @@ class History {
   /// `open`: what is moved where the body leaves it open.
   static Sums EffectOn(const std::string& account, const Transaction& body, Amount open);
   Amount MovedAtMost(const Transaction& body) const;
+  void AddCommitted(const JournalFold& fold, SerialHistory* serial);
+  void AddDeclines(const JournalFold& fold, SerialHistory* serial) const;
   void AddChanges(const JournalFold& fold, SerialHistory* serial) const;
+  void AddCuts(const JournalFold& fold, SerialHistory* serial) const;
   /// Of `machine`, or, where it does not host the shard, of the next one that does: all agree by then.
   ShardMachine& BooksOf(uint32_t machine, ShardId shard);
-  std::optional<Decision> DecisionOf(uint32_t machine, const Id& id, const Body& body);
-  const Body* Find(const std::string& id, const Digest& digest) const;
+  std::optional<Decision> DecisionOf(uint32_t machine, const Id& id, const Body& body,
+                                     const JournalFold& fold);
+  /// What a client sent of which the cluster made `recorded`.
+  const Body* Find(const Transaction& recorded) const;
+  void CheckCancellation(const Id& id, std::optional<DecisionKind> outcome);
   void CheckOutcome(const Id& id, const Body& body, const std::optional<Decision>& decision);
   /// When the plan that the cluster carried out by `payment` was sent.
   int64_t PlannedAt(const Transaction& payment);
@@ -128,6 +155,7 @@ class History {
   std::vector<Id> ids_;
   std::map<std::string, size_t> by_name_;
   std::map<std::string, AccountFacts> accounts_;
+  std::vector<PastCut> cuts_;
   uint64_t committed_ = 0;
   uint64_t refused_ = 0;
   uint64_t conflicts_ = 0;

@@ -66,6 +66,8 @@ absl::Status ReadRecord(const HttpResponse& response, JsonValue record, Transact
     result->refusal = *refusal;
   } else if (status == "in_doubt") {
     result->state = TransactionState::kInDoubt;
+  } else if (status == "cancelled") {
+    result->state = TransactionState::kCancelled;
   } else if (status == "aborted") {
     result->state = TransactionState::kContended;
   } else {
@@ -98,6 +100,7 @@ absl::StatusOr<TransactionResult> ReadProblemAnswer(const HttpResponse& response
   } else if (std::optional<Outcome> refusal = RefusalOf(code); refusal.has_value()) {
     result.state = TransactionState::kRefused;
     result.refusal = *refusal;
+    result.unrecorded = !Member(problem, "recorded").has_value();
   } else {
     return Odd(response, "is no answer to a well-formed request");
   }

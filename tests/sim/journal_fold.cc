@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "absl/strings/str_cat.h"
+#include "base/level.h"
 #include "tests/sim/amounts.h"
 #include "txn/shard/placement.h"
 
@@ -43,6 +44,7 @@ bool IsAboutTheDoor(const TxnCommand& command) {
   return std::visit(
       [](const auto& one) {
         if constexpr (requires { one.of.key; }) return IsBookOfTheDoor(one.of.key.ledger);
+        if constexpr (requires { one.account.ledger; }) return IsBookOfTheDoor(one.account.ledger);
         if constexpr (requires { one.key.ledger; }) return IsBookOfTheDoor(one.key.ledger);
         return false;
       },
@@ -111,7 +113,8 @@ const Transaction* JournalFold::BodyOf(const Try& of) const {
   return body == bodies_.end() ? nullptr : &body->second;
 }
 
-void JournalFold::BeginEntry(ShardId shard, int64_t stamp_us, const std::vector<TxnCommand>& commands) {
+void JournalFold::BeginEntry(ShardId shard, int64_t stamp_us, const std::vector<TxnCommand>& commands,
+                             uint32_t level) {
   int64_t at = std::max(stamp_us, books_[shard.value].clock.value + 1);
   for (const TxnCommand& command : commands) {
     if (const auto* execute = std::get_if<ExecuteCommand>(&command)) {
@@ -126,7 +129,12 @@ void JournalFold::BeginEntry(ShardId shard, int64_t stamp_us, const std::vector<
   }
   ShardBooks& books = books_[shard.value];
   books.clock = LogTime{at};
+  if (level >= kLevelOfStrictOrder) books.strict_since = std::min(books.strict_since, books.clock);
   books.entries.push_back({books.commands, books.clock});
+}
+
+int64_t JournalFold::OrderOf(const std::string& account, const Effect& effect) const {
+  return IsStrict(ShardOf(account), committed_.at(effect.of).at) ? effect.voted : 0;
 }
 
 void JournalFold::Add(ShardId shard, LogIndex index, const TxnCommand& command, const Claim& claim) {

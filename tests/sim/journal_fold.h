@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -89,7 +90,8 @@ class JournalFold {
   JournalFold& operator=(const JournalFold&) = delete;
 
   /// The next entry of the shard's log begins: reckons its timestamp (rule 9). Without it no time is checked.
-  void BeginEntry(ShardId shard, int64_t stamp_us, const std::vector<TxnCommand>& commands);
+  void BeginEntry(ShardId shard, int64_t stamp_us, const std::vector<TxnCommand>& commands,
+                  uint32_t level = 1);
   /// Takes in the next command of the shard's log.
   void Add(ShardId shard, LogIndex index, const TxnCommand& command, const Claim& claim);
 
@@ -116,6 +118,16 @@ class JournalFold {
   /// As it was opened.
   const AccountSpec& SpecOf(const std::string& account) const { return accounts_.at(account).spec; }
 
+  /// What orders a line of the account among those of its commit time (transactions.md rule 20): the position of its vote, or 0 for a
+  /// line from before level 7.
+  int64_t OrderOf(const std::string& account, const Effect& effect) const;
+  /// Whether the shard followed level 7 at that time.
+  bool IsStrict(ShardId shard, LogTime at) const { return at >= books_[shard.value].strict_since; }
+  bool any_strict() const {
+    return std::ranges::any_of(books_,
+                               [](const ShardBooks& books) { return books.clock >= books.strict_since; });
+  }
+
   // Where the ledger has rules.
   const PeriodFold& periods() const { return periods_; }
   const PlanFold& plans() const { return plans_; }
@@ -124,7 +136,9 @@ class JournalFold {
   Date DateOf(const Carried& carried) const;
   struct Refusal {
     const Transaction* body;
-    bool known_at_home;  // false: it was decided without its body there
+    bool known_at_home;     // false: it was decided without its body there
+    std::string account{};  // whose balance declined it; empty: none did, or it is not certain which
+    int64_t voted = 0;      // in the log of that account
   };
   std::vector<Refusal> Refusals() const;
 
@@ -155,6 +169,7 @@ class JournalFold {
   struct ShardBooks {
     int64_t commands = 0;
     LogTime clock;
+    LogTime strict_since{INT64_MAX};
     std::vector<Moment> entries;  // each with the position before its first command
     std::map<TryNo, Moment> prepared;
     std::set<TryNo> resolved;            // before any Prepare
@@ -183,6 +198,8 @@ class JournalFold {
   void CheckRefusal(TryNo number, const Decision& decision) const;
   bool RefusalHolds(TryNo number, const Decision& decision) const;
   bool FollowUpCanFail(TryNo number, const Transfer& transfer, Outcome refusal) const;
+  bool OriginalIsUnfit(const Transfer& transfer) const;
+  std::string AccountAtFault(const Transaction& body, const Decision& decision) const;
   bool SettingsRefuse(TryNo number, const Transfer& transfer, Outcome refusal) const;
   bool ConditionCanFail(TryNo number, uint32_t transfer) const;
   bool LimitCanFail(TryNo number, const std::string& account, uint32_t transfer) const;

@@ -60,7 +60,7 @@ void JournalFold::Keep(const Carried& carried) {
   }
   if (ShardOf(transfer.debit_account) != carried.shard) return;
   if (IsAboutPlan(transfer.kind) || !transfer.extras->plan.empty())
-    Complain(plans_.Add(carried, periods_.days()));
+    Complain(plans_.Add(carried, periods_.days(), books_[carried.shard.value].strict_since));
   transfers_.try_emplace(carried.id, carried);
 }
 
@@ -68,7 +68,8 @@ void JournalFold::KeepRefusal(ShardId shard, const Try& of, const Decision& deci
   const Transaction* body = BodyOf(of);
   if (decision.kind != DecisionKind::kRefused || body == nullptr) return;
   const Transfer& first = body->transfers.front();
-  if (ShardOf(first.debit_account) == shard) plans_.Refused(first, books_[shard.value].commands);
+  if (ShardOf(first.debit_account) == shard)
+    plans_.Refused(first, decision.refusal, books_[shard.value].commands);
 }
 
 std::vector<JournalFold::Refusal> JournalFold::Refusals() const {
@@ -78,6 +79,11 @@ std::vector<JournalFold::Refusal> JournalFold::Refusals() const {
     if (decision.kind != DecisionKind::kRefused || body == bodies_.end()) continue;
     const ShardId home = ShardOfTransaction(ledger_, body->second.id, shards_);
     refusals.push_back({&body->second, !books_[home.value].resolved.contains(number)});
+    const std::string account = AccountAtFault(body->second, decision);
+    const Moment* vote = account.empty() ? nullptr : VoteOn(number, account);
+    if (vote == nullptr) continue;
+    refusals.back().account = account;
+    refusals.back().voted = vote->position;
   }
   return refusals;
 }
@@ -96,7 +102,8 @@ void JournalFold::CheckDays() const {
     const auto payment = transfers_.find(transfer.of);
     if (payment == transfers_.end() || payment->second.moved.posted != RefundFold::Paid(transfer))
       return fail_(absl::StrCat("refund ", id, " says of ", transfer.of, " what it did not move"));
-    if (days.NamedBy(transfer).value_or(kDateMax) < DateOf(payment->second))
+    const bool dated = days.NamedBy(transfer).has_value() || IsStrict(refund.shard, refund.voted.at);
+    if (dated && DateOf(refund) < DateOf(payment->second))
       fail_(absl::StrCat("refund ", id, " is dated before its payment"));
   }
 }
@@ -128,6 +135,9 @@ bool JournalFold::RefundCanFail(TryNo number, const Transfer& refund, const Deci
 bool JournalFold::PlanCanFail(TryNo number, const Transfer& transfer, Outcome refusal) const {
   const Moment* vote = VoteOn(number, transfer.debit_account);
   if (vote == nullptr) return false;
+  if (const auto plan = plans_.all().find(transfer.extras->plan);
+      plan != plans_.all().end() && refusal == Outcome::kDayIsOver)
+    return vote->at >= plan->second.until;
   if (refusal == Outcome::kDayIsOver)
     return vote->at >= periods_.days().Day(transfer.extras->execute_on.value_or(kDateMax)).end;
   const bool voids = transfer.kind == TransferKind::kCancel;

@@ -137,18 +137,42 @@ bool JournalFold::RefusalHolds(TryNo number, const Decision& decision) const {
       return GateCanRefuse(number, transfer, *decision.figures);
     case Outcome::kSpendingLimitExceeded:
       return SpendingCanFail(number, decision);
+    case Outcome::kNotPending:
+    case Outcome::kNotPosted:
+      return OriginalIsUnfit(transfer);
+    case Outcome::kDatedBeforePayment: {
+      const auto payment = transfers_.find(transfer.of);
+      return payment != transfers_.end() &&
+             periods_.days().NamedBy(transfer).value_or(kDateMax) < DateOf(payment->second);
+    }
     case Outcome::kCommitted:
     case Outcome::kDebitAccountNotFound:
     case Outcome::kCreditAccountNotFound:
     case Outcome::kAssetMismatch:
-    case Outcome::kNotPending:
-    case Outcome::kNotPosted:
     case Outcome::kAmountOverflow:
     case Outcome::kAccountNotEmpty:
-    case Outcome::kDatedBeforePayment:
       break;  // the clients give no reason for these, or they stand in no log
   }
   return false;
+}
+
+// Clients follow up only transfers of the right kind, but some do not wait to hear that those were committed.
+bool JournalFold::OriginalIsUnfit(const Transfer& transfer) const {
+  const std::string original = transfer.of.substr(0, transfer.of.find('~'));
+  return std::ranges::none_of(committed_, [&](const auto& one) { return one.second.id == original; });
+}
+
+std::string JournalFold::AccountAtFault(const Transaction& body, const Decision& decision) const {
+  const Transfer& transfer = body.transfers[decision.transfer];
+  if (decision.refusal == Outcome::kCreditLimitExceeded) return transfer.credit_account;
+  if (decision.refusal == Outcome::kConditionFailed && transfer.conditions.size() == 1)
+    return transfer.conditions.front().account;
+  if (decision.refusal == Outcome::kSpendingLimitExceeded && decision.figures->side.has_value())
+    return decision.figures->side == Side::kDebit ? transfer.debit_account : transfer.credit_account;
+  if (decision.refusal != Outcome::kInsufficientFunds) return "";
+  const bool either = transfer.amount_mode == AmountMode::kUpTo &&
+                      SpecOf(transfer.credit_account).limit == LimitRule::kCreditsMustNotExceedDebits;
+  return either ? "" : transfer.debit_account;
 }
 
 bool JournalFold::FollowUpCanFail(TryNo number, const Transfer& transfer, Outcome refusal) const {

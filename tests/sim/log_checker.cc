@@ -157,7 +157,7 @@ void LogChecker::Fold(Node& node, ShardId shard, LogIndex index) {
     }
     commands.push_back(*std::move(decoded));
   }
-  fold_.BeginEntry(shard, envelope->stamp_us, commands);
+  fold_.BeginEntry(shard, envelope->stamp_us, commands, envelope->level);
   for (const TxnCommand& command : commands) {
     ++commands_;
     fold_.Add(shard, index, command, claim);

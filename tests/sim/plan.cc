@@ -8,7 +8,8 @@ namespace {
 
 constexpr Profile kProfiles[] = {Profile::kChaos,  Profile::kCalm,  Profile::kDisk,    Profile::kNetwork,
                                  Profile::kDuel,   Profile::kRot,   Profile::kReads,   Profile::kCopies,
-                                 Profile::kAbsent, Profile::kHolds, Profile::kBatches, Profile::kDays};
+                                 Profile::kAbsent, Profile::kHolds, Profile::kBatches, Profile::kDays,
+                                 Profile::kSkew};
 
 /// On in `per_hundred` of 100 seeds, then every `low`..`high` seconds.
 int64_t DrawInterval(Random& random, uint64_t per_hundred, int64_t low_s, int64_t high_s) {
@@ -203,6 +204,25 @@ void DrawReads(Plan& plan, Random& random) {
   plan.tagged_amounts = true;
 }
 
+/// The slow shard may cast a transaction's last vote at a time before that of a read that has long begun (transactions.md rule 10b).
+void DrawSkew(Plan& plan, Random& random) {
+  plan.shards = 3 + static_cast<uint32_t>(random.Below(2));
+  plan.accounts = plan.hot_accounts = 4;
+  plan.clock_skew_us_max = random.Between(100'000, 700'000);
+  plan.network.delay_us_min = 150;
+  plan.network.delay_us_max = random.Between(600, 4'000);
+  plan.network.slow_shard = ShardId{static_cast<uint32_t>(random.Below(plan.shards))};
+  plan.network.slow_shard_us_max = random.Between(30'000, 250'000);
+  plan.clients = 8 + static_cast<uint32_t>(random.Below(8));
+  plan.burst_every_us = random.Chance(1, 2) ? random.Between(200'000, 800'000) : 0;
+  plan.dense_readers = 4 + static_cast<uint32_t>(random.Below(6));
+  plan.dense_read_every_us = random.Between(2'000, 20'000);
+  plan.tagged_amounts = true;
+  plan.client_timeout_us += 1'000'000;
+  plan.upgrade = plan.alters_state = plan.busy_account = false;
+  if (random.Chance(1, 4)) DrawProcessTrouble(plan, random);
+}
+
 /// From numbers of its own, so that what a seed does besides is as it was.
 void DrawMore(Plan& plan, uint64_t seed) {
   Random random(~seed);
@@ -241,7 +261,9 @@ void DrawScenes(Plan& plan, uint64_t seed) {
 /// Likewise.
 void DrawOldCopies(Plan& plan, const SimOptions& options) {
   Random random(~options.seed + 3);
-  if (options.profile == Profile::kCalm || options.profile == Profile::kAbsent) return;
+  if (options.profile == Profile::kCalm || options.profile == Profile::kAbsent ||
+      options.profile == Profile::kSkew)
+    return;
   plan.reboots_per_hundred = static_cast<uint32_t>(random.Below(100));
   const int64_t every_us = DrawInterval(random, 40, 2, 20);
   const bool protocol_helps =
@@ -263,6 +285,15 @@ void DrawWrongSource(Plan& plan, const SimOptions& options) {
   if (options.level < kLevelOfStrictOrder || plan.upgrade || plan.clock_jump_every_us == 0) return;
   Random random(~options.seed + 19);
   plan.wrong_source_every_us = DrawInterval(random, 50, 3, 20);
+}
+
+/// Likewise, and only from level 7 on.
+void DrawObservers(Plan& plan, const SimOptions& options) {
+  if (options.level < kLevelOfStrictOrder) return;
+  Random random(~options.seed + 17);
+  plan.snapshots_per_thousand = DrawRate(random, 40, 300);
+  plan.overviews_per_thousand = DrawRate(random, 60, 100);
+  if (!plan.upgrade) plan.cancels_per_thousand = DrawRate(random, 40, 100);
 }
 
 // Without a draw, so that what a seed does besides is as it was. In three of four seeds machines are far behind within a minute.
@@ -329,6 +360,9 @@ void DrawTrouble(Plan& plan, const SimOptions& options, Random& random) {
     case Profile::kDays:
       DrawDays(plan, random);
       break;
+    case Profile::kSkew:
+      DrawSkew(plan, random);
+      break;
   }
 }
 
@@ -360,6 +394,8 @@ std::string_view ProfileName(Profile profile) {
       return "batches";
     case Profile::kDays:
       return "days";
+    case Profile::kSkew:
+      return "skew";
   }
   return "?";
 }
@@ -390,6 +426,7 @@ Plan DrawPlan(const SimOptions& options, Random& random) {
   DrawTrouble(plan, options, random);
   DrawOldCopies(plan, options);
   DrawWrongSource(plan, options);
+  DrawObservers(plan, options);
   if (plan.nodes_per_data_centre > 1) {
     plan.move_every_us = DrawInterval(random, 60, 1, 10);
     plan.node_state_every_us = DrawInterval(random, 40, 2, 15);
@@ -399,7 +436,8 @@ Plan DrawPlan(const SimOptions& options, Random& random) {
   if (options.shards != 0) plan.shards = options.shards;
   plan.primary_shards = random.Chance(1, 4) ? 1 + static_cast<uint32_t>(random.Below(plan.shards)) : 0;
   // A state that is altered must be that of a shard with entries.
-  plan.together = options.seed % 16 == 5 && !plan.upgrade && !plan.alters_state;
+  plan.together =
+      options.seed % 16 == 5 && !plan.upgrade && !plan.alters_state && options.profile != Profile::kSkew;
   if (plan.day_us > 0) plan.together = options.seed % 4 == 0;
   return plan;
 }
@@ -448,6 +486,7 @@ std::string Plan::Describe() const {
   if (ingester_dies_per_thousand > 0)
     absl::StrAppend(&text, ", dies after ", ingester_dies_per_thousand, " of 1000 files");
   if (clock_skew_us_max > 0) absl::StrAppend(&text, ", skew ", clock_skew_us_max, " us");
+  if (network.slow_shard_us_max > 0) absl::StrAppend(&text, ", shard ", network.slow_shard.value, " slow");
   static constexpr const char* kLosses[] = {"", "a death", "an emptied disk", "a restored disk", "rot"};
   if (loss != Loss::kNone) {
     absl::StrAppend(&text, ", ", kLosses[static_cast<size_t>(loss)], " at ", loss_at_us / 1'000, " ms");

@@ -26,6 +26,7 @@ enum class Profile : uint8_t {
   kHolds,    // mostly holds, reversals and what needs exact balances, on few accounts, under crashes and cuts
   kBatches,  // clients send many transactions at once, new and known ones, under crashes and cuts
   kDays,     // business days of seconds: refunds in parts, dates, plans, closings, limits and search
+  kSkew,     // four accounts that many read, clocks that differ, and one shard whose commands are slow
 };
 std::string_view ProfileName(Profile profile);
 std::optional<Profile> ProfileFromName(std::string_view name);
@@ -126,7 +127,10 @@ struct Plan {
   /// Clients that do nothing but read the hot accounts, each read this long after the last one, anywhere.
   uint32_t dense_readers = 0;
   int64_t dense_read_every_us = 20'000;
-  bool tagged_amounts = false;  // tests/sim/amounts
+  uint32_t snapshots_per_thousand = 0;  // of the reads of an account
+  uint32_t overviews_per_thousand = 0;  // operations that also list the accounts or read the trial balance
+  uint32_t cancels_per_thousand = 0;    // bodies whose id somebody cancels meanwhile
+  bool tagged_amounts = false;          // tests/sim/amounts
   /// Clients begin what they do at moments so far apart, all at once; 0: whenever they like.
   int64_t burst_every_us = 0;
   int64_t barrier_every_us = 0;

@@ -16,7 +16,7 @@ auto Substance(const Transfer& t) {
 
 }  // namespace
 
-std::string PlanFold::Add(const Carried& carried, const BusinessDays& days) {
+std::string PlanFold::Add(const Carried& carried, const BusinessDays& days, LogTime strict_since) {
   const Transfer& transfer = carried.transfer();
   if (transfer.kind == TransferKind::kPlan) {
     const Date day = transfer.extras->execute_on.value_or(kDateMin);
@@ -37,16 +37,19 @@ std::string PlanFold::Add(const Carried& carried, const BusinessDays& days) {
   if (!pays) return "";
   if (carried.voted.at.value < plan.due_at.value + plan.hour_us * (transfer.extras->plan_try - 1))
     return absl::StrCat("plan ", name, " is carried out before its time, by ", carried.id);
+  if (carried.voted.at >= std::max(plan.until, strict_since))
+    return absl::StrCat("plan ", name, " is paid after its last day, by ", carried.id);
   if (Substance(transfer) != Substance(plan.transfer))
     return absl::StrCat(carried.id, " is another payment than was planned by ", name);
   return "";
 }
 
-void PlanFold::Refused(const Transfer& payment, int64_t position) {
+void PlanFold::Refused(const Transfer& payment, Outcome refusal, int64_t position) {
   const auto known = plans_.find(payment.extras->plan);
   if (known == plans_.end()) return;
   Planned& plan = known->second;
-  if (plan.due_at.value + plan.hour_us * payment.extras->plan_try >= plan.until.value)
+  if (refusal == Outcome::kDayIsOver ||
+      plan.due_at.value + plan.hour_us * payment.extras->plan_try >= plan.until.value)
     plan.last_try_refused = std::min(plan.last_try_refused, position);
 }
 

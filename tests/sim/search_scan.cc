@@ -14,8 +14,8 @@ bool Fits(const SearchFilters& filters, const Transfer& transfer, Amount amount)
   const std::string& follows = transfer.of.empty() ? transfer.extras->plan : transfer.of;
   const bool account = filters.account.empty() || filters.account == transfer.debit_account ||
                        filters.account == transfer.credit_account;
-  const bool sought = transfer.kind != TransferKind::kExpire && transfer.kind != TransferKind::kCancel;
-  return sought && account && (filters.follows.empty() || filters.follows == follows) &&
+  return transfer.kind != TransferKind::kExpire && account &&
+         (filters.follows.empty() || filters.follows == follows) &&
          amount >= filters.amount_min.value_or(0) && amount <= filters.amount_max.value_or(amount);
 }
 
@@ -24,11 +24,14 @@ std::map<std::string, bool> Scan(const JournalFold& fold, const SearchRequest& r
                                  const std::set<std::string>& refused_by_rest) {
   const SearchFilters& filters = request.filters;
   std::map<std::string, bool> ids;
+  const auto sought = [strict = fold.any_strict()](const Transfer& transfer) {
+    return strict || transfer.kind != TransferKind::kCancel;
+  };
   if (request.collection == Collection::kRefused) {
-    for (const auto& [body, known_at_home] : fold.Refusals()) {
+    for (const auto& [body, known_at_home, account, voted] : fold.Refusals()) {
       for (size_t i = 0; i < body->transfers.size(); ++i) {
         const Transfer& transfer = body->transfers[i];
-        if (Fits(filters, transfer, transfer.amount))
+        if (sought(transfer) && Fits(filters, transfer, transfer.amount))
           ids[NameOfTransfer(*body, i)] = known_at_home && refused_by_rest.contains(body->id);
       }
     }
@@ -39,7 +42,8 @@ std::map<std::string, bool> Scan(const JournalFold& fold, const SearchRequest& r
     const Date date = fold.DateOf(carried);
     const Amount amount = carried.moved.posted != 0 ? carried.moved.posted : transfer.amount;
     const bool dated = date >= filters.from.value_or(kDateMin) && date <= filters.until.value_or(kDateMax);
-    if (transfer.kind != TransferKind::kPlan && dated && Fits(filters, transfer, amount)) ids[id] = true;
+    if (transfer.kind != TransferKind::kPlan && sought(transfer) && dated && Fits(filters, transfer, amount))
+      ids[id] = true;
   }
   return ids;
 }

@@ -100,6 +100,12 @@ class Explanations {
   uint64_t steps_ = 0;
 };
 
+/// What a read lacks comes after `start`, and what it contains before `end`. They are one node unless it is a snapshot.
+struct Observer {
+  OrderGraph::Node start;
+  OrderGraph::Node end;
+};
+
 /// The part of the graph that belongs to one account.
 class AccountOrder {
  public:
@@ -125,7 +131,7 @@ class AccountOrder {
   }
 
   /// Places the read; not OK in words where nothing explains it.
-  std::string Place(OrderGraph::Node read, const Sums& seen, SerialVerdict* verdict) {
+  std::string Place(Observer read, const Sums& seen, SerialVerdict* verdict) {
     const std::vector<Explanations::Set>& sets = explanations_.Find(seen);
     if (explanations_.exhausted()) {
       ++verdict->reads_ambiguous;
@@ -143,17 +149,17 @@ class AccountOrder {
       first = std::min(first, set.count);
       last = std::max(last, set.extras.empty() ? set.count : set.extras.back() + 1);
     }
-    graph_.Before(after_[first], read);
-    graph_.Before(read, before_[last]);
+    graph_.Before(after_[first], read.end);
+    graph_.Before(read.start, before_[last]);
     for (size_t i = first; i < last; ++i) {
       auto saw = [i](const Explanations::Set& set) {
         return i < set.count || std::binary_search(set.extras.begin(), set.extras.end(), i);
       };
       OrderGraph::Node effect = operations_[effects_[i].operation];
       if (std::all_of(sets.begin(), sets.end(), saw)) {
-        graph_.Before(effect, read);
+        graph_.Before(effect, read.end);
       } else if (std::none_of(sets.begin(), sets.end(), saw)) {
-        graph_.Before(read, effect);
+        graph_.Before(read.start, effect);
       }
     }
     return "";
@@ -174,6 +180,44 @@ class AccountOrder {
   std::vector<OrderGraph::Node> before_;
 };
 
+/// The part of the graph that orders cuts against commit times.
+class CommitOrder {
+ public:
+  CommitOrder(OrderGraph& graph, const SerialHistory& history,
+              const std::vector<OrderGraph::Node>& operations)
+      : graph_(graph) {
+    for (size_t i = 0; i < operations.size(); ++i) {
+      if (history.operations[i].committed_at != 0)
+        commits_.emplace_back(history.operations[i].committed_at, operations[i]);
+    }
+    std::ranges::sort(commits_);
+    for (size_t k = 0; k <= commits_.size(); ++k) {
+      after_.push_back(graph.AddJoint("within the cut"));
+      before_.push_back(graph.AddJoint("beyond the cut"));
+      if (k == 0) continue;
+      graph.Before(after_[k - 1], after_[k]);
+      graph.Before(before_[k - 1], before_[k]);
+      graph.Before(commits_[k - 1].second, after_[k]);
+      graph.Before(before_[k - 1], commits_[k - 1].second);
+    }
+  }
+
+  void Place(Observer cut, int64_t at) {
+    const auto within =
+        static_cast<size_t>(std::ranges::upper_bound(commits_, at, {}, &Commit::first) - commits_.begin());
+    graph_.Before(after_[within], cut.end);
+    graph_.Before(cut.start, before_[within]);
+  }
+
+ private:
+  using Commit = std::pair<int64_t, OrderGraph::Node>;
+
+  OrderGraph& graph_;
+  std::vector<Commit> commits_;
+  std::vector<OrderGraph::Node> after_;
+  std::vector<OrderGraph::Node> before_;
+};
+
 }  // namespace
 
 SerialVerdict CheckSerializable(const SerialHistory& history) {
@@ -181,13 +225,20 @@ SerialVerdict CheckSerializable(const SerialHistory& history) {
   OrderGraph graph;
   std::vector<OrderGraph::Node> operations;
   IntervalLine time("real time");
-  for (const SerialHistory::Operation& operation : history.operations) {
-    OrderGraph::Node node = graph.AddOperation(operation.name);
-    operations.push_back(node);
+  const auto add = [&](const SerialHistory::Operation& operation) {
+    const OrderGraph::Node node = graph.AddOperation(operation.name);
     time.Begins(node, operation.invoked_us);
     if (operation.responded_us.has_value()) time.Ends(node, *operation.responded_us);
+    return node;
+  };
+  for (const SerialHistory::Operation& operation : history.operations) operations.push_back(add(operation));
+  const auto snapshot = [&](size_t operation) {
+    return Observer{operations[operation], add(history.operations[operation])};
+  };
+  if (!history.cuts.empty()) {
+    CommitOrder commits(graph, history, operations);
+    for (const SerialHistory::Cut& cut : history.cuts) commits.Place(snapshot(cut.operation), cut.at);
   }
-  time.AddTo(graph);
 
   static const std::vector<Effect> kNoEffects;
   std::map<std::string, std::vector<const SerialHistory::Read*>> reads;
@@ -198,14 +249,16 @@ SerialVerdict CheckSerializable(const SerialHistory& history) {
     AccountOrder order(graph, account, effects == history.effects.end() ? kNoEffects : effects->second,
                        operations);
     for (const SerialHistory::Read* read : of_account) {
-      std::string unexplained =
-          order.Place(operations[read->operation], {read->debits, read->credits}, &verdict);
+      const OrderGraph::Node node = operations[read->operation];
+      const Observer observer = read->snapshot ? snapshot(read->operation) : Observer{node, node};
+      std::string unexplained = order.Place(observer, {read->debits, read->credits}, &verdict);
       if (unexplained.empty()) continue;
       verdict.failure =
           absl::StrCat(history.operations[read->operation].name, " of ", account, " shows ", unexplained);
       return verdict;
     }
   }
+  time.AddTo(graph);
   std::string cycle = graph.FindCycle();
   if (!cycle.empty()) verdict.failure = absl::StrCat("no order explains what was seen: ", cycle);
   return verdict;

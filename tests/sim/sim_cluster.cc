@@ -127,6 +127,13 @@ void SimCluster::CheckLevel(uint32_t number) {
     on_failure(absl::StrCat("machine ", number, " wrote a level that no entry has put in force"));
 }
 
+bool SimCluster::MayReadByOldRules() {
+  for (uint32_t machine = 1; plan_.upgrade && machine <= size(); ++machine) {
+    if (serving(machine) && node(machine)->registrar().directory().level < kLevelOfStrictOrder) return true;
+  }
+  return false;
+}
+
 uint32_t SimCluster::LevelForNext(uint32_t number) {
   if (!plan_.upgrade) return plan_.level;
   // An operator installs what the disk and the cluster ask for.

@@ -88,6 +88,10 @@ class SimCluster {
   bool JournalsWhole();
   /// All machines serve, and each shard could lose any one of them.
   bool IsSound();
+  /// It was created at level 7 or above.
+  bool began_strict() const { return !plan_.upgrade && plan_.level >= kLevelOfStrictOrder; }
+  /// An upgrade is under way, and a node that serves may still read by the rules of before level 7.
+  bool MayReadByOldRules();
   /// Null: no process runs.
   Node* node(uint32_t machine);
   /// It accepts requests: it has recovered and its incarnation is durable.

@@ -495,6 +495,20 @@ void SimTransport::SetPeers(std::vector<PeerAddress> peers) {
   }
 }
 
+void SimTransport::Send(ReplicaId to, PeerMessage message) {
+  const NetworkProfile& profile = network_->profile_;
+  const auto* commands = std::get_if<ForwardedCommands>(&message);
+  if (profile.slow_shard_us_max == 0 || commands == nullptr || commands->shard != profile.slow_shard) {
+    queued_[to.value].push_back(std::move(message));
+    return;
+  }
+  const int64_t delay_us = network_->random_.Between(0, profile.slow_shard_us_max);
+  strand_.After(absl::Microseconds(delay_us), [this, to, late = std::move(message)]() mutable {
+    queued_[to.value].push_back(std::move(late));
+    Flush();
+  });
+}
+
 void SimTransport::Flush() {
   for (auto& [peer, messages] : queued_) {
     if (messages.empty()) continue;

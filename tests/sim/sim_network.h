@@ -28,6 +28,9 @@ struct NetworkProfile {
   int64_t idle_us_max = 2'000'000;  // silence after which a connection is given up
   int64_t reconnect_us_min = 20'000;
   int64_t reconnect_us_max = 300'000;
+  /// Commands for this shard wait up to so long before they leave for its owner; 0: they do not.
+  ShardId slow_shard{};
+  int64_t slow_shard_us_max = 0;
 };
 
 class SimTransport;
@@ -174,7 +177,7 @@ class SimTransport : public Transport {
   /// Its machine finds itself in another world: all connections are lost, and those who are there are its peers.
   void MoveTo(SimNetwork& network);
 
-  void Send(ReplicaId to, PeerMessage message) override { queued_[to.value].push_back(std::move(message)); }
+  void Send(ReplicaId to, PeerMessage message) override;
   void Flush() override;
   bool IsUp(ReplicaId peer) const override { return network_->SeesUp(strand_.node(), peer.value); }
   void SetPeers(std::vector<PeerAddress> peers) override;

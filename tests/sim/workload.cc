@@ -127,7 +127,7 @@ void Workload::Look(uint32_t machine) { tasks_.Spawn(LookAt(machine)); }
 
 Task<void> Workload::LookAt(uint32_t machine) {
   for (;;) {
-    absl::StatusOr<absl::StatusOr<AccountPage>> page = co_await calls_.ListAccounts(machine, kLedger);
+    absl::StatusOr<absl::StatusOr<AccountPage>> page = co_await calls_.ListAccounts(machine, kLedger, 1);
     bool seen = page.ok() && page->ok();
     if (seen) break;
     co_await SleepFor(strand_, absl::Milliseconds(100));
@@ -185,6 +185,7 @@ Task<void> Workload::OneOperation(uint32_t home) {
     (void)answered;
     if (random_.Chance(1, 4)) co_await ReadSomeTransaction(home);
   }
+  if (Sometimes(plan_.overviews_per_thousand)) tasks_.Spawn(ReadAnOverview(OtherMachine(0)));
   if (random_.Chance(plan_.duplicates_per_thousand, 1000) && history_.ids() > 0) {
     co_await Drive(home, AnyKnownBody());
   } else if (random_.Chance(plan_.other_bodies_per_thousand, 1000) && history_.ids() > 0) {
@@ -235,6 +236,7 @@ Task<void> Workload::SendBatch(uint32_t home) {
 Task<void> Workload::Drive(uint32_t home, History::BodyId body) {
   std::string token;
   uint32_t machine = home;
+  if (ready_ && Sometimes(plan_.cancels_per_thousand)) tasks_.Spawn(Cancel(body));
   for (uint32_t tries = 0;; ++tries) {
     if (!finishing_ && ready_ && random_.Chance(plan_.clients_die_per_thousand, 1000)) break;
     Fate fate = co_await OneTry(machine, body, &token);
@@ -255,7 +257,7 @@ Task<Workload::Fate> Workload::OneTry(uint32_t machine, History::BodyId body, st
     absl::StatusOr<absl::StatusOr<TransferRead>> read =
         co_await calls_.ReadTransaction(machine, history_.BodyOf(body), *token);
     token->clear();
-    bool told = read.ok() && read->ok() && (*read)->transaction == history_.BodyOf(body);
+    bool told = read.ok() && read->ok() && IsMadeOf((*read)->transaction, history_.BodyOf(body));
     if (!told) co_return Fate::kUndecided;
     co_return NoteResult(body, (*read)->result, token);
   }
@@ -287,6 +289,8 @@ Workload::Fate Workload::NoteResult(History::BodyId body, const TransactionResul
       history_.ToldNothing(body, result);
       // Some take it for an answer.
       return ready_ && random_.Chance(1, 4) ? Fate::kEnded : Fate::kUndecided;
+    case TransactionState::kCancelled:
+      break;  // only a read tells it, without a body
   }
   return Fate::kUndecided;
 }
@@ -294,9 +298,11 @@ Workload::Fate Workload::NoteResult(History::BodyId body, const TransactionResul
 Task<bool> Workload::ReadAnAccount(uint32_t machine, std::string account) {
   LedgerKey key{kLedger, std::move(account)};
   int64_t began_us = cluster_.scheduler().now_us();
-  absl::StatusOr<absl::StatusOr<AccountRead>> read = co_await calls_.ReadAccount(machine, key);
+  const ReadMode mode = Sometimes(plan_.snapshots_per_thousand) ? ReadMode::kSnapshot : ReadMode::kStrong;
+  const ReadMode at_first = Promised(mode);
+  absl::StatusOr<absl::StatusOr<AccountRead>> read = co_await calls_.ReadAccount(machine, key, mode);
   bool told = read.ok() && read->ok();
-  if (told) history_.Read(key.id, began_us, cluster_.scheduler().now_us(), **read);
+  if (told) history_.Read(key.id, began_us, cluster_.scheduler().now_us(), **read, Promised(at_first));
   co_return told;
 }
 

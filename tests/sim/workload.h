@@ -70,6 +70,16 @@ class Workload {
   Task<void> ReadSomeTransaction(uint32_t home);
   Task<void> LookAt(uint32_t machine);
 
+  // tests/sim/workload_observers.cc
+  /// Draws nothing at a rate of 0, so that seeds of lower levels keep their course.
+  bool Sometimes(uint32_t per_thousand) { return per_thousand > 0 && random_.Chance(per_thousand, 1000); }
+  /// What a read in this mode may be held to at the moment.
+  ReadMode Promised(ReadMode mode) { return cluster_.MayReadByOldRules() ? ReadMode::kSnapshot : mode; }
+  /// The list of accounts, or the trial balance.
+  Task<void> ReadAnOverview(uint32_t machine);
+  /// Races with the requests for the body.
+  Task<void> Cancel(History::BodyId body);
+
   // tests/sim/workload_follow_ups.cc
   enum class Rest : uint8_t { kReleased, kHeld };
   Task<void> RicherOperation(uint32_t home);

@@ -21,12 +21,15 @@ constexpr absl::Duration kPatience = absl::Seconds(3);
 struct Distance {
   uint32_t nodes_per_data_centre;
   int one_way_ms;
+  uint32_t level = 1;
 };
 
 /// Payers on all shards, each of which pays the shop again as soon as it was answered, through any data centre.
 class BusyReads : public testing::TestWithParam<Distance> {
  protected:
-  BusyReads() : cluster_(1, GetParam().nodes_per_data_centre) {
+  BusyReads()
+      : cluster_(1, GetParam().nodes_per_data_centre, ShellCluster::Founders::kAll, ShellCluster::kShards, {},
+                 GetParam().level) {
     cluster_.Open(kShop, LimitRule::kNone);
     for (int i = 0; i < kPayers; ++i) {
       payers_.push_back(AccountOn(ShardId{static_cast<uint32_t>(i) % ShellCluster::kShards}, 1 + i));
@@ -76,10 +79,12 @@ class BusyReads : public testing::TestWithParam<Distance> {
   uint64_t acknowledged_ = 0;
 };
 INSTANTIATE_TEST_SUITE_P(Distances, BusyReads,
-                         testing::Values(Distance{1, 5}, Distance{1, 20}, Distance{1, 75}, Distance{2, 20}),
+                         testing::Values(Distance{1, 5}, Distance{1, 20}, Distance{1, 75}, Distance{2, 20},
+                                         Distance{1, 5, kLevelMax}, Distance{1, 75, kLevelMax},
+                                         Distance{2, 20, kLevelMax}),
                          [](const auto& info) {
                            return absl::StrCat(info.param.one_way_ms, "ms", info.param.nodes_per_data_centre,
-                                               "Nodes");
+                                               "NodesLevel", info.param.level);
                          });
 
 TEST_P(BusyReads, OfTheBalanceEnd) {
@@ -90,7 +95,9 @@ TEST_P(BusyReads, OfTheBalanceEnd) {
         },
         [](const AccountRead& read) { return static_cast<uint64_t>(read.account->totals.credits_posted); });
   }
-  EXPECT_GT(cluster_.Hits("txn.read_again") + cluster_.Hits("txn.read_left_out_later"), 0u);
+  EXPECT_GT(cluster_.Hits("txn.read_again") + cluster_.Hits("txn.read_left_out_later") +
+                cluster_.Hits("txn.strong_read_of_doubt"),
+            0u);
 }
 
 TEST_P(BusyReads, OfAListOfAccountsEnd) {

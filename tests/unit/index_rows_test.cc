@@ -122,8 +122,16 @@ TEST_F(WordIndex, AMissingRowIsNoShorterAnswer) {
 TEST(Words, OfAReferenceAreSmallAndEndAtPunctuation) {
   EXPECT_EQ(WordsOfText("INV-2026/77, Müller—ÄPFEL Счёт"),
             (Words{"inv", "2026", "77", "müller", "äpfel", "счёт"}));
-  EXPECT_EQ(WordsOfText(std::string(40, 'A')), Words{std::string(32, 'a')});
+  EXPECT_EQ(WordsOfText(std::string(40, 'A'), kLevelOfAccess), Words{std::string(32, 'a')});
   EXPECT_TRUE(WordsOfText(" -- ").empty());
+}
+
+TEST(Words, HaveAnyLengthAndAreFoldedInAllOfUnicode) {
+  EXPECT_EQ(WordsOfText(std::string(40, 'A')), Words{std::string(40, 'a')});
+  EXPECT_EQ(WordsOfText("ȘTEFAN TIỀN ΊΔΙΟΣ Straße İSTANBUL"),
+            WordsOfText("ștefan tiền ίδιος STRASSE istanbul"));
+  EXPECT_EQ(WordsOfText("№5582 €12 ＡＢ"), (Words{"5582", "12", "ab"}));
+  EXPECT_EQ(WordsOfText("Mu\u0308ller"), Words{"müller"});
 }
 
 TEST(DayIndex, SumsAndLinesAreThoseOfAScanAtAnyCut) {

@@ -29,10 +29,15 @@ class Told {
     history_.effects[account].push_back({operation, voted, done, amount, 0});
     return *this;
   }
-  void Read(const std::string& name, int64_t began, int64_t ended, const std::string& account,
-            Amount debits) {
-    history_.reads.push_back({history_.operations.size(), account, debits, 0});
+  void Read(const std::string& name, int64_t began, int64_t ended, const std::string& account, Amount debits,
+            bool snapshot = false) {
+    history_.reads.push_back({history_.operations.size(), account, debits, 0, snapshot});
     history_.operations.push_back({name, began, ended});
+  }
+  void CommittedAt(size_t operation, int64_t at) { history_.operations[operation].committed_at = at; }
+  void Cut(int64_t began, int64_t ended, int64_t at) {
+    history_.cuts.push_back({history_.operations.size(), at});
+    history_.operations.push_back({"a cut", began, ended});
   }
   SerialVerdict Check() const { return CheckSerializable(history_); }
 
@@ -60,6 +65,43 @@ TEST(Serializable, AnAnswerMayNotPrecedeTheQuestionOfWhatTheLogPutsBefore) {
   size_t later = told.Transaction("later", 20, 30);
   told.Debit(later, "a", 1, 2, 7).Debit(earlier, "a", 3, 4, 5);
   EXPECT_THAT(told.Check().failure, HasSubstr("no order"));
+}
+
+// T is in doubt on a while X commits there, and a decline on b then finds nothing of T.
+Told WithDeclineBetween() {
+  Told told;
+  const size_t t = told.Transaction("T", 0, 100);
+  const size_t x = told.Transaction("X", 20, 30);
+  const size_t decline = told.Transaction("decline", 40, 50);
+  told.Debit(x, "a", 2, 2, 7).Debit(t, "a", 1, 3, 5);
+  told.Debit(decline, "b", 1, 1, 0).Debit(t, "b", 2, 3, 5);
+  return told;
+}
+
+TEST(Serializable, ADeclineOrdersWhatAStrongReadMayCount) {
+  Told told = WithDeclineBetween();
+  told.Read("T without X", 10, 90, "a", 5);
+  EXPECT_THAT(told.Check().failure, HasSubstr("decline"));
+}
+
+TEST(Serializable, ASnapshotNeedNotBeOfOneInstant) {
+  Told told = WithDeclineBetween();
+  told.Read("T without X", 10, 90, "a", 5, true);
+  EXPECT_THAT(told.Check().failure, IsEmpty());
+  told.Read("without X, which was acknowledged", 35, 90, "a", 5, true);
+  EXPECT_THAT(told.Check().failure, HasSubstr("no order"));
+}
+
+TEST(Serializable, ACutContainsWhatAnEarlierReadSaw) {
+  Told told;
+  const size_t unanswered = told.Transaction("unanswered", 0, std::nullopt);
+  told.Debit(unanswered, "a", 1, 2, 5).CommittedAt(unanswered, 1'000);
+  told.Read("early", 10, 20, "a", 5);
+  told.Cut(15, 25, 999);
+  told.Cut(30, 40, 1'000);
+  EXPECT_THAT(told.Check().failure, IsEmpty());
+  told.Cut(30, 40, 999);
+  EXPECT_THAT(told.Check().failure, HasSubstr("beyond the cut"));
 }
 
 TEST(Serializable, TwoThatOverlapInTheLogMayBePostedInAnyOrder) {

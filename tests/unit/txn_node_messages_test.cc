@@ -370,7 +370,7 @@ TEST(NodeMessages, WhatBreaksABoundIsRefused) {
   auto question = [](Message& m) { return m.mutable_items(2)->mutable_question(); };
   EXPECT_TRUE(refused([&](Message& m) { question(m)->set_within_us(limits::kRequestTimeoutMaxUs + 1); }));
   EXPECT_TRUE(refused([&](Message& m) { question(m)->clear_account(); }));
-  EXPECT_TRUE(refused([&](Message& m) { question(m)->mutable_account()->set_mode(2); }));
+  EXPECT_TRUE(refused([&](Message& m) { question(m)->mutable_account()->set_mode(3); }));
   EXPECT_TRUE(refused([&](Message& m) { question(m)->mutable_account()->set_key("alice"); }));
 }
 

@@ -30,11 +30,12 @@ sim::DiskProfile Disk() {
 }  // namespace
 
 ShellCluster::ShellCluster(uint64_t seed, uint32_t nodes_per_dc, Founders founders, uint32_t shards,
-                           std::vector<ShardRouting> routing)
+                           std::vector<ShardRouting> routing, uint32_t level)
     : nodes_per_dc_(nodes_per_dc),
       founders_(founders),
       shards_(shards),
       routing_(std::move(routing)),
+      level_(level),
       marks_(seed),
       network_(scheduler_, Network(), kDataCentres * nodes_per_dc, seed),
       random_(seed) {
@@ -86,6 +87,7 @@ NodeOptions ShellCluster::OptionsOf(uint32_t id) {
   options.shards = shards_;
   options.routing = routing_;
   options.genesis = Sha256("genesis");
+  options.creation.level = level_;
   if (founders_ == Founders::kOnePerDataCentre) {
     for (uint16_t member = 1; member <= kDataCentres; ++member) {
       options.members.push_back(ReplicaId{member});

@@ -32,7 +32,12 @@ class ShellCluster {
   /// what a living one knows.
   enum class Founders : uint8_t { kAll, kOnePerDataCentre };
   explicit ShellCluster(uint64_t seed = 1, uint32_t nodes_per_dc = 1, Founders founders = Founders::kAll,
-                        uint32_t shards = kShards, std::vector<ShardRouting> routing = {});
+                        uint32_t shards = kShards, std::vector<ShardRouting> routing = {},
+                        uint32_t level = 1);
+  /// A cluster that is created at the newest format level, not at the first.
+  static ShellCluster Newest(uint32_t nodes_per_dc = 1) {
+    return ShellCluster(1, nodes_per_dc, Founders::kAll, kShards, {}, kLevelMax);
+  }
   ~ShellCluster();
 
   uint32_t nodes() const { return kDataCentres * nodes_per_dc_; }
@@ -94,6 +99,14 @@ class ShellCluster {
   /// From now on each message between nodes takes `one_way` and each sync of a living node's disk `sync`, neither more nor less.
   void FixTimes(absl::Duration one_way, absl::Duration sync);
 
+  /// Runs the world until `start` has called back with its answer.
+  template <class Answer, class Start>
+  absl::StatusOr<Answer> Await(Start start) {
+    std::optional<absl::StatusOr<Answer>> answer;
+    start([&answer](absl::StatusOr<Answer> given) { answer = std::move(given); });
+    RunUntil([&] { return answer.has_value(); });
+    return std::move(answer).value_or(absl::InternalError("the call was never answered"));
+  }
   Deadline In(uint32_t id, absl::Duration time) { return DeadlineAfter(clock(id), time); }
   void Open(std::string id, LimitRule limit = LimitRule::kDebitsMustNotExceedCredits,
             std::string asset = "USD/2");
@@ -149,6 +162,7 @@ class ShellCluster {
   Founders founders_;
   uint32_t shards_;
   std::vector<ShardRouting> routing_;
+  uint32_t level_;
   Marks marks_;
   sim::Scheduler scheduler_;
   sim::SimNetwork network_;

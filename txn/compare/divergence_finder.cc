@@ -43,6 +43,7 @@ struct TouchedKeys {
   void operator()(const SetRulesCommand& c) const { AddKey(KeyText(c.ledger, ""), keys); }
   void operator()(const OpenAccountCommand& c) const { AddKey(KeyText(c.key.ledger, c.key.id), keys); }
   void operator()(const ChangeAccountCommand& c) const { AddKey(KeyText(c.key.ledger, c.key.id), keys); }
+  void operator()(const FenceCommand& c) const { AddKey(KeyText(c.account.ledger, c.account.id), keys); }
 
   void AddAccounts(const Transaction& body) const {
     for (const Transfer& transfer : body.transfers) {

@@ -52,7 +52,7 @@ struct SearchQuestion {
 };
 struct SearchHit {
   uint64_t number = 0;
-  std::string id;     // of the transaction, or of the account
+  std::string id;     // of the transaction, or of the account; "{id}/{ledger}" if another ledger owns it
   uint64_t part = 0;  // the number of the transfer, or the version of the account
   LogTime at;
 };

@@ -19,6 +19,8 @@ struct RulesRequest {
   std::optional<Calendar> calendar{};  // days that are closed keep their times
   std::optional<SearchRules> search{};
   bool only_first = false;  // nothing is changed where the ledger has rules already
+  std::optional<uint64_t>
+      made_of{};  // the version that the change was computed from: with another one it is kAborted
 };
 
 struct CloseRequest {
@@ -67,6 +69,8 @@ struct DaysRequest {
   std::string account{};  // kAccount: its id; kAccounts: the beginning of theirs...
   std::string after{};    // ...which are above this
   size_t limit = 1;
+  uint64_t edition =
+      0;  // of the calendar, as the first page named it: with another one it is kAlreadyExists. 0: any
 };
 struct DatedAccount {
   std::string id;
@@ -81,7 +85,8 @@ struct DaysPage {
   std::vector<DatedAccount> accounts;  // by id; a page may be short though there is more
   std::vector<AssetBalances> assets;
   bool has_more = false;
-  std::string next;  // `after` of the next page
+  std::string next;      // `after` of the next page
+  uint64_t edition = 0;  // of the calendar
 };
 
 /// A statement by business day: ordered by day, then as one by booking; the totals of a line are those in this order.
@@ -98,10 +103,12 @@ struct DayLinesRequest {
   LogTime cut{};                 // as in DaysRequest; later pages name that of the first
   std::optional<Place> after{};  // the last line of the page before
   size_t limit = 1;
+  uint64_t edition = 0;  // as in DaysRequest
 };
 struct DayLinesPage {
   StatementPage page;  // `closed_until` is the cut
   bool is_final = false;
+  uint64_t edition = 0;  // of the calendar
 };
 
 /// What is searched among. Part of rows on disk: numbers are stable.
@@ -151,6 +158,7 @@ struct HoldsRequest {
   std::string account;
   LedgerKey after{};  // the last hold of the page before
   size_t limit = 1;
+  ReadMode mode = ReadMode::kStrong;
 };
 struct OpenHold {
   LedgerKey key;

@@ -136,6 +136,13 @@ class LedgerService {
     done(Lacking());
   }
 
+  /// From level 7 on. Ends the id for good, unless it has an outcome, and answers as `ReadTransaction` does then: kCancelled, that outcome, or
+  /// kInDoubt where it is not known in time.
+  /// Errors: kUnavailable, kDeadlineExceeded  the id may or may not be cancelled
+  virtual void CancelTransaction(LedgerKey /*key*/, Deadline /*deadline*/, DoneOr<TransferRead> done) {
+    done(Lacking());
+  }
+
   /// `indexes`: per shard, an index whose digests are wanted; may be empty.
   virtual void Report(std::vector<LogIndex> indexes, Done<NodeReport> done) = 0;
   /// By shard, how the states of all its members compare now, wherever they are; who does not answer was compared at index 0.

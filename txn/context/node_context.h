@@ -93,6 +93,9 @@ class NodeContext {
   /// Only of a shard whose state is here; after each wait that must be asked again.
   ShardMachine& machine(ShardId shard) { return *machines_[shard.value]; }
   uint32_t shards() const { return options_.shards; }
+  /// The format level that is in force in the cluster, as far as this node has heard.
+  uint32_t level() const { return replica_.level(); }
+  bool strict() const { return level() >= kLevelOfStrictOrder; }
   std::vector<ShardId> HostedShards() const;
   void set_answerer(ShardAnswerer* answerer) { answerer_ = answerer; }
   /// Asks a shard, wherever it is hosted: see AskShard.

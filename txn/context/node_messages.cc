@@ -107,12 +107,12 @@ constexpr Side Last(const Side*) { return Side::kCredit; }
 constexpr Collection Last(const Collection*) { return Collection::kAccounts; }
 constexpr VoteKind Last(const VoteKind*) { return VoteKind::kFinished; }
 constexpr Freshness Last(const Freshness*) { return Freshness::kBarrier; }
-constexpr ReadMode Last(const ReadMode*) { return ReadMode::kLocal; }
+constexpr ReadMode Last(const ReadMode*) { return ReadMode::kSnapshot; }
 constexpr LineOrder Last(const LineOrder*) { return LineOrder::kNewestFirst; }
-constexpr LookupKind Last(const LookupKind*) { return LookupKind::kOpenHolds; }
+constexpr LookupKind Last(const LookupKind*) { return LookupKind::kOpenPlans; }
 constexpr OpenStatus Last(const OpenStatus*) { return OpenStatus::kExistsWithOtherFields; }
 constexpr ChangeStatus Last(const ChangeStatus*) { return ChangeStatus::kInDoubt; }
-constexpr TransactionState Last(const TransactionState*) { return TransactionState::kOverloaded; }
+constexpr TransactionState Last(const TransactionState*) { return TransactionState::kCancelled; }
 constexpr ToldVote::Why Last(const ToldVote::Why*) { return ToldVote::Why::kRefused; }
 constexpr EventsRequest::Start Last(const EventsRequest::Start*) { return EventsRequest::Start::kPositions; }
 constexpr OutboxQuestion::Step Last(const OutboxQuestion::Step*) { return OutboxQuestion::Step::kTake; }
@@ -334,7 +334,20 @@ struct Messages {
   static bool Both(Wire<wire::StatementAnswer>& w, Of<StatementPage>& m) {
     return FIELD(spec, m.spec) && LIST(lines, m.lines, limits::kPageItemsMax) &&
            FIELD(has_more, m.has_more) && FIELD(closed_until, m.closed_until) &&
-           FIELD(staleness_us, m.staleness_us) && (!m.has_more || !m.lines.empty());
+           FIELD(staleness_us, m.staleness_us) && (!m.has_more || !m.lines.empty()) && Ledgers(w, m.lines);
+  }
+
+  /// Beside the lines, since releases before level 7 take no more bytes in one.
+  static bool Ledgers(Wire<wire::StatementAnswer>& w, Of<std::vector<StatementLine>>& lines) {
+    if constexpr (kWrites) {
+      for (const StatementLine& line : lines) w.add_ledgers(line.ledger);
+      return true;
+    } else {
+      if (w.ledgers().empty()) return true;
+      if (static_cast<size_t>(w.ledgers_size()) != lines.size()) return false;
+      for (size_t i = 0; i < lines.size(); ++i) lines[i].ledger = w.ledgers(static_cast<int>(i));
+      return std::ranges::all_of(w.ledgers(), IsPartOfLedger);
+    }
   }
 
   static bool Both(Wire<wire::OutboxPosition>& w, Of<QueuePosition>& m) {
@@ -344,8 +357,9 @@ struct Messages {
     return FIELD(shard, m.shard) && FIELD(ledger, m.ledger) && FIELD(start, m.start) &&
            MESSAGE(from, m.from) && FIELD(limit, m.limit) && FIELD(types, m.filter.types) &&
            FIELD(account, m.filter.account) && FIELD(step, m.step) && FIELD(after, m.after) &&
-           FIELD(until, m.until) && FIELD(if_ahead, m.if_ahead) && IsPartOfId(m.filter.account) &&
-           !m.ledger.empty() && IsPartOfLedger(m.ledger) && IsPageSize(m.limit);
+           FIELD(until, m.until) && FIELD(cross_ledger, m.filter.cross_ledger) &&
+           FIELD(if_ahead, m.if_ahead) && IsPartOfId(m.filter.account) && !m.ledger.empty() &&
+           IsPartOfLedger(m.ledger) && IsPageSize(m.limit);
   }
   static bool Both(Wire<wire::OutboxEvent>& w, Of<CommittedEvent>& m) {
     return MESSAGE(at, m.at) && FIELD(committed_at, m.committed_at) && FIELD(notice, m.notice) &&
@@ -365,7 +379,8 @@ struct Messages {
            FIELD(base, m.base);
   }
   static bool Both(Wire<wire::ChangeAccountAnswer>& w, Of<ChangeAccountResult>& m) {
-    return FIELD(status, m.status) && FIELD(refusal, m.refusal) && FIELD(account, m.account);
+    return FIELD(status, m.status) && FIELD(refusal, m.refusal) && FIELD(account, m.account) &&
+           FIELD(open_plan, m.open_plan);
   }
 
   static bool Both(Wire<wire::FollowUpsQuestion>& w, Of<FollowUpsQuestion>& m) {
@@ -484,7 +499,7 @@ struct Messages {
   }
   static bool Both(Wire<wire::SearchHit>& w, Of<SearchHit>& m) {
     return FIELD(number, m.number) && FIELD(id, m.id) && FIELD(part, m.part) && FIELD(at, m.at) &&
-           IsPrintable(m.id, limits::kTransactionIdBytesMax);
+           IsPrintable(m.id, limits::kTransactionIdBytesMax + 1 + limits::kLedgerBytesMax);
   }
   static bool Both(Wire<wire::SearchAnswer>& w, Of<SearchAnswer>& m) {
     return FIELD(edition, m.edition) && MESSAGES(hits, m.hits, limits::kPageItemsMax) &&
@@ -493,8 +508,8 @@ struct Messages {
 
   static bool Both(Wire<wire::HoldsQuestion>& w, Of<HoldsRequest>& m) {
     return FIELD(ledger, m.ledger) && FIELD(account, m.account) && FIELD(after_ledger, m.after.ledger) &&
-           FIELD(after, m.after.id) && FIELD(limit, m.limit) && IsLedger(m.ledger) && IsPartOfId(m.account) &&
-           IsPageSize(m.limit);
+           FIELD(after, m.after.id) && FIELD(limit, m.limit) && FIELD(mode, m.mode) && IsLedger(m.ledger) &&
+           IsPartOfId(m.account) && IsPageSize(m.limit);
   }
   static bool Both(Wire<wire::OpenHold>& w, Of<OpenHold>& m) {
     return FIELD(key, m.key) && FIELD(hold, m.hold) && m.hold.debit_account.find('\0') != std::string::npos &&

@@ -12,6 +12,23 @@ namespace paxledger::node_values {
 
 constexpr size_t kPathMax = 128;  // hashes; a tree of 2^64 leaves has fewer
 
+// Above the number of the transfer in a LineKey; from level 7 on.
+constexpr uint64_t kVoteFollows = uint64_t{1} << 20;
+constexpr uint64_t kLedgerFollows = uint64_t{1} << 21;
+
+/// What follows the id in a LineKey.
+void ReadRest(ByteReader& in, LineKey* key) {
+  const uint64_t head = in.Varint();
+  const uint64_t transfer = head & ~(kVoteFollows | kLedgerFollows);
+  if (transfer >= limits::kTransfersPerTransactionMax) in.Fail();
+  key->transfer = static_cast<uint32_t>(transfer);
+  if ((head & kVoteFollows) != 0) {
+    key->vote = {LogIndex{in.Varint()}, in.U32()};
+    if (key->vote.entry == LogIndex{}) in.Fail();  // a second encoding of none
+  }
+  if ((head & kLedgerFollows) != 0) key->ledger = ReadLedger(in);
+}
+
 void WriteKey(ByteWriter& out, const LedgerKey& key) {
   out.Bytes(key.ledger);
   out.Bytes(key.id);
@@ -58,15 +75,19 @@ Transaction ReadBody(ByteReader& in) {
 void WriteLineKey(ByteWriter& out, const LineKey& key) {
   out.Varint(static_cast<uint64_t>(key.committed_at.value));
   out.Bytes(key.transaction);
-  out.Varint(key.transfer);
+  const bool has_vote = key.vote != VotePosition{};
+  out.Varint(key.transfer | (has_vote ? kVoteFollows : 0) | (key.ledger.empty() ? 0 : kLedgerFollows));
+  if (has_vote) {
+    out.Varint(key.vote.entry.value);
+    out.U32(key.vote.command);
+  }
+  if (!key.ledger.empty()) out.Bytes(key.ledger);
 }
 LineKey ReadLineKey(ByteReader& in) {
   LineKey key;
   key.committed_at = LogTime{ReadTime(in)};
   key.transaction = std::string(ReadId(in));
-  uint64_t transfer = in.Varint();
-  if (transfer >= limits::kTransfersPerTransactionMax) in.Fail();
-  key.transfer = static_cast<uint32_t>(transfer);
+  ReadRest(in, &key);
   return key;
 }
 
@@ -76,9 +97,7 @@ LineKey ReadPlace(ByteReader& in) {
   place.committed_at = LogTime{ReadTime(in)};
   place.transaction = std::string(in.Bytes());
   if (place.transaction.size() > limits::kTransferIdBytesMax) in.Fail();
-  uint64_t transfer = in.Varint();
-  if (transfer >= limits::kTransfersPerTransactionMax) in.Fail();
-  place.transfer = static_cast<uint32_t>(transfer);
+  ReadRest(in, &place);
   return place;
 }
 

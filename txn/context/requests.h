@@ -52,7 +52,8 @@ struct ChangeAccountResult {
   /// kDone, kNotFound, kOtherVersion (nothing happened: read it again), or kRefused.
   ChangeStatus status = ChangeStatus::kNotFound;
   Outcome refusal = Outcome::kCommitted;
-  Account account;  // as it is here now; not where it was not found
+  Account account;                       // as it is here now; not where it was not found
+  std::optional<LedgerKey> open_plan{};  // kRefused: it cannot be closed because of this scheduled transfer
 };
 
 struct OpenAccountResult {
@@ -70,6 +71,7 @@ enum class TransactionState : uint8_t {
   kContended,    // nothing happened; may be tried again (transactions.md rule 7)
   kUnavailable,  // nothing happened: no majority is heard, or disks are full
   kOverloaded,   // nothing happened: queues are full
+  kCancelled,    // of a read: nothing happened under the id, and nothing will (rule 22)
 };
 
 struct TransactionResult {
@@ -88,10 +90,15 @@ struct TransactionResult {
   std::vector<std::string> assets;
   Boxed<RefusalFigures> figures{};  // where refused, and they were kept
   Boxed<TryTimes> times{};
+  bool unrecorded = false;  // of a refusal: it is not stored under the id, as that of a dry run is not
 };
 
 /// How a read is ordered (api/openapi.yaml, `consistency`).
-enum class ReadMode : uint8_t { kStrong, kLocal };
+enum class ReadMode : uint8_t {
+  kStrong,
+  kLocal,
+  kSnapshot,  // has all that was acknowledged before it began, and never delays a payment
+};
 
 struct AccountRead {
   std::optional<Account> account;  // nullopt: not found
@@ -126,6 +133,8 @@ struct FollowUpRequest {
   int64_t effective_at_us = 0;  // kPost, kReverse
   std::optional<Date> effective_on{};
   std::optional<Date> concerns{};
+  /// Whether two texts of metadata mean the same; null: only equal bytes do.
+  bool (*same_metadata)(std::string_view, std::string_view) = nullptr;
 
   /// It needs an id of its own: done again it would be another one.
   bool refunds_in_part() const {
@@ -167,6 +176,7 @@ struct StatementLine {
   std::string reference;
   std::optional<Date> effective_on{};
   std::optional<Date> date{};  // in a statement by business day
+  std::string ledger{};  // that owns `transfer_id`; empty: a host of a release before level 7 did not say
 };
 
 /// Nothing will ever be inserted before a line that was served.
@@ -249,8 +259,9 @@ struct TreeRead {
 
 /// Which events are wanted.
 struct EventFilter {
-  uint32_t types = 0;   // a bit for each EventType; 0: the committed transactions, without plans
-  std::string account;  // empty: any
+  uint32_t types = 0;         // a bit for each EventType; 0: the committed transactions, without plans
+  std::string account;        // empty: any
+  bool cross_ledger = false;  // also transactions of other ledgers on this one's accounts; from level 7 on
 
   bool Has(EventType type) const { return (types >> static_cast<int>(type) & 1) != 0; }
 };

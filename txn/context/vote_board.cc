@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "base/bytes.h"
+#include "ledger/encoding.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -37,6 +39,23 @@ void VoteBoard::OnVote(ShardId shard, const Vote& vote) {
 bool VoteBoard::Awaits(const Digest& digest) const {
   if (convoys_ != nullptr && convoys_->Awaits(digest)) return true;
   return (!tallies_.empty() && tallies_.contains(digest)) || (relay_ != nullptr && relay_->Awaits(digest));
+}
+
+void VoteBoard::OnPosted(std::string_view account, const Digest& transaction) {
+  if (accounts_.empty()) return;
+  const auto found = accounts_.find(ToAbsl(account));
+  if (found == accounts_.end()) return;
+  for (AccountWatch* watch = found->second; watch != nullptr; watch = watch->next_)
+    watch->posted_.push_back(transaction);
+}
+
+void VoteBoard::OnFenced(std::string_view account, LogTime at) {
+  const auto found = accounts_.find(ToAbsl(account));
+  if (found == accounts_.end()) return;
+  for (AccountWatch* watch = found->second; watch != nullptr; watch = watch->next_) {
+    watch->fenced_.push_back(at);
+    watch->wakeup_.Set();
+  }
 }
 
 void VoteBoard::OnOpened(ShardId shard, const LedgerKey& key, const AccountSpec& asked, OpenStatus status) {
@@ -143,5 +162,17 @@ VoteBoard::ClockWatch::~ClockWatch() {
 }
 
 VoteBoard::EntryWatch::~EntryWatch() { Unlink(&board_.entry_watches_, this, &EntryWatch::next_); }
+
+VoteBoard::AccountWatch::AccountWatch(VoteBoard& board, WakeQueue& wakes, const LedgerKey& account)
+    : board_(board), wakeup_(wakes) {
+  AppendLedgerKey(&account_, account.ledger, account.id);
+  next_ = std::exchange(board_.accounts_[account_], this);
+}
+
+VoteBoard::AccountWatch::~AccountWatch() {
+  const auto found = board_.accounts_.find(account_);
+  Unlink(&found->second, this, &AccountWatch::next_);
+  if (found->second == nullptr) board_.accounts_.erase(found);
+}
 
 }  // namespace paxledger

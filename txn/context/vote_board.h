@@ -39,6 +39,7 @@ class VoteBoard : public ShardObserver {
   class ChangeWatch;
   class ClockWatch;
   class EntryWatch;
+  class AccountWatch;
 
   /// `trusts` says whether what the machine of a shard votes counts.
   VoteBoard(uint32_t shards, VoteSource& source, std::function<bool(ShardId)> trusts)
@@ -54,6 +55,8 @@ class VoteBoard : public ShardObserver {
   // ShardObserver
   void OnVote(ShardId shard, const Vote& vote) override;
   bool Awaits(const Digest& digest) const override;
+  void OnPosted(std::string_view account, const Digest& transaction) override;
+  void OnFenced(std::string_view account, LogTime at) override;
   void OnOpened(ShardId shard, const LedgerKey& key, const AccountSpec& asked, OpenStatus status) override;
   void OnChanged(ShardId shard, const LedgerKey& key, uint64_t version, const ChangeResult& result) override;
   void OnApplied(ShardId shard, LogIndex index, LogTime at) override;
@@ -65,7 +68,8 @@ class VoteBoard : public ShardObserver {
   std::function<bool(ShardId)> trusts_;
   absl::flat_hash_map<Digest, TallyWatch*> tallies_;  // the digest holds the id (transactions.md, Words)
   absl::flat_hash_map<LedgerKey, OpenWatch*> opens_;
-  ChangeWatch* changes_ = nullptr;  // few at a time
+  absl::flat_hash_map<std::string, AccountWatch*> accounts_;  // by ledger key
+  ChangeWatch* changes_ = nullptr;                            // few at a time
   std::vector<ClockWatch*> clock_watches_;
   EntryWatch* entry_watches_ = nullptr;
 };
@@ -218,6 +222,30 @@ class VoteBoard::EntryWatch {
   VoteBoard& board_;
   Wakeup& wakeup_;
   EntryWatch* next_;
+};
+
+/// Notes what the log does to one account while it stands.
+class VoteBoard::AccountWatch {
+ public:
+  AccountWatch(VoteBoard& board, WakeQueue& wakes, const LedgerKey& account);
+  AccountWatch(const AccountWatch&) = delete;
+  AccountWatch& operator=(const AccountWatch&) = delete;
+  ~AccountWatch();
+
+  /// The transactions that changed its totals.
+  const std::vector<Digest>& posted() const { return posted_; }
+  /// The times that the FenceCommands named. Each sets `wakeup`.
+  const std::vector<LogTime>& fenced() const { return fenced_; }
+  Wakeup& wakeup() { return wakeup_; }
+
+ private:
+  friend class VoteBoard;
+  VoteBoard& board_;
+  std::string account_;
+  Wakeup wakeup_;
+  std::vector<Digest> posted_;
+  std::vector<LogTime> fenced_;
+  AccountWatch* next_ = nullptr;
 };
 
 }  // namespace paxledger

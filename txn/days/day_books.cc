@@ -23,6 +23,10 @@ absl::Status MovedAway() { return absl::UnavailableError("the shard moved to ano
 
 namespace {
 
+absl::Status OtherCalendar() {
+  return absl::AlreadyExistsError("the ledger has had a new calendar since the first page");
+}
+
 /// A later page keeps the cut of the first, which may lack what a period has that was closed since.
 Task<bool> HoldsAllClosed(DayBooks& books, std::string ledger, LogTime cut, Deadline deadline) {
   if (cut == LogTime{}) co_return true;
@@ -86,7 +90,7 @@ Task<absl::StatusOr<std::vector<DaysQuestion>>> DayBooks::QuestionsOf(DaysReques
     for (ShardId shard : ShardsOfLedger(request.ledger, node_.shards())) accounts[shard];
   } else {
     const absl::StatusOr<AccountPage> listed = co_await parts_.reader.ListAccounts(
-        request.ledger, request.account, request.after, request.limit, ReadMode::kStrong, deadline);
+        request.ledger, request.account, request.after, request.limit, ReadMode::kSnapshot, deadline);
     if (!listed.ok()) co_return listed.status();
     for (const AccountRow& row : listed->accounts) add(row.key.id);
     page->has_more = listed->has_more;
@@ -103,6 +107,8 @@ Task<absl::StatusOr<DaysPage>> DayBooks::ReadDays(DaysRequest request, Deadline 
   const absl::StatusOr<Standing> standing = co_await StandingOf(request.ledger, request.through, deadline);
   if (!standing.ok()) co_return standing.status();
   DaysPage page;
+  page.edition = EditionOf(IndexKind::kDays, standing->rules);
+  if (request.edition != 0 && request.edition != page.edition) co_return OtherCalendar();
   if (standing->is_final)
     page.is_final = co_await HoldsAllClosed(*this, request.ledger, request.cut, deadline);
   const absl::StatusOr<std::vector<DaysQuestion>> questions = co_await QuestionsOf(request, deadline, &page);
@@ -114,7 +120,7 @@ Task<absl::StatusOr<DaysPage>> DayBooks::ReadDays(DaysRequest request, Deadline 
   absl::Status failure = co_await all.Done();
   AssetSums sums;
   for (DaysAnswer& answer : answers) {
-    if (failure.ok() && answer.edition != EditionOf(IndexKind::kDays, standing->rules))
+    if (failure.ok() && answer.edition != page.edition)
       failure = co_await parts_.rules.Mend(request.ledger, standing->rules, deadline);
     page.cut = answer.cut;
     std::ranges::move(answer.accounts, std::back_inserter(page.accounts));
@@ -131,14 +137,16 @@ Task<absl::StatusOr<DaysPage>> DayBooks::ReadDays(DaysRequest request, Deadline 
 Task<absl::StatusOr<DayLinesPage>> DayBooks::ReadLines(DayLinesRequest request, Deadline deadline) {
   const absl::StatusOr<Standing> standing = co_await StandingOf(request.ledger, request.through, deadline);
   if (!standing.ok()) co_return standing.status();
+  const uint64_t edition = EditionOf(IndexKind::kDays, standing->rules);
+  if (request.edition != 0 && request.edition != edition) co_return OtherCalendar();
   const ShardId shard = ShardOfAccount(request.ledger, request.account, node_.shards());
   absl::StatusOr<DayLinesAnswer> answer = co_await AskShard(node_, shard, request, deadline);
   if (!answer.ok()) co_return answer.status();
-  if (answer->edition != EditionOf(IndexKind::kDays, standing->rules)) {
+  if (answer->edition != edition) {
     absl::Status failure = co_await parts_.rules.Mend(request.ledger, standing->rules, deadline);
     co_return failure;
   }
-  DayLinesPage page{std::move(answer->page)};
+  DayLinesPage page{std::move(answer->page), false, edition};
   if (standing->is_final)
     page.is_final = co_await HoldsAllClosed(*this, request.ledger, request.cut, deadline);
   co_return page;
@@ -148,7 +156,7 @@ Task<absl::Status> DayBooks::AddBase(ChangeAccountRequest* request, Deadline dea
   if (!request->settings.extras->spending.any()) co_return absl::OkStatus();
   const LedgerKey& key = request->key;
   const absl::StatusOr<AccountRead> read =
-      co_await parts_.reader.ReadAccount(key, ReadMode::kStrong, LogTime{}, deadline);
+      co_await parts_.reader.ReadAccount(key, ReadMode::kSnapshot, LogTime{}, deadline);
   if (!read.ok()) co_return read.status();
   const std::optional<Account>& account = read->account;
   if (!account.has_value() || account->spec.extras->spending.any()) co_return absl::OkStatus();

@@ -5,6 +5,7 @@
 
 #include "base/bytes.h"
 #include "ledger/encoding.h"
+#include "txn/shard/line_key.h"
 #include "txn/shard/state_rows.h"
 
 namespace paxledger {
@@ -34,21 +35,18 @@ std::string SumKey(const std::string& prefix, std::string_view account, int leve
 std::string LineKeyOf(const std::string& prefix, std::string_view account, Date date, const LineKey& line) {
   std::string key = AccountKey(prefix, kLine, account);
   AppendBigEndian32(&key, SpanOf(date, 0));
-  AppendBigEndian64(&key, static_cast<uint64_t>(line.committed_at.value));
-  key.append(line.transaction).push_back('\0');
-  AppendBigEndian32(&key, line.transfer);
+  AppendLineKey(&key, line);
   return key;
 }
 
 /// `place`: its key behind the account.
 absl::StatusOr<std::pair<Date, LedgerLine>> DecodeLine(std::string_view place, std::string_view value) {
-  constexpr size_t kHeadBytes = 12;
-  constexpr size_t kTailBytes = 5;
-  if (place.size() <= kHeadBytes + kTailBytes) return Damaged();
+  constexpr size_t kDayBytes = 4;
+  std::optional<LineKey> key =
+      place.size() > kDayBytes ? ParseLineKey(place.substr(kDayBytes)) : std::nullopt;
+  if (!key.has_value()) return Damaged();
   LedgerLine line;
-  line.key = {LogTime{static_cast<int64_t>(ReadBigEndian64(place.substr(4)))},
-              std::string(place.substr(kHeadBytes, place.size() - kHeadBytes - kTailBytes)),
-              ReadBigEndian32(place.substr(place.size() - 4))};
+  line.key = *std::move(key);
   ByteReader in(value);
   line.side = in.U8() == 0 ? Side::kDebit : Side::kCredit;
   line.amount = ReadAmount(in);

@@ -10,6 +10,7 @@ namespace paxledger {
 namespace {
 
 constexpr uint8_t kVersion = 1;
+constexpr uint8_t kStrictWords = 2;  // in the edition
 
 }  // namespace
 
@@ -21,14 +22,14 @@ std::string IndexName::Prefix(ShardId shard) const {
   return StateRowKey(shard, StateRow::kIndex, static_cast<char>(kind) + ledger + '\0');
 }
 
-uint64_t EditionOf(IndexKind kind, const LedgerRules& rules) {
+uint64_t EditionOf(IndexKind kind, const LedgerRules& rules, uint32_t level) {
   LedgerRules counted;
   counted.calendar.day_us = rules.calendar.day_us;
   counted.calendar.shifts = rules.calendar.shifts;
   if (kind == IndexKind::kWords) counted.search = rules.search;
   std::string bytes;
   ByteWriter out(&bytes);
-  out.U8(kVersion);
+  out.U8(kind == IndexKind::kWords && level >= kLevelOfStrictOrder ? kStrictWords : kVersion);
   WriteLedgerRules(out, counted);
   return Checksum64(bytes);
 }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "base/level.h"
 #include "base/strong_id.h"
 #include "ledger/rules.h"
 #include "txn/context/ledger_requests.h"
@@ -27,8 +28,8 @@ struct IndexName {
   std::string Prefix(ShardId shard) const;
 };
 
-/// Of those rules that an index depends on: with another edition it is made anew.
-uint64_t EditionOf(IndexKind kind, const LedgerRules& rules);
+/// Of those rules that an index depends on: with another edition it is made anew. Level 7 has other words.
+uint64_t EditionOf(IndexKind kind, const LedgerRules& rules, uint32_t level = kLevelMax);
 
 /// How far an index has come. It is written in one batch with the rows that it speaks of, so nothing is ever added twice.
 /// Format:  docs/formats.md#day-index

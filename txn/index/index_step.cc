@@ -7,6 +7,7 @@
 
 #include "txn/index/word_index.h"
 #include "txn/index/words.h"
+#include "txn/shard/line_key.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/state_rows.h"
 
@@ -110,7 +111,11 @@ Task<absl::Status> IndexStep::Write() {
   // In the turn in which the rows are known to be the shard's: whoever removes them does so behind this batch.
   absl::Status same = co_await Rest();
   if (!same.ok()) co_return same;
+  for (const auto& [key, waiting] : waiting_) key.second->of->head.undecided.push_back(waiting.place);
   for (auto& [ledger, lane] : lanes_) {
+    std::ranges::sort(lane.of->head.undecided, {}, [](const IndexHead::Undecided& place) {
+      return std::pair(place.index, place.command);
+    });
     lane.of->head.at = at_;
     lane.of->head.clock = clock_;
     lane.of->anew = false;
@@ -154,7 +159,9 @@ Task<absl::Status> IndexStep::AddLines(LogIndex index) {
     if (lane == nullptr) continue;
     const Calendar& calendar = lane->of->rules.calendar;
     const std::optional<Date> named = NamedDate(transfer, calendar);
-    const LedgerLine line{{of.committed_at, of.id, posting.transfer},
+    const VotePosition vote =
+        OrderingVote(node_.machine(shard_).strict_since(), of.committed_at, {of.body_at, of.command});
+    const LedgerLine line{{of.committed_at, of.id, posting.transfer, vote},
                           posting.side,
                           posting.amount,
                           0,
@@ -217,7 +224,7 @@ Task<absl::Status> IndexStep::CatchUpWords() {
       if (!status.ok()) co_return status;
       const std::vector<Command>& commands = entry.envelope.commands;
       if (place.command < commands.size() && command_.Decode(commands[place.command].bytes))
-        AddTransaction(lane, place);
+        AddTransaction(lane, {place, entry.value, commands[place.command].bytes});
     }
   }
   co_return status;
@@ -234,54 +241,114 @@ Task<absl::Status> IndexStep::AddWords(LogIndex index) {
   for (uint32_t i = 0; i < commands.size(); ++i) {
     if (commands[i].machine != MachineId::kTxn || !command_.Decode(commands[i].bytes)) continue;
     clock_ = std::max(clock_, LogTime{command_.not_before_us});
-    if (command_.kind != CommandKind::kClose && LaneOf(command_.ledger) != nullptr) wanted.push_back(i);
+    if (command_.kind == CommandKind::kFinish || !LanesOfCommand().empty()) wanted.push_back(i);
   }
   if (wanted.empty()) work_ += commands.size() / 16;
-  std::set<Digest> taken;  // an entry may hold a command twice
+  std::set<std::pair<std::string_view, Digest>> taken;  // an entry may hold a command twice
   for (uint32_t i : wanted) {
     if (Tired(1)) status = co_await Rest();
     if (!status.ok() || !command_.Decode(commands[i].bytes)) break;
     command_.position = i;
-    Lane& lane = *LaneOf(command_.ledger);
     if (command_.kind == CommandKind::kOpenAccount || command_.kind == CommandKind::kChangeAccount) {
-      status = AddAccount(lane, index, clock_);
+      status = AddAccount(*LaneOf(command_.ledger), index, clock_);
       if (!status.ok()) break;
-    } else if (command_.kind <= CommandKind::kPrepare && !taken.contains(command_.digest) &&
-               AddTransaction(lane, {index, i, clock_})) {
-      taken.insert(command_.digest);
+    }
+    if (command_.kind > CommandKind::kPrepare) {
+      if (command_.kind == CommandKind::kFinish) AddFinished();
+      continue;
+    }
+    for (Lane* lane : LanesOfCommand()) {
+      const std::pair<std::string_view, Digest> name(lane->of->name.ledger, command_.digest);
+      if (!taken.contains(name) &&
+          AddTransaction(*lane, {{index, i, clock_}, entry.value, commands[i].bytes}))
+        taken.insert(name);
     }
   }
   co_return status;
 }
 
-// At the home of the id, by the entry that holds the body of the attempt that was decided: so once.
-bool IndexStep::AddTransaction(Lane& lane, const IndexHead::Undecided& place) {
-  const LedgerRules& rules = lane.of->rules;
-  const std::vector<TransferView>& transfers = command_.body.transfers;
-  const auto sought = [&](const TransferView& transfer) { return IsSought(transfer, rules.search); };
-  if (std::ranges::none_of(transfers, sought) ||
-      ShardOfTransaction(command_.ledger, command_.id, node_.shards()) != shard_)
-    return false;
+void IndexStep::AddFinished() {
+  const DecisionKind kind = command_.decision.kind;
+  if (kind != DecisionKind::kCommitted && kind != DecisionKind::kRefused) return;
+  const Digest digest = command_.digest;
+  for (auto at = waiting_.lower_bound({digest, nullptr});
+       at != waiting_.end() && at->first.first == digest;) {
+    const auto taken = waiting_.extract(at++);
+    if (command_.Decode(taken.mapped().command))
+      AddTransaction(*taken.key().second, taken.mapped(), Finish::kReached);
+  }
+}
+
+std::vector<IndexStep::Lane*> IndexStep::LanesOfCommand() {
+  std::vector<Lane*> lanes;
+  const auto add = [&](std::string_view ledger) {
+    Lane* lane = LaneOf(ledger);
+    if (lane != nullptr && std::ranges::find(lanes, lane) == lanes.end()) lanes.push_back(lane);
+  };
+  if (command_.kind != CommandKind::kClose) add(command_.ledger);
+  if (command_.kind > CommandKind::kPrepare || lanes_.begin()->second.of->level < kLevelOfStrictOrder)
+    return lanes;
+  for (const TransferView& transfer : command_.body.transfers) {
+    if (!transfer.debit_ledger.empty()) add(transfer.debit_ledger);
+    if (!transfer.credit_ledger.empty()) add(transfer.credit_ledger);
+  }
+  return lanes;
+}
+
+// So that each is indexed once: at the home of its id, and for another ledger at its first account there.
+std::map<size_t, TransferView> IndexStep::TransfersFor(const Lane& lane) const {
+  const std::string& ledger = lane.of->name.ledger;
+  const bool own = ledger == command_.ledger;
+  std::map<size_t, TransferView> found;
+  if (own && ShardOfTransaction(ledger, command_.id, node_.shards()) != shard_) return found;
+  for (size_t i = 0; i < command_.body.transfers.size(); ++i) {
+    const TransferView& transfer = command_.body.transfers[i];
+    if (!IsSought(transfer, lane.of->rules.search, lane.of->level)) continue;
+    const bool debits = transfer.debit_ledger == ledger;
+    if (own) {
+      found.emplace(i, transfer);
+    } else if ((debits || transfer.credit_ledger == ledger) &&
+               ShardOfAccount(ledger, debits ? transfer.debit_account : transfer.credit_account,
+                              node_.shards()) == shard_) {
+      found.emplace(i, AsForeign(transfer, command_.ledger));
+    }
+  }
+  return found;
+}
+
+// By the entry that holds the body of the attempt that was decided: so once.
+bool IndexStep::AddTransaction(Lane& lane, const Waiting& from, Finish finish) {
+  const IndexHead::Undecided& place = from.place;
+  const std::map<size_t, TransferView> transfers = TransfersFor(lane);
+  if (transfers.empty()) return false;
   const std::vector<TransactionRecord> records =
       node_.machine(shard_).FindTransaction({std::string(command_.ledger), std::string(command_.id)});
-  if (records.empty() || records.front().of.digest != command_.digest ||
-      records.front().body_at != place.index)
-    return false;
-  const std::optional<Decision>& decision = records.front().decision;
-  if (!decision.has_value()) {
-    lane.of->head.undecided.push_back(place);
+  const auto record =
+      std::ranges::find(records, command_.digest, [](const TransactionRecord& one) { return one.of.digest; });
+  if (record == records.end() || record->conflict || record->body_at != place.index) return false;
+  const std::optional<Decision>& decision = record->decision;
+  const auto wait = [&] {
+    waiting_.insert_or_assign({command_.digest, &lane}, from);
     return true;
-  }
+  };
+  if (!decision.has_value()) return wait();
+  const LedgerRules& rules = lane.of->rules;
+  const std::string& ledger = lane.of->name.ledger;
+  const bool own = ledger == command_.ledger;
   const bool refused = decision->kind == DecisionKind::kRefused;
-  if (refused ? !rules.search.refused : decision->kind != DecisionKind::kCommitted) return false;
+  if (refused ? !rules.search.refused || !own : decision->kind != DecisionKind::kCommitted) return false;
+  if (finish == Finish::kNotReached && command_.kind == CommandKind::kPrepare &&
+      lane.of->level >= kLevelOfStrictOrder)
+    return wait();
   const LogTime at = refused ? place.at : decision->committed_at;
-  for (size_t i = 0; i < transfers.size(); ++i) {
-    if (!sought(transfers[i])) continue;
+  const std::string id = own ? std::string(command_.id) : ForeignDocumentId(command_.ledger, command_.id);
+  for (const auto& [i, transfer] : transfers) {
     Collection collection =
-        transfers[i].kind == TransferKind::kPlan ? Collection::kPlans : Collection::kTransfers;
+        transfer.kind == TransferKind::kPlan ? Collection::kPlans : Collection::kTransfers;
     if (refused) collection = Collection::kRefused;
-    AddDocument(lane.prefix, collection, {0, std::string(command_.id), i, at},
-                WordsOf(transfers[i], command_.ledger, decision->amount, at, rules), &lane.of->head, &batch_);
+    AddDocument(lane.prefix, collection, {0, id, i, at},
+                WordsOf(transfer, ledger, decision->amount, at, rules, lane.of->level), &lane.of->head,
+                &batch_);
   }
   return true;
 }
@@ -289,9 +356,10 @@ bool IndexStep::AddTransaction(Lane& lane, const IndexHead::Undecided& place) {
 // One document for each version: whoever finds one holds it against the account as it is.
 absl::Status IndexStep::AddAccount(Lane& lane, LogIndex index, LogTime at) {
   const bool opens = command_.kind == CommandKind::kOpenAccount;
-  const std::vector<std::string> words = WordsOf(
-      opens ? command_.spec.metadata : command_.settings.metadata,
-      (opens ? command_.spec.extras : command_.settings.extras)->personal.subject, lane.of->rules.search);
+  const std::vector<std::string> words =
+      WordsOf(opens ? command_.spec.metadata : command_.settings.metadata,
+              (opens ? command_.spec.extras : command_.settings.extras)->personal.subject,
+              lane.of->rules.search, lane.of->level);
   if (words.empty()) return absl::OkStatus();
   const std::string id(command_.id);
   if (opens) {

@@ -24,7 +24,8 @@ struct IndexLane {
   IndexName name;
   LedgerRules rules;
   IndexHead head;
-  bool anew = false;  // rows that are there are of another edition
+  bool anew = false;           // rows that are there are of another edition
+  uint32_t level = kLevelMax;  // whose words it has
 
   /// Entries up to `target`, transactions that were in doubt, or full blocks wait for it.
   bool HasWork(LogIndex target) const;
@@ -54,6 +55,15 @@ class IndexStep {
     Envelope envelope;
   };
 
+  /// A Prepare whose Finish has not been read yet.
+  struct Waiting {
+    IndexHead::Undecided place;
+    SharedBytes value;
+    std::string_view command;  // in `value`
+  };
+
+  enum class Finish : uint8_t { kNotReached, kReached };
+
   Lane* LaneOf(std::string_view ledger);
   /// Counts work, and says whether the strand is to be given up.
   bool Tired(size_t work);
@@ -66,14 +76,22 @@ class IndexStep {
   Task<absl::Status> Read(LogIndex index, Entry* entry);
   Task<absl::Status> CatchUpWords();
   Task<absl::Status> AddWords(LogIndex index);
-  /// False: it is none that this shard indexes.
-  bool AddTransaction(Lane& lane, const IndexHead::Undecided& place);
+  /// Of `command_`, which is in `from`. False: it is none that this shard indexes. From level 7 on a Prepare waits until the index reaches its
+  /// Finish, so that all replicas give documents the same numbers, which cursors hold.
+  bool AddTransaction(Lane& lane, const Waiting& from, Finish finish = Finish::kNotReached);
+  /// `command_` is a Finish.
+  void AddFinished();
+  /// The transfers of `command_` that this shard indexes for the lane's ledger, by number, as that ledger sees them.
+  std::map<size_t, TransferView> TransfersFor(const Lane& lane) const;
+  /// Those whose ledgers `command_` is about.
+  std::vector<Lane*> LanesOfCommand();
   absl::Status AddAccount(Lane& lane, LogIndex index, LogTime at);
 
   NodeContext& node_;
   const ShardId shard_;
   const uint64_t generation_;
   std::map<std::string, Lane, std::less<>> lanes_;  // by ledger
+  std::map<std::pair<Digest, Lane*>, Waiting> waiting_;
   const IndexKind kind_;
   LogIndex at_;
   LogTime clock_;

@@ -43,7 +43,8 @@ Task<absl::StatusOr<IndexView>> Indexer::Reach(ShardId shard, IndexName name, De
     if (!head.ok()) co_return head.status();
     view.head = std::move(*head).value_or(IndexHead{});
     const bool current =
-        view.head.edition == EditionOf(name.kind, node_.machine(shard).rules().Of(name.ledger).rules);
+        view.head.edition ==
+        EditionOf(name.kind, node_.machine(shard).rules().Of(name.ledger).rules, node_.level());
     const bool passed = work.passes_ended >= pass;
     if (passed && !work.failure.ok()) co_return work.failure;
     if (current && view.head.at >= needed && (view.head.undecided.empty() || passed)) co_return view;
@@ -135,12 +136,12 @@ absl::StatusOr<std::vector<IndexLane>> Indexer::LanesOf(ShardId shard) {
     if (!read.ok()) return read.status();
     IndexHead head = std::move(*read).value_or(IndexHead{});
     if (head.rules_version > rules.version) continue;  // the state is replayed from a checkpoint
-    const uint64_t edition = EditionOf(name.kind, rules);
+    const uint64_t edition = EditionOf(name.kind, rules, node_.level());
     const bool anew = head.edition != edition;
     if (anew) head = IndexHead{edition, rules.version, LogIndex{}};
     if (Bug("date.shift_added_twice") && name.kind == IndexKind::kDays && work.met.insert(name).second)
       head.at.value /= 2;
-    lanes.push_back({name, rules, std::move(head), anew});
+    lanes.push_back({name, rules, std::move(head), anew, node_.level()});
   }
   return lanes;
 }

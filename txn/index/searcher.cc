@@ -54,14 +54,14 @@ Task<absl::StatusOr<SearchPage>> Searcher::Search(SearchRequest request, Deadlin
   const absl::StatusOr<LedgerRules> rules = co_await parts_.rules.Read(request.ledger, deadline);
   if (!rules.ok()) co_return rules.status();
   SearchPage page;
-  page.next.edition = EditionOf(IndexKind::kWords, *rules);
+  page.next.edition = EditionOf(IndexKind::kWords, *rules, node_.level());
   const std::vector<ShardId> shards = ShardsOfLedger(request.ledger, node_.shards());
   std::vector<uint64_t>& below = request.place.below;
   if (!below.empty() && (request.place.edition != page.next.edition || below.size() != shards.size()))
     co_return absl::OutOfRangeError("the ledger's rules have changed since the first page");
   below.resize(shards.size(), UINT64_MAX);
   const absl::StatusOr<std::vector<WordRange>> ranges =
-      RangesOf(request.filters, request.collection, rules->search);
+      RangesOf(request.filters, request.collection, rules->search, node_.level());
   if (!ranges.ok()) co_return ranges.status();
   std::vector<SearchAnswer> answers(shards.size(), SearchAnswer{page.next.edition, {}, 0, {}});
   JoinAll all(node_.tasks(), *node_.ports().executor);
@@ -89,10 +89,10 @@ Task<absl::Status> Searcher::ReadHits(const SearchRequest* request, std::vector<
   std::map<std::string, TransferRead> transactions;
   JoinAll all(node_.tasks(), *node_.ports().executor);
   for (const SearchHit& hit : hits) {
-    LedgerKey key{request->ledger, hit.id};
+    LedgerKey key = KeyOfDocument(request->ledger, hit.id);
     if (accounts.contains(hit.id) || transactions.contains(hit.id)) continue;
     if (of_accounts) {
-      all.Spawn(Into(parts_.reader.ReadAccount(std::move(key), ReadMode::kStrong, LogTime{}, deadline),
+      all.Spawn(Into(parts_.reader.ReadAccount(std::move(key), ReadMode::kSnapshot, LogTime{}, deadline),
                      &accounts[hit.id]));
     } else {
       all.Spawn(Into(parts_.follow_ups.ReadTransaction(std::move(key), {}, deadline), &transactions[hit.id]));

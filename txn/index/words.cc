@@ -16,9 +16,8 @@
 namespace paxledger {
 namespace {
 
-constexpr size_t kWordBytesMax = 32;
 constexpr size_t kHashedBytes = 12;
-constexpr size_t kValuesOfMemberMax = 16;  // of an array
+constexpr size_t kValuesOfMemberMax = 16;  // of an array, before level 7
 
 // The first letter of a word says what it is of.
 constexpr char kAccount = 'a';
@@ -51,36 +50,8 @@ std::string DayWord(Date date) { return Number(kDay, static_cast<uint32_t>(date.
 WordRange Between(std::string first, const std::string& last) { return {std::move(first), last + '\1'}; }
 WordRange Exactly(const std::string& word) { return Between(word, word); }
 
-/// Of the Latin, Greek and Cyrillic letters that take two bytes.
-uint32_t Small(uint32_t point) {
-  const auto within = [point](uint32_t first, uint32_t last) { return point >= first && point <= last; };
-  if (within(0xC0, 0xDE) || within(0x391, 0x3AB) || within(0x410, 0x42F)) return point + 0x20;
-  if (within(0x400, 0x40F)) return point + 0x50;
-  if (within(0x100, 0x137) || within(0x14A, 0x177)) return point | 1;
-  if (within(0x139, 0x148) || within(0x179, 0x17E)) return point + (point & 1);
-  return point == 0x3C2 ? 0x3C3 : point;
-}
-
-/// False: it stands between words.
-bool AppendLetter(std::string_view letter, std::string* word) {
-  const auto first = static_cast<unsigned char>(letter.front());
-  if (letter.size() == 1) {
-    if (absl::ascii_isalnum(first)) word->push_back(absl::ascii_tolower(first));
-    return absl::ascii_isalnum(first);
-  }
-  if (letter.size() > 2) {
-    const bool punctuation = letter.starts_with("\xE2\x80") || letter.starts_with("\xE3\x80");
-    if (!punctuation) word->append(letter);
-    return !punctuation;
-  }
-  const uint32_t point = (first & 0x1FU) << 6 | (static_cast<unsigned char>(letter[1]) & 0x3FU);
-  if (point < 0xC0 || point == 0xD7 || point == 0xF7) return false;
-  const uint32_t small = Small(point);
-  word->append({static_cast<char>(0xC0 | small >> 6), static_cast<char>(0x80 | (small & 0x3F))});
-  return true;
-}
-
-void AddMembers(std::string_view metadata, const SearchRules& search, std::vector<std::string>* words) {
+void AddMembers(std::string_view metadata, const SearchRules& search, uint32_t level,
+                std::vector<std::string>* words) {
   JsonDocument document;
   if (search.metadata.empty() || metadata.empty() || !document.Parse(metadata).ok() ||
       !document.root().is_object())
@@ -90,14 +61,18 @@ void AddMembers(std::string_view metadata, const SearchRules& search, std::vecto
     const std::string_view name = (*at).text();
     const JsonValue value = *++at;
     if (std::ranges::find(search.metadata, name) == search.metadata.end()) continue;
-    const auto add = [&](JsonValue one) {
+    const bool all = level >= kLevelOfStrictOrder;
+    std::vector<JsonValue> values = {value};
+    for (size_t next = 0; next < values.size(); ++next) {
+      const JsonValue one = values[next];
+      if (one.is_array() && (all || next == 0)) {
+        for (auto item = one.begin(); item != one.end() && (all || values.size() <= kValuesOfMemberMax);
+             ++item)
+          values.push_back(*item);
+      }
       if (!one.is_object() && !one.is_array() && one.kind() != JsonKind::kNull)
         words->push_back(Hashed(kMember, name, one.text()));
-    };
-    add(value);
-    if (!value.is_array()) continue;
-    size_t taken = 0;
-    for (auto item = value.begin(); item != value.end() && taken++ < kValuesOfMemberMax; ++item) add(*item);
+    }
   }
 }
 
@@ -130,29 +105,36 @@ absl::Status CheckRules(const SearchFilters& filters, Collection collection, con
 
 }  // namespace
 
-std::vector<std::string> WordsOfText(std::string_view text) {
-  std::vector<std::string> words(1);
-  while (!text.empty()) {
-    const size_t bytes = std::max<size_t>(Utf8Sequence(text), 1);
-    if (!AppendLetter(text.substr(0, bytes), &words.back()) && !words.back().empty()) words.emplace_back();
-    words.back().resize(std::min(words.back().size(), kWordBytesMax));
-    text.remove_prefix(bytes);
-  }
-  if (words.back().empty()) words.pop_back();
-  return words;
+TransferView AsForeign(TransferView transfer, std::string_view owner) {
+  transfer.debit_ledger = DebitLedger(transfer, owner);
+  transfer.credit_ledger = CreditLedger(transfer, owner);
+  transfer.of = {};
+  transfer.extras.Edit().plan.clear();
+  transfer.extras.Edit().personal = {};
+  return transfer;
 }
 
-bool IsSought(const TransferView& transfer, const SearchRules& search) {
-  // Nobody can ask for an expiry by its id, and the void of a plan moved nothing.
-  if (transfer.kind == TransferKind::kExpire || transfer.kind == TransferKind::kCancel) return false;
+std::string ForeignDocumentId(std::string_view owner, std::string_view id) {
+  return absl::StrCat(ToAbsl(id), "/", ToAbsl(owner));
+}
+
+LedgerKey KeyOfDocument(std::string_view ledger, std::string_view id) {
+  const size_t slash = id.find('/');
+  return {std::string(slash == std::string_view::npos ? ledger : id.substr(slash + 1)),
+          std::string(id.substr(0, slash))};
+}
+
+bool IsSought(const TransferView& transfer, const SearchRules& search, uint32_t level) {
+  if (transfer.kind == TransferKind::kExpire) return false;  // nobody can ask for one by its id
+  if (transfer.kind == TransferKind::kCancel && level < kLevelOfStrictOrder) return false;
   return search.any() || FollowsUp(transfer.kind) || transfer.kind == TransferKind::kPlan ||
          !transfer.extras->plan.empty() || !transfer.extras->personal.subject.empty();
 }
 
 std::vector<std::string> WordsOf(const TransferView& transfer, std::string_view ledger, Amount moved,
-                                 LogTime at, const LedgerRules& rules) {
+                                 LogTime at, const LedgerRules& rules, uint32_t level) {
   const TransferExtras& extras = *transfer.extras;
-  std::vector<std::string> words = WordsOf(transfer.metadata, extras.personal.subject, rules.search);
+  std::vector<std::string> words = WordsOf(transfer.metadata, extras.personal.subject, rules.search, level);
   if (DebitLedger(transfer, ledger) == ledger) words.push_back(Plain(kAccount, transfer.debit_account));
   if (CreditLedger(transfer, ledger) == ledger) words.push_back(Plain(kAccount, transfer.credit_account));
   if (!transfer.code.empty()) words.push_back(Hashed(kCode, "", transfer.code));
@@ -164,22 +146,22 @@ std::vector<std::string> WordsOf(const TransferView& transfer, std::string_view 
   words.push_back(DayWord(named.has_value() ? *named : rules.calendar.DateOf(at)));
   if (rules.search.amount) words.push_back(Number(kAmount, moved != 0 ? moved : transfer.amount));
   if (rules.search.reference) {
-    for (const std::string& word : WordsOfText(transfer.reference))
+    for (const std::string& word : WordsOfText(transfer.reference, level))
       words.push_back(Plain(kOfReference, word));
   }
   return Sorted(std::move(words));
 }
 
 std::vector<std::string> WordsOf(std::string_view metadata, std::string_view subject,
-                                 const SearchRules& search) {
+                                 const SearchRules& search, uint32_t level) {
   std::vector<std::string> words;
   if (!subject.empty()) words.push_back(Plain(kSubject, subject));
-  AddMembers(metadata, search, &words);
+  AddMembers(metadata, search, level, &words);
   return Sorted(std::move(words));
 }
 
 absl::StatusOr<std::vector<WordRange>> RangesOf(const SearchFilters& filters, Collection collection,
-                                                const SearchRules& search) {
+                                                const SearchRules& search, uint32_t level) {
   if (absl::Status may = CheckRules(filters, collection, search); !may.ok()) return may;
   std::vector<WordRange> ranges;
   if (!filters.follows.empty()) ranges.push_back(Exactly(Plain(kFollows, filters.follows)));
@@ -188,7 +170,7 @@ absl::StatusOr<std::vector<WordRange>> RangesOf(const SearchFilters& filters, Co
   if (!filters.reference.empty()) ranges.push_back(Exactly(Hashed(kReference, "", filters.reference)));
   if (!filters.account.empty()) ranges.push_back(Exactly(Plain(kAccount, filters.account)));
   if (!filters.code.empty()) ranges.push_back(Exactly(Hashed(kCode, "", filters.code)));
-  const std::vector<std::string> beginnings = WordsOfText(filters.reference_prefix);
+  const std::vector<std::string> beginnings = WordsOfText(filters.reference_prefix, level);
   if (beginnings.empty() && !filters.reference_prefix.empty())
     return absl::InvalidArgumentError("reference_prefix has no letter or digit");
   for (const std::string& word : beginnings)

@@ -80,15 +80,21 @@ bool MayBeWanted(const OutboxEvent& event, const OutboxQuestion& question) {
 }
 
 bool IsWanted(const OutboxEvent& event, const TransactionView& body, const EventFilter& filter) {
+  const bool foreign = body.ledger != event.ledger;
+  if (foreign && !filter.cross_ledger) return false;
   const auto typed = [&](const TransferView& transfer) {
     return filter.types == 0 ? !IsAboutPlan(transfer.kind) : filter.Has(EventTypeOf(transfer.kind));
   };
   const auto touches = [&](const TransferView& transfer) {
-    return (transfer.debit_account == filter.account && DebitLedger(transfer, body.ledger) == body.ledger) ||
-           (transfer.credit_account == filter.account && CreditLedger(transfer, body.ledger) == body.ledger);
+    const bool any = filter.account.empty();
+    return ((any || transfer.debit_account == filter.account) &&
+            DebitLedger(transfer, body.ledger) == event.ledger) ||
+           ((any || transfer.credit_account == filter.account) &&
+            CreditLedger(transfer, body.ledger) == event.ledger);
   };
   return std::ranges::any_of(body.transfers, [&](const TransferView& transfer) {
-    return (event.notice.any() || typed(transfer)) && (filter.account.empty() || touches(transfer));
+    return (event.notice.any() || typed(transfer)) &&
+           ((filter.account.empty() && !foreign) || touches(transfer));
   });
 }
 

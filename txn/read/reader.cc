@@ -28,6 +28,11 @@ void Finish(size_t limit, AccountPage* page) {
   if (page->accounts.size() > limit) page->accounts.resize(limit);
 }
 
+/// Before level 7 hosts know no snapshot reads, and their strong ones are just that.
+ReadMode ModeForHosts(const NodeContext& node, ReadMode mode) {
+  return mode == ReadMode::kSnapshot && !node.strict() ? ReadMode::kStrong : mode;
+}
+
 absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
 absl::Status InFuture() { return absl::InvalidArgumentError("the time lies in the future"); }
 
@@ -46,12 +51,20 @@ Reader::Reader(NodeContext& node, Settler& settler)
       settler_(settler),
       strong_reads_(node.counter("paxledger_reads_total{mode=\"strong\"}")),
       local_reads_(node.counter("paxledger_reads_total{mode=\"local\"}")),
-      doubtful_reads_(node.counter("paxledger_reads_doubtful_total")) {}
+      doubtful_reads_(node.counter("paxledger_reads_doubtful_total")),
+      failed_rounds_(node.counter("paxledger_read_rounds_failed_total")),
+      fences_(node.counter("paxledger_read_fences_total")) {}
+
+void Reader::ShowWindows(const LedgerKey& key, ShardId shard, Account* account) {
+  ShardMachine& machine = node_.machine(shard);
+  if (account->windows.any() && machine.strict_since() != LogTime{})
+    account->windows = Boxed(machine.WindowsOf(key, std::max(machine.clock(), LogTime{node_.wall_us()})));
+}
 
 AccountRead Reader::ReadHere(const LedgerKey& key, ShardId shard) {
   AccountRead read;
   const Account* account = node_.machine(shard).FindAccount(key);
-  if (account != nullptr) read.account = *account;
+  if (account != nullptr) ShowWindows(key, shard, &read.account.emplace(*account));
   read.at = node_.machine(shard).clock();
   return read;
 }
@@ -74,7 +87,7 @@ Task<absl::StatusOr<AccountRead>> Reader::ReadAccount(LedgerKey key, ReadMode mo
     read.staleness_us = std::max<int64_t>(node_.wall_us() - read.at.value, 0);
     co_return read;
   }
-  AccountQuestion question{std::move(key), mode, after};
+  AccountQuestion question{std::move(key), ModeForHosts(node_, mode), after};
   if (node_.Hosts(shard)) {
     absl::StatusOr<AccountRead> read = co_await ReadHosted(question, shard, deadline);
     // Else what was read may be out of a state that is known to be wrong by now.
@@ -86,9 +99,17 @@ Task<absl::StatusOr<AccountRead>> Reader::ReadAccount(LedgerKey key, ReadMode mo
 
 Task<absl::StatusOr<AccountRead>> Reader::ReadHosted(AccountQuestion question, ShardId shard,
                                                      Deadline deadline) {
+  const bool strong = question.mode == ReadMode::kStrong && node_.strict();
+  std::vector<Digest> known = strong ? KnownCommitted(question.key, shard) : std::vector<Digest>();
   absl::Status arrived = co_await Arrive(shard, question.after, deadline);
   if (!arrived.ok()) co_return arrived;
   const Account* account = node_.machine(shard).FindAccount(question.key);
+  if (account != nullptr && AnythingInDoubt(*account) && strong) {
+    StrongRead read{std::move(question.key), shard, deadline, std::move(known)};
+    const absl::Status done = co_await RunRounds(&read);
+    if (!done.ok()) co_return done;
+    co_return std::move(read.result);
+  }
   if (account != nullptr && AnythingInDoubt(*account)) {
     absl::StatusOr<AccountRead> doubtful = co_await ReadDoubtful(question.key, shard, deadline);
     co_return doubtful;
@@ -207,7 +228,7 @@ Task<absl::StatusOr<AccountRead>> Reader::ReadDoubtful(LedgerKey key, ShardId sh
     Count(doubts, &read);
     co_return read;
   }
-  co_return absl::UnavailableError("the account was too busy for a strong read");
+  co_return absl::UnavailableError("the account was too busy to be read in time");
 }
 
 LogTime Reader::EndAfter(LogTime late, uint32_t round, size_t doubts, int64_t way_us) {
@@ -300,7 +321,8 @@ void Reader::Count(const std::vector<Doubt>& doubts, AccountRead* read) {
 Task<absl::StatusOr<AccountPage>> Reader::ListAccounts(std::string ledger, std::string prefix,
                                                        std::string after, size_t limit, ReadMode mode,
                                                        Deadline deadline) {
-  if (mode == ReadMode::kStrong) strong_reads_.Add();
+  if (mode != ReadMode::kLocal) strong_reads_.Add();
+  mode = ModeForHosts(node_, mode);
   const std::vector<ShardId> shards = ShardsOfLedger(ledger, node_.shards());
   ListQuestion here{{},  std::move(ledger), std::move(prefix), std::move(after), static_cast<uint32_t>(limit),
                     mode};
@@ -359,6 +381,18 @@ Task<absl::StatusOr<AccountPage>> Reader::ListHere(ListQuestion question, Deadli
   absl::Status barrier = co_await node_.BarrierAll(question.shards, deadline);
   if (!barrier.ok()) co_return barrier;
   AccountPage page = MergeShards(question);
+  const auto moved = [&] {
+    return std::ranges::any_of(question.shards, [this](ShardId shard) { return !node_.Hosts(shard); });
+  };
+  if (question.mode == ReadMode::kStrong && node_.strict()) {
+    JoinAll all(node_.tasks(), *node_.ports().executor);
+    for (AccountRow& row : page.accounts) {
+      if (AnythingInDoubt(row.account)) all.Spawn(ReadRow(&row, deadline));
+    }
+    const absl::Status read = co_await all.Done();
+    if (!read.ok() || moved()) co_return read.ok() ? MovedAway() : read;
+    co_return page;
+  }
   // After a barrier of every participant the votes of all that was acknowledged are known here: what they decide is
   // finished, and the page is made again.
   std::vector<Doubt> doubts;
@@ -381,9 +415,7 @@ Task<absl::StatusOr<AccountPage>> Reader::ListHere(ListQuestion question, Deadli
   absl::Status finished = co_await FinishDecided(doubts, deadline);
   if (!finished.ok()) co_return finished;
   page = MergeShards(question);
-  bool moved = std::any_of(question.shards.begin(), question.shards.end(),
-                           [this](ShardId shard) { return !node_.Hosts(shard); });
-  if (moved) co_return MovedAway();
+  if (moved()) co_return MovedAway();
   co_return page;
 }
 
@@ -399,6 +431,10 @@ AccountPage Reader::MergeShards(const ListQuestion& question) {
     Append(std::move(part), &page);
   }
   Finish(question.limit, &page);
+  for (AccountRow& row : page.accounts) {
+    if (row.account.windows.any())
+      ShowWindows(row.key, ShardOfAccount(row.key.ledger, row.key.id, node_.shards()), &row.account);
+  }
   return page;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -16,7 +17,7 @@
 
 namespace paxledger {
 
-/// Reads of accounts. A strong read of one account is strictly serializable (transactions.md rule 10 and ADR 0011).
+/// Reads of accounts. A strong read of one account is strictly serializable (transactions.md rule 10 and ADR 0031).
 /// Threads: the node's strand.
 class Reader {
  public:
@@ -35,9 +36,14 @@ class Reader {
   /// The same for all accounts of a shard.
   Task<absl::StatusOr<LogTime>> CloseShard(ShardId shard, LogTime after, Deadline deadline);
 
-  /// See LedgerService::ListAccounts. A strong list shows in every balance all transfers that were
-  /// acknowledged before it began; each account is read at a moment of its own, so sums over the list may
-  /// catch a transfer half way.
+  /// Of an account on a shard that is hosted here: calls `copy` on states of the shard until one has exactly what had taken effect on the
+  /// account at an instant of the call, with nothing left to count. From level 7 on.
+  /// Errors: as ReadAccount
+  Task<absl::Status> CopySettled(LedgerKey key, std::function<void()> copy, Deadline deadline);
+  /// Gives an account that was just read from `shard` the spending windows of now.
+  void ShowWindows(const LedgerKey& key, ShardId shard, Account* account);
+  /// See LedgerService::ListAccounts. Each account is read as by `ReadAccount`, at a moment of its own, so sums over the list may catch a
+  /// transfer half way.
   Task<absl::StatusOr<AccountPage>> ListAccounts(std::string ledger, std::string prefix, std::string after,
                                                  size_t limit, ReadMode mode, Deadline deadline);
   /// The part of a list that stands on `question.shards`, all of them hosted here.
@@ -79,7 +85,35 @@ class Reader {
   static bool MayBeOutOfOrder(const std::vector<Doubt>& doubts, LogTime at);
   /// Books what is committed at or before the time of `read`, in which it was reserved, and takes out what came to nothing.
   static void Count(const std::vector<Doubt>& doubts, AccountRead* read);
+  /// A snapshot read, which before level 7 is the strong one too.
   Task<absl::StatusOr<AccountRead>> ReadDoubtful(LedgerKey key, ShardId shard, Deadline deadline);
+
+  // strong_read.cc: rules 10b and 10c.
+  /// One strong read, from round to round.
+  struct StrongRead {
+    LedgerKey key;
+    ShardId shard;
+    Deadline deadline;
+    std::vector<Digest> known{};   // to be committed, before the latest barrier on `shard` began
+    std::function<void()> copy{};  // see CopySettled; empty: what is committed is counted into `result`
+    LogTime late{};                // the latest commit time that a round met
+    LogTime fence{};               // when the read fence that it relies on began; 0: there is none
+    AccountRead result{};
+  };
+  /// Of the transactions in doubt on the account, those that this node knows to be committed.
+  std::vector<Digest> KnownCommitted(const LedgerKey& key, ShardId shard);
+  /// Behind a barrier on its shard.
+  Task<absl::Status> RunRounds(StrongRead* read);
+  /// False: the round failed.
+  Task<absl::StatusOr<bool>> CountingRound(StrongRead* read);
+  Task<absl::StatusOr<bool>> CopyingRound(StrongRead* read);
+  /// Steps 1 to 3 of rule 10b: nothing but `counted` has taken effect on the account since the round copied it.
+  Task<absl::StatusOr<bool>> NothingElseTookEffect(StrongRead* read, std::vector<Doubt> doubts,
+                                                   std::vector<Digest> counted,
+                                                   const VoteBoard::AccountWatch* watch);
+  Task<absl::Status> Fence(StrongRead* read);
+  Task<absl::Status> ReadRow(AccountRow* row, Deadline deadline);
+
   /// The undecided, and the shards of which votes are missing.
   std::vector<ShardId> AskHere(std::vector<Doubt>* doubts, std::vector<Tally*>* undecided);
   /// Adds to `page` what other nodes have of the list.
@@ -93,6 +127,8 @@ class Reader {
   Counter& strong_reads_;
   Counter& local_reads_;
   Counter& doubtful_reads_;
+  Counter& failed_rounds_;
+  Counter& fences_;
 };
 
 }  // namespace paxledger

@@ -1,9 +1,12 @@
 #include "txn/read/statement_reader.h"
 
 #include <algorithm>
+#include <functional>
+#include <map>
 #include <optional>
 #include <utility>
 
+#include "ledger/encoding.h"
 #include "txn/shard/placement.h"
 #include "txn/write/body_reader.h"
 
@@ -39,6 +42,7 @@ absl::Status TooLate() { return absl::DeadlineExceededError("the statement could
 Task<absl::StatusOr<StatementPage>> StatementReader::Read(StatementRequest request, ReadMode mode,
                                                           LogTime after, Deadline deadline) {
   ShardId shard = ShardOfAccount(request.account.ledger, request.account.id, node_.shards());
+  if (mode == ReadMode::kSnapshot) mode = ReadMode::kStrong;  // a statement is a snapshot in any case
   if (!node_.Hosts(shard)) {
     absl::StatusOr<StatementPage> page =
         co_await node_.remote().Ask(shard, StatementQuestion{std::move(request), mode, after}, deadline);
@@ -112,6 +116,7 @@ Task<absl::Status> StatementReader::ReadBodies(ShardId shard, const LedgerKey* a
                           ? DerivedTransferId(transaction.id, line.key.transfer, transaction.transfers.size())
                           : std::string(transfer.id);
     out.counterpart = std::string(ends.other);
+    out.ledger = std::string(transaction.ledger);
     if (ends.other_ledger != ends.own_ledger) out.counterpart_ledger = std::string(ends.other_ledger);
     out.effective_at_us = transfer.effective_at_us;
     out.effective_on = transfer.extras->effective_on;
@@ -129,18 +134,56 @@ Task<absl::Status> StatementReader::ReadBodies(ShardId shard, const LedgerKey* a
 Task<absl::StatusOr<HoldsPage>> StatementReader::HoldsHere(HoldsRequest request, Deadline deadline) {
   const LedgerKey key{request.ledger, request.account};
   const ShardId shard = ShardOfAccount(key.ledger, key.id, node_.shards());
-  const absl::StatusOr<LogTime> closed = co_await reader_.CloseAccount(key, LogTime{}, deadline);
-  if (!closed.ok()) co_return closed.status();
+  absl::StatusOr<HoldsPage> page;
+  const std::function<void()> copy = [&] { page = HoldsNow(request, shard); };
+  if (request.mode == ReadMode::kStrong && node_.strict()) {
+    const absl::Status settled = co_await reader_.CopySettled(key, copy, deadline);
+    if (!settled.ok()) co_return settled;
+  } else {
+    const absl::StatusOr<LogTime> closed = co_await reader_.CloseAccount(key, LogTime{}, deadline);
+    if (!closed.ok()) co_return closed.status();
+    if (node_.Hosts(shard)) copy();
+  }
   if (!node_.Hosts(shard)) co_return MovedAway();
+  if (!page.ok()) co_return page;
+  const absl::Status added = co_await AddExpiries(shard, &page->holds, deadline);
+  if (!added.ok()) co_return added;
+  co_return page;
+}
+
+Task<absl::Status> StatementReader::AddExpiries(ShardId shard, std::vector<OpenHold>* holds,
+                                                Deadline deadline) {
+  std::map<ShardId, std::vector<OpenHold*>> elsewhere;
+  for (OpenHold& open : *holds) {
+    const LedgerKey debit = SplitLedgerKey(open.hold.debit_account);
+    const ShardId owner = ShardOfAccount(debit.ledger, debit.id, node_.shards());
+    if (owner != shard) elsewhere[owner].push_back(&open);
+  }
+  for (const auto& [owner, some] : elsewhere) {
+    FollowUpsQuestion question{owner, {}};
+    for (const OpenHold* open : some) question.transfers.push_back(open->key);
+    const absl::StatusOr<FollowUpsAnswer> answer =
+        co_await AskShard(node_, owner, std::move(question), deadline);
+    if (!answer.ok()) co_return answer.status();
+    if (answer->follow_ups.size() != some.size())
+      co_return absl::UnavailableError("a host answered another question");
+    for (size_t i = 0; i < some.size(); ++i)
+      some[i]->hold.expires_at = answer->follow_ups[i].value_or(FollowUp{}).expires_at;
+  }
+  co_return absl::OkStatus();
+}
+
+absl::StatusOr<HoldsPage> StatementReader::HoldsNow(const HoldsRequest& request, ShardId shard) {
+  const LedgerKey key{request.ledger, request.account};
   ShardMachine& machine = node_.machine(shard);
   const Account* account = machine.FindAccount(key);
-  if (account == nullptr) co_return absl::NotFoundError("no such account");
+  if (account == nullptr) return absl::NotFoundError("no such account");
   HoldsPage page{{*account, machine.clock(), 0}, {}, false};
   for (auto& [hold, row] : machine.HoldsOn(key, request.after, request.limit + 1))
     page.holds.push_back({std::move(hold), std::move(row)});
   page.has_more = page.holds.size() > request.limit;
   if (page.has_more) page.holds.pop_back();
-  co_return page;
+  return page;
 }
 
 }  // namespace paxledger

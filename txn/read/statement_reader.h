@@ -26,6 +26,9 @@ class StatementReader {
   Task<absl::StatusOr<HoldsPage>> HoldsHere(HoldsRequest request, Deadline deadline);
 
  private:
+  absl::StatusOr<HoldsPage> HoldsNow(const HoldsRequest& request, ShardId shard);
+  /// Only the shard of a hold's debit account knows when it expires.
+  Task<absl::Status> AddExpiries(ShardId shard, std::vector<OpenHold>* holds, Deadline deadline);
   /// `closed`: nothing will be posted to the account at this time or before.
   Task<absl::StatusOr<StatementPage>> ReadHere(ShardId shard, StatementRequest request, LogTime closed,
                                                Deadline deadline);

@@ -22,7 +22,8 @@ bool Fits(const TransferListRequest& request, const TransferRead& of, size_t i) 
   const LedgerKey account{request.ledger, request.account};
   const bool touches = request.account.empty() || DebitKey(of.transaction, transfer) == account ||
                        CreditKey(of.transaction, transfer) == account;
-  return touches && !IsAboutPlan(transfer.kind) && (request.code.empty() || transfer.code == request.code) &&
+  return touches && transfer.kind != TransferKind::kPlan &&
+         (request.code.empty() || transfer.code == request.code) &&
          (request.reference.empty() || transfer.reference == request.reference) &&
          (!request.status.has_value() || ListedStatus(of, i) == *request.status);
 }
@@ -55,17 +56,18 @@ Task<absl::StatusOr<TransferPage>> TransferLister::List(TransferListRequest requ
   }
   if (!found.ok()) co_return found.status();
 
-  std::vector<std::string> transactions;
-  for (const LineKey& place : found->places) transactions.push_back(TransactionOf(place.transaction));
-  absl::StatusOr<std::vector<TransferRead>> reads =
-      co_await ReadAll(request.ledger, std::move(transactions), deadline);
+  std::vector<LedgerKey> transactions;
+  for (const LineKey& place : found->places)
+    transactions.push_back(
+        {place.ledger.empty() ? request.ledger : place.ledger, TransactionOf(place.transaction)});
+  absl::StatusOr<std::vector<TransferRead>> reads = co_await ReadAll(std::move(transactions), deadline);
   if (!reads.ok()) co_return reads.status();
   TransferPage page;
   page.has_more = found->has_more;
   if (!found->places.empty()) page.next = found->places.back();
   for (size_t i = 0; i < found->places.size(); ++i) {
     TransferRead& read = (*reads)[i];
-    // The line may be of another ledger's transaction that has the same id.
+    // Before level 7 the line may be of another ledger's transaction that has the same id.
     if (by_account && read.result.committed_at != found->places[i].committed_at) continue;
     size_t transfer = found->places[i].transfer;
     for (size_t n = 0; holds && n < read.transaction.transfers.size(); ++n) {
@@ -80,12 +82,20 @@ Task<absl::StatusOr<TransferPage>> TransferLister::List(TransferListRequest requ
 
 // --- where they are -------------------------------------------------------------------------------------------------
 
+void TransferLister::Found::KeepFirst(size_t limit) {
+  std::ranges::sort(places);
+  places.erase(std::unique(places.begin(), places.end()), places.end());
+  has_more = has_more || places.size() > limit;
+  if (places.size() > limit) places.resize(limit);
+}
+
 Task<absl::StatusOr<TransferLister::Found>> TransferLister::FindOnShards(TransferListRequest request,
                                                                          Deadline deadline) {
   LookupQuestion question;
   question.range.ledger = request.ledger;
   question.range.kind = request.reference.empty() ? LookupKind::kCode : LookupKind::kReference;
-  if (OnlyOpenHolds(request)) question.range.kind = LookupKind::kOpenHolds;
+  if (OnlyOpenHolds(request))
+    question.range.kind = node_.strict() ? LookupKind::kAllOpenHolds : LookupKind::kOpenHolds;
   question.range.value = request.reference.empty() ? request.code : request.reference;
   question.range.after = request.after;
   question.range.limit = request.limit + 1;
@@ -98,9 +108,7 @@ Task<absl::StatusOr<TransferLister::Found>> TransferLister::FindOnShards(Transfe
   Found found;
   for (LookupAnswer& answer : answers)
     std::move(answer.places.begin(), answer.places.end(), std::back_inserter(found.places));
-  std::sort(found.places.begin(), found.places.end());
-  found.has_more = found.places.size() > request.limit;
-  if (found.has_more) found.places.resize(request.limit);
+  found.KeepFirst(request.limit);
   co_return found;
 }
 
@@ -128,7 +136,22 @@ Task<absl::StatusOr<TransferLister::Found>> TransferLister::FindOnAccount(Transf
   if (!page.ok()) co_return page.status();
   Found found;
   found.has_more = page->has_more;
-  for (const StatementLine& line : page->lines) found.places.push_back(line.line.key);
+  for (const StatementLine& line : page->lines) {
+    LineKey& place = found.places.emplace_back(line.line.key);
+    if (node_.strict() && line.ledger != request.ledger) place.ledger = line.ledger;
+  }
+  if (!node_.strict()) co_return found;
+  // Holds and voids post nothing, so they are not in the statement.
+  LookupQuestion question{
+      ShardOfAccount(request.ledger, request.account, node_.shards()),
+      {request.ledger, LookupKind::kAccount, request.account, request.after, request.limit + 1}};
+  absl::StatusOr<LookupAnswer> unposted = co_await AskShard(node_, question.shard, question, deadline);
+  if (!unposted.ok()) co_return unposted.status();
+  for (LineKey& place : unposted->places) {
+    // A cursor beyond that time would pass lines that are yet to be posted.
+    if (place.committed_at <= page->closed_until) found.places.push_back(std::move(place));
+  }
+  found.KeepFirst(request.limit);
   co_return found;
 }
 
@@ -136,20 +159,18 @@ Task<absl::StatusOr<TransferLister::Found>> TransferLister::FindOnAccount(Transf
 
 Task<absl::Status> TransferLister::ReadOne(LedgerKey key, Deadline deadline, TransferRead* read) {
   absl::StatusOr<TransferRead> one = co_await follow_ups_.ReadTransaction(std::move(key), {}, deadline);
-  // An account has lines of transactions of other ledgers too. They are not listed here.
+  // Before level 7 a line does not say which ledger its transaction is of.
   if (absl::IsNotFound(one.status())) co_return absl::OkStatus();
   if (!one.ok()) co_return one.status();
   *read = *std::move(one);
   co_return absl::OkStatus();
 }
 
-Task<absl::StatusOr<std::vector<TransferRead>>> TransferLister::ReadAll(std::string ledger,
-                                                                        std::vector<std::string> transactions,
+Task<absl::StatusOr<std::vector<TransferRead>>> TransferLister::ReadAll(std::vector<LedgerKey> transactions,
                                                                         Deadline deadline) {
   std::vector<TransferRead> reads(transactions.size());
   JoinAll all(node_.tasks(), *node_.ports().executor);
-  for (size_t i = 0; i < transactions.size(); ++i)
-    all.Spawn(ReadOne({ledger, transactions[i]}, deadline, &reads[i]));
+  for (size_t i = 0; i < transactions.size(); ++i) all.Spawn(ReadOne(transactions[i], deadline, &reads[i]));
   absl::Status failure = co_await all.Done();
   if (!failure.ok()) co_return failure;
   co_return reads;

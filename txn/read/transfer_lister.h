@@ -36,12 +36,13 @@ class TransferLister {
   struct Found {
     std::vector<LineKey> places;  // of an open hold the id stands as the transaction
     bool has_more = false;
+    /// Sorts the places, and keeps one page of them.
+    void KeepFirst(size_t limit);
   };
   Task<absl::StatusOr<Found>> FindOnShards(TransferListRequest request, Deadline deadline);
   Task<absl::StatusOr<Found>> FindOnAccount(TransferListRequest request, Deadline deadline);
   Task<absl::Status> ReadOne(LedgerKey key, Deadline deadline, TransferRead* read);
-  Task<absl::StatusOr<std::vector<TransferRead>>> ReadAll(std::string ledger,
-                                                          std::vector<std::string> transactions,
+  Task<absl::StatusOr<std::vector<TransferRead>>> ReadAll(std::vector<LedgerKey> transactions,
                                                           Deadline deadline);
 
   NodeContext& node_;

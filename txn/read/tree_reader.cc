@@ -1,5 +1,6 @@
 #include "txn/read/tree_reader.h"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -55,12 +56,11 @@ Task<absl::StatusOr<uint64_t>> TreeReader::FindLeaf(TreeRequest request, Deadlin
       co_await reader_.CloseAccount(request.debit_account, wanted.committed_at, deadline);
   if (!closed.ok()) co_return closed.status();
   if (!node_.Hosts(request.shard)) co_return MovedAway();
-  LineKey behind = wanted;
-  ++behind.transfer;
+  // All lines of that time, since the request does not say where its shard voted.
   std::optional<StatementScan> scan =
       node_.machine(request.shard)
           .ScanStatement(request.debit_account, {wanted.committed_at, wanted.committed_at,
-                                                 LineOrder::kNewestFirst, std::move(behind), 1});
+                                                 LineOrder::kNewestFirst, std::nullopt, UINT32_MAX});
   if (!scan.has_value()) co_return absl::NotFoundError("no such account");
   for (;;) {
     absl::StatusOr<StatementScan::Progress> progress =
@@ -72,10 +72,12 @@ Task<absl::StatusOr<uint64_t>> TreeReader::FindLeaf(TreeRequest request, Deadlin
     co_await LetOthersRun(*node_.ports().executor);
     if (!node_.Hosts(request.shard)) co_return MovedAway();
   }
-  const bool found = !scan->lines().empty() && scan->lines().front().key == wanted &&
-                     scan->lines().front().side == Side::kDebit;
-  if (!found) co_return absl::UnavailableError("the transfer is not finished here yet");
-  co_return node_.machine(request.shard).LeafOf(scan->lines().front());
+  const auto line = std::ranges::find_if(scan->lines(), [&wanted](const LedgerLine& one) {
+    return one.key.transaction == wanted.transaction && one.key.transfer == wanted.transfer &&
+           one.side == Side::kDebit;
+  });
+  if (line == scan->lines().end()) co_return absl::UnavailableError("the transfer is not finished here yet");
+  co_return node_.machine(request.shard).LeafOf(*line);
 }
 
 }  // namespace paxledger

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/check.h"
+#include "base/level.h"
 #include "base/limits.h"
 #include "base/mark.h"
 #include "base/planted.h"
@@ -13,7 +14,9 @@
 #include "ledger/settings.h"
 #include "ledger/spending.h"
 #include "txn/shard/closed_period.h"
+#include "txn/shard/line_key.h"
 #include "txn/shard/placement.h"
+#include "txn/shard/plan_times.h"
 
 namespace paxledger {
 namespace {
@@ -66,9 +69,34 @@ void Applier::Apply(const CommandView& command, LogIndex index, LogTime at) {
       ChangeAccount(command);
       return;
     case CommandKind::kSetRules:
-      state_.rules.Set(command.ledger, *command.rules, at);
+      SetRules(command);
+      return;
+    case CommandKind::kFence:
+      Fence(command);
       return;
   }
+}
+
+void Applier::BeginStrictOrder(LogTime at) {
+  state_.strict_since = at;
+  state_.lookups_missing_until = state_.applied;
+  state_.follow_ups.KeepPlansByAccount();
+  state_.follow_ups.IndexPlans();
+}
+
+void Applier::SetRules(const CommandView& command) {
+  const Calendar before = state_.rules.Of(command.ledger).rules.calendar;
+  state_.rules.Set(command.ledger, *command.rules, at_);
+  const Calendar& now = state_.rules.Of(command.ledger).rules.calendar;
+  if (state_.strict() && now != before) state_.follow_ups.Reschedule(command.ledger, before, now);
+}
+
+void Applier::Fence(const CommandView& command) {
+  if (ShardOfAccount(command.ledger, command.id, state_.shards) != state_.shard) return;
+  key_.clear();
+  AppendLedgerKey(&key_, command.ledger, command.id);
+  state_.fences.Apply(key_, command.fence, command.gate_until, at_);
+  observer_.OnFenced(key_, command.gate_until);
 }
 
 void Applier::Prefetch(std::span<const CommandView> commands) {
@@ -127,13 +155,18 @@ ChangeResult Applier::Change(CachedAccount& cached, const CommandView& command) 
   const std::optional<SpendingWindows> windows = WindowsAfter(account, command);
   if (result.status == ChangeStatus::kDone && !windows.has_value())
     result.status = ChangeStatus::kOtherVersion;
+  // Its sender found no open plan, and has kept new ones away only until then (corrections.md rule 17).
+  const bool closes = command.settings.closed && !account.closed;
+  if (result.status == ChangeStatus::kDone && closes && state_.strict() && at_ >= command.gate_until)
+    result.status = ChangeStatus::kOtherVersion;
   switch (result.status) {
     case ChangeStatus::kDone:
       if (command.settings == SettingsOf(account)) break;
       state_.accounts.Touch(cached);
       if (command.settings.extras->spending.any())
         account.windows = Boxed(windows.value_or(SpendingWindows{}));
-      PutInForce(command.settings, &account);
+      PutInForce(command.settings, &account, state_.strict() ? kLevelOfStrictOrder : 1);
+      state_.fences.LiftPlanFence(cached.key);
       state_.statements.Changed(command.position);
       break;
     case ChangeStatus::kInDoubt:
@@ -213,6 +246,15 @@ Applier::Standing Applier::Look(std::string_view key, const Digest& digest, Home
   return standing;
 }
 
+bool Applier::IsCancelled(std::string_view key) {
+  const auto cancels = [](const auto& one) { return one.attempt == kCancellationAttempt; };
+  const TryTable::OfId* tries = state_.tries.Find(key);
+  if (tries != nullptr && std::ranges::any_of(*tries, [&](const OpenTry* t) { return cancels(*t); }))
+    return true;
+  const IdEntry* entry = state_.ids.Find(key);
+  return entry != nullptr && std::ranges::any_of(entry->records, cancels);
+}
+
 // What a command of `attempt` is told without recording anything; nullopt: it begins that attempt.
 std::optional<Vote> Applier::Told(const Standing& standing, std::string_view key, const Digest& digest,
                                   uint32_t attempt) const {
@@ -240,11 +282,16 @@ void Applier::BeginAttempt(const CommandView& command) {
   if (has_body ? !judge_.Locate(command) : !Contains(command.participants, state_.shard)) return;
   key_.clear();
   AppendLedgerKey(&key_, command.ledger, command.id);
-  Standing standing = Look(key_, command.digest, HomeOf(command.ledger, command.id));
+  const Home home = HomeOf(command.ledger, command.id);
+  Standing standing = Look(key_, command.digest, home);
   if (std::optional<Vote> told = Told(standing, key_, command.digest, command.attempt)) {
     observer_.OnVote(state_.shard, *told);
     return;
   }
+  // Rule 22: the body that has the id may not try again.
+  const bool tried = standing.open != nullptr || standing.record.has_value();
+  if (tried && home == Home::kHere && IsCancelled(key_) && !Bug("txn.retry_after_cancel"))
+    standing.bound_elsewhere = true;
   OpenTry opened;
   opened.key = key_;
   opened.digest = command.digest;
@@ -290,6 +337,8 @@ void Applier::CastVote(const CommandView& command, OpenTry opened) {
   // The home alone keeps them, so that a transfer is found once.
   if (verdict.kind == VoteKind::kPrepared && HomeOf(command.ledger, command.id) == Home::kHere)
     opened.lookups = LookupsOf(command.body);
+  if (verdict.kind == VoteKind::kPrepared && state_.strict())
+    AddStrictLookups(command.body, state_.shard, state_.shards, &opened.lookups);
   opened.claims = std::move(verdict.claims);
   bool execute = command.kind == CommandKind::kExecute;
   if (execute && verdict.kind != VoteKind::kBlocked) {
@@ -368,6 +417,8 @@ void Applier::PostLegs(const OpenTry& t, const Decision& decision) {
     Leg leg = Decided(reserved.leg, decision.amount);
     state_.accounts.Touch(*reserved.account);
     Post(reserved.account->account, leg);
+    if (leg.amount != 0 || leg.held != 0 || leg.released != 0)
+      observer_.OnPosted(reserved.account->key, t.digest);
     if (leg.amount != 0) {
       state_.statements.Add(*reserved.account, reserved.transfer, leg, index_, at_);
       if (leg.side == Side::kDebit)
@@ -381,9 +432,32 @@ void Applier::PostLegs(const OpenTry& t, const Decision& decision) {
     leg.side = leg.side == Side::kDebit ? Side::kCredit : Side::kDebit;
     if (!Bug("txn.clearing_forgotten")) PostToClearing(clearing.account, leg);
   }
-  for (const Claim& claim : t.claims) state_.follow_ups.Apply(claim, id, at_);
-  state_.lookups.Add(t.key, t.lookups, decision.committed_at, index_);
+  for (const Claim& claim : t.claims) ApplyClaim(claim, id);
+  state_.lookups.Add(t.key, t.lookups, decision.committed_at, index_,
+                     OrderingVote(state_.strict_since, decision.committed_at, {t.body_at, t.body_command}));
+  for (const Lookup& lookup : t.lookups) {
+    if (lookup.kind == LookupKind::kEvent)
+      state_.outbox.Add(lookup.ledger, decision.committed_at, t.body_at, t.body_command, decision.amount);
+  }
+  // It was voted on by the rules before level 7.
+  if (state_.strict() && t.at != LogTime{} && t.at < state_.strict_since)
+    state_.lookups_missing_until = index_;
   if (!watched.empty()) NoteLowBalances(watched, id);
+}
+
+void Applier::ApplyClaim(const Claim& claim, std::string_view id) {
+  if (claim.kind == TransferKind::kExpire && state_.strict()) {
+    // Clients cannot read an expiry, so the hold goes on naming its last capture.
+    const FollowUp* hold = state_.follow_ups.Find(claim.key);
+    if (hold != nullptr && hold->posted != 0)
+      return state_.follow_ups.Apply(claim, std::string(hold->last), at_);
+  }
+  if (claim.kind != TransferKind::kPlan || !state_.strict()) return state_.follow_ups.Apply(claim, id, at_);
+  // The calendar may have changed since the vote.
+  const Calendar& calendar = state_.rules.Of(LedgerOfKey(claim.debit_account)).rules.calendar;
+  Claim current = claim;
+  current.plan = Rescheduled(claim.plan, calendar, calendar);
+  state_.follow_ups.Apply(current, id, at_);
 }
 
 void Applier::EndLegs(const OpenTry& open, const Decision& decision) {
@@ -461,7 +535,8 @@ std::optional<Vote> Applier::TryOut(const CommandView& prepare) {
   AppendLedgerKey(&key, prepare.ledger, prepare.id);
   const Standing standing = Look(key, prepare.digest, HomeOf(prepare.ledger, prepare.id));
   if (std::optional<Vote> told = Told(standing, key, prepare.digest, prepare.attempt)) return told;
-  if (standing.bound_elsewhere) return PlainVote(VoteKind::kConflict, key, prepare.digest, prepare.attempt);
+  if (standing.bound_elsewhere || IsCancelled(key))
+    return PlainVote(VoteKind::kConflict, key, prepare.digest, prepare.attempt);
   const Verdict verdict = judge_.Judge(prepare, LogTime{state_.clock.value + 1});
   Vote vote = PlainVote(verdict.kind, key, prepare.digest, prepare.attempt);
   vote.at = LogTime{state_.clock.value + 1};
@@ -510,7 +585,9 @@ std::optional<Vote> Applier::FindVote(const Try& of) {
   Standing standing = Look(key, of.digest, HomeOf(of.key.ledger, of.key.id));
   if (std::optional<Vote> told = Told(standing, key, of.digest, of.attempt)) return told;
   bool known = standing.open != nullptr || standing.record.has_value();
-  if (!known && standing.bound_elsewhere) return PlainVote(VoteKind::kConflict, key, of.digest, of.attempt);
+  // A cancellation must be recorded even then, to stop later attempts (rule 22).
+  if (!known && standing.bound_elsewhere && of.attempt != kCancellationAttempt)
+    return PlainVote(VoteKind::kConflict, key, of.digest, of.attempt);
   return std::nullopt;
 }
 

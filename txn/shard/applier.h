@@ -27,6 +27,8 @@ class Applier {
   /// alike.
   void Apply(const CommandView& command, LogIndex index, LogTime at);
 
+  /// Before the commands of the shard's first entry of level 7, whose timestamp is `at`.
+  void BeginStrictOrder(LogTime at);
   /// After the commands of an entry; `before`: the time of the one before it.
   void EndEntry(LogTime before, LogTime at);
 
@@ -50,6 +52,8 @@ class Applier {
   };
   void OpenAccount(const CommandView& command);
   void ChangeAccount(const CommandView& command);
+  void SetRules(const CommandView& command);
+  void Fence(const CommandView& command);
   ChangeResult Change(CachedAccount& cached, const CommandView& command);
   /// What is to come of a change of the account as it stands; kDone may be without effect.
   ChangeResult JudgeChange(CachedAccount& cached, const CommandView& command) const;
@@ -62,6 +66,8 @@ class Applier {
 
   Home HomeOf(std::string_view ledger, std::string_view id) const;
   Standing Look(std::string_view key, const Digest& digest, Home home);
+  /// Of an id whose home is here: no attempt may begin any more (rule 22).
+  bool IsCancelled(std::string_view key);
   std::optional<Vote> Told(const Standing& standing, std::string_view key, const Digest& digest,
                            uint32_t attempt) const;
   bool Fits(const OpenTry& open, const CommandView& command) const;
@@ -69,6 +75,8 @@ class Applier {
   std::vector<Blocker> Blockers(const Verdict& verdict) const;
   /// Books the legs of a committed try, whose reservations are released, and carries out its claims.
   void PostLegs(const OpenTry& t, const Decision& decision);
+  /// Carries out a claim of a committed try of the transaction `id`.
+  void ApplyClaim(const Claim& claim, std::string_view id);
   /// Tells of the balances that fell below their thresholds; `watched`: those that were not below before.
   void NoteLowBalances(std::span<const CachedAccount* const> watched, std::string_view by);
   /// A try of a plan counts as refused, whoever refused it (corrections.md rule 7).

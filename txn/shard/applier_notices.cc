@@ -9,11 +9,6 @@
 #include "txn/shard/applier.h"
 
 namespace paxledger {
-namespace {
-
-std::string_view LedgerOf(std::string_view key) { return key.substr(0, key.find('\0')); }
-
-}  // namespace
 
 Notice Applier::NoticeOf(EventType type, std::string_view key) {
   const FollowUp* row = state_.follow_ups.Find(key);
@@ -27,8 +22,9 @@ Notice Applier::NoticeOf(EventType type, std::string_view key) {
 }
 
 void Applier::EndEntry(LogTime before, LogTime at) {
+  if (!state_.fences.empty()) state_.fences.Forget(at);
   for (const std::string& hold : state_.follow_ups.TakeNotices(before, at))
-    state_.outbox.AddNotice(LedgerOf(hold), at, NoticeOf(EventType::kHoldExpiring, hold));
+    state_.outbox.AddNotice(LedgerOfKey(hold), at, NoticeOf(EventType::kHoldExpiring, hold));
 }
 
 void Applier::NoteLowBalances(std::span<const CachedAccount* const> watched, std::string_view by) {
@@ -40,7 +36,7 @@ void Applier::NoteLowBalances(std::span<const CachedAccount* const> watched, std
     notice.amount = account.spec.extras->low_balance.value_or(0);
     notice.totals = account.totals;
     notice.normal_side = account.spec.normal_side;
-    state_.outbox.AddNotice(LedgerOf((*at)->key), at_, notice);
+    state_.outbox.AddNotice(LedgerOfKey((*at)->key), at_, notice);
   }
 }
 
@@ -55,7 +51,7 @@ void Applier::NoteRefusedPlan(const OpenTry& t, const Decision& decision) {
   Mark("plan.lapsed");
   Notice notice = NoticeOf(EventType::kPlanLapsed, claim.key);
   notice.decision = decision;
-  state_.outbox.AddNotice(LedgerOf(claim.key), at_, notice);
+  state_.outbox.AddNotice(LedgerOfKey(claim.key), at_, notice);
 }
 
 }  // namespace paxledger

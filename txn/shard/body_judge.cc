@@ -7,6 +7,7 @@
 #include "ledger/checks.h"
 #include "ledger/encoding.h"
 #include "ledger/spending.h"
+#include "txn/shard/current_windows.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -57,14 +58,16 @@ std::string BodyJudge::KeyOf(std::string_view ledger, std::string_view id) {
 
 bool BodyJudge::Kept(const CachedAccount& account) const {
   const bool exact = account.exact > 0 && !Bug("txn.exact_value_not_kept");
-  return exact || account.account.gate_until > at_;
+  return exact || account.account.gate_until > at_ || state_.fences.On(account.key).BlockWrites(at_);
 }
 
 Verdict BodyJudge::Judge(const CommandView& command, LogTime at) {
   at_ = at;
   Verdict verdict;
   const TransferView& first = command.body.transfers.front();
-  if (ResolvesHold(first.kind)) {
+  if (command.decline.any()) {
+    Refuse(command, command.decline.transfer, command.decline.reason, &verdict);
+  } else if (ResolvesHold(first.kind)) {
     JudgeResolution(command, &verdict);
     if (verdict.kind != VoteKind::kRefused) JudgeDate(command, 0, &verdict);
   } else if (first.kind == TransferKind::kPlan) {
@@ -174,12 +177,21 @@ void BodyJudge::FindRoom(const CommandView& command, Verdict* verdict) {
     }
     room = std::min(room, RoomFor(account->account, side, transfer.amount));
     if (Spends(transfer, account, side))
-      allowed = SpendingRoom(account->account.spec.extras->spending, WindowsOf(*account, at_), allowed);
+      allowed = SpendingRoom(account->account.spec.extras->spending, CurrentWindows(state_, *account, at_),
+                             allowed);
     verdict->amount = std::min(room, allowed);
   }
   bool accounts = at.debit.account != nullptr || at.credit.account != nullptr;
   if (verdict->kind != VoteKind::kPrepared || !accounts) return;
-  if (room == 0) return Refuse(command, 0, Outcome::kInsufficientFunds, verdict);
+  if (room == 0) {
+    // The code is the same for both accounts, but the details name the one that is at its limit.
+    const CachedAccount* debit = at.debit.account;
+    const bool of_credit =
+        state_.strict() && (debit == nullptr || RoomFor(debit->account, Side::kDebit, 1) != 0);
+    Refuse(command, 0, of_credit ? Outcome::kCreditLimitExceeded : Outcome::kInsufficientFunds, verdict);
+    verdict->refusal = Outcome::kInsufficientFunds;
+    return;
+  }
   if (allowed == 0) JudgeSpendingOf(command, 0, 1, verdict);
 }
 
@@ -199,7 +211,7 @@ LogTime BodyJudge::Count(const TransferView& transfer, const SideAt& side, Side 
     return SpendingSide(side.account->account) == of ? verdict.hold_counted_at : LogTime{};
   if (!Spends(transfer, side.account, of)) return {};
   state_.accounts.Touch(*side.account);
-  side.account->account.windows.Edit() = WindowsOf(*side.account, at);
+  side.account->account.windows.Edit() = CurrentWindows(state_, *side.account, at);
   return at;
 }
 

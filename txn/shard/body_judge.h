@@ -111,7 +111,6 @@ class BodyJudge {
   bool JudgeSpendingOf(const CommandView& command, size_t i, Amount amount, Verdict* verdict) const;
   /// The transfer counts against limits that the account has.
   static bool Spends(const TransferView& transfer, const CachedAccount* account, Side side);
-  SpendingWindows WindowsOf(const CachedAccount& account, LogTime at) const;
 
   static std::string KeyOf(std::string_view ledger, std::string_view id);
 

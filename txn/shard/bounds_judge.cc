@@ -6,6 +6,7 @@
 #include "ledger/checks.h"
 #include "ledger/spending.h"
 #include "txn/shard/body_judge.h"
+#include "txn/shard/current_windows.h"
 
 namespace paxledger {
 namespace {
@@ -74,17 +75,13 @@ bool BodyJudge::Spends(const TransferView& transfer, const CachedAccount* accoun
          (transfer.kind == TransferKind::kMove || transfer.kind == TransferKind::kHold);
 }
 
-SpendingWindows BodyJudge::WindowsOf(const CachedAccount& account, LogTime at) const {
-  const std::string_view ledger = std::string_view(account.key).substr(0, account.key.find('\0'));
-  return WindowsAt(*account.account.windows, state_.rules.Of(ledger).rules.calendar, at);
-}
-
 bool BodyJudge::JudgeSpendingOf(const CommandView& command, size_t i, Amount amount, Verdict* verdict) const {
   for (Side side : {Side::kDebit, Side::kCredit}) {
     CachedAccount* account = located_[i].On(side).account;
     if (!Spends(command.body.transfers[i], account, side)) continue;
-    SpendingJudgement judged = JudgeSpending(account->account.spec.extras->spending, WindowsOf(*account, at_),
-                                             Spent(account->own, side), amount);
+    SpendingJudgement judged =
+        JudgeSpending(account->account.spec.extras->spending, CurrentWindows(state_, *account, at_),
+                      Spent(account->own, side), amount);
     if (judged.judgement == Judgement::kInDoubt) verdict->BlockOn(account);
     if (judged.judgement != Judgement::kFails) continue;
     Refuse(command, i, Outcome::kSpendingLimitExceeded, verdict);

@@ -63,6 +63,11 @@ std::string Checkpoints::EncodeHead() const {
   out.Raw(state_.digest.value().view());
   out.Varint(state_.tries.next_sequence());
   state_.books.Write(out);
+  if (state_.strict() || !state_.fences.empty()) {
+    out.I64(state_.strict_since.value);
+    out.Varint(state_.lookups_missing_until.value);
+    state_.fences.Write(out);
+  }
   uint64_t checksum = HeadChecksum(state_.shard, value);
   out.U64(checksum);
   return value;
@@ -79,6 +84,11 @@ absl::Status Checkpoints::DecodeHead(std::string_view row, uint64_t* next_sequen
   state_.digest.set_value(head.state);
   *next_sequence = in.Varint();
   state_.books.Read(in);
+  if (in.remaining() > 0) {
+    state_.strict_since = LogTime{in.I64()};
+    state_.lookups_missing_until = LogIndex{in.Varint()};
+    state_.fences.Read(in);
+  }
   return in.AtEnd() ? absl::OkStatus() : DamagedHead();
 }
 
@@ -104,6 +114,7 @@ absl::Status Checkpoints::Recover() {
   if (absl::Status status = state_.accounts.Recover(); !status.ok()) return status;
   if (absl::Status status = state_.rules.Recover(engine_); !status.ok()) return status;
   if (absl::Status status = state_.follow_ups.Recover(); !status.ok()) return status;
+  if (state_.strict()) state_.follow_ups.KeepPlansByAccount();
   return state_.tries.Recover(engine_, state_.accounts, next_sequence);
 }
 

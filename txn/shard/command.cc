@@ -14,13 +14,14 @@ namespace {
 
 constexpr uint8_t kVersion = 1;
 constexpr uint8_t kVersionWithGateway = 2;
+constexpr uint8_t kVersionWithDecline = 3;
 
 class CommandEncoder {
  public:
   explicit CommandEncoder(std::string* out) : out_(out) {}
 
   void operator()(const ExecuteCommand& c) {
-    Head(CommandKind::kExecute, c.gateway);
+    Head(CommandKind::kExecute, c.gateway, c.decline);
     CheckBody(c.of, c.body);
     OfTry(c.of);
     Time(c.after.value);
@@ -28,7 +29,7 @@ class CommandEncoder {
   }
 
   void operator()(const PrepareCommand& c) {
-    Head(CommandKind::kPrepare, c.gateway);
+    Head(CommandKind::kPrepare, c.gateway, c.decline);
     CheckBody(c.of, c.body);
     Check(c.assets.empty() || c.assets.size() == c.body.transfers.size(),
           "assets are one per transfer, or none");
@@ -81,11 +82,23 @@ class CommandEncoder {
     WriteLedgerRules(out_, c.rules);
   }
 
+  void operator()(const FenceCommand& c) {
+    Head(CommandKind::kFence);
+    Key(c.account);
+    out_.U8(static_cast<uint8_t>(c.action));
+    Time(c.at.value);
+  }
+
  private:
-  void Head(CommandKind kind, ReplicaId gateway = {}) {
-    out_.U8(gateway == ReplicaId{} ? kVersion : kVersionWithGateway);
+  void Head(CommandKind kind, ReplicaId gateway = {}, Decline decline = {}) {
+    const uint8_t plain = gateway == ReplicaId{} ? kVersion : kVersionWithGateway;
+    const uint8_t version = decline.any() ? kVersionWithDecline : plain;
+    out_.U8(version);
     out_.U8(static_cast<uint8_t>(kind));
-    if (gateway != ReplicaId{}) out_.Varint(gateway.value);
+    if (version != kVersion) out_.Varint(gateway.value);
+    if (!decline.any()) return;
+    out_.U8(static_cast<uint8_t>(decline.reason));
+    out_.Varint(decline.transfer);
   }
   void Key(const LedgerKey& key) {
     out_.Bytes(key.ledger);
@@ -131,11 +144,12 @@ absl::StatusOr<TxnCommand> DecodeTxnCommand(std::string_view bytes) {
   LogTime after{view.not_before_us == 0 ? 0 : view.not_before_us - 1};
   switch (view.kind) {
     case CommandKind::kExecute:
-      return TxnCommand(ExecuteCommand{std::move(of), view.body.Own(), after, view.gateway});
+      return TxnCommand(ExecuteCommand{std::move(of), view.body.Own(), after, view.gateway, view.decline});
     case CommandKind::kPrepare: {
       std::vector<std::string> assets(view.assets.begin(), view.assets.end());
       return TxnCommand(PrepareCommand{std::move(of), std::move(view.participants), view.deadline_us,
-                                       view.body.Own(), std::move(assets), after, view.gateway});
+                                       view.body.Own(), std::move(assets), after, view.gateway,
+                                       view.decline});
     }
     case CommandKind::kResolve:
       return TxnCommand(ResolveCommand{std::move(of), std::move(view.participants)});
@@ -150,6 +164,8 @@ absl::StatusOr<TxnCommand> DecodeTxnCommand(std::string_view bytes) {
                                              view.gate_until, view.base});
     case CommandKind::kSetRules:
       return TxnCommand(SetRulesCommand{std::move(key.ledger), *view.rules});
+    case CommandKind::kFence:
+      return TxnCommand(FenceCommand{std::move(key), view.fence, view.gate_until});
   }
   return absl::InvalidArgumentError("unknown kind of command");
 }
@@ -160,6 +176,13 @@ Digest TransactionDigest(const Transaction& transaction) {
   ByteWriter out(&bytes);
   WriteTransaction(out, transaction);
   return Sha256(bytes);
+}
+
+Try CancellationOf(LedgerKey key) {
+  // The encoding of a transaction never begins with a zero byte.
+  std::string bytes(1, '\0');
+  AppendLedgerKey(&bytes, key.ledger, key.id);
+  return {std::move(key), Sha256(bytes), kCancellationAttempt};
 }
 
 Decision Decide(const std::vector<ShardVote>& votes) {

@@ -40,12 +40,27 @@ struct Decision {
   friend bool operator==(const Decision&, const Decision&) = default;
 };
 
+/// A decline that follows from the transfer that the body captures, voids or refunds, which only the coordinator has read. Each participant
+/// votes it, unless it knows the id already (transactions.md rule 21). Outside the digest. From level 7 on.
+struct Decline {
+  Outcome reason = Outcome::kCommitted;  // kCommitted: there is none
+  uint32_t transfer = 0;
+  bool any() const { return reason != Outcome::kCommitted; }
+  friend bool operator==(const Decline&, const Decline&) = default;
+};
+
+/// The try that cancels an id: no body has its digest, and no coordinator reaches its attempt (rule 22). It is recorded by a Resolve at the
+/// id's home. From level 7 on.
+inline constexpr uint32_t kCancellationAttempt = UINT32_MAX - 1;
+Try CancellationOf(LedgerKey key);
+
 /// One participant: the whole transaction in one entry. Its timestamp is the commit timestamp.
 struct ExecuteCommand {
   Try of;
   Transaction body;
   LogTime after;        // a Consistency-Token: the entry's timestamp is above it (rule 9); 0: none
   ReplicaId gateway{};  // who sends it: see Vote::made_by; 0: nobody in particular
+  Decline decline{};
 };
 
 /// Several participants: this shard's check, reservation and vote.
@@ -59,6 +74,7 @@ struct PrepareCommand {
   std::vector<std::string> assets;
   LogTime after;        // a Consistency-Token: the entry's timestamp is above it (rule 9); 0: none
   ReplicaId gateway{};  // who sends it: see Vote::made_by; 0: nobody in particular
+  Decline decline{};
 };
 
 /// Records kResolved where no vote of the try is (rule 18), so that a late Prepare loses. Binds the id at home.
@@ -99,8 +115,22 @@ struct SetRulesCommand {
   LedgerRules rules;
 };
 
+/// What a FenceCommand does. Recorded in the log: numbers are stable and never reused.
+enum class FenceAction : uint8_t {
+  kBlockWrites = 1,  // until `at`, for a strong read (rule 10c)
+  kLift = 2,         // ends the read fence that began at `at`
+  kBlockPlans = 3,   // until `at`, while the account is being closed (corrections.md rule 17)
+};
+
+/// See FenceTable. From level 7 on.
+struct FenceCommand {
+  LedgerKey account;
+  FenceAction action = FenceAction::kBlockWrites;
+  LogTime at;
+};
+
 using TxnCommand = std::variant<ExecuteCommand, PrepareCommand, ResolveCommand, FinishCommand, CloseCommand,
-                                OpenAccountCommand, ChangeAccountCommand, SetRulesCommand>;
+                                OpenAccountCommand, ChangeAccountCommand, SetRulesCommand, FenceCommand>;
 
 /// Format:  docs/formats.md#commands
 std::string EncodeTxnCommand(const TxnCommand& command);

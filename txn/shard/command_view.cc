@@ -10,6 +10,7 @@ namespace {
 
 constexpr uint8_t kVersion = 1;
 constexpr uint8_t kVersionWithGateway = 2;   // of Execute and Prepare
+constexpr uint8_t kVersionWithDecline = 3;   // likewise
 constexpr uint8_t kCommittedWithAmount = 5;  // in the place of a DecisionKind
 constexpr uint8_t kRefusedWithFigures = 6;
 constexpr unsigned kSettingsHaveExtras = 32;
@@ -57,6 +58,31 @@ void ReadBody(ByteReader& in, CommandView* view) {
   ReadTransaction(in, &view->body);
   view->ledger = view->body.ledger;
   view->id = view->body.id;
+  if (view->decline.any() && view->decline.transfer >= view->body.transfers.size()) in.Fail();
+}
+
+void ReadFence(ByteReader& in, CommandView* view) {
+  ReadAccountKey(in, view);
+  view->fence = static_cast<FenceAction>(in.U8());
+  if (view->fence < FenceAction::kBlockWrites || view->fence > FenceAction::kBlockPlans) in.Fail();
+  view->gate_until = LogTime{ReadTime(in)};
+}
+
+/// Version, kind, and what the version puts before the fields.
+bool ReadHead(ByteReader& in, CommandView* view) {
+  const uint8_t version = in.U8();
+  view->kind = static_cast<CommandKind>(in.U8());
+  view->gateway = ReplicaId{};
+  view->decline = Decline{};
+  if (!in.ok() || view->kind < CommandKind::kExecute || view->kind > CommandKind::kFence) return false;
+  if (version == kVersion) return true;
+  if (view->kind > CommandKind::kPrepare) return false;
+  view->gateway = ReplicaId{static_cast<uint16_t>(ReadSmall(in, UINT16_MAX + 1))};
+  if (version == kVersionWithGateway)
+    return view->gateway != ReplicaId{};  // else a second encoding of nobody
+  view->decline.reason = OutcomeFromNumber(in.U8()).value_or(Outcome::kCommitted);
+  view->decline.transfer = ReadSmall(in, limits::kTransfersPerTransactionMax);
+  return version == kVersionWithDecline && view->decline.any();
 }
 
 }  // namespace
@@ -176,17 +202,7 @@ Decision ReadDecision(ByteReader& in) {
 bool CommandView::Decode(std::string_view bytes) {
   if (bytes.size() > limits::kCommandBytesMax) return false;
   ByteReader in(bytes);
-  uint8_t format = in.U8();
-  uint8_t number = in.U8();
-  if (!in.ok() || number < static_cast<uint8_t>(CommandKind::kExecute) ||
-      number > static_cast<uint8_t>(CommandKind::kSetRules)) {
-    return false;
-  }
-  kind = static_cast<CommandKind>(number);
-  const bool with_gateway = format == kVersionWithGateway;
-  if (with_gateway ? kind > CommandKind::kPrepare : format != kVersion) return false;
-  gateway = ReplicaId{with_gateway ? static_cast<uint16_t>(ReadSmall(in, UINT16_MAX + 1)) : uint16_t{0}};
-  if (with_gateway && gateway == ReplicaId{}) in.Fail();  // a second encoding of nobody
+  if (!ReadHead(in, this)) return false;
   not_before_us = 0;
   switch (kind) {
     case CommandKind::kExecute:
@@ -231,6 +247,9 @@ bool CommandView::Decode(std::string_view bytes) {
       ledger = ReadLedger(in);
       id = {};
       rules = Boxed(ReadLedgerRules(in));
+      break;
+    case CommandKind::kFence:
+      ReadFence(in, this);
       break;
   }
   return in.AtEnd();

@@ -23,6 +23,7 @@ enum class CommandKind : uint8_t {
   kOpenAccount = 6,
   kChangeAccount = 7,
   kSetRules = 8,
+  kFence = 9,
 };
 
 /// A decoded command that points into its bytes. One object is decoded into again and again and keeps its
@@ -30,22 +31,24 @@ enum class CommandKind : uint8_t {
 struct CommandView {
   CommandKind kind = CommandKind::kClose;
   uint32_t position = 0;    // among the commands of its entry; set by whoever decodes
-  std::string_view ledger;  // kExecute to kFinish: of the try; kOpenAccount, kChangeAccount: of the account
+  std::string_view ledger;  // kExecute to kFinish: of the try; else of the account
   std::string_view id;
   Digest digest;
   uint32_t attempt = 1;
-  std::vector<ShardId> participants;     // kPrepare, kResolve; ascending
-  int64_t deadline_us = 0;               // kPrepare
-  TransactionView body;                  // kExecute, kPrepare
-  std::vector<std::string_view> assets;  // kPrepare; none, or one per transfer
-  ReplicaId gateway;                     // kExecute, kPrepare; 0: not said
-  Decision decision;                     // kFinish
-  AccountSpec spec;                      // kOpenAccount
-  uint64_t version = 0;                  // kChangeAccount
-  AccountSettings settings;              // kChangeAccount
-  LogTime gate_until;                    // kChangeAccount
-  std::optional<SpendingOrigin> base;    // kChangeAccount
-  Boxed<LedgerRules> rules;              // kSetRules, of `ledger`
+  std::vector<ShardId> participants;              // kPrepare, kResolve; ascending
+  int64_t deadline_us = 0;                        // kPrepare
+  TransactionView body;                           // kExecute, kPrepare
+  std::vector<std::string_view> assets;           // kPrepare; none, or one per transfer
+  ReplicaId gateway;                              // kExecute, kPrepare; 0: not said
+  Decline decline;                                // kExecute, kPrepare
+  Decision decision;                              // kFinish
+  AccountSpec spec;                               // kOpenAccount
+  uint64_t version = 0;                           // kChangeAccount
+  AccountSettings settings;                       // kChangeAccount
+  LogTime gate_until;                             // kChangeAccount; kFence: its time
+  FenceAction fence = FenceAction::kBlockWrites;  // kFence
+  std::optional<SpendingOrigin> base;             // kChangeAccount
+  Boxed<LedgerRules> rules;                       // kSetRules, of `ledger`
   /// The least timestamp of the command's entry (transactions.md rules 9 and 11); 0: none.
   int64_t not_before_us = 0;
 

@@ -9,6 +9,7 @@ namespace paxledger {
 namespace {
 
 constexpr uint8_t kClaimHasTimes = 128;
+constexpr unsigned kDaysFollow = 128;  // of the outcome of the last try; from level 7 on
 
 bool HasTimes(const auto& of) {
   return of.counted_at != LogTime{} || of.notice_at != LogTime{} || of.plan != PlanTries{};
@@ -19,7 +20,11 @@ void WriteTimes(ByteWriter& out, const auto& of) {
     out.Varint(static_cast<uint64_t>(at.value));
   out.Varint(static_cast<uint64_t>(of.plan.every_us));
   out.Varint(of.plan.tries);
-  out.U8(static_cast<uint8_t>(of.plan.refusal));
+  const std::optional<PlanTries::Days>& days = of.plan.days;
+  out.U8(static_cast<uint8_t>(static_cast<unsigned>(of.plan.refusal) | (days.has_value() ? kDaysFollow : 0)));
+  if (!days.has_value()) return;
+  WriteDate(out, days->first);
+  WriteDate(out, days->last);
 }
 
 void ReadTimes(ByteReader& in, auto* of) {
@@ -27,7 +32,9 @@ void ReadTimes(ByteReader& in, auto* of) {
     *at = LogTime{ReadTime(in)};
   of->plan.every_us = ReadTime(in);
   const uint64_t tries = in.Varint();
-  const std::optional<Outcome> refusal = OutcomeFromNumber(in.U8());
+  const unsigned last = in.U8();
+  const std::optional<Outcome> refusal = OutcomeFromNumber(static_cast<uint8_t>(last & ~kDaysFollow));
+  if ((last & kDaysFollow) != 0) of->plan.days = {ReadDate(in), ReadDate(in)};
   of->plan.tries = static_cast<uint32_t>(tries);
   of->plan.refusal = refusal.value_or(Outcome::kCommitted);
   if (of->plan.every_us > kDayUs || tries > limits::kPlanTriesMax || !refusal.has_value() || !HasTimes(*of))

@@ -5,7 +5,10 @@
 
 #include "base/bytes.h"
 #include "base/check.h"
+#include "base/mark.h"
 #include "ledger/encoding.h"
+#include "txn/shard/command_view.h"
+#include "txn/shard/plan_times.h"
 #include "txn/shard/state_rows.h"
 
 namespace paxledger {
@@ -48,6 +51,16 @@ FollowUp Opened(const Claim& claim, LogTime at) {
   if (claim.notice_at != LogTime{}) opened.notice_at = std::max(claim.notice_at, at);
   opened.plan = claim.plan;
   return opened;
+}
+
+/// The entries of `FollowUpTable::foreign_` that a hold has: none unless it crosses ledgers.
+std::vector<std::array<std::string_view, 3>> ForeignEntries(std::string_view key, const FollowUp& hold) {
+  std::vector<std::array<std::string_view, 3>> entries;
+  const std::string_view own = LedgerOfKey(key);
+  for (const std::string_view ledger : {LedgerOfKey(hold.debit_account), LedgerOfKey(hold.credit_account)}) {
+    if (ledger != own) entries.push_back({ledger, key.substr(own.size() + 1), own});
+  }
+  return entries;
 }
 
 /// Of a hold of which nothing is held any more.
@@ -120,6 +133,7 @@ bool FollowUpTable::RefusePlan(const Claim& claim, Outcome refusal, Lapse lapse)
   now.plan.tries = claim.plan.tries;
   now.plan.refusal = refusal;
   now.plan.next_at = now.plan.TimeOfTry(claim.plan.tries + 1);
+  if (refusal == Outcome::kDayIsOver) now.plan.next_at = now.plan.until;
   const bool lapses = now.plan.next_at >= now.plan.until && lapse == Lapse::kMayLapse;
   if (lapses) now.status = FollowUpStatus::kLapsed;
   Put(claim.key, &before, std::move(now));
@@ -132,6 +146,9 @@ void FollowUpTable::Put(std::string_view key, const FollowUp* before, FollowUp n
   if (before != nullptr && before->status == FollowUpStatus::kPlanned)
     plans_.Remove(before->plan.next_at, key);
   if (now.status == FollowUpStatus::kPlanned) plans_.Add(now.plan.next_at, key);
+  if (keeps_plans_by_account_ && now.plan.due_at != LogTime{} &&
+      (before == nullptr || before->status != now.status))
+    IndexPlan(key, now);
   const std::string name(key);
   const auto open = open_.find(name);
   if (now.status == FollowUpStatus::kHeld) {
@@ -159,6 +176,7 @@ void FollowUpTable::Enter(const std::string& key, const FollowUp& hold) {
   if (hold.notice_at != LogTime{}) notices_.emplace(hold.notice_at, key);
   by_account_.emplace(hold.debit_account, key);
   by_account_.emplace(hold.credit_account, key);
+  for (const auto& entry : ForeignEntries(key, hold)) foreign_.insert(entry);
 }
 
 void FollowUpTable::Leave(const std::string& key, const FollowUp& hold) {
@@ -166,6 +184,56 @@ void FollowUpTable::Leave(const std::string& key, const FollowUp& hold) {
   if (hold.notice_at != LogTime{}) notices_.erase({hold.notice_at, key});
   by_account_.erase({hold.debit_account, key});
   by_account_.erase({hold.credit_account, key});
+  for (const auto& entry : ForeignEntries(key, hold)) foreign_.erase(entry);
+}
+
+void FollowUpTable::IndexPlan(std::string_view key, const FollowUp& plan) {
+  for (const std::string* account : {&plan.debit_account, &plan.credit_account}) {
+    std::string row = (*account + '\0').append(key);
+    if (plan.status == FollowUpStatus::kPlanned) {
+      plans_by_account_.Add(std::move(row));
+    } else {
+      plans_by_account_.Remove(std::move(row));
+    }
+  }
+}
+
+void FollowUpTable::IndexPlans() {
+  for (const std::string& key : plans_.Due(LogTime{kLogTimeMaxUs}, SIZE_MAX)) {
+    if (const FollowUp* plan = Find(key)) IndexPlan(key, *plan);
+  }
+}
+
+std::vector<std::string> FollowUpTable::PlansOn(std::string_view prefix, size_t limit) const {
+  std::vector<std::string> plans;
+  for (const std::string& row : plans_by_account_.Scan(prefix, PrefixEnd(prefix), limit)) {
+    if (row.starts_with(prefix)) plans.push_back(row.substr(row.find('\0', row.find('\0') + 1) + 1));
+  }
+  return plans;
+}
+
+void FollowUpTable::Reschedule(std::string_view ledger, const Calendar& before, const Calendar& now) {
+  for (const std::string& key : PlansOn(std::string(ledger) + '\0', SIZE_MAX)) {
+    const FollowUp* found = Find(key);
+    Check(found != nullptr && found->status == FollowUpStatus::kPlanned,
+          "only open plans are kept by account");
+    if (LedgerOfKey(found->debit_account) != ledger) continue;
+    const FollowUp plan = *found;
+    FollowUp moved = plan;
+    moved.plan = Rescheduled(plan.plan, before, now);
+    if (moved == plan) continue;
+    Mark("plan.rescheduled");
+    Put(key, &plan, std::move(moved));
+  }
+}
+
+std::vector<LedgerKey> FollowUpTable::ForeignHolds(std::string_view ledger, const LedgerKey& after,
+                                                   size_t limit) const {
+  std::vector<LedgerKey> holds;
+  for (auto at = foreign_.upper_bound({ledger, after.id, after.ledger});
+       at != foreign_.end() && (*at)[0] == ledger && holds.size() < limit; ++at)
+    holds.push_back({std::string((*at)[2]), std::string((*at)[1])});
+  return holds;
 }
 
 std::vector<std::string> FollowUpTable::TakeNotices(LogTime before, LogTime now) {
@@ -236,6 +304,7 @@ void FollowUpTable::AppendRows(EngineBatch* batch) {
                                 EncodeFollowUp(ended)});
   }
   plans_.AppendRows(batch);
+  plans_by_account_.AppendRows(batch);
   closed_.clear();
   changed_.clear();
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -18,6 +19,7 @@
 #include "ledger/account.h"
 #include "ledger/transfer.h"
 #include "replication/store/engine.h"
+#include "txn/shard/key_set.h"
 #include "txn/shard/plan_queue.h"
 #include "txn/shard/shard_values.h"
 
@@ -48,7 +50,11 @@ struct Claim {
 class FollowUpTable {
  public:
   FollowUpTable(ShardId shard, Engine& engine, MultisetDigest& digest)
-      : shard_(shard), engine_(engine), digest_(digest), plans_(shard, engine) {}
+      : shard_(shard),
+        engine_(engine),
+        digest_(digest),
+        plans_(shard, engine),
+        plans_by_account_(shard, StateRow::kPlanByAccount, engine) {}
 
   /// nullptr: none. Good until the next call. A damaged row stops the process.
   const FollowUp* Find(std::string_view key);
@@ -59,6 +65,13 @@ class FollowUpTable {
   bool RefusePlan(const Claim& claim, Outcome refusal, Lapse lapse);
   /// Open plans whose next try is due at `now` or before, the earliest first.
   std::vector<std::string> DuePlans(LogTime now, size_t limit) { return plans_.Due(now, limit); }
+  /// From now on open plans are also kept by their accounts, as level 7 needs. `IndexPlans` adds those that are there already.
+  void KeepPlansByAccount() { keeps_plans_by_account_ = true; }
+  void IndexPlans();
+  /// The ledger keys of open plans with an account whose ledger key, followed by a zero byte, begins with `prefix`.
+  std::vector<std::string> PlansOn(std::string_view prefix, size_t limit) const;
+  /// Gives the open plans that debit accounts of `ledger` the times of its new calendar. Takes time in proportion to their number.
+  void Reschedule(std::string_view ledger, const Calendar& before, const Calendar& now);
   /// Takes the open holds whose notices are due at `now` or before; gives those that were not yet at `before`.
   std::vector<std::string> TakeNotices(LogTime before, LogTime now);
   /// The earliest after `now`; 0: none.
@@ -71,6 +84,8 @@ class FollowUpTable {
   /// Ids of open holds of `ledger` that are wanted, above `after`, in order.
   std::vector<std::string> OpenHolds(std::string_view ledger, std::string_view after, size_t limit,
                                      const std::function<bool(const FollowUp&)>& wanted) const;
+  /// Open holds of other ledgers on accounts of `ledger`, by id and then by their own ledger, above `after`.
+  std::vector<LedgerKey> ForeignHolds(std::string_view ledger, const LedgerKey& after, size_t limit) const;
   size_t open_holds() const { return open_.size(); }
 
   /// Adds the rows of all that changed since the last call. They stay in memory until `RowsWritten`.
@@ -78,6 +93,7 @@ class FollowUpTable {
   void RowsWritten() {
     writing_.clear();
     plans_.RowsWritten();
+    plans_by_account_.RowsWritten();
   }
   /// Loads the open holds.
   [[nodiscard]] absl::Status Recover();
@@ -89,6 +105,8 @@ class FollowUpTable {
   /// A hold of `open_` enters the orders that it is found in, or leaves them.
   void Enter(const std::string& key, const FollowUp& hold);
   void Leave(const std::string& key, const FollowUp& hold);
+  /// Adds the rows of an open plan to `plans_by_account_`, or removes those of one that has ended.
+  void IndexPlan(std::string_view key, const FollowUp& plan);
   Digest ElementOf(std::string_view key, const FollowUp& follow_up) const;
 
   ShardId shard_;
@@ -99,8 +117,12 @@ class FollowUpTable {
   std::set<std::pair<LogTime, std::string>> notices_;
   std::set<std::pair<std::string_view, std::string_view>> by_account_;  // point into `open_`
   PlanQueue plans_;
-  std::set<std::string> changed_;                         // open holds whose row is older
-  std::set<std::string> closed_;                          // holds that may have a row as open ones
+  KeySet plans_by_account_;
+  bool keeps_plans_by_account_ = false;
+  std::set<std::array<std::string_view, 3>>
+      foreign_;                    // the account's ledger, id, the hold's ledger; point into `open_`
+  std::set<std::string> changed_;  // open holds whose row is older
+  std::set<std::string> closed_;   // holds that may have a row as open ones
   std::map<std::string, FollowUp, std::less<>> ended_;    // since the last checkpoint
   std::map<std::string, FollowUp, std::less<>> writing_;  // by the checkpoint under way
   FollowUp loaded_;                                       // the answer of `Find` where it came from disk

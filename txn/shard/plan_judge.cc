@@ -7,13 +7,9 @@
 #include "base/planted.h"
 #include "ledger/checks.h"
 #include "txn/shard/body_judge.h"
+#include "txn/shard/plan_times.h"
 
 namespace paxledger {
-namespace {
-
-constexpr int64_t kTriesOfDay = 24;
-
-}  // namespace
 
 // Only what no later day mends is refused now.
 void BodyJudge::JudgePlan(const CommandView& command, Verdict* verdict) {
@@ -23,16 +19,18 @@ void BodyJudge::JudgePlan(const CommandView& command, Verdict* verdict) {
     return Refuse(command, 0, judged.refusal, verdict);
   if (judged.judgement == Judgement::kInDoubt && !judged.debit_in_doubt && !judged.credit_in_doubt)
     return verdict->Block(nullptr);  // the asset is not known
+  for (const Side side : {Side::kDebit, Side::kCredit}) {
+    const CachedAccount* account = located_.front().On(side).account;
+    if (account != nullptr && state_.fences.On(account->key).BlockPlans(at_)) return verdict->Block(nullptr);
+  }
   if (located_.front().debit.account == nullptr) return;
   const Calendar& calendar = state_.rules.Of(DebitLedger(transfer, command.ledger)).rules.calendar;
   const Date day = transfer.extras->execute_on.value_or(kDateMin);
   if (at_ >= calendar.EndOf(day)) return Refuse(command, 0, Outcome::kDayIsOver, verdict);
   Claim claim = ClaimOfOwn(command, 0);
-  claim.plan.due_at = claim.plan.next_at =
-      std::clamp(calendar.BeginOf(day), LogTime{1}, LogTime{kLogTimeMaxUs});
-  claim.plan.until =
-      std::min(calendar.EndOf(transfer.extras->retry_until.value_or(day)), LogTime{kLogTimeMaxUs});
-  claim.plan.every_us = calendar.day_us / kTriesOfDay;
+  const PlanTries::Days days{day, transfer.extras->retry_until.value_or(day)};
+  claim.plan = PlanTimes(calendar, days);
+  if (state_.strict()) claim.plan.days = days;
   verdict->claims.push_back(std::move(claim));
 }
 
@@ -53,6 +51,12 @@ bool BodyJudge::ClaimPlan(const CommandView& command, Verdict* verdict) {
   }
   Claim claim{transfer.kind, 0, key, 0, 0, {}, {}, {}};
   claim.plan.tries = transfer.extras->plan_try;
+  if (!cancels && state_.strict() && at_ >= row->plan.until && !Bug("plan.paid_late")) {
+    Mark("plan.too_late");
+    verdict->claims.push_back(std::move(claim));  // so that the plan lapses
+    Refuse(command, 0, Outcome::kDayIsOver, verdict);
+    return false;
+  }
   if (!cancels && at_ < row->plan.TimeOfTry(claim.plan.tries)) {
     Mark("plan.too_early");
     verdict->Block(nullptr);  // not yet, which is no refusal

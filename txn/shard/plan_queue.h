@@ -1,14 +1,13 @@
 #pragma once
 
 #include <cstddef>
-#include <functional>
-#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "base/strong_id.h"
 #include "replication/store/engine.h"
+#include "txn/shard/key_set.h"
 
 namespace paxledger {
 
@@ -19,7 +18,7 @@ namespace paxledger {
 /// Format:  docs/formats.md#shard-state
 class PlanQueue {
  public:
-  PlanQueue(ShardId shard, Engine& engine) : shard_(shard), engine_(engine) {}
+  PlanQueue(ShardId shard, Engine& engine) : places_(shard, StateRow::kPlanDue, engine) {}
 
   /// `plan`: its ledger key.
   void Add(LogTime at, std::string_view plan);
@@ -27,18 +26,11 @@ class PlanQueue {
   /// Those of `now` or before, the earliest first. A damaged row stops the process.
   std::vector<std::string> Due(LogTime now, size_t limit);
 
-  void AppendRows(EngineBatch* batch);
-  void RowsWritten() { writing_.clear(); }
+  void AppendRows(EngineBatch* batch) { places_.AppendRows(batch); }
+  void RowsWritten() { places_.RowsWritten(); }
 
  private:
-  using Changes = std::map<std::string, bool, std::less<>>;  // by time and plan: whether it is there
-
-  bool IsThere(std::string_view place) const;
-
-  ShardId shard_;
-  Engine& engine_;
-  Changes changed_;
-  Changes writing_;
+  KeySet places_;  // time and plan
   std::string
       floor_;  // none is before it: a look neither reads the disk in vain, nor walks over what was deleted
 };

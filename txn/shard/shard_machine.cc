@@ -5,13 +5,16 @@
 #include <utility>
 
 #include "base/check.h"
+#include "base/level.h"
 #include "base/limits.h"
 #include "ledger/encoding.h"
 #include "txn/shard/account_list.h"
 #include "txn/shard/applier.h"
 #include "txn/shard/checkpoint.h"
 #include "txn/shard/command_view.h"
+#include "txn/shard/current_windows.h"
 #include "txn/shard/digest_ring.h"
+#include "txn/shard/line_key.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/shard_state.h"
 #include "txn/shard/state_rows_check.h"
@@ -31,6 +34,12 @@ std::string Key(const LedgerKey& key) {
   return bytes;
 }
 
+/// It asks for holds or plans, which the follow-up table has, and not the index.
+bool IsOfClaims(LookupKind kind) {
+  return kind == LookupKind::kOpenHolds || kind == LookupKind::kAllOpenHolds ||
+         kind == LookupKind::kOpenPlans;
+}
+
 std::vector<std::pair<LedgerKey, FollowUp>> RowsOf(FollowUpTable& table,
                                                    const std::vector<std::string>& keys) {
   std::vector<std::pair<LedgerKey, FollowUp>> rows;
@@ -47,9 +56,12 @@ LogTime ClosedAt(const ShardState& state, LogTime clock, std::string_view ledger
     if (t.kind != VoteKind::kPrepared) continue;
     const std::string_view key = t.key;
     const std::string_view its = key.substr(0, key.find('\0'));
-    if ((ledger.empty() || its == ledger) &&
-        ShardOfTransaction(its, key.substr(its.size() + 1), state.shards) == state.shard)
-      return std::min(clock, LogTime{t.at.value - 1});
+    const bool own = (ledger.empty() || its == ledger) &&
+                     ShardOfTransaction(its, key.substr(its.size() + 1), state.shards) == state.shard;
+    const auto tells = [ledger](const Lookup& lookup) {
+      return lookup.kind == LookupKind::kEvent && (ledger.empty() || lookup.ledger == ledger);
+    };
+    if (own || std::ranges::any_of(t.lookups, tells)) return std::min(clock, LogTime{t.at.value - 1});
   }
   return clock;
 }
@@ -107,6 +119,7 @@ void ShardMachine::State::Apply(LogIndex index, const Envelope& entry, const Dig
   Check(index == Next(shard.applied), "entries are applied in order, each once");
   size_t commands = Decode(entry);
   LogTime at = Timestamp(entry, commands);
+  if (entry.level >= kLevelOfStrictOrder && !shard.strict()) applier.BeginStrictOrder(at);
   for (size_t i = 0; i < commands; ++i) {
     if (i % kPrefetched == 0 && commands > 1)
       applier.Prefetch({&decoded[i], std::min(kPrefetched, commands - i)});
@@ -178,6 +191,18 @@ std::unique_ptr<RowsCheck> ShardMachine::CheckRows() const {
 
 LogTime ShardMachine::clock() const { return state_->shard.clock; }
 
+LogTime ShardMachine::strict_since() const { return state_->shard.strict_since; }
+
+FenceTable::Fences ShardMachine::FencesOn(const LedgerKey& account) const {
+  return state_->shard.fences.On(Key(account));
+}
+
+SpendingWindows ShardMachine::WindowsOf(const LedgerKey& account, LogTime at) {
+  const CachedAccount* found = state_->shard.accounts.Find(Key(account));
+  Check(found != nullptr, "windows are asked of an account that exists");
+  return CurrentWindows(state_->shard, *found, at);
+}
+
 const Account* ShardMachine::FindAccount(const LedgerKey& key) {
   state_->shard.accounts.Shrink();
   const CachedAccount* found = state_->shard.accounts.Find(Key(key));
@@ -222,6 +247,7 @@ std::vector<TransactionRecord> ShardMachine::FindTransaction(const LedgerKey& ke
       into.push_back({Try{key, record.digest, record.attempt}, {}, record.body_at, record.decision, 0});
     }
   }
+  for (TransactionRecord& record : conflicts) record.conflict = true;
   records.insert(records.end(), std::make_move_iterator(conflicts.begin()),
                  std::make_move_iterator(conflicts.end()));
   return records;
@@ -249,11 +275,12 @@ std::optional<StatementScan> ShardMachine::ScanStatement(const LedgerKey& accoun
   state_->shard.accounts.Shrink();
   const CachedAccount* found = state_->shard.accounts.Find(key);
   if (found == nullptr) return std::nullopt;
-  return StatementScan(std::move(key), found->chain, state_->shard.applied, std::move(range));
+  return StatementScan(std::move(key), found->chain, state_->shard.applied, std::move(range), strict_since());
 }
 
 StatementScan ShardMachine::ScanListed(const AccountRow& listed, StatementRange range) const {
-  return StatementScan(Key(listed.key), listed.chain, state_->shard.applied, std::move(range));
+  return StatementScan(Key(listed.key), listed.chain, state_->shard.applied, std::move(range),
+                       strict_since());
 }
 
 absl::StatusOr<StatementScan::Progress> ShardMachine::StepStatement(StatementScan& scan, size_t lines_max) {
@@ -317,7 +344,16 @@ ShardMachine::FollowUpNow ShardMachine::FindFollowUp(const LedgerKey& transfer) 
 }
 
 std::vector<LineKey> ShardMachine::FindTransfers(const TransferIndex::Range& range) const {
-  if (range.kind != LookupKind::kOpenHolds) return state_->shard.lookups.Find(range, state_->shard.applied);
+  if (range.kind == LookupKind::kOpenPlans) {
+    std::vector<LineKey> plans;
+    for (const std::string& key :
+         state_->shard.follow_ups.PlansOn(Key({range.ledger, range.value}) + '\0', range.limit)) {
+      LedgerKey plan = SplitLedgerKey(key);
+      plans.push_back({LogTime{}, std::move(plan.id), 0, {}, plan.ledger == range.ledger ? "" : plan.ledger});
+    }
+    return plans;
+  }
+  if (!IsOfClaims(range.kind)) return state_->shard.lookups.Find(range, state_->shard.applied);
   auto debited_here = [this](const FollowUp& hold) {
     const LedgerKey debit = SplitLedgerKey(hold.debit_account);
     return ShardOfAccount(debit.ledger, debit.id, options_.shards) == options_.shard;
@@ -326,13 +362,32 @@ std::vector<LineKey> ShardMachine::FindTransfers(const TransferIndex::Range& ran
   for (std::string& id :
        state_->shard.follow_ups.OpenHolds(range.ledger, range.after.transaction, range.limit, debited_here))
     holds.push_back({LogTime{}, std::move(id), 0});
+  if (range.kind == LookupKind::kOpenHolds) return holds;
+  for (LedgerKey& hold : state_->shard.follow_ups.ForeignHolds(
+           range.ledger, {range.after.ledger, range.after.transaction}, range.limit))
+    holds.push_back({LogTime{}, std::move(hold.id), 0, {}, std::move(hold.ledger)});
+  std::ranges::sort(holds);
+  if (holds.size() > range.limit) holds.resize(range.limit);
   return holds;
+}
+
+LogIndex ShardMachine::lookups_missing_until() const { return state_->shard.lookups_missing_until; }
+
+size_t ShardMachine::AddMissingLookups(const std::vector<MissingLookups>& of_entry) {
+  ShardState& shard = state_->shard;
+  Check(shard.lookups_missing_until != LogIndex{}, "lookups are added where they are missing");
+  for (const MissingLookups& one : of_entry) {
+    shard.lookups.Add(one.transaction, one.lookups, one.committed_at, shard.lookups_missing_until,
+                      OrderingVote(shard.strict_since, one.committed_at, one.vote));
+  }
+  --shard.lookups_missing_until.value;
+  return shard.lookups.unwritten();
 }
 
 std::vector<InDoubt> ShardMachine::DoubtsOf(const TransferIndex::Range& range) const {
   std::vector<InDoubt> doubts;
   for (const OpenTry& t : state_->shard.tries.all()) {
-    const bool found = range.kind == LookupKind::kOpenHolds
+    const bool found = IsOfClaims(range.kind)
                            ? !t.claims.empty()
                            : std::any_of(t.lookups.begin(), t.lookups.end(), [&](const Lookup& lookup) {
                                return lookup.kind == range.kind && lookup.value == range.value;
@@ -359,7 +414,11 @@ std::vector<InDoubt> ShardMachine::DoubtsAtHome(std::string_view ledger) const {
   std::vector<InDoubt> doubts;
   for (const OpenTry& t : state_->shard.tries.all()) {
     const LedgerKey key = SplitLedgerKey(t.key);
-    if (key.ledger == ledger && ShardOfTransaction(key.ledger, key.id, options_.shards) == options_.shard)
+    const auto in_ledger = [ledger](const ReservedLeg& leg) {
+      return LedgerOfKey(leg.account->key) == ledger;
+    };
+    if (key.ledger == ledger ? ShardOfTransaction(key.ledger, key.id, options_.shards) == options_.shard
+                             : std::ranges::any_of(t.legs, in_ledger))
       doubts.push_back(t.AsInDoubt());
   }
   return doubts;

@@ -20,6 +20,7 @@
 #include "replication/store/engine.h"
 #include "txn/shard/command.h"
 #include "txn/shard/entry_row.h"
+#include "txn/shard/fence_table.h"
 #include "txn/shard/follow_up_table.h"
 #include "txn/shard/outbox.h"
 #include "txn/shard/rules_table.h"
@@ -47,6 +48,10 @@ class ShardObserver {
   virtual void OnVote(ShardId shard, const Vote& vote) = 0;
   /// False: nobody here waits for a vote on this body, and it need not be told.
   virtual bool Awaits(const Digest& /*digest*/) const { return true; }
+  /// The committed transaction with that digest changed the totals of the account with that ledger key.
+  virtual void OnPosted(std::string_view /*account*/, const Digest& /*transaction*/) {}
+  /// After each FenceCommand, whether it had an effect or not; `at` is the time that it names.
+  virtual void OnFenced(std::string_view /*account*/, LogTime /*at*/) {}
   virtual void OnOpened(ShardId shard, const LedgerKey& key, const AccountSpec& asked, OpenStatus status) = 0;
   /// After each ChangeAccount: of the command that was made for `version`.
   virtual void OnChanged(ShardId shard, const LedgerKey& key, uint64_t version,
@@ -83,6 +88,7 @@ struct TransactionRecord {
   /// Wall clock, where in doubt: until then its gateway cares for it. 0: nobody does, because it was resolved or is
   /// finished.
   int64_t deadline_us = 0;
+  bool conflict = false;  // the id belongs to another body, or was cancelled
 };
 
 /// The ledger of one shard on one replica: a fold over its journal (transactions.md rules 1-6, 8, 9, 16, 18), with accounts
@@ -110,6 +116,11 @@ class ShardMachine : public StateMachine {
   std::unique_ptr<RowsCheck> CheckRows() const override;
 
   LogTime clock() const;
+  /// The time of the shard's first entry of level 7; 0: it has had none.
+  LogTime strict_since() const;
+  FenceTable::Fences FencesOn(const LedgerKey& account) const;
+  /// The spending windows that a payment from the account would meet at `at`. The account exists, and has limits.
+  SpendingWindows WindowsOf(const LedgerKey& account, LogTime at);
   /// nullptr: no such account. The pointer is good until the next call.
   const Account* FindAccount(const LedgerKey& key);
   /// Reservations in doubt on the account, oldest first.
@@ -159,12 +170,23 @@ class ShardMachine : public StateMachine {
     std::vector<InDoubt> doubts;
   };
   FollowUpNow FindFollowUp(const LedgerKey& transfer);
-  /// See TransferIndex::Find. Of kOpenHolds: those whose debit accounts live here, in order of id, which stands as the transaction;
-  /// commit times are 0.
+  /// See TransferIndex::Find. Open holds and plans are in order of id, which stands as the transaction; their commit times are 0. A hold of
+  /// another ledger is found by the shards of both its accounts.
   std::vector<LineKey> FindTransfers(const TransferIndex::Range& range) const;
   /// Tries in doubt that may change what `FindTransfers` answers.
   std::vector<InDoubt> DoubtsOf(const TransferIndex::Range& range) const;
-  /// Tries in doubt of transactions of the ledger whose home is this shard.
+  /// The last entry whose transactions lack the lookups of level 7; 0: there is none. `AddMissingLookups` gives those that it committed
+  /// here theirs, and the entry before it is the last then.
+  LogIndex lookups_missing_until() const;
+  struct MissingLookups {
+    std::string transaction;  // ledger key
+    LogTime committed_at;
+    VotePosition vote;
+    std::vector<Lookup> lookups;
+  };
+  /// Returns how many rows wait for a checkpoint.
+  size_t AddMissingLookups(const std::vector<MissingLookups>& of_entry);
+  /// Tries in doubt of transactions of the ledger whose home is this shard, and of other ledgers on its accounts here.
   std::vector<InDoubt> DoubtsAtHome(std::string_view ledger) const;
   /// Open holds of accounts of this shard that expire at `now` or before.
   std::vector<std::pair<LedgerKey, FollowUp>> ExpiredHolds(LogTime now, size_t limit);

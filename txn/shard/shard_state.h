@@ -7,6 +7,7 @@
 #include "replication/store/engine.h"
 #include "txn/shard/account_cache.h"
 #include "txn/shard/books.h"
+#include "txn/shard/fence_table.h"
 #include "txn/shard/follow_up_table.h"
 #include "txn/shard/id_index.h"
 #include "txn/shard/outbox.h"
@@ -43,6 +44,12 @@ struct ShardState {
   LogIndex applied;
   LogTime clock;   // of the entry at `applied`
   Digest journal;  // chain over the value digests; none at index 0
+  /// The first entry of level 7, from which on that level's rules hold for good: a proposer that lags may still write an older one.
+  bool strict() const { return strict_since != LogTime{}; }
+  LogTime strict_since;  // 0: there was none
+  /// Transactions that were committed by entries up to this one lack the lookups of level 7 on this replica; 0: none does.
+  LogIndex lookups_missing_until;
+  FenceTable fences;
   MultisetDigest digest;
   Books books;
   AccountCache accounts;

@@ -2,7 +2,9 @@
 
 #include <compare>
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <tuple>
 
 #include "base/digest.h"
 #include "base/strong_id.h"
@@ -43,6 +45,13 @@ struct PlanTries {
   uint32_t tries = 0;  // the last one that was refused...
   Outcome refusal = Outcome::kCommitted;
   LogTime next_at;  // ...and when the one after it is due
+  /// The business days that `due_at` and `until` were computed from. Recorded from level 7 on.
+  struct Days {
+    Date first;
+    Date last;
+    friend bool operator==(const Days&, const Days&) = default;
+  };
+  std::optional<Days> days{};
 
   LogTime TimeOfTry(uint32_t number) const { return LogTime{due_at.value + every_us * (number - 1)}; }
   friend bool operator==(const PlanTries&, const PlanTries&) = default;
@@ -89,13 +98,26 @@ struct PostingChain {
   friend bool operator==(const PostingChain&, const PostingChain&) = default;
 };
 
-/// The order of a statement: commit time, then transaction, then its transfers in their order.
+/// Where a shard voted on a transaction: a command of a log entry.
+struct VotePosition {
+  LogIndex entry;  // 0: not used for ordering
+  uint32_t command = 0;
+  friend auto operator<=>(const VotePosition&, const VotePosition&) = default;
+};
+
+/// The order of statements and lists (transactions.md rule 20): commit time, the vote in the account's shard, then the transfer. Lines
+/// committed before level 7 have no vote position, so they are ordered by id.
 struct LineKey {
   LogTime committed_at;
   std::string transaction;
   uint32_t transfer = 0;
+  VotePosition vote{};
+  std::string ledger{};  // in a list: the ledger that owns the id, if that is not the listed one
   friend bool operator==(const LineKey&, const LineKey&) = default;
-  friend auto operator<=>(const LineKey&, const LineKey&) = default;
+  friend auto operator<=>(const LineKey& a, const LineKey& b) {
+    return std::tie(a.committed_at, a.vote, a.transaction, a.transfer, a.ledger) <=>
+           std::tie(b.committed_at, b.vote, b.transaction, b.transfer, b.ledger);
+  }
 };
 
 /// One line of a statement, but for what only the body says.

@@ -24,6 +24,8 @@ enum class StateRow : uint8_t {
   // Of no checkpoint: they say themselves how far they have come (txn/index/indexer.h).
   kIndexHead = 9,  // kind of index, ledger
   kIndex = 10,     // the same, a zero byte, and what the kind says
+  // Of the checkpoint again.
+  kPlanByAccount = 11,  // ledger key of an account, a zero byte, and the ledger key of an open plan
 };
 
 /// Kinds of row that a shard keeps in kTables: shard, this byte, and what the kind says.

@@ -42,6 +42,7 @@ absl::Status StateRowsCheck::AddState(std::string_view key, std::string_view val
       return absl::OkStatus();
     case StateRow::kTree:
     case StateRow::kPlanDue:
+    case StateRow::kPlanByAccount:
     case StateRow::kIndexHead:
     case StateRow::kIndex:
       return absl::OkStatus();

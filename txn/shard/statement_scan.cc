@@ -4,12 +4,17 @@
 #include <utility>
 
 #include "base/check.h"
+#include "txn/shard/line_key.h"
 
 namespace paxledger {
 
 StatementScan::StatementScan(std::string account_key, const PostingChain& chain, LogIndex as_of,
-                             StatementRange range)
-    : account_key_(std::move(account_key)), chain_(chain), as_of_(as_of), range_(std::move(range)) {
+                             StatementRange range, LogTime strict_since)
+    : account_key_(std::move(account_key)),
+      chain_(chain),
+      as_of_(as_of),
+      range_(std::move(range)),
+      strict_since_(strict_since) {
   Check(range_.limit > 0, "a page has room for a line");
   // No transaction has the empty id, so these lie beside all lines of their time.
   above_ = {range_.from, "", 0};
@@ -83,7 +88,9 @@ absl::Status StatementScan::WalkOne(StatementTable& table) {
         !point_.has_value() || (point_->debits_posted == debits_ && point_->credits_posted == credits_);
     if (!agree) return absl::DataLossError("a cell of the statements contradicts the line that it names");
   }
-  LineKey key{transaction.committed_at, transaction.id, posting.transfer};
+  LineKey key{
+      transaction.committed_at, transaction.id, posting.transfer,
+      OrderingVote(strict_since_, transaction.committed_at, {transaction.body_at, transaction.command})};
   if (key >= piece_below_) {
     TakeOff(posting.side, posting.amount);
   } else if (key > above_) {

@@ -32,8 +32,9 @@ struct StatementRange {
 /// Threads: the node's strand.
 class StatementScan {
  public:
-  /// `chain`: the account's, at index `as_of`.
-  StatementScan(std::string account_key, const PostingChain& chain, LogIndex as_of, StatementRange range);
+  /// `chain`: the account's, at index `as_of`. `strict_since`: see OrderingVote.
+  StatementScan(std::string account_key, const PostingChain& chain, LogIndex as_of, StatementRange range,
+                LogTime strict_since = {});
 
   enum class Progress : uint8_t { kMore, kDone };
   /// Looks at up to `lines_max` lines.
@@ -61,6 +62,7 @@ class StatementScan {
   PostingChain chain_;
   LogIndex as_of_;
   StatementRange range_;
+  LogTime strict_since_;
   LineKey above_;  // lines of the range are above this...
   LineKey below_;  // ...and below this
   LineKey piece_below_;

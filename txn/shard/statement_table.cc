@@ -47,6 +47,7 @@ StatementTable::StatementTable(ShardId shard, Engine& engine)
 
 void StatementTable::Add(CachedAccount& account, uint32_t transfer, Leg leg, LogIndex index, LogTime at) {
   Check(!entry_.transactions.empty(), "a posting is part of a transaction");
+  posting_in_ = index;
   PostingChain& chain = account.chain;
   Posting& posting = entry_.postings.emplace_back();
   posting.transaction = static_cast<uint32_t>(entry_.transactions.size() - 1);
@@ -75,6 +76,7 @@ void StatementTable::EndEntry(LogIndex index, uint64_t transfers) {
   entry_.transfers = transfers;
   active_.emplace_back(index, EncodeEntryRow(index, entry_));
   entry_.Clear();
+  posting_in_ = LogIndex{};
 }
 
 absl::StatusOr<std::optional<StatementTable::ChainPoint>> StatementTable::FirstClosedAt(
@@ -110,6 +112,7 @@ absl::StatusOr<std::optional<std::string>> StatementTable::FindRow(LogIndex inde
 }
 
 absl::StatusOr<const EntryRow*> StatementTable::Row(LogIndex index) {
+  if (index == posting_in_ && !entry_.empty()) return &entry_;
   for (const auto& [at, row] : decoded_) {
     if (at == index) return &row;
   }

@@ -52,7 +52,7 @@ class StatementTable {
   };
   absl::StatusOr<std::optional<ChainPoint>> FirstClosedAt(std::string_view account_key, LogTime at,
                                                           LogIndex as_of) const;
-  /// What the entry at `index` did, which has a row. Good until the next call.
+  /// What the entry at `index` did, which has a row or is being applied. Good until the next call.
   /// Errors: kDataLoss  the row is damaged or missing
   absl::StatusOr<const EntryRow*> Row(LogIndex index);
   /// The same as it is stored; nullopt: the entry did nothing.
@@ -71,7 +71,8 @@ class StatementTable {
   ShardId shard_;
   Engine& engine_;
   Table2d cells_;
-  EntryRow entry_;  // of the entry that is being applied
+  EntryRow entry_;       // of the entry that is being applied...
+  LogIndex posting_in_;  // ...which has this index, once it has posted
   Rows active_;
   Rows frozen_;                                         // of the checkpoint that is being written
   std::vector<std::pair<LogIndex, EntryRow>> decoded_;  // of the last reads

@@ -8,12 +8,15 @@
 #include "base/check.h"
 #include "base/limits.h"
 #include "txn/shard/command_view.h"
+#include "txn/shard/line_key.h"
+#include "txn/shard/placement.h"
 #include "txn/shard/state_rows.h"
 
 namespace paxledger {
 namespace {
 
 constexpr uint8_t kVersion = 1;
+constexpr unsigned kLedgerFollows = 128;  // of the kind of a lookup
 
 /// What the keys of all transfers with this word begin with.
 std::string WordKey(ShardId shard, std::string_view ledger, LookupKind kind, std::string_view value) {
@@ -27,22 +30,13 @@ std::string WordKey(ShardId shard, std::string_view ledger, LookupKind kind, std
   return key;
 }
 
-void AppendPlace(std::string* key, const LineKey& place) {
-  AppendBigEndian64(key, static_cast<uint64_t>(place.committed_at.value));
-  key->append(place.transaction).push_back('\0');
-  AppendBigEndian32(key, place.transfer);
-}
-
-/// kDataLoss: it is none.
-absl::StatusOr<LineKey> PlaceOf(std::string_view bytes) {
-  constexpr size_t kTimeBytes = 8;
-  constexpr size_t kTailBytes = 5;
-  if (bytes.size() <= kTimeBytes + kTailBytes) return absl::DataLossError("the row of a lookup is damaged");
-  LineKey place;
-  place.committed_at = LogTime{static_cast<int64_t>(ReadBigEndian64(bytes))};
-  place.transaction = std::string(bytes.substr(kTimeBytes, bytes.size() - kTimeBytes - kTailBytes));
-  place.transfer = ReadBigEndian32(bytes.substr(bytes.size() - 4));
-  return place;
+void AddWords(const TransferView& transfer, uint32_t number, std::string_view ledger,
+              std::vector<Lookup>* lookups) {
+  if (!transfer.code.empty())
+    lookups->push_back({LookupKind::kCode, std::string(transfer.code), number, std::string(ledger)});
+  if (!transfer.reference.empty())
+    lookups->push_back(
+        {LookupKind::kReference, std::string(transfer.reference), number, std::string(ledger)});
 }
 
 absl::StatusOr<LogIndex> MadeBy(std::string_view value) {
@@ -61,39 +55,77 @@ std::vector<Lookup> LookupsOf(const TransactionView& body) {
     const TransferView& transfer = body.transfers[i];
     if (IsAboutPlan(transfer.kind))
       continue;  // programs that know no plans would take them for money that moved
-    if (!transfer.code.empty()) lookups.push_back({LookupKind::kCode, std::string(transfer.code), i});
-    if (!transfer.reference.empty())
-      lookups.push_back({LookupKind::kReference, std::string(transfer.reference), i});
+    AddWords(transfer, i, {}, &lookups);
   }
   return lookups;
 }
 
+void AddStrictLookups(const TransactionView& body, ShardId shard, uint32_t shards,
+                      std::vector<Lookup>* lookups) {
+  std::vector<std::string_view> told;  // other ledgers: the shard of their first account has the event
+  for (uint32_t i = 0; i < body.transfers.size(); ++i) {
+    const TransferView& transfer = body.transfers[i];
+    const TransferKind kind = transfer.kind;
+    const bool posts_nothing =
+        kind == TransferKind::kHold || kind == TransferKind::kVoid || kind == TransferKind::kCancel;
+    if (!posts_nothing && transfer.debit_ledger.empty() && transfer.credit_ledger.empty()) continue;
+    if (kind == TransferKind::kCancel && ShardOfTransaction(body.ledger, body.id, shards) == shard)
+      AddWords(transfer, i, {}, lookups);
+    const std::string_view debit_ledger = DebitLedger(transfer, body.ledger);
+    for (const Side side : {Side::kDebit, Side::kCredit}) {
+      const std::string_view ledger =
+          side == Side::kDebit ? debit_ledger : CreditLedger(transfer, body.ledger);
+      const std::string_view account =
+          side == Side::kDebit ? transfer.debit_account : transfer.credit_account;
+      const bool here = ShardOfAccount(ledger, account, shards) == shard;
+      const bool foreign = ledger != body.ledger;
+      if (here && posts_nothing)
+        lookups->push_back(
+            {LookupKind::kAccount, std::string(account), i, foreign ? std::string(ledger) : ""});
+      if (!foreign || (side == Side::kCredit && ledger == debit_ledger)) continue;
+      if (here && kind != TransferKind::kPlan) AddWords(transfer, i, ledger, lookups);
+      if (std::ranges::find(told, ledger) != told.end()) continue;
+      told.push_back(ledger);
+      if (here) lookups->push_back({LookupKind::kEvent, {}, i, std::string(ledger)});
+    }
+  }
+}
+
 void WriteLookup(ByteWriter& out, const Lookup& lookup) {
-  out.U8(static_cast<uint8_t>(lookup.kind));
+  out.U8(static_cast<uint8_t>(static_cast<unsigned>(lookup.kind) |
+                              (lookup.ledger.empty() ? 0 : kLedgerFollows)));
   out.Bytes(lookup.value);
   out.Varint(lookup.transfer);
+  if (!lookup.ledger.empty()) out.Bytes(lookup.ledger);
 }
 
 Lookup ReadLookup(ByteReader& in) {
   Lookup lookup;
-  const uint8_t kind = in.U8();
-  if (kind < static_cast<uint8_t>(LookupKind::kCode) || kind > static_cast<uint8_t>(LookupKind::kReference))
+  const unsigned head = in.U8();
+  lookup.kind = static_cast<LookupKind>(head & ~kLedgerFollows);
+  if (lookup.kind < LookupKind::kCode || lookup.kind > LookupKind::kEvent ||
+      lookup.kind == LookupKind::kOpenHolds)
     in.Fail();
-  lookup.kind = static_cast<LookupKind>(kind);
   lookup.value = in.Bytes();
   const uint64_t transfer = in.Varint();
   if (transfer >= limits::kTransfersPerTransactionMax) in.Fail();
   lookup.transfer = static_cast<uint32_t>(transfer);
+  if ((head & kLedgerFollows) != 0) lookup.ledger = ReadLedger(in);
   return lookup;
 }
 
 void TransferIndex::Add(std::string_view transaction, const std::vector<Lookup>& lookups,
-                        LogTime committed_at, LogIndex index) {
+                        LogTime committed_at, LogIndex index, VotePosition vote) {
   if (lookups.empty()) return;
   const LedgerKey key = SplitLedgerKey(transaction);
   for (const Lookup& lookup : lookups) {
-    std::string row = WordKey(shard_, key.ledger, lookup.kind, lookup.value);
-    AppendPlace(&row, {committed_at, key.id, lookup.transfer});
+    if (lookup.kind == LookupKind::kEvent) continue;
+    const bool foreign = !lookup.ledger.empty();
+    std::string row = WordKey(shard_, foreign ? lookup.ledger : key.ledger, lookup.kind, lookup.value);
+    // The transfers of a word are merged over shards, whose votes cannot be compared.
+    AppendLineKey(&row,
+                  {committed_at, key.id, lookup.transfer,
+                   lookup.kind == LookupKind::kAccount ? vote : VotePosition{}, foreign ? key.ledger : ""});
     active_.emplace(std::move(row), index);
   }
 }
@@ -102,7 +134,7 @@ std::vector<LineKey> TransferIndex::Find(const Range& range, LogIndex as_of) con
   const std::string word = WordKey(shard_, range.ledger, range.kind, range.value);
   std::string begin = word;
   if (range.after.committed_at != LogTime{}) {
-    AppendPlace(&begin, range.after);
+    AppendLineKey(&begin, range.after);
     begin.push_back('\0');
   }
   const std::string end = PrefixEnd(word);
@@ -126,8 +158,8 @@ std::vector<LineKey> TransferIndex::Find(const Range& range, LogIndex as_of) con
   std::vector<LineKey> places;
   for (const auto& [key, index] : found) {
     if (places.size() == range.limit) break;
-    absl::StatusOr<LineKey> place = PlaceOf(std::string_view(key).substr(word.size()));
-    if (!place.ok()) StopOnDamage(place.status());
+    std::optional<LineKey> place = ParseLineKey(std::string_view(key).substr(word.size()));
+    if (!place.has_value()) StopOnDamage(absl::DataLossError("the row of a lookup is damaged"));
     places.push_back(*std::move(place));
   }
   return places;

@@ -20,6 +20,11 @@ enum class LookupKind : uint8_t {
   kCode = 1,
   kReference = 2,
   kOpenHolds = 3,  // no word, and no row: only to ask for (FollowUpTable)
+  // From level 7 on.
+  kAccount = 4,       // holds and voids, which have no line in the account's statement
+  kEvent = 5,         // no row: this shard tells another ledger of the transaction
+  kAllOpenHolds = 6,  // only to ask for: as kOpenHolds, with those of other ledgers on this ledger's accounts
+  kOpenPlans = 7,     // only to ask for: those that debit or credit the account that the value names
 };
 
 /// A transfer of a transaction, under one of its words.
@@ -27,15 +32,20 @@ struct Lookup {
   LookupKind kind = LookupKind::kReference;
   std::string value;
   uint32_t transfer = 0;
+  std::string ledger{};  // in which it is found; empty: the one that owns its id
   friend bool operator==(const Lookup&, const Lookup&) = default;
 };
 /// Of all transfers of a body that have words.
 std::vector<Lookup> LookupsOf(const TransactionView& body);
+/// What level 7 adds to those, on one of `shards` participants: entries by account, and entries in the other ledgers of the transfers. Each
+/// is kept by exactly one shard.
+void AddStrictLookups(const TransactionView& body, ShardId shard, uint32_t shards,
+                      std::vector<Lookup>* lookups);
 
 void WriteLookup(ByteWriter& out, const Lookup& lookup);
 Lookup ReadLookup(ByteReader& in);
 
-/// The committed transfers of a shard's transactions by code and by reference, each word's in the order of their commit times.
+/// Committed transfers by code, by reference and by account, each word's in the order of their commit times.
 /// Derived from the journal, and in no digest.
 /// Owns:    its rows in kTables. Borrows the engine.
 /// Threads: the node's strand.
@@ -44,9 +54,11 @@ class TransferIndex {
  public:
   TransferIndex(ShardId shard, Engine& engine) : shard_(shard), engine_(engine) {}
 
-  /// The entry at `index` committed the transaction of that ledger key.
+  /// The entry at `index` committed the transaction of that ledger key. `vote`: as its statement lines have it.
   void Add(std::string_view transaction, const std::vector<Lookup>& lookups, LogTime committed_at,
-           LogIndex index);
+           LogIndex index, VotePosition vote = {});
+  /// Rows that the next checkpoint will write.
+  size_t unwritten() const { return active_.size(); }
 
   struct Range {
     std::string ledger;

@@ -4,8 +4,13 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
+#include "base/mark.h"
+#include "base/planted.h"
 #include "txn/shard/placement.h"
+#include "txn/write/fences.h"
+#include "txn/write/open_plans.h"
 
 namespace paxledger {
 namespace {
@@ -13,6 +18,17 @@ namespace {
 constexpr int64_t kSubmitAgainUs = 10'000;
 // Longer than what is in doubt normally lasts; each command that is sent again moves it on.
 constexpr int64_t kGateUs = 2'000'000;
+
+/// The tries in doubt on the account that move nothing, which plans are among.
+std::vector<Blocker> PlansInDoubt(const ShardMachine& machine, const LedgerKey& account) {
+  std::vector<Blocker> plans;
+  const auto moves = [](const Leg& leg) { return leg.amount != 0 || leg.held != 0 || leg.released != 0; };
+  for (InDoubt& doubt : machine.InDoubtOn(account)) {
+    if (std::ranges::none_of(doubt.legs, moves))
+      plans.push_back({doubt.vote.of, std::move(doubt.participants), doubt.deadline_us});
+  }
+  return plans;
+}
 
 }  // namespace
 
@@ -27,13 +43,63 @@ Task<absl::StatusOr<ChangeAccountResult>> AccountChanger::Change(ChangeAccountRe
         co_await node_.remote().Ask(shard, std::move(request), deadline);
     co_return elsewhere;
   }
+  LogTime closing_until;
+  if (node_.strict() && Closes(request, shard)) {
+    absl::StatusOr<std::optional<ChangeAccountResult>> kept =
+        co_await KeepPlansAway(request.key, &closing_until, deadline);
+    if (!kept.ok()) co_return absl::UnavailableError(kept.status().message());
+    if (std::optional<ChangeAccountResult>& result = *kept) co_return *std::move(result);
+  }
+  absl::StatusOr<ChangeAccountResult> changed =
+      co_await ChangeHere(std::move(request), closing_until, deadline);
+  co_return changed;
+}
+
+bool AccountChanger::Closes(const ChangeAccountRequest& request, ShardId shard) {
+  if (!request.settings.closed) return false;
+  const Account* account = node_.machine(shard).FindAccount(request.key);
+  return account == nullptr || account->version != request.version || !account->closed;
+}
+
+Task<absl::StatusOr<std::optional<ChangeAccountResult>>> AccountChanger::KeepPlansAway(LedgerKey account,
+                                                                                       LogTime* until,
+                                                                                       Deadline deadline) {
+  const ShardId shard = ShardOfAccount(account.ledger, account.id, node_.shards());
+  const absl::Status moved = absl::UnavailableError("the shard moved to another node meanwhile");
+  // Once without a fence, so that a closing that is declined delays nobody.
+  absl::StatusOr<std::optional<LedgerKey>> plan = co_await FindOpenPlan(node_, account, deadline);
+  if (!node_.Hosts(shard)) co_return moved;
+  *until = LogTime{std::max(node_.wall_us(), node_.machine(shard).clock().value) + kGateUs};
+  if (plan.ok() && !plan->has_value()) {
+    const absl::Status fenced =
+        co_await ApplyFence(node_, {account, FenceAction::kBlockPlans, *until}, deadline);
+    if (!fenced.ok() || !node_.Hosts(shard)) co_return fenced.ok() ? moved : fenced;
+    // A plan that was voted on before the fence may lack the vote of its debit account yet.
+    co_await settler_.SettleAll(PlansInDoubt(node_.machine(shard), account), deadline.monotonic_us);
+    if (!node_.Hosts(shard)) co_return moved;
+    if (!PlansInDoubt(node_.machine(shard), account).empty())
+      co_return ChangeAccountResult{ChangeStatus::kOtherVersion, {}, {}};
+    plan = co_await FindOpenPlan(node_, account, deadline);
+  }
+  if (!plan.ok()) co_return plan.status();
+  if (!plan->has_value()) co_return std::nullopt;
+  Mark("plan.keeps_account_open");
+  co_return ChangeAccountResult{ChangeStatus::kRefused, Outcome::kAccountNotEmpty, {}, *plan};
+}
+
+Task<absl::StatusOr<ChangeAccountResult>> AccountChanger::ChangeHere(ChangeAccountRequest request,
+                                                                     LogTime closing_until,
+                                                                     Deadline deadline) {
+  const ShardId shard = ShardOfAccount(request.key.ledger, request.key.id, node_.shards());
   Wakeup wakeup(node_.wakes());
   VoteBoard::ChangeWatch watch(node_.board(), request.key, request.version, wakeup);
   absl::Status not_sent = absl::UnavailableError("the account could not be changed in time");
   bool may_have_proposed = false;
   for (uint32_t round = 0; !deadline.Passed(node_.now_us()); ++round) {
-    const ChangeAccountCommand command{request.key, request.version, request.settings,
-                                       LogTime{node_.wall_us() + kGateUs}, request.base};
+    const LogTime gate_until =
+        closing_until != LogTime{} ? closing_until : LogTime{node_.wall_us() + kGateUs};
+    const ChangeAccountCommand command{request.key, request.version, request.settings, gate_until,
+                                       request.base};
     absl::Status submitted = node_.Submit(shard, EncodeTxnCommand(command), Urgency::kNow, round);
     if (submitted.ok()) {
       may_have_proposed = true;
@@ -58,6 +124,9 @@ Task<absl::StatusOr<ChangeAccountResult>> AccountChanger::Change(ChangeAccountRe
     if (!result.has_value()) continue;
     if (result->status == ChangeStatus::kInDoubt) {
       co_await settler_.SettleAll(std::move(result->blockers), deadline.monotonic_us);
+      // Its gate is over, so this command can calm the account no more, nor close it.
+      if (closing_until != LogTime{} && node_.Hosts(shard) && node_.machine(shard).clock() >= closing_until)
+        co_return ChangeAccountResult{ChangeStatus::kOtherVersion, {}, {}};
       continue;
     }
     if (!request.key.ledger.starts_with('!')) changed_.Add();

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <optional>
+
 #include "absl/status/statusor.h"
 #include "base/clock.h"
 #include "base/metrics.h"
@@ -21,6 +23,17 @@ class AccountChanger {
   Task<absl::StatusOr<ChangeAccountResult>> Change(ChangeAccountRequest request, Deadline deadline);
 
  private:
+  /// The change closes an account that is open, as far as this replica knows.
+  bool Closes(const ChangeAccountRequest& request, ShardId shard);
+  /// Makes sure that the account has no open plan, and gets none before `until` (corrections.md rule 17). nullopt: it may be closed; else
+  /// the result of the change.
+  /// Errors: kUnavailable  nothing was changed
+  Task<absl::StatusOr<std::optional<ChangeAccountResult>>> KeepPlansAway(LedgerKey account, LogTime* until,
+                                                                         Deadline deadline);
+  /// `closing_until`: from `KeepPlansAway`, or 0.
+  Task<absl::StatusOr<ChangeAccountResult>> ChangeHere(ChangeAccountRequest request, LogTime closing_until,
+                                                       Deadline deadline);
+
   NodeContext& node_;
   Settler& settler_;
   Counter& changed_;

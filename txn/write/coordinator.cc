@@ -46,6 +46,8 @@ std::string_view StateName(TransactionState state) {
       return "unavailable";
     case TransactionState::kOverloaded:
       return "overloaded";
+    case TransactionState::kCancelled:
+      return "cancelled";
   }
   return "";
 }
@@ -92,6 +94,7 @@ struct Coordinator::Run {
   VoteBoard::TallyWatch watch;
   Transaction body;
   std::vector<std::string> assets;
+  Decline decline;
   LogTime after;
   int64_t deadline_us = 0;  // monotonic
   int64_t wall_deadline_us = 0;
@@ -154,6 +157,20 @@ void Coordinator::Execute(std::vector<Transaction> transactions, LogTime after, 
   if (!starting_) StartNext();
 }
 
+Task<TransactionResult> Coordinator::ExecuteOne(Transaction transaction, Decline decline, LogTime after,
+                                                Deadline deadline) {
+  const Completion<std::vector<TransactionResult>> done(*node_.ports().executor);
+  const auto answer = [done](std::vector<TransactionResult> results) { done.Set(std::move(results)); };
+  if (decline.any()) {
+    Start({std::make_shared<Batch>(Batch{{TransactionResult{}}, {0}, 1, answer}), 0}, std::move(transaction),
+          after, deadline, 0, decline);
+  } else {
+    Execute({std::move(transaction)}, after, deadline, answer);
+  }
+  std::vector<TransactionResult> results = co_await done;
+  co_return std::move(results.front());
+}
+
 // One from each in turn, so that a short batch is not held up by a long one.
 void Coordinator::StartNext() {
   TurnPart part("begin");
@@ -213,7 +230,8 @@ void Coordinator::GiveUpWaiting() {
   waiting_gauge_.Set(static_cast<int64_t>(waiting_transactions_));
 }
 
-void Coordinator::Start(Caller caller, Transaction body, LogTime after, Deadline deadline, size_t weight) {
+void Coordinator::Start(Caller caller, Transaction body, LogTime after, Deadline deadline, size_t weight,
+                        Decline decline) {
   const auto& [batch, item] = caller;
   Digest digest = TransactionDigest(body);
   convoys_.Release(digest);
@@ -229,7 +247,7 @@ void Coordinator::Start(Caller caller, Transaction body, LogTime after, Deadline
   std::vector<ShardId> participants = Participants(body, node_.shards());
   const int64_t deadline_us = std::min(deadline.monotonic_us, now_us + limits::kRequestTimeoutMaxUs);
   TransactionOrder order{std::move(caller), std::move(body), digest, std::move(participants), after, now_us,
-                         deadline_us,       weight};
+                         deadline_us,       weight,          decline};
   pace_.Begin(weight);
   ++in_flight_;
   if (!in_company || !convoys_.Take(order)) RunAlone(std::move(order), std::nullopt);
@@ -240,6 +258,7 @@ void Coordinator::RunAlone(TransactionOrder order, std::optional<Sending> sent) 
   auto run = std::make_unique<Run>(node_, std::move(of), std::move(order.participants));
   run->body = std::move(order.body);
   run->after = order.after;
+  run->decline = order.decline;
   run->began_us = order.began_us;
   run->deadline_us = order.deadline_us;
   run->wall_deadline_us = node_.WallOf(run->deadline_us);
@@ -445,13 +464,14 @@ void Coordinator::Send(Run& run, const std::vector<ShardId>& shards, uint32_t tr
   Tally& tally = run.tally();
   std::string encoded;
   if (run.alone()) {
-    TxnCommand command = ExecuteCommand{tally.of(), std::move(run.body), run.after, node_.options().self};
+    TxnCommand command =
+        ExecuteCommand{tally.of(), std::move(run.body), run.after, node_.options().self, run.decline};
     encoded = EncodeTxnCommand(command);
     run.body = std::move(std::get<ExecuteCommand>(command).body);
   } else {
-    TxnCommand command = PrepareCommand{tally.of(),          tally.participants(),  run.wall_deadline_us,
-                                        std::move(run.body), std::move(run.assets), run.after,
-                                        node_.options().self};
+    TxnCommand command = PrepareCommand{
+        tally.of(), tally.participants(), run.wall_deadline_us, std::move(run.body), std::move(run.assets),
+        run.after,  node_.options().self, run.decline};
     encoded = EncodeTxnCommand(command);
     run.body = std::move(std::get<PrepareCommand>(command).body);
     run.assets = std::move(std::get<PrepareCommand>(command).assets);
@@ -547,8 +567,10 @@ Task<bool> Coordinator::BackOff(Run& run) {
 std::vector<Blocker> Coordinator::BlockersHere(Run& run) {
   Try next = run.tally().decided_try();
   ++next.attempt;
-  TxnCommand command = PrepareCommand{std::move(next),     run.tally().participants(), run.wall_deadline_us,
-                                      std::move(run.body), std::move(run.assets),      run.after};
+  TxnCommand command = PrepareCommand{std::move(next),       run.tally().participants(),
+                                      run.wall_deadline_us,  std::move(run.body),
+                                      std::move(run.assets), run.after,
+                                      ReplicaId{},           run.decline};
   const std::string encoded = EncodeTxnCommand(command);
   run.body = std::move(std::get<PrepareCommand>(command).body);
   run.assets = std::move(std::get<PrepareCommand>(command).assets);

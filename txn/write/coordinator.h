@@ -35,6 +35,10 @@ class Coordinator : private Convoys::Owner {
   /// See LedgerService::Execute.
   void Execute(std::vector<Transaction> transactions, LogTime after, Deadline deadline,
                absl::AnyInvocable<void(std::vector<TransactionResult>)> done);
+  /// The same for one transaction, which the shards are to refuse if `decline` says so and its id has no outcome yet.
+  Task<TransactionResult> ExecuteOne(Transaction transaction, Decline decline, LogTime after,
+                                     Deadline deadline);
+
   /// Transactions that were not begun, not answered, or not seen finished everywhere.
   size_t in_flight() const { return in_flight_ + waiting_transactions_; }
 
@@ -47,7 +51,8 @@ class Coordinator : private Convoys::Owner {
   enum class Collected : uint8_t { kSettled, kTimedOut, kNothingProposed };
 
   /// `weight`: in `pace_`; 0 of what does not wait for its turn.
-  void Start(Caller caller, Transaction body, LogTime after, Deadline deadline, size_t weight);
+  void Start(Caller caller, Transaction body, LogTime after, Deadline deadline, size_t weight,
+             Decline decline = {});
   /// `sent`: its first attempt, by a convoy.
   void RunAlone(TransactionOrder order, std::optional<Sending> sent);
   void StartNext();

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "txn/shard/placement.h"
+#include "txn/write/open_plans.h"
 
 namespace paxledger {
 namespace {
@@ -32,8 +33,10 @@ bool WasSent(const std::vector<ShardVote>& votes, ShardId home) {
 
 }  // namespace
 
-Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, Deadline deadline) {
+Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, Deadline deadline,
+                                                    Decline decline) {
   PrepareCommand prepare;
+  prepare.decline = decline;
   prepare.of = Try{{transaction.ledger, transaction.id}, TransactionDigest(transaction), 1};
   prepare.participants = Participants(transaction, node_.shards());
   const ShardId home = ShardOfTransaction(transaction.ledger, transaction.id, node_.shards());
@@ -56,6 +59,7 @@ Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, Dea
         result.state == TransactionState::kCommitted || result.state == TransactionState::kRefused;
     result.replayed = final && WasSent(*votes, home);
     if (!result.replayed) result.committed_at = LogTime{};  // nobody knows yet
+    result.unrecorded = !result.replayed;
     result.shards = prepare.participants;
     result.assets = UnnamedAssets(node_, prepare.body);
     if (result.state != TransactionState::kContended) co_return result;
@@ -70,6 +74,12 @@ Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, Dea
 
 Task<absl::StatusOr<ChangeAccountResult>> DryRun::RunChange(ChangeAccountRequest request, Deadline deadline) {
   const ShardId shard = ShardOfAccount(request.key.ledger, request.key.id, node_.shards());
+  if (request.settings.closed && node_.strict()) {
+    const absl::StatusOr<std::optional<LedgerKey>> plan = co_await FindOpenPlan(node_, request.key, deadline);
+    if (!plan.ok()) co_return plan.status();
+    if (plan->has_value())
+      co_return ChangeAccountResult{ChangeStatus::kRefused, Outcome::kAccountNotEmpty, {}, *plan};
+  }
   const std::string command = EncodeTxnCommand(
       ChangeAccountCommand{std::move(request.key), request.version, std::move(request.settings), LogTime{}});
   for (uint32_t round = 0; round < kRoundsMax && !deadline.Passed(node_.now_us()); ++round) {

@@ -23,7 +23,8 @@ class DryRun {
   DryRun(NodeContext& node, Settler& settler) : node_(node), settler_(settler) {}
 
   /// See LedgerService::TryOut.
-  Task<absl::StatusOr<TransactionResult>> Run(Transaction transaction, Deadline deadline);
+  Task<absl::StatusOr<TransactionResult>> Run(Transaction transaction, Deadline deadline,
+                                              Decline decline = {});
   /// See LedgerService::TryOutChange.
   Task<absl::StatusOr<ChangeAccountResult>> RunChange(ChangeAccountRequest request, Deadline deadline);
   /// The vote of a shard that is hosted here.

@@ -1,26 +1,53 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <set>
+#include <string>
+#include <vector>
 
 #include "absl/status/statusor.h"
 #include "txn/context/requests.h"
+#include "txn/shard/command.h"
 
 namespace paxledger {
 
 /// What a request for a follow-up comes to before it is done.
 struct FollowUpBody {
   Transaction transaction;
-  Outcome refusal = Outcome::kCommitted;  // else: of what was asked for, which can never be done...
-  uint32_t transfer = 0;                  // ...because of this one
-  LogTime original_at;                    // when what is followed up was committed
+  Decline decline;  // where what was asked for cannot be done
+  LogTime after;    // it is to be committed later than this
+  /// Of a refund that names no date, by transfer: the date of the payment, which the body has if that lay ahead when it was made.
+  struct PaymentDate {
+    int64_t effective_at_us = 0;
+    std::optional<Date> effective_on;
+    friend bool operator==(const PaymentDate&, const PaymentDate&) = default;
+  };
+  std::vector<PaymentDate> payment_dates;
 };
 
-/// Of the request and of what can never change, so the same through every door (corrections.md rules 2 and 3). `original` is decided;
-/// `calendar`, of its ledger, is looked at only where the request has a date.
+/// What the date of a refund is held against (corrections.md rule 5).
+struct RefundDating {
+  std::map<std::string, Calendar> calendars;  // of the ledgers that `DatingLedgers` names
+  /// That of UTC where there is none.
+  const Calendar& Of(const std::string& ledger) const;
+  std::optional<LogTime> now;  // nullopt: a refund that names no date gets none, as before level 7
+};
+/// The ledgers whose calendars `ComposeFollowUp` needs.
+std::set<std::string> DatingLedgers(const FollowUpRequest& request, const Transaction& original);
+
+/// Of the request and of what can never change, so the same on every node (corrections.md rules 2 and 3), but for the date that a refund
+/// takes from its payment. `original` is decided.
 /// Errors: kNotFound         the transaction has no such transfer
 ///         kInvalidArgument  nothing of it is to be refunded
 absl::StatusOr<FollowUpBody> ComposeFollowUp(const FollowUpRequest& request, const TransferRead& original,
-                                             const Calendar& calendar, uint32_t shards);
+                                             const RefundDating& dating, uint32_t shards);
+
+/// Gives the body the dates of `recorded` if the same request could have got those at another time. False: nothing changed.
+bool AdoptDates(const Transaction& recorded, FollowUpBody* body);
+
+/// The body as it is made before the first of its payments' dates, and after the last.
+std::vector<Transaction> OtherDatings(const FollowUpBody& body);
 
 }  // namespace paxledger

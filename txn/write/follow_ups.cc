@@ -4,6 +4,7 @@
 #include <iterator>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
@@ -21,20 +22,28 @@ constexpr int64_t kExpiryTimeUs = 5'000'000;
 
 absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
 
-FollowUpResult Refused(FollowUpBody body) {
-  FollowUpResult result;
-  result.transaction = std::move(body.transaction);
-  result.result.state = TransactionState::kRefused;
-  result.result.refusal = body.refusal;
-  result.result.transfer = body.transfer;
-  return result;
-}
-
 /// Whether `last`, which ended the hold `now`, moved what `asked` says; 0 says all that was held, as a number may do too.
 bool SameAmount(const TransferRead& last, Amount asked, const FollowUp& now) {
   const Amount said = last.transaction.transfers.front().amount;
   if (said == asked) return true;
   return said == 0 ? asked == last.result.moved : asked == 0 && now.held != 0 && now.posted == now.held;
+}
+
+/// Whether `asked` says all that `before` said, which followed the same transfer up. The amounts are compared apart.
+bool SameWords(const FollowUpRequest& request, const Transfer& before, const Transfer& asked) {
+  const bool same_metadata =
+      before.metadata == asked.metadata ||
+      (request.same_metadata != nullptr && request.same_metadata(before.metadata, asked.metadata));
+  return before.kind == asked.kind && !before.keeps_rest && !asked.keeps_rest && before.code == asked.code &&
+         before.reference == asked.reference && before.effective_at_us == asked.effective_at_us &&
+         before.extras == asked.extras && same_metadata;
+}
+
+/// What is declined for this reason can never be booked, under any id.
+bool IsLasting(Outcome reason) {
+  return reason == Outcome::kAlreadyResolved || reason == Outcome::kAlreadyReversed ||
+         reason == Outcome::kNotPending || reason == Outcome::kNotPosted ||
+         reason == Outcome::kPendingExpired;
 }
 
 /// The transaction that ends a hold whose time is over: the same whoever makes it, under an id that no client can name.
@@ -76,14 +85,18 @@ Task<absl::StatusOr<FollowUpBody>> FollowUps::Compose(FollowUpRequest request, D
   // Its id is free for another attempt, so no refusal could stand.
   if (original->result.state == TransactionState::kContended)
     co_return absl::NotFoundError("the transfer was aborted: nothing of it happened");
-  absl::StatusOr<KeptRules> kept = KeptRules{};
-  if (request.effective_at_us != 0 || request.effective_on.has_value()) {
-    const ShardId shard = ShardOfRules(request.ledger, node_.shards());
-    kept = co_await AskShard(node_, shard, RulesQuestion{shard, request.ledger}, deadline);
+  if (original->result.state == TransactionState::kCancelled)
+    co_return absl::NotFoundError("the id was cancelled: nothing happened under it");
+  RefundDating dating;
+  for (const std::string& ledger : DatingLedgers(request, original->transaction)) {
+    const ShardId shard = ShardOfRules(ledger, node_.shards());
+    absl::StatusOr<KeptRules> kept = co_await AskShard(node_, shard, RulesQuestion{shard, ledger}, deadline);
     if (!kept.ok()) co_return kept.status();
+    dating.calendars[ledger] = std::move(kept->rules.calendar);
   }
-  absl::StatusOr<FollowUpBody> body =
-      ComposeFollowUp(request, *original, kept->rules.calendar, node_.shards());
+  // A node of an older release would take the dated body for another request.
+  if (node_.strict()) dating.now = std::max(LogTime{node_.wall_us()}, original->result.committed_at);
+  absl::StatusOr<FollowUpBody> body = ComposeFollowUp(request, *original, dating, node_.shards());
   if (!body.ok() || !request.of_transaction) co_return body;
   // Each of its transfers repeats the texts of the request.
   std::string bytes;
@@ -95,62 +108,132 @@ Task<absl::StatusOr<FollowUpBody>> FollowUps::Compose(FollowUpRequest request, D
   co_return body;
 }
 
-Task<std::optional<FollowUp>> FollowUps::ReadFollowed(Transaction transaction, Deadline deadline) {
+Task<absl::StatusOr<std::optional<FollowUp>>> FollowUps::ReadFollowed(Transaction transaction,
+                                                                      Deadline deadline) {
   const Transfer& transfer = transaction.transfers.front();
   const LedgerKey debit = transfer.kind == TransferKind::kReverse ? CreditKey(transaction, transfer)
                                                                   : DebitKey(transaction, transfer);
   const ShardId shard = ShardOfAccount(debit.ledger, debit.id, node_.shards());
   FollowUpsQuestion question{shard, {{transaction.ledger, transfer.of}}};
   absl::StatusOr<FollowUpsAnswer> answer = co_await AskShard(node_, shard, std::move(question), deadline);
-  if (!answer.ok() || answer->follow_ups.empty()) co_return std::nullopt;
+  if (!answer.ok()) co_return answer.status();
+  if (answer->follow_ups.empty()) co_return std::nullopt;
   co_return std::move(answer->follow_ups.front());
 }
 
 Task<absl::StatusOr<FollowUpResult>> FollowUps::Execute(FollowUpRequest request, LogTime after,
                                                         Deadline deadline) {
-  absl::StatusOr<FollowUpBody> body = co_await Compose(request, deadline);
-  if (!body.ok()) co_return body.status();
-  if (body->refusal != Outcome::kCommitted) co_return Refused(*std::move(body));
-  Completion<std::vector<TransactionResult>> done(*node_.ports().executor);
-  std::vector<Transaction> transactions;
-  transactions.push_back(body->transaction);
-  // Committed later than what it follows up, which may not be finished yet on the shards that both are on (rule 9).
-  after = std::max(after, body->original_at);
-  coordinator_.Execute(std::move(transactions), after, deadline,
-                       [done](std::vector<TransactionResult> results) { done.Set(std::move(results)); });
-  std::vector<TransactionResult> results = co_await done;
-  FollowUpResult result{std::move(body->transaction), std::move(results.front())};
-  if (request.refunds_in_part() && !request.of_transaction &&
-      result.result.state == TransactionState::kCommitted)
-    result.original = co_await ReadFollowed(result.transaction, deadline);
-  FollowUpResult answer = co_await OrSame(std::move(request), std::move(result), deadline);
-  co_return answer;
+  return Run(std::move(request), Effect::kReal, after, deadline);
 }
 
 Task<absl::StatusOr<FollowUpResult>> FollowUps::TryOut(FollowUpRequest request, Deadline deadline) {
+  return Run(std::move(request), Effect::kDryRun, LogTime{}, deadline);
+}
+
+Task<absl::StatusOr<FollowUpResult>> FollowUps::Run(FollowUpRequest request, Effect effect, LogTime after,
+                                                    Deadline deadline) {
   absl::StatusOr<FollowUpBody> body = co_await Compose(request, deadline);
   if (!body.ok()) co_return body.status();
-  if (body->refusal != Outcome::kCommitted) co_return Refused(*std::move(body));
-  absl::StatusOr<TransactionResult> tried = co_await dry_run_.Run(body->transaction, deadline);
-  if (!tried.ok()) co_return tried.status();
-  FollowUpResult result{std::move(body->transaction), *std::move(tried)};
-  FollowUpResult answer = co_await OrSame(std::move(request), std::move(result), deadline);
+  // First, so that a replay records no decline under the id that was made for it.
+  absl::StatusOr<std::optional<FollowUpResult>> same = co_await FindSame(request, *body, deadline);
+  if (!same.ok()) co_return same.status();
+  if (std::optional<FollowUpResult>& replay = *same) co_return *std::move(replay);
+  absl::StatusOr<TransactionResult> result = co_await Send(*body, effect, after, deadline);
+  const auto is_dated = [](const FollowUpBody::PaymentDate& date) {
+    return date != FollowUpBody::PaymentDate{};
+  };
+  if (result.ok() && result->state == TransactionState::kConflict &&
+      std::ranges::any_of(body->payment_dates, is_dated))
+    result = co_await SendWithOtherDates(&*body, *std::move(result), effect, after, deadline);
+  if (!result.ok()) co_return result.status();
+  if (result->state == TransactionState::kRefused) {  // an earlier attempt may have won meanwhile
+    same = co_await FindSame(request, *body, deadline);
+    if (!same.ok()) co_return same.status();
+    if (std::optional<FollowUpResult>& replay = *same) co_return *std::move(replay);
+  }
+  // Each attempt of a request without an id gets another one, so an earlier attempt may still be booked.
+  if (request.id.empty() && result->state == TransactionState::kRefused && !IsLasting(result->refusal))
+    result->unrecorded = true;
+  FollowUpResult answer{std::move(body->transaction), *std::move(result)};
+  if (effect == Effect::kReal && request.refunds_in_part() && !request.of_transaction &&
+      answer.result.state == TransactionState::kCommitted) {
+    const absl::StatusOr<std::optional<FollowUp>> payment =
+        co_await ReadFollowed(answer.transaction, deadline);
+    answer.original = payment.value_or(std::nullopt);
+  }
   co_return answer;
 }
 
-Task<FollowUpResult> FollowUps::OrSame(FollowUpRequest request, FollowUpResult result, Deadline deadline) {
-  // Whatever it was refused for: who did not name it may have done it before.
-  if (result.result.state != TransactionState::kRefused || !request.id.empty()) co_return result;
-  const Transfer& transfer = result.transaction.transfers.front();
-  const std::optional<FollowUp> followed = co_await ReadFollowed(result.transaction, deadline);
-  if (!followed.has_value() || followed->last.empty()) co_return result;
-  const FollowUp& now = *followed;
-  absl::StatusOr<TransferRead> last = co_await reader_.Read({request.ledger, now.last}, {}, deadline);
-  if (!last.ok() || last->transaction.transfers.empty()) co_return result;
-  const Transfer& before = last->transaction.transfers.front();
-  const bool same = before.kind == transfer.kind && !IsPart(before) &&
-                    SameAmount(*last, transfer.amount, now) && !before.keeps_rest;
-  if (!same) co_return result;
+Task<absl::StatusOr<TransactionResult>> FollowUps::Send(FollowUpBody body, Effect effect, LogTime after,
+                                                        Deadline deadline) {
+  absl::StatusOr<TransactionResult> result;
+  if (body.decline.any() && !node_.strict()) {
+    result = co_await DeclineUnrecorded(std::move(body), deadline);
+  } else if (effect == Effect::kDryRun) {
+    result = co_await dry_run_.Run(std::move(body.transaction), deadline, body.decline);
+  } else {
+    // Committed later than what it follows up, which may not be finished yet on the shards that both are on (rule 9). A decline lifts no
+    // clock: auditors of older releases skip its command.
+    after = body.decline.any() ? LogTime{} : std::max(after, body.after);
+    result = co_await coordinator_.ExecuteOne(std::move(body.transaction), body.decline, after, deadline);
+  }
+  co_return result;
+}
+
+Task<absl::StatusOr<TransactionResult>> FollowUps::SendWithOtherDates(FollowUpBody* body,
+                                                                      TransactionResult conflict,
+                                                                      Effect effect, LogTime after,
+                                                                      Deadline deadline) {
+  absl::StatusOr<TransferRead> recorded =
+      co_await reader_.Read({body->transaction.ledger, body->transaction.id}, {}, deadline);
+  if (!recorded.ok()) co_return absl::UnavailableError(recorded.status().message());
+  // The home may have bound the id to an attempt whose body it never saw.
+  std::vector<Transaction> candidates = {recorded->transaction};
+  if (recorded->transaction.transfers.empty()) candidates = OtherDatings(*body);
+  absl::StatusOr<TransactionResult> result = std::move(conflict);
+  for (const Transaction& candidate : candidates) {
+    if (!AdoptDates(candidate, body)) continue;
+    result = co_await Send(*body, effect, after, deadline);
+    if (!result.ok() || result->state != TransactionState::kConflict) break;
+  }
+  co_return result;
+}
+
+Task<absl::StatusOr<TransactionResult>> FollowUps::DeclineUnrecorded(FollowUpBody body, Deadline deadline) {
+  TransactionResult result;
+  // Only a date can have been right before: what else is declined here always was.
+  if (body.decline.reason == Outcome::kDatedBeforePayment) {
+    const absl::StatusOr<TransferRead> recorded =
+        co_await reader_.Read({body.transaction.ledger, body.transaction.id}, {}, deadline);
+    if (!recorded.ok() && !absl::IsNotFound(recorded.status())) co_return recorded.status();
+    result.state = TransactionState::kConflict;  // which has the caller compare the two bodies
+    if (recorded.ok()) co_return result;
+  }
+  result.state = TransactionState::kRefused;
+  result.refusal = body.decline.reason;
+  result.transfer = body.decline.transfer;
+  result.unrecorded = true;
+  co_return result;
+}
+
+Task<absl::StatusOr<std::optional<FollowUpResult>>> FollowUps::FindSame(FollowUpRequest request,
+                                                                        FollowUpBody body,
+                                                                        Deadline deadline) {
+  if (!request.id.empty() || (body.decline.any() && body.decline.reason != Outcome::kDatedBeforePayment))
+    co_return std::nullopt;
+  // To go on without knowing would deny what an earlier attempt has done.
+  const absl::StatusOr<std::optional<FollowUp>> read = co_await ReadFollowed(body.transaction, deadline);
+  if (!read.ok()) co_return absl::UnavailableError(read.status().message());
+  const std::optional<FollowUp>& followed = *read;
+  if (!followed.has_value() || followed->last.empty()) co_return std::nullopt;
+  absl::StatusOr<TransferRead> last = co_await reader_.Read({request.ledger, followed->last}, {}, deadline);
+  if (!last.ok()) co_return absl::UnavailableError(last.status().message());
+  if (last->transaction.transfers.empty()) co_return std::nullopt;
+  AdoptDates(last->transaction, &body);
+  const Transfer& asked = body.transaction.transfers.front();
+  if (!SameWords(request, last->transaction.transfers.front(), asked) ||
+      !SameAmount(*last, asked.amount, *followed))
+    co_return std::nullopt;
   last->result.replayed = true;
   co_return FollowUpResult{std::move(last->transaction), std::move(last->result)};
 }
@@ -163,6 +246,14 @@ Task<absl::StatusOr<TransferRead>> FollowUps::ReadTransaction(LedgerKey key, std
       co_await reader_.Read(std::move(key), std::move(recovery_token), deadline);
   if (!read.ok() || read->result.state != TransactionState::kCommitted) co_return read;
   absl::Status added = co_await AddFollowUps(&*read, deadline);
+  if (!added.ok()) co_return added;
+  co_return read;
+}
+
+Task<absl::StatusOr<TransferRead>> FollowUps::Cancel(LedgerKey key, Deadline deadline) {
+  absl::StatusOr<TransferRead> read = co_await reader_.Cancel(std::move(key), deadline);
+  if (!read.ok() || read->result.state != TransactionState::kCommitted) co_return read;
+  const absl::Status added = co_await AddFollowUps(&*read, deadline);
   if (!added.ok()) co_return added;
   co_return read;
 }
@@ -187,6 +278,30 @@ Task<absl::Status> FollowUps::AddFollowUps(TransferRead* read, Deadline deadline
       co_return absl::UnavailableError("a host answered another question");
     for (size_t k = 0; k < transfers.size(); ++k)
       read->follow_ups[transfers[k]] = std::move(answer->follow_ups[k]);
+  }
+  const absl::Status named = co_await NameRefunds(read, deadline);
+  co_return named;
+}
+
+Task<absl::Status> FollowUps::NameRefunds(TransferRead* read, Deadline deadline) {
+  const std::vector<Transfer>& payments = read->transaction.transfers;
+  if (payments.size() < 2) co_return absl::OkStatus();
+  std::set<std::string> transactions;
+  for (const std::optional<FollowUp>& row : read->follow_ups) {
+    if (row.has_value() && row->status == FollowUpStatus::kReversed) transactions.insert(row->last);
+  }
+  std::map<std::pair<std::string, std::string>, std::string> refunds;  // by transaction and payment
+  for (const std::string& id : transactions) {
+    const absl::StatusOr<TransferRead> refund =
+        co_await reader_.Read({read->transaction.ledger, id}, {}, deadline);
+    if (!refund.ok()) co_return absl::UnavailableError(refund.status().message());
+    for (const Transfer& one : refund->transaction.transfers) refunds[{id, one.of}] = one.id;
+  }
+  for (size_t i = 0; i < payments.size(); ++i) {
+    std::optional<FollowUp>& row = read->follow_ups[i];
+    if (!row.has_value()) continue;
+    if (const auto refund = refunds.find({row->last, payments[i].id}); refund != refunds.end())
+      row->last = refund->second;
   }
   co_return absl::OkStatus();
 }

@@ -35,6 +35,8 @@ class FollowUps {
   /// See LedgerService::ReadTransaction.
   Task<absl::StatusOr<TransferRead>> ReadTransaction(LedgerKey key, std::string recovery_token,
                                                      Deadline deadline);
+  /// See LedgerService::CancelTransaction.
+  Task<absl::StatusOr<TransferRead>> Cancel(LedgerKey key, Deadline deadline);
   /// What became of transfers whose debit accounts live on a shard that is hosted here, with all that was acknowledged before
   /// the call.
   Task<absl::StatusOr<FollowUpsAnswer>> ReadHere(FollowUpsQuestion question, Deadline deadline);
@@ -45,11 +47,24 @@ class FollowUps {
   void Stop();
 
  private:
+  enum class Effect : uint8_t { kReal, kDryRun };
+  Task<absl::StatusOr<FollowUpResult>> Run(FollowUpRequest request, Effect effect, LogTime after,
+                                           Deadline deadline);
   Task<absl::StatusOr<FollowUpBody>> Compose(FollowUpRequest request, Deadline deadline);
-  /// How what the only transfer of `transaction` follows up stands now; nullopt also where that cannot be read.
-  Task<std::optional<FollowUp>> ReadFollowed(Transaction transaction, Deadline deadline);
-  /// `result`; or, where it was refused since the same was done before by another transaction, that one as a replay.
-  Task<FollowUpResult> OrSame(FollowUpRequest request, FollowUpResult result, Deadline deadline);
+  Task<absl::StatusOr<TransactionResult>> Send(FollowUpBody body, Effect effect, LogTime after,
+                                               Deadline deadline);
+  /// Before level 7 no shard can record a decline. The id may have an outcome all the same, and that comes first.
+  Task<absl::StatusOr<TransactionResult>> DeclineUnrecorded(FollowUpBody body, Deadline deadline);
+  /// How what the only transfer of `transaction` follows up stands now.
+  Task<absl::StatusOr<std::optional<FollowUp>>> ReadFollowed(Transaction transaction, Deadline deadline);
+  /// Of a request without an id: the outcome of an equal one that has taken effect, if there is one.
+  Task<absl::StatusOr<std::optional<FollowUpResult>>> FindSame(FollowUpRequest request, FollowUpBody body,
+                                                               Deadline deadline);
+  /// Of a refund that met a conflict: the same request may hold the id with the dates that it got at another time.
+  Task<absl::StatusOr<TransactionResult>> SendWithOtherDates(FollowUpBody* body, TransactionResult conflict,
+                                                             Effect effect, LogTime after, Deadline deadline);
+  /// A row names the transaction that refunded its payment; this names the transfer in it.
+  Task<absl::Status> NameRefunds(TransferRead* read, Deadline deadline);
   Task<absl::Status> AddFollowUps(TransferRead* read, Deadline deadline);
   void Expire(ShardId shard);
 

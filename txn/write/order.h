@@ -46,6 +46,7 @@ struct TransactionOrder {
   int64_t began_us = 0;
   int64_t deadline_us = 0;
   size_t weight = 0;  // in the pace of batches; 0: it did not wait for its turn
+  Decline decline{};
 };
 
 /// When the commands of an attempt were handed over, and for how long that is enough.

@@ -37,6 +37,8 @@ Task<absl::StatusOr<LedgerRules>> RulesKeeper::Change(RulesRequest request, Dead
                           : *request.calendar;
     }
     if (next == *rules) break;
+    if (request.made_of.value_or(rules->version) != rules->version)
+      co_return absl::AbortedError("the ledger's rules were changed meanwhile");
     ++next.version;
     rules = co_await Propose(request.ledger, std::move(next), deadline);
   }

@@ -11,6 +11,8 @@ namespace paxledger {
 
 namespace {
 
+constexpr int64_t kReadAgainUs = 20'000;
+
 TransactionState StateOf(const std::optional<Decision>& decision) {
   if (!decision.has_value()) return TransactionState::kInDoubt;
   switch (decision->kind) {
@@ -28,6 +30,27 @@ TransactionState StateOf(const std::optional<Decision>& decision) {
 
 bool IsAborted(const std::optional<Decision>& decision) {
   return decision.has_value() && decision->kind == DecisionKind::kAborted;
+}
+
+/// The record's attempt cannot give the id an outcome, with `decision` as what is known of it.
+bool IsFutile(const TransactionRecord& record, const std::optional<Decision>& decision) {
+  const bool conflict =
+      record.conflict || (decision.has_value() && decision->kind == DecisionKind::kConflict);
+  return conflict || record.of.attempt == kCancellationAttempt || IsAborted(decision);
+}
+
+TransferRead Cancelled(const LedgerKey& key, uint32_t shards) {
+  TransferRead read;
+  read.transaction.ledger = key.ledger;
+  read.transaction.id = key.id;
+  read.result.state = TransactionState::kCancelled;
+  read.result.shards = {ShardOfTransaction(key.ledger, key.id, shards)};
+  return read;
+}
+
+bool IsFinal(TransactionState state) {
+  return state == TransactionState::kCommitted || state == TransactionState::kRefused ||
+         state == TransactionState::kCancelled;
 }
 
 }  // namespace
@@ -76,6 +99,27 @@ Task<absl::StatusOr<TransferRead>> TransactionReader::Read(LedgerKey key, std::s
   co_return read;
 }
 
+Task<absl::StatusOr<TransferRead>> TransactionReader::Cancel(LedgerKey key, Deadline deadline) {
+  const ShardId home = ShardOfTransaction(key.ledger, key.id, node_.shards());
+  absl::StatusOr<TransferRead> read = co_await Read(key, {}, deadline);
+  if (read.ok() ? IsFinal(read->result.state) : !absl::IsNotFound(read.status())) co_return read;
+  // No coordinator cares for this try, so it is overdue from the start: the settler writes its Resolve and its Finish.
+  Settler::Learned learned;
+  while (learned.standing == Tally::Standing::kOpen) {
+    if (deadline.Passed(node_.now_us()))
+      co_return absl::DeadlineExceededError("the cancellation was not recorded in time");
+    learned = co_await settler_.Settle(CancellationOf(key), {home}, 0, deadline.monotonic_us);
+  }
+  Mark("txn.cancellation_recorded");
+  // An attempt that began before it is decided by its votes.
+  for (;;) {
+    read = co_await Read(key, {}, deadline);
+    if (!read.ok() || IsFinal(read->result.state) || deadline.Passed(node_.now_us() + kReadAgainUs))
+      co_return read;
+    co_await SleepFor(*node_.ports().executor, absl::Microseconds(kReadAgainUs));
+  }
+}
+
 Task<absl::StatusOr<TransferRead>> TransactionReader::ReadElsewhere(TransactionQuestion question,
                                                                     ShardId home, Deadline deadline) {
   LedgerKey key = question.key;
@@ -96,6 +140,8 @@ Task<absl::StatusOr<TransferRead>> TransactionReader::ReadHere(LedgerKey key,
   std::optional<TransactionRecord> record = RecordAtHome(key);
   if (!node_.Hosts(home)) co_return absl::UnavailableError("the shard moved to another node meanwhile");
   if (!record.has_value() && !token.has_value()) co_return absl::NotFoundError("no such transaction");
+  if (record.has_value() && IsFutile(*record, record->decision) && IsCancelled(key))
+    co_return Cancelled(key, node_.shards());
   if (record.has_value() && token.has_value() && token->of.digest != record->of.digest) {
     // The id went to another body: of the token's nothing can ever happen (rule 1).
     TransferRead read;
@@ -133,6 +179,13 @@ std::optional<TransactionRecord> TransactionReader::RecordAtHome(const LedgerKey
   std::vector<TransactionRecord> records = node_.machine(home).FindTransaction(key);
   if (records.empty()) return std::nullopt;
   return std::move(records.front());  // the home binds an id to one digest (rule 1)
+}
+
+bool TransactionReader::IsCancelled(const LedgerKey& key) {
+  const ShardId home = ShardOfTransaction(key.ledger, key.id, node_.shards());
+  return std::ranges::any_of(node_.machine(home).FindTransaction(key), [](const TransactionRecord& record) {
+    return record.of.attempt == kCancellationAttempt;
+  });
 }
 
 Task<absl::Status> TransactionReader::CatchUp(RecoveryToken token, std::optional<TransactionRecord> before,
@@ -217,6 +270,8 @@ absl::StatusOr<TransferRead> TransactionReader::Describe(const LedgerKey& key,
                                                          const std::optional<RecoveryToken>& token,
                                                          const std::optional<TransactionRecord>& record,
                                                          std::optional<Decision> decision) {
+  if (record.has_value() && IsFutile(*record, decision) && IsCancelled(key))
+    return Cancelled(key, node_.shards());
   TransferRead read;
   read.transaction.ledger = key.ledger;
   read.transaction.id = key.id;

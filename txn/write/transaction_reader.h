@@ -27,6 +27,9 @@ class TransactionReader {
   /// way, and read otherwise. The body is empty where no shard ever saw it.
   Task<absl::StatusOr<TransferRead>> Read(LedgerKey key, std::string recovery_token, Deadline deadline);
 
+  /// See LedgerService::CancelTransaction (transactions.md rule 22). What became of the transfers is left out.
+  Task<absl::StatusOr<TransferRead>> Cancel(LedgerKey key, Deadline deadline);
+
  private:
   /// A token that `key` may have; whatever it says may still be forged.
   absl::StatusOr<RecoveryToken> Decode(const LedgerKey& key, const std::string& text) const;
@@ -37,6 +40,8 @@ class TransactionReader {
   /// The deadline, on the wall clock, and the grace after it have passed.
   bool Overdue(int64_t deadline_us);
   std::optional<TransactionRecord> RecordAtHome(const LedgerKey& key);
+  /// The home has recorded the cancellation of the id: no attempt begins any more.
+  bool IsCancelled(const LedgerKey& key);
   /// Has the home record an overdue attempt that it has not seen, once the attempt `before` it is known to be
   /// aborted. Ok does not mean that it did.
   Task<absl::Status> CatchUp(RecoveryToken token, std::optional<TransactionRecord> before, Deadline deadline);
