@@ -2,18 +2,14 @@
 """The release that people began with (format version 1 of docs/formats.md): what it stored opens whole, its nodes work beside today's
 while a cluster is upgraded one node at a time, and its programs go on working. PAXLEDGER_DATA/../releases has its binaries."""
 import json
-import lzma
 import os
-import shutil
-import tempfile
-import threading
 import unittest
 
 from books import MAIN, PATHS, Books, missing
 from business import when_indexed
-from cluster import DATA, Cluster, until
+from cluster import Cluster, until
+from releases import needs_release, roll_there_and_back, unpack
 
-RELEASE = os.path.join(DATA, "..", "releases", "8dac9ed")
 COMMANDS = [("account", "get", "alice"), ("account", "list"), ("account", "statement", "shop"), ("transfer", "get", "hold-1"),
             ("ledger", "balance"), ("events",)]
 TRANSFER = {"debit_account": "alice", "credit_account": "shop", "amount": "10"}
@@ -29,15 +25,10 @@ OF_THE_DOOR = [("POST", "/v1/ledgers", {"id": "sandbox-new", "sandbox": True}), 
 NOT_COMPARED = {"committed_at", "shards", "title", "detail"}  # the last two are for people
 
 
-@unittest.skipUnless(os.path.isdir(RELEASE) or "PAXLEDGER_REQUIRE_DATA" in os.environ, f"there is no release at {RELEASE}")
+@needs_release("8dac9ed")
 class OldRelease(Books, unittest.TestCase):
     def setUp(self):
-        self.old = tempfile.mkdtemp(prefix="paxledger-release-")
-        self.addCleanup(shutil.rmtree, self.old)
-        for name in ("ledgerd", "ledgerctl", "ledger-bench"):
-            with lzma.open(os.path.join(RELEASE, name + ".xz")) as packed, open(os.path.join(self.old, name), "wb") as program:
-                shutil.copyfileobj(packed, program)
-            os.chmod(program.name, 0o755)
+        self.old = unpack(self, "8dac9ed")
 
     def said(self):
         """What the old ledgerctl prints for programs."""
@@ -83,35 +74,7 @@ class OldRelease(Books, unittest.TestCase):
         cluster = self.cluster = self.enterContext(Cluster(ledgerd=old))
         cluster.start()
         cluster.wait_ready()
-        bench = ["--accounts", "200", "--connections", "6", "--warmup", "1ms", "--json"]
-        cluster.ledgerctl(*bench, "--duration", "100ms", program="ledger-bench")
-        runs, over = [], threading.Event()
-
-        def load(*shape):  # runs of two lengths, so that one goes on while the other begins anew
-            while not over.is_set():
-                runs.append(cluster.ledgerctl(*bench, "--opened", *shape, program="ledger-bench", check=False))
-        loads = [threading.Thread(target=load, args=shape)
-                 for shape in (("--duration", "5s", "--rate", "200"), ("--duration", "3s", "--rate", "10", "--batch", "20"))]
-        for thread in loads:
-            thread.start()
-            self.addCleanup(thread.join)
-        self.addCleanup(over.set)
-        for release in ("ledgerd", old, "ledgerd"):
-            for name in cluster.names:
-                self.assertEqual(cluster.stop(name)[0], 0)
-                cluster.releases[name] = release
-                cluster.start(name)
-                cluster.wait_ready()
-                until(lambda: cluster.metric(name, "paxledger_transactions_total") >= 20, 30, f"{name} takes payments again")
-                self.assertNotEqual(cluster.ledgerctl("audit", "quick", check=False).returncode, 5, "replicas agree")
-        cluster.ledgerctl("cluster", "upgrade", "finish")
-        over.set()
-        for thread in loads:
-            thread.join()
-        self.assertEqual([run.stderr for run in runs if run.returncode != 0], [])
-        counts = {what: sum(json.loads(run.stdout)[what] for run in runs) for what in ("accepted", "refused", "failed")}
-        print(counts)
-        self.assertEqual((counts["refused"], counts["failed"]), (0, 0))
+        roll_there_and_back(self, cluster, old)
         self.settle()
         cluster.ledgerctl("audit", "run")
 
