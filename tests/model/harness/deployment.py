@@ -58,7 +58,7 @@ class Deployment:
 
 
 def _validate(method: str, target: str, status: int, headers: dict[str, str], body: bytes) -> None:
-    cluster.check_answer(method, target, status, headers.get("content-type"), body)
+    cluster.check_answer(method, target, status, headers.get("content-type"), body, list(headers.items()))
 
 
 _CONTRACT = ContractCheck(_validate)  # Shared by all clusters of a run, because it remembers what has passed.

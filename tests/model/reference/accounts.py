@@ -21,8 +21,7 @@ def open_account(world: World, ledger: Ledger, request: Request, seen: Observed)
         personal.note_key(ledger, body, "unknown")
     if existing := ledger.accounts.get(body["id"]):
         if _opening(ledger, existing) != _opening(ledger, account):
-            both_apply = personal.names_erased_subject(ledger, body) and seen.status == 410
-            return problem(410, "subject_forgotten") if both_apply else problem(409, "account_exists_with_other_fields")
+            return problem(409, "account_exists_with_other_fields")
         return Expected(200, account_document(existing) | marks, replayed=True)
     if personal.names_erased_subject(ledger, body):
         return problem(410, "subject_forgotten")
@@ -65,6 +64,8 @@ def _changed(old: Settings, patch: Json) -> Settings:
         new.low_balance = None if patch["low_balance"] is None else int(patch["low_balance"])
     if "personal" in patch:
         new.personal = patch["personal"] or None
+    elif new.subject is None:
+        new.personal = None
     return new
 
 

@@ -85,7 +85,7 @@ class Trial:
         `seen` is the server's result. It counts only where the rules allow several outcomes.
         """
         for leg, transfer in enumerate(transfers):
-            if wrong_target := _wrong_target(transfer):
+            if wrong_target := _wrong_target(transfer) or self._early_refund(transfer):
                 return [dataclasses.replace(wrong_target, leg=leg)]
         self._before = {key: dataclasses.replace(totals) for key, totals in self._totals.items()}
         asked = transfers[0].amount
@@ -239,8 +239,11 @@ class Trial:
             yield Decline("already_reversed", details if any(part.is_partial_refund for part in (refund, *payment.refunds)) else {})
         elif refund.amount > left:
             yield Decline("refund_exceeds_payment", details)
-        if refund.is_dated and any(self.world.day_of(refund, name) < self.world.day_of(payment, name) for name in refund.ledgers):
-            yield Decline("dated_before_payment")
+
+    def _early_refund(self, refund: Transfer) -> Decline | None:
+        payment = refund.follows if refund.kind == "reverse" and refund.is_dated else None
+        early = payment is not None and any(self.world.day_of(refund, name) < self.world.day_of(payment, name) for name in refund.ledgers)
+        return Decline("dated_before_payment") if early else None
 
     def _periods(self, transfer: Transfer) -> Iterator[Decline]:
         for name in sorted(transfer.ledgers) if transfer.is_dated else ():

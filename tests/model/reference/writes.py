@@ -61,6 +61,8 @@ class Write:
         if transaction.decline:
             code = transaction.decline.code
             recorded = (ANYTHING if replayed else None) if dry_run else SinceLevel7(True)
+            if self.id is None and transaction.transfers[0].follows and code not in (*CONFLICTS, "not_pending", "not_posted", "pending_expired"):
+                recorded = None  # An earlier attempt had another id, and may still be booked.
             body = documents.decline_details(transaction) | {"code": code, "retryable": False, "recorded": recorded}
             if self.request.route == "POST /*/transactions" and len(transaction.transfers) > 1:
                 body["errors"] = [{"pointer": f"/transfers/{transaction.decline.leg}", "code": code}]
