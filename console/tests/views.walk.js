@@ -29,9 +29,6 @@ const walk = walks({
 
 walk("a payment of another ledger is linked and refunded there", async ({ cluster, open }) => {
   const page = await open("sam", "#/main/accounts");
-  const foreign = { ...(await cluster.must("GET", "/v1/ledgers/branch/transfers/twin")), ledger: "branch" };
-  await edit(page, "**/main/transfers?reference=twins*", (list) => ({ ...list, data: [...list.data, foreign] }));
-  await edit(page, "**/postings*", (list) => ({ ...list, data: list.data.map((line) => ({ ...line, ledger: line.counterpart_ledger ?? "main" })) }));
   const targets = async () => (await page.getByRole("link", { name: /^twin/ }).evaluateAll((links) => links.map((link) => link.hash))).sort();
 
   await visit(page, "#/main/search?q=twins");
@@ -52,9 +49,9 @@ walk("a payment of another ledger is linked and refunded there", async ({ cluste
   assert.equal((await cluster.must("GET", `${MAIN}/transfers/twin`)).reversed_by, undefined);
 });
 
-walk("a cancelled id says that nothing was booked, and offers no refund", async ({ open }) => {
+walk("a cancelled id says that nothing was booked, and offers no refund", async ({ cluster, open }) => {
   const page = await open("sam", "#/main/accounts");
-  await page.route("**/{transfers,transactions}/never", (route) => route.fulfill({ json: { id: "never", status: "cancelled" } }));
+  await cluster.must("POST", `${MAIN}/transfers/never/cancel`, {});
   await visit(page, "#/main/search?q=never");
   assert.doesNotMatch(await sees(page, "never Cancelled"), /unknown amount/);
   await page.getByRole("link", { name: "never" }).click();

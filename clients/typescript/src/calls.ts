@@ -44,7 +44,7 @@ export interface Answer<T = unknown> {
 /** What the typed calls know besides. */
 export interface Plan extends Request {
   priority?: Priority;
-  /** Its body carries ids. */
+  /** It is safe to repeat without an `Idempotency-Key`, because its body or its path has the ids. */
   repeats?: boolean;
   /** How long the server may hold the answer back on purpose. */
   waitsMs?: number;
@@ -178,7 +178,7 @@ export class Calls {
     const body = method === "GET" ? undefined : call.body;
     const headers: Record<string, string> = { "Request-Timeout-Ms": String(withinMs) };
     if (body !== undefined) headers["Content-Type"] = "application/json";
-    if (plan.id !== undefined && method !== "GET") headers["Idempotency-Key"] = plan.id;
+    if (plan.id !== undefined && plan.repeats !== true && method !== "GET") headers["Idempotency-Key"] = plan.id;
     if (plan.after !== undefined) headers["Consistency-Token"] = plan.after;
     const answerMs = withinMs + waitsMs + GRACE_MS;
     const request = { method, headers: { ...headers, ...plan.headers }, body, answerMs, signal: plan.signal };

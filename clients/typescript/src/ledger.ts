@@ -2,7 +2,7 @@ import { type Priority, Work } from "./admission.js";
 import type { CallOptions, Calls, Request } from "./calls.js";
 import { NotDoneError, OutcomeUnknownError, ProblemError } from "./errors.js";
 import { afterUnsureAttempt } from "./outcomes.js";
-import type { Account, LedgerEvent, NewAccount, NewTransaction, NewTransfer, Query, Received, Sent, Transaction, Transfer, Written } from "./types.js";
+import type { Account, Cancelled, LedgerEvent, NewAccount, NewTransaction, NewTransfer, Query, Received, Sent, Transaction, Transfer, Written } from "./types.js";
 import { makeId } from "./wire.js";
 
 type Item = Received<"PostedItem"> & { id: string };
@@ -107,6 +107,19 @@ export class Ledger {
     return all.map(({ result }) => result);
   }
 
+  /**
+   * Settles an id whose outcome is unknown. Returns the status `cancelled` if nothing was booked under it; nothing can be from then on.
+   * If a request came first, returns that transfer and does not undo it. After any error the payment is still unknown: call this again.
+   */
+  cancelTransfer(id: string, options?: CallOptions): Promise<Transfer | Cancelled> {
+    return this.#cancel("transfers", id, options);
+  }
+
+  /** Like `cancelTransfer`, for the id of a transaction. */
+  cancelTransaction(id: string, options?: CallOptions): Promise<Transaction | Cancelled> {
+    return this.#cancel("transactions", id, options);
+  }
+
   readAccount(id: string, query: Query<"readAccount"> = {}, options?: CallOptions): Promise<Account> {
     return this.#read("accounts", id, query, options);
   }
@@ -166,6 +179,11 @@ export class Ledger {
       priority: { work, mark: id },
     });
     return { ...body, replayed: headers["idempotent-replayed"] === "true", consistencyToken: headers["consistency-token"] as string | undefined };
+  }
+
+  async #cancel<T>(kind: string, id: string, options: CallOptions | undefined): Promise<T> {
+    const path = `${this.#path}/${kind}/${segment(id)}/cancel`;
+    return (await this.#calls.run<T>({ ...options, method: "POST", path, body: {}, id, repeats: true })).body;
   }
 
   async #read<T>(kind: string, id: string, query: Request["query"], options: CallOptions | undefined): Promise<T> {

@@ -23,6 +23,12 @@ export type Problem = Received<"Problem">;
 export type LedgerEvent = Received<"TypedEvent">;
 export type WebhookMessage = Received<"WebhookMessage">;
 
+/** An id under which nothing was booked, and nothing ever will be. */
+export interface Cancelled {
+  id: string;
+  status: "cancelled";
+}
+
 /** What a write made. */
 export type Written<T> = T & {
   /** The id had this outcome before: by an earlier call, or by an attempt of this one whose answer was lost. */

@@ -56,6 +56,21 @@ test("payments, holds and refunds", async () => {
   await assert.rejects(ledger.readAccount("no/such?one"), ProblemError);
 });
 
+test("a cancelled id books nothing, and a request that came first is returned", async () => {
+  const ledger = await books("cancellations");
+  await ledger.postTransfer({ id: "first", ...IN, amount: 3n });
+  await ledger.postTransaction({ id: "both", transfers: [{ ...IN, amount: 10n }, { ...IN, amount: 20n }] });
+  assert.deepEqual([(await ledger.cancelTransfer("first")).status, (await ledger.cancelTransaction("both")).status], ["posted", "posted"]);
+  for (const attempt of ["first", "second"]) {
+    assert.deepEqual([(await ledger.cancelTransfer("late")).status, (await ledger.cancelTransaction("order")).status], ["cancelled", "cancelled"], attempt);
+  }
+  assert.equal((await ledger.readTransfer("late")).status, "cancelled");
+  await assert.rejects(ledger.postTransfer({ id: "late", ...IN, amount: 100n }), { code: "idempotency_conflict", recorded: true });
+  await assert.rejects(ledger.postTransaction({ id: "order", transfers: [{ ...IN, amount: 100n }] }), { code: "idempotency_conflict" });
+  await assert.rejects(ledger.postTransfer({ ...OUT, amount: 34n }), { code: "insufficient_funds", recorded: true });
+  assert.equal((await ledger.readAccount("alice", { consistency: "snapshot" })).balances.balance, "33");
+});
+
 test("a batch, pages and events", async () => {
   const ledger = await books("pages");
   const results = await ledger.postTransfers([1n, 2n, 0n, 3n, 4n, 5n].map((amount) => ({ ...IN, amount, code: "gift" })));

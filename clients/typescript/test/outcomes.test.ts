@@ -25,6 +25,8 @@ const WRITES: Record<string, (client: Client) => Promise<unknown>> = {
   postHold: (client) => client.ledger().postHold("hold"),
   voidHold: (client) => client.ledger().voidHold("hold"),
   reverseTransfer: (client) => client.ledger().reverseTransfer("pay"),
+  cancelTransfer: (client) => client.ledger().cancelTransfer("pay"),
+  cancelTransaction: (client) => client.ledger().cancelTransaction("pay"),
   "request POST": (client) => client.request({ method: "POST", path: TRANSFERS, id: "pay", body: PAYMENT }),
   "request PATCH": (client) => client.request({ method: "PATCH", path: "/v1/ledgers/main/accounts/alice", body: {} }),
   "request DELETE": (client) => client.request({ method: "DELETE", path: "/v1/ledgers/main/webhooks/shop" }),
@@ -56,6 +58,15 @@ test("a call that repeats an unknown one starts as unsure", async (t) => {
   await assert.rejects(ledger.postTransfer({ ...PAYMENT, id: "pay" }, { unsure: true }), OutcomeUnknownError);
   const batches = (await scripted(t, [items("invalid", "posted")])).client.ledger();
   assert.deepEqual((await batches.postTransfers([PAYMENT, PAYMENT], { unsure: true })).map(({ status }) => status), ["in_doubt", "posted"]);
+});
+
+test("a cancellation is repeated until it has an outcome", async (t) => {
+  const cancelled = { id: "pay/1", status: "cancelled" };
+  const { client, seen } = await scripted(t, [[202, { id: "pay/1", status: "in_doubt" }], problem(503, "unavailable", { retryable: true }), [200, cancelled]]);
+  assert.deepEqual(await client.ledger().cancelTransfer("pay/1"), cancelled);
+  const sent = [`${TRANSFERS}/pay%2F1/cancel`, "{}", undefined];
+  assert.deepEqual(seen.map(({ url, body, headers }) => [url, body, headers["idempotency-key"]]), [sent, sent, sent]);
+  await assert.rejects((await scripted(t, [page(502)])).client.ledger().cancelTransaction("order"), { name: "OutcomeUnknownError", id: "order" });
 });
 
 test("an unknown outcome has the last rejection as its cause", async (t) => {
