@@ -144,7 +144,7 @@ void GuardedClock::LogChange(int64_t machine_us) {
   const bool withholding = machine_us > trusted_epoch_us_ + kSkewUs;
   if (std::exchange(withholding_, withholding) == withholding) return;
   if (!withholding) {
-    Log(LogLevel::kInfo, "clock", "this node uses the clock of its machine again");
+    Log(LogLevel::kInfo, "clock", "this node uses the clock of its machine again").With("withheld_us", 0);
     return;
   }
   Mark("clock.step_withheld");

@@ -272,10 +272,10 @@ Task<std::optional<HttpResponse>> Revive(ApiContext& context, const Call& call, 
   std::optional<HttpResponse> trimmed =
       co_await RefuseTrimmed(context, call, subscription.types, earliest_us);
   if (trimmed.has_value()) co_return trimmed;
-  for (AccessRow& row : rows) {
-    const absl::StatusOr<bool> written = co_await Write(context, call, std::move(row));
+  for (size_t i = 0; i < rows.size(); ++i) {
+    const absl::StatusOr<bool> written = co_await Write(context, call, std::move(rows[i]));
     if (!written.ok()) co_return WriteProblem(written.status(), call.path);
-    if (!*written) co_return &row == &rows.front() ? Contended(call.path) : UnknownOutcome(call.path);
+    if (!*written) co_return i == 0 ? Contended(call.path) : UnknownOutcome(call.path);
   }
   co_return std::nullopt;
 }

@@ -156,10 +156,10 @@ class Steps(WithClocks):
     def test_a_time_just_ahead_is_waited_for(self):
         self.begin(names=("dc1",))
         ledger = self.new_ledger("shop")
-        for path, name in (("accounts/to/balance?", "at"), ("trial-balance?", "at"), ("trial-balance/accounts?", "at"), ("export?format=ledger&", "until")):
+        for path in ("accounts/to/balance?at=", "trial-balance?at=", "trial-balance/accounts?at=", "export?format=ledger&until="):
             for seconds, status in ((0.45, 200), (3600, 400)):
                 at = (now() + datetime.timedelta(seconds=seconds)).isoformat()
-                self.assertEqual(self.request("GET", f"{ledger}/{path}{name}={urllib.parse.quote(at)}")[0], status, path)
+                self.assertEqual(self.request("GET", f"{ledger}/{path}{urllib.parse.quote(at)}")[0], status, path)
 
 
 class ShardAhead(WithClocks):
@@ -190,7 +190,8 @@ class ShardAhead(WithClocks):
         self.assertLess(len(moved), 4)
         receiver = self.enterContext(Receiver())
         self.must("POST", ledger + "/webhooks", {"id": "feed", "url": receiver.url})
-        status, paid, headers = self.request("POST", ledger + "/transfers", {"id": "last", "debit_account": "from", "credit_account": "to", "amount": "1"})
+        body = {"debit_account": "from", "credit_account": "to", "amount": "1"}
+        status, paid, headers = self.request("POST", ledger + "/transfers", {"id": "last", **body})
         self.assertEqual(status, 201)
         token, at, day = headers["Consistency-Token"], paid["committed_at"], paid["committed_at"][:10]
 
@@ -211,7 +212,6 @@ class ShardAhead(WithClocks):
         self.assertEqual(self.must("GET", other + "/trial-balance", token=token)["data"][0]["debits_posted"], "3")
         self.assertIn("end of the export", self.must("GET", other + "/export?format=hledger"))
         self.assertEqual(self.request("GET", f"{other}/trial-balance?at={at}")[0], 400)
-        body = {"debit_account": "from", "credit_account": "to", "amount": "1"}
         self.assertEqual(days_ahead(self.must("POST", other + "/transfers", body, token=token)["committed_at"]), 0)
         self.assertEqual(self.shards_ahead(), moved)
 

@@ -36,7 +36,8 @@ def resolved(node):
 class ContractRoutes(unittest.TestCase):
     def setUp(self):
         approver = {"name": "second", "sha256": hashlib.sha256(b"second").hexdigest(), "scopes": ["*"]}
-        self.cluster = self.enterContext(Cluster(names=("dc1",), shards=2, extra_config={"webhooks": {"loopback_for_tests": True}, "api_keys": [approver]}))
+        config = {"webhooks": {"loopback_for_tests": True}, "api_keys": [approver]}
+        self.cluster = self.enterContext(Cluster(names=("dc1",), shards=2, extra_config=config))
         self.cluster.start()
         self.cluster.wait_ready()
         for account in ("bank", "till"):
@@ -123,8 +124,8 @@ class ContractRoutes(unittest.TestCase):
 
     def test_every_body_rejects_an_unknown_field(self):
         writes = self.writes_to_a_ledger()
-        ids = {"putShard": "0", "undoChange": str(self.must("PUT", "/v1/cluster/settings/request.timeout_ms", {"value": "6000", "at_once": True})["version"]),
-               "putSetting": "request.timeout_ms"}
+        changed = self.must("PUT", "/v1/cluster/settings/request.timeout_ms", {"value": "6000", "at_once": True})
+        ids = {"putShard": "0", "undoChange": str(changed["version"]), "putSetting": "request.timeout_ms"}
         for method, path, operation in operations():
             content = operation.get("requestBody", {"content": {"application/json": {}}})["content"]
             if "application/json" not in content or resolved(content["application/json"].get("schema", {})).get("additionalProperties") is True:

@@ -17,8 +17,8 @@ def decimal(units):
 
 class HugeSums(unittest.TestCase):
     def move(self, name, pair, **fields):
-        status, answer = self.cluster.call("dc1-a", "POST", LEDGER + "/transfers",
-                                           {"id": name, "debit_account": f"mint-{pair}", "credit_account": f"pool-{pair}", "amount": str(MOST), **fields})
+        body = {"id": name, "debit_account": f"mint-{pair}", "credit_account": f"pool-{pair}", "amount": str(MOST), **fields}
+        status, answer = self.cluster.call("dc1-a", "POST", LEDGER + "/transfers", body)
         self.assertEqual(status, 201, answer)
         return answer
 
@@ -36,7 +36,7 @@ class HugeSums(unittest.TestCase):
         for pair in range(PAIRS):
             cluster.open_account(f"mint-{pair}")
             cluster.open_account(f"pool-{pair}")
-            self.move(f"hold-{pair}", pair, pending=True) if pair else self.move("twice", pair)
+            self.move(f"first-{pair}", pair, pending=pair > 0)  # so the totals of pool-0 alone pass 2^127
             at = self.move(f"issue-{pair}", pair)["committed_at"]
         posted, held = (PAIRS + 1) * MOST, (PAIRS - 1) * MOST
 
