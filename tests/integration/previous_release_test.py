@@ -47,7 +47,7 @@ class PreviousRelease(Books, unittest.TestCase):
         """A second ledger that uses what levels 5 and 6 brought."""
         self.ask(201, "POST", "/v1/ledgers", {"id": "bank", "time_zone": "Europe/Berlin", "search": {"metadata": ["order"], "reference": True}})
         self.ask(201, "POST", BANK + "/accounts", {"id": "vault", "asset": "USD/2", "subject": "17", "personal": {"name": "A. Person"},
-                                                  "spending": {"day": "10000"}})
+                                                   "spending": {"day": "10000"}})
         self.ask(201, "POST", BANK + "/accounts", {"id": "fees", "asset": "USD/2"})
         self.into_bank("old-deposit", reference="Ștefan №5582", effective_date="2024-06-01")
         self.into_bank("old-hold", pending=True)
