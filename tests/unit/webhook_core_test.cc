@@ -300,7 +300,8 @@ TEST(WebhookRecords, TheFullestRowsFit) {
   EXPECT_LE(EncodeRow(lease).size(), limits::kMetadataBytesMax);
   EXPECT_EQ(DecodeLease(EncodeRow(lease)), lease);
   const std::string id(limits::kIdBytesMax, 'x');
-  Subscription subscription{id, id, std::string(1024, '"'), 2047, id, std::vector(16, id), 256, 259'200};
+  Subscription subscription{id,  id,     std::string(1024, '"'), 2047, id, true, std::vector(16, id),
+                            256, 259'200};
   subscription.created_us = subscription.start_us = subscription.rotated_us = subscription.replay_from_us =
       kBeginUs;
   subscription.old_secret_until_us = subscription.gone_until_us = kBeginUs;
