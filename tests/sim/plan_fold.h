@@ -26,7 +26,7 @@ class PlanFold {
   };
 
   /// A plan, its void, or its payment. Returns what is wrong with it, or nothing. The shard has followed level 7 since `strict_since`.
-  std::string Add(const Carried& carried, const BusinessDays& days, LogTime strict_since);
+  std::string Add(const Carried& carried, const BusinessDays& days, LogTime strict_since = LogTime{});
   void Refused(const Transfer& payment, Outcome refusal, int64_t position);
 
   /// It had ended, or may have lapsed, before the command at `position`.

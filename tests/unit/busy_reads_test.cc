@@ -128,7 +128,7 @@ TEST_P(BusyReads, OfTheTrialBalanceEnd) {
         node.ReadTrialBalance("main", std::nullopt, deadline, std::move(done));
       },
       [](const TrialBalance& balance) {
-        return static_cast<uint64_t>(balance.assets.front().credits_posted);
+        return static_cast<uint64_t>(balance.assets.front().credits_posted.low);
       });
 }
 
