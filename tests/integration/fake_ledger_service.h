@@ -230,6 +230,10 @@ class FakeService : public LedgerService {
       done(std::move(read));
     });
   }
+  /// Every cancellation comes too late.
+  void CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) override {
+    ReadTransaction(std::move(key), "", deadline, std::move(done));
+  }
   void ReadTransaction(LedgerKey key, std::string token, Deadline,
                        absl::AnyInvocable<void(absl::StatusOr<TransferRead>)> done) override {
     Post([key, token, done = std::move(done)]() mutable {

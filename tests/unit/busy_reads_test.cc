@@ -9,6 +9,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "tests/unit/txn_shell_cluster.h"
+#include "txn/shard/fence_table.h"
 
 namespace paxledger {
 namespace {
@@ -57,7 +58,10 @@ class BusyReads : public testing::TestWithParam<Distance> {
   template <class Answer>
   void ReadEverywhere(
       const std::function<void(Node&, Deadline, std::function<void(absl::StatusOr<Answer>)>)>& ask,
-      const std::function<uint64_t(const Answer&)>& saw) {
+      const std::function<uint64_t(const Answer&)>& saw, ReadMode mode = ReadMode::kSnapshot) {
+    // From level 7 on a strong read may need a fence, and must first wait out the pause after that of the read before it (rule 10c).
+    const bool fences = mode == ReadMode::kStrong && GetParam().level >= kLevelOfStrictOrder;
+    const int64_t limit_ms = (100 + 24 * GetParam().one_way_ms) * (fences ? FenceTable::kPauseFactor : 1);
     for (uint32_t via = 1; via <= cluster_.nodes(); ++via) {
       const uint64_t before = acknowledged_;
       const int64_t began_us = cluster_.now_us();
@@ -69,7 +73,7 @@ class BusyReads : public testing::TestWithParam<Distance> {
       ASSERT_TRUE(answer->ok()) << answer->status() << " after " << took_ms << " ms";
       EXPECT_GE(saw(**answer), before);
       // So many one after another need that at least; a chase has no end.
-      EXPECT_LT(took_ms, 100 + 24 * GetParam().one_way_ms);
+      EXPECT_LT(took_ms, limit_ms);
     }
   }
 
@@ -88,12 +92,13 @@ INSTANTIATE_TEST_SUITE_P(Distances, BusyReads,
                          });
 
 TEST_P(BusyReads, OfTheBalanceEnd) {
-  for (int i = 0; i < 3; ++i) {
+  for (const ReadMode mode : {ReadMode::kSnapshot, ReadMode::kStrong, ReadMode::kStrong, ReadMode::kStrong}) {
     ReadEverywhere<AccountRead>(
-        [](Node& node, Deadline deadline, auto done) {
-          node.ReadAccount({"main", kShop}, ReadMode::kStrong, LogTime{}, deadline, std::move(done));
+        [mode](Node& node, Deadline deadline, auto done) {
+          node.ReadAccount({"main", kShop}, mode, LogTime{}, deadline, std::move(done));
         },
-        [](const AccountRead& read) { return static_cast<uint64_t>(read.account->totals.credits_posted); });
+        [](const AccountRead& read) { return static_cast<uint64_t>(read.account->totals.credits_posted); },
+        mode);
   }
   EXPECT_GT(cluster_.Hits("txn.read_again") + cluster_.Hits("txn.read_left_out_later") +
                 cluster_.Hits("txn.strong_read_of_doubt"),
@@ -107,7 +112,8 @@ TEST_P(BusyReads, OfAListOfAccountsEnd) {
       },
       [](const AccountPage& page) {
         return static_cast<uint64_t>(page.accounts.front().account.totals.credits_posted);
-      });
+      },
+      ReadMode::kStrong);
 }
 
 TEST_P(BusyReads, OfTheStatementEnd) {
