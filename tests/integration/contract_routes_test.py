@@ -80,6 +80,8 @@ class ContractRoutes(unittest.TestCase):
             "postTransaction": ({}, {"transfers": [MOVE, MOVE]}),
             "postHold": ({"id": "held"}, {}),
             "voidHold": ({"id": "held"}, {}),
+            "cancelTransfer": ({"id": "never-sent"}, {}),
+            "cancelTransaction": ({"id": "never-sent"}, {}),
             "reverseTransfer": ({"id": "paid"}, {}),
             "reverseTransaction": ({"id": "paid"}, {"id": "refund"}),
             "closePeriod": ({}, {"through": "2021-02-28"}),

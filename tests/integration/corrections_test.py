@@ -263,7 +263,8 @@ class Corrections(Business):
         self.assertCountEqual([event["type"] for event in self.events("types=plan,plan_voided", 4)], ["plan"] * 3 + ["plan_voided"])
         # What knows nothing of plans sees only money that has moved.
         self.assertCountEqual([event["transaction"]["id"] for event in self.events("", 3)], ["fund", paid, "rent-back"])
-        self.assertEqual(self.ids("/transfers?account=shop"), [paid, "rent-back"])
+        # A list by account has voids too, and no scheduled transfers.
+        self.assertEqual(self.ids("/transfers?account=shop"), [paid, "not-later", "rent-back"])
         self.assertEqual(self.ids("/transfers?reference=rent"), [paid])
         self.assertEqual(len(self.walk("/accounts/shop/postings")), 2)
 

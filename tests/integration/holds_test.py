@@ -132,7 +132,8 @@ class Holds(unittest.TestCase):
         back = {"id": "export", "debit_account": "shop", "credit_account": "abroad", "credit_ledger": "main", "amount": "7"}
         self.assertEqual(self.cluster.call(next(self.turns), "POST", "/v1/ledgers/eu/transfers", back)[0], 201)
         listed = self.ask(200, "GET", "/transfers?account=abroad")["data"]
-        self.assertEqual([one["amount"] for one in listed if one["id"] == "export"], ["40"], "an id of another ledger is not this one's")
+        self.assertEqual([(one["ledger"], one["amount"]) for one in listed if one["id"] == "export"], [("main", "40"), ("eu", "7")],
+                         "both moved money on this account, and each names the ledger that owns its id")
 
 
 if __name__ == "__main__":

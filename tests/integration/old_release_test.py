@@ -102,7 +102,7 @@ class OldRelease(Books, unittest.TestCase):
         self.cluster.ledgerctl("cluster", "upgrade", "finish")
         self.assertIn("Nothing is left to do", self.cluster.ledgerctl("cluster", "upgrade", "status").stdout)
         self.pay("dc1", "at-the-new-level")
-        until(lambda: self.format_of("dc2") == "paxledger-data 9", 10, "dc2 has heard of it")
+        until(lambda: self.format_of("dc2") == "paxledger-data 10", 10, "dc2 has heard of it")
         self.assertEqual(self.cluster.stop("dc2")[0], 0)
         before = self.files_of("dc2")
         self.cluster.releases["dc2"] = old
@@ -159,7 +159,7 @@ class OldRelease(Books, unittest.TestCase):
             for name in self.cluster.names:
                 until(lambda: self.cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 7, 10, f"{name} has heard of it")
                 self.old_books_answer_new_questions(name)
-            self.assertEqual(self.old_requests("told-new-"), answered)
+            self.assertEqual(missing(answered, self.old_requests("told-new-")), [])
             for method, path, body in NEW_REQUESTS:
                 status, answer = self.cluster.call("dc2", method, MAIN + path, body) if body else when_indexed(self.cluster, "dc2", MAIN + path)
                 self.assertLess(status, 300, (path, answer))
@@ -180,7 +180,7 @@ class OldRelease(Books, unittest.TestCase):
                            ("/transfers/{0}5/void", {}), ("/transfers/{0}5/post", {}), ("/transfers/{0}0/void", {})]:
             status, answer = self.cluster.call("dc1", "POST", MAIN + path.format(stem), {"id": f"{stem}{len(told)}", **body})
             text = json.dumps({member: None if member in NOT_COMPARED else value for member, value in answer.items()})
-            told.append((status, text.replace(stem, "#")))
+            told.append([status, json.loads(text.replace(stem, "#"))])
         return told
 
     def old_books_answer_new_questions(self, name):

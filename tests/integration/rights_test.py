@@ -376,6 +376,10 @@ class Rights(unittest.TestCase):
                 ("postTransaction", post, lambda: ("/transactions", {"transfers": [pay(), pay(amount=TOO_MUCH)]}), 422),
                 ("postHold", post, lambda: (f"/transfers/{self.payment(pending=True)}/post", {}), 201),
                 ("voidHold", post, lambda: (f"/transfers/{self.payment(pending=True)}/void", {}), 201),
+                *(("cancelTransfer", post + "|" + correct, lambda one=one: (f"/transfers/{one or self.new()}/cancel", {}), 200)
+                  for one in (None, "paid", "too-much", "too-much-abroad")),
+                *(("cancelTransaction", post + "|" + correct, lambda one=one: (f"/transactions/{one or self.new()}/cancel", {}), 200)
+                  for one in (None, "mixed", "too-much")),
                 ("keepImport", post, lambda: ("/imports", {"file": "f", "mapping": ""}), 200),
                 ("previewImport", "transfers:read", lambda: ("/imports/preview", "Date,Amount\n2026-01-01,1.00"), 200),
                 ("keepImportMark", post, lambda: ("/import-marks/alice", marks), 200),
