@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Thousands of clients at one node, under the limits of open files that shells and service managers give."""
+"""Thousands of clients at one node, under the limits of open files that shells and service managers give. ops/bench/clients measures
+what they cost in speed."""
 import json
 import os
 import resource
@@ -8,13 +9,14 @@ import sys
 import time
 import unittest
 
-from cluster import Cluster, by_size, program
+from cluster import Cluster, by_size, program, until
 from payers import Payers, open_accounts, resident_mib, total
 
 IDLE_CLIENTS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "idle_clients.py")
 USUAL = 1024  # open files
 CLIENTS = by_size(1500, 5000)
-MEASURED_S = by_size(2, 4)
+LANES = 9
+PAYMENTS = 50
 
 
 class Crowd:
@@ -53,22 +55,15 @@ def start_limited(cluster, soft, hard):
 
 
 class Connections(unittest.TestCase):
-    def rate(self, cluster, prefix):
-        """Payments a second through all nodes; every one must be accepted."""
-        payers = Payers(cluster, cluster.names, 9, prefix)
-        time.sleep(MEASURED_S)
-        payers.stop()
+    def pay(self, cluster, prefix):
+        """New clients pay through all nodes; every payment must be accepted."""
+        payers = Payers(cluster, cluster.names, LANES, prefix)
+        try:
+            until(lambda: payers.others or all(any(one[0] == f"{prefix}-{lane}-{PAYMENTS}." for one in payers.posted) for lane in range(LANES)),
+                  60, f"each client has paid {PAYMENTS} times")
+        finally:
+            payers.stop()
         self.assertEqual(payers.others, [])
-        return len(payers.posted) / MEASURED_S
-
-    def best_rate(self, cluster, enough):
-        """A busy machine only ever takes from a rate, so it is measured again, a few times."""
-        best = 0
-        for number in range(4):
-            best = max(best, self.rate(cluster, f"beside{number}"))
-            if best > enough:
-                break
-        return best
 
     def assert_all_run(self, cluster):
         for name in cluster.names:
@@ -80,41 +75,35 @@ class Connections(unittest.TestCase):
             self.skipTest(f"the hard limit of open files is {hard}")
         with Cluster() as cluster:
             start_limited(cluster, USUAL, hard)
-            self.rate(cluster, "warm")
-            usual = self.rate(cluster, "before")
+            self.pay(cluster, "before")
             memory = resident_mib(cluster.processes["dc1"])
             with Crowd(cluster, "dc1", CLIENTS) as crowd:
                 came = crowd.report()
                 self.assert_all_run(cluster)
                 self.assertEqual(came["served"], CLIENTS, came)
                 more = resident_mib(cluster.processes["dc1"]) - memory
-                beside = self.best_rate(cluster, usual / 2)
+                self.pay(cluster, "beside")
                 self.assertEqual(crowd.ask_again()["served"], CLIENTS)
                 self.assertGreaterEqual(cluster.metric("dc1", "paxledger_http_connections"), CLIENTS)
-            print(f"payments/s: {usual:.0f} alone, {beside:.0f} beside {CLIENTS} idle clients, which take {more} MiB: "
-                  f"{more * 1024 / CLIENTS:.0f} KiB each", file=sys.stderr)
-            self.assertGreater(beside, usual / 2)
+            print(f"{CLIENTS} idle clients take {more} MiB: {more * 1024 / CLIENTS:.0f} KiB each", file=sys.stderr)
             self.assert_all_run(cluster)
 
     def test_refuses_the_rest_in_words_where_the_hard_limit_is_1024(self):
         with Cluster() as cluster:
             start_limited(cluster, USUAL, USUAL)
-            self.rate(cluster, "warm")
-            usual = self.rate(cluster, "before")
+            self.pay(cluster, "before")
             payers = Payers(cluster, cluster.names, 9, "meanwhile")  # they are in, and must not notice
             with Crowd(cluster, "dc1", CLIENTS) as crowd:
                 came = crowd.report()
                 self.assert_all_run(cluster)
                 payers.stop()
                 self.assertEqual(payers.others, [])
-                beside = self.best_rate(cluster, usual / 2)  # these come to a full door, and get in
-            print(f"payments/s: {usual:.0f} alone, {beside:.0f} at a full door; {CLIENTS} came: {came}", file=sys.stderr)
+                self.pay(cluster, "beside")  # these come to a full door, and get in
             self.assertEqual(came["left_waiting"], 0, came)
             self.assertEqual(came["closed"], 0, came)
             self.assertGreater(came["served"], 300, came)
             self.assertGreater(came["told"], CLIENTS - USUAL, came)
             self.assertEqual(came["served"] + came["told"], came["came"], came)
-            self.assertGreater(beside, usual / 2)
             self.assertGreaterEqual(cluster.metric("dc1", "paxledger_http_connections_refused_total"), came["told"])
             self.assertIn("a client was refused: all client connections are in use", cluster.log("dc1"))
             self.assertGreater(total(cluster, "dc2"), 0)

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""More clients than the cluster can serve: it goes on at its pace, and refuses at once what it cannot take."""
+"""More clients than the cluster can serve: it does no work twice, and refuses at once what it cannot take. ops/bench/clients measures the
+throughput, and `ledger-sim --scene overload` checks it in virtual time."""
 import json
 import unittest
 
@@ -7,20 +8,20 @@ from cluster import Cluster, by_size
 
 
 class Overload(unittest.TestCase):
-    def bench(self, cluster, *arguments):
-        done = cluster.ledgerctl(*arguments, "--batch", "1000", "--json", program="ledger-bench", check=False)
-        return json.loads(done.stdout)
-
-    def test_too_many_clients_do_not_bring_it_down(self):
+    def test_too_many_clients_cause_no_repeated_work(self):
         with Cluster() as cluster:
             cluster.start()
             cluster.wait_ready()
-            usual = self.bench(cluster, "--connections", "8", "--duration", "3s")
-            crowded = self.bench(cluster, "--connections", "48", "--duration", by_size("5s", "60s"))
-            usually, now = (run["accepted"] / run["duration_s"] for run in (usual, crowded))
-            print(f"{usually:.0f} transfers per second; with too many clients {now:.0f}, and {crowded['failed']} failed in all")
-            self.assertGreater(now, usually / 4)
+            done = cluster.ledgerctl("--connections", "48", "--warmup", "1ms", "--duration", by_size("5s", "60s"), "--batch", "1000", "--json",
+                                     program="ledger-bench", check=False)
+            crowded = json.loads(done.stdout)
             self.assertGreater(crowded["accepted"], 10 * crowded["failed"])
+
+            def summed(metric):
+                return sum(cluster.metric(name, "paxledger_" + metric) for name in cluster.names)
+            committed = summed('transactions_total{outcome="committed"}')
+            self.assertGreaterEqual(committed, crowded["accepted"])
+            self.assertLess(summed("transaction_attempts_total") + summed("transaction_resubmissions_total"), 1.1 * committed)
 
 
 if __name__ == "__main__":
