@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: PaxLedger
-  version: 0.1.0
+  version: 0.9.0
   summary: A transactional payment ledger, replicated across data centres.
   description: |
     A transfer is booked completely or not at all, and every data centre has a copy of the books. Any data centre answers any request.

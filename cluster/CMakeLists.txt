@@ -2,35 +2,21 @@
 paxledger_protobuf(cluster_proto cluster/cluster.proto cluster/genesis.proto cluster/node_config.proto cluster/settings.proto)
 target_link_libraries(cluster_proto PUBLIC service_proto)
 
-# Who is in the cluster and what is wanted of it: pure, or over the engine port.
-add_library(cluster_directory
-  cluster_machine.cc
-  cluster_message.cc
-  directory.cc
-  directory_command.cc
-  mover.cc
-  placement.cc
-  setting_codec.cc
-  setting_log.cc)
+# Membership and placement: pure, or over the engine port.
+paxledger_library(cluster_directory
+  PLANTED
+  cluster_machine.cc cluster_message.cc directory.cc directory_command.cc mover.cc placement.cc setting_codec.cc setting_log.cc)
 target_link_libraries(cluster_directory PUBLIC replication_core)
 
 # What settings mean, and how they are released.
-add_library(cluster_settings
-  release_judge.cc
-  release_plan.cc
-  settings.cc)
+paxledger_library(cluster_settings release_judge.cc release_plan.cc settings.cc)
 target_link_libraries(cluster_settings PUBLIC cluster_directory PRIVATE cluster_proto absl::str_format)
 
 # The tasks of a node that run the cluster.
-add_library(cluster_shell
-  mover_task.cc
-  registrar.cc
-  release_task.cc)
+paxledger_library(cluster_shell
+  PLANTED
+  mover_task.cc registrar.cc release_task.cc)
 target_link_libraries(cluster_shell PUBLIC cluster_settings replication_driver base_log PRIVATE base_service cluster_proto)
 
-add_library(cluster_core
-  genesis.cc
-  json_document.cc
-  node_config.cc
-  node_identity.cc)
-target_link_libraries(cluster_core PUBLIC cluster_directory PRIVATE cluster_proto)
+paxledger_library(cluster_core genesis.cc json_document.cc node_config.cc node_identity.cc)
+target_link_libraries(cluster_core PUBLIC cluster_directory PRIVATE base_log cluster_proto)

@@ -9,6 +9,8 @@
 #include "base/bytes.h"
 #include "base/level.h"
 #include "base/limits.h"
+#include "cluster/limits.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {

@@ -13,6 +13,7 @@
 #include "cluster/genesis.pb.h"
 #include "cluster/json_document.h"
 #include "cluster/placement.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {

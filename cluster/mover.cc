@@ -6,9 +6,9 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
-#include "base/limits.h"
 #include "base/planted.h"
 #include "cluster/placement.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {

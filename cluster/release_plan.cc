@@ -7,7 +7,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
-#include "base/limits.h"
+#include "cluster/limits.h"
 #include "cluster/settings.h"
 
 namespace paxledger {

@@ -4,7 +4,7 @@
 #include <functional>
 #include <type_traits>
 
-#include "base/limits.h"
+#include "cluster/limits.h"
 #include "cluster/setting_log.h"
 
 namespace paxledger {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/limits.h"
 #include "base/planted.h"
+#include "cluster/limits.h"
 
 namespace paxledger {
 namespace {

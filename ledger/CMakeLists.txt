@@ -1,11 +1,4 @@
-add_library(ledger_core
-  calendar.cc
-  checks.cc
-  encoding.cc
-  extras_encoding.cc
-  outcome.cc
-  posting.cc
-  rules.cc
-  settings.cc
-  spending.cc)
+paxledger_library(ledger_core
+  PLANTED
+  calendar.cc checks.cc encoding.cc extras_encoding.cc outcome.cc posting.cc rules.cc settings.cc spending.cc)
 target_link_libraries(ledger_core PUBLIC base_core)

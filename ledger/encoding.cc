@@ -7,6 +7,7 @@
 #include "base/check.h"
 #include "base/limits.h"
 #include "ledger/extras_encoding.h"
+#include "ledger/limits.h"
 
 namespace paxledger {
 namespace {

@@ -7,6 +7,7 @@
 
 #include "base/bytes.h"
 #include "ledger/account.h"
+#include "ledger/limits.h"
 #include "ledger/transfer.h"
 
 namespace paxledger {
@@ -75,7 +76,7 @@ std::string_view ReadLedger(ByteReader& in);
 /// The same for a transaction: up to limits::kTransactionIdBytesMax, since the cluster makes some itself.
 std::string_view ReadTransactionId(ByteReader& in);
 
-/// Each of these has one encoding per value. The readers check every bound (base/limits.h); what breaks one
+/// Each of these has one encoding per value. The readers check every bound (ledger/limits.h); what breaks one
 /// makes `in.ok()` false.
 /// Format:  docs/formats.md#canonical-encoding
 void WriteAccountSpec(ByteWriter& out, const AccountSpec& spec);

@@ -3,8 +3,8 @@
 #include <array>
 #include <optional>
 
-#include "base/limits.h"
 #include "ledger/encoding.h"
+#include "ledger/limits.h"
 #include "ledger/refusal.h"
 
 namespace paxledger {

@@ -1,6 +1,7 @@
 #include "ledger/rules.h"
 
 #include "base/limits.h"
+#include "ledger/limits.h"
 
 namespace paxledger {
 namespace {

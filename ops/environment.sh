@@ -6,8 +6,6 @@ var=$root/var
 data_centres=(dc1 dc2 dc3)
 https_port=7100 # plus the number of the data centre, and 10 for each node of it before this one
 peer_port=7200
-# A checkout in another folder finds in ccache what this one compiled, except with precompiled headers (presets dev and release).
-export CCACHE_BASEDIR=$root CCACHE_NOHASHDIR=1
 # As the creation document names them; one in each data centre bears its name.
 nodes=("${data_centres[@]}")
 if [[ -e $var/dev/genesis.json ]]; then
@@ -20,7 +18,22 @@ fail() {
   exit 1
 }
 
-# Builds the targets named after the preset. Two jobs and 2 GiB each: the templates of Beast need that much.
+# configure PRESET: only where the presets, PAXLEDGER_WERROR or the presence of GoogleTest changed. Ninja notices all other changes.
+configure() {
+  local tree=$root/build/$1 wanted
+  wanted="$(sha256sum <"$root/CMakePresets.json") ${PAXLEDGER_WERROR:-} $(ls -d /usr/lib/*/cmake/GTest 2>/dev/null || true)"
+  mkdir -p "$tree"
+  if [[ -e $tree/build.ninja && $(cat "$tree/configured" 2>/dev/null) == "$wanted" ]]; then
+    cmake --build "$tree" --target build.ninja >"$tree/configure.log" 2>&1 && return
+  fi
+  cmake --preset "$1" -S "$root" ${PAXLEDGER_WERROR:+-DPAXLEDGER_WERROR="$PAXLEDGER_WERROR"} >"$tree/configure.log" 2>&1 || {
+    cat "$tree/configure.log" >&2
+    fail "cmake could not configure preset $1"
+  }
+  printf '%s\n' "$wanted" >"$tree/configured"
+}
+
+# build PRESET TARGET...: one job for each core, as far as each can have 2 GiB.
 build() {
   local preset=$1 jobs memory_gib
   shift
@@ -28,11 +41,7 @@ build() {
   jobs=$(nproc)
   ((jobs > memory_gib / 2)) && jobs=$((memory_gib / 2))
   ((jobs < 1)) && jobs=1
-  cmake --preset "$preset" -S "$root" ${PAXLEDGER_WERROR:+-DPAXLEDGER_WERROR="$PAXLEDGER_WERROR"} \
-    >"$root/build/$preset.configure.log" 2>&1 || {
-    cat "$root/build/$preset.configure.log" >&2
-    fail "cmake could not configure preset $preset"
-  }
+  configure "$preset"
   cmake --build "$root/build/$preset" --parallel "$jobs" --target "$@" || fail "the build of preset $preset failed"
 }
 

@@ -1,45 +1,36 @@
-add_library(replication_core
-  core/configuration.cc
-  core/envelope.cc
-  core/barrier.cc
-  core/shard_log.cc
-  core/shard_log_learner.cc
-  core/shard_log_membership.cc
-  core/shard_log_proposer.cc
-  core/slot.cc
-  core/write_state.cc)
+paxledger_library(replication_core
+  PLANTED
+  core/barrier.cc core/configuration.cc core/envelope.cc core/shard_log.cc core/shard_log_learner.cc core/shard_log_membership.cc
+  core/shard_log_proposer.cc core/slot.cc core/write_state.cc)
 target_link_libraries(replication_core PUBLIC base_core)
 
-add_library(replication_driver
-  backfill.cc
-  catch_up.cc
-  catch_up_install.cc
-  command_router.cc
-  disk_trust.cc
-  disk_watch.cc
-  entry_fetch.cc
-  guarded_clock.cc
-  journal_repair.cc
-  log_row.cc
-  log_store.cc
-  peer_watch.cc
-  peers.cc
-  replica.cc
-  replica_hosting.cc
-  replica_reads.cc
-  replica_recovery.cc
-  resume_guard.cc
-  replica_state.cc
-  routing.cc
-  row_pull.cc
-  row_source.cc
-  scrub.cc
-  shard_replica.cc
-  snapshot_install.cc
-  start_inquiry.cc
-  state_health.cc
-  stop_notes.cc)
+paxledger_library(replication_driver
+  GROUP PLANTED
+    catch_up_install.cc disk_trust.cc guarded_clock.cc peers.cc replica_recovery.cc replica_state.cc resume_guard.cc start_inquiry.cc
+    stop_notes.cc
+  GROUP
+    backfill.cc catch_up.cc command_router.cc disk_watch.cc entry_fetch.cc journal_repair.cc log_row.cc log_store.cc peer_watch.cc
+    replica.cc replica_hosting.cc replica_reads.cc routing.cc row_pull.cc row_source.cc scrub.cc shard_replica.cc snapshot_install.cc
+    state_health.cc)
 target_link_libraries(replication_driver PUBLIC replication_core PRIVATE base_log)
 
-include(${CMAKE_CURRENT_SOURCE_DIR}/store/store.cmake)
-include(${CMAKE_CURRENT_SOURCE_DIR}/net/net.cmake)
+# The data models over the engine port: 2-D table and FIFO queue.
+paxledger_library(replication_models store/fifo_queue.cc store/table_2d.cc)
+target_link_libraries(replication_models PUBLIC base_core)
+
+# The engine on disk.
+paxledger_library(replication_store
+  store/blob_sweep.cc store/compaction_room.cc store/data_directory.cc store/disk_room.cc store/merges_under_way.cc
+  store/read_only_engine.cc store/rocks_engine.cc store/rocks_options.cc store/rocks_reader.cc store/tmpfs_memory.cc
+  store/write_ahead_check.cc)
+target_link_libraries(replication_store PUBLIC base_core base_log PRIVATE RocksDB::rocksdb-shared)
+
+# Frames between nodes, and the transport over mutual TLS that carries them.
+paxledger_protobuf(replication_net_proto replication/net/peer.proto)
+target_link_libraries(replication_net_proto PUBLIC service_proto)
+
+paxledger_library(replication_codec net/message_rules.cc net/peer_codec.cc)
+target_link_libraries(replication_codec PUBLIC replication_core PRIVATE replication_net_proto)
+
+paxledger_library(replication_net net/find_addresses.cc net/guest.cc net/tls_greeting.cc net/tls_setup.cc net/tls_transport.cc)
+target_link_libraries(replication_net PUBLIC base_core base_log replication_codec PRIVATE Boost::headers OpenSSL::SSL OpenSSL::Crypto)

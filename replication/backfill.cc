@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "base/check.h"
-#include "base/limits.h"
 #include "base/mark.h"
+#include "replication/core/limits.h"
 #include "replication/log_row.h"
 #include "replication/store/packed_rows.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/limits.h"
+#include "replication/core/limits.h"
 #include "replication/log_row.h"
 
 namespace paxledger {

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "base/check.h"
-#include "base/limits.h"
 #include "base/mark.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 

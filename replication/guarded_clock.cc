@@ -5,10 +5,10 @@
 #include <utility>
 #include <vector>
 
-#include "base/limits.h"
 #include "base/log.h"
 #include "base/mark.h"
 #include "base/planted.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {

@@ -8,6 +8,7 @@
 
 #include "base/clock.h"
 #include "base/strong_id.h"
+#include "replication/core/limits.h"
 #include "replication/lineage.h"
 
 namespace paxledger {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "base/limits.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/check.h"
-#include "base/limits.h"
+#include "replication/core/limits.h"
 #include "replication/replica_state.h"
 
 namespace paxledger {

@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "base/check.h"
-#include "base/limits.h"
 #include "base/mark.h"
 #include "base/planted.h"
 #include "base/turn_meter.h"
+#include "replication/core/limits.h"
 #include "replication/guarded_clock.h"
 
 namespace paxledger {

@@ -5,8 +5,8 @@
 #include "base/bytes.h"
 #include "base/check.h"
 #include "base/digest.h"
-#include "base/limits.h"
 #include "base/mark.h"
+#include "replication/core/limits.h"
 #include "replication/log_row.h"
 
 namespace paxledger {

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "base/bytes.h"
-#include "base/limits.h"
 #include "base/log.h"
 #include "base/mark.h"
 #include "replication/log_row.h"

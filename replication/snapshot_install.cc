@@ -5,10 +5,10 @@
 
 #include "base/bytes.h"
 #include "base/check.h"
-#include "base/limits.h"
 #include "base/log.h"
 #include "base/mark.h"
 #include "replication/core/envelope.h"
+#include "replication/core/limits.h"
 #include "replication/row_source.h"
 #include "replication/store/packed_rows.h"
 

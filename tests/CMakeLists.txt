@@ -1,36 +1,124 @@
-# paxledger_process_test(FILE [ALONE]): each test method of a Python unittest file that starts our programs, as a test of its own. ALONE: it
-# measures time, or needs all of the machine. What does more at night (by_size in cluster.py) has the label `size`.
-function(paxledger_process_test file)
-  cmake_parse_arguments(ARG "ALONE" "" "" ${ARGN})
-  if(NOT "integration" IN_LIST PAXLEDGER_LAYERS)
-    return()
+# Each test has one label that says its kind: lint, unit, integration, simulator, process, browser or fuzz. ops/test leaves out those that are
+# also labelled `full`, and builds the targets that `needs:TARGET` labels name.
+include(GoogleTest)
+
+# Optimising the text of a test takes longer than it saves. The libraries under test are optimised.
+paxledger_precompile(precompiled_test_headers OPTIONS -O0 LIBS GTest::gmock HEADERS ${common_headers} <gmock/gmock.h> <gtest/gtest.h>)
+
+# Everything that the tests need.
+add_custom_target(paxledger_tests)
+
+# paxledger_test(NAME LABEL [OPTIMISED] SOURCES source... LIBS library...): a GoogleTest program, each case of which is a test.
+function(paxledger_test name label)
+  cmake_parse_arguments(ARG "OPTIMISED" "" "SOURCES;LIBS" ${ARGN})
+  add_executable(${name} EXCLUDE_FROM_ALL)
+  paxledger_sources(${name} ${ARG_SOURCES})
+  target_link_libraries(${name} PRIVATE ${ARG_LIBS} GTest::gmock GTest::gtest_main)
+  if(ARG_OPTIMISED)
+    paxledger_reuse_headers(${name} precompiled_headers)
+  else()
+    target_compile_options(${name} PRIVATE -O0)
+    paxledger_reuse_headers(${name} precompiled_test_headers)
   endif()
-  find_package(Python3 REQUIRED COMPONENTS Interpreter)
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${file})
-  get_filename_component(module ${file} NAME_WE)
-  file(STRINGS ${CMAKE_CURRENT_SOURCE_DIR}/${file} sizes REGEX "by_size\\(")
-  set(labels integration)
+  add_dependencies(paxledger_tests ${name})
+  gtest_discover_tests(${name} DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60 PROPERTIES LABELS ${label} TIMEOUT 300)
+  get_target_property(sources ${name} PAXLEDGER_SOURCES)
+  set_property(GLOBAL APPEND_STRING PROPERTY PAXLEDGER_TEST_PROGRAMS "${name};${label};${sources}\n")
+endfunction()
+
+# paxledger_test_tool(NAME SOURCE LIBS library...): a program that only tests run.
+function(paxledger_test_tool name source)
+  cmake_parse_arguments(ARG "" "" "LIBS" ${ARGN})
+  paxledger_program(${name} ${source})
+  set_target_properties(${name} PROPERTIES EXCLUDE_FROM_ALL TRUE)
+  target_link_libraries(${name} PRIVATE ${ARG_LIBS})
+endfunction()
+
+# paxledger_add_test(NAME LABEL [FULL] [ALONE] [CORES n] [TIMEOUT seconds] [LABELS label...] [NEEDS target...] COMMAND word...)
+# ALONE: no other test runs beside it.
+function(paxledger_add_test name label)
+  cmake_parse_arguments(ARG "FULL;ALONE" "CORES;TIMEOUT" "LABELS;NEEDS;COMMAND" ${ARGN})
+  if(ARG_NEEDS)
+    add_dependencies(paxledger_tests ${ARG_NEEDS})
+  endif()
+  list(TRANSFORM ARG_NEEDS PREPEND needs: OUTPUT_VARIABLE labels)
+  list(APPEND labels ${label} ${ARG_LABELS})
+  if(ARG_FULL)
+    list(APPEND labels full)
+  endif()
+  if(NOT ARG_TIMEOUT)
+    set(ARG_TIMEOUT 900)
+  endif()
+  if(NOT ARG_CORES)
+    set(ARG_CORES 1)
+  endif()
+  add_test(NAME ${name} COMMAND ${ARG_COMMAND})
+  set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${ARG_TIMEOUT} PROCESSORS ${ARG_CORES} RUN_SERIAL ${ARG_ALONE}
+    ENVIRONMENT "PAXLEDGER_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PAXLEDGER_PYTHON=${Python3_EXECUTABLE}")
+endfunction()
+
+# paxledger_process_test(FILE [ALONE] [FULL] [EXCEPT regex] [SANITIZED] [NEEDS target...]): each method of a Python unittest file that starts our
+# programs is a test. FULL: only ops/test --full runs them, EXCEPT those whose names match. SANITIZED: --full also runs them under sanitizers.
+# Files that do more at night (by_size in cluster.py) get the label `size`.
+function(paxledger_process_test file)
+  cmake_parse_arguments(ARG "ALONE;FULL;SANITIZED" "EXCEPT" "NEEDS" ${ARGN})
+  cmake_path(GET file STEM module)
+  cmake_path(ABSOLUTE_PATH file)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})
+  file(STRINGS ${file} sizes REGEX "by_size\\(")
   if(sizes)
     list(APPEND labels size)
   endif()
-  if(ARG_ALONE)
-    set(alone RUN_SERIAL TRUE)
+  if(ARG_SANITIZED)
+    list(APPEND labels sanitized)
   endif()
-  file(STRINGS ${CMAKE_CURRENT_SOURCE_DIR}/${file} lines REGEX "^class [A-Za-z]+\\(|^    def test_")
+  file(STRINGS ${file} lines REGEX "^class [A-Za-z]+\\(|^    def test_")
   foreach(line ${lines})
     if(line MATCHES "^class ([A-Za-z]+)")
       set(class ${CMAKE_MATCH_1})
     elseif(line MATCHES "def (test_[a-z0-9_]+)")
-      set(name ${module}.${class}.${CMAKE_MATCH_1})
-      add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${file} ${class}.${CMAKE_MATCH_1})
-      set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT 900 ${alone}
-        SKIP_REGULAR_EXPRESSION "OK \\(skipped="
-        ENVIRONMENT "PAXLEDGER_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PAXLEDGER_CHECK_ANSWERS=1")
+      set(method ${class}.${CMAKE_MATCH_1})
+      unset(flags)
+      if(ARG_FULL AND NOT (ARG_EXCEPT AND method MATCHES "${ARG_EXCEPT}"))
+        list(APPEND flags FULL)
+      endif()
+      if(ARG_ALONE)
+        list(APPEND flags ALONE)
+      endif()
+      paxledger_add_test(${module}.${method} process ${flags} LABELS ${labels} NEEDS ledgerd ledgerctl ledger-bench ${ARG_NEEDS}
+        COMMAND ${Python3_EXECUTABLE} ${file} ${method})
+      set_tests_properties(${module}.${method} PROPERTIES SKIP_REGULAR_EXPRESSION "OK \\(skipped=")
+      set_property(TEST ${module}.${method} APPEND PROPERTY ENVIRONMENT PAXLEDGER_CHECK_ANSWERS=1)
     endif()
   endforeach()
 endfunction()
 
-file(GLOB parts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cmake/*.cmake)
-foreach(part ${parts})
-  include(${part})
+# Checks of the sources themselves.
+set(python ${Python3_EXECUTABLE})
+paxledger_add_test(Tidy lint COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/tidy.py)
+paxledger_add_test(TidyItself lint COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/tidy_test.py)
+paxledger_add_test(Format lint COMMAND ${PROJECT_SOURCE_DIR}/ops/format --check)
+# It needs the generated headers, and takes minutes where many files are new.
+paxledger_add_test(Lint lint CORES 2 TIMEOUT 3000 NEEDS ledgerd sim_build_facts COMMAND ${PROJECT_SOURCE_DIR}/ops/lint --build ${PROJECT_BINARY_DIR})
+paxledger_add_test(LintItself lint COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py)
+paxledger_add_test(Version lint COMMAND ${python} ${PROJECT_SOURCE_DIR}/ops/version --check)
+paxledger_add_test(UnityFiles unit COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/unit/unity_test.py)
+paxledger_add_test(OpenApi lint COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/openapi_check.py)
+paxledger_add_test(Contract unit COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/contract_test.py)
+file(GLOB scripts CONFIGURE_DEPENDS LIST_DIRECTORIES false ${PROJECT_SOURCE_DIR}/ops/* ${PROJECT_SOURCE_DIR}/.ci/run)
+foreach(script ${scripts})
+  file(READ ${script} interpreter LIMIT 30)
+  if(interpreter MATCHES "^#!.*bash")
+    list(APPEND shell_scripts ${script})
+  endif()
 endforeach()
+paxledger_add_test(ShellScripts lint COMMAND shellcheck --external-sources --source-path=${PROJECT_SOURCE_DIR}/ops ${shell_scripts})
+
+foreach(folder files sim unit integration model fuzz)
+  add_subdirectory(${folder})
+endforeach()
+add_subdirectory(${PROJECT_SOURCE_DIR}/console/tests console)
+
+# Lets ops/test find a case's program before it is built.
+get_property(programs GLOBAL PROPERTY PAXLEDGER_TEST_PROGRAMS)
+file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/test_programs.txt CONTENT "${programs}")

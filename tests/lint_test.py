@@ -40,9 +40,9 @@ class Lint(unittest.TestCase):
     def git(self, *words):
         subprocess.run(["git", *words], cwd=self.root, check=True)
 
-    def lint(self):
+    def lint(self, *flags):
         environment = {**os.environ, "XDG_CACHE_HOME": os.path.join(self.root, "build", "cache")}
-        done = subprocess.run([os.path.join(self.root, "ops/lint"), "--since", "HEAD", "--build", os.path.join(self.root, "build")],
+        done = subprocess.run([os.path.join(self.root, "ops/lint"), "--since", "HEAD", "--build", os.path.join(self.root, "build"), *flags],
                               env=environment, capture_output=True, text=True, check=False)
         self.assertEqual(done.stderr, "")
         return done.returncode, done.stdout
@@ -58,6 +58,22 @@ class Lint(unittest.TestCase):
             self.assertEqual(code, 1)
             self.assertIn("old.cc:10:19: error: 'number' used after it was moved", said)
             self.assertNotIn("old.cc:6:", said)
+
+    def test_only_contents_that_were_clean_are_recorded_and_skipped(self):
+        clean = HEAD + FAULTY.format(name="Old") + "int One() { return 1; }\n"
+        self.write("base/old.cc", clean)
+        self.assertIn("1 files, 0 with findings", self.lint("--record")[1])
+        self.assertIn("0 files", self.lint()[1])
+        self.write("base/old.cc", clean + FAULTY.format(name="New"))
+        for _ in range(2):
+            self.assertEqual(self.lint("--record")[0], 1)
+
+    def test_a_source_of_a_unity_file_is_read_alone(self):
+        unit = os.path.join(self.root, "build/unity/base_1.cc")
+        self.write("build/compile_commands.json", json.dumps([{"directory": self.root, "file": unit, "command": f"clang++-19 -std=c++20 -c {unit}"}]))
+        self.write("build/unity.txt", f"{unit};{self.root}/base/old.cc\n")
+        self.write("base/old.cc", HEAD + FAULTY.format(name="Old") + FAULTY.format(name="New"))
+        self.assertIn("old.cc:10:19: error: 'number' used after it was moved", self.lint()[1])
 
     def test_a_header_is_read_through_who_includes_it(self):
         self.write("base/new.h", "#pragma once\n" + HEAD + "inline " + FAULTY.format(name="New"))

@@ -144,14 +144,15 @@ def constant(name, source):
 
 
 def check_limits(document):
-    source = read("base/limits.h") + read("api/wire/message.h")
+    folders = ("base", "ledger", "replication/core", "cluster", "txn/shard", "audit/jobs", "audit/reconcile", "api/wire")
+    source = "".join(read(f"{folder}/limits.h") for folder in folders) + read("api/wire/message.h")
     stated = {"k" + name.title().replace("_", ""): limit for name, limit in document["x-limits"].items()}
     for name, limit in stated.items():
         if limit["value"] != constant(name, source):
             yield f"x-limits has {limit['value']} where {name} is {constant(name, source)}"
-    of_https = re.findall(r"constexpr \w+ (\w+) =", source.split("\n// HTTPS\n")[1].split("\n\n")[0])
+    of_https = re.findall(r"constexpr \w+ (\w+) =", "".join(part.split("\n\n")[0] for part in source.split("\n// HTTPS\n")[1:]))
     for name in sorted(set(of_https) - stated.keys() - NOT_MET):
-        yield f"x-limits lacks {name} of base/limits.h"
+        yield f"x-limits lacks {name} of a limits.h"
 
 
 def check_for_generators(document):

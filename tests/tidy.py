@@ -121,10 +121,10 @@ def line_of(text, offset):
 
 
 def sources_of_target(tree, target):
-    """The .cc files named in add_library(target ...), as paths."""
+    """The .cc files named in paxledger_library(target ...), as paths."""
     found = set()
     for path, text in tree.files((".txt", ".cmake")):
-        for match in re.finditer(rf"(?:add_library|target_sources)\({target}\b([^)]*)\)", text):
+        for match in re.finditer(rf"(?:add_library|paxledger_library)\({target}\b([^)]*)\)", text):
             for source in re.findall(r"[\w/.${}]+\.cc", match.group(1)):
                 source = source.replace("${CMAKE_CURRENT_SOURCE_DIR}/", "").replace("${CMAKE_SOURCE_DIR}/", "")
                 for candidate in (os.path.join(os.path.dirname(path), source), source):
@@ -273,6 +273,23 @@ def check_co_await(tree):
                 tree.report(path, line, "co_await", "not in an expression that holds a capturing lambda")
 
 
+def check_one_definition(tree):
+    """The linker merges the inline functions of two classes with one name, and says nothing."""
+    first = {}
+    for path, text in tree.files():
+        namespaces = []
+        for number, line in enumerate(text.split("\n"), 1):
+            if opened := re.match(r"(?:inline )?namespace ?([\w:]*) \{$", line):
+                namespaces.append(opened[1])
+            elif line.startswith("}  // namespace"):
+                namespaces = namespaces[:-1]
+            elif (named := re.match(r"(?:struct|class) (\w+)(?: final)?(?: : .*)? \{", line)) and "" not in namespaces:
+                name = "::".join([*namespaces, named[1]])
+                is_template = text.split("\n")[number - 2].startswith("template")
+                if not is_template and first.setdefault(name, path) != path:
+                    tree.report(path, number, "twice", f"{first[name]} defines {name} too")
+
+
 def check_dead_files(tree):
     lists = "\n".join(text for _, text in tree.files((".txt", ".cmake")))
     includes = {}
@@ -352,7 +369,7 @@ def check_readmes(tree):
 
 
 CHECKS = (check_includes, check_rooms, check_core, check_hash_order, check_words, check_sizes, check_co_await, check_dead_files,
-          check_marks, check_formats, check_rules, check_guards, check_readmes)
+          check_one_definition, check_marks, check_formats, check_rules, check_guards, check_readmes)
 
 
 def findings(root):

@@ -46,6 +46,12 @@ class Tidy(unittest.TestCase):
     def test_clean_tree_is_clean(self):
         self.assertEqual(self.rules({}), [])
 
+    def test_a_class_is_defined_once(self):
+        row = "namespace paxledger {\nstruct Row {};\n}  // namespace paxledger\n"
+        self.assertEqual(self.rules({"ledger/apply.h": "#pragma once\n" + row, "txn/machine.h": "#pragma once\n" + row}), ["twice"])
+        local = "namespace {\n" + row + "}  // namespace\n"
+        self.assertEqual(self.rules({"ledger/apply.h": "#pragma once\n" + row, "txn/machine.cc": CLEAN["txn/machine.cc"] + local}), [])
+
     def test_includes_point_down_only(self):
         self.assertEqual(self.core('#include "txn/machine.h"'), ["include"])
         self.assertEqual(self.rules({"base/clock.h": '#pragma once\n#include "ledger/apply.h"\n'}), ["include"])

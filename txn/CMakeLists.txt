@@ -1,47 +1,36 @@
 # The pure part: keys, commands, the state machine of a shard. Its index of ids and its checkpoints go through `Engine`.
-add_library(txn_core
-  compare/digest_verdict.cc
-  shard/account_cache.cc
-  shard/account_list.cc
-  shard/applier.cc
-  shard/applier_notices.cc
-  shard/audit_pages.cc
-  shard/body_judge.cc
-  shard/books.cc
-  shard/bounds_judge.cc
-  shard/checkpoint.cc
-  shard/closed_period.cc
-  shard/command.cc
-  shard/command_view.cc
-  shard/current_windows.cc
-  shard/entry_row.cc
-  shard/fence_table.cc
-  shard/follow_up_judge.cc
-  shard/follow_up_encoding.cc
-  shard/follow_up_table.cc
-  shard/id_filter.cc
-  shard/id_index.cc
-  shard/key_set.cc
-  shard/line_key.cc
-  shard/notice.cc
-  shard/outbox.cc
-  shard/packed_changes.cc
-  shard/placement.cc
-  shard/plan_judge.cc
-  shard/plan_queue.cc
-  shard/plan_times.cc
-  shard/rules_table.cc
-  shard/shard_machine.cc
-  shard/state_rows.cc
-  shard/state_rows_check.cc
-  shard/statement_scan.cc
-  shard/statement_table.cc
-  shard/tally.cc
-  shard/transfer_index.cc
-  shard/transfer_tree.cc
-  shard/try_table.cc
-  write/recovery_token.cc)
+paxledger_library(txn_core
+  GROUP PLANTED
+    shard/account_cache.cc shard/applier.cc shard/body_judge.cc shard/bounds_judge.cc shard/checkpoint.cc shard/command.cc
+    shard/command_view.cc shard/follow_up_judge.cc shard/id_index.cc shard/line_key.cc shard/placement.cc shard/plan_judge.cc
+    shard/rules_table.cc shard/tally.cc
+  GROUP
+    compare/digest_verdict.cc shard/account_list.cc shard/applier_notices.cc shard/audit_pages.cc shard/books.cc shard/closed_period.cc
+    shard/current_windows.cc shard/entry_row.cc shard/fence_table.cc shard/follow_up_encoding.cc shard/follow_up_table.cc shard/id_filter.cc
+    shard/key_set.cc shard/notice.cc shard/outbox.cc shard/packed_changes.cc shard/plan_queue.cc shard/plan_times.cc shard/shard_machine.cc
+    shard/state_rows.cc shard/state_rows_check.cc shard/statement_scan.cc shard/statement_table.cc shard/transfer_index.cc
+    shard/transfer_tree.cc shard/try_table.cc write/recovery_token.cc)
 target_link_libraries(txn_core PUBLIC ledger_core replication_core cluster_directory replication_models)
 
-# The shell: coroutines that run transactions and reads over the shards of a node.
-include(${CMAKE_CURRENT_SOURCE_DIR}/shell.cmake)
+# Messages between nodes about transactions.
+paxledger_protobuf(txn_proto txn/context/node.proto)
+target_link_libraries(txn_proto PUBLIC service_proto)
+
+paxledger_library(txn_messages context/node_messages.cc context/node_values.cc)
+target_link_libraries(txn_messages PUBLIC txn_core base_service PRIVATE txn_proto)
+
+# Coroutines that run transactions and reads over the shards of a node.
+paxledger_library(txn_shell
+  GROUP PLANTED
+    context/remote_shards.cc days/period_closer.cc index/indexer.cc node_cluster.cc read/reader.cc read/strong_read.cc
+    write/account_changer.cc write/convoys.cc write/coordinator.cc write/planner.cc
+  GROUP
+    compare/digest_survey.cc compare/digest_watch.cc compare/divergence_finder.cc context/neighbours.cc context/node_context.cc
+    context/node_mail.cc context/vote_board.cc context/wakeup.cc days/day_books.cc days/period_report.cc index/day_index.cc
+    index/index_head.cc index/index_step.cc index/lookup_backfill.cc index/searcher.cc index/text_words.cc index/word_index.cc
+    index/words.cc ledger_names.cc node.cc
+  GROUP
+    node_fleet.cc read/event_reader.cc read/journal_reader.cc read/moments.cc read/statement_reader.cc read/transfer_lister.cc
+    read/tree_reader.cc read/trial_balance.cc shard_host.cc write/account_opener.cc write/body_reader.cc write/dry_run.cc write/fences.cc
+    write/follow_up_bodies.cc write/follow_ups.cc write/open_plans.cc write/rules_keeper.cc write/settler.cc write/transaction_reader.cc)
+target_link_libraries(txn_shell PUBLIC txn_core txn_messages replication_driver cluster_shell PRIVATE icuuc)

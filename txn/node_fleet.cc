@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "base/limits.h"
 #include "cluster/release_plan.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {

@@ -9,6 +9,7 @@
 #include "cluster/settings.h"
 #include "txn/context/ledger_service.h"
 #include "txn/context/node_context.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 

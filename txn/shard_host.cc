@@ -5,8 +5,8 @@
 #include <utility>
 #include <variant>
 
-#include "base/limits.h"
 #include "base/mark.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {

@@ -22,6 +22,7 @@
 #include "txn/read/transfer_lister.h"
 #include "txn/read/tree_reader.h"
 #include "txn/read/trial_balance.h"
+#include "txn/shard/limits.h"
 #include "txn/write/account_changer.h"
 #include "txn/write/account_opener.h"
 #include "txn/write/dry_run.h"

@@ -11,7 +11,7 @@
 #include "api/wire/json.h"
 #include "base/bytes.h"
 #include "base/json_fields.h"
-#include "base/limits.h"
+#include "cluster/limits.h"
 
 namespace paxledger {
 

@@ -6,6 +6,7 @@
 #include "api/wire/fields.h"
 #include "base/json_fields.h"
 #include "base/limits.h"
+#include "ledger/limits.h"
 
 namespace paxledger {
 namespace {

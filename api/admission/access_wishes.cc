@@ -8,7 +8,7 @@
 #include "api/admission/key_forms.h"
 #include "api/requests/body_fields.h"
 #include "api/wire/fields.h"
-#include "base/limits.h"
+#include "cluster/limits.h"
 
 namespace paxledger {
 

@@ -10,8 +10,9 @@
 #include "api/admission/disclosure.h"
 #include "api/admission/tokens.h"
 #include "api/wire/fields.h"
+#include "api/wire/limits.h"
 #include "base/bytes.h"
-#include "base/limits.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 

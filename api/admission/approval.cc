@@ -14,6 +14,7 @@
 #include "base/bytes.h"
 #include "base/json_fields.h"
 #include "base/limits.h"
+#include "cluster/limits.h"
 
 namespace paxledger {
 namespace {

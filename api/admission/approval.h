@@ -9,6 +9,7 @@
 
 #include "api/admission/admission.h"
 #include "base/digest.h"
+#include "base/limits.h"
 
 /// A request that waits for a second person, and how that stands.
 /// Units:   times are of the doors' wall clocks, in microseconds since the Unix epoch.

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "base/limits.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 

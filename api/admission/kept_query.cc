@@ -11,6 +11,7 @@
 #include "api/wire/fields.h"
 #include "base/limits.h"
 #include "base/utf8.h"
+#include "ledger/limits.h"
 
 namespace paxledger {
 namespace {

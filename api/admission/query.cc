@@ -5,8 +5,10 @@
 #include "absl/strings/str_cat.h"
 #include "api/requests/cursors.h"
 #include "api/wire/fields.h"
+#include "api/wire/limits.h"
 #include "base/limits.h"
 #include "base/utf8.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 

@@ -10,10 +10,10 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "api/wire/limits.h"
 #include "api/wire/message.h"
 #include "api/wire/problem.h"
 #include "base/bytes.h"
-#include "base/limits.h"
 
 namespace paxledger {
 

@@ -8,8 +8,8 @@
 #include "absl/strings/str_cat.h"
 #include "api/client.h"
 #include "api/client/outcome.h"
+#include "api/wire/limits.h"
 #include "base/bytes.h"
-#include "base/limits.h"
 
 /// Part of client.cc, as connection.h: one call, and its words on the wire.
 namespace paxledger {

@@ -5,7 +5,7 @@
 
 #include "api/wire/fields.h"
 #include "api/wire/json.h"
-#include "base/limits.h"
+#include "cluster/limits.h"
 
 namespace paxledger {
 namespace {

@@ -17,6 +17,7 @@
 #include "api/handlers/access_changes.h"
 #include "api/handlers/handlers.h"
 #include "base/json_fields.h"
+#include "cluster/limits.h"
 
 namespace paxledger {
 namespace {

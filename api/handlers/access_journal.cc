@@ -18,6 +18,7 @@
 #include "base/level.h"
 #include "base/log.h"
 #include "cluster/settings.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 

@@ -8,6 +8,7 @@
 
 #include "absl/status/statusor.h"
 #include "api/handlers/handlers.h"
+#include "base/limits.h"
 
 /// What all doors must agree on, as rows with versions: the accounts of a book in shard 0 that no client can name (ADR 0030). A row is never
 /// removed, and the journal keeps all that it ever said: it holds no secret.

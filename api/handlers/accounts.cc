@@ -16,7 +16,7 @@
 #include "api/requests/parse.h"
 #include "api/requests/same_request.h"
 #include "api/wire/fields.h"
-#include "base/limits.h"
+#include "api/wire/limits.h"
 
 namespace paxledger {
 

@@ -9,6 +9,7 @@
 #include "api/handlers/ask_service.h"
 #include "api/wire/fields.h"
 #include "base/json_fields.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {

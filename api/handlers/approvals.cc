@@ -18,6 +18,7 @@
 #include "api/requests/body_fields.h"
 #include "api/wire/fields.h"
 #include "base/json_fields.h"
+#include "cluster/limits.h"
 
 namespace paxledger {
 namespace {
@@ -95,7 +96,7 @@ Task<std::optional<HttpResponse>> Prepare(ApiContext& context, const Call& call,
   asked->deadline = call.deadline;
   asked->dry_run = call.dry_run;
   // Again, since more ledgers may have rules by now, and the account or the rules another version.
-  absl::StatusOr<Judgement> waiting = Judgement{};
+  absl::StatusOr<ApprovalJudgement> waiting = ApprovalJudgement{};
   if (!IsOfEmptiedBooks(context, *request)) waiting = co_await JudgeWaiting(context, *asked);
   if (!waiting.ok()) co_return ReadProblem(waiting.status(), ApiCode::kNotFound, call.path);
   for (const std::string& ledger : waiting->ledgers) {

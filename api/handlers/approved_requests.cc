@@ -10,6 +10,7 @@
 #include "api/handlers/sandbox.h"
 #include "api/handlers/waiting.h"
 #include "base/log.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "absl/functional/any_invocable.h"
 #include "api/handlers/handlers.h"
-#include "base/limits.h"
+#include "api/wire/limits.h"
 #include "base/turn_meter.h"
 #include "base/work_thread.h"
 

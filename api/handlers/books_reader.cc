@@ -6,7 +6,7 @@
 
 #include "api/handlers/ask_service.h"
 #include "api/overload/background.h"
-#include "base/limits.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 

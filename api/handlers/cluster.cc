@@ -9,7 +9,7 @@
 #include "api/requests/cluster_wish.h"
 #include "api/wire/fields.h"
 #include "base/bytes.h"
-#include "base/limits.h"
+#include "cluster/limits.h"
 #include "cluster/settings.h"
 
 namespace paxledger {

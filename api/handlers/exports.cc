@@ -13,7 +13,6 @@
 #include "api/handlers/future_times.h"
 #include "api/handlers/handlers.h"
 #include "api/wire/fields.h"
-#include "base/limits.h"
 
 namespace paxledger {
 

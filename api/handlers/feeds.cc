@@ -16,7 +16,6 @@
 #include "api/requests/cursors.h"
 #include "api/wire/fields.h"
 #include "base/level.h"
-#include "base/limits.h"
 
 namespace paxledger {
 

@@ -16,7 +16,7 @@
 #include "api/wire/canonical_json.h"
 #include "api/wire/fields.h"
 #include "base/check.h"
-#include "base/limits.h"
+#include "ledger/limits.h"
 
 namespace paxledger {
 

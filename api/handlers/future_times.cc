@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "api/handlers/ask_service.h"
-#include "base/limits.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 

@@ -20,11 +20,11 @@
 #include "base/json_fields.h"
 #include "base/json_string.h"
 #include "base/level.h"
-#include "base/limits.h"
 #include "files/cells/text.h"
 #include "files/payments/posting.h"
 #include "files/rows/reader.h"
 #include "files/rows/ready_mappings.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 namespace {

@@ -21,6 +21,7 @@
 #include "api/wire/fields.h"
 #include "api/wire/json.h"
 #include "base/level.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 #include "txn/write/sandbox_names.h"
 
@@ -176,7 +177,8 @@ Task<absl::StatusOr<bool>> WasCreatedWith(ApiContext& context, std::string ledge
   const absl::StatusOr<AccountPage> accounts = co_await Ask(context, &LedgerService::ListAccounts, ledger, "",
                                                             "", size_t{1}, ReadMode::kSnapshot, deadline);
   if (!accounts.ok()) co_return accounts.status();
-  co_return accounts->accounts.empty();
+  const bool unused = accounts->accounts.empty();
+  co_return unused;
 }
 
 /// Of a ledger that exists already: why the request is not the one that created it.

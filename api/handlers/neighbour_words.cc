@@ -4,8 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "api/wire/limits.h"
 #include "base/bytes.h"
-#include "base/limits.h"
 
 namespace paxledger {
 namespace {

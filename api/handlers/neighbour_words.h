@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "api/admission/admission.h"
+#include "api/wire/limits.h"
 #include "api/wire/message.h"
 #include "base/digest.h"
 

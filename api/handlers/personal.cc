@@ -13,6 +13,7 @@
 #include "api/wire/fields.h"
 #include "base/json_fields.h"
 #include "base/log.h"
+#include "cluster/limits.h"
 #include "ledger/encoding.h"
 
 namespace paxledger {

@@ -5,9 +5,11 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "audit/reconcile/limits.h"
 #include "audit/reconcile/matching.h"
 #include "audit/reconcile/statement_lines.h"
-#include "base/limits.h"
+#include "replication/core/limits.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 

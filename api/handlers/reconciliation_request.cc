@@ -12,11 +12,13 @@
 #include "api/handlers/reconciliation_job.h"
 #include "api/requests/body_fields.h"
 #include "api/wire/fields.h"
+#include "api/wire/limits.h"
 #include "audit/reconcile/statement_lines.h"
 #include "base/digest.h"
-#include "base/limits.h"
+#include "cluster/limits.h"
 #include "files/cells/text.h"
 #include "files/rows/reader.h"
+#include "ledger/limits.h"
 
 namespace paxledger {
 namespace {

@@ -12,7 +12,9 @@
 #include "api/handlers/jobs_anywhere.h"
 #include "api/handlers/reconciliation_job.h"
 #include "api/wire/canonical_json.h"
+#include "api/wire/limits.h"
 #include "base/digest.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 

@@ -7,6 +7,7 @@
 #include "absl/strings/str_cat.h"
 #include "api/handlers/ask_service.h"
 #include "api/requests/same_request.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 

@@ -14,7 +14,7 @@
 #include "api/wire/fields.h"
 #include "audit/export/sandbox_mark.h"
 #include "base/bytes.h"
-#include "base/limits.h"
+#include "txn/shard/limits.h"
 #include "txn/write/sandbox_names.h"
 
 namespace paxledger {

@@ -7,7 +7,7 @@
 #include "api/requests/same_request.h"
 #include "api/requests/sandbox_outcome.h"
 #include "api/traces/trace.h"
-#include "base/limits.h"
+#include "txn/shard/limits.h"
 #include "txn/write/recovery_token.h"
 #include "txn/write/sandbox_names.h"
 

@@ -11,6 +11,8 @@
 #include "api/handlers/handlers.h"
 #include "api/handlers/sandbox.h"
 #include "api/handlers/waiting.h"
+#include "api/wire/limits.h"
+#include "ledger/limits.h"
 
 namespace paxledger {
 namespace {
@@ -46,7 +48,7 @@ std::optional<HttpResponse> RefuseToKeep(ApiContext& context, const Call& call) 
 }
 
 /// Whether the same request begins a new approval now.
-bool IsSpent(const Approval& approval, const Judgement& waiting, int64_t now_us) {
+bool IsSpent(const Approval& approval, const ApprovalJudgement& waiting, int64_t now_us) {
   switch (approval.status) {
     case ApprovalStatus::kApproved:
       return false;
@@ -108,7 +110,7 @@ Task<absl::StatusOr<size_t>> CountPending(ApiContext& context, const Approval& n
   }
 }
 
-Approval NewApproval(const Call& call, const WaitingRequest& request, const Judgement& waiting,
+Approval NewApproval(const Call& call, const WaitingRequest& request, const ApprovalJudgement& waiting,
                      int64_t now_us) {
   Approval approval;
   approval.ledger = waiting.ledgers.front();
@@ -121,7 +123,7 @@ Approval NewApproval(const Call& call, const WaitingRequest& request, const Judg
   return approval;
 }
 
-Task<HttpResponse> LetWait(ApiContext& context, Call call, Judgement waiting) {
+Task<HttpResponse> LetWait(ApiContext& context, Call call, ApprovalJudgement waiting) {
   if (std::optional<HttpResponse> refused = RefuseToKeep(context, call)) co_return *std::move(refused);
   WaitingRequest request = WaitingRequest::Of(call);
   // The rules outlast an emptying.
@@ -163,7 +165,7 @@ bool MayWait(RouteId route) {
 
 Task<HttpResponse> UnderFourEyes(ApiContext& context, Call call) {
   for (int i = 0; i < kTries; ++i) {
-    absl::StatusOr<Judgement> waiting = co_await JudgeWaiting(context, call);
+    absl::StatusOr<ApprovalJudgement> waiting = co_await JudgeWaiting(context, call);
     if (!waiting.ok()) co_return JudgementProblem(waiting.status(), call);
     if (!waiting->ledgers.empty()) {
       HttpResponse response = co_await LetWait(context, std::move(call), *std::move(waiting));

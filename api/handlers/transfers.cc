@@ -15,8 +15,8 @@
 #include "api/requests/parse.h"
 #include "api/requests/same_request.h"
 #include "base/bytes.h"
-#include "base/limits.h"
 #include "ledger/encoding.h"
+#include "ledger/limits.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {

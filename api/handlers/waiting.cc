@@ -21,7 +21,7 @@
 namespace paxledger {
 namespace {
 
-using Judged = absl::StatusOr<Judgement>;
+using Judged = absl::StatusOr<ApprovalJudgement>;
 
 // --- refunds ---
 
@@ -111,7 +111,7 @@ struct Refund {
 
 Task<Judged> JudgeShares(ApiContext& context, const Refund& refund, Deadline deadline) {
   const FollowUpRequest& request = refund.request;
-  Judgement waiting;
+  ApprovalJudgement waiting;
   for (const auto& [of, share] : refund.shares) {
     if (share.refunded == 0) continue;
     const absl::StatusOr<KeptFourEyes> kept = co_await ReadFourEyes(context, of.first, deadline);
@@ -140,32 +140,32 @@ Task<Judged> JudgeShares(ApiContext& context, const Refund& refund, Deadline dea
 }
 
 Task<Judged> JudgeRefund(ApiContext& context, const Call& call, std::optional<FollowUpRequest> wish) {
-  if (!wish.has_value()) co_return Judgement{};
+  if (!wish.has_value()) co_return ApprovalJudgement{};
   const Deadline deadline = call.deadline;
   const FollowUpRequest request = *std::move(wish);
   const absl::StatusOr<bool> any_rules = co_await KnowsFourEyes(context, deadline);
   if (!any_rules.ok()) co_return any_rules.status();
-  if (!*any_rules) co_return Judgement{};
+  if (!*any_rules) co_return ApprovalJudgement{};
   const LedgerKey key{request.ledger, TransactionOfTransfer(request.of).value_or("")};
   const absl::StatusOr<TransferRead> original =
       co_await Ask(context, &LedgerService::ReadTransaction, key, "", deadline);
   if (!original.ok()) co_return original.status();
-  if (original->result.state == TransactionState::kRefused) co_return Judgement{};
+  if (original->result.state == TransactionState::kRefused) co_return ApprovalJudgement{};
   if (original->result.state == TransactionState::kContended ||
       original->result.state == TransactionState::kCancelled)
     co_return absl::NotFoundError("nothing happened under its id");
   if (original->result.state != TransactionState::kCommitted)
     co_return absl::UnavailableError("the outcome of the transfer is not known yet");
   // Its handler refuses it. Judged, it would tell of the rules of others, and count against them.
-  if (RefuseForeignAccounts(original->transaction, call).has_value()) co_return Judgement{};
+  if (RefuseForeignAccounts(original->transaction, call).has_value()) co_return ApprovalJudgement{};
   const absl::StatusOr<FollowUpBody> body =
       ComposeFollowUp(request, *original, RefundDating{}, context.service.shards());
   // Other refusals depend on the calendar.
-  if (!body.ok() || body->decline.reason == Outcome::kNotPosted) co_return Judgement{};
+  if (!body.ok() || body->decline.reason == Outcome::kNotPosted) co_return ApprovalJudgement{};
   const LedgerKey own{request.ledger, request.id};
   const absl::StatusOr<bool> decided = co_await IsDecided(context, own, deadline);
   if (!decided.ok()) co_return decided.status();
-  if (*decided) co_return Judgement{};
+  if (*decided) co_return ApprovalJudgement{};
   absl::StatusOr<Shares> shares = co_await SharesOf(context, *original, body->transaction, deadline);
   if (!shares.ok()) co_return shares.status();
   const Refund refund{request, key.id, *std::move(shares), call.dry_run};
@@ -180,17 +180,17 @@ Task<Judged> JudgeLimits(ApiContext& context, const Call& call, ParsedAccountCha
   const bool names_limit = change.limit.has_value() || change.overdraft.has_value() ||
                            change.extras.payment.has_value() || change.extras.day.has_value() ||
                            change.extras.month.has_value();
-  if (!parsed.errors.empty() || !names_limit || !IsId(call.id)) co_return Judgement{};
+  if (!parsed.errors.empty() || !names_limit || !IsId(call.id)) co_return ApprovalJudgement{};
   const absl::StatusOr<KeptFourEyes> kept = co_await ReadFourEyes(context, call.ledger, call.deadline);
   if (!kept.ok()) co_return kept.status();
-  if (kept->version == 0) co_return Judgement{};
+  if (kept->version == 0) co_return ApprovalJudgement{};
   const LedgerKey key{call.ledger, call.id};
   const absl::StatusOr<AccountRead> read =
       co_await Ask(context, &LedgerService::ReadAccount, key, ReadMode::kSnapshot, call.after, call.deadline);
   if (!read.ok()) co_return read.status();
   const std::optional<Account>& account = read->account;
   if (!account.has_value()) co_return absl::NotFoundError("no such account");
-  Judgement waiting{.version = account->version};
+  ApprovalJudgement waiting{.version = account->version};
   const std::optional<Amount> from = kept->rules.From(account->spec.asset);
   const ChangedSettings changed = ChangeSettings(SettingsOf(*account), change);
   const bool is_stale =
@@ -212,14 +212,15 @@ std::optional<FourEyes> ReadRulesWish(JsonValue body, const Call& call) {
 }
 
 Task<Judged> JudgeRules(ApiContext& context, std::optional<FourEyes> wish, Deadline deadline) {
-  if (!wish.has_value()) co_return Judgement{};
+  if (!wish.has_value()) co_return ApprovalJudgement{};
   const FourEyes rules = *std::move(wish);
   const absl::StatusOr<KeptFourEyes> kept = co_await ReadFourEyes(context, rules.ledger, deadline);
   if (!kept.ok()) co_return kept.status();
-  if (!kept->rules.any() || kept->rules == rules) co_return Judgement{.version = kept->version};
-  co_return Judgement{{rules.ledger},
-                      rules.any() ? "it changes the rules of four eyes" : "it lifts the rules of four eyes",
-                      kept->version};
+  if (!kept->rules.any() || kept->rules == rules) co_return ApprovalJudgement{.version = kept->version};
+  co_return ApprovalJudgement{
+      {rules.ledger},
+      rules.any() ? "it changes the rules of four eyes" : "it lifts the rules of four eyes",
+      kept->version};
 }
 
 /// nullopt: the body is malformed, or has other fields.
@@ -232,11 +233,11 @@ std::optional<Date> ReadPeriodEnd(JsonValue body) {
 }
 
 Task<Judged> JudgePeriod(ApiContext& context, const Call& call, std::optional<Date> through) {
-  if (!through.has_value()) co_return Judgement{};
+  if (!through.has_value()) co_return ApprovalJudgement{};
   const absl::StatusOr<KeptFourEyes> kept = co_await ReadFourEyes(context, call.ledger, call.deadline);
   if (!kept.ok()) co_return kept.status();
-  if (!kept->rules.periods) co_return Judgement{};
-  co_return Judgement{{call.ledger}, "it closes a period for ever"};
+  if (!kept->rules.periods) co_return ApprovalJudgement{};
+  co_return ApprovalJudgement{{call.ledger}, "it closes a period for ever"};
 }
 
 // --- keys ---
@@ -256,13 +257,13 @@ std::optional<KeyRecord> ReadKeyWish(JsonValue body, const Call& call) {
 
 /// Who holds a key that can approve, or one that can ask under another name, is a second person.
 Task<Judged> JudgeKey(ApiContext& context, const Call& call, std::optional<KeyRecord> wish) {
-  if (!wish.has_value()) co_return Judgement{};
+  if (!wish.has_value()) co_return ApprovalJudgement{};
   KeyRecord key = *std::move(wish);
   constexpr Scopes kOfFourEyes{Scope::kApprovalsWrite, Scope::kTransfersCorrect, Scope::kAccountsCorrect,
                                Scope::kPeriodsClose,   Scope::kLedgersWrite,     Scope::kAccessWrite};
   const absl::StatusOr<std::vector<FourEyes>> all = co_await ListFourEyes(context, call.deadline);
   if (!all.ok()) co_return all.status();
-  if (all->empty()) co_return Judgement{};
+  if (all->empty()) co_return ApprovalJudgement{};
   if (call.route == RouteId::kRotateKey) {
     const absl::StatusOr<std::shared_ptr<const AccessList>> list =
         co_await ReadAccessList(context, call.deadline);
@@ -273,8 +274,8 @@ Task<Judged> JudgeKey(ApiContext& context, const Call& call, std::optional<KeyRe
       co_return absl::NotFoundError("no such key");
     key = known->second;
   }
-  if (!KnownRights(key.scopes).HasAny(kOfFourEyes)) co_return Judgement{};
-  Judgement waiting;
+  if (!KnownRights(key.scopes).HasAny(kOfFourEyes)) co_return ApprovalJudgement{};
+  ApprovalJudgement waiting;
   waiting.reason = absl::StrCat("whoever has the new secret can ask or approve as the person ", key.person);
   for (const FourEyes& rules : *all) {
     // Nobody makes or rotates a key for a ledger that he has no rights in.
@@ -285,7 +286,7 @@ Task<Judged> JudgeKey(ApiContext& context, const Call& call, std::optional<KeyRe
   co_return waiting;
 }
 
-Task<Judged> WaitsForNobody() { co_return Judgement{}; }
+Task<Judged> WaitsForNobody() { co_return ApprovalJudgement{}; }
 
 }  // namespace
 

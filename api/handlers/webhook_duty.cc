@@ -8,6 +8,7 @@
 #include "api/handlers/ask_service.h"
 #include "api/handlers/webhook_sender.h"
 #include "base/digest.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 namespace {

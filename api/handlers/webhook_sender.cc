@@ -7,6 +7,8 @@
 #include "api/handlers/ask_service.h"
 #include "base/digest.h"
 #include "base/log.h"
+#include "replication/core/limits.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 namespace {

@@ -4,7 +4,8 @@
 #include <numeric>
 #include <utility>
 
-#include "base/limits.h"
+#include "cluster/limits.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 namespace {

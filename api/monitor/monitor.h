@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "base/metrics.h"
+#include "cluster/limits.h"
 
 namespace paxledger {
 

@@ -2,6 +2,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/wire/fields.h"
+#include "api/wire/limits.h"
 #include "base/limits.h"
 #include "base/utf8.h"
 

@@ -5,8 +5,10 @@
 #include <utility>
 
 #include "api/wire/fields.h"
-#include "base/limits.h"
+#include "api/wire/limits.h"
+#include "cluster/limits.h"
 #include "cluster/setting_words.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {

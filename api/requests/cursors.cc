@@ -7,6 +7,7 @@
 #include "base/digest.h"
 #include "base/limits.h"
 #include "ledger/encoding.h"
+#include "ledger/limits.h"
 #include "txn/shard/command_view.h"
 
 namespace paxledger {

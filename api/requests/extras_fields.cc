@@ -3,6 +3,7 @@
 #include "absl/strings/str_cat.h"
 #include "api/wire/fields.h"
 #include "base/limits.h"
+#include "ledger/limits.h"
 
 namespace paxledger {
 namespace {

@@ -9,6 +9,7 @@
 #include "absl/time/time.h"
 #include "api/wire/fields.h"
 #include "base/limits.h"
+#include "ledger/limits.h"
 
 namespace paxledger {
 namespace {

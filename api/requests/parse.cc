@@ -7,6 +7,8 @@
 #include "api/requests/extras_fields.h"
 #include "api/requests/transfer_fields.h"
 #include "base/limits.h"
+#include "ledger/limits.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 

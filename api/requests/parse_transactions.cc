@@ -8,6 +8,7 @@
 #include "api/requests/transfer_fields.h"
 #include "api/wire/fields.h"
 #include "base/limits.h"
+#include "ledger/limits.h"
 
 namespace paxledger {
 

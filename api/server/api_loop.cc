@@ -11,6 +11,7 @@
 #include "api/handlers/jobs_anywhere.h"
 #include "api/server/http_connection.h"
 #include "api/traces/tracer.h"
+#include "api/wire/limits.h"
 #include "base/log.h"
 
 namespace paxledger {

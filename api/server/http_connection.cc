@@ -16,8 +16,8 @@
 #include "api/handlers/routes.h"
 #include "api/identity/client_certificate.h"
 #include "api/wire/fields.h"
+#include "api/wire/limits.h"
 #include "base/check.h"
-#include "base/limits.h"
 
 namespace paxledger {
 

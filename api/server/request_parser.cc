@@ -8,6 +8,7 @@
 #include "absl/strings/match.h"
 #include "absl/strings/str_split.h"
 #include "api/wire/fields.h"
+#include "api/wire/limits.h"
 #include "base/bytes.h"
 
 namespace paxledger {

@@ -7,7 +7,6 @@
 #include <string_view>
 
 #include "api/wire/message.h"
-#include "base/limits.h"
 
 namespace paxledger {
 

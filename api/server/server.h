@@ -11,9 +11,9 @@
 #include "api/admission/auth.h"
 #include "api/handlers/books_origin.h"
 #include "api/webhooks/options.h"
+#include "api/wire/limits.h"
 #include "audit/proof/signing.h"
 #include "base/clock.h"
-#include "base/limits.h"
 #include "base/metrics.h"
 #include "txn/context/ledger_service.h"
 

@@ -11,7 +11,7 @@
 #include "base/bytes.h"
 #include "base/check.h"
 #include "base/digest.h"
-#include "base/limits.h"
+#include "ledger/limits.h"
 
 namespace paxledger {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "base/limits.h"
+#include "api/wire/limits.h"
 #include "base/task.h"
 
 namespace paxledger {

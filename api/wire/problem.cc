@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <span>
 
+#include "api/wire/limits.h"
 #include "base/check.h"
 #include "base/json_fields.h"
-#include "base/limits.h"
 
 namespace paxledger {
 namespace {

@@ -139,10 +139,9 @@ void Fold::Apply(Shard& shard, const Command& command) {
       return Prepare(shard, command);
     case CommandKind::kFinish:
       return Finish(shard, command);
-    case CommandKind::kClose:
-      return;  // it only moves the clock
-    case CommandKind::kFence:
-      return;  // it only delays other commands
+    case CommandKind::kClose:  // it only moves the clock
+    case CommandKind::kFence:  // it only delays other commands
+      return;
     case CommandKind::kOpenAccount:
       return OpenAccount(shard, command);
     case CommandKind::kChangeAccount:

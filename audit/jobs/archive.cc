@@ -11,6 +11,8 @@
 #include "base/check.h"
 #include "base/digest.h"
 #include "base/limits.h"
+#include "cluster/limits.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger::audit {

@@ -6,7 +6,7 @@
 #include <exception>
 
 #include "absl/strings/str_cat.h"
-#include "base/limits.h"
+#include "audit/jobs/limits.h"
 
 namespace paxledger::audit {
 

@@ -98,7 +98,7 @@ class JobRun {
 };
 
 /// Does what takes longer than a request: one job after another, behind the payments in priority, and keeps the newest results
-/// within kJobsKept and kJobBytesKept (base/limits.h). Nothing of it is on disk.
+/// within kJobsKept and kJobBytesKept (audit/jobs/limits.h). Nothing of it is on disk.
 /// Owns:    its thread, which the first job starts.
 /// Threads: any.
 class JobTable {

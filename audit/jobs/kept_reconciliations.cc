@@ -9,6 +9,7 @@
 
 #include "absl/container/flat_hash_map.h"
 #include "absl/container/flat_hash_set.h"
+#include "audit/jobs/limits.h"
 #include "base/bytes.h"
 #include "files/cells/day.h"
 #include "files/cells/text.h"

@@ -8,9 +8,9 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "audit/jobs/archive.h"
+#include "audit/jobs/limits.h"
 #include "audit/reconcile/worksheet.h"
 #include "base/digest.h"
-#include "base/limits.h"
 
 namespace paxledger::audit {
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "absl/time/time.h"
-#include "base/limits.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger::audit {
 namespace {

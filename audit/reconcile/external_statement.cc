@@ -5,10 +5,10 @@
 #include "absl/strings/ascii.h"
 #include "absl/strings/str_cat.h"
 #include "absl/time/time.h"
+#include "audit/reconcile/limits.h"
 #include "base/column_template.h"
 #include "base/csv.h"
 #include "base/decimal.h"
-#include "base/limits.h"
 
 namespace paxledger::audit {
 

@@ -8,6 +8,7 @@
 
 #include "absl/container/flat_hash_map.h"
 #include "absl/status/status.h"
+#include "audit/reconcile/limits.h"
 #include "base/decimal.h"
 #include "base/digest.h"
 #include "files/cells/text.h"

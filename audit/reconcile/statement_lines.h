@@ -5,7 +5,6 @@
 #include "absl/status/statusor.h"
 #include "audit/reconcile/external_statement.h"
 #include "audit/reconcile/worksheet.h"
-#include "base/limits.h"
 #include "files/cells/mapping.h"
 #include "files/formats/spool.h"
 

@@ -5,10 +5,10 @@
 
 #include "absl/strings/str_cat.h"
 #include "audit/report/html.h"
+#include "audit/report/limits.h"
 #include "audit/report/page_seal.h"
 #include "audit/report/page_words.h"
 #include "audit/report/text.h"
-#include "base/limits.h"
 
 namespace paxledger::audit {
 namespace {

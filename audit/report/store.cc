@@ -10,9 +10,9 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_split.h"
 #include "audit/report/documents.h"
+#include "audit/report/limits.h"
 #include "base/digest.h"
 #include "base/durable_file.h"
-#include "base/limits.h"
 
 namespace paxledger::audit {
 namespace {

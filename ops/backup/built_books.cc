@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "audit/fold/journal_format.h"
-#include "base/limits.h"
 #include "ops/backup/book_builder.h"
 #include "txn/shard/audit_pages.h"
 #include "txn/shard/entry_row.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 #include "txn/write/sandbox_names.h"
 

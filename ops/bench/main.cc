@@ -12,13 +12,13 @@
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_split.h"
 #include "api/wire/json.h"
-#include "base/limits.h"
 #include "ops/bench/load.h"
 #include "ops/ledgerctl/command_table.h"
 #include "ops/ledgerctl/connection.h"
 #include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/table.h"
 #include "ops/ledgerctl/terminal.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -321,7 +321,7 @@ ExitCode RunBench(const Arguments& arguments) {
 
 int main(int argc, char** argv) {
   using namespace paxledger;
-  const Command bench{
+  const CliCommand bench{
       kName, kHelp, BenchFlags(), kExitCodes, {{"", kEveryFlag, RunBench, {Needs("reads", "events")}}}};
   return static_cast<int>(RunCommand(bench, {argv + 1, argv + argc}));
 }

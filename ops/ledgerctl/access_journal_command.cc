@@ -55,7 +55,7 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command AccessJournalCommand() {
+CliCommand AccessJournalCommand() {
   const std::vector<Flag> flags = WithConnectionFlags({
       {"caller", "NAME", "", "only of this key, or ISSUER/SUB"},
       {"from", "TIME", "", "noted at this time or later, as 2026-03-31T12:00:00Z"},

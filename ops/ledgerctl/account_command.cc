@@ -214,7 +214,7 @@ ExitCode Open(const Arguments& arguments, Client& client) {
                                              .timeout = kTimeout}));
 }
 
-ExitCode Get(const Arguments& arguments, Client& client) {
+ExitCode ShowAccount(const Arguments& arguments, Client& client) {
   const std::string path =
       absl::StrCat(LedgerPath(arguments), "/accounts/", UrlEncode(arguments.positional()[1]));
   return PrintAnswer(arguments, CallRead(client, {.target = WithQuery(path, ConsistencyQuery(arguments)),
@@ -282,7 +282,7 @@ ExitCode List(const Arguments& arguments, Client& client) {
 
 ExitCode Spending(const Arguments& arguments, Client& client) {
   const bool shows = QueryOf(arguments, {"payment", "day", "month", "low-balance"}).empty();
-  return shows ? Get(arguments, client) : Change(arguments, client);
+  return shows ? ShowAccount(arguments, client) : Change(arguments, client);
 }
 
 ExitCode ShowOrSetPersonal(const Arguments& arguments, Client& client) {
@@ -294,7 +294,7 @@ ExitCode ShowOrSetPersonal(const Arguments& arguments, Client& client) {
 
 }  // namespace
 
-Command AccountCommand() {
+CliCommand AccountCommand() {
   constexpr FlagRule kOneConsistency = Excludes("local", "snapshot");
   constexpr std::string_view kLimits = "payment day month low-balance";
   return {
@@ -305,7 +305,7 @@ Command AccountCommand() {
       {
           {"open ID",
            "asset limit overdraft normal-side payment day month low-balance subject personal dry-run", Open},
-          {"get ID", "local snapshot", Get, {kOneConsistency}},
+          {"get ID", "local snapshot", ShowAccount, {kOneConsistency}},
           {"list",
            "prefix subject metadata max all local snapshot",
            List,

@@ -63,7 +63,7 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command AlertsCommand() {
+CliCommand AlertsCommand() {
   return {kName, kHelp, WithConnectionFlags({}), kExitCodes, {{"", kEveryFlag, Run}}};
 }
 

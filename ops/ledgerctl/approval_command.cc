@@ -154,7 +154,7 @@ ExitCode Show(const Arguments& arguments, Client& client) {
 
 }  // namespace
 
-Command ApprovalCommand() {
+CliCommand ApprovalCommand() {
   const std::vector<Flag> flags = WithConnectionFlags({
       {"digest", "DIGEST", "", "approve, decline: of the request, as `show` says it"},
       {"remark", "TEXT", "", "approve, decline: why"},

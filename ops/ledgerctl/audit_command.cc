@@ -102,7 +102,7 @@ Round AskOnce(Client& client, const std::vector<NodeStatus>& before) {
   return round;
 }
 
-ExitCode Run(const Arguments& arguments) {
+ExitCode RunQuickAudit(const Arguments& arguments) {
   const absl::StatusOr<absl::Duration> wait = arguments.GetDuration("wait");
   if (!wait.ok()) return ReportUsage(kName, wait.status());
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 2);
@@ -129,6 +129,8 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command AuditCommand() { return {kName, kHelp, AuditFlags(), kExitCodes, {{"quick", "wait", Run}}}; }
+CliCommand AuditCommand() {
+  return {kName, kHelp, AuditFlags(), kExitCodes, {{"quick", "wait", RunQuickAudit}}};
+}
 
 }  // namespace paxledger

@@ -166,7 +166,7 @@ class Comparison {
   boost::json::array differences_;
 };
 
-ExitCode Run(const Arguments& arguments) {
+ExitCode CompareWithFile(const Arguments& arguments) {
   absl::StatusOr<files::Mapping> mapping = ReadMapping(arguments, files::Purpose::kAccounts);
   absl::Status status = mapping.ok() && arguments.Given("account")
                             ? mapping->Set("credit", arguments.Get("account"))
@@ -190,14 +190,14 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command AuditCompareCommand() {
+CliCommand AuditCompareCommand() {
   const std::vector<Flag> flags = {{"account", "TEMPLATE", "", "our id of a row's account"},
                                    {"prefix", "TEXT", "", "only accounts whose id begins so"}};
   return {kName,
           kHelp,
           WithReadingFlags(files::Purpose::kAccounts, flags),
           kExitCodes,
-          {{"FILE", kEveryFlag, Run}}};
+          {{"FILE", kEveryFlag, CompareWithFile}}};
 }
 
 }  // namespace paxledger

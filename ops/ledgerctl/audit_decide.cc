@@ -101,7 +101,7 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command AuditDecideCommand() {
+CliCommand AuditDecideCommand() {
   const std::vector<Flag> flags = {{"lines", "A,B", "", "of the statement, as the column `line` has them"},
                                    {"transfers", "ID,ID", "", "ours"},
                                    {"all", "", "", "accept every proposal"},

@@ -67,6 +67,6 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command AuditExportCommand() { return {kName, kHelp, ExportFlags(), kExitCodes, {{"", kEveryFlag, Run}}}; }
+CliCommand AuditExportCommand() { return {kName, kHelp, ExportFlags(), kExitCodes, {{"", kEveryFlag, Run}}}; }
 
 }  // namespace paxledger

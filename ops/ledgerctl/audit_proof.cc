@@ -218,7 +218,7 @@ ExitCode Verify(const Arguments& arguments) {
 
 }  // namespace
 
-Command AuditProofCommand() {
+CliCommand AuditProofCommand() {
   return {kName,
           kHelp,
           ProofFlags(),

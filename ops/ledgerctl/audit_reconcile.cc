@@ -130,7 +130,7 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command AuditReconcileCommand() {
+CliCommand AuditReconcileCommand() {
   return {kName,
           kHelp,
           ReconcileFlags(),

@@ -109,6 +109,6 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command AuditReportCommand() { return {kName, kHelp, ReportFlags(), kExitCodes, {{"", kEveryFlag, Run}}}; }
+CliCommand AuditReportCommand() { return {kName, kHelp, ReportFlags(), kExitCodes, {{"", kEveryFlag, Run}}}; }
 
 }  // namespace paxledger

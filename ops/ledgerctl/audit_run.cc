@@ -155,7 +155,7 @@ ExitCode CodeOf(audit::Verdict verdict) {
   return ExitCode::kUnfinished;
 }
 
-ExitCode Run(const Arguments& arguments) {
+ExitCode RunAudit(const Arguments& arguments) {
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 8);
   if (!client.ok()) return ReportUsage(kName, client.status());
   std::vector<audit::TrustedDiskFacts> trusted_disks;
@@ -195,8 +195,8 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command AuditRunCommand() {
-  return {kName, kHelp, RunFlags(), kExitCodes, {{"", kEveryFlag, Run, {Needs("state-key", "state")}}}};
+CliCommand AuditRunCommand() {
+  return {kName, kHelp, RunFlags(), kExitCodes, {{"", kEveryFlag, RunAudit, {Needs("state-key", "state")}}}};
 }
 
 }  // namespace paxledger

@@ -148,7 +148,7 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command AuditVerifyCommand() {
+CliCommand AuditVerifyCommand() {
   return {kName, kHelp, VerifyFlags(), kExitCodes, {{"FILE|REPORT_ID", kEveryFlag, Run}}};
 }
 

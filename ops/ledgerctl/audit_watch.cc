@@ -88,7 +88,7 @@ ExitCode Show(const Arguments& arguments, const std::vector<NodeStatus>& nodes) 
   return differences.empty() ? ExitCode::kOk : ExitCode::kDifference;
 }
 
-ExitCode Run(const Arguments& arguments) {
+ExitCode WatchAudit(const Arguments& arguments) {
   const absl::StatusOr<absl::Duration> every = arguments.GetDuration("every");
   if (!every.ok()) return ReportUsage(kName, every.status());
   const absl::StatusOr<uint64_t> times = arguments.GetNumber("times", 0, UINT32_MAX);
@@ -108,6 +108,8 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command AuditWatchCommand() { return {kName, kHelp, WatchFlags(), kExitCodes, {{"", kEveryFlag, Run}}}; }
+CliCommand AuditWatchCommand() {
+  return {kName, kHelp, WatchFlags(), kExitCodes, {{"", kEveryFlag, WatchAudit}}};
+}
 
 }  // namespace paxledger

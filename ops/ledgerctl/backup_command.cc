@@ -199,7 +199,7 @@ constexpr Flag kHelpFlag = {"help", "", "", "explain"};
 
 }  // namespace
 
-Command BackupKeyCommand() {
+CliCommand BackupKeyCommand() {
   return {kKeyName,
           kKeyHelp,
           {{"out", "FILE", "", "for the private key; must not be there yet"}, kJsonFlag, kHelpFlag},
@@ -207,7 +207,7 @@ Command BackupKeyCommand() {
           {{"", kEveryFlag, MakeKey}}};
 }
 
-Command BackupStatusCommand() {
+CliCommand BackupStatusCommand() {
   return {kStatusName,
           absl::StrCat(kStatusHelp, backup::kStoreHelp, "\nFlags:\n"),
           {{"from", "URL", "", "where the backup is kept", Flag::Content::kTextOrPath}, kJsonFlag, kHelpFlag},

@@ -140,7 +140,7 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command BackupReadCommand() {
+CliCommand BackupReadCommand() {
   return {kName,
           absl::StrCat(kHelp, backup::kStoreHelp, "\nFlags:\n"),
           ReadFlags(),

@@ -271,7 +271,7 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command BackupResendCommand() {
+CliCommand BackupResendCommand() {
   return {kName,
           absl::StrCat(kHelp, backup::kStoreHelp, "\nFlags:\n"),
           WithBackupFlags(WithConnectionFlags({{"ids", "FILE", "", "which transactions"}})),

@@ -12,9 +12,9 @@
 #include "api/wire/fields.h"
 #include "audit/report/text.h"
 #include "base/json_fields.h"
-#include "base/limits.h"
 #include "base/metrics.h"
 #include "base/system_clock.h"
+#include "cluster/limits.h"
 #include "ops/backup/copier.h"
 #include "ops/ledgerctl/backup_door.h"
 #include "ops/ledgerctl/backup_writer.h"
@@ -173,7 +173,7 @@ ExitCode ReportDone(const Arguments& arguments, const backup::Copier& copier) {
   return ExitCode::kOk;
 }
 
-ExitCode Run(const Arguments& arguments) {
+ExitCode RunBackup(const Arguments& arguments) {
   if (!arguments.Given("to"))
     return ReportUsage(kName, absl::InvalidArgumentError("--to is missing: where the backup is kept"));
   if (!IsId(arguments.Get("name")))
@@ -229,12 +229,12 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command BackupRunCommand() {
+CliCommand BackupRunCommand() {
   return {kName,
           absl::StrCat(kHelp, backup::kStoreHelp, "\nFlags:\n"),
           RunFlags(),
           kExitCodes,
-          {{"", kEveryFlag, Run, {Excludes("name", "once")}}}};
+          {{"", kEveryFlag, RunBackup, {Excludes("name", "once")}}}};
 }
 
 }  // namespace paxledger

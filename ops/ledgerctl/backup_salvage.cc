@@ -68,7 +68,7 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command BackupSalvageCommand() {
+CliCommand BackupSalvageCommand() {
   return {kName,
           absl::StrCat(kHelp, backup::kStoreHelp, "\nFlags:\n"),
           {{"to", "URL", "", "where the backup is kept", Flag::Content::kTextOrPath},

@@ -232,7 +232,7 @@ void Print(const Drill& drill) {
   Say("%s in %.0f s\n", drill.verdict == "pass" ? "PASSED" : "FAILED", drill.seconds);
 }
 
-ExitCode Run(const Arguments& arguments) {
+ExitCode VerifyBackup(const Arguments& arguments) {
   const absl::StatusOr<BackupBooks> books = BackupBooks::Open(arguments);
   if (!books.ok()) return ReportBackupTrouble(kName, books.status());
   const std::string& cluster = books->archive().cluster_id;
@@ -265,12 +265,12 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command BackupVerifyCommand() {
+CliCommand BackupVerifyCommand() {
   return {kName,
           absl::StrCat(kHelp, backup::kStoreHelp, "\nFlags:\n"),
           VerifyFlags(),
           kExitCodes,
-          {{"", kEveryFlag, Run}}};
+          {{"", kEveryFlag, VerifyBackup}}};
 }
 
 }  // namespace paxledger

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <utility>
 
-#include "base/limits.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {

@@ -117,7 +117,7 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command CapacityCommand() {
+CliCommand CapacityCommand() {
   static std::set<std::string> defaults;  // the flags point to these
   Demand demand;
   UnitCosts costs;

@@ -493,7 +493,7 @@ absl::Status CheckRequiredFlags(const Arguments& arguments) {
 }
 
 template <ExitCode (ClusterSession::*kRun)()>
-ExitCode Run(const Arguments& arguments, Client& client) {
+ExitCode RunCluster(const Arguments& arguments, Client& client) {
   absl::Status usage = CheckRequiredFlags(arguments);
   usage.Update(CheckClusterDurations(arguments));
   return usage.ok() ? (ClusterSession(arguments, client).*kRun)() : ReportUsage(kName, usage);
@@ -501,25 +501,25 @@ ExitCode Run(const Arguments& arguments, Client& client) {
 
 }  // namespace
 
-Command ClusterCommand() {
+CliCommand ClusterCommand() {
   constexpr FlagRule kWaitOrNot = Excludes("no-wait", "timeout");
   std::vector<Subcommand> subcommands = {
-      {"status", "", Run<&ClusterSession::Status>},
+      {"status", "", RunCluster<&ClusterSession::Status>},
       // These two never wait, so --no-wait is true of them.
-      {"add-node NAME", "dc peer https no-wait", Run<&ClusterSession::AddNode>},
-      {"grow", "dc peer https node no-wait", Run<&ClusterSession::Grow>},
-      {"drain NAME", "give-up-data-centre no-wait timeout", Run<&ClusterSession::Drain>, {kWaitOrNot}},
-      {"activate NAME", "no-wait timeout", Run<&ClusterSession::Activate>, {kWaitOrNot}},
-      {"remove NAME", "", Run<&ClusterSession::Remove>},
-      {"replace NAME", "peer https", Run<&ClusterSession::Replace>},
-      {"move SHARD", "to no-wait timeout", Run<&ClusterSession::Pin>, {kWaitOrNot}},
-      {"unpin SHARD", "no-wait timeout", Run<&ClusterSession::Unpin>, {kWaitOrNot}},
-      {"wait", "timeout", Run<&ClusterSession::Wait>},
-      {"can-stop NAME", "", Run<&ClusterSession::CanStop>},
-      {"trust-disk NAME", "yes", Run<&ClusterSession::TrustDisk>},
+      {"add-node NAME", "dc peer https no-wait", RunCluster<&ClusterSession::AddNode>},
+      {"grow", "dc peer https node no-wait", RunCluster<&ClusterSession::Grow>},
+      {"drain NAME", "give-up-data-centre no-wait timeout", RunCluster<&ClusterSession::Drain>, {kWaitOrNot}},
+      {"activate NAME", "no-wait timeout", RunCluster<&ClusterSession::Activate>, {kWaitOrNot}},
+      {"remove NAME", "", RunCluster<&ClusterSession::Remove>},
+      {"replace NAME", "peer https", RunCluster<&ClusterSession::Replace>},
+      {"move SHARD", "to no-wait timeout", RunCluster<&ClusterSession::Pin>, {kWaitOrNot}},
+      {"unpin SHARD", "no-wait timeout", RunCluster<&ClusterSession::Unpin>, {kWaitOrNot}},
+      {"wait", "timeout", RunCluster<&ClusterSession::Wait>},
+      {"can-stop NAME", "", RunCluster<&ClusterSession::CanStop>},
+      {"trust-disk NAME", "yes", RunCluster<&ClusterSession::TrustDisk>},
       {"accept-clock [NAME]", "yes", AcceptClock},
-      {"upgrade status", "except", Run<&ClusterSession::Upgrade>, {Needs("except", "json")}},
-      {"upgrade finish", "except", Run<&ClusterSession::Upgrade>},
+      {"upgrade status", "except", RunCluster<&ClusterSession::Upgrade>, {Needs("except", "json")}},
+      {"upgrade finish", "except", RunCluster<&ClusterSession::Upgrade>},
   };
   std::ranges::move(SettingsSubcommands(), std::back_inserter(subcommands));
   return {kName, kHelp, ClusterFlags(), kExitCodes, std::move(subcommands)};

@@ -40,7 +40,7 @@ bool NamesPath(std::string_view placeholder) {
 }
 
 /// "transfer void ID"
-std::string Title(const Command& command, const Subcommand& subcommand) {
+std::string Title(const CliCommand& command, const Subcommand& subcommand) {
   const std::string_view name = command.name.substr(command.name.find(' ') + 1);
   return absl::StrCat(ToAbsl(name), subcommand.usage.empty() ? "" : " ", ToAbsl(subcommand.usage));
 }
@@ -68,7 +68,7 @@ Fit FitOf(const Subcommand& subcommand, const Words& given) {
 }
 
 /// The one with the most literal words. Among equals, the first that has room for all arguments, or else the last. Null: none is named.
-const Subcommand* Choose(const Command& command, const Words& given) {
+const Subcommand* Choose(const CliCommand& command, const Words& given) {
   const Subcommand* chosen = nullptr;
   Fit best;
   for (const Subcommand& subcommand : command.subcommands) {
@@ -94,7 +94,7 @@ absl::Status CheckUtf8(const std::string& what, std::string_view text) {
   return absl::OkStatus();
 }
 
-absl::Status NoSubcommand(const Command& command, const Words& given) {
+absl::Status NoSubcommand(const CliCommand& command, const Words& given) {
   for (const std::string& word : given) {
     if (absl::Status text = CheckUtf8("an argument", word); !text.ok()) return text;
   }
@@ -105,7 +105,7 @@ absl::Status NoSubcommand(const Command& command, const Words& given) {
                    ". Use one of: ", absl::StrJoin(command.subcommands, ", ", usage)));
 }
 
-absl::Status CheckPositional(const Command& command, const Subcommand& subcommand, const Words& given) {
+absl::Status CheckPositional(const CliCommand& command, const Subcommand& subcommand, const Words& given) {
   const Fit fit = FitOf(subcommand, given);
   const Words usage = Split(subcommand.usage);
   const std::string title = Title(command, subcommand);
@@ -122,7 +122,7 @@ absl::Status CheckPositional(const Command& command, const Subcommand& subcomman
   return status;
 }
 
-absl::Status ForeignFlag(const Command& command, const Subcommand& subcommand, std::string_view flag) {
+absl::Status ForeignFlag(const CliCommand& command, const Subcommand& subcommand, std::string_view flag) {
   std::string text = absl::StrCat("--", ToAbsl(flag), " is not a flag of '", Title(command, subcommand), "'");
   Words owners;
   for (const Subcommand& other : command.subcommands) {
@@ -132,7 +132,7 @@ absl::Status ForeignFlag(const Command& command, const Subcommand& subcommand, s
   return absl::InvalidArgumentError(text);
 }
 
-absl::Status CheckRule(const FlagRule& rule, const Command& command, const Arguments& arguments,
+absl::Status CheckRule(const FlagRule& rule, const CliCommand& command, const Arguments& arguments,
                        const std::string& title) {
   const auto counts = [&](const std::string& name) {
     if (!arguments.Given(name)) return false;
@@ -152,7 +152,7 @@ absl::Status CheckRule(const FlagRule& rule, const Command& command, const Argum
 }
 
 /// The command's flags, and one for each unknown flag in `words`. With these the parser gets far enough to tell which subcommand is meant.
-std::vector<Flag> WithUnknownFlags(const Command& command, const Words& words) {
+std::vector<Flag> WithUnknownFlags(const CliCommand& command, const Words& words) {
   std::vector<Flag> flags = command.flags;
   for (const std::string_view word : words) {
     if (!word.starts_with("--") || word.size() < 3) continue;
@@ -171,7 +171,7 @@ bool TakesFlag(const Subcommand& subcommand, std::string_view flag) {
   return subcommand.flags == kEveryFlag || Lists(kGlobalFlags, flag) || Lists(subcommand.flags, flag);
 }
 
-absl::StatusOr<CommandLine> ParseCommandLine(const Command& command, const Words& words) {
+absl::StatusOr<CommandLine> ParseCommandLine(const CliCommand& command, const Words& words) {
   const std::vector<Flag> flags = WithUnknownFlags(command, words);
   absl::StatusOr<Arguments> arguments = Arguments::Parse(flags, words);
   if (!arguments.ok()) return arguments.status();
@@ -198,7 +198,7 @@ absl::StatusOr<CommandLine> ParseCommandLine(const Command& command, const Words
   return CommandLine{subcommand, *std::move(arguments)};
 }
 
-ExitCode RunCommand(const Command& command, const Words& words) {
+ExitCode RunCommand(const CliCommand& command, const Words& words) {
   const absl::StatusOr<CommandLine> line = ParseCommandLine(command, words);
   if (!line.ok()) return ReportUsage(command.name, line.status());
   if (line->subcommand == nullptr) {

@@ -53,7 +53,7 @@ struct Subcommand {
   std::string_view without{};
 };
 
-struct Command {
+struct CliCommand {
   std::string_view name;  // "ledgerctl audit run"
   std::string help;
   std::vector<Flag> flags;  // describes each flag of its subcommands
@@ -70,9 +70,9 @@ struct CommandLine {
 /// `words`: what follows the command's name.
 /// Errors: kInvalidArgument  no such subcommand, a flag that it does not take, a broken rule, too few or too many positional arguments,
 ///                           or an argument that is not UTF-8
-[[nodiscard]] absl::StatusOr<CommandLine> ParseCommandLine(const Command& command, const Words& words);
+[[nodiscard]] absl::StatusOr<CommandLine> ParseCommandLine(const CliCommand& command, const Words& words);
 
 /// Runs the subcommand that `words` name, or prints the help or what is wrong with them.
-ExitCode RunCommand(const Command& command, const Words& words);
+ExitCode RunCommand(const CliCommand& command, const Words& words);
 
 }  // namespace paxledger

@@ -2,7 +2,7 @@
 
 namespace paxledger {
 
-std::vector<Command> AllCommands() {
+std::vector<CliCommand> AllCommands() {
   return {ImportCommand(),         ImportsCommand(),      MappingCommand(),      AccountCommand(),
           TransferCommand(),       TransactionCommand(),  LedgerCommand(),       PeriodCommand(),
           SubjectCommand(),        KeysCommand(),         ApprovalCommand(),     AccessJournalCommand(),

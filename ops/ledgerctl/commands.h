@@ -8,42 +8,42 @@
 namespace paxledger {
 
 /// All of the commands below.
-std::vector<Command> AllCommands();
+std::vector<CliCommand> AllCommands();
 
-Command ImportCommand();
-Command ImportsCommand();
-Command MappingCommand();
-Command AccountCommand();
-Command TransferCommand();
-Command TransactionCommand();
-Command LedgerCommand();
-Command PeriodCommand();
-Command SubjectCommand();
-Command KeysCommand();
-Command ApprovalCommand();
-Command AccessJournalCommand();
-Command WebhookCommand();
-Command EventsCommand();
-Command StatusCommand();
-Command AlertsCommand();
-Command CapacityCommand();
-Command ClusterCommand();
-Command AuditCommand();  // quick
-Command AuditRunCommand();
-Command AuditReportCommand();
-Command AuditVerifyCommand();
-Command AuditWatchCommand();
-Command AuditExportCommand();
-Command AuditReconcileCommand();
-Command AuditDecideCommand();
-Command AuditCompareCommand();
-Command AuditProofCommand();
-Command BackupKeyCommand();
-Command BackupStatusCommand();
-Command BackupRunCommand();
-Command BackupVerifyCommand();
-Command BackupReadCommand();
-Command BackupResendCommand();
-Command BackupSalvageCommand();
+CliCommand ImportCommand();
+CliCommand ImportsCommand();
+CliCommand MappingCommand();
+CliCommand AccountCommand();
+CliCommand TransferCommand();
+CliCommand TransactionCommand();
+CliCommand LedgerCommand();
+CliCommand PeriodCommand();
+CliCommand SubjectCommand();
+CliCommand KeysCommand();
+CliCommand ApprovalCommand();
+CliCommand AccessJournalCommand();
+CliCommand WebhookCommand();
+CliCommand EventsCommand();
+CliCommand StatusCommand();
+CliCommand AlertsCommand();
+CliCommand CapacityCommand();
+CliCommand ClusterCommand();
+CliCommand AuditCommand();  // quick
+CliCommand AuditRunCommand();
+CliCommand AuditReportCommand();
+CliCommand AuditVerifyCommand();
+CliCommand AuditWatchCommand();
+CliCommand AuditExportCommand();
+CliCommand AuditReconcileCommand();
+CliCommand AuditDecideCommand();
+CliCommand AuditCompareCommand();
+CliCommand AuditProofCommand();
+CliCommand BackupKeyCommand();
+CliCommand BackupStatusCommand();
+CliCommand BackupRunCommand();
+CliCommand BackupVerifyCommand();
+CliCommand BackupReadCommand();
+CliCommand BackupResendCommand();
+CliCommand BackupSalvageCommand();
 
 }  // namespace paxledger

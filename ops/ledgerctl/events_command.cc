@@ -4,13 +4,13 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/wire/json.h"
-#include "base/limits.h"
 #include "ops/ledgerctl/commands.h"
 #include "ops/ledgerctl/filters.h"
 #include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/listing.h"
 #include "ops/ledgerctl/qualified_id.h"
 #include "ops/ledgerctl/terminal.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 namespace {
@@ -129,7 +129,7 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command EventsCommand() {
+CliCommand EventsCommand() {
   return {kName,
           kHelp,
           EventFlags(),

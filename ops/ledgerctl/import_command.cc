@@ -13,7 +13,6 @@
 #include "absl/strings/str_join.h"
 #include "base/decimal.h"
 #include "base/json_fields.h"
-#include "base/limits.h"
 #include "files/cells/text.h"
 #include "files/payments/posting.h"
 #include "files/rows/reader.h"
@@ -22,6 +21,7 @@
 #include "ops/ledgerctl/mappings.h"
 #include "ops/ledgerctl/pages.h"
 #include "ops/ledgerctl/terminal.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 namespace {
@@ -318,7 +318,7 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command ImportCommand() {
+CliCommand ImportCommand() {
   return {
       kName,
       kHelp,

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "api/client/imported_transfers.h"
-#include "base/limits.h"
+#include "api/wire/limits.h"
 #include "files/cells/text.h"
 #include "ops/ledgerctl/progress.h"
 

@@ -261,7 +261,7 @@ ExitCode ShowOrRevoke(const Arguments& arguments, Client& client) {
 
 }  // namespace
 
-Command KeysCommand() {
+CliCommand KeysCommand() {
   const std::string proof = " key-file certificate-sha256 certificate-name";
   return {kName,
           kHelp,

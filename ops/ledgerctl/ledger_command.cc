@@ -177,7 +177,7 @@ ExitCode Create(const Arguments& arguments, Client& client) {
               });
 }
 
-ExitCode Get(const Arguments& arguments, Client& client) {
+ExitCode ShowLedger(const Arguments& arguments, Client& client) {
   return Send(arguments, client, {.target = PathOf(arguments)}, PrintLedger);
 }
 
@@ -217,14 +217,14 @@ ExitCode Balance(const Arguments& arguments, Client& client) {
 
 }  // namespace
 
-Command LedgerCommand() {
+CliCommand LedgerCommand() {
   return {kName,
           kHelp,
           LedgerFlags(),
           kExitCodes,
           {
               {"create ID", "placement sandbox time-zone day-ends search", Create},
-              {"get [ID]", "", Get},
+              {"get [ID]", "", ShowLedger},
               {"set [ID]", "time-zone day-ends search", Set},
               {"list", "max all", List, {kAllOrMax}},
               {"empty ID", "", Empty},

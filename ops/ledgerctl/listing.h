@@ -7,12 +7,12 @@
 
 #include "absl/functional/function_ref.h"
 #include "absl/status/statusor.h"
-#include "base/limits.h"
 #include "ops/ledgerctl/arguments.h"
 #include "ops/ledgerctl/command_table.h"
 #include "ops/ledgerctl/connection.h"
 #include "ops/ledgerctl/json_read.h"
 #include "ops/ledgerctl/table.h"
+#include "txn/shard/limits.h"
 
 /// Lists for people and scripts. None ends early in silence.
 namespace paxledger {

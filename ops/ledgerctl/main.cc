@@ -69,7 +69,7 @@ ledgerctl backup key       makes the key that it takes to read them
 )";
 
 /// The number of leading words that spell the command's name; 0: they name another.
-size_t WordsOfName(const Command& command, const Words& words) {
+size_t WordsOfName(const CliCommand& command, const Words& words) {
   const Words name = absl::StrSplit(ToAbsl(command.name), ' ');
   const size_t count = name.size() - 1;  // without "ledgerctl"
   return words.size() >= count && std::equal(name.begin() + 1, name.end(), words.begin()) ? count : 0;
@@ -86,9 +86,9 @@ ExitCode Run(Words words) {
     return ExitCode::kOk;
   }
   if (first == "proof") words.insert(words.begin(), "audit");
-  const std::vector<Command> commands = AllCommands();
-  const auto length = [&](const Command& command) { return WordsOfName(command, words); };
-  const Command& named = *std::ranges::max_element(commands, {}, length);
+  const std::vector<CliCommand> commands = AllCommands();
+  const auto length = [&](const CliCommand& command) { return WordsOfName(command, words); };
+  const CliCommand& named = *std::ranges::max_element(commands, {}, length);
   if (const auto skipped = static_cast<std::ptrdiff_t>(length(named)); skipped > 0)
     return RunCommand(named, {words.begin() + skipped, words.end()});
   const size_t at = first == "backup" ? 1 : 0;

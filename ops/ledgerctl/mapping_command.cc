@@ -104,7 +104,7 @@ ExitCode ListImports(const Arguments& arguments) {
 
 }  // namespace
 
-Command MappingCommand() {
+CliCommand MappingCommand() {
   return {
       kName,
       kHelp,
@@ -118,7 +118,7 @@ Command MappingCommand() {
       }};
 }
 
-Command ImportsCommand() {
+CliCommand ImportsCommand() {
   return {"ledgerctl imports",
           kImportsHelp,
           WithConnectionFlags({{"max", "N", "20", "at most so many; 0: all"}, kAllFlag}),

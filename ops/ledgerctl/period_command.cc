@@ -199,7 +199,7 @@ ExitCode Get(const Arguments& arguments, Client& client) {
 
 }  // namespace
 
-Command PeriodCommand() {
+CliCommand PeriodCommand() {
   return {kName,
           kHelp,
           PeriodFlags(),

@@ -87,7 +87,7 @@ ExitCode PrintPersonal(std::string_view command, const Arguments& arguments, Cli
   return ExitCode::kOk;
 }
 
-Command SubjectCommand() {
+CliCommand SubjectCommand() {
   return {
       kName, kHelp, WithConnectionFlags({}), kExitCodes, {{"forget ID", "", Run}, {"status ID", "", Run}}};
 }

@@ -6,8 +6,8 @@
 
 #include "absl/status/status.h"
 #include "base/decimal.h"
-#include "base/limits.h"
 #include "files/cells/text.h"
+#include "ledger/limits.h"
 #include "ops/ledgerctl/mappings.h"
 #include "ops/ledgerctl/terminal.h"
 

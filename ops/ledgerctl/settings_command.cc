@@ -309,7 +309,7 @@ ExitCode SettingsCommand::UpgradeWatch() {
 }
 
 template <ExitCode (SettingsCommand::*kRun)()>
-ExitCode Run(const Arguments& arguments, Client& client) {
+ExitCode RunSettings(const Arguments& arguments, Client& client) {
   if (const absl::Status durations = CheckClusterDurations(arguments); !durations.ok())
     return ReportUsage(kName, durations);
   return (SettingsCommand(arguments, client).*kRun)();
@@ -326,21 +326,21 @@ absl::Status CheckClusterDurations(const Arguments& arguments) {
 std::vector<Subcommand> SettingsSubcommands() {
   // A change is undone wherever it applies, so --ledger would not narrow it.
   return {
-      {"settings", "", Run<&SettingsCommand::List>},
-      {"history", "", Run<&SettingsCommand::History>},
+      {"settings", "", RunSettings<&SettingsCommand::List>},
+      {"history", "", RunSettings<&SettingsCommand::History>},
       {"set NAME=VALUE",
        "why dc node step shares at-once",
-       Run<&SettingsCommand::Set>,
+       RunSettings<&SettingsCommand::Set>,
        {Excludes("at-once", "step shares")}},
-      {"undo VERSION", "why", Run<&SettingsCommand::Undo>, {}, "ledger"},
-      {"release status", "", Run<&SettingsCommand::Release>},
-      {"release wait", "timeout", Run<&SettingsCommand::Release>},
-      {"release undo", "why", Run<&SettingsCommand::Release>, {}, "ledger"},
+      {"undo VERSION", "why", RunSettings<&SettingsCommand::Undo>, {}, "ledger"},
+      {"release status", "", RunSettings<&SettingsCommand::Release>},
+      {"release wait", "timeout", RunSettings<&SettingsCommand::Release>},
+      {"release undo", "why", RunSettings<&SettingsCommand::Release>, {}, "ledger"},
       {"upgrade next",
        "program step at-once why timeout",
-       Run<&SettingsCommand::UpgradeNext>,
+       RunSettings<&SettingsCommand::UpgradeNext>,
        {Excludes("at-once", "step")}},
-      {"upgrade watch NAME", "timeout", Run<&SettingsCommand::UpgradeWatch>},
+      {"upgrade watch NAME", "timeout", RunSettings<&SettingsCommand::UpgradeWatch>},
   };
 }
 

@@ -114,7 +114,7 @@ void PrintJson(const std::vector<NodeStatus>& nodes, const std::vector<bool>& re
   WriteJson(out);
 }
 
-ExitCode Run(const Arguments& arguments) {
+ExitCode ShowStatus(const Arguments& arguments) {
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
   const std::vector<bool> ready = ReadReady(**client);
@@ -132,8 +132,8 @@ ExitCode Run(const Arguments& arguments) {
 
 }  // namespace
 
-Command StatusCommand() {
-  return {kName, kHelp, WithConnectionFlags({}), kExitCodes, {{"", kEveryFlag, Run}}};
+CliCommand StatusCommand() {
+  return {kName, kHelp, WithConnectionFlags({}), kExitCodes, {{"", kEveryFlag, ShowStatus}}};
 }
 
 }  // namespace paxledger

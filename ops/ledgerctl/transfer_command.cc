@@ -381,7 +381,7 @@ ExitCode GetPersonal(const Arguments& arguments, Client& client) {
 
 }  // namespace
 
-Command TransactionCommand() {
+CliCommand TransactionCommand() {
   return {
       kTransactionName,
       kTransactionHelp,
@@ -394,7 +394,7 @@ Command TransactionCommand() {
       }};
 }
 
-Command TransferCommand() {
+CliCommand TransferCommand() {
   const std::string of_write = " id date concerns code reference dry-run";
   const std::string of_payment = " asset subject personal" + of_write;
   return {kName,

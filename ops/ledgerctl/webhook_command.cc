@@ -208,7 +208,7 @@ ExitCode Replay(const Arguments& arguments, Client& client) {
 
 }  // namespace
 
-Command WebhookCommand() {
+CliCommand WebhookCommand() {
   return {kName,
           kHelp,
           WebhookFlags(),

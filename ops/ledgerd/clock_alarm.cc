@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "absl/time/time.h"
-#include "base/limits.h"
 #include "base/log.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {

@@ -5,6 +5,7 @@
 
 #include "base/executor.h"
 #include "base/metrics.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 

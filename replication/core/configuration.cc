@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/limits.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/strong_id.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 

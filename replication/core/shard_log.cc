@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "base/check.h"
-#include "base/limits.h"
 #include "base/mark.h"
 #include "base/planted.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {

@@ -16,6 +16,7 @@
 #include "replication/core/configuration.h"
 #include "replication/core/envelope.h"
 #include "replication/core/forgotten.h"
+#include "replication/core/limits.h"
 #include "replication/core/message.h"
 #include "replication/core/slot.h"
 #include "replication/core/state_writer.h"

@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "base/check.h"
-#include "base/limits.h"
 #include "base/mark.h"
 #include "base/planted.h"
+#include "replication/core/limits.h"
 #include "replication/core/shard_log.h"
 
 namespace paxledger {

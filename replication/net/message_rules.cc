@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/limits.h"
 #include "replication/core/envelope.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {

@@ -10,6 +10,7 @@
 #include "base/check.h"
 #include "base/limits.h"
 #include "base/wire_message.h"
+#include "replication/core/limits.h"
 #include "replication/net/peer.pb.h"
 
 namespace paxledger {

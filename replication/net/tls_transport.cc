@@ -11,7 +11,7 @@
 #include <variant>
 
 #include "base/host_port.h"
-#include "base/limits.h"
+#include "replication/core/limits.h"
 #include "replication/net/message_rules.h"
 #include "replication/net/tls_transport_state.h"
 

@@ -6,6 +6,7 @@
 
 #include "absl/functional/any_invocable.h"
 #include "base/strong_id.h"
+#include "replication/core/limits.h"
 #include "replication/core/message.h"
 #include "replication/lineage.h"
 

@@ -12,9 +12,9 @@
 #include "absl/strings/ascii.h"
 #include "absl/strings/match.h"
 #include "api/server/request_parser.h"
+#include "api/wire/limits.h"
 #include "base/bytes.h"
 #include "base/check.h"
-#include "base/limits.h"
 #include "base/random.h"
 
 namespace paxledger {

@@ -13,8 +13,9 @@
 #include "api/handlers/handlers.h"
 #include "api/requests/cursors.h"
 #include "api/server/server.h"
+#include "api/wire/limits.h"
 #include "base/bytes.h"
-#include "base/limits.h"
+#include "ledger/limits.h"
 #include "tests/integration/api_server_fixture.h"
 #include "tests/integration/http_test_client.h"
 #include "tests/integration/test_certificates.h"
@@ -44,7 +45,7 @@ TEST_F(ApiServerTest, PostsATransfer) {
       R"({"id":"pay-1","debit_account":"a","credit_account":"b","amount":"5","asset":null,"pending":false,)"
       R"("timeout_seconds":0,"effective_at":null,"code":null,"reference":null,"metadata":{},"amount_mode":"exact",)"
       R"("conditions":[],"debit_ledger":null,"credit_ledger":null,"status":"posted","refusal":null,)"
-      R"("transaction_id":"pay-1","committed_at":"2026-01-01T00:00:00.000000Z","shards":[1]})");
+      R"("transaction_id":"pay-1","ledger":"main","committed_at":"2026-01-01T00:00:00.000000Z","shards":[1]})");
 }
 
 TEST_F(ApiServerTest, MakesIdsThatLiveWithTheDebitAccount) {

@@ -8,7 +8,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/admission/tokens.h"
-#include "base/limits.h"
+#include "ledger/limits.h"
 #include "tests/integration/api_server_fixture.h"
 #include "tests/integration/http_test_client.h"
 

@@ -39,31 +39,32 @@ Words With(Words words, const Flag& flag, const std::string& value = "1") {
 }
 
 /// Empty: the command line is accepted.
-std::string ErrorOf(const Command& command, const Words& words) {
+std::string ErrorOf(const CliCommand& command, const Words& words) {
   return std::string(ParseCommandLine(command, words).status().message());
 }
 
 std::string ErrorOf(std::string_view name, std::string_view words) {
-  const std::vector<Command> commands = AllCommands();
-  const auto command = std::ranges::find(commands, absl::StrCat("ledgerctl ", ToAbsl(name)), &Command::name);
+  const std::vector<CliCommand> commands = AllCommands();
+  const auto command =
+      std::ranges::find(commands, absl::StrCat("ledgerctl ", ToAbsl(name)), &CliCommand::name);
   return command == commands.end() ? "no such command" : ErrorOf(*command, Split(words));
 }
 
-const Flag* Find(const Command& command, std::string_view name) {
+const Flag* Find(const CliCommand& command, std::string_view name) {
   const auto flag = std::ranges::find(command.flags, name, &Flag::name);
   return flag == command.flags.end() ? nullptr : &*flag;
 }
 
 TEST(LedgerctlFlags, EverySubcommandRejectsEveryForeignFlag) {
-  const std::vector<Command> commands = AllCommands();
+  const std::vector<CliCommand> commands = AllCommands();
   std::vector<Flag> all = {{"no-such-flag", "", "", ""}};
-  for (const Command& command : commands) {
+  for (const CliCommand& command : commands) {
     for (const Flag& flag : command.flags) {
       if (std::ranges::count(all, flag.name, &Flag::name) == 0) all.push_back(flag);
     }
   }
   size_t rejected = 0;
-  for (const Command& command : commands) {
+  for (const CliCommand& command : commands) {
     for (const Subcommand& subcommand : command.subcommands) {
       ASSERT_EQ(ErrorOf(command, Typed(subcommand)), "") << command.name << " " << subcommand.usage;
       for (const Flag& any : all) {
@@ -82,7 +83,7 @@ TEST(LedgerctlFlags, EverySubcommandRejectsEveryForeignFlag) {
 }
 
 TEST(LedgerctlFlags, TheTableAndTheHelpNameTheSameFlags) {
-  for (const Command& command : AllCommands()) {
+  for (const CliCommand& command : AllCommands()) {
     for (const Flag& flag : command.flags) {
       const auto takes = [&](const Subcommand& subcommand) { return TakesFlag(subcommand, flag.name); };
       const bool rejects_global = command.name == "ledgerctl access-journal" && flag.name == "ledger";
@@ -104,7 +105,7 @@ TEST(LedgerctlFlags, TheTableAndTheHelpNameTheSameFlags) {
 }
 
 TEST(LedgerctlFlags, EverySubcommandRejectsSurplusArguments) {
-  for (const Command& command : AllCommands()) {
+  for (const CliCommand& command : AllCommands()) {
     for (const Subcommand& subcommand : command.subcommands) {
       if (absl::StrContains(ToAbsl(subcommand.usage), "...")) continue;
       Words words = Typed(subcommand);
@@ -152,7 +153,7 @@ TEST(LedgerctlFlags, RejectsFlagsThatContradictEachOtherOrWouldBeIgnored) {
 
 TEST(LedgerctlFlags, OnlyPathsMayBeOtherThanUtf8) {
   const std::set<std::string_view> placeholders = {"FILE", "DIR"};
-  for (const Command& command : AllCommands()) {
+  for (const CliCommand& command : AllCommands()) {
     for (const Subcommand& subcommand : command.subcommands) {
       for (const Flag& flag : command.flags) {
         if (flag.value.empty() || !TakesFlag(subcommand, flag.name)) continue;

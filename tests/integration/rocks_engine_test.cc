@@ -21,9 +21,9 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/asio_executor.h"
-#include "base/limits.h"
 #include "gmock/gmock.h"
 #include "gtest/gtest.h"
+#include "replication/core/limits.h"
 #include "replication/store/packed_rows.h"
 #include "tests/integration/rocks_engine_fixture.h"
 

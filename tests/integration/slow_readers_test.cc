@@ -20,7 +20,7 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
-#include "base/limits.h"
+#include "audit/jobs/limits.h"
 #include "tests/integration/api_server_fixture.h"
 #include "tests/integration/http_test_client.h"
 

@@ -11,10 +11,10 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
-#include "base/limits.h"
 #include "gmock/gmock.h"
 #include "gtest/gtest.h"
 #include "replication/core/envelope.h"
+#include "replication/core/limits.h"
 #include "replication/net/guest.h"
 #include "tests/integration/tls_nodes.h"
 

@@ -4,6 +4,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_format.h"
+#include "replication/core/limits.h"
 #include "tests/sim/fleet_scenes.h"
 #include "tests/unit/txn_shell_cluster.h"
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "absl/strings/str_cat.h"
-#include "base/limits.h"
 #include "base/mark.h"
 #include "base/planted.h"
+#include "replication/core/limits.h"
 
 namespace paxledger::sim {
 namespace {

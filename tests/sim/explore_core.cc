@@ -13,7 +13,7 @@
 #include "absl/container/flat_hash_set.h"
 #include "absl/strings/str_cat.h"
 #include "base/check.h"
-#include "base/limits.h"
+#include "replication/core/limits.h"
 #include "tests/sim/core_world.h"
 #include "tests/sim/explore_names.h"
 #include "tests/sim/path_on_abort.h"

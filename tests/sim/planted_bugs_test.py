@@ -2,7 +2,7 @@
 """Plants every bug of planted_bugs.txt, one at a time, and asserts that the simulator notices, within the stated bound.
 
 usage: planted_bugs_test.py --build DIR [--jobs N] [--measure] [NAME ...]
-Builds the target ledger-sim-bugs in DIR first and says how long that took. Asserts besides that the table and the `Bug` points of
+DIR must have the target ledger-sim-bugs built. Asserts besides that the table and the `Bug` points of
 the sources name the same bugs, that the same drivers find nothing where no bug is switched on, and that no production binary
 in DIR holds the name of a bug. --measure: says where each bug is caught, up to ten times its bound.
 """
@@ -155,10 +155,6 @@ def main():
     for name in sorted(in_sources ^ in_table):
         print(f"{name}: only in the {'table' if name in in_table else 'sources'}")
         good = False
-    began = time.monotonic()
-    subprocess.run(["cmake", "--build", options.build, "--target", "ledger-sim-bugs", "--parallel", "2"], check=True,
-                   stdout=subprocess.DEVNULL)
-    print(f"built ledger-sim-bugs in {time.monotonic() - began:.0f} s")
     program = os.path.join(options.build, "bin", "ledger-sim-bugs")
     good &= production_is_clean(options.build, in_sources)
     rows = [row for row in rows if not options.names or row.name in options.names]

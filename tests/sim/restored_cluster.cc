@@ -2,6 +2,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
@@ -69,6 +70,21 @@ class RestoredCluster {
         const ShardMachine& books = cluster_.node(machine)->machine(ShardId{shard});
         absl::StrAppend(&text, " ", shard, ":", books.applied().value, " (", books.in_doubt(), " in doubt)");
       }
+    }
+    for (uint32_t shard = 0; shard < plan_.shards && cluster_.serving(1); ++shard) {
+      for (const InDoubt& doubt : cluster_.node(1)->machine(ShardId{shard}).AllReserved())
+        absl::StrAppend(&text, "; shard ", shard, " holds attempt ", doubt.vote.of.attempt, VotesOn(doubt));
+    }
+    return text;
+  }
+  std::string VotesOn(const InDoubt& doubt) {
+    std::string text;
+    for (ShardId shard : doubt.participants) {
+      const std::optional<Vote> vote = cluster_.node(1)->machine(shard).FindVote(doubt.vote.of);
+      absl::StrAppend(&text, ", shard ", shard.value, vote.has_value() ? " has" : " has no vote");
+      if (!vote.has_value()) continue;
+      absl::StrAppend(&text, " vote kind ", static_cast<int>(vote->kind), " of attempt ", vote->of.attempt,
+                      " with decision kind ", static_cast<int>(vote->finished.kind));
     }
     return text;
   }

@@ -7,7 +7,7 @@
 #include <variant>
 
 #include "base/check.h"
-#include "base/limits.h"
+#include "replication/core/limits.h"
 #include "replication/net/message_rules.h"
 
 namespace paxledger::sim {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "base/limits.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger::sim {

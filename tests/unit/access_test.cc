@@ -12,6 +12,7 @@
 #include "api/admission/access_list.h"
 #include "api/admission/cors.h"
 #include "api/admission/keyring.h"
+#include "base/limits.h"
 #include "tests/unit/access_world.h"
 
 namespace paxledger {

@@ -16,6 +16,7 @@
 #include "api/wire/problem.h"
 #include "base/check.h"
 #include "base/limits.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 namespace {

@@ -355,7 +355,7 @@ TEST(Cursors, OfTransfersKeepTheirFilters) {
   }
 }
 
-TEST(Tokens, ComeBackAsTheyWere) {
+TEST(ConsistencyTokens, ComeBackAsTheyWere) {
   const LogTime at{1'767'225'600'123'456};
   std::string token = EncodeConsistencyToken(at);
   EXPECT_EQ(DecodeConsistencyToken(token), at);

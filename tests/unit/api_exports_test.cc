@@ -12,7 +12,8 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_format.h"
-#include "base/limits.h"
+#include "api/wire/limits.h"
+#include "audit/jobs/limits.h"
 #include "tests/integration/fake_ledger_service.h"
 #include "tests/unit/handler_door.h"
 

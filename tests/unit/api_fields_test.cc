@@ -16,6 +16,7 @@
 #include "api/wire/json.h"
 #include "base/check.h"
 #include "base/limits.h"
+#include "ledger/limits.h"
 
 namespace paxledger {
 namespace {

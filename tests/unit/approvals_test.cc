@@ -14,6 +14,7 @@
 #include "api/admission/refusal_sums.h"
 #include "api/requests/four_eyes.h"
 #include "base/level.h"
+#include "base/limits.h"
 #include "base/log.h"
 #include "tests/unit/handler_door.h"
 #include "tests/unit/nodes_behind_doors.h"

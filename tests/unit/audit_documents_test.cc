@@ -9,12 +9,12 @@
 
 #include "audit/report/documents.h"
 #include "audit/report/html.h"
+#include "audit/report/limits.h"
 #include "audit/report/page_seal.h"
 #include "audit/report/store.h"
 #include "audit/report/text.h"
 #include "base/csv.h"
 #include "base/digest.h"
-#include "base/limits.h"
 #include "tests/unit/made_up_report.h"
 
 namespace paxledger::audit {

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "audit/jobs/jobs.h"
-#include "base/limits.h"
+#include "audit/jobs/limits.h"
 
 namespace paxledger::audit {
 namespace {

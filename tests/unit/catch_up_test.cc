@@ -8,6 +8,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "replication/core/envelope.h"
+#include "replication/core/limits.h"
 #include "replication/log_row.h"
 #include "tests/unit/txn_shell_cluster.h"
 #include "txn/shard/placement.h"

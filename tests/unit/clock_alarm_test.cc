@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "base/limits.h"
 #include "gtest/gtest.h"
+#include "replication/core/limits.h"
 #include "tests/sim/scheduler.h"
 
 namespace paxledger {

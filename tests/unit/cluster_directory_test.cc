@@ -5,7 +5,6 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
-#include "base/limits.h"
 #include "base/random.h"
 #include "cluster/cluster_machine.h"
 #include "cluster/cluster_message.h"
@@ -14,6 +13,7 @@
 #include "cluster/placement.h"
 #include "gmock/gmock.h"
 #include "gtest/gtest.h"
+#include "replication/core/limits.h"
 #include "tests/unit/memory_engine.h"
 
 namespace paxledger {

@@ -1,6 +1,6 @@
 #include "ops/ledgerd/descriptors.h"
 
-#include "base/limits.h"
+#include "api/wire/limits.h"
 #include "gtest/gtest.h"
 
 namespace paxledger {

@@ -6,7 +6,7 @@
 namespace paxledger::sim {
 namespace {
 
-// Deeper in tests/cmake/sim.cmake; here with the sanitizers on.
+// Deeper in tests/sim/CMakeLists.txt; these also run under the sanitizers.
 TEST(ExploreCore, FindsNothingWrongFromTheEmptyLog) {
   ExploreReport report = ExploreCore({.depth = 9});
   EXPECT_EQ(report.failure, "") << report.path;

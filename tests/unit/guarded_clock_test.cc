@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "base/limits.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {

@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "base/limits.h"
 #include "gmock/gmock.h"
 #include "gtest/gtest.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {

@@ -9,7 +9,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/handlers/neighbour_words.h"
-#include "base/limits.h"
+#include "api/wire/limits.h"
 #include "tests/unit/txn_shell_cluster.h"
 
 namespace paxledger {

@@ -4,9 +4,9 @@
 #include <string>
 #include <variant>
 
-#include "base/limits.h"
 #include "gmock/gmock.h"
 #include "gtest/gtest.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {

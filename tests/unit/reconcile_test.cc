@@ -9,7 +9,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "audit/reconcile/external_statement.h"
-#include "base/limits.h"
+#include "audit/reconcile/limits.h"
 #include "base/random.h"
 
 namespace paxledger::audit {

@@ -3,11 +3,11 @@
 #include <memory>
 #include <string>
 
-#include "base/limits.h"
 #include "base/mark.h"
 #include "base/random.h"
 #include "replication/core/barrier.h"
 #include "replication/core/envelope.h"
+#include "replication/core/limits.h"
 #include "replication/core/shard_log.h"
 
 namespace paxledger {

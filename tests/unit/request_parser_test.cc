@@ -11,8 +11,8 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/admission/query.h"
+#include "api/wire/limits.h"
 #include "base/bytes.h"
-#include "base/limits.h"
 
 namespace paxledger {
 namespace {

@@ -4,11 +4,11 @@
 #include <gtest/gtest.h>
 
 #include "base/level.h"
-#include "base/limits.h"
 #include "cluster/cluster.pb.h"
 #include "replication/net/peer.pb.h"
 #include "tests/unit/txn_shell_cluster.h"
 #include "txn/context/node.pb.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 namespace {

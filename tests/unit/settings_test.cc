@@ -8,11 +8,13 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/level.h"
-#include "base/limits.h"
 #include "base/random.h"
 #include "cluster/cluster_message.h"
+#include "cluster/limits.h"
 #include "cluster/release_judge.h"
 #include "cluster/release_plan.h"
+#include "replication/core/limits.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 namespace {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "replication/core/limits.h"
 #include "tests/unit/txn_shell_cluster.h"
 #include "txn/shard/closed_period.h"
 #include "txn/shard/placement.h"
@@ -27,7 +28,8 @@ std::string LedgerOn(ShardId shard) {
 /// Ledger `main` is spread. Ledger `shop` stays together on the shard that is ahead, which is not the shard of closed periods.
 class ShardAhead : public testing::TestWithParam<uint32_t> {
  protected:
-  ShardAhead() {
+  explicit ShardAhead(uint32_t level = kLevelMax)
+      : cluster_(1, GetParam(), ShellCluster::Founders::kAll, kShards, {}, level) {
     for (const char* id : {"till", "bank"}) {
       OpenAccountRequest open{{shop_, id}, {}};
       open.spec.asset = "USD/2";
@@ -74,10 +76,20 @@ class ShardAhead : public testing::TestWithParam<uint32_t> {
       count += cluster_.MachineOf(ShardId{shard}).clock().value > Now().value + kDayUs ? 1 : 0;
     return count;
   }
+  /// A hold changes no statement.
+  void ExpectAHoldAheadInTheSnapshot() {
+    Transaction hold = Payment(IdAt(kAhead, "held"), AccountOn(kAhead, 0), AccountOn(kAhead, 1), 30);
+    hold.transfers.front().kind = TransferKind::kHold;
+    const LogTime held_at = cluster_.Execute(1, {hold}).front().committed_at;
+    ASSERT_GE(held_at, sold_at_);
+    const absl::StatusOr<TrialBalance> balance = BalanceOf("main");
+    ASSERT_TRUE(balance.ok()) << balance.status();
+    EXPECT_GE(balance->at, held_at);
+  }
 
   static constexpr uint32_t kShards = ShellCluster::kShards;
   static constexpr ShardId kAhead{2};
-  ShellCluster cluster_{1, GetParam()};
+  ShellCluster cluster_;
   const std::string shop_ = LedgerOn(kAhead);
   LogTime sold_at_;
 };
@@ -123,6 +135,17 @@ TEST_P(ShardAhead, ASpreadLedgerMovesItsShardsOnlyOnceItHasDataAhead) {
   EXPECT_EQ(balance->assets.at(0).debits_posted, 130);
   EXPECT_EQ(ShardsAhead(), kShards);
 }
+
+// Seed 1020975970000020.
+TEST_P(ShardAhead, ASnapshotOfASpreadLedgerIncludesAHoldAhead) { ExpectAHoldAheadInTheSnapshot(); }
+
+class ShardAheadAtLevel6 : public ShardAhead {
+ protected:
+  ShardAheadAtLevel6() : ShardAhead(6) {}
+};
+INSTANTIATE_TEST_SUITE_P(NodesPerDataCentre, ShardAheadAtLevel6, testing::Values(1u));
+
+TEST_P(ShardAheadAtLevel6, ASnapshotOfASpreadLedgerIncludesAHoldAhead) { ExpectAHoldAheadInTheSnapshot(); }
 
 TEST_P(ShardAhead, OnlyTimesThatAShardHasReachedAreValid) {
   const LogTime later{sold_at_.value + kDayUs};

@@ -51,6 +51,7 @@ class Ledger {
       if (single) {
         for (uint32_t i = 0; i < body.transfers.size(); ++i) AddLines(body, i, LogTime{}, &executed);
         commands.push_back(Execute(body));
+        committed.push_back(body.id);
       } else {
         commands.push_back(Prepare(body, kShards));
         prepared.push_back(body);
@@ -63,6 +64,7 @@ class Ledger {
       commands.push_back(
           Finish(doubt.body, commit ? DecisionKind::kCommitted : DecisionKind::kAborted, doubt.committed_at));
       if (commit) {
+        committed.push_back(doubt.body.id);
         for (uint32_t t = 0; t < doubt.body.transfers.size(); ++t)
           AddLines(doubt.body, t, doubt.committed_at, &lines);
       }
@@ -93,6 +95,7 @@ class Ledger {
   std::vector<std::string> here;
   std::string there;
   std::vector<ModelLine> lines;
+  std::vector<std::string> committed;  // ids, in the order of the log
   std::vector<DoubtfulTransfer> in_doubt;
 
  private:
@@ -341,6 +344,18 @@ TEST(Outbox, TellsEachCommittedTransactionOnceInTheOrderOfTheLog) {
     Ledger ledger(seed, 40);
     std::vector<std::string> told;
     QueuePosition from = ledger.shard.machine->outbox().head();
+    auto read = [&](size_t limit) {
+      absl::StatusOr<std::vector<OutboxEvent>> events = ledger.shard.machine->outbox().Read(from, limit);
+      ASSERT_TRUE(events.ok());
+      for (const OutboxEvent& event : *events) {
+        absl::StatusOr<Envelope> entry = DecodeEnvelope(ledger.shard.journal[event.body_at.value - 1]);
+        CommandView view;
+        ASSERT_TRUE(view.Decode(entry->commands[event.command].bytes));
+        told.emplace_back(view.body.id);
+        EXPECT_EQ(event.ledger, "main");
+        from = {event.at.batch, event.at.item + 1};
+      }
+    };
     for (int i = 0; i < 200; ++i) {
       ledger.Step();
       if (ledger.random.Chance(1, 2)) ledger.shard.engine.Pump();
@@ -348,22 +363,10 @@ TEST(Outbox, TellsEachCommittedTransactionOnceInTheOrderOfTheLog) {
         ledger.shard.Crash();
         ledger.shard.Replay();
       }
-      absl::StatusOr<std::vector<OutboxEvent>> events = ledger.shard.machine->outbox().Read(from, 3);
-      ASSERT_TRUE(events.ok());
-      for (const OutboxEvent& event : *events) {
-        absl::StatusOr<Envelope> entry = DecodeEnvelope(ledger.shard.journal[event.body_at.value - 1]);
-        CommandView view;
-        ASSERT_TRUE(view.Decode(entry->commands[event.command].bytes));
-        told.push_back(std::string(view.body.id));
-        EXPECT_EQ(event.ledger, "main");
-        from = {event.at.batch, event.at.item + 1};
-      }
+      read(3);
     }
-    absl::StatusOr<std::vector<OutboxEvent>> rest = ledger.shard.machine->outbox().Read(from, 10'000);
-    std::map<std::string, int> committed;
-    for (const ModelLine& line : ledger.lines) committed[line.key.transaction] = 1;
-    EXPECT_EQ(told.size() + rest->size(), committed.size());
-    for (const std::string& id : told) EXPECT_EQ(committed[id]--, 1) << id;
+    read(10'000);
+    EXPECT_EQ(told, ledger.committed);
   }
 }
 

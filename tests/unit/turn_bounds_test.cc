@@ -4,12 +4,16 @@
 #include <algorithm>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "absl/strings/str_cat.h"
 #include "base/limits.h"
+#include "replication/core/limits.h"
 #include "tests/unit/txn_shell_cluster.h"
 #include "txn/context/wakeup.h"
+#include "txn/shard/limits.h"
+#include "txn/shard/placement.h"
 
 namespace paxledger {
 namespace {
@@ -141,15 +145,25 @@ TEST_F(TurnBounds, TurnsThatEndEarlyLoseAndDoubleNothing) {
 }
 
 TEST_F(TurnBounds, ABatchOfAccountsIsOpenedInParts) {
-  std::vector<OpenAccountRequest> requests(1500);
+  const std::string ledger = TogetherName("many", ShellCluster::kShards);
+  const ShardId shard = ShardsOfLedger(ledger, ShellCluster::kShards).front();
+  std::vector<OpenAccountRequest> requests(3000);
   for (size_t i = 0; i < requests.size(); ++i) {
-    requests[i].key = {"main", absl::StrCat("many-", i)};
+    requests[i].key = {ledger, absl::StrCat("many-", i)};
     requests[i].spec.asset = "USD/2";
   }
   std::vector<OpenAccountResult> results;
   cluster_.node(1).OpenAccounts(requests, cluster_.In(1, absl::Seconds(10)),
                                 [&](std::vector<OpenAccountResult> all) { results = std::move(all); });
-  ASSERT_TRUE(cluster_.RunUntil([&] { return !results.empty(); }));
+  size_t opened = 0;
+  size_t most = 0;
+  ASSERT_TRUE(cluster_.RunUntil([&] {
+    const size_t now = cluster_.node(1).machine(shard).ListAccounts(ledger, "", "", requests.size()).size();
+    most = std::max(most, now - std::exchange(opened, now));
+    return !results.empty();
+  }));
+  EXPECT_EQ(opened, requests.size());
+  EXPECT_LE(most, limits::kOpenedPerTurn * limits::kOpenedPartsMax);
   ASSERT_EQ(results.size(), requests.size());
   for (const OpenAccountResult& result : results) {
     ASSERT_TRUE(result.failure.ok()) << result.failure;

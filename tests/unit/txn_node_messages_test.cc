@@ -6,6 +6,7 @@
 #include "gtest/gtest.h"
 #include "txn/context/node.pb.h"
 #include "txn/context/node_messages.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 namespace {

@@ -8,10 +8,10 @@
 
 #include "absl/strings/str_cat.h"
 #include "audit/fold/journal_format.h"
-#include "base/limits.h"
 #include "cluster/directory_command.h"
 #include "tests/unit/txn_shell_cluster.h"
 #include "txn/context/node_messages.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {

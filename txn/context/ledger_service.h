@@ -14,6 +14,7 @@
 #include "cluster/directory_command.h"
 #include "txn/context/ledger_requests.h"
 #include "txn/context/requests.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {

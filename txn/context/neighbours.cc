@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/bytes.h"
-#include "base/limits.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 namespace {

@@ -6,8 +6,8 @@
 #include <variant>
 
 #include "base/join.h"
-#include "base/limits.h"
 #include "base/mark.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {

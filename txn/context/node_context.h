@@ -13,6 +13,7 @@
 #include "base/strong_id.h"
 #include "base/task.h"
 #include "cluster/directory.h"
+#include "replication/core/limits.h"
 #include "replication/replica.h"
 #include "txn/context/node_mail.h"
 #include "txn/context/remote_shards.h"

@@ -10,10 +10,13 @@
 #include "base/wire_message.h"
 #include "ledger/encoding.h"
 #include "ledger/extras_encoding.h"
+#include "ledger/limits.h"
+#include "replication/core/limits.h"
 #include "txn/context/node.pb.h"
 #include "txn/context/node_values.h"
 #include "txn/shard/command_view.h"
 #include "txn/shard/follow_up_table.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 namespace {

@@ -18,6 +18,7 @@
 #include "txn/context/ledger_questions.h"
 #include "txn/context/requests.h"
 #include "txn/shard/command.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/transfer_index.h"
 
 namespace paxledger {

@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "ledger/encoding.h"
+#include "ledger/limits.h"
 #include "txn/shard/command_view.h"
 
 namespace paxledger::node_values {

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "base/check.h"
-#include "base/limits.h"
 #include "base/mark.h"
 #include "base/turn_meter.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 

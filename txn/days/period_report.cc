@@ -6,7 +6,7 @@
 #include "absl/time/time.h"
 #include "base/decimal.h"
 #include "base/json_fields.h"
-#include "base/limits.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {

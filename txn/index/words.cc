@@ -10,8 +10,8 @@
 #include "absl/strings/str_cat.h"
 #include "base/digest.h"
 #include "base/json_document.h"
-#include "base/limits.h"
 #include "base/utf8.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 namespace {

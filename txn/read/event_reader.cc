@@ -6,9 +6,11 @@
 #include <utility>
 
 #include "base/join.h"
-#include "base/limits.h"
+#include "ledger/limits.h"
+#include "replication/core/limits.h"
 #include "txn/shard/closed_period.h"
 #include "txn/shard/command_view.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {

@@ -3,7 +3,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/limits.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 namespace {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/join.h"
+#include "replication/core/limits.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -53,11 +54,13 @@ Task<absl::StatusOr<LogTime>> LatestTime(NodeContext& node, std::string ledger, 
   if (own_ahead.empty()) co_return latest;
   if (own.size() == 1) co_return latest_ahead;
   // The ledger is spread. Its other shards are raised only as far as its own data on these shards requires.
-  TrialBalanceQuestion question{.ledger = std::move(ledger), .wants_last_change = true};
+  latest = std::max(latest, LogTime{node.wall_us()});
+  TrialBalanceQuestion question{
+      .ledger = std::move(ledger), .at = latest, .reached = true, .wants_last_change = true};
   const absl::StatusOr<std::vector<LogTime>> changes =
       co_await AskTimes(node, std::move(own_ahead), std::move(question), deadline);
   if (!changes.ok()) co_return changes.status();
-  co_return std::max({latest, std::ranges::max(*changes), LogTime{node.wall_us()}});
+  co_return std::max(latest, std::ranges::max(*changes));
 }
 
 }  // namespace

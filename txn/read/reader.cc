@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "base/join.h"
-#include "base/limits.h"
 #include "base/mark.h"
 #include "base/planted.h"
+#include "replication/core/limits.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {

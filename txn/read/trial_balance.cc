@@ -24,6 +24,13 @@ TrialBalance Balance(LogTime at, std::map<std::string, AssetBalances> sums) {
   return balance;
 }
 
+/// Holds and voids leave no line in the account's statement. Their index is complete only from level 7 on.
+bool MayBeHeldOrVoidedAfter(const ShardMachine& machine, const LedgerKey& account, LogTime time) {
+  if (machine.strict_since() == LogTime{} || machine.lookups_missing_until() != LogIndex{}) return true;
+  const LineKey after{LogTime{time.value + 1}, "", 0};
+  return !machine.FindTransfers({account.ledger, LookupKind::kAccount, account.id, after, 1}).empty();
+}
+
 }  // namespace
 
 void AddBalances(const AssetBalances& more, AssetSums* sums) {
@@ -89,8 +96,11 @@ Task<absl::StatusOr<TrialBalance>> TrialBalancer::SumHere(TrialBalanceQuestion q
     more = rows.size() == kAccountsPerTurn;
     if (more) after = rows.back().key.id;
     if (question.wants_last_change) {
-      for (const AccountRow& row : rows)
+      for (const AccountRow& row : rows) {
         last_change = std::max({last_change, row.account.opened_at, row.chain.latest});
+        if (last_change < *closed && MayBeHeldOrVoidedAfter(node_.machine(shard), row.key, question.at))
+          last_change = *closed;
+      }
     } else {
       absl::Status added =
           co_await AddMoved(shard, AddUnmoved(shard, rows, question.at, &sums), deadline, &sums);

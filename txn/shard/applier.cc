@@ -5,7 +5,6 @@
 
 #include "base/check.h"
 #include "base/level.h"
-#include "base/limits.h"
 #include "base/mark.h"
 #include "base/planted.h"
 #include "ledger/checks.h"
@@ -14,6 +13,7 @@
 #include "ledger/settings.h"
 #include "ledger/spending.h"
 #include "txn/shard/closed_period.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/line_key.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/plan_times.h"

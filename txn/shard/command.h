@@ -15,6 +15,7 @@
 #include "ledger/refusal.h"
 #include "ledger/rules.h"
 #include "ledger/transfer.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 

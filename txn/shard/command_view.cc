@@ -4,6 +4,8 @@
 #include "base/limits.h"
 #include "base/planted.h"
 #include "ledger/extras_encoding.h"
+#include "ledger/limits.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {

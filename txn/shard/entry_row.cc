@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/check.h"
-#include "base/limits.h"
 #include "ledger/encoding.h"
+#include "ledger/limits.h"
 #include "txn/shard/command_view.h"
 
 namespace paxledger {

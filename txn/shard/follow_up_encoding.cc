@@ -1,7 +1,7 @@
 // The bytes of follow-ups and claims. What level 5 added follows the rest, and only where there is any.
 #include "base/bytes.h"
-#include "base/limits.h"
 #include "ledger/encoding.h"
+#include "ledger/limits.h"
 #include "txn/shard/command_view.h"
 #include "txn/shard/follow_up_table.h"
 

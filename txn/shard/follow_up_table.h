@@ -117,7 +117,7 @@ class FollowUpTable {
   std::set<std::pair<LogTime, std::string>> notices_;
   std::set<std::pair<std::string_view, std::string_view>> by_account_;  // point into `open_`
   PlanQueue plans_;
-  KeySet plans_by_account_;
+  StoredKeySet plans_by_account_;
   bool keeps_plans_by_account_ = false;
   std::set<std::array<std::string_view, 3>>
       foreign_;                    // the account's ledger, id, the hold's ledger; point into `open_`

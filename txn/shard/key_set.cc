@@ -7,14 +7,14 @@
 
 namespace paxledger {
 
-bool KeySet::Survives(std::string_view key) const {
+bool StoredKeySet::Survives(std::string_view key) const {
   for (const Changes* changes : {&changed_, &writing_}) {
     if (const auto found = changes->find(key); found != changes->end()) return found->second;
   }
   return true;
 }
 
-std::set<std::string> KeySet::Scan(std::string_view begin, std::string_view end, size_t limit) const {
+std::set<std::string> StoredKeySet::Scan(std::string_view begin, std::string_view end, size_t limit) const {
   std::set<std::string> keys;
   size_t taken = 0;
   const auto take = [&](std::string_view key) {
@@ -35,7 +35,7 @@ std::set<std::string> KeySet::Scan(std::string_view begin, std::string_view end,
   return keys;
 }
 
-void KeySet::AppendRows(EngineBatch* batch) {
+void StoredKeySet::AppendRows(EngineBatch* batch) {
   Check(writing_.empty(), "one checkpoint at a time");
   writing_.swap(changed_);
   for (const auto& [key, there] : writing_) {

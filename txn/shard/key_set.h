@@ -14,9 +14,9 @@ namespace paxledger {
 /// A sorted set of keys in a shard's state. It is on disk; what changed since the last checkpoint is in memory.
 /// Owns:    its rows in kState, which have empty values and which a checkpoint writes. Borrows the engine.
 /// Threads: the node's strand.
-class KeySet {
+class StoredKeySet {
  public:
-  KeySet(ShardId shard, StateRow kind, Engine& engine)
+  StoredKeySet(ShardId shard, StateRow kind, Engine& engine)
       : prefix_(StateRowKey(shard, kind, {})), engine_(engine) {}
 
   void Add(std::string key) { changed_[std::move(key)] = true; }

@@ -9,6 +9,7 @@
 #include "base/digest.h"
 #include "base/limits.h"
 #include "base/planted.h"
+#include "ledger/limits.h"
 
 namespace paxledger {
 namespace {

@@ -30,7 +30,7 @@ class PlanQueue {
   void RowsWritten() { places_.RowsWritten(); }
 
  private:
-  KeySet places_;  // time and plan
+  StoredKeySet places_;  // time and plan
   std::string
       floor_;  // none is before it: a look neither reads the disk in vain, nor walks over what was deleted
 };

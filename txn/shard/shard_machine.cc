@@ -14,6 +14,7 @@
 #include "txn/shard/command_view.h"
 #include "txn/shard/current_windows.h"
 #include "txn/shard/digest_ring.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/line_key.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/shard_state.h"

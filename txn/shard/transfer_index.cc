@@ -6,7 +6,7 @@
 
 #include "absl/status/status.h"
 #include "base/check.h"
-#include "base/limits.h"
+#include "ledger/limits.h"
 #include "txn/shard/command_view.h"
 #include "txn/shard/line_key.h"
 #include "txn/shard/placement.h"

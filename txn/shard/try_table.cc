@@ -8,6 +8,7 @@
 #include "base/check.h"
 #include "base/limits.h"
 #include "ledger/encoding.h"
+#include "ledger/limits.h"
 #include "txn/shard/command_view.h"
 #include "txn/shard/state_rows.h"
 

@@ -8,8 +8,9 @@
 #include <utility>
 
 #include "base/join.h"
-#include "base/limits.h"
 #include "ledger/settings.h"
+#include "replication/core/limits.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {

@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "base/limits.h"
 #include "base/mark.h"
 #include "base/planted.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 

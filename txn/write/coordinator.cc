@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "base/limits.h"
 #include "base/mark.h"
 #include "base/planted.h"
 #include "base/turn_meter.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 #include "txn/write/recovery_token.h"
 

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "base/limits.h"
 #include "base/mark.h"
 #include "base/planted.h"
+#include "ledger/limits.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <optional>
 
-#include "base/limits.h"
 #include "base/mark.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 
@@ -223,9 +223,9 @@ Task<void> Settler::Finish(std::shared_ptr<Settlement> settlement) {
     uint64_t losses = node_.peer_losses();
     if (round > 0) Ask(*settlement, Whom::kOthers);
     for (ShardId shard : tally.Unfinished()) {
-      // A refusal lifts no clock, so the cut of a restore may keep it and leave out a vote that it rests on. That shard still holds an earlier
-      // attempt, which this Finish does not end.
-      if (round > 0 && tally.decision().kind == DecisionKind::kRefused &&
+      // A refusal or a conflict lifts no clock, so the cut of a restore may keep it and leave out a vote that it rests on. That shard still
+      // holds an earlier attempt, which this Finish does not end.
+      if (round > 0 && tally.decision().kind != DecisionKind::kCommitted &&
           tally.decided_try().attempt > tally.of().attempt)
         node_
             .Submit(shard, EncodeTxnCommand(ResolveCommand{tally.decided_try(), tally.participants()}),

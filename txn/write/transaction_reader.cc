@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/limits.h"
 #include "base/mark.h"
+#include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {

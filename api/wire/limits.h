@@ -1,0 +1,31 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+
+/// Limits of the HTTPS API. Those that clients meet are also in api/openapi.yaml.
+namespace paxledger::limits {
+
+// One turn of an API thread (base/limits.h)
+inline constexpr size_t kParsedBytesPerTurn =
+    256 << 10;  // of a body; a longer one is read on a thread of its own
+
+// Questions that one node's door asks another's (docs/formats.md#neighbour-messages)
+inline constexpr size_t kNeighbourPieceBytes = 512 << 10;  // of a long answer, in one message
+
+// HTTPS
+inline constexpr size_t kPageItemsDefault = 100;
+inline constexpr size_t kBodyBytesMax = 8 << 20;
+inline constexpr size_t kEventStreamsMax = 64;  // of one API thread of the HTTPS door
+inline constexpr int64_t kEventsWaitMaxUs = 30'000'000;
+inline constexpr size_t kHeaderBytesMax = 16 << 10;
+inline constexpr size_t kFieldErrorsMax = 16;  // named of one object; the rest are left out
+// Of one node's HTTPS door. An idle client costs about 75 KiB here and a few in the kernel: 16,384 of them 1.2 GiB.
+inline constexpr size_t kConnectionsMax = 16'384;
+inline constexpr size_t kConnectionsUsual = 1000;  // an operator is warned where fewer find room
+inline constexpr size_t kRequestsInFlightMax = 2048;
+inline constexpr size_t kBodyBytesInFlightMax =
+    256 << 20;  // announced by requests that are being read or answered
+inline constexpr int64_t kRequestTimeoutMinUs = 50'000;
+
+}  // namespace paxledger::limits

@@ -1,0 +1,13 @@
+# Each file is a test. NAME.test.js needs only Node; NAME.walk.js drives Chromium against a cluster.
+file(GLOB files CONFIGURE_DEPENDS *.test.js *.walk.js)
+foreach(file ${files})
+  cmake_path(GET file STEM LAST_ONLY name)
+  if(name MATCHES "test$")
+    paxledger_add_test(console.${name} unit COMMAND node --test ${file})
+  elseif(name STREQUAL "support.walk")
+    paxledger_add_test(console.${name} browser NEEDS ledgerd ledgerctl ledger-bench COMMAND node --test ${file})
+  else()
+    paxledger_add_test(console.${name} browser FULL NEEDS ledgerd ledgerctl ledger-bench COMMAND node --test ${file})
+  endif()
+  set_tests_properties(console.${name} PROPERTIES WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/console)
+endforeach()

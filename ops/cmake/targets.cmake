@@ -1,0 +1,106 @@
+# The functions with which each folder's CMakeLists.txt declares its libraries and programs.
+
+# paxledger_precompile(NAME [OPTIONS flag...] [LIBS library...] HEADERS header...): third-party headers, parsed once for many targets.
+# Every source still includes what it uses: ops/lint compiles without these.
+function(paxledger_precompile name)
+  cmake_parse_arguments(ARG "" "" "OPTIONS;LIBS;HEADERS" ${ARGN})
+  if(NOT PAXLEDGER_PRECOMPILE)
+    return()
+  endif()
+  file(CONFIGURE OUTPUT ${name}.cc CONTENT "")
+  add_library(${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/${name}.cc)
+  target_link_libraries(${name} PRIVATE paxledger_options ${ARG_LIBS})
+  target_compile_options(${name} PRIVATE "SHELL:-Xclang -fno-pch-timestamp" ${ARG_OPTIONS})
+  target_precompile_headers(${name} PRIVATE ${ARG_HEADERS})
+  # A precompiled header holds the path of its build tree. So it is never cached itself, and ccache hashes this file in its place. The
+  # headers in it are still hashed, as dependencies of each object.
+  set_target_properties(${name} PROPERTIES CXX_COMPILER_LAUNCHER "")
+  file(CONFIGURE OUTPUT CMakeFiles/${name}.dir/cmake_pch.hxx.pch.sum CONTENT "${ARG_OPTIONS} ${ARG_HEADERS}\n")
+endfunction()
+
+# paxledger_sources(TARGET [PLANTED] source... [GROUP [PLANTED] source...]...)
+# With PAXLEDGER_UNITY, each group is one translation unit (unity.py). Groups of a few thousand lines keep all cores busy. If the compiler
+# finds a name twice in a group, move one of the two sources to another.
+# PLANTED: the group has planted bugs (base/planted.h), so ledger-sim-bugs compiles it a second time.
+function(paxledger_sources target)
+  set(number 0)
+  foreach(word ${ARGN} GROUP)
+    if(word STREQUAL "PLANTED")
+      set(planted TRUE)
+    elseif(NOT word STREQUAL "GROUP")
+      cmake_path(ABSOLUTE_PATH word NORMALIZE)
+      list(APPEND group ${word})
+    elseif(group)
+      set_property(TARGET ${target} APPEND PROPERTY PAXLEDGER_SOURCES ${group})
+      list(LENGTH group count)
+      if(PAXLEDGER_UNITY AND count GREATER 1)
+        math(EXPR number "${number} + 1")
+        set(unit ${PROJECT_BINARY_DIR}/unity/${target}_${number}.cc)
+        string(REPLACE "${PROJECT_SOURCE_DIR}/" "" from_root "${group}")
+        add_custom_command(
+          OUTPUT ${unit}
+          COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/ops/cmake/unity.py ${PROJECT_SOURCE_DIR} ${unit} ${from_root}
+          DEPENDS ${PROJECT_SOURCE_DIR}/ops/cmake/unity.py ${group}
+          VERBATIM)
+        set_property(GLOBAL APPEND_STRING PROPERTY PAXLEDGER_UNITY_FILES "${unit};${group}\n")
+        set(group ${unit})
+        list(APPEND units ${unit})
+      endif()
+      target_sources(${target} PRIVATE ${group})
+      if(planted)
+        set_property(GLOBAL APPEND PROPERTY PAXLEDGER_PLANTED_UNITS ${group})
+      endif()
+      unset(group)
+      unset(planted)
+    endif()
+  endforeach()
+  if(units)
+    # Without a target of their own, the units would be written only after the libraries of `target` are built.
+    add_custom_target(${target}_unity DEPENDS ${units})
+  endif()
+  target_link_libraries(${target} PRIVATE paxledger_options)
+endfunction()
+
+function(paxledger_reuse_headers target precompiled)
+  if(PAXLEDGER_PRECOMPILE)
+    target_precompile_headers(${target} REUSE_FROM ${precompiled})
+  endif()
+endfunction()
+
+# paxledger_library(NAME source...) and paxledger_program(NAME source...): the sources are as for paxledger_sources.
+function(paxledger_library name)
+  add_library(${name} STATIC EXCLUDE_FROM_ALL)
+  paxledger_sources(${name} ${ARGN})
+  paxledger_reuse_headers(${name} precompiled_headers)
+endfunction()
+
+function(paxledger_program name)
+  add_executable(${name})
+  paxledger_sources(${name} ${ARGN})
+  paxledger_reuse_headers(${name} precompiled_headers)
+endfunction()
+
+# glibc's allocator took a quarter of a busy node's time. The sanitizers bring their own.
+function(paxledger_use_jemalloc target)
+  if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
+    target_link_libraries(${target} PRIVATE jemalloc)
+  endif()
+endfunction()
+
+# paxledger_protobuf(NAME FILE...): a library of what protoc makes of the files, which are named from the root.
+function(paxledger_protobuf name)
+  file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/gen)
+  foreach(file ${ARGN})
+    string(REGEX REPLACE "proto$" "pb" made ${PROJECT_BINARY_DIR}/gen/${file})
+    add_custom_command(
+      OUTPUT ${made}.cc ${made}.h
+      COMMAND protobuf::protoc --cpp_out ${PROJECT_BINARY_DIR}/gen -I ${PROJECT_SOURCE_DIR} -I ${Protobuf_INCLUDE_DIR} ${file}
+      DEPENDS ${PROJECT_SOURCE_DIR}/${file} ${PROJECT_SOURCE_DIR}/base/service.proto
+      WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
+      VERBATIM)
+    list(APPEND generated ${made}.cc ${made}.h)
+  endforeach()
+  add_library(${name} STATIC EXCLUDE_FROM_ALL ${generated})
+  target_link_libraries(${name} PUBLIC protobuf::libprotobuf)
+  target_include_directories(${name} PUBLIC ${PROJECT_BINARY_DIR}/gen)
+endfunction()

@@ -1,1 +1,0 @@
-paxledger_fuzz(fuzz/csv_fuzz.cc base_core)

@@ -1,4 +1,0 @@
-paxledger_process_test(integration/package_test.py)
-paxledger_process_test(integration/certificates_test.py)
-paxledger_process_test(integration/configuration_test.py)
-paxledger_process_test(integration/console_door_test.py)

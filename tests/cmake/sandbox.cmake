@@ -1,1 +1,0 @@
-paxledger_process_test(integration/sandbox_test.py)

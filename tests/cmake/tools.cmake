@@ -1,4 +1,0 @@
-paxledger_test(client_tools_test SOURCES unit/client_tools_test.cc LIBS tools_core)
-paxledger_test(ledgerctl_flags_test LAYER integration SOURCES integration/ledgerctl_flags_test.cc LIBS ledgerctl_commands)
-paxledger_process_test(integration/ledgerctl_requests_test.py)
-paxledger_process_test(integration/ledgerctl_outcomes_test.py)

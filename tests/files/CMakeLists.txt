@@ -1,0 +1,2 @@
+paxledger_library(any_file any_file.cc)
+target_link_libraries(any_file PUBLIC files_core icuuc zip)

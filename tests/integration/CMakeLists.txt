@@ -1,0 +1,96 @@
+paxledger_test(engine_test integration SOURCES
+  asio_executor_test.cc blob_sweep_test.cc engine_trouble_test.cc rocks_engine_test.cc scan_cost_test.cc tmpfs_memory_test.cc
+  LIBS base_io replication_store RocksDB::rocksdb-shared)
+
+paxledger_test(network_test integration SOURCES outbound_test.cc peer_addresses_test.cc peer_guard_test.cc tls_transport_test.cc
+  LIBS api_outbound base_io replication_net OpenSSL::SSL)
+
+paxledger_test(server_test integration SOURCES
+  api_server_test.cc api_writes_test.cc client_failover_test.cc client_outcome_test.cc client_trouble_test.cc crowded_door_test.cc
+  http_forms_test.cc ledgerctl_flags_test.cc ledgerctl_test.cc ledgerctl_text_test.cc slow_readers_test.cc
+  LIBS api_server base_io ledgerctl_commands OpenSSL::SSL)
+target_compile_definitions(server_test PRIVATE PAXLEDGER_LEDGERCTL="$<TARGET_FILE:ledgerctl>")
+add_dependencies(server_test ledgerctl)
+
+# Much load for a long virtual time: too slow for the sanitizers.
+paxledger_test(sim_test simulator SOURCES sim_test.cc ${PROJECT_SOURCE_DIR}/tests/unit/txn_routing_test.cc
+  LIBS txn_shell_cluster)
+
+# Counts allocations with its own operator new, which a sanitizer would have to share. The optimiser removes some of them.
+paxledger_test(load_cost_test simulator OPTIMISED SOURCES load_cost_test.cc
+  LIBS tools_core txn_shell_cluster)
+
+paxledger_test_tool(tamper tamper.cc LIBS replication_driver txn_core RocksDB::rocksdb-shared)
+paxledger_test_tool(client_example ${PROJECT_SOURCE_DIR}/clients/cpp/pay.cc LIBS api_client Boost::json absl::str_format)
+
+# Libraries that tests preload into ledgerd for a wrong clock or a failing disk. The tests look for them beside the programs.
+add_library(paxledger_clock_shim MODULE clock_shim.c)
+add_library(paxledger_disk_shim MODULE disk_shim.c)
+foreach(shim paxledger_clock_shim paxledger_disk_shim)
+  set_target_properties(${shim} PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  target_compile_options(${shim} PRIVATE -Wall -Wextra)
+  target_link_libraries(${shim} PRIVATE ${CMAKE_DL_LIBS})
+endforeach()
+
+paxledger_process_test(answers_test.py)
+paxledger_process_test(approvals_test.py)
+paxledger_process_test(audit_reports_test.py NEEDS tamper)
+paxledger_process_test(audit_size_test.py)
+paxledger_process_test(audit_test.py)
+paxledger_process_test(backup_test.py)
+paxledger_process_test(bench_test.py)
+paxledger_process_test(certificates_test.py)
+paxledger_process_test(clients_test.py NEEDS client_example)
+paxledger_process_test(clocks_test.py NEEDS paxledger_clock_shim)
+paxledger_process_test(cluster_keys_test.py)
+paxledger_process_test(cluster_test.py)
+paxledger_process_test(configuration_test.py)
+paxledger_process_test(connections_test.py ALONE)
+paxledger_process_test(console_door_test.py)
+paxledger_process_test(contract_routes_test.py)
+paxledger_process_test(corrections_test.py)
+paxledger_process_test(disk_test.py ALONE NEEDS paxledger_disk_shim)
+paxledger_process_test(door_load_test.py ALONE)
+paxledger_process_test(drill_test.py ALONE)
+paxledger_process_test(export_test.py)
+paxledger_process_test(fault_drill_test.py ALONE NEEDS paxledger_disk_shim tamper)
+paxledger_process_test(files_test.py)
+paxledger_process_test(fleet_test.py)
+paxledger_process_test(full_disk_test.py)
+paxledger_process_test(holds_test.py)
+paxledger_process_test(huge_sums_test.py)
+paxledger_process_test(import_preview_test.py)
+paxledger_process_test(import_test.py)
+paxledger_process_test(jobs_anywhere_test.py)
+paxledger_process_test(keys_test.py)
+paxledger_process_test(large_batch_test.py ALONE)
+paxledger_process_test(ledgerctl_corrections_test.py)
+paxledger_process_test(ledgerctl_outcomes_test.py)
+paxledger_process_test(ledgerctl_requests_test.py)
+paxledger_process_test(lists_test.py)
+paxledger_process_test(manual_test.py)
+paxledger_process_test(membership_test.py)
+paxledger_process_test(never_too_much_test.py)
+paxledger_process_test(old_copies_test.py)
+paxledger_process_test(old_release_test.py)
+paxledger_process_test(operator_errors_test.py)
+paxledger_process_test(overload_test.py ALONE)
+paxledger_process_test(package_test.py NEEDS package_texts paxledger_client)
+paxledger_process_test(personal_test.py)
+paxledger_process_test(planted_faults_test.py NEEDS tamper)
+paxledger_process_test(ports_test.py)
+paxledger_process_test(previous_release_test.py)
+paxledger_process_test(proofs_test.py)
+paxledger_process_test(rejoin_test.py)
+paxledger_process_test(replays_test.py)
+paxledger_process_test(restore_test.py)
+paxledger_process_test(rewritten_journal_test.py NEEDS tamper)
+paxledger_process_test(rights_test.py)
+paxledger_process_test(sandbox_test.py)
+paxledger_process_test(serializability_test.py)
+paxledger_process_test(signals_test.py)
+paxledger_process_test(slow_disk_test.py ALONE NEEDS paxledger_disk_shim)
+paxledger_process_test(stored_data_test.py)
+paxledger_process_test(tokens_test.py)
+paxledger_process_test(traces_test.py)
+paxledger_process_test(webhooks_test.py)

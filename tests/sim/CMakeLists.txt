@@ -1,0 +1,98 @@
+# The deterministic simulator. sim_core drives the pure core with random steps and scripts; sim_world runs whole nodes.
+paxledger_library(sim_core
+  GROUP PLANTED
+    core_commands.cc core_world.cc
+  GROUP
+    core_driver.cc core_facts.cc core_node.cc duel_rounds.cc explore_core.cc explore_names.cc explore_shard.cc explore_txn.cc
+    path_on_abort.cc)
+target_link_libraries(sim_core PUBLIC txn_core)
+
+# The git revision and the names of the coverage marks. One small file, so that a commit rebuilds no more than that.
+set(build_facts ${PROJECT_BINARY_DIR}/gen/tests/sim/build_facts.cc)
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/gen/tests/sim)
+add_custom_target(sim_build_facts_now
+  COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/build_facts.py ${PROJECT_SOURCE_DIR} ${build_facts}
+  BYPRODUCTS ${build_facts})
+add_library(sim_build_facts STATIC EXCLUDE_FROM_ALL ${build_facts})
+target_link_libraries(sim_build_facts PRIVATE paxledger_options)
+add_dependencies(sim_build_facts sim_build_facts_now)
+
+paxledger_library(sim_world
+  GROUP PLANTED
+    sim_engine.cc
+  GROUP
+    absent_witnesses.cc altered_state.cc audit_checker.cc backup_checker.cc barrier_probe.cc business_days.cc client_calls.cc
+    days_checker.cc faults.cc feed_checker.cc history.cc history_order.cc hold_fold.cc http_words.cc http_words_bodies.cc journal_fold.cc
+    journal_fold_days.cc journal_fold_end.cc log_checker.cc operators.cc order_graph.cc period_fold.cc plan.cc
+  GROUP
+    plan_fold.cc refund_fold.cc restored_cluster.cc resumed_machine.cc runner.cc scheduler.cc search_scan.cc serializability.cc
+    settings_fold.cc sim_cluster.cc sim_network.cc spending_fold.cc summary.cc workload.cc workload_days.cc workload_days_reads.cc
+    workload_follow_ups.cc workload_observers.cc world.cc
+  GROUP
+    sim_api.cc)
+target_link_libraries(sim_world PUBLIC audit_core backup_core txn_shell api_handlers replication_codec sim_build_facts)
+
+paxledger_library(sim_scenes batch_equivalence.cc clock_scene.cc overload_scene.cc release_scene.cc two_clusters_scene.cc)
+target_link_libraries(sim_scenes PUBLIC txn_shell_cluster)
+
+paxledger_program(ledger-sim main.cc)
+target_link_libraries(ledger-sim PRIVATE sim_world sim_core sim_scenes)
+paxledger_use_jemalloc(ledger-sim)
+
+# The simulator with the planted bugs. The groups that have any are compiled again with the define, and are linked before the libraries.
+get_property(planted GLOBAL PROPERTY PAXLEDGER_PLANTED_UNITS)
+paxledger_test_tool(ledger-sim-bugs main.cc LIBS sim_world sim_core sim_scenes)
+target_sources(ledger-sim-bugs PRIVATE ${planted})
+target_compile_definitions(ledger-sim-bugs PRIVATE PAXLEDGER_PLANTED_BUGS)
+paxledger_use_jemalloc(ledger-sim-bugs)
+paxledger_add_test(PlantedBugs simulator CORES 2 TIMEOUT 1800 NEEDS ledger-sim-bugs ledgerd
+  COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/planted_bugs_test.py --build ${PROJECT_BINARY_DIR})
+
+# paxledger_simulation(NAME argument...): a run of ledger-sim, as a test.
+function(paxledger_simulation name)
+  paxledger_add_test(${name} simulator NEEDS ledger-sim COMMAND ledger-sim ${ARGN})
+endfunction()
+
+# Every interleaving of so many events over three real shard logs, or over two real shards and their coordinators.
+paxledger_simulation(Explorer.ConsensusFromTheEmptyLog --explore consensus --depth 13)
+paxledger_simulation(Explorer.ConsensusWithAnOwner --explore consensus --start 1 --depth 11)
+paxledger_simulation(Explorer.ConsensusWithAReader --explore consensus --start 1 --reads 1 --depth 9)
+paxledger_simulation(Explorer.ConsensusWithAHandOver --explore consensus --start 1 --hand-overs 1 --depth 9)
+paxledger_simulation(Explorer.ConsensusWithADroppedReplica --explore consensus --start 2 --depth 12)
+foreach(scenario RANGE 6)
+  paxledger_simulation(Explorer.TransactionsOfScenario${scenario} --explore txn --scenario ${scenario} --depth 16)
+endforeach()
+
+# Fixed seeds.
+foreach(dcs 3 5)
+  paxledger_simulation(Simulator.SeedsOf${dcs}DataCentres --seeds 1..120 --dcs ${dcs})
+endforeach()
+# Shards move between the nodes of a data centre while all else happens.
+paxledger_simulation(Simulator.SeedsOfTwoNodesInEach --seeds 1..50 --nodes-per-dc 2)
+# Disks are copied and put back.
+paxledger_simulation(Simulator.SeedsOfOldCopies --seeds 1..60 --profile copies)
+paxledger_simulation(Simulator.SeedsOfAbsentWitnesses --seeds 1..60 --profile absent --seconds 20)
+paxledger_simulation(Simulator.SeedsOfBatches --seeds 1..40 --profile batches --seconds 15 --transfers 150)
+paxledger_simulation(Simulator.SeedsOfShortDays --seeds 1..80 --profile days --seconds 8 --transfers 100)
+paxledger_simulation(Simulator.SeedsOfSkewedClocks --seeds 1..40 --profile skew --seconds 8 --transfers 300)
+paxledger_simulation(Simulator.BothFormsOfABatchAreTheSame --equivalence 100)
+foreach(scene overload releases two-clusters clocks)
+  paxledger_simulation(Simulator.Scene.${scene} --scene ${scene} --seeds 1..3)
+endforeach()
+paxledger_add_test(Simulator.FreshSeeds simulator FULL NEEDS ledger-sim COMMAND ledger-sim --fresh 100)
+
+# Seeds that once failed.
+# A transfer that was answered is read while the vote of its other shard is slow to come.
+paxledger_simulation(Simulator.AnAnsweredTransferIsNotReadAsInDoubt --level 5 --seed 51 --seconds 20 --transfers 300 --dcs 3 --profile absent)
+# A shard gets a member while another one is asked about: after the next start nobody is missed there.
+paxledger_simulation(Simulator.OnlyWhoWasNotAskedIsAsked --level 5 --seed 6001698 --seconds 15 --transfers 150)
+# A node leaves a shard and is admitted again before it heard of it, while another member is lost for good: it votes.
+paxledger_simulation(Simulator.AdmittedAgainBesideALostMember --level 5 --seed 3266)
+# An attempt at a scheduled transfer that has ended is declined while the last searches run: they need not find it.
+paxledger_simulation(Simulator.APlanIsTriedAfterItsEnd --level 5 --seed 8111 --seconds 6 --transfers 80 --profile days)
+# A node dies while it closes a period, and nobody asks again: the others finish closing it.
+paxledger_simulation(Simulator.AClosingOutlivesItsNode --level 6 --seed 8479 --seconds 6 --transfers 80 --profile days)
+# A hold is booked on a shard whose clock is ahead, and then a trial balance is read.
+paxledger_simulation(Simulator.ASnapshotIncludesAHoldAhead --seed 1020975970000020 --seconds 5 --transfers 120 --profile skew)
+# A restore keeps the conflict that a cancellation caused, and leaves out the vote that released the attempt before it.
+paxledger_simulation(Simulator.ARestoreCutsThroughACancellation --seed 1331953598000568 --seconds 6 --transfers 100)
