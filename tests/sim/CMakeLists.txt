@@ -32,7 +32,8 @@ paxledger_library(sim_world
     sim_api.cc)
 target_link_libraries(sim_world PUBLIC audit_core backup_core txn_shell api_handlers replication_codec sim_build_facts)
 
-paxledger_library(sim_scenes batch_equivalence.cc clock_scene.cc overload_scene.cc release_scene.cc two_clusters_scene.cc)
+paxledger_library(sim_scenes
+  batch_equivalence.cc clock_scene.cc closing_scene.cc overload_scene.cc overtaken_read_scene.cc release_scene.cc two_clusters_scene.cc)
 target_link_libraries(sim_scenes PUBLIC txn_shell_cluster)
 
 paxledger_program(ledger-sim main.cc)
@@ -63,20 +64,25 @@ foreach(scenario RANGE 6)
   paxledger_simulation(Explorer.TransactionsOfScenario${scenario} --explore txn --scenario ${scenario} --depth 16)
 endforeach()
 
-# Fixed seeds.
-foreach(dcs 3 5)
-  paxledger_simulation(Simulator.SeedsOf${dcs}DataCentres --seeds 1..120 --dcs ${dcs})
-endforeach()
+# paxledger_seeds(NAME QUICK LAST argument...): ops/test runs the fixed seeds 1..QUICK, and --full those up to LAST.
+function(paxledger_seeds name quick last)
+  paxledger_simulation(Simulator.SeedsOf${name} --seeds 1..${quick} ${ARGN})
+  math(EXPR next "${quick} + 1")
+  paxledger_add_test(Simulator.MoreSeedsOf${name} simulator FULL NEEDS ledger-sim COMMAND ledger-sim --seeds ${next}..${last} ${ARGN})
+endfunction()
+
+paxledger_seeds(3DataCentres 30 120 --dcs 3)
+paxledger_seeds(5DataCentres 15 120 --dcs 5)
 # Shards move between the nodes of a data centre while all else happens.
-paxledger_simulation(Simulator.SeedsOfTwoNodesInEach --seeds 1..50 --nodes-per-dc 2)
+paxledger_seeds(TwoNodesInEach 10 50 --nodes-per-dc 2)
 # Disks are copied and put back.
-paxledger_simulation(Simulator.SeedsOfOldCopies --seeds 1..60 --profile copies)
-paxledger_simulation(Simulator.SeedsOfAbsentWitnesses --seeds 1..60 --profile absent --seconds 20)
-paxledger_simulation(Simulator.SeedsOfBatches --seeds 1..40 --profile batches --seconds 15 --transfers 150)
-paxledger_simulation(Simulator.SeedsOfShortDays --seeds 1..80 --profile days --seconds 8 --transfers 100)
-paxledger_simulation(Simulator.SeedsOfSkewedClocks --seeds 1..40 --profile skew --seconds 8 --transfers 300)
+paxledger_seeds(OldCopies 15 60 --profile copies)
+paxledger_seeds(AbsentWitnesses 15 60 --profile absent --seconds 20)
+paxledger_seeds(Batches 15 40 --profile batches --seconds 15 --transfers 150)
+paxledger_seeds(ShortDays 30 80 --profile days --seconds 8 --transfers 100)
+paxledger_seeds(SkewedClocks 15 40 --profile skew --seconds 8 --transfers 300)
 paxledger_simulation(Simulator.BothFormsOfABatchAreTheSame --equivalence 100)
-foreach(scene overload releases two-clusters clocks)
+foreach(scene overload releases two-clusters clocks overtaken-read abandoned-closing)
   paxledger_simulation(Simulator.Scene.${scene} --scene ${scene} --seeds 1..3)
 endforeach()
 paxledger_add_test(Simulator.FreshSeeds simulator FULL NEEDS ledger-sim COMMAND ledger-sim --fresh 100)
@@ -90,8 +96,6 @@ paxledger_simulation(Simulator.OnlyWhoWasNotAskedIsAsked --level 5 --seed 600169
 paxledger_simulation(Simulator.AdmittedAgainBesideALostMember --level 5 --seed 3266)
 # An attempt at a scheduled transfer that has ended is declined while the last searches run: they need not find it.
 paxledger_simulation(Simulator.APlanIsTriedAfterItsEnd --level 5 --seed 8111 --seconds 6 --transfers 80 --profile days)
-# A node dies while it closes a period, and nobody asks again: the others finish closing it.
-paxledger_simulation(Simulator.AClosingOutlivesItsNode --level 6 --seed 8479 --seconds 6 --transfers 80 --profile days)
 # A hold is booked on a shard whose clock is ahead, and then a trial balance is read.
 paxledger_simulation(Simulator.ASnapshotIncludesAHoldAhead --seed 1020975970000020 --seconds 5 --transfers 120 --profile skew)
 # A restore keeps the conflict that a cancellation caused, and leaves out the vote that released the attempt before it.

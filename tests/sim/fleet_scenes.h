@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string_view>
 
 /// Whole nodes in virtual time, in situations that random faults do not bring about. What does not hold fails a check.
@@ -14,16 +15,22 @@ void PlayReleases(uint64_t seed);
 void PlayTwoClusters(uint64_t seed);
 /// Wall clocks step forward and back, and nodes restart with wrong clocks. The time of the ledger must not follow.
 void PlayClocks(uint64_t seed);
+/// A transfer takes effect on an account while a strong read of it waits for the vote on another.
+void PlayOvertakenRead(uint64_t seed);
+/// The node that closes a period dies, and nobody asks again.
+void PlayAbandonedClosing(uint64_t seed);
 
 /// False: there is no such scene.
 inline bool PlayScene(std::string_view name, uint64_t seed) {
-  void (*play)(uint64_t) = name == "overload"       ? PlayOverload
-                           : name == "releases"     ? PlayReleases
-                           : name == "two-clusters" ? PlayTwoClusters
-                           : name == "clocks"       ? PlayClocks
-                                                    : nullptr;
-  if (play != nullptr) play(seed);
-  return play != nullptr;
+  const std::map<std::string_view, void (*)(uint64_t)> scenes = {{"overload", PlayOverload},
+                                                                 {"releases", PlayReleases},
+                                                                 {"two-clusters", PlayTwoClusters},
+                                                                 {"clocks", PlayClocks},
+                                                                 {"overtaken-read", PlayOvertakenRead},
+                                                                 {"abandoned-closing", PlayAbandonedClosing}};
+  const auto scene = scenes.find(name);
+  if (scene != scenes.end()) scene->second(seed);
+  return scene != scenes.end();
 }
 
 }  // namespace paxledger::sim

@@ -96,7 +96,10 @@ class World {
   SimReport Run() {
     for (uint32_t machine = 1; machine <= cluster_.size(); ++machine) cluster_.Boot(machine);
     workload_.StartSetup();
-    RunUntil(kSetupUsMax, [this] { return workload_.ready(); }, "the accounts were not opened");
+    // The accounts are funded one after another, and for each response that the plan loses the client waits for its timeout.
+    const int64_t lost_us =
+        plan_.answers_lost_per_thousand > 0 ? plan_.accounts * plan_.client_timeout_us : 0;
+    RunUntil(kSetupUsMax + lost_us, [this] { return workload_.ready(); }, "the accounts were not opened");
     const bool scenes = plan_.alters_state || plan_.busy_account;
     if (scenes) workload_.StartClients(options_.transfers, options_.seconds * 1'000'000);
     if (plan_.alters_state) CureWhileOthersAreAway();

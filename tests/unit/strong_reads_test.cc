@@ -1,4 +1,4 @@
-// Strong reads, read fences and the order of statements (transactions.md rules 10a to 10c and 20).
+// Read fences and the order of statements (transactions.md rules 10c and 20). tests/sim/overtaken_read_scene.cc has rule 10b.
 #include <gtest/gtest.h>
 
 #include <optional>
@@ -18,68 +18,17 @@ constexpr ShardId kBehind{1};
 
 class StrongReads : public testing::Test {
  protected:
-  enum class Overtaker : uint8_t { kPosted, kStillReserved };
-
   StrongReads() {
     cluster_.Fund(alice_, 100);
-    for (const std::string& account : {bob_, carol_, dave_}) cluster_.Fund(account, 0);
+    for (const std::string& account : {bob_, dave_}) cluster_.Fund(account, 0);
     EXPECT_TRUE(cluster_.RunUntil([&] { return cluster_.Settled(); }, absl::Seconds(5)));
-  }
-
-  PrepareCommand Prepare(const std::string& id, const std::string& to, Amount amount) {
-    return PrepareOf(Payment(IdAt(kBehind, id), alice_, to, amount), 1,
-                     cluster_.clock(2).WallMicros() + 60'000'000);
-  }
-
-  /// T pays 10 from Alice to Bob, and its second vote is slow. While a read of Alice waits for it, X takes 5 from her, and then another
-  /// read finds nothing of T on Bob. T's second vote gets an earlier time than X. Returns the debits that the first read shows.
-  Amount ReadWhileOvertaken(ReadMode mode, Overtaker overtaker) {
-    HandTo(cluster_, {kAhead}, CloseCommand{LogTime{cluster_.clock(2).WallMicros() + 2'000'000}});
-    const PrepareCommand t = Prepare("t", bob_, 10);
-    HandTo(cluster_, {kAhead}, t);
-    const uint64_t doubtful = cluster_.Metric(3, "paxledger_reads_doubtful_total");
-    std::optional<absl::StatusOr<AccountRead>> read;
-    cluster_.node(3).ReadAccount({"main", alice_}, mode, LogTime{}, cluster_.In(3, absl::Seconds(50)),
-                                 [&](absl::StatusOr<AccountRead> done) { read = std::move(done); });
-    EXPECT_TRUE(
-        cluster_.RunUntil([&] { return cluster_.Metric(3, "paxledger_reads_doubtful_total") > doubtful; }));
-    for (const uint32_t peer : {1U, 2U}) cluster_.network().Cut(3, peer);
-    if (overtaker == Overtaker::kPosted) {
-      EXPECT_EQ(cluster_.Pay(2, IdAt(kAhead, "x"), alice_, dave_, 5).state, TransactionState::kCommitted);
-    } else {
-      HandTo(cluster_, {kAhead, kBehind}, Prepare("x", carol_, 5));
-    }
-    EXPECT_EQ(cluster_.Balance(2, bob_), 0);
-    HandTo(cluster_, {kBehind}, t);
-    EXPECT_FALSE(read.has_value());
-    cluster_.network().HealAll();
-    EXPECT_TRUE(cluster_.RunUntil([&] { return read.has_value(); }));
-    const AccountRead shown = read.value_or(absl::UnknownError("none")).value_or(AccountRead{});
-    return shown.account.value_or(Account{}).totals.debits_posted;
   }
 
   ShellCluster cluster_ = ShellCluster::Newest();
   const std::string alice_ = AccountOn(kAhead);
   const std::string dave_ = AccountOn(kAhead, 1);
   const std::string bob_ = AccountOn(kBehind);
-  const std::string carol_ = AccountOn(kBehind, 1);
 };
-
-// This shows that the two tests below reach the interleaving.
-TEST_F(StrongReads, ASnapshotGoesByCommitTimes) {
-  EXPECT_EQ(ReadWhileOvertaken(ReadMode::kSnapshot, Overtaker::kPosted), 10U);
-}
-
-TEST_F(StrongReads, CountATransferThatWasPostedBeforeTheLastVote) {
-  EXPECT_EQ(ReadWhileOvertaken(ReadMode::kStrong, Overtaker::kPosted), 15U);
-  EXPECT_GE(cluster_.Hits("txn.read_checked_again"), 1U);
-  EXPECT_GE(cluster_.Hits("txn.read_overtaken"), 1U);
-}
-
-TEST_F(StrongReads, CountATransferThatWasDecidedBeforeTheLastVote) {
-  EXPECT_EQ(ReadWhileOvertaken(ReadMode::kStrong, Overtaker::kStillReserved), 15U);
-  EXPECT_GE(cluster_.Hits("txn.read_met_new_reservation"), 1U);
-}
 
 TEST_F(StrongReads, AFenceOfAReaderThatDiedDelaysAPaymentAndExpires) {
   const LogTime until{cluster_.clock(2).WallMicros() + 30'000'000};
