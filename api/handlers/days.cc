@@ -7,6 +7,7 @@
 
 #include "api/admission/kept_query.h"
 #include "api/admission/query.h"
+#include "api/admission/tokens.h"
 #include "api/answers/render.h"
 #include "api/answers/render_extras.h"
 #include "api/handlers/ask_service.h"
@@ -28,6 +29,10 @@ void AddDay(HttpResponse* response, std::optional<Date> on, bool is_final) {
     to.Flag("final", is_final);
   }
   AddMembers(&response->body, more);
+}
+
+void AddToken(LogTime cut, HttpResponse* response) {
+  if (cut.value > 0) response->AddHeader("Consistency-Token", EncodeConsistencyToken(cut));
 }
 
 DaysRequest ReadDaysQuery(Call& call, std::vector<FieldError>* errors) {
@@ -159,6 +164,7 @@ Task<HttpResponse> GetBalancesOn(ApiContext& context, Call call) {
     response = RenderAccountsOn(context, call, *page);
   }
   AddDay(&response, request.through, page->is_final);
+  AddToken(page->cut, &response);
   co_return response;
 }
 
@@ -172,6 +178,7 @@ Task<HttpResponse> GetPostingsByDay(ApiContext& context, Call call) {
   if (!lines.ok()) co_return DaysProblem(lines.status(), call);
   HttpResponse response = RenderStatement(call.id, lines->page, CursorBehind(context, call, *lines));
   AddDay(&response, std::nullopt, lines->is_final);
+  AddToken(lines->page.closed_until, &response);
   co_return response;
 }
 

@@ -202,6 +202,9 @@ AuditFindings JudgeStatuses(const std::vector<NodeStatus>& asked,
   findings.data_centres = reached.size();
   findings.shards = reached.empty() ? 0 : reached[0]->shards.size();
   CheckDigests(reached, findings.shards, &findings);
+  if (asked.size() == 1 && asked.front().failure.ok() && asked.front().peers_up > 0)
+    findings.open.emplace_back(
+        "only one node was asked, so no copies were compared; name all nodes in --endpoints");
   return findings;
 }
 

@@ -73,8 +73,9 @@ void PrintEvent(const Arguments& arguments, const boost::json::value& value) {
   const std::string refusal = JsonText(transaction, "refusal");
   for (const boost::json::object& transfer : JsonObjects(transaction, "transfers")) {
     const QualifiedIds ids = of_event.Of(transaction).Of(transfer);
-    Say("%s  %s  %s -> %s  %s%s%s\n", head, ids.Id("id"), ids.Debit(), ids.Credit(),
-        Money(transfer, "amount"), refusal.empty() ? "" : "  ", refusal);
+    const std::string what = MovesNothing(transfer) ? ids.Kind() : Money(transfer, "amount");
+    Say("%s  %s  %s -> %s  %s%s%s\n", head, ids.Id("id"), ids.Debit(), ids.Credit(), what,
+        refusal.empty() ? "" : "  ", refusal);
   }
 }
 

@@ -1,5 +1,6 @@
 #include "ops/ledgerctl/qualified_id.h"
 
+#include <map>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
@@ -19,17 +20,28 @@ QualifiedIds QualifiedIds::Of(const boost::json::object& part) const {
 std::string QualifiedIds::Id(std::string_view name) const { return In(owner_, name); }
 
 std::string QualifiedIds::Account(std::string_view name, std::string_view ledger_name) const {
-  const std::string ledger = JsonText(item_, ledger_name);
-  return In(ledger.empty() ? owner_ : ledger, name);
+  return In(JsonText(item_, ledger_name), name);
 }
 
-std::string QualifiedIds::Counterpart() const {
-  return In(JsonText(item_, "counterpart_ledger"), "counterpart");
+std::string QualifiedIds::Counterpart() const { return Account("counterpart", "counterpart_ledger"); }
+
+std::string QualifiedIds::Kind() const {
+  const std::string kind = JsonText(item_, "kind");
+  const std::map<std::string, std::string> words = {
+      {"post", "capture"}, {"reverse", "refund"}, {"expire", "expiry"}, {"plan", "scheduled"}};
+  const auto word = words.find(kind);
+  const std::string follows = Id("follows");
+  return absl::StrCat(word == words.end() ? kind : word->second, follows.empty() ? "" : " of ", follows);
 }
 
 std::string QualifiedIds::In(const std::string& ledger, std::string_view name) const {
   const std::string id = JsonText(item_, name);
   return id.empty() || ledger.empty() || ledger == viewed_ ? id : absl::StrCat(ledger, "/", id);
+}
+
+bool MovesNothing(const boost::json::object& transfer) {
+  const std::string kind = JsonText(transfer, "kind");
+  return kind == "void" || kind == "expire";
 }
 
 }  // namespace paxledger

@@ -17,12 +17,14 @@ class QualifiedIds {
 
   /// The id in member `name`, which belongs to the item's `ledger`.
   std::string Id(std::string_view name) const;
-  /// The account of a transfer or a notice. It belongs to the ledger in member `ledger_name`, or else to the item's.
+  /// The account of a transfer or a notice. It belongs to the ledger in member `ledger_name`, or else to the viewed ledger.
   std::string Account(std::string_view name, std::string_view ledger_name) const;
   std::string Debit() const { return Account("debit_account", "debit_ledger"); }
   std::string Credit() const { return Account("credit_account", "credit_ledger"); }
-  /// Of a statement line or a hold. It belongs to `counterpart_ledger`, or else to the viewed ledger.
+  /// Of a statement line or a hold.
   std::string Counterpart() const;
+  /// For a capture, void, expiry or refund, its kind and what it follows, as in "void of h1". Else "hold", "scheduled" or nothing.
+  std::string Kind() const;
 
  private:
   std::string In(const std::string& ledger, std::string_view name) const;
@@ -31,5 +33,8 @@ class QualifiedIds {
   std::string viewed_;
   std::string owner_;  // empty: the viewed ledger
 };
+
+/// True for a void or an expiry. Its `amount` of 0 does not say how much it released, so it is not shown.
+bool MovesNothing(const boost::json::object& transfer);
 
 }  // namespace paxledger

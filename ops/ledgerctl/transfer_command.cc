@@ -117,7 +117,8 @@ void PrintTransfer(const boost::json::object& transfer) {
        {"kind", "follows", "debit_account", "debit_ledger", "credit_account", "credit_ledger"}) {
     if (const std::string text = JsonText(transfer, name); !text.empty()) table.Add({name, text});
   }
-  if (transfer.contains("amount")) table.Add({"amount", AmountOf(transfer, "amount")});
+  if (transfer.contains("amount") && !MovesNothing(transfer))
+    table.Add({"amount", AmountOf(transfer, "amount")});
   for (const char* name : {"asset", "status", "refusal", "committed_at", "expires_at", "resolved_by",
                            "reversed_by", "code", "reference", "effective_date", "concerns", "execute_on",
                            "retry_until", "due_at", "last_refusal", "plan", "subject"}) {
@@ -262,10 +263,11 @@ std::vector<std::string> RowOf(const boost::json::object& t, const std::string& 
       ids.Id("id"),
       ids.Debit(),
       ids.Credit(),
-      AmountOf(t, "amount"),
+      MovesNothing(t) ? "" : AmountOf(t, "amount"),
       JsonText(t, "asset"),
       refusal.empty() ? JsonText(t, "status") : refusal,
-      JsonText(t, "reference")};
+      JsonText(t, "reference"),
+      ids.Kind()};
   if (!refusal.empty()) row.push_back(FiguresInWords(figures, JsonText(t, "asset")));
   return row;
 }
@@ -277,7 +279,7 @@ ExitCode PrintList(const Arguments& arguments, Client& client) {
   if (absl::IsInvalidArgument(filters.status())) return ReportUsage(kName, filters.status());
   if (!filters.ok()) return ReportFailure(kName, filters.status());
   std::vector<std::string> header(
-      {"committed at", "transfer", "debit", "credit", "amount", "asset", "status", "reference"});
+      {"committed at", "transfer", "debit", "credit", "amount", "asset", "status", "reference", "kind"});
   if (arguments.Get("status") == "refused") {
     header.front() = "refused at";
     header.emplace_back("why");
@@ -288,6 +290,8 @@ ExitCode PrintList(const Arguments& arguments, Client& client) {
   const absl::StatusOr<bool> more =
       WalkList(client, {LedgerPath(arguments) + "/transfers", *filters, "", kTransfersInAPage}, *max,
                [&](const boost::json::object& t, const auto&) {
+                 // The server compares minor units, whatever their asset.
+                 if (arguments.Given("asset") && JsonText(t, "asset") != arguments.Get("asset")) return;
                  if (arguments.Given("json")) {
                    if (last.has_value()) WriteJson(boost::json::serialize(*last));
                    last = t;

@@ -134,6 +134,8 @@ class Holds(unittest.TestCase):
         listed = self.ask(200, "GET", "/transfers?account=abroad")["data"]
         self.assertEqual([(one["ledger"], one["amount"]) for one in listed if one["id"] == "export"], [("main", "40"), ("eu", "7")],
                          "both moved money on this account, and each names the ledger that owns its id")
+        for words in (("transfer", "list", "--account", "shop"), ("events",)):
+            self.assertRegex(self.cluster.ledgerctl(*words, "--ledger", "eu").stdout, r" main/export +main/abroad +(-> )?shop ")
 
 
 if __name__ == "__main__":

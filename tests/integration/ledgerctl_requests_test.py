@@ -40,9 +40,9 @@ EFFECTS = {
     "webhook create w --url u": ["--types payment", "--account a", "--unordered a", "--max-events 2", "--hold-for 1m"],
     "events": [*OF_LIST, "--types all", "--account a", "--start newest", "--cursor c"],
 }
-FOREIGN = {"ledger": "bank", "id": "in-1", "debit_account": "vault", "credit_account": "till", "credit_ledger": "main", "amount": "1050",
+FOREIGN = {"ledger": "bank", "id": "in-1", "debit_account": "vault", "debit_ledger": "bank", "credit_account": "till", "amount": "1050",
            "asset": "USD/2", "status": "posted"}
-OWN = {**FOREIGN, "ledger": "main", "id": "own-1", "credit_ledger": None}
+OWN = {**FOREIGN, "ledger": "main", "id": "own-1", "debit_ledger": None}
 
 
 def listing(*data):
