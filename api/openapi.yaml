@@ -887,7 +887,8 @@ paths:
         of this one. `status=refused` and `scheduled=true` select other collections. Within a collection, adding a filter never adds a result.
 
         Any of the filters from `metadata.NAME` on, or the status `refused`, `planned`, `executed` or `lapsed`, makes it a search, which needs
-        no other filter: newest first, but transfers that ran at the same time in any order. A page takes a bounded time, so it may be empty
+        no other filter: newest first. A transaction of several shards is indexed when its shards have finished it, shortly after its response, so it
+        may come on an earlier page than newer transfers. A page takes a bounded time, so it may be empty
         though `has_more`; `searched_to` says how far it came.
         `follows`, `subject` and plans are always found; for the rest the ledger's `search` must be set, or a 400 says what to set.
         503 `index_building` while the index is made; 410 `cursor_expired` after the ledger's rules changed.
@@ -923,7 +924,9 @@ paths:
         - $ref: "#/components/parameters/until_date"
         - name: follows
           in: query
-          description: The id of a transfer; finds its posts, voids and refunds, and the payment of a plan
+          description: |
+            The id of a transfer that this ledger owns. Finds its captures, voids and refunds, and the payment of a scheduled transfer. For a transfer
+            that another ledger owns, ask that ledger
           schema: {type: string}
         - $ref: "#/components/parameters/subject"
         - $ref: "#/components/parameters/limit"
@@ -3049,7 +3052,7 @@ components:
       description: |
         `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. `snapshot` also shows every
         transfer that was acknowledged before the read began, and never delays a payment: use it for polling. `local` reads the replica in this data
-        centre, which may be behind
+        centre, which may be behind. A read by business day (`on`, `from_date`, `until_date`) is always a snapshot, and needs a majority
       schema: {type: string, enum: [strong, snapshot, local], default: strong}
     recovery:
       name: recovery
@@ -4633,7 +4636,7 @@ components:
         paid: {$ref: "#/components/schemas/Total"}
         refunded: {$ref: "#/components/schemas/Total"}
         refundable: {$ref: "#/components/schemas/Total"}
-        posted_by: {description: "Of `not_posted`: the last post of the hold, which can be refunded", type: string}
+        posted_by: {description: "Only in the problem document of `not_posted`: the latest capture of the hold, which can be refunded", type: string}
         closed_through: {$ref: "#/components/schemas/Date"}
         first_open: {$ref: "#/components/schemas/Date"}
     MalformedItem:
@@ -4654,7 +4657,10 @@ components:
       required: [id, status]
       properties:
         id: {type: [string, "null"]}
-        status: {type: string, enum: [posted, pending, planned, refused, invalid, in_doubt, aborted]}
+        status:
+          description: Of this item. `refused` with the code `idempotency_conflict` means that another request has the id, and that one may be booked
+          type: string
+          enum: [posted, pending, planned, refused, invalid, in_doubt, aborted]
         amount: {description: "What was moved, where the request left that open (`up_to`)", $ref: "#/components/schemas/Total"}
         code: {$ref: "#/components/schemas/Code"}
         replayed: {description: The id had this outcome before, type: boolean}

@@ -1,6 +1,7 @@
 #include "txn/index/searcher.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -37,6 +38,8 @@ std::vector<SearchHit> Merge(std::vector<SearchAnswer> answers, size_t limit, Se
     page->has_more = page->has_more || page->next.below.back() > 0;
     page->searched_to = std::max(page->searched_to, left == nullptr ? answers[i].searched_to : left->at);
   }
+  // The index has a transaction of several shards where it was finished, which may be after a newer one.
+  std::ranges::sort(hits, std::greater(), [](const SearchHit& hit) { return std::pair(hit.at, hit.number); });
   return hits;
 }
 

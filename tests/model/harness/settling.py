@@ -29,7 +29,12 @@ def await_expiries(session: Session) -> None:
 def await_scheduled_transfers(session: Session) -> None:
     world = session.world
     for plan in background.open_plans(world, "over"):
-        _await(session, plan, "scheduled transfer past its last day", "lapsed")
+        code = _await(session, plan, "scheduled transfer past its last day", "lapsed")["last_refusal"]
+        # A new calendar ended its last day. Its next try comes too late, and the other account's shard may find a reason of its own.
+        if code not in ["day_is_over", *(rule.code for rule in background.broken_rules(world, plan, code))]:
+            session.report(f"scheduled payment wrongly lapsed with {code}", f"{plan.id}")
+            raise Diverged
+        background.decline_payment(world, plan, code)
         background.lapse(world, plan)
     due = [plan for plan in background.open_plans(world, "due") if plan.last_decline is None]
     if not due:

@@ -122,6 +122,7 @@ def transfer_now(world: World, transfer: Transfer, shown_in: str) -> Json:
     document = transfer_as_booked(world, transfer, shown_in) | {"status": transfer.status}
     if decline := transfer.transaction.decline:
         details = decline_details(transfer.transaction) if transfer.transaction.transfers[decline.leg] is transfer else {}
+        details = {name: value for name, value in details.items() if name != "posted_by"}  # Only the problem document has it.
         return document | ({"refusal_figures": details} if any(details.values()) and transfer.transaction.keeps_details else {})
     document["resolved_by"] = transfer.resolved_by.id if transfer.resolved_by else None
     if transfer.kind == "hold":

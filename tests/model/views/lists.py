@@ -94,10 +94,17 @@ def _check_query(session: Session, ledger: Ledger, query: Json, transfers: list[
 
 
 def _is_in_order(query: Json, found: list[Json], matching: list[Transfer]) -> bool:
-    if search.is_search(query):  # Newest first, but transfers that ran at the same time in any order.
+    if search.is_search(query):
         steps = {(transfer.id, format_time(transfer.transaction.committed_at)): transfer.transaction.step for transfer in matching}
-        known = [steps[key] for document in found if (key := (document["id"], document["committed_at"])) in steps]
-        return known == sorted(known, reverse=True)
+
+        def newest_first(documents: list[Json]) -> bool:
+            known = [steps[key] for document in documents if (key := (document["id"], document["committed_at"])) in steps]
+            return known == sorted(known, reverse=True)
+        if all(len(document["shards"]) == 1 for document in found):
+            return newest_first(found)
+        # A transaction of several shards may come on an earlier page than newer ones of its shard, which then follow those of other shards.
+        shards = {shard for document in found for shard in document["shards"]}
+        return all(newest_first([document for document in found if document["shards"] == [shard]]) for shard in shards)
     times = [document["committed_at"] for document in found]
     if query.get("status") != "pending":
         return times == sorted(times)
