@@ -80,6 +80,7 @@ constexpr MetricSpec kMetrics[] = {
     {"log_entries_total", "entries", "Applied"},
     {"log_rows_damaged_total", "rows", "Of the journal, found damaged"},
     {"log_rows_repaired_total", "rows", "Of the journal, fetched anew"},
+    {"lookup_backfill_entries", "entries", "From before level 7, and not yet in the index of lists"},
     {"membership_changes_proposed_total", "changes", "Moves of shards that this node proposed"},
     {"neighbour_questions_refused_total", "calls", "Questions about jobs, not answered"},
     {"node_messages_malformed_total", "messages", "Unreadable messages about transactions"},

@@ -1,5 +1,5 @@
-# Each test has one label that says its kind: lint, unit, integration, simulator, process, browser or fuzz. ops/test leaves out those that are
-# also labelled `full`, and builds the targets that `needs:TARGET` labels name.
+# Each test has one label that says its kind: lint, unit, integration, simulator, process, browser or fuzz. ops/test leaves out those
+# labelled `full`, and builds the targets that `needs:TARGET` labels name.
 include(GoogleTest)
 
 # Optimising the text of a test takes longer than it saves. The libraries under test are optimised.

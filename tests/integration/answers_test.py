@@ -24,11 +24,11 @@ def answers(path):
 
 
 class AnswersTest(unittest.TestCase):
-    def hold_against_the_contract(self, program, tests, least):
+    def hold_against_the_contract(self, tests, least):
         with tempfile.TemporaryDirectory() as folder:
             path = os.path.join(folder, "answers")
             # Whether the tests pass is told elsewhere.
-            subprocess.run([os.path.join(BIN, program), f"--gtest_filter={tests}"], env={**os.environ, "PAXLEDGER_ANSWERS": path},
+            subprocess.run([os.path.join(BIN, "server_test"), f"--gtest_filter={tests}"], env={**os.environ, "PAXLEDGER_ANSWERS": path},
                            capture_output=True, timeout=600)
             seen = list(answers(path))
         self.assertGreater(len(seen), least)
@@ -36,10 +36,10 @@ class AnswersTest(unittest.TestCase):
         self.assertEqual(sorted(differences), [])
 
     def test_to_requests(self):
-        self.hold_against_the_contract("api_server_test", "*", 50)
+        self.hold_against_the_contract("ApiServerTest.*:ApiWritesTest.*:ClientFailover.*", 50)
 
     def test_to_forms_of_http(self):
-        self.hold_against_the_contract("http_forms_test", "HttpForms*", 20)
+        self.hold_against_the_contract("HttpForms*", 20)
 
 
 if __name__ == "__main__":

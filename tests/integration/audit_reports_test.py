@@ -27,7 +27,7 @@ class AuditReports(unittest.TestCase):
 
     def pay(self, name, amount):
         status, answer = self.cluster.call("dc1", "POST", "/v1/ledgers/main/transfers", {
-            "id": name, "debit_account": "alice", "credit_account": "bob", "amount": str(amount)})
+            **({"id": name} if name else {}), "debit_account": "alice", "credit_account": "bob", "amount": str(amount)})
         self.assertEqual(status, 201, answer)
 
     def balance(self, name):
@@ -54,9 +54,10 @@ class AuditReports(unittest.TestCase):
         self.cluster.wait_ready("dc3")
         right = self.balance("dc1")
         self.assertNotEqual(self.balance("dc3"), right, "nothing shows it yet")
-        self.pay("second", 5)
+        # Without an id it stays on the accounts' shard. A Prepare posts nothing, so it would name both accounts as touched.
+        self.pay(None, 5)
         found = until(lambda: self.divergence("dc3"), 20, "dc3 finds that its state is wrong")
-        self.assertEqual([key["key"] for key in found["keys"]] or ["main/bob"], ["main/bob"])
+        self.assertEqual([key["key"] for key in found["keys"]] or ["main/bob"], ["main/bob"], found)
         until(lambda: self.divergence("dc3")["over"], 30, "dc3 has the state of the others again")
         self.assertEqual(self.divergence("dc3")["keys"][0]["key"], "main/bob")
         until(lambda: self.balance("dc3") == self.balance("dc1"), 20, "the balances are equal")

@@ -154,7 +154,7 @@ class StoreOnASmallDisk(unittest.TestCase):
         with tempfile.TemporaryDirectory(prefix="paxledger-") as folder:
             mount = os.path.join(folder, "disk")
             with SmallFileSystem(mount, os.path.join(folder, "image"), 768):
-                done = subprocess.run([program("engine_trouble_test"), "--gtest_also_run_disabled_tests",
+                done = subprocess.run([program("engine_test"), "--gtest_also_run_disabled_tests",
                                        "--gtest_filter=EngineTroubleChild.DISABLED_FillsADisk"], text=True, timeout=600,
                                       env={**os.environ, "ROCKS_ENGINE_DIRECTORY": os.path.join(mount, "data")},
                                       stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)

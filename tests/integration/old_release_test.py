@@ -159,7 +159,8 @@ class OldRelease(Books, unittest.TestCase):
             for name in self.cluster.names:
                 until(lambda: self.cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 7, 10, f"{name} has heard of it")
                 self.old_books_answer_new_questions(name)
-            self.assertEqual(missing(answered, self.old_requests("told-new-")), [])
+            # The one corrected result: a refund is not dated before its payment.
+            self.assertEqual(missing(answered, self.old_requests("told-new-")), ["/1/1/effective_at: None is 2099-01-01T00:00:00.000000Z"])
             for method, path, body in NEW_REQUESTS:
                 status, answer = self.cluster.call("dc2", method, MAIN + path, body) if body else when_indexed(self.cluster, "dc2", MAIN + path)
                 self.assertLess(status, 300, (path, answer))
