@@ -1,5 +1,10 @@
 # The functions with which each folder's CMakeLists.txt declares its libraries and programs.
 
+# CMake would also pass the header's text with -include. Clang does not need it, and ccache would hash its absolute path.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE>)
+endif()
+
 # paxledger_precompile(NAME [OPTIONS flag...] [LIBS library...] HEADERS header...): third-party headers, parsed once for many targets.
 # Every source still includes what it uses: ops/lint compiles without these.
 function(paxledger_precompile name)
