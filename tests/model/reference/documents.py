@@ -63,7 +63,10 @@ def spent(account: Account) -> Json:
 
 def decline_details(transaction: Transaction) -> Json:
     decline = transaction.decline
-    return decline.details if decline and (transaction.keeps_details or decline.code == "not_posted") else {}
+    if decline and decline.code == "not_posted":  # It names the capture that is the latest now.
+        hold = transaction.transfers[decline.leg].follows
+        return decline.details | {"posted_by": hold.last_capture.id if hold and hold.last_capture else None}
+    return decline.details if decline and transaction.keeps_details else {}
 
 
 def _outcome(transaction: Transaction) -> Json:

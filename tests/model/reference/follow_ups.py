@@ -12,6 +12,8 @@ def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) ->
     content = (kind, target_id, fields)
     write = Write(world, ledger, request, seen)
     target = ledger.transfer(target_id)
+    if target is None and seen.status == 404:  # Under an id that is in use, the 409 is true as well.
+        return problem(404, "transfer_not_found")
 
     def build() -> Transaction | Expected:
         if target is None:
@@ -59,6 +61,8 @@ def refund_transaction(world: World, ledger: Ledger, request: Request, seen: Obs
     content = ("reverse transaction", request.parts[2], fields, amounts)
     target = ledger.transactions.get(request.parts[2])
     legs = {leg.id for leg in target.transfers} if target else set()
+    if not legs and seen.status == 404:
+        return problem(404, "transfer_not_found")
     is_invalid = bool(legs) and (not legs >= set(amounts) or all(amounts.get(leg or "") == 0 for leg in legs))
     if is_invalid and (write.id not in ledger.transactions or seen.status == 400):  # Under an id that is in use, the 409 is true as well.
         return problem(400, "invalid_field")
