@@ -351,6 +351,11 @@ Task<absl::Status> BeginNextBooks(ApiContext& context, std::string id, Account e
   if (!rules.ok()) co_return absl::UnavailableError(rules.status().message());
   if (rules->version != 0) {
     RulesRequest of_next{SandboxName(id, entry.version + 1, shards), rules->calendar, rules->search};
+    // The calendar keeps the closed days as they were, and the new ledger has none.
+    if (rules->closed_through.has_value()) {
+      of_next.calendar =
+          MakeCalendar(rules->calendar.zone, rules->calendar.ends_minute).value_or(rules->calendar);
+    }
     const absl::StatusOr<LedgerRules> set =
         co_await Ask(context, &LedgerService::ChangeRules, std::move(of_next), deadline);
     if (!set.ok()) co_return absl::UnavailableError(set.status().message());

@@ -2,6 +2,7 @@
 """A sandbox answers as a test asks, and every data centre tells the same later; it can be emptied; `ledgerd try` makes one in a moment."""
 import collections
 import contextlib
+import datetime
 import http.client
 import json
 import os
@@ -10,6 +11,7 @@ import subprocess
 import tempfile
 import time
 import unittest
+import zoneinfo
 from hashlib import sha256
 from xml.etree import ElementTree
 
@@ -52,6 +54,25 @@ class Sandbox(unittest.TestCase):
 
     def assert_booked(self, payments):
         self.assertEqual(self.ask("dc3", "GET", BOX + "/accounts/shop").body["balances"]["balance"], str(100 * payments))
+
+    def test_an_emptied_sandbox_forgets_the_days_that_it_had_closed(self):
+        self.cluster = self.enterContext(Cluster(names=("dc1",)))
+        self.cluster.start()
+        self.cluster.wait_ready()
+
+        def today(zone):
+            return datetime.datetime.now(zoneinfo.ZoneInfo(zone)).date()
+        self.expect(self.ask("dc1", "POST", "/v1/ledgers", {"id": "sandbox-a", "sandbox": True, "time_zone": "Pacific/Kiritimati"}), 201)
+        closed = today("Pacific/Kiritimati") - datetime.timedelta(1)
+        until(lambda: self.ask("dc1", "POST", BOX + "/periods", {"through": str(closed)}).status in (200, 201), 20, "the day is closed")
+        self.expect(self.ask("dc1", "PATCH", BOX, {"time_zone": "Pacific/Pago_Pago"}), 200)  # 25 hours behind, so that day is not over
+        self.expect(self.ask("dc1", "POST", BOX + "/empty", {}), 200)
+        for account in ("alice", "shop"):
+            self.expect(self.ask("dc1", "POST", BOX + "/accounts", {"id": account, "asset": "USD/2"}), 201)
+        before = today("Pacific/Pago_Pago")
+        self.expect(self.ask("dc1", "POST", BOX + "/transfers", payment("first")), 201)
+        lines = until(lambda: self.ask("dc1", "GET", BOX + "/accounts/shop/postings?from_date=2000-01-01").body.get("data"), 20, "the index")
+        self.assertIn(lines[0]["date"], (str(before), str(today("Pacific/Pago_Pago"))))
 
     def test_a_sandbox_tells_the_truth_at_every_data_centre(self):
         with Cluster(shards=4) as self.cluster:
