@@ -657,7 +657,9 @@ paths:
       responses:
         "200":
           description: A page
-          headers: *common-headers
+          headers:
+            <<: *common-headers
+            Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
           content:
             application/json:
               schema: {$ref: "#/components/schemas/TrialBalanceAccounts"}
