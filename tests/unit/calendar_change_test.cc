@@ -104,5 +104,22 @@ TEST_F(DailyLimit, CountsWhatTheNewDayContains) {
   EXPECT_EQ(cluster_.Pay(1, "over", alice_, bob_, 1).refusal, Outcome::kSpendingLimitExceeded);
 }
 
+TEST_F(DailyLimit, DoesNotCountARefundPaidAfterTheCalendarChanged) {
+  ASSERT_TRUE(
+      cluster_.Change(1, alice_, [](AccountSettings& settings) { settings.extras.Edit().spending.day = 100; })
+          .ok());
+  EXPECT_EQ(cluster_.Pay(1, "out", alice_, bob_, 60).state, TransactionState::kCommitted);
+  EXPECT_EQ(cluster_.Pay(1, "in", bob_, alice_, 20).state, TransactionState::kCommitted);
+  SetDayBegin(begin_us_ - 5'000'000);
+  FollowUpRequest refund;
+  refund.kind = TransferKind::kReverse;
+  refund.of = "in";
+  ASSERT_TRUE(cluster_.FollowUp(2, refund).ok());
+  ASSERT_EQ(cluster_.Balance(1, bob_), 60);
+  EXPECT_EQ(cluster_.Pay(3, "too-much", alice_, bob_, 41).refusal, Outcome::kSpendingLimitExceeded);
+  EXPECT_EQ(cluster_.Pay(3, "fits", alice_, bob_, 40).state, TransactionState::kCommitted);
+}
+
 }  // namespace
+
 }  // namespace paxledger

@@ -209,10 +209,15 @@ LogTime BodyJudge::Count(const TransferView& transfer, const SideAt& side, Side 
   if (side.account == nullptr) return {};
   if (ResolvesHold(transfer.kind))
     return SpendingSide(side.account->account) == of ? verdict.hold_counted_at : LogTime{};
-  if (!Spends(transfer, side.account, of)) return {};
+  const bool spends = Spends(transfer, side.account, of);
+  // A refund is not spending. But a recount goes by the account's totals, so one that is due must come before the refund is in them.
+  const bool pays_refund = state_.strict() && transfer.kind == TransferKind::kReverse &&
+                           side.account->account.spec.extras->spending.any() &&
+                           SpendingSide(side.account->account) == of;
+  if (!spends && !pays_refund) return {};
   state_.accounts.Touch(*side.account);
   side.account->account.windows.Edit() = CurrentWindows(state_, *side.account, at);
-  return at;
+  return spends ? at : LogTime{};
 }
 
 void BodyJudge::Reserve(const CommandView& command, const Verdict& verdict, LogTime at, OpenTry* opened) {

@@ -37,9 +37,6 @@ def commit(world: World, transaction: Transaction, committed_at: int | None) -> 
             assert account is not None
             balances_before.setdefault(account, account.balance(account.totals.debits, account.totals.credits))
             rules.add_to_totals(account, account.totals, transfer, side)
-            if account.awaits_recount and side == account.spending_side:
-                account.spent_margin += transfer.amount if transfer.kind == "reverse" else 0
-                account.awaits_recount = transfer.kind not in ("move", "hold") or not account.settings.spending.keys() & {"day", "month"}
             if transfer.kind in ("move", "post", "reverse"):
                 account.postings.append(Posting(transfer, side, account.settings))
         transfer.status = FIRST_STATUS.get(transfer.kind, "posted")

@@ -39,7 +39,6 @@ def change_ledger(world: World, ledger: Ledger, request: Request, seen: Observed
     if calendar != ledger.calendar:
         for account in ledger.accounts.values():
             recount_spending(account)
-            account.awaits_recount = True
     ledger.calendar, ledger.search = calendar, _search_settings(patch.get("search", ledger.search))
     return Expected(200, ledger_document(ledger), replayed=None)
 

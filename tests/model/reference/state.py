@@ -48,7 +48,6 @@ class Account:
     version: int = 1
     totals: Totals = dataclasses.field(default_factory=Totals)
     spent_margin: int = 0  # How much more than `totals.spent` a recounted window may hold (docs/corrections.md, rule 12).
-    awaits_recount: bool = False  # A new calendar moved its windows. They are counted again when a limit next needs them.
     postings: "list[Posting]" = dataclasses.field(default_factory=list)
 
     def balance(self, debits: int, credits: int) -> int:
