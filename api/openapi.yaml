@@ -4563,7 +4563,7 @@ components:
         execute_on: {$ref: "#/components/schemas/Date"}
         retry_until: {$ref: "#/components/schemas/Date"}
         due_at: {description: "Of a plan, where it was read: when it is first tried", type: [string, "null"], format: date-time}
-        tries: {description: "Of a plan, where it was read", type: integer}
+        tries: {description: "Of a scheduled transfer: the number of its latest try. Try n is made in the nth hour from `due_at`.", type: integer}
         last_refusal: {description: "Of a plan, where it was read: why the last try failed", $ref: "#/components/schemas/RefusalOrNull"}
         plan: {description: "Of the payment of a plan, that plan", type: string}
         subject: {$ref: "#/components/schemas/Subject"}
@@ -4593,6 +4593,7 @@ components:
         The first rule that the first transfer at fault breaks, in this order. Whether there is anything to post, void or reverse at all
         (`not_pending`, `not_posted`) is checked first, together with `dated_before_payment`. For a partial refund, `already_reversed` and
         `refund_exceeds_payment` come next. A capture or void is not checked again by the rules that the hold met, except for a freeze.
+        With `amount_mode` `up_to`, `period_closed` comes before `insufficient_funds`.
         If rules of accounts on different shards are broken, either may be reported.
       type: string
       enum:

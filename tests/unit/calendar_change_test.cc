@@ -89,6 +89,25 @@ TEST_F(ScheduledTransfers, KeepTheAccountThatTheyCreditOpen) {
   EXPECT_TRUE(CloseBob().account.closed);
 }
 
+TEST_F(ScheduledTransfers, HaveADryRunRightAfterADeclinedClosing) {
+  ASSERT_EQ(cluster_.Pay(1, "gift", alice_, bob_, 5).state, TransactionState::kCommitted);
+  ASSERT_EQ(CloseBob().refusal, Outcome::kAccountNotEmpty);
+  Transaction plan = Payment("rent", alice_, bob_, 10);
+  plan.transfers.front().kind = TransferKind::kPlan;
+  plan.transfers.front().extras.Edit().execute_on = Next(kToday);
+  EXPECT_EQ(cluster_.TryOut(2, plan).value_or(TransactionResult{}).state, TransactionState::kCommitted);
+}
+
+TEST_F(DailyLimit, StartsAgainForADryRunOnAnIdleShard) {
+  ASSERT_TRUE(
+      cluster_.Change(1, alice_, [](AccountSettings& settings) { settings.extras.Edit().spending.day = 100; })
+          .ok());
+  ASSERT_EQ(cluster_.Pay(1, "all", alice_, bob_, 100).state, TransactionState::kCommitted);
+  cluster_.RunFor(absl::Microseconds(begin_us_ + kShortDayUs + 10'000 - Now()));
+  EXPECT_EQ(cluster_.TryOut(2, Payment("next", alice_, bob_, 100)).value_or(TransactionResult{}).state,
+            TransactionState::kCommitted);
+}
+
 TEST_F(DailyLimit, CountsWhatTheNewDayContains) {
   ASSERT_TRUE(
       cluster_.Change(1, alice_, [](AccountSettings& settings) { settings.extras.Edit().spending.day = 100; })

@@ -529,7 +529,7 @@ void Applier::Record(std::string_view key, const IdRecord& record, uint32_t body
   if (observer_.Awaits(record.digest)) observer_.OnVote(state_.shard, FinishedVote(key, record, made_by));
 }
 
-std::optional<Vote> Applier::TryOut(const CommandView& prepare) {
+std::optional<Vote> Applier::TryOut(const CommandView& prepare, LogTime now) {
   if (!judge_.Locate(prepare)) return std::nullopt;
   std::string key;
   AppendLedgerKey(&key, prepare.ledger, prepare.id);
@@ -537,9 +537,10 @@ std::optional<Vote> Applier::TryOut(const CommandView& prepare) {
   if (std::optional<Vote> told = Told(standing, key, prepare.digest, prepare.attempt)) return told;
   if (standing.bound_elsewhere || IsCancelled(key))
     return PlainVote(VoteKind::kConflict, key, prepare.digest, prepare.attempt);
-  const Verdict verdict = judge_.Judge(prepare, LogTime{state_.clock.value + 1});
+  const LogTime at = std::max(now, LogTime{state_.clock.value + 1});
+  const Verdict verdict = judge_.Judge(prepare, at);
   Vote vote = PlainVote(verdict.kind, key, prepare.digest, prepare.attempt);
-  vote.at = LogTime{state_.clock.value + 1};
+  vote.at = at;
   vote.amount = verdict.amount;
   vote.refusal = verdict.refusal;
   vote.transfer = verdict.transfer;

@@ -36,7 +36,7 @@ class Applier {
   void Prefetch(std::span<const CommandView> commands);
 
   /// See ShardMachine::TryOut.
-  std::optional<Vote> TryOut(const CommandView& prepare);
+  std::optional<Vote> TryOut(const CommandView& prepare, LogTime now);
   std::optional<Vote> TryOutChange(const CommandView& change);
   /// See ShardMachine::FindVote.
   std::optional<Vote> FindVote(const Try& of);

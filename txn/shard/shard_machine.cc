@@ -428,12 +428,12 @@ std::vector<InDoubt> ShardMachine::DoubtsAtHome(std::string_view ledger) const {
 LogTime ShardMachine::NextNotice() const { return state_->shard.follow_ups.NextNotice(clock()); }
 const RulesTable& ShardMachine::rules() const { return state_->shard.rules; }
 
-std::optional<Vote> ShardMachine::TryOut(std::string_view command) {
+std::optional<Vote> ShardMachine::TryOut(std::string_view command, LogTime now) {
   CommandView view;
   if (!view.Decode(command)) return std::nullopt;
   state_->shard.accounts.Shrink();
   if (view.kind == CommandKind::kChangeAccount) return state_->applier.TryOutChange(view);
-  return view.kind == CommandKind::kPrepare ? state_->applier.TryOut(view) : std::nullopt;
+  return view.kind == CommandKind::kPrepare ? state_->applier.TryOut(view, now) : std::nullopt;
 }
 
 size_t ShardMachine::in_doubt() const { return state_->shard.tries.all().size(); }

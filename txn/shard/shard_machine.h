@@ -203,7 +203,8 @@ class ShardMachine : public StateMachine {
   uint64_t generation() const { return generation_ % 2 == 0 ? 0 : generation_; }
   /// What the shard would vote on this Prepare now; nothing is recorded. nullopt: it is not for this shard. A ChangeAccount is
   /// judged alike: kPrepared, kRefused or kBlocked; nullopt: the account has another version, or is not there.
-  std::optional<Vote> TryOut(std::string_view command);
+  /// The vote is cast at `now` if that is past the shard's clock, which stands still while no entry is applied.
+  std::optional<Vote> TryOut(std::string_view command, LogTime now = {});
 
   size_t in_doubt() const;
   std::vector<AssetTotals> TotalsByAsset() const;

@@ -12,6 +12,7 @@ namespace paxledger {
 namespace {
 
 constexpr uint32_t kRoundsMax = 8;
+constexpr absl::Duration kFencePause = absl::Milliseconds(50);
 
 /// Who runs the transaction joins the latest attempt, or begins the one after it if that was aborted.
 uint32_t AttemptToJoin(const std::vector<ShardVote>& votes) {
@@ -42,7 +43,7 @@ Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, Dea
   const ShardId home = ShardOfTransaction(transaction.ledger, transaction.id, node_.shards());
   prepare.body = std::move(transaction);
   TransactionResult result;
-  for (uint32_t round = 0; round < kRoundsMax && !deadline.Passed(node_.now_us()); ++round) {
+  for (uint32_t round = 0; round < kRoundsMax && !deadline.Passed(node_.now_us());) {
     co_await node_.remote().LearnAssets(UnknownAssets(node_, prepare.body), Freshness::kBarrier, deadline);
     prepare.assets = UnnamedAssets(node_, prepare.body);
     absl::StatusOr<std::vector<ShardVote>> votes = co_await AskAll(prepare, deadline);
@@ -50,6 +51,7 @@ Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, Dea
     const uint32_t attempt = AttemptToJoin(*votes);
     if (attempt > prepare.of.attempt) {
       prepare.of.attempt = attempt;
+      ++round;
       continue;
     }
     auto told = std::find_if(votes->begin(), votes->end(),
@@ -66,7 +68,12 @@ Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, Dea
     std::vector<Blocker> blockers;
     for (ShardVote& vote : *votes)
       std::move(vote.vote.blockers.begin(), vote.vote.blockers.end(), std::back_inserter(blockers));
+    if (blockers.empty()) {  // a fence or a gate, which ends by itself
+      co_await SleepFor(*node_.ports().executor, kFencePause);
+      continue;
+    }
     co_await settler_.SettleAll(std::move(blockers), deadline.monotonic_us);
+    ++round;
   }
   result.state = TransactionState::kContended;
   co_return result;
@@ -119,7 +126,7 @@ Task<absl::StatusOr<TryOutAnswer>> DryRun::VoteHere(TryOutQuestion question, Dea
   if (!barrier.ok()) co_return barrier.status();
   if (!node_.Hosts(question.shard))
     co_return absl::UnavailableError("the shard moved to another node meanwhile");
-  co_return TryOutAnswer{node_.machine(question.shard).TryOut(question.command)};
+  co_return TryOutAnswer{node_.machine(question.shard).TryOut(question.command, LogTime{node_.wall_us()})};
 }
 
 }  // namespace paxledger

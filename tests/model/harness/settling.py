@@ -7,14 +7,16 @@ from reference.state import Transfer
 
 def _await(session: Session, transfer: Transfer, what: str, status: str, or_declined: bool = False) -> Json:
     def is_declined(document: Json) -> bool:
-        return or_declined and document["status"] == "planned" and document["last_refusal"] is not None
+        # No try follows that of the last hour, so the transfer lapses as soon as it is declined.
+        after = "lapsed" if background.is_in_last_hour(session.world, transfer) else "planned"
+        return document["status"] == after and document["last_refusal"] is not None
 
     def has_changed(document: Json) -> bool:
-        return document["status"] != transfer.status or is_declined(document)
+        return document["status"] != transfer.status or (or_declined and is_declined(document))
 
     path = f"/{transfer.ledger}/transfers/{transfer.id}"
     document = session.wait(lambda: session.get(what, path), has_changed)
-    if document["status"] != status and not is_declined(document):
+    if document["status"] != status and not (or_declined and is_declined(document)):
         session.report(f"{what}: expected {status}, got {document['status']}", f"GET {path}: {document}")
         raise Diverged
     return document
@@ -58,6 +60,8 @@ def _apply_tries(session: Session, payments: list[tuple[int, str, Transfer]], de
         for plan, code in list(declines.items()):
             if code in [rule.code for rule in background.broken_rules(world, plan, code)]:
                 background.decline_payment(world, plan, declines.pop(plan))
+                if background.is_in_last_hour(world, plan):
+                    background.lapse(world, plan)
         if not payments:
             break
         earliest = min(committed_at for committed_at, _, _ in payments)

@@ -1,10 +1,11 @@
 """What the cluster does by itself: it expires holds, and pays scheduled transfers or lets them lapse."""
-from protocol import Json
+from protocol import SECOND, Json
 from reference import booking
 from reference.business_days import Calendar, Date
 from reference.rules import Trial
 from reference.state import Decline, Notice, Transaction, Transfer, World
 
+HOUR = 3600 * SECOND
 SHORT_TIMEOUT_SECONDS = 5  # A hold with a longer timeout must outlast the history.
 
 
@@ -23,6 +24,13 @@ def phase(plan: Transfer, calendar: Calendar, now: int) -> str:
     if today < Date.fromisoformat(plan.fields["execute_on"]):
         return "early"
     return "due" if today <= Date.fromisoformat(plan.fields.get("retry_until", plan.fields["execute_on"])) else "over"
+
+
+def is_in_last_hour(world: World, plan: Transfer) -> bool:
+    calendar = world.calendar(plan.debit[0])
+    first, last = (Date.fromisoformat(plan.fields.get(name, plan.fields["execute_on"])) for name in ("execute_on", "retry_until"))
+    next_try = world.now + HOUR - (world.now - calendar.start_of(first)) % HOUR
+    return next_try >= calendar.end_of(last)
 
 
 def open_plans(world: World, wanted_phase: str) -> list[Transfer]:
