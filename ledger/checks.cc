@@ -185,6 +185,21 @@ bool IsLow(const Account& account) {
          !HoldsOf(account, {}, BalanceKind::kBalance, Comparison::kAtLeast, *threshold);
 }
 
+bool LowBalanceDependsOnOrder(const Account& account, const OwnLegs& own) {
+  const std::optional<Amount>& threshold = account.spec.extras->low_balance;
+  if (!threshold.has_value() || own.debits + own.credits == WideAmount{}) return false;
+  const auto postings = [](Amount in_doubt, const HoldsInDoubt& holds) {
+    return WideAmount(in_doubt - holds.held) + holds.posted;
+  };
+  const WideAmount debits = postings(account.debits_in_doubt, account.debit_holds_in_doubt);
+  const WideAmount credits = postings(account.credits_in_doubt, account.credit_holds_in_doubt);
+  if (debits + credits == WideAmount{}) return false;
+  const auto reaches = [&](const OwnLegs& legs) {
+    return HoldsOf(account, legs, BalanceKind::kBalance, Comparison::kAtLeast, *threshold);
+  };
+  return reaches({own.debits + debits, {}, {}, {}}) != reaches({{}, own.credits + credits, {}, {}});
+}
+
 Outcome JudgeSettings(const Account& account, const AccountSettings& settings) {
   const Totals& totals = account.totals;
   const bool empty = totals.debits_posted == totals.credits_posted && totals.debits_pending == 0 &&

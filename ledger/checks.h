@@ -46,6 +46,9 @@ bool HoldsOf(const Account& account, const OwnLegs& own, BalanceKind figure, Com
 
 /// Its balance is below the threshold that it has.
 bool IsLow(const Account& account);
+/// Whether the balance can be on either side of its threshold, depending on which of `own` and of the postings in doubt come first.
+/// False if no posting is in doubt or `own` has none, since there is then only one order.
+bool LowBalanceDependsOnOrder(const Account& account, const OwnLegs& own);
 
 /// Whether `account` may get `settings`: kCommitted, or the rule that would be broken. Exact, as above.
 Outcome JudgeSettings(const Account& account, const AccountSettings& settings);

@@ -36,7 +36,7 @@ paxledger_test(txn_shell_test unit SOURCES
   GROUP
     busy_reads_test.cc calendar_change_test.cc catch_up_test.cc commit_cost_test.cc cut_everywhere_test.cc digest_watch_test.cc
     dry_run_shell_test.cc event_span_test.cc follow_up_shell_test.cc identity_shell_test.cc index_rows_test.cc ledger_names_test.cc
-    membership_shell_test.cc neighbours_test.cc
+    low_balance_test.cc membership_shell_test.cc neighbours_test.cc
   GROUP
     read_cost_test.cc reads_shell_test.cc recorded_outcomes_test.cc recovery_token_test.cc replay_shell_test.cc search_paging_test.cc
     shard_ahead_test.cc strong_reads_test.cc tally_test.cc transfer_list_test.cc tree_reader_test.cc trial_balance_test.cc
@@ -66,4 +66,6 @@ paxledger_test_tool(report_sample report_sample.cc LIBS audit_documents)
 paxledger_add_test(ReportPage browser FULL NEEDS report_sample
   COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/report_page_test.py $<TARGET_FILE:report_sample>)
 paxledger_add_test(ToolsOutput unit COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/tools_output_test.py)
-paxledger_add_test(DrillFigures unit COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/drill_figures_test.py)
+set(drill_figures ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/drill_figures_test.py)
+paxledger_add_test(DrillFigures unit COMMAND ${drill_figures} Year Alerts)
+paxledger_add_test(AlertRules process FULL COMMAND ${drill_figures} Prometheus)

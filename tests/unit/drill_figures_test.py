@@ -59,6 +59,8 @@ class Alerts(unittest.TestCase):
         self.assertCountEqual(runbook.CAUSES, runbook.alert_names())
         self.assertCountEqual([name for name, commands in runbook.entries().items() if commands], runbook.alert_names())
 
+
+class Prometheus(unittest.TestCase):
     def test_promtool_takes_the_rules_and_the_queries_of_the_dashboard(self):
         rules = [{"record": f"panel{panel['id']}", "expr": query["expr"].replace("$__rate_interval", "1m")}
                  for panel in json.loads(watcher.DASHBOARD.read_text())["panels"] for query in panel["targets"]]

@@ -77,6 +77,7 @@ Verdict BodyJudge::Judge(const CommandView& command, LogTime at) {
   } else if (first.extras->plan.empty() || ClaimPlan(command, &verdict)) {
     JudgeTransfers(command, &verdict);
   }
+  if (verdict.kind == VoteKind::kPrepared && state_.strict()) JudgeLowBalances(command, &verdict);
   if (verdict.kind != VoteKind::kPrepared && first.extras->plan.empty()) verdict.claims.clear();
   return verdict;
 }

@@ -109,6 +109,8 @@ class BodyJudge {
   void Refuse(const CommandView& command, size_t i, Outcome refusal, Verdict* verdict) const;
   bool JudgeDate(const CommandView& command, size_t i, Verdict* verdict) const;
   bool JudgeSpendingOf(const CommandView& command, size_t i, Amount amount, Verdict* verdict) const;
+  /// Blocks a body that would be prepared, if its order with what is in doubt decides whether a balance falls below its threshold.
+  void JudgeLowBalances(const CommandView& command, Verdict* verdict);
   /// The transfer counts against limits that the account has.
   static bool Spends(const TransferView& transfer, const CachedAccount* account, Side side);
 

@@ -1,6 +1,8 @@
 // Closed periods and limits on spending, and the figures that a refusal keeps (corrections.md rules 1, 8, 10 and 11).
 #include <optional>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "base/planted.h"
 #include "ledger/checks.h"
@@ -66,6 +68,27 @@ bool BodyJudge::JudgeDate(const CommandView& command, size_t i, Verdict* verdict
     return false;
   }
   return true;
+}
+
+void BodyJudge::JudgeLowBalances(const CommandView& command, Verdict* verdict) {
+  std::vector<CachedAccount*> watched;
+  for (size_t i = 0; i < located_.size(); ++i) {
+    const TransferView& transfer = command.body.transfers[i];
+    if (transfer.kind == TransferKind::kHold || IsAboutPlan(transfer.kind)) continue;
+    const bool as_asked =
+        transfer.amount != 0 && transfer.amount_mode != AmountMode::kUpTo && !ResolvesHold(transfer.kind);
+    for (const Side side : {Side::kDebit, Side::kCredit}) {
+      CachedAccount* account = located_[i].On(side).account;
+      if (account == nullptr || !account->account.spec.extras->low_balance.has_value()) continue;
+      (side == Side::kDebit ? account->own.debits : account->own.credits)
+          .Add(as_asked ? transfer.amount : verdict->amount);
+      watched.push_back(account);
+    }
+  }
+  for (CachedAccount* account : watched) {
+    if (LowBalanceDependsOnOrder(account->account, std::exchange(account->own, OwnLegs{})))
+      verdict->BlockOn(account);
+  }
 }
 
 bool BodyJudge::Spends(const TransferView& transfer, const CachedAccount* account, Side side) {
