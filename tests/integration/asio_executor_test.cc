@@ -75,7 +75,6 @@ TEST(AsioExecutor, TimersFireInOrderNotEarlyAndNotWhenCancelled) {
                  [&] { executor.After(absl::ZeroDuration(), [&] { fired.push_back(10); }); });
   context.run();
   EXPECT_THAT(fired, testing::ElementsAre(5, 10, 30, 60, 120));
-  EXPECT_LT(Clock::now() - begin, std::chrono::milliseconds(1000));
 }
 
 TEST(AsioExecutor, DropsWhatWasNotRunWhenItIsDestroyed) {

@@ -79,13 +79,13 @@ class ClientFailover : public testing::Test {
 TEST_F(ClientFailover, PassesOverAFrozenDoorUnderTheSameIdAndComesBackToIt) {
   EXPECT_EQ(client_->Call(Pay(1)).endpoint, 0u);
   doors_[0].service.Hold();
-  auto began = std::chrono::steady_clock::now();
-  ClientAnswer answer = client_->Call(Pay(2));
+  ClientRequest request = Pay(2);
+  request.server_deadline = request.timeout;  // so a client that waited for the frozen node would fail
+  ClientAnswer answer = client_->Call(request);
   ASSERT_TRUE(answer.failure.ok()) << answer.failure;
   EXPECT_EQ(answer.http_status, 201);
   EXPECT_EQ(answer.endpoint, 1u);
   EXPECT_EQ(answer.attempts, 2u);
-  EXPECT_LT(Seconds(began), 2) << "long before the server's deadline of 5 s";
   std::vector<Transaction> moved = doors_[1].service.executed_transactions();
   ASSERT_EQ(moved.size(), 1u);
   EXPECT_EQ(moved[0].id, "pay-2");
@@ -96,7 +96,7 @@ TEST_F(ClientFailover, PassesOverAFrozenDoorUnderTheSameIdAndComesBackToIt) {
     EXPECT_EQ(answer.attempts, 1u) << "a door that stands still is not asked again and again";
   }
   doors_[0].service.Release();
-  began = std::chrono::steady_clock::now();
+  const auto began = std::chrono::steady_clock::now();
   bool back = false;
   for (int n = 20; !back && Seconds(began) < 10; ++n) {
     answer = client_->Call(Pay(n));

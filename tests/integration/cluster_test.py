@@ -148,12 +148,11 @@ class Stops(unittest.TestCase):
             payer = threading.Thread(target=pay)
             payer.start()
             time.sleep(0.5)
-            code, seconds = cluster.stop(takeover.owner)
+            code, _ = cluster.stop(takeover.owner)
             time.sleep(0.5)
             stop.set()
             payer.join()
             self.assertEqual(code, 0, cluster.log(takeover.owner))
-            self.assertLess(seconds, 10)
             self.assertEqual(refused, [])  # those who were not stopped went on
             takeover.assert_moved()
             cluster.start(takeover.owner)

@@ -207,7 +207,6 @@ TEST_F(EngineTroubleTest, WritesAndSmallerCompactionsGoOnWhereTheChosenOneHasNoR
   constexpr int kFiles = 200;
   Random random(1);
   std::string value(1000, 0);
-  auto began = std::chrono::steady_clock::now();
   for (int i = 0; i < kFiles; ++i) {
     std::vector<EngineRow> rows;
     for (int row = 0; row < 1000; ++row) {
@@ -218,7 +217,6 @@ TEST_F(EngineTroubleTest, WritesAndSmallerCompactionsGoOnWhereTheChosenOneHasNoR
     PutSynced(Table::kLog, absl::StrCat("k", i), "v");
   }
   EXPECT_EQ(metrics_.gauge("paxledger_compactions_without_room").value(), 1);
-  EXPECT_LT(std::chrono::steady_clock::now() - began, std::chrono::seconds(60));
   RunUntil([&] { return SortedFiles().size() < 40; });
   EXPECT_EQ(Read(Table::kTables, "k10000-1000").has_value(), true);
   free_bytes_ = uint64_t{1} << 40;

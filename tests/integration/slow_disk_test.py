@@ -11,6 +11,8 @@ from disk_shim import LOG_SYNCS, SYNC_DELAY_US, ShimmedDisk
 from payers import Payers, milliseconds, open_accounts, percentile, resident_mib, total
 
 SLOW_MS = 200
+STALL_MS = 1000
+PAYERS = 4
 LOAD_S = by_size(8, 120)
 
 
@@ -29,10 +31,9 @@ class SlowDisk(unittest.TestCase):
         payers.stop()
         self.assertEqual(payers.others, [])
         took = milliseconds(payers.posted)
-        found = percentile(took, 50), percentile(took, 99)
         print(f"{prefix}, through {' and '.join(names)}: {len(took)} transfers, "
-              f"p50 {found[0]:.1f} ms, p99 {found[1]:.1f} ms, longest {max(took):.1f} ms")
-        return found
+              f"p50 {percentile(took, 50):.1f} ms, p99 {percentile(took, 99):.1f} ms, longest {max(took):.1f} ms")
+        return len(took)
 
     def owned_by_slow(self):
         status, body = self.cluster.call("dc1", "GET", "/v1/audit/status")
@@ -43,17 +44,18 @@ class SlowDisk(unittest.TestCase):
         cluster, disk = self.cluster, self.disk
         others = ("dc1", "dc3")
         self.measure(others, 4, 2, "all-well")
-        disk.set(SYNC_DELAY_US, SLOW_MS * 1000)
-        syncs = disk.get(LOG_SYNCS)
+        disk.set(SYNC_DELAY_US, STALL_MS * 1000)
         for names, prefix in ((others, "one-slow"), (("dc2",), "one-slow-at-it")):
-            before = self.owned_by_slow()
-            p50, p99 = self.measure(names, 4, 3, prefix)
+            before, syncs_before = self.owned_by_slow(), disk.get(LOG_SYNCS)
+            transfers = self.measure(names, PAYERS, 3, prefix)
+            syncs = disk.get(LOG_SYNCS) - syncs_before
             print(f"of 12 shards the slow data centre owned {before} before and {self.owned_by_slow()} after")
             # It proposes for these, early, and the others' votes decide: else nobody would notice how slow it is.
             self.assertGreater(before, 0)
-            self.assertLess(p50, SLOW_MS / 2)
-            self.assertLess(p99, SLOW_MS)
-        self.assertGreater(disk.get(LOG_SYNCS), syncs, "it did sync meanwhile")
+            self.assertGreater(syncs, 0)
+            # If only the transfers on its own shards, a third, waited for it, each payer would make three for each of its syncs.
+            self.assertGreater(transfers, 6 * PAYERS * (syncs + 1))
+        disk.set(SYNC_DELAY_US, SLOW_MS * 1000)
         before = resident_mib(cluster.processes["dc2"])
         payers = Payers(cluster, cluster.names, 24, "load")
         most = 0

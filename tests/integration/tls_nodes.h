@@ -76,6 +76,17 @@ struct Listener : TransportListener {
   int set_backs = 0;
 };
 
+/// The machine's clocks, of which a test can stop the monotonic one.
+class PausableClock : public SystemClock {
+ public:
+  int64_t MonotonicMicros() override { return paused_at_us_.value_or(SystemClock::MonotonicMicros()); }
+  void Pause() { paused_at_us_ = SystemClock::MonotonicMicros(); }
+  void Resume() { paused_at_us_.reset(); }
+
+ private:
+  std::optional<int64_t> paused_at_us_;
+};
+
 class TlsTransportTest : public testing::Test {
  protected:
   TlsTransportTest()
@@ -196,7 +207,7 @@ class TlsTransportTest : public testing::Test {
   fs::path directory_;
   std::optional<TestCertificates> certificates_;
   asio::io_context context_{1};
-  SystemClock clock_;
+  PausableClock clock_;
   Metrics metrics_;
   std::map<ReplicaId, uint16_t> ports_;
   std::deque<HeldPort> held_;
