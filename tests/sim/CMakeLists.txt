@@ -48,6 +48,8 @@ target_compile_definitions(ledger-sim-bugs PRIVATE PAXLEDGER_PLANTED_BUGS)
 paxledger_use_jemalloc(ledger-sim-bugs)
 paxledger_add_test(PlantedBugs simulator CORES 2 TIMEOUT 1800 NEEDS ledger-sim-bugs ledgerd
   COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/planted_bugs_test.py --build ${PROJECT_BINARY_DIR})
+paxledger_add_test(PlantedBugsSwitchedOff simulator FULL CORES 2 TIMEOUT 1800 NEEDS ledger-sim-bugs ledgerd
+  COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/planted_bugs_test.py --build ${PROJECT_BINARY_DIR} --controls)
 
 # paxledger_simulation(NAME argument...): a run of ledger-sim, as a test.
 function(paxledger_simulation name)

@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 """Plants every bug of planted_bugs.txt, one at a time, and asserts that the simulator notices, within the stated bound.
 
-usage: planted_bugs_test.py --build DIR [--jobs N] [--measure] [NAME ...]
+usage: planted_bugs_test.py --build DIR [--jobs N] [--measure] [--controls] [NAME ...]
 DIR must have the target ledger-sim-bugs built. Asserts besides that the table and the `Bug` points of
-the sources name the same bugs, that the same drivers find nothing where no bug is switched on, and that no production binary
-in DIR holds the name of a bug. --measure: says where each bug is caught, up to ten times its bound.
+the sources name the same bugs, and that no production binary in DIR holds the name of a bug.
+--controls: asserts instead that the same drivers find nothing where no bug is switched on.
+--measure: says where each bug is caught, up to ten times its bound.
 """
 import argparse
 import concurrent.futures
@@ -147,6 +148,7 @@ def main():
     parser.add_argument("--build", required=True)
     parser.add_argument("--jobs", type=int, default=2)
     parser.add_argument("--measure", action="store_true")
+    parser.add_argument("--controls", action="store_true")
     parser.add_argument("names", nargs="*")
     options = parser.parse_args()
     rows = read_table()
@@ -160,14 +162,16 @@ def main():
     rows = [row for row in rows if not options.names or row.name in options.names]
     began = time.monotonic()
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
-        # Longest first, so that the end is not one slow bug alone.
-        work = [pool.submit(control, program, driver, rows) for driver in sorted({row.driver for row in rows})]
-        work += [pool.submit(verdict, program, row, options.measure) for row in rows]
+        if options.controls:
+            work = [pool.submit(control, program, driver, rows) for driver in sorted({row.driver for row in rows})]
+        else:
+            work = [pool.submit(verdict, program, row, options.measure) for row in rows]
         for future in work:
             passed, line = future.result()
             print(line if passed else f"FAILED {line}", flush=True)
             good &= passed
-    print(f"{len(rows)} bugs in {time.monotonic() - began:.0f} s: {'all caught' if good else 'FAILED'}")
+    what, success = ("drivers without a bug", "all clean") if options.controls else ("bugs", "all caught")
+    print(f"{len(work)} {what} in {time.monotonic() - began:.0f} s: {success if good else 'FAILED'}")
     sys.exit(0 if good else 1)
 
 
