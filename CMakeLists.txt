@@ -15,7 +15,7 @@ find_package(OpenSSL 3.0 REQUIRED)
 find_package(Protobuf 3.21 REQUIRED)
 find_package(RocksDB REQUIRED CONFIG)
 find_package(Threads REQUIRED)
-find_package(Boost 1.81 REQUIRED COMPONENTS url json)
+find_package(Boost 1.81 REQUIRED CONFIG COMPONENTS url json)
 find_package(CURL REQUIRED)
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 

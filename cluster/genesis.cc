@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <set>
 
-#include "absl/strings/escaping.h"
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
+#include "base/hex.h"
 #include "base/host_port.h"
 #include "base/level.h"
 #include "base/limits.h"
@@ -175,7 +175,7 @@ absl::Status ReadRestored(const cluster::GenesisDocument& document, Genesis& gen
       return absl::InvalidArgumentError("restored.cuts: must have an index for each shard");
   }
   for (const cluster::RestoredShard& shard : from.shards()) {
-    const std::string chain = absl::HexStringToBytes(shard.journal_hash());
+    const std::string chain = FromHex(shard.journal_hash());
     if (shard.journal_hash().size() != (shard.index() == 0 ? 0 : 64))
       return absl::InvalidArgumentError(
           "restored.shards: a journal_hash has 64 hexadecimal digits, and none at index 0");

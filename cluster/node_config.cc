@@ -2,11 +2,12 @@
 
 #include <filesystem>
 
-#include "absl/strings/escaping.h"
+#include "absl/strings/ascii.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
 #include "absl/time/time.h"
 #include "base/bytes.h"
+#include "base/hex.h"
 #include "base/host_port.h"
 #include "cluster/json_document.h"
 #include "cluster/node_config.pb.h"
@@ -71,7 +72,7 @@ ApiKeyConfig ReadApiKey(const cluster::ApiKey& document, std::string_view at, Fi
   for (char c : document.sha256()) {
     if (!absl::ascii_isxdigit(static_cast<unsigned char>(c))) raw = "?";
   }
-  if (raw.empty() && document.sha256().size() == 64) raw = absl::HexStringToBytes(document.sha256());
+  if (raw.empty() && document.sha256().size() == 64) raw = FromHex(document.sha256());
   if (raw.size() != 32) findings.Wrong(absl::StrCat(ToAbsl(at), ".sha256"), "must be 64 hexadecimal digits");
   key.sha256 = Digest::FromRaw(raw);
   if (document.scopes().empty()) findings.Wrong(absl::StrCat(ToAbsl(at), ".scopes"), "must be there");

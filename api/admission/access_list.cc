@@ -5,11 +5,11 @@
 #include <set>
 #include <utility>
 
-#include "absl/strings/escaping.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
 #include "api/wire/json.h"
 #include "base/bytes.h"
+#include "base/hex.h"
 #include "base/json_fields.h"
 #include "cluster/limits.h"
 
@@ -126,7 +126,7 @@ bool KeyProof::IsWellFormed() const {
 }
 
 Digest KeyProof::digest() const {
-  return kind == ProofKind::kCertificateName ? Sha256(value) : Digest::FromRaw(absl::HexStringToBytes(value));
+  return kind == ProofKind::kCertificateName ? Sha256(value) : Digest::FromRaw(FromHex(value));
 }
 
 std::string TokenRefusal::name() const { return RefusalName(issuer, claim, value); }

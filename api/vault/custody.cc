@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <set>
 
-#include "absl/strings/escaping.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/strip.h"
 #include "api/vault/gather.h"
 #include "base/bytes.h"
+#include "base/hex.h"
 #include "cluster/settings.h"
 #include "txn/shard/placement.h"
 
@@ -40,7 +40,7 @@ OpenAccountRequest NewRow(LedgerKey key, std::string metadata) {
 std::string KeyIdIn(const Account& row) {
   const std::string_view metadata = row.spec.metadata;
   if (!metadata.starts_with(kKeyIdHead)) return "";
-  return absl::HexStringToBytes(ToAbsl(metadata.substr(kKeyIdHead.size(), 16)));
+  return FromHex(metadata.substr(kKeyIdHead.size(), 16));
 }
 
 void Learn(const KeyEntries& entries, std::span<Subject> subjects) {
@@ -340,7 +340,7 @@ Task<absl::Status> Custody::FollowJournal(std::optional<SubjectId>* after) {
   if (!page.ok()) co_return page.status();
   Ids entered;
   for (const AccountRow& row : page->accounts)
-    entered.push_back(ArrayOf<SubjectId>(absl::HexStringToBytes(absl::StripPrefix(row.key.id, kToDestroy))));
+    entered.push_back(ArrayOf<SubjectId>(FromHex(std::string(absl::StripPrefix(row.key.id, kToDestroy)))));
   const auto look = [&](auto done) {
     vault_.WithStore([from, done = std::move(done)](KeyStore& store) mutable {
       done(store.Tombstones(from, kReadAtOnce));

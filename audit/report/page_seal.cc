@@ -3,6 +3,7 @@
 #include "absl/strings/escaping.h"
 #include "base/check.h"
 #include "base/digest.h"
+#include "base/hex.h"
 
 namespace paxledger::audit {
 namespace {
@@ -34,8 +35,7 @@ std::optional<PageSeal> ReadSeal(std::string_view page) {
   if (digits.empty() || digits.size() % 2 != 0) return std::nullopt;
   std::string rest(page);
   rest.erase(static_cast<size_t>(digits.data() - page.data()), digits.size());
-  return PageSeal{std::string(DigitsBehind(kReportIdMark, page)), SignedPageText(rest),
-                  absl::HexStringToBytes(std::string(digits))};
+  return PageSeal{std::string(DigitsBehind(kReportIdMark, page)), SignedPageText(rest), FromHex(digits)};
 }
 
 }  // namespace paxledger::audit

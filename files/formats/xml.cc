@@ -50,7 +50,11 @@ class XmlWalk {
 
  private:
   static XmlWalk& Of(void* self) { return *static_cast<XmlWalk*>(self); }
+#if XML_MAJOR_VERSION * 100 + XML_MINOR_VERSION >= 209
+  uint64_t line() const { return lines_above_ + XML_GetCurrentLineNumber64(parser_.get()); }
+#else
   uint64_t line() const { return lines_above_ + XML_GetCurrentLineNumber(parser_.get()); }
+#endif
   void Stop(const absl::Status& why) {
     status_.Update(why);
     XML_StopParser(parser_.get(), XML_FALSE);

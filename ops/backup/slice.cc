@@ -6,12 +6,12 @@
 #include <map>
 #include <utility>
 
-#include "absl/strings/escaping.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/strip.h"
 #include "base/bytes.h"
 #include "base/check.h"
+#include "base/hex.h"
 #include "cluster/books_cuts.h"
 #include "cluster/json_document.h"
 #include "ops/backup/archive.pb.h"
@@ -26,7 +26,7 @@ constexpr size_t kPlainMax = size_t{512} << 20;  // far above what a writer gath
 constexpr int kCompression = 3;
 
 Digest ReadHash(const std::string& hex) {
-  return hex.size() == 64 ? Digest::FromRaw(absl::HexStringToBytes(hex)) : Digest{};
+  return hex.size() == 64 ? Digest::FromRaw(FromHex(hex)) : Digest{};
 }
 std::string HashText(const Digest& digest) { return digest.none() ? std::string() : digest.hex(); }
 

@@ -13,6 +13,7 @@ import re
 import sys
 
 LITERALS_AND_COMMENTS = re.compile(r'''R"(\w*)\(.*?\)\1"|"(?:\\.|[^"\\\n])*"|(?<!\w)'(?:\\.|[^'\\])'|//[^\n]*|/\*.*?\*/''', re.S)
+INCLUDE = re.compile(r'^#if.*\n#include .*\n#endif|^#include [<"]\S+[>"]', re.M)
 ANONYMOUS_NAMESPACE = re.compile(r"^namespace \{$(.*?)^\}  // namespace$", re.M | re.S)
 TYPE = re.compile(r"(?:struct|class|enum class|enum|union) (\w+)(?![\w:])|using (\w+) =")
 FUNCTION_OR_VARIABLE = re.compile(r"[^(=;{\[]*?[ *&](\w+) ?[(=;{\[]")
@@ -66,8 +67,8 @@ def names_of_header(text: str) -> frozenset[str]:
 def unity_file(root: str, sources: dict[str, str]) -> str:
     code = {path: code_of(text) for path, text in sources.items()}
     words = {path: set(re.findall(r"\w+", text)) for path, text in code.items()}
-    # Headers come first, so that no macro changes them.
-    lines = list(dict.fromkeys(line for text in sources.values() for line in re.findall(r'^#include [<"]\S+[>"]', text, re.M)))
+    # Headers come first, so that no macro changes them. One that is included on a condition keeps it.
+    lines = list(dict.fromkeys(line for text in sources.values() for line in INCLUDE.findall(text)))
     for number, (path, text) in enumerate(sources.items()):
         elsewhere = set().union(*(found for other, found in words.items() if other != path))
         local = declared_names(ANONYMOUS_NAMESPACE.findall(text)) - names_in_headers(root, text)

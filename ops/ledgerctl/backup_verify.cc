@@ -7,7 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "absl/strings/escaping.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_format.h"
 #include "absl/time/clock.h"
@@ -17,6 +16,7 @@
 #include "audit/report/text.h"
 #include "base/bytes.h"
 #include "base/durable_file.h"
+#include "base/hex.h"
 #include "base/json_fields.h"
 #include "base/merkle.h"
 #include "ops/ledgerctl/backup_books.h"
@@ -100,7 +100,7 @@ class Comparer : public backup::JournalSink {
       if (shard.value >= shards_) continue;
       const LogIndex index{static_cast<uint64_t>(JsonInteger(head, "log_index"))};
       const merkle::Tree tree{static_cast<uint64_t>(JsonInteger(head, "tree_size")),
-                              Digest::FromRaw(absl::HexStringToBytes(JsonText(head, "root")))};
+                              Digest::FromRaw(FromHex(JsonText(head, "root")))};
       heads_[shard][index] = tree;
       CompareHeads(shard);
     }

@@ -3,9 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "absl/strings/escaping.h"
+#include "absl/strings/ascii.h"
 #include "absl/strings/str_cat.h"
 #include "api/wire/fields.h"
+#include "base/hex.h"
 #include "ops/ledgerctl/json_read.h"
 
 namespace paxledger {
@@ -18,7 +19,7 @@ std::string HexBytes(const std::string& text) {
   for (char c : text) {
     if (!absl::ascii_isxdigit(static_cast<unsigned char>(c))) return "";
   }
-  return text.size() % 2 == 0 ? absl::HexStringToBytes(text) : "";
+  return text.size() % 2 == 0 ? FromHex(text) : "";
 }
 
 Digest ReadDigest(const json::object& object, std::string_view name) {

@@ -11,11 +11,12 @@ import datetime
 import hashlib
 import json
 import os
+import platform
 import re
 import subprocess
 
 # Whose code is compiled in, without a library of their own.
-HEADERS = ["libboost1.81-dev", "libabsl-dev"]
+HEADERS = ["/usr/include/boost/version.hpp", "/usr/include/absl/base/config.h"]
 CONSOLE_LOCK = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "console", "package-lock.json")
 
 
@@ -23,34 +24,31 @@ def run(*command: str) -> str:
     return subprocess.run(command, capture_output=True, text=True, check=True).stdout
 
 
-def packages_of(program: str) -> set[str]:
-    libraries = re.findall(r"=> (/\S+)", run("ldd", program))
-    found = set()
-    for library in libraries:
-        # Debian names files by where they were before /lib became /usr/lib.
-        for path in (os.path.realpath(library), os.path.realpath(library).removeprefix("/usr")):
-            done = subprocess.run(["dpkg-query", "--search", path], capture_output=True, text=True, check=False)
-            if done.returncode == 0:
-                found.add(done.stdout.split(":")[0])
-                break
-    return found
+def packages_of(programs: list[str]) -> set[str]:
+    libraries = {os.path.realpath(path) for program in programs for path in re.findall(r"=> (/\S+)", run("ldd", program))}
+    # Debian 12 names some files by where they were before /lib became /usr/lib. So some of these paths are in no package.
+    paths = sorted({*HEADERS, *libraries, *(library.removeprefix("/usr") for library in libraries)})
+    done = subprocess.run(["dpkg-query", "--search", *paths], capture_output=True, text=True, check=False)
+    return set(re.findall(r"^([^\s:]+)(?::\w+)?: /", done.stdout, re.M))
 
 
 def describe(package: str) -> dict[str, object]:
     said = run("dpkg-query", "--show", "--showformat", "${Version}\t${source:Package}\t${Homepage}\n", package)
     version, source, homepage = said.splitlines()[0].split("\t")
+    system = platform.freedesktop_os_release()
+    distribution = f"{system['ID']}-{system.get('VERSION_ID', 'unstable')}"
     return {
         "SPDXID": "SPDXRef-" + re.sub(r"[^A-Za-z0-9.-]", "-", package),
         "name": package,
         "versionInfo": version,
-        "supplier": "Organization: Debian",
+        "supplier": f"Organization: {system['ID'].title()}",
         "downloadLocation": homepage or "NOASSERTION",
         "filesAnalyzed": False,
         "licenseConcluded": "NOASSERTION",
         "licenseDeclared": "NOASSERTION",
         "copyrightText": "NOASSERTION",
         "externalRefs": [{"referenceCategory": "PACKAGE-MANAGER", "referenceType": "purl",
-                          "referenceLocator": f"pkg:deb/debian/{source}@{version.replace('+', '%2B')}?distro=debian-12"}],
+                          "referenceLocator": f"pkg:deb/{system['ID']}/{source}@{version.replace('+', '%2B')}?distro={distribution}"}],
     }
 
 
@@ -77,7 +75,7 @@ def main() -> None:
     parser.add_argument("--version", required=True)
     parser.add_argument("programs", nargs="+")
     options = parser.parse_args()
-    parts = [describe(package) for package in sorted(set(HEADERS).union(*map(packages_of, options.programs)))] + console_parts()
+    parts = [describe(package) for package in sorted(packages_of(options.programs))] + console_parts()
     digest = hashlib.sha256(json.dumps(parts).encode()).hexdigest()
     own = {"SPDXID": "SPDXRef-paxledger", "name": "paxledger", "versionInfo": options.version, "supplier": "NOASSERTION",
            "downloadLocation": "NOASSERTION", "filesAnalyzed": False, "licenseConcluded": "Apache-2.0", "licenseDeclared": "Apache-2.0",

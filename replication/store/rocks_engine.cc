@@ -41,6 +41,11 @@
 #include "rocksdb/sst_file_writer.h"
 #include "rocksdb/write_batch.h"
 
+// RocksDB 8 moved the definition of Cache.
+#if __has_include("rocksdb/advanced_cache.h")
+#include "rocksdb/advanced_cache.h"
+#endif
+
 namespace paxledger {
 namespace {
 

@@ -6,6 +6,7 @@
 #include "absl/strings/str_cat.h"
 #include "audit/proof/signing.h"
 #include "base/bytes.h"
+#include "base/hex.h"
 
 namespace paxledger::audit {
 namespace {
@@ -13,7 +14,7 @@ namespace {
 /// An Ed25519 private key (RFC 8410) in a file.
 std::string KeyFile(const std::string& name, const std::string& seed_hex) {
   const std::string path = absl::StrCat(testing::TempDir(), "/", name);
-  const std::string der = absl::HexStringToBytes(absl::StrCat("302e020100300506032b657004220420", seed_hex));
+  const std::string der = FromHex(absl::StrCat("302e020100300506032b657004220420", seed_hex));
   std::ofstream(path) << "-----BEGIN PRIVATE KEY-----\n"
                       << absl::Base64Escape(der) << "\n-----END PRIVATE KEY-----\n";
   return path;

@@ -6,9 +6,9 @@
 
 #include <string>
 
-#include "absl/strings/escaping.h"
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
+#include "base/hex.h"
 
 namespace paxledger::merkle {
 namespace {
@@ -51,7 +51,7 @@ TEST(Merkle, HashesAreThoseOfCertificateTransparency) {
   Leaves leaves;
   for (const char* hex :
        {"", "00", "10", "2021", "3031", "40414243", "5051525354555657", "606162636465666768696a6b6c6d6e6f"})
-    leaves.push_back(absl::HexStringToBytes(hex));
+    leaves.push_back(FromHex(hex));
   const std::vector<std::string> roots = {"e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855",
                                           "6e340b9cffb37a989ca544e6bb780a2c78901d3fb33738768511a30617afa01d",
                                           "fac54203e7cc696cf0dfcb42c92a1d9dbaf70ad9e621f4bd8d98662f00e3c125",

@@ -21,6 +21,9 @@ int Half(long value) { return static_cast<int>(value / 2); }
 int First() { return Run() + 0 * Width(0); }
 """
 SECOND = """#include "client.h"
+#if __has_include("absent.h")
+#include "absent.h"
+#endif
 namespace {
 constexpr int kTwo = 20;
 using Row = long;
