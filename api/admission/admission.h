@@ -14,7 +14,7 @@
 #include "api/wire/problem.h"
 #include "base/clock.h"
 #include "base/strong_id.h"
-#include "txn/context/requests.h"
+#include "txn/context/read_requests.h"
 
 namespace paxledger {
 

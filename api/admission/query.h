@@ -8,7 +8,8 @@
 
 #include "api/admission/admission.h"
 #include "api/wire/problem.h"
-#include "txn/context/requests.h"
+#include "txn/context/event_requests.h"
+#include "txn/context/read_requests.h"
 
 namespace paxledger {
 

@@ -16,7 +16,10 @@
 #include "cluster/directory_command.h"
 #include "ledger/account.h"
 #include "ledger/transfer.h"
-#include "txn/context/requests.h"
+#include "txn/context/event_requests.h"
+#include "txn/context/node_report.h"
+#include "txn/context/read_requests.h"
+#include "txn/context/write_requests.h"
 
 namespace paxledger {
 

@@ -7,6 +7,7 @@
 #include "api/admission/auth.h"
 #include "base/json_fields.h"
 #include "txn/context/ledger_requests.h"
+#include "txn/shard/notice.h"
 
 /// What came with level 5, on the wire. A member is added only where there is something to say, so programs that use none of it get the
 /// answers that they got.

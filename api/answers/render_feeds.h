@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "api/answers/render.h"
-#include "txn/context/requests.h"
+#include "txn/context/event_requests.h"
 
 /// One event, the same in pages, streams and webhooks.
 namespace paxledger {

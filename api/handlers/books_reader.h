@@ -7,7 +7,7 @@
 #include "audit/export/records.h"
 #include "base/strong_id.h"
 #include "base/task.h"
-#include "txn/context/requests.h"
+#include "txn/context/read_requests.h"
 
 namespace paxledger {
 

@@ -10,7 +10,7 @@
 #include "base/clock.h"
 #include "base/task.h"
 #include "ledger/transfer.h"
-#include "txn/context/requests.h"
+#include "txn/context/write_requests.h"
 
 namespace paxledger {
 

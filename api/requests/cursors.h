@@ -6,7 +6,8 @@
 #include <vector>
 
 #include "base/strong_id.h"
-#include "txn/context/requests.h"
+#include "replication/store/fifo_queue.h"
+#include "txn/context/read_requests.h"
 
 namespace paxledger {
 

@@ -10,7 +10,7 @@
 #include "api/wire/problem.h"
 #include "ledger/account.h"
 #include "ledger/transfer.h"
-#include "txn/context/requests.h"
+#include "txn/context/write_requests.h"
 
 namespace paxledger {
 

@@ -6,7 +6,7 @@
 #include "absl/strings/str_join.h"
 #include "api/wire/fields.h"
 #include "base/digest.h"
-#include "txn/context/requests.h"
+#include "txn/context/write_requests.h"
 
 namespace paxledger {
 namespace {

@@ -8,7 +8,7 @@
 #include "api/identity/door_key.h"
 #include "api/outbound/outbound.h"
 #include "api/webhooks/records.h"
-#include "txn/context/requests.h"
+#include "txn/context/event_requests.h"
 
 /// What goes to a receiver, by Standard Webhooks 1.0, and what its answer means.
 namespace paxledger {

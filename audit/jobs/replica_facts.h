@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "audit/report/report.h"
-#include "txn/context/requests.h"
+#include "txn/context/node_report.h"
 
 namespace paxledger::audit {
 

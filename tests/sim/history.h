@@ -10,7 +10,8 @@
 #include "tests/sim/journal_fold.h"
 #include "tests/sim/serializability.h"
 #include "tests/sim/sim_cluster.h"
-#include "txn/context/requests.h"
+#include "txn/context/read_requests.h"
+#include "txn/context/write_requests.h"
 
 namespace paxledger::sim {
 

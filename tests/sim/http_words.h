@@ -5,7 +5,8 @@
 
 #include "absl/status/statusor.h"
 #include "api/wire/message.h"
-#include "txn/context/requests.h"
+#include "txn/context/read_requests.h"
+#include "txn/context/write_requests.h"
 
 namespace paxledger::sim {
 

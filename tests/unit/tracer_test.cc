@@ -10,7 +10,7 @@
 #include "api/traces/request_lines.h"
 #include "base/json_document.h"
 #include "base/log.h"
-#include "txn/context/requests.h"
+#include "txn/context/write_requests.h"
 
 namespace paxledger {
 namespace {

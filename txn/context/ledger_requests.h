@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "ledger/rules.h"
-#include "txn/context/requests.h"
+#include "txn/context/read_requests.h"
 #include "txn/shard/closed_period.h"
 
 /// What a node is asked about the rules of a ledger, its business days and periods, and by search (docs/corrections.md).

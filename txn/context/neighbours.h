@@ -14,7 +14,7 @@
 #include "cluster/registrar.h"
 #include "replication/core/message.h"
 #include "txn/context/node_context.h"
-#include "txn/context/requests.h"
+#include "txn/context/node_report.h"
 
 namespace paxledger {
 

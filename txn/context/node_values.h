@@ -3,7 +3,9 @@
 #include <string>
 
 #include "base/bytes.h"
-#include "txn/context/requests.h"
+#include "txn/context/audit_requests.h"
+#include "txn/context/read_requests.h"
+#include "txn/shard/command.h"
 
 /// Values in the canonical encoding that stand in messages between nodes.
 /// Format:  docs/formats.md#node-messages

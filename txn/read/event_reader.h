@@ -7,9 +7,9 @@
 #include "absl/status/statusor.h"
 #include "base/strong_id.h"
 #include "base/task.h"
+#include "txn/context/event_requests.h"
 #include "txn/context/node_context.h"
 #include "txn/context/node_messages.h"
-#include "txn/context/requests.h"
 #include "txn/write/body_reader.h"
 #include "txn/write/settler.h"
 

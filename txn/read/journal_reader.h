@@ -6,9 +6,9 @@
 #include "base/clock.h"
 #include "base/task.h"
 #include "cluster/registrar.h"
+#include "txn/context/audit_requests.h"
 #include "txn/context/node_context.h"
 #include "txn/context/node_messages.h"
-#include "txn/context/requests.h"
 #include "txn/shard/audit_pages.h"
 
 namespace paxledger {

@@ -5,7 +5,7 @@
 #include "base/task.h"
 #include "txn/context/node_context.h"
 #include "txn/context/node_messages.h"
-#include "txn/context/requests.h"
+#include "txn/context/read_requests.h"
 #include "txn/read/reader.h"
 
 namespace paxledger {

@@ -3,8 +3,8 @@
 #include "absl/status/statusor.h"
 #include "base/clock.h"
 #include "base/task.h"
+#include "txn/context/audit_requests.h"
 #include "txn/context/node_context.h"
-#include "txn/context/requests.h"
 #include "txn/read/reader.h"
 
 namespace paxledger {

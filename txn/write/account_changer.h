@@ -7,7 +7,7 @@
 #include "base/metrics.h"
 #include "base/task.h"
 #include "txn/context/node_context.h"
-#include "txn/context/requests.h"
+#include "txn/context/write_requests.h"
 #include "txn/write/settler.h"
 
 namespace paxledger {

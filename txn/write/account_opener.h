@@ -9,7 +9,7 @@
 #include "base/metrics.h"
 #include "base/task.h"
 #include "txn/context/node_context.h"
-#include "txn/context/requests.h"
+#include "txn/context/write_requests.h"
 
 namespace paxledger {
 

@@ -15,7 +15,7 @@
 #include "base/task.h"
 #include "txn/context/batch_pace.h"
 #include "txn/context/node_context.h"
-#include "txn/context/requests.h"
+#include "txn/context/write_requests.h"
 #include "txn/write/convoys.h"
 #include "txn/write/order.h"
 #include "txn/write/settler.h"

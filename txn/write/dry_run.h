@@ -9,7 +9,7 @@
 #include "base/task.h"
 #include "txn/context/node_context.h"
 #include "txn/context/node_messages.h"
-#include "txn/context/requests.h"
+#include "txn/context/write_requests.h"
 #include "txn/write/settler.h"
 
 namespace paxledger {

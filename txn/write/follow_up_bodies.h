@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "txn/context/requests.h"
+#include "txn/context/write_requests.h"
 #include "txn/shard/command.h"
 
 namespace paxledger {

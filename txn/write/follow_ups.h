@@ -11,7 +11,7 @@
 #include "base/metrics.h"
 #include "base/task.h"
 #include "txn/context/node_context.h"
-#include "txn/context/requests.h"
+#include "txn/context/write_requests.h"
 #include "txn/write/coordinator.h"
 #include "txn/write/dry_run.h"
 #include "txn/write/follow_up_bodies.h"

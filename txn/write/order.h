@@ -9,7 +9,8 @@
 #include "absl/functional/any_invocable.h"
 #include "base/digest.h"
 #include "ledger/transfer.h"
-#include "txn/context/requests.h"
+#include "txn/context/write_requests.h"
+#include "txn/shard/command.h"
 
 namespace paxledger {
 

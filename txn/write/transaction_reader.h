@@ -8,7 +8,7 @@
 #include "base/clock.h"
 #include "base/task.h"
 #include "txn/context/node_context.h"
-#include "txn/context/requests.h"
+#include "txn/context/write_requests.h"
 #include "txn/write/recovery_token.h"
 #include "txn/write/settler.h"
 

@@ -1,0 +1,43 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "base/merkle.h"
+#include "base/strong_id.h"
+#include "ledger/account.h"
+#include "txn/shard/shard_values.h"
+
+/// Reads of a shard's journal and Merkle tree.
+namespace paxledger {
+
+/// What an auditor reads of a shard, as it is in this data centre: entries of its journal with what they did, or its accounts.
+struct AuditPageRequest {
+  enum class Part : uint8_t { kJournal = 0, kAccounts = 1 };
+  Part part = Part::kJournal;
+  ShardId shard;
+  LogIndex from;      // kJournal: the first entry that is wanted
+  std::string after;  // kAccounts: those whose ledger keys are above this
+  size_t limit = 1;   // entries or accounts
+};
+
+/// What is asked of the Merkle tree of a shard's transfers (TransferTree): its head, and at most one proof.
+struct TreeRequest {
+  ShardId shard;
+  // That the tree of `from` transfers is the beginning of that of `to`; `from` 0: not asked, `to` 0: that of the answer.
+  uint64_t from = 0;
+  uint64_t to = 0;
+  // That a committed transfer that was posted is in the tree; its debit account lives on the shard. No account: not asked.
+  LedgerKey debit_account;
+  LineKey transfer;
+};
+
+struct TreeRead {
+  merkle::Tree tree;  // as of...
+  LogIndex index;
+  LogTime at;
+  uint64_t leaf = 0;  // of the transfer
+  merkle::Path path;  // of the proof
+};
+
+}  // namespace paxledger

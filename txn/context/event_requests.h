@@ -1,0 +1,74 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/clock.h"
+#include "base/strong_id.h"
+#include "ledger/account.h"
+#include "ledger/transfer.h"
+#include "replication/store/fifo_queue.h"
+#include "txn/shard/notice.h"
+
+/// Reads of the event feed.
+namespace paxledger {
+
+/// Which events are wanted.
+struct EventFilter {
+  uint32_t types = 0;         // a bit for each EventType; 0: the committed transactions, without plans
+  std::string account;        // empty: any
+  bool cross_ledger = false;  // also transactions of other ledgers on this one's accounts; from level 7 on
+
+  bool Has(EventType type) const { return (types >> static_cast<int>(type) & 1) != 0; }
+};
+
+/// Events by their time, over all shards (docs/webhooks.md): all that will ever have one above `after`, up to a time that the answer names.
+struct EventSpan {
+  LogTime after;
+  LogTime until{INT64_MAX};  // the answer ends here at the latest...
+  LogTime at_least{};        // ...and tries to come this far, which is past, though there is no event
+};
+
+/// Which committed transactions are wanted, out of every shard's outbox.
+struct EventsRequest {
+  enum class Start : uint8_t { kOldest, kNewest, kPositions };
+  std::string ledger;
+  Start start = Start::kOldest;
+  std::vector<QueuePosition> from;  // kPositions: one per shard
+  size_t limit = 1;
+  Deadline wait;  // until when to wait for a first one
+  EventFilter filter{};
+  /// From level 6 on. Then `limit` is about, no event is waited for, and `from` is empty or the `next` of an answer that ended at `after` or before.
+  std::optional<EventSpan> span{};
+  /// Nothing is read: the outboxes of this node keep what is later, and need not keep more for webhooks.
+  std::optional<LogTime> owed_after{};
+};
+
+struct CommittedEvent {
+  ShardId shard;  // the transaction's home
+  QueuePosition at;
+  LogTime committed_at;
+  Transaction transaction;
+  Amount moved = 0;  // see TransactionResult
+  std::vector<ShardId> participants;
+  Boxed<Notice> notice{};  // where it is no committed transaction; of a refused one there is the body
+  LogTime ordered_at{};    // in a span: see OutboxEvent
+};
+
+struct EventsPage {
+  std::vector<CommittedEvent>
+      events;  // of each shard in its order; over shards about in the order of their commits
+  std::vector<QueuePosition> from;  // one per shard: where it began...
+  std::vector<QueuePosition> next;  // ...and where to go on
+  bool has_more = false;
+  uint32_t era = 0;  // of the books, as the door knows it (api/requests/cursors.h)
+  // Of a span, whose events are by time, then by shard and position:
+  LogTime until{};            // it has all up to here
+  LogTime gone_until{};       // not 0: events up to here may have been trimmed, and nothing was read
+  uint64_t passed = 0;        // events of whatever ledger that `next` has left behind
+  uint32_t kept_percent = 0;  // of `owed_after`: how much the fullest outbox keeps of what it may
+};
+
+}  // namespace paxledger

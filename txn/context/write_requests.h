@@ -1,0 +1,123 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "absl/status/status.h"
+#include "base/strong_id.h"
+#include "ledger/account.h"
+#include "ledger/outcome.h"
+#include "ledger/refusal.h"
+#include "ledger/transfer.h"
+#include "txn/context/try_times.h"
+#include "txn/shard/shard_values.h"
+
+/// Requests that change accounts or book transactions, and their results.
+namespace paxledger {
+
+struct OpenAccountRequest {
+  LedgerKey key;
+  AccountSpec spec;
+};
+
+/// New settings for an account, made of those that it had at `version`: whoever changed it meanwhile wins.
+struct ChangeAccountRequest {
+  LedgerKey key;
+  uint64_t version = 0;
+  AccountSettings settings;
+  std::optional<SpendingOrigin> base{};  // the node adds it
+};
+
+struct ChangeAccountResult {
+  /// kDone, kNotFound, kOtherVersion (nothing happened: read it again), or kRefused.
+  ChangeStatus status = ChangeStatus::kNotFound;
+  Outcome refusal = Outcome::kCommitted;
+  Account account;                       // as it is here now; not where it was not found
+  std::optional<LedgerKey> open_plan{};  // kRefused: it cannot be closed because of this scheduled transfer
+};
+
+struct OpenAccountResult {
+  /// kUnavailable, kResourceExhausted: nothing happened. kDeadlineExceeded: unknown; ask again with the same fields.
+  absl::Status failure;
+  OpenStatus status = OpenStatus::kOpened;
+  Account account;  // as it is here now
+};
+
+enum class TransactionState : uint8_t {
+  kCommitted,
+  kRefused,      // final
+  kConflict,     // the id holds another body; final
+  kInDoubt,      // outcome unknown: 202, `recovery_token` leads to it
+  kContended,    // nothing happened; may be tried again (transactions.md rule 7)
+  kUnavailable,  // nothing happened: no majority is heard, or disks are full
+  kOverloaded,   // nothing happened: queues are full
+  kCancelled,    // of a read: nothing happened under the id, and nothing will (rule 22)
+};
+
+struct TransactionResult {
+  TransactionState state = TransactionState::kInDoubt;
+  Outcome refusal = Outcome::kCommitted;
+  uint32_t transfer = 0;  // where refused: the transfer that broke the rule
+  LogTime committed_at;   // where committed
+  Amount moved =
+      0;  // where committed, and the body does not say it (`up_to`, the rest of a hold): what was moved
+  std::vector<ShardId> shards;  // participants
+  bool replayed = false;        // the id had this outcome before the call
+  std::string recovery_token;   // where in doubt: opaque (rule 18), URL-safe
+  std::string reason;  // where nothing happened and there is more to say than the state does; for people
+  /// Where decided, and some transfer named no asset: the assets of the accounts, one for each transfer; empty strings where
+  /// an account does not exist.
+  std::vector<std::string> assets;
+  Boxed<RefusalFigures> figures{};  // where refused, and they were kept
+  Boxed<TryTimes> times{};
+  bool unrecorded = false;  // of a refusal: it is not stored under the id, as that of a dry run is not
+};
+
+struct TransferRead {
+  Transaction transaction;
+  TransactionResult result;
+  /// Of a committed transaction: what became of each of its transfers, as many as it has; nullopt: nothing, or not a hold.
+  std::vector<std::optional<FollowUp>> follow_ups;
+};
+
+/// Posts or voids a hold, voids a plan, or reverses a posted transfer (transactions.md rules 12 and 13).
+struct FollowUpRequest {
+  std::string ledger;
+  std::string of;                           // a transfer's id: "{transaction}", or "{transaction}~{n}"
+  TransferKind kind = TransferKind::kPost;  // kPost, kVoid, kReverse
+  std::string
+      id;  // of the new transaction; empty: one is made of `stem`, and doing the same again is a replay
+  std::string stem;         // unique, where `id` is empty
+  Amount amount = 0;        // kPost, where 0 is all that is held; kReverse: a part
+  bool keeps_rest = false;  // kPost, with an amount
+  std::string code;
+  std::string reference;
+  std::string metadata;
+  bool rest = false;  // kReverse: what the parts before have left
+  /// kReverse: `of` is a transaction, and all its transfers are refunded as one. Those that `amounts` names by so much; by 0: not at all.
+  bool of_transaction = false;
+  std::map<std::string, Amount> amounts{};
+  int64_t effective_at_us = 0;  // kPost, kReverse
+  std::optional<Date> effective_on{};
+  std::optional<Date> concerns{};
+  /// Whether two texts of metadata mean the same; null: only equal bytes do.
+  bool (*same_metadata)(std::string_view, std::string_view) = nullptr;
+
+  /// It needs an id of its own: done again it would be another one.
+  bool refunds_in_part() const {
+    return kind == TransferKind::kReverse && (amount != 0 || rest || of_transaction);
+  }
+};
+
+/// The follow-up and its outcome. Where it is refused the transaction is as it was asked for.
+struct FollowUpResult {
+  Transaction transaction;
+  TransactionResult result;
+  std::optional<FollowUp>
+      original{};  // of one part: how what it follows up stands now, where that could be read
+};
+
+}  // namespace paxledger
