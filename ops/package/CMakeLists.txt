@@ -48,14 +48,16 @@ install(CODE "
   endif()" COMPONENT server)
 
 # Units name the programs where they will be: known only when they are installed, and of a package not by the folder in which it is put together.
+# Each is filled in at its destination, because installations that run at the same time share the build tree.
 foreach(unit paxledger paxledger-backup)
+  install(FILES ${unit}.service.in DESTINATION lib/systemd/system RENAME ${unit}.service COMPONENT server)
   install(CODE "
     set(programs \"\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_BINDIR}\")
     if(programs MATCHES /_CPack_Packages/)
       set(programs /usr/bin)
     endif()
-    configure_file(${PROJECT_SOURCE_DIR}/ops/package/${unit}.service.in ${PROJECT_BINARY_DIR}/${unit}.service @ONLY)" COMPONENT server)
-  install(FILES ${PROJECT_BINARY_DIR}/${unit}.service DESTINATION lib/systemd/system COMPONENT server)
+    configure_file(\"${CMAKE_CURRENT_SOURCE_DIR}/${unit}.service.in\"
+      \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/lib/systemd/system/${unit}.service\" NO_SOURCE_PERMISSIONS @ONLY)" COMPONENT server)
 endforeach()
 install(FILES paxledger.sysusers DESTINATION lib/sysusers.d RENAME paxledger.conf COMPONENT server)
 

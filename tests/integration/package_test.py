@@ -64,6 +64,17 @@ class PackageTest(unittest.TestCase):
         done = subprocess.run(["systemd-analyze", "verify", "--man=no", *units], capture_output=True, text=True, check=False)
         self.assertEqual((done.returncode, done.stderr), (0, ""))
 
+    def test_installations_at_the_same_time_keep_their_own_prefixes(self):
+        with tempfile.TemporaryDirectory() as folder:
+            prefixes = [os.path.join(folder, f"prefix-{number}") for number in range(8)]
+            running = [subprocess.Popen(["cmake", "--install", BUILD, "--prefix", prefix, "--component", "server"], stdout=subprocess.DEVNULL)
+                       for prefix in prefixes]
+            self.assertEqual([process.wait() for process in running], [0] * len(prefixes))
+            for prefix in prefixes:
+                for name in ("paxledger.service", "paxledger-backup.service"):
+                    with open(os.path.join(prefix, "lib", "systemd", "system", name), encoding="utf-8") as file:
+                        self.assertIn(f"ExecStart={prefix}/bin/", file.read())
+
     def test_texts_have_every_command(self):
         with open(self.installed("share", "man", "man1", "ledgerctl.1"), encoding="utf-8") as file:
             page = file.read()
