@@ -37,6 +37,12 @@ def _header_value(text, schema):
     return text
 
 
+def _claims_too_much(problem):
+    """A temporary error and a conflict of ids are about one attempt. An earlier request with the same id may be booked."""
+    about_one_attempt = problem.get("retryable") or problem.get("code") == "idempotency_conflict"
+    return about_one_attempt and re.search("nothing was (booked|changed)", problem.get("detail", ""), re.IGNORECASE)
+
+
 class Contract:
     def __init__(self, document):
         self.document = copy.deepcopy(document)
@@ -130,7 +136,10 @@ class Contract:
         if "json" not in kind:
             return []
         validator = self._validator(content[kind].get("schema", {}), (id(response), kind))
-        found = validator.iter_errors(_with_short_lists(json.loads(body)))
+        document = json.loads(body)
+        if kind == "application/problem+json" and _claims_too_much(document):
+            return [f"{where} cannot know what an earlier attempt did, but says: {document['detail']}"]
+        found = validator.iter_errors(_with_short_lists(document))
         return [f"{where}: {'/'.join(map(str, error.absolute_path))}: {error.message[:500]}" for error in found]
 
 

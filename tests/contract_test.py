@@ -63,6 +63,14 @@ class ContractTest(unittest.TestCase):
         self.assertIn("no status", self.differences(ACCOUNT, path="/v1/nowhere")[0])
         self.assertIn("has no body", contract().differences("GET", PATH, 200, None, b"")[0])
 
+    def test_a_temporary_error_says_nothing_about_earlier_attempts(self):
+        def differences(detail):
+            problem = {"type": "about:blank", "title": "Not available", "status": 503, "code": "unavailable", "retryable": True,
+                       "instance": PATH, "detail": detail, "errors": []}
+            return self.differences(problem, status=503, kind="application/problem+json")
+        self.assertEqual(differences("no majority; this attempt had no effect"), [])
+        self.assertIn("earlier attempt", differences("no majority; nothing was booked")[0])
+
 
 class DocumentTest(unittest.TestCase):
     def setUp(self):

@@ -61,7 +61,7 @@ std::optional<HttpResponse> RefuseForeignAccounts(const Transaction& transaction
       if (!ledger->empty() && !call.permit.Covers(*ledger))
         return ProblemAt(
             ApiCode::kLedgerNotFound, call.path,
-            "a transfer has an account in a ledger that the API key is not for; nothing was booked");
+            "a transfer has an account in a ledger that the API key is not for; this attempt had no effect");
     }
   }
   return std::nullopt;

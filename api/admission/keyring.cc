@@ -118,8 +118,9 @@ std::optional<Principal> ReadPayload(std::string_view payload) {
 }
 
 Identity Unconfirmed(std::shared_ptr<const Principal> principal) {
-  return {Access::kUnconfirmed, std::move(principal),
-          "this door has not heard lately which keys are revoked; nothing was changed: ask another one"};
+  return {
+      Access::kUnconfirmed, std::move(principal),
+      "this door has not heard lately which keys are revoked; this attempt had no effect: ask another one"};
 }
 
 }  // namespace

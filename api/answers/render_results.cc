@@ -48,8 +48,9 @@ std::string DetailOf(const ProblemKind& kind, const TransactionResult& result) {
   std::string why = result.reason.empty() ? std::string(kind.title) : result.reason;
   if (result.figures->bound == Bound::kPeriod)
     absl::StrAppend(&why, ": the first open day is ", DateText(Next(result.figures->closed_through)));
-  return absl::StrCat(why, kind.retryable ? "; this request booked nothing: send it again with the same id"
-                                          : "; nothing was booked");
+  if (kind.retryable) return why + "; this attempt had no effect: send it again with the same id";
+  // Only a recorded decline rules out that an earlier request with this id was booked.
+  return why + (IsRecordedDecline(result) ? "; nothing was booked" : "; this attempt had no effect");
 }
 
 /// How opening an account ended: the name of its status in a batch, and the code where it has one.

@@ -216,8 +216,9 @@ Task<HttpResponse> ChangeAccess(ApiContext& context, Call call,
         .With("request_id", call.request_id);
     co_return std::move(decision.answer);
   } while (!call.deadline.Passed(context.clock.MonotonicMicros()));
-  co_return ProblemAt(ApiCode::kContended, call.path,
-                      "others changed keys at the same time; nothing was changed: send the same again");
+  co_return ProblemAt(
+      ApiCode::kContended, call.path,
+      "others changed keys at the same time; this attempt had no effect: send the same again");
 }
 
 std::string RowOfUses(std::string_view key) { return HashedRowId(kRowsOfUses, key); }

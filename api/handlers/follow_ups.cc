@@ -72,7 +72,7 @@ std::optional<HttpResponse> ReadFollowUpBody(ApiContext& context, Call& call, Fo
 HttpResponse FollowUpProblem(const absl::Status& status, const Call& call) {
   if (absl::IsUnavailable(status))
     return ProblemAt(ApiCode::kUnavailable, call.path,
-                     absl::StrCat(status.message(), "; this request booked nothing: send the same again"));
+                     absl::StrCat(status.message(), "; this attempt had no effect: send the same again"));
   if (absl::IsInvalidArgument(status))
     return RenderFieldErrors(
         {FieldError{ApiCode::kInvalidField, FieldPlace::kBody, "/transfers", std::string(status.message())}},
@@ -89,8 +89,9 @@ Task<std::optional<HttpResponse>> RefuseForeignOriginal(ApiContext& context, con
   if (read->result.state == TransactionState::kCancelled)
     co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
   if (read->transaction.transfers.empty())
-    co_return ProblemAt(ApiCode::kUnavailable, call.path,
-                        "what this follows up is not decided yet; nothing was booked: send the same again");
+    co_return ProblemAt(
+        ApiCode::kUnavailable, call.path,
+        "what this follows up is not decided yet; this attempt had no effect: send the same again");
   co_return RefuseForeignAccounts(read->transaction, call);
 }
 

@@ -117,19 +117,19 @@ HttpResponse ReadProblem(const absl::Status& status, ApiCode not_found, std::str
                                path);
     case absl::StatusCode::kResourceExhausted:
       return ProblemAt(ApiCode::kOverloaded, path,
-                       "too many requests at once; nothing was changed: send the same again");
+                       "too many requests at once; this attempt had no effect: send the same again");
     case absl::StatusCode::kFailedPrecondition:
       return ProblemAt(ApiCode::kIndexBuilding, path,
                        absl::StrCat(status.message(), ", and goes on: ask again"));
     case absl::StatusCode::kDeadlineExceeded:
       return ProblemAt(ApiCode::kUnavailable, path,
-                       "no answer in time; nothing was changed: send the same again");
+                       "no answer in time; this attempt had no effect: send the same again");
     case absl::StatusCode::kUnavailable:
       return ProblemAt(ApiCode::kUnavailable, path,
-                       absl::StrCat(status.message(), "; nothing was changed: send the same again"));
+                       absl::StrCat(status.message(), "; this attempt had no effect: send the same again"));
     default:
       return ProblemAt(ApiCode::kUnavailable, path,
-                       "it cannot be read now; nothing was changed: send the same again");
+                       "it cannot be read now; this attempt had no effect: send the same again");
   }
 }
 
@@ -227,19 +227,19 @@ Task<HttpResponse> Handle(ApiContext& context, Call call) {
   const std::shared_ptr<const FleetView> fleet = FleetOf(context);
   if (!call.books_id.empty() && call.books_id != fleet->books)
     co_return ProblemAt(ApiCode::kUnavailable, call.path,
-                        "this cluster keeps other books than the one that answered before; nothing was "
-                        "booked: check where the address leads");
+                        "this cluster keeps other books than the one that answered before; this attempt had "
+                        "no effect: check where the address leads");
   LimitTime(*fleet, "", call);
   context.intake.set_wait_us(1000 * fleet->settings.Of(Setting::kIntakeWaitMs));
   const bool is_full = call.spec->Is(kBatch) ? context.intake.full_for_batches() : context.intake.full();
   if (is_full && call.spec->Is(kPosts))
-    co_return ProblemAt(
-        ApiCode::kOverloaded, call.path,
-        "the server has more requests than it can answer in time; nothing was booked: send the same again");
+    co_return ProblemAt(ApiCode::kOverloaded, call.path,
+                        "the server has more requests than it can answer in time; this attempt had no "
+                        "effect: send the same again");
   if (context.origin.drill && ChangesBooks(call))
-    co_return ProblemAt(
-        ApiCode::kForbidden, call.path,
-        "these books were restored as a drill, to be read; nothing was booked: send it to the real cluster");
+    co_return ProblemAt(ApiCode::kForbidden, call.path,
+                        "these books were restored as a drill, to be read; this attempt had no effect: send "
+                        "it to the real cluster");
   if (const uint32_t level = LevelOf(*call.spec); level > 1) {
     if (std::optional<HttpResponse> refused = RefuseBelowLevel(level, context, call))
       co_return *std::move(refused);

@@ -185,8 +185,9 @@ Task<absl::StatusOr<bool>> WasCreatedWith(ApiContext& context, std::string ledge
 Task<std::optional<HttpResponse>> RefuseOther(ApiContext& context, const Call& call,
                                               const ParsedLedger& parsed, const Account& entry) {
   const auto conflict = [&call](std::string_view why) {
-    return ProblemAt(ApiCode::kIdempotencyConflict, call.path,
-                     absl::StrCat("a ledger with this id exists", ToAbsl(why), "; nothing was changed"));
+    return ProblemAt(
+        ApiCode::kIdempotencyConflict, call.path,
+        absl::StrCat("a ledger with this id exists", ToAbsl(why), "; this attempt had no effect"));
   };
   if (parsed.sandbox != (GenerationOf(entry) != 0))
     co_return conflict(", and only one of the two is a sandbox");
@@ -483,7 +484,7 @@ Task<HttpResponse> PatchLedger(ApiContext& context, Call call) {
   if (wish.zone.has_value() != wish.ends_minute.has_value()) request.made_of = rules->version;
   if (wish.names_days() && !request.calendar.has_value())
     co_return ProblemAt(ApiCode::kUnavailable, call.path,
-                        "this node's tzdata lacks the ledger's zone; nothing was changed");
+                        "this node's tzdata lacks the ledger's zone; this attempt had no effect");
   Task<HttpResponse> shown = call.dry_run ? ShowTried(context, call, Changed(*rules, request), 0)
                                           : ShowLedger(context, call, std::move(request), std::nullopt);
   HttpResponse response = co_await std::move(shown);

@@ -127,7 +127,8 @@ HttpResponse WrongOutcome(const Call& call, std::string_view reason) {
 
 /// The answer where the wish is all that there is to do, or cannot be met.
 std::optional<HttpResponse> AnswerAtOnce(const Call& call, const SandboxOutcome& wish) {
-  constexpr std::string_view kAsked = "as Sandbox-Outcome asked; nothing was booked: send the same again";
+  constexpr std::string_view kAsked =
+      "as Sandbox-Outcome asked; this attempt had no effect: send the same again";
   if (wish.kind == Kind::kUnavailable)
     return ProblemAt(ApiCode::kUnavailable, call.path, std::string(kAsked));
   if (wish.kind == Kind::kOverloaded) return ProblemAt(ApiCode::kOverloaded, call.path, std::string(kAsked));

@@ -149,7 +149,7 @@ Task<HttpResponse> LetWait(ApiContext& context, Call call, ApprovalJudgement wai
       co_return ProblemAt(
           ApiCode::kLimitReached, call.path,
           absl::StrCat(kPendingOfPersonMax,
-                       " requests of this person wait for approval already; nothing was changed"));
+                       " requests of this person wait for approval already; this attempt had no effect"));
     const absl::StatusOr<bool> begun = co_await BeginApproval(context, next, request, *latest, call.deadline);
     if (!begun.ok()) co_return UnknownOutcome(call.path);
     may_be_stored = may_be_stored || *begun;

@@ -287,8 +287,9 @@ Task<HttpConnection::Got> HttpConnection::ReadHead() {
     if (phase_ == Phase::kIdle && shared_.closing) co_return Got::kNothing;
     const bool filled = co_await Fill();
     if (!filled && timed_out_ && phase_ == Phase::kHead) {
-      co_return Refuse(ApiCode::kRequestTimeout,
-                       "the header did not arrive in time; nothing was booked: send the request again");
+      co_return Refuse(
+          ApiCode::kRequestTimeout,
+          "the header did not arrive in time; this attempt had no effect: send the request again");
     }
     if (!filled) co_return Got::kNothing;
   }
@@ -316,8 +317,9 @@ Task<HttpConnection::Got> HttpConnection::ReadBody() {
       if (parser_->is_refused()) co_return RefuseParse();
       const bool has_room = HoldBody();
       if (!has_room)
-        co_return Refuse(ApiCode::kOverloaded,
-                         "too many large requests at once; nothing was booked: send it again in a moment");
+        co_return Refuse(
+            ApiCode::kOverloaded,
+            "too many large requests at once; this attempt had no effect: send it again in a moment");
       if (parser_->is_done()) co_return Got::kAll;
     }
     // What has come at a fair pace earns more time, so that only slow clients are cut off; silence earns none.
@@ -327,7 +329,7 @@ Task<HttpConnection::Got> HttpConnection::ReadBody() {
     const bool filled = co_await Fill();
     if (!filled && timed_out_)
       co_return Refuse(ApiCode::kRequestTimeout,
-                       "the body did not arrive in time; nothing was booked: send the request again");
+                       "the body did not arrive in time; this attempt had no effect: send the request again");
     if (!filled) co_return Got::kNothing;
   }
 }
@@ -348,7 +350,7 @@ std::optional<HttpResponse> HttpConnection::AdmitBody(uint64_t announced) {
                             std::max(shared_.body_bytes_in_flight_max, BodyBytesMax(parser_->request()));
   if (has_room) return std::nullopt;
   return ProblemAt(ApiCode::kOverloaded, Path(),
-                   "too many large requests at once; nothing was booked: send it again in a moment");
+                   "too many large requests at once; this attempt had no effect: send it again in a moment");
 }
 
 Task<HttpResponse> HttpConnection::AnswerOf(Call call) {
@@ -458,7 +460,7 @@ Task<HttpResponse> HttpConnection::Gather(HttpResponse response) {
     }
     if (!response.stream->whole())
       co_return ProblemAt(ApiCode::kUnavailable, Path(),
-                          "the answer could not be read to its end; nothing was changed: ask again");
+                          "the answer could not be read to its end; this attempt had no effect: ask again");
     response.stream.reset();
     break;
   }

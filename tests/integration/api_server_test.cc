@@ -177,7 +177,8 @@ TEST(ReadProblem, SaysWhyNothingCouldBeRead) {
   const HttpResponse busy =
       ReadProblem(absl::UnavailableError("the account was too busy"), ApiCode::kAccountNotFound, "/a");
   EXPECT_EQ(busy.status, 503);
-  EXPECT_THAT(busy.body, HasSubstr("the account was too busy; nothing was changed: send the same again"));
+  EXPECT_THAT(busy.body,
+              HasSubstr("the account was too busy; this attempt had no effect: send the same again"));
 }
 
 TEST_F(ApiServerTest, ProvesNothingThatItsTreeContradicts) {

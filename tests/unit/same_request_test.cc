@@ -318,7 +318,7 @@ TEST_F(SameRequestTest, IsNotGuessedWhereWhatWasRecordedCannotBeRead) {
   books_.readable = false;
   const HttpResponse answer = Post(kTransfers, body(R"({"y":2,"x":1})"));
   EXPECT_EQ(answer.status, 503);
-  EXPECT_THAT(answer.body, AllOf(HasSubstr(R"("retryable":true)"), HasSubstr("this request booked nothing")));
+  EXPECT_THAT(answer.body, AllOf(HasSubstr(R"("retryable":true)"), HasSubstr("this attempt had no effect")));
 }
 
 TEST_F(SameRequestTest, TellsAWriterWhoMayNotReadOnlyThatItDiffers) {
