@@ -1119,7 +1119,7 @@ paths:
         is held is posted; with an `amount` that much, and the rest is given up, unless `final` is false: then it stays held, and the
         request needs an `id` (or `Idempotency-Key`), so that it is not done twice.
 
-        Posting a hold again that was posted so is a 200. One that was resolved otherwise is a 409 `already_resolved`; what expired is a
+        The same capture again is a 200. Without an `id`, naming the whole held amount is the same as naming none. A hold that was resolved otherwise is a 409 `already_resolved`; what expired is a
         422 `pending_expired`, what never was a hold `not_pending`, more than is held `amount_exceeds_pending`.
       tags: [transfers]
       parameters:

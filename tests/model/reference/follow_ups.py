@@ -19,11 +19,24 @@ def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) ->
         if target is None:
             return problem(404, "transfer_not_found")
         earlier = _took_effect(target, kind)
-        if write.id is None and earlier and earlier.transaction.content == content:
+        if write.id is None and earlier and content in _spellings(earlier):
             return write.respond(earlier.transaction, replayed=True)
         return Transaction(ledger.id, write.id, content, [_new_follow_up(world, kind, target, fields)])
 
+    stored = ledger.transactions.get(write.id or "")
+    if stored and stored.transfers and not stored.decline and "amount" in fields and content in _spellings(stored.transfers[0]):
+        return write.respond(stored, replayed=True)
     return write.run(content, build)
+
+
+def _spellings(booked: Transfer) -> list[object]:
+    """The requests that mean the same. A capture of all that is held may name that amount or leave it out."""
+    hold = booked.follows
+    if booked.kind != "post" or hold is None or hold.resolved_by is not booked or hold.captured != hold.amount:
+        return [booked.transaction.content]
+    kind, target_id, fields = booked.transaction.content
+    others = {name: value for name, value in fields.items() if name != "amount"}
+    return [(kind, target_id, others), (kind, target_id, others | {"amount": booked.amount})]
 
 
 def _took_effect(target: Transfer, kind: str) -> Transfer | None:
