@@ -11,6 +11,7 @@
 #include "base/random.h"
 #include "tests/unit/memory_engine.h"
 #include "tests/unit/txn_shell_cluster.h"
+#include "txn/shard/closed_period.h"
 #include "txn/shard/outbox.h"
 #include "txn/shard/placement.h"
 
@@ -23,7 +24,7 @@ constexpr uint32_t kAllTypes = (2U << static_cast<int>(kLastEventType)) - 1;
 struct Follower {
   /// True: there is more.
   bool Read(ShellCluster& cluster, uint32_t via, size_t limit = 100) {
-    const EventsRequest request{"main", {}, next, limit, {}, {kAllTypes, ""}, EventSpan{after}};
+    const EventsRequest request{ledger, {}, next, limit, {}, {kAllTypes, ""}, EventSpan{after}};
     const absl::StatusOr<EventsPage> page = cluster.ReadEvents(via, request);
     if (!page.ok()) return true;
     EXPECT_EQ(page->gone_until, LogTime{});
@@ -31,7 +32,8 @@ struct Follower {
     for (const CommittedEvent& event : page->events) {
       EXPECT_GT(event.ordered_at, after);
       EXPECT_LE(event.ordered_at, page->until);
-      told.push_back(event.transaction.id);
+      told.push_back(event.notice->type == EventType::kHoldExpiring ? "expiring " + event.notice->id
+                                                                    : event.transaction.id);
       times.push_back(event.ordered_at);
     }
     after = page->until;
@@ -46,6 +48,7 @@ struct Follower {
     return false;
   }
 
+  std::string ledger = "main";
   LogTime after;
   std::vector<QueuePosition> next;
   std::vector<std::string> told;
@@ -127,6 +130,62 @@ TEST_P(EventSpans, TellEachEventOnceAndByTimeWhileGatewaysDie) {
     ASSERT_TRUE(later.ReadAll(cluster, 2, 8));
     EXPECT_EQ(later.told, follower.told);
   }
+}
+
+/// A ledger on one shard, whose transfers debit accounts of the spread ledger `main`.
+class CrossLedgerNotices : public testing::TestWithParam<uint32_t> {
+ protected:
+  CrossLedgerNotices() {
+    follower_.ledger = TogetherName("shop", ShellCluster::kShards);
+    for (uint32_t shard = 0; shard < ShellCluster::kShards; ++shard)
+      cluster_.Fund(AccountOn(ShardId{shard}), 100);
+    cluster_.Open(AccountOn(home_, 1));
+  }
+  /// Its notice is due after two seconds.
+  void Hold(const std::string& id, ShardId debited) {
+    Transaction hold = Payment(id, AccountOn(debited), AccountOn(home_, 1), 1);
+    hold.ledger = follower_.ledger;
+    Transfer& transfer = hold.transfers.front();
+    transfer.kind = TransferKind::kHold;
+    transfer.debit_ledger = transfer.credit_ledger = "main";
+    transfer.timeout_us = 3'600'000'000;
+    transfer.extras.Edit().notice_us = transfer.timeout_us - 2'000'000;
+    EXPECT_EQ(cluster_.Execute(1, {hold}).front().state, TransactionState::kCommitted);
+  }
+  void Follow() {
+    for (uint32_t round = 0; round < 20; ++round) {
+      cluster_.RunFor(absl::Milliseconds(250));
+      ASSERT_TRUE(follower_.ReadAll(cluster_, 1 + round % cluster_.nodes()));
+    }
+  }
+
+  ShellCluster cluster_ = ShellCluster::Newest(GetParam());
+  const ShardId home_ =
+      ShardsOfLedger(TogetherName("shop", ShellCluster::kShards), ShellCluster::kShards).front();
+  Follower follower_;
+};
+INSTANTIATE_TEST_SUITE_P(NodesPerDataCentre, CrossLedgerNotices, testing::Values(1u, 2u));
+
+TEST_P(CrossLedgerNotices, ComeFromTheShardOfTheDebitAccount) {
+  std::vector<std::string> expected;
+  for (uint32_t shard = 0; shard < ShellCluster::kShards; ++shard) {
+    const std::string id = absl::StrCat("hold-", shard);
+    Hold(id, ShardId{shard});
+    Follow();
+    expected.insert(expected.end(), {id, "expiring " + id});
+  }
+  EXPECT_EQ(follower_.told, expected);
+}
+
+TEST_P(CrossLedgerNotices, CostNoWriteOnAShardWithoutAHoldOfTheLedger) {
+  ShardId other{0};
+  while (other == home_ || other == ShardOfAccount(kBookOfPeriods, "", ShellCluster::kShards)) ++other.value;
+  cluster_.RunFor(absl::Seconds(10));
+  const LogIndex before = cluster_.MachineOf(other).applied();
+  Hold("hold", home_);
+  Follow();
+  EXPECT_EQ(follower_.told, (std::vector<std::string>{"hold", "expiring hold"}));
+  EXPECT_EQ(cluster_.MachineOf(other).applied(), before);
 }
 
 TEST(EventSpan, OfALedgerWhereNothingHappensWritesNothing) {

@@ -311,7 +311,7 @@ absl::StatusOr<StatementPage> ShellCluster::ReadStatement(uint32_t via, Statemen
 absl::StatusOr<EventsPage> ShellCluster::ReadEvents(uint32_t via, EventsRequest request,
                                                     absl::Duration wait) {
   std::optional<absl::StatusOr<EventsPage>> result;
-  request.ledger = "main";
+  if (request.ledger.empty()) request.ledger = "main";
   request.wait = In(via, wait);
   node(via).ReadEvents(std::move(request), [&](absl::StatusOr<EventsPage> r) { result = std::move(r); });
   Check(RunUntil([&] { return result.has_value(); }), "every wait for events ends");

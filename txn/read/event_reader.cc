@@ -35,12 +35,29 @@ absl::Status MovedAway() { return absl::UnavailableError("the shard moved to ano
 
 Deadline Soon(NodeContext& node) { return Deadline{node.now_us() + limits::kRequestTimeoutDefaultUs}; }
 
-std::vector<ShardId> ShardsThatTell(const EventsRequest& request, uint32_t shards) {
-  std::vector<ShardId> telling = ShardsOfLedger(request.ledger, shards);
+std::vector<ShardId> ShardsThatTell(std::string_view ledger, const EventFilter& filter, uint32_t shards) {
+  std::vector<ShardId> telling = ShardsOfLedger(ledger, shards);
   const ShardId of_periods = ShardOfAccount(kBookOfPeriods, "", shards);
-  if (request.filter.Has(EventType::kPeriodClosed) && std::ranges::find(telling, of_periods) == telling.end())
+  if (filter.Has(EventType::kPeriodClosed) && std::ranges::find(telling, of_periods) == telling.end())
     telling.push_back(of_periods);
   return telling;
+}
+
+/// The notices of a hold or a scheduled transfer come from the shard of its debit account. That account may be in another ledger, and
+/// so on any shard.
+std::vector<ShardId> ShardsWithNoticesOnly(const EventsRequest& request, uint32_t shards) {
+  std::vector<ShardId> others;
+  if (!request.filter.Has(EventType::kHoldExpiring) && !request.filter.Has(EventType::kPlanLapsed))
+    return others;
+  const std::vector<ShardId> telling = ShardsThatTell(request.ledger, request.filter, shards);
+  for (uint32_t shard = 0; shard < shards && telling.size() < shards; ++shard) {
+    if (std::ranges::find(telling, ShardId{shard}) == telling.end()) others.push_back(ShardId{shard});
+  }
+  return others;
+}
+
+bool HasNoticesOnly(const OutboxQuestion& question, uint32_t shards) {
+  return std::ranges::count(ShardsThatTell(question.ledger, question.filter, shards), question.shard) == 0;
 }
 
 bool HoldsLedger(ShardId shard, const EventsRequest& request, uint32_t shards) {
@@ -140,7 +157,9 @@ Task<absl::StatusOr<OutboxPage>> EventReader::ReadHere(OutboxQuestion question, 
   if (!node_.Hosts(question.shard)) co_return MovedAway();
   if (question.step == OutboxQuestion::Step::kLook) co_return LookHere(question);
   if (question.step == OutboxQuestion::Step::kTake) {
-    absl::StatusOr<OutboxPage> taken = co_await TakeHere(std::move(question), deadline);
+    const auto take =
+        HasNoticesOnly(question, node_.shards()) ? &EventReader::TakeNoticesHere : &EventReader::TakeHere;
+    absl::StatusOr<OutboxPage> taken = co_await (this->*take)(std::move(question), deadline);
     co_return taken;
   }
   absl::StatusOr<OutboxPage> page = co_await FeedHere(std::move(question));
@@ -300,14 +319,17 @@ EventsPage EventReader::Owe(LogTime after) {
 }
 
 Task<absl::StatusOr<EventsPage>> EventReader::ReadSpan(EventsRequest request, EventSpan span) {
-  const std::vector<ShardId> shards = ShardsThatTell(request, node_.shards());
+  const std::vector<ShardId> telling = ShardsThatTell(request.ledger, request.filter, node_.shards());
+  const std::vector<ShardId> others = ShardsWithNoticesOnly(request, node_.shards());
+  std::vector<ShardId> shards = telling;
+  shards.insert(shards.end(), others.begin(), others.end());
   EventsPage page;
   page.next = std::move(request.from);
   page.next.resize(node_.shards());
   page.until = span.after;
   // Few shards may have all of the events.
   const size_t part =
-      std::clamp<size_t>(request.limit / std::min<size_t>(shards.size(), 4), 1, limits::kPageItemsMax);
+      std::clamp<size_t>(request.limit / std::min<size_t>(telling.size(), 4), 1, limits::kPageItemsMax);
   OutboxQuestion question{{},
                           request.ledger,
                           EventsRequest::Start::kPositions,
@@ -339,19 +361,12 @@ Task<absl::StatusOr<EventsPage>> EventReader::ReadSpan(EventsRequest request, Ev
   if (page.gone_until != LogTime{} || question.until <= span.after) co_return page;
   question.step = OutboxQuestion::Step::kTake;
   question.limit = static_cast<uint32_t>(kReadAtOnce);
-  const absl::StatusOr<bool> skips_periods = co_await MaySkipPeriods(&request, question.until);
-  if (!skips_periods.ok()) co_return skips_periods.status();
-  JoinAll takes(node_.tasks(), *node_.ports().executor);
-  for (size_t i = 0; i < shards.size(); ++i) {
-    if (node_.IsAhead(question.until)) {
-      const bool skips = *skips_periods && !HoldsLedger(shards[i], request, node_.shards());
-      question.if_ahead = skips ? OutboxQuestion::IfAhead::kSkip : OutboxQuestion::IfAhead::kRaise;
-    }
-    question.shard = shards[i];
-    question.from = page.next[shards[i].value];
-    takes.Spawn(TakeAll(question, &parts[i]));
-  }
-  failure = co_await takes.Done();
+  parts.clear();
+  failure = co_await TakeFrom(telling, &request, question, &page, &parts);
+  if (!failure.ok()) co_return failure;
+  // Only now: each hold that was committed within the span is finished at its home, so its debit account's shard has voted on it.
+  question.until = std::ranges::min_element(parts, {}, &OutboxPage::until)->until;
+  if (!others.empty()) failure = co_await TakeFrom(others, &request, question, &page, &parts);
   if (!failure.ok()) co_return failure;
   page.until = std::max(span.after, std::ranges::min_element(parts, {}, &OutboxPage::until)->until);
   page.has_more = page.has_more && page.until > span.after;
@@ -376,6 +391,28 @@ Task<absl::StatusOr<bool>> EventReader::MaySkipPeriods(const EventsRequest* requ
       co_await AskShard(node_, shard, RulesQuestion{shard, request->ledger}, Soon(node_));
   if (!kept.ok()) co_return kept.status();
   co_return !node_.IsAhead(kept->gate_at);
+}
+
+Task<absl::Status> EventReader::TakeFrom(std::vector<ShardId> shards, const EventsRequest* request,
+                                         OutboxQuestion question, const EventsPage* page,
+                                         std::vector<OutboxPage>* parts) {
+  const absl::StatusOr<bool> skips_periods = co_await MaySkipPeriods(request, question.until);
+  if (!skips_periods.ok()) co_return skips_periods.status();
+  size_t next = parts->size();
+  parts->resize(next + shards.size());
+  JoinAll takes(node_.tasks(), *node_.ports().executor);
+  for (const ShardId shard : shards) {
+    question.shard = shard;
+    question.from = page->next[shard.value];
+    if (node_.IsAhead(question.until)) {
+      const bool skips = HasNoticesOnly(question, node_.shards()) ||
+                         (*skips_periods && !HoldsLedger(shard, *request, node_.shards()));
+      question.if_ahead = skips ? OutboxQuestion::IfAhead::kSkip : OutboxQuestion::IfAhead::kRaise;
+    }
+    takes.Spawn(TakeAll(question, &(*parts)[next++]));
+  }
+  const absl::Status failure = co_await takes.Done();
+  co_return failure;
 }
 
 Task<absl::Status> EventReader::TakeAll(OutboxQuestion question, OutboxPage* taken) {
@@ -407,6 +444,7 @@ absl::StatusOr<OutboxPage> EventReader::LookHere(const OutboxQuestion& question)
   const ShardMachine& machine = node_.machine(question.shard);
   const Outbox& outbox = machine.outbox();
   OutboxPage page;
+  if (HasNoticesOnly(question, node_.shards()) && !machine.MayHaveNoticesOf(question.ledger)) return page;
   page.from = question.from;
   if (page.from < outbox.head()) {
     const absl::StatusOr<Outbox::Place> place = outbox.Seek(question.after);
@@ -461,6 +499,27 @@ Task<absl::StatusOr<LogTime>> EventReader::CloseHere(const OutboxQuestion* quest
   (void)finished;  // the span ends before what is left
   if (!node_.Hosts(shard)) co_return MovedAway();
   co_return node_.machine(shard).OutboxClosedUntil(question->ledger);
+}
+
+Task<absl::StatusOr<OutboxPage>> EventReader::TakeNoticesHere(OutboxQuestion question, Deadline deadline) {
+  const absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(question.shard, deadline);
+  if (!barrier.ok()) co_return barrier.status();
+  if (!node_.Hosts(question.shard)) co_return MovedAway();
+  const ShardMachine& machine = node_.machine(question.shard);
+  if (!machine.MayHaveNoticesOf(question.ledger)) {
+    OutboxPage none;
+    none.until = question.until;
+    co_return none;
+  }
+  if (question.from == QueuePosition{}) {  // the look came before the ledger's first hold here
+    const absl::StatusOr<Outbox::Place> place = machine.outbox().Seek(question.after);
+    if (!place.ok()) co_return place.status();
+    question.from = place->from;
+  }
+  // Rule 19: a webhook does not spread a time that is ahead to a shard of another ledger.
+  if (node_.IsAhead(machine.clock())) question.if_ahead = OutboxQuestion::IfAhead::kRaise;
+  absl::StatusOr<OutboxPage> taken = co_await TakeHere(std::move(question), deadline);
+  co_return taken;
 }
 
 Task<absl::StatusOr<OutboxPage>> EventReader::TakeHere(OutboxQuestion question, Deadline deadline) {

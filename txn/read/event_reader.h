@@ -59,10 +59,16 @@ class EventReader {
                     const OutboxPage& look);
   /// Whether a span may end at `until` while the shard of closed periods keeps its earlier time.
   Task<absl::StatusOr<bool>> MaySkipPeriods(const EventsRequest* request, LogTime until);
+  /// The second step, for `shards`. Adds their pages to `parts`.
+  Task<absl::Status> TakeFrom(std::vector<ShardId> shards, const EventsRequest* request,
+                              OutboxQuestion question, const EventsPage* page,
+                              std::vector<OutboxPage>* parts);
   /// All pages of one shard, in `taken`.
   Task<absl::Status> TakeAll(OutboxQuestion question, OutboxPage* taken);
   absl::StatusOr<OutboxPage> LookHere(const OutboxQuestion& question);
   Task<absl::StatusOr<OutboxPage>> TakeHere(OutboxQuestion question, Deadline deadline);
+  /// The same on a shard that can have only notices of the ledger. It writes nothing unless it may have some.
+  Task<absl::StatusOr<OutboxPage>> TakeNoticesHere(OutboxQuestion question, Deadline deadline);
   /// A time up to which the outbox has all that it will ever have of the ledger: `until`, unless something earlier is in doubt.
   Task<absl::StatusOr<LogTime>> CloseHere(const OutboxQuestion* question, Deadline deadline);
   EventsPage Owe(LogTime after);

@@ -87,6 +87,18 @@ const FollowUp* FollowUpTable::Find(std::string_view key) {
   return &loaded_;
 }
 
+bool FollowUpTable::HasRowOf(std::string_view ledger) const {
+  const std::string prefix = std::string(ledger) + '\0';
+  for (const auto* rows : {&open_, &ended_, &writing_}) {
+    const auto first = rows->lower_bound(prefix);
+    if (first != rows->end() && first->first.starts_with(prefix)) return true;
+  }
+  const std::string begin = StateRowKey(shard_, StateRow::kFollowUp, prefix);
+  const std::unique_ptr<EngineCursor> stored = engine_.Scan(Table::kState, begin, PrefixEnd(begin));
+  if (!stored->status().ok()) StopOnDamage(stored->status());
+  return stored->valid();
+}
+
 void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
   const FollowUp* found = Find(claim.key);
   FollowUp now;

@@ -58,6 +58,8 @@ class FollowUpTable {
 
   /// nullptr: none. Good until the next call. A damaged row stops the process.
   const FollowUp* Find(std::string_view key);
+  /// Whether any transfer of `ledger` has a row. Rows are never removed. A read error stops the process.
+  bool HasRowOf(std::string_view ledger) const;
   /// What `claim` makes of the transfer; `by` is the id of its transaction.
   void Apply(const Claim& claim, std::string_view by, LogTime at = {});
   /// The try of a plan that `claim` is of was refused. kMayLapse: no other is in doubt. True: it was the last.

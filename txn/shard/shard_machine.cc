@@ -310,6 +310,13 @@ LogTime ShardMachine::OutboxClosedUntil(std::string_view ledger) const {
   return ClosedAt(state_->shard, clock(), ledger);
 }
 
+bool ShardMachine::MayHaveNoticesOf(std::string_view ledger) const {
+  for (const OpenTry& t : state_->shard.tries.all()) {
+    if (!t.claims.empty() && LedgerOfKey(t.key) == ledger) return true;
+  }
+  return state_->shard.follow_ups.HasRowOf(ledger);
+}
+
 void ShardMachine::OweEventsAfter(LogTime after) {
   events_owed_after_ = after;
   state_->shard.outbox.Owe(after);

@@ -154,6 +154,8 @@ class ShardMachine : public StateMachine {
   const Outbox& outbox() const;
   /// What will be added to it of the ledger from here on has a later time than this. No ledger: of any.
   LogTime OutboxClosedUntil(std::string_view ledger) const;
+  /// False if no hold or scheduled transfer of the ledger was ever booked here, and none is in doubt.
+  bool MayHaveNoticesOf(std::string_view ledger) const;
   /// See Outbox::Owe; it holds for states that are read later, too.
   void OweEventsAfter(LogTime after);
   /// Committed transfers that debit accounts of this shard.
