@@ -420,7 +420,9 @@ Task<HttpResponse> PostLedger(ApiContext& context, Call call) {
   if (result.status != OpenStatus::kOpened)
     refused = co_await RefuseOther(context, call, parsed, result.account);
   if (refused.has_value()) co_return *std::move(refused);
-  RulesRequest first = RequestOf(id, parsed.rules, Calendar{});
+  // An emptied sandbox with default rules looks like one whose creation is unfinished.
+  const bool was_emptied = GenerationOf(result.account) > 1;
+  RulesRequest first = was_emptied ? RulesRequest{id} : RequestOf(id, parsed.rules, Calendar{});
   first.only_first = true;  // sent again, it does not take later changes back
   HttpResponse response = co_await ShowLedger(context, call, std::move(first), result.account);
   if (response.status != 200) co_return response;

@@ -74,6 +74,17 @@ class Sandbox(unittest.TestCase):
         lines = until(lambda: self.ask("dc1", "GET", BOX + "/accounts/shop/postings?from_date=2000-01-01").body.get("data"), 20, "the index")
         self.assertIn(lines[0]["date"], (str(before), str(today("Pacific/Pago_Pago"))))
 
+    def test_creating_an_emptied_sandbox_again_changes_nothing(self):
+        self.cluster = self.enterContext(Cluster(names=("dc1",)))
+        self.cluster.start()
+        self.cluster.wait_ready()
+        creation = {"id": "sandbox-a", "sandbox": True, "search": {"amount": True}}
+        self.expect(self.ask("dc1", "POST", "/v1/ledgers", creation), 201)
+        self.expect(self.ask("dc1", "PATCH", BOX, {"search": {}}), 200)
+        emptied = self.expect(self.ask("dc1", "POST", BOX + "/empty", {}), 200).body
+        self.assertEqual(self.expect(self.ask("dc1", "POST", "/v1/ledgers", creation), 200).body, emptied)
+        self.assertEqual(self.ask("dc1", "GET", BOX).body, emptied)
+
     def test_a_sandbox_tells_the_truth_at_every_data_centre(self):
         with Cluster(shards=4) as self.cluster:
             self.cluster.start()
