@@ -183,11 +183,15 @@ void TlsTransport::State::HandleReject(const PeerReject& reject, ReplicaId from)
         .With("reason", text);
   }
   if (reject.code == RejectCode::kSetBack)
-    asio::post(context_, [self = shared_from_this()] { self->listener_->OnSetBack(); });
+    asio::post(context_, [self = shared_from_this()] {
+      if (!self->stopped_) self->listener_->OnSetBack();
+    });
   bool final = reject.code == RejectCode::kOldIncarnation || reject.code == RejectCode::kGone;
   if (!final || std::exchange(told_rejected_, true)) return;
   if (options_.on_rejected != nullptr) {
-    asio::post(context_, [self = shared_from_this(), text] { self->options_.on_rejected(text); });
+    asio::post(context_, [self = shared_from_this(), text] {
+      if (!self->stopped_) self->options_.on_rejected(text);
+    });
   }
 }
 
@@ -352,6 +356,7 @@ asio::awaitable<void> TlsTransport::State::Dial(Self self, PeerPtr peer, Connect
     self->Close(*connection, TlsProblem(connection->stream, error));
     co_return;
   }
+  if (self->Over(*connection)) co_return;
   self->SendHello(connection, peer->address.replica);
   std::optional<std::string_view> body = co_await ReadBody(self, connection);
   if (!body.has_value()) co_return;

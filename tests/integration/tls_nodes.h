@@ -81,6 +81,8 @@ class PausableClock : public SystemClock {
  public:
   int64_t MonotonicMicros() override { return paused_at_us_.value_or(SystemClock::MonotonicMicros()); }
   void Pause() { paused_at_us_ = SystemClock::MonotonicMicros(); }
+  /// Pauses the clock, `us` later than it shows.
+  void Advance(int64_t us) { paused_at_us_ = MonotonicMicros() + us; }
   void Resume() { paused_at_us_.reset(); }
 
  private:

@@ -36,6 +36,7 @@ TEST_F(TlsTransportTest, ThreeNodesGreetEachOtherAndMessagesArriveInOrder) {
   }));
   EXPECT_EQ(one.listener.up[kTwo], Incarnation{22});
   EXPECT_TRUE(one.transport->IsUp(kThree));
+  const int64_t began_us = clock_.WallMicros();
   std::vector<std::string> sent;
   for (int i = 0; i < 200; ++i) {
     sent.push_back(absl::StrCat("message ", i));
@@ -49,31 +50,42 @@ TEST_F(TlsTransportTest, ThreeNodesGreetEachOtherAndMessagesArriveInOrder) {
   EXPECT_EQ(two.listener.received[kOne], sent);
   EXPECT_EQ(two.listener.frames, 4) << "one frame for each flush";
   EXPECT_TRUE(three.listener.received.empty());
-  EXPECT_LT(std::abs(two.listener.clocks[kOne] - clock_.WallMicros()), 5'000'000);
+  EXPECT_GE(two.listener.clocks[kOne], began_us);
+  EXPECT_LE(two.listener.clocks[kOne], clock_.WallMicros());
 }
 
 TEST_F(TlsTransportTest, MeasuresRoundTripsWithoutTheTimeInBetween) {
   Node& one = StartNode(1);
   Node& two = StartNode(2);
   ASSERT_TRUE(RunUntil([&] { return one.transport->IsUp(kTwo) && two.transport->IsUp(kOne); }));
-  RunFor(500);  // signs of life only: each waits for tens of milliseconds before it is sent
-  ASSERT_TRUE(one.listener.round_trips.contains(kTwo));
-  EXPECT_GT(one.listener.round_trips[kTwo], 0);
-  EXPECT_LT(one.listener.round_trips[kTwo], 20'000) << "on one machine, and no heartbeat is counted in";
+  clock_.Pause();
+  const auto deliver = [&](ReplicaId from, ReplicaId to, int64_t takes_us) {
+    const std::vector<std::string>& received = nodes_[to]->listener.received[from];
+    const size_t before = received.size();
+    nodes_[from]->transport->Send(to, AppMessage{1, "ping"});
+    nodes_[from]->transport->Flush();
+    clock_.Advance(takes_us);
+    return RunUntil([&] { return received.size() > before; });
+  };
+  ASSERT_TRUE(deliver(kTwo, kOne, 0));  // so that neither node owes a heartbeat
+  ASSERT_TRUE(deliver(kOne, kTwo, 30));
+  clock_.Advance(4'000);
+  ASSERT_TRUE(deliver(kTwo, kOne, 20));
+  EXPECT_EQ(one.listener.round_trips[kTwo], 50);
 }
 
 TEST_F(TlsTransportTest, GivesSignsOfLifeOftenEnoughForItsPeers) {
   Node& one = StartNode(1);
   Node& two = StartNode(2);
   ASSERT_TRUE(RunUntil([&] { return one.transport->IsUp(kTwo) && two.transport->IsUp(kOne); }));
-  int64_t began_us = clock_.MonotonicMicros();
-  uint64_t before = metrics_.counter("paxledger_peer_frames_received_total").value();
-  RunFor(1'000);
-  uint64_t frames = metrics_.counter("paxledger_peer_frames_received_total").value() - before;
-  int64_t took_us = clock_.MonotonicMicros() - began_us;
-  // Both nodes count into the same metrics here.
-  EXPECT_GE(static_cast<int64_t>(frames), 2 * took_us / limits::kHeartbeatUs / 2)
-      << "half of them may be late";
+  for (int beat = 0; beat < 10; ++beat) {
+    const int64_t since_us = clock_.WallMicros();
+    clock_.Advance(limits::kHeartbeatUs);
+    // Each frame carries the wall clock of its sender.
+    ASSERT_TRUE(RunUntil([&] {
+      return one.listener.clocks[kTwo] >= since_us && two.listener.clocks[kOne] >= since_us;
+    })) << beat;
+  }
 }
 
 TEST_F(TlsTransportTest, LongValuesArriveWhole) {
@@ -212,6 +224,29 @@ TEST_F(TlsTransportTest, WhoDoesNotKnowTheLevelOfTheClusterIsRefusedAndToldSo) {
   EXPECT_FALSE(one.transport->IsUp(kTwo));
   EXPECT_TRUE(one.transport->IsUp(kThree));
   EXPECT_EQ(old.rejected, "") << "it may be the only one that was not upgraded: it goes on trying";
+}
+
+TEST_F(TlsTransportTest, CallsNothingBackWhereverAGreetingIsStopped) {
+  const auto calls = std::make_shared<int>(0);
+  bool connected = false;
+  for (int steps = 0; !connected; ++steps) {
+    ASSERT_LT(steps, 1000) << "the nodes never connect";
+    for (const ReplicaId id : {kOne, kTwo}) {
+      TlsTransportOptions options = Options(id);
+      options.level = [calls] {
+        ++*calls;
+        return 1U;
+      };
+      StartNode(std::move(options));
+    }
+    for (int step = 0; step < steps; ++step) context_.run_one();
+    connected = nodes_[kOne]->transport->IsUp(kTwo) && nodes_[kTwo]->transport->IsUp(kOne);
+    nodes_.clear();
+    *calls = 0;
+    context_.run();
+    context_.restart();
+    ASSERT_EQ(*calls, 0) << "stopped after " << steps << " steps";
+  }
 }
 
 TEST_F(TlsTransportTest, AGreetingCarriesTheWholeLineage) {
