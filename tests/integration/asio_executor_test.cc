@@ -5,6 +5,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 #include <chrono>
+#include <ctime>
 #include <memory>
 #include <string>
 #include <thread>
@@ -91,8 +92,9 @@ TEST(AsioExecutor, DropsWhatWasNotRunWhenItIsDestroyed) {
   EXPECT_EQ(alive.use_count(), 1);
 }
 
+/// In processor time, which other programs on the machine do not change.
 void WorkFor(std::chrono::milliseconds time) {
-  for (const Clock::time_point end = Clock::now() + time; Clock::now() < end;) {
+  for (const std::clock_t end = std::clock() + time.count() * CLOCKS_PER_SEC / 1000; std::clock() < end;) {
   }
 }
 

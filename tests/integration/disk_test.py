@@ -27,9 +27,12 @@ class GroupCommit(unittest.TestCase):
             open_accounts(cluster)
             per_transfer = []
             posted = []
-            for threads in (1, 24):
+            # Writes queue up only while the disk is slower than the clients, so the first two rounds make it so.
+            for number, (threads, delay_us) in enumerate([(1, 20_000), (24, 20_000), (24, 0)]):
+                for disk in disks.values():
+                    disk.set(SYNC_DELAY_US, delay_us)
                 before = sum(disk.get(LOG_SYNCS) for disk in disks.values())
-                payers = Payers(cluster, cluster.names, threads, f"load{threads}")
+                payers = Payers(cluster, cluster.names, threads, f"load{number}")
                 time.sleep(4)
                 payers.stop()
                 self.assertEqual(payers.others, [])

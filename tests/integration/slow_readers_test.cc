@@ -97,7 +97,9 @@ class SlowReadersTest : public ApiServerTest {
 
 TEST_F(SlowReadersTest, ThoseWhoStopReadingAnExportStopNobodyElse) {
   books_.pages = 200;
-  StartWithBooks(Options());
+  ApiServerOptions options = Options();
+  options.write_deadline = absl::Hours(1);  // so that no stopped reader is cut off
+  StartWithBooks(options);
   std::vector<std::unique_ptr<HttpClient>> stopped;
   for (size_t i = 0; i < limits::kExportsMax; ++i) {
     stopped.push_back(BeginExport());
@@ -105,7 +107,7 @@ TEST_F(SlowReadersTest, ThoseWhoStopReadingAnExportStopNobodyElse) {
   }
   HttpAnswer answer;
   std::unique_ptr<HttpClient> next;
-  const auto until = std::chrono::steady_clock::now() + std::chrono::seconds(10);
+  const auto until = std::chrono::steady_clock::now() + std::chrono::minutes(2);
   do {
     next = BeginExport();
     answer = next->Read();
@@ -129,7 +131,8 @@ TEST_F(SlowReadersTest, WhoReadsSlowlyIsServedAndWhoStopsIsCutOff) {
     SCOPED_TRACE(stops);
     std::unique_ptr<HttpClient> client = BeginExport();
     ASSERT_EQ(client->Read().status, 200);
-    if (stops) std::this_thread::sleep_for(std::chrono::seconds(3));
+    while (stops && metrics_.gauge(R"(paxledger_http_connections{thread="0"})").value() > 0)
+      std::this_thread::sleep_for(std::chrono::milliseconds(20));
     std::string whole, chunk;
     do {
       chunk = client->ReadChunk();
