@@ -5,6 +5,7 @@ import http.client
 import json
 import os
 import random
+import re
 import shutil
 import signal
 import socket
@@ -19,6 +20,7 @@ BIN = os.environ.get("PAXLEDGER_BIN", os.path.join(ROOT, "build", "release", "bi
 CHECKS_ANSWERS = "PAXLEDGER_CHECK_ANSWERS" in os.environ  # against api/openapi.yaml
 DATA = os.environ.get("PAXLEDGER_DATA", os.path.join(ROOT, "..", "shared", "data"))
 KEY = "integration-test-key"
+SANITIZER_REPORT = re.compile(r"((ERROR|WARNING): \w+Sanitizer|runtime error): .{0,12000}", re.DOTALL)
 
 
 def by_size(usual, full):
@@ -115,10 +117,15 @@ class Cluster:
                 process.kill()
                 process.wait()
         self.forget("*")
+        # A cluster goes on without a node that a sanitizer ended, so the test itself may not notice.
+        logs = [self.log(name) for name in self.processes if os.path.isfile(self.log_path(name))]
+        reports = [report[0] for report in map(SANITIZER_REPORT.search, logs) if report]
         if os.environ.get("PAXLEDGER_KEEP"):
             print("kept", self.folder)
         else:
             shutil.rmtree(self.folder, ignore_errors=True)
+        if reports:
+            raise AssertionError("\n".join(reports))
 
     def forget(self, name):
         """As when the machine of a node starts anew: it remembers nothing of the disk."""

@@ -163,7 +163,8 @@ class Stops(unittest.TestCase):
 class LosesADataCentre(unittest.TestCase):
     """During an import with many clients, kill -9 of the busiest shard's owner: another takes over, no row fails, the books balance."""
 
-    ROWS = 120000  # so that it goes on for seconds after the kill, on a fast machine too
+    # So that it goes on for seconds after the kill, on a fast machine too. Sanitizers make each row many times slower.
+    ROWS = 15000 if "PAXLEDGER_SANITIZED" in os.environ else 120000
     ACCOUNTS = 500
     MODE = "leaderless"
 
