@@ -67,7 +67,7 @@ HttpResponse RenderJob(const audit::JobView& job, const Call& call) {
   } else if (!call.accept.empty() && !Accepts(call.accept, kJson) && !Accepts(call.accept, "*/*")) {
     return ProblemAt(ApiCode::kUnavailable, call.path,
                      absl::StrCat("there is no result yet: the job is ", ToAbsl(StateName(job.state)),
-                                  ". Accept: application/json shows how far it is, or why it failed"));
+                                  ". Send Accept: application/json to see its progress, or why it failed"));
   }
   {
     JsonFields to(&response.body);

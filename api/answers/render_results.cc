@@ -48,7 +48,7 @@ std::string DetailOf(const ProblemKind& kind, const TransactionResult& result) {
   std::string why = result.reason.empty() ? std::string(kind.title) : result.reason;
   if (result.figures->bound == Bound::kPeriod)
     absl::StrAppend(&why, ": the first open day is ", DateText(Next(result.figures->closed_through)));
-  if (kind.retryable) return why + "; this attempt had no effect: send it again with the same id";
+  if (kind.retryable) return why + "; this attempt had no effect. Retry with the same id";
   // Only a recorded decline rules out that an earlier request with this id was booked.
   return why + (IsRecordedDecline(result) ? "; nothing was booked" : "; this attempt had no effect");
 }
@@ -62,7 +62,7 @@ struct OpenedAs {
 /// Why nothing happened; empty where something did, or was there.
 std::string DetailOf(const OpenAccountResult& result) {
   if (result.failure.ok()) return "";
-  return absl::StrCat(result.failure.message(), "; no account was opened: send the same request again");
+  return absl::StrCat(result.failure.message(), "; this attempt created no account. Retry the same request");
 }
 
 OpenedAs Describe(const OpenAccountResult& result) {
@@ -192,7 +192,7 @@ HttpResponse RenderPostedTransaction(const TransferRead& record, std::string_vie
                     {},    FiguresOf(record, may),  IsRecordedDecline(result)};
     if (result.state == TransactionState::kRefused && result.transfer < transfers.size()) {
       const std::string& id = transfers[result.transfer].id;
-      problem.detail = absl::StrCat("transfer ", id, " was refused: ", ToAbsl(kind->title), "; none of the ",
+      problem.detail = absl::StrCat("transfer ", id, " was declined: ", ToAbsl(kind->title), "; none of the ",
                                     transfers.size(), " transfers was booked");
       problem.errors.push_back({.name = absl::StrCat("/transfers/", result.transfer),
                                 .reason = std::string(kind->title),
@@ -202,7 +202,7 @@ HttpResponse RenderPostedTransaction(const TransferRead& record, std::string_vie
       if (const Transfer& refund = transfers[result.transfer]; refund.kind == TransferKind::kReverse) {
         problem.detail =
             absl::StrCat("the refund of ", refund.of,
-                         " was refused: ", result.reason.empty() ? std::string(kind->title) : result.reason,
+                         " was declined: ", result.reason.empty() ? std::string(kind->title) : result.reason,
                          "; nothing was booked");
         problem.errors.back().name = "/transfers";
         problem.errors.back().transfer_id = refund.of;

@@ -29,9 +29,9 @@ bool IsAtLevel(uint32_t level, const ApiContext& context) {
 std::optional<HttpResponse> RefuseBelowLevel(uint32_t level, const ApiContext& context, const Call& call) {
   if (IsAtLevel(level, context)) return std::nullopt;
   return ProblemAt(ApiCode::kUpgradeUnfinished, call.path,
-                   absl::StrCat("this needs level ", level,
-                                ": run ledgerctl cluster upgrade finish once all nodes have this "
-                                "release; nothing was changed"));
+                   absl::StrCat("this request needs format level ", level,
+                                "; nothing was changed. Upgrade every node to this release, then run "
+                                "ledgerctl cluster upgrade finish"));
 }
 
 std::optional<HttpResponse> RefuseBelowLevel5(const ApiContext& context, const Call& call) {
@@ -112,24 +112,25 @@ HttpResponse ReadProblem(const absl::Status& status, ApiCode not_found, std::str
     case absl::StatusCode::kNotFound:
       return ProblemAt(not_found, path);
     case absl::StatusCode::kInvalidArgument:
-      return RenderFieldErrors({FieldError{ApiCode::kInvalidField, FieldPlace::kQuery, "recovery",
-                                           "must be the token in the Location of a 202 for this transfer"}},
-                               path);
+      return RenderFieldErrors(
+          {FieldError{ApiCode::kInvalidField, FieldPlace::kQuery, "recovery",
+                      "must be the token from the Location header of a 202 response for this transfer"}},
+          path);
     case absl::StatusCode::kResourceExhausted:
       return ProblemAt(ApiCode::kOverloaded, path,
-                       "too many requests at once; this attempt had no effect: send the same again");
+                       "too many concurrent requests; this attempt had no effect. Retry the request");
     case absl::StatusCode::kFailedPrecondition:
       return ProblemAt(ApiCode::kIndexBuilding, path,
-                       absl::StrCat(status.message(), ", and goes on: ask again"));
+                       absl::StrCat(status.message(), ". Indexing is in progress, so retry later"));
     case absl::StatusCode::kDeadlineExceeded:
       return ProblemAt(ApiCode::kUnavailable, path,
-                       "no answer in time; this attempt had no effect: send the same again");
+                       "the request timed out; this attempt had no effect. Retry the request");
     case absl::StatusCode::kUnavailable:
       return ProblemAt(ApiCode::kUnavailable, path,
-                       absl::StrCat(status.message(), "; this attempt had no effect: send the same again"));
+                       absl::StrCat(status.message(), "; this attempt had no effect. Retry the request"));
     default:
       return ProblemAt(ApiCode::kUnavailable, path,
-                       "it cannot be read now; this attempt had no effect: send the same again");
+                       "the data cannot be read right now; this attempt had no effect. Retry the request");
   }
 }
 
@@ -143,9 +144,9 @@ HttpResponse UnknownOutcome(std::string_view path, std::string_view advice) {
 }
 
 HttpResponse AbandonedProblem(std::string_view path) {
-  return ProblemAt(ApiCode::kInternal, path,
-                   "the server is shutting down, and whether this was carried out is not known: send it "
-                   "again with the same id");
+  return ProblemAt(
+      ApiCode::kInternal, path,
+      "the server is shutting down, and the outcome of this request is unknown. Retry with the same id");
 }
 
 Task<HttpResponse> GetMetrics(ApiContext& context, Call) {
@@ -165,12 +166,14 @@ Task<HttpResponse> GetFrontPage(ApiContext& context, Call call) {
   response.content_type = "text/plain; charset=utf-8";
   response.body = absl::StrCat(
       "PaxLedger: a transactional payment ledger, replicated across data centres.\n", "This is data centre ",
-      context.data_centre, ".\n\n", "/docs           the reference\n",
-      "/openapi.json   the contract (OpenAPI 3.1)\n",
-      "/v1/ledgers     the books; send Authorization: Bearer <API key>\n",
-      "/readyz         whether this data centre takes requests\n", "/metrics        for Prometheus\n");
+      context.data_centre, ".\n\n", "/docs           API reference\n",
+      "/openapi.json   API specification (OpenAPI 3.1)\n",
+      "/v1/ledgers     ledgers; send Authorization: Bearer <API key>\n",
+      "/readyz         whether this node is ready for requests\n", "/metrics        Prometheus metrics\n");
   if (wants_page)
-    response.body.append("\nThis program has no console: it was built without Node (docs/console.md).\n");
+    response.body.append(
+        "\nThis build has no web console, because it was built without Node.js (see "
+        "docs/guides/console.md).\n");
   co_return response;
 }
 
@@ -188,14 +191,14 @@ Task<HttpResponse> GetLive(ApiContext&, Call) {
 
 Task<HttpResponse> GetReady(ApiContext& context, Call call) {
   if (context.draining.load(std::memory_order_relaxed)) {
-    co_return ProblemAt(ApiCode::kUnavailable, call.path, "this server is shutting down: use another one");
+    co_return ProblemAt(ApiCode::kUnavailable, call.path, "this node is shutting down. Use another endpoint");
   }
   const std::shared_ptr<const FleetView> fleet = FleetOf(context);
   if (fleet->self.state != NodeState::kActive)
-    co_return ProblemAt(ApiCode::kUnavailable, call.path, "this node is drained: use another one");
+    co_return ProblemAt(ApiCode::kUnavailable, call.path, "this node is drained. Use another endpoint");
   if (fleet->settings.Of(Setting::kNodeRest) != 0)
     co_return ProblemAt(ApiCode::kUnavailable, call.path,
-                        "this node rests (setting node.rest): use another one");
+                        "this node is cordoned (setting node.cordon). Use another endpoint");
   Answer<absl::Status> answer(context.queue);
   context.service.Ready(answer.Callback());
   std::optional<absl::Status> status = co_await answer;
@@ -227,19 +230,19 @@ Task<HttpResponse> Handle(ApiContext& context, Call call) {
   const std::shared_ptr<const FleetView> fleet = FleetOf(context);
   if (!call.books_id.empty() && call.books_id != fleet->books)
     co_return ProblemAt(ApiCode::kUnavailable, call.path,
-                        "this cluster keeps other books than the one that answered before; this attempt had "
-                        "no effect: check where the address leads");
+                        "the Books-Id header does not match this cluster's ledger data; this attempt had no "
+                        "effect. Check that the address points to the right cluster");
   LimitTime(*fleet, "", call);
   context.intake.set_wait_us(1000 * fleet->settings.Of(Setting::kIntakeWaitMs));
   const bool is_full = call.spec->Is(kBatch) ? context.intake.full_for_batches() : context.intake.full();
   if (is_full && call.spec->Is(kPosts))
     co_return ProblemAt(ApiCode::kOverloaded, call.path,
-                        "the server has more requests than it can answer in time; this attempt had no "
-                        "effect: send the same again");
+                        "the server has more requests than it can process in time; this attempt had no "
+                        "effect. Retry the request");
   if (context.origin.drill && ChangesBooks(call))
     co_return ProblemAt(ApiCode::kForbidden, call.path,
-                        "these books were restored as a drill, to be read; this attempt had no effect: send "
-                        "it to the real cluster");
+                        "this cluster is a read-only restore drill; this attempt had no effect. Send the "
+                        "request to the real cluster");
   if (const uint32_t level = LevelOf(*call.spec); level > 1) {
     if (std::optional<HttpResponse> refused = RefuseBelowLevel(level, context, call))
       co_return *std::move(refused);

@@ -64,7 +64,7 @@ PreviewRequest ParsePreview(Call& call, std::vector<FieldError>* errors) {
     const auto* ready =
         std::ranges::find(files::kReadyMappings, *wished, [](const auto& named) { return named.first; });
     const bool known = ready != std::end(files::kReadyMappings);
-    demand(known, "ready", "must be the name of a ready mapping, as paypal");
+    demand(known, "ready", "must be the name of a built-in mapping, such as paypal");
     if (known) request.mapping.Propose(*files::Mapping::Parse(ready->second));
   }
   return request;
@@ -92,7 +92,7 @@ absl::Status Recall(const std::string& ledger, audit::Archive& archive, files::P
       }
     }
     if (!parsed || !files::RecallRecord(marks, digest, list))
-      status = absl::DataLossError("the marks of an earlier import cannot be read");
+      status = absl::DataLossError("the duplicate-detection marks of an earlier import cannot be read");
     return status.ok();
   };
   const absl::Status walked = archive.Walk(ShelfOfMarks(ledger, list->series()), recall);
@@ -146,11 +146,11 @@ absl::Status CheckComplete(const files::File& file) {
   uint64_t rows = 0;
   file.ForEachRecord([&](files::Record&, uint64_t, size_t) { return ++rows <= kRowsMax; });
   if (rows > kRowsMax)
-    return files::Unreadable("it has more than ", kRowsMax, " rows: split it, or use ledgerctl import");
+    return files::Unreadable("the file has more than ", kRowsMax, " rows. Split it, or use ledgerctl import");
   std::string lacking;
   for (const std::string_view option : files::LackingOptions(file))
     lacking += files::Cat(lacking.empty() ? "--" : ", --", option);
-  if (!lacking.empty()) return files::Question(lacking, " is needed; the mapping is a proposal");
+  if (!lacking.empty()) return files::Question(lacking, " must be specified; the mapping is only a proposal");
   const absl::Status asset = AssetScale(file.given.Get("asset")).status();
   return asset.ok() ? asset : files::Question("--asset: ", asset.message());
 }
@@ -160,7 +160,8 @@ absl::StatusOr<std::string> RenderRows(const PreviewRequest& request, const file
                                        const files::PaymentList& list) {
   // Without ids, a page that is there twice would be paid twice.
   if (!list.balances().findings.empty() && !file.Has(files::kId) && request.doubts == Doubts::kLeave)
-    return files::Question("the file's balances do not fit. Download it again, or add --take-doubtful");
+    return files::Question(
+        "the file's balances do not match its rows. Download it again, or add --take-doubtful");
   std::string rows = "[";
   absl::Status status;
   list.ForEach(files::PaymentList::Order::kOfFile, [&](const files::Payment& payment) {
@@ -168,8 +169,8 @@ absl::StatusOr<std::string> RenderRows(const PreviewRequest& request, const file
     if (rows.size() > 1) rows.push_back(',');
     AppendRow(&rows, request, file, payment);
     if (rows.size() > kAnswerBytesMax)
-      status = files::Unreadable("its rows come to more than ", kAnswerBytesMax >> 20,
-                                 " MiB: split it, or use ledgerctl import");
+      status = files::Unreadable("the file's rows total more than ", kAnswerBytesMax >> 20,
+                                 " MiB. Split the file, or use ledgerctl import");
     return status.ok();
   });
   status.Update(file.table.spool().status());

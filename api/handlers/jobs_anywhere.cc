@@ -43,7 +43,7 @@ Task<HttpResponse> ReadRest(ApiContext& context, NeighbourQuestion question, Rep
     if (!said->empty() && said->front().said.has_value()) piece = DecodeNeighbourPiece(*said->front().said);
     if (!piece.has_value() || piece->total != first.total || piece->response.body.empty()) {
       co_return ProblemAt(ApiCode::kUnavailable, question.call.path,
-                          "the server that has the result stopped answering: ask again later");
+                          "the node that has the result stopped responding. Retry later");
     }
     response.body.append(piece->response.body);
   }
@@ -158,9 +158,10 @@ Task<HttpResponse> JobAnywhere(ApiContext& context, Call call, Digest body, std:
   }
   if (lists) co_return RenderList(std::move(items), silent);
   if (silent.empty()) co_return here;
-  co_return ProblemAt(ApiCode::kUnavailable, question.call.path,
-                      absl::StrCat("no data centre that answers has it, but ", absl::StrJoin(silent, ", "),
-                                   " may have it, and does not answer: ask again later"));
+  co_return ProblemAt(
+      ApiCode::kUnavailable, question.call.path,
+      absl::StrCat("not found in any reachable data centre, but it may be in one that did not respond: ",
+                   absl::StrJoin(silent, ", "), ". Retry later"));
 }
 
 Task<void> AnswerNeighbour(ApiContext& context, std::string question,

@@ -105,15 +105,16 @@ std::optional<HttpResponse> RefuseNew(const ApiContext& context, const Call& cal
   if (!call.permit.Covers(id)) return RefuseOtherLedgers(call.path);
   if (!parsed.sandbox && IsForSandboxesOnly(call.permit))
     return ProblemAt(ApiCode::kForbidden, call.path,
-                     R"(a test key makes sandboxes only: add "sandbox": true)");
+                     R"(a test key can only create sandboxes: add "sandbox": true)");
   if (id == kMainLedger && !parsed.sandbox)
     return ProblemAt(ApiCode::kIdempotencyConflict, call.path,
-                     "the ledger main exists from the start: use it, or choose another id");
+                     "the ledger main always exists. Use it, or choose another id");
   if (!parsed.sandbox) return parsed.rules.any() ? RefuseBelowLevel5(context, call) : std::nullopt;
   if (!id.starts_with(kSandboxPrefix) || id.size() > kSandboxIdBytesMax)
-    return wrong("/id", absl::StrCat("of a sandbox must begin with ", ToAbsl(kSandboxPrefix),
-                                     " and have up to ", kSandboxIdBytesMax, " characters"));
-  if (parsed.placement == LedgerPlacement::kSpread) return wrong("/placement", "of a sandbox is together");
+    return wrong("/id", absl::StrCat("the id of a sandbox must begin with ", ToAbsl(kSandboxPrefix),
+                                     " and have at most ", kSandboxIdBytesMax, " characters"));
+  if (parsed.placement == LedgerPlacement::kSpread)
+    return wrong("/placement", "must be together for a sandbox");
   return RefuseBelowLevel(kLevelOfAccess, context, call);
 }
 
@@ -128,9 +129,10 @@ Task<std::optional<HttpResponse>> Place(ApiContext& context, const Call& call,
     if (!cluster.has_value()) co_return AbandonedProblem(call.path);
     if (cluster->directory.level < kLevelOfTogether) {
       if (wish.has_value())
-        co_return ProblemAt(ApiCode::kClusterChangeRefused, call.path,
-                            "ledgers can stay together once the upgrade of this cluster is finished: run "
-                            "ledgerctl cluster upgrade finish, or ask for \"placement\": \"spread\"");
+        co_return ProblemAt(
+            ApiCode::kClusterChangeRefused, call.path,
+            "the placement \"together\" is not available until the cluster upgrade is finished. Run "
+            "ledgerctl cluster upgrade finish, or use \"placement\": \"spread\"");
       placement = LedgerPlacement::kSpread;
     }
   }
@@ -187,17 +189,16 @@ Task<std::optional<HttpResponse>> RefuseOther(ApiContext& context, const Call& c
   const auto conflict = [&call](std::string_view why) {
     return ProblemAt(
         ApiCode::kIdempotencyConflict, call.path,
-        absl::StrCat("a ledger with this id exists", ToAbsl(why), "; this attempt had no effect"));
+        absl::StrCat("a ledger with this id already exists", ToAbsl(why), "; this attempt had no effect"));
   };
-  if (parsed.sandbox != (GenerationOf(entry) != 0))
-    co_return conflict(", and only one of the two is a sandbox");
-  if (!HasFieldsOf(entry, parsed)) co_return conflict(" with other metadata or another placement");
+  if (parsed.sandbox != (GenerationOf(entry) != 0)) co_return conflict(" with a different value of sandbox");
+  if (!HasFieldsOf(entry, parsed)) co_return conflict(" with different metadata or a different placement");
   const absl::StatusOr<bool> same =
       co_await WasCreatedWith(context, parsed.entry.key.id, entry, parsed.rules, call.deadline);
   if (!same.ok()) co_return ReadProblem(same.status(), ApiCode::kLedgerNotFound, call.path);
   if (!*same)
     co_return conflict(
-        ", and was created with another time_zone, day_ends or search, which only PATCH changes");
+        " and was created with a different time_zone, day_ends or search (use PATCH to change them)");
   co_return std::nullopt;
 }
 
@@ -336,7 +337,8 @@ std::optional<uint64_t> ParseGeneration(JsonValue value, std::vector<FieldError>
       continue;
     }
     generation = (*at).is_number() ? ParseUint64((*at).raw()) : std::nullopt;
-    if (generation.value_or(0) == 0) fields.Wrong(name, "must be the generation in the ledger's document");
+    if (generation.value_or(0) == 0)
+      fields.Wrong(name, "must be the sandbox's generation, as returned by GET on the ledger");
   }
   return generation;
 }
@@ -369,7 +371,7 @@ Task<absl::Status> BeginNextBooks(ApiContext& context, std::string id, Account e
   if (!changed.ok()) co_return changed.status();
   const bool is_past =
       changed->status == ChangeStatus::kDone || changed->status == ChangeStatus::kOtherVersion;
-  co_return is_past ? absl::OkStatus() : absl::UnavailableError("the sandbox's entry could not be changed");
+  co_return is_past ? absl::OkStatus() : absl::UnavailableError("the sandbox could not be updated");
 }
 
 }  // namespace
@@ -485,8 +487,9 @@ Task<HttpResponse> PatchLedger(ApiContext& context, Call call) {
   // It took the half of the calendar that it does not name from these rules.
   if (wish.zone.has_value() != wish.ends_minute.has_value()) request.made_of = rules->version;
   if (wish.names_days() && !request.calendar.has_value())
-    co_return ProblemAt(ApiCode::kUnavailable, call.path,
-                        "this node's tzdata lacks the ledger's zone; this attempt had no effect");
+    co_return ProblemAt(
+        ApiCode::kUnavailable, call.path,
+        "this node's tzdata does not include the ledger's time zone; this attempt had no effect");
   Task<HttpResponse> shown = call.dry_run ? ShowTried(context, call, Changed(*rules, request), 0)
                                           : ShowLedger(context, call, std::move(request), std::nullopt);
   HttpResponse response = co_await std::move(shown);
@@ -505,15 +508,16 @@ Task<HttpResponse> EmptySandbox(ApiContext& context, Call call) {
   const Account entry = read->account.value_or(Account{});
   const uint64_t generation = GenerationOf(entry);
   if (generation == 0)
-    co_return ProblemAt(ApiCode::kNotASandbox, call.path,
-                        "real books are never emptied; nothing was changed");
+    co_return ProblemAt(
+        ApiCode::kNotASandbox, call.path,
+        "this ledger is not a sandbox, and only a sandbox can be emptied; nothing was changed");
   const uint64_t meant = named.value_or(generation);
   if (meant > generation)
     co_return ProblemAt(ApiCode::kPreconditionFailed, call.path,
                         absl::StrCat("the sandbox is at generation ", generation, "; nothing was changed"));
   if (meant == kSandboxGenerationMax)
     co_return ProblemAt(ApiCode::kLimitReached, call.path,
-                        "this sandbox cannot be emptied again: make another");
+                        "this sandbox has been emptied the maximum number of times. Create a new sandbox");
   if (call.dry_run) {
     absl::StatusOr<LedgerRules> rules =
         co_await Ask(context, &LedgerService::ChangeRules, RulesRequest{call.ledger}, call.deadline);

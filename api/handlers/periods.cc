@@ -68,7 +68,7 @@ std::optional<Date> ParsePeriod(JsonValue value, std::vector<FieldError>* errors
     }
   }
   if (errors->empty() && !through.has_value())
-    fields.Wrong("through", "is missing: name the last day of the period");
+    fields.Wrong("through", "is missing: specify the last day of the period");
   return errors->empty() ? through : std::nullopt;
 }
 
@@ -88,11 +88,12 @@ HttpResponse RenderClosed(const ApiContext& context, const Call& call, Date thro
       break;
     case CloseResult::State::kNotOver:
       AppendTime(&problem.detail.append("the day ends at "), result.period.ends_at.value);
-      return ProblemAt(ApiCode::kPeriodNotOver, call.path,
-                       problem.detail + " by this node's clock; this request closed nothing");
+      return ProblemAt(
+          ApiCode::kPeriodNotOver, call.path,
+          problem.detail + " by this node's clock; this request closed nothing. Retry after that time");
     case CloseResult::State::kWithinClosed:
-      problem.detail = absl::StrCat("the ledger is closed through ", DateText(result.period.through),
-                                    " already; nothing was changed");
+      problem.detail = absl::StrCat("the ledger is already closed through ", DateText(result.period.through),
+                                    "; nothing was changed");
       JsonFields(&problem.figures)
           .Text("closed_through", DateText(result.period.through))
           .Text("first_open", DateText(Next(result.period.through)));
@@ -153,7 +154,7 @@ Task<HttpResponse> SendReport(ApiContext& context, Call call, ClosedPeriod perio
   Slots::Slot slot = context.exports.Take();
   if (slot == nullptr)
     co_return ProblemAt(ApiCode::kOverloaded, call.path,
-                        "too many reports and exports are being read: ask again");
+                        "too many reports and exports are in progress. Retry later");
   absl::StatusOr<DaysPage> first =
       co_await Ask(context, &LedgerService::ReadDays, PeriodReport::RequestOf(period), call.deadline);
   if (!first.ok()) co_return ReadProblem(first.status(), ApiCode::kPeriodNotFound, call.path);
@@ -208,7 +209,7 @@ Task<HttpResponse> GetPeriod(ApiContext& context, Call call) {
   const std::optional<Date> named = ParseDate(call.id);
   if (!named.has_value())
     co_return ProblemAt(ApiCode::kPeriodNotFound, call.path,
-                        "a period is named by its last day, such as 2026-03-31");
+                        "a period is identified by its last day, such as 2026-03-31");
   const Date through = *named;
   const absl::StatusOr<PeriodsPage> page =
       co_await Ask(context, &LedgerService::ListPeriods, PeriodsRequest{call.ledger, through}, call.deadline);
@@ -218,7 +219,7 @@ Task<HttpResponse> GetPeriod(ApiContext& context, Call call) {
     if (call.route == RouteId::kPeriodReport)
       co_return ProblemAt(
           ApiCode::kUnavailable, call.path,
-          "the period is being closed, and has no report yet: POST it again to see it to its end");
+          "the period is being closed and has no report yet. Repeat the POST request to finish closing it");
     AppendClosing(call, through, &response.body);
   } else if (page->periods.empty() || page->periods.front().through != through) {
     response = ProblemAt(ApiCode::kPeriodNotFound, call.path);

@@ -60,7 +60,8 @@ Task<absl::StatusOr<std::string>> Open(ApiContext& context, SecretKey key, TextP
   const auto open = [&](auto done) {
     context.vault->Compute([key, place, sealed, done = std::move(done)]() mutable {
       std::optional<std::string> clear = OpenText(key, place, sealed);
-      if (!clear.has_value()) return done(absl::DataLossError("the sealed text does not open with its key"));
+      if (!clear.has_value())
+        return done(absl::DataLossError("the personal data cannot be decrypted with its key"));
       done(*std::move(clear));
     });
   };
@@ -91,7 +92,7 @@ Task<absl::Status> EnterDestruction(Custody& custody, const Call& call, SubjectI
       .Text("by", std::string_view(call.permit.key_name).substr(0, limits::kRemarkBytesMax));
   absl::Status entered = co_await custody.Forget(subject, std::move(remark));
   if (entered.ok())
-    Log(LogLevel::kInfo, "keys", "a subject is forgotten")
+    Log(LogLevel::kInfo, "keys", "erased a subject's personal data")
         .With("key", call.permit.key_name)
         .With("ledger", call.ledger)
         .With("subject", call.id);
@@ -161,7 +162,7 @@ Task<HttpResponse> GetSubjectKey(ApiContext& context, Call call) {
 Task<HttpResponse> DeleteSubjectKey(ApiContext& context, Call call) {
   if (context.origin.drill)
     co_return ProblemAt(ApiCode::kForbidden, call.path,
-                        "these books were restored as a drill, to be read: send it to the real cluster");
+                        "this cluster is a read-only restore drill. Send the request to the real cluster");
   if (std::optional<HttpResponse> rejected = RejectFields(context, call)) co_return *std::move(rejected);
   HttpResponse response = co_await AnswerOfKey(context, std::move(call));
   co_return response;

@@ -100,9 +100,9 @@ Task<HttpResponse> GetTreeConsistency(ApiContext& context, Call call) {
   const std::optional<uint64_t> shard = ReadNumber(call, "shard", context.service.shards() - 1, &errors);
   const std::optional<uint64_t> from = ReadNumber(call, "from", UINT64_MAX, &errors);
   const std::optional<uint64_t> to = ReadNumber(call, "to", UINT64_MAX, &errors);
-  if (errors.empty() && !shard.has_value()) errors.push_back(WrongParameter("shard", "must be given"));
+  if (errors.empty() && !shard.has_value()) errors.push_back(WrongParameter("shard", "is required"));
   if (errors.empty() && from.value_or(0) == 0)
-    errors.push_back(WrongParameter("from", "must be the size of an older tree, 1 at least"));
+    errors.push_back(WrongParameter("from", "must be the size of an older tree, and at least 1"));
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   TreeRequest request;
   request.shard = ShardId{static_cast<uint32_t>(*shard)};
@@ -130,15 +130,14 @@ Task<HttpResponse> GetTransferProof(ApiContext& context, Call call) {
   const TransactionState state = transaction->result.state;
   if (state == TransactionState::kInDoubt)
     co_return ProblemAt(ApiCode::kUnavailable, call.path,
-                        "the outcome of the transfer is not known yet: ask again in a moment");
+                        "the outcome of the transfer is not known yet. Retry in a moment");
   std::optional<audit::ProvenTransfer> transfer;
   if (state == TransactionState::kCommitted)
     transfer = Proven(context.service, *std::move(transaction), call.id);
   if (!transfer.has_value())
-    co_return ProblemAt(
-        ApiCode::kTransferNotFound, call.path,
-        "this transfer moved no money, so there is nothing to prove; for a hold or a plan, ask for the "
-        "transfer that posted it");
+    co_return ProblemAt(ApiCode::kTransferNotFound, call.path,
+                        "this transfer moved no money, so there is nothing to prove; for a hold or a "
+                        "scheduled transfer, request the proof of the transfer that captured or executed it");
 
   TreeRequest request;
   request.debit_account = LedgerKey{transfer->debit_ledger, transfer->debit_account};
@@ -151,9 +150,10 @@ Task<HttpResponse> GetTransferProof(ApiContext& context, Call call) {
   audit::TransferProof proof{*std::move(transfer), read->leaf, read->path, SignedHead(context, shard, *read)};
   // The record comes from the journal, the tree from when it was applied: here they meet.
   if (absl::Status checked = audit::CheckInclusion(proof); !checked.ok())
-    co_return ProblemAt(ApiCode::kInternal, call.path,
-                        "the records of this data centre contradict each other, so it cannot prove the "
-                        "transfer: ask another one, and audit this one (ledgerctl audit run)");
+    co_return ProblemAt(
+        ApiCode::kInternal, call.path,
+        "this data centre cannot prove the transfer, because its records are inconsistent. Request the proof "
+        "from another data centre, and audit this one (ledgerctl audit run)");
   co_return RenderTransferProof(proof, KeyOf(context));
 }
 

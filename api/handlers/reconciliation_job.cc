@@ -82,10 +82,10 @@ absl::Status ReadBooks(LedgerService& service, Clock& clock, const Wanted& wante
                              line.line.amount, day, line.transfer_id});
     }
     if (sheet->here.size() > limits::kReconciliationRowsMax * (sheet->follows.empty() ? 1 : 2)) {
-      return absl::FailedPreconditionError(
-          absl::StrCat("the account has more than ", limits::kReconciliationRowsMax,
-                       " lines in the period: choose a shorter one",
-                       sheet->follows.empty() ? "" : ", or reconcile it alone"));
+      return absl::FailedPreconditionError(absl::StrCat(
+          "the account has more than ", limits::kReconciliationRowsMax,
+          " lines in the period. Choose a shorter period",
+          sheet->follows.empty() ? "" : ", or reconcile this statement on its own (alone=true)"));
     }
     more = page->has_more && !page->lines.empty();
     if (!more) break;
@@ -117,7 +117,8 @@ absl::Status AddOurSide(LedgerService& service, Clock& clock, int64_t apart, aud
   audit::CarryOver(*before, sheet);
   if (std::max(sheet->here.size(), sheet->there.size()) > 2 * limits::kReconciliationRowsMax)
     return absl::FailedPreconditionError(
-        "earlier statements left too much open: settle that, or reconcile this one alone");
+        "earlier statements left too many lines open. Resolve them, or reconcile this statement on its own "
+        "(alone=true)");
   return read;
 }
 

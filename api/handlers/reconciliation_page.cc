@@ -25,13 +25,15 @@ constexpr std::string_view kStyle =
     "table{table-layout:fixed;min-width:940px}td{overflow-wrap:anywhere}"
     "th:first-child{width:19%}tr>:nth-child(4){width:27%;padding-left:20px}";
 constexpr std::array<std::string_view, 3> kSections[] = {
-    {"differing", "Differing", "The same reference, with another amount or a day too far off."},
-    {"missing_here", "Only on the statement", "The books have no transfer for these."},
-    {"missing_there", "Only in the books",
-     "The statement has no line for these. They stay open until a later one has."},
-    {"proposed", "Proposed", "Only amounts and days agree. Somebody has to decide."},
-    {"decided", "Decided", "By a person."},
-    {"matched", "Matched", "The lines name each other, and the amounts agree."}};
+    {"differing", "Differing",
+     "The references match, but the amounts differ or the dates are too far apart."},
+    {"missing_here", "Only on the statement", "The ledger has no transfer for these lines."},
+    {"missing_there", "Only in the ledger",
+     "The statement has no line for these transfers. They stay open until a later statement includes them."},
+    {"proposed", "Proposed",
+     "Only the amounts and dates match. A person must accept or reject each proposal."},
+    {"decided", "Decided", "A person resolved these lines."},
+    {"matched", "Matched", "The references and the amounts match."}};
 
 void AddSide(const audit::MoneyLine* line, uint32_t scale, std::vector<std::string>* cells) {
   if (line == nullptr) return cells->resize(cells->size() + 3);
@@ -39,7 +41,7 @@ void AddSide(const audit::MoneyLine* line, uint32_t scale, std::vector<std::stri
       line->reference.empty() || line->reference == line->id ? line->text : line->reference;
   const std::string name = line->name.empty() ? line->id : "line " + line->name;
   cells->push_back(Cat(Html(said), said.empty() ? "" : "<br>", "<small>", Html(name),
-                       line->carried ? ", left open before" : "", "</small>"));
+                       line->carried ? ", carried over" : "", "</small>"));
   cells->push_back(files::DayText(line->day));
   cells->push_back(Cat(line->flow == audit::Flow::kDebit ? "−" : "", FormatDecimal(line->amount, scale)));
 }
@@ -72,7 +74,9 @@ void AppendSections(const ReconciledBooks& books, std::string* out) {
     }
     if (table.empty()) continue;
     *out += Cat("<section><h2>", title, "</h2><p class=\"lead\">", lead,
-                count > kRowsShown ? Cat(" The first ", kRowsShown, " of ", count, "; the CSV has all.") : "",
+                count > kRowsShown ? Cat(" Showing the first ", kRowsShown, " of ", count,
+                                         ". The CSV export has all of them.")
+                                   : "",
                 "</p>");
     table.AppendTo(out);
     *out += "</section>\n";
@@ -94,9 +98,9 @@ std::string ReconciliationPage(const ReconciledBooks& books) {
   if (!sheet.opening.empty() && !sheet.closing.empty())
     out += Cat(". The statement opens with ", sheet.opening, " and closes with ", sheet.closing);
   out += ".</p></div></div>\n";
-  AppendTexts("What does not fit", sheet.findings, &out);
+  AppendTexts("Discrepancies", sheet.findings, &out);
   AppendSections(books, &out);
-  AppendTexts("Rows that are no payments", sheet.skipped, &out);
+  AppendTexts("Rows that are not payments", sheet.skipped, &out);
   AppendTexts("How the file was read", sheet.reading, &out);
   return Cat(out, "<footer><p>", Html(books.request.id), "</p></footer></main></body></html>\n");
 }

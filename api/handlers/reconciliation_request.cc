@@ -81,7 +81,7 @@ void ReadField(BodyFields& fields, std::string_view name, JsonValue value, Recon
   if (name == "delimiter") {
     if (!value.is_string() || value.text().size() != 1 ||
         kNoDelimiters.find(value.text().front()) != std::string_view::npos)
-      return fields.Wrong(name, "must be one character, no quote and no line end");
+      return fields.Wrong(name, "must be a single character other than a quote or a line break");
     out->format.delimiter = value.text().front();
     return;
   }
@@ -203,7 +203,8 @@ std::vector<audit::LineDecision> ParseDecisions(JsonValue value, std::vector<Fie
       if (errors->empty()) decisions.push_back(ReadDecision(BodyFields(&path, errors), one));
     }
   }
-  if (decisions.empty() && errors->empty()) fields.Wrong("decisions", "must be a list of one or more");
+  if (decisions.empty() && errors->empty())
+    fields.Wrong("decisions", "must be a list of one or more decisions");
   return decisions;
 }
 

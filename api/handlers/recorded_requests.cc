@@ -62,9 +62,9 @@ RecordedRequest Compare(absl::StatusOr<TransferRead> read, const Transaction& as
 TransactionResult NotComparable(const absl::Status& unread) {
   TransactionResult result;
   result.state = TransactionState::kUnavailable;
-  result.reason =
-      absl::StrCat("the id was used before, and whether by this same request cannot be checked now (",
-                   unread.message(), ")");
+  result.reason = absl::StrCat(
+      "the id was used before, and the server cannot check right now whether it was for the same request (",
+      unread.message(), ")");
   return result;
 }
 
@@ -76,7 +76,7 @@ TransactionResult ResultOf(absl::StatusOr<TransactionResult> tried) {
   const bool is_full = tried.status().code() == absl::StatusCode::kResourceExhausted;
   result.state = is_full ? TransactionState::kOverloaded : TransactionState::kUnavailable;
   const bool is_late = absl::IsDeadlineExceeded(tried.status());
-  result.reason = is_late ? "no answer in time" : std::string(tried.status().message());
+  result.reason = is_late ? "the request timed out" : std::string(tried.status().message());
   return result;
 }
 
@@ -138,7 +138,7 @@ Task<std::optional<std::vector<RecordedRequest>>> FindRecorded(ApiContext& conte
     const size_t last = std::min(first + kReadAtOnce, asked.size());
     if (deadline.Passed(context.clock.MonotonicMicros())) {
       RecordedRequest unknown;
-      unknown.unread = absl::DeadlineExceededError("the time was too short");
+      unknown.unread = absl::DeadlineExceededError("the request timed out");
       all.resize(asked.size(), unknown);
       break;
     }

@@ -36,7 +36,7 @@ Task<HttpResponse> GetAuditStatus(ApiContext& context, Call call) {
       std::vector<FieldError> errors;
       errors.push_back(
           FieldError{ApiCode::kInvalidField, FieldPlace::kQuery, "indexes",
-                     "must be the number of a journal entry for each shard, with commas between"});
+                     "must be a comma-separated list with one journal entry number for each shard"});
       co_return RenderFieldErrors(std::move(errors), call.path);
     }
     indexes = *std::move(parsed);

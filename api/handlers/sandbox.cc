@@ -70,7 +70,7 @@ void MarkNextCursor(uint64_t generation, std::string* page) {
 
 HttpResponse Emptied(std::string_view path) {
   return ProblemAt(ApiCode::kCursorExpired, path,
-                   "the sandbox was emptied since: begin again without a cursor");
+                   "the sandbox was emptied after this cursor was issued. Start again without a cursor");
 }
 
 /// Events, an export or a period's report, for as long as the sandbox has the books with which they began.
@@ -128,7 +128,7 @@ HttpResponse WrongOutcome(const Call& call, std::string_view reason) {
 /// The answer where the wish is all that there is to do, or cannot be met.
 std::optional<HttpResponse> AnswerAtOnce(const Call& call, const SandboxOutcome& wish) {
   constexpr std::string_view kAsked =
-      "as Sandbox-Outcome asked; this attempt had no effect: send the same again";
+      "error simulated by the Sandbox-Outcome header; this attempt had no effect. Retry the request";
   if (wish.kind == Kind::kUnavailable)
     return ProblemAt(ApiCode::kUnavailable, call.path, std::string(kAsked));
   if (wish.kind == Kind::kOverloaded) return ProblemAt(ApiCode::kOverloaded, call.path, std::string(kAsked));
@@ -138,10 +138,10 @@ std::optional<HttpResponse> AnswerAtOnce(const Call& call, const SandboxOutcome&
                     route == RouteId::kPostTransfers;
   const bool follows_up = call.spec->handler == PostFollowUp && wish == SandboxOutcome{Kind::kInDoubt};
   if (!call.dry_run && (pays || follows_up)) return std::nullopt;
-  return WrongOutcome(
-      call,
-      "cannot be had of this request: new transfers, transactions and batches take all, a post, "
-      "void or reversal also in_doubt, anything else unavailable, overloaded and late");
+  return WrongOutcome(call,
+                      "is not supported for this request. Every request supports unavailable, overloaded and "
+                      "late. Except in a dry run, a capture, void or refund also supports in_doubt, and new "
+                      "transfers, transactions and batches support all outcomes");
 }
 
 Task<void> Linger(ApiContext& context, int64_t until_us) {
@@ -227,7 +227,8 @@ Task<HttpResponse> InSandbox(ApiContext& context, Call call) {
   if (!call.ledger.empty() && IsForSandboxesOnly(call.permit))
     co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
   if (!call.sandbox_outcome.empty())
-    co_return WrongOutcome(call, "goes only with requests to a ledger that is a sandbox; nothing was done");
+    co_return WrongOutcome(call,
+                           "is only allowed in requests to a sandbox ledger; the request was not processed");
   HttpResponse response = co_await HandleUsually(context, std::move(call));
   co_return response;
 }

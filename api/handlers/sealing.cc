@@ -57,8 +57,9 @@ void ReadRecorded(LedgerService& service, const Text& text, Deadline deadline, D
 HttpResponse Forgotten(const Call& call, const Text& text) {
   return ProblemAt(
       ApiCode::kSubjectForgotten, call.path,
-      absl::StrCat("the key of the subject ", text.personal->subject, " was destroyed, so ", text.place.id,
-                   " cannot have personal data of it; nothing of this request was booked"));
+      absl::StrCat("the encryption key of the subject ", text.personal->subject, " was destroyed, so ",
+                   text.place.id,
+                   " cannot have personal data for that subject; nothing in this request was booked"));
 }
 
 /// Of subjects that are forgotten: a repetition gets the bytes that it had, and so is answered from the books.
@@ -99,7 +100,7 @@ absl::StatusOr<std::vector<std::string>> SealAll(const std::vector<Sealing>& wor
     std::optional<std::string> sealed = SealText(one.key.value_or(thrown_away), one.place, one.clear);
     if (!sealed.has_value())
       return absl::InvalidArgumentError(
-          absl::StrCat("personal of ", one.place.id, " is too long once it is sealed"));
+          absl::StrCat("the personal data of ", one.place.id, " is too long after encryption"));
     all.push_back(*std::move(sealed));
   }
   return all;

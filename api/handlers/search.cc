@@ -23,7 +23,7 @@ HttpResponse SearchProblem(const absl::Status& status, const Call& call) {
     return ProblemAt(ApiCode::kInvalidField, call.path, std::string(status.message()));
   if (absl::IsOutOfRange(status))
     return ProblemAt(ApiCode::kCursorExpired, call.path,
-                     "the ledger's rules have changed since the first page: begin without a cursor");
+                     "the ledger's settings have changed since the first page. Start again without a cursor");
   return ReadProblem(status, ApiCode::kLedgerNotFound, call.path);
 }
 

@@ -58,17 +58,17 @@ void ReadRecord(const Call& call, JsonValue record, audit::Card* card, std::vect
     if (!texts.contains(name)) return fields.Wrong(name, "must be a string");
   }
   if (call.route == RouteId::kPostMapping) {
-    if (!IsId(texts["name"])) fields.Wrong("name", "must be 1 to 64 of A-Z a-z 0-9 . _ : @ -");
+    if (!IsId(texts["name"])) fields.Wrong("name", "must be 1 to 64 characters from A-Z a-z 0-9 . _ : @ -");
     if (const absl::Status read = files::Mapping::Parse(texts["text"]).status(); !read.ok())
       fields.Wrong("text", ToStd(read.message()));
   } else if (call.route == RouteId::kPostImportMarks) {
     card->first_day = files::ParseIsoDay(texts["first_day"]).value_or(INT64_MAX);
     card->last_day = files::ParseIsoDay(texts["last_day"]).value_or(-1);
     if (card->first_day > card->last_day)
-      fields.Wrong("first_day", "must be a day such as 2026-01-31, and not after last_day");
+      fields.Wrong("first_day", "must be a date such as 2026-01-31, and not after last_day");
     std::string marks;
     if (!absl::Base64Unescape(ToAbsl(texts["marks"]), &marks) || marks.size() % 29 != 0)
-      fields.Wrong("marks", "must be marks of 29 bytes, in base 64");
+      fields.Wrong("marks", "must be a base64-encoded sequence of 29-byte marks");
   }
 }
 
@@ -119,7 +119,7 @@ Task<HttpResponse> GetShelf(ApiContext& context, Call call) {
   for (const auto& [name, day] :
        {std::pair("first_day", &wish.first_day), std::pair("last_day", &wish.last_day)}) {
     if (const std::string* text = call.Parameter(name)) *day = files::ParseIsoDay(*text).value_or(-1);
-    if (*day < 0) errors.push_back(WrongParameter(name, "must be a day such as 2026-01-31"));
+    if (*day < 0) errors.push_back(WrongParameter(name, "must be a date such as 2026-01-31"));
   }
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   HttpResponse response = co_await RunErrand(context, call.path, std::bind_front(ReadPage, wish));
@@ -129,7 +129,7 @@ Task<HttpResponse> GetShelf(ApiContext& context, Call call) {
 Task<HttpResponse> PostToShelf(ApiContext& context, Call call) {
   if (call.body.size() > kRecordBytes)
     co_return ProblemAt(ApiCode::kBodyTooLarge, call.path,
-                        files::Cat("a record has up to ", kRecordBytes, " bytes"));
+                        files::Cat("a record can have at most ", kRecordBytes, " bytes"));
   std::optional<HttpResponse> malformed = ReadJson(context, call);
   if (malformed.has_value()) co_return *std::move(malformed);
   audit::Card card{call.permit.key_name};

@@ -39,11 +39,13 @@ bool IsHarmless(ApiContext& context, const Call& call) {
 std::optional<HttpResponse> RefuseToKeep(ApiContext& context, const Call& call) {
   if (call.body.size() > limits::kTransactionBytesMax)
     return ProblemAt(ApiCode::kBodyTooLarge, call.path,
-                     absl::StrCat("a request that waits has up to ", limits::kTransactionBytesMax, " bytes"));
+                     absl::StrCat("a request that needs approval can have at most ",
+                                  limits::kTransactionBytesMax, " bytes"));
   if (!HasPersonalData(context, call)) return std::nullopt;
   return RenderFieldErrors(
       {FieldError{ApiCode::kInvalidField, FieldPlace::kBody, "/personal",
-                  "cannot wait for an approval, which is kept in clear: send it by itself"}},
+                  "is not allowed in a request that needs approval, because such requests are stored "
+                  "unencrypted. Send the personal data in a separate request"}},
       call.path);
 }
 
@@ -82,14 +84,14 @@ Task<HttpResponse> AnswerBy(ApiContext& context, Approval approval, Call call) {
     response = approval.AsProblem(
         ApiCode::kApprovalDecided,
         absl::StrCat(approval.decided.person, " declined this request", remark.empty() ? "" : ": ", remark,
-                     "; to ask anew, send it under another id or Idempotency-Key"),
+                     "; to request approval again, use a new id or Idempotency-Key"),
         call.path, now_us);
   } else {
     response = approval.AsProblem(
         ApiCode::kApprovalNeeded,
-        absl::StrCat("nothing was changed yet: another person has to approve this (ledgerctl approval show ",
-                     approval.id, " --ledger ", approval.ledger,
-                     "); the same request again tells how it ended"),
+        absl::StrCat(
+            "nothing was changed yet: another person must approve this request (ledgerctl approval get ",
+            approval.id, " --ledger ", approval.ledger, "). Repeat the same request to get its outcome"),
         call.path, now_us);
   }
   co_return response;
@@ -148,8 +150,9 @@ Task<HttpResponse> LetWait(ApiContext& context, Call call, ApprovalJudgement wai
     if (*pending >= kPendingOfPersonMax)
       co_return ProblemAt(
           ApiCode::kLimitReached, call.path,
-          absl::StrCat(kPendingOfPersonMax,
-                       " requests of this person wait for approval already; this attempt had no effect"));
+          absl::StrCat(
+              kPendingOfPersonMax,
+              " requests from this person are already waiting for approval; this attempt had no effect"));
     const absl::StatusOr<bool> begun = co_await BeginApproval(context, next, request, *latest, call.deadline);
     if (!begun.ok()) co_return UnknownOutcome(call.path);
     may_be_stored = may_be_stored || *begun;
@@ -178,8 +181,9 @@ Task<HttpResponse> UnderFourEyes(ApiContext& context, Call call) {
         response.status == 412 && waiting->version.has_value() && !call.if_match.has_value();
     if (!is_outrun) co_return response;
   }
-  co_return ProblemAt(ApiCode::kContended, call.path,
-                      "other requests kept changing the same; this one changed nothing: send it again");
+  co_return ProblemAt(
+      ApiCode::kContended, call.path,
+      "concurrent requests kept changing the same resource; this attempt had no effect. Retry the request");
 }
 
 }  // namespace

@@ -51,7 +51,7 @@ Task<absl::StatusOr<TransferRead>> CancelOrTry(ApiContext& context, const Call& 
   }
   read = co_await Ask(context, &LedgerService::ReadTransaction, key, std::string(), call.deadline);
   if (read.ok() && read->result.state == TransactionState::kInDoubt)
-    co_return absl::UnavailableError("the outcome of the id is not known yet");
+    co_return absl::UnavailableError("the outcome for this id is not known yet");
   if (read.ok() ? read->result.state != TransactionState::kContended : !absl::IsNotFound(read.status()))
     co_return read;
   TransferRead cancelled;
@@ -150,9 +150,9 @@ Task<HttpResponse> GetTransaction(ApiContext& context, Call call) {
 
 Task<HttpResponse> CancelId(ApiContext& context, Call call) {
   if (!IsId(call.id)) {
-    co_return ProblemAt(ApiCode::kTransferNotFound, call.path,
-                        "this is not an id that a request can have. A transfer of a transaction is cancelled "
-                        "by the transaction's id");
+    co_return ProblemAt(
+        ApiCode::kTransferNotFound, call.path,
+        "this is not a valid request id. To cancel a leg of a transaction, use the transaction's id");
   }
   if (std::optional<HttpResponse> refused = RefuseFields(context, call)) co_return *std::move(refused);
   absl::StatusOr<TransferRead> read = co_await CancelOrTry(context, call);

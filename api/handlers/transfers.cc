@@ -53,7 +53,7 @@ std::optional<HttpResponse> ReadWhole(ApiContext& context, const Call& call, con
                                       Transaction* out) {
   if (call.body.size() > limits::kTransactionBytesMax) {
     return ProblemAt(ApiCode::kBodyTooLarge, call.path,
-                     absl::StrCat("one transaction has up to ", limits::kTransactionBytesMax, " bytes"));
+                     absl::StrCat("a transaction can have at most ", limits::kTransactionBytesMax, " bytes"));
   }
   if (std::optional<HttpResponse> malformed = ReadJson(context, call)) return malformed;
   ParsedTransaction parsed = whole.parse(context.json.root(), call.ledger);
@@ -81,8 +81,8 @@ Task<std::optional<HttpResponse>> AdmitExtras(ApiContext& context, const Call& c
   WriteTransaction(out, transactions->front());
   if (bytes.size() <= limits::kTransactionBytesMax) co_return std::nullopt;
   co_return ProblemAt(ApiCode::kBodyTooLarge, call.path,
-                      absl::StrCat("one transaction has up to ", limits::kTransactionBytesMax,
-                                   " bytes with its personal texts sealed"));
+                      absl::StrCat("a transaction can have at most ", limits::kTransactionBytesMax,
+                                   " bytes after its personal data is encrypted"));
 }
 
 Task<HttpResponse> PostWhole(ApiContext& context, Call call, PostedWhole whole) {

@@ -44,7 +44,8 @@ void TakeCursor(const Call& call, std::string_view text, MomentQuery* query) {
     return query->errors.push_back(
         WrongParameter("cursor", "must be the next_cursor of a page of this list"));
   const LogTime moment{static_cast<int64_t>(*at)};
-  constexpr char kDiffers[] = "differs from that of the first page: leave it out, or begin without a cursor";
+  constexpr char kDiffers[] =
+      "differs from the value for the first page. Omit it, or start again without a cursor";
   if (query->at.value_or(moment) != moment) query->errors.push_back(WrongParameter("at", kDiffers));
   if (call.Parameter("prefix") != nullptr && query->place.prefix != place->prefix)
     query->errors.push_back(WrongParameter("prefix", kDiffers));
@@ -116,7 +117,7 @@ Task<HttpResponse> GetTrialBalanceAccounts(ApiContext& context, Call call) {
   const FieldError in_future =
       call.Parameter("cursor") != nullptr
           ? WrongCursor()
-          : WrongParameter("at", "lies in the future: leave it out for the balances now");
+          : WrongParameter("at", "is in the future. Omit it to get the current balances");
   std::optional<HttpResponse> early = co_await AwaitTime(context, call, query.at, in_future);
   if (early.has_value()) co_return *std::move(early);
   const absl::StatusOr<TrialBalance> moment =

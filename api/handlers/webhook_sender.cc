@@ -193,7 +193,7 @@ Task<absl::StatusOr<int64_t>> WebhookSender::Find(std::vector<EventKey> keys) {
       continue;
     }
     if (page->until == after && !page->has_more)
-      co_return absl::UnavailableError("a shard has not come so far here");
+      co_return absl::UnavailableError("a shard on this node has not caught up yet");
     for (const CommittedEvent& event : page->events) {
       if (std::ranges::binary_search(keys, KeyOf(event)))
         owed_.insert_or_assign(KeyOf(event), Owed(rows_.subscription, event));
@@ -220,7 +220,7 @@ Task<void> WebhookSender::Keep(Self /*self*/) {
   if (kept.ok()) co_return;
   has_news_ = true;
   keep_at_us_ = now_us() + kSecondUs;
-  Log(LogLevel::kDebug, "webhooks", "rows were not read or written")
+  Log(LogLevel::kDebug, "webhooks", "cannot read or write the webhook's state")
       .With("webhook", rows_.subscription.id)
       .With("why", ToStd(kept.message()));
 }
@@ -239,7 +239,7 @@ Task<absl::Status> WebhookSender::Begin() {
     taken_ = written.ok();
     over_ = !taken_;
     if (over_) co_return written;
-    Log(LogLevel::kInfo, "webhooks", "this node sends")
+    Log(LogLevel::kInfo, "webhooks", "this node now delivers the webhook")
         .With("ledger", rows_.subscription.ledger)
         .With("webhook", rows_.subscription.id)
         .With("term", rows_.lease.term);
@@ -323,7 +323,7 @@ Task<absl::Status> WebhookSender::WriteLease(Lease lease) {
   } else {
     over_ = true;
   }
-  co_return absl::AbortedError("the lease was written meanwhile");
+  co_return absl::AbortedError("the lease was changed concurrently");
 }
 
 Task<absl::Status> WebhookSender::WriteLetters() {
@@ -354,7 +354,7 @@ Task<absl::Status> WebhookSender::WriteLetters() {
     letter.accounts.resize(std::min(letter.accounts.size(), DeadLetter::kAccountsMax));
     absl::Status written = co_await WriteLetter(std::move(letter));
     if (!written.ok()) co_return written;
-    Log(LogLevel::kWarn, "webhooks", "an event was given up")
+    Log(LogLevel::kWarn, "webhooks", "stopped retrying an event; it is now a dead letter")
         .With("ledger", rows_.subscription.ledger)
         .With("webhook", rows_.subscription.id)
         .With("event", EventId(key));
@@ -373,7 +373,7 @@ Task<absl::Status> WebhookSender::WriteLetter(DeadLetter letter) {
   row->json = EncodeRow(letter);
   const absl::StatusOr<bool> written = co_await WriteAccessRow(context_, *std::move(row), Soon());
   if (!written.ok()) co_return written.status();
-  if (!*written) co_return absl::AbortedError("a dead letter was written meanwhile");
+  if (!*written) co_return absl::AbortedError("a dead letter was changed concurrently");
   if (letter.status == DeadLetter::Status::kReceived) {
     letters_.erase(key);
     received_letters_.erase(key);

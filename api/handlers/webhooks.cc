@@ -40,7 +40,8 @@ HttpResponse WriteProblem(const absl::Status& status, std::string_view path) {
 }
 
 HttpResponse Contended(std::string_view path) {
-  return ProblemAt(ApiCode::kContended, path, "others change this webhook: send the same again");
+  return ProblemAt(ApiCode::kContended, path,
+                   "concurrent requests are changing this webhook. Retry the request");
 }
 
 /// A webhook shows events to whoever chooses its URL.
@@ -50,7 +51,9 @@ std::optional<HttpResponse> RefuseNonReader(const Call& call) {
 
 std::optional<HttpResponse> RefuseWithoutKey(const ApiContext& context, const Call& call) {
   if (context.door_key != nullptr && context.outbound != nullptr) return std::nullopt;
-  return ProblemAt(ApiCode::kNoDoorKey, call.path, "set door_key_file, the same on all nodes");
+  return ProblemAt(
+      ApiCode::kNoDoorKey, call.path,
+      "webhooks need a signing secret. Set signing_secret_file, with the same secret on every node");
 }
 
 std::optional<HttpResponse> RefuseUrl(const ApiContext& context, const Call& call, std::string_view url) {
@@ -121,7 +124,7 @@ Task<HttpResponse> Change(ApiContext& context, const Call& call, Edit edit, Secr
     if (auto* problem = std::get_if<HttpResponse>(&read)) co_return std::move(*problem);
     Hook& hook = std::get<Hook>(read);
     if (hook.subscription.has_ended() && call.route != RouteId::kEndWebhook)
-      co_return ProblemAt(ApiCode::kPreconditionFailed, call.path, "the webhook has ended: create it anew");
+      co_return ProblemAt(ApiCode::kPreconditionFailed, call.path, "the webhook has ended. Create it again");
     if (std::optional<HttpResponse> refused = edit(hook.subscription)) co_return *std::move(refused);
     hook.row.json = EncodeRow(hook.subscription);
     const absl::StatusOr<bool> written = co_await Write(context, call, hook.row);
@@ -153,12 +156,13 @@ std::optional<HttpResponse> RefuseOneMore(const ApiContext& context, const Call&
   }
   if (of_ledger >= options.of_ledger_max || of_cluster >= options.of_cluster_max) {
     return ProblemAt(ApiCode::kLimitReached, call.path,
-                     absl::StrCat("a ledger may have ", options.of_ledger_max, " webhooks, the cluster ",
-                                  options.of_cluster_max, ": end one"));
+                     absl::StrCat("a ledger can have at most ", options.of_ledger_max,
+                                  " webhooks, and the cluster at most ", options.of_cluster_max,
+                                  ". Delete a webhook first"));
   }
   if (its.version != 0 || rows.size() < kRowsMax) return std::nullopt;
   return ProblemAt(ApiCode::kLimitReached, call.path,
-                   "too many ids were used for webhooks: take that of one that has ended");
+                   "too many webhook ids have been used. Reuse the id of a webhook that has ended");
 }
 
 /// nullopt: somebody else was first.
@@ -172,7 +176,7 @@ Task<std::optional<HttpResponse>> Create(ApiContext& context, const Call& call, 
       there.has_value() && !there->has_ended()) {
     if (!IsSameWish(*there, made))
       co_return ProblemAt(ApiCode::kIdempotencyConflict, call.path,
-                          "a webhook with other fields has this id");
+                          "a webhook with this id already exists with different fields");
     const Secret secret = there->generation == 1 ? Secret::kShown : Secret::kHidden;
     HttpResponse again = co_await Show(context, call, *std::move(there), secret);
     co_return again;
@@ -241,10 +245,10 @@ Task<std::optional<HttpResponse>> RefuseTrimmed(ApiContext& context, const Call&
       co_await Ask(context, &LedgerService::ReadEvents, std::move(request));
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kWebhookNotFound, call.path);
   if (page->gone_until == LogTime{}) co_return std::nullopt;
-  std::string detail = "events are kept from ";
+  std::string detail = "events are only retained from ";
   AppendTime(&detail, page->gone_until.value + 1);
   co_return ProblemAt(ApiCode::kCursorExpired, call.path,
-                      detail + " on: read earlier ones as transactions, or in statements");
+                      detail + " onwards. For earlier activity, read the transactions or statements");
 }
 
 /// Marks them for the sender. nullopt: done.
@@ -260,7 +264,7 @@ Task<std::optional<HttpResponse>> Revive(ApiContext& context, const Call& call, 
     std::optional<DeadLetter> letter = DecodeDeadLetter(row->json);
     if (!letter.has_value())
       co_return RenderFieldErrors({FieldError{ApiCode::kInvalidField, FieldPlace::kBody, "/dead_letters",
-                                              id + " is none of this webhook"}},
+                                              id + " is not a dead letter of this webhook"}},
                                   call.path);
     if (letter->status != DeadLetter::Status::kDead) continue;
     earliest_us = std::min(earliest_us, letter->key.at_us);

@@ -14,15 +14,15 @@ absl::StatusOr<AddressGuard> AddressGuard::Of(const OutboundOptions& options) {
     const std::optional<IpNetwork> network = IpNetwork::Parse(text);
     if (!network.has_value())
       return absl::InvalidArgumentError(
-          absl::StrCat("allowed_networks: ", text, " is no network like 10.1.0.0/16"));
+          absl::StrCat("allowed_networks: ", text, " is not a network such as 10.1.0.0/16"));
     guard.networks_.push_back(*network);
   }
   for (const std::string& text : options.allowed_hosts) {
     const std::string host = absl::AsciiStrToLower(text);
     const bool many = host.starts_with("*.");
     if (!IsHostName(host.substr(many ? 2 : 0)))
-      return absl::InvalidArgumentError(
-          absl::StrCat("allowed_hosts: ", text, " is no name like hooks.example.com or *.example.com"));
+      return absl::InvalidArgumentError(absl::StrCat(
+          "allowed_hosts: ", text, " is not a host name such as hooks.example.com or *.example.com"));
     guard.hosts_.push_back(host.substr(many ? 1 : 0));
   }
   guard.ports_ = options.allowed_ports;
@@ -33,11 +33,14 @@ absl::StatusOr<AddressGuard> AddressGuard::Of(const OutboundOptions& options) {
 
 absl::Status AddressGuard::CheckUrl(const HttpUrl& url) const {
   if (url.NamesLoopback())
-    return loopback_ ? absl::OkStatus() : absl::InvalidArgumentError("the URL may not name the node itself");
+    return loopback_ ? absl::OkStatus()
+                     : absl::InvalidArgumentError("the URL must not point to the node itself (loopback)");
   if (!url.secure) return absl::InvalidArgumentError("the URL must begin with https://");
-  if (url.address.has_value()) return absl::InvalidArgumentError("the URL must name a host, not an address");
+  if (url.address.has_value())
+    return absl::InvalidArgumentError("the URL must use a host name, not an IP address");
   if (std::find(ports_.begin(), ports_.end(), url.port) == ports_.end())
-    return absl::InvalidArgumentError("the port must be 443, or one of allowed_ports in the nodes' files");
+    return absl::InvalidArgumentError(
+        "the port must be 443, or one of allowed_ports in the nodes' configuration files");
   return absl::OkStatus();
 }
 

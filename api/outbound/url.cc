@@ -17,13 +17,13 @@ bool IsPlain(char c) { return c > ' ' && c < 0x7f && c != '\\' && c != '#'; }
 
 absl::Status ReadAuthority(std::string_view authority, HttpUrl* url) {
   if (authority.find('@') != kNowhere)
-    return absl::InvalidArgumentError("a URL may hold no user or password");
+    return absl::InvalidArgumentError("the URL must not contain a user name or password");
   const size_t colon = authority.rfind(':');
   if (colon != kNowhere && !authority.ends_with(']')) {
     const char* end = authority.data() + authority.size();
     const auto [stop, error] = std::from_chars(authority.data() + colon + 1, end, url->port);
     if (error != std::errc() || stop != end || url->port == 0)
-      return absl::InvalidArgumentError("the port of a URL is a number from 1 to 65535");
+      return absl::InvalidArgumentError("the port of the URL must be a number from 1 to 65535");
     authority = authority.substr(0, colon);
   }
   const bool bracketed = authority.starts_with('[') && authority.ends_with(']');
@@ -31,7 +31,7 @@ absl::Status ReadAuthority(std::string_view authority, HttpUrl* url) {
     url->address = IpAddress::Parse(bracketed ? authority.substr(1, authority.size() - 2) : authority);
   url->host = url->address.has_value() ? url->address->Format() : absl::AsciiStrToLower(ToAbsl(authority));
   if (!url->address.has_value() && !IsHostName(url->host))
-    return absl::InvalidArgumentError("the host of the URL is neither a name nor an address");
+    return absl::InvalidArgumentError("the host of the URL is not a valid host name or IP address");
   return absl::OkStatus();
 }
 
@@ -52,13 +52,13 @@ bool IsHostName(std::string_view text) {
 
 absl::StatusOr<HttpUrl> HttpUrl::Parse(std::string_view text) {
   if (text.size() > kBytesMax)
-    return absl::InvalidArgumentError(absl::StrCat("a URL has at most ", kBytesMax, " bytes"));
+    return absl::InvalidArgumentError(absl::StrCat("the URL must have at most ", kBytesMax, " bytes"));
   if (!std::all_of(text.begin(), text.end(), IsPlain))
-    return absl::InvalidArgumentError("a URL is ASCII without spaces, backslashes and '#'");
+    return absl::InvalidArgumentError("the URL must be ASCII, with no spaces, backslashes or '#'");
   HttpUrl url;
   url.secure = absl::StartsWithIgnoreCase(ToAbsl(text), "https://");
   if (!url.secure && !absl::StartsWithIgnoreCase(ToAbsl(text), "http://"))
-    return absl::InvalidArgumentError("a URL begins with https://");
+    return absl::InvalidArgumentError("the URL must begin with https://");
   url.port = url.secure ? 443 : 80;
   text.remove_prefix(text.find("//") + 2);
   const std::string_view authority = text.substr(0, text.find_first_of("/?"));

@@ -32,10 +32,10 @@ void CheckPersonalChange(BodyFields& fields, const Personal& kept, const ExtrasC
   if (!change.personal.has_value() || change.personal->subject == kept.subject) return;
   if (!change.names_text && !kept.sealed.empty() && !change.personal->subject.empty()) {
     fields.Wrong("subject",
-                 "cannot change while the account has personal data of its present subject: send personal "
-                 "too, or null to remove it");
+                 "cannot change while the account has personal data for its current subject: also send new "
+                 "personal data in personal, or null to remove it");
   } else if (!change.names_subject && !change.personal->sealed.empty()) {
-    fields.Wrong("subject", "was changed by another request meanwhile: send it with personal");
+    fields.Wrong("subject", "was changed by a concurrent request: send subject together with personal");
   }
 }
 
@@ -46,7 +46,7 @@ void ReadField(BodyFields& fields, std::string_view name, JsonValue value, Accou
   if (name == "status") return ReadStatus(fields, value, &out->closed);
   if (name == "metadata") return ReadMetadataPatch(fields, value, &out->metadata);
   for (std::string_view fixed : {"id", "asset", "normal_side"}) {
-    if (name == fixed) return fields.Wrong(name, "cannot be changed: open another account");
+    if (name == fixed) return fields.Wrong(name, "cannot be changed: create a new account");
   }
   for (std::string_view read_only : {"balances", "version", "created_at", "spent", "personal_sealed"}) {
     if (name == read_only) return fields.Wrong(name, kReadOnlyField);
@@ -83,7 +83,7 @@ ChangedSettings ChangeSettings(AccountSettings settings, const AccountChange& ch
   if (settings.limit == LimitRule::kNone) settings.overdraft = 0;
   if (change.overdraft.has_value()) settings.overdraft = *change.overdraft;
   if (settings.limit == LimitRule::kNone && settings.overdraft > 0)
-    fields.Wrong("overdraft", "needs a limit: set limit too");
+    fields.Wrong("overdraft", "needs a balance limit: also set limit");
   if (change.frozen.has_value()) settings.frozen = *change.frozen;
   if (change.closed.has_value()) settings.closed = *change.closed;
   CheckPersonalChange(fields, settings.extras->personal, change.extras);
@@ -95,8 +95,10 @@ ChangedSettings ChangeSettings(AccountSettings settings, const AccountChange& ch
     if (settings.metadata == "{}") settings.metadata.clear();
   }
   if (settings.metadata.size() > limits::kMetadataBytesMax) {
-    fields.Wrong("metadata", absl::StrCat("would have more than ", limits::kMetadataBytesMax,
-                                          " bytes with what is there: remove members by null"));
+    fields.Wrong(
+        "metadata",
+        absl::StrCat("would have more than ", limits::kMetadataBytesMax,
+                     " bytes after merging with the existing metadata: set keys to null to remove them"));
   }
   changed.settings = std::move(settings);
   return changed;

@@ -46,7 +46,7 @@ void BodyFields::Add(ApiCode code, std::string_view name, std::string_view reaso
 
 void BodyFields::Id(std::string_view name, JsonValue value, std::string* out) {
   if (!value.is_string() || !IsId(value.text()))
-    return Wrong(name, "must be 1 to 64 of A-Z a-z 0-9 . _ : @ -");
+    return Wrong(name, "must be 1 to 64 characters from A-Z a-z 0-9 . _ : @ -");
   *out = value.text();
 }
 
@@ -59,8 +59,8 @@ void BodyFields::PositiveAmount(std::string_view name, JsonValue value, Amount* 
   const std::optional<Amount> amount = AmountOf(value);
   if (!amount.has_value() || *amount == 0) {
     return Wrong(name,
-                 "must be a positive whole number of minor units such as cents, in a string as \"1050\", up "
-                 "to 2^127-1 (as a number up to 2^53)");
+                 "must be a positive whole number of minor units such as cents: a string such as \"1050\" "
+                 "(up to 2^127-1) or a JSON number (up to 2^53)");
   }
   *out = *amount;
 }
@@ -90,7 +90,7 @@ void BodyFields::Metadata(JsonValue value, std::string* out) {
   if (value.kind() == JsonKind::kNull) return;
   if (!value.is_object()) return Wrong("metadata", "must be an object");
   if (value.raw().size() > limits::kMetadataBytesMax) {
-    return Wrong("metadata", absl::StrCat("must have up to ", limits::kMetadataBytesMax, " bytes"));
+    return Wrong("metadata", absl::StrCat("must have at most ", limits::kMetadataBytesMax, " bytes"));
   }
   if (value.begin() != value.end()) *out = value.raw();
 }

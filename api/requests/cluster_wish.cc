@@ -39,7 +39,7 @@ class Body {
     JsonValue value = at->second;
     members_.erase(at);
     if (!value.is_string() || value.text().size() > kTextBytesMax) {
-      Wrong(name, "must be a short string, of 255 bytes at most");
+      Wrong(name, "must be a string of at most 255 bytes");
       return "";
     }
     return std::string(value.text());
@@ -72,7 +72,7 @@ class Body {
       if (!sound) break;
       names.emplace_back(part.text());
     }
-    if (!sound) Wrong(name, "must be a list of names of nodes");
+    if (!sound) Wrong(name, "must be a list of node names");
     return names;
   }
   std::vector<uint64_t> Numbers(std::string_view name) {
@@ -89,7 +89,8 @@ class Body {
   void Wrong(std::string_view name, std::string_view why) { Add(ApiCode::kInvalidField, name, why); }
   /// What is left over is not known.
   void End() {
-    for (const auto& [name, value] : members_) Add(ApiCode::kUnknownField, name, "is not known here");
+    for (const auto& [name, value] : members_)
+      Add(ApiCode::kUnknownField, name, "is not a field of this request");
   }
 
  private:
@@ -180,7 +181,7 @@ ParsedWish ParseLevelWish(JsonValue value) {
   ReadCommon(body, &wish.command, &wish.errors);
   const uint64_t level = body.Number("level");
   if (wish.errors.empty() && (level == 0 || level > UINT16_MAX))
-    body.Wrong("level", "must be a level of formats");
+    body.Wrong("level", "must be a format level");
   RaiseLevel raise{.level = static_cast<uint32_t>(level)};
   raise.without = body.Names("without");
   wish.command.change = std::move(raise);
@@ -229,7 +230,7 @@ ParsedWish ParseUndo(JsonValue value, UndoChange undo) {
   const std::string why = body.Text("why");
   undo.by.why = std::string(kUndoes) + std::to_string(undo.version) + (why.empty() ? "" : ": " + why);
   if (undo.by.why.size() > limits::kRemarkBytesMax)
-    body.Wrong("why", "must leave room for the version: 200 bytes fit");
+    body.Wrong("why", "is too long to store together with the version number: use at most 200 bytes");
   wish.command.change = std::move(undo);
   body.End();
   return wish;

@@ -80,7 +80,7 @@ bool ReadPersonalField(BodyFields& fields, std::string_view name, JsonValue valu
   } else if (!value.is_object()) {
     fields.Wrong(name, "must be an object");
   } else if (value.raw().size() > limits::kPersonalBytesMax) {
-    fields.Wrong(name, absl::StrCat("must have up to ", limits::kPersonalBytesMax, " bytes"));
+    fields.Wrong(name, absl::StrCat("must have at most ", limits::kPersonalBytesMax, " bytes"));
   } else if (value.begin() != value.end()) {
     out->clear = value.raw();
   }
@@ -89,7 +89,8 @@ bool ReadPersonalField(BodyFields& fields, std::string_view name, JsonValue valu
 
 void CheckPersonal(BodyFields& fields, const Personal& personal) {
   if (!personal.clear.empty() && personal.subject.empty() && fields.errors()->empty())
-    fields.Wrong("subject", "is missing: say by an id, not a name, whom `personal` belongs to");
+    fields.Wrong("subject",
+                 "is missing: specify the id (not the name) of the person that `personal` describes");
 }
 
 bool ReadTransferExtra(BodyFields& fields, std::string_view name, JsonValue value, Transfer* out) {

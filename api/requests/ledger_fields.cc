@@ -99,8 +99,7 @@ bool ReadRulesField(BodyFields& fields, std::string_view name, JsonValue value, 
     const std::string& zone = out->zone.emplace(value.is_string() ? value.text() : std::string_view());
     if (!LoadZone(zone).has_value())
       fields.Wrong(
-          name,
-          R"(must be a zone that this node's tzdata has, spelt as there, such as "Europe/Berlin" or "UTC")");
+          name, R"(must exactly match a time zone in this node's tzdata, such as "Europe/Berlin" or "UTC")");
   } else if (name == "day_ends") {
     ReadDayEnds(fields, value, out);
   } else if (name == "search") {

@@ -37,7 +37,7 @@ void AccountField(BodyFields& fields, std::string_view name, JsonValue value, Op
   if (name == "metadata") return fields.Metadata(value, &spec.metadata);
   if (name == "frozen") {
     if (!value.is_string() || value.text() != "none")
-      fields.Wrong(name, "an account is opened unfrozen: PATCH it once it is open");
+      fields.Wrong(name, "an account cannot be created frozen: create it, then freeze it with PATCH");
     return;
   }
   for (std::string_view read_only :
@@ -63,7 +63,7 @@ void ReadAccount(JsonValue value, const BodyPath& path, OpenAccountRequest* out,
   CheckPersonal(fields, out->spec.extras->personal);
   if (!has_asset) fields.Wrong("asset", "is missing");
   if (errors->empty() && out->spec.limit == LimitRule::kNone && out->spec.overdraft > 0) {
-    fields.Wrong("overdraft", "needs a limit");
+    fields.Wrong("overdraft", "needs a balance limit: also set limit");
   }
 }
 
@@ -109,7 +109,7 @@ ParsedBatch<Item> ReadBatch(JsonValue root, std::string_view name, Read read) {
   size_t index = 0;
   for (JsonValue value : *items) {
     if (index == limits::kBatchItemsMax) {
-      fields.Wrong(name, absl::StrCat("must have up to ", limits::kBatchItemsMax, " items"));
+      fields.Wrong(name, absl::StrCat("must have at most ", limits::kBatchItemsMax, " items"));
       return batch;
     }
     const BodyPath path{&array, {}, index};
@@ -156,7 +156,7 @@ ParsedBatch<Transaction> ParseTransfers(JsonValue root, std::string_view ledger)
         if (value.raw().size() > limits::kTransactionBytesMax) {
           errors->push_back(
               FieldError{ApiCode::kInvalidField, FieldPlace::kBody, path.Pointer(),
-                         absl::StrCat("must have up to ", limits::kTransactionBytesMax, " bytes")});
+                         absl::StrCat("must have at most ", limits::kTransactionBytesMax, " bytes")});
         }
       });
 }

@@ -22,7 +22,7 @@ void Transfers(BodyFields& fields, JsonValue value, Transaction* out) {
   for (JsonValue item : value) {
     const size_t index = out->transfers.size();
     if (index == kMax) {
-      return fields.Wrong("transfers", absl::StrCat("must have up to ", kMax,
+      return fields.Wrong("transfers", absl::StrCat("must have at most ", kMax,
                                                     " transfers: split the transaction, or use a batch"));
     }
     const BodyPath path{&array, {}, index};
@@ -45,7 +45,8 @@ bool PostField(BodyFields& fields, std::string_view name, JsonValue value, Follo
   } else if (name == "final" && out->kind == TransferKind::kPost) {
     fields.Flag(name, value, &post->is_final);
   } else if (name == "amount" && out->kind == TransferKind::kVoid) {
-    fields.Wrong(name, "a void gives up all that is held: to keep a part of it, post that part instead");
+    fields.Wrong(name,
+                 "a void releases the whole hold: to keep part of the amount, capture that part instead");
   } else if (name == "amount" && out->kind == TransferKind::kReverse) {
     fields.PositiveAmount(name, value, &out->amount);
   } else if (name == "rest" && out->kind == TransferKind::kReverse) {
@@ -74,14 +75,14 @@ bool RefundsField(BodyFields& fields, std::string_view name, JsonValue value, Fo
   const BodyPath path{fields.path(), name, std::nullopt};
   BodyFields amounts(&path, fields.errors());
   if (!value.is_object()) {
-    fields.Wrong(name, R"(must be an object of amounts by transfer, such as {"order-7~0":"4000"})");
+    fields.Wrong(name, R"(must map transfer ids to amounts, such as {"order-7~0":"4000"})");
     return true;
   }
   for (auto at = value.begin(); at != value.end(); ++at) {
     const std::string_view id = (*at).text();
     ++at;
     if (out->amounts.size() == limits::kTransfersPerTransactionMax) {
-      fields.Wrong(name, "names more transfers than a transaction has");
+      fields.Wrong(name, "lists more transfers than a transaction can have");
       break;
     }
     amounts.AmountOrZero(id, *at, &out->amounts[std::string(id)]);
@@ -162,7 +163,7 @@ ParsedFollowUp ParseFollowUp(JsonValue value, TransferKind kind, FollowUpOf of) 
   request.keeps_rest = !post.is_final;
   if (request.keeps_rest && !post.names_amount)
     fields.Wrong("amount",
-                 "is missing: a post that keeps the rest held (final: false) says how much it posts");
+                 "is missing: a capture that keeps the rest on hold (final: false) must specify its amount");
   return parsed;
 }
 

@@ -198,10 +198,10 @@ HttpResponse RenderConflict(ApiCode code, const std::vector<std::string>& differ
   Problem problem{KindOf(code), "", std::string(path), ConflictErrors(code, differs_at)};
   if (!differs_at.empty()) {
     const std::string at = absl::StrJoin(differs_at, ", ");
-    problem.detail = at.empty()
-                         ? "the id was used before for another kind of request; this one changed nothing"
-                         : absl::StrCat("the id was used before with other values at ", at,
-                                        "; this request changed nothing");
+    problem.detail =
+        at.empty() ? "the id was used before for a different kind of request; this request changed nothing"
+                   : absl::StrCat("the id was used before with different values at ", at,
+                                  "; this request changed nothing");
   }
   return RenderProblem(problem);
 }

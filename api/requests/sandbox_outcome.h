@@ -29,7 +29,7 @@ struct SandboxOutcome {
 
 inline constexpr std::string_view kSandboxOutcomeForms =
     "must be unavailable, overloaded, late, late=MILLISECONDS (up to 30000), refused=CODE, in_doubt, "
-    "in_doubt_refused=CODE or in_doubt_aborted, where CODE is that of a refusal, such as insufficient_funds";
+    "in_doubt_refused=CODE or in_doubt_aborted, where CODE is a decline code, such as insufficient_funds";
 
 /// nullopt: it is none of `kSandboxOutcomeForms`.
 std::optional<SandboxOutcome> ParseSandboxOutcome(std::string_view text);

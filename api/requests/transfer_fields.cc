@@ -99,7 +99,7 @@ void ReadCondition(JsonValue value, const BodyPath& path, std::vector<FieldError
   }
   if (!names_account) fields.Wrong("account", "is missing");
   if (!available.has_value() && !balance.has_value())
-    fields.Wrong("available", "is missing: a condition is about available or balance");
+    fields.Wrong("available", "is missing: a condition needs available or balance");
   const size_t first = out->size();
   if (available.has_value()) ReadBounds(fields, "available", *available, BalanceKind::kAvailable, out);
   if (balance.has_value()) ReadBounds(fields, "balance", *balance, BalanceKind::kBalance, out);
@@ -114,8 +114,8 @@ void Conditions(BodyFields& fields, JsonValue value, std::vector<Condition>* out
     const BodyPath path{&array, {}, index++};
     ReadCondition(item, path, fields.errors(), out);
     if (out->size() <= limits::kConditionsPerTransferMax) continue;
-    return fields.Wrong(
-        "conditions", absl::StrCat("must have up to ", limits::kConditionsPerTransferMax, " bounds in all"));
+    return fields.Wrong("conditions", absl::StrCat("must have at most ", limits::kConditionsPerTransferMax,
+                                                   " bounds in total"));
   }
 }
 
@@ -130,7 +130,7 @@ struct Seen {
 
 void TransferId(BodyFields& fields, JsonValue value, TransferPlace place, std::string* out) {
   if (place == TransferPlace::kAlone) return fields.Id("id", value, out);
-  fields.Wrong("id", "is made of the transaction's, as {transaction}~{n}: leave it out");
+  fields.Wrong("id", "is generated from the transaction's id, as {transaction}~{n}: leave it out");
 }
 
 void ReadField(BodyFields& fields, std::string_view name, JsonValue value, std::string_view ledger,
@@ -169,12 +169,14 @@ void ReadField(BodyFields& fields, std::string_view name, JsonValue value, std::
 void CheckPlan(BodyFields& fields, const Transfer& plan, TransferPlace place) {
   const TransferExtras& extras = *plan.extras;
   if (place == TransferPlace::kInTransaction)
-    return fields.Wrong("execute_on", "is for single transfers: post it alone");
+    return fields.Wrong("execute_on", "is only for single transfers: send the transfer on its own");
   if (plan.kind == TransferKind::kHold || plan.amount_mode == AmountMode::kUpTo || !plan.conditions.empty())
     fields.Wrong("execute_on",
                  "is for a plain transfer of an exact amount: leave pending, amount_mode and conditions out");
   if (plan.effective_at_us != 0 || extras.effective_on.has_value())
-    fields.Wrong("execute_on", "goes with no other date: the payment is of the day on which it is made");
+    fields.Wrong("execute_on",
+                 "cannot be combined with effective_at or effective_date: a scheduled transfer is dated the "
+                 "day on which it is executed");
   if (!extras.retry_until.has_value()) return;
   const int32_t days = extras.retry_until->value - extras.execute_on.value_or(kDateMin).value;
   if (days < 0 || days > limits::kPlanDaysMax)
@@ -194,7 +196,7 @@ void CheckExtras(BodyFields& fields, Transfer* transfer, TransferPlace place) {
     CheckPlan(fields, *transfer, place);
     transfer->kind = TransferKind::kPlan;
   } else if (extras.retry_until.has_value()) {
-    fields.Wrong("retry_until", "is for plans: set execute_on, or leave it out");
+    fields.Wrong("retry_until", "is for scheduled transfers: set execute_on, or leave it out");
   }
 }
 
@@ -205,10 +207,13 @@ void CheckTogether(BodyFields& fields, const Transfer& transfer, TransferPlace p
     fields.Wrong("timeout_seconds", "is for holds: set pending to true, or leave it out");
   if (transfer.amount_mode != AmountMode::kUpTo) return;
   if (place == TransferPlace::kInTransaction) {
-    fields.Wrong("amount_mode", "up_to is for single transfers: post it alone, or name the exact amount");
+    fields.Wrong(
+        "amount_mode",
+        "up_to is only for single transfers: send the transfer on its own, or specify the exact amount");
   } else if (holds) {
     fields.Wrong("amount_mode",
-                 "up_to cannot be held: name the exact amount, or leave pending out to move it at once");
+                 "up_to cannot be used for a hold: specify the exact amount, or leave pending out to move "
+                 "the money immediately");
   }
 }
 

@@ -176,8 +176,7 @@ Task<void> ApiLoop::RepairKeys() {
                   Deadline{api.clock.MonotonicMicros() + kKeyRepairUsMax});
   const absl::Status repaired = co_await custody.Repair(&destructions_read_to_);
   if (!repaired.ok())
-    Log(LogLevel::kDebug, "keys", "a round of repair was not finished")
-        .With("why", ToStd(repaired.message()));
+    Log(LogLevel::kDebug, "keys", "a key repair round did not finish").With("why", ToStd(repaired.message()));
   repair_keys_at_us_ = api.clock.MonotonicMicros() + kKeyRepairsApartUs;
 }
 

@@ -58,10 +58,10 @@ Task<HttpResponse> Exchange::Answer(Call call) {
   size_t* in_flight = FindRoom(call);
   if (in_flight == nullptr) {
     shared_.metrics.CountAnswer(*route_, 429, 0);
-    co_return ProblemAt(
-        ApiCode::kOverloaded, call.path,
-        IsPoll(call) ? "too many requests wait for events: ask again in a moment"
-                     : "too many requests at once; this attempt had no effect: send it again in a moment");
+    co_return ProblemAt(ApiCode::kOverloaded, call.path,
+                        IsPoll(call)
+                            ? "too many requests are waiting for events. Retry in a moment"
+                            : "too many concurrent requests; this attempt had no effect. Retry in a moment");
   }
   ++*in_flight;
   NameRequest();

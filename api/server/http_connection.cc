@@ -255,7 +255,7 @@ HttpConnection::Got HttpConnection::RefuseParse() {
   switch (parser_->refusal()) {
     case RequestParser::Refusal::kHeaderTooLarge:
       return Refuse(ApiCode::kHeaderTooLarge,
-                    absl::StrCat("the header, including the lines around chunks, may have at most ",
+                    absl::StrCat("the headers, including chunk framing, can have at most ",
                                  limits::kHeaderBytesMax, " bytes"));
     case RequestParser::Refusal::kBodyTooLarge:
       return Refuse(ApiCode::kBodyTooLarge,
@@ -287,9 +287,8 @@ Task<HttpConnection::Got> HttpConnection::ReadHead() {
     if (phase_ == Phase::kIdle && shared_.closing) co_return Got::kNothing;
     const bool filled = co_await Fill();
     if (!filled && timed_out_ && phase_ == Phase::kHead) {
-      co_return Refuse(
-          ApiCode::kRequestTimeout,
-          "the header did not arrive in time; this attempt had no effect: send the request again");
+      co_return Refuse(ApiCode::kRequestTimeout,
+                       "the header did not arrive in time; this attempt had no effect. Retry the request");
     }
     if (!filled) co_return Got::kNothing;
   }
@@ -317,9 +316,8 @@ Task<HttpConnection::Got> HttpConnection::ReadBody() {
       if (parser_->is_refused()) co_return RefuseParse();
       const bool has_room = HoldBody();
       if (!has_room)
-        co_return Refuse(
-            ApiCode::kOverloaded,
-            "too many large requests at once; this attempt had no effect: send it again in a moment");
+        co_return Refuse(ApiCode::kOverloaded,
+                         "too many concurrent large requests; this attempt had no effect. Retry in a moment");
       if (parser_->is_done()) co_return Got::kAll;
     }
     // What has come at a fair pace earns more time, so that only slow clients are cut off; silence earns none.
@@ -329,7 +327,7 @@ Task<HttpConnection::Got> HttpConnection::ReadBody() {
     const bool filled = co_await Fill();
     if (!filled && timed_out_)
       co_return Refuse(ApiCode::kRequestTimeout,
-                       "the body did not arrive in time; this attempt had no effect: send the request again");
+                       "the body did not arrive in time; this attempt had no effect. Retry the request");
     if (!filled) co_return Got::kNothing;
   }
 }
@@ -350,7 +348,7 @@ std::optional<HttpResponse> HttpConnection::AdmitBody(uint64_t announced) {
                             std::max(shared_.body_bytes_in_flight_max, BodyBytesMax(parser_->request()));
   if (has_room) return std::nullopt;
   return ProblemAt(ApiCode::kOverloaded, Path(),
-                   "too many large requests at once; this attempt had no effect: send it again in a moment");
+                   "too many concurrent large requests; this attempt had no effect. Retry in a moment");
 }
 
 Task<HttpResponse> HttpConnection::AnswerOf(Call call) {
@@ -460,7 +458,8 @@ Task<HttpResponse> HttpConnection::Gather(HttpResponse response) {
     }
     if (!response.stream->whole())
       co_return ProblemAt(ApiCode::kUnavailable, Path(),
-                          "the answer could not be read to its end; this attempt had no effect: ask again");
+                          "the server could not produce the complete response; this attempt had no effect. "
+                          "Retry the request");
     response.stream.reset();
     break;
   }

@@ -121,7 +121,7 @@ bool RequestParser::Step(std::string_view* bytes) {
       return true;
     case State::kChunkEnd:
       if (bytes->size() < 2) return false;
-      if (!bytes->starts_with("\r\n")) Malformed("a chunk is longer than it says");
+      if (!bytes->starts_with("\r\n")) Malformed("a chunk is longer than its declared size");
       bytes->remove_prefix(2);
       state_ = State::kChunkSize;
       return true;
@@ -175,7 +175,7 @@ std::optional<std::string_view> RequestParser::TakeLine(std::string_view* bytes,
     line_end_ = end;
   } else if (end != line_end_) {
     // Who types a request ends all lines so; in the midst of others it hides one from a proxy.
-    Malformed("the lines of the header end differently: all must end with CR LF");
+    Malformed("the header lines have mixed line endings: all must end with CR LF");
     return std::nullopt;
   }
   return line;
@@ -185,7 +185,7 @@ void RequestParser::OnRequestLine(std::string_view line) {
   const size_t first = line.find(' ');
   const size_t last = line.rfind(' ');
   if (first == last || !IsToken(line.substr(0, first)))
-    return Malformed("this is no HTTP request: it must begin with METHOD TARGET HTTP/1.1");
+    return Malformed("this is not an HTTP request: it must begin with METHOD TARGET HTTP/1.1");
   const std::string_view target = line.substr(first + 1, last - first - 1);
   const std::string_view version = line.substr(last + 1);
   const bool is_http_1 = version.size() == 8 && version.starts_with("HTTP/1.") &&
@@ -195,7 +195,7 @@ void RequestParser::OnRequestLine(std::string_view line) {
       std::any_of(target.begin(), target.end(), [](char c) { return c == ' ' || IsControl(c); }))
     return Malformed("the URL has characters that must be percent-encoded");
   std::optional<std::string> origin = OriginForm(target);
-  if (!origin.has_value()) return Malformed("the URL names no host");
+  if (!origin.has_value()) return Malformed("the URL has no host");
   request_.method = line.substr(0, first);
   request_.target = *std::move(origin);
   is_http_1_1_ = version.back() != '0';
@@ -248,7 +248,7 @@ void RequestParser::OnContentLength(std::string_view value) {
     const std::string_view digits = WithoutBlanks(ToStd(part));
     const bool is_number =
         !digits.empty() && digits.find_first_not_of("0123456789") == std::string_view::npos;
-    if (!is_number) return Malformed("Content-Length is no number");
+    if (!is_number) return Malformed("Content-Length is not a number");
     const uint64_t length = ParseUint64(digits).value_or(UINT64_MAX);
     if (length_.value_or(length) != length)
       return Malformed("Content-Length is given twice, with two values");
@@ -258,14 +258,14 @@ void RequestParser::OnContentLength(std::string_view value) {
 
 void RequestParser::OnHeadEnd() {
   if (is_http_1_1_ && (fields_seen_ & kHostSeen) == 0) return Malformed("Host is missing");
-  if (!HasOnly(kHostBytes, request_.host)) return Malformed("Host names no host");
+  if (!HasOnly(kHostBytes, request_.host)) return Malformed("the Host header is not a valid host");
   if (is_chunked_) {
     // Whoever skips what he does not know would find another end.
     if (!absl::EqualsIgnoreCase(transfer_coding_, "chunked"))
       return Malformed("the only Transfer-Encoding that is supported is chunked");
-    if (length_.has_value()) return Malformed("a body has a Content-Length or a Transfer-Encoding, not both");
-    if (line_end_ != LineEnd::kCrLf)
-      return Malformed("the lines of a request with chunks must end with CR LF");
+    if (length_.has_value())
+      return Malformed("a request must not have both Content-Length and Transfer-Encoding");
+    if (line_end_ != LineEnd::kCrLf) return Malformed("the lines of a chunked request must end with CR LF");
   }
   // A proxy of HTTP/1.0 passes chunks on without knowing where they end (RFC 9112, 6.1).
   keep_alive_ = !says_close_ && (is_http_1_1_ || (says_keep_alive_ && !is_chunked_));
@@ -292,7 +292,7 @@ void RequestParser::OnChunkSize(std::string_view line) {
   const std::string_view extensions = WithoutBlanks(line.substr(digits));
   const bool sound = digits > 0 && digits <= kChunkDigitsMax && IsFieldText(extensions) &&
                      (extensions.empty() || extensions.front() == ';');
-  if (!sound) return Malformed("the size of a chunk is no hexadecimal number");
+  if (!sound) return Malformed("the size of a chunk is not a hexadecimal number");
   if (size > BodyBytesMax(request_) - request_.body.size())
     return Refuse(Refusal::kBodyTooLarge, "the body is too large");
   left_ = size;

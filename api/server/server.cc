@@ -244,7 +244,7 @@ class ApiServer::State {
       return;
     }
     loops_.front()->http_metrics().connections_refused.Add();
-    Warn("a client was refused: all client connections are in use", "connections_max",
+    Warn("rejected a client connection: all client connections are in use", "connections_max",
          std::to_string(room_.max));
     asio::post(loop.io(), [&loop, taken = std::move(socket)]() mutable { loop.TurnAway(std::move(taken)); });
   }

@@ -59,7 +59,7 @@ struct Backlog {
     const bool again = status == 0 || status == 429 || (status >= 502 && status <= 504);
     const std::lock_guard lock(mutex);
     if (!taken && !failing && answer.failure != OutboundFailure::kStopped) {
-      Log(LogLevel::kWarn, "trace", "the collector takes no spans")
+      Log(LogLevel::kWarn, "trace", "cannot export spans to the collector")
           .With("status", status)
           .With("failure", FailureName(answer.failure));
     }

@@ -77,7 +77,7 @@ std::vector<KeyQuestion> QuestionsOf(KeyQuestion::Kind kind, std::span<const Key
 /// Paths of this machine are for its log, not for clients.
 absl::Status OfStore(const absl::Status& status) {
   if (status.ok() || absl::IsCancelled(status)) return status;
-  return absl::UnavailableError("the key store of this node fails");
+  return absl::UnavailableError("this node's key store is failing");
 }
 
 }  // namespace
@@ -170,7 +170,7 @@ Task<absl::Status> Custody::Fetch(std::span<Subject> subjects) {
     }
   }
   if (std::ranges::any_of(subjects, LacksKey))
-    co_return absl::UnavailableError("no node that answers has the key of the subject");
+    co_return absl::UnavailableError("no reachable node has the subject's encryption key");
   co_return absl::OkStatus();
 }
 
@@ -205,7 +205,7 @@ Task<absl::Status> Custody::ProvideSome(std::span<Subject*> subjects) {
   for (size_t i = 0; i < subjects.size(); ++i) {
     subjects[i]->key_id = KeyIdIn((*results)[i].account);
     if (subjects[i]->key_id.empty())
-      co_return absl::UnavailableError("which key the subject has cannot be read");
+      co_return absl::UnavailableError("the id of the subject's encryption key cannot be read");
   }
   co_return absl::OkStatus();
 }
@@ -318,7 +318,7 @@ Task<absl::Status> Custody::Pull(ReplicaId node, std::vector<Bucket> buckets) {
       if (!rounds.ok()) co_return rounds.status();
       std::optional<KeyAnswer> answer =
           rounds->front().empty() ? std::nullopt : AnswerOf(rounds->front().front());
-      if (!answer.has_value()) co_return absl::UnavailableError("the node stopped answering");
+      if (!answer.has_value()) co_return absl::UnavailableError("the node stopped responding");
       if (answer->entries.empty()) break;
       questions.front().entries = {{answer->entries.back().subject}};
       const absl::Status kept = co_await Keep(std::move(answer->entries));

@@ -104,7 +104,7 @@ absl::Status KeyStore::ReadKeyFile() {
   if (!in.AtEnd() || head != kKeyFileHead ||
       sum != Sha256(std::string_view(*file).substr(0, kKeyFileBytes - sizeof(Digest))))
     return absl::InvalidArgumentError(
-        absl::StrCat(paths_.key_file, " is damaged, or no key file of this release"));
+        absl::StrCat(paths_.key_file, " is damaged, or is not a key file that this release can read"));
   // Whoever put it there may have died before this.
   return SyncFolder(FolderOf(paths_.key_file));
 }
@@ -119,7 +119,7 @@ absl::Status KeyStore::WriteKeyFile() {
   if (old < 0) return written;
   const std::string zeros(kKeyFileBytes, '\0');
   if (written.ok() && (::write(old, zeros.data(), zeros.size()) < 0 || ::fsync(old) != 0))
-    Log(LogLevel::kWarn, "keys", "the blocks of the key file before could not be overwritten")
+    Log(LogLevel::kWarn, "keys", "cannot overwrite the disk blocks of the previous key file")
         .With("file", paths_.key_file);
   ::close(old);
   return written;
@@ -148,8 +148,9 @@ absl::Status KeyStore::Load() {
   };
   if (std::ranges::any_of(there, is_whole) && (!read.ok() || std::ranges::none_of(there, is_ours))) {
     return absl::InvalidArgumentError(absl::StrCat(
-        paths_.key_file, read.ok() ? " is not" : " is missing,", " the key file of ", paths_.folder,
-        ": name the right one, or remove that folder, which the other nodes fill again"));
+        paths_.key_file, read.ok() ? " is not" : " is missing; it should be", " the key file of ",
+        paths_.folder,
+        ". Specify the correct key file, or remove that folder so that it is restored from the other nodes"));
   }
   if (!read.ok()) {
     id_ = BytesIn(NewSecretKey()).substr(0, kStoreIdBytes);
@@ -183,7 +184,7 @@ absl::Status KeyStore::Recover(Bucket bucket) {
     return absl::OkStatus();
   }
   Log(LogLevel::kWarn, "keys",
-      "a file of keys is damaged or an old copy: it is set aside, and what it held is fetched again")
+      "a key store file is damaged or out of date; it was set aside, and its keys will be fetched again")
       .With("file", path);
   return MoveFile(path, path + ".unread");
 }

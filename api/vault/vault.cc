@@ -40,11 +40,12 @@ void Vault::Keep(KeyEntries entries, absl::AnyInvocable<void(absl::Status)> done
   store_thread_.Post([this, entries = std::move(entries), done = std::move(done)]() mutable {
     const absl::Status kept = store_.Keep(entries);
     if (!kept.ok())
-      Log(LogLevel::kError, "keys", "keys of subjects cannot be written").With("why", ToStd(kept.message()));
+      Log(LogLevel::kError, "keys", "cannot write the encryption keys of subjects")
+          .With("why", ToStd(kept.message()));
     std::erase_if(entries, [](const KeyEntry& entry) { return entry.key.has_value(); });
     if (!kept.ok() || entries.empty() || mirror_ == nullptr) return done(kept);
     if (waiting_for_mirror_ >= kWaitingForMirrorMax)
-      return done(absl::UnavailableError("the mirror of the keys is behind"));
+      return done(absl::UnavailableError("the key mirror is lagging"));
     ++waiting_for_mirror_;
     mirror_thread_.Post([this, tombstones = std::move(entries), then = std::move(done)]() mutable {
       --waiting_for_mirror_;
@@ -106,9 +107,8 @@ void Vault::Reflect() {
   mirror_thread_.Post([this] {
     const absl::Status done = Exchange();
     if (!done.ok() && !mirror_failed_)
-      Log(LogLevel::kError, "keys", "the mirror of the keys is not kept up")
-          .With("why", ToStd(done.message()));
-    if (done.ok() && mirror_failed_) Log(LogLevel::kInfo, "keys", "the mirror of the keys is kept up again");
+      Log(LogLevel::kError, "keys", "cannot update the key mirror").With("why", ToStd(done.message()));
+    if (done.ok() && mirror_failed_) Log(LogLevel::kInfo, "keys", "the key mirror is up to date again");
     mirror_failed_ = !done.ok();
     reflecting_ = false;
   });

@@ -66,7 +66,7 @@ void ReadTypes(BodyFields& fields, JsonValue value, uint32_t* out) {
     if (type.has_value()) *out |= 1U << static_cast<int>(*type);
   }
   if (known && *out != 0) return;
-  std::string reason = "must be a list of some of these:";
+  std::string reason = "must be a list of one or more of these:";
   for (int type = 0; type < kTypes; ++type)
     absl::StrAppend(&reason, " ", ToAbsl(NameOf(static_cast<EventType>(type))));
   fields.Wrong("types", reason);
@@ -78,7 +78,7 @@ bool ReadSetting(BodyFields& fields, std::string_view name, JsonValue value, Sub
     const std::string_view url = value.is_string() ? value.text() : "";
     const bool plain = std::ranges::all_of(url, [](char c) { return c > ' ' && c < 127; });
     if (url.empty() || url.size() > kUrlBytesMax || !plain)
-      fields.Wrong(name, "must be a URL of up to 1024 characters of ASCII");
+      fields.Wrong(name, "must be a URL of up to 1024 ASCII characters");
     to->url = url;
   } else if (name == "unordered") {
     ReadIds(fields, name, value, kUnorderedMax, &to->unordered);
@@ -124,7 +124,7 @@ void ReadWebhookChange(JsonValue body, Subscription* subscription, std::vector<F
       subscription->status =
           value.text() == "active" ? Subscription::Status::kActive : Subscription::Status::kPaused;
     } else if (name == "id" || name == "types" || name == "account" || name == "cross_ledger") {
-      fields.Wrong(name, "cannot be changed: make another webhook");
+      fields.Wrong(name, "cannot be changed: create a new webhook");
     } else {
       return ReadSetting(fields, name, value, subscription);
     }
@@ -147,7 +147,7 @@ ReplayWish ReadReplay(JsonValue body, std::vector<FieldError>* errors) {
     if (name == "from") {
       wish.from_us = ParseTime(value.text());
       if (wish.from_us.value_or(0) <= 0)
-        fields.Wrong(name, "must be a time after 1970, as 2026-03-31T10:00:00Z");
+        fields.Wrong(name, "must be a time after 1970, such as 2026-03-31T10:00:00Z");
     } else if (name == "dead_letters") {
       ReadIds(fields, name, value, kRevivedMax, &wish.dead_letters);
     } else {
@@ -156,7 +156,7 @@ ReplayWish ReadReplay(JsonValue body, std::vector<FieldError>* errors) {
     return true;
   });
   if (wish.from_us.has_value() != wish.dead_letters.empty())
-    Lacks("from", "or dead_letters must be given, and not both", errors);
+    Lacks("from", "specify either from or dead_letters, but not both", errors);
   return wish;
 }
 
