@@ -73,7 +73,7 @@ class WishFields : public BodyFields {
   std::vector<std::string> Ledgers(JsonValue value) {
     std::vector<std::string> patterns = Texts("ledgers", value, kLedgersMax);
     if (!std::ranges::all_of(patterns, IsLedgerPattern))
-      Wrong("ledgers", "must be names of ledgers, beginnings of names such as shop-*, or *");
+      Wrong("ledgers", "must be ledger names, name prefixes such as shop-*, or *");
     if (LedgersCover(patterns, "*")) patterns.clear();
     return patterns;
   }
@@ -81,12 +81,13 @@ class WishFields : public BodyFields {
   bool Proof(std::string_view name, JsonValue value, KeyProof* out) {
     const std::optional<ProofKind> kind = ProofKindNamed(name);
     if (!kind.has_value()) return false;
-    if (!out->value.empty()) Wrong(name, "cannot go with another proof");
+    if (!out->value.empty())
+      Wrong(name,
+            "cannot be given together with another credential: a key has one secret or one certificate");
     *out = {*kind, std::string(value.is_string() ? value.text() : "")};
     if (!out->IsWellFormed())
-      Wrong(name, *kind == ProofKind::kCertificateName
-                      ? "must be 1 to 255 characters of ASCII, without spaces"
-                      : "must be 64 hexadecimal digits in lower case");
+      Wrong(name, *kind == ProofKind::kCertificateName ? "must be 1 to 255 ASCII characters, without spaces"
+                                                       : "must be 64 hexadecimal digits in lower case");
     return true;
   }
 
@@ -145,7 +146,7 @@ KeyRecord ParseNewKey(JsonValue body, std::vector<FieldError>* errors) {
   const std::vector<std::string> sandboxes{std::string(kLedgersOfTests)};
   if (key.test && !names_ledgers) key.ledgers = sandboxes;
   if (key.test && !LedgersInclude(sandboxes, key.ledgers))
-    fields.Wrong("ledgers", "of a test key must begin with sandbox-");
+    fields.Wrong("ledgers", "must begin with sandbox- for a test key");
   key.proofs.push_back(std::move(proof));
   return key;
 }

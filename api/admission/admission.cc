@@ -33,8 +33,8 @@ HttpResponse RefuseStranger(const Identity& identity, std::string_view path) {
   HttpResponse response =
       ProblemAt(ApiCode::kUnauthenticated, path,
                 is_known ? identity.cause
-                         : "send a valid API key as Authorization: Bearer; if this one "
-                           "worked before, it was revoked: ask the operator for a new one");
+                         : "send a valid API key in the header Authorization: Bearer KEY. If this key worked "
+                           "before, it was revoked; ask your administrator for a new one");
   response.AddHeader("WWW-Authenticate", is_known ? R"(Bearer realm="paxledger", error="invalid_token")"
                                                   : R"(Bearer realm="paxledger")");
   return response;
@@ -114,8 +114,9 @@ void ReadDryRun(const std::string& text, Call* call, std::vector<FieldError>* er
   if (text != "true" && text != "false") {
     errors->push_back(Wrong(FieldPlace::kQuery, "dry_run", "must be true or false"));
   } else if (text == "true" && call->spec->Is(kBatch)) {
-    errors->push_back(Wrong(FieldPlace::kQuery, "dry_run",
-                            "is for single requests: try one of the items by itself, or a transaction"));
+    errors->push_back(
+        Wrong(FieldPlace::kQuery, "dry_run",
+              "is not supported for batches: send a dry run of a single item or of a transaction"));
   } else {
     call->dry_run = text == "true";
   }
@@ -189,7 +190,7 @@ void ReadToken(const HttpRequest& head, Call* call, std::vector<FieldError>* err
   std::optional<LogTime> at = DecodeConsistencyToken(head.consistency_token);
   if (!at.has_value()) {
     errors->push_back(Wrong(FieldPlace::kHeader, "Consistency-Token",
-                            "must be the Consistency-Token of an earlier answer"));
+                            "must be the Consistency-Token of an earlier response"));
   } else {
     call->after = *at;
   }
@@ -201,7 +202,7 @@ void ReadIdempotencyKey(const HttpRequest& head, Call* call, std::vector<FieldEr
   if (key.empty()) return;
   if (call->spec->Is(kBatch)) {
     errors->push_back(
-        Wrong(FieldPlace::kHeader, "Idempotency-Key", "is not for batches: give each item an id"));
+        Wrong(FieldPlace::kHeader, "Idempotency-Key", "is not supported for batches: give each item an id"));
     return;
   }
   if (key.size() >= 2 && key.front() == '"' && key.back() == '"') key = key.substr(1, key.size() - 2);
@@ -223,7 +224,7 @@ void ReadIfMatch(const HttpRequest& head, Call* call, std::vector<FieldError>* e
     if (weak) tag.remove_prefix(2);
     if (tag.size() < 2 || tag.front() != '"' || tag.back() != '"') {
       errors->push_back(Wrong(FieldPlace::kHeader, "If-Match",
-                              "must be the ETag of the account with its quotes, as \"7\", or *"));
+                              "must be the ETag of the account including its quotes, such as \"7\", or *"));
       return;
     }
     const std::optional<uint64_t> version = ParseUint64(tag.substr(1, tag.size() - 2));
@@ -267,7 +268,8 @@ std::optional<HttpResponse> Malformed(const HttpRequest& head, std::string_view 
   if (!head.expect.empty() && !absl::EqualsIgnoreCase(head.expect, "100-continue"))
     return HeadProblem(417, "The only Expect header that is supported is 100-continue", path);
   if (ForbidsIdentity(head.accept_encoding))
-    return HeadProblem(406, "Answers are sent uncompressed, which this Accept-Encoding header forbids", path);
+    return HeadProblem(406, "Responses are sent uncompressed, which this Accept-Encoding header forbids",
+                       path);
   return std::nullopt;
 }
 
@@ -286,7 +288,8 @@ std::optional<HttpResponse> UnreadableBody(const RouteSpec& route, const HttpReq
                                            std::string_view path) {
   if (!head.content_encoding.empty() && !absl::EqualsIgnoreCase(head.content_encoding, "identity")) {
     HttpResponse response =
-        ProblemAt(ApiCode::kUnsupportedMediaType, path, "the body must come without a Content-Encoding");
+        ProblemAt(ApiCode::kUnsupportedMediaType, path,
+                  "compressed request bodies are not supported: send the body without a Content-Encoding");
     response.AddHeader("Accept-Encoding", "identity");
     return response;
   }
@@ -369,7 +372,7 @@ std::variant<Call, HttpResponse> Admit(const HttpRequest& head, std::span<const 
   call.ledger = std::move(match.ledger);
   call.id = std::move(match.id);
   if (question != std::string_view::npos && !ParseQuery(target.substr(question + 1), &call.query)) {
-    return ProblemAt(ApiCode::kMalformedRequest, path, "the query string has a wrong percent-encoding");
+    return ProblemAt(ApiCode::kMalformedRequest, path, "the query string has invalid percent-encoding");
   }
   std::vector<FieldError> errors;
   if (!call.query.empty()) ReadQuery(route, &call, &errors);

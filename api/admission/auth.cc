@@ -33,7 +33,8 @@ Identity OfHead(const Keyring& keyring, const HttpRequest& head, Clock* clock) {
   // A browser shows its certificate for whichever page asks it to call.
   if (!head.origin.empty())
     return {Access::kUnauthenticated, nullptr,
-            "a request with an Origin is not taken by its certificate alone"};
+            "a client certificate alone cannot authenticate a request that has an Origin header: send an API "
+            "key or a token"};
   return keyring.OfCertificate(*head.certificate, clock);
 }
 

@@ -44,24 +44,25 @@ HttpResponse RefuseScope(Scope scope, std::string_view path) {
   std::string challenge = absl::StrCat(", scope=\"", name, "\"");
   for (const char* wider : {"transfers:write", "accounts:write"}) {
     if (KnownRights({wider}).Has(scope))
-      absl::StrAppend(&challenge, ", error_description=\"", wider, " has it too\"");
+      absl::StrAppend(&challenge, ", error_description=\"", wider, " also grants this scope\"");
   }
   return Forbidden(absl::StrCat("the API key does not have the scope ", name, ": use one that has it"),
                    challenge, path);
 }
 
 HttpResponse RefuseOtherLedgers(std::string_view path) {
-  return Forbidden("this is about other ledgers than those of the API key: use one that is for them", "",
-                   path);
+  return Forbidden(
+      "the request involves ledgers that the API key cannot access: use a key that has access to them", "",
+      path);
 }
 
 std::optional<HttpResponse> RefuseForeignAccounts(const Transaction& transaction, const Call& call) {
   for (const Transfer& transfer : transaction.transfers) {
     for (const std::string* ledger : {&transfer.debit_ledger, &transfer.credit_ledger}) {
       if (!ledger->empty() && !call.permit.Covers(*ledger))
-        return ProblemAt(
-            ApiCode::kLedgerNotFound, call.path,
-            "a transfer has an account in a ledger that the API key is not for; this attempt had no effect");
+        return ProblemAt(ApiCode::kLedgerNotFound, call.path,
+                         "a transfer has an account in a ledger that the API key cannot access; this attempt "
+                         "had no effect");
     }
   }
   return std::nullopt;
@@ -73,7 +74,7 @@ std::optional<HttpResponse> RefuseWithout(Scopes needed, const Permit& permit, s
   if (lacking.empty()) return std::nullopt;
   const absl::string_view name = ToAbsl(lacking.front());
   return Forbidden(
-      absl::StrCat(ToAbsl(what), " shows what is in the books, so the API key also needs the scope ", name),
+      absl::StrCat(ToAbsl(what), " reveals ledger data, so the API key also needs the scope ", name),
       absl::StrCat(", scope=\"", name, "\""), path);
 }
 
@@ -85,7 +86,7 @@ std::optional<HttpResponse> RefuseDryRun(const Call& call) {
 std::optional<HttpResponse> RefuseDryRun(const AccountChange& change, const Call& call) {
   const bool asks = change.limit.has_value() || change.overdraft.has_value() || change.closed.value_or(false);
   if (!call.dry_run || !asks) return std::nullopt;
-  return RefuseWithout({Scope::kAccountsRead}, call.permit, "a dry run of this", call.path);
+  return RefuseWithout({Scope::kAccountsRead}, call.permit, "a dry run of this change", call.path);
 }
 
 std::optional<HttpResponse> RefuseConditions(const Transaction& transaction, const Call& call) {

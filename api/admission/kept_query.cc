@@ -146,7 +146,8 @@ std::string ResumeQuery(Call& call, std::vector<FieldError>* errors) {
     };
     if (IsKept(given) && std::ranges::none_of(kept, same))
       errors->push_back(WrongParameter(
-          given.name, "differs from that of the first page: leave it out, or begin without a cursor"));
+          given.name,
+          "differs from the value used for the first page: omit it, or start again without a cursor"));
   }
   std::erase_if(call.query, IsKept);
   call.query.insert(call.query.end(), kept.begin(), kept.end());
@@ -183,7 +184,7 @@ DateRange ReadDateRange(const Call& call, std::vector<FieldError>* errors) {
   const DateRange range{ReadDateParameter(call, "from_date", errors),
                         ReadDateParameter(call, "until_date", errors)};
   if (range.until.has_value() && range.until < range.from)
-    errors->push_back(WrongParameter("until_date", "lies before from_date"));
+    errors->push_back(WrongParameter("until_date", "must not be before from_date"));
   return range;
 }
 
@@ -222,9 +223,9 @@ SearchRequest ReadSearchQuery(Call& call, std::vector<FieldError>* errors) {
     const bool any = call.Parameter("status") == nullptr || request.status == FollowUpStatus::kVoided;
     if (any && *scheduled) request.collection = Collection::kPlans;
     if (*scheduled != (request.collection == Collection::kPlans))
-      errors->push_back(WrongParameter(
-          "status",
-          "does not go with scheduled: a scheduled transfer is planned, executed, lapsed or voided"));
+      errors->push_back(WrongParameter("status",
+                                       "conflicts with the scheduled parameter: the status of a scheduled "
+                                       "transfer is planned, executed, lapsed or voided"));
   }
   return request;
 }

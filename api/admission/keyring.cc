@@ -77,7 +77,8 @@ absl::StatusOr<Principal> PrincipalOf(const ApiKey& key) {
   const absl::StatusOr<Scopes> scopes = ReadRights(key.scopes);
   if (!scopes.ok()) return wrong(scopes.status().message());
   for (const std::string& ledger : key.ledgers) {
-    if (!IsLedgerPattern(ledger)) return wrong(absl::StrCat("a ledger '", ledger, "' that none is called"));
+    if (!IsLedgerPattern(ledger))
+      return wrong(absl::StrCat("an invalid ledger name or pattern '", ledger, "'"));
   }
   return Principal{.name = key.name,
                    .person = key.person.empty() ? key.name : key.person,
@@ -118,9 +119,9 @@ std::optional<Principal> ReadPayload(std::string_view payload) {
 }
 
 Identity Unconfirmed(std::shared_ptr<const Principal> principal) {
-  return {
-      Access::kUnconfirmed, std::move(principal),
-      "this door has not heard lately which keys are revoked; this attempt had no effect: ask another one"};
+  return {Access::kUnconfirmed, std::move(principal),
+          "unable to verify the credential: this node has not refreshed its list of revoked keys recently; "
+          "this attempt had no effect. Retry at another endpoint"};
 }
 
 }  // namespace
@@ -152,8 +153,9 @@ absl::Status Keyring::ReplaceFileKeys(const std::vector<ApiKey>& keys) {
     if (const Entry* same = table->Find(key.sha256)) {
       Principal both = *same->principal;
       if (both.ledgers != key.ledgers || both.expires_us != key.expires_us)
-        return absl::InvalidArgumentError(absl::StrCat("API key '", key.name, "' is also called '", both.name,
-                                                       "', with other ledgers or another end"));
+        return absl::InvalidArgumentError(
+            absl::StrCat("API key '", key.name, "' has the same secret as '", both.name,
+                         "', but different ledgers or a different expiry time"));
       both.scopes.Add(principal->scopes);
       *principal = std::move(both);
     }
@@ -227,7 +229,7 @@ Identity Keyring::Judge(const Entry& entry, Clock* clock) const {
 Identity Keyring::JudgeIssued(std::shared_ptr<const Principal> principal, const Known& known,
                               Clock* clock) const {
   if (known.list != nullptr && known.list->Refuses(principal->issued, WallOf(clock)))
-    return {Access::kUnauthenticated, std::move(principal), "the token is refused here"};
+    return {Access::kUnauthenticated, std::move(principal), "the token has been blocked by an administrator"};
   if (!IsConfirmed(clock)) return Unconfirmed(std::move(principal));
   return {Access::kGranted, std::move(principal)};
 }
@@ -245,7 +247,9 @@ Identity Keyring::OfBearer(std::string_view token, const ClientCertificate* cert
   const bool of_tests = token.starts_with(kTestKeyPrefix);
   if (entry != nullptr) {
     if (of_tests && !IsForTests(*entry->principal))
-      return {Access::kUnauthenticated, entry->principal, "a test key may be given sandboxes alone"};
+      return {Access::kUnauthenticated, entry->principal,
+              "this is a test key, but it is configured with access to more than sandbox ledgers. Ask your "
+              "administrator for a new key"};
     return Judge(*entry, clock);
   }
   if (token.starts_with(kShortTokenPrefix))
@@ -327,7 +331,8 @@ Identity Keyring::OfShortToken(std::string_view token, Clock* clock) const {
   if (source.access == Access::kUnauthenticated) return source;
   std::shared_ptr<const Principal> bearer = Narrowed(*source.principal, *said);
   if (bearer == nullptr || HasExpired(*bearer, clock))
-    return {Access::kUnauthenticated, std::move(source.principal), "the short token has ended"};
+    return {Access::kUnauthenticated, std::move(source.principal),
+            "the short-lived token has expired or is no longer valid: request a new one"};
   source.principal = std::move(bearer);
   return source;
 }

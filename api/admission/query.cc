@@ -27,8 +27,8 @@ template <class T>
 void KeepFilter(std::string_view name, const std::optional<T>& given, const T& kept,
                 std::vector<FieldError>* errors) {
   if (given.has_value() && *given != kept)
-    errors->push_back(
-        WrongParameter(name, "differs from that of the first page: leave it out, or begin without a cursor"));
+    errors->push_back(WrongParameter(
+        name, "differs from the value used for the first page: omit it, or start again without a cursor"));
 }
 
 std::optional<FollowUpStatus> StatusNamed(std::string_view name) {
@@ -135,7 +135,7 @@ TransfersQuery ReadTransfersQuery(const Call& call) {
       query.errors.push_back(WrongParameter("cursor", "must be the next_cursor of a page of this list"));
     } else if (others) {
       query.errors.push_back(WrongParameter(
-          "cursor", "keeps the filters of the first page: leave them out, or begin without a cursor"));
+          "cursor", "was created with different filters: omit the filters, or start again without a cursor"));
     } else {
       request = *std::move(kept);
     }
@@ -144,8 +144,8 @@ TransfersQuery ReadTransfersQuery(const Call& call) {
                    request.status == FollowUpStatus::kHeld;
   if (query.errors.empty() && !any) {
     query.errors.push_back(WrongParameter("account",
-                                          "is missing: name an account, a code, a reference, or "
-                                          "status=pending; all that was committed is at /events"));
+                                          "is missing: filter by account, code, reference or status=pending. "
+                                          "To list everything that was committed, use /events"));
   }
   request.limit = ReadLimit(call, &query.errors);
   return query;

@@ -31,10 +31,9 @@ std::string NoRoom(size_t places, std::string_view date, std::string_view reques
   Problem problem;
   problem.kind = KindOf(ApiCode::kOverloaded);
   problem.kind.status = 503;  // it is this node that has no room: another may have
-  problem.detail =
-      absl::StrCat("all ", places,
-                   " client connections of this server are in use; this attempt had no effect: try "
-                   "another data centre, or again later");
+  problem.detail = absl::StrCat("all ", places,
+                                " client connections of this server are in use; this attempt had no effect. "
+                                "Retry at another data centre, or retry later");
   const HttpResponse response = RenderProblem(problem);
   return absl::StrCat("HTTP/1.1 503 ", ToAbsl(StatusReason(503)), "\r\nDate: ", ToAbsl(date),
                       "\r\nContent-Type: ", ToAbsl(response.content_type),

@@ -121,14 +121,16 @@ std::optional<HttpResponse> RefuseToGive(Scopes scopes, const std::vector<std::s
                                          const Call& call) {
   const Principal& giver = *call.permit.principal;
   if (giver.by_short_token)
-    return ProblemAt(ApiCode::kForbidden, call.path, "a short token makes neither tokens nor keys");
+    return ProblemAt(ApiCode::kForbidden, call.path,
+                     "a short-lived token cannot create tokens, or create or rotate API keys");
   const std::vector<std::string_view> lacking = ScopeNames(scopes.Without(giver.scopes));
   if (!lacking.empty()) return RefuseScope(ScopeFromName(lacking.front()).value_or(Scope::kNone), call.path);
   if (!LedgersInclude(giver.ledgers, ledgers)) return RefuseOtherLedgers(call.path);
   const Quota own = giver.quota;
   if (own.rate != 0 &&
       (quota.rate == 0 || quota.rate > own.rate || quota.burst > std::max(own.burst, own.rate)))
-    return ProblemAt(ApiCode::kForbidden, call.path, "the API key has a quota, and can give no larger one");
+    return ProblemAt(ApiCode::kForbidden, call.path,
+                     "the API key has a quota, so it cannot grant a larger or unlimited quota");
   return std::nullopt;
 }
 
@@ -142,7 +144,8 @@ std::optional<HttpResponse> RefuseProof(const ApiContext& context, const Call& c
                                         const KeyProof& proof) {
   // Anybody knows a certificate, and whoever names it first decides who its holder is.
   if (proof.kind != ProofKind::kSecret && !call.permit.covers_all())
-    return ProblemAt(ApiCode::kForbidden, call.path, "only an admin of all ledgers can name a certificate");
+    return ProblemAt(ApiCode::kForbidden, call.path,
+                     "only an admin of all ledgers can register a certificate");
   const Digest digest = proof.digest();
   bool is_taken = context.authenticator->keyring().FileHas(digest);
   for (const auto& [name, key] : list.keys) {
@@ -150,15 +153,16 @@ std::optional<HttpResponse> RefuseProof(const ApiContext& context, const Call& c
   }
   if (!is_taken) return std::nullopt;
   return ProblemAt(ApiCode::kIdempotencyConflict, call.path,
-                   "a key has this secret or certificate already: make a new one");
+                   "this secret or certificate is already registered for a key: use a new one");
 }
 
 std::optional<HttpResponse> RefuseOneMore(const Call& call, const AccessList& list, int64_t now_us) {
   const auto count = std::ranges::count_if(
       list.keys, [now_us](const auto& named) { return !named.second.HasEnded(now_us); });
   if (std::cmp_less(count, kKeysMax)) return std::nullopt;
-  return ProblemAt(ApiCode::kLimitReached, call.path,
-                   absl::StrCat("a cluster has up to ", kKeysMax, " keys that have not ended: revoke one"));
+  return ProblemAt(
+      ApiCode::kLimitReached, call.path,
+      absl::StrCat("a cluster can have at most ", kKeysMax, " active API keys: revoke one first"));
 }
 
 AccessDecision DecideNewKey(const ApiContext& context, const Call& call, KeyRecord key,
@@ -171,15 +175,15 @@ AccessDecision DecideNewKey(const ApiContext& context, const Call& call, KeyReco
   if (there != nullptr && *there == key) return {RenderKey(key, now_us)};
   if (there != nullptr || context.authenticator->keyring().FileHas(key.name))
     return {ProblemAt(ApiCode::kIdempotencyConflict, call.path,
-                      "another key has this name, or had it: choose a new one")};
-  if (key.HasEnded(now_us)) return {WrongField(call, "/expires_at", "lies in the past")};
+                      "another key has or had this name, and names cannot be reused: choose a new name")};
+  if (key.HasEnded(now_us)) return {WrongField(call, "/expires_at", "must be in the future")};
   std::optional<HttpResponse> refused = RefuseProof(context, call, list, key.proofs.front());
   if (!refused.has_value()) refused = RefuseOneMore(call, list, now_us);
   if (refused.has_value()) return {*std::move(refused)};
   HttpResponse made = RenderKey(key, now_us);
   made.status = 201;
   made.AddHeader("Location", absl::StrCat("/v1/access/keys/", key.name));
-  return {std::move(made), std::move(key), "key made"};
+  return {std::move(made), std::move(key), "key created"};
 }
 
 AccessDecision DecideRotation(const ApiContext& context, const Call& call, const Rotation& rotation,
@@ -194,7 +198,7 @@ AccessDecision DecideRotation(const ApiContext& context, const Call& call, const
   KeyRecord next = Rotated(*key, rotation, now_us);
   if (next == *key) return {RenderKey(next, now_us)};
   if (next.HasEnded(now_us))
-    return {WrongField(call, "/expires_at", "must be given as null or a time to come")};
+    return {WrongField(call, "/expires_at", "must be set to null or to a time in the future")};
   if (next.proofs.front() != key->proofs.front()) refused = RefuseProof(context, call, list, rotation.proof);
   if (!refused.has_value() && key->HasEnded(now_us)) refused = RefuseOneMore(call, list, now_us);
   if (refused.has_value()) return {*std::move(refused)};
@@ -221,14 +225,15 @@ AccessDecision DecideRefusal(const ApiContext& context, const Call& call, const 
   if (is_in_force ? there->second == refusal : !refusal.InForce(now_us)) return {std::move(answer)};
   // A slip of the pen must not pass for a refusal.
   if (!is_in_force && !context.authenticator->keyring().KnowsIssuer(refusal.issuer))
-    return {WrongField(call, "/issuer", "must be the iss of an issuer in the node's file")};
+    return {
+        WrongField(call, "/issuer", "must be the iss value of an issuer in the node's configuration file")};
   const auto count = std::ranges::count_if(
       list.refusals, [now_us](const auto& named) { return named.second.InForce(now_us); });
   if (!is_in_force && std::cmp_greater_equal(count, kTokenRefusalsMax))
-    return {ProblemAt(ApiCode::kLimitReached, call.path,
-                      absl::StrCat("up to ", kTokenRefusalsMax, " refusals are in force: lift one"))};
-  return {std::move(answer), refusal,
-          refusal.InForce(now_us) ? "tokens refused" : "refusal of tokens lifted"};
+    return {ProblemAt(
+        ApiCode::kLimitReached, call.path,
+        absl::StrCat("at most ", kTokenRefusalsMax, " token blocks can be active: remove one first"))};
+  return {std::move(answer), refusal, refusal.InForce(now_us) ? "tokens blocked" : "token block removed"};
 }
 
 std::string_view ProofName(const Principal& principal) {
@@ -337,7 +342,9 @@ Task<HttpResponse> PostToken(ApiContext& context, Call call) {
                                                ? std::nullopt
                                                : context.authenticator->keyring().MakeShortToken(bearer);
   if (!token.has_value())
-    co_return ProblemAt(ApiCode::kNoDoorKey, call.path, "name a door_key_file in the file of each node");
+    co_return ProblemAt(ApiCode::kNoDoorKey, call.path,
+                        "short-lived tokens need a signing secret: set signing_secret_file in the "
+                        "configuration file of every node");
   HttpResponse response;
   response.status = 201;
   {

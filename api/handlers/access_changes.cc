@@ -40,7 +40,7 @@ struct Head {
 };
 
 absl::Status NotUnderstood(const AccessRow& row) {
-  return absl::DataLossError("the row " + row.id + " of the access list cannot be understood");
+  return absl::DataLossError("the row " + row.id + " of the access list cannot be decoded");
 }
 
 Task<absl::StatusOr<std::vector<AccessRow>>> ListAll(ApiContext& context, std::string prefix,
@@ -80,7 +80,7 @@ void InstallWith(Keyring& keyring, AccessList list, const std::optional<AccessCh
 }
 
 Task<absl::StatusOr<Head>> ReadHead(ApiContext& context, Deadline deadline) {
-  if (context.authenticator == nullptr) co_return absl::UnavailableError("this server keeps no access list");
+  if (context.authenticator == nullptr) co_return absl::UnavailableError("this server has no access list");
   Keyring& keyring = context.authenticator->keyring();
   const int64_t asked_at_us = context.clock.MonotonicMicros();
   const absl::StatusOr<AccessRow> row = co_await ReadAccessRow(context, kHead, deadline);
@@ -218,7 +218,7 @@ Task<HttpResponse> ChangeAccess(ApiContext& context, Call call,
   } while (!call.deadline.Passed(context.clock.MonotonicMicros()));
   co_return ProblemAt(
       ApiCode::kContended, call.path,
-      "others changed keys at the same time; this attempt had no effect: send the same again");
+      "other requests changed keys at the same time; this attempt had no effect. Retry the same request");
 }
 
 std::string RowOfUses(std::string_view key) { return HashedRowId(kRowsOfUses, key); }

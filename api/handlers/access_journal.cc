@@ -96,7 +96,8 @@ Task<absl::Status> WriteNotes(ApiContext& context, const std::vector<AccessNote>
 
 void Postpone(ApiContext& context, const AccessNote& note) {
   if (context.refusals == nullptr || !context.refusals->Postpone(note))
-    Log(LogLevel::kError, "access", "a note is left out of the access journal").With("note", note.json);
+    Log(LogLevel::kError, "access", "an entry could not be written to the access journal and was dropped")
+        .With("note", note.json);
 }
 
 std::string PlaceOf(const LineKey& key) {
@@ -155,7 +156,7 @@ Task<std::optional<HttpResponse>> TakeNote(ApiContext& context, const Call& call
   if (written.ok()) co_return std::nullopt;
   if (!must_go_on || absl::IsCancelled(written))
     co_return ReadProblem(written, ApiCode::kUnavailable, call.path);
-  Log(LogLevel::kWarn, "access", "a command goes on before its note is written")
+  Log(LogLevel::kWarn, "access", "running a cluster command before its access journal entry is written")
       .With("note", notes.front().json);
   Postpone(context, notes.front());
   co_return std::nullopt;

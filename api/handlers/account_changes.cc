@@ -89,8 +89,8 @@ Plan PlanChange(const Call& call, const AccountRead& read, const AccountChange& 
   } else if (!may_change) {
     plan.answer =
         ProblemAt(ApiCode::kPreconditionFailed, call.path,
-                  absl::StrCat("the account was changed meanwhile and has the ETag \"", account.version,
-                               "\" now; this request changed nothing: read the account, and decide again"));
+                  absl::StrCat("the account has changed and now has the ETag \"", account.version,
+                               "\"; this request changed nothing. Read the account again before you retry"));
   }
   plan.request = {{call.ledger, call.id}, account.version, std::move(changed.settings)};
   return plan;
@@ -170,8 +170,9 @@ Task<HttpResponse> PatchAccount(ApiContext& context, Call call) {
     std::optional<HttpResponse> answer = co_await TryChange(context, call, parsed.change);
     if (answer.has_value()) co_return *std::move(answer);
   }
-  co_return ProblemAt(ApiCode::kContended, call.path,
-                      "other requests kept changing the account; this one changed nothing: send it again");
+  co_return ProblemAt(
+      ApiCode::kContended, call.path,
+      "other requests kept changing the account; this attempt changed nothing. Retry the same request");
 }
 
 }  // namespace paxledger

@@ -44,7 +44,8 @@ ListQuery ReadListQuery(const Call& call) {
       query.errors.push_back(WrongParameter("cursor", "must be the next_cursor of a page of this list"));
     } else if (prefix != nullptr && *prefix != cursor->prefix) {
       query.errors.push_back(WrongParameter(
-          "prefix", "differs from that of the first page: leave it out, or begin without a cursor"));
+          "prefix",
+          "differs from the value used for the first page: omit it, or start again without a cursor"));
     } else {
       query.prefix = cursor->prefix;
       query.after = cursor->after;

@@ -21,7 +21,9 @@ constexpr int kTries = 16;           // against others who write the same row
 constexpr size_t kDueMax = 24;       // so many fit a row
 constexpr size_t kPartBytes = 3000;  // likewise, in base 64
 
-absl::Status Damaged() { return absl::DataLossError("a row of four eyes is damaged, or of a later release"); }
+absl::Status Damaged() {
+  return absl::DataLossError("an approval record is damaged or was written by a newer release");
+}
 absl::Status Contended() { return absl::UnavailableError("other requests kept writing the same record"); }
 
 std::string ApprovalsOf(std::string_view ledger) { return HashedRowId("ask:a:", ledger) + ":"; }

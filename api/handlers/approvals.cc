@@ -50,7 +50,7 @@ Ruling ParseRuling(JsonValue value, RouteId route, std::vector<FieldError>* erro
     }
   }
   if (errors->empty() && route == RouteId::kApprove && ruling.digest.empty())
-    fields.Wrong("digest", "is missing: read the approval, and name the digest of what it shows");
+    fields.Wrong("digest", "is missing: read the approval, review its request, and send its digest");
   return ruling;
 }
 
@@ -62,7 +62,8 @@ HttpResponse Show(const ApiContext& context, const Approval& approval,
 }
 
 HttpResponse Forbidden(const Call& call, std::string_view why) {
-  return ProblemAt(ApiCode::kForbidden, call.path, absl::StrCat(ToAbsl(why), "; it still waits"));
+  return ProblemAt(ApiCode::kForbidden, call.path,
+                   absl::StrCat(ToAbsl(why), ". The approval is still pending"));
 }
 
 std::optional<HttpResponse> RefuseAsker(const ApiContext& context, const Call& call,
@@ -73,10 +74,12 @@ std::optional<HttpResponse> RefuseAsker(const ApiContext& context, const Call& c
   const Principal* asker = now.has_value() ? now->principal.get() : nullptr;
   if (approver == nullptr || approver->person == request.asker.person ||
       (asker != nullptr && approver->person == asker->person))
-    return Forbidden(call, "another person than who asked has to approve this");
+    return Forbidden(call, "the request must be approved by a different person from the one who made it");
   if (!now.has_value() || asker == nullptr || !now->scopes().HasAll(request.asker.scopes) ||
       !LedgersInclude(asker->ledgers, request.asker.ledgers))
-    return Forbidden(call, "who asked no longer has the rights that this was asked with: decline it");
+    return Forbidden(call,
+                     "the requester no longer has the permissions that they made the request with, so it can "
+                     "only be declined");
   return std::nullopt;
 }
 
@@ -90,7 +93,9 @@ Task<std::optional<HttpResponse>> Prepare(ApiContext& context, const Call& call,
   if (std::optional<HttpResponse> refused = RefuseAsker(context, call, *request)) co_return refused;
   std::optional<Call> asked = request->ToCall(Routes());
   if (!asked.has_value())
-    co_return ProblemAt(ApiCode::kUnavailable, call.path, "this node does not know such requests");
+    co_return ProblemAt(ApiCode::kUnavailable, call.path,
+                        "this node does not support the type of request that is waiting for approval. Retry "
+                        "at another endpoint");
   const absl::StatusOr<bool> known = co_await KnowsLedger(context, request->ledger, call.deadline);
   if (!known.ok()) co_return ReadProblem(known.status(), ApiCode::kLedgerNotFound, call.path);
   asked->deadline = call.deadline;
@@ -101,7 +106,8 @@ Task<std::optional<HttpResponse>> Prepare(ApiContext& context, const Call& call,
   if (!waiting.ok()) co_return ReadProblem(waiting.status(), ApiCode::kNotFound, call.path);
   for (const std::string& ledger : waiting->ledgers) {
     if (!call.permit.Covers(ledger))
-      co_return Forbidden(call, "it needs somebody who may approve in all ledgers that it concerns");
+      co_return Forbidden(
+          call, "the approver needs permission to approve in every ledger whose rules require this approval");
   }
   approval->at_version = waiting->version;
   if (call.dry_run) co_return std::nullopt;
@@ -109,9 +115,9 @@ Task<std::optional<HttpResponse>> Prepare(ApiContext& context, const Call& call,
   const absl::StatusOr<bool> added = co_await AddDue(context, std::move(due), call.deadline);
   if (!added.ok()) co_return ReadProblem(added.status(), ApiCode::kApprovalNotFound, call.path);
   if (!*added)
-    co_return ProblemAt(
-        ApiCode::kUnavailable, call.path,
-        "too many approved requests are being carried out; it still waits: send the same again");
+    co_return ProblemAt(ApiCode::kUnavailable, call.path,
+                        "too many approved requests are running; this attempt did not approve the request. "
+                        "Retry the same request");
   co_return std::nullopt;
 }
 
@@ -121,13 +127,15 @@ Task<HttpResponse> AnswerDecided(ApiContext& context, const Call& call, Approval
   const ApprovalStatus status = approval.StatusAt(now_us);
   const bool says_same = (status == ApprovalStatus::kDeclined) == (call.route == RouteId::kDecline);
   if (status == ApprovalStatus::kExpired)
-    co_return approval.AsProblem(ApiCode::kApprovalDecided, "it has expired: the request must be sent again",
+    co_return approval.AsProblem(ApiCode::kApprovalDecided,
+                                 "the approval has expired: the original request must be sent again",
                                  call.path, now_us);
   if (!says_same || !approval.decided.IsOfSameCaller(Approval::Act::Of(call.permit, now_us, "")))
     co_return approval.AsProblem(
         ApiCode::kApprovalDecided,
-        absl::StrCat(approval.decided.person, status == ApprovalStatus::kDeclined ? " declined" : " approved",
-                     " it before"),
+        absl::StrCat(approval.decided.person,
+                     status == ApprovalStatus::kDeclined ? " already declined" : " already approved",
+                     " this request"),
         call.path, now_us);
   if (status == ApprovalStatus::kApproved && !call.dry_run) {
     const HttpResponse for_the_asker = co_await CarryOut(context, &approval, call.deadline);
@@ -142,8 +150,9 @@ Task<std::optional<HttpResponse>> TryToDecide(ApiContext& context, const Call& c
   absl::StatusOr<Approval> approval = co_await ReadApproval(context, key, call.deadline);
   if (!approval.ok()) co_return ReadProblem(approval.status(), ApiCode::kApprovalNotFound, call.path);
   if (!ruling.digest.empty() && ruling.digest != approval->digest)
-    co_return ProblemAt(ApiCode::kPreconditionFailed, call.path,
-                        "this approval has another digest; nothing was decided: read it again");
+    co_return ProblemAt(
+        ApiCode::kPreconditionFailed, call.path,
+        "the digest does not match this approval; this attempt decided nothing. Read the approval again");
   const int64_t now_us = context.clock.WallMicros();
   if (approval->StatusAt(now_us) == ApprovalStatus::kPending) {
     const bool approves = call.route == RouteId::kApprove;

@@ -35,7 +35,7 @@ void Fix(ApiContext& context, const Approval& approval, Call* call) {
 /// In the new books its ids name other things.
 Task<HttpResponse> RefuseAsEmptied(ApiContext&, Call call) {
   co_return ProblemAt(ApiCode::kPreconditionFailed, call.path,
-                      "the sandbox was emptied after this was asked for");
+                      "the sandbox was emptied after this request was submitted for approval");
 }
 
 bool IsFinal(const HttpResponse& response) {
@@ -68,7 +68,7 @@ Task<absl::Status> Finish(ApiContext& context, DueApproval due) {
   if (approval->status == ApprovalStatus::kApproved) {
     const HttpResponse response = co_await CarryOut(context, &*approval, deadline);
     if (IsFinal(response))
-      Log(LogLevel::kInfo, "access", "an approved request was finished here")
+      Log(LogLevel::kInfo, "access", "this node completed an interrupted approved request")
           .With("approval", approval->Url());
     co_return absl::OkStatus();
   }

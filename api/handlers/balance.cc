@@ -17,7 +17,7 @@ namespace paxledger {
 namespace {
 
 FieldError AtInFuture() {
-  return WrongParameter("at", "lies in the future: leave it out for the balances now");
+  return WrongParameter("at", "is in the future: omit it to get the current balances");
 }
 
 /// With the token of that moment; `balances` is an object.

@@ -94,8 +94,9 @@ Task<absl::StatusOr<StatementPage>> BooksReader::Read(StatementRequest request) 
     const bool whole = page.ok() && page->closed_until >= request.until;
     if (whole || (!page.ok() && !MayTryAgain(page.status()))) co_return page;
     if (attempt == kAttemptsMax)
-      co_return page.ok() ? absl::UnavailableError("a transaction of that time has no known outcome yet")
-                          : page.status();
+      co_return page.ok()
+          ? absl::UnavailableError("the outcome of a transaction in the requested period is still unknown")
+          : page.status();
     mode = ReadMode::kStrong;
   }
 }

@@ -46,7 +46,7 @@ DaysRequest ReadDaysQuery(Call& call, std::vector<FieldError>* errors) {
     if (!in.AtEnd() || call.Parameter("on") == nullptr) errors->push_back(WrongCursor());
   }
   request.through = ReadDateParameter(call, "on", errors).value_or(kDateMin);
-  RefuseBeside(call, "on: one is by business day, the other by the time of booking", {"at"}, errors);
+  RefuseBeside(call, "on, which selects by business day instead of commit time", {"at"}, errors);
   if (call.route == RouteId::kReadBalance) {
     request.account = call.id;
   } else if (call.route == RouteId::kTrialBalance) {
@@ -109,8 +109,8 @@ DayLinesRequest ReadDayLinesQuery(Call& call, std::vector<FieldError>* errors) {
   request.from = days.from.value_or(kDateMin);
   request.through = days.until.value_or(kDateMax);
   request.limit = ReadLimit(call, errors);
-  RefuseBeside(call, "a day: one is by business day, the other by the time of booking", {"from", "until"},
-               errors);
+  RefuseBeside(call, "on, from_date or until_date, which select by business day instead of commit time",
+               {"from", "until"}, errors);
   if (const std::string* order = call.Parameter("order"); order != nullptr && *order != "oldest_first")
     errors->push_back(WrongParameter("order", "must be \"oldest_first\" in a statement by business day"));
   return request;
@@ -134,7 +134,7 @@ std::string CursorBehind(const ApiContext& context, const Call& call, const DayL
 HttpResponse DaysProblem(const absl::Status& status, const Call& call) {
   if (absl::IsAlreadyExists(status))
     return ProblemAt(ApiCode::kCursorExpired, call.path,
-                     "the ledger's calendar has changed since the first page: begin without a cursor");
+                     "the ledger's calendar has changed since the first page: start again without a cursor");
   if (absl::IsInvalidArgument(status) && call.Parameter("cursor") != nullptr)
     return RenderFieldErrors({WrongCursor()}, call.path);
   return ReadProblem(absl::IsInvalidArgument(status)

@@ -24,7 +24,7 @@ Task<HttpResponse> Run(ApiContext& context, std::string path, Errand errand, Eff
         try {
           done(errand(archive));
         } catch (const std::bad_alloc&) {
-          done(absl::ResourceExhaustedError("there is too little memory for this now"));
+          done(absl::ResourceExhaustedError("the node does not have enough memory for this request now"));
         }
         return audit::Documents();
       });

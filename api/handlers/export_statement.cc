@@ -19,7 +19,8 @@ Task<absl::StatusOr<ExportStream::Step>> StatementExport::Continue(std::string* 
     after_ = page->lines.back().line.key;
     co_return Step::kMore;
   }
-  if (sums_ != head.closing) co_return absl::DataLossError("the entries do not make the closing balance");
+  if (sums_ != head.closing)
+    co_return absl::DataLossError("the entries do not add up to the closing balance");
   writer_.End(out);
   co_return Step::kLast;
 }

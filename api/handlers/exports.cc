@@ -38,7 +38,8 @@ void ReadFormat(const Call& call, ExportQuery* query) {
   } else if (name != "camt.053") {
     query->errors.push_back(WrongParameter("format", "must be hledger, ledger, beancount or camt.053"));
   } else if (call.Parameter("account") == nullptr) {
-    query->errors.push_back(WrongParameter("account", "is missing: a camt.053 statement is of one account"));
+    query->errors.push_back(
+        WrongParameter("account", "is missing: a camt.053 statement covers exactly one account"));
   }
 }
 
@@ -99,15 +100,16 @@ Task<HttpResponse> GetExport(ApiContext& context, Call call) {
   ExportQuery query = ReadExportQuery(call);
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
   const FieldError in_future =
-      query.until == LogTime{} ? WrongParameter("from", "is later than the end of the export")
-                               : WrongParameter("until", "lies in the future: leave it out for all there is");
+      query.until == LogTime{}
+          ? WrongParameter("from", "is later than the end of the export")
+          : WrongParameter("until", "is in the future: omit it to export everything up to now");
   const LogTime latest = std::max(query.from, query.until);
   std::optional<HttpResponse> early = co_await AwaitTime(context, call, latest, in_future);
   if (early.has_value()) co_return *std::move(early);
   Slots::Slot slot = context.exports.Take();
   if (slot == nullptr)
     co_return ProblemAt(ApiCode::kOverloaded, call.path,
-                        "too many exports are running: start this one again a little later");
+                        "too many exports are running: retry this one later");
   absl::StatusOr<LogTime> at = co_await BooksReader::Close(context, call.ledger, query.until, call.deadline);
   // The clocks of the shards may trail the one that `from` was taken of.
   if (at.ok() && *at < query.from)

@@ -32,8 +32,8 @@ constexpr int64_t kStreamLeaseUs = 300'000'000;
 HttpResponse EventsProblem(const absl::Status& status, std::string_view path) {
   if (absl::IsOutOfRange(status)) {
     return ProblemAt(ApiCode::kCursorExpired, path,
-                     "some events after this cursor are no longer kept: begin again with start=oldest, and "
-                     "read what is missing from the statements of the accounts");
+                     "some events after this cursor are no longer retained. Start again with start=oldest, "
+                     "and read the missing transfers from the account statements");
   }
   return ReadProblem(status, ApiCode::kNotFound, path);
 }
@@ -45,8 +45,8 @@ std::optional<HttpResponse> BehindTheBooks(const ApiContext& context, const Even
   Problem problem{KindOf(ApiCode::kBooksRestored), "", std::string(path), {}};
   if (*query.era != context.origin.era_before || context.origin.cuts.empty()) {
     problem.detail =
-        "the cursor is of books that were restored more than once since, or not yet: begin again with "
-        "start=oldest";
+        "the cursor does not match this cluster's data: either the cluster was restored more than once since "
+        "the cursor was issued, or the cursor comes from a later restore. Start again with start=oldest";
     return RenderProblem(problem);
   }
   std::vector<QueuePosition> there = query.request.from;
@@ -54,8 +54,8 @@ std::optional<HttpResponse> BehindTheBooks(const ApiContext& context, const Even
     there[shard] = std::min(there[shard], QueuePosition{Next(context.origin.cuts.back().last[shard]), 0});
   if (there == query.request.from) return std::nullopt;
   problem.detail =
-      "some events before this cursor are not in the books any more: take back what came of them, and go on "
-      "with next_cursor";
+      "the cluster was restored from a backup, and some events before this cursor are no longer in the "
+      "ledger. Undo their effects in your system, then continue from next_cursor";
   problem.next_cursor = EncodeEventsCursor(
       {query.request.ledger, std::move(there), context.origin.era, query.request.filter.cross_ledger});
   return RenderProblem(problem);
@@ -69,7 +69,7 @@ EventFilter ReadEventFilter(const Call& call, std::vector<FieldError>* errors) {
   }
   const std::string* types = call.Parameter("types");
   if (types == nullptr) return filter;
-  std::string known = "must be all, or some of these with commas between them:";
+  std::string known = "must be all, or a comma-separated list of these types:";
   for (int type = 0; type <= static_cast<int>(kLastEventType); ++type) {
     absl::StrAppend(&known, " ", ToAbsl(NameOf(static_cast<EventType>(type))));
     if (*types == "all") filter.types |= 1U << type;
@@ -199,7 +199,7 @@ Task<HttpResponse> GetEvents(ApiContext& context, Call call) {
   Slots::Slot slot = context.event_streams.Take();
   if (slot == nullptr)
     co_return ProblemAt(ApiCode::kOverloaded, call.path,
-                        "too many event streams are open: try another data centre, or this one later");
+                        "too many event streams are open: retry at another data centre, or retry later");
   // Where the cursor is of no use, that is told before a stream is begun.
   EventsRequest first = query.request;
   first.limit = 1;

@@ -14,7 +14,7 @@ namespace paxledger {
 namespace {
 
 HttpResponse NoMonitor(const Call& call) {
-  return ProblemAt(ApiCode::kNotFound, call.path, "this server keeps no such records");
+  return ProblemAt(ApiCode::kNotFound, call.path, "this server does not keep monitoring data");
 }
 
 }  // namespace

@@ -34,7 +34,8 @@ TransferKind KindOf(RouteId route) {
 std::optional<HttpResponse> ReadFollowUpBody(ApiContext& context, Call& call, FollowUpRequest* out) {
   if (call.body.size() > limits::kTransactionBytesMax) {
     return ProblemAt(ApiCode::kBodyTooLarge, call.path,
-                     absl::StrCat("one transfer has up to ", limits::kTransactionBytesMax, " bytes"));
+                     absl::StrCat("the body of a capture, void or refund can have at most ",
+                                  limits::kTransactionBytesMax, " bytes"));
   }
   if (call.body.empty()) call.body = "{}";
   if (std::optional<HttpResponse> malformed = ReadJson(context, call)) return malformed;
@@ -46,16 +47,15 @@ std::optional<HttpResponse> ReadFollowUpBody(ApiContext& context, Call& call, Fo
   if (std::optional<HttpResponse> differs = SettleId(call, &out->id)) return differs;
   if (out->keeps_rest && out->id.empty()) {
     // Done again it would post another part.
-    return RenderFieldErrors(
-        {FieldError{ApiCode::kInvalidField, FieldPlace::kBody, "/id",
-                    "is missing: a post that keeps the rest held (final: false) needs an "
-                    "id, here or as Idempotency-Key"}},
-        call.path);
+    return RenderFieldErrors({FieldError{ApiCode::kInvalidField, FieldPlace::kBody, "/id",
+                                         "is missing: a capture that keeps the rest on hold (final: false) "
+                                         "needs an id, in the body or as Idempotency-Key"}},
+                             call.path);
   }
   if (out->refunds_in_part() && out->id.empty()) {
     return RenderFieldErrors({FieldError{ApiCode::kInvalidField, FieldPlace::kBody, "/id",
-                                         "is missing: this refund needs an id, here or as Idempotency-Key, "
-                                         "so that sending it again does not refund twice"}},
+                                         "is missing: this refund needs an id, in the body or as "
+                                         "Idempotency-Key, so that a retry does not refund twice"}},
                              call.path);
   }
   if (out->refunds_in_part() || out->effective_at_us != 0 || out->effective_on.has_value() ||
@@ -72,7 +72,7 @@ std::optional<HttpResponse> ReadFollowUpBody(ApiContext& context, Call& call, Fo
 HttpResponse FollowUpProblem(const absl::Status& status, const Call& call) {
   if (absl::IsUnavailable(status))
     return ProblemAt(ApiCode::kUnavailable, call.path,
-                     absl::StrCat(status.message(), "; this attempt had no effect: send the same again"));
+                     absl::StrCat(status.message(), "; this attempt had no effect. Retry the same request"));
   if (absl::IsInvalidArgument(status))
     return RenderFieldErrors(
         {FieldError{ApiCode::kInvalidField, FieldPlace::kBody, "/transfers", std::string(status.message())}},
@@ -89,9 +89,9 @@ Task<std::optional<HttpResponse>> RefuseForeignOriginal(ApiContext& context, con
   if (read->result.state == TransactionState::kCancelled)
     co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
   if (read->transaction.transfers.empty())
-    co_return ProblemAt(
-        ApiCode::kUnavailable, call.path,
-        "what this follows up is not decided yet; this attempt had no effect: send the same again");
+    co_return ProblemAt(ApiCode::kUnavailable, call.path,
+                        "the outcome of the original transfer is still unknown; this attempt had no effect. "
+                        "Retry the same request");
   co_return RefuseForeignAccounts(read->transaction, call);
 }
 

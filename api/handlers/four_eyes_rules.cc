@@ -32,7 +32,8 @@ Task<HttpResponse> PutFourEyes(ApiContext& context, Call call) {
     if (!call.if_match.has_value()) call.if_match.emplace(1U, kept->version);
     if (std::ranges::count(*call.if_match, kept->version) == 0)
       co_return ProblemAt(ApiCode::kPreconditionFailed, call.path,
-                          "the rules were changed meanwhile; this request changed nothing");
+                          "another request changed the approval policy in the meantime; this request changed "
+                          "nothing. Read the policy again before you retry");
     kept->rules = wish;
     const absl::StatusOr<bool> written = co_await WriteFourEyes(context, *kept, call.deadline);
     if (!written.ok()) co_return InDoubtAt(call.ledger, call.path);

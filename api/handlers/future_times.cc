@@ -21,7 +21,7 @@ bool HasTokenAhead(ApiContext& context, const Call& call) {
 }
 
 Task<std::optional<HttpResponse>> ReplaceTokenAhead(ApiContext& context, Call& call) {
-  FieldError error{ApiCode::kInvalidField, FieldPlace::kHeader, "Consistency-Token", "lies in the future"};
+  FieldError error{ApiCode::kInvalidField, FieldPlace::kHeader, "Consistency-Token", "is in the future"};
   std::optional<HttpResponse> problem = co_await AwaitTime(context, call, call.after, std::move(error));
   call.after = LogTime{};
   if (call.mode == ReadMode::kLocal) call.mode = ReadMode::kStrong;

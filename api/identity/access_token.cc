@@ -51,24 +51,24 @@ absl::Status ReadHeader(JsonValue header, AccessToken* token) {
   token->algorithm = *algorithm;
   const absl::string_view type = ToAbsl(jose::Text(header, "typ"));
   if (!absl::EqualsIgnoreCase(type, "at+jwt") && !absl::EqualsIgnoreCase(type, "application/at+jwt"))
-    return Refused("is no access token: its `typ` is not at+jwt");
+    return Refused("is not an access token: its `typ` is not at+jwt");
   for (const char* name : {"crit", "jwk", "jku", "x5c", "x5u"}) {
     if (jose::Member(header, name).has_value())
-      return Refused(absl::StrCat("has `", name, "` in its header"));
+      return Refused(absl::StrCat("has `", name, "` in its header, which is not allowed"));
   }
   token->kid = jose::Text(header, "kid");
-  if (token->kid.empty() && jose::Member(header, "kid").has_value()) return Refused("has no proper `kid`");
+  if (token->kid.empty() && jose::Member(header, "kid").has_value()) return Refused("has an invalid `kid`");
   return absl::OkStatus();
 }
 
 absl::Status ReadTerms(JsonValue claims, AccessToken* token) {
   const std::optional<int64_t> issued = MicrosOf(jose::Member(claims, "iat"));
-  if (!issued.has_value()) return Refused("has no proper `iat`");
+  if (!issued.has_value()) return Refused("has a missing or invalid `iat`");
   const std::optional<int64_t> expires = MicrosOf(jose::Member(claims, "exp"));
-  if (!expires.has_value() || *expires < *issued) return Refused("has no proper `exp`");
+  if (!expires.has_value() || *expires < *issued) return Refused("has a missing or invalid `exp`");
   const std::optional<JsonValue> not_before = jose::Member(claims, "nbf");
   const std::optional<int64_t> from = not_before.has_value() ? MicrosOf(not_before) : issued;
-  if (!from.has_value()) return Refused("has no proper `nbf`");
+  if (!from.has_value()) return Refused("has an invalid `nbf`");
   token->issued_us = *issued;
   token->terms.from_us = std::max(*issued, *from);
   token->terms.until_us = token->claims.expires_us = *expires;
@@ -77,7 +77,7 @@ absl::Status ReadTerms(JsonValue claims, AccessToken* token) {
   // Taken as a bearer's, a token that is bound in another way would work for whoever stole it.
   const std::string thumbprint = jose::Decode(jose::Text(*binding, "x5t#S256")).value_or("");
   if (thumbprint.size() != sizeof(Digest::bytes) || HasMoreThanOneMember(*binding))
-    return Refused("is bound (`cnf`) by something else than x5t#S256");
+    return Refused("has an unsupported binding in `cnf`: only a single x5t#S256 is supported");
   token->terms.certificate = Digest::FromRaw(thumbprint);
   return absl::OkStatus();
 }
@@ -89,18 +89,18 @@ absl::Status ReadClaims(JsonValue claims, AccessToken* token) {
                                                         {"jti", &token->claims.jti}};
   for (const auto& [name, into] : names) {
     *into = jose::Text(claims, name);
-    if (!IsName(*into)) return Refused(absl::StrCat("has no proper `", name, "`"));
+    if (!IsName(*into)) return Refused(absl::StrCat("has a missing or invalid `", name, "`"));
   }
   const std::optional<JsonValue> audience = jose::Member(claims, "aud");
   if (!audience.has_value() || (!audience->is_string() && !audience->is_array()))
-    return Refused("has no proper `aud`");
+    return Refused("has a missing or invalid `aud`");
   if (audience->is_string()) token->audiences.emplace_back(audience->text());
   for (const JsonValue one : *audience) {
-    if (!one.is_string()) return Refused("has no proper `aud`");
+    if (!one.is_string()) return Refused("has a missing or invalid `aud`");
     token->audiences.emplace_back(one.text());
   }
   if (const std::optional<JsonValue> scope = jose::Member(claims, "scope")) {
-    if (!scope->is_string()) return Refused("has no proper `scope`");
+    if (!scope->is_string()) return Refused("has an invalid `scope`: it must be a string");
     for (const absl::string_view one : absl::StrSplit(ToAbsl(scope->text()), ' ', absl::SkipEmpty()))
       token->claims.scopes.emplace_back(one);
   }
@@ -112,7 +112,7 @@ absl::Status ReadPart(std::string_view part, absl::Status (*read)(JsonValue, Acc
   const std::optional<std::string> text = jose::Decode(part);
   JsonDocument document;
   if (!text.has_value() || !document.Parse(*text).ok() || !document.root().is_object())
-    return Refused("is no signed JWT");
+    return Refused("is not a signed JWT");
   return read(document.root(), token);
 }
 
@@ -120,7 +120,7 @@ absl::Status ReadPart(std::string_view part, absl::Status (*read)(JsonValue, Acc
 
 absl::StatusOr<AccessToken> AccessToken::Parse(std::string_view text) {
   if (text.size() > kBytesMax) return Refused(absl::StrCat("has more than ", kBytesMax, " bytes"));
-  if (std::count(text.begin(), text.end(), '.') != 2) return Refused("is no signed JWT");
+  if (std::count(text.begin(), text.end(), '.') != 2) return Refused("is not a signed JWT");
   const size_t first = text.find('.');
   const size_t last = text.rfind('.');
   AccessToken token;
@@ -129,7 +129,7 @@ absl::StatusOr<AccessToken> AccessToken::Parse(std::string_view text) {
   if (absl::Status read = ReadPart(token.signed_text.substr(first + 1), ReadClaims, &token); !read.ok())
     return read;
   token.signature = jose::Decode(text.substr(last + 1)).value_or("");
-  if (token.signature.empty()) return Refused("is no signed JWT");
+  if (token.signature.empty()) return Refused("is not a signed JWT");
   return token;
 }
 
@@ -137,7 +137,7 @@ absl::Status AccessToken::CheckGrant(const IssuerOptions& options) const {
   if (std::find(audiences.begin(), audiences.end(), options.audience) == audiences.end())
     return Refused("is for another audience");
   if ((terms.until_us - issued_us) / 1'000'000 > options.life_s_max)
-    return Refused(absl::StrCat("lives longer than ", options.life_s_max, " s"));
+    return Refused(absl::StrCat("has a lifetime longer than the maximum of ", options.life_s_max, " s"));
   return absl::OkStatus();
 }
 
@@ -145,7 +145,7 @@ absl::Status TokenTerms::CheckUse(int64_t wall_us, const ClientCertificate* show
   if (wall_us >= until_us + kTokenSkewUs) return Refused("has expired");
   if (wall_us < from_us - kTokenSkewUs) return Refused("is not valid yet");
   if (certificate.has_value() && (shown == nullptr || shown->sha256 != *certificate))
-    return Refused("is bound to a certificate that this connection did not show");
+    return Refused("is bound to a certificate that this connection did not present");
   return absl::OkStatus();
 }
 

@@ -90,8 +90,9 @@ absl::Status CheckClientAuthority(const std::string& ca_path, const std::string&
           EVP_PKEY_eq(key, X509_get0_pubkey(cluster.get())) == 1 || X509_verify(cluster.get(), key) == 1;
       ERR_clear_error();
       if (vouches)
-        return absl::InvalidArgumentError(absl::StrCat(
-            ca_path, " vouches for the cluster's nodes too; give clients an authority of their own"));
+        return absl::InvalidArgumentError(absl::StrCat(ca_path,
+                                                       " is also a certificate authority of the cluster's "
+                                                       "nodes; use a separate CA for client certificates"));
     }
   }
   return absl::OkStatus();

@@ -30,7 +30,8 @@ absl::StatusOr<DoorKey> DoorKey::Read(const std::string& path) {
   absl::StripTrailingAsciiWhitespace(&*secret);
   if (secret->size() < kBytesMin)
     return absl::InvalidArgumentError(
-        absl::StrCat(path, " has fewer than ", kBytesMin, " bytes; `openssl rand -hex 32` makes a door key"));
+        absl::StrCat(path, " has fewer than ", kBytesMin,
+                     " bytes; generate a signing secret with `openssl rand -hex 32`"));
   return Of(*secret);
 }
 

@@ -13,13 +13,18 @@ constexpr int64_t kSecondUs = 1'000'000;
 
 absl::StatusOr<IssuerKey> IssuerKeys::Find(std::string_view kid, jose::Algorithm algorithm, int64_t now_us) {
   if (!Serves(now_us))
-    return absl::UnavailableError("the keys of the token's issuer could not be read lately");
+    return absl::UnavailableError(
+        "unable to verify the token: this node has no recent copy of the issuer's key set (JWKS). Retry "
+        "later or at another endpoint");
   if (const IssuerKey* key = set_->Find(kid, algorithm)) return *key;
   if (kid.empty() || set_->Names(kid))
-    return absl::UnauthenticatedError("the token's `kid` and `alg` do not name one key of its issuer");
+    return absl::UnauthenticatedError(
+        "the token's `kid` and `alg` do not match exactly one key of its issuer");
   if (wish_ == Wish::kNone && now_us >= next_wish_us_) wish_ = Wish::kWaiting;
-  if (wish_ != Wish::kNone) return absl::UnavailableError("the keys of the token's issuer are being read");
-  return absl::UnauthenticatedError("the token's key is not among those of its issuer");
+  if (wish_ != Wish::kNone)
+    return absl::UnavailableError(
+        "unable to verify the token yet: this node is refreshing the issuer's key set (JWKS). Retry shortly");
+  return absl::UnauthenticatedError("the token's signing key is not in its issuer's key set (JWKS)");
 }
 
 int64_t IssuerKeys::due_us() const {

@@ -151,10 +151,10 @@ absl::StatusOr<KeySet> KeySet::Parse(std::string_view text) {
   if (text.size() > kBytesMax)
     return absl::InvalidArgumentError(absl::StrCat("the key set has more than ", kBytesMax, " bytes"));
   JsonDocument document;
-  if (!document.Parse(text).ok()) return absl::InvalidArgumentError("the key set is no JSON");
+  if (!document.Parse(text).ok()) return absl::InvalidArgumentError("the key set is not valid JSON");
   const std::optional<JsonValue> listed = jose::Member(document.root(), "keys");
   if (!listed.has_value() || !listed->is_array())
-    return absl::InvalidArgumentError("the key set has no list `keys`");
+    return absl::InvalidArgumentError("the key set has no `keys` array");
   KeySet set;
   set.digest = Sha256(text);
   for (const JsonValue jwk : *listed) {
@@ -164,7 +164,7 @@ absl::StatusOr<KeySet> KeySet::Parse(std::string_view text) {
   }
   if (set.keys.empty())
     return absl::InvalidArgumentError(
-        "the key set has no public key for ES256, EdDSA, or RS256 from 2048 bits");
+        "the key set has no public key for ES256, EdDSA, or RS256 with at least 2048 bits");
   return set;
 }
 

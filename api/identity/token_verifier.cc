@@ -40,26 +40,26 @@ bool IsOfBase64Url(char c) {
 std::string WhatIsWrong(const IssuerOptions& options) {
   const std::string& name = options.name;
   if (name.empty() || name.size() > 64 || !std::all_of(name.begin(), name.end(), IsOfBase64Url))
-    return "`name` is 1 to 64 letters, digits, '-' and '_'";
-  if (options.issuer.empty() || options.audience.empty()) return "`issuer` and `audience` are needed";
+    return "`name` must be 1 to 64 letters, digits, '-' and '_'";
+  if (options.issuer.empty() || options.audience.empty()) return "`issuer` and `audience` are required";
   if (options.key_set_file.empty() == options.key_set_url.empty())
-    return "one of `key_set_file` and `key_set_url` is needed";
-  if (options.life_s_max < 1 || options.life_s_max > kDayS) return "`life_s_max` is from 1 s to a day";
+    return "exactly one of `key_set_file` and `key_set_url` is required";
+  if (options.life_s_max < 1 || options.life_s_max > kDayS) return "`life_s_max` must be from 1 s to 1 day";
   if (options.outage_s_max < 1 || options.outage_s_max > 30 * kDayS)
-    return "`outage_s_max` is from 1 s to 30 days";
+    return "`outage_s_max` must be from 1 s to 30 days";
   if (options.reread_s < 1 || options.reread_s > kDayS || options.reread_s_min < 1 ||
       options.reread_s_min > kDayS)
-    return "`reread_s` and `reread_s_min` are from 1 s to a day";
+    return "`reread_s` and `reread_s_min` must be from 1 s to 1 day";
   if (options.key_set_url.empty()) return "";
   const absl::StatusOr<HttpUrl> url = HttpUrl::Parse(options.key_set_url);
   if (!url.ok()) return absl::StrCat("`key_set_url`: ", url.status().message());
-  return url->secure ? "" : "`key_set_url` begins with https://";
+  return url->secure ? "" : "`key_set_url` must begin with https://";
 }
 
 absl::StatusOr<std::string> BodyOf(OutboundAnswer answer) {
   if (answer.status == 200) return std::move(answer.body);
   if (answer.status != 0) return absl::UnavailableError(absl::StrCat("status ", answer.status));
-  return absl::UnavailableError(absl::StrCat("no answer: ", ToAbsl(FailureName(answer.failure))));
+  return absl::UnavailableError(absl::StrCat("no response: ", ToAbsl(FailureName(answer.failure))));
 }
 
 }  // namespace
@@ -142,7 +142,7 @@ absl::Status TokenVerifier::State::Prepare(Issuer& issuer) {
     return absl::InvalidArgumentError(wrong);
   for (const Issuer& other : issuers_) {
     if (&other != &issuer && (other.options.name == options.name || other.options.issuer == options.issuer))
-      return absl::InvalidArgumentError("another has the same `name` or `issuer`");
+      return absl::InvalidArgumentError("another issuer has the same `name` or `issuer`");
   }
   if (options.key_set_url.empty()) {
     {
@@ -151,7 +151,8 @@ absl::Status TokenVerifier::State::Prepare(Issuer& issuer) {
     }
     return Take(issuer, ReadSmallFile(options.key_set_file, KeySet::kBytesMax));
   }
-  if (outbound_ == nullptr) return absl::InvalidArgumentError("this process reads no URL");
+  if (outbound_ == nullptr)
+    return absl::InvalidArgumentError("this process cannot fetch a URL: use `key_set_file`");
   if (folder_.empty()) return absl::OkStatus();
   Restore(issuer);
   return MakeFolder(folder_, 0700);
@@ -248,12 +249,14 @@ absl::Status TokenVerifier::State::Take(Issuer& issuer, const absl::StatusOr<std
   issuer.keys.End(std::make_unique<const KeySet>(*std::move(set)), clock_.MonotonicMicros());
   lock.unlock();
   const IssuerOptions& options = issuer.options;
-  if (is_new) Log(LogLevel::kInfo, "tokens", "a new key set").With("issuer", options.name).With("keys", keys);
+  if (is_new)
+    Log(LogLevel::kInfo, "tokens", "loaded a new key set").With("issuer", options.name).With("keys", keys);
   if (options.key_set_url.empty() || folder_.empty()) return absl::OkStatus();
   const absl::Status kept = ReplaceFile(
       KeptPath(issuer), absl::StrCat(options.key_set_url, "\n", clock_.WallMicros(), "\n", *text), 0600);
   if (!kept.ok())
-    Log(LogLevel::kWarn, "tokens", "the key set could not be kept").With("why", ToStd(kept.message()));
+    Log(LogLevel::kWarn, "tokens", "the key set could not be saved to disk")
+        .With("why", ToStd(kept.message()));
   return absl::OkStatus();
 }
 
@@ -278,7 +281,8 @@ absl::StatusOr<Claims> TokenVerifier::State::VerifyAnew(std::string_view text, c
   absl::StatusOr<AccessToken> token = AccessToken::Parse(text);
   if (!token.ok()) return token.status();
   Issuer* issuer = Find(token->issuer);
-  if (issuer == nullptr) return absl::UnauthenticatedError("the token's issuer is not known here");
+  if (issuer == nullptr)
+    return absl::UnauthenticatedError("the token's issuer is not configured on this node");
   // What would be refused anyway costs neither a signature nor a reading.
   if (absl::Status grant = token->CheckGrant(issuer->options); !grant.ok()) return grant;
   if (absl::Status use = token->terms.CheckUse(clock_.WallMicros(), certificate); !use.ok()) return use;
@@ -292,7 +296,7 @@ absl::StatusOr<Claims> TokenVerifier::State::VerifyAnew(std::string_view text, c
   lock.unlock();
   if (!key.ok()) return key.status();
   if (!key->HasSigned(token->signed_text, token->signature))
-    return absl::UnauthenticatedError("the token's signature is wrong");
+    return absl::UnauthenticatedError("the token's signature is invalid");
 
   token->claims.issuer = &issuer->options;
   Claims claims = std::make_shared<const TokenClaims>(std::move(token->claims));

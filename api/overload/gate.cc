@@ -93,7 +93,7 @@ std::optional<HttpResponse> OverloadGate::RefuseByQuota(const Call& call, const 
   over_quota_.Add();
   return Refusal(ApiCode::kQuotaExceeded, call,
                  absl::StrCat("the quota of this ", caller.items == 0 ? "key" : "ledger",
-                              " is used up; this attempt had no effect: send the same again later"),
+                              " is used up; this attempt had no effect. Retry the same request later"),
                  std::max(caller.items == 0 ? caller.reset_s : 0, ledger.items == 0 ? ledger.reset_s : 0));
 }
 
@@ -108,16 +108,15 @@ std::optional<HttpResponse> OverloadGate::RefuseByLevel(const Call& call, const 
   if (control_.is_of_door()) {
     door_busy_.Add();
     return Refusal(ApiCode::kDoorBusy, call,
-                   "this node reads requests more slowly than they come; this attempt had no effect: send "
-                   "the same to another",
+                   "this node is receiving requests faster than it can read them; this attempt had no "
+                   "effect. Retry the same request at another endpoint",
                    0);
   }
   overloaded_.Add();
-  return Refusal(
-      ApiCode::kOverloaded, call,
-      "the cluster has more requests than it can answer in time; this attempt had no effect: send the "
-      "same again later",
-      0);
+  return Refusal(ApiCode::kOverloaded, call,
+                 "the cluster has more requests than it can process in time; this attempt had no effect. "
+                 "Retry the same request later",
+                 0);
 }
 
 HttpResponse OverloadGate::Refusal(ApiCode code, const Call& call, std::string detail, int64_t wait_s_min) {
