@@ -92,11 +92,11 @@ absl::Status Camt053Writer::Fits() const {
   const std::string_view code = Code(head_.asset);
   const bool letters = std::all_of(code.begin(), code.end(), [](char c) { return c >= 'A' && c <= 'Z'; });
   if (code.size() != 3 || !letters)
-    return absl::InvalidArgumentError("camt.053 has currencies of three letters only");
+    return absl::InvalidArgumentError("camt.053 supports only three-letter currency codes");
   if (AssetScale(head_.asset).value_or(0) > kDecimalsMax)
-    return absl::InvalidArgumentError("camt.053 has amounts of up to 5 decimals only");
+    return absl::InvalidArgumentError("camt.053 supports only amounts with up to 5 decimals");
   if (std::max(head_.closing.debits, head_.closing.credits) > kSumMax)
-    return absl::InvalidArgumentError("camt.053 has amounts of up to 18 digits only");
+    return absl::InvalidArgumentError("camt.053 supports only amounts with up to 18 digits");
   return absl::OkStatus();
 }
 

@@ -12,8 +12,8 @@ namespace paxledger::audit {
 namespace {
 
 constexpr uint64_t kEntriesBetweenProgress = 256;
-constexpr char kOtherPage[] = "another page was answered than was asked for";
-constexpr char kBehind[] = "the replica that answers has not come as far as one that answered before";
+constexpr char kOtherPage[] = "the node returned a different page from the one requested";
+constexpr char kBehind[] = "the responding replica is behind one that responded earlier";
 constexpr int kAsksMax =
     50;  // for one page, where the replica that answers is behind: another may have answered before
 // A shard that is compared goes on alone. By no more than this, for what it has in common with the others is in flight meanwhile.
@@ -58,7 +58,7 @@ absl::Status Auditor::Begin(std::string_view saved) {
   if (!page.ok()) return page.status();
   const PageHead& head = page->head;
   if (head.shards == 0 || head.shards > limits::kShardsMax)
-    return absl::DataLossError(absl::StrCat("no cluster has ", head.shards, " shards"));
+    return absl::DataLossError(absl::StrCat("the node reports an invalid shard count: ", head.shards));
   cluster_id_ = head.cluster_id;
   report_.cluster_id = head.cluster_id;
   report_.data_centre = head.data_centre;
@@ -66,9 +66,10 @@ absl::Status Auditor::Begin(std::string_view saved) {
   if (!saved.empty()) {
     ByteReader in(saved);
     if (in.Bytes() != cluster_id_)
-      return absl::FailedPreconditionError("the folder has an audit of another cluster: name another one");
+      return absl::FailedPreconditionError(
+          "the state folder contains an audit of another cluster: use a different folder");
     if (!fold_->Load(saved.substr(saved.size() - in.remaining())))
-      return absl::FailedPreconditionError("what an earlier audit left is damaged");
+      return absl::FailedPreconditionError("the state that an earlier audit saved is damaged");
   }
   lanes_.resize(head.shards);
   for (uint32_t shard = 0; shard < head.shards; ++shard) lanes_[shard].shard = ShardId{shard};
@@ -133,7 +134,7 @@ void Auditor::Lose(Lane& lane, std::string why) {
   lane.ready = false;
   fold_->Lose(lane.shard);
   report_.not_checked.push_back(
-      absl::StrCat("shard ", lane.shard.value, " behind index ", fold_->at(lane.shard).value, ": ", why));
+      absl::StrCat("shard ", lane.shard.value, " after index ", fold_->at(lane.shard).value, ": ", why));
 }
 
 void Auditor::Lose(Lane& lane, const absl::Status& why) {
@@ -152,7 +153,7 @@ void Auditor::LoseAll(const std::string& why) {
 void Auditor::NoteSource(const PageHead& head) {
   if (head.data_centre == report_.data_centre) return;
   std::string note = absl::StrCat("shard ", head.shard.value, " in ", report_.data_centre, ": ",
-                                  head.data_centre, " answered in its place");
+                                  head.data_centre, " responded instead");
   if (std::find(report_.not_checked.begin(), report_.not_checked.end(), note) == report_.not_checked.end())
     report_.not_checked.push_back(std::move(note));
 }
@@ -223,7 +224,7 @@ void Auditor::FoldUp() {
     }
     Ready(*next);
     if (fold_->in_flight_bytes() > in_flight_bytes_max_)
-      LoseAll("more transactions are in flight between the shards than are kept in memory");
+      LoseAll("more transactions are in flight between the shards than the audit can keep in memory");
     if (++entries_ % kEntriesBetweenProgress == 0) ShowProgress();
   }
 }

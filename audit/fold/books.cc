@@ -24,11 +24,12 @@ std::string ThresholdText(const char* name, const std::optional<Amount>& amount)
 }
 
 std::string SettingsText(const Settings& s, uint64_t version) {
-  return absl::StrCat(
-      "version ", version, ": limit ", static_cast<int>(s.limit), ", overdraft ", AmountText(s.overdraft),
-      ", frozen ", s.frozen, s.closed ? ", closed" : "", ThresholdText("a payment", s.thresholds->payment),
-      ThresholdText("a day", s.thresholds->day), ThresholdText("a month", s.thresholds->month),
-      ThresholdText("low below", s.thresholds->low_balance));
+  return absl::StrCat("version ", version, ": limit ", static_cast<int>(s.limit), ", overdraft ",
+                      AmountText(s.overdraft), ", frozen ", s.frozen, s.closed ? ", closed" : "",
+                      ThresholdText("payment limit", s.thresholds->payment),
+                      ThresholdText("daily limit", s.thresholds->day),
+                      ThresholdText("monthly limit", s.thresholds->month),
+                      ThresholdText("low-balance threshold", s.thresholds->low_balance));
 }
 
 bool IsFrozen(const Settings& settings, Side side) {
@@ -80,7 +81,7 @@ FoldedAccount* ShardBooks::Change(const Place& place, std::string_view key, uint
   FoldedAccount* account = Find(key);
   if (account == nullptr || account->version != version) {
     findings_.Add(Check::kTotalsEqualFold, place, key,
-                  "an account was changed by a command that was made for another version of it",
+                  "an account was changed by a command that was made for a different version of the account",
                   absl::StrCat(account == nullptr ? 0 : account->version), absl::StrCat(version));
     return nullptr;
   }
@@ -90,7 +91,7 @@ FoldedAccount* ShardBooks::Change(const Place& place, std::string_view key, uint
   const bool empty = totals.debits_posted == totals.credits_posted && totals.debits_pending == 0 &&
                      totals.credits_pending == 0;
   if (settings.closed && !empty)
-    findings_.Add(Check::kLimitsHold, place, key, "an account was closed that is not empty", "",
+    findings_.Add(Check::kLimitsHold, place, key, "an account was closed although it was not empty", "",
                   TotalsText(totals));
   CheckLimit(place, key, {}, *account);
   return account;
@@ -107,7 +108,7 @@ void ShardBooks::CheckLimit(const Place& place, std::string_view key, std::strin
   if (!by.empty()) finding.ids.push_back(NameOfKey(by));
   finding.expected = absl::StrCat("an overdraft of ", AmountText(account.settings.overdraft), " at most");
   finding.found = TotalsText(account.totals);
-  finding.text = absl::StrCat("account ", NameOfKey(key), " crossed its limit");
+  finding.text = absl::StrCat("account ", NameOfKey(key), " exceeded its balance limit");
   findings_.Add(std::move(finding));
 }
 
@@ -123,7 +124,7 @@ FoldedAccount* ShardBooks::Post(const Place& place, const Posting& posting) {
   if (account == nullptr) {
     findings_.Add(Check::kTotalsEqualFold, place, posting.transaction,
                   absl::StrCat("a transfer was posted to account ", NameOfKey(posting.account),
-                               ", which nobody opened"));
+                               ", which was never created"));
     return nullptr;
   }
   const Moved& moved = posting.moved;
@@ -164,10 +165,10 @@ void ShardBooks::EndEntry(const Place& place) {
   for (uint32_t asset : changed_) {
     const Totals& sums = sums_[asset];
     if (sums.debits_posted == sums.credits_posted && sums.debits_pending == sums.credits_pending) continue;
-    findings_.Add(
-        Check::kTransactionsBalance, place, {},
-        absl::StrCat("the books of ", assets_.Name(asset), " do not balance in shard ", shard_.value),
-        "debits equal credits", TotalsText(sums));
+    findings_.Add(Check::kTransactionsBalance, place, {},
+                  absl::StrCat("debits and credits of ", assets_.Name(asset), " do not balance in shard ",
+                               shard_.value),
+                  "debits equal credits", TotalsText(sums));
     sums_[asset] = Totals();  // said once
   }
   changed_.clear();
@@ -179,7 +180,7 @@ void ShardBooks::CompareOne(const Place& place, const AccountRow& row, FoldedAcc
     account.reported = true;
     findings_.Add(clearing ? Check::kClearingPairs : Check::kTotalsEqualFold, place, row.key,
                   absl::StrCat("the totals of ", clearing ? "clearing " : "", "account ", NameOfKey(row.key),
-                               " are not what the journal adds up to"),
+                               " do not match the journal"),
                   TotalsText(account.totals), TotalsText(row.totals));
   }
   if (clearing) return;
@@ -188,10 +189,9 @@ void ShardBooks::CompareOne(const Place& place, const AccountRow& row, FoldedAcc
       row.version == account.version && row.opened_at_us == account.opened_at_us &&
       row.asset == assets_.Name(account.asset))
     return;
-  findings_.Add(
-      Check::kTotalsEqualFold, place, row.key,
-      absl::StrCat("the settings of account ", NameOfKey(row.key), " are not what the journal says"),
-      SettingsText(account.settings, account.version), SettingsText(row.settings, row.version));
+  findings_.Add(Check::kTotalsEqualFold, place, row.key,
+                absl::StrCat("the settings of account ", NameOfKey(row.key), " do not match the journal"),
+                SettingsText(account.settings, account.version), SettingsText(row.settings, row.version));
 }
 
 void ShardBooks::Compare(const AccountsPage& page, std::string_view after) {
@@ -200,11 +200,11 @@ void ShardBooks::Compare(const AccountsPage& page, std::string_view after) {
   for (const AccountRow& row : page.accounts) {
     for (; next != accounts_.end() && next->first < row.key; ++next) {
       findings_.Add(Check::kTotalsEqualFold, place, next->first,
-                    "the replica does not have an account that its journal opened");
+                    "the replica is missing an account that its journal created");
     }
     if (next == accounts_.end() || next->first != row.key) {
       findings_.Add(Check::kTotalsEqualFold, place, row.key,
-                    "the replica has an account that its journal does not open");
+                    "the replica has an account that its journal never created");
       continue;
     }
     CompareOne(place, row, next->second);
@@ -213,7 +213,7 @@ void ShardBooks::Compare(const AccountsPage& page, std::string_view after) {
   if (page.more) return;
   for (; next != accounts_.end(); ++next) {
     findings_.Add(Check::kTotalsEqualFold, place, next->first,
-                  "the replica does not have an account that its journal opened");
+                  "the replica is missing an account that its journal created");
   }
 }
 

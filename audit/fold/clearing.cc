@@ -36,7 +36,7 @@ void ClearingPairs::Report(const AssetNames& assets, const std::set<ShardId>& lo
         Check::kClearingPairs, {low, LogIndex{}, 0}, {},
         absl::StrCat("the clearing accounts of shards ", low.value, " and ", high.value, " in ",
                      assets.Name(asset), " do not mirror each other"),
-        "what one debits the other credits",
+        "the debits of each equal the credits of the other",
         absl::StrCat("debits ", DistanceText(sum.debits_posted), " apart (pending ",
                      DistanceText(sum.debits_pending), "), credits ", DistanceText(sum.credits_posted),
                      " apart (pending ", DistanceText(sum.credits_pending), ")"));

@@ -17,7 +17,7 @@ std::string DecisionText(const Decision& decision) {
       return absl::StrCat("committed at ", decision.committed_at_us,
                           decision.amount == 0 ? "" : absl::StrCat(", amount ", AmountText(decision.amount)));
     case DecisionKind::kRefused:
-      return absl::StrCat("refused with ", decision.refusal, " for transfer ", decision.transfer);
+      return absl::StrCat("declined with ", decision.refusal, " for transfer ", decision.transfer);
     case DecisionKind::kConflict:
       return "conflict";
     case DecisionKind::kAborted:
@@ -59,8 +59,8 @@ void Decisions::NoteFate(const Place& place, std::string_view key, const Digest&
       Check::kIdsUnique, place, key,
       known->body == fate.body
           ? absl::StrCat("transaction ", NameOfKey(key), " has a second outcome")
-          : absl::StrCat("transaction ", NameOfKey(key), " has an outcome with two bodies"),
-      absl::StrCat(known->kind == IdFate::Kind::kCommitted ? "committed at " : "refused, ", known->at_us),
+          : absl::StrCat("transaction ", NameOfKey(key), " has outcomes for two different request bodies"),
+      absl::StrCat(known->kind == IdFate::Kind::kCommitted ? "committed at " : "declined at ", known->at_us),
       DecisionText(decision));
 }
 
@@ -81,7 +81,7 @@ void Decisions::Begin(const Place& place, std::string_view key, const Digest& di
   if (IsAborted(digest, open.attempt)) {
     findings_.Add(
         Check::kOutcomesAgree, place, key,
-        absl::StrCat("the participants of transaction ", NameOfKey(key), " finished it differently"),
+        absl::StrCat("the participants of transaction ", NameOfKey(key), " recorded different outcomes"),
         "aborted", DecisionText(decision));
   }
   Pending& pending = pending_[digest];
@@ -102,7 +102,7 @@ void Decisions::Aborted(const Place& place, std::string_view key, const Digest& 
   if (pending != pending_.end() && pending->second.attempt <= attempt) {
     findings_.Add(
         Check::kOutcomesAgree, place, key,
-        absl::StrCat("the participants of transaction ", NameOfKey(key), " finished it differently"),
+        absl::StrCat("the participants of transaction ", NameOfKey(key), " recorded different outcomes"),
         DecisionText(pending->second.decision), "aborted");
     std::erase(pending->second.waiting, place.shard);
     return;
@@ -126,13 +126,13 @@ void Decisions::Finish(const Place& place, std::string_view key, const Digest& d
   if (pending.decision != decision || pending.attempt != open.attempt) {
     findings_.Add(
         Check::kOutcomesAgree, place, key,
-        absl::StrCat("the participants of transaction ", NameOfKey(key), " finished it differently"),
+        absl::StrCat("the participants of transaction ", NameOfKey(key), " recorded different outcomes"),
         DecisionText(pending.decision), DecisionText(decision));
   }
   if (std::erase(pending.waiting, place.shard) == 0) {
     findings_.Add(
         Check::kOutcomesAgree, place, key,
-        absl::StrCat("transaction ", NameOfKey(key), " was finished by a shard that takes no part"));
+        absl::StrCat("transaction ", NameOfKey(key), " was finished by a shard that is not a participant"));
   }
   pending.latest_vote_us = std::max(pending.latest_vote_us, open.voted_at_us);
 }

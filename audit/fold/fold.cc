@@ -55,7 +55,8 @@ void Fold::Begin(Shard& shard, const JournalEntry& entry, int64_t at_us) {
   shard.chain = Sha256(shard.chain.view(), Sha256(entry.value).view());
   place_ = {shard.shard, shard.at, at_us};
   if (!ReadEntryRow(shard.at, entry.row, &row_)) {
-    findings_.Add(Check::kTotalsEqualFold, place_, {}, "what the replica says that the entry did is damaged");
+    findings_.Add(Check::kTotalsEqualFold, place_, {},
+                  "the replica's record of the entry's effects is damaged");
     row_ = EntryRow();
   }
   taken_.assign(row_.transactions.size(), 0);
@@ -66,8 +67,8 @@ void Fold::End(Shard& shard) {
   for (size_t i = first_left_; i < taken_.size(); ++i) {
     if (taken_[i] != 0) continue;
     findings_.Add(Check::kTotalsEqualFold, place_, {},
-                  absl::StrCat("the replica says that the entry committed transaction ",
-                               ToAbsl(row_.transactions[i].id), ", and nothing in its journal does"));
+                  absl::StrCat("the replica reports that the entry committed transaction ",
+                               ToAbsl(row_.transactions[i].id), ", but nothing in its journal commits it"));
   }
   shard.books.EndEntry(place_);
   if (periods_.waiting() && shard.at.value % kEntriesBetweenPeriods == 0) periods_.Settle(Standings());
@@ -116,10 +117,11 @@ void Fold::Judge(Shard& shard, const PageHead& head) {
   if (shard.chain_broken) return;
   shard.chain_broken = shard.chain != head.journal;
   if (shard.chain_broken) {
-    findings_.Add(Check::kJournalWhole, place, {}, "the journal is not the one that the replica hashed",
-                  shard.chain.hex(), head.journal.hex());
+    findings_.Add(Check::kJournalWhole, place, {},
+                  "the journal's hash does not match the hash that the replica reports", shard.chain.hex(),
+                  head.journal.hex());
   } else if (shard.clock_us != head.clock_us) {
-    findings_.Add(Check::kTimeMonotonic, place, {}, "the replica's clock is not that of its journal",
+    findings_.Add(Check::kTimeMonotonic, place, {}, "the replica's clock does not match its journal",
                   absl::StrCat(shard.clock_us), absl::StrCat(head.clock_us));
   }
 }
@@ -212,8 +214,8 @@ void Fold::Execute(Shard& shard, const Command& command) {
   if (!Concerns(command.body, {shard.shard})) {
     findings_.Add(
         Check::kOutcomesAgree, place_, effect.key,
-        absl::StrCat("transaction ", NameOfKey(effect.key), " concerns other shards too, and shard ",
-                     shard.shard.value, " carried it out alone"));
+        absl::StrCat("transaction ", NameOfKey(effect.key), " also involves other shards, but shard ",
+                     shard.shard.value, " executed it alone"));
   }
   decisions_.Execute(place_, effect.key, command.digest);
   Post(shard, effect);
@@ -296,7 +298,7 @@ void Fold::Finish(Shard& shard, const Command& command) {
     if (effect.claim == nullptr && Contains(ShardsOf(body), shard.shard)) {
       findings_.Add(
           Check::kTransactionsFinish, place_, key,
-          absl::StrCat("transaction ", NameOfKey(key), " was committed, and the replica did not post it"));
+          absl::StrCat("transaction ", NameOfKey(key), " was committed, but the replica did not post it"));
     }
     Post(shard, effect);
   }

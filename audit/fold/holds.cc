@@ -24,7 +24,7 @@ Moved OpenHolds::Open(const Place& place, const Here& here, std::string_view key
   Hold hold{here.asset, transfer.amount, place.at_us, 0, here.voted_at_us, here.debit};
   if (here.debit && transfer.timeout_us != 0) hold.expires_at_us = here.voted_at_us + transfer.timeout_us;
   if (!open_.emplace(key, hold).second)
-    findings_.Add(Check::kIdsUnique, place, key, absl::StrCat("hold ", NameOfKey(key), " was opened twice"));
+    findings_.Add(Check::kIdsUnique, place, key, absl::StrCat("hold ", NameOfKey(key), " was created twice"));
   return Moved{0, transfer.amount, 0};
 }
 
@@ -35,7 +35,7 @@ Moved OpenHolds::Resolve(const Place& place, const Here& here, std::string_view 
   if (found == open_.end()) {
     findings_.Add(Check::kHoldsResolvedOnce, place, here.transaction,
                   absl::StrCat("transaction ", NameOfKey(here.transaction), " resolves hold ", NameOfKey(key),
-                               ", of which nothing is held"));
+                               ", which reserves no money"));
     return Moved{posts ? std::max(decided, transfer.amount) : 0, 0, 0};
   }
   Hold& hold = found->second;
@@ -45,14 +45,15 @@ Moved OpenHolds::Resolve(const Place& place, const Here& here, std::string_view 
   const bool in_time = hold.expires_at_us == 0 || here.voted_at_us < hold.expires_at_us;
   const bool expires = transfer.kind == TransferKind::kExpire;
   if (hold.debit && in_time == expires) {
-    findings_.Add(Check::kHoldsResolvedOnce, place, here.transaction,
-                  absl::StrCat("hold ", NameOfKey(key),
-                               expires ? " expired before its time" : " was resolved too late"),
-                  absl::StrCat(hold.expires_at_us), absl::StrCat(here.voted_at_us));
+    findings_.Add(
+        Check::kHoldsResolvedOnce, place, here.transaction,
+        absl::StrCat("hold ", NameOfKey(key), expires ? " expired too early" : " was resolved too late"),
+        absl::StrCat(hold.expires_at_us), absl::StrCat(here.voted_at_us));
   }
   if (moved.posted > hold.remaining || (decided != 0 && decided != moved.posted)) {
     findings_.Add(Check::kHoldsResolvedOnce, place, here.transaction,
-                  absl::StrCat("another amount of hold ", NameOfKey(key), " was posted than is held"),
+                  absl::StrCat("the amount captured from hold ", NameOfKey(key),
+                               " is more than was held, or is not the amount that was decided"),
                   AmountText(hold.remaining), AmountText(decided == 0 ? moved.posted : decided));
   }
   hold.remaining -= std::min(hold.remaining, moved.released);

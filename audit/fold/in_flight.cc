@@ -35,13 +35,13 @@ void InFlightBook::Judge(const Waiting& waiting) {
   }
   const std::string name = NameOfKey(waiting.key);
   const bool committed = waiting.standing == Standing::kCommitted;
-  findings_.Add(Check::kTransactionsFinish, {waiting.shard, LogIndex{}, 0}, waiting.key,
-                committed ? absl::StrCat("transaction ", name,
-                                         " was committed and finished elsewhere, and never in shard ", shard)
-                          : absl::StrCat("transaction ", name, " was voted on in shard ", shard,
-                                         ", and never finished there"),
-                absl::StrCat("finished within ", kFinishWithinUs / 1'000'000, " s of ", waiting.since_us),
-                "nothing");
+  findings_.Add(
+      Check::kTransactionsFinish, {waiting.shard, LogIndex{}, 0}, waiting.key,
+      committed ? absl::StrCat("transaction ", name,
+                               " was committed and finished in other shards, but never in shard ", shard)
+                : absl::StrCat("transaction ", name, " was voted on in shard ", shard,
+                               ", but never finished there"),
+      absl::StrCat("finished within ", kFinishWithinUs / 1'000'000, " s of ", waiting.since_us), "nothing");
 }
 
 void InFlightBook::Report(AuditReport* report) const {

@@ -91,8 +91,8 @@ bool Periods::Judge(const Recorded& recorded, const std::vector<Standing>& shard
       ends_at_us = gate->ends_at_us;
   }
   if (cut_us != period.cut_us)
-    Find(Check::kTimeMonotonic, recorded, "was not cut at the latest of its gates", MomentText(cut_us),
-         MomentText(period.cut_us));
+    Find(Check::kTimeMonotonic, recorded, "was not cut at the time of its latest period lock",
+         MomentText(cut_us), MomentText(period.cut_us));
   if (ends_at_us != period.ends_at_us)
     Find(Check::kTimeMonotonic, recorded, "does not end when its last day does", MomentText(ends_at_us),
          MomentText(period.ends_at_us));
@@ -119,9 +119,10 @@ void Periods::Remake(const Recorded& recorded) {
   while (is_next(std::less<>())) ledger.TakeNextIntoOpening();
   if (!is_next(std::equal_to<>())) return;
   if (ledger.periods[ledger.done].period != period) {
-    Find(Check::kTotalsEqualFold, recorded, "is kept by the replica otherwise than the journal says", "", "");
+    Find(Check::kTotalsEqualFold, recorded, "is stored differently in the replica than in the journal", "",
+         "");
   } else if (const Digest made = HashOfReport(ledger); made != period.report) {
-    Find(Check::kTotalsEqualFold, recorded, "has another report than the journals add up to", made.hex(),
+    Find(Check::kTotalsEqualFold, recorded, "has a report that does not match the journals", made.hex(),
          period.report.hex());
   }
   ledger.TakeNextIntoOpening();
@@ -157,8 +158,8 @@ void Periods::FindUngated(const std::vector<Standing>& shards) {
       if (shards[shard].clock_us - kFinishWithinUs <= period.cut_us ||
           shards[shard].rules->GateOf(period.ledger, period.through) != nullptr)
         continue;
-      Find(Check::kTimeMonotonic, recorded, absl::StrCat("was closed without a gate in shard ", shard),
-           absl::StrCat("one by ", MomentText(period.cut_us)), "nothing");
+      Find(Check::kTimeMonotonic, recorded, absl::StrCat("was closed without a period lock in shard ", shard),
+           absl::StrCat("a period lock by ", MomentText(period.cut_us)), "nothing");
     }
   }
 }

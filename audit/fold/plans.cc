@@ -46,7 +46,7 @@ void Plans::Time(std::string_view plan, const BusinessDays& days, int64_t voted_
 
 std::optional<IdFate> Plans::End(const Place& place, std::string_view by, std::string_view plan,
                                  IdFate::Kind how) {
-  const std::string said = absl::StrCat("plan ", NameOfKey(plan), " was ", Verb(how));
+  const std::string said = absl::StrCat("scheduled transfer ", NameOfKey(plan), " was ", Verb(how));
   if (const std::optional<IdFate> ended = ids_.Find(EndedKey(plan))) {
     findings_.Add(Check::kHoldsResolvedOnce, place, by,
                   ended->kind == how ? absl::StrCat(said, " twice")
@@ -56,7 +56,7 @@ std::optional<IdFate> Plans::End(const Place& place, std::string_view by, std::s
   }
   const std::optional<IdFate> made = ids_.Find(MadeKey(plan));
   if (!made.has_value())
-    findings_.Add(Check::kHoldsResolvedOnce, place, by, absl::StrCat(said, ", and never made"));
+    findings_.Add(Check::kHoldsResolvedOnce, place, by, absl::StrCat(said, ", but was never created"));
   return made;
 }
 
@@ -65,20 +65,21 @@ void Plans::CarriedOut(const Place& place, std::string_view by, std::string_view
   const std::optional<IdFate> made = End(place, by, plan, IdFate::Kind::kCarriedOut);
   if (!made.has_value()) return;
   if (made->body != HeadOf(payment.moved)) {
-    findings_.Add(
-        Check::kHoldsResolvedOnce, place, by,
-        absl::StrCat("plan ", NameOfKey(plan), " was carried out with another amount, or other accounts"));
+    findings_.Add(Check::kHoldsResolvedOnce, place, by,
+                  absl::StrCat("scheduled transfer ", NameOfKey(plan),
+                               " was carried out with a different amount or different accounts"));
   }
   ByRules times = payment.by_rules;
   if (times.too_late) {
-    findings_.Add(Check::kHoldsResolvedOnce, place, by,
-                  absl::StrCat("plan ", NameOfKey(plan), " was carried out after its last day"));
+    findings_.Add(
+        Check::kHoldsResolvedOnce, place, by,
+        absl::StrCat("scheduled transfer ", NameOfKey(plan), " was carried out after its last day"));
   }
   if (times.due_at_us == 0) times = {false, made->at_us, static_cast<int64_t>(made->figure)};
   const int64_t due_at_us = times.due_at_us + times.every_us * static_cast<int64_t>(payment.number - 1);
   if (payment.voted_at_us >= due_at_us) return;
   findings_.Add(Check::kHoldsResolvedOnce, place, by,
-                absl::StrCat("plan ", NameOfKey(plan), " was carried out before its time"),
+                absl::StrCat("scheduled transfer ", NameOfKey(plan), " was carried out before it was due"),
                 absl::StrCat(due_at_us), absl::StrCat(payment.voted_at_us));
 }
 

@@ -25,8 +25,8 @@ std::string LineText(uint64_t transfer, Side side, Amount amount) {
 void Fold::Post(Shard& shard, const Effect& effect) {
   if (Sha256(effect.body.bytes) != effect.digest) {
     findings_.Add(Check::kJournalWhole, place_, effect.key,
-                  absl::StrCat("the journal holds another body of transaction ", NameOfKey(effect.key),
-                               " than its digest says"));
+                  absl::StrCat("the body of transaction ", NameOfKey(effect.key),
+                               " in the journal does not match its digest"));
   }
   if (effect.committed_at_us < effect.voted_at_us) {
     findings_.Add(Check::kTimeMonotonic, place_, effect.key,
@@ -34,15 +34,16 @@ void Fold::Post(Shard& shard, const Effect& effect) {
                   absl::StrCat(effect.voted_at_us), absl::StrCat(effect.committed_at_us));
   }
   if (effect.claim != nullptr && effect.claim->committed_at_us != effect.committed_at_us) {
-    findings_.Add(Check::kTimeMonotonic, place_, effect.key,
-                  absl::StrCat("the replica has another time of transaction ", NameOfKey(effect.key)),
-                  absl::StrCat(effect.committed_at_us), absl::StrCat(effect.claim->committed_at_us));
+    findings_.Add(
+        Check::kTimeMonotonic, place_, effect.key,
+        absl::StrCat("the replica has a different commit time for transaction ", NameOfKey(effect.key)),
+        absl::StrCat(effect.committed_at_us), absl::StrCat(effect.claim->committed_at_us));
   }
   if (effect.by_rules.behind_gate) {
     findings_.Add(
         Check::kTimeMonotonic, place_, effect.key,
-        absl::StrCat("transaction ", NameOfKey(effect.key), " is dated into a closed period, and shard ",
-                     shard.shard.value, " voted on it behind its gate"));
+        absl::StrCat("transaction ", NameOfKey(effect.key), " is dated in a closed period, and shard ",
+                     shard.shard.value, " voted on it after its period lock"));
   }
   size_t claimed = effect.claim == nullptr ? 0 : effect.claim->first_posting;
   for (uint32_t i = 0; i < effect.body.transfers.size(); ++i) PostTransfer(shard, effect, i, &claimed);
@@ -74,9 +75,10 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
     FoldedAccount* account = shard.books.Post(place_, {key, effect.key, side, transfer.kind, moved});
     if (account == nullptr) return;
     if (!transfer.asset.empty() && assets_.Name(account->asset) != transfer.asset) {
-      findings_.Add(Check::kTransactionsBalance, place_, effect.key,
-                    absl::StrCat("a transfer was posted to account ", NameOfKey(key), " of another asset"),
-                    std::string(transfer.asset), assets_.Name(account->asset));
+      findings_.Add(
+          Check::kTransactionsBalance, place_, effect.key,
+          absl::StrCat("a transfer was posted to account ", NameOfKey(key), ", which has a different asset"),
+          std::string(transfer.asset), assets_.Name(account->asset));
     }
     CheckClaim(effect, number, side, moved, *account, claimed);
     const Leg leg{transfer, key, *account, side, moved, held_at_us};
@@ -149,10 +151,10 @@ Moved Fold::Carry(Shard& shard, const Effect& effect, uint32_t number, const Ope
     case TransferKind::kMove:
       if (!transfer.up_to) return Moved{transfer.amount, 0, 0};
       if (effect.decided == 0 || effect.decided > transfer.amount) {
-        findings_.Add(
-            Check::kTransactionsBalance, place_, effect.key,
-            absl::StrCat("transaction ", NameOfKey(effect.key), " moved another amount than it may"),
-            absl::StrCat("up to ", AmountText(transfer.amount)), AmountText(effect.decided));
+        findings_.Add(Check::kTransactionsBalance, place_, effect.key,
+                      absl::StrCat("transaction ", NameOfKey(effect.key),
+                                   " moved either nothing or more than its maximum"),
+                      absl::StrCat("up to ", AmountText(transfer.amount)), AmountText(effect.decided));
       }
       return Moved{effect.decided, 0, 0};
     case TransferKind::kHold:
@@ -183,7 +185,7 @@ void Fold::CheckClaim(const Effect& effect, uint32_t number, Side side, const Mo
   const RowPosting& line = row_.postings[(*claimed)++];
   if (line.transfer != number || line.side != side || line.amount != moved.posted) {
     findings_.Add(Check::kTransactionsBalance, place_, effect.key,
-                  absl::StrCat("the replica posted another line of transaction ", NameOfKey(effect.key)),
+                  absl::StrCat("the replica posted a wrong line for transaction ", NameOfKey(effect.key)),
                   LineText(number, side, moved.posted), LineText(line.transfer, line.side, line.amount));
   }
   const Totals& totals = account.totals;
@@ -192,8 +194,7 @@ void Fold::CheckClaim(const Effect& effect, uint32_t number, Side side, const Mo
     return;
   account.reported = true;
   findings_.Add(
-      Check::kTotalsEqualFold, place_, effect.key,
-      "the totals of an account are not what its journal adds up to",
+      Check::kTotalsEqualFold, place_, effect.key, "the totals of an account do not match its journal",
       absl::StrCat("debits ", AmountText(totals.debits_posted), ", credits ",
                    AmountText(totals.credits_posted)),
       absl::StrCat("debits ", AmountText(line.debits_posted), ", credits ", AmountText(line.credits_posted)));

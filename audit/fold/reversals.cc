@@ -50,7 +50,7 @@ void Reversals::Reversed(const Place& place, std::string_view by, std::string_vi
   const std::string key = ReversedKey(transfer);
   if (ids_.Find(key).has_value()) {
     return findings_.Add(Check::kHoldsResolvedOnce, place, by,
-                         absl::StrCat("transfer ", NameOfKey(transfer), " was reversed twice"));
+                         absl::StrCat("transfer ", NameOfKey(transfer), " was refunded in full twice"));
   }
   ids_.Put(key, {IdFate::Kind::kReversed, HeadOf(moved), place.at_us});
   if (PartsOf(transfer) != 0) return ReportBoth(place, by, transfer);
@@ -88,7 +88,7 @@ void Reversals::Refunded(const Place& place, std::string_view by, std::string_vi
                   absl::StrCat(AmountText(paid), " at most"), AmountText(before.figure + part.amount));
   } else if (part.rest && (part.amount != left || left == 0)) {
     findings_.Add(Check::kHoldsResolvedOnce, place, by,
-                  absl::StrCat("transaction ", NameOfKey(by), " did not give back the rest of transfer ",
+                  absl::StrCat("transaction ", NameOfKey(by), " did not refund the rest of transfer ",
                                NameOfKey(transfer)),
                   AmountText(left), AmountText(part.amount));
   }
@@ -97,13 +97,13 @@ void Reversals::Refunded(const Place& place, std::string_view by, std::string_vi
 void Reversals::ReportBoth(const Place& place, std::string_view by, std::string_view transfer) {
   findings_.Add(
       Check::kHoldsResolvedOnce, place, by,
-      absl::StrCat("transfer ", NameOfKey(transfer), " was reversed in full, and refunded in part too"));
+      absl::StrCat("transfer ", NameOfKey(transfer), " was refunded in full, and refunded in part too"));
 }
 
 void Reversals::ReportOther(const Place& place, std::string_view by, std::string_view transfer) {
   findings_.Add(Check::kHoldsResolvedOnce, place, by,
-                absl::StrCat("transaction ", NameOfKey(by), " took back another amount than transfer ",
-                             NameOfKey(transfer), " moved, or from another account"));
+                absl::StrCat("transaction ", NameOfKey(by), " refunded a different amount than transfer ",
+                             NameOfKey(transfer), " moved, or used a different account"));
 }
 
 void Reversals::FindUnposted(const std::vector<int64_t>& clocks) {
@@ -111,7 +111,7 @@ void Reversals::FindUnposted(const std::vector<int64_t>& clocks) {
     const uint32_t shard = early.place.shard.value;
     if (shard < clocks.size() && clocks[shard] - early.place.at_us <= kFinishWithinUs) continue;
     findings_.Add(Check::kHoldsResolvedOnce, early.place, early.by,
-                  absl::StrCat("transaction ", NameOfKey(early.by), " took back transfer ",
+                  absl::StrCat("transaction ", NameOfKey(early.by), " refunded transfer ",
                                NameOfKey(transfer), ", which was never posted"));
   }
 }

@@ -109,9 +109,10 @@ absl::Status Scratch::ReadCheckpoint() {
   content << file.rdbuf();
   const std::string bytes = std::move(content).str();
   if (!bytes.empty() && static_cast<uint8_t>(bytes.front()) != kVersion)
-    return absl::DataLossError(absl::StrCat(path, " is of another version: remove the folder to begin anew"));
+    return absl::DataLossError(
+        absl::StrCat(path, " was written by a different version: remove the folder to start again"));
   const absl::Status damaged = absl::DataLossError(absl::StrCat(
-      path, " was altered or damaged, or signed with another key: remove the folder to begin anew"));
+      path, " was altered or damaged, or signed with another key: remove the folder to start again"));
   if (bytes.size() < kSignatureBytes) return damaged;
   const std::string_view body = std::string_view(bytes).substr(0, bytes.size() - kSignatureBytes);
   if (!key_->public_key().Verifies(SignedText(body), std::string_view(bytes).substr(body.size())))

@@ -26,7 +26,8 @@ constexpr int kRivalsMax = 16;
 
 absl::Status Stopped() { return absl::CancelledError("the server is shutting down"); }
 absl::Status Damaged() {
-  return absl::DataLossError("a kept record cannot be read: it is damaged, or of a later release");
+  return absl::DataLossError(
+      "a stored record cannot be read: it is damaged, or was written by a newer release");
 }
 
 std::string Hashed(std::string_view bytes) { return Sha256(bytes).hex().substr(0, 40); }
@@ -143,7 +144,7 @@ absl::StatusOr<Card> Archive::Find(std::string_view name) {
   });
   if (!read.has_value()) return Stopped();
   if (!read->ok()) return read->status();
-  if (!(*read)->account.has_value()) return absl::NotFoundError("nothing is kept under this id");
+  if (!(*read)->account.has_value()) return absl::NotFoundError("no record is stored under this id");
   return Decode(*(*read)->account);
 }
 
@@ -159,7 +160,8 @@ absl::Status Archive::Append(std::string_view shelf, const Card& card, std::opti
     status = Write({RowOf(PlaceOn(shelf, newest.number + 1), Encode(card, newest.number + 1))});
     if (!absl::IsAlreadyExists(status)) return status;
   }
-  return absl::AbortedError("somebody else wrote at the same time; nothing was kept: send it again");
+  return absl::AbortedError(
+      "another request wrote at the same time, so this attempt was not saved; send it again");
 }
 
 absl::Status Archive::Walk(std::string_view shelf, absl::FunctionRef<bool(const Card&)> each,

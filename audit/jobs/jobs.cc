@@ -21,7 +21,7 @@ absl::StatusOr<Documents> Do(JobTable::Work& work, JobRun& run) {
   try {
     return work(run);
   } catch (const std::exception& error) {
-    return absl::InternalError(absl::StrCat("the job broke off: ", error.what()));
+    return absl::InternalError(absl::StrCat("the job failed: ", error.what()));
   }
 }
 
@@ -77,7 +77,7 @@ absl::StatusOr<BegunJob> JobTable::AsBegun(const Job& job, const Digest& body) {
 absl::StatusOr<BegunJob> JobTable::FindBegun(JobKind kind, std::string_view id, const Digest& body) const {
   std::lock_guard lock(mutex_);
   const Job* there = Lookup(kind, id);
-  if (there == nullptr) return absl::NotFoundError("no such job was begun here");
+  if (there == nullptr) return absl::NotFoundError("no job with this id was started on this node");
   return AsBegun(*there, body);
 }
 

@@ -24,7 +24,7 @@ std::string ShelfOf(std::string_view kind, const Worksheet& sheet) {
   return files::Cat(kind, "/", sheet.ledger, "/", sheet.account);
 }
 absl::Status OfLaterRelease() {
-  return absl::DataLossError("a kept reconciliation cannot be read: it is of a later release");
+  return absl::DataLossError("a stored reconciliation cannot be read: it was written by a newer release");
 }
 
 struct Note {
@@ -118,8 +118,8 @@ absl::Status KeptReconciliations::FindBefore(Worksheet* sheet) {
   for (const auto& [request, card] : first_of_request) {
     if (card.number < chosen.number || card.first_day >= chosen.first_day) continue;
     sheet->findings.push_back(files::Cat("the statement from ", files::DayText(card.first_day),
-                                         " was reconciled after later ones, which lack what it left open: "
-                                         "reconcile those again, in their order"));
+                                         " was reconciled after later statements, so their results lack the "
+                                         "items that it left open: reconcile those again, oldest first"));
     break;
   }
   return walked;
@@ -181,9 +181,9 @@ absl::Status KeptReconciliations::Decide(std::string_view id, std::vector<LineDe
   }
   if (ApplyDecisions(decisions, &*sheet) > 0)
     return files::Question(
-        "nothing was decided: the lines must be in this reconciliation; for match open and of equal sums, "
-        "for explain open, for reject "
-        "proposed or differing, for reopen decided");
+        "no decision was recorded, because at least one does not apply. The lines must be in this "
+        "reconciliation; `match` needs open items with equal sums, `explain` needs open items, `reject` "
+        "needs a proposal or a differing pair, and `reopen` needs items that were decided before");
   Card card = CardOfLines(*sheet);
   const absl::Status stored = archive_.Store(EncodeDecisions(decisions), &card);
   return stored.ok() ? archive_.Append(ShelfOf("decisions", *sheet), card, decisions_seen_) : stored;

@@ -53,9 +53,9 @@ void AddDivergence(ShardId shard, const Divergence& divergence, const ShardCompa
     finding.expected = key.there;
   }
   finding.data_centre = NamesOf(divergence.odd, comparison);
-  finding.text = absl::StrCat(
-      "Since entry ", divergence.first.value, " the state in ", finding.data_centre,
-      divergence.over ? " was not that of the others; it was healed" : " is not that of the others");
+  finding.text = absl::StrCat("Since entry ", divergence.first.value, " the state in ", finding.data_centre,
+                              divergence.over ? " differed from the other replicas; it has been repaired"
+                                              : " differs from the other replicas");
   Add(std::move(finding), report);
 }
 
@@ -70,7 +70,7 @@ void AddDifference(ShardId shard, const ShardComparison& comparison, AuditReport
   finding.index = comparison.at;
   finding.data_centre = NamesOf(odd, comparison);
   finding.text = absl::StrCat("At entry ", comparison.at.value, " the state in ", finding.data_centre,
-                              " is not that of the others");
+                              " differs from the other replicas");
   Add(std::move(finding), report);
 }
 
@@ -112,8 +112,8 @@ void AddReplicas(const std::vector<ShardComparison>& comparisons, const NodeRepo
     }
   }
   for (const auto& [data_centre, shards] : left_out) {
-    report->not_checked.push_back(absl::StrCat("whether ", data_centre, " has the same books: of ", shards,
-                                               " shards its replicas did not answer, or are behind"));
+    report->not_checked.push_back(absl::StrCat("whether ", data_centre, " has the same data: for ", shards,
+                                               " shards, its replicas did not respond or are behind"));
   }
   if (!left_out.empty() && report->verdict == Verdict::kPass) report->verdict = Verdict::kIncomplete;
 }

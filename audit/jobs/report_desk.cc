@@ -85,7 +85,7 @@ absl::Status ReportDesk::FindRoom(uint64_t reserves) const {
   const uint64_t wanted = reserves * room_.min_free_bytes;
   const uint64_t free = room_.measure(folder_);
   if (free >= wanted) return absl::OkStatus();
-  return absl::ResourceExhaustedError(absl::StrCat("the disk has too little room for an audit: ", free >> 20,
+  return absl::ResourceExhaustedError(absl::StrCat("not enough disk space for an audit: ", free >> 20,
                                                    " MiB are free, and ", wanted >> 20, " are needed"));
 }
 

@@ -50,22 +50,23 @@ absl::Status CheckInclusion(const TransferProof& proof) {
   const std::optional<Digest> root =
       merkle::RootOfInclusion(leaf, proof.leaf_index, proof.head.tree.size, proof.path);
   if (!root.has_value())
-    return absl::InvalidArgumentError(absl::StrCat("no path from leaf ", proof.leaf_index, " of ",
-                                                   proof.head.tree.size, " has ", proof.path.size(),
-                                                   " hashes"));
+    return absl::InvalidArgumentError(absl::StrCat("a path of ", proof.path.size(),
+                                                   " hashes is not valid for leaf ", proof.leaf_index,
+                                                   " in a tree of size ", proof.head.tree.size));
   if (*root != proof.head.tree.root)
     return absl::InvalidArgumentError(absl::StrCat("the transfer and its path lead to the root ", root->hex(),
-                                                   ", the head says ", proof.head.tree.root.hex()));
+                                                   ", but the tree head has the root ",
+                                                   proof.head.tree.root.hex()));
   return absl::OkStatus();
 }
 
 absl::Status CheckConsistency(const TreeHead& older, const TreeHead& newer, const merkle::Path& path) {
   if (older.cluster_id != newer.cluster_id || older.shard != newer.shard)
-    return absl::InvalidArgumentError("the two heads are of different trees");
+    return absl::InvalidArgumentError("the two tree heads belong to different clusters or shards");
   if (!merkle::IsConsistent(older.tree, newer.tree, path))
-    return absl::InvalidArgumentError(absl::StrCat("the ", older.tree.size, " transfers of the older head ",
-                                                   "are not shown to be the first of the ", newer.tree.size,
-                                                   " of the newer one"));
+    return absl::InvalidArgumentError(absl::StrCat("the proof does not show that the ", older.tree.size,
+                                                   " transfers of the older tree head are the first of the ",
+                                                   newer.tree.size, " transfers of the newer one"));
   return absl::OkStatus();
 }
 

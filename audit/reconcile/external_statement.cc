@@ -77,7 +77,7 @@ class RecordReader {
     from.Render(fields, row, &text_);
     if (text_.size() > limits::kReconciliationFieldBytesMax)
       return absl::InvalidArgumentError(
-          absl::StrCat("a template makes more than ", limits::kReconciliationFieldBytesMax, " bytes of it"));
+          absl::StrCat("a template expands to more than ", limits::kReconciliationFieldBytesMax, " bytes"));
     *out = ToStd(absl::StripAsciiWhitespace(text_));
     return absl::OkStatus();
   }
@@ -90,7 +90,8 @@ class RecordReader {
       return absl::InvalidArgumentError(absl::StrCat("date '", text, "': ", error));
     const int64_t seconds = absl::ToUnixSeconds(time);
     if (seconds < 0 || seconds >= kSecondsOf10000)
-      return absl::InvalidArgumentError(absl::StrCat("date '", text, "': not of the years 1970 to 9999"));
+      return absl::InvalidArgumentError(
+          absl::StrCat("date '", text, "': the year must be from 1970 to 9999"));
     return seconds / kDaySeconds;
   }
 
@@ -106,7 +107,7 @@ absl::StatusOr<RecordReader> BeginStatement(CsvReader& csv, const StatementForma
   std::vector<std::string> header;
   if (!csv.Next(&header)) {
     if (!csv.status().ok()) return csv.status();
-    return absl::InvalidArgumentError("the file is empty: its first line names the columns");
+    return absl::InvalidArgumentError("the file is empty: its first line must name the columns");
   }
   *columns = header.size();
   return RecordReader::Create(format, header);
@@ -144,7 +145,8 @@ absl::StatusOr<ExternalStatement> ReadExternalStatement(std::string_view csv, co
     if (!line.ok()) return InLine(reader.line(), line.status());
     text_bytes += line->reference.size();
     if (text_bytes > limits::kReconciliationTextBytesMax)
-      return InLine(reader.line(), absl::InvalidArgumentError("the references are too long in all"));
+      return InLine(reader.line(),
+                    absl::InvalidArgumentError("the total size of the references is too large"));
     statement.lines.push_back(*std::move(line));
     statement.line_in_file.push_back(reader.line());
   }

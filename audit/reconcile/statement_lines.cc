@@ -46,7 +46,8 @@ class LineTaker {
       return files::Unreadable("more than ", limits::kReconciliationRowsMax, " lines: split the period");
     for (const std::string& text : row.texts) text_bytes_ += text.size();
     if (text_bytes_ > 4 * limits::kReconciliationTextBytesMax)
-      return files::Unreadable("line ", row.record.line, ": the texts are too long in all: split the period");
+      return files::Unreadable("line ", row.record.line,
+                               ": the total size of the text fields is too large: split the period");
     return absl::OkStatus();
   }
 

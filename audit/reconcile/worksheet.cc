@@ -106,9 +106,9 @@ Reconciliation Worksheet::Summary() const {
 void CarryOver(const Worksheet& before, Worksheet* sheet) {
   const bool balances = !before.closing.empty() && !sheet->opening.empty();
   if (balances && before.closing != sheet->opening && before.last_day < sheet->first_day)
-    sheet->findings.push_back(absl::StrCat("it opens with a balance of ", sheet->opening,
-                                           ", but the statement before closed with ", before.closing,
-                                           ": one is missing"));
+    sheet->findings.push_back(absl::StrCat("this statement opens with a balance of ", sheet->opening,
+                                           ", but the previous statement closed with ", before.closing,
+                                           ": a statement is missing"));
   const bool adjoins = Adjoins(*sheet, before.opening, before.closing, before.last_day);
   const int64_t earliest = std::min(sheet->first_day, before.first_day);
   sheet->first_day = std::max(sheet->first_day, before.first_day);
@@ -160,9 +160,9 @@ void CarryOver(const Worksheet& before, Worksheet* sheet) {
 void HoldAgainstNext(const Worksheet& next, Worksheet* sheet) {
   if (!sheet->closing.empty() && !next.opening.empty() && sheet->closing != next.opening &&
       next.first_day <= sheet->last_day + kAdjoiningDays)
-    sheet->findings.push_back(absl::StrCat("it closes with a balance of ", sheet->closing,
+    sheet->findings.push_back(absl::StrCat("this statement closes with a balance of ", sheet->closing,
                                            ", but the next statement opened with ", next.opening,
-                                           ": one is missing"));
+                                           ": a statement is missing"));
   absl::flat_hash_set<std::string_view> taken;
   for (const LineGroup& group : next.groups) {
     // What it took over from an earlier attempt at this period is the same line of the bank.
@@ -174,8 +174,9 @@ void HoldAgainstNext(const Worksheet& next, Worksheet* sheet) {
     const auto twice =
         std::ranges::find_if(group.here, [&](size_t line) { return taken.contains(sheet->here[line].id); });
     if (group.kind != Kind::kMatched || twice == group.here.end()) continue;
-    sheet->findings.push_back(absl::StrCat("transfer ", sheet->here[*twice].id,
-                                           " was matched in the next statement too: reconcile that again"));
+    sheet->findings.push_back(
+        absl::StrCat("transfer ", sheet->here[*twice].id,
+                     " was matched in the next statement too: reconcile that statement again"));
     return;
   }
 }

@@ -26,16 +26,16 @@ struct CheckText {
   std::string_view text;
 };
 constexpr CheckText kChecks[] = {
-    {Check::kTransactionsBalance, "Every posting has its counterpart, at every index"},
-    {Check::kTotalsEqualFold, "Accounts are what their journal adds up to"},
-    {Check::kLimitsHold, "No limit was ever crossed"},
-    {Check::kIdsUnique, "Each id had one effect"},
+    {Check::kTransactionsBalance, "Debits equal credits after every journal entry"},
+    {Check::kTotalsEqualFold, "Account totals match the journal"},
+    {Check::kLimitsHold, "No limit was ever exceeded"},
+    {Check::kIdsUnique, "Each id took effect only once"},
     {Check::kHoldsResolvedOnce, "Each hold was resolved once"},
-    {Check::kOutcomesAgree, "All shards of a transaction say the same of it"},
-    {Check::kTransactionsFinish, "What was committed was finished everywhere"},
+    {Check::kOutcomesAgree, "All shards of a transaction agree on its outcome"},
+    {Check::kTransactionsFinish, "Every committed transaction was completed on all of its shards"},
     {Check::kClearingPairs, "Clearing accounts mirror each other"},
-    {Check::kJournalWhole, "The journal is whole, and so is its hash chain"},
-    {Check::kTimeMonotonic, "Time in the journal only grows"},
+    {Check::kJournalWhole, "The journal is complete and its hash chain is intact"},
+    {Check::kTimeMonotonic, "Journal timestamps never go backwards"},
     {Check::kReplicasAgree, "Data centres have equal states"},
 };
 
@@ -51,11 +51,11 @@ void More(size_t all, std::string* out) {
 std::string_view Sentence(Verdict verdict) {
   switch (verdict) {
     case Verdict::kPass:
-      return "The books are right.";
+      return "The audit found no errors.";
     case Verdict::kFail:
-      return "The books are not right.";
+      return "The audit found errors.";
     case Verdict::kIncomplete:
-      return "Nothing wrong was found, but not everything could be looked at.";
+      return "The audit found no errors, but could not check everything.";
   }
   return "";
 }
@@ -80,7 +80,8 @@ void AppendVerdict(const AuditReport& report, std::string* out) {
   for (const auto& [what, count] : tiles)
     absl::StrAppend(out, "<div><dt>", what, "</dt><dd>", Count(count), "</dd></div>");
   if (report.access_notes != 0)
-    absl::StrAppend(out, "<div><dt>notes of access</dt><dd>", Count(report.access_notes), "</dd></div>");
+    absl::StrAppend(out, "<div><dt>access journal entries</dt><dd>", Count(report.access_notes),
+                    "</dd></div>");
   out->append("</dl>\n");
 }
 
@@ -95,11 +96,11 @@ void AppendChecks(const AuditReport& report, std::string* out) {
       continue;
     }
     out->append(found == 0 ? "<li class=\"good\"><b>✓</b> " : "<li class=\"bad\"><b>✗</b> ");
-    out->append(Html(check.text)).append(found == 0 ? "</li>" : " <em>— it does not hold</em></li>");
+    out->append(Html(check.text)).append(found == 0 ? "</li>" : " <em>— failed</em></li>");
   }
   out->append("</ul>");
   if (!report.not_checked.empty()) {
-    out->append("<h3>Not looked at</h3><ul>");
+    out->append("<h3>Not checked</h3><ul>");
     for (const std::string& what : report.not_checked) out->append("<li>").append(Html(what)).append("</li>");
     out->append("</ul>");
   }
@@ -108,7 +109,9 @@ void AppendChecks(const AuditReport& report, std::string* out) {
 
 void AppendFindings(const AuditReport& report, std::string* out) {
   if (report.findings.empty()) return;
-  Section("Findings", absl::StrCat(Count(report.findings_total), " in all; the first of each kind are here."),
+  Section("Findings",
+          absl::StrCat(Count(report.findings_total),
+                       " in total. This table shows the first findings of each kind."),
           out);
   HtmlTable table("Findings", {{"what is wrong"},
                                {"shard", true},
@@ -146,15 +149,15 @@ std::string BalanceState(const AuditReport& report, const AssetFacts& of) {
     debits.Add(asset.debits_posted);
     credits.Add(asset.credits_posted);
   }
-  if (debits == credits) return "<span class=\"good\">equal with other ledgers</span>";
+  if (debits == credits) return "<span class=\"good\">equal across all ledgers</span>";
   if (Found(report, Check::kTransactionsBalance) || Found(report, Check::kClearingPairs))
     return "<span class=\"bad\">differ</span>";
-  if (!report.not_checked.empty()) return "not all was read";
-  return report.in_flight.empty() ? "<span class=\"bad\">differ</span>" : "the rest is in flight";
+  if (!report.not_checked.empty()) return "not fully read";
+  return report.in_flight.empty() ? "<span class=\"bad\">differ</span>" : "the difference is in flight";
 }
 
 void AppendTotals(const AuditReport& report, std::string* out) {
-  Section("Totals over all ledgers", "Of each asset, what was debited must have been credited.", out);
+  Section("Totals over all ledgers", "For each asset, total debits must equal total credits.", out);
   HtmlTable table("Totals over all ledgers", {{"asset"},
                                               {"accounts", true},
                                               {"debits posted", true},
@@ -253,7 +256,7 @@ void AppendFlows(const AuditReport& report, std::string* out) {
   std::vector<std::pair<uint64_t, std::string>> busiest;
   for (const auto& [asset, count] : transfers) busiest.emplace_back(count, asset);
   std::sort(busiest.rbegin(), busiest.rend());
-  Section("Flows", absl::StrCat("One column is ", SpanText(step_us), "; the times are UTC."), out);
+  Section("Flows", absl::StrCat("Each column covers ", SpanText(step_us), "; the times are UTC."), out);
   AppendFlow("Transfers", all, step_us, "", out);
   for (size_t i = 0; i < std::min(busiest.size(), kAssetCharts); ++i) {
     const std::string& asset = busiest[i].second;
@@ -264,7 +267,7 @@ void AppendFlows(const AuditReport& report, std::string* out) {
 
 void AppendHolds(const AuditReport& report, std::string* out) {
   if (report.holds.empty()) return;
-  Section("Holds by age", "Amounts that are held and not yet posted, voided or expired.", out);
+  Section("Holds by age", "Amounts that are held and not yet captured, voided or expired.", out);
   std::vector<ChartBar> bars;
   for (const HoldFacts& hold : report.holds) {
     bars.push_back(
@@ -315,7 +318,8 @@ void AppendDataCentres(const AuditReport& report, std::string* out) {
     centre.lag_us = std::max(centre.lag_us, replica.lag_us);
   }
   Section("Data centres",
-          "How each compares with the others at equal indexes, and how far it is behind the newest entry.",
+          "Whether each data centre matches the others at the same journal index, and how far it is behind "
+          "the newest entry.",
           out);
   HtmlTable table("Data centres", {{"data centre"},
                                    {"replicas", true},
@@ -341,11 +345,10 @@ void AppendDataCentres(const AuditReport& report, std::string* out) {
 void AppendTrustedDisks(const AuditReport& report, std::string* out) {
   if (report.trusted_disks.empty()) return;
   Section("Disks that were trusted",
-          "An operator said that these were the newest there were, and no other node could confirm it. Where "
-          "that was "
-          "not true, payments are missing that were confirmed before.",
+          "An operator declared that these disks had the newest data, and no other node could confirm it. If "
+          "that was wrong, payments that were already acknowledged are missing.",
           out);
-  HtmlTable table("Disks that were trusted", {{"node"}, {"said, UTC"}, {"after write", true}});
+  HtmlTable table("Disks that were trusted", {{"node"}, {"declared, UTC"}, {"after write", true}});
   for (const TrustedDiskFacts& disk : report.trusted_disks)
     table.Add({Html(disk.node), Moment(disk.at_us), Count(disk.write)});
   table.AppendTo(out);
@@ -354,10 +357,11 @@ void AppendTrustedDisks(const AuditReport& report, std::string* out) {
 
 void AppendInFlight(const AuditReport& report, std::string* out) {
   Section("In flight",
-          report.in_flight.empty() ? "Nothing was half way between shards."
-                                   : "Not finished in all of their shards when the journals were read.",
+          report.in_flight.empty()
+              ? "No cross-shard transaction was in progress."
+              : "These transactions had not finished on all of their shards when the journals were read.",
           out);
-  HtmlTable table("In flight", {{"transaction"}, {"waits for shards"}, {"for", true}});
+  HtmlTable table("In flight", {{"transaction"}, {"waiting for shards"}, {"age", true}});
   for (size_t i = 0; i < std::min(report.in_flight.size(), kRowsMax); ++i) {
     const InFlight& one = report.in_flight[i];
     std::string shards = absl::StrJoin(

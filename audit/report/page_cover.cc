@@ -31,14 +31,14 @@ std::string PeriodText(const AuditReport& report) {
 }  // namespace
 
 void AppendScope(const AuditReport& report, std::string* out) {
-  Section("What it is of", "", out);
+  Section("Scope", "", out);
   out->append("<dl class=\"facts\">");
-  Fact("Books", "All ledgers of cluster " + Code(report.cluster_id) + ", but for sandboxes", out);
+  Fact("Ledgers", "All ledgers of cluster " + Code(report.cluster_id) + ", except sandboxes", out);
   Fact("Period", PeriodText(report), out);
   if (const int64_t at_us = BalancesAt(report); at_us != 0)
-    Fact("Balances of", Moment(at_us) + " UTC, the newest entry that was read", out);
-  Fact("Ordered by", report.ordered_by.empty() ? "Not recorded" : Code(report.ordered_by), out);
-  Fact("Made",
+    Fact("Balances as of", Moment(at_us) + " UTC, the time of the newest journal entry that was read", out);
+  Fact("Requested by", report.ordered_by.empty() ? "Not recorded" : Code(report.ordered_by), out);
+  Fact("Created",
        absl::StrCat(Moment(report.made_at_us), " UTC, in data centre ", Code(report.data_centre), ", in ",
                     SpanText(static_cast<int64_t>(report.seconds * 1e6))),
        out);
@@ -48,10 +48,9 @@ void AppendScope(const AuditReport& report, std::string* out) {
 void AppendWayToAccounts(const AuditReport& report, std::string* out) {
   if (report.assets.empty()) return;
   out->append(
-      "<h3>Every account's balance</h3><p class=\"lead\">This lists the accounts of a ledger as they stood "
-      "at "
-      "its moment. The shards of a spread ledger are read one after the other: payments of those last "
-      "moments may be in the list and not in the sums above.</p>");
+      "<h3>Every account's balance</h3><p class=\"lead\">Each command lists the accounts of one ledger as of "
+      "the time of its balances in this report. The shards of a spread ledger are read one after another, so "
+      "the list may include last-moment payments that are not in the totals above.</p>");
   std::set<std::string_view> ledgers;
   for (const AssetFacts& asset : report.assets) {
     if (!ledgers.insert(asset.ledger).second || ledgers.size() > kCommandsMax) continue;
@@ -61,7 +60,7 @@ void AppendWayToAccounts(const AuditReport& report, std::string* out) {
   }
   if (ledgers.size() > kCommandsMax)
     out->append(
-        "<p class=\"lead\">The moments of the other ledgers are in the JSON, as <code>as_of</code>.</p>");
+        "<p class=\"lead\">The times for the other ledgers are in the JSON, as <code>as_of</code>.</p>");
 }
 
 void AppendSignature(const AuditReport& report, std::string_view id, std::string* out) {
@@ -69,18 +68,18 @@ void AppendSignature(const AuditReport& report, std::string_view id, std::string
           out);
   out->append("<p>").append(kSignatureMark).append("</code></p>");
   out->append(
-      "<p class=\"lead\">Take its public key from its operators, not from whoever gave you this page.</p>"
-      "<h3>To check a saved page</h3><p>It must be the file as it was downloaded. No network is needed.</p>");
+      "<p class=\"lead\">Get the data centre's public key from its operators, not from the person who gave "
+      "you this page.</p><h3>To verify a saved page</h3><p>Use the file exactly as it was downloaded. No "
+      "network is needed.</p>");
   const std::string key = absl::StrCat(" --key ", report.data_centre, ".signing.pem");
   Command("ledgerctl audit verify report.html" + key, out);
-  absl::StrAppend(out,
-                  "<h3>To check paper</h3><p>This fetches the report, checks its signature, and prints "
-                  "verdict, moment, who "
-                  "ordered it, the totals of each asset and the signature. <strong>Compare those with the "
-                  "paper</strong>; "
-                  "for all other figures add <code>--html FILE</code> and compare with that page. A node "
-                  "keeps its newest ",
-                  limits::kReportsKept, " reports, so keep the file with the paper.</p>");
+  absl::StrAppend(
+      out,
+      "<h3>To verify a printed copy</h3><p>This command fetches the report and verifies its signature. It "
+      "prints the verdict, the time, who requested the report, the totals of each asset and the signature. "
+      "<strong>Compare them with the printed copy.</strong> For all other numbers, add <code>--html "
+      "FILE</code> and compare with that page. A node keeps its newest ",
+      limits::kReportsKept, " reports, so archive the file with the printed copy.</p>");
   Command(std::string("ledgerctl audit verify ").append(id).append(key), out);
   out->append("</section>\n");
 }
@@ -88,7 +87,7 @@ void AppendSignature(const AuditReport& report, std::string_view id, std::string
 void AppendLackOfSignature(const AuditReport& report, std::string* out) {
   Section("Not signed",
           absl::StrCat("Data centre ", report.data_centre,
-                       " has no signing key, so nothing shows that this page is as it was made."),
+                       " has no signing key, so you cannot verify that this page is unaltered."),
           out);
   out->append("</section>\n");
 }

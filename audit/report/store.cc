@@ -103,10 +103,11 @@ absl::StatusOr<std::string> ReportStore::Read(std::string_view id, ReportForm fo
       std::find_if(reports.begin(), reports.end(), [id](const StoredReport& one) { return one.id == id; });
   if (report == reports.end()) return absl::NotFoundError("there is no such report");
   std::ifstream file(fs::path(PathOf(*report)) / FileOf(form), std::ios::binary);
-  if (!file.good()) return absl::NotFoundError("the report does not have this form");
+  if (!file.good()) return absl::NotFoundError("the report is not available in this format");
   std::string bytes{std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
   if (form == ReportForm::kJson && Sha256(bytes).hex() != id)
-    return absl::DataLossError("the report is not any more what it was");
+    return absl::DataLossError(
+        "the stored report was altered or damaged: its SHA-256 no longer matches its id");
   return bytes;
 }
 

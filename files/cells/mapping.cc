@@ -74,34 +74,37 @@ std::span<const Option> OptionsFor(Purpose purpose) {
 
 absl::Status Mapping::Set(std::string_view name, std::string_view value) {
   const Option* option = std::ranges::find(kOptions, name, &Option::name);
-  if (option == std::end(kOptions)) return Question("there is no option ", Quoted(name));
-  if (!IsUtf8(value)) return Question("--", name, " is not in UTF-8: look at the encoding of the terminal");
+  if (option == std::end(kOptions)) return Question("unknown option ", Quoted(name));
+  if (!IsUtf8(value)) return Question("--", name, " is not valid UTF-8: check the encoding of your terminal");
   if (name == "delimiter" && (value == "\t" || value == "\\t")) value = "tab";
   if (name == "delimiter" && value == " ") value = "space";
   if (name == "delimiter" && !Listed(value, "tab space") && (value.size() != 1 || Holds("\"\r\n", value)))
-    return Question("'", value, "' is not a delimiter");
+    return Question(
+        "'", value,
+        "' is not a valid delimiter: use one character other than a quote or line break, or tab or space");
   std::string text(name == "delimiter" ? value : Trim(value));
   std::ranges::replace_if(text, [](char c) { return c == '\n' || c == '\r'; }, ' ');
   if (const std::string_view choices = option->value.empty() ? "yes|no" : option->value;
       Holds(choices, "|")) {
     text = Folded(text);
     if (std::ranges::count(Split(choices, "|"), text) == 0)
-      return Question("--", name, " is one of ", choices, ", not ", Quoted(value));
+      return Question("--", name, " must be one of ", choices, ", not ", Quoted(value));
   }
   if (uint32_t number = 0; option->value == "N" && !absl::SimpleAtoi(text, &number))
-    return Question("--", name, " is a number, not ", Quoted(value));
+    return Question("--", name, " must be a number, not ", Quoted(value));
   values_[std::string(name)] = std::move(text);
   return absl::OkStatus();
 }
 
 absl::StatusOr<Mapping> Mapping::Parse(std::string_view text) {
   if (text.size() > kMappingBytesMax || !IsUtf8(text))
-    return Question("a mapping has up to ", kMappingBytesMax, " bytes of UTF-8");
+    return Question("a mapping must be at most ", kMappingBytesMax, " bytes of UTF-8");
   Mapping mapping;
   for (size_t number = 1; !text.empty(); ++number) {
     std::string_view line = TakeUntil(&text, "\n");
     if (Trim(line).empty() || Trim(line).starts_with('#')) continue;
-    if (!Holds(line, "=")) return Question("line ", number, ": ", Quoted(line), " is not NAME = VALUE");
+    if (!Holds(line, "="))
+      return Question("line ", number, ": ", Quoted(line), " is not in the form NAME = VALUE");
     const std::string name = Folded(Trim(TakeUntil(&line, "=")));
     const absl::Status set = mapping.Has(name)
                                  ? Question(name, " is given twice")

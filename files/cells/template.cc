@@ -44,7 +44,7 @@ absl::StatusOr<std::vector<Template::Part>> Template::Cut(std::string_view text)
     if (text.starts_with("{{") || text.starts_with("}}")) {
       parts.push_back({Part::Kind::kText, std::string(1, TakeBytes(&text, 2).front())});
     } else if (Take(&text, "{")) {
-      if (!Holds(text, "}")) return Question("a brace does not close");
+      if (!Holds(text, "}")) return Question("a { has no closing }");
       const std::string_view name = Trim(TakeUntil(&text, "}"));
       const bool as_id = name.ends_with("|id");
       parts.push_back({as_id ? Part::Kind::kColumnAsId : Part::Kind::kColumn,
@@ -88,13 +88,13 @@ absl::Status Template::Bind(Part& part, const Cells& header) {
   }
   if (counts && name == "row")
     return Question(
-        "{row} can be the column \"row\" or the number of the row, which earlier imports took: write "
-        "{column:row} or {#}");
+        "{row} can be the column \"row\" or the row number, which is what earlier imports used: write "
+        "{column:row} for the column or {#} for the number");
   if (const auto number = static_cast<size_t>(SmallNumber(name).value_or(0));
       fits.empty() && number >= 1 && number <= header.size())
     fits.push_back(number - 1);
   if (fits.empty())
-    return Question("no column '", name, "'; there are: ", Clipped(absl::StrJoin(header, ", "), 1000));
+    return Question("no column '", name, "'; the columns are: ", Clipped(absl::StrJoin(header, ", "), 1000));
   if (fits.size() > 1)
     return Question("two columns are called ", Quoted(name), ": write {", fits[0] + 1, "} or {", fits[1] + 1,
                     "}");

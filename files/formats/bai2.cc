@@ -66,7 +66,7 @@ class Bai2Reader {
     const std::string_view type = TakeField(&record);
     if (!Listed(type, kExpected[totals_.size()]) && !(type == "16" && Bug("files.detail_outside_account")))
       return Wrong(
-          Cat("record ", Quoted(type), " where one of these must stand: ", kExpected[totals_.size()]));
+          Cat("record ", Quoted(type), " is not allowed here; expected one of: ", kExpected[totals_.size()]));
     if (type == "16") return Detail(record);
     if (type > "16") return Trailer(TakeField(&record));
     totals_.emplace_back();
@@ -74,8 +74,8 @@ class Bai2Reader {
   }
 
   absl::Status End() const {
-    if (!totals_.empty()) return Wrong("the last record (99) is missing: the file is cut off");
-    return table_.statements.empty() ? Unreadable("this BAI2 has no account") : absl::OkStatus();
+    if (!totals_.empty()) return Wrong("the last record (99) is missing: the file is truncated");
+    return table_.statements.empty() ? Unreadable("this BAI2 file contains no account") : absl::OkStatus();
   }
 
  private:
@@ -90,12 +90,12 @@ class Bai2Reader {
     for (std::string_view& field : fields) field = TakeField(&record);
     const auto& [receiver, sender, status, day, time, currency, modifier] = fields;
     if (status != "1")
-      return Wrong(
-          Cat("the group has status ", Quoted(status), " (2 deletes, 3 corrects, 4 tests); only 1 is read"));
+      return Wrong(Cat("the group has status ", Quoted(status),
+                       " (2 is a deletion, 3 a correction, 4 a test); only status 1 is supported"));
     day_ = ParseIsoDay(day);
     currency_ = currency.empty() ? "USD" : currency;
     table_.intraday = table_.intraday || modifier == "3";
-    return day_.has_value() ? absl::OkStatus() : Wrong(Quoted(day) + " is no day");
+    return day_.has_value() ? absl::OkStatus() : Wrong(Quoted(day) + " is not a valid date");
   }
 
   absl::Status Account(std::string_view record) {
@@ -108,13 +108,13 @@ class Bai2Reader {
     statement.first_day = statement.last_day = day_;
     if (const uint32_t own = DecimalsOf(statement.currency); own != 2 && !decimals_.has_value())
       return Question("line ", line_, ": banks write ", statement.currency, " with ", own,
-                      " decimals or with 2: add --bai2-decimals");
+                      " decimals or with 2, depending on the bank: add --bai2-decimals");
     while (!record.empty()) {
       const std::string_view type = TakeField(&record);
       if (type.empty()) continue;  // a comma too many, before the slash
       const std::string_view written = TakeField(&record);
       const std::optional<Number> amount = Whole(written);
-      if (!amount.has_value()) return Wrong(Quoted(written) + " is no amount");
+      if (!amount.has_value()) return Wrong(Quoted(written) + " is not a valid amount");
       totals_.back() += *amount;
       if (!written.empty() && Listed(type, "010 015"))
         (type == "010" ? statement.opening : statement.closing) = InUnits(*amount);
@@ -133,7 +133,7 @@ class Bai2Reader {
     const bool debit = (type >= 400 && type < 700) || (type >= 960 && type < 1000);
     const std::string_view written = TakeField(&record);
     const std::optional<Number> amount = Whole(written);
-    if (!amount.has_value() || amount->sign() < 0) return Wrong(Quoted(written) + " is no amount");
+    if (!amount.has_value() || amount->sign() < 0) return Wrong(Quoted(written) + " is not a valid amount");
     if (!credit && !debit && amount->sign() != 0)
       return Wrong(Cat("type ", Quoted(entry.code), " is neither a credit nor a debit"));
     totals_.back() += *amount;
@@ -151,8 +151,8 @@ class Bai2Reader {
     totals_.pop_back();
     if (!totals_.empty()) totals_.back() += total;
     if (Whole(written) == total) return absl::OkStatus();
-    return Wrong(
-        Cat("the control total is ", Quoted(written), ", but the amounts above make ", total.Text(0)));
+    return Wrong(Cat("the control total is ", Quoted(written), ", but the amounts above it add up to ",
+                     total.Text(0)));
   }
 
   std::optional<int> decimals_;
@@ -175,7 +175,7 @@ absl::Status ReadBai2(const Spool& text, std::optional<int> decimals, Table* tab
   while (const std::optional<std::string_view> whole = lines.NextLine()) {
     ++number;
     if (whole->size() + record.size() > kRecordBytesMax)
-      return Unreadable("line ", number, ": a record of more than 1 MiB");
+      return Unreadable("line ", number, ": a record is larger than 1 MiB");
     for (std::string_view line = Trim(*whole); !line.empty();) {
       std::string_view next = TakeRecord(&line);
       // Some banks break a long text without saying so. The control totals show where that was a damaged record instead.

@@ -108,7 +108,7 @@ class CamtReader {
     const std::optional<Number> amount = balance.Signed("Amt");
     if (!amount.has_value())
       return Unreadable("line ", line, ", Bal: ", Quoted(balance.Get("Amt")),
-                        " is no amount, or has no CdtDbtInd");
+                        " is not a valid amount, or has no CdtDbtInd");
     Statement& statement = table_.statements.back();
     if (statement.currency.empty()) statement.currency = balance.Get("Amt@");
     (type == "CLBD" ? statement.closing : statement.opening) = amount;
@@ -171,7 +171,7 @@ class CamtReader {
     const std::optional<Number> amount = entry.Signed("Amt");
     if (!amount.has_value())
       return Unreadable("line ", line, ", ", element, "/Amt: ", Quoted(entry.Get("Amt")),
-                        " is no amount, or has no CdtDbtInd");
+                        " is not a valid amount, or has no CdtDbtInd");
     const std::string state = entry.Get("Sts/Cd", "Sts", "Sts/Prtry");
     const bool reversal = Listed(entry.Get("RvslInd"), "true 1");
     if (reversal && state == "BOOK") reversed_ += *amount;
@@ -208,8 +208,8 @@ class CamtReader {
     if (moved == statement.moved) return absl::OkStatus();
     if (moved != statement.moved - reversed - reversed)
       return Unreadable("line ", statement.line, ": the balances differ by ", moved.Text(),
-                        " and the entries make ", statement.moved.Text(),
-                        "; they do not fit with the reversals turned either");
+                        ", but the entries add up to ", statement.moved.Text(),
+                        "; they do not match even if the sign of the reversals is inverted");
     statement.reversals_turned = true;
     statement.moved = moved;
     return absl::OkStatus();
@@ -232,7 +232,7 @@ absl::Status ReadCamt(const Spool& text, Table* table) {
   CamtReader reader(table);
   absl::Status read = ReadXml(text, [&](const XmlElement& element) { return reader.On(element); });
   if (!read.ok() || !table->statements.empty()) return read;
-  return Unreadable("this XML has no statement of camt.052, camt.053 or camt.054; it begins with ",
+  return Unreadable("this XML file contains no camt.052, camt.053 or camt.054 statement; it begins with ",
                     Quoted(reader.first_path()));
 }
 

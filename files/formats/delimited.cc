@@ -82,8 +82,8 @@ class RecordCutter {
         cell += '\n';
         if (Bug("files.line_in_quotes_twice")) ++line_;
       } else {
-        status_.Update(
-            Unreadable("line ", opened, ": a quote opens that never closes, or not within 64 KiB"));
+        status_.Update(Unreadable("line ", opened,
+                                  ": a quote is not closed within 64 KiB or before the end of the file"));
         return "";
       }
     }
@@ -91,7 +91,7 @@ class RecordCutter {
     if (Trim(behind).empty()) return cell;
     if (opened != line_)
       status_ = Unreadable("line ", opened,
-                           ": a quote opens that closes only in the middle of a field of line ", line_);
+                           ": a quote opens here, but closes in the middle of a field on line ", line_);
     return Cat("\"", cell, "\"", behind);
   }
 
@@ -136,7 +136,7 @@ absl::StatusOr<char> FindDelimiter(const Spool& text, std::string_view told, IsH
   // A file that was saved again with another one proves that by its header.
   if (wished.has_value() && !best.first) return *wished;
   if (best.second > 0 && best == fits[1].first)
-    return Question("the separator can be ", Quoted(NameOf(delimiter)), " or ",
+    return Question("the delimiter could be ", Quoted(NameOf(delimiter)), " or ",
                     Quoted(NameOf(fits[1].second)), ": add --delimiter");
   return delimiter;
 }

@@ -41,7 +41,7 @@ absl::StatusOr<DecodedText> Convert(const Spool& bytes, size_t from, Encoding en
   const icu::LocalUConverterPointer source = Converter(encoding.name), target = Converter("UTF-8");
   if (source.isNull())
     return Question("the encoding ", Quoted(encoding.name),
-                    " is not known: name one with --encoding, as windows-1252");
+                    " is unknown: set --encoding to a name such as windows-1252");
   UErrorCode error = U_ZERO_ERROR;
   ucnv_setFromUCallBack(target.getAlias(), UCNV_FROM_U_CALLBACK_STOP, nullptr, nullptr, nullptr, &error);
   Spool text = bytes.Another();
@@ -62,9 +62,9 @@ absl::StatusOr<DecodedText> Convert(const Spool& bytes, size_t from, Encoding en
     const std::string_view made(out.data(), written);
     line += std::ranges::count(made.substr(0, made.find('\0')), '\n');
     if (Holds(made, "\0"sv))
-      return Unreadable("line ", line, " has a zero byte: this is no text, or it is damaged");
+      return Unreadable("line ", line, " has a zero byte: the file is not a text file, or it is damaged");
     if (U_FAILURE(error))
-      return Unreadable("line ", line, " has bytes that are not of the encoding ", encoding.name,
+      return Unreadable("line ", line, " has bytes that are not valid in the encoding ", encoding.name,
                         ": save the file again as UTF-8");
     text.Append(made);
   }
@@ -180,10 +180,10 @@ Encoding ChoosePage(Census census, std::string_view head) {
     if (mixed) {
       encoding.doubts[first.Character(byte)] =
           Cat("the file is UTF-8, but line ", census.first_stray_line,
-              " is of another encoding: mend that line, or add --encoding");
+              " has a different encoding: fix that line, or add --encoding");
     } else if (census.pages.empty()) {
-      encoding.doubts[first.Character(byte)] =
-          Cat("the file is not UTF-8, and no usual code page fits all its words; ", seen, ": add --encoding");
+      encoding.doubts[first.Character(byte)] = Cat(
+          "the file is not UTF-8, and no common code page fits all of its text; ", seen, ": add --encoding");
     } else if (other != census.pages.end()) {
       encoding.doubts[first.Character(byte)] =
           Cat(seen, " and ", Quoted(other->Character(byte)), " in ", other->name, ": add --encoding");

@@ -12,10 +12,11 @@ constexpr size_t kHeadBytes = 16 << 10;
 constexpr std::pair<std::string_view, std::string_view> kOthers[] = {
     {"%PDF", "a PDF: download the statement as CSV, camt.053, MT940 or OFX"},
     {"\xD0\xCF\x11\xE0",
-     "an old Excel workbook (.xls), or one with a password: save it as .xlsx without one, or as CSV"},
-    {"\x1F\x8B", "packed with gzip: unpack it"},
-    {"\x89PNG", "a picture"},
-    {"\xFF\xD8\xFF", "a picture"},
+     "an old Excel workbook (.xls) or a password-protected one: save it as .xlsx without a password, or as "
+     "CSV"},
+    {"\x1F\x8B", "a gzip file: decompress it first"},
+    {"\x89PNG", "an image, which cannot be read as a table or statement"},
+    {"\xFF\xD8\xFF", "an image, which cannot be read as a table or statement"},
     {"{\\rtf", "rich text (RTF): save it as plain text"},
     {"!Type:", "QIF: download it as OFX or CSV"}};
 
@@ -41,7 +42,7 @@ absl::Status ReadText(const Spool& text, const Mapping& mapping, IsHeader is_hea
   const std::string head = text.Read(0, kHeadBytes);
   if (Trim(head).empty() && text.size() < kHeadBytes) return Unreadable("the file is empty");
   const std::string_view format = mapping.Has("format") ? mapping.Get("format") : FormatOf(Trim(head));
-  if (format == "json") return Unreadable("this is JSON, no table: export it as CSV");
+  if (format == "json") return Unreadable("this is JSON, not a table: export it as CSV");
   if (format.starts_with("camt")) return ReadCamt(text, table);
   if (format == "mt940") return ReadMt940(text, table);
   if (format == "ofx") return ReadOfx(text, table);

@@ -125,18 +125,18 @@ class Mt940Reader {
     }
     if (!within_)
       return Unreadable("line ", line, ": :", tag,
-                        ": stands outside a statement: no opening balance (:60F:) is before it");
+                        ": is outside a statement: there is no opening balance (:60F:) before it");
     if (tag == "61" ? ReadEntry(field, line) : ReadBalance(tag, first)) return absl::OkStatus();
     return Unreadable(
-        "line ", line, ": :", tag, ": ", Quoted(first), " is not ",
-        tag == "61" ? "a day, C or D, an amount and a type" : "C or D, a day, a currency and an amount");
+        "line ", line, ": :", tag, ": ", Quoted(first), " must consist of ",
+        tag == "61" ? "a date, C or D, an amount and a type" : "C or D, a date, a currency and an amount");
   }
 
   absl::Status End() {
     if (!std::exchange(within_, false) || !table_.statements.back().opening.has_value())
       return absl::OkStatus();
     return Unreadable("line ", table_.statements.back().line,
-                      ": this statement has no closing balance (:62F:): it is cut off");
+                      ": this statement has no closing balance (:62F:), so it is truncated");
   }
 
  private:
@@ -204,7 +204,7 @@ absl::Status ReadMt940(const Spool& text, Table* table) {
   while (std::optional<std::string_view> line = lines.NextLine()) {
     ++number;
     if (line->size() + field.size() > kFieldBytesMax)
-      return Unreadable("line ", number, ": a field of more than 64 KiB");
+      return Unreadable("line ", number, ": a field is larger than 64 KiB");
     if (Holds(*line, "{4::")) TakeUntil(&*line, "{4:");
     std::string_view rest = *line;
     TakeAll(&rest, " \t\1");
@@ -224,7 +224,7 @@ absl::Status ReadMt940(const Spool& text, Table* table) {
   absl::Status read = reader.On(tag, field, began);
   if (read.ok()) read = reader.On("20", "", number);
   if (read.ok() && table->statements.empty())
-    return Unreadable("this MT940 has no statement: an opening balance (:60F:) is missing");
+    return Unreadable("this MT940 file contains no statement: the opening balance (:60F:) is missing");
   return read;
 }
 

@@ -74,19 +74,19 @@ class OfxReader {
     }
     if (tag == "INVTRAN")
       return Unreadable("line ", line,
-                        ": a trade in securities; only statements of bank accounts and cards are read");
+                        ": this is a securities trade; only bank and card statements are supported");
     // One that replaces itself is just that entry: where it was imported otherwise before, its id puts it in doubt.
     const std::string_view own = entry_.has_value() ? entry_->bank_id : std::string_view();
     const bool deletes = tag == "CORRECTACTION" && value == "DELETE";
     if (deletes || (tag == "CORRECTFITID" && !value.empty() && value != own))
       return Unreadable("line ", line, ": corrects the earlier entry ", Quoted(deletes ? own : value),
-                        ": book that by hand, and take it out");
+                        ": book the correction manually, and remove it from the file");
     if (begins_entry || begins_statement || tag == "/OFX") whole_ = tag == "/OFX";
     if (tag == "MESSAGE") message_ = value;
     if (Listed(tag, "LEDGERBAL AVAILBAL CURRENCY ORIGCURRENCY")) aggregate_ = tag;
     if (begins_statement) return table_.Begin({line});
     if (table_.statements.empty() && !(begins_entry && Bug("files.entry_outside_statement")))
-      return begins_entry ? Unreadable("line ", line, ": an entry outside a statement (STMTRS)")
+      return begins_entry ? Unreadable("line ", line, ": an entry is outside a statement (STMTRS)")
                           : absl::OkStatus();
     if (begins_entry) {
       entry_.emplace().line = line;
@@ -101,9 +101,9 @@ class OfxReader {
 
   absl::Status End() const {
     if (table_.statements.empty())
-      return Unreadable("this OFX has no statement",
-                        message_.empty() ? "" : "; the bank says " + Quoted(message_));
-    return whole_ ? absl::OkStatus() : Unreadable("</OFX> is missing: the file is cut off");
+      return Unreadable("this OFX file contains no statement",
+                        message_.empty() ? "" : "; the bank's message is " + Quoted(message_));
+    return whole_ ? absl::OkStatus() : Unreadable("</OFX> is missing: the file is truncated");
   }
 
  private:
@@ -170,7 +170,7 @@ absl::Status ReadOfx(const Spool& text, Table* table) {
         absl::AsciiStrToUpper(ToAbsl(Take(&rest, "<") ? Trim(TakeUntil(&rest, ">")) : ""));
     const std::string value = TakeValue(&rest);
     if (window.size() - rest.size() > kFieldBytesMax)
-      return Unreadable("line ", line, ": a value of more than 64 KiB");
+      return Unreadable("line ", line, ": a value is larger than 64 KiB");
     if (absl::Status read = reader.On(tag, Trim(value), line); !read.ok()) return read;
     line += static_cast<uint64_t>(std::ranges::count(tokens.Take(window.size() - rest.size()), '\n'));
   }

@@ -37,7 +37,7 @@ absl::StatusOr<Spool> Spool::OfFile(const std::string& path) {
   std::string piece(kPieceBytes, '\0');
   for (size_t read = kPieceBytes; read == kPieceBytes;) {
     if (std::max(copy.size(), static_cast<uint64_t>(before.st_size)) > kFileBytesMax)
-      return failure("it has more than 4 GiB; split it");
+      return failure("it is larger than 4 GiB; split it");
     read = std::fread(piece.data(), 1, piece.size(), file.get());
     copy.Append({piece.data(), read});
     if (!copy.status().ok()) return copy.status();
@@ -48,7 +48,7 @@ absl::StatusOr<Spool> Spool::OfFile(const std::string& path) {
     return std::tuple(of.st_size, of.st_mtim.tv_sec, of.st_mtim.tv_nsec);
   };
   if (S_ISREG(before.st_mode) && version(before) != version(after))
-    return failure("it is being written; try again");
+    return failure("it changed while it was being read; try again");
   return copy;
 }
 
@@ -60,13 +60,13 @@ Spool Spool::Another() const {
 }
 
 void Spool::Fail() const {
-  status_->Update(Unreadable("a temporary file in ", TemporaryFolder(), ": ", std::strerror(errno),
-                             "; TMPDIR names another folder"));
+  status_->Update(Unreadable("cannot use a temporary file in ", TemporaryFolder(), ": ", std::strerror(errno),
+                             "; set TMPDIR to use another folder"));
 }
 
 void Spool::Append(std::string_view bytes) {
   if (const uint64_t most = spills_ ? 4 * kFileBytesMax : kBytesInMemoryMax; size() + bytes.size() > most)
-    status_->Update(Unreadable("it holds more than ", most >> 20, " MiB; split it"));
+    status_->Update(Unreadable("the file's content is larger than ", most >> 20, " MiB; split it"));
   if (!status_->ok()) return;
   tail_.append(bytes);
   if (spills_ && tail_.size() >= kPieceBytes) Flush();

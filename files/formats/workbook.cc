@@ -123,7 +123,7 @@ class Workbook {
   absl::Status Gather(const XmlElement& element) {
     text_ += absl::StrReplaceAll(element.text,
                                  {{"_x000D_", "\r"}, {"_x000A_", "\n"}, {"_x0009_", "\t"}, {"_x005F_", "_"}});
-    return text_.size() <= kFieldBytesMax ? absl::OkStatus() : Unreadable("a cell of more than 64 KiB");
+    return text_.size() <= kFieldBytesMax ? absl::OkStatus() : Unreadable("a cell is larger than 64 KiB");
   }
 
   absl::Status Note(const XmlElement& element) {
@@ -190,7 +190,7 @@ class Workbook {
       const std::optional<int> index = SmallNumber(text);
       const std::string place =
           index.has_value() ? string_places_.Read(8 * static_cast<uint64_t>(*index), 8) : "";
-      if (place.empty()) return Unreadable(name, ": its text is not in the workbook, which is damaged");
+      if (place.empty()) return Unreadable(name, ": the cell's text is missing, so the workbook is damaged");
       text = strings_.ItemAt(ByteReader(place).U64());
     } else if (type == "b") {
       text = text == "0" ? "FALSE" : "TRUE";
@@ -236,8 +236,8 @@ absl::StatusOr<Table> ReadWorkbook(const Spool& bytes, std::string_view sheet, I
   if (!zip.ok()) return zip.status();
   if (std::ranges::count(zip->names(), "xl/workbook.xml") == 0)
     return Unreadable(
-        "this is a ZIP, but no Excel workbook: unpack it, or save the spreadsheet (.ods, .xlsb, .numbers) as "
-        ".xlsx or CSV");
+        "this is a ZIP file, but not an Excel workbook: unpack it, or save the spreadsheet (.ods, .xlsb, "
+        ".numbers) as .xlsx or CSV");
   Workbook workbook(bytes, *std::move(zip));
   if (absl::Status opened = workbook.Open(); !opened.ok()) return opened;
   std::optional<Table> best;
@@ -254,7 +254,8 @@ absl::StatusOr<Table> ReadWorkbook(const Spool& bytes, std::string_view sheet, I
   }
   if (!best.has_value()) return Question("--sheet must name one of ", absl::StrJoin(all, ", "));
   if (const std::vector<std::string>& alike = by_likeness.rbegin()->second; alike.size() > 1)
-    return Question("payments may be in the sheets ", absl::StrJoin(alike, ", "), ": add --sheet");
+    return Question("the payments could be in any of the sheets ", absl::StrJoin(alike, ", "),
+                    ": add --sheet");
   return *std::move(best);
 }
 

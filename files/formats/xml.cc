@@ -28,7 +28,7 @@ class XmlWalk {
       Of(self).Add({text, static_cast<size_t>(bytes)});
     });
     XML_SetStartDoctypeDeclHandler(parser_.get(), [](void* self, const char*, const char*, const char*, int) {
-      Of(self).Refuse("a DOCTYPE, which no statement has: is it a web page (HTML)?");
+      Of(self).Refuse("a DOCTYPE is not allowed in a statement; the file may be a web page (HTML)");
     });
   }
 
@@ -42,8 +42,8 @@ class XmlWalk {
       since_element_ += piece.size();
       if (since_element_ > kRecordBytesMax) Refuse("more than 1 MiB without an element");
       if (XML_Parse(parser_.get(), piece.data(), static_cast<int>(piece.size()), last) != XML_STATUS_OK)
-        Refuse(last ? "the XML is cut off"
-                    : Cat("the XML is broken: ", XML_ErrorString(XML_GetErrorCode(parser_.get()))));
+        Refuse(last ? "the XML is truncated"
+                    : Cat("the XML is malformed: ", XML_ErrorString(XML_GetErrorCode(parser_.get()))));
     }
     return status_;
   }
@@ -63,7 +63,8 @@ class XmlWalk {
 
   void Begin(std::string_view name, const char** attributes) {
     if (open_.size() == kDepthMax || name.size() > 256)
-      return Refuse(Cat("elements more than ", kDepthMax, " deep, or a name of more than 256 bytes"));
+      return Refuse(
+          Cat("elements are nested more than ", kDepthMax, " deep, or a name is longer than 256 bytes"));
     since_element_ = 0;
     if (!open_.empty()) open_.back().text.clear();
     path_.append("/").append(Local(name));
@@ -73,7 +74,8 @@ class XmlWalk {
       element.attributes.emplace_back(Local(attributes[0]), attributes[1]);
   }
   void Add(std::string_view text) {
-    if (open_.back().text.append(text).size() > kFieldBytesMax) Refuse("a text of more than 64 KiB");
+    if (open_.back().text.append(text).size() > kFieldBytesMax)
+      Refuse("an element's text is larger than 64 KiB");
   }
   void End() {
     if (!status_.ok()) return;

@@ -48,11 +48,11 @@ absl::StatusOr<Zip> Zip::Open(const Spool& bytes) {
   zip_t* archive = zip_open_from_source(source, ZIP_RDONLY, nullptr);
   if (archive == nullptr) {
     zip_source_free(source);
-    return Unreadable("this is no whole workbook (XLSX) or ZIP: it is damaged or cut off");
+    return Unreadable("this is not a complete workbook (XLSX) or ZIP file: it is damaged or truncated");
   }
   zip.source_->archive.reset(archive);
   const auto count = static_cast<zip_uint64_t>(zip_get_num_entries(archive, 0));
-  if (count > kZipNamesMax) return Unreadable("a ZIP of more than ", kZipNamesMax, " files");
+  if (count > kZipNamesMax) return Unreadable("the ZIP file contains more than ", kZipNamesMax, " files");
   for (zip_uint64_t i = 0; i < count; ++i) {
     const char* name = zip_get_name(archive, i, 0);
     zip.names_.emplace_back(name == nullptr ? "" : name);
@@ -74,7 +74,7 @@ absl::StatusOr<Spool> Zip::Extract(std::string_view name) {
     if (read < 0) return Unreadable("the workbook is damaged: ", name, ": ", zip_file_strerror(file.get()));
     extracted_ += static_cast<uint64_t>(read);
     if (extracted_ > most)
-      return Unreadable("it unpacks to more than 200 times its size, or 4 GiB: save it as CSV");
+      return Unreadable("it unpacks to more than 200 times its size, or to more than 4 GiB: save it as CSV");
     out.Append({piece.data(), static_cast<size_t>(read)});
     if (!out.status().ok()) return out.status();
   }

@@ -83,16 +83,17 @@ std::pair<std::string, std::string> Fault(const File& file, const Row& row, cons
     if (std::string fault = FaultOfId(file, row, role); !fault.empty()) return {"invalid_id", fault};
   }
   if (!HasUpTo(limits::kReferenceCharactersMax, payment.reference))
-    return {"invalid_field", Cat(file.Cite(row.record, kReference), " has more than ",
-                                 limits::kReferenceCharactersMax, " characters; --text takes more")};
+    return {"invalid_field",
+            Cat(file.Cite(row.record, kReference), " has more than ", limits::kReferenceCharactersMax,
+                " characters; use --text for longer values")};
   if (!HasUpTo(limits::kCodeCharactersMax, payment.code))
     return {"invalid_field",
             Cat(file.Cite(row.record, kCode), " has more than ", limits::kCodeCharactersMax, " characters")};
   if (payment.metadata.size() > limits::kMetadataBytesMax)
-    return {"invalid_field",
-            Cat(file.Place(row.record), ": its texts have more than ", limits::kMetadataBytesMax, " bytes")};
+    return {"invalid_field", Cat(file.Place(row.record), ": the row's text fields total more than ",
+                                 limits::kMetadataBytesMax, " bytes")};
   if (payment.personal.size() > limits::kPersonalBytesMax)
-    return {"invalid_field", Cat(file.Place(row.record), ": its personal texts have more than ",
+    return {"invalid_field", Cat(file.Place(row.record), ": the row's personal data is larger than ",
                                  limits::kPersonalBytesMax, " bytes")};
   return {};
 }
@@ -153,10 +154,10 @@ std::string FaultOfId(const File& file, const Row& row, Role role) {
   if (IsId(row.texts[role])) return "";
   const std::vector<size_t>& columns = file.roles[role].columns();
   return Cat(file.Cite(row.record, role),
-             " is no id, which may have 1 to 64 characters of A-Z a-z 0-9 . _ : @ -",
+             " is not a valid id: an id has 1 to 64 characters from A-Z a-z 0-9 . _ : @ -",
              columns.empty() || role == kSubject
                  ? ""
-                 : Cat("; {", file.header[columns.front()], "|id} makes one of a name"));
+                 : Cat("; {", file.header[columns.front()], "|id} converts a name to a valid id"));
 }
 
 Payment MakePayment(const File& file, const Row& row) {

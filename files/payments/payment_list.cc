@@ -170,17 +170,17 @@ void PaymentList::Count(const Verdict& verdict, Doubts doubts, Payment* payment)
   if (verdict.earlier > 0 && !payment->distinct && part_of_day) {
     count += verdict.earlier;
     SetAside(payment, Standing::kDoubtful, "in_doubt",
-             "an equal row was imported before, and this file has only a part of that day: it may be that "
-             "payment, or a second one");
+             "an identical row was imported before, and this file covers only part of that day: this row may "
+             "be the same payment or a second one");
   } else if (count > verdict.earlier && verdict.kin_gone > 0) {
     SetAside(payment, Standing::kDoubtful, "in_doubt",
-             "a row of this day, amount and accounts, or with this id of the bank, was imported before and "
-             "is not in this file: it may be that one, changed");
+             "an earlier import had a row with the same date, amount and accounts, or the same bank id, that "
+             "is not in this file: this row may be a changed version of it");
   } else if (count > std::max(verdict.earlier, 1U) && payment->bank != 0 &&
              (file_.table.statements.empty() || file_.table.format == "OFX")) {
     // Elsewhere the payments of a batch share their entry's.
     SetAside(payment, Standing::kDoubtful, "in_doubt",
-             Cat("it repeats line ", verdict.first_line, ", with the same id of the bank"));
+             Cat("it repeats line ", verdict.first_line, ", with the same bank id"));
   }
   absl::StrAppend(&payment->id, "-", count);
   if (count > verdict.earlier && (payment->standing == Standing::kPayment || doubts == Doubts::kTake)) {
@@ -207,8 +207,9 @@ void PaymentList::Settle(Doubts doubts) {
       if (payment.counted) {
         Count(verdict, doubts, &payment);
       } else if (verdict.rival_line != 0) {
-        SetAside(&payment, Standing::kRefused, "id_twice",
-                 Cat("line ", verdict.rival_line, " has the same id, ", payment.id, ", for another payment"));
+        SetAside(
+            &payment, Standing::kRefused, "id_twice",
+            Cat("line ", verdict.rival_line, " has the same id, ", payment.id, ", for a different payment"));
       } else if (verdict.count > 1) {
         SetAside(&payment, Standing::kSkipped, "repeated",
                  Cat("it repeats line ", verdict.first_line, ", with the same id, ", payment.id));

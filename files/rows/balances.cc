@@ -12,8 +12,8 @@ namespace {
 constexpr size_t kFindingsMax = 20;
 
 std::string Unbalanced(const Number& opening, const Number& moved, const Number& closing) {
-  return Cat("the opening balance of ", opening.Text(), " and the rows make ", (opening + moved).Text(),
-             ", but the closing balance is ", closing.Text(), ": rows of ",
+  return Cat("the opening balance of ", opening.Text(), " plus the rows is ", (opening + moved).Text(),
+             ", but the closing balance is ", closing.Text(), ": rows that total ",
              (closing - opening - moved).Text(), " are missing");
 }
 
@@ -33,7 +33,7 @@ void BalanceCheck::Link(Chain& chain, const Number& base, const Row& row) const 
   if (chain.last.has_value() && base != *chain.last && ++chain.gaps <= kFindingsMax)
     chain.findings.push_back(
         Cat(file_.Cite(row.record, kBalance), ": the running balance is off by ", (base - *chain.last).Text(),
-            ": a row above it is missing or doubled, or was skipped though it moved money"));
+            ": an earlier row is missing or duplicated, or was skipped although it moved money"));
   chain.last = base;
 }
 
@@ -48,7 +48,8 @@ void BalanceCheck::See(Row* row) {
       std::exchange(before_, row->record.cells) == row->record.cells) {
     row->standing = Standing::kDoubtful;
     row->code = "doubled";
-    row->why = file_.Place(row->record) + ": the row above again, with the same balance: it is doubled";
+    row->why = file_.Place(row->record) +
+               ": this row repeats the row above, with the same balance, so it is a duplicate";
     return;
   }
   if (row->day.has_value()) (top_day_.has_value() ? bottom_day_ : top_day_) = row->day;
@@ -86,8 +87,8 @@ Balances BalanceCheck::OfStatements() const {
         std::exchange(closed[Cat(statement.account, " ", statement.currency)], statement.closing);
     if (before.has_value() && statement.opening.has_value() && before != statement.opening)
       find(statement, Cat("the statement opens with ", statement.opening->Text(),
-                          ", but the one before closed with a balance of ", before->Text(),
-                          ": one is missing or doubled"));
+                          ", but the previous statement closed with a balance of ", before->Text(),
+                          ": a statement is missing or duplicated"));
     if (statement.opening.has_value() && statement.closing.has_value() &&
         *statement.opening + statement.moved != *statement.closing)
       find(statement, Unbalanced(*statement.opening, statement.moved, *statement.closing));

@@ -33,7 +33,8 @@ void AddOrderOfFormat(Mapping* mapping) {
 
 absl::Status ReadTake(File* file) {
   for (std::string_view wish : Split(file->mapping.Get("take"), ";")) {
-    if (!Holds(wish, "=")) return Question("--take is COLUMN=VALUE,VALUE, not ", Quoted(wish));
+    if (!Holds(wish, "="))
+      return Question("--take must have the form COLUMN=VALUE,VALUE, not ", Quoted(wish));
     const absl::StatusOr<Template> column =
         Template::Parse(Cat("{column:", Trim(TakeUntil(&wish, "=")), "}"), file->header);
     if (!column.ok()) return Question("--take: ", column.status().message());
@@ -48,7 +49,7 @@ absl::Status ChooseStatement(File* file) {
   if (file->table.statements.empty()) return absl::OkStatus();
   if (file->table.intraday && file->purpose == Purpose::kImport && !file->mapping.On("intraday"))
     return Question("the day's statement will repeat the entries of this ", file->table.format,
-                    ": import that, or add --intraday");
+                    ": import that statement instead, or add --intraday");
   const std::string wished = Key(file->mapping.Get("statement"));
   std::set<std::string> accounts;
   for (const Statement& statement : file->table.statements) {
@@ -61,8 +62,8 @@ absl::Status ChooseStatement(File* file) {
   if (wished.empty() ? accounts.size() == 1 || by_account(kDebit) || by_account(kCredit)
                      : !file->statement.empty())
     return absl::OkStatus();
-  return Question("it has the accounts ", Clipped(absl::StrJoin(accounts, ", "), 1000),
-                  ": name one with --statement");
+  return Question("the file covers the accounts ", Clipped(absl::StrJoin(accounts, ", "), 1000),
+                  ": select one with --statement");
 }
 
 absl::Status ReadZone(File* file) {
@@ -71,7 +72,7 @@ absl::Status ReadZone(File* file) {
   if (name.empty() || (name.find_first_of(".:") == std::string::npos && !name.starts_with('/') &&
                        absl::LoadTimeZone(name, &file->zone)))
     return absl::OkStatus();
-  return Question("--time-zone: ", Quoted(name), " is not known; write it as Europe/Berlin");
+  return Question("--time-zone: ", Quoted(name), " is unknown; use a name such as Europe/Berlin");
 }
 
 }  // namespace
@@ -140,12 +141,12 @@ std::vector<std::string> Describe(const File& file) {
   const Table& table = file.table;
   std::string form = Cat(file.name, file.name.empty() ? "" : ": ", table.format, ", ",
                          table.sheet.empty() ? table.encoding.name : "sheet " + Quoted(table.sheet));
-  if (!table.delimiter.empty()) form += ", separator " + Quoted(table.delimiter);
+  if (!table.delimiter.empty()) form += ", delimiter " + Quoted(table.delimiter);
   if (table.statements.empty())
     form += file.header_line == 0 ? ", no header" : Cat(", header in line ", file.header_line);
   if (!file.statement.empty()) form += ", account " + file.statement;
   if (std::ranges::any_of(table.statements, &Statement::reversals_turned))
-    form += ", reversals turned: only so the balances fit";
+    form += ", sign of reversals inverted because the balances add up only that way";
   std::vector<std::string> lines = {form};
   lines.insert(lines.end(), file.notes.begin(), file.notes.end());
   return lines;

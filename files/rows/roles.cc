@@ -108,10 +108,10 @@ class RoleFinder {
     for (size_t i : file_.roles[kAmount].columns()) {
       const std::string called = Quoted(file_.header[i]);
       if (NamesMinorUnits(file_.header[i]) && columns_[i].fractions == 0 && !file_.mapping.Has("minor-units"))
-        return Question("by its name column ", called, " counts cents: add --minor-units");
+        return Question("the name of column ", called, " suggests that it is in cents: add --minor-units");
       if (columns_[i].named == kNet && file_.Has(kFee) && file_.purpose == Purpose::kImport)
         return Question("column ", called,
-                        " is what the fee leaves, which --fee would take again: give --amount the gross "
+                        " is net of the fee, so --fee would deduct the fee again: set --amount to the gross "
                         "amount, or leave out --fee");
     }
     return absl::OkStatus();
@@ -129,8 +129,8 @@ class RoleFinder {
     });
     if (unknown.empty()) return absl::OkStatus();
     return Question("column ", Quoted(file_.header[unknown.front()]),
-                    " has words that are no known direction: write credit and debit there, or add "
-                    "--direction '' if all rows go one way");
+                    " has values that are not a known direction: change them to credit or debit, or add "
+                    "--direction '' if all rows have the same direction");
   }
 
   void FindOtherSide() {
@@ -145,7 +145,7 @@ class RoleFinder {
       file_.other_side = beside;
       file_.notes.push_back(Cat("column ", Quoted(file_.header[beside]), " has amounts where ",
                                 Quoted(file_.header[amount.front()]),
-                                " has none: --amount names the credits, --amount-out the debits"));
+                                " has none: use --amount for the credits and --amount-out for the debits"));
       return;
     }
   }
@@ -154,9 +154,10 @@ class RoleFinder {
   void NoteMissingDates() {
     if (file_.mapping.Has(kRoles[kDate]) || file_.Has(kId) || file_.purpose != Purpose::kImport) return;
     const std::vector<size_t> maybe = Free([](const Column& column) { return column.Most(column.days); });
-    file_.notes.push_back(Cat(
-        "no column is known to have dates, so all rows count as of one day; --date ",
-        maybe.empty() ? "names one" : Cat("'", Template::Of(maybe.front(), file_.header), "' may be it")));
+    file_.notes.push_back(
+        Cat("no date column was recognised, so all rows count as the same day; use --date ",
+            maybe.empty() ? "to select one"
+                          : Cat("'", Template::Of(maybe.front(), file_.header), "' if it has the dates")));
   }
 
   absl::Status Bind(Role role) {
@@ -165,8 +166,8 @@ class RoleFinder {
     absl::StatusOr<Template> parsed = Template::Parse(text, file_.header);
     if (!parsed.ok()) {
       const absl::Status doubt = file_.table.encoding.Doubt(absl::StrJoin(file_.header, ""));
-      std::string header =
-          Cat("; the header is line ", file_.header_line, ", or add --header-line or --delimiter");
+      std::string header = Cat("; the header is line ", file_.header_line,
+                               "; if that is wrong, add --header-line or --delimiter");
       if (file_.header_line == 0)
         header = file_.table.statements.empty()
                      ? "; the file seems to have no header: write {1}, {2}, or add --header-line"
@@ -240,18 +241,18 @@ class RoleFinder {
     if (!Wanted(role)) {
       const bool missed = role == kFee || role == kDate || role == kReference;
       if (missed && file_.purpose == Purpose::kImport)
-        file_.notes.push_back(Cat("column ", Quoted(file_.header[found[0]]), " is left out; --", option, " '",
-                                  named(0), "' takes it"));
+        file_.notes.push_back(Cat("column ", Quoted(file_.header[found[0]]), " is not used; --", option, " '",
+                                  named(0), "' includes it"));
       return absl::OkStatus();
     }
     if (found.size() > 1 && (role <= kFee || role == kDate)) {
       std::vector<std::string> choices;
       for (size_t i = 0; i < std::min(found.size(), kChoicesMax); ++i)
         choices.push_back(Cat("--", option, " '", named(i), "'"));
-      return Question(found.size() == 2 ? "two" : "several", " columns can be the ", option, ": add ",
+      return Question(found.size() == 2 ? "two" : "several", " columns could be the ", option, ": add ",
                       absl::StrJoin(choices, " or "),
                       role == kAmount && file_.purpose != Purpose::kAccounts
-                          ? "; and --amount-out, where debits have a column of their own"
+                          ? "; also add --amount-out if debits have their own column"
                           : "");
     }
     file_.mapping.Propose(option,
@@ -292,13 +293,14 @@ absl::Status FindRoles(File* file) {
     if (!file->given.Has("header-line") && IsLikeARow(*file, record))
       return Question(
           file->Place(record),
-          " looks like a payment, and stands above the header: move that up, or add --header-line ",
+          " looks like a payment, but is above the header: move the header up, or add --header-line ",
           file->header_line);
   }
   if (file->Proposed(kCurrency)) file->currency = NamedCurrency(*file);
   for (Role role : {kAmount, kDate}) {
     if (file->Has(role) || (role == kDate && file->purpose != Purpose::kReconcile)) continue;
-    return Question("--", kRoles[role], " is needed: no column is known to be that; there are: ",
+    return Question("--", kRoles[role],
+                    " is required, because no such column was recognised; the columns are: ",
                     Clipped(absl::StrJoin(file->header, ", "), 1000));
   }
   return absl::OkStatus();

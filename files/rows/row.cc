@@ -36,7 +36,7 @@ bool IsFilled(const std::string& cell) { return !cell.empty(); }
 std::string_view Damage(std::string_view cell) {
   if (cell == kNoValue) return " is a formula without a value: open the workbook, and save it again";
   if (cell.starts_with('#') && Listed(cell, "#REF! #N/A #VALUE! #NAME? #DIV/0!"))
-    return " is the error of a formula";
+    return " is a formula error";
   const bool rounded = !TakeAll(&cell, "0123456789.,").empty() && (Take(&cell, "E+") || Take(&cell, "e+")) &&
                        SmallNumber(cell).has_value();
   return rounded ? " has an exponent, so a spreadsheet may have lost digits: export the column as text" : "";
@@ -146,7 +146,7 @@ std::string RowReader::Continuation(const Record& record) const {
 bool RowReader::IsRow(Row* row) {
   const Record& record = row->record;
   if (file_.header_line != 0 && std::equal(file_.header.begin(), file_.header.end(), record.cells.begin()))
-    return Skip(row, "header", file_.Place(record), ": the header again");
+    return Skip(row, "header", file_.Place(record), ": repeated header");
   const auto filled = std::ranges::count_if(record.cells, IsFilled);
   if (filled <= 2 && file_.header.size() > 1 && !file_.Has(kCurrency) &&
       !file_.AmountOf(record, kAmount).has_value() && !file_.AmountOf(record, kAmountOut).has_value() &&
@@ -202,7 +202,7 @@ bool RowReader::IsNoTotal(Row* row) const {
   if (!bare && !(proven && (gaps || !has_id))) return true;
   row->balance.reset();
   return Skip(row, "total", file_.Place(record), ": ", Quoted(*word), " is a total",
-              proven ? "" : "; the payments above it make " + (all_.credits + all_.debits).Text());
+              proven ? "" : "; the payments above it add up to " + (all_.credits + all_.debits).Text());
 }
 
 bool RowReader::SkipBalance(Summary summary, const std::string& word, Row* row) const {
@@ -220,7 +220,8 @@ bool RowReader::SkipBalance(Summary summary, const std::string& word, Row* row) 
 bool RowReader::IsWhole(size_t fields, Row* row) const {
   const Record& record = row->record;
   if (const std::string_view more = RejectCell(file_, record, kRejectMore); !more.empty())
-    return Refuse(row, "malformed_row", file_.Place(record), ": _more still has ", Quoted(more));
+    return Refuse(row, "malformed_row", file_.Place(record),
+                  ": correct the row and clear its _more cell, which still has ", Quoted(more));
   const bool more =
       !file_.table.delimiter.empty() &&
       std::any_of(record.cells.begin() + std::ssize(file_.header), record.cells.end(), IsFilled);
@@ -232,12 +233,12 @@ bool RowReader::IsWhole(size_t fields, Row* row) const {
   if (file_.table.delimiter == "," && next < file_.header.size() && file_.header[next].empty() &&
       SmallNumber(record.cells[next]).has_value())
     return Refuse(row, "malformed_row", file_.Cite(record, kAmount),
-                  " is followed by digits in a column without a name: is it cut at its comma?");
+                  " is followed by digits in an unnamed column: the amount may have been split at its comma");
   if (!more && !fewer) return true;
   return Refuse(row, "malformed_row", file_.Place(record), ": ", fields, " fields where the header has ",
                 file_.header.size(),
-                more             ? ": is there a separator without quotes in an amount or a text?"
-                : record.unended ? ": is the file cut off?"
+                more             ? ": an amount or a text may contain an unquoted delimiter"
+                : record.unended ? ": the file may be truncated"
                                  : "");
 }
 
@@ -248,22 +249,23 @@ bool RowReader::IsTaken(Row* row) const {
     const auto cite = [&] { return Cat(file_.Place(record, filter.column), ": ", Quoted(cell)); };
     if (filter.kind == Filter::Kind::kValues) {
       if (!filter.values.contains("*") && !filter.values.contains(Folded(cell)))
-        return Skip(row, "not_taken", cite(), " is not among the values that are taken");
+        return Skip(row, "not_taken", cite(), " is not one of the values to include");
     } else if (filter.kind == Filter::Kind::kTypes ? MovesNoMoney(cell)
                                                    : StateOf(Key(cell)) == State::kNotDone) {
       return Skip(row, "not_done", cite(), ": no money has moved");
     } else if (filter.kind == Filter::Kind::kStates && StateOf(Key(cell)) == State::kUnknown &&
                NamesState(Key(file_.header[filter.column]))) {
-      return Refuse(row, "unknown_state", cite(), " is no state; --take says which rows are payments");
+      return Refuse(row, "unknown_state", cite(),
+                    " is not a known status; use --take to say which rows are payments");
     }
   }
   if (file_.Code().empty()) return true;
   if (const std::string written = file_.TextOf(record, kCurrency);
       !written.empty() && !MayBeCurrency(written, file_.Code()))
-    return Refuse(row, "other_currency", file_.Cite(record, kCurrency), " is another currency than ",
-                  file_.Code(), "; --take leaves such rows out");
+    return Refuse(row, "other_currency", file_.Cite(record, kCurrency), " is a different currency from ",
+                  file_.Code(), "; use --take to leave out such rows");
   if (currency_.empty() || MayBeCurrency(currency_, file_.Code())) return true;
-  return Refuse(row, "other_currency", file_.Place(record), ": above it the file names the currency ",
+  return Refuse(row, "other_currency", file_.Place(record), ": a line above this row sets the currency to ",
                 currency_, ", not ", file_.Code());
 }
 
@@ -275,18 +277,19 @@ bool RowReader::ReadCell(Role role, Row* row, std::optional<AmountCell>* cell) c
   if (!cell->has_value()) {
     const std::string text = file_.TextOf(row->record, role);
     return text.empty() || Listed(text, "- –") ||
-           wrong(Damage(text).empty() ? " is no amount" : Damage(text));
+           wrong(Damage(text).empty() ? " is not a valid amount" : Damage(text));
   }
   const std::optional<Number> number = Decided(*cell);
   if (!number.has_value() && !mark_.has_value())
-    return wrong(" has two readings, and the file has both decimal marks: write it with its decimals");
-  if (!number.has_value()) return wrong(" is no amount with a decimal ", file_.mapping.Get("decimal"));
+    return wrong(" is ambiguous, because the file uses both decimal marks: write it with all its decimals");
+  if (!number.has_value())
+    return wrong(" is not a valid amount with a decimal ", file_.mapping.Get("decimal"));
   if (!scale_.has_value()) return true;
   if (!(*cell)->currency.empty() && !MayBeCurrency((*cell)->currency, file_.Code()))
-    return Refuse(row, "other_currency", file_.Cite(row->record, role), " is of another currency than ",
+    return Refuse(row, "other_currency", file_.Cite(row->record, role), " is in a different currency from ",
                   file_.Code());
   if (number->decimals() > *scale_)
-    return wrong(" has more decimals than the asset has, and nothing is rounded");
+    return wrong(" has more decimals than the asset allows; amounts are never rounded");
   return number->MinorUnits(*scale_).has_value() || wrong(" is too large");
 }
 
@@ -305,7 +308,7 @@ bool RowReader::ReadAmount(Row* row) const {
   };
   if (moves(in) && moves(out))
     return Refuse(row, "invalid_amount", file_.Cite(record, kAmountOut),
-                  " is a debit, and the row has a credit too");
+                  " is a debit, but the row also has a credit");
   if (!moves(in) && !moves(out)) return true;
   const Role role = moves(out) ? kAmountOut : kAmount;
   const AmountCell& cell = moves(out) ? *out : *in;
@@ -315,10 +318,10 @@ bool RowReader::ReadAmount(Row* row) const {
   int direction = told != 0 ? told : cell.direction;
   const bool reversal = cell.minus && direction != 0 && file_.mapping.Get("minus-in-debit") == "reversal";
   if (told * cell.direction < 0 || (direction > 0 && cell.minus && !reversal))
-    return Refuse(row, "no_direction", file_.Cite(record, role), " is called a credit and a debit");
+    return Refuse(row, "no_direction", file_.Cite(record, role), " is marked as both a credit and a debit");
   if (direction == 0 && !cell.minus && file_.both_marks && !file_.mapping.Has("unmarked"))
     return Refuse(row, "no_direction", file_.Cite(record, file_.Has(kDirection) ? kDirection : role),
-                  " is no known word for a debit or a credit");
+                  " is not recognised as a debit or a credit");
   if (direction == 0) direction = cell.minus || file_.mapping.Get("unmarked") == "debit" ? -1 : 1;
   if (reversal != file_.turned) direction = -direction;
   const Number number = *Decided(cell);
@@ -338,8 +341,8 @@ bool RowReader::ReadFee(Row* row) const {
   }
   row->fee = net_cell.has_value() ? *Decided(net_cell) - row->amount : fee.sign() > 0 ? -fee : fee;
   if (row->fee == fee || row->fee == -fee) return true;
-  return Refuse(row, "invalid_amount", file_.Cite(row->record, kNet), " is not what ", row->amount.Text(),
-                " and a fee of ", fee.Text(), " make");
+  return Refuse(row, "invalid_amount", file_.Cite(row->record, kNet), " does not match the amount ",
+                row->amount.Text(), " and the fee ", fee.Text());
 }
 
 bool RowReader::ReadDay(Role role, Row* row) const {
@@ -356,10 +359,10 @@ bool RowReader::ReadDay(Role role, Row* row) const {
     if (text.empty() || (text.size() == 5 && SmallNumber(text).has_value()))
       return Refuse(row, "invalid_date", file_.Cite(row->record, role),
                     text.empty() ? ": the date is missing"
-                                 : " may be a spreadsheet's count of days: format the column as dates");
-    return Refuse(row, "invalid_date", file_.Cite(row->record, role), " is no date",
+                                 : " may be a spreadsheet's serial date number: format the column as dates");
+    return Refuse(row, "invalid_date", file_.Cite(row->record, role), " is not a valid date",
                   order_.has_value() ? Cat(" in the order ", kDateOrders[order]) : "",
-                  " of the years 1970 to 9999; --date-format takes other spellings");
+                  " between 1970 and 9999; use --date-format for other formats");
   }
   if (role != kDate || !cell.time_us.has_value() || (cell.time_us == 0 && !cell.offset_s.has_value()))
     return true;
@@ -378,7 +381,7 @@ bool RowReader::HasItsTexts(Row* row) const {
       if (!Damage(cell).empty())
         return Refuse(row, "invalid_id", file_.Place(row->record, column), ": ", Quoted(cell), Damage(cell));
       if (cell.empty() && role >= kId)
-        return Refuse(row, "invalid_id", file_.Place(row->record, column), " is empty, and --", kRoles[role],
+        return Refuse(row, "invalid_id", file_.Place(row->record, column), " is empty, but --", kRoles[role],
                       " needs it");
     }
   }
@@ -390,7 +393,7 @@ void RowReader::DoubtSummary(Row* row) const {
   const auto varies = [&](Role role) { return !file_.roles[role].columns().empty(); };
   if (file_.purpose != Purpose::kImport || varies(kId) || (varies(kDebit) && varies(kCredit))) return;
   if (!not_done_title_.empty()) {
-    Settle(row, Standing::kDoubtful, "in_doubt", file_.Place(row->record), " stands under the title ",
+    Settle(row, Standing::kDoubtful, "in_doubt", file_.Place(row->record), " is under the heading ",
            Quoted(not_done_title_), ": its money may not have moved");
     return;
   }
@@ -410,7 +413,7 @@ void RowReader::DoubtSummary(Row* row) const {
   if (std::ranges::any_of(cells, may_be) ||
       (sums && cells.size() > 1 && std::ranges::count_if(cells, IsFilled) == 1))
     Settle(row, Standing::kDoubtful, "in_doubt", file_.Cite(row->record, kAmount),
-           " may be a total or a balance, and no payment");
+           " may be a total or a balance rather than a payment");
 }
 
 void RowReader::SettleZero(Row* row) const {
@@ -419,9 +422,9 @@ void RowReader::SettleZero(Row* row) const {
       file_.other_side.has_value() ? AmountIn(record, *file_.other_side) : std::nullopt;
   if (other.has_value() && other->any().sign() != 0) {
     Refuse(row, "invalid_amount", file_.Place(record, file_.other_side),
-           " has the amount: name it with --amount or --amount-out");
+           " contains this row's amount: select that column with --amount or --amount-out");
   } else {
-    Skip(row, "zero", file_.Place(record), ": it moves nothing");
+    Skip(row, "zero", file_.Place(record), ": the amount is zero");
   }
 }
 

@@ -36,7 +36,7 @@ class MarkSurvey {
     if (!cell.open()) return;
     written_.insert((*cell.with_dot - *cell.with_comma).sign() < 0 ? "dot" : "comma");
     NoteFirst(&open_, [&] {
-      return Cat(cite(), " has two readings, and no other amount decides: add --decimal comma (",
+      return Cat(cite(), " is ambiguous, and no other amount shows the decimal mark: add --decimal comma (",
                  cell.with_comma->Text(), ") or --decimal dot (", cell.with_dot->Text(), ")");
     });
   }
@@ -49,7 +49,8 @@ class MarkSurvey {
     };
     if (file->mapping.Has("decimal")) return absl::OkStatus();
     if (dot_.empty() != comma_.empty()) return found(dot_.empty() ? "comma" : "dot", dot_ + comma_);
-    if (!dot_.empty()) file->notes.push_back(Cat("both decimal marks (", dot_, "; ", comma_, ")"));
+    if (!dot_.empty())
+      file->notes.push_back(Cat("the file uses both decimal marks (", dot_, "; ", comma_, ")"));
     if (!dot_.empty() || open_.empty()) return absl::OkStatus();
     const uint32_t decimals = file->mapping.On("minor-units") ? 0 : DecimalsOf(file->Code());
     if (written_.size() == 1 && decimals == 0)
@@ -74,7 +75,7 @@ class OrderSurvey {
         NoteFirst(&against_[a], cite);
       } else if (cell.by_order[b].has_value() && cell.by_order[a] != cell.by_order[b]) {
         NoteFirst(&open_[a], [&] {
-          return Cat(cite(), " has two readings, and no other date decides: add --date-order ",
+          return Cat(cite(), " is ambiguous, and no other date shows the order: add --date-order ",
                      kDateOrders[a], " (", DayText(*cell.by_order[a]), ") or --date-order ", kDateOrders[b],
                      " (", DayText(*cell.by_order[b]), ")");
         });
@@ -123,12 +124,14 @@ class SignSurvey {
   absl::Status Decide(File* file) const {
     if (!fees_[0].empty() && !fees_[1].empty() && !file->Has(kNet))
       return Question("fees have both signs (", fees_[0], "; ", fees_[1],
-                      "): add --net, which says which are charged");
+                      "): add --net, so that the net amount shows which fees are charges");
     const bool debits = !debits_[0].empty() || !debits_[1].empty();
     if (file->purpose == Purpose::kImport && file->Has(kDirection) && file->Proposed(kDirection) &&
         !file->Proposed(kAmount) && !file->rejects && !debits_[0].empty())
-      return Question(debits_[0], " is a debit by another column: add --direction '",
-                      file->mapping.Get("direction"), "' to pay such rows the other way, or --direction ''");
+      return Question(
+          debits_[0], " is marked as a debit in another column: add --direction '",
+          file->mapping.Get("direction"),
+          "' to book such rows in the opposite direction, or --direction '' to ignore that column");
     file->both_marks = !file->Has(kAmountOut) && (file->Has(kDirection) || (debits && !credits_[0].empty()));
     if (!debits && !credits_[0].empty() && !unmarked_[0].empty() && unmarked_[1].empty() &&
         !file->mapping.Has("unmarked"))
@@ -136,8 +139,9 @@ class SignSurvey {
                         Cat(credits_[0], " is marked as a credit, and ", unmarked_[0], " is not marked"));
     if (debits_[1].empty() || file->mapping.Has("minus-in-debit")) return absl::OkStatus();
     if (!debits_[0].empty())
-      return ByBalances(file, "minus-in-debit", {"style", "reversal"},
-                        Cat(debits_[1], " is a debit with a minus, and ", debits_[0], " one without"));
+      return ByBalances(
+          file, "minus-in-debit", {"style", "reversal"},
+          Cat(debits_[1], " is a debit with a minus sign, and ", debits_[0], " is a debit without one"));
     file->mapping.Propose("minus-in-debit", "style");
     file->notes.emplace_back("every debit is written with a minus");
     return absl::OkStatus();
@@ -155,7 +159,8 @@ class SignSurvey {
     if (fitting.size() != 1)
       return Question(what, ": add --", option, " ", values[0], " or --", option, " ", values[1]);
     file->mapping.Propose(option, fitting.front());
-    file->notes.push_back(Cat(option, " is ", fitting.front(), ": only so the balances fit"));
+    file->notes.push_back(
+        Cat(option, " is ", fitting.front(), ", because the balances add up only that way"));
     return absl::OkStatus();
   }
 
@@ -191,8 +196,9 @@ class CurrencySurvey {
     for (size_t i = 0; i < columns_.size(); ++i) {
       const Column& column = columns_[i];
       if (!column.ruled_out && !column.other.empty() && 2 * column.filled > rows_)
-        return Question(column.other, " is another currency than ", file.Code(), ": add --currency '",
-                        Template::Of(i, file.header), "' if the amounts are of it, else --currency ''");
+        return Question(column.other, " is a different currency from ", file.Code(), ": add --currency '",
+                        Template::Of(i, file.header),
+                        "' if that column is the currency of the amounts, or --currency '' if it is not");
     }
     return absl::OkStatus();
   }
@@ -247,19 +253,20 @@ class StateSurvey {
         const std::string& value = states[State::kUnknown].front();
         return Question(
             file->Place({values_[i].at(value)}, i), ": ", Quoted(value),
-            " is no known state: say which rows are payments, as --take '", file->header[i], "=",
-            absl::StrJoin(states[states.contains(State::kDone) ? State::kDone : State::kUnknown], ","), "'");
+            " is not a known status: say which rows are payments, for example with --take '", file->header[i],
+            "=", absl::StrJoin(states[states.contains(State::kDone) ? State::kDone : State::kUnknown], ","),
+            "'");
       }
       if (NamesState(key) && unknown)
         file->notes.push_back(Cat("column ", Quoted(file->header[i]),
-                                  " has no known state, so all rows are taken; --take chooses"));
+                                  " has no known status, so all rows are used; use --take to select rows"));
       const bool filters =
           !unknown && (NamesState(key) ? !states.empty() : states.contains(State::kNotDone) && !in_use);
       if (filters && !states.contains(State::kDone) && file->purpose == Purpose::kImport &&
           file->table.statements.empty())
-        return Question("by column ", Quoted(file->header[i]), " no row has moved money (",
+        return Question("according to column ", Quoted(file->header[i]), ", no row has moved money (",
                         absl::StrJoin(states[State::kNotDone], ", "), "): --take '", file->header[i],
-                        "=*' posts them all the same");
+                        "=*' books them anyway");
       if (filters) file->filters.push_back({i, Filter::Kind::kStates});
       if (RoleOfName(key) == kCode) file->filters.push_back({i, Filter::Kind::kTypes});
     }
@@ -301,7 +308,7 @@ class Surveyor {
     }
     if (!moves && IsOtherHeader(record))
       return Unreadable(file_.Place(record),
-                        " is a header with the columns in another order: make a file of each table");
+                        " is a header with the columns in another order: put each table in its own file");
     if (moves) states_.See(record);
     if (moves) currencies_.See(file_, record);
     for (Role role : {kDate, kValueDate}) {
@@ -314,9 +321,9 @@ class Surveyor {
       if (!columns.empty() && record.KindOf(columns.front()) == Record::kDayCell) NoteFirst(&typed, cite);
       if (cell->by_order[kDmy] != cell->by_order[kMdy]) NoteFirst(&written, cite);
       if (!typed.empty() && !written.empty())
-        return Unreadable(
-            typed, " is a date, and ", written,
-            " a text: the spreadsheet may have swapped day and month; take the file that it was made of");
+        return Unreadable(typed, " is a date, but ", written,
+                          " is text: the spreadsheet may have swapped day and month; use the original file "
+                          "that the spreadsheet was made from");
     }
     for (size_t i = 0; i < kRoles.size() && !file_.table.encoding.doubts.empty(); ++i) {
       const auto role = static_cast<Role>(i);

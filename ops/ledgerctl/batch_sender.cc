@@ -38,7 +38,7 @@ absl::Status BatchSender::Run() {
   const auto unknown = std::count(unsure_.begin(), unsure_.end(), true);
   if (status_.ok() || unknown == 0) return status_;
   return absl::UnknownError(
-      absl::StrCat("the outcome of ", unknown, " items is not known: ", status_.message()));
+      absl::StrCat("the outcome of ", unknown, " items is unknown: ", status_.message()));
 }
 
 void BatchSender::ArmTick() {
@@ -158,7 +158,7 @@ void BatchSender::OnResponse(const std::vector<uint32_t>& items, const ClientAns
 
 void BatchSender::OnResult(uint32_t item, const ItemResult& result) {
   if (result.status == ItemStatus::kInvalid && unsure_[item])
-    return GiveUp(item, "an earlier attempt may have been booked; the last one got " + result.code);
+    return GiveUp(item, "an earlier attempt may have been booked; the last attempt returned " + result.code);
   switch (result.status) {
     case ItemStatus::kInDoubt:
       unsure_[item] = true;

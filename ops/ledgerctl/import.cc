@@ -51,8 +51,9 @@ absl::Status Import::RunSetup(std::string what, BatchWork work) {
   BatchSender sender(client_, std::move(work), limits);
   absl::Status status = sender.Run();
   if (status.ok() && unknown.count() > 0) {
-    status = absl::UnknownError(absl::StrCat(
-        what, ": ", unknown.count(), " without a known outcome, run it again (", unknown.text(), ")"));
+    status = absl::UnknownError(absl::StrCat(what, ": ", unknown.count(),
+                                             " with an unknown outcome; run the command again (",
+                                             unknown.text(), ")"));
   }
   return status;
 }
@@ -84,7 +85,7 @@ absl::Status Import::OpenAccounts() {
   if (absl::Status status = RunSetup("accounts", std::move(work)); !status.ok()) return status;
   if (refusals.count() == 0) return absl::OkStatus();
   return absl::FailedPreconditionError(
-      absl::StrCat(refusals.count(), " accounts cannot be opened: ", refusals.text()));
+      absl::StrCat(refusals.count(), " accounts cannot be created: ", refusals.text()));
 }
 
 absl::Status Import::Fund() {
@@ -111,10 +112,10 @@ absl::Status Import::Fund() {
   };
   if (absl::Status status = RunSetup("funding", std::move(work)); !status.ok()) return status;
   if (refusals.count() == 0) return absl::OkStatus();
-  return absl::FailedPreconditionError(
-      absl::StrCat(refusals.count(),
-                   " accounts cannot be funded as asked (were they funded with another amount before?): ",
-                   refusals.text()));
+  return absl::FailedPreconditionError(absl::StrCat(
+      refusals.count(),
+      " accounts cannot be funded as requested (they may have been funded with a different amount before): ",
+      refusals.text()));
 }
 
 void Import::CountRow(uint32_t row, const ItemResult& item) {

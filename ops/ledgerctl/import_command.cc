@@ -115,10 +115,10 @@ absl::Status CheckTogether(const Arguments& arguments, const ImportOptions& opti
   }
   const bool has_accounts = !arguments.Get("accounts").empty();
   if (has_accounts == options.account_id.empty()) {
-    return absl::InvalidArgumentError("--accounts and --account-id go together");
+    return absl::InvalidArgumentError("--accounts and --account-id must be used together");
   }
   if (!options.account_fund.empty() && (!has_accounts || !options.fund.empty())) {
-    return absl::InvalidArgumentError("--account-fund needs --accounts and excludes --fund");
+    return absl::InvalidArgumentError("--account-fund requires --accounts, and cannot be used with --fund");
   }
   return absl::OkStatus();
 }
@@ -157,7 +157,7 @@ absl::StatusOr<files::File> OpenAccounts(const Arguments& arguments, const files
   files::Read(*file, [&](const files::Row& row) {
     std::string fault =
         row.standing == files::Standing::kPayment ? files::FaultOfId(*file, row, files::kCredit) : row.why;
-    if (row.amount.sign() < 0) fault = file->Cite(row.record, files::kAmount) + " is less than nothing";
+    if (row.amount.sign() < 0) fault = file->Cite(row.record, files::kAmount) + " is negative";
     if (row.standing != files::Standing::kSkipped && !fault.empty())
       status = files::Question(file->name, ": ", fault);
     return status.ok();
@@ -176,15 +176,15 @@ absl::Status CheckComplete(const Arguments& arguments, const files::File& file) 
   }
   if (!lacking.empty())
     return files::Question(absl::StrJoin(lacking, ", "),
-                           " is needed; nothing was posted. The mapping above is a proposal: --save-mapping "
-                           "NAME keeps it, --mapping NAME uses it");
+                           " must be given; nothing was booked. The mapping above is a proposal: save it "
+                           "with --save-mapping NAME, then use it with --mapping NAME");
   for (const char* output : {"rejects", "report"}) {
     const std::string& path = arguments.Get(output);
     std::error_code absent;
     if (path.empty()) continue;
     if (std::filesystem::equivalent(path, arguments.positional()[0], absent) &&
         !(file.rejects && !arguments.Given("dry-run") && output == std::string_view("rejects")))
-      return files::Question("--", output, " would overwrite the file that is imported");
+      return files::Question("--", output, " would overwrite the file that you are importing");
     if (!std::filesystem::is_other(path, absent) && !std::ofstream(path, std::ios::app))
       return files::Unreadable("cannot write '", path, "'");
   }
@@ -199,15 +199,17 @@ absl::Status CheckCountedIds(const ImportRun& run) {
   const absl::Status tried =
       run.Send(ImportRun::Effect::kTrial, &unused, [&](const files::Payment&, const RowOutcome& outcome) {
         if (outcome.kind == RowOutcome::Kind::kUnknown)
-          found = absl::UnavailableError(outcome.why + "; nothing was posted");
+          found = absl::UnavailableError(outcome.why + "; nothing was booked");
         if (outcome.code == "idempotency_conflict")
-          found = files::Unreadable(run.file.name, ": ", outcome.why,
-                                    "; nothing was posted. {row} shifts with each download: take out the "
-                                    "rows that were imported, and leave out --id from now on");
+          found =
+              files::Unreadable(run.file.name, ": ", outcome.why,
+                                "; nothing was booked. The row number {row} changes with each download: "
+                                "remove the rows that were already imported, and leave out --id from now on");
         return found.ok();
       });
   if (!ToStd(tried.message()).starts_with("404 not_found")) return tried.ok() ? found : tried;
-  Complain("the cluster is of an older release, and cannot try the ids first\n");
+  Complain(
+      "the cluster runs an older release, so the ids cannot be checked for conflicts before the import\n");
   return absl::OkStatus();
 }
 
@@ -236,8 +238,8 @@ ExitCode Finish(const Arguments& arguments, const ImportRun& run, const ImportRe
   if (arguments.Given("json")) {
     WriteJson(json);
   } else if (dry) {
-    Say("%s new, %s already there, %s skipped, %s refused, %s in doubt; each tried alone, as the books "
-        "stand\ndry run: nothing was posted\n",
+    Say("%s new, %s already there, %s skipped, %s refused, %s in doubt; each row was checked separately "
+        "against the current ledger\ndry run: nothing was booked\n",
         Grouped(report.count(kAccepted)), Grouped(report.count(kAlreadyThere)),
         Grouped(report.count(kSkipped)), Grouped(report.count(kRefused)), Grouped(report.count(kInDoubt)));
   } else {
@@ -250,7 +252,8 @@ ExitCode Finish(const Arguments& arguments, const ImportRun& run, const ImportRe
   if (!kept.ok())
     Complain("%s: the report of this import could not be saved in the cluster: %s\n", kName, kept.message());
   if (report.count(kUnknown) > 0) {
-    Complain("%s: the outcome of some rows is not known: run it again, and nothing is booked twice\n", kName);
+    Complain("%s: the outcome of some rows is unknown. Run the command again; no row will be booked twice\n",
+             kName);
     return ExitCode::kUnfinished;
   }
   const bool whole = report.count(kRefused) + report.count(kInDoubt) == 0 &&
@@ -271,7 +274,8 @@ ExitCode Execute(const Arguments& arguments, ImportRun& run, const files::File* 
   // Without ids, a page that is there twice would be paid twice.
   if (!run.list.balances().findings.empty() && !run.file.Has(files::kId) && !takes_all)
     status = files::Unreadable(
-        "the file's balances do not fit; nothing was posted. Download it again, or add --take-doubtful");
+        "the file's balances do not add up; nothing was booked. Download the file again, or add "
+        "--take-doubtful");
   ImportReport report(run.file, arguments.Get("rejects"), arguments.Get("report"));
   if (status.ok()) status = CheckCountedIds(run);
   if (status.ok() && !dry) status = run.SetUp(accounts, &report.result());

@@ -114,13 +114,14 @@ void ImportReport::TellRows() const {
       if (outcome.kind == kind && ++told <= kToldOfAKind) Complain("%s: %s\n", name, outcome.why);
     }
     if (told > kToldOfAKind)
-      Complain("%s: %s more; --report FILE lists all\n", name, Grouped(count(kind) - kToldOfAKind));
+      Complain("%s: %s more; --report FILE lists them all\n", name, Grouped(count(kind) - kToldOfAKind));
   }
-  if (count(kInDoubt) > 0) Complain("--take-doubtful posts what is in doubt as new payments\n");
+  if (count(kInDoubt) > 0)
+    Complain("check the rows in doubt; to book them as new payments, add --take-doubtful\n");
   if (std::ranges::any_of(first_, [](const auto& row) { return row.second.id_spent; }))
     Complain(
-        "what the books refused stays refused under its id: mend the cause, then import the file that "
-        "--rejects writes\n");
+        "a decline is final for its id: fix the cause, then import the file that --rejects writes, which "
+        "gives declined transfers new ids\n");
 }
 
 void ImportReport::PrintTable() const {
@@ -135,7 +136,7 @@ void ImportReport::PrintTable() const {
   table.Add({"total", Grouped(result_.rows)});
   WriteTable(table);
   const double rate = result_.seconds > 0 ? static_cast<double>(result_.rows) / result_.seconds : 0;
-  Say("\n%s replayed, %s retried; %s accounts opened, %s there before; %s funded; %.1f s, %s rows/s\n",
+  Say("\n%s replayed, %s retried; %s accounts created, %s already existed; %s funded; %.1f s, %s rows/s\n",
       Grouped(result_.replayed), Grouped(result_.retried), Grouped(result_.accounts_opened),
       Grouped(result_.accounts_existing), Grouped(result_.funded), result_.seconds,
       Grouped(static_cast<uint64_t>(rate)));
@@ -188,10 +189,10 @@ absl::Status Preview(const files::File& file, const files::PaymentList& list) {
   }
   const files::Balances& balances = list.balances();
   Complain("  %s of %s rows are payments%s%s%s\n", Grouped(payments), Grouped(list.size()),
-           back > 0 ? "; " + Grouped(back) + " go the other way, with a minus" : "",
-           balances.newest_first ? "; the newest is on top" : "",
+           back > 0 ? "; " + Grouped(back) + " have a minus sign and go in the opposite direction" : "",
+           balances.newest_first ? "; the newest row is first" : "",
            balances.opening.has_value() && balances.closing.has_value() && balances.findings.empty()
-               ? "; the file's balances fit"
+               ? "; the file's balances add up"
                : "");
   for (const std::string& finding : balances.findings) Complain("  %s\n", finding);
   return file.table.spool().status();

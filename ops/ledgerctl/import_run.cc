@@ -108,7 +108,8 @@ class Window {
     for (size_t row = 0; row < rows_.size(); ++row) {
       const auto& [payment, outcome] = rows_[row];
       if (outcome.kind > kAlreadyThere || (part == Part::kFee ? payment.fee : payment.amount) == 0) continue;
-      gave_up_ ? unknown(row, "not sent, since others got no answer") : items.push_back(row);
+      gave_up_ ? unknown(row, "not sent in this run, because earlier rows got no response")
+               : items.push_back(row);
       text_bytes =
           std::max(text_bytes, payment.metadata.size() + payment.personal.size() + payment.subject.size() +
                                    6 * (payment.reference.size() + payment.code.size()));

@@ -108,7 +108,9 @@ absl::Status ImportRun::Recall() const {
     sound = files::RecallRecord(JsonText(record, "marks"), JsonText(record, "digest"), &list);
     return sound;
   });
-  return sound ? listed : absl::InternalError("the marks of an earlier import cannot be read");
+  return sound ? listed
+               : absl::InternalError(
+                     "the row fingerprints (import marks) that an earlier import stored cannot be read");
 }
 
 absl::Status ImportRun::KeepMarks() const {

@@ -29,7 +29,8 @@ absl::StatusOr<std::string> TextOfFile(const std::string& path) {
   const absl::StatusOr<files::Spool> bytes = files::Spool::OfFile(path);
   const absl::StatusOr<files::DecodedText> decoded = bytes.ok() ? files::Decode(*bytes, "") : bytes.status();
   if (!decoded.ok()) return decoded.status();
-  if (!decoded->encoding.doubts.empty()) return files::Question("save it as UTF-8");
+  if (!decoded->encoding.doubts.empty())
+    return files::Question("the file's encoding is ambiguous: save it as UTF-8");
   return decoded->text.Read(0, files::kMappingBytesMax + 1);
 }
 
@@ -49,11 +50,13 @@ absl::StatusOr<std::string> TextOf(const Arguments& arguments, const std::string
   for (const auto& [ready, text] : files::kReadyMappings) {
     if (ready != files::Folded(name)) continue;
     if (!asked.ok())
-      Complain("the cluster's mappings cannot be read (%s); this is the ready one\n", asked.message());
+      Complain("the cluster's shared mappings cannot be read (%s); using the built-in mapping\n",
+               asked.message());
     return std::string(text);
   }
   return asked.ok()
-             ? files::Question("there is none of this name: see `ledgerctl mapping list`; a file is ./", name)
+             ? files::Question(
+                   "no mapping has this name: see `ledgerctl mapping list`. To use a file, write ./", name)
              : asked;
 }
 
@@ -105,7 +108,9 @@ absl::Status SaveMapping(const Arguments& arguments, const std::string& text) {
   if (!arguments.Given("save-mapping")) return absl::OkStatus();
   const std::string& name = arguments.Get("save-mapping");
   if (!files::Holds(name, "/")) {
-    if (!IsId(name)) return files::Question("--save-mapping: a name has 1 to 64 of A-Z a-z 0-9 . _ : @ -");
+    if (!IsId(name))
+      return files::Question(
+          "--save-mapping: a name must have 1 to 64 characters from A-Z a-z 0-9 . _ : @ -");
     std::error_code ignored;  // writing says it
     std::filesystem::create_directories(MappingFolder(), ignored);
   }
