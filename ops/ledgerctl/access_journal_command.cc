@@ -36,7 +36,7 @@ std::string InWords(const boost::json::object& note) {
   std::string path = JsonText(note, "route");
   if (JsonText(note, "kind") == "refusals") {
     const int64_t status = JsonInteger(note, "status");
-    return absl::StrCat(JsonInteger(note, "count"), " refused in this minute",
+    return absl::StrCat(JsonInteger(note, "count"), " rejected in this minute",
                         status == 0 ? "" : absl::StrCat(" with ", status), path.empty() ? "" : " at ", path);
   }
   path =
@@ -53,7 +53,7 @@ ExitCode Run(const Arguments& arguments) {
     if (arguments.Given(name))
       absl::StrAppend(&list.first_query, "&", name, "=", UrlEncode(arguments.Get(name)));
   }
-  Table table({"at", "node", "caller", "person", "what", "request id"});
+  Table table({"at", "node", "caller", "person", "request", "request id"});
   return ShowList(kName, arguments, **client, list, &table,
                   [&](const boost::json::object& note, const auto&) {
                     table.Add({JsonText(note, "at"), JsonText(note, "node"), JsonText(note, "caller"),

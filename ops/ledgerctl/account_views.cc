@@ -36,9 +36,9 @@ void PrintBalances(const boost::json::object& answer) {
 
 std::string MomentInWords(const boost::json::object& balance) {
   if (JsonText(balance, "on").empty()) return "at " + JsonText(balance, "at");
-  return absl::StrCat(
-      "at the end of ", JsonText(balance, "on"),
-      JsonTrue(balance, "final") ? ": closed, and final" : ", as booked until " + JsonText(balance, "at"));
+  return absl::StrCat("at the end of ", JsonText(balance, "on"),
+                      JsonTrue(balance, "final") ? ": final, because the day is closed"
+                                                 : ": not final, as booked until " + JsonText(balance, "at"));
 }
 
 ExitCode PrintAccountBalance(const Arguments& arguments, Client& client) {

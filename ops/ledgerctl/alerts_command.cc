@@ -29,7 +29,7 @@ Exit codes:
 ExitCode Run(const Arguments& arguments) {
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
-  Table table({"node", "alert", "state", "since (UTC)", "what"});
+  Table table({"node", "alert", "state", "since (UTC)", "summary"});
   boost::json::array nodes;
   absl::Status failure;
   size_t open = 0;
@@ -63,7 +63,7 @@ ExitCode Run(const Arguments& arguments) {
   } else if (open > 0) {
     WriteTable(table);
   } else {
-    Say("no open alert on the %d nodes that answer\n", nodes.size());
+    Say("no open alerts on the %d nodes that responded\n", nodes.size());
   }
   return ExitCode::kOk;
 }

@@ -43,7 +43,7 @@ std::string ActInWords(const boost::json::object& act) {
 void PrintApproval(const boost::json::object& approval) {
   Table table({"approval", JsonText(approval, "id")});
   table.Add({"status", JsonText(approval, "status")});
-  table.Add({"asked by", ActInWords(JsonObject(approval, "asked"))});
+  table.Add({"requested by", ActInWords(JsonObject(approval, "asked"))});
   table.Add({"request", absl::StrCat(JsonText(approval, "method"), " ", JsonText(approval, "path"))});
   for (const auto& member : JsonObject(approval, "request"))
     table.Add({std::string(member.key()), boost::json::serialize(member.value())});
@@ -76,8 +76,9 @@ ExitCode PrintAnswer(const Arguments& arguments, const ClientAnswer& answer,
 ExitCode Decide(const Arguments& arguments, Client& client) {
   if (arguments.positional()[0] == "approve" && !arguments.Given("digest"))
     return ReportUsage(
-        kName, absl::InvalidArgumentError(
-                   "--digest is needed: `ledgerctl approval get ID` has it, beside what you approve"));
+        kName,
+        absl::InvalidArgumentError(
+            "--digest is needed: run `ledgerctl approval get ID` to review the request and see its digest"));
   ClientRequest request{.method = HttpMethod::kPost,
                         .target = absl::StrCat(PathOf(arguments), "/", arguments.positional()[0])};
   JsonFields(&request.body)
@@ -90,7 +91,7 @@ ExitCode List(const Arguments& arguments, Client& client) {
   const std::string& status = arguments.Get("status");
   const ListAddress list{LedgerPath(arguments) + "/approvals",
                          status == "any" ? "" : "&status=" + UrlEncode(status)};
-  Table table({"id", "status", "asked at", "person", "request", "reason"});
+  Table table({"id", "status", "requested at", "person", "request", "reason"});
   return ShowList(kName, arguments, client, list, &table,
                   [&](const boost::json::object& approval, const auto&) {
                     const boost::json::object& asked = JsonObject(approval, "asked");
@@ -105,12 +106,12 @@ void PrintRules(const boost::json::object& rules) {
   const boost::json::object& amounts = JsonObject(rules, "amounts");
   for (const auto& member : amounts) {
     const std::string asset(member.key());
-    Say("refunds and limits in %s wait from %s on\n", asset, JsonMoney(amounts, asset, asset));
+    Say("refunds and limits in %s need approval at %s or more\n", asset, JsonMoney(amounts, asset, asset));
   }
   if (JsonTrue(rules, "periods")) {
-    Say("closing a period waits\n");
+    Say("closing a period needs approval\n");
   } else if (amounts.empty()) {
-    Say("nothing waits in %s\n", JsonText(rules, "ledger"));
+    Say("nothing needs approval in ledger %s\n", JsonText(rules, "ledger"));
   }
 }
 
@@ -125,7 +126,8 @@ absl::StatusOr<std::string> RulesBody(const Words& wishes) {
     const std::string asset = wish.substr(0, equals);
     if (equals == std::string::npos || !IsAsset(asset) || amounts.contains(asset))
       return absl::InvalidArgumentError(absl::StrCat(
-          "'", wish, "' is neither 'periods' nor one more asset with its amount, as USD/2=1000.00"));
+          "'", wish,
+          "' must be 'periods' or ASSET=AMOUNT, such as USD/2=1000.00, and each asset may appear only once"));
     const absl::StatusOr<Uint128> amount = InMinorUnits(wish.substr(equals + 1), asset);
     if (!amount.ok()) return amount.status();
     amounts[asset] = FormatDecimal(*amount, 0);

@@ -13,7 +13,8 @@ namespace {
 absl::StatusOr<std::string> LimitJson(const AccountVerb& verb) {
   if (verb.words.empty() && verb.overdraft.empty()) {
     return absl::InvalidArgumentError(
-        "'limit ID RULE' is needed: none, debits_must_not_exceed_credits or credits_must_not_exceed_debits");
+        "'limit ID RULE' is needed, where RULE is none, debits_must_not_exceed_credits or "
+        "credits_must_not_exceed_debits");
   }
   std::string out = "{";
   if (!verb.words.empty()) AppendJsonString(&out.append("\"limit\":"), verb.words.front());
@@ -26,7 +27,8 @@ absl::StatusOr<std::string> LimitJson(const AccountVerb& verb) {
 absl::StatusOr<std::string> MetadataJson(const std::vector<std::string>& words) {
   if (words.size() == 1 && words.front().starts_with("{")) {
     if (!ParseJsonObject(words.front()).ok())
-      return absl::InvalidArgumentError(absl::StrCat("no JSON object: ", words.front()));
+      return absl::InvalidArgumentError(
+          absl::StrCat("the metadata is not a valid JSON object: ", words.front()));
     return absl::StrCat("{\"metadata\":", words.front(), "}");
   }
   std::string out = "{\"metadata\":{";
@@ -34,7 +36,7 @@ absl::StatusOr<std::string> MetadataJson(const std::vector<std::string>& words) 
     const size_t equals = word.find('=');
     if (equals == std::string::npos || equals == 0) {
       return absl::InvalidArgumentError(
-          absl::StrCat("'", word, "' is neither NAME=TEXT nor NAME= (which removes it) nor a JSON object"));
+          absl::StrCat("'", word, "' must be NAME=TEXT, NAME= (to remove the field) or a JSON object"));
     }
     if (out.back() != '{') out.push_back(',');
     AppendJsonString(&out, std::string_view(word).substr(0, equals));
@@ -54,7 +56,7 @@ absl::StatusOr<std::string> MetadataJson(const std::vector<std::string>& words) 
 absl::StatusOr<std::string> AccountChangeJson(const AccountVerb& verb) {
   if (verb.name == "metadata") return MetadataJson(verb.words);
   if (verb.words.size() > (verb.name == "limit" ? 1 : 0))
-    return absl::InvalidArgumentError(absl::StrCat("'", verb.words.back(), "' is one word too many"));
+    return absl::InvalidArgumentError(absl::StrCat("unexpected argument '", verb.words.back(), "'"));
   if (verb.name == "limit") return LimitJson(verb);
   if (verb.name == "unfreeze") return R"({"frozen":"none"})";
   if (verb.name == "close") return R"({"status":"closed"})";
@@ -69,7 +71,7 @@ absl::StatusOr<MoveWord> ParseMove(const std::string& word) {
   const bool whole = parts.size() == 3 && !parts[0].empty() && !parts[1].empty() && !parts[2].empty();
   if (!whole) {
     return absl::InvalidArgumentError(
-        absl::StrCat("'", word, "' is not of the form DEBIT,CREDIT,AMOUNT, as alice,bob,10.50"));
+        absl::StrCat("'", word, "' is not of the form DEBIT,CREDIT,AMOUNT, such as alice,bob,10.50"));
   }
   return MoveWord{parts[0], parts[1], parts[2]};
 }

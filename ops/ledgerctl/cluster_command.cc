@@ -101,6 +101,8 @@ class ClusterSession {
   ExitCode Change(HttpMethod method, std::string target, std::string body);
   ExitCode Finish(const std::string& said);
   void ShowProgress(const ClusterView& view, size_t total);
+  /// Reports a failed `Read`. If this command made a change before it, the report says so.
+  ExitCode ReportUnread(const absl::Status& read) const;
 
   const Arguments& arguments_;
   Client& client_;
@@ -125,9 +127,10 @@ absl::StatusOr<ClusterView> ClusterSession::ReadHolders() {
     const ClusterView::Shard* unheard = view.ok() ? view->FirstUnheard() : nullptr;
     if (unheard == nullptr) return view;
     if (absl::Now() > give_up) {
-      return absl::UnavailableError(absl::StrCat(view->node, " cannot tell which nodes hold shard ",
+      return absl::UnavailableError(absl::StrCat(view->node, " cannot determine which nodes hold shard ",
                                                  unheard->shard,
-                                                 ": most of them must be running; nothing was changed"));
+                                                 ". Nothing was changed. Make sure that a majority of the "
+                                                 "shard's replicas are running, then try again"));
     }
     Rest();
   }
@@ -177,11 +180,11 @@ ExitCode ClusterSession::Add(const std::string& name, const std::string& data_ce
     WriteJson(said);
     return ExitCode::kOk;
   }
-  Say("%s is node %d of the cluster. On its machine, listening for peers at %s:\n"
+  Say("%s was added as node %d. Start it on its machine, listening for peers at %s:\n"
       "  ledgerd run --config FILE     with \"node\": \"%s\", \"data_centre\": \"%s\", the cluster's "
       "genesis.json\n"
       "  and a peer certificate for %s.<cluster id>, signed by the cluster's CA\n"
-      "Then: ledgerctl cluster wait\n",
+      "Then run: ledgerctl cluster wait\n",
       name, number_, arguments_.Get("peer"), name, data_centre, name);
   return ExitCode::kOk;
 }
@@ -193,8 +196,10 @@ ExitCode ClusterSession::Grow() {
   if (!view.ok()) return ReportFailure(kName, view.status());
   for (const ClusterView::Node& node : view->nodes) {
     if (node.data_centre != data_centre || node.name == name) continue;
-    return ReportFailure(kName, absl::FailedPreconditionError(
-                                    absl::StrCat(data_centre, " has nodes already: add-node adds another")));
+    return ReportFailure(kName,
+                         absl::FailedPreconditionError(absl::StrCat(
+                             "data centre ", data_centre,
+                             " already has a node. To add another one, use `ledgerctl cluster add-node`")));
   }
   return Add(name, data_centre);
 }
@@ -219,21 +224,23 @@ ExitCode ClusterSession::Remove() {
   const ClusterView::Node* node = view->FindNode(name);
   if (node == nullptr) {
     Say("%s\n", arguments_.Given("json") ? "{\"removed\":true}"
-                                         : "the cluster has no node of this name, or no longer");
+                                         : absl::StrCat("the cluster has no node named ", name,
+                                                        "; it may already have been removed"));
     return ExitCode::kOk;
   }
   // Those too that it only keeps for the others: it may be the last to have the whole journal.
   if (size_t replicas = view->ReplicasOf(node->number); replicas > 0) {
     return ReportFailure(kName,
-                         absl::FailedPreconditionError(absl::StrCat(name, " still holds data of ", replicas,
-                                                                    " shards: drain it first, and wait")));
+                         absl::FailedPreconditionError(absl::StrCat(
+                             name, " was not removed, because it still holds data of ", replicas,
+                             " shards. Run `ledgerctl cluster drain` for it, and wait until that finishes")));
   }
   std::string body;
   JsonFields(&body).Text("state", "gone");
   ExitCode changed =
       Change(HttpMethod::kPut, absl::StrCat("/v1/cluster/nodes/", UrlEncode(name)), std::move(body));
   if (changed != ExitCode::kOk) return changed;
-  Say("%s\n", arguments_.Given("json") ? "{\"removed\":true}" : name + " is removed from the cluster");
+  Say("%s\n", arguments_.Given("json") ? "{\"removed\":true}" : name + " was removed from the cluster");
   return ExitCode::kOk;
 }
 
@@ -247,11 +254,12 @@ ExitCode ClusterSession::Replace() {
   }
   if (!view.ok()) return ReportFailure(kName, view.status());
   if (node == nullptr)
-    return ReportFailure(kName, absl::NotFoundError("the cluster has no node of this name"));
+    return ReportFailure(kName, absl::NotFoundError("the cluster has no node named " + name));
   if (node->up) {
-    return ReportFailure(
-        kName, absl::FailedPreconditionError(absl::StrCat(
-                   name, " is running: replace is for a lost node; to take this one out, use drain")));
+    return ReportFailure(kName, absl::FailedPreconditionError(
+                                    absl::StrCat(name,
+                                                 " is running, and only a lost node can be replaced. To take "
+                                                 "it out of the cluster, use `ledgerctl cluster drain`")));
   }
   number_ = node->number;
   if (node->replicas == 0 && arguments_.Given("peer") && arguments_.Get("peer") != node->peer_address) {
@@ -276,9 +284,9 @@ ExitCode ClusterSession::Replace() {
     WriteJson(said);
     return ExitCode::kOk;
   }
-  Say("the cluster no longer expects the old data of %s. On the machine that takes its place, with an empty "
+  Say("the cluster no longer expects the old data of %s. Run this on the replacement machine, with an empty "
       "data directory:\n"
-      "  ledgerd rejoin --config FILE\nThen: ledgerctl cluster wait\n",
+      "  ledgerd rejoin --config FILE\nThen run: ledgerctl cluster wait\n",
       name);
   return ExitCode::kOk;
 }
@@ -290,7 +298,7 @@ ExitCode ClusterSession::Pin() {
   ExitCode changed =
       Change(HttpMethod::kPut, absl::StrCat("/v1/cluster/shards/", UrlEncode(shard)), std::move(body));
   if (changed != ExitCode::kOk) return changed;
-  return Finish(absl::StrCat("shard ", shard, " is to be on ", arguments_.Get("to")));
+  return Finish(absl::StrCat("shard ", shard, " is pinned to ", arguments_.Get("to")));
 }
 
 ExitCode ClusterSession::Unpin() {
@@ -300,7 +308,7 @@ ExitCode ClusterSession::Unpin() {
   ExitCode changed =
       Change(HttpMethod::kPut, absl::StrCat("/v1/cluster/shards/", UrlEncode(shard)), std::move(body));
   if (changed != ExitCode::kOk) return changed;
-  return Finish(absl::StrCat("shard ", shard, " is placed by the cluster again"));
+  return Finish(absl::StrCat("shard ", shard, " is unpinned: the cluster chooses its nodes again"));
 }
 
 ExitCode ClusterSession::Finish(const std::string& said) {
@@ -325,12 +333,18 @@ void ClusterSession::ShowProgress(const ClusterView& view, size_t total) {
   if (terminal && done == total) Complain("\n");
 }
 
+ExitCode ClusterSession::ReportUnread(const absl::Status& read) const {
+  return ReportFailure(kName, version_ == 0 ? read : UnreadAfterWrite(read));
+}
+
 ExitCode ClusterSession::Wait() {
   absl::StatusOr<absl::Duration> timeout = arguments_.GetDuration("timeout");
   if (!timeout.ok()) return ReportUsage(kName, timeout.status());
   const absl::Time give_up = absl::Now() + *timeout;
   while (true) {
     absl::StatusOr<ClusterView> view = Read();
+    // Waiting does not fix a 401 or 403.
+    if (absl::IsPermissionDenied(view.status())) return ReportUnread(view.status());
     // A node that has not heard of the change yet does not know what is to move.
     const bool current = view.ok() && view->version >= version_;
     if (!view.ok() && view.status().message() != told_) {
@@ -343,9 +357,8 @@ ExitCode ClusterSession::Wait() {
       return ExitCode::kOk;
     }
     if (absl::Now() > give_up) {
-      if (!view.ok())
-        return ReportFailure(kName, version_ == 0 ? view.status() : UnreadAfterWrite(view.status()));
-      Complain("%s: not everything is in place: %s\n", kName, view->next_step());
+      if (!view.ok()) return ReportUnread(view.status());
+      Complain("%s: timed out before all shards were in place: %s\n", kName, view->next_step());
       return ExitCode::kUnfinished;
     }
     Rest();
@@ -379,9 +392,10 @@ ExitCode ClusterSession::Upgrade() {
     WriteJson(said);
     return ExitCode::kOk;
   }
-  WriteDocument(finishes ? absl::StrCat("The cluster is at level ", view->level,
-                                        ". Older releases no longer start from its data.\n")
-                         : RenderLevels(*view));
+  WriteDocument(finishes
+                    ? absl::StrCat("The cluster is at format level ", view->level,
+                                   ". Releases that do not support this level can no longer open its data.\n")
+                    : RenderLevels(*view));
   return ExitCode::kOk;
 }
 
@@ -390,7 +404,7 @@ ExitCode ClusterSession::CanStop() {
   absl::StatusOr<ClusterView> view = ReadHolders();
   if (!view.ok()) return ReportFailure(kName, view.status());
   if (view->FindNode(name) == nullptr)
-    return ReportFailure(kName, absl::NotFoundError("the cluster has no node of this name"));
+    return ReportFailure(kName, absl::NotFoundError("the cluster has no node named " + name));
   // Who runs and does not vote is as good as stopped.
   std::vector<std::string> in_doubt;
   for (const NodeStatus& node : ReadNodeStatuses(client_, {})) {
@@ -408,11 +422,12 @@ ExitCode ClusterSession::CanStop() {
     JsonFields(&said).Flag("can_stop", stopped == 0).Number("shards_without_majority", stopped);
     WriteJson(said);
   } else if (stopped == 0) {
-    Say("payments go on while %s is stopped\n", name);
+    Say("payments continue while %s is stopped\n", name);
   } else {
-    Say("%d of %d shards confirm no payments while %s is stopped: %s\n", stopped, view->shards.size(), name,
-        missing.empty() ? "too few nodes hold them"
-                        : absl::StrCat(absl::StrJoin(missing, ", "), " must be back first"));
+    Say("%d of %d shards cannot confirm payments while %s is stopped: %s\n", stopped, view->shards.size(),
+        name,
+        missing.empty() ? "they have too few replicas"
+                        : absl::StrCat(absl::StrJoin(missing, ", "), " must be up and voting first"));
   }
   return stopped == 0 ? ExitCode::kOk : ExitCode::kRefused;
 }
@@ -427,14 +442,14 @@ ExitCode ClusterSession::TrustDisk() {
     if (AnswerStatus(answer).ok() && view.ok() && view->node == name) at = i;
   }
   if (!at.has_value()) {
-    return ReportFailure(
-        kName, absl::UnavailableError(absl::StrCat(name, " does not answer at any of the endpoints")));
+    return ReportFailure(kName, absl::UnavailableError(absl::StrCat(
+                                    name, " does not respond at any of the endpoints. Nothing was changed")));
   }
   if (!arguments_.Given("yes")) {
     Complain(
-        "If the disk of %s, or its machine, was ever put back from a copy, payments that were confirmed can "
-        "be lost now.\n"
-        "Type the name of the node to go on: ",
+        "If the disk or the machine of %s was ever restored from a copy, this command can lose confirmed "
+        "payments.\n"
+        "Type the name of the node to continue: ",
         name);
     std::string typed;
     if (!std::getline(std::cin, typed) || typed != name) {
@@ -451,7 +466,7 @@ ExitCode ClusterSession::TrustDisk() {
   if (arguments_.Given("json")) {
     WriteJson(answer.body);
   } else {
-    Say("%s helps to confirm payments again\n", name);
+    Say("%s votes on payments again\n", name);
   }
   return ExitCode::kOk;
 }

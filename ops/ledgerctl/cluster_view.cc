@@ -124,8 +124,9 @@ std::string ClusterView::next_step() const {
   for (const Shard& shard : shards) {
     if (shard.in_place()) continue;
     bool kept = shard.state == "in_place";
-    return absl::StrCat("shard ", shard.shard, ": ",
-                        kept ? "the node it left keeps it until the others have all of it" : shard.step);
+    return absl::StrCat(
+        "shard ", shard.shard, ": ",
+        kept ? "the previous node keeps its replica until the others have the whole journal" : shard.step);
   }
   return "";
 }
@@ -145,7 +146,7 @@ absl::StatusOr<ClusterView> ParseClusterView(std::string_view text) {
   }
   view.trusted_disks = ReadTrustedDisks(*object);
   if (view.nodes.empty() || view.shards.empty()) {
-    return absl::InternalError("the answer does not show a cluster");
+    return absl::InternalError("the response does not list the nodes and shards of a cluster");
   }
   return view;
 }
@@ -153,11 +154,11 @@ absl::StatusOr<ClusterView> ParseClusterView(std::string_view text) {
 std::string RenderLevels(const ClusterView& view) {
   uint64_t newest = view.level;
   for (const ClusterView::Node& node : view.nodes) newest = std::max(newest, node.level_max);
-  Table nodes({"node", "levels that its release knows"});
+  Table nodes({"node", "supported format levels"});
   std::string waits;
   for (const ClusterView::Node& node : view.nodes) {
     const bool heard = node.level_max > 0;
-    nodes.Add({node.name, !heard               ? "? (not heard for a minute)"
+    nodes.Add({node.name, !heard               ? "? (no contact for a minute)"
                           : node.level_max > 1 ? absl::StrCat("1 to ", node.level_max)
                                                : "1"});
     if (node.level_max < newest) absl::StrAppend(&waits, waits.empty() ? "" : ", ", Shown(node.name));
@@ -165,10 +166,11 @@ std::string RenderLevels(const ClusterView& view) {
   std::string next = "Nothing is left to do.";
   if (newest > view.level) {
     next = absl::StrCat(
-        "Next: ", waits.empty() ? "" : absl::StrCat("start the newer release on ", waits, ", then: "),
-        "ledgerctl cluster upgrade finish\nUntil then every node can go back to the release before.");
+        "Next: ", waits.empty() ? "" : absl::StrCat("start the newer release on ", waits, ", then "),
+        "run: ledgerctl cluster upgrade finish\nUntil then, you can roll back any node to the previous "
+        "release.");
   }
-  return absl::StrCat("The cluster is at level ", view.level, ".\n", nodes.Render(), next, "\n");
+  return absl::StrCat("The cluster is at format level ", view.level, ".\n", nodes.Render(), next, "\n");
 }
 
 std::string RenderClusterView(const ClusterView& view) {
@@ -194,12 +196,12 @@ std::string RenderClusterView(const ClusterView& view) {
   }
   std::string trusted;
   for (const audit::TrustedDiskFacts& disk : view.trusted_disks) {
-    absl::StrAppend(&trusted, audit::TimeText(disk.at_us), ": an operator said that the disk of ",
-                    Shown(disk.node), " was the newest there was; nobody could confirm it\n");
+    absl::StrAppend(&trusted, audit::TimeText(disk.at_us), ": an operator declared that the disk of ",
+                    Shown(disk.node), " was the newest copy; no other node could confirm this\n");
   }
   return absl::StrCat(nodes.Render(), "\n", shards.Render(), "\n", trusted, view.in_place(), " of ",
-                      view.shards.size(), " shards are in place; cluster version ", view.version, ", as ",
-                      Shown(view.node), " sees it\n");
+                      view.shards.size(), " shards are in place; cluster version ", view.version,
+                      ", as reported by ", Shown(view.node), "\n");
 }
 
 }  // namespace paxledger

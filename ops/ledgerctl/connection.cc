@@ -37,7 +37,7 @@ absl::StatusOr<std::vector<std::string>> SplitEndpoints(const std::string& text)
       out.push_back(absl::StrCat(out.back().substr(0, out.back().rfind(':') + 1), piece));
     } else {
       return absl::InvalidArgumentError(
-          absl::StrCat("--endpoints begins with a port and names no host: '", text, "'"));
+          absl::StrCat("--endpoints must start with a host, not with a port alone: '", text, "'"));
     }
   }
   return out;
@@ -54,7 +54,8 @@ absl::StatusOr<uint32_t> ShardCountAt(Client& client, const std::string& target)
   if (shards != nullptr && shards->is_int64()) count = shards->get_int64();
   if (shards != nullptr && shards->is_array()) count = static_cast<int64_t>(shards->get_array().size());
   if (count < 1 || count > static_cast<int64_t>(limits::kShardsMax)) {
-    return absl::InternalError(absl::StrCat("GET ", target, " does not tell the number of shards"));
+    return absl::InternalError(
+        absl::StrCat("the response to GET ", target, " has no valid number of shards"));
   }
   return static_cast<uint32_t>(count);
 }
@@ -69,7 +70,7 @@ ExitCode ReportFailure(std::string_view name, const absl::Status& status) {
 }
 
 ExitCode ReportUsage(std::string_view name, const absl::Status& status) {
-  Complain("%s: %s (--help tells more)\n", name, status.message());
+  Complain("%s: %s (see --help)\n", name, status.message());
   return ExitCode::kUsage;
 }
 

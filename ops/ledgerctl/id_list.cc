@@ -33,7 +33,7 @@ absl::StatusOr<std::map<std::string, size_t>> ReadColumn(CsvReader reader, size_
     if (!id.empty()) ids.emplace(id, reader.line());
   }
   if (!reader.status().ok()) return reader.status();
-  if (ids.empty()) return absl::InvalidArgumentError("it names no transaction");
+  if (ids.empty()) return absl::InvalidArgumentError("the file contains no transaction ids");
   return ids;
 }
 
@@ -41,7 +41,7 @@ absl::StatusOr<std::map<std::string, size_t>> ReadColumn(CsvReader reader, size_
 
 absl::StatusOr<std::map<std::string, size_t>> ReadIdList(std::string_view text) {
   if (text.find('\0') != std::string_view::npos)
-    return absl::InvalidArgumentError("it is in UTF-16, or no text: save it as CSV in UTF-8");
+    return absl::InvalidArgumentError("the file is UTF-16 or is not text: save it as CSV in UTF-8");
   const std::string lines = absl::StrReplaceAll(ToAbsl(text), {{"\r\n", "\n"}, {"\r", "\n"}});
   for (char delimiter : {',', ';', '\t', '|'}) {
     CsvReader reader(lines, delimiter);

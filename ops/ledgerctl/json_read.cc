@@ -14,7 +14,8 @@ absl::StatusOr<json::object> ParseJsonObject(std::string_view text) {
   json::error_code error;
   json::value value = json::parse(json::string_view(text.data(), text.size()), error);
   if (error || !value.is_object()) {
-    return absl::InternalError(absl::StrCat("the answer is no JSON object: ", ToAbsl(text.substr(0, 100))));
+    return absl::InternalError(
+        absl::StrCat("the response is not a JSON object: ", ToAbsl(text.substr(0, 100))));
   }
   return std::move(value.get_object());
 }

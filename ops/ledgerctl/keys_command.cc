@@ -88,8 +88,9 @@ absl::StatusOr<std::string> SecretIn(const std::string& path, std::string_view p
   if (secret->size() > checked && secret->starts_with(prefix) &&
       secret->substr(checked) == Checksum(secret->substr(0, checked)))
     return secret;
-  return absl::FailedPreconditionError(absl::StrCat(path, " is there, and holds no key that begins with ",
-                                                    ToAbsl(prefix), ": name another file"));
+  return absl::FailedPreconditionError(
+      absl::StrCat(path, " already exists, but does not contain a valid key that starts with ",
+                   ToAbsl(prefix), ". Pass a different --key-file"));
 }
 
 /// A number of seconds, which may be 0, or a duration.
@@ -157,7 +158,7 @@ void PrintRecord(const boost::json::object& record) {
   }
   WriteTable(table);
   if (!record.contains("proofs")) return;
-  Table proofs({"proof", "kind", "begins", "made at", "ends at", "last used in the hour of"});
+  Table proofs({"credential", "kind", "hint", "created at", "ends at", "last used (hour)"});
   for (const boost::json::object& proof : JsonObjects(record, "proofs")) {
     proofs.Add({absl::StrCat(JsonInteger(proof, "number")), JsonText(proof, "kind"), JsonText(proof, "hint"),
                 JsonText(proof, "made_at"), JsonText(proof, "ends_at"), JsonText(proof, "last_used_hour")});
@@ -228,7 +229,7 @@ ExitCode MakeOrRotate(const Arguments& arguments, Client& client) {
 }
 
 ExitCode List(const Arguments& arguments, Client& client) {
-  Table table({"key", "person", "status", "scopes", "ledgers", "expires at", "last used in the hour of"});
+  Table table({"key", "person", "status", "scopes", "ledgers", "expires at", "last used (hour)"});
   return ShowList(
       kName, arguments, client, {kKeys}, &table, [&](const boost::json::object& key, const auto&) {
         std::string used;

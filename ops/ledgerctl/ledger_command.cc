@@ -105,8 +105,8 @@ absl::StatusOr<boost::json::value> SearchOf(const std::string& text) {
     } else if (search.contains(ToStd(word))) {
       search[ToStd(word)] = true;
     } else {
-      return absl::InvalidArgumentError(
-          absl::StrCat("--search: '", word, "' is none of reference, amount, refused, metadata.NAME"));
+      return absl::InvalidArgumentError(absl::StrCat(
+          "--search: '", word, "' is not an index; use reference, amount, refused or metadata.NAME"));
     }
   }
   search["metadata"] = std::move(names);
@@ -174,7 +174,7 @@ ExitCode Create(const Arguments& arguments, Client& client) {
                .target = "/v1/ledgers",
                .body = WithMetadata(boost::json::serialize(*body), *metadata)},
               [](const boost::json::object& ledger) {
-                Say("ledger %s is there\n", JsonText(ledger, "id"));
+                Say("ledger %s is ready\n", JsonText(ledger, "id"));
                 if (ledger.contains("time_zone")) PrintLedger(ledger);
               });
 }
@@ -201,7 +201,8 @@ ExitCode Empty(const Arguments& arguments, Client& client) {
       ReadObject(client.Call({.target = PathOf(arguments), .timeout = kTimeout}));
   if (!ledger.ok()) return ReportFailure(kName, ledger.status());
   if (!ledger->contains("generation"))
-    return ReportFailure(kName, absl::FailedPreconditionError(absl::StrCat(id, " is no sandbox")));
+    return ReportFailure(kName, absl::FailedPreconditionError(absl::StrCat(
+                                    "ledger ", id, " is not a sandbox, so it cannot be emptied")));
   return Send(arguments, client,
               {.method = HttpMethod::kPost,
                .target = PathOf(arguments) + "/empty",

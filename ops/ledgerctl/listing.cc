@@ -21,7 +21,9 @@ absl::StatusOr<uint64_t> ListedMax(const Arguments& arguments) {
   return max;
 }
 
-void SayThereIsMore(std::string_view command) { Complain("%s: there is more: --all lists it\n", command); }
+void SayThereIsMore(std::string_view command) {
+  Complain("%s: there are more results: use --all to list them\n", command);
+}
 
 absl::StatusOr<bool> WalkList(Client& client, const ListAddress& list, uint64_t max, EachListed each) {
   const bool all = max == UINT64_MAX;

@@ -86,7 +86,7 @@ ExitCode Close(const Arguments& arguments, Client& client) {
   JsonFields(&request.body).Text("through", arguments.positional()[1]);
   const ClientAnswer answer = client.Call(std::move(request));
   if (absl::IsDeadlineExceeded(answer.failure)) {
-    Complain("%s: it is not known to be closed yet (%s): run the same command again\n", kName,
+    Complain("%s: it is not known yet whether the period is closed (%s): run the same command again\n", kName,
              answer.failure.message());
     return ExitCode::kUnfinished;
   }
@@ -111,7 +111,7 @@ ExitCode PrintReport(const Arguments& arguments, Client& client) {
   if (!bytes.ok()) return ReportFailure(kName, bytes.status());
   if (arguments.Given("json")) {
     if (WriteDocument(*bytes) && FlushOutput()) return ExitCode::kOk;
-    return ReportFailure(kName, absl::FailedPreconditionError("standard output cannot be written"));
+    return ReportFailure(kName, absl::FailedPreconditionError("cannot write to standard output"));
   }
   const absl::StatusOr<boost::json::object> report = ParseJsonObject(*bytes);
   if (!report.ok()) return ReportFailure(kName, report.status());
@@ -134,7 +134,8 @@ absl::StatusOr<boost::json::object> FindPeriod(const Arguments& arguments, Clien
   const absl::StatusOr<std::string> text = ReadFile(arguments.Get("period"));
   if (!text.ok()) return text.status();
   absl::StatusOr<boost::json::object> period = ParseJsonObject(*text);
-  if (!period.ok()) return absl::InvalidArgumentError(arguments.Get("period") + " holds no JSON object");
+  if (!period.ok())
+    return absl::InvalidArgumentError(arguments.Get("period") + " does not contain a JSON object");
   return period;
 }
 
@@ -151,10 +152,11 @@ ExitCode PrintVerdict(const Arguments& arguments, const boost::json::object& per
   } else if (!checked.ok()) {
     Say("NOT proven: %s\n", checked.message());
   } else {
-    Say("%s vouches for the report %s of %s through %s\nproven%s\n", signer,
+    Say("%s signed the report %s of ledger %s through %s\nproven%s\n", signer,
         JsonText(period, "report_sha256"), JsonText(period, "ledger"), JsonText(period, "through"),
         arguments.Given("key") ? ""
-                               : ", if the key is really that of the data centre: compare it, or give --key");
+                               : ", but only if the signing key belongs to that data centre: compare it with "
+                                 "the data centre's public key, or pass --key");
   }
   return checked.ok() ? ExitCode::kOk : ExitCode::kDifference;
 }
@@ -170,7 +172,7 @@ ExitCode Verify(const Arguments& arguments, Client* client) {
   const absl::StatusOr<boost::json::object> period = FindPeriod(arguments, client);
   if (!period.ok()) return ReportFailure(kName, period.status());
   if (JsonText(*period, "status") == "closing") {
-    Complain("%s: it is still closing, and has no report yet\n", kName);
+    Complain("%s: the period is still closing, and has no report yet\n", kName);
     return ExitCode::kUnfinished;
   }
   const absl::StatusOr<std::string> report =
@@ -179,9 +181,10 @@ ExitCode Verify(const Arguments& arguments, Client* client) {
   const std::string ledger = JsonText(*period, "ledger");
   const std::string through = JsonText(*period, "through");
   if (ledger != arguments.Get("ledger") || through != arguments.positional()[1])
-    return PrintVerdict(arguments, *period,
-                        absl::InvalidArgumentError(
-                            absl::StrCat("this is the period of ledger ", ledger, " through ", through)));
+    return PrintVerdict(
+        arguments, *period,
+        absl::InvalidArgumentError(absl::StrCat("this is the period of ledger ", ledger, " through ", through,
+                                                ", not the period that you named")));
   return PrintVerdict(arguments, *period, CheckPeriod(*period, *report, *std::move(keys)));
 }
 

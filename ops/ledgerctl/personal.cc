@@ -60,9 +60,10 @@ ExitCode Run(const Arguments& arguments, Client& client) {
 absl::Status CheckPersonal(const Arguments& arguments) {
   if (!arguments.Given("personal")) return absl::OkStatus();
   if (arguments.Get("subject").empty())
-    return absl::InvalidArgumentError("--personal needs --subject: whose it is");
+    return absl::InvalidArgumentError(
+        "--personal needs --subject, the id of the person whom the data is about");
   if (ParseJsonObject(arguments.Get("personal")).ok()) return absl::OkStatus();
-  return absl::InvalidArgumentError(R"(--personal is a JSON object, as '{"name":"Ada"}')");
+  return absl::InvalidArgumentError(R"(--personal must be a JSON object, such as '{"name":"Ada"}')");
 }
 
 ExitCode PrintPersonal(std::string_view command, const Arguments& arguments, Client& client,
@@ -78,7 +79,7 @@ ExitCode PrintPersonal(std::string_view command, const Arguments& arguments, Cli
   } else if (subject.empty()) {
     Say("%s has no subject\n", id);
   } else if (JsonTrue(*opened, "forgotten")) {
-    Say("subject %s was forgotten: nobody can read the text any more\n", subject);
+    Say("the personal data of subject %s was erased and can no longer be read\n", subject);
   } else {
     Table table({"subject", subject});
     for (const auto& [name, value] : JsonObject(*opened, "personal"))

@@ -54,16 +54,16 @@ std::string Describe(const Json& change) {
                    ValueOf(change, "value"), " (", PlaceOf(change), ") ");
   const std::string verdict = JsonText(change, "verdict");
   if (JsonText(change, "state") == "taken_back")
-    return absl::StrCat(head, "was taken back at ", after(0), ": ", verdict);
-  if (IsOver(change)) return absl::StrCat(head, "holds since ", after(0));
-  if (!verdict.empty()) return absl::StrCat(head, "waits: ", verdict);
+    return absl::StrCat(head, "was rolled back at ", after(0), ": ", verdict);
+  if (IsOver(change)) return absl::StrCat(head, "has been in effect since ", after(0));
+  if (!verdict.empty()) return absl::StrCat(head, "is waiting: ", verdict);
   const boost::json::array& steps = JsonArray(change, "steps");
   const auto step = static_cast<size_t>(JsonInteger(change, "step"));
   const boost::json::value* named = steps.if_contains(step == 0 ? 0 : step - 1);
   const std::string group = named != nullptr && named->is_string() ? std::string(named->get_string()) : "?";
-  return absl::StrCat(head, step == 0 ? absl::StrCat("begins at ", after(1), " with ") : "is watched in ",
-                      group, "; done at ", after(steps.size() + 1 - step),
-                      " at the earliest, if nothing gets worse");
+  return absl::StrCat(
+      head, step == 0 ? absl::StrCat("starts at ", after(1), " with ") : "is being monitored in ", group,
+      "; the rollout ends at ", after(steps.size() + 1 - step), " at the earliest, if nothing gets worse");
 }
 
 class SettingsCommand {
@@ -113,7 +113,7 @@ absl::StatusOr<Json> SettingsCommand::Find(Test wanted) {
   for (const Json& change : JsonObjects(*changes, "data")) {
     if (wanted(change)) return change;
   }
-  return absl::NotFoundError("there is no such change among the last 100");
+  return absl::NotFoundError("no matching change was found among the last 100 changes");
 }
 
 absl::StatusOr<int64_t> SettingsCommand::Change(HttpMethod method, std::string target, Json body) {
@@ -155,7 +155,8 @@ ExitCode SettingsCommand::Show(const absl::StatusOr<Json>& change) {
   if (arguments_.Given("json")) {
     WriteJson(boost::json::serialize(*change));
   } else {
-    Say("%s\n", change->empty() ? "it is so already" : Describe(*change));
+    Say("%s\n",
+        change->empty() ? "nothing was changed: the setting is already as requested" : Describe(*change));
   }
   return ExitCode::kOk;
 }
@@ -169,7 +170,7 @@ ExitCode SettingsCommand::ShowEnd(const absl::StatusOr<Json>& change) {
 ExitCode SettingsCommand::List() {
   const absl::StatusOr<Json> settings = Read("/v1/cluster/settings");
   if (!settings.ok() || arguments_.Given("json")) return Show(settings);
-  Table table({"setting", "value", "default", "from", "to", "unit", "what it does"});
+  Table table({"setting", "value", "default", "min", "max", "unit", "description"});
   for (const Json& spec : JsonObjects(*settings, "data")) {
     std::string values;
     for (const Json& value : JsonObjects(*settings, "values")) {
@@ -186,7 +187,7 @@ ExitCode SettingsCommand::List() {
     const absl::StatusOr<Json> there =
         ReadObject(client_.Call({.target = "/v1/cluster/settings", .timeout = absl::Seconds(2), .only = i}));
     if (there.ok() && !JsonArray(*there, "ignored").empty())
-      Say("%s ignores %s: its release does not know them, or has other bounds\n", JsonText(*there, "node"),
+      Say("%s ignores %s: its release does not support these settings or values\n", JsonText(*there, "node"),
           boost::json::serialize(JsonArray(*there, "ignored")));
   }
   const absl::StatusOr<Json> release = Find(IsRelease);
@@ -196,7 +197,7 @@ ExitCode SettingsCommand::List() {
 ExitCode SettingsCommand::History() {
   const absl::StatusOr<Json> changes = Read("/v1/cluster/changes");
   if (!changes.ok() || arguments_.Given("json")) return Show(changes);
-  Table table({"version", "at (UTC)", "by", "setting", "for", "from", "to", "state", "why", "verdict"});
+  Table table({"version", "at (UTC)", "by", "setting", "scope", "from", "to", "state", "reason", "result"});
   for (const Json& change : JsonObjects(*changes, "data")) {
     table.Add({absl::StrCat(JsonInteger(change, "version")), JsonText(change, "at").substr(0, 19),
                JsonText(change, "by"), JsonText(change, "name"), PlaceOf(change),
@@ -209,9 +210,11 @@ ExitCode SettingsCommand::History() {
 
 ExitCode SettingsCommand::Set() {
   const size_t equals = word(1).find('=');
-  if (equals == std::string::npos || equals == 0) return Usage("it is `set NAME=VALUE`");
+  if (equals == std::string::npos || equals == 0)
+    return Usage("the argument of `set` must have the form NAME=VALUE");
   const std::string name = word(1).substr(0, equals);
-  if (name == kProgramOfNode) return Usage("node.program is no setting: `upgrade next` notes it");
+  if (name == kProgramOfNode)
+    return Usage("node.program cannot be set directly: `ledgerctl cluster upgrade next` records it");
   Json body{{"value", word(1).substr(equals + 1)},
             {"data_centre", arguments_.Get("dc")},
             {"node", arguments_.Get("node")}};
@@ -220,7 +223,8 @@ ExitCode SettingsCommand::Set() {
     boost::json::array& shares = body["shares"].emplace_array();
     for (const absl::string_view text : absl::StrSplit(arguments_.Get("shares"), ',')) {
       uint32_t share = 0;
-      if (!absl::SimpleAtoi(text, &share)) return Usage("--shares is a list such as 1,10,50");
+      if (!absl::SimpleAtoi(text, &share))
+        return Usage("--shares must be a list of percentages, such as 1,10,50");
       shares.emplace_back(share);
     }
   }
@@ -257,7 +261,7 @@ ExitCode SettingsCommand::TakeBack(Test wanted) {
 ExitCode SettingsCommand::Release() {
   const absl::StatusOr<Json> release = Find(IsRelease);
   if (absl::IsNotFound(release.status()) && !arguments_.Given("json")) {
-    Say("no release is under way, or among the last 100 changes\n");
+    Say("no rollout is in progress, and there is none among the last 100 changes\n");
     return ExitCode::kOk;
   }
   if (word(1) == "wait") return ShowEnd(Await(IsRelease, IsOver));
@@ -281,7 +285,7 @@ ExitCode SettingsCommand::UpgradeNext() {
   const absl::StatusOr<bool> done = AllHave(arguments_.Get("program"));
   if (!done.ok()) return ReportFailure(kName, done.status());
   if (*done) {
-    Complain("all nodes were watched with %s\n", arguments_.Get("program"));
+    Complain("no node is left to upgrade to %s\n", arguments_.Get("program"));
     if (arguments_.Given("json")) WriteJson("{}");
     return ExitCode::kOk;
   }
@@ -304,7 +308,8 @@ ExitCode SettingsCommand::UpgradeWatch() {
   };
   const ExitCode end = ShowEnd(Await(its, IsOver));
   if (end == ExitCode::kDifference)
-    Complain("Put the old program back, then: ledgerctl cluster set node.rest=0 --node %s\n", word(2));
+    Complain("Reinstall the previous release, then run: ledgerctl cluster set node.cordon=0 --node %s\n",
+             word(2));
   return end;
 }
 

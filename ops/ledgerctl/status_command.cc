@@ -67,8 +67,8 @@ uint64_t Lag(const NodeStatus& node, const std::vector<NodeStatus>& all) {
 std::string YesNo(const bool yes) { return yes ? "yes" : "NO"; }
 
 void PrintTable(const std::vector<NodeStatus>& nodes, const std::vector<bool>& ready) {
-  Table table({"data centre", "endpoint", "ready", "enough nodes", "nodes reached", "applied", "lag",
-               "in doubt", "disk MiB", "clock offset", "disk"});
+  Table table({"data centre", "endpoint", "ready", "quorum", "peers reached", "applied", "lag", "in doubt",
+               "disk MiB", "clock offset", "disk"});
   for (size_t i = 0; i < nodes.size(); ++i) {
     const NodeStatus& node = nodes[i];
     if (!node.failure.ok()) {
@@ -87,12 +87,14 @@ void PrintTable(const std::vector<NodeStatus>& nodes, const std::vector<bool>& r
     if (node.disk_waits_for.empty()) continue;
     const std::string others = absl::StrJoin(node.disk_waits_for, ", ");
     // One that is ready was answered; then a node was lost before all that was open could be decided.
-    Say("%s: its disk %s; %s until %s has answered.%s\n", node.data_centre,
+    Say("%s: its disk %s; %s until it gets a response from %s.%s\n", node.data_centre,
         node.disk_standing == "set_back" ? "is an older copy" : "may be an older copy",
-        ready[i] ? "some payments cannot be confirmed" : "it helps to confirm no payments", others,
+        ready[i] ? "some payments cannot be confirmed" : "it does not vote on payments", others,
         node.disk_standing == "set_back"
             ? ""
-            : absl::StrCat(" If ", others, " is lost for good: ledgerctl cluster trust-disk ",
+            : absl::StrCat(" If ", others,
+                           " is permanently lost, read docs/operating/failures.md, then run: ledgerctl "
+                           "cluster trust-disk ",
                            node.data_centre));
   }
   for (const NodeStatus& node : nodes) {

@@ -119,7 +119,7 @@ void PrintTransfer(const boost::json::object& transfer) {
   if (const boost::json::object& figures = JsonObject(transfer, "refusal_figures"); !figures.empty()) {
     table.Add({"refused_at", JsonText(figures, "refused_at")});
     const std::string words = FiguresInWords(figures, JsonText(transfer, "asset"));
-    if (!words.empty()) table.Add({"why", words});
+    if (!words.empty()) table.Add({"reason", words});
   }
   WriteTable(table);
 }
@@ -229,7 +229,7 @@ absl::StatusOr<std::string> FiltersOf(const Arguments& arguments, Client& client
   if (QueryOf(arguments, {"amount", "amount-min", "amount-max"}).empty()) return filters;
   if (!arguments.Given("account") && !arguments.Given("asset"))
     return absl::InvalidArgumentError(
-        "an amount needs --account or --asset, which says how many decimals it has");
+        "a filter on the amount needs --account or --asset, to determine the number of decimals");
   const absl::StatusOr<std::string> asset = FindAsset(arguments, client, arguments.Get("account"));
   if (!asset.ok()) return asset.status();
   for (const auto& [flag, parameter] : {std::pair("amount", "amount"), std::pair("amount-min", "amount_min"),
@@ -269,8 +269,8 @@ ExitCode PrintList(const Arguments& arguments, Client& client) {
   std::vector<std::string> header(
       {"committed at", "transfer", "debit", "credit", "amount", "asset", "status", "reference", "kind"});
   if (arguments.Get("status") == "refused") {
-    header.front() = "refused at";
-    header.emplace_back("why");
+    header.front() = "declined at";
+    header.emplace_back("reason");
   }
   Table table(std::move(header));
   // With --json each line is a transfer, so the last one says whether there is more.

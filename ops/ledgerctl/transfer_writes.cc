@@ -73,7 +73,8 @@ absl::Status AddExpiry(const Arguments& arguments, TransferFields* hold) {
 /// Why an asset could not be read; to a key that may write and not read, also what to do.
 absl::Status WithoutAsset(const absl::Status& unread) {
   if (!absl::IsPermissionDenied(unread)) return unread;
-  return absl::PermissionDeniedError(absl::StrCat(unread.message(), "; or name the asset, as --asset USD/2"));
+  return absl::PermissionDeniedError(
+      absl::StrCat(unread.message(), "; alternatively, pass the asset yourself, such as --asset USD/2"));
 }
 
 }  // namespace
@@ -112,7 +113,7 @@ absl::StatusOr<TransferWrite> WritePayment(const Arguments& arguments, Client& c
   for (const char* needed : {"debit", "credit", "amount"}) {
     if (arguments.Get(needed).empty()) {
       return absl::InvalidArgumentError(
-          absl::StrCat("--", needed, " is needed", verb == "post" ? ", or the ID of a hold to post" : ""));
+          absl::StrCat("--", needed, " is needed", verb == "post" ? ", or the ID of a hold to capture" : ""));
     }
   }
   const absl::StatusOr<std::string> metadata = MetadataToWrite(arguments);
@@ -202,7 +203,7 @@ absl::StatusOr<TransferWrite> WriteFollowUp(const Arguments& arguments, Client& 
       const absl::StatusOr<Amount> amount = InMinorUnits(arguments.Get("amount"), write.asset);
       if (!amount.ok()) return amount.status();
       // Left out, it would mean all.
-      if (*amount == 0) return absl::InvalidArgumentError("--amount must be more than nothing");
+      if (*amount == 0) return absl::InvalidArgumentError("--amount must be greater than 0");
       follow_up.amount = *amount;
     }
     // Without an id the same again would be another part.
@@ -239,7 +240,8 @@ absl::StatusOr<TransferWrite> WriteTransactionRefund(const Arguments& arguments,
     if (!assets.contains(transfer)) transfer = absl::StrCat(of, "~", transfer);
     if (equals == std::string::npos || !assets.contains(transfer) || amounts.contains(transfer))
       return absl::InvalidArgumentError(
-          absl::StrCat("'", part, "' is not TRANSFER=AMOUNT for one more transfer of ", of, ", as 0=10.50"));
+          absl::StrCat("'", part, "' must be TRANSFER=AMOUNT, such as 0=10.50, for a transfer of ", of,
+                       " that you have not already named"));
     const absl::StatusOr<Amount> amount = InMinorUnits(part.substr(equals + 1), assets[transfer]);
     if (!amount.ok()) return amount.status();
     amounts[transfer] = FormatDecimal(*amount, 0);

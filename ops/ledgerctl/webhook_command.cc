@@ -132,7 +132,7 @@ ExitCode Print(const Arguments& arguments, const ClientAnswer& answer) {
 }
 
 ExitCode List(const Arguments& arguments, Client& client) {
-  Table table({"webhook", "status", "sender", "delivered until", "dead letters", "trouble", "url"});
+  Table table({"webhook", "status", "sender", "delivered until", "dead letters", "last error", "url"});
   return ShowList(kName, arguments, client, {LedgerPath(arguments) + "/webhooks", "", "", 100}, &table,
                   [&](const boost::json::object& webhook, const auto&) {
                     const boost::json::object& delivery = JsonObject(webhook, "delivery");
@@ -144,7 +144,7 @@ ExitCode List(const Arguments& arguments, Client& client) {
 }
 
 ExitCode ListDeadLetters(const Arguments& arguments, Client& client) {
-  Table table({"at", "event", "type", "transaction", "status", "trouble"});
+  Table table({"at", "event", "type", "transaction", "status", "last error"});
   return ShowList(kName, arguments, client, {PathOf(arguments) + "/dead-letters"}, &table,
                   [&](const boost::json::object& letter, const auto&) {
                     table.Add({JsonText(letter, "at"), JsonText(letter, "event_id"), JsonText(letter, "type"),
@@ -171,7 +171,7 @@ ExitCode ReplayDeadLetters(const Arguments& arguments, Client& client) {
     JsonFields(&body).TextList("dead_letters", some);
     const absl::Status replayed = PostRecord(client, PathOf(arguments) + "/replay", std::move(body));
     if (!replayed.ok() && ids.size() + some.size() < all) {
-      Complain("%s: only %d of %d dead letters are known to be sent again: %s\n", kName,
+      Complain("%s: only %d of %d dead letters are known to be queued for redelivery: %s\n", kName,
                all - ids.size() - some.size(), all, replayed.message());
       return ExitCode::kUnfinished;
     }
@@ -180,7 +180,7 @@ ExitCode ReplayDeadLetters(const Arguments& arguments, Client& client) {
   if (arguments.Given("json")) {
     WriteJson(absl::StrCat(R"({"replayed":)", all, "}"));
   } else {
-    Say("dead letters that are sent once more: %d\n", all);
+    Say("dead letters queued for redelivery: %d\n", all);
   }
   return ExitCode::kOk;
 }
