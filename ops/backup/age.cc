@@ -204,26 +204,27 @@ std::optional<absl::string_view> TakeLine(absl::string_view* rest) {
 absl::StatusOr<std::string> OpenHead(absl::string_view* rest, std::span<const Identity> identities) {
   const absl::string_view all = *rest;
   if (!absl::ConsumePrefix(rest, ToAbsl(kVersionLine)))
-    return Damaged("it does not begin as a file of age version 1 does");
+    return Damaged("the encrypted data is not in age version 1 format");
   std::optional<std::string> file_key;
   for (;;) {
     const std::optional<absl::string_view> line = TakeLine(rest);
-    if (!line.has_value()) return Damaged("it ends within its head");
+    if (!line.has_value()) return Damaged("the encryption header is truncated");
     if (absl::StartsWith(*line, "--- ")) {
-      if (!file_key.has_value()) return absl::PermissionDeniedError("it was written for another key");
+      if (!file_key.has_value())
+        return absl::PermissionDeniedError("the data was encrypted for a different key");
       const size_t signed_bytes = static_cast<size_t>(line->data() - all.data()) + 3;
       const std::string mac = Hmac(DerivedKey(*file_key, "", "header"), ToStd(all.substr(0, signed_bytes)));
       const std::optional<std::string> given = ReadBase64(line->substr(4), mac.size());
       if (!given.has_value() || CRYPTO_memcmp(given->data(), mac.data(), mac.size()) != 0)
-        return Damaged("its head was changed");
+        return Damaged("the encryption header was modified");
       return *std::move(file_key);
     }
-    if (!absl::StartsWith(*line, "-> ")) return Damaged("its head is damaged");
+    if (!absl::StartsWith(*line, "-> ")) return Damaged("the encryption header is damaged");
     // The body ends with the first line of fewer than 64 characters.
     std::string body;
     for (std::optional<absl::string_view> part;;) {
       part = TakeLine(rest);
-      if (!part.has_value()) return Damaged("it ends within its head");
+      if (!part.has_value()) return Damaged("the encryption header is truncated");
       absl::StrAppend(&body, *part);
       if (part->size() < 64) break;
     }
@@ -239,14 +240,15 @@ absl::StatusOr<Recipient> Recipient::FromText(std::string_view text) {
   const absl::string_view trimmed = absl::StripAsciiWhitespace(ToAbsl(text));
   if (absl::StartsWithIgnoreCase(trimmed, ToAbsl(kIdentityPrefix)))
     return absl::InvalidArgumentError(
-        "this is the private key, which only a restore needs: give the public one, which begins with age1");
+        "this is the private key, which is needed only to read the backup: give the public key, which begins "
+        "with age1");
   if (absl::StartsWith(trimmed, "ssh-"))
-    return absl::InvalidArgumentError("keys of SSH are not taken: make one with `ledgerctl backup key`");
+    return absl::InvalidArgumentError("SSH keys are not supported: create a key with `ledgerctl backup key`");
   absl::StatusOr<std::string> key = ReadBech32(kRecipientPrefix, ToStd(trimmed));
   if (!key.ok()) return key.status();
-  if (key->size() != kKeyBytes) return absl::InvalidArgumentError("it is too short or too long for a key");
+  if (key->size() != kKeyBytes) return absl::InvalidArgumentError("the key has the wrong length");
   if (!SharedSecret(RandomBytes(kKeyBytes), *key).has_value())
-    return absl::InvalidArgumentError("nobody can have a private key for it");
+    return absl::InvalidArgumentError("the key is invalid: no private key can match it");
   return Recipient{*std::move(key)};
 }
 
@@ -260,7 +262,8 @@ absl::StatusOr<std::vector<Identity>> ReadIdentities(std::string_view text) {
   if (absl::StartsWith(ToAbsl(text), ToAbsl(kVersionLine)) ||
       absl::StartsWith(ToAbsl(text), "-----BEGIN AGE"))
     return absl::InvalidArgumentError(
-        "the file is encrypted itself, with a passphrase: write what `age --decrypt` gives to a file first");
+        "the key file is encrypted with a passphrase: decrypt it with `age --decrypt`, and use the resulting "
+        "file");
   std::vector<Identity> identities;
   size_t number = 0;
   for (absl::string_view line : absl::StrSplit(ToAbsl(text), '\n')) {
@@ -274,13 +277,13 @@ absl::StatusOr<std::vector<Identity>> ReadIdentities(std::string_view text) {
     if (!key.ok() || key->size() != kKeyBytes) {
       return absl::InvalidArgumentError(absl::StrCat(
           "line ", number,
-          " is no private key: ", key.ok() ? "it is too short or too long" : key.status().message()));
+          " is not a private key: ", key.ok() ? "the key has the wrong length" : key.status().message()));
     }
     identities.push_back({*std::move(key)});
   }
   if (identities.empty())
     return absl::InvalidArgumentError(
-        "there is no private key in it: a line that begins with AGE-SECRET-KEY-1");
+        "the file contains no private key: expected a line that begins with AGE-SECRET-KEY-1");
   return identities;
 }
 
@@ -307,7 +310,7 @@ absl::StatusOr<std::string> Decrypt(std::string_view sealed, std::span<const Ide
   absl::string_view rest = ToAbsl(sealed);
   const absl::StatusOr<std::string> file_key = OpenHead(&rest, identities);
   if (!file_key.ok()) return file_key.status();
-  if (rest.size() < kNonceBytes) return Damaged("it is cut off behind its head");
+  if (rest.size() < kNonceBytes) return Damaged("the encrypted data is truncated after its header");
   const std::string key = DerivedKey(*file_key, ToStd(rest.substr(0, kNonceBytes)), "payload");
   rest.remove_prefix(kNonceBytes);
   std::string plain;
@@ -319,7 +322,8 @@ absl::StatusOr<std::string> Decrypt(std::string_view sealed, std::span<const Ide
     // Only a file that holds nothing has a chunk that does.
     const bool needless = number > 0 && chunk.size() <= kTagBytes;
     if (needless || !Open(key, ChunkNonce(number, last), ToStd(chunk), &plain))
-      return Damaged(last ? "it is cut off, or its end was changed" : "it was changed");
+      return Damaged(last ? "the encrypted data is truncated, or its end was modified"
+                          : "the encrypted data was modified");
     if (last) return plain;
   }
 }

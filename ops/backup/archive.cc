@@ -58,9 +58,9 @@ absl::Status Extend(const ArchiveView& archive, size_t shard, Mark* whole) {
       const bool differs = (from.index == whole->index && from.chain != whole->chain) ||
                            (to.index == whole->index && to.chain != whole->chain);
       if (differs) {
-        return absl::DataLossError(absl::StrCat("writer ", writer.writer, " saw another journal of shard ",
-                                                shard, " at index ", whole->index.value,
-                                                " than the one before it"));
+        return absl::DataLossError(absl::StrCat("writer ", writer.writer, " copied a journal of shard ",
+                                                shard, " that differs at index ", whole->index.value,
+                                                " from the previous writer's copy"));
       }
       again = again || to.index > whole->index;
       if (to.index > whole->index || to.clock_us > whole->clock_us) *whole = to;
@@ -129,8 +129,8 @@ absl::StatusOr<ArchiveView> ReadArchive(Store& store, const std::string& cluster
     const bool fits = read.ok() && start->shards.size() == shards && newest->shards.size() == shards &&
                       (newest->checked.empty() || newest->checked.size() == shards);
     if (!fits) {
-      archive.damaged.push_back(
-          absl::StrCat(name, ": ", read.ok() ? "its documents do not belong together" : read.message()));
+      archive.damaged.push_back(absl::StrCat(
+          name, ": ", read.ok() ? "the writer's metadata files do not match each other" : read.message()));
       continue;
     }
     archive.newest.resize(shards);
@@ -183,7 +183,8 @@ absl::StatusOr<std::string> ChooseArchive(Store& store, const std::string& wante
     if (cluster == wanted) return cluster;
   }
   return absl::InvalidArgumentError(
-      absl::StrCat("--cluster must be one of those whose books are there: ", absl::StrJoin(*clusters, ", ")));
+      absl::StrCat("--cluster must be one of the clusters that have a backup in this store: ",
+                   absl::StrJoin(*clusters, ", ")));
 }
 
 }  // namespace paxledger::backup

@@ -77,7 +77,8 @@ absl::StatusOr<bool> ArchiveWriter::CheckStored() {
   // The newest document and slices were written again since.
   const bool none_left = stored_.empty() || stored_.front().first > standing_.checked_number;
   if (standing_.checked_number > 0 && none_left)
-    return absl::UnavailableError("all that was stored is gone: is this the right disk, and is it mounted?");
+    return absl::UnavailableError(
+        "everything that this writer stored is missing: check that the right disk is mounted");
   if (!bytes.contains(StartName(cluster_id_, writer_))) return false;
   for (const Stored& slice : unchecked_) {
     if (Bug("backup.loss_unseen")) break;

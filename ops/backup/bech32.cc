@@ -73,25 +73,26 @@ std::string Bech32(std::string_view prefix, std::string_view bytes) {
 absl::StatusOr<std::string> ReadBech32(std::string_view prefix, std::string_view text) {
   const std::string small = absl::AsciiStrToLower(ToAbsl(text));
   if (small != text && absl::AsciiStrToUpper(ToAbsl(text)) != text)
-    return absl::InvalidArgumentError("it has both small and capital letters: it was not copied as it was");
+    return absl::InvalidArgumentError(
+        "the key mixes lower-case and upper-case letters: copy it again exactly");
   if (small.size() < prefix.size() + 1 + kChecksumLetters || small.compare(0, prefix.size(), prefix) != 0 ||
       small[prefix.size()] != '1')
-    return absl::InvalidArgumentError(absl::StrCat("it does not begin with ", ToAbsl(prefix), "1"));
+    return absl::InvalidArgumentError(absl::StrCat("the key does not begin with ", ToAbsl(prefix), "1"));
   std::vector<uint8_t> values;
   for (char c : small.substr(prefix.size() + 1)) {
     const size_t value = kLetters.find(c);
     if (value == std::string_view::npos)
-      return absl::InvalidArgumentError(absl::StrCat("it has a character that cannot be in it, at place ",
-                                                     prefix.size() + 2 + values.size()));
+      return absl::InvalidArgumentError(
+          absl::StrCat("the key has an invalid character at position ", prefix.size() + 2 + values.size()));
     values.push_back(static_cast<uint8_t>(value));
   }
   if (Remainder(prefix, values) != 1)
-    return absl::InvalidArgumentError("a character is wrong or missing: its checksum does not fit");
+    return absl::InvalidArgumentError("a character is wrong or missing: the key's checksum does not match");
   values.resize(values.size() - kChecksumLetters);
   uint8_t rest = 0;
   unsigned rest_bits = 0;
   const std::vector<uint8_t> bytes = Regroup(values, 5, 8, &rest, &rest_bits);
-  if (rest != 0 || rest_bits >= 5) return absl::InvalidArgumentError("it has too many characters");
+  if (rest != 0 || rest_bits >= 5) return absl::InvalidArgumentError("the key has too many characters");
   return std::string(bytes.begin(), bytes.end());
 }
 

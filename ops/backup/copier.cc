@@ -67,14 +67,16 @@ absl::StatusOr<int64_t> Copier::Begin() {
   const absl::StatusOr<audit::JournalPage> page = audit::ReadJournalPage(*bytes);
   if (!page.ok()) return page.status();
   if (!cluster_id_.empty() && cluster_id_ != page->head.cluster_id)
-    return absl::AbortedError(absl::StrCat("another cluster answers now: ", page->head.cluster_id));
+    return absl::AbortedError(
+        absl::StrCat("the endpoints now belong to a different cluster: ", page->head.cluster_id));
   if (page->head.shards == 0 || page->head.shards > limits::kShardsMax)
-    return absl::DataLossError(absl::StrCat("no cluster has ", page->head.shards, " shards"));
+    return absl::DataLossError(absl::StrCat("the node reported an invalid shard count: ", page->head.shards));
   const absl::StatusOr<BooksId> books = door_.ReadBooks();
   if (!books.ok()) return WaitForDoor(books.status());
   if (books->drill)
     return absl::FailedPreconditionError(
-        "this cluster was restored as a drill, and is not backed up: name the doors of the real one");
+        "this cluster was restored as a drill, and cannot be backed up: give the endpoints of the production "
+        "cluster");
   cluster_id_ = page->head.cluster_id;
   absl::StatusOr<ArchiveView> archive = ReadArchive(store_, cluster_id_);
   if (!archive.ok()) return WaitForStore(archive.status());
@@ -131,12 +133,13 @@ absl::StatusOr<int64_t> Copier::Doubt(ShardId shard, JournalCopy::Taken why) {
   } else if (since_us == 0) {
     since_us = now_us;
   } else if (now_us - since_us >= kDoubtUs) {
-    return absl::AbortedError(absl::StrCat(
-        "the history was changed: the backup has ", last.index.value, " entries of shard ", shard.value,
-        other ? ", and the cluster others in their place" : ", of which the cluster does not know the last"));
+    return absl::AbortedError(absl::StrCat("the cluster's history has changed: the backup has ",
+                                           last.index.value, " entries of shard ", shard.value,
+                                           other ? ", but the cluster has different entries in their place"
+                                                 : ", but the cluster does not have the last of them"));
   }
-  trouble_ = absl::StrCat("shard ", shard.value, ": the replica that answers ",
-                          other ? "has other entries than" : "is behind", " the backup");
+  trouble_ = absl::StrCat("shard ", shard.value, ": the replica that responded ",
+                          other ? "has entries that differ from" : "is behind", " the backup");
   copy_->Pause();
   door_.TakeAnother();
   round_whole_ = false;

@@ -80,7 +80,8 @@ class TailReader {
           bool needed = false;
           for (const ShardPart& part : (*head)->parts) {
             if (part.shard.value >= at.size())
-              return absl::DataLossError(absl::StrCat(name, " names a shard that the cluster did not have"));
+              return absl::DataLossError(
+                  absl::StrCat(name, " refers to a shard that the cluster did not have"));
             Mark& mark = at[part.shard.value];
             if (mark.clock_us <= from_us || part.from.index >= mark.index || part.to.index < mark.index)
               continue;
@@ -94,8 +95,8 @@ class TailReader {
     }
     for (size_t shard = 0; shard < at.size(); ++shard) {
       if (at[shard].clock_us > from_us)
-        return absl::DataLossError(
-            absl::StrCat("entry ", at[shard].index.value, " of shard ", shard, " is missing in the backup"));
+        return absl::DataLossError(absl::StrCat("entry ", at[shard].index.value, " of shard ", shard,
+                                                " is missing from the backup"));
     }
     return Open(names, at, until_us);
   }
@@ -139,7 +140,7 @@ class TailReader {
     for (size_t shard = 0; shard < at.size(); ++shard) {
       if (at[shard].index < archive_.whole[shard].index && at[shard].clock_us <= until_us)
         return absl::DataLossError(absl::StrCat("entry ", at[shard].index.value + 1, " of shard ", shard,
-                                                " is missing in the backup"));
+                                                " is missing from the backup"));
     }
     return std::move(tails_);
   }
@@ -277,9 +278,10 @@ absl::StatusOr<Cut> CutAt(Store& store, const ArchiveView& archive, const std::v
   const int64_t until_us = RestorableUntil(archive);
   if (at_us > until_us) {
     return absl::FailedPreconditionError(
-        until_us <= 0 ? "the first copy was not finished: there is no moment that could be restored"
-                      : absl::StrCat("the latest moment that can be named is ", audit::TimeText(until_us),
-                                     "; without one all that is there is restored"));
+        until_us <= 0
+            ? "the first copy of the backup was not finished, so no point in time can be restored"
+            : absl::StrCat("the latest time that you can give with --at is ", audit::TimeText(until_us),
+                           "; omit --at to restore everything in the backup"));
   }
   TailReader reader(store, archive, identities);
   const bool sure = at_us <= SureUntil(archive);
@@ -298,7 +300,7 @@ absl::StatusOr<Cut> NewestCut(Store& store, const ArchiveView& archive,
   const int64_t until_us = RestorableUntil(archive);
   if (until_us <= 0)
     return absl::FailedPreconditionError(
-        "the first copy was not finished: there is nothing that could be restored");
+        "the first copy of the backup was not finished, so nothing can be restored");
   TailReader reader(store, archive, identities);
   absl::StatusOr<std::vector<Tail>> tails =
       reader.Read(std::min(until_us, LastOf(archive)) - kInFlightUs, std::numeric_limits<int64_t>::max());
@@ -314,9 +316,9 @@ absl::StatusOr<int64_t> ReadMoment(const std::string& text) {
                              "%Y-%m-%d %H:%M%Ez", "%Y-%m-%dT%H:%M%Ez"}) {
     if (absl::ParseTime(format, text, &at, nullptr)) return absl::ToUnixMicros(at);
   }
-  return absl::InvalidArgumentError(absl::StrCat(
-      "\"", text,
-      "\" is no moment with its time zone, such as 2026-12-19T11:59:00Z or 2026-12-19 12:59:00+01:00"));
+  return absl::InvalidArgumentError(absl::StrCat("\"", text,
+                                                 "\" is not a time with a time zone. Use a form such as "
+                                                 "2026-12-19T11:59:00Z or 2026-12-19 12:59:00+01:00"));
 }
 
 }  // namespace paxledger::backup

@@ -46,7 +46,8 @@ absl::Status FolderStore::Put(const std::string& name, std::string_view bytes) {
   const absl::StatusOr<std::string> read = ReadTextFile(path);
   if (!read.ok()) return Later(read.status());
   return *read == bytes ? absl::OkStatus()
-                        : absl::UnavailableError(absl::StrCat(path, " reads otherwise than it was written"));
+                        : absl::UnavailableError(
+                              absl::StrCat(path, " was read back with different content than was written"));
 }
 
 absl::StatusOr<std::string> FolderStore::Get(const std::string& name) {

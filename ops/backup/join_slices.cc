@@ -81,7 +81,8 @@ absl::Status StoreJoined(Store& store, const std::string& name, const std::strin
   const absl::StatusOr<std::string> read = store.Get(name);
   if (!read.ok()) return read.status();
   return *read == object ? absl::OkStatus()
-                         : absl::UnavailableError(absl::StrCat(name, " reads otherwise than it was written"));
+                         : absl::UnavailableError(
+                               absl::StrCat(name, " was read back with different content than was written"));
 }
 
 }  // namespace

@@ -26,9 +26,10 @@ absl::StatusOr<JournalCopy::Taken> JournalCopy::Take(ShardId shard, std::string 
   if (!page.ok()) return page.status();
   const audit::PageHead& head = page->head;
   if (head.cluster_id != cluster_id_)
-    return absl::DataLossError(absl::StrCat("another cluster answers now: ", head.cluster_id));
+    return absl::DataLossError(
+        absl::StrCat("the endpoints now belong to a different cluster: ", head.cluster_id));
   if (head.shard != shard || head.shards != marks_.size() || page->first != next(shard))
-    return absl::DataLossError("another page was answered than was asked for");
+    return absl::DataLossError("the node returned a journal page that was not requested");
   Mark& mark = marks_[shard.value];
   if (head.applied < mark.index) return Taken::kBehind;
   if (page->entries.empty() && head.applied >= page->first) return Taken::kBehind;

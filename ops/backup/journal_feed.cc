@@ -78,7 +78,7 @@ absl::Status ReadEntries(const Slice& slice, std::vector<Mark>* marks,
     const absl::StatusOr<audit::JournalPage> page = audit::ReadJournalPage(bytes);
     if (!page.ok()) return page.status();
     if (page->head.shard.value >= marks->size())
-      return absl::DataLossError("a page is of a shard that the cluster did not have");
+      return absl::DataLossError("a journal page belongs to a shard that the cluster did not have");
     Mark& mark = (*marks)[page->head.shard.value];
     LogIndex index = page->first;
     for (const audit::JournalEntry& entry : page->entries) {
@@ -125,7 +125,7 @@ absl::Status FeedJournal(Store& store, const ArchiveView& archive, const std::ve
     if (entry.mark.index > end.index) return absl::OkStatus();
     if (entry.mark.index == end.index && entry.mark.chain != end.chain)
       return absl::DataLossError(absl::StrCat("the journal of shard ", entry.shard.value,
-                                              " leads to another checksum than the cut has"));
+                                              " does not have the expected checksum at the restore point"));
     return sink.Take(entry);
   };
   int looks_again = 10;
@@ -160,7 +160,7 @@ absl::Status FeedJournal(Store& store, const ArchiveView& archive, const std::ve
   for (size_t shard = 0; shard < cut.size(); ++shard) {
     if (marks[shard].index < cut[shard].index)
       return absl::DataLossError(absl::StrCat("entry ", marks[shard].index.value + 1, " of shard ", shard,
-                                              " is missing in the backup", fault.ok() ? "" : "; ",
+                                              " is missing from the backup", fault.ok() ? "" : "; ",
                                               fault.message()));
   }
   return absl::OkStatus();

@@ -59,7 +59,7 @@ absl::Status ExportJournal(const LedgerPart& part, audit::JournalFormat format, 
     write(out);
     out.clear();
   };
-  writer.Begin(absl::StrCat("ledger ", part.ledger, ", from a backup"), part.at_us, &out);
+  writer.Begin(absl::StrCat("ledger ", part.ledger, " (from a backup)"), part.at_us, &out);
   MarkIfSandbox(part, &out);
   for (const auto& [id, account] : part.accounts) {
     writer.DeclareAccount({part.ledger, id}, account.opened_at.value, &out);

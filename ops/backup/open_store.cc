@@ -48,16 +48,17 @@ absl::Status FindKeys(S3Options* options) {
     why = fault.what();
   }
   if (!options->key_id.empty() && !options->secret.empty()) return absl::OkStatus();
-  return absl::InvalidArgumentError(absl::StrCat(
-      "no keys for the store: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or write them to ", path,
-      " under [", profile, "]", why.empty() ? "" : "; it cannot be read: ", why));
+  return absl::InvalidArgumentError(
+      absl::StrCat("no credentials for the object store: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or "
+                   "write them to ",
+                   path, " under [", profile, "]", why.empty() ? "" : "; that file cannot be read: ", why));
 }
 
 absl::StatusOr<std::unique_ptr<Store>> OpenS3(std::string_view text) {
   const auto url = boost::urls::parse_uri({text.data(), text.size()});
   if (!url.has_value())
     return absl::InvalidArgumentError(
-        absl::StrCat(ToAbsl(text), " is no address; one is s3://bucket/prefix?endpoint=https://…"));
+        absl::StrCat(ToAbsl(text), " is not a valid URL; use s3://bucket/prefix?endpoint=https://…"));
   S3Options options;
   options.bucket = url->host();
   options.prefix = url->path();
@@ -65,15 +66,15 @@ absl::StatusOr<std::unique_ptr<Store>> OpenS3(std::string_view text) {
   while (absl::EndsWith(options.prefix, "/")) options.prefix.pop_back();
   if (!options.prefix.empty()) options.prefix += "/";
   if (options.bucket.empty())
-    return absl::InvalidArgumentError("the address names no bucket: s3://bucket/prefix");
+    return absl::InvalidArgumentError("the URL has no bucket; use s3://bucket/prefix");
   std::map<std::string, std::string*> known = {
       {"endpoint", &options.endpoint}, {"region", &options.region}, {"ca", &options.ca_file}};
   for (const auto& parameter : url->params()) {
     const auto found = known.find(parameter.key);
     if (found == known.end()) {
-      return absl::InvalidArgumentError(
-          absl::StrCat("the address of the store has ", parameter.key,
-                       "=, which means nothing; known are endpoint, region and ca"));
+      return absl::InvalidArgumentError(absl::StrCat("the store's URL has the unknown parameter ",
+                                                     parameter.key,
+                                                     "=; the valid parameters are endpoint, region and ca"));
     }
     *found->second = parameter.value;
   }
@@ -91,21 +92,15 @@ absl::StatusOr<std::unique_ptr<Store>> OpenS3(std::string_view text) {
 absl::StatusOr<std::unique_ptr<Store>> OpenFolder(absl::string_view path) {
   absl::ConsumePrefix(&path, "//");
   if (!absl::StartsWith(path, "/"))
-    return absl::InvalidArgumentError("a folder is named from the root on: file:/path");
+    return absl::InvalidArgumentError("the folder must be an absolute path, such as file:/mnt/backup");
   std::error_code error;
   if (!std::filesystem::is_directory(std::string(path), error))
     return absl::InvalidArgumentError(
-        absl::StrCat("there is no folder ", path, ": make it first, or mount its disk"));
+        absl::StrCat("there is no folder ", path, ": create it, or mount its disk"));
   return std::make_unique<FolderStore>(std::string(path));
 }
 
 }  // namespace
-
-const char kStoreHelp[] = R"(URL is where the backup is kept:
-  file:/path                                     a folder that is there: of another disk, or mounted from another machine
-  s3://bucket/prefix?endpoint=https://host       a bucket of an object store; region=NAME and ca=FILE may follow, each behind &. Its keys are in
-                                                 AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or in ~/.aws/credentials
-)";
 
 absl::StatusOr<std::unique_ptr<Store>> OpenStore(std::string_view url) {
   absl::string_view path = ToAbsl(url);

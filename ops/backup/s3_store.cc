@@ -105,17 +105,17 @@ absl::Status StatusOf(long code, const std::string& body, const std::string& url
   if (code / 100 == 2) return absl::OkStatus();
   const Xml error = ReadXml(body);
   const std::string reason = error.get<std::string>("Error.Code", "");
-  const std::string said = absl::StrCat(url, " answers ", code, reason.empty() ? "" : " ", reason);
+  const std::string said = absl::StrCat(url, " returned ", code, reason.empty() ? "" : " ", reason);
   if (reason == "RequestTimeTooSkewed")
     return absl::PermissionDeniedError(absl::StrCat(said, ": the clock of this machine is wrong"));
   if (reason == "NoSuchBucket")
-    return absl::PermissionDeniedError(absl::StrCat(said, ": make the bucket first"));
+    return absl::PermissionDeniedError(absl::StrCat(said, ": create the bucket first"));
   if (code == 404) return absl::NotFoundError(said);
   if (code == 301 || code == 307 || reason == "AuthorizationHeaderMalformed")
     return absl::PermissionDeniedError(
-        absl::StrCat(said, ": the bucket is in another region; name it with region= in the address"));
+        absl::StrCat(said, ": the bucket is in another region; set region= in the store's URL"));
   if (code == 401 || code == 403)
-    return absl::PermissionDeniedError(absl::StrCat(said, ": the keys do not allow it, or are wrong"));
+    return absl::PermissionDeniedError(absl::StrCat(said, ": the credentials are wrong or lack permission"));
   if (code == 400) return absl::PermissionDeniedError(said);
   return absl::UnavailableError(said);
 }
@@ -181,9 +181,9 @@ absl::StatusOr<std::string> S3Store::Send(const Request& request) {
   if (!request.range.empty()) curl_easy_setopt(curl, CURLOPT_RANGE, request.range.c_str());
   const CURLcode done = curl_easy_perform(curl);
   if (done == CURLE_PEER_FAILED_VERIFICATION || done == CURLE_SSL_CACERT_BADFILE) {
-    return absl::PermissionDeniedError(absl::StrCat(options_.endpoint,
-                                                    " has a certificate that is not trusted here: ", error,
-                                                    "; name who signed it with ca= in the address"));
+    return absl::PermissionDeniedError(
+        absl::StrCat(options_.endpoint, " has a certificate that is not trusted here: ", error,
+                     "; give its CA certificate with ca=FILE in the store's URL"));
   }
   if (done != CURLE_OK)
     return absl::UnavailableError(
@@ -224,7 +224,8 @@ absl::StatusOr<std::vector<StoredObject>> S3Store::List(const std::string& prefi
     const Xml xml = ReadXml(*answer);
     const auto list = xml.get_child_optional("ListBucketResult");
     if (!list.has_value())
-      return absl::UnavailableError(absl::StrCat(options_.endpoint, " answers something else than a list"));
+      return absl::UnavailableError(
+          absl::StrCat(options_.endpoint, " returned a response that is not an object listing"));
     for (const auto& [tag, object] : *list) {
       if (tag != "Contents") continue;
       const std::string key = object.get<std::string>("Key", "");

@@ -127,8 +127,8 @@ absl::StatusOr<std::vector<std::unique_ptr<Engine>>> OpenAll(const std::vector<s
     // Its votes would count twice.
     for (Incarnation process : *lineage) {
       if (!processes.insert(process).second)
-        return absl::InvalidArgumentError(
-            absl::StrCat(data_dir, " is a copy of another of the disks: name only the newer"));
+        return absl::InvalidArgumentError(absl::StrCat(
+            data_dir, " is a copy of another data directory in the list: give only the newer one"));
     }
     engines.push_back(*std::move(engine));
   }
@@ -145,7 +145,7 @@ absl::StatusOr<Salvaged> Salvage(const Genesis& genesis, const std::vector<std::
     if (!identity.ok()) return identity.status();
     if (identity->has_value() ? (*identity)->cluster_id != genesis.cluster_id : genesis.restored.has_value())
       return absl::DataLossError(
-          absl::StrCat(data_dir, " is of another cluster than ", genesis.cluster_id, "; nothing was added"));
+          absl::StrCat(data_dir, " does not belong to cluster ", genesis.cluster_id, "; nothing was added"));
   }
   boost::asio::io_context context{1};
   AsioExecutor executor(context);
@@ -160,9 +160,10 @@ absl::StatusOr<Salvaged> Salvage(const Genesis& genesis, const std::vector<std::
       if (absl::Status added = log.Add(*engine, genesis, placement[shard]); !added.ok()) return added;
     }
     if (!log.Agrees(marks[shard]))
-      return absl::DataLossError(
-          absl::StrCat("a disk has another entry ", marks[shard].index.value, " of shard ", shard,
-                       " than the backup: it is of another cluster or history; nothing was added"));
+      return absl::DataLossError(absl::StrCat("a disk's entry ", marks[shard].index.value, " of shard ",
+                                              shard,
+                                              " differs from the backup, so the disk belongs to a different "
+                                              "cluster or history; nothing was added"));
   }
   Salvaged salvaged;
   for (uint32_t shard = 0; shard < genesis.shards; ++shard) {

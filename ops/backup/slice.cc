@@ -68,8 +68,8 @@ SliceHead Read(const proto::SliceHead& from) {
 }
 
 absl::Status NewerFormat(uint32_t format) {
-  return absl::DataLossError(
-      absl::StrCat("it is of format ", format, ", which a later release writes: take that one"));
+  return absl::DataLossError(absl::StrCat("the object has backup format ", format,
+                                          ", which a later release wrote: use that release to read it"));
 }
 
 // --- objects --------------------------------------------------------------------------------------------------------
@@ -91,20 +91,20 @@ absl::StatusOr<Parts> Divide(std::string_view object) {
   Parts parts;
   absl::string_view rest = ToAbsl(object);
   const size_t line_end = rest.substr(0, 64).find('\n');
-  if (line_end == absl::string_view::npos) return absl::DataLossError("it is no slice of a backup");
+  if (line_end == absl::string_view::npos) return absl::DataLossError("the object is not part of a backup");
   absl::string_view line = rest.substr(0, line_end);
   parts.several = absl::ConsumePrefix(&line, kSeveral);
   if (!parts.several && !absl::ConsumePrefix(&line, kOne))
-    return absl::DataLossError("it is no slice of a backup");
+    return absl::DataLossError("the object is not part of a backup");
   const size_t space = std::min(line.find(' '), line.size());
   uint32_t format = 0;
   size_t size = 0;
   if (!absl::SimpleAtoi(line.substr(0, space), &format))
-    return absl::DataLossError("its first line is damaged");
+    return absl::DataLossError("the object's first line is damaged");
   if (format > kFormat) return NewerFormat(format);
   rest.remove_prefix(line_end + 1);
   if (!absl::SimpleAtoi(line.substr(space), &size) || size > rest.size())
-    return absl::DataLossError("it is cut off, or its first line is damaged");
+    return absl::DataLossError("the object is truncated, or its first line is damaged");
   parts.head = rest.substr(0, size);
   parts.rest = rest.substr(size);
   return parts;
@@ -112,7 +112,7 @@ absl::StatusOr<Parts> Divide(std::string_view object) {
 
 absl::StatusOr<SliceHead> ReadHead(absl::string_view json) {
   proto::SliceHead document;
-  if (absl::Status read = ParseJsonDocument(ToStd(json), "its head", document); !read.ok())
+  if (absl::Status read = ParseJsonDocument(ToStd(json), "the object's header", document); !read.ok())
     return absl::DataLossError(read.message());
   return Read(document);
 }
@@ -128,10 +128,10 @@ std::string Packed(std::string_view plain) {
 absl::StatusOr<std::string> Unpacked(std::string_view packed) {
   const unsigned long long size = ZSTD_getFrameContentSize(packed.data(), packed.size());
   if (size == ZSTD_CONTENTSIZE_UNKNOWN || size == ZSTD_CONTENTSIZE_ERROR || size > kPlainMax)
-    return absl::DataLossError("what it holds cannot be unpacked");
+    return absl::DataLossError("the object's content cannot be decompressed");
   std::string plain(size, '\0');
   if (ZSTD_decompress(plain.data(), plain.size(), packed.data(), packed.size()) != size)
-    return absl::DataLossError("what it holds cannot be unpacked");
+    return absl::DataLossError("the object's content cannot be decompressed");
   return plain;
 }
 
@@ -159,16 +159,18 @@ absl::StatusOr<Slice> OpenSlice(std::string_view object, std::span<const Identit
   if (!parts.ok()) return parts.status();
   absl::StatusOr<SliceHead> head = ReadHead(parts->head);
   if (!head.ok()) return head.status();
-  if (parts->several) return absl::InvalidArgumentError("it holds several slices");
+  if (parts->several)
+    return absl::InvalidArgumentError("the object holds several slices, but one was expected");
   const absl::StatusOr<std::string> packed = Decrypt(ToStd(parts->rest), identities);
   if (!packed.ok()) return packed.status();
   const absl::StatusOr<std::string> plain = Unpacked(*packed);
   if (!plain.ok()) return plain.status();
   ByteReader in(*plain);
-  if (in.Raw(32) != Sha256(ToStd(parts->head)).view()) return absl::DataLossError("its head was changed");
+  if (in.Raw(32) != Sha256(ToStd(parts->head)).view())
+    return absl::DataLossError("the object's header was modified");
   Slice slice{*std::move(head), {}, std::string(in.Bytes())};
   while (in.ok() && in.remaining() > 0) slice.pages.emplace_back(in.Bytes());
-  if (!in.ok()) return absl::DataLossError("what it holds is damaged");
+  if (!in.ok()) return absl::DataLossError("the object's content is damaged");
   return slice;
 }
 
@@ -195,7 +197,7 @@ absl::StatusOr<std::vector<std::string_view>> SplitObject(std::string_view objec
   ByteReader in(ToStd(parts->rest));
   std::vector<std::string_view> slices;
   while (in.ok() && in.remaining() > 0) slices.push_back(in.Bytes());
-  if (!in.ok()) return absl::DataLossError("it is cut off");
+  if (!in.ok()) return absl::DataLossError("the object is truncated");
   return slices;
 }
 

@@ -36,11 +36,8 @@ class Store {
   [[nodiscard]] virtual absl::Status Remove(const std::string& name) = 0;
 };
 
-/// `url`: "file:/path", or "s3://bucket/prefix?endpoint=https://host&region=…", with the keys in the environment (`kStoreHelp`).
+/// `url`: "file:/path", or "s3://bucket/prefix?endpoint=https://host&region=…", with the keys in the environment.
 /// Errors: kInvalidArgument  it is neither, or something is missing
 [[nodiscard]] absl::StatusOr<std::unique_ptr<Store>> OpenStore(std::string_view url);
-
-/// For `--help`: what a target can be.
-extern const char kStoreHelp[];
 
 }  // namespace paxledger::backup

@@ -27,43 +27,51 @@ namespace {
 constexpr std::string_view kName = "ledger-bench";
 constexpr char kHelp[] = R"(ledger-bench [flags]
 
-Posts transfers between accounts drawn uniformly, over HTTPS, and reports the rate, latency percentiles and fsyncs. The
-accounts have limits and are opened and funded first. Interrupted, it waits for what is under way, and reports.
+Sends transfers between random accounts over HTTPS, and reports the rate, latency percentiles and fsyncs.
+It first creates and funds the accounts, which have balance limits, and then picks them uniformly.
+If you interrupt it, it waits for the requests in progress and then reports.
 
   ledger-bench --connections 64                    closed loop, single transfers
   ledger-bench --connections 8 --batch 1000        closed loop, batches
-  ledger-bench --rate 2000                         open loop: requests are due at this rate, and latency counts from then
+  ledger-bench --rate 2000                         open loop; latency counts from each request's scheduled time
 
 Flags:
 )";
 constexpr char kExitCodes[] = R"(
-Exit codes: 0 done; 1 refused; 2 wrong usage; 3 some transfers failed or have an unknown outcome; 4 no data centre answers
+Exit codes:
+  0  success
+  1  a set-up request was rejected
+  2  the command line is wrong
+  3  some transfers failed or have an unknown outcome
+  4  no data centre responds
 )";
 
 std::vector<Flag> BenchFlags() {
   return WithConnectionFlags({
-      {"connections", "N", "64", "in all, spread over the data centres"},
-      {"rate", "R", "0", "requests a second, in the open loop; 0: closed loop"},
+      {"connections", "N", "64", "the total number of connections, spread over the data centres"},
+      {"rate", "R", "0", "requests per second in an open loop; 0 runs a closed loop"},
       {"impatient", "", "",
-       "with --rate: what is shed is not sent again, nor what is due while all connections are busy"},
-      {"connect-first", "", "", "opens the connections before the warm-up, not when they are needed"},
-      {"batch", "N", "1", "transfers in a request; 1: single transfers"},
-      {"accounts", "N", "10000", "how many accounts to draw from"},
-      {"hot", "N", "0", "every transfer credits one of N accounts without a limit; 0: uniform"},
+       "with --rate: do not retry shed requests, and skip requests while all connections are busy"},
+      {"connect-first", "", "", "open the connections before the warm-up instead of on demand"},
+      {"batch", "N", "1", "transfers per request; 1 sends single transfers"},
+      {"accounts", "N", "10000", "the number of accounts to pick from"},
+      {"hot", "N", "0", "every transfer credits one of N accounts without a limit; 0 picks uniformly"},
       {"hot-limited", "", "",
        "the hot accounts have limits too, and every transfer goes to or from one of them"},
-      {"prefix", "TEXT", "bench:", "of their ids"},
-      {"asset", "CODE/SCALE", "USD/2", "of their money"},
+      {"prefix", "TEXT", "bench:", "the prefix of the account ids"},
+      {"asset", "CODE/SCALE", "USD/2", "the asset of the accounts"},
       {"ids", "placed|arbitrary", "placed",
-       "placed: as the client library makes them, in the debit account's shard; arbitrary: anywhere"},
-      {"warmup", "DURATION", "3s", "before anything counts"},
-      {"duration", "DURATION", "15s", "what counts"},
-      {"transfers", "N", "0", "ends when so many are answered, warm-up included; 0: when its time is over"},
-      {"opened", "", "", "a run before this one opened and funded the accounts"},
-      {"seed", "N", "0", "of the random draws; 0: any"},
-      {"events", "FILE", "", "every transfer as a line of CSV, warm-up included; single transfers only"},
-      {"reads", "N", "0", "with --events: a strong read of an account beside every Nth transfer"},
-      {"no-discovery", "", "", "use just the endpoints that are named, not all that the cluster lists"},
+       "transfer ids: placed in the debit account's shard, as by the client library, or arbitrary"},
+      {"warmup", "DURATION", "3s", "how long to run before measuring"},
+      {"duration", "DURATION", "15s", "how long to measure"},
+      {"transfers", "N", "0",
+       "stop after N transfers have a response, including the warm-up; 0 sets no limit"},
+      {"opened", "", "", "skip the set-up, because an earlier run created and funded the accounts"},
+      {"seed", "N", "0", "the random seed; 0 picks one"},
+      {"events", "FILE", "",
+       "write every transfer to this CSV file, including the warm-up; single transfers only"},
+      {"reads", "N", "0", "with --events: make a strong read of an account with every Nth transfer"},
+      {"no-discovery", "", "", "use only the given endpoints, not all that the cluster lists"},
   });
 }
 
@@ -80,7 +88,7 @@ absl::StatusOr<LoadOptions> ReadOptions(const Arguments& arguments) {
   if (!batch.ok()) return batch.status();
   options.batch = *batch;
   if (options.batch != 1 && arguments.Given("events")) {
-    return absl::InvalidArgumentError("--events is for single transfers");
+    return absl::InvalidArgumentError("--events works only with single transfers (--batch 1)");
   }
   const absl::StatusOr<uint64_t> accounts = arguments.GetNumber("accounts", 2, 10'000'000);
   if (!accounts.ok()) return accounts.status();
@@ -90,7 +98,7 @@ absl::StatusOr<LoadOptions> ReadOptions(const Arguments& arguments) {
   options.hot = static_cast<uint32_t>(*hot);
   options.hot_limited = arguments.Given("hot-limited");
   if (options.hot_limited && options.hot == 0) {
-    return absl::InvalidArgumentError("--hot-limited goes with --hot");
+    return absl::InvalidArgumentError("--hot-limited requires --hot");
   }
   const absl::StatusOr<uint64_t> transfers = arguments.GetNumber("transfers", 0, 1'000'000'000);
   if (!transfers.ok()) return transfers.status();
@@ -102,11 +110,11 @@ absl::StatusOr<LoadOptions> ReadOptions(const Arguments& arguments) {
   if (!seed.ok()) return seed.status();
   options.seed = *seed != 0 ? *seed : std::random_device{}();
   if (!absl::SimpleAtod(arguments.Get("rate"), &options.rate) || options.rate < 0 || options.rate > 1e6) {
-    return absl::InvalidArgumentError("--rate must be a number of requests a second");
+    return absl::InvalidArgumentError("--rate must be a number of requests per second, from 0 to 1000000");
   }
   options.impatient = arguments.Given("impatient");
   if (options.impatient && options.rate == 0)
-    return absl::InvalidArgumentError("--impatient goes with --rate");
+    return absl::InvalidArgumentError("--impatient requires --rate");
   const std::string& ids = arguments.Get("ids");
   if (ids != "placed" && ids != "arbitrary")
     return absl::InvalidArgumentError("--ids must be placed or arbitrary");
@@ -222,20 +230,20 @@ void PrintTable(const Report& r) {
   std::string shape = absl::StrFormat(
       "%s loop, %d connections, %s", r.options.rate > 0 ? "open" : "closed", r.options.connections,
       r.options.batch == 1 ? "single transfers" : absl::StrCat("batches of ", r.options.batch));
-  if (r.options.rate > 0) absl::StrAppendFormat(&shape, ", %g requests/s due", r.options.rate);
+  if (r.options.rate > 0) absl::StrAppendFormat(&shape, ", %g requests/s scheduled", r.options.rate);
   Say("%s, %s ids, %s accounts, %.0f s\n\n", shape, r.options.ids == IdKind::kPlaced ? "placed" : "arbitrary",
       Grouped(r.options.accounts), r.result.seconds);
-  Table table({"what", "figure"});
+  Table table({"metric", "value"});
   table.Add({"transfers per second", Grouped(static_cast<uint64_t>(r.rate()))});
   table.Add({"accepted", Grouped(r.result.accepted)});
   for (const auto& [code, count] : r.result.refused)
-    table.Add({absl::StrCat("refused ", code), Grouped(count)});
+    table.Add({absl::StrCat("declined ", code), Grouped(count)});
   table.Add({"failed", Grouped(r.result.failed)});
   if (r.result.unknown > 0) table.Add({"of these, possibly booked", Grouped(r.result.unknown)});
   if (r.options.impatient) {
     table.Add({"requests shed", Grouped(r.result.shed)});
     table.Add({"requests not sent", Grouped(r.result.unsent)});
-    table.Add({"answered after more than 1 s", Grouped(r.result.late)});
+    table.Add({"responses slower than 1 s", Grouped(r.result.late)});
   }
   for (const auto& [name, share] : kQuantiles) {
     table.Add({absl::StrCat("latency ", name, ", ms"),
@@ -248,7 +256,7 @@ void PrintTable(const Report& r) {
   for (size_t i = 0; i < r.client.endpoints(); ++i) {
     const double syncs = r.syncs_per_transfer(i);
     table.Add({absl::StrCat("fsyncs per transfer, ", r.client.endpoint(i)),
-               syncs < 0 ? "not told" : absl::StrFormat("%.4f", syncs)});
+               syncs < 0 ? "not reported" : absl::StrFormat("%.4f", syncs)});
   }
   table.Add({"client CPU per request, us", absl::StrFormat("%.1f", r.cpu_us_per_request())});
   table.Add({"retries", Grouped(r.client.counters().retries)});

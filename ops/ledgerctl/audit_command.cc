@@ -79,10 +79,10 @@ void PrintTable(const AuditFindings& findings, const std::vector<NodeStatus>& no
   PrintList("unreachable", findings.unreachable);
   PrintList("open", findings.open);
   PrintList("difference", findings.differences);
-  Say("books balanced: %s\n", findings.books_balanced ? "yes" : "NO");
+  Say("debits equal credits: %s\n", findings.books_balanced ? "yes" : "NO");
   Say("transfers between shards booked on both sides: %s\n",
       findings.pairs_settled ? "yes" : "not yet, or not at all");
-  Say("copies compared: %d, of %d shards in %d data centres\n", findings.digests_compared, findings.shards,
+  Say("replica comparisons: %d (%d shards in %d data centres)\n", findings.digests_compared, findings.shards,
       findings.data_centres);
   Say("verdict: %s\n", Verdict(findings));
 }
@@ -114,7 +114,7 @@ ExitCode RunQuickAudit(const Arguments& arguments) {
   }
   if (round.findings.data_centres == 0) {
     const std::vector<std::string>& why = round.findings.unreachable;
-    return ReportFailure(kName, absl::UnavailableError(why.empty() ? "no data centre answers" : why[0]));
+    return ReportFailure(kName, absl::UnavailableError(why.empty() ? "no data centre responds" : why[0]));
   }
   if (arguments.Given("json")) {
     PrintJson(round.findings, round.nodes);

@@ -71,7 +71,8 @@ class Comparison {
       return status.ok();
     });
     if (!status.ok()) return status;
-    if (theirs_.empty()) return files::Unreadable(file.name, ": it has no balance of these accounts");
+    if (theirs_.empty())
+      return files::Unreadable(file.name, ": the file has no balances for the selected accounts");
     const auto compare = [&](const boost::json::object& account) {
       status = Compare(account, file);
       return status.ok();
@@ -104,7 +105,7 @@ class Comparison {
     for (const auto& [written, line] : currencies_[id]) {
       if (!files::MayBeCurrency(written, asset.substr(0, asset.find('/'))))
         return files::Unreadable(file.name, ": line ", line, ": the balance is in ", written,
-                                 ", and account ", id, " in ", asset);
+                                 ", and account ", id, " is in ", asset);
     }
     currencies_.erase(id);
     const auto units = [&](const std::string& text) {

@@ -67,7 +67,9 @@ absl::Status Decide(const Arguments& arguments, Client& client, const boost::jso
           ? Accepted(arguments, result)
           : std::vector{std::pair(ListOf(arguments.Get("lines")), ListOf(arguments.Get("transfers")))};
   if (groups.empty())
-    return arguments.Given("all") ? absl::OkStatus() : absl::NotFoundError("no proposal has one of --lines");
+    return arguments.Given("all")
+               ? absl::OkStatus()
+               : absl::NotFoundError("no proposed match contains any of the lines in --lines");
   std::string body;
   JsonFields(&body).List("decisions", groups, [&](const auto& lines, std::string* out) {
     JsonFields(out)
@@ -92,7 +94,7 @@ ExitCode Run(const Arguments& arguments) {
   };
   absl::StatusOr<boost::json::object> job = read();
   if (job.ok() && !IsDone(*job))
-    job = files::Unreadable("it has no result: its status is ", JsonText(*job, "status"));
+    job = files::Unreadable("the reconciliation has no result: its status is ", JsonText(*job, "status"));
   if (job.ok() && words.size() == 2) {
     const absl::Status decided = Decide(arguments, **client, JsonObject(*job, "result"));
     if (!decided.ok()) return ReportFailure(kName, decided);

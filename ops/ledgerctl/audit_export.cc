@@ -65,7 +65,7 @@ ExitCode Run(const Arguments& arguments) {
                                                  written = written && WriteDocument(piece);
                                                }});
   if (bytes > 0 && !answer.failure.ok()) {
-    Complain("%s: what was written is not whole: %s\n", kName, answer.failure.message());
+    Complain("%s: the export is incomplete: %s\n", kName, answer.failure.message());
     return ExitCode::kUnfinished;
   }
   if (const absl::Status status = AnswerStatus(answer); !status.ok()) return ReportFailure(kName, status);

@@ -41,7 +41,7 @@ absl::StatusOr<boost::json::object> ReadJsonFile(const std::string& path) {
   absl::StatusOr<std::string> text = ReadFile(path);
   if (!text.ok()) return text.status();
   absl::StatusOr<boost::json::object> object = ParseJsonObject(*text);
-  if (!object.ok()) return absl::InvalidArgumentError(absl::StrCat(path, " holds no JSON object"));
+  if (!object.ok()) return absl::InvalidArgumentError(absl::StrCat(path, " does not contain a JSON object"));
   return object;
 }
 
@@ -58,12 +58,13 @@ absl::Status AddOlder(Client& client, const std::string& path, boost::json::obje
   const int64_t shard = JsonInteger(JsonObject(*proof, "head"), "shard");
   std::optional<KeptHead> older = FindHead(*file, shard);
   if (!older.has_value())
-    return absl::InvalidArgumentError(
-        absl::StrCat(path, " says nothing of shard ", shard,
-                     ", where the transfer is: keep what 'heads' writes, which covers all shards"));
+    return absl::InvalidArgumentError(absl::StrCat(path, " has no tree head for shard ", shard,
+                                                   ", which holds the transfer. Use saved output of "
+                                                   "`ledgerctl audit proof heads`, which covers all shards"));
   const int64_t from = JsonInteger(older->head, "tree_size");
   if (from == 0)
-    return absl::InvalidArgumentError(absl::StrCat(path, ": there was no transfer yet when it was written"));
+    return absl::InvalidArgumentError(
+        absl::StrCat(path, ": the shard had no transfers yet when this file was written"));
   const boost::json::object& head = JsonObject(*proof, "head");
   const int64_t to = JsonInteger(head, "tree_size");
   absl::StatusOr<boost::json::object> grown = boost::json::object();
@@ -103,12 +104,12 @@ void Print(const Proven& proven) {
   Say("transfer %d of %s/%s: %s %s from %s/%s to %s/%s\n", transfer.number, transfer.ledger,
       transfer.transaction_id, FormatDecimal(transfer.amount, scale.ok() ? *scale : 0), transfer.asset,
       transfer.debit_ledger, transfer.debit_account, transfer.credit_ledger, transfer.credit_account);
-  Say("is number %s of the %s transfers that %s vouched for in shard %d at %s\n",
+  Say("is at index %s of the %s transfers that %s signed for shard %d at %s\n",
       absl::StrCat(proven.proof.leaf_index), absl::StrCat(head.tree.size), head.data_centre, head.shard,
       head.time);
   if (!proven.older.has_value()) return;
-  Say("the first %s of them are those that %s vouched for at %s\n", absl::StrCat(proven.older->tree.size),
-      proven.older->data_centre, proven.older->time);
+  Say("the first %s of them are unchanged since %s signed them at %s\n",
+      absl::StrCat(proven.older->tree.size), proven.older->data_centre, proven.older->time);
 }
 
 absl::StatusOr<std::vector<audit::PublicKey>> TrustedKeys(const Arguments& arguments) {
@@ -156,7 +157,8 @@ absl::StatusOr<std::optional<boost::json::object>> AskAgain(Client& client,
 ExitCode Recheck(const Arguments& arguments, const audit::TransferProof& old,
                  const std::vector<audit::PublicKey>& trusted) {
   if (trusted.empty() && !arguments.Given("json"))
-    Say("if the key in the file is really that of the data centre: compare it, or give --key\n");
+    Say("the signer was not checked: compare the key in the file with the data centre's public key, or give "
+        "--key\n");
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
   const absl::StatusOr<boost::json::object> heads =
@@ -166,8 +168,7 @@ ExitCode Recheck(const Arguments& arguments, const audit::TransferProof& old,
       CheckHead(FindHead(*heads, old.head.shard).value_or(KeptHead{}), trusted);
   if (!head.ok()) return NotProven(arguments, head.status());
   if (head->cluster_id != old.head.cluster_id)
-    return NotProven(arguments,
-                     absl::InvalidArgumentError("the proof is of other books than this cluster has"));
+    return NotProven(arguments, absl::InvalidArgumentError("the proof comes from a different cluster"));
   const absl::StatusOr<std::optional<boost::json::object>> again = AskAgain(**client, old.transfer);
   if (!again.ok()) return ReportFailure(kName, again.status());
   bool posted_again = false;
@@ -180,22 +181,26 @@ ExitCode Recheck(const Arguments& arguments, const audit::TransferProof& old,
     posted_again = audit::LeafBytes(transfer) == audit::LeafBytes(old.transfer);
     if (posted_again && same_time) {
       return Conclude(arguments, ExitCode::kOk,
-                      {absl::StrCat("it is still in the books, as ", now->proof.head.data_centre,
-                                    " vouches at ", now->proof.head.time)});
+                      {absl::StrCat("the transfer is still in the ledger, as signed by ",
+                                    now->proof.head.data_centre, " at ", now->proof.head.time)});
     }
   }
   const std::optional<audit::RestoreRecord> cut = CutOf(old, *head);
   if (!cut.has_value())
-    return NotProven(arguments,
-                     absl::InvalidArgumentError("it is not in the books as it was, and no restore says why"));
-  const std::string behind = "it " + BehindText(*cut);
+    return NotProven(
+        arguments,
+        absl::InvalidArgumentError(
+            "the transfer is missing from the ledger or has changed, and no restore explains this"));
+  const std::string behind = "the transfer " + BehindText(*cut);
   if (posted_again)
-    return Conclude(arguments, ExitCode::kOk, {behind, "it was posted again since, and is in the books"});
+    return Conclude(arguments, ExitCode::kOk,
+                    {behind, "it has since been booked again, and is in the ledger"});
   return Conclude(
       arguments, ExitCode::kUnfinished,
-      {behind, again->has_value()
-                   ? "its id was booked since with OTHER content: look at that before anything is paid again"
-                   : "it is NOT in the books: send it again under its id"});
+      {behind,
+       again->has_value()
+           ? "its id has since been booked with DIFFERENT content: check that transfer before you pay again"
+           : "it is NOT in the ledger: send it again with the same id"});
 }
 
 ExitCode Verify(const Arguments& arguments) {
@@ -211,7 +216,7 @@ ExitCode Verify(const Arguments& arguments) {
   return Conclude(
       arguments, ExitCode::kOk,
       {trusted.empty()
-           ? "proven, if the key in the file is really that of the data centre: compare it, or give --key"
+           ? "proven, if the key in the file is the data centre's public key: compare them, or give --key"
            : "proven"});
 }
 

@@ -138,7 +138,7 @@ void CheckDigests(const std::vector<const NodeStatus*>& nodes, size_t shards, Au
       if (!node->shards[s].hosted) {
         findings->open.push_back(
             absl::StrCat(Place(*node, node->shards[s].shard),
-                         ": no node that holds it was asked; name all nodes in --endpoints"));
+                         ": no node that hosts this shard was queried; list all nodes in --endpoints"));
         continue;
       }
       const NodeStatus::Digests* digests = DigestsAt(node->shards[s], index);
@@ -204,7 +204,7 @@ AuditFindings JudgeStatuses(const std::vector<NodeStatus>& asked,
   CheckDigests(reached, findings.shards, &findings);
   if (asked.size() == 1 && asked.front().failure.ok() && asked.front().peers_up > 0)
     findings.open.emplace_back(
-        "only one node was asked, so no copies were compared; name all nodes in --endpoints");
+        "only one node was queried, so no replicas were compared; list all nodes in --endpoints");
   return findings;
 }
 

@@ -95,7 +95,7 @@ ClientAnswer Upload(const Arguments& arguments, Client& client, uint64_t days, c
                                       .server_deadline = kUpload,
                                       .content_type = "application/octet-stream"});
   if (ProblemCode(started.body) != "not_found") return started;
-  Complain("the node is of an older release: it reads plain CSV only, and matches by amount too\n");
+  Complain("the node runs an older release: it reads only plain CSV, and also matches lines by amount\n");
   return client.Call({.method = HttpMethod::kPost,
                       .target = "/v1/audit/reconciliations",
                       .body = JsonBody(arguments, days, file),
@@ -131,7 +131,7 @@ ExitCode Run(const Arguments& arguments) {
     if (!mapping->Has(name) && value.starts_with('{') && value != "{" + name + "}")
       found += files::Cat(" --", name, " '", value, "'");
   }
-  if (!found.empty()) Complain("reading: as with%s\n", found);
+  if (!found.empty()) Complain("reading: detected the columns%s\n", found);
   mapping->Propose(used);
   status = SaveMapping(arguments, mapping->Text());
   return status.ok() ? ShowReconciliation(kName, arguments, **client, *job) : ReportReading(kName, status);

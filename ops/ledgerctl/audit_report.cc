@@ -95,7 +95,8 @@ ExitCode Run(const Arguments& arguments) {
   const absl::StatusOr<boost::json::object> ended = AwaitJob(**client, running, absl::Now() + *wait);
   if (!ended.ok()) return ReportFailure(kName, ended.status());
   if (!IsDone(*ended)) {
-    ReportFailure(kName, absl::DeadlineExceededError(absl::StrCat("the audit still runs: ", running.path)));
+    ReportFailure(kName,
+                  absl::DeadlineExceededError(absl::StrCat("the audit is still running: ", running.path)));
     return ExitCode::kUnfinished;
   }
   const std::string id = JsonText(JsonObject(*ended, "result"), "report");

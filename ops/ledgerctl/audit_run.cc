@@ -104,7 +104,7 @@ absl::StatusOr<std::unique_ptr<audit::Scratch>> OpenScratch(const Arguments& arg
 absl::StatusOr<size_t> FindEndpoint(Client& client, const std::string& data_centre,
                                     std::vector<audit::TrustedDiskFacts>* trusted_disks) {
   const std::vector<NodeStatus> nodes = ReadNodeStatuses(client, {});
-  absl::Status failure = absl::UnavailableError("no data centre answers");
+  absl::Status failure = absl::UnavailableError("no data centre responds");
   for (size_t i = 0; i < nodes.size(); ++i) {
     if (!nodes[i].failure.ok()) {
       failure = nodes[i].failure;
@@ -114,7 +114,7 @@ absl::StatusOr<size_t> FindEndpoint(Client& client, const std::string& data_cent
     }
   }
   if (data_centre.empty()) return failure;
-  return absl::UnavailableError(absl::StrCat("no node of data centre ", data_centre, " answers"));
+  return absl::UnavailableError(absl::StrCat("no node in data centre ", data_centre, " responds"));
 }
 
 // --- what came out --------------------------------------------------------------------------------------------------
@@ -136,7 +136,8 @@ void PrintTables(const audit::AuditReport& report) {
   if (report.findings_total > report.findings.size())
     Say("and %s more\n", Grouped(report.findings_total - report.findings.size()));
   for (const audit::TrustedDiskFacts& disk : report.trusted_disks) {
-    Say("%s: an operator said that the disk of %s was the newest there was; nobody could confirm it\n",
+    Say("%s: an operator declared that the disk of %s was the newest copy; no other node could confirm "
+        "this\n",
         audit::TimeText(disk.at_us), disk.node);
   }
   for (const std::string& note : report.not_checked) Say("not checked: %s\n", note);
@@ -146,8 +147,8 @@ void PrintTables(const audit::AuditReport& report) {
     transfers += shard.transfers;
     entries += shard.until.value;
   }
-  if (report.access_notes != 0) Say("access journal: %s notes\n", Grouped(report.access_notes));
-  Say("%s: %s transfers in %s entries of %d shards, %d in flight, %.1f s\n", report.data_centre,
+  if (report.access_notes != 0) Say("access journal: %s records\n", Grouped(report.access_notes));
+  Say("%s: %s transfers in %s entries on %d shards, %d in flight, %.1f s\n", report.data_centre,
       Grouped(transfers), Grouped(entries), report.shards.size(), report.in_flight.size(), report.seconds);
   Say("verdict: %s\n", VerdictName(report.verdict));
 }

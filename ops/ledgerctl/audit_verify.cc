@@ -50,15 +50,15 @@ absl::StatusOr<audit::PageSeal> CheckPage(std::string_view page, const Keys& key
   std::optional<audit::PageSeal> seal = audit::ReadSeal(page);
   if (!seal.has_value())
     return absl::InvalidArgumentError(
-        "the page has no signature in it; that of an earlier release is checked by its JSON "
-        "(docs/guides/proofs.md)");
+        "the page contains no signature. If an earlier release created the report, verify its JSON instead "
+        "(docs/guides/proofs.md#checking-a-report)");
   const auto fits = [&](const audit::PublicKey& key) {
     return key.Verifies(seal->signed_text, seal->signature);
   };
   if (std::ranges::none_of(keys, fits))
     return absl::InvalidArgumentError(
-        "the page was changed since it was signed, or none of these keys signed it; a browser that saves a "
-        "\"complete\" page changes it too");
+        "the page was changed since it was signed, or none of these keys signed it. Saving it as a "
+        "\"complete\" web page in a browser also changes it");
   return *std::move(seal);
 }
 
@@ -86,7 +86,7 @@ ExitCode VerifyFile(const Arguments& arguments, const std::string& path, const K
   const absl::StatusOr<audit::PageSeal> seal = CheckPage(*page, keys);
   if (!seal.ok()) return NotVerified(arguments, seal.status());
   if (arguments.Given("json")) return WriteVerified(*seal);
-  Say("report: %s\nverified: the page is as it was signed\n", seal->report_id);
+  Say("report: %s\nverified: the page is unchanged since it was signed\n", seal->report_id);
   return ExitCode::kOk;
 }
 
@@ -97,7 +97,7 @@ absl::StatusOr<std::string> Fetch(Client& client, const std::string& id, const s
 }
 
 void PrintFigures(const boost::json::object& report) {
-  Say("cluster: %s\nverdict: %s\nbalances of: %s\nordered by: %s\n", JsonText(report, "cluster_id"),
+  Say("cluster: %s\nverdict: %s\nbalances as of: %s\nrequested by: %s\n", JsonText(report, "cluster_id"),
       JsonText(report, "verdict"), JsonText(report, "balances_at"), JsonText(report, "ordered_by"));
   Table table({"asset", "accounts", "debits posted", "credits posted", "held"});
   for (const boost::json::object& total : JsonObjects(report, "totals")) {
@@ -127,8 +127,8 @@ ExitCode VerifyId(const Arguments& arguments, const std::string& id, const Keys&
   const absl::StatusOr<audit::PageSeal> seal = CheckPage(*page, keys);
   if (!seal.ok()) return NotVerified(arguments, seal.status());
   if (seal->report_id != id || Sha256(*json).hex() != id)
-    return NotVerified(arguments,
-                       absl::InvalidArgumentError("the cluster gave another report than this id stands for"));
+    return NotVerified(
+        arguments, absl::InvalidArgumentError("the report that the cluster returned does not match this id"));
   const absl::StatusOr<boost::json::object> report = ParseJsonObject(*json);
   if (!report.ok()) return ReportFailure(kName, report.status());
   if (const absl::Status saved = Save(arguments.Get("html"), *page); !saved.ok())
@@ -146,7 +146,7 @@ ExitCode Run(const Arguments& arguments) {
   const bool is_id =
       what.size() == kReportIdBytes && what.find_first_not_of("0123456789abcdef") == std::string::npos;
   if (!is_id && arguments.Given("html"))
-    return ReportUsage(kName, absl::InvalidArgumentError("--html goes with the id of a report"));
+    return ReportUsage(kName, absl::InvalidArgumentError("--html requires a report id, not a file"));
   const absl::StatusOr<std::string> pem = ReadFile(arguments.Get("key"));
   if (!pem.ok()) return ReportFailure(kName, pem.status());
   const absl::StatusOr<Keys> keys = ReadKeys(*pem);

@@ -29,15 +29,16 @@ class ScratchFolder {
       return absl::InvalidArgumentError(absl::StrCat("--scratch ", scratch, ": ", std::strerror(errno)));
     std::shared_ptr<const ScratchFolder> folder(new ScratchFolder(scratch + "/paxledger-scratch.tmp", lock));
     if (::flock(lock, LOCK_EX | LOCK_NB) != 0)
-      return absl::InvalidArgumentError(absl::StrCat("another command uses --scratch ", scratch));
+      return absl::InvalidArgumentError(absl::StrCat("another command is using --scratch ", scratch));
     std::error_code error;
     for (const fs::directory_entry& entry : fs::directory_iterator(scratch, error)) {
       if (entry.path() != folder->path() && entry.path().filename() != "lost+found")
-        return absl::InvalidArgumentError(absl::StrCat("--scratch ", scratch, " is no empty folder"));
+        return absl::InvalidArgumentError(absl::StrCat("--scratch ", scratch, " must be an empty folder"));
     }
     fs::remove_all(folder->path(), error);
     if (!fs::create_directory(folder->path(), error))
-      return absl::InvalidArgumentError(absl::StrCat("cannot make ", folder->path(), ": ", error.message()));
+      return absl::InvalidArgumentError(
+          absl::StrCat("cannot create ", folder->path(), ": ", error.message()));
     folder->made_ = true;
     return folder;
   }
@@ -107,8 +108,10 @@ absl::StatusOr<backup::Cut> BackupBooks::FindCut(const std::string& at) const {
 
 absl::StatusOr<std::unique_ptr<backup::BuiltBooks>> BackupBooks::NewBooks() const {
   const auto give_up = [folder = folder_->path()] {
-    Complain("ledgerctl backup: %s cannot be written: give --scratch a sound disk with room for the books\n",
-             folder);
+    Complain(
+        "ledgerctl backup: cannot write to %s: put --scratch on a working disk with enough free space for "
+        "the restored data\n",
+        folder);
     std::error_code ignored;
     fs::remove_all(folder, ignored);
     ::_exit(static_cast<int>(ExitCode::kUsage));
@@ -133,7 +136,7 @@ absl::StatusOr<std::unique_ptr<backup::BuiltBooks>> BackupBooks::Build(const bac
     }
     backup::BuiltBooks* books = nullptr;
     uint64_t done = 0;
-    Progress progress{"replay", 0, {"entries", "refused"}};
+    Progress progress{"replay", 0, {"entries", "rejected"}};
   };
   absl::StatusOr<std::unique_ptr<backup::BuiltBooks>> built = NewBooks();
   if (!built.ok()) return built;

@@ -47,7 +47,7 @@ absl::Status WriteNew(const std::string& path, std::string_view text) {
   const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
   if (file < 0 && errno == EEXIST)
     return absl::FailedPreconditionError(
-        absl::StrCat(path, " is there already: it may be the key of a backup"));
+        absl::StrCat(path, " already exists and was not overwritten, because it may be the key of a backup"));
   if (file < 0)
     return absl::FailedPreconditionError(absl::StrCat("cannot write ", path, ": ", std::strerror(errno)));
   const bool written =
@@ -62,7 +62,8 @@ absl::Status WriteNew(const std::string& path, std::string_view text) {
 ExitCode MakeKey(const Arguments& arguments) {
   const std::string& path = arguments.Get("out");
   if (path.empty())
-    return ReportUsage(kKeyName, absl::InvalidArgumentError("--out FILE says where the private key goes"));
+    return ReportUsage(
+        kKeyName, absl::InvalidArgumentError("--out is required: give the file to write the private key to"));
   const backup::Identity identity = backup::Identity::Make();
   const std::string recipient = identity.recipient().text();
   const std::string text =
@@ -156,20 +157,21 @@ void AppendArchive(const Shelf& shelf, std::string* out) {
 
 void Print(const Shelf& shelf) {
   const backup::ArchiveView& archive = shelf.archive;
-  Say("cluster %s: %s entries of %d shards, %s MiB\n", archive.cluster_id, Grouped(EntriesOf(archive.whole)),
+  Say("cluster %s: %s entries in %d shards, %s MiB\n", archive.cluster_id, Grouped(EntriesOf(archive.whole)),
       archive.whole.size(), Grouped(archive.bytes >> 20));
-  for (const std::string& writer : archive.damaged) Say("  nobody knows what this writer has: %s\n", writer);
+  for (const std::string& writer : archive.damaged)
+    Say("  cannot tell what this backup writer stored: %s\n", writer);
   if (shelf.drill_at.empty()) {
-    Say("  it was never restored: `ledgerctl backup verify` tries it\n");
+    Say("  never verified: run `ledgerctl backup verify` to test a restore\n");
   } else {
-    Say("  last drill: %s at %s\n", shelf.drill_verdict, shelf.drill_at);
+    Say("  last verification: %s at %s\n", shelf.drill_verdict, shelf.drill_at);
   }
   if (const int64_t until_us = backup::RestorableUntil(archive); until_us > 0)
-    Say("  any moment until %s can be restored\n", audit::TimeText(until_us));
+    Say("  a point-in-time restore is possible up to %s\n", audit::TimeText(until_us));
   if (!archive.has_hole()) {
     const int64_t at_us = archive.complete_at_us();
     if (at_us > 0)
-      Say("  nothing is missing: it has all that there was at %s (%s)\n", audit::TimeText(at_us),
+      Say("  nothing is missing: the backup is complete as of %s (%s)\n", audit::TimeText(at_us),
           AgeText(at_us));
     if (at_us == 0) Say("  the first copy is not finished\n");
     return;
@@ -177,15 +179,15 @@ void Print(const Shelf& shelf) {
   for (size_t shard = 0; shard < archive.whole.size(); ++shard) {
     const uint64_t whole = archive.whole[shard].index.value;
     if (archive.newest[shard].index.value > whole)
-      Say("  MISSING: shard %d, what follows entry %s\n", shard, Grouped(whole));
+      Say("  MISSING: shard %d has a gap after entry %s\n", shard, Grouped(whole));
   }
-  Say("  `ledgerctl backup run` copies it again\n");
+  Say("  run `ledgerctl backup run` to copy the missing entries again\n");
 }
 
 ExitCode ShowStatus(const Arguments& arguments) {
   if (!arguments.Given("from"))
     return ReportUsage(kStatusName,
-                       absl::InvalidArgumentError("--from is missing: where the backup is kept"));
+                       absl::InvalidArgumentError("--from is required: give the location of the backup"));
   const absl::StatusOr<std::unique_ptr<backup::Store>> store = backup::OpenStore(arguments.Get("from"));
   if (!store.ok()) return ReportUsage(kStatusName, store.status());
   const absl::StatusOr<std::vector<std::string>> clusters = backup::ListArchives(**store);

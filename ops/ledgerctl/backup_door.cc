@@ -28,8 +28,8 @@ absl::Status HttpsJournalDoor::FindDoors() {
   if (!doors_.empty()) return absl::OkStatus();
   if (!failure.ok())
     return absl::UnavailableError(
-        absl::StrCat("no node of data centre ", data_centre_, " answers: ", failure.message()));
-  return absl::InvalidArgumentError(absl::StrCat("no endpoint is in a data centre ", data_centre_));
+        absl::StrCat("no node in data centre ", data_centre_, " responds: ", failure.message()));
+  return absl::InvalidArgumentError(absl::StrCat("none of the endpoints is in data centre ", data_centre_));
 }
 
 absl::StatusOr<std::string> HttpsJournalDoor::Get(const std::string& target) {
@@ -51,7 +51,7 @@ absl::StatusOr<std::string> HttpsJournalDoor::ReadPage(ShardId shard, LogIndex f
 absl::StatusOr<std::string> HttpsJournalDoor::ReadTreeHeads() { return Get("/v1/audit/tree-heads"); }
 
 absl::StatusOr<BooksId> HttpsJournalDoor::ReadBooks() {
-  absl::Status failure = absl::UnavailableError("no data centre answers");
+  absl::Status failure = absl::UnavailableError("no data centre responds");
   for (const NodeStatus& node : ReadNodeStatuses(client_, {})) {
     if (!node.failure.ok()) failure = node.failure;
     if (node.failure.ok()) return node.books.id.empty() ? BooksId{node.cluster_id, 0} : node.books;

@@ -72,9 +72,9 @@ absl::Status CheckFormat(const Arguments& arguments) {
   if (format == "camt.053" && arguments.Get("account").empty())
     return absl::InvalidArgumentError("camt.053 is the statement of one account: give --account");
   if (format != "csv" && arguments.Given("after"))
-    return absl::InvalidArgumentError("--after goes with --format csv");
+    return absl::InvalidArgumentError("--after requires --format csv");
   if (format != "table" && arguments.Given("json"))
-    return absl::InvalidArgumentError("--json is a format of its own: leave --format out");
+    return absl::InvalidArgumentError("--json cannot be combined with --format");
   return absl::OkStatus();
 }
 

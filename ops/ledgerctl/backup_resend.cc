@@ -100,7 +100,7 @@ bool RefusesSubject(const ClientAnswer& answer) {
 
 std::string SealedNote(const std::string& what) {
   return absl::StrCat(
-      what, ": it is in the books without its personal text, which is sealed and cannot be sent again");
+      what, ": it is in the ledger without its personal data, which is encrypted and cannot be resent");
 }
 
 /// One that is there stays as it is.
@@ -113,7 +113,8 @@ absl::Status OpenAccount(Client& client, const LedgerKey& key, AccountSpec spec,
   }
   if (answer.http_status == 404)
     return absl::FailedPreconditionError(
-        absl::StrCat("the cluster has no ledger ", key.ledger, ": `ledgerctl ledger create` makes it"));
+        absl::StrCat("the cluster has no ledger ", key.ledger,
+                     ": create it with `ledgerctl ledger create`, then run this command again"));
   if (answer.http_status == 201 && sealed) tally->notes.push_back(SealedNote("account " + key.id));
   return answer.http_status == 409 ? absl::OkStatus() : AnswerStatus(answer);
 }
@@ -149,15 +150,16 @@ absl::Status LookAtPlan(Client& client, const Transaction& payment, Tally* tally
   const std::string& plan = payment.transfers.front().extras->plan;
   const absl::StatusOr<boost::json::object> now = ReadObject(ReadTransfer(client, payment.ledger, plan));
   if (!now.ok() && !absl::IsNotFound(now.status())) return now.status();
-  const std::string status = now.ok() ? JsonText(*now, "status") : "not in the books";
-  const std::string head = absl::StrCat(payment.id, ": the payment of plan ", plan, " is not sent again; ");
+  const std::string status = now.ok() ? JsonText(*now, "status") : "not in the ledger";
+  const std::string head =
+      absl::StrCat(payment.id, ": the payment of scheduled transfer ", plan, " was not resent; ");
   if (status == "executed") {
     ++tally->there;
   } else if (status == "planned") {
-    tally->notes.push_back(head + "the plan is open, and the cluster tries it itself");
+    tally->notes.push_back(head + "the scheduled transfer is still open, so the cluster will attempt it");
   } else {
-    tally->refused.push_back(
-        absl::StrCat(head, "the plan is ", status, ": post a transfer if it is still owed"));
+    tally->refused.push_back(absl::StrCat(head, "the scheduled transfer is ", status,
+                                          ": create a transfer if the money is still owed"));
   }
   return absl::OkStatus();
 }
@@ -219,7 +221,8 @@ absl::Status Send(Client& client, Transaction transaction, const std::vector<std
 
 absl::Status Resend(const Arguments& arguments, Tally* tally) {
   if (!arguments.Given("ids"))
-    return absl::InvalidArgumentError("--ids is missing: the file that says which transactions");
+    return absl::InvalidArgumentError(
+        "--ids is required: give the file that lists the transactions to resend");
   const absl::StatusOr<std::string> file = ReadFile(arguments.Get("ids"));
   if (!file.ok()) return file.status();
   absl::StatusOr<std::map<std::string, size_t>> ids = ReadIdList(*file);
@@ -240,7 +243,7 @@ absl::Status Resend(const Arguments& arguments, Tally* tally) {
   if (!originals.ok()) return originals.status();
   if (absl::Status opened = OpenAccounts(**client, **built, *transactions, tally); !opened.ok())
     return opened;
-  Progress progress("resend", transactions->size(), {"transactions", "refused"});
+  Progress progress("resend", transactions->size(), {"transactions", "declined"});
   for (const Transaction& transaction : *transactions) {
     const std::vector<std::string>& original = (*originals)[RefundedAsOne(transaction)];
     if (absl::Status sent = Send(**client, transaction, original, tally); !sent.ok()) return sent;
@@ -267,8 +270,8 @@ ExitCode Run(const Arguments& arguments) {
     WriteJson(out);
   } else {
     for (const std::string& note : tally.notes) Say("note: %s\n", note);
-    for (const std::string& refusal : tally.refused) Say("refused: %s\n", refusal);
-    Say("%s posted, %s were there before, %s refused\n", Grouped(tally.posted), Grouped(tally.there),
+    for (const std::string& refusal : tally.refused) Say("declined: %s\n", refusal);
+    Say("%s booked, %s already in the ledger, %s declined\n", Grouped(tally.posted), Grouped(tally.there),
         Grouped(tally.refused.size()));
   }
   if (!resent.ok()) {

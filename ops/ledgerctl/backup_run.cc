@@ -132,7 +132,8 @@ class Display {
     if (clock_.MonotonicMicros() - told_us_ < kSayUs) return;
     told_us_ = clock_.MonotonicMicros();
     RefreshAge();
-    const std::string trouble = trouble_.empty() && !ever_whole_ ? "no copy is whole yet" : trouble_;
+    const std::string trouble =
+        trouble_.empty() && !ever_whole_ ? "the first copy is not finished" : trouble_;
     std::string body;
     JsonFields(&body)
         .Number("age_seconds", age_.value())
@@ -180,9 +181,11 @@ ExitCode ReportDone(const Arguments& arguments, const backup::Copier& copier) {
 
 ExitCode RunBackup(const Arguments& arguments) {
   if (!arguments.Given("to"))
-    return ReportUsage(kName, absl::InvalidArgumentError("--to is missing: where the backup is kept"));
+    return ReportUsage(kName,
+                       absl::InvalidArgumentError("--to is required: give the location of the backup"));
   if (!IsId(arguments.Get("name")))
-    return ReportUsage(kName, absl::InvalidArgumentError("--name is 1 to 64 letters, digits or . _ : @ -"));
+    return ReportUsage(kName,
+                       absl::InvalidArgumentError("--name must be 1 to 64 letters, digits or . _ : @ -"));
   absl::StatusOr<std::vector<backup::Recipient>> recipients = ReadRecipients(arguments.Get("recipient"));
   if (!recipients.ok()) return ReportUsage(kName, recipients.status());
   const absl::StatusOr<absl::Duration> every = arguments.GetDuration("every");
@@ -214,7 +217,9 @@ ExitCode RunBackup(const Arguments& arguments) {
     if (absl::IsAborted(wait_us.status())) {
       display.NoteChanged();
       Complain(
-          "%s: %s. Nothing more is written; what is in the backup is kept. Compare before payments go on\n",
+          "%s: %s. The writer has stopped, and keeps everything that it copied. Compare the cluster with the "
+          "backup "
+          "before you resume payments\n",
           kName, wait_us.status().message());
       // Whoever watches the metrics must see it.
       while (door != nullptr && stopped == 0) Wait(**client, 1'000'000);

@@ -38,7 +38,7 @@ Exit codes:
 
 absl::StatusOr<backup::Salvaged> Add(const Arguments& arguments) {
   if (!arguments.Given("to") || !arguments.Given("genesis"))
-    return absl::InvalidArgumentError("--to and --genesis are needed");
+    return absl::InvalidArgumentError("--to and --genesis are required");
   absl::StatusOr<std::vector<backup::Recipient>> recipients = ReadRecipients(arguments.Get("recipient"));
   if (!recipients.ok()) return recipients.status();
   const absl::StatusOr<std::string> document = ReadFile(arguments.Get("genesis"));
@@ -68,10 +68,10 @@ ExitCode Run(const Arguments& arguments) {
     WriteJson(out);
     return ExitCode::kOk;
   }
-  Say("%s entries were added; next: ledgerd init --restore, without --at\n", Grouped(salvaged->entries));
+  Say("%s entries were added. Next, run `ledgerd init --restore` without --at\n", Grouped(salvaged->entries));
   if (salvaged->undecided > 0)
-    Say("in %d shards more follows that these disks cannot vouch for: clients must send their last payments "
-        "again\n",
+    Say("%d shards have later entries that were not added, because these disks cannot read them or cannot "
+        "prove that they were committed. Clients must resend their last payments with the same ids\n",
         salvaged->undecided);
   return ExitCode::kOk;
 }

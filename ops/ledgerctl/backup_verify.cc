@@ -64,7 +64,8 @@ constexpr size_t kFindingsMax = 100;
 /// What came out, as it is kept in the backup.
 struct Drill {
   int64_t at_us = 0;
-  int64_t until_us = 0;  // the books go so far
+  int64_t until_us = 0;       // nothing acknowledged up to then is missing; later entries are restored too
+  int64_t last_entry_us = 0;  // time of the newest restored entry; 0: none, or the restore failed
   uint64_t entries = 0;
   uint64_t states = 0;  // that agreed with what replicas reported
   uint64_t heads = 0;   // signed by data centres, that lead to the same transfers
@@ -122,7 +123,7 @@ class Comparer : public backup::JournalSink {
     if (!entry.state.none()) {
       ++drill_.states;
       if (entry.state != books_.StateOf(entry.shard))
-        Find(entry.shard, "the accounts", "the replica that was copied had");
+        Find(entry.shard, "the restored accounts", "those of the replica that was backed up");
     }
     if (heads_.contains(entry.shard)) CompareHeads(entry.shard);
     progress_.Show({++drill_.entries, drill_.findings.size(), 0});
@@ -138,7 +139,7 @@ class Comparer : public backup::JournalSink {
         const absl::StatusOr<merkle::Tree> tree = books_.TreeOf(shard);
         ++drill_.heads;
         if (!tree.ok() || *tree != heads.begin()->second)
-          Find(shard, "the transfers", "its data centre signed");
+          Find(shard, "the restored transfers", "those that the data centre signed");
       }
       heads.erase(heads.begin());
     }
@@ -149,7 +150,7 @@ class Comparer : public backup::JournalSink {
     // What went wrong once goes on being wrong.
     if (drill_.findings.size() >= kFindingsMax) return;
     drill_.findings.push_back(absl::StrCat("shard ", shard.value, ", entry ", books_.applied(shard).value,
-                                           ": ", what, " are others than ", who));
+                                           ": ", what, " differ from ", who));
   }
 
   backup::BuiltBooks& books_;
@@ -209,6 +210,8 @@ absl::Status Verify(const BackupBooks& books, Drill* drill) {
     Comparer comparer(**built, *drill, cut->shards.size(), entries);
     if (absl::Status fed = books.Feed(*cut, comparer); !fed.ok()) return fed;
   }
+  for (const backup::Mark& mark : cut->shards)
+    drill->last_entry_us = std::max(drill->last_entry_us, mark.clock_us);
   (*built)->Finish();
   return Audit(**built, books.folder() + "/audit", drill);
 }
@@ -235,8 +238,11 @@ absl::Status Record(backup::Store& store, const std::string& cluster_id, const D
 
 void Print(const Drill& drill) {
   for (const std::string& finding : drill.findings) Say("finding: %s\n", finding);
-  Say("books until %s: %s entries, %s transfers\n", audit::TimeText(drill.until_us), Grouped(drill.entries),
-      Grouped(drill.transfers));
+  Say("restored: %s entries, %s transfers\n", Grouped(drill.entries), Grouped(drill.transfers));
+  if (drill.last_entry_us > 0) {
+    Say("newest restored entry: %s\n", audit::TimeText(drill.last_entry_us));
+    Say("guaranteed complete up to: %s\n", audit::TimeText(drill.until_us));
+  }
   Say("compared with %s states that replicas reported, and %s signed tree heads\n", Grouped(drill.states),
       Grouped(drill.heads));
   Say("%s in %.0f s\n", drill.verdict == "pass" ? "PASSED" : "FAILED", drill.seconds);
@@ -258,7 +264,7 @@ ExitCode VerifyBackup(const Arguments& arguments) {
   if (verified.ok() && !drill.findings.empty() && drill.verdict == "pass") drill.verdict = "fail";
   if (books->archive().has_hole()) {
     drill.findings.emplace_back(
-        "entries that were copied are missing in the store: `ledgerctl backup status` says which");
+        "entries that were backed up are missing from the store: run `ledgerctl backup status` to see which");
     if (drill.verdict == "pass") drill.verdict = "incomplete";
   }
   drill.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();

@@ -22,7 +22,8 @@ std::string NameWriter() {
 absl::StatusOr<std::vector<backup::Recipient>> ReadRecipients(const std::string& text) {
   if (text.empty())
     return absl::InvalidArgumentError(
-        "--recipient is missing: the public key of who may restore. `ledgerctl backup key` makes one");
+        "--recipient is required: give the public key that encrypts the backup. Create one with `ledgerctl "
+        "backup key`");
   std::string keys = text;
   if (text.find('/') != std::string::npos || !absl::StartsWithIgnoreCase(text, "age")) {
     absl::StatusOr<std::string> file = ReadFile(text);

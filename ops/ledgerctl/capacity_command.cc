@@ -88,18 +88,18 @@ void Write(const Capacity& plan, const Arguments& arguments) {
   }
   Table table({"what", "needed"});
   table.Add({"clusters", Grouped(plan.clusters)});
-  table.Add({"nodes in each data centre of a cluster", Grouped(plan.nodes_per_data_centre)});
-  table.Add({absl::StrCat("nodes in all (", ToAbsl(plan.bound_by), " runs out first)"), Grouped(plan.nodes)});
-  table.Add({"shards of a cluster", Grouped(plan.shards)});
-  table.Add({"disk of a node, TB", Rounded(plan.disk_tb_per_node)});
-  table.Add({"memory of a node, GiB", Rounded(plan.memory_gib_per_node)});
+  table.Add({"nodes per data centre and cluster", Grouped(plan.nodes_per_data_centre)});
+  table.Add({absl::StrCat("total nodes (", ToAbsl(plan.bound_by), " runs out first)"), Grouped(plan.nodes)});
+  table.Add({"shards per cluster", Grouped(plan.shards)});
+  table.Add({"disk per node, TB", Rounded(plan.disk_tb_per_node)});
+  table.Add({"memory per node, GiB", Rounded(plan.memory_gib_per_node)});
   table.Add({"backup, TB", Rounded(plan.backup_tb)});
-  table.Add({"transfers between data centres, Mbit/s", Rounded(plan.wire_bytes_per_second * 8 / 1e6)});
-  table.Add({"price a month", Rounded(plan.price)});
+  table.Add({"traffic between data centres, Mbit/s", Rounded(plan.wire_bytes_per_second * 8 / 1e6)});
+  table.Add({"price per month", Rounded(plan.price)});
   WriteTable(table);
   if (plan.nodes_per_data_centre > 1)
-    Say("\nThis takes many ledgers: one that stays together must fit one node, which holds a part with %s "
-        "transfers a second in the mean and %s accounts.\n",
+    Say("\nDivide this load among several ledgers. A ledger with placement `together` must fit on one node, "
+        "which handles an average of %s transfers per second and %s accounts.\n",
         Rounded(plan.ledger_transfers_max), Rounded(plan.ledger_accounts_max));
 }
 
@@ -115,7 +115,7 @@ ExitCode Run(const Arguments& arguments) {
         *input.value <= input.most)
       continue;
     return wrong(absl::StrCat("--", ToAbsl(input.flag), " must be a number from ", input.least, " to ",
-                              input.most, ", without thousands marks"));
+                              input.most, ", without thousands separators"));
   }
   if (demand.data_centres != std::floor(demand.data_centres))
     return wrong("--data-centres must be a whole number");

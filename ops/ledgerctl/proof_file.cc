@@ -79,7 +79,7 @@ audit::TransferProof ReadProof(const json::object& file) {
 absl::Status CheckSignature(const audit::TreeHead& head, const std::vector<audit::PublicKey>& trusted,
                             const std::string& own_key) {
   if (head.signature.empty())
-    return absl::InvalidArgumentError(absl::StrCat("the head of ", head.data_centre, " is not signed"));
+    return absl::InvalidArgumentError(absl::StrCat("the tree head of ", head.data_centre, " is not signed"));
   std::vector<audit::PublicKey> keys = trusted;
   if (keys.empty()) {
     absl::StatusOr<audit::PublicKey> named = audit::PublicKey::FromPem(own_key);
@@ -96,7 +96,7 @@ absl::Status CheckSignature(const audit::TreeHead& head, const std::vector<audit
       return absl::OkStatus();
   }
   return absl::InvalidArgumentError(
-      absl::StrCat("the signature of the head of ", head.data_centre, " does not fit the key"));
+      absl::StrCat("the signature on the tree head of ", head.data_centre, " does not match the key"));
 }
 
 }  // namespace
@@ -122,7 +122,7 @@ absl::StatusOr<std::vector<audit::PublicKey>> ReadKeys(std::string_view pem) {
     keys.push_back(*std::move(key));
     pem.remove_prefix(end + kEnd.size());
   }
-  if (keys.empty()) return absl::InvalidArgumentError("there is no public key in PEM");
+  if (keys.empty()) return absl::InvalidArgumentError("the key file contains no public key in PEM format");
   return keys;
 }
 
@@ -131,18 +131,18 @@ absl::Status CheckPeriod(const json::object& period, std::string_view report,
   const std::string hash = Sha256(report).hex();
   if (hash != JsonText(period, "report_sha256"))
     return absl::InvalidArgumentError(absl::StrCat(
-        "the report has the SHA-256 ", hash, ", and the period says ", JsonText(period, "report_sha256")));
+        "the report's SHA-256 is ", hash, ", but the period records ", JsonText(period, "report_sha256")));
   const json::object& signature = JsonObject(period, "signature");
   if (signature.empty())
     return absl::InvalidArgumentError(
-        "the report fits, but the period is not signed: ask a data centre that has a signing key");
+        "the report matches, but the period is not signed: get it from a data centre that has a signing key");
   const std::string text = JsonText(signature, "text");
   constexpr std::string_view kBegin = "paxledger period 1\ncluster ";
   const std::string end = absl::StrCat("\nledger ", JsonText(period, "ledger"), "\nthrough ",
                                        JsonText(period, "through"), "\nreport ", hash, "\n");
   if (!text.starts_with(kBegin) || !text.ends_with(end) ||
       text.find('\n', kBegin.size()) != text.size() - end.size())
-    return absl::InvalidArgumentError("what is signed is not this report of this period");
+    return absl::InvalidArgumentError("the signature is for a different report or period");
   if (trusted.empty()) {
     absl::StatusOr<audit::PublicKey> named = audit::PublicKey::FromPem(JsonText(signature, "public_key"));
     if (!named.ok()) return named.status();
@@ -152,7 +152,7 @@ absl::Status CheckPeriod(const json::object& period, std::string_view report,
   if (std::ranges::any_of(trusted, [&](const audit::PublicKey& key) { return key.Verifies(text, value); }))
     return absl::OkStatus();
   return absl::InvalidArgumentError(
-      absl::StrCat("the signature of ", JsonText(signature, "data_centre"), " does not fit the key"));
+      absl::StrCat("the signature of ", JsonText(signature, "data_centre"), " does not match the key"));
 }
 
 absl::StatusOr<Proven> CheckProofFile(const json::object& file,
@@ -171,7 +171,7 @@ absl::StatusOr<Proven> CheckProofFile(const json::object& file,
   const std::vector<audit::RestoreRecord> cuts = audit::CutsBetween(*proven.older, proven.proof.head);
   if (cuts.empty()) return checked;
   return absl::InvalidArgumentError(
-      absl::StrCat("the transfer is in the books, but the older head ", BehindText(cuts.front())));
+      absl::StrCat("the transfer is in the ledger, but the older tree head ", BehindText(cuts.front())));
 }
 
 absl::StatusOr<audit::TreeHead> CheckHead(const KeptHead& kept,
@@ -189,8 +189,9 @@ std::optional<audit::RestoreRecord> CutOf(const audit::TransferProof& proof, con
 }
 
 std::string BehindText(const audit::RestoreRecord& cut) {
-  return absl::StrCat("lay behind the cut of generation ", cut.generation,
-                      ": the books were restored from a backup, complete until ", cut.complete_until);
+  return absl::StrCat("came after the restore point of generation ", cut.generation,
+                      ": the cluster was restored from a backup, with complete data up to ",
+                      cut.complete_until);
 }
 
 }  // namespace paxledger

@@ -64,21 +64,23 @@ void Print(const Object& result, uint64_t max) {
     most = std::max(most, AddRows(result, kind, max, &table));
   if (most > 0) {
     WriteTable(table);
-    Say("%s\n", most > max ? "and more: --max 0 shows all" : "");
+    Say("%s\n", most > max ? "more lines are not shown: use --max 0 to show all" : "");
   }
   for (const boost::json::value& finding : JsonArray(result, "findings"))
     Say("%s\n", finding.is_string() ? finding.get_string().c_str() : "");
   const auto count = [&](const char* name) {
     return Grouped(static_cast<uint64_t>(JsonInteger(JsonObject(result, "counts"), name)));
   };
-  Say("%s to %s: %s matched, %s differing, %s missing here, %s missing there\n",
+  Say("%s to %s: %s matched, %s differing, %s missing from the ledger, %s missing from the statement\n",
       JsonText(result, "first_day"), JsonText(result, "last_day"), count("matched"), count("differing"),
       count("missing_here"), count("missing_there"));
-  if (count("proposed") != "0") Say("%s proposed, by amount and day alone\n", count("proposed"));
+  if (count("proposed") != "0") Say("%s proposed (matched by amount and date only)\n", count("proposed"));
   if (count("decided") != "0") Say("%s decided by a person\n", count("decided"));
-  if (result.contains("follows")) Say("with what %s left open\n", JsonText(result, "follows"));
+  if (result.contains("follows"))
+    Say("includes the open items of reconciliation %s\n", JsonText(result, "follows"));
   if (result.contains("id"))
-    Say("%s %s\n", most > 0 ? "to settle lines: ledgerctl audit decide" : "kept as", JsonText(result, "id"));
+    Say("%s %s\n", most > 0 ? "to resolve open items: ledgerctl audit decide" : "saved as",
+        JsonText(result, "id"));
 }
 
 }  // namespace
@@ -93,7 +95,7 @@ std::vector<Flag> WithResultFlags(std::vector<Flag> own) {
 absl::Status CheckResultFlags(const Arguments& arguments) {
   const absl::StatusOr<uint64_t> max = arguments.GetNumber("max", 0, UINT32_MAX);
   if (max.ok() && *max > 0 && arguments.Given("max") && arguments.Given("json"))
-    return absl::InvalidArgumentError("--max cannot be combined with --json, which has all lines");
+    return absl::InvalidArgumentError("--max cannot be combined with --json, which always prints all lines");
   return max.status();
 }
 
