@@ -23,7 +23,7 @@ async function makeLedger(cluster, id, accounts, transfers = []) {
 async function nameAccounts(page, credit, debit) {
   await page.getByLabel("Account to credit").fill(credit);
   await page.getByLabel("Account to debit").fill(debit);
-  await press(page, "Show the preview");
+  await press(page, "Preview import");
 }
 
 const walk = walks();
@@ -36,39 +36,39 @@ walk("the month is read for any day, closed by its name, and downloaded", async 
     ["2025-12-01", "bank", "customer:001", "351040"],
   ]);
   const page = await open("fiona", "#/main/month");
-  await sees(page, "No account yet.");
+  await sees(page, "No accounts yet.");
   await page.evaluate(() => (location.hash = "#/books/month"));
   await sees(page, "122 in EUR 15 912.90 EUR 15 912.90 EUR");
   await press(page, "Next");
   await sees(page, "customer:119");
-  await page.getByLabel("Day", { exact: true }).fill("2025-11-30");
+  await page.getByLabel("Date", { exact: true }).fill("2025-11-30");
   await sees(page, "122 in EUR 12 402.50 EUR 12 402.50 EUR");
-  await page.getByLabel("Accounts that begin with").fill("customer:00");
+  await page.getByLabel("Account name starts with").fill("customer:00");
   await sees(page, /Credit balance customer:000 2\.50 EUR 12 400\.00 EUR 12 397\.50 EUR.*customer:009 0\.00 EUR 0\.00 EUR\s*$/);
   assert.match(await page.getByRole("link", { name: "customer:000" }).getAttribute("href"), /^#\/books\/account\/customer%3A000\?.*until=2025-11-30/);
   await check(page, "month");
   const lines = (await downloaded(page, "Download all accounts")).text.trim().split("\r\n");
   assert.deepEqual([lines.length, lines[1]], [123, `"books","2025-11-30","'-fees","EUR",0.00,2.50,0.00,2.50`]);
-  await page.getByText("for the bookkeeper's program").click();
-  assert.match((await downloaded(page, "Download the journal")).text, /books:customer:001/);
+  await page.getByText("to accounting software").click();
+  assert.match((await downloaded(page, "Download journal")).text, /books:customer:001/);
 
   const reader = await open("rita", "#/books/month?on=2025-11-30");
-  await sees(reader, "You can read November 2025, not close it.");
+  await sees(reader, "You do not have permission to close November 2025.");
   assert.equal(await reader.getByRole("button", { name: /Close/ }).or(reader.getByRole("link", { name: /Import|Reconcile/ })).count(), 0);
 
   await press(page, "Close November 2025");
   await page.keyboard.type("October 2025\n");
-  await sees(page, "That is not its name.");
+  await sees(page, "The text does not match the period name.");
   await check(page, "month-close");
   assert.deepEqual((await cluster.must("GET", "/v1/ledgers/books/periods")).data, []);
   await page.getByLabel("Type “November 2025”").fill("november 2025");
   await page.keyboard.press("Enter");
-  await sees(page, "The day is closed: this stands for ever.");
-  await page.getByRole("link", { name: "Show its report" }).click();
+  await sees(page, "This day is closed, so these totals are final.");
+  await page.getByRole("link", { name: "View report" }).click();
   await sees(page, /November 2025 is closed\..*bank 0\.00 EUR 12 400\.00 EUR 0\.00 EUR 12 400\.00 EUR Dr/);
   await check(page, "period");
-  await sees(page, createHash("sha256").update((await downloaded(page, "Download the original")).text).digest("hex"));
-  assert.match((await downloaded(page, "Download the table")).text, /"customer:000","EUR","credit",0\.00,2\.50,12400\.00,12397\.50/);
+  await sees(page, createHash("sha256").update((await downloaded(page, "Download JSON")).text).digest("hex"));
+  assert.match((await downloaded(page, "Download CSV")).text, /"customer:000","EUR","credit",0\.00,2\.50,12400\.00,12397\.50/);
 });
 
 walk("under four eyes a month stays open until a second person approves, and can be asked for anew", async ({ cluster, open }) => {
@@ -78,20 +78,20 @@ walk("under four eyes a month stays open until a second person approves, and can
   const ask = async (news) => {
     await press(page, "Close November 2025");
     await page.getByLabel("Type “November 2025”").fill("November 2025");
-    await press(page, "Ask for a second person");
+    await press(page, "Request approval");
     await sees(page, news);
   };
-  await ask("Waiting for a second person. Nothing was changed yet");
+  await ask("Waiting for approval. Nothing was changed yet");
   const [{ id, digest }] = (await cluster.must("GET", "/v1/ledgers/strict/approvals")).data;
   await cluster.must("POST", `/v1/ledgers/strict/approvals/${id}/decline`, { digest }, { as: "sue" });
-  await ask("This closing was declined before.");
-  await ask("Waiting for a second person. Nothing was changed yet");
+  await ask("An earlier request to close this period was declined.");
+  await ask("Waiting for approval. Nothing was changed yet");
   assert.deepEqual((await cluster.must("GET", "/v1/ledgers/strict/periods")).data, []);
 
   const second = await open("sue", "#/strict/waiting", { at: "dc2" });
   await second.getByRole("link", { name: "Close a period" }).click();
-  await press(second, /^Approve: Close the books through 30\sNov\s2025$/);
-  await sees(page, /The day is closed: this stands for ever\. A second person approved it\. It was carried out\./);
+  await press(second, /^Approve: Close the period ending 30\sNov\s2025$/);
+  await sees(page, /This day is closed, so these totals are final\. Request approved\. The change was applied\./);
   assert.deepEqual((await cluster.must("GET", "/v1/ledgers/strict/periods")).data.map(({ through }) => through), ["2025-11-30"]);
 });
 
@@ -107,45 +107,45 @@ walk("a file is previewed, posted once, and its refused rows are mended", async 
     "17.12.2025;Rechnung 81;4.095,00",
   ].join("\n");
   const page = await open("fiona", "#/giro/import");
-  await sees(page, "Import a file of payments");
+  await sees(page, "Import payments");
   await check(page, "import-empty");
   await page.evaluate((text) => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([text], "dezember.csv"));
     document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
   }, file);
-  await sees(page, "Where do its amounts go?");
-  await page.getByText("Columns, marks and more").click();
+  await sees(page, "Choose the accounts and amount column.");
+  await page.getByText("Columns and advanced options").click();
   await check(page, "import-form");
   await nameAccounts(page, "bank", "outside");
-  await sees(page, "Not opened in giro yet: outside.");
+  await sees(page, "Accounts not found in giro: outside.");
   await shot(page, "import-missing");
-  await press(page, "Open 1 account in EUR");
-  await sees(page, "Nothing has been posted yet. 5 payments can be. 6 rows: 5 new, 1 refused.");
+  await press(page, "Create 1 account in EUR");
+  await sees(page, "Nothing has been posted yet. 5 payments are ready to post. 6 rows: 5 new, 1 rejected.");
   await sees(page, "<img src=x onerror=alert(1)> U+202Egnp");
   await sees(page, "bank 1 204.20 EUR 4 127.00 EUR");
   await check(page, "import");
   assert.equal(await balance(cluster, "giro", "bank"), "0");
 
   await page.getByRole("button", { name: "Post 5 payments" }).dblclick();
-  await sees(page, "5 payments were posted. 6 rows: 5 in the books, 1 refused.");
+  await sees(page, "5 payments were posted. 6 rows: 5 posted, 1 rejected.");
   await shot(page, "import-posted");
   writeFileSync(path.join(cluster.folder, "dezember.csv"), file);
   const flags = ["--ledger", "giro", "--debit", "outside", "--credit", "bank", "--asset", "EUR/2", "--amount", "{Betrag}", "--json"];
   const command = JSON.parse((await cluster.ledgerctl("import", path.join(cluster.folder, "dezember.csv"), ...flags)).stdout);
   assert.deepEqual([command.already_there, command.refused_by_code, await balance(cluster, "giro", "bank")], [5, { invalid_amount: 1 }, "292280"]);
 
-  const rejects = await downloaded(page, "Download 1 row to mend");
+  const rejects = await downloaded(page, "Download 1 row to fix");
   assert.match(rejects.text, /,'=1\+1,/);
   await choose(page, rejects.name, rejects.text.replace("7O,00", "70,00"));
   await press(page, "Post 1 payment");
-  await sees(page, "1 payment was posted. 1 row: 1 in the books.");
+  await sees(page, "1 payment was posted. 1 row: 1 posted.");
   assert.equal(await balance(cluster, "giro", "bank"), "299280");
 
   await choose(page, "again.csv", file.replace("Miete Dezember", "MIETE 12/25").replace("7O,00", "70,00"));
-  await page.getByLabel("Read it like").selectOption({ label: "dezember-rejects.csv, into bank" });
-  await press(page, "Show the preview");
-  await sees(page, "No row can be. 6 rows: 5 here already, 1 in doubt.");
+  await page.getByLabel("Saved mapping").selectOption({ label: "dezember-rejects.csv (account bank)" });
+  await press(page, "Preview import");
+  await sees(page, "No rows are ready to post. 6 rows: 5 already posted, 1 possible duplicate.");
   await check(page, "import-doubt");
   await choose(page, "scan.pdf", "%PDF-1.7\n\0");
   await sees(page, "This file cannot be imported.");
@@ -155,37 +155,37 @@ walk("a question of the reader is answered, and a row that the books have refuse
   await makeLedger(cluster, "wallets", [{ id: "ann", limit: "debits_must_not_exceed_credits" }, "shop", "fees"], [["2025-01-01", "shop", "ann", "200000"]]);
   const page = await open("fiona", "#/wallets/import");
   await choose(page, "orders.csv", "date,text,amount,fee\n2025-03-01,one,1.500,1\n2025-03-02,two,1.500,1\n");
-  await sees(page, "The file leaves a question open.");
+  await sees(page, "More information is needed to read this file.");
   await shot(page, "import-question");
-  await page.getByLabel("Decimal mark").selectOption("comma");
+  await page.getByLabel("Decimal separator").selectOption("comma");
   await nameAccounts(page, "shop", "ann");
-  await sees(page, "Where do its amounts go?");
-  await page.getByLabel("Account for fees").fill("fees");
-  await press(page, "Show the preview");
+  await sees(page, "Choose the accounts and amount column.");
+  await page.getByLabel("Fee account").fill("fees");
+  await press(page, "Preview import");
   await sees(page, "ann 3 000.00 EUR 0.00 EUR");
-  await press(page, "Change how it is read");
-  await page.getByText("Columns, marks and more").click();
+  await press(page, "Edit mapping");
+  await page.getByText("Columns and advanced options").click();
   await page.getByLabel("Reference", { exact: true }).selectOption("{text}");
-  await press(page, "Show the preview");
+  await press(page, "Preview import");
   // Each alone fits; both do not.
   await press(page, "Post 2 payments");
-  await sees(page, /1 payment was posted\..*The books refused 1 row after all.*too little available/);
+  await sees(page, /1 payment was posted\..*The ledger declined 1 row that passed the preview.*insufficient funds/);
   await check(page, "import-refused");
-  const rejects = await downloaded(page, "Download 1 row to mend");
+  const rejects = await downloaded(page, "Download 1 row to fix");
   assert.match(rejects.text, /insufficient_funds.*\.again/);
   await cluster.must("POST", "/v1/ledgers/wallets/transfers", { id: "more", debit_account: "shop", credit_account: "ann", amount: "100000" });
   await choose(page, rejects.name, rejects.text);
   await press(page, "Post 1 payment");
-  await sees(page, "1 payment was posted. 1 row: 1 in the books.");
+  await sees(page, "1 payment was posted. 1 row: 1 posted.");
   assert.deepEqual([await balance(cluster, "wallets", "ann"), await balance(cluster, "wallets", "fees")], ["0", "200"]);
 
   // Money moves, though the fee that follows is refused.
   await cluster.must("POST", "/v1/ledgers/wallets/accounts", { id: "till", asset: "EUR/2", limit: "debits_must_not_exceed_credits" });
   await choose(page, "small.csv", "date,text,amount,fee\n2025-03-05,three,1,2\n");
-  await page.getByLabel("Account for fees").fill("fees");
+  await page.getByLabel("Fee account").fill("fees");
   await nameAccounts(page, "till", "shop");
   await press(page, "Post 1 payment");
-  await sees(page, /1 payment was posted\..*1 payment is in the books without its fee\./);
+  await sees(page, /1 payment was posted\..*1 payment was posted without its fee\./);
   assert.equal(await balance(cluster, "wallets", "till"), "100");
 });
 
@@ -206,11 +206,11 @@ walk("a statement's difference is explained and its open lines are worked throug
     "2025-12-31,,=interest <b>Q4</b>,30.00,15910.40",
   ].join("\n");
   const page = await open("fiona", "#/firm/reconcile");
-  await sees(page, "No statement has been compared yet.");
+  await sees(page, "No reconciliations yet.");
   await choose(page, "december.csv", statement);
   await page.getByLabel("Account in firm").fill("bank:man");
   await press(page, /^Compare$/);
-  await sees(page, "There is no such account.");
+  await sees(page, "Account not found.");
   await check(page, "reconcile-start");
   await page.getByLabel("Account in firm").fill("bank:main");
   await press(page, /^Compare$/);
@@ -220,9 +220,9 @@ walk("a statement's difference is explained and its open lines are worked throug
 
   await page.getByLabel("Amounts differ").check();
   await press(page, "Explain 2 lines");
-  await sees(page, "Say why");
+  await sees(page, "Enter an explanation");
   await check(page, "reconcile-chosen");
-  await page.getByLabel("Why this is in order").fill("the bank kept a fee");
+  await page.getByLabel("Explanation").fill("the bank kept a fee");
   await page.keyboard.press("Enter");
   await sees(page, "Open 1 Proposed 2 Decided 1");
   await press(page, "Proposed 2");
@@ -243,9 +243,9 @@ walk("a statement's difference is explained and its open lines are worked throug
   await press(page, "Compare again");
   await press(page, "Proposed 1");
   await press(page, "Accept");
-  await sees(page, "Every line is matched or explained. By lines that were explained, the bank has 5.00 EUR less than the books.");
-  assert.match((await downloaded(page, "Download the table")).text, /decided,.*by fiona: the bank kept a fee/);
-  assert.match((await downloaded(page, "Download the page to sign")).text, /&lt;b&gt;Q4/);
+  await sees(page, "Every line is matched or explained. On the explained lines, the bank has 5.00 EUR less than the ledger.");
+  assert.match((await downloaded(page, "Download CSV")).text, /decided,.*by fiona: the bank kept a fee/);
+  assert.match((await downloaded(page, "Download HTML report")).text, /&lt;b&gt;Q4/);
   await press(page, "Decided 4");
   await press(page, "Reopen");
   await sees(page, "Decided 3");
@@ -255,10 +255,10 @@ walk("a statement's difference is explained and its open lines are worked throug
   await choose(page, "short.csv", "date,amount\n03/04/2026,5.00\n");
   await page.getByLabel("Account in firm").fill("sales");
   await page.keyboard.press("Enter");
-  await sees(page, "The file leaves a question open.");
-  await page.getByLabel("Order of dates").selectOption("dmy");
+  await sees(page, "More information is needed to read this file.");
+  await page.getByLabel("Date format").selectOption("dmy");
   await press(page, /^Compare$/);
-  await sees(page, /3 Apr 2026.*1 line is open, by which the bank has 5\.00 EUR more than the books\./);
+  await sees(page, /3 Apr 2026.*1 line is open\. On open lines, the bank has 5\.00 EUR more than the ledger\./);
 });
 
 walk("an import outlives its data centre and lost answers, and pays each row once", async ({ cluster, open }) => {
@@ -277,15 +277,15 @@ walk("an import outlives its data centre and lost answers, and pays each row onc
     await route.abort();
   });
   await press(page, /^Post 1.201 payments/);
-  await sees(page, "Not known yet whether money moved for 500 rows.");
+  await sees(page, "Outcome unknown. Checking whether money moved for 500 rows.");
   await check(page, "import-unknown");
   await press(page, "Stop posting");
-  await sees(page, "many.csv into large Of 500 payments no outcome was heard. 701 more can be. 1 201 rows: 701 new, 500 in the books.");
+  await sees(page, "many.csv into large The outcome of 500 payments is unknown. 701 more can be posted. 1 201 rows: 701 new, 500 posted.");
   await press(page, "Post 701 payments");
-  await sees(page, "Not known yet whether money moved for 500 rows.");
+  await sees(page, "Outcome unknown. Checking whether money moved for 500 rows.");
   await cluster.kill(owner);
   losing = false;
-  await sees(page, "701 payments were posted. 1 201 rows: 1 201 in the books.");
+  await sees(page, "701 payments were posted. 1 201 rows: 1 201 posted.");
   assert.equal(await balance(cluster, "large", "bank"), "120100");
   assert.ok(![null, owner].includes(await cluster.ownerOf(shard)), "another data centre has taken the shard over");
 });

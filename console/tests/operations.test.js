@@ -1,4 +1,4 @@
-// What the page Now concludes, in states that a walk cannot bring about at will.
+// What the Health page concludes, in states that a walk cannot bring about at will.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -22,17 +22,17 @@ const said = (survey, figures) => {
 };
 
 test("the verdict follows the nodes that know best", () => {
-  assert.equal(said({ views: whole }), "undefined: Payments work. Every data centre is there.");
-  assert.equal(said({ views: whole.slice(0, 1) }), "undefined: Payments work. Every data centre is there.");
-  assert.equal(said({ views: [view("dc1", []), view("dc2", ["dc3"])] }), "wait: Payments work. dc1 is cut off from the others. One more loss would stop payments.");
-  assert.match(said({ views: [view("dc1", [])] }), /^bad: Payments stand still at dc1\. dc2 and dc3 do not answer\./);
+  assert.equal(said({ views: whole }), "undefined: Payments are working. All data centres are available.");
+  assert.equal(said({ views: whole.slice(0, 1) }), "undefined: Payments are working. All data centres are available.");
+  assert.equal(said({ views: [view("dc1", []), view("dc2", ["dc3"])] }), "wait: Payments are working. dc1 is isolated from the other nodes. One more node failure would stop payments.");
+  assert.match(said({ views: [view("dc1", [])] }), /^bad: Payments are stopped at dc1\. dc2 and dc3 are unreachable\./);
 });
 
 test("nodes that hear each other do not prove that payments work", () => {
-  assert.match(said({ views: whole, alerts: alerts("DiskFull", "page", "dc1", "dc2") }), /^bad: Payments stand still\. dc1 and dc2 cannot use their disks/);
-  assert.match(said({ views: whole }, { payments: 10, failed: 9 }), /^bad: Most payments of the last minute failed/);
-  assert.equal(said({ views: whole, alerts: alerts("Lagging", "ticket", "dc3") }), "wait: Payments work. dc3 is catching up. 1 alert is open.");
-  assert.equal(said({ views: whole, alerts: alerts("BooksDiffered", "page", "dc3") }), "bad: Payments work, but a person is needed. 1 alert is open.");
+  assert.match(said({ views: whole, alerts: alerts("DiskFull", "page", "dc1", "dc2") }), /^bad: Payments are stopped\. dc1 and dc2 cannot use their disks/);
+  assert.match(said({ views: whole }, { payments: 10, failed: 9 }), /^bad: Most payments failed in the last minute/);
+  assert.equal(said({ views: whole, alerts: alerts("Lagging", "ticket", "dc3") }), "wait: Payments are working. dc3 is catching up. 1 alert is firing.");
+  assert.equal(said({ views: whole, alerts: alerts("BooksDiffered", "page", "dc3") }), "bad: Payments are working, but action is required. 1 alert is firing.");
 });
 
 test("what was not measured is a gap, and a node that dies keeps its past", () => {

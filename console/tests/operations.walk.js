@@ -19,15 +19,15 @@ const walk = walks({
 
 walk("an audit is run once, and its page is saved and verified", async ({ cluster, open }) => {
   const page = await open("otto", "#/main/safety");
-  await sees(page, /No backup is known\..*No drill yet.*No audit yet/);
+  await sees(page, /No backups found\..*No drills yet.*No audits yet/);
   await shot(page, "safety-empty");
   await page.getByRole("button", { name: "Run an audit" }).click();
-  await page.getByRole("link", { name: "Open its report" }).click();
-  await sees(page, /3 transfers and 2 accounts were added up anew; 0 findings.*EUR 2 4 500\.00 4 500\.00.*Ordered by otto/);
+  await page.getByRole("link", { name: "View report" }).click();
+  await sees(page, /3 transfers and 2 accounts were checked, with 0 findings.*EUR 2 4 500\.00 4 500\.00.*Requested by otto/);
   await check(page, "report");
   assert.equal((await cluster.must("GET", "/v1/audit/reports")).data.length, 1);
 
-  const { name, text } = await downloaded(page, "Download the page to sign");
+  const { name, text } = await downloaded(page, "Download HTML report");
   const file = path.join(cluster.folder, name);
   writeFileSync(file, text);
   const key = path.join(cluster.folder, "certificates", /--key (\S+\.pem)/.exec(text)[1]);
@@ -39,8 +39,8 @@ walk("an audit is run once, and its page is saved and verified", async ({ cluste
 
   await cluster.must("PUT", "/v1/backups/vault", { age_seconds: 7200, trouble: NASTY }, { at: "dc3" });
   await cluster.must("POST", "/v1/drills", { passed: true, summary: "70 faults, no payment lost" });
-  await page.getByRole("link", { name: "Safety" }).click();
-  await sees(page, /No backup has the payments of the last 2 h\..*The last drill, .* passed\./);
+  await page.getByRole("link", { name: "Backups and audits" }).click();
+  await sees(page, /Payments from the last 2 h are not backed up\..*The latest drill \(.*\) passed\./);
   await sees(row(page, "Backup writers", "vault"), /<img src=x> ?U\+202E ?evil/);
   await check(page, "safety");
 });
@@ -48,34 +48,34 @@ walk("an audit is run once, and its page is saved and verified", async ({ cluste
 walk("a setting is changed and taken back, and the journal says by whom", async ({ cluster, open }) => {
   const values = async () => (await cluster.must("GET", "/v1/cluster/settings")).values.map(({ name, value }) => `${name}=${value}`);
   const page = await open("otto", "#/main/changes");
-  await sees(page, "No setting has been changed.");
-  await page.getByRole("button", { name: "Change request.timeout_ms" }).click();
+  await sees(page, "No settings have been changed.");
+  await page.getByRole("button", { name: "Edit request.timeout_ms" }).click();
   await page.getByLabel("Value in ms").fill("7");
-  await page.getByLabel("Why").fill(NASTY);
+  await page.getByLabel("Reason").fill(NASTY);
   await page.keyboard.press("Enter");
   await page.getByLabel("Value in ms").fill("3000");
-  await page.getByLabel("At once").check();
+  await page.getByLabel("Apply immediately").check();
   await check(page, "setting");
   await page.getByRole("button", { name: /^Set request.timeout_ms to 3/ }).click();
-  await sees(page, "The last change: request.timeout_ms to 3 000 ms. By otto");
+  await sees(page, "Latest change: request.timeout_ms to 3 000 ms. By otto");
   await sees(row(page, "History", "otto"), /<img src=x> ?U\+202E ?evil/);
   assert.deepEqual(await values(), ["request.timeout_ms=3000"]);
 
-  await page.getByRole("button", { name: "Change scrub.mib_per_second" }).click();
+  await page.getByRole("button", { name: "Edit scrub.mib_per_second" }).click();
   await page.getByLabel("Value in MiB/s").fill("8");
-  await page.getByLabel("Why").fill("the disks are faster now");
+  await page.getByLabel("Reason").fill("the disks are faster now");
   await page.keyboard.press("Enter");
-  await sees(page, /Being released: scrub.mib_per_second to 8 MiB\/s.*Recorded/);
+  await sees(page, /Rolling out: scrub.mib_per_second to 8 MiB\/s.*Saved/);
   await check(page, "changes");
-  await page.getByRole("button", { name: "Take back scrub.mib_per_second" }).click();
-  await sees(page, "Recorded: Take back scrub");
-  await sees(row(page, "History", "the disks are faster now"), "Taken back");
-  await page.getByRole("button", { name: "Take back request.timeout_ms" }).click();
-  await sees(page, "The last change: request.timeout_ms to the default.");
+  await page.getByRole("button", { name: "Roll back scrub.mib_per_second" }).click();
+  await sees(page, "Saved: Roll back scrub");
+  await sees(row(page, "History", "the disks are faster now"), "Rolled back");
+  await page.getByRole("button", { name: "Roll back request.timeout_ms" }).click();
+  await sees(page, "Latest change: request.timeout_ms to the default.");
   assert.deepEqual(await values(), []);
 
-  await page.getByRole("link", { name: "Access" }).click();
-  await page.getByLabel("Only this key").fill("otto");
+  await page.getByRole("link", { name: "Access journal" }).click();
+  await page.getByLabel("Filter by key name").fill("otto");
   await page.keyboard.press("Enter");
   await sees(page, "otto PUT /v1/cluster/settings/request.timeout_ms");
   await check(page, "access");
@@ -83,12 +83,12 @@ walk("a setting is changed and taken back, and the journal says by whom", async 
 
 walk("a role is shown nothing that it may not do", async ({ open }) => {
   const watcher = await open("walt", "#/main/changes");
-  await sees(watcher, "You can watch, not change.");
+  await sees(watcher, "You do not have permission to change settings.");
   assert.equal(await watcher.getByRole("main").getByRole("button").count(), 0);
-  assert.deepEqual(await menu(watcher), ["Now", "Safety", "Changes", "Runbook"]);
+  assert.deepEqual(await menu(watcher), ["Health", "Backups and audits", "Settings", "Runbook"]);
   const auditor = await open("fiona", "#/main/safety");
-  assert.doesNotMatch(await sees(auditor, "Run an audit"), /Backups|Drills/);
-  assert.deepEqual(await menu(auditor), ["Safety", "Access"]);
+  assert.doesNotMatch(await sees(auditor.getByRole("main"), "Run an audit"), /Backups|Drills/);
+  assert.deepEqual(await menu(auditor), ["Backups and audits", "Access journal"]);
 });
 
 walk("what is in doubt is listed with its shards", async ({ cluster, open }) => {
@@ -96,13 +96,13 @@ walk("what is in doubt is listed with its shards", async ({ cluster, open }) => 
   const page = await open("root", "#/main/runbook");
   const data = [{ ledger: "main", id: "pay-7", shards: [0, 2], due_at: "2026-03-31T12:00:05.000000Z" }];
   await page.route(`${cluster.urls.dc1}/v1/audit/in-doubt`, (route) => route.fulfill({ json: { node: "dc1", data } }));
-  await page.getByRole("link", { name: "Now", exact: true }).click();
-  await sees(page, /In doubt now 1 .*pay-7 main 0, 2 31 Mar 2026, 12:00:05/);
+  await page.getByRole("link", { name: "Health", exact: true }).click();
+  await sees(page, /Transactions in doubt 1 .*pay-7 main 0, 2 31 Mar 2026, 12:00:05/);
   assert.equal(await page.getByRole("link", { name: "pay-7" }).getAttribute("href"), "#/main/payment/pay-7");
   await shot(page, "now-in-doubt");
 });
 
-walk("Now follows the loss of the data centre that served it, of a second, and of all", async ({ cluster, open }) => {
+walk("Health follows the loss of the data centre that served it, of a second, and of all", async ({ cluster, open }) => {
   await until(async () => (await cluster.must("GET", "/v1/figures")).data.some(({ p99_us }) => p99_us > 0), "dc1 has measured a payment");
   const page = await open("otto", "#/main/now");
   await page.clock.install();
@@ -116,30 +116,30 @@ walk("Now follows the loss of the data centre that served it, of a second, and o
       if (wanted.test((await page.getByRole("main").innerText()).replace(/\s+/g, " "))) return true;
       if (asking.size === 0) await page.clock.fastForward(1000);
     }, String(wanted));
-  await soon(/Payments work.*dc1 Serving.*dc2 Serving.*dc3 Serving.*Payments a second/);
+  await soon(/Payments are working.*dc1 Serving.*dc2 Serving.*dc3 Serving.*Payments per second/);
   await page.locator("html[data-loaded]").waitFor();
   await check(page, "now");
-  await page.getByRole("img", { name: "Payments a second" }).hover();
-  await sees(page, /dc2: (not measured|\d)/);
-  await page.getByText("Numbers: Answered within").click();
-  await sees(page.getByRole("table", { name: "Answered within" }), /\d\d:\d\d [\d. ]+ [\d. ]+/);
-  await page.getByText("Numbers: Answered within").click();
+  await page.getByRole("img", { name: "Payments per second" }).hover();
+  await sees(page, /dc2: (no data|\d)/);
+  await page.getByText("View data: Latency").click();
+  await sees(page.getByRole("table", { name: "Latency" }), /\d\d:\d\d [\d. ]+ [\d. ]+/);
+  await page.getByText("View data: Latency").click();
 
   await cluster.kill("dc1");
   await pay(cluster, "without-dc1", "dc2");
-  await soon(/Payments work[^.]*\. dc1 does not answer\. One more loss would stop payments\..*NodeAway.*dc1 Does not answer 3 of 3 shards not known.*leave out dc1/);
-  await page.getByText("3 of 3 shards lack a copy").click();
-  await sees(page.getByRole("table", { name: "Shards" }), "0 Work 2 of 3");
+  await soon(/Payments are working[^.]*\. dc1 is unreachable\. One more node failure would stop payments\..*NodeAway.*dc1 Unreachable 3 of 3 shards Unknown.*exclude dc1/);
+  await page.getByText("3 of 3 shards are missing a replica").click();
+  await sees(page.getByRole("table", { name: "Affected shards" }), "0 Working 2 of 3");
   await check(page, "now-one-lost");
   await page.getByRole("link", { name: "NodeAway" }).click();
-  await sees(page, /What to do about NodeAway Payments go on and nothing is lost.*systemctl restart paxledger/);
+  await sees(page, /How to resolve NodeAway Payments go on and nothing is lost.*systemctl restart paxledger/);
   await check(page, "runbook");
   await page.goBack();
 
   await cluster.kill("dc2");
-  await soon(/Payments stand still at dc3\. dc1 and dc2 do not answer\./);
+  await soon(/Payments are stopped at dc3\. dc1 and dc2 are unreachable\./);
   await shot(page, "now-two-lost");
   await cluster.kill("dc3");
-  await soon(/Not known whether payments work\..*These figures are .* old/);
+  await soon(/Payment status is unknown\..*This data is .* old/);
   await shot(page, "now-all-lost");
 });

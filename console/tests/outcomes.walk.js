@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { check, sees, until, walks } from "./walk.js";
 
 const MAIN = "/v1/ledgers/main";
-const CLAIMS_NOTHING_HAPPENED = /Not done|Nothing was changed|No money moved/;
+const CLAIMS_NOTHING_HAPPENED = /Request (failed|declined|expired)|Nothing was changed|No money moved|moved no money/;
 
 const pay = (cluster, id, amount, more = {}) => cluster.must("POST", `${MAIN}/transfers`, { id, debit_account: "alice", credit_account: "shop", amount, ...more });
 const button = (page, name) => page.getByRole("button", { name });
@@ -53,9 +53,9 @@ for (const [index, [name, response]] of Object.entries(NOT_FROM_THE_LEDGER).entr
     const script = await intercept(page, "**/reverse", bookedAndLost, response);
     await submit();
     await until(() => script.requests > 3, "the refund was sent again");
-    assert.doesNotMatch(await sees(page, /(Not known yet|Still not known) whether money moved/), CLAIMS_NOTHING_HAPPENED);
+    assert.doesNotMatch(await sees(page, /Outcome unknown\. (Checking|Still checking) whether money moved/), CLAIMS_NOTHING_HAPPENED);
     script.responses = [forwarded];
-    await sees(page, "The refund of 1.00 EUR was paid.");
+    await sees(page, "The refund of 1.00 EUR succeeded.");
     assert.equal((await cluster.must("GET", `${MAIN}/transfers/${id}`)).refunded_amount, "100");
   });
 }
@@ -65,10 +65,10 @@ walk("a decline that is not recorded leaves a booked refund unknown, also on oth
   const { page, submit } = await prepareRefund(open, "unrecorded");
   await intercept(page, "**/reverse", bookedAndLost, json(422, { code: "dated_before_payment", retryable: false }));
   await submit();
-  assert.doesNotMatch(await sees(page, /Not known whether money moved\..*dated_before_payment/), CLAIMS_NOTHING_HAPPENED);
+  assert.doesNotMatch(await sees(page, /Unable to confirm whether money moved\..*dated_before_payment/), CLAIMS_NOTHING_HAPPENED);
   await check(page, "unknown-after-rejection");
   await page.getByRole("link", { name: "Accounts", exact: true }).click();
-  await sees(page.locator(".news"), "Not known whether money moved.");
+  await sees(page.locator(".news"), "Unable to confirm whether money moved.");
 });
 
 walk("a recorded decline settles a refund whose first attempt was lost", async ({ cluster, open }) => {
@@ -77,7 +77,7 @@ walk("a recorded decline settles a refund whose first attempt was lost", async (
   await pay(cluster, "kiosk-out", "300", { debit_account: "kiosk" });
   await intercept(page, "**/reverse", dropped, forwarded);
   await submit();
-  await sees(page, "Not done. No money moved by this. kiosk has too little to give back.");
+  await sees(page, "Request failed. This request moved no money. kiosk has insufficient funds for this refund.");
 });
 
 walk("a request for approval does not settle a refund whose first attempt was lost", async ({ cluster, open }) => {
@@ -86,7 +86,7 @@ walk("a request for approval does not settle a refund whose first attempt was lo
   await page.route("**/approvals/a1", json(200, { status: "pending" }));
   await intercept(page, "**/reverse", bookedAndLost, json(409, { code: "approval_needed", approval: { ledger: "main", id: "a1" } }));
   await submit();
-  assert.doesNotMatch(await sees(page, /Not known whether money moved\..*asked for a second person/), CLAIMS_NOTHING_HAPPENED);
+  assert.doesNotMatch(await sees(page, /Unable to confirm whether money moved\..*required approval/), CLAIMS_NOTHING_HAPPENED);
 });
 
 walk("a proxy's 404 is not shown as a payment that does not exist", async ({ cluster, open }) => {
@@ -94,7 +94,7 @@ walk("a proxy's 404 is not shown as a payment that does not exist", async ({ clu
   const page = await open("sam", "#/main/accounts");
   await page.route("**/transfers/there", proxyPage(404));
   await page.evaluate(() => (location.hash = "#/main/payment/there"));
-  assert.doesNotMatch(await sees(page, "A proxy responded instead of the ledger. (HTTP status 404)"), /has no payment/);
+  assert.doesNotMatch(await sees(page, "A proxy responded instead of the ledger. (HTTP status 404)"), /not found/);
 });
 
 walk("an import does not count booked rows as refused after a lost response", async ({ cluster, open }) => {
@@ -103,17 +103,17 @@ walk("an import does not count booked rows as refused after a lost response", as
   await page.locator("input[type=file]").setInputFiles({ name: "two.csv", mimeType: "text/plain", buffer });
   await page.getByLabel("Account to credit").fill("bank");
   await page.getByLabel("Account to debit").fill("outside");
-  await button(page, "Show the preview").click();
+  await button(page, "Preview import").click();
   const invalid = json(200, { data: [{ status: "invalid" }, { status: "invalid" }] });
   const script = await intercept(page, "**/transfers/batch", bookedAndLost, invalid, proxyPage(404));
   await button(page, "Post 2 payments").click();
-  await sees(page, "Not known yet whether money moved for 2 rows. A proxy responded");
+  await sees(page, "Outcome unknown. Checking whether money moved for 2 rows. A proxy responded");
 
   await page.route("**/accounts?*", proxyPage(404));
   await page.evaluate(() => (location.hash = "#/main/accounts?prefix=b"));
-  assert.doesNotMatch(await sees(page, "Could not be read."), CLAIMS_NOTHING_HAPPENED);
+  assert.doesNotMatch(await sees(page, "Unable to load the data."), CLAIMS_NOTHING_HAPPENED);
   await page.goBack();
   script.responses = [forwarded];
-  assert.doesNotMatch(await sees(page, "2 payments were posted."), /refused/);
+  assert.doesNotMatch(await sees(page, "2 payments were posted."), /declined|rejected/);
   assert.equal((await cluster.must("GET", `${MAIN}/accounts/bank`)).balances.balance, "300");
 });

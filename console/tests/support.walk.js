@@ -74,22 +74,22 @@ const walk = walks({ prepare, config: { issuers: [issuer] } });
 
 walk("signing in lands where the link led, keeps no key, and reaches new tabs", async ({ cluster, open }) => {
   const page = await open(undefined, "#/main/payment/top-up");
-  await page.getByLabel("Key or access token").fill("no-such-key");
+  await page.getByLabel("API key or access token").fill("no-such-key");
   await page.keyboard.press("Enter");
-  await sees(page, "This key or token is not taken.");
+  await sees(page, "Invalid API key or token.");
   await check(page, "sign-in");
   await signIn(page, keyOf("rita"));
-  await headline(page, "Paid 12 400.00 EUR came in at bank for alice.");
-  await sees(page, "You can look at payments, not refund them.");
+  await headline(page, "Paid 12 400.00 EUR was received in bank for alice.");
+  await sees(page, "You do not have permission to refund payments.");
   assert.equal(await button(page, /Refund/).count(), 0);
-  assert.deepEqual(await page.getByRole("link", { name: /Waiting/ }).all(), []);
+  assert.deepEqual(await page.getByRole("link", { name: /Approvals/ }).all(), []);
   assert.doesNotMatch(await page.evaluate(() => JSON.stringify([{ ...sessionStorage }, { ...localStorage }, document.cookie, location.href])), /key-of/);
 
   await page.reload();
   await headline(page, "Paid");
   const tab = await page.context().newPage();
   await tab.goto(`${cluster.urls.dc1}/#/main/waiting`);
-  await headline(tab, "Your role may not see this page.");
+  await headline(tab, "You do not have permission to view this page.");
   await button(tab, "Sign out").click();
   await headline(page, "Sign in");
   await tab.close();
@@ -128,35 +128,35 @@ walk("a token is renewed in time, and who is signed out keeps what was typed", a
   await everywhere(401);
   // Not by a key: a read that was still under way may have brought up the dialog already.
   await page.locator("form[role=search]").evaluate((form) => form.requestSubmit());
-  await sees(page.getByRole("dialog"), "You were signed out; what you typed is kept.");
+  await sees(page.getByRole("dialog"), "Your session has ended. Sign in to continue where you left off.");
   await signIn(page, keyOf("rita"));
-  await headline(page, "only has 0.00 EUR.");
+  await headline(page, "only has a balance of 0.00 EUR.");
 });
 
 walk("one box finds by id, reference, its beginning, amount and day, and account", async ({ open }) => {
   const page = await open("sam");
   await headline(page, "Find a payment");
-  await sees(page, "Latest payments of today");
+  await sees(page, "Today's latest payments");
   await check(page, "search-start");
   for (const [text, found] of [["pay-1", "pay-1"], ["invoice 7002 socks", "pay-2"], ["shir", "pay-1"], ["12,50 4 Dec 2025", "pay-2"], ["alice 10.50", "pay-1"], ["1250 JPY", "yen"]]) {
     await search(page, text);
     await headline(page, `Payment ${found}`);
   }
   await search(page, "invoice 4.12.2025 99.99");
-  await headline(page, "Nothing in main fits");
+  await headline(page, "No results in main for");
   await page.getByRole("link", { name: "Remove Amount 99.99" }).click();
-  await headline(page, "1 payment in main fits");
+  await headline(page, "1 payment in main matches");
   await search(page, "inv");
-  await headline(page, "2 payments in main fit “inv”.");
+  await headline(page, "2 payments in main match “inv”.");
   await check(page, "search");
   await search(page, "customer:");
   await headline(page, "At least 25 accounts");
   for (const odd of ["..", "%", "?#/", "a ".repeat(100).trim(), "9".repeat(60), "<b>x</b>"]) {
     await search(page, odd);
-    await headline(page, `Nothing in main fits “${odd}”.`);
+    await headline(page, `No results in main for “${odd}”.`);
   }
   await search(page, "hotel");
-  await headline(page, "hotel has 0.00 EUR.");
+  await headline(page, "hotel has a balance of 0.00 EUR.");
 });
 
 walk("a payment is refunded in parts, and a double click or a second tab pays once", async ({ cluster, open }) => {
@@ -165,12 +165,12 @@ walk("a payment is refunded in parts, and a double click or a second tab pays on
   const colleague = await open("sue", "#/main/payment/pay-1", { at: "dc2" });
   await fillRefund(colleague, "4");
   await fillRefund(page, "4");
-  await sees(page, "shop will have 19.00 EUR.");
+  await sees(page, "shop will have a balance of 19.00 EUR.");
   await check(page, "refund");
   await submit(page).dblclick();
-  await headline(page, "Paid, partly refunded 10.50 EUR moved from alice to shop. 4.00 EUR of it went back.");
+  await headline(page, "Partially refunded 10.50 EUR moved from alice to shop. 4.00 EUR was refunded.");
   await submit(colleague).click();
-  await sees(colleague, "Already done, perhaps by a colleague.");
+  await sees(colleague, "Already completed, possibly by another user.");
   assert.equal(await refunded(cluster, "pay-1"), "400");
   await sees(page.getByRole("table"), /Paid −10.50 EUR \+10.50 EUR .* Refunded \+4.00 EUR −4.00 EUR/);
   await check(page, "payment");
@@ -180,23 +180,23 @@ walk("a payment is refunded in parts, and a double click or a second tab pays on
   await page.setViewportSize({ width: 1200, height: 720 });
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await button(page, "Copy summary").click();
-  assert.match(await until(() => page.evaluate(() => navigator.clipboard.readText()), "it is copied"), /^Payment pay-1 in main, .*\(Berlin\)\nPaid, partly refunded\. 10\.50\sEUR moved/);
+  assert.match(await until(() => page.evaluate(() => navigator.clipboard.readText()), "it is copied"), /^Payment pay-1 in main, .*\(Berlin\)\nPartially refunded\. 10\.50\sEUR moved/);
 
-  await headline(colleague, "partly refunded");
+  await headline(colleague, "Partially refunded");
   await fillRefund(colleague, "1");
   await button(page, /^Refund up to 6.50/).click();
   await page.getByLabel("Amount in EUR").fill("7");
-  await sees(page, "Only 6.50 EUR can still go back.");
+  await sees(page, "You can refund at most 6.50 EUR.");
   await page.getByLabel("Amount in EUR").fill("1.500");
-  await sees(page, "Do you mean 1 500.00 EUR or 1.50 EUR?");
+  await sees(page, "Did you mean 1 500.00 EUR or 1.50 EUR?");
   await button(page, /^1.50\sEUR$/).click();
   await button(page, /^Refund 1.50\sEUR to alice$/).click();
-  await headline(page, "5.50 EUR of it went back.");
+  await headline(page, "5.50 EUR was refunded.");
   await submit(colleague).click();
-  await sees(colleague, "Somebody else was faster. Nothing of yours was done.");
+  await sees(colleague, "Another request made a conflicting change first. Your request was not applied.");
   await button(page, /^Refund up to 5.00/).click();
   await submit(page).click();
-  await headline(page, "Refunded 10.50 EUR moved from alice to shop. All of it went back.");
+  await headline(page, "Refunded 10.50 EUR moved from alice to shop. The full amount was refunded.");
   assert.equal(await refunded(cluster, "pay-1"), "1050");
 });
 
@@ -206,21 +206,21 @@ walk("a refund that the books refuse says why, one that a program has made meanw
   await fillRefund(page, "3");
   await pay(cluster, "kiosk-out", "300", { debit_account: "kiosk", credit_account: "bank" });
   await submit(page).click();
-  await sees(page, "Not done. No money moved by this. kiosk has too little to give back.");
+  await sees(page, "Request failed. This request moved no money. kiosk has insufficient funds for this refund.");
   await button(page, /^Refund up to/).click();
-  await sees(page, "This would be refused. kiosk has too little to give back.");
+  await sees(page, "This request would be declined. kiosk has insufficient funds for this refund.");
   await button(page, "Cancel").click();
   await pay(cluster, "kiosk-in", "300", { debit_account: "bank", credit_account: "kiosk" });
   await fillRefund(page, "1");
   await cluster.must("POST", `${MAIN}/transfers/paper/reverse`, { id: "by-the-shop", amount: "100" });
   await submit(page).click();
-  await sees(page, "Somebody else was faster. Nothing of yours was done.");
-  await headline(page, "1.00 EUR of it went back.");
+  await sees(page, "Another request made a conflicting change first. Your request was not applied.");
+  await headline(page, "1.00 EUR was refunded.");
   await fillRefund(page, "2");
   await submit(page).click();
-  await headline(page, "All of it went back.");
+  await headline(page, "The full amount was refunded.");
   await visit(page, "#/main/payment/kiosk-out");
-  await headline(page, "3.00 EUR went out at bank for kiosk.");
+  await headline(page, "3.00 EUR was paid out of bank for kiosk.");
 });
 
 walk("refusals, holds and plans are told in plain words", async ({ cluster, open }) => {
@@ -237,21 +237,21 @@ walk("refusals, holds and plans are told in plain words", async ({ cluster, open
 
   const page = await open("sam");
   await search(page, "concert");
-  await headline(page, "Refused No money moved. bob had too little available for 19.99 EUR. At most 0.00 EUR would have fitted.");
+  await headline(page, "Declined No money moved. bob had insufficient funds for 19.99 EUR. The maximum possible amount was 0.00 EUR.");
   await check(page, "refused");
   await search(page, "typo");
-  await headline(page, "main had no account “alcie”.");
+  await headline(page, "Account “alcie” did not exist in main.");
   await visit(page, "#/main/payment/car");
-  await headline(page, "Paid, less than was held 30.00 EUR moved from alice to hotel. The other 20.00 EUR are free for alice again. 5.00 EUR of what was paid went back.");
+  await headline(page, "Partially captured, remainder released 30.00 EUR moved from alice to hotel. The remaining 20.00 EUR was released to alice. 5.00 EUR of the amount paid was refunded.");
   await shot(page, "hold-paid");
-  await page.getByRole("link", { name: "Open the payment, to refund it" }).click();
+  await page.getByRole("link", { name: "View payment to refund" }).click();
   await button(page, /^Refund up to 25.00/).waitFor();
   await search(page, "pair");
   await headline(page, "2 payments");
-  for (const [id, before, after] of [["bike", "Held, not paid yet No money moved. 7.00 EUR are set aside at alice", "Hold given up No money moved. 7.00 EUR are free for alice again."], ["rent", "Planned, not paid yet", "Plan given up"]]) {
+  for (const [id, before, after] of [["bike", "Uncaptured No money moved. 7.00 EUR is on hold in alice", "Hold voided No money moved. 7.00 EUR was released to alice."], ["rent", "Scheduled No money moved", "Scheduled transfer voided"]]) {
     await search(page, id);
     await headline(page, before);
-    await button(page, /^Give up/).click();
+    await button(page, /^Void/).click();
     await sees(page, "will not be paid");
     await shot(page, `give-up-${id}`);
     await submit(page).click();
@@ -262,14 +262,14 @@ walk("refusals, holds and plans are told in plain words", async ({ cluster, open
 
 walk("an account shows its holds and the statement of any day, and the list turns pages", async ({ open }) => {
   const page = await open("rita", "#/main/account/alice", { locale: "de-DE" });
-  await headline(page, /alice has 12 \d{3},\d\d EUR\. 80,00 EUR are set aside/);
+  await headline(page, /alice has a balance of 12 \d{3},\d\d EUR\. 80,00 EUR is reserved/);
   await sees(page, /room hotel .* −80,00 EUR/);
   await sees(page, "Newest first");
   await check(page, "account");
-  await page.getByLabel("From").fill("2025-12-03");
-  await page.getByLabel("Until").fill("2025-12-04");
-  await sees(page, "3 Dec 2025, start 12 400,00 EUR Debits 23,00 EUR Credits 0,00 EUR 4 Dec 2025, end 12 377,00 EUR");
-  await headline(page, "alice had 12 377,00 EUR at the end of 4 Dec 2025.");
+  await page.getByLabel("Start date").fill("2025-12-03");
+  await page.getByLabel("End date").fill("2025-12-04");
+  await sees(page, "Opening balance, 3 Dec 2025 12 400,00 EUR Debits 23,00 EUR Credits 0,00 EUR Closing balance, 4 Dec 2025 12 377,00 EUR");
+  await headline(page, "alice had a balance of 12 377,00 EUR at the end of 4 Dec 2025.");
   await page.getByLabel("Columns").selectOption("book");
   await sees(page, "invoice 7002 socks 12,50 12 377,00 Cr");
   await shot(page, "statement");
@@ -281,15 +281,15 @@ walk("an account shows its holds and the statement of any day, and the list turn
   assert.equal(name, "main-alice-2025-12-03-2025-12-04.csv");
   assert.deepEqual(text.trim().split("\r\n").slice(1).map((line) => line.split(",").slice(-3).join()), ["10.50,,12389.50", "12.50,,12377.00"]);
   await visit(page, "#/main/account/alice?from=2025-11-02");
-  await sees(page, "No movement on this day. Balance as before.");
+  await sees(page, "No activity on this day. The balance did not change.");
 
   await page.getByRole("link", { name: "Accounts", exact: true }).click();
-  await page.getByLabel("Name begins with").fill("customer:");
+  await page.getByLabel("Name starts with").fill("customer:");
   await sees(page, "customer:1099");
   await button(page, "Next").click();
   await sees(page, "customer:1119");
   await check(page, "accounts");
-  await button(page, "Back").click();
+  await button(page, "Previous").click();
   await sees(page, "customer:1000 Open −1 250 JPY");
   const all = (await downloaded(page, "Download all")).text.trim().split("\r\n");
   assert.equal(all.length, 121);
@@ -308,27 +308,27 @@ walk("markup, line breaks and right-to-left marks stay text, and the longest nam
     assert.doesNotMatch(await page.locator("main").textContent(), /[\u202e\n]/);
     await check(page, `odd-${name}`);
   }
-  assert.ok((await downloaded(page, "Download all lines")).text.includes(`"'=1+1 <img src=x onerror=""document.title=1"">`));
+  assert.ok((await downloaded(page, "Download full statement")).text.includes(`"'=1+1 <img src=x onerror=""document.title=1"">`));
 });
 
 walk("an empty ledger says what comes first", async ({ cluster, open }) => {
   const page = await open("root", "#/empty/search");
-  await headline(page, "No payment yet in empty.");
+  await headline(page, "No payments yet in empty.");
   await shot(page, "empty");
   await search(page, "pay-2");
-  await headline(page, "Nothing in empty fits “pay-2”.");
-  await sees(page, "empty is not set up to be searched by day or by amount");
+  await headline(page, "No results in empty for “pay-2”.");
+  await sees(page, "Search by date or amount or partial reference is not enabled in empty.");
   await check(page, "nothing");
   await button(page, "Turn on full search").click();
   await until(async () => (await cluster.must("GET", "/v1/ledgers/empty")).search?.amount, "search is on");
-  await page.getByRole("link", { name: "Look in all ledgers" }).click();
-  await headline(page, "1 payment in your ledgers fits");
+  await page.getByRole("link", { name: "Search all ledgers" }).click();
+  await headline(page, "1 payment in your ledgers matches");
   await visit(page, "#/empty/accounts");
-  await headline(page, "No account yet in empty.");
+  await headline(page, "No accounts yet in empty.");
   await visit(page, "#/empty/waiting");
-  await headline(page, "Nothing in empty waits for you.");
+  await headline(page, "No requests in empty need your review.");
   await visit(page, "#/none/accounts");
-  await sees(page, "There is no such ledger");
+  await sees(page, "The ledger does not exist");
 });
 
 walk("the keyboard alone finds and refunds", async ({ cluster, open }) => {
@@ -365,7 +365,7 @@ walk("the keyboard alone finds and refunds", async ({ cluster, open }) => {
   await page.keyboard.type("0,40");
   await sees(page, "0.40 EUR will move");
   await press("Enter");
-  await focus("Paid, partly refunded");
+  await focus("Partially refunded");
   assert.equal(await refunded(cluster, "keys-1"), "40");
 });
 
@@ -375,38 +375,38 @@ walk("a large refund waits for a second person, who declines or approves", async
   const ask = async () => {
     await button(page, /^Refund up to/).click();
     await page.getByLabel("Reason").fill("never delivered");
-    await button(page, /^Ask for a second person: Refund 1\s500.00\sEUR to alice$/).click();
+    await button(page, /^Request approval: Refund 1\s500.00\sEUR to alice$/).click();
   };
   await ask();
-  await sees(page, "Waiting for a second person.");
-  await page.getByRole("link", { name: "Show the request" }).click();
-  await sees(page, "You asked for this, so somebody else has to approve it.");
+  await sees(page, "Waiting for approval.");
+  await page.getByRole("link", { name: "View request" }).click();
+  await sees(page, "You cannot approve your own request.");
   assert.equal(await button(page, /^Approve/).count(), 0);
 
   const second = await open("sue", "#/main/payment/sofa", { at: "dc3" });
-  await sees(second, "sam asked for this, and a second person has yet to decide: Refund 1 500.00 EUR of sofa");
-  await second.getByRole("banner").getByRole("link", { name: "Waiting 1" }).click();
-  await headline(second, "1 request waits for you.");
+  await sees(second, "sam requested a refund that is waiting for approval: Refund 1 500.00 EUR of payment sofa");
+  await second.getByRole("banner").getByRole("link", { name: "Approvals 1" }).click();
+  await headline(second, "1 request needs your review.");
   await check(second, "waiting");
-  await second.getByRole("link", { name: /^Refund 1\s500.00\sEUR of sofa$/ }).click();
+  await second.getByRole("link", { name: /^Refund 1\s500.00\sEUR of payment sofa$/ }).click();
   await sees(second, "never delivered");
   await check(second, "request");
-  await second.getByLabel("Remark").fill("ask the carrier first");
+  await second.getByLabel("Comment").fill("ask the carrier first");
   await button(second, "Decline").click();
-  await headline(second, "sue declined it. Nothing was changed.");
+  await headline(second, "sue declined the request. Nothing was changed.");
 
   await visit(page, "#/main/payment/sofa");
   await ask();
-  await sees(page, "The second person declined this refund");
+  await sees(page, "The approval request for this refund was declined");
   await ask();
-  await sees(page, "Waiting for a second person.");
+  await sees(page, "Waiting for approval.");
   assert.equal(await refunded(cluster, "sofa"), "0");
   await visit(second, "#/main/waiting");
-  await second.getByRole("link", { name: /of sofa$/ }).click();
+  await second.getByRole("link", { name: /of payment sofa$/ }).click();
   await button(second, /^Approve/).dblclick();
-  await headline(second, "sue approved it, and it was carried out.");
+  await headline(second, "sue approved the request, and the change was applied.");
   assert.equal(await refunded(cluster, "sofa"), "150000");
-  assert.doesNotMatch(await sees(page, /All of it went back\..*A second person approved it\. It was carried out\./), /Nothing was changed/);
+  assert.doesNotMatch(await sees(page, /The full amount was refunded\..*Request approved\. The change was applied\./), /Nothing was changed/);
 });
 
 walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid once", async ({ cluster, open }) => {
@@ -422,10 +422,10 @@ walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid
   let answers = [busy];
   await page.route("**/reverse", (route) => (answers.length > 1 ? answers.shift() : answers[0])(route));
   await submit(page).click();
-  assert.doesNotMatch(await sees(page, "The last attempt was not carried out."), /Nothing was changed/);
+  assert.doesNotMatch(await sees(page, "The last attempt was not processed."), /Nothing was changed/);
   // The button is away during each try, and might go between the press and the release of a real click.
   await until(async () => {
-    await button(page, "Stop trying").evaluateAll((found) => found[0]?.click());
+    await button(page, "Stop retrying").evaluateAll((found) => found[0]?.click());
     return button(page, "Cancel").isVisible();
   }, "the page stops trying");
   assert.equal(await refunded(cluster, "lost"), "0");
@@ -435,7 +435,7 @@ walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid
   await page.setViewportSize({ width: 360, height: 480 });
   await submit(page).evaluate((one) => one.scrollIntoView({ block: "end" }));
   await submit(page).click();
-  await sees(page.getByRole("alert"), /(Not known yet|Still not known) whether money moved/);
+  await sees(page.getByRole("alert"), /Outcome unknown\. (Checking|Still checking) whether money moved/);
   const news = await page.getByRole("alert").boundingBox();
   assert.ok(news.y >= 0 && news.y < 440, "on a small screen the news comes into sight");
   await check(page, "unknown");
@@ -445,7 +445,7 @@ walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid
   assert.equal(await button(page, /^Refund/).count(), 0);
   await page.route("**/accounts?*", busy);
   await visit(page, "#/main/accounts?prefix=a");
-  assert.doesNotMatch(await sees(page, "Could not be read."), /Nothing was changed/);
+  assert.doesNotMatch(await sees(page, "Unable to load the data."), /Nothing was changed/);
   await sees(page.locator(".news"), /Refund 2.00 EUR to alice: .* whether money moved/);
   answers = [(route) => route.fallback()];
   await sees(page.locator(".news"), "Done.");
@@ -460,20 +460,20 @@ walk("the page outlives the data centre that served it and owned the ledger's sh
   await page.locator("html[data-loaded]").waitFor();
   await fillRefund(page, "5");
   await Promise.all([cluster.kill(owner), submit(page).click()]);
-  await headline(page, "5.00 EUR of it went back.");
+  await headline(page, "5.00 EUR was refunded.");
   await search(page, "shop");
   await headline(page, "shop has");
-  await sees(page, `${owner} did not answer.`);
+  await sees(page, `${owner} did not respond.`);
   await search(page, "umbrella");
   await fillRefund(page, "1");
   await submit(page).click();
-  await headline(page, "6.00 EUR of it went back.");
+  await headline(page, "6.00 EUR was refunded.");
   await shot(page, "failover");
   assert.equal(await refunded(cluster, "storm"), "600");
   assert.ok(survivors.includes(await cluster.ownerOf(shard)), "another data centre has taken the shard over");
 
   for (const name of survivors) await cluster.kill(name);
   await search(page, "storm");
-  await sees(page, "Could not be read. Nothing was changed. No data centre answers. Next try in");
+  await sees(page, "Unable to load the data. Nothing was changed. No data centre is responding. Retrying in");
   await shot(page, "down");
 });

@@ -32,10 +32,10 @@ walk("a payment of another ledger is linked and refunded there", async ({ cluste
   const targets = async () => (await page.getByRole("link", { name: /^twin/ }).evaluateAll((links) => links.map((link) => link.hash))).sort();
 
   await visit(page, "#/main/search?q=twins");
-  await sees(page, "2 payments in main fit");
+  await sees(page, "2 payments in main match");
   assert.deepEqual(await targets(), ["#/branch/payment/twin", "#/main/payment/twin"]);
   await visit(page, "#/main/search?q=twins&all=1");
-  await sees(page, "2 payments in your ledgers fit");
+  await sees(page, "2 payments in your ledgers match");
   await visit(page, "#/main/account/shop");
   await sees(page, "twin in branch");
   assert.deepEqual(await targets(), ["#/branch/payment/twin", "#/main/payment/twin"]);
@@ -44,7 +44,7 @@ walk("a payment of another ledger is linked and refunded there", async ({ cluste
   await button(page, /^Refund up to 7.00/).click();
   await sees(page.locator(".preview"), "7.00 EUR will move");
   await page.locator("form.panel button.primary").click();
-  await sees(page, "All of it went back.");
+  await sees(page, "The full amount was refunded.");
   assert.ok((await cluster.must("GET", "/v1/ledgers/branch/transfers/twin")).reversed_by);
   assert.equal((await cluster.must("GET", `${MAIN}/transfers/twin`)).reversed_by, undefined);
 });
@@ -55,7 +55,7 @@ walk("a cancelled id says that nothing was booked, and offers no refund", async 
   await visit(page, "#/main/search?q=never");
   assert.doesNotMatch(await sees(page, "never Cancelled"), /unknown amount/);
   await page.getByRole("link", { name: "never" }).click();
-  assert.doesNotMatch(await sees(page, "Cancelled No money moved. This id was cancelled"), /Refund|one of several/);
+  assert.doesNotMatch(await sees(page, "Cancelled No money moved. This ID was cancelled"), /Refund|part of a transaction/);
   await check(page, "cancelled");
 });
 
@@ -67,7 +67,7 @@ walk("an account is read as a snapshot, and without the parameter at a node that
     return problem(route, 400, "invalid_field");
   });
   await visit(page, "#/main/account/alice");
-  await sees(page, /0\.05 EUR are set aside.*held shop/);
+  await sees(page, /0\.05 EUR is reserved.*held shop/);
   await visit(page, "#/main/account/alice?from=2025-12-01");
   await sees(page, "alice was overdrawn by 1.00 EUR at the end of 1 Dec 2025.");
   assert.deepEqual([...asked].sort(), ["alice", "alice/balance", "alice/holds"]);
@@ -89,7 +89,7 @@ walk("a statement by day starts again when its cursor has expired", async ({ ope
   await page.route("**/postings?*cursor=old*", (route) => problem(route, 410, "cursor_expired"));
   await visit(page, "#/main/account/alice?from=2025-12-01");
   await button(page, "Next").click();
-  await sees(page, "This page of the list is out of date.");
+  await sees(page, "This page of results has expired.");
   await button(page, "First page").click();
   await sees(page, /1 Dec 2025 .* twin shop/);
   const { text } = await downloaded(page, "Download statement");

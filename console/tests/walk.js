@@ -36,9 +36,9 @@ export async function newProfile(browser, cluster, options = {}) {
 }
 
 export async function signIn(page, secret) {
-  await page.getByLabel("Key or access token").fill(secret);
+  await page.getByLabel("API key or access token").fill(secret);
   await page.keyboard.press("Enter");
-  await page.getByLabel("Key or access token").waitFor({ state: "detached" });
+  await page.getByLabel("API key or access token").waitFor({ state: "detached" });
 }
 
 /** Waits until the page, or a part of it, shows this text. Every kind of space counts as a plain one. */

@@ -90,8 +90,8 @@ test("a search is taken for amount, day and words where it reads so", () => {
 
 test("a request for a second person names amounts as people write them", () => {
   const refund = { method: "POST", path: "/v1/ledgers/main/transfers/7/reverse", reason: "it refunds 150000 of JPY/0" };
-  assert.equal(plain(askedText(refund)), "Refund 150 000 JPY of 7");
+  assert.equal(plain(askedText(refund)), "Refund 150 000 JPY of payment 7");
   assert.equal(plain(reasonText(refund)), "It refunds 150 000 JPY.");
   assert.equal(askedText({ method: "PATCH", path: "/v1/ledgers/main/accounts/periods", reason: "" }), "Change the limits of periods");
-  assert.equal(plain(askedText({ method: "POST", path: "/v1/ledgers/accounts/periods", reason: "", request: { body: { through: "2026-11-30" } } })), "Close the books through 30 Nov 2026");
+  assert.equal(plain(askedText({ method: "POST", path: "/v1/ledgers/accounts/periods", reason: "", request: { body: { through: "2026-11-30" } } })), "Close the period ending 30 Nov 2026");
 });

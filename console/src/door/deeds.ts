@@ -10,7 +10,7 @@ import type { Schemas } from "./types";
 export interface Wish {
   /** As on its button: "Refund 4.00 EUR to alice". */
   what: string;
-  /** Ends "Not known yet whether …": "money moved". */
+  /** Ends "Checking whether …": "money moved". */
   whether: string;
   request: Request;
   /** A 202 says that a job was begun, not that the outcome is unknown. */

@@ -48,8 +48,8 @@ export function Closing({ ledger, through, closedThrough }: Props) {
     <>
       <DeedNews
         deed={deed}
-        done={(period) => <>{periodName(period.through)} is closed. <a href={href(ledger, "period", period.through)}>Show its report</a></>}
-        refused={({ code }) => (code === "approval_decided" ? "This closing was declined before. Close it once more to ask anew." : undefined)}
+        done={(period) => <>{periodName(period.through)} is closed. <a href={href(ledger, "period", period.through)}>View report</a></>}
+        refused={({ code }) => (code === "approval_decided" ? "An earlier request to close this period was declined. Close the period again to send a new request." : undefined)}
       />
       {through && (
         <div class="actions no-print">
@@ -58,21 +58,21 @@ export function Closing({ ledger, through, closedThrough }: Props) {
               Close {periodName(through)}
             </button>
           ) : (
-            <span class="lesser">You can read {periodName(through)}, not close it.</span>
+            <span class="lesser">You do not have permission to close {periodName(through)}.</span>
           )}
         </div>
       )}
       {asked && (
-        <Dialog title={`Close ${periodName(asked)} for ever`} onClose={() => ask(undefined)}>
+        <Dialog title={`Close ${periodName(asked)} permanently?`} onClose={() => ask(undefined)}>
           <form class="stack" onSubmit={(event) => close(event, asked)}>
             <p>
-              This closes {daysText(closedThrough && addDays(closedThrough, 1), asked)} in {ledger}. Nothing can be dated into them afterwards, and
-              there is no way back: corrections go to {dayText(addDays(asked, 1))} or later.{needsTwo && " They stay open until a second person approves."}
+              This closes {daysText(closedThrough && addDays(closedThrough, 1), asked)} in {ledger}. You cannot undo this, and no transfer can be
+              dated in a closed period. Corrections must be dated {dayText(addDays(asked, 1))} or later.{needsTwo && " The period stays open until a second person approves."}
             </p>
-            <Field label={`Type “${periodName(asked)}”`} value={typed} onInput={setTyped} wrong={tried && !namesPeriod(typed, asked) && "That is not its name."} />
+            <Field label={`Type “${periodName(asked)}” to confirm`} value={typed} onInput={setTyped} wrong={tried && !namesPeriod(typed, asked) && "The text does not match the period name."} />
             <div class="actions">
-              <button class="primary">{needsTwo ? "Ask for a second person" : "Close it for ever"}</button>
-              <button type="button" onClick={() => ask(undefined)}>Leave it open</button>
+              <button class="primary">{needsTwo ? "Request approval" : "Close period"}</button>
+              <button type="button" onClick={() => ask(undefined)}>Cancel</button>
             </div>
           </form>
         </Dialog>

@@ -24,7 +24,7 @@ async function readPatterns(ledger: string, signal: AbortSignal): Promise<Patter
   const newest = <T,>(all: T[], key: (one: T) => string) => all.filter((one, index) => all.findIndex((other) => key(other) === key(one)) === index);
   const earlier = imports.data.map(({ record }) => record as Schemas["ImportRecord"]).filter(({ mapping }) => parseMapping(mapping).credit);
   return [
-    ...newest(earlier, ({ mapping }) => mapping).map(({ file, mapping }) => ({ name: oneLine(`${file.replace(/.*\//, "")}, into ${parseMapping(mapping).credit}`), mapping: parseMapping(mapping) })),
+    ...newest(earlier, ({ mapping }) => mapping).map(({ file, mapping }) => ({ name: oneLine(`${file.replace(/.*\//, "")} (account ${parseMapping(mapping).credit})`), mapping: parseMapping(mapping) })),
     ...newest(shared.map(({ record }) => record as Schemas["MappingRecord"]), ({ name }) => name).map(({ name, text }) => ({ name: `Shared: ${name}`, mapping: parseMapping(text) })),
   ];
 }
@@ -56,9 +56,9 @@ export function ImportForm({ ledger, wish, preview, onWish }: { ledger: string; 
     setMapping(pattern ? { ...accounts, ...pattern.mapping } : firstDraft(accounts, preview));
   };
   const submit = async () => {
-    if (!mapping.credit || !mapping.debit) return setWrong("Name both accounts.");
+    if (!mapping.credit || !mapping.debit) return setWrong("Enter the account to credit and the account to debit.");
     const asset = mapping.asset ?? (await assetOf(ledger, mapping));
-    if (!asset) return setWrong("Neither account was found. Check their names, or give currency and decimals, as EUR/2.");
+    if (!asset) return setWrong("Neither account was found. Check the account names, or enter an asset such as EUR/2.");
     onWish({ ...wish, ready, mapping: { ...mapping, asset } });
   };
   const asked = preview.status === "asks" ? optionsAsked(preview.why) : [];
@@ -66,13 +66,13 @@ export function ImportForm({ ledger, wish, preview, onWish }: { ledger: string; 
   return (
     <form class="reading" onSubmit={(event) => (event.preventDefault(), void submit())}>
       <div class="options">
-        <Choice label="Read it like" value={chosen} onChange={choose} options={{ "": "No file before", ...Object.fromEntries(patterns.map((one, index) => [keyOf(one, index), one.name])) }} />
+        <Choice label="Saved mapping" value={chosen} onChange={choose} options={{ "": "None", ...Object.fromEntries(patterns.map((one, index) => [keyOf(one, index), one.name])) }} />
       </div>
       <ReadingFields purpose="import" mapping={mapping} onChange={setMapping} found={parseMapping(preview.mapping)} columns={preview.columns} first={first} />
-      <p class="lesser">Keep the accounts and the source the same for all files of one bank account: only then is a row that was posted before known again.</p>
+      <p class="lesser">Use the same accounts and source for every file from one bank account. Otherwise, rows that were already posted are not recognised as duplicates.</p>
       {wrong && <Notice tone="bad">{wrong}</Notice>}
       <div class="actions">
-        <button class="primary">Show the preview</button>
+        <button class="primary">Preview import</button>
       </div>
     </form>
   );

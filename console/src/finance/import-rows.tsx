@@ -9,7 +9,7 @@ import { inWords } from "./mapping";
 import { Kinds, LongTable } from "./parts";
 import { type Fate, isSpent, refusalText, type TriedRow } from "./trial";
 
-const FATES: [Fate, string, Tone?][] = [["new", "New"], ["here", "In the books"], ["refused", "Refused", "bad"], ["doubt", "In doubt", "wait"], ["skipped", "No payment"]];
+const FATES: [Fate, string, Tone?][] = [["new", "New"], ["here", "Posted"], ["refused", "Rejected", "bad"], ["doubt", "Possible duplicate", "wait"], ["skipped", "Skipped"]];
 
 const SUMS_UNFOLDED = 6;
 
@@ -28,7 +28,7 @@ function Outcome({ ledger, tried }: { ledger: string; tried: TriedRow }) {
   return (
     <>
       <Badge tone={tone}>{name}</Badge> <Text>{why.charAt(0).toUpperCase() + why.slice(1)}</Text>
-      {isSpent(tried) && " Recorded under its id: mend the cause, then import the download."}
+      {isSpent(tried) && " The decline is recorded under this row's ID. Fix the cause, then download the row and import it again."}
     </>
   );
 }
@@ -48,7 +48,7 @@ export function Sums({ rows, asset }: { rows: TriedRow[]; asset: string }) {
   const table = (
     <div class="summary">
       <LongTable
-        caption="What posting adds to each account"
+        caption="Totals to post, by account"
         rows={[...sums]}
         columns={[
           { head: "Account", cell: ([account]) => <Text>{account}</Text> },
@@ -58,7 +58,7 @@ export function Sums({ rows, asset }: { rows: TriedRow[]; asset: string }) {
       />
     </div>
   );
-  return sums.size <= SUMS_UNFOLDED ? table : <details><summary>Sums of {counted(sums.size, "account")}</summary>{table}</details>;
+  return sums.size <= SUMS_UNFOLDED ? table : <details><summary>Totals for {counted(sums.size, "account")}</summary>{table}</details>;
 }
 
 export function Rows({ ledger, rows, asset }: { ledger: string; rows: TriedRow[]; asset: string }) {
@@ -70,18 +70,18 @@ export function Rows({ ledger, rows, asset }: { ledger: string; rows: TriedRow[]
       <Kinds<Fate | "all"> kinds={[["all", "All rows", rows.length], ...kinds]} value={kind} onChange={setKind} />
       <LongTable
         key={kind}
-        caption={<span class="spoken">The rows of the file</span>}
+        caption={<span class="spoken">Rows in the file</span>}
         rows={of(kind)}
-        empty="There is no such row."
+        empty="No matching rows."
         columns={[
           { head: "Line", cell: ({ row }) => row.line },
-          rows.some(({ row }) => row.day) && { head: "Day", cell: ({ row }) => row.day && dayText(row.day) },
+          rows.some(({ row }) => row.day) && { head: "Date", cell: ({ row }) => row.day && dayText(row.day) },
           { head: "Debit", cell: (tried) => mainPart(tried) && <span class="name">{mainPart(tried)?.debit_account}</span> },
           { head: "Credit", cell: (tried) => mainPart(tried) && <span class="name">{mainPart(tried)?.credit_account}</span> },
           { head: "Amount", figures: true, cell: ({ row }) => row.payment && <Amount of={String(row.payment.transfer.amount)} asset={asset} /> },
           rows.some(({ row }) => row.fee) && { head: "Fee", figures: true, cell: ({ row }) => row.fee && <Amount of={String(row.fee.transfer.amount)} asset={asset} /> },
-          { head: "For", cell: (tried) => whatFor(tried) && <span class="purpose"><Text>{whatFor(tried)}</Text></span> },
-          { head: "State", cell: (tried) => <Outcome ledger={ledger} tried={tried} /> },
+          { head: "Description", cell: (tried) => whatFor(tried) && <span class="purpose"><Text>{whatFor(tried)}</Text></span> },
+          { head: "Status", cell: (tried) => <Outcome ledger={ledger} tried={tried} /> },
         ]}
       />
     </>

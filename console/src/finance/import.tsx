@@ -28,27 +28,27 @@ import { type Fate, idsHaveShifted, type Plan, rejectsFile, type Trial, tryFile,
 /** By caller and ledger, the file that is being looked at; it waits while the person looks at a payment. */
 const wishes = new Cell<Record<string, (Wish & { number: number }) | undefined>>({});
 
-const LIMITS = { none: "May be overdrawn", debits_must_not_exceed_credits: "Never more debits than credits", credits_must_not_exceed_debits: "Never more credits than debits" };
+const LIMITS = { none: "No limit", debits_must_not_exceed_credits: "Debits cannot exceed credits", credits_must_not_exceed_debits: "Credits cannot exceed debits" };
 const NAMES_SHOWN = 8;
 
 function Earlier({ ledger, zone, cursor }: { ledger: string; zone: string; cursor?: string }) {
   const read = useRead((signal) => get("/v1/ledgers/{ledger}/imports", { ledger, cursor, limit: 20 }, { signal }), [ledger, cursor]);
   // A report is whatever its program said.
-  const count = (value: unknown) => (typeof value === "number" ? countText(value) : "not said");
+  const count = (value: unknown) => (typeof value === "number" ? countText(value) : "Not reported");
   return (
-    <Shown read={read} doing="Looking for earlier imports">
+    <Shown read={read} doing="Loading import history">
       {(page) => (
         <div class="summary">
           <Table
-            caption={<>Earlier imports <span class="lesser">times in {zoneText(zone)}</span></>}
+            caption={<>Import history <span class="lesser">times in {zoneText(zone)}</span></>}
             rows={page.data}
             columns={[
-              { head: "When", cell: ({ kept_at }) => timeText(kept_at, zone) },
+              { head: "Date", cell: ({ kept_at }) => timeText(kept_at, zone) },
               { head: "File", cell: ({ record }) => <Text>{String(record.file)}</Text> },
-              { head: "By", cell: ({ who }) => <Text>{who}</Text> },
+              { head: "Imported by", cell: ({ who }) => <Text>{who}</Text> },
               { head: "Rows", figures: true, cell: ({ record }) => count(record.rows) },
-              { head: "In the books", figures: true, cell: ({ record }) => count(record.accepted) },
-              { head: "Refused", figures: true, cell: ({ record }) => count(record.refused) },
+              { head: "Posted", figures: true, cell: ({ record }) => count(record.accepted) },
+              { head: "Rejected", figures: true, cell: ({ record }) => count(record.refused) },
             ]}
           />
           <Pager page={page} />
@@ -63,14 +63,14 @@ function Progress({ desk, posting }: { desk: string; posting: Posting }) {
   return (
     <>
       <Headline about={<Text>{file}</Text>} title={`Posting ${counted(total, "payment")} …`}>
-        Keep this tab open. If it is closed, drop the same file again: nothing is posted twice.
+        Keep this tab open. If you close it, upload the same file again to continue. No payment is posted twice.
       </Headline>
       <progress aria-label="Payments with a known outcome" max={total} value={posted + refused} />
-      <p role="status">{countText(posted)} of {countText(total)} are known to be posted{refused > 0 && `, ${countText(refused)} refused`}.</p>
+      <p role="status">{countText(posted)} of {countText(total)} confirmed as posted{refused > 0 && `, ${countText(refused)} declined`}.</p>
       {problem && (
         <Notice tone="wait" urgent>
-          {unknown > 0 && <strong>Not known yet whether money moved for {counted(unknown, "row")}. </strong>}
-          {problemText(problem)} Checking; just wait.
+          {unknown > 0 && <strong>Outcome unknown. Checking whether money moved for {counted(unknown, "row")}. </strong>}
+          {problemText(problem)} Retrying automatically.
         </Notice>
       )}
       <div class="actions">
@@ -86,12 +86,12 @@ function Aftermath({ posting: { total, posted, refused, unknown, feesRefused, pr
   if (posted === total && feesRefused === 0 && !problem) return null;
   return (
     <Notice tone={unknown > 0 ? "wait" : "bad"} urgent>
-      {unknown > 0 && <strong>Not known whether money moved for {counted(unknown, "row")}. </strong>}
-      {refused > 0 && `The books refused ${counted(refused, "row")} after all. `}
-      {feesRefused > 0 && `${counted(feesRefused, "payment is in the books without its fee", "payments are in the books without their fees")}. `}
+      {unknown > 0 && <strong>Outcome unknown. Unable to confirm whether money moved for {counted(unknown, "row")}. </strong>}
+      {refused > 0 && `The ledger declined ${counted(refused, "row")} that passed the preview. `}
+      {feesRefused > 0 && `${counted(feesRefused, "payment was posted without its fee", "payments were posted without their fees")}. `}
       {unsent > 0 && `${counted(unsent, "row was", "rows were")} not sent. `}
-      {posted + refused === total && problem && "The import's report was not kept. "}
-      {problem && problemText(problem)} The rows say how each stands now; posting again pays nothing twice.
+      {posted + refused === total && problem && "Unable to save the import report. "}
+      {problem && problemText(problem)} The table shows the current status of each row. You can post again without creating duplicates.
     </Notice>
   );
 }
@@ -99,19 +99,19 @@ function Aftermath({ posting: { total, posted, refused, unknown, feesRefused, pr
 function Missing({ ledger, accounts, asset }: { ledger: string; accounts: string[]; asset: string }) {
   const deed = useDeed<{ data: Schemas["OpenedItem"][] }>("open accounts", ledger);
   const [limit, setLimit] = useState<keyof typeof LIMITS>("none");
-  const what = `Open ${counted(accounts.length, "account")} in ${codeOf(asset)}`;
+  const what = `Create ${counted(accounts.length, "account")} in ${codeOf(asset)}`;
   const open = () =>
-    deed.run({ what, whether: "the accounts are open", request: request("post", "/v1/ledgers/{ledger}/accounts/batch", { ledger }, { accounts: accounts.map((id) => ({ id, asset, limit })) }) });
+    deed.run({ what, whether: "the accounts were created", request: request("post", "/v1/ledgers/{ledger}/accounts/batch", { ledger }, { accounts: accounts.map((id) => ({ id, asset, limit })) }) });
   return (
     <>
-      <DeedNews deed={deed} done={({ data }) => `${counted(data.filter(({ status }) => status === "opened" || status === "exists").length, "account is", "accounts are")} open now.`} />
+      <DeedNews deed={deed} done={({ data }) => `${counted(data.filter(({ status }) => status === "opened" || status === "exists").length, "account is", "accounts are")} ready to use.`} />
       {accounts.length > 0 && (
         <Notice tone="wait">
-          <strong>Not opened in {ledger} yet:</strong> <Text>{accounts.slice(0, NAMES_SHOWN).join(", ")}</Text>
+          <strong>Accounts not found in {ledger}:</strong> <Text>{accounts.slice(0, NAMES_SHOWN).join(", ")}</Text>
           {accounts.length > NAMES_SHOWN && ` and ${countText(accounts.length - NAMES_SHOWN)} more`}.
           {may("accounts:open") && (
             <div class="filters">
-              <Choice label="Limit" value={limit} options={LIMITS} onChange={setLimit} />
+              <Choice label="Balance limit" value={limit} options={LIMITS} onChange={setLimit} />
               <button type="button" aria-disabled={deed.busy} onClick={open}>{what}</button>
             </div>
           )}
@@ -145,17 +145,17 @@ function Question(props: StepProps) {
   const unreadable = status === "unreadable";
   const needsAccounts = !unreadable && lacking.length > 0;
   const cause = inWords(why.startsWith(`${props.wish.file.name}: `) ? why.slice(props.wish.file.name.length + 2) : why);
-  const title = unreadable ? "This file cannot be imported." : needsAccounts ? "Where do its amounts go?" : "The file leaves a question open.";
+  const title = unreadable ? "This file cannot be imported." : needsAccounts ? "Choose the accounts and amount column." : "More information is needed to read this file.";
   return (
     <>
       <Headline about={<About {...props} />} tone={unreadable ? "bad" : undefined} title={`Nothing has been posted. ${title}`}>
-        {needsAccounts ? "A row with a minus goes the other way. You see every row before anything is posted." : <Text>{cause.charAt(0).toUpperCase() + cause.slice(1)}</Text>}
+        {needsAccounts ? "A negative amount swaps the debit and credit accounts. You can review every row before it is posted." : <Text>{cause.charAt(0).toUpperCase() + cause.slice(1)}</Text>}
       </Headline>
       <Findings {...props} />
-      {why.includes("--take-doubtful") && <TakeDoubtful {...props}>Take it all the same, with the rows that are in doubt</TakeDoubtful>}
+      {why.includes("--take-doubtful") && <TakeDoubtful {...props}>Import anyway, including possible duplicates</TakeDoubtful>}
       {unreadable ? (
         <details>
-          <summary>Read it another way</summary>
+          <summary>Change file settings</summary>
           <ImportForm {...props} preview={props.trial.preview} />
         </details>
       ) : (
@@ -175,7 +175,7 @@ function readAs({ preview }: Trial): string {
 /** With rows in doubt, "0 were posted" would be more than is known. */
 function postedText({ posted, unknown }: Posting): string {
   if (unknown === 0) return `${counted(posted, "payment was", "payments were")} posted.`;
-  return `${posted > 0 ? `At least ${counted(posted, "payment was", "payments were")} posted. ` : ""}Of ${counted(unknown, "payment")} no outcome was heard.`;
+  return `${posted > 0 ? `At least ${counted(posted, "payment was", "payments were")} posted. ` : ""}The outcome of ${counted(unknown, "payment")} is unknown.`;
 }
 
 function Preview({ plan, posting, ...props }: StepProps & { plan: Plan; posting?: Posting }) {
@@ -184,13 +184,13 @@ function Preview({ plan, posting, ...props }: StepProps & { plan: Plan; posting?
   const of = (...fates: Fate[]) => trial.rows.filter(({ fate }) => fates.includes(fate));
   const [fresh, here, doubtful, rejects] = [of("new").length, of("here").length, of("doubt").length, of("refused", "doubt")];
   const shifted = idsHaveShifted(plan, trial.rows);
-  const can = shifted ? "Its ids have shifted." : fresh > 0 ? `${counted(fresh, "payment")} can be.` : "No row can be.";
+  const can = shifted ? "The row IDs have shifted." : fresh > 0 ? `${counted(fresh, "payment is", "payments are")} ready to post.` : "No rows are ready to post.";
   const title = posting
-    ? `${postedText(posting)}${fresh > 0 ? ` ${countText(fresh)} more can be.` : ""}`
+    ? `${postedText(posting)}${fresh > 0 ? ` ${countText(fresh)} more can be posted.` : ""}`
     : here > 0 && fresh + rejects.length === 0
-      ? "Nothing to post: all of it is here already."
+      ? "All payments in this file were already posted."
       : `Nothing ${here > 0 || trial.rows.some(({ paid }) => paid) ? "new " : ""}has been posted yet. ${can}`;
-  const parts: [number, string][] = [[fresh, "new"], [here, posting ? "in the books" : "here already"], [of("refused").length, "refused"], [doubtful, "in doubt"], [of("skipped").length, "no payment"]];
+  const parts: [number, string][] = [[fresh, "new"], [here, posting ? "posted" : "already posted"], [of("refused").length, "rejected"], [doubtful, doubtful === 1 ? "possible duplicate" : "possible duplicates"], [of("skipped").length, "skipped"]];
   const post = () => {
     arrival.headline = true;
     void postFile(ledger, wish.file.name, trial, plan).then(() => (arrival.headline = true));
@@ -202,8 +202,8 @@ function Preview({ plan, posting, ...props }: StepProps & { plan: Plan; posting?
       </Headline>
       {posting && <Aftermath posting={posting} />}
       <p class="lesser">
-        Read as: <Text>{readAs(trial)}</Text>.{" "}
-        <button type="button" class="link" aria-expanded={changing} onClick={() => setChanging(!changing)}>Change how it is read</button>
+        Mapping: <Text>{readAs(trial)}</Text>.{" "}
+        <button type="button" class="link" aria-expanded={changing} onClick={() => setChanging(!changing)}>Edit mapping</button>
       </p>
       {changing && (
         <>
@@ -213,14 +213,14 @@ function Preview({ plan, posting, ...props }: StepProps & { plan: Plan; posting?
       )}
       {!changing && trial.preview.reading?.filter((line) => line.includes("--")).map((line) => <Notice><Text>{inWords(line)}</Text></Notice>)}
       <Findings {...props} />
-      {shifted && <Notice tone="bad">The ids count the rows, and one belongs to another payment: old payments would be paid again. Take out the rows that were imported, and use no such ids from now on.</Notice>}
+      {shifted && <Notice tone="bad">The IDs are based on row numbers, and one already belongs to a different payment. Posting this file would repeat earlier payments. Remove the rows that were already imported, and stop using row numbers as IDs.</Notice>}
       <Missing ledger={ledger} accounts={trial.missing} asset={plan.asset} />
-      {(doubtful > 0 || wish.takesDoubtful) && <TakeDoubtful {...props}>Take rows in doubt as new payments, although they may have been posted before</TakeDoubtful>}
+      {(doubtful > 0 || wish.takesDoubtful) && <TakeDoubtful {...props}>Post possible duplicates as new payments, even though they may already be posted</TakeDoubtful>}
       <div class="actions">
         {fresh > 0 && !shifted && !changing && <button type="button" class="primary next" onClick={once(post)}>Post {counted(fresh, "payment")}</button>}
         {rejects.length > 0 && (
           <Download name={`${wish.file.name.replace(/\.\w+$/, "")}-rejects.csv`} file={() => rejectsFile(plan, rejects)}>
-            Download {counted(rejects.length, "row")} to mend
+            Download {counted(rejects.length, "row")} to fix
           </Download>
         )}
       </div>
@@ -234,9 +234,9 @@ function Tried({ number, posting, ...props }: Omit<StepProps, "trial"> & { numbe
   const read = useRead((signal) => tryFile(props.ledger, props.wish, signal), [props.ledger, number]);
   return (
     <>
-      {posting && !read.at && <p role="status">{counted(posting.posted, "payment is", "payments are")} known to be posted.</p>}
+      {posting && !read.at && <p role="status">{counted(posting.posted, "payment is", "payments are")} confirmed as posted.</p>}
       {posting && !read.data?.preview.plan && <Aftermath posting={posting} />}
-      <Shown read={read} doing="Reading the file and asking the books" whole afterChange={Boolean(posting)}>
+      <Shown read={read} doing="Checking the file against the ledger" whole afterChange={Boolean(posting)}>
         {(trial) => (trial.preview.plan ? <Preview {...props} trial={trial} plan={trial.preview.plan} posting={posting} /> : <Question {...props} trial={trial} />)}
       </Shown>
       {read.problem && !read.problem.passes && <ImportForm {...props} preview={{ status: "asks" }} />}
@@ -262,8 +262,8 @@ export default function Import({ ledger, zone, query }: PageProps) {
   if (!wish)
     return (
       <>
-        <Headline title="Import a file of payments">You see every row before anything is posted, and a row that is in the books is not posted again.</Headline>
-        <FileDrop onFile={onFile}>CSV, Excel, camt, MT940, OFX or BAI2, as the bank gave it; up to 20&#8239;000 rows and 8 MiB</FileDrop>
+        <Headline title="Import payments">You can review every row before it is posted. Rows that were already posted are skipped.</Headline>
+        <FileDrop onFile={onFile}>CSV, Excel, camt, MT940, OFX or BAI2, as exported by your bank. Up to 20&#8239;000 rows and 8 MiB.</FileDrop>
         <Earlier ledger={ledger} zone={zone} cursor={query.cursor} />
       </>
     );

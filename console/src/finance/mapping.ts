@@ -16,36 +16,36 @@ export interface Option {
 const YES = { yes: "Yes", no: "No" };
 
 export const OPTIONS: Record<string, Option> = {
-  credit: { label: "Account to credit", hint: "Amounts go to it. Of a statement: its account, unless that has the side debit; then swap the two.", ofImport: true },
-  debit: { label: "Account to debit", hint: "Amounts come from it. A column may name it: customer:{Number}", ofImport: true },
-  asset: { label: "Currency and decimals", hint: "As EUR/2. Left empty, that of the accounts.", ofImport: true },
+  credit: { label: "Account to credit", hint: "Receives the amounts. For a bank statement, enter the statement's account. If its normal side is debit, swap the two accounts.", ofImport: true },
+  debit: { label: "Account to debit", hint: "Pays the amounts. You can include a column, as in customer:{Number}.", ofImport: true },
+  asset: { label: "Asset", hint: "Currency and decimal places, such as EUR/2. Defaults to the asset of the accounts.", ofImport: true },
   amount: { label: "Amount", column: true },
-  "amount-out": { label: "Amount going out", column: true },
+  "amount-out": { label: "Outgoing amount", column: true },
   direction: { label: "Debit or credit", column: true },
-  date: { label: "Day", column: true },
+  date: { label: "Date", column: true },
   reference: { label: "Reference", column: true },
-  text: { label: "Text", column: true },
-  counterparty: { label: "Other party", column: true },
+  text: { label: "Description", column: true },
+  counterparty: { label: "Counterparty", column: true },
   currency: { label: "Currency", column: true },
   balance: { label: "Running balance", column: true },
   fee: { label: "Fee", column: true },
-  "fee-account": { label: "Account for fees", ofImport: true },
-  decimal: { label: "Decimal mark", choices: { dot: "Decimal dot", comma: "Decimal comma" } },
-  "date-order": { label: "Order of dates", choices: { dmy: "Day before month", mdy: "Month before day", ymd: "Year first" } },
-  "minor-units": { label: "Amounts are cents", choices: YES },
-  "minus-in-debit": { label: "A minus in a debit", choices: { style: "is only its style", reversal: "is a reversal" } },
-  unmarked: { label: "Amounts without CR or DR", choices: { credit: "are credits", debit: "are debits" } },
-  "time-zone": { label: "Time zone", hint: "As Europe/Berlin" },
-  encoding: { label: "Encoding", hint: "As windows-1252" },
-  delimiter: { label: "Separator", choices: { ",": "Comma", ";": "Semicolon", tab: "Tab", "|": "Bar" } },
-  "header-line": { label: "Line of the header" },
+  "fee-account": { label: "Fee account", ofImport: true },
+  decimal: { label: "Decimal separator", choices: { dot: "Decimal point", comma: "Decimal comma" } },
+  "date-order": { label: "Date format", choices: { dmy: "Day before month", mdy: "Month before day", ymd: "Year first" } },
+  "minor-units": { label: "Amounts are in minor units", choices: YES },
+  "minus-in-debit": { label: "Minus sign on a debit", choices: { style: "Formatting only", reversal: "Marks a reversal" } },
+  unmarked: { label: "Amounts without CR or DR", choices: { credit: "Treat as credits", debit: "Treat as debits" } },
+  "time-zone": { label: "Time zone", hint: "For example, Europe/Berlin" },
+  encoding: { label: "Encoding", hint: "For example, windows-1252" },
+  delimiter: { label: "Delimiter", choices: { ",": "Comma", ";": "Semicolon", tab: "Tab", "|": "Pipe" } },
+  "header-line": { label: "Header line" },
   sheet: { label: "Sheet" },
   statement: { label: "Bank account in the file" },
-  take: { label: "Only rows with", hint: "As State=booked,paid" },
-  intraday: { label: "Take an interim report", choices: YES, ofImport: true },
-  id: { label: "Ids from the file", hint: "As order-{Number}. Always or never for one bank account.", ofImport: true },
-  source: { label: "Source", hint: "Equal rows of another source are other payments.", ofImport: true },
-  subject: { label: "Person whose texts are sealed", hint: "As customer:{Number}", ofImport: true },
+  take: { label: "Row filter", hint: "For example, State=booked,paid" },
+  intraday: { label: "Accept intraday reports", choices: YES, ofImport: true },
+  id: { label: "Payment ID template", hint: "For example, order-{Number}. Use it for all files from a bank account, or for none.", ofImport: true },
+  source: { label: "Source", hint: "Identical rows from different sources count as separate payments.", ofImport: true },
+  subject: { label: "Personal data subject", hint: "Encrypts the row's text for this person. For example, customer:{Number}", ofImport: true },
 };
 
 export function optionOf(name: string): Option {
@@ -71,8 +71,9 @@ export function optionsAsked(why = ""): string[] {
 /** A sentence of the reader, which speaks of flags, with the names that the form has for them. */
 export function inWords(why: string): string {
   return why
-    .replace("add --take-doubtful", "take it all the same")
+    .replace(/\bAdd (?=--)/g, "Choose ")
     .replace(/\badd (?=--)/g, "choose ")
+    .replace("--take-doubtful", "“Import anyway”")
     .replace(/--(decimal|date-order|minus-in-debit|unmarked) (\w+)/g, (all, name: string, value: string) => {
       const words = optionOf(name).choices?.[value];
       return typeof words === "string" ? `“${words}”` : all;

@@ -43,16 +43,16 @@ function Verdict({ sums, on, zone, days }: { sums: Schemas["TrialBalance"]; on: 
   const about = `Trial balance of ${sums.ledger} at the end of ${dayText(on)} (${days})`;
   if (sums.data.length === 0)
     return (
-      <Headline about={about} title="No account yet.">
-        {may("transfers:post", "transfers:read") ? <a href={href(sums.ledger, "import")}>Import a file?</a> : "There is nothing to add up."}
+      <Headline about={about} title="No accounts yet.">
+        {may("transfers:post", "transfers:read") ? <a href={href(sums.ledger, "import")}>Import payments</a> : "Totals appear here after you create accounts."}
       </Headline>
     );
   const uneven = sums.data.filter((sum) => excess(sum) !== 0n);
   const gaps = uneven.map((sum) => amountText(excess(sum) < 0n ? -excess(sum) : excess(sum), sum.asset)).join(" and ");
   return (
     <Headline about={about} tone={uneven.length > 0 ? "wait" : undefined} title={uneven.length > 0 ? `Debits and credits differ by ${gaps}.` : "Debits and credits are equal."}>
-      {uneven.length > 0 && "Transfers to and from other ledgers have only one side here. "}
-      {sums.final ? "The day is closed: this stands for ever." : `The day is not closed, so this can still change. As of ${timeText(sums.at, zone, "seconds")}.`}
+      {uneven.length > 0 && "Transfers to and from other ledgers have only one side in this ledger. "}
+      {sums.final ? "This day is closed, so these totals are final." : `This day is not closed, so these totals can still change. As of ${timeText(sums.at, zone, "seconds")}.`}
     </Headline>
   );
 }
@@ -64,14 +64,14 @@ function Accounts({ ledger, on, prefix, cursor }: { ledger: string; on: string; 
   );
   const statement = (row: AccountRow) => href(ledger, "account", row.account, { from: `${on.slice(0, 8)}01`, until: on, view: "book" });
   return (
-    <Shown read={read} doing="Adding up">
+    <Shown read={read} doing="Calculating balances">
       {(page) => (
         <>
           <Table
             caption="By account"
             rows={page.data}
             rowKey={(row) => row.account}
-            empty={page.has_more ? "None on this page; there are more." : prefix ? <>No account begins with “<Text>{prefix}</Text>”.</> : undefined}
+            empty={page.has_more ? "No results on this page. Go to the next page." : prefix ? <>No account names start with “<Text>{prefix}</Text>”.</> : undefined}
             columns={[
               { head: "Account", cell: (row) => <a href={statement(row)}><Text>{row.account}</Text></a> },
               { head: "Debits", figures: true, cell: (row) => <Amount of={row.debits_posted} asset={row.asset} /> },
@@ -90,16 +90,16 @@ function Accounts({ ledger, on, prefix, cursor }: { ledger: string; on: string; 
 function Periods({ ledger, cursor }: { ledger: string; cursor?: string }) {
   const read = useRead((signal) => get("/v1/ledgers/{ledger}/periods", { ledger, cursor, limit: 12 }, { signal }), [ledger, cursor]);
   return (
-    <Shown read={read} doing="Looking for closed periods">
+    <Shown read={read} doing="Loading closed periods">
       {(page) => (
         <>
           <p class="lesser no-print">
-            {page.data.length > 0 ? "Reports of closed periods: " : "No period is closed yet."}
+            {page.data.length > 0 ? "Closed period reports: " : "No closed periods yet."}
             {page.data.map(({ through, status }, index) => (
               <>
                 {index > 0 && ", "}
                 <a href={href(ledger, "period", through)}>{periodName(through)}</a>
-                {status === "closing" && " (being closed)"}
+                {status === "closing" && " (closing)"}
               </>
             ))}
           </p>
@@ -114,11 +114,11 @@ function Journal({ ledger }: { ledger: string }) {
   const [format, setFormat] = useState<keyof typeof JOURNALS>("hledger");
   return (
     <details class="no-print">
-      <summary>All transfers, for the bookkeeper's program</summary>
+      <summary>Export all transfers to accounting software</summary>
       <div class="filters">
-        <Choice label="Program" value={format} options={JOURNALS} onChange={setFormat} />
+        <Choice label="Format" value={format} options={JOURNALS} onChange={setFormat} />
         <Download name={`${ledger}.${format === "hledger" ? "journal" : format}`} file={() => getFile("/v1/ledgers/{ledger}/export", { ledger, format }, { timeoutMs: 25_000 })}>
-          Download the journal until now
+          Download journal to date
         </Download>
       </div>
     </details>
@@ -134,19 +134,19 @@ export default function Month({ ledger, query, zone, rules }: PageProps) {
   const days = zoneText(rules?.time_zone ?? "UTC") + (rules?.day_ends && rules.day_ends !== "00:00" ? `, where days end at ${rules.day_ends}` : "");
   return (
     <div class="sums">
-      <Shown read={sums} doing="Adding up all accounts" whole>
+      <Shown read={sums} doing="Calculating the trial balance" whole>
         {(data) => <Verdict sums={data} on={on} zone={zone} days={days} />}
       </Shown>
       <Closing ledger={ledger} through={sums.data?.data.length ? through : undefined} closedThrough={rules?.closed_through} />
       <Periods ledger={ledger} cursor={query.periods} />
       <div class="filters">
-        <DayField label="Day" value={on} onChange={(day) => setQuery({ on: day })} />
-        <Field label="Accounts that begin with" type="search" value={query.prefix ?? ""} onInput={(prefix) => setQuery({ prefix })} wrong={!fits && "No account has such a name."} />
+        <DayField label="Date" value={on} onChange={(day) => setQuery({ on: day })} />
+        <Field label="Account name starts with" type="search" value={query.prefix ?? ""} onInput={(prefix) => setQuery({ prefix })} wrong={!fits && "Use up to 64 letters, digits and the characters _ . : @ -"} />
         <Download name={`trial-balance-${ledger}-${on}.csv`} file={() => trialBalanceFile(ledger, on)}>Download all accounts</Download>
       </div>
       {may("audit:read") && <Journal ledger={ledger} />}
       <Table
-        caption="All accounts together"
+        caption="Totals"
         rows={sums.data?.data ?? []}
         columns={[
           { head: "Accounts", cell: (sum) => `${countText(sum.accounts)} in ${codeOf(sum.asset)}` },

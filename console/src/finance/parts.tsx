@@ -31,7 +31,7 @@ export function LongTable<Row>({ rows, ...table }: LongTableProps<Row>) {
       <Table {...table} rows={shown} />
       {last > 0 && (
         <div class="actions">
-          <button type="button" aria-disabled={page === 0} onClick={() => setPage(Math.max(0, page - 1))}>Back</button>
+          <button type="button" aria-disabled={page === 0} onClick={() => setPage(Math.max(0, page - 1))}>Previous</button>
           <button type="button" aria-disabled={page === last} onClick={() => setPage(page + 1)}>Next</button>
           <span class="lesser" role="status">
             Rows {countText(first + 1)} to {countText(first + shown.length)} of {countText(rows.length)}
@@ -45,7 +45,7 @@ export function LongTable<Row>({ rows, ...table }: LongTableProps<Row>) {
 /** Chooses which kind of rows the table below shows. */
 export function Kinds<Kind extends string>({ kinds, value, onChange }: { kinds: [Kind, string, number][]; value: Kind; onChange: (kind: Kind) => void }) {
   return (
-    <div class="kinds" role="group" aria-label="Rows to show">
+    <div class="kinds" role="group" aria-label="Filter rows">
       {kinds.map(([kind, name, count]) => (
         <button key={kind} type="button" class="link" aria-pressed={kind === value} onClick={() => onChange(kind)}>
           {name} {countText(count)}
@@ -78,7 +78,7 @@ export function FileDrop({ onFile, small, children }: { onFile: (file: File) => 
   }, []);
   const chosen = (input: HTMLInputElement) => void take(input.files?.[0])?.then(() => (input.value = ""));
   const input = <input type="file" class="spoken" onChange={(event) => chosen(event.currentTarget)} />;
-  const failure = failed && <span class="bad" role="alert"> That could not be opened. Is it a folder?</span>;
+  const failure = failed && <span class="bad" role="alert"> Unable to open the file. Make sure that it is not a folder.</span>;
   if (small) return <><label class="another-file">Choose another file{input}</label>{failure}</>;
   return (
     <div class={over ? "drop over" : "drop"}>

@@ -46,19 +46,19 @@ function Closed({ period, report, zone }: { period: Schemas["Period"]; report: R
   const statement = (row: Row) => href(ledger, "account", row.account, { from: from ?? undefined, until: through, view: "book" });
   return (
     <>
-      <Headline about={`Report of ${ledger}, ${daysText(from, through)}`} title={`${periodName(through)} is closed.`}>
-        This stands for ever. It has all that was dated into these days; corrections go to the open period.
+      <Headline about={`Period report for ${ledger}, ${daysText(from, through)}`} title={`${periodName(through)} is closed.`}>
+        This report is final and includes every transfer dated in the period. Book corrections in the open period.
       </Headline>
       <div class="actions close">
-        <Download primary name={`${name}.csv`} file={() => reportFile(report)}>Download the table</Download>
+        <Download primary name={`${name}.csv`} file={() => reportFile(report)}>Download CSV</Download>
         <Download name={`${name}.json`} file={() => getFile("/v1/ledgers/{ledger}/periods/{id}/report", { ledger, id: through }, { timeoutMs: 25_000 })}>
-          Download the original
+          Download JSON
         </Download>
       </div>
       <LongTable
         caption={counted(accounts.length, "account")}
         rows={accounts}
-        empty="No money had moved by then."
+        empty="No activity up to the end of this period."
         columns={[
           { head: "Account", cell: (row) => <a href={statement(row)}><Text>{row.account}</Text></a> },
           { head: "Opening", figures: true, cell: (row) => <Balance of={row.opening} row={row} /> },
@@ -67,13 +67,13 @@ function Closed({ period, report, zone }: { period: Schemas["Period"]; report: R
           { head: "Closing", figures: true, cell: (row) => <Balance of={row.closing} row={row} /> },
         ]}
       />
-      <h2>Proof</h2>
+      <h2>Verification</h2>
       <Facts
         rows={[
           ["Closed", `${timeText(report.cut, zone)} (${zoneText(zone)})`],
-          ["The original's SHA-256", <code>{period.report_sha256}</code>],
-          ["Check it with", <code>sha256sum {name.replaceAll(":", "_")}.json</code>],
-          ["Signed by", period.signature?.data_centre ?? "Nobody: the data centre that answered has no key."],
+          ["SHA-256 of the JSON", <code>{period.report_sha256}</code>],
+          ["Verify with", <code>sha256sum {name.replaceAll(":", "_")}.json</code>],
+          ["Signed by", period.signature?.data_centre ?? "Not signed. The data centre that responded has no signing key."],
           ["Signed text", period.signature && <pre>{period.signature.text}</pre>],
           ["Signature (Ed25519)", period.signature && <code>{period.signature.value}</code>],
           ["Public key", period.signature && <pre>{period.signature.public_key}</pre>],
@@ -86,16 +86,16 @@ function Closed({ period, report, zone }: { period: Schemas["Period"]; report: R
 export default function Period({ ledger, id, zone }: PageProps) {
   const read = useRead((signal) => readPeriod(ledger, id, signal), [ledger, id]);
   return (
-    <Shown read={read} doing="Reading the report" whole>
+    <Shown read={read} doing="Loading the report" whole>
       {({ period, report }) =>
         period && report ? (
           <Closed period={period} report={report} zone={zone} />
         ) : period ? (
           <Headline tone="wait" title={`${periodName(id)} is being closed.`}>
-            Its report is not made yet. <button type="button" class="link" onClick={read.again}>Look again</button>
+            The report is not ready yet. <button type="button" class="link" onClick={read.again}>Refresh</button>
           </Headline>
         ) : (
-          <Headline title="No closed period ends on this day."><a href={href(ledger, "month")}>Show the periods</a></Headline>
+          <Headline title="No closed period ends on this date."><a href={href(ledger, "month")}>View periods</a></Headline>
         )
       }
     </Shown>

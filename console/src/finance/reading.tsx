@@ -27,12 +27,12 @@ function OptionField({ name, mapping, onChange, found = {}, columns }: Props & {
   const named = column && columns && Object.fromEntries(columns.map((head, index) => [columnTemplate(columns, index), oneLine(head) || `Column ${index + 1}`]));
   const turned = name === "amount" && named && given?.replace(/^-/, "");
   const offered: Record<string, string> | undefined = named
-    ? { ...named, ...(turned && named[turned] && { [`-${turned}`]: `${named[turned]}, with the other sign` }), [NO_COLUMN]: "There is none" }
+    ? { ...named, ...(turned && named[turned] && { [`-${turned}`]: `${named[turned]} (sign reversed)` }), [NO_COLUMN]: "No column" }
     : choices;
   if (!offered)
-    return <Field label={label} hint={hint ?? (column && "The column, as {Name}")} placeholder={found[name]} value={given ?? ""} onInput={(text) => set(text || undefined)} />;
+    return <Field label={label} hint={hint ?? (column && "Column name in braces, such as {Name}")} placeholder={found[name]} value={given ?? ""} onInput={(text) => set(text || undefined)} />;
   const proposal = given === undefined && found[name];
-  const options = { [FOUND]: proposal ? `Found: ${offered[proposal] ?? oneLine(proposal)}` : named && given === undefined ? "None found" : "As the file shows", ...(given && { [given]: oneLine(given) }), ...offered };
+  const options = { [FOUND]: proposal ? `Detected: ${offered[proposal] ?? oneLine(proposal)}` : named && given === undefined ? "Not detected" : "Detect automatically", ...(given && { [given]: oneLine(given) }), ...offered };
   return <Choice label={label} value={given ?? FOUND} options={options} onChange={(value) => set(value === FOUND ? undefined : value)} />;
 }
 
@@ -46,7 +46,7 @@ export function ReadingFields(props: Props) {
     <>
       {first.length > 0 && fields([...new Set(first)].filter(applies))}
       <details>
-        <summary>Columns, marks and more</summary>
+        <summary>Columns and advanced options</summary>
         {fields(others)}
       </details>
     </>

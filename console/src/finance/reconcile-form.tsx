@@ -11,7 +11,7 @@ import { type Mapping, mappingText } from "./mapping";
 import { ReadingFields } from "./reading";
 
 const FILE_BYTES_MAX = 64 << 20;
-const SIDES = { own: "More on the account", same: "A credit of the account", opposite: "A debit of the account" };
+const SIDES = { own: "An increase in the balance", same: "A credit to the account", opposite: "A debit to the account" };
 
 export interface Comparison {
   ledger: string;
@@ -36,7 +36,7 @@ export function comparisonOf(id: string): Comparison | undefined {
 
 async function wishOf(comparison: Comparison): Promise<Wish> {
   const { ledger, file, sides } = comparison;
-  if (file.size > FILE_BYTES_MAX) throw new Problem({ code: "body_too_large", detail: "a statement may have 64 MiB" });
+  if (file.size > FILE_BYTES_MAX) throw new Problem({ code: "body_too_large", detail: "the maximum size of a statement is 64 MiB" });
   const [account, earlier, digest] = await Promise.all([
     get("/v1/ledgers/{ledger}/accounts/{id}", { ledger, id: comparison.account.trim() }),
     get("/v1/audit/reconciliations", {}),
@@ -50,7 +50,7 @@ async function wishOf(comparison: Comparison): Promise<Wish> {
   const id = `${account.id.slice(0, 24)}@${file.name.replace(/[^\w.-]+/g, "_").slice(0, 28)}${hash.slice(0, 11)}`;
   hold(id, comparison);
   const sent = request("post", "/v1/audit/statements", args, file, { "Idempotency-Key": id });
-  return { what: `Compare a statement with ${account.id}`, whether: "the comparison has begun", request: sent, beginsJob: true };
+  return { what: `Compare a statement with ${account.id}`, whether: "the reconciliation started", request: sent, beginsJob: true };
 }
 
 /** Begins a comparison, and goes to its page. */
@@ -72,7 +72,7 @@ export function CompareForm({ first, asked = [] }: { first: Comparison; asked?: 
     <form class="reading" onSubmit={(event) => (event.preventDefault(), compare({ ...draft, file: first.file }))}>
       <div class="options">
         <Field label={`Account in ${first.ledger}`} required focused={asked.length === 0} value={draft.account} onInput={(account) => setDraft({ ...draft, account })} />
-        <Choice label="Money that comes in at the bank is" value={draft.sides} options={SIDES} onChange={(sides) => setDraft({ ...draft, sides })} />
+        <Choice label="Treat a bank deposit as" value={draft.sides} options={SIDES} onChange={(sides) => setDraft({ ...draft, sides })} />
       </div>
       <ReadingFields purpose="reconcile" mapping={draft.mapping} onChange={(mapping) => setDraft({ ...draft, mapping })} first={asked} />
       <div class="actions">

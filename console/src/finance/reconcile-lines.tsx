@@ -27,19 +27,19 @@ interface Props {
 }
 
 const LINES_SHOWN = 20;
-const EMPTY = { open: "No line is open.", proposed: "Nothing is proposed.", decided: "Nothing was decided.", matched: "No line was matched." };
+const EMPTY = { open: "No open lines.", proposed: "No proposed matches.", decided: "No decisions yet.", matched: "No matched lines." };
 const CAPTIONS = {
-  open: "Choose the lines that belong together, or one to explain.",
-  proposed: "These agree in amount and day, but no reference proves it.",
-  decided: "Decisions hold when the statement is compared again.",
-  matched: "These name each other, and their amounts are equal.",
+  open: "Select lines to match or explain.",
+  proposed: "The amounts and dates match, but no reference confirms the match.",
+  decided: "Decisions still apply when you compare the statement again.",
+  matched: "These lines match by reference and amount.",
 };
 
 const keyOf = (group: Group) => JSON.stringify(namesOf([group]));
 
 function standing({ there: [theirs], here: [ours] }: Group): string {
-  if (!theirs || !ours) return theirs ? "Only at the bank" : "Only in the books";
-  return theirs.amount === ours.amount && theirs.side === ours.side ? "Days differ" : "Amounts differ";
+  if (!theirs || !ours) return theirs ? "Bank only" : "Ledger only";
+  return theirs.amount === ours.amount && theirs.side === ours.side ? "Dates differ" : "Amounts differ";
 }
 
 function LineList({ lines, ledger, asset, side }: { lines: Line[]; ledger: string; asset: string; side: Side }) {
@@ -54,10 +54,10 @@ function LineList({ lines, ledger, asset, side }: { lines: Line[]; ledger: strin
           ) : (
             <Text>{[line.reference, line.text].filter(Boolean).join(" · ") || `line ${line.line}`}</Text>
           )}{" "}
-          {line.carried && <Badge>from before</Badge>}
+          {line.carried && <Badge>Carried over</Badge>}
         </li>
       ))}
-      {lines.length > LINES_SHOWN && <li class="lesser">and {counted(lines.length - LINES_SHOWN, "more line")}, which the download has</li>}
+      {lines.length > LINES_SHOWN && <li class="lesser">and {counted(lines.length - LINES_SHOWN, "more line")} (download the CSV to see all)</li>}
     </ul>
   );
 }
@@ -79,13 +79,13 @@ function Chosen({ chosen, asset, side, decide }: { chosen: Group[]; asset: strin
     decide(`Explain ${lines}`, [{ action: "explain", why: why.trim(), ...names }]);
   };
   return (
-    <form class="chosen" aria-label="The chosen lines" onSubmit={explain}>
-      <p role="status">{lines} chosen. {difference === 0n ? "Their sums are equal." : `They make a difference of ${amountText(difference, asset, { signed: true })}.`}</p>
+    <form class="chosen" aria-label="Selected lines" onSubmit={explain}>
+      <p role="status">{lines} selected. {difference === 0n ? "The totals are equal." : `The difference is ${amountText(difference, asset, { signed: true })}.`}</p>
       <div class="filters">
         {difference === 0n && <button type="button" class="primary" onClick={() => decide(`Match ${lines}`, [{ action: "match", ...names }])}>Match {lines}</button>}
-        <Field label="Why this is in order" maxLength={255} value={why} onInput={setWhy} wrong={tried && why.trim() === "" && "Say why, for who reads it later."} />
+        <Field label="Explanation" maxLength={255} value={why} onInput={setWhy} wrong={tried && why.trim() === "" && "Enter an explanation for the audit trail."} />
         <button class={difference === 0n ? undefined : "primary"}>Explain {lines}</button>
-        {pairs.length === chosen.length && <button type="button" onClick={() => decide(`Part ${lines}`, pairs.map((pair) => ({ action: "reject", ...namesOf([pair]) })))}>These do not belong together</button>}
+        {pairs.length === chosen.length && <button type="button" onClick={() => decide(`Unpair ${lines}`, pairs.map((pair) => ({ action: "reject", ...namesOf([pair]) })))}>Unpair lines</button>}
       </div>
     </form>
   );
@@ -102,7 +102,7 @@ export function Lines({ id, kind, groups, result: { ledger, asset }, side, zone 
   const chosen = kind === "open" && keys.length > 0 ? groups.filter((group) => keys.includes(keyOf(group))) : [];
   const decides = may("audit:run");
   const decide = (what: string, decisions: Decision[]) =>
-    deed.run({ what, whether: "the decision is kept", request: request("post", "/v1/audit/reconciliations/{id}/decisions", { id }, { decisions }), timeoutMs: 25_000 });
+    deed.run({ what, whether: "the decision was saved", request: request("post", "/v1/audit/reconciliations/{id}/decisions", { id }, { decisions }), timeoutMs: 25_000 });
   const action = (words: string, act: Decision["action"], some: Group[], primary?: boolean) => (
     <button type="button" class={primary ? "primary" : undefined} aria-disabled={deed.busy} onClick={once(() => decide(words, some.map((group) => ({ action: act, ...namesOf([group]) }))))}>
       {words}
@@ -125,18 +125,18 @@ export function Lines({ id, kind, groups, result: { ledger, asset }, side, zone 
     <>
       <DeedNews
         deed={deed}
-        done={() => "The decision is kept, with your name. No money moved."}
-        refused={(problem) => (problem.status === 400 && problem.errors.length === 0 ? "These lines have been decided meanwhile, perhaps by a colleague. The page shows how they stand." : undefined)}
+        done={() => "The decision was saved under your name. No money moved."}
+        refused={(problem) => (problem.status === 400 && problem.errors.length === 0 ? "A decision was already saved for these lines, possibly by another user. The page shows their current status." : undefined)}
       />
       <LongTable
         key={kind}
-        caption={<span class="lesser">{kind === "open" && !decides ? "These have no partner, or none that is equal." : CAPTIONS[kind]}</span>}
+        caption={<span class="lesser">{kind === "open" && !decides ? "These lines have no exact match." : CAPTIONS[kind]}</span>}
         rows={groups}
         empty={EMPTY[kind]}
         columns={[
-          kind === "open" && { head: "Why open", cell: (group) => (decides ? pick(group) : standing(group)) },
-          { head: "At the bank", cell: ({ there }) => list(there) },
-          { head: "In the books", cell: ({ here }) => list(here) },
+          kind === "open" && { head: "Reason", cell: (group) => (decides ? pick(group) : standing(group)) },
+          { head: "Bank", cell: ({ there }) => list(there) },
+          { head: "Ledger", cell: ({ here }) => list(here) },
           (kind === "open" || kind === "decided") && { head: "Difference", figures: true, cell: (group) => <Amount of={differenceOf([group], side)} asset={asset} signed /> },
           kind === "decided" && {
             head: "Decision",
@@ -146,8 +146,8 @@ export function Lines({ id, kind, groups, result: { ledger, asset }, side, zone 
               </>
             ),
           },
-          decides && kind === "proposed" && { head: "Decide", cell: (group) => <div class="actions close">{action("Accept", "match", [group])}{action("Reject", "reject", [group])}</div> },
-          decides && kind === "decided" && { head: "Undo", cell: (group) => action("Reopen", "reopen", [group]) },
+          decides && kind === "proposed" && { head: "Actions", cell: (group) => <div class="actions close">{action("Accept", "match", [group])}{action("Reject", "reject", [group])}</div> },
+          decides && kind === "decided" && { head: "Actions", cell: (group) => action("Reopen", "reopen", [group]) },
         ]}
       />
       {decides && kind === "proposed" && groups.length > 1 && <div class="actions">{action(`Accept all ${counted(groups.length, "proposal")}`, "match", groups, true)}</div>}

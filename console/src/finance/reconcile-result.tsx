@@ -51,20 +51,20 @@ function verdict({ result, books: { side } }: Props, groups: Record<Kind, Group[
   const [open, decided] = [differenceOf(groups.open, side), differenceOf(groups.decided, side)];
   const gap = end && end.bank - end.books;
   const rest = gap === undefined ? 0n : gap - open - decided;
-  const more = (minor: bigint) => `the bank has ${money(minor)} ${minor > 0n ? "more" : "less"} than the books`;
+  const more = (minor: bigint) => `the bank has ${money(minor)} ${minor > 0n ? "more" : "less"} than the ledger`;
   const lead = [
-    decided !== 0n && `By lines that were explained, ${more(decided)}.`,
-    rest !== 0n && `At the end ${gap ? more(gap) : "the balances are equal"}; ${money(rest)} of the difference is not from these lines. Look at the opening balance, at matches across the period's ends, and at what was booked since.`,
-    gap === undefined && "The statement names no closing balance, so only its lines were compared.",
-    groups.open.length > 0 && groups.proposed.length > 0 && `${counted(groups.proposed.length, "proposal waits", "proposals wait")} for you too.`,
+    decided !== 0n && `On the explained lines, ${more(decided)}.`,
+    rest !== 0n && `At the end of the period, ${gap ? more(gap) : "the balances are equal"}. These lines do not account for ${money(rest)} of the difference. Check the opening balance, matches that cross the start or end of the period, and transfers booked since the comparison.`,
+    gap === undefined && "The statement has no closing balance, so only its lines were compared.",
+    groups.open.length > 0 && groups.proposed.length > 0 && `${counted(groups.proposed.length, "proposed match also needs", "proposed matches also need")} your review.`,
   ].filter(Boolean).join(" ");
   const count = groups.open.length;
-  if (count > 0 && open === 0n) return { lead, title: `${counted(count, "line is", "lines are")} open; together they make no difference.` };
+  if (count > 0 && open === 0n) return { lead, title: `${counted(count, "line is", "lines are")} open, with a net difference of zero.` };
   if (count > 0 && gap === open) return { lead: `${more(open).replace("t", "T")}. ${lead}`, title: `${counted(count, "line explains", "lines explain")} the whole difference of ${money(open)}.` };
-  if (count > 0) return { lead, title: `${counted(count, "line is", "lines are")} open, by which ${more(open)}.` };
-  if (groups.proposed.length > 0) return { lead, title: `No line is open, but ${counted(groups.proposed.length, "proposal waits", "proposals wait")} for you.` };
-  if (!result.explained || rest !== 0n) return { lead, tone: "wait", title: "No line is open, but the balances do not fit." };
-  return { lead, tone: "good", title: groups.decided.some(({ rule }) => rule === "explain") ? "Every line is matched or explained." : "The bank agrees with the books." };
+  if (count > 0) return { lead, title: `${counted(count, "line is", "lines are")} open. On open lines, ${more(open)}.` };
+  if (groups.proposed.length > 0) return { lead, title: `No lines are open, but ${counted(groups.proposed.length, "proposed match needs", "proposed matches need")} your review.` };
+  if (!result.explained || rest !== 0n) return { lead, tone: "wait", title: "No lines are open, but the balances do not match." };
+  return { lead, tone: "good", title: groups.decided.some(({ rule }) => rule === "explain") ? "Every line is matched or explained." : "The statement matches the ledger." };
 }
 
 export function Result(props: Props) {
@@ -89,16 +89,16 @@ export function Result(props: Props) {
   const days = `${dayText(first_day)} to ${dayText(last_day)} (${zoneText(parseMapping(result.mapping)["time-zone"] ?? "UTC")})`;
   return (
     <>
-      <Headline about={<>Statement against <a href={statement}><Text>{account}</Text></a> in {ledger}, {days}</>} tone={tone} title={title}>{lead}</Headline>
+      <Headline about={<>Bank statement for <a href={statement}><Text>{account}</Text></a> in {ledger}, {days}</>} tone={tone} title={title}>{lead}</Headline>
       {result.findings?.map((finding) => <Notice tone="wait"><Text>{finding}</Text></Notice>)}
       <div class="summary">
         <Table
-          caption={<span class="spoken">The difference</span>}
+          caption={<span class="spoken">Reconciliation summary</span>}
           rows={[start ?? [], sums, end ?? []].flat()}
           columns={[
-            { head: "What", cell: (sum) => (sum === end ? <strong>{sum.name}</strong> : sum.name) },
+            { head: "Item", cell: (sum) => (sum === end ? <strong>{sum.name}</strong> : sum.name) },
             { head: "Bank", figures: true, cell: (sum) => amount(sum, sum.bank) },
-            { head: "Books", figures: true, cell: (sum) => amount(sum, sum.books) },
+            { head: "Ledger", figures: true, cell: (sum) => amount(sum, sum.books) },
             { head: "Difference", figures: true, cell: (sum) => <Amount of={sum.bank - sum.books} asset={asset} signed /> },
           ]}
         />
@@ -106,21 +106,21 @@ export function Result(props: Props) {
       <Kinds kinds={KINDS.map(([one, words]) => [one, words, groups[one].length])} value={kind} onChange={(one) => setQuery({ show: one })} />
       <Lines id={job.id} kind={kind} groups={groups[kind]} result={result} side={books.side} zone={zone} />
       <div class="actions close">
-        <Download name={`${name}.csv`} file={saved("text/csv")}>Download the table</Download>
-        <Download name={`${name}.html`} file={saved("text/html")}>Download the page to sign</Download>
+        <Download name={`${name}.csv`} file={saved("text/csv")}>Download CSV</Download>
+        <Download name={`${name}.html`} file={saved("text/html")}>Download HTML report</Download>
         {comparison && <button type="button" aria-disabled={deed.busy} onClick={() => compare(comparison)}>Compare again</button>}
-        {!may("audit:run") && <span class="lesser">You can read this, not decide.</span>}
+        {!may("audit:run") && <span class="lesser">You do not have permission to match or explain lines.</span>}
       </div>
       <DeedNews deed={deed} done={() => "Comparing …"} />
       <details>
-        <summary>How the file was read</summary>
+        <summary>File details</summary>
         <Facts
           rows={[
-            ["Compared", `${timeText(job.created_at, zone)} (${zoneText(zone)}). The books' lines are of then, their balances of now.`],
-            ["Name", job.id],
-            ["Goes on from", result.follows && <a href={href(ledger, "reconcile", result.follows)}>{result.follows}</a>],
-            ...(result.reading ?? []).map((line): [string, ComponentChildren] => ["Found", <Text>{inWords(line)}</Text>]),
-            ...(result.skipped ?? []).map((line): [string, ComponentChildren] => ["No payment", <Text>{line}</Text>]),
+            ["Compared", `${timeText(job.created_at, zone)} (${zoneText(zone)}). Ledger lines are as of that time. Ledger balances are current.`],
+            ["ID", job.id],
+            ["Continues from", result.follows && <a href={href(ledger, "reconcile", result.follows)}>{result.follows}</a>],
+            ...(result.reading ?? []).map((line): [string, ComponentChildren] => ["Detected", <Text>{inWords(line)}</Text>]),
+            ...(result.skipped ?? []).map((line): [string, ComponentChildren] => ["Skipped", <Text>{line}</Text>]),
           ]}
         />
       </details>

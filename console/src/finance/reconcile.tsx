@@ -18,22 +18,22 @@ import { type Comparison, CompareForm, comparisonOf } from "./reconcile-form";
 import { type Books, Result } from "./reconcile-result";
 
 const POLL_MS = 300;
-const STATES = { waiting: "waits", running: "is being compared", done: "compared", failed: "could not be compared" };
+const STATES = { waiting: "Queued", running: "In progress", done: "Completed", failed: "Failed" };
 
 function Earlier({ ledger, zone }: { ledger: string; zone: string }) {
   const read = useRead((signal) => get("/v1/audit/reconciliations", {}, { signal }), []);
   return (
-    <Shown read={read} doing="Looking for earlier statements">
+    <Shown read={read} doing="Loading reconciliation history">
       {({ data }) => (
         <div class="summary">
           <Table
-            caption={<>Earlier statements <span class="lesser">of all ledgers; times in {zoneText(zone)}</span></>}
+            caption={<>Reconciliation history <span class="lesser">all ledgers, times in {zoneText(zone)}</span></>}
             rows={data}
-            empty="No statement has been compared yet."
+            empty="No reconciliations yet."
             columns={[
               { head: "Statement", cell: ({ id }) => <a href={href(ledger, "reconcile", id)}>{id}</a> },
-              { head: "When", cell: ({ created_at }) => timeText(created_at, zone) },
-              { head: "State", cell: ({ status }) => <Badge tone={status === "failed" ? "bad" : undefined}>{STATES[status]}</Badge> },
+              { head: "Date", cell: ({ created_at }) => timeText(created_at, zone) },
+              { head: "Status", cell: ({ status }) => <Badge tone={status === "failed" ? "bad" : undefined}>{STATES[status]}</Badge> },
             ]}
           />
         </div>
@@ -50,14 +50,14 @@ function Start({ ledger, zone, rules, query }: PageProps) {
     <>
       {file && <p class="aside"><FileDrop small onFile={setFile} /></p>}
       {file ? (
-        <Headline about={<Text>{file.name}</Text>} title="Which account is this statement of?">Comparing moves no money.</Headline>
+        <Headline about={<Text>{file.name}</Text>} title="Choose the account for this statement">Reconciliation does not move money.</Headline>
       ) : (
-        <Headline title="Does the bank agree with the books?">
-          {may("audit:run") ? "Its statement is held against an account, line by line. No money moves." : "You can read what was compared, not compare or decide."}
+        <Headline title="Reconcile a bank statement">
+          {may("audit:run") ? "Compare a bank statement with a ledger account, line by line. No money moves." : "You can view reconciliations, but you do not have permission to run or edit them."}
         </Headline>
       )}
       {file && <CompareForm first={first(file)} />}
-      {!file && may("audit:run") && <FileDrop onFile={setFile}>CSV, Excel, camt, MT940, OFX or BAI2, as the bank gave it; up to 200&#8239;000 lines and 64 MiB</FileDrop>}
+      {!file && may("audit:run") && <FileDrop onFile={setFile}>CSV, Excel, camt, MT940, OFX or BAI2, as exported by your bank. Up to 200&#8239;000 lines and 64 MiB.</FileDrop>}
       <Earlier ledger={ledger} zone={zone} />
     </>
   );
@@ -87,7 +87,7 @@ function Failed({ ledger, job }: { ledger: string; job: Schemas["Job"] }) {
   const cause = inWords(job.failure ?? "");
   return (
     <>
-      <Headline about={job.id} tone={job.asks ? undefined : "bad"} title={job.asks ? "Nothing was compared. The file leaves a question open." : "This file could not be compared."}>
+      <Headline about={job.id} tone={job.asks ? undefined : "bad"} title={job.asks ? "Nothing was compared. More information is needed to read this file." : "This file could not be compared."}>
         <Text>{cause.charAt(0).toUpperCase() + cause.slice(1)}</Text>
       </Headline>
       {comparison && <CompareForm first={comparison} asked={optionsAsked(job.failure ?? "")} />}
@@ -106,7 +106,7 @@ function One({ ledger, id, zone, query }: PageProps) {
         ) : job ? (
           <Failed ledger={ledger} job={job} />
         ) : (
-          <Headline title="No statement was compared under this name."><a href={href(ledger, "reconcile")}>Show the earlier ones</a></Headline>
+          <Headline title="Reconciliation not found."><a href={href(ledger, "reconcile")}>View reconciliation history</a></Headline>
         )
       }
     </Shown>

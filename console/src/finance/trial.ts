@@ -74,7 +74,7 @@ async function missingAccounts(ledger: string, rows: TriedRow[], signal: AbortSi
 
 /** Changes nothing. Throws a `Problem`. */
 export async function tryFile(ledger: string, { file, mapping, ready, takesDoubtful }: Wish, signal: AbortSignal): Promise<Trial> {
-  if (file.size > FILE_BYTES_MAX) return { preview: { status: "unreadable", why: "it has more than 8 MiB: split it, or use ledgerctl import" }, rows: [], missing: [] };
+  if (file.size > FILE_BYTES_MAX) return { preview: { status: "unreadable", why: "the file is larger than 8 MiB. Split it, or use ledgerctl import." }, rows: [], missing: [] };
   const options = { signal, timeoutMs: 25_000 };
   const args = { ledger, name: [...file.name].slice(-60).join(""), mapping: mappingText(mapping), ready, take_doubtful: takesDoubtful };
   const preview = await call("post", "/v1/ledgers/{ledger}/imports/preview", args, file, options);
@@ -106,8 +106,8 @@ export function isSpent(tried: TriedRow): boolean {
 
 export function refusalText(tried: TriedRow): string {
   const { item, part } = tried.refusal ?? {};
-  const cause = isConflict(tried) ? "Its id belongs to another payment, or was cancelled." : codeText(item?.code ?? "invalid_field");
-  return part === "fee" ? `${tried.paid ? "The payment is in the books but not its fee" : "Its fee"}: ${cause}` : cause;
+  const cause = isConflict(tried) ? "The ID belongs to a different payment, or was cancelled." : codeText(item?.code ?? "invalid_field");
+  return part === "fee" ? `${tried.paid ? "The payment was posted without its fee" : "Fee"}: ${cause}` : cause;
 }
 
 /** As `ledgerctl import --rejects` writes them, to be mended and dropped again. The door has made the cells safe for spreadsheets. */

@@ -21,7 +21,7 @@ import { SignIn } from "./sign-in";
 function Menu({ ledger, current }: { ledger: string; current?: string }) {
   const groups = GROUPS.map(({ title, pages }) => ({ title, pages: pages.filter((page) => !page.under && isAllowed(page)) }));
   return (
-    <nav class="menu" aria-label="Pages">
+    <nav class="menu" aria-label="Main">
       {groups.filter(({ pages }) => pages.length > 0).map(({ title, pages }) => (
         <div key={title}>
           <p>{title}</p>
@@ -48,7 +48,7 @@ function View({ page, ...props }: PageProps & { page: Page }) {
     if (!Drawn) loadPage(page).then(() => setLoading("done"), () => setLoading("failed"));
   }, [page]);
   if (fault || loading === "failed")
-    return <Headline tone="bad" title="This page could not be shown.">Load it again; if its data centre is gone, at another one. {fault instanceof Error && fault.message}</Headline>;
+    return <Headline tone="bad" title="Unable to display this page.">Reload the page. If this data centre is down, open the console at another one. {fault instanceof Error && fault.message}</Headline>;
   return Drawn ? <Drawn {...props} /> : <Loading doing="Loading the page" />;
 }
 
@@ -56,12 +56,12 @@ function Content({ at, page }: { at: Place; page?: Page }) {
   const { ledger, id, query } = at;
   const rules = useRead((signal) => get("/v1/ledgers/{ledger}", { ledger }, { signal }), [ledger]);
   const zone = knownZone(query.zone ?? rules.data?.time_zone);
-  if (!page) return <Headline title="There is no such page.">Choose one from the menu.</Headline>;
-  if (!isAllowed(page)) return <Headline title="Your role may not see this page.">Ask who manages the keys, or sign in with another.</Headline>;
-  if (!rules.data && !page.cluster) return <Shown read={rules} doing={`Opening ${ledger}`} whole>{() => null}</Shown>;
+  if (!page) return <Headline title="Page not found.">Choose a page from the menu.</Headline>;
+  if (!isAllowed(page)) return <Headline title="You do not have permission to view this page.">Ask your administrator for access, or sign in with a different key.</Headline>;
+  if (!rules.data && !page.cluster) return <Shown read={rules} doing={`Loading ${ledger}`} whole>{() => null}</Shown>;
   return (
     <>
-      {rules.data?.sandbox && !page.cluster && <Notice tone="wait">{ledger} is a sandbox: no real money.</Notice>}
+      {rules.data?.sandbox && !page.cluster && <Notice tone="wait">{ledger} is a sandbox. No real money moves.</Notice>}
       <View key={JSON.stringify([ledger, page.name, id])} page={page} ledger={ledger} id={id} query={query} zone={zone} rules={rules.data} />
       <p class="print-only lesser">
         PaxLedger, ledger {ledger}. Opened {timeText(Date.now(), zone)} by {session.value?.caller.person}. Times in {zoneText(zone)}.
@@ -84,10 +84,10 @@ function Start({ at, caller }: { at: Place; caller: Schemas["Caller"] }) {
   if (page && ledger.data) return null;
   return (
     <main class="alone">
-      <Shown read={ledger} doing="Looking for your ledgers" whole>
+      <Shown read={ledger} doing="Loading your ledgers" whole>
         {() => (
-          <Headline title={page ? "Your key names no ledger that exists." : "Your role has no page here."}>
-            The console is for the roles reader, corrector, auditor and operator.{" "}
+          <Headline title={page ? "Your key does not have access to any existing ledger." : "Your role does not have access to the console."}>
+            The console supports the reader, corrector, auditor and operator roles.{" "}
             <button type="button" class="link" onClick={signOut}>
               Sign out
             </button>
@@ -117,7 +117,7 @@ export function Console() {
       {at.ledger && at.page ? (
         <div class="frame">
           <button type="button" class="skip" onClick={() => document.querySelector<HTMLElement>("main h1")?.focus()}>
-            Skip to the page
+            Skip to content
           </button>
           <Head at={at} stays={current ?? ""} caller={caller} />
           <Menu ledger={at.ledger} current={current} />
@@ -131,7 +131,7 @@ export function Console() {
       )}
       <Help />
       {ended && (
-        <Dialog title="You were signed out; what you typed is kept." onClose={signOut}>
+        <Dialog title="Your session has ended. Sign in to continue where you left off." onClose={signOut}>
           <SignIn />
         </Dialog>
       )}

@@ -37,7 +37,7 @@ function SearchBox({ at }: { at: Place }) {
   };
   return (
     <form role="search" onSubmit={submit}>
-      <input id="search" ref={box} type="search" aria-label="Search" placeholder="Payment, account, reference, amount, day" maxLength={255} autocomplete="off" spellcheck={false} />
+      <input id="search" ref={box} type="search" aria-label="Search" placeholder="Payment, account, reference, amount, date" maxLength={255} autocomplete="off" spellcheck={false} />
       <kbd aria-hidden="true">/</kbd>
     </form>
   );
@@ -48,7 +48,7 @@ function WaitingLink({ ledger }: { ledger: string }) {
   const count = waiting.problem ? 0 : (waiting.data?.length ?? 0);
   return (
     <a href={href(ledger, "waiting")}>
-      Waiting {count > 0 && <span class="badge wait">{count}</span>}
+      Approvals {count > 0 && <span class="badge wait">{count}</span>}
     </a>
   );
 }
@@ -67,7 +67,7 @@ export function Head({ at, stays, caller }: { at: Place; stays: string; caller: 
         <span class="lesser">
           <Text>{caller.person}</Text>
         </span>
-        <button type="button" class="link" aria-label="Keys and colours" title="Keys and colours" onClick={() => helpShown.set(true)}>
+        <button type="button" class="link" aria-label="Shortcuts and theme" title="Shortcuts and theme" onClick={() => helpShown.set(true)}>
           ?
         </button>
         <button type="button" class="link" onClick={signOut}>

@@ -8,7 +8,7 @@ export function Help() {
   const { theme, singleKeys } = useCell(choices);
   if (!useCell(helpShown)) return null;
   return (
-    <Dialog title="Keys and colours" onClose={() => helpShown.set(false)}>
+    <Dialog title="Shortcuts and theme" onClose={() => helpShown.set(false)}>
       <dl class="facts">
         {KEYS.map(([key, does]) => (
           <div key={key}>
@@ -20,9 +20,9 @@ export function Help() {
         ))}
       </dl>
       <label class="check">
-        <input type="checkbox" checked={singleKeys} onChange={(event) => choose({ singleKeys: event.currentTarget.checked })} /> Use single keys
+        <input type="checkbox" checked={singleKeys} onChange={(event) => choose({ singleKeys: event.currentTarget.checked })} /> Enable single-key shortcuts
       </label>
-      <Choice label="Colours" value={theme} options={{ system: "As the system says", light: "Light", dark: "Dark" }} onChange={(next) => choose({ theme: next })} />
+      <Choice label="Theme" value={theme} options={{ system: "System default", light: "Light", dark: "Dark" }} onChange={(next) => choose({ theme: next })} />
       <div class="actions">
         <button type="button" onClick={() => helpShown.set(false)}>
           Close

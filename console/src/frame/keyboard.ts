@@ -6,10 +6,10 @@ export const helpShown = new Cell(false);
 export const KEYS = [
   ["/", "Search"],
   ["j", "Next row"],
-  ["k", "Row before"],
-  ["Enter", "Open the row"],
-  ["Esc", "Leave a field, close a form"],
-  ["?", "This list"],
+  ["k", "Previous row"],
+  ["Enter", "Open the selected row"],
+  ["Esc", "Leave a field or close a form"],
+  ["?", "Show shortcuts"],
 ];
 
 function moveRow(step: 1 | -1): void {

@@ -15,15 +15,15 @@ export function News() {
     <div class="news">
       {inUse !== location.origin && (
         <Notice>
-          {nameOf(location.origin) ?? "The data centre that served this page"} did not answer. Asking <a href={`${inUse}/${location.hash}`}>{nameOf(inUse) ?? inUse}</a> instead.
+          {nameOf(location.origin) ?? "The data centre that served this page"} did not respond. Connected to <a href={`${inUse}/${location.hash}`}>{nameOf(inUse) ?? inUse}</a> instead.
         </Notice>
       )}
       {elsewhere.map(([place, { wish, outcome, href }]) => (
         <section key={place} aria-label={wish?.what}>
-          <a href={href}>{isOpen(outcome) ? "Back to where this was begun" : wish?.what}</a>{" "}
+          <a href={href}>{isOpen(outcome) ? "Return to the request in progress" : wish?.what}</a>{" "}
           {!isOpen(outcome) && (
             <button type="button" class="link" onClick={() => dismiss(place)}>
-              Hide
+              Dismiss
             </button>
           )}
           <DeedNews deed={{ wish, outcome, dismiss: () => dismiss(place) }} />

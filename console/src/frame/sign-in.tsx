@@ -22,15 +22,15 @@ export function SignIn() {
   return (
     <form class="stack" onSubmit={submit}>
       <div class="field">
-        <label for="secret">Key or access token</label>
+        <label for="secret">API key or access token</label>
         <input id="secret" ref={field} type="password" autocomplete="current-password" required aria-describedby="secret-hint" />
         <p id="secret-hint" class="hint">
-          The same as for the API. It is swapped for a pass of 15 minutes, and is never stored.
+          The console exchanges it for a 15-minute session token, and never stores it.
         </p>
       </div>
       {problem && (
         <Notice tone="bad">
-          {problem.status === 401 ? "This key or token is not taken. It may be mistyped, revoked or out of date." : problemText(problem)}
+          {problem.status === 401 ? "Invalid API key or token. It may be mistyped, revoked or expired." : problemText(problem)}
         </Notice>
       )}
       <button class="primary" aria-disabled={busy}>

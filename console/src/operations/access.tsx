@@ -16,13 +16,13 @@ import { timeText, zoneText } from "../words/days";
 type Note = Schemas["AccessNote"];
 
 function pathOf({ route, ledger, target }: Note): string {
-  return (route ?? "several routes").replace(/\{(ledger|id)\}/g, (name) => (name === "{id}" ? target : ledger) ?? name);
+  return (route ?? "multiple routes").replace(/\{(ledger|id)\}/g, (name) => (name === "{id}" ? target : ledger) ?? name);
 }
 
 function What({ note }: { note: Note }) {
   if (note.kind === "request") return <Text>{`${note.method ?? ""} ${pathOf(note)}`}</Text>;
-  const why = { 401: ", not signed in", 403: ", not allowed", 404: ", a ledger of others" }[note.status ?? 0] ?? "";
-  return <><Badge tone="wait">Turned away {counted(note.count ?? 1, "time")}{why}</Badge> <Text>{pathOf(note)}</Text></>;
+  const why = { 401: ": not authenticated", 403: ": permission denied", 404: ": no access to the ledger" }[note.status ?? 0] ?? "";
+  return <><Badge tone="wait">Denied {counted(note.count ?? 1, "time")}{why}</Badge> <Text>{pathOf(note)}</Text></>;
 }
 
 function Filter({ caller }: { caller: string }) {
@@ -33,8 +33,8 @@ function Filter({ caller }: { caller: string }) {
   };
   return (
     <form class="filters" onSubmit={submit}>
-      <Field label="Only this key" value={typed} onInput={setTyped} />
-      <button>Show</button>
+      <Field label="Filter by key name" value={typed} onInput={setTyped} />
+      <button>Apply</button>
     </form>
   );
 }
@@ -44,24 +44,24 @@ export default function Access({ query, zone }: PageProps) {
   const read = useRead((signal) => get("/v1/access/journal", { caller, cursor, limit: 100 }, { signal }), [caller, cursor]);
   return (
     <>
-      <Headline about={`Times in ${zoneText(zone)}`} title="Who asked for what, and who was turned away.">
-        Corrections and administration are noted here. A line says that a request was taken in, not how it ended.
+      <Headline about={`Times in ${zoneText(zone)}`} title="Access journal">
+        Lists corrections, administrative requests and denied requests. An entry shows that a request was received, not its outcome.
       </Headline>
       <Filter key={caller} caller={caller ?? ""} />
-      <Shown read={read} doing="Reading the journal">
+      <Shown read={read} doing="Loading the access journal">
         {(page) => (
           <>
             <Table
-              caption="Access journal"
+              caption="Requests"
               rows={page.data}
               rowKey={({ id }) => id}
-              empty={caller ? <>Nothing is noted of <Text>{caller}</Text>.</> : "Nothing is noted yet."}
+              empty={caller ? <>No entries for <Text>{caller}</Text>.</> : "No entries yet."}
               columns={[
-                { head: "When", cell: ({ at }) => <span class="nowrap">{timeText(at, zone, "seconds")}</span> },
-                { head: "Key", cell: (note) => (note.caller ? <a href={hrefWith({ caller: note.caller, cursor: undefined })}><Text>{note.caller}</Text></a> : "not known") },
-                page.data.some((note) => note.person && note.person !== note.caller) && { head: "Person", cell: ({ person }) => <Text>{person}</Text> },
-                { head: "What", cell: (note) => <What note={note} /> },
-                { head: "At", cell: ({ node }) => node },
+                { head: "Time", cell: ({ at }) => <span class="nowrap">{timeText(at, zone, "seconds")}</span> },
+                { head: "Key", cell: (note) => (note.caller ? <a href={hrefWith({ caller: note.caller, cursor: undefined })}><Text>{note.caller}</Text></a> : "Unknown") },
+                page.data.some((note) => note.person && note.person !== note.caller) && { head: "User", cell: ({ person }) => <Text>{person}</Text> },
+                { head: "Request", cell: (note) => <What note={note} /> },
+                { head: "Node", cell: ({ node }) => node },
               ]}
             />
             <Pager page={page} />

@@ -28,14 +28,14 @@ function Job({ id, ledger, onEnd }: { id: string; ledger: string; onEnd: () => v
     return () => clearTimeout(timer);
   }, [read.at]);
   return (
-    <Shown read={read} doing="Asking how far the audit is">
+    <Shown read={read} doing="Loading audit progress">
       {(job) => {
-        if (!job?.status) return <Notice tone="wait">No node knows this audit any more. If its report is not below, run another.</Notice>;
-        if (job.status === "failed") return <Notice tone="bad"><strong>The audit could not be finished.</strong> {job.failure}</Notice>;
-        if (job.result) return <Notice>The audit is done. <a href={href(ledger, "report", job.result.report)}>Open its report</a></Notice>;
+        if (!job?.status) return <Notice tone="wait">The status of this audit is no longer available. If its report is not listed below, run a new audit.</Notice>;
+        if (job.status === "failed") return <Notice tone="bad"><strong>Unable to complete the audit.</strong> {job.failure}</Notice>;
+        if (job.result) return <Notice>The audit is complete. <a href={href(ledger, "report", job.result.report)}>View report</a></Notice>;
         return (
           <Notice>
-            The audit is running; payments go on. <progress aria-label="How far it is" max={job.progress.total || 1} value={job.progress.total ? job.progress.done : undefined} />
+            The audit is running. Payments continue. <progress aria-label="Audit progress" max={job.progress.total || 1} value={job.progress.total ? job.progress.done : undefined} />
           </Notice>
         );
       }}
@@ -58,7 +58,7 @@ export function Audits({ read, job, ledger, zone }: { read: Read<Reports | undef
         if (known?.status !== "failed" && known?.status !== "done") break;
         key = await deedId("audit", key);
       }
-      return { what: "Run an audit", whether: "the audit began", beginsJob: true, request: request("post", "/v1/audit/reports", {}, {}, { "Idempotency-Key": key }) };
+      return { what: "Run an audit", whether: "the audit started", beginsJob: true, request: request("post", "/v1/audit/reports", {}, {}, { "Idempotency-Key": key }) };
     });
   return (
     <section aria-labelledby="audits">
@@ -66,25 +66,25 @@ export function Audits({ read, job, ledger, zone }: { read: Read<Reports | undef
       {may("audit:run") ? (
         <div class="actions">
           <button type="button" class="primary" aria-disabled={deed.busy} onClick={run}>Run an audit</button>
-          <span class="lesser small">It adds up the whole journal anew, and compares the data centres.</span>
+          <span class="lesser small">An audit recalculates all balances from the journal, and compares the data centres.</span>
         </div>
       ) : (
-        <p class="lesser">You can read audits, not run one.</p>
+        <p class="lesser">You do not have permission to run audits.</p>
       )}
       {!begun && <DeedNews deed={deed} />}
       {job && <Job id={job} ledger={ledger} onEnd={read.again} />}
-      <Shown read={read} doing="Asking for reports">
+      <Shown read={read} doing="Loading reports">
         {(reports) => (
           <>
-            {reports?.silent && <Notice tone="wait">Reports of {listText(reports.silent)} are missing here: no answer.</Notice>}
+            {reports?.silent && <Notice tone="wait">This list may be incomplete, because {listText(reports.silent)} did not respond.</Notice>}
             <Table
               caption={<span class="spoken">Reports</span>}
               rows={reports?.data ?? []}
               rowKey={({ id }) => id}
-              empty="No audit yet."
+              empty="No audits yet."
               columns={[
-                { head: "Made", cell: ({ id, made_at }) => <a href={href(ledger, "report", id)}>{timeText(made_at, zone, "seconds")}</a> },
-                { head: "The books are", cell: ({ verdict }) => <Badge tone={VERDICTS[verdict].tone}>{VERDICTS[verdict].word}</Badge> },
+                { head: "Created", cell: ({ id, made_at }) => <a href={href(ledger, "report", id)}>{timeText(made_at, zone, "seconds")}</a> },
+                { head: "Result", cell: ({ verdict }) => <Badge tone={VERDICTS[verdict].tone}>{VERDICTS[verdict].word}</Badge> },
                 { head: "Report", cell: ({ id }) => <code>{id.slice(0, 12)}</code> },
               ]}
             />

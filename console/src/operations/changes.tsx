@@ -31,14 +31,14 @@ function isEverywhere({ ledger, data_centre, node }: Where): boolean {
 }
 
 function stepText({ step, steps, verdict }: Change): string {
-  const reached = step === 0 ? "The usual times are being measured first." : `Step ${step} of ${steps.length}: ${steps[step - 1]}.`;
-  return verdict ? `${reached} It waits: ${verdict}.` : reached;
+  const reached = step === 0 ? "Measuring baseline latency before the first step." : `Step ${step} of ${steps.length}: ${steps[step - 1]}.`;
+  return verdict ? `${reached} Waiting: ${verdict}.` : reached;
 }
 
 function State({ change }: { change: Change }) {
-  if (change.state === "done") return <>Done</>;
-  if (change.state === "under_way") return <Badge tone="wait">Being released</Badge>;
-  return <><Badge>Taken back</Badge> <Text>{change.verdict}</Text></>;
+  if (change.state === "done") return <>Applied</>;
+  if (change.state === "under_way") return <Badge tone="wait">Rolling out</Badge>;
+  return <><Badge>Rolled back</Badge> <Text>{change.verdict}</Text></>;
 }
 
 /** Only the last change of a value that came into force can be taken back. */
@@ -49,11 +49,11 @@ function mayBeUndone(change: Change, all: Change[]): boolean {
 function Answer({ changes, said, zone }: { changes: Change[]; said: (change: Change, value: string) => string; zone: string }) {
   const about = `Times in ${zoneText(zone)}`;
   const last = changes.find(({ state }) => state === "under_way") ?? changes[0];
-  if (!last) return <Headline about={about} title="No setting has been changed.">All have their defaults.</Headline>;
+  if (!last) return <Headline about={about} title="No settings have been changed.">All settings have their default values.</Headline>;
   const to = `${last.name} to ${said(last, last.value)}`;
   const who = <>By <Text>{last.by}</Text>, {timeText(last.at, zone)}, {whereText(last)}.</>;
-  if (last.state === "under_way") return <Headline about={about} tone="wait" title={`Being released: ${to}.`}>{who} {stepText(last)}</Headline>;
-  return <Headline about={about} title={last.state === "done" ? `The last change: ${to}.` : `The last change, ${to}, was taken back.`}>{who}</Headline>;
+  if (last.state === "under_way") return <Headline about={about} tone="wait" title={`Rolling out: ${to}.`}>{who} {stepText(last)}</Headline>;
+  return <Headline about={about} title={last.state === "done" ? `Latest change: ${to}.` : `The latest change (${to}) was rolled back.`}>{who}</Headline>;
 }
 
 export default function Changes({ ledger, zone }: PageProps) {
@@ -64,7 +64,7 @@ export default function Changes({ ledger, zone }: PageProps) {
   const values = (setting: Setting) => read.data?.settings.values.filter(({ name }) => name === setting.name) ?? [];
   const valueOf = (setting: Setting) => values(setting).find(isEverywhere)?.value ?? String(setting.default);
   const said = (change: Change, value: string) => {
-    if (value === "") return isEverywhere(change) ? "the default" : "no value of its own";
+    if (value === "") return isEverywhere(change) ? "the default" : "the inherited value";
     return valueText(read.data?.settings.data.find(({ name }) => name === change.name), value);
   };
 
@@ -73,23 +73,23 @@ export default function Changes({ ledger, zone }: PageProps) {
     scrollTo(0, 0);
     deed.run(async () => {
       const id = await deedId("set", read.data?.changes[0]?.version ?? 0, setting.name, JSON.stringify(wish));
-      return { what, whether: "it is in force", request: request("put", "/v1/cluster/settings/{id}", { id: setting.name }, { ...wish, request: id }) };
+      return { what, whether: "the change was saved", request: request("put", "/v1/cluster/settings/{id}", { id: setting.name }, { ...wish, request: id }) };
     });
   };
   const undo = ({ version, name }: Change) =>
     deed.run(async () => {
-      const body = { why: `takes back change ${version}`, request: await deedId("undo", version) };
-      return { what: `Take back ${name}`, whether: "it was taken back", request: request("post", "/v1/cluster/changes/{id}/undo", { id: String(version) }, body) };
+      const body = { why: `rolls back change ${version}`, request: await deedId("undo", version) };
+      return { what: `Roll back ${name}`, whether: "the change was rolled back", request: request("post", "/v1/cluster/changes/{id}/undo", { id: String(version) }, body) };
     });
 
   return (
-    <Shown read={read} doing="Reading the settings" whole>
+    <Shown read={read} doing="Loading settings" whole>
       {({ settings, changes }) => (
         <div class="operations">
           <Answer changes={changes} said={said} zone={zone} />
-          {!mayChange && <p class="lesser">You can watch, not change.</p>}
-          <DeedNews deed={deed} done={() => `Recorded: ${deed.wish?.what}.`} />
-          {settings.ignored.length > 0 && <Notice tone="wait">{settings.node} does not know, and ignores: {listText(settings.ignored)}.</Notice>}
+          {!mayChange && <p class="lesser">You do not have permission to change settings.</p>}
+          <DeedNews deed={deed} done={() => `Saved: ${deed.wish?.what}.`} />
+          {settings.ignored.length > 0 && <Notice tone="wait">{settings.node} does not recognise these settings and ignores them: {listText(settings.ignored)}.</Notice>}
           <Table
             caption="History"
             rows={changes}
@@ -97,15 +97,15 @@ export default function Changes({ ledger, zone }: PageProps) {
             columns={[
               { head: "Setting", cell: (change) => <>{change.name}<div class="lesser">{whereText(change)}</div></> },
               { head: "Value", cell: (change) => <><Text>{said(change, change.value)}</Text><div class="lesser">was <Text>{said(change, change.old_value)}</Text></div></> },
-              { head: "When", cell: ({ at, by }) => <><span class="nowrap">{timeText(at, zone)}</span><div class="lesser">by <Text>{by}</Text></div></> },
-              { head: "Why", cell: ({ why }) => <Text>{why}</Text> },
-              { head: "State", cell: (change) => <State change={change} /> },
+              { head: "Date", cell: ({ at, by }) => <><span class="nowrap">{timeText(at, zone)}</span><div class="lesser">by <Text>{by}</Text></div></> },
+              { head: "Reason", cell: ({ why }) => <Text>{why}</Text> },
+              { head: "Status", cell: (change) => <State change={change} /> },
               mayChange && {
-                head: "Undo",
+                head: "Actions",
                 cell: (change) =>
                   mayBeUndone(change, changes) && (
                     <button type="button" class="nowrap" aria-disabled={deed.busy} onClick={() => undo(change)}>
-                      Take back<span class="spoken"> {change.name}</span>
+                      Roll back<span class="spoken"> {change.name}</span>
                     </button>
                   ),
               },
@@ -128,10 +128,10 @@ export default function Changes({ ledger, zone }: PageProps) {
               },
               { head: "Default", cell: (setting) => valueText(setting, String(setting.default)) },
               mayChange && {
-                head: "Edit",
+                head: "Actions",
                 cell: (setting) => (
                   <button type="button" aria-disabled={deed.busy} onClick={() => deed.busy || edit(setting)}>
-                    Change<span class="spoken"> {setting.name}</span>
+                    Edit<span class="spoken"> {setting.name}</span>
                   </button>
                 ),
               },

@@ -80,7 +80,7 @@ function lonePoints(plot: uPlot, series: number): number[] {
 }
 
 function valueText(value: number | null | undefined): string {
-  return typeof value === "number" ? figureText(value) : "not measured";
+  return typeof value === "number" ? figureText(value) : "no data";
 }
 
 function Numbers({ title, times, lines, marks, zone }: Props) {
@@ -89,11 +89,11 @@ function Numbers({ title, times, lines, marks, zone }: Props) {
     <Table
       caption={title}
       rows={rows.reverse()}
-      empty="Nothing was measured in this time."
+      empty="No data for this time range."
       columns={[
         { head: "Minute", cell: ({ time }) => timeText(time, zone) },
         ...lines.map(({ name, values }) => ({ head: name, figures: true, cell: ({ index }: { index: number }) => valueText(values[index]) })),
-        marks.size > 0 && { head: "What happened", cell: ({ time }) => marks.get(time) },
+        marks.size > 0 && { head: "Events", cell: ({ time }) => marks.get(time) },
       ]}
     />
   );
@@ -132,7 +132,7 @@ export function Chart(props: Props) {
       <figcaption>
         {title} {time !== undefined && <span class="lesser">{wallClock(time, zone).time.slice(0, 5)} {marks.get(time)}</span>}
       </figcaption>
-      <div ref={canvas} class="canvas" role="img" aria-label={`Chart: ${title}. Its numbers follow.`} />
+      <div ref={canvas} class="canvas" role="img" aria-label={`Chart: ${title}. A data table follows.`} />
       <ul class="legend">
         {lines.map(({ name, values }, index) => (
           <li key={name}>
@@ -146,7 +146,7 @@ export function Chart(props: Props) {
       </ul>
       <details onToggle={(event) => setOpen(event.currentTarget.open)}>
         <summary>
-          Numbers<span class="spoken">: {title}</span>
+          View data<span class="spoken">: {title}</span>
         </summary>
         {isOpen && <Numbers {...props} />}
       </details>

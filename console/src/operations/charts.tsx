@@ -16,7 +16,7 @@ interface Props {
 /** Rate, latency and failures on one axis of time. */
 export function Charts({ history, nodes, changes, minutes, zone }: Props) {
   const newest = newestMinute(history);
-  if (newest === undefined) return <p class="empty">No node has given its figures.</p>;
+  if (newest === undefined) return <p class="empty">No node has reported metrics.</p>;
   const oldest = Math.min(...[...history.values()].map((measured) => Math.min(...measured.keys())));
   const length = Math.min(minutes, Math.max(MINUTES_LEAST, (newest - oldest) / MINUTE_MS + 1));
   const times = Array.from({ length }, (_, index) => newest - (length - 1 - index) * MINUTE_MS);
@@ -29,20 +29,20 @@ export function Charts({ history, nodes, changes, minutes, zone }: Props) {
   const marks = new Map<number, string>();
   times.forEach((time, index) => {
     const changed = changes.filter(({ at }) => Date.parse(at) >= time && Date.parse(at) < time + MINUTE_MS).map(({ name }) => `${name} was changed`);
-    const events = [...(sums[index]?.withoutQuorum ? ["a node heard too few others"] : []), ...new Set(changed)];
+    const events = [...(sums[index]?.withoutQuorum ? ["a node lost quorum"] : []), ...new Set(changed)];
     if (events.length > 0) marks.set(time, events.join("; "));
   });
   const shared = { times, marks, zone };
   return (
     <>
       <div class="charts">
-        <Chart {...shared} title="Payments a second" lines={rates} />
-        <Chart {...shared} title="Answered within, ms" lines={[line("99 of 100", ({ p99 }) => p99), line("half", ({ p50 }) => p50)]} />
-        <Chart {...shared} title="Failed and unknown, a minute" lines={[line("failed", ({ failed }) => failed), line("of those unknown", ({ unknown }) => unknown)]} />
+        <Chart {...shared} title="Payments per second" lines={rates} />
+        <Chart {...shared} title="Latency (ms)" lines={[line("p99", ({ p99 }) => p99), line("p50", ({ p50 }) => p50)]} />
+        <Chart {...shared} title="Failures per minute" lines={[line("All failures", ({ failed }) => failed), line("Outcome unknown", ({ unknown }) => unknown)]} />
       </div>
       <p class="lesser small">
-        A gap: nothing was measured. An upright line: a setting was changed, or a node heard too few others. Times to answer are those of the slowest node, and
-        like failures leave out batches.
+        A gap means that there is no data. A vertical line marks a setting change or a node that lost quorum. Latency is that of the slowest node.
+        Latency and failures exclude batches.
       </p>
     </>
   );

@@ -92,30 +92,30 @@ export function verdictOf(health: Health, lately?: { payments: number; failed: n
   const named = (...standings: Standing[]) => health.nodes.filter(({ standing }) => standings.includes(standing)).map(({ node }) => node.name);
   const sentence = (names: string[], one: string, many: string) => (names.length > 0 ? [`${listText(names)} ${names.length === 1 ? one : many}.`] : []);
   const lost = [
-    ...sentence(named("away"), "does not answer", "do not answer"),
+    ...sentence(named("away"), "is unreachable", "are unreachable"),
     ...sentence(named("stuck"), "cannot use its disk", "cannot use their disks"),
   ];
-  const safe = "Every payment that was confirmed is safe.";
+  const safe = "All confirmed payments are safe.";
   // Those that did not answer may be working with each other.
   if (!health.hasQuorum)
-    return { tone: "bad", title: `Payments stand still at ${listText(health.asked)}.`, more: [...lost, safe, "Bring back any missing node."].join(" ") };
-  lost.push(...sentence(named("alone"), "is cut off from the others", "are cut off from the others"));
+    return { tone: "bad", title: `Payments are stopped at ${listText(health.asked)}.`, more: [...lost, safe, "Bring any missing node back online."].join(" ") };
+  lost.push(...sentence(named("alone"), "is isolated from the other nodes", "are isolated from the other nodes"));
   const stopped = health.shards.filter(({ works }) => !works).length;
   if (stopped > 0) {
-    const title = stopped === health.shards.length ? "Payments stand still." : `Payments stand still in ${stopped} of ${counted(health.shards.length, "shard")}.`;
+    const title = stopped === health.shards.length ? "Payments are stopped." : `Payments are stopped in ${stopped} of ${counted(health.shards.length, "shard")}.`;
     return { tone: "bad", title, more: [...lost, safe].join(" ") };
   }
   const firing = health.alerts.filter(({ alert }) => alert.state === "firing");
   const isFrail = health.shards.some(({ shard, able }) => able < shard.members.length && 2 * (able - 1) <= shard.members.length);
   const more = [
     ...lost,
-    ...(isFrail ? ["One more loss would stop payments."] : []),
+    ...(isFrail ? ["One more node failure would stop payments."] : []),
     ...sentence(named("behind"), "is catching up", "are catching up"),
-    ...(firing.length > 0 ? [`${counted(firing.length, "alert is", "alerts are")} open.`] : []),
+    ...(firing.length > 0 ? [`${counted(firing.length, "alert is", "alerts are")} firing.`] : []),
   ];
   if (lately && 2 * lately.failed > lately.payments)
-    return { tone: "bad", title: "Most payments of the last minute failed.", more: ["Enough data centres are there now.", ...more].join(" ") };
-  if (firing.some(({ alert }) => alert.severity === "page")) return { tone: "bad", title: "Payments work, but a person is needed.", more: more.join(" ") };
-  if (more.length > 0) return { tone: "wait", title: "Payments work.", more: more.join(" ") };
-  return { title: "Payments work.", more: health.alerts.length > 0 ? "An alert has just begun; it may pass by itself." : "Every data centre is there." };
+    return { tone: "bad", title: "Most payments failed in the last minute.", more: ["Enough data centres are available now.", ...more].join(" ") };
+  if (firing.some(({ alert }) => alert.severity === "page")) return { tone: "bad", title: "Payments are working, but action is required.", more: more.join(" ") };
+  if (more.length > 0) return { tone: "wait", title: "Payments are working.", more: more.join(" ") };
+  return { title: "Payments are working.", more: health.alerts.length > 0 ? "An alert is pending and may resolve on its own." : "All data centres are available." };
 }

@@ -28,13 +28,13 @@ const history: History = new Map();
 
 const STANDINGS: Record<Standing, [string, Tone?]> = {
   serving: ["Serving", "good"],
-  unasked: ["Up, but not reached from here"],
+  unasked: ["Up, browser cannot connect"],
   behind: ["Catching up", "wait"],
-  resting: ["Resting: takes no clients", "wait"],
-  draining: ["Giving its shards away", "wait"],
-  stuck: ["Cannot use its disk", "bad"],
-  alone: ["Hears too few others", "bad"],
-  away: ["Does not answer", "bad"],
+  resting: ["Cordoned", "wait"],
+  draining: ["Draining", "wait"],
+  stuck: ["Disk unusable", "bad"],
+  alone: ["No quorum", "bad"],
+  away: ["Unreachable", "bad"],
 };
 
 function doubtsOf({ doubts }: Survey) {
@@ -43,12 +43,12 @@ function doubtsOf({ doubts }: Survey) {
 }
 
 function Tiles({ sums, said }: { sums?: Sums; said: Survey }) {
-  const known = (value: number | null | undefined, words: (value: number) => string) => (typeof value === "number" ? words(value) : "not known");
+  const known = (value: number | null | undefined, words: (value: number) => string) => (typeof value === "number" ? words(value) : "Unknown");
   const tiles = [
-    ["Payments a second", known(sums?.perSecond, figureText)],
-    ["99 of 100 answered within", sums?.payments === 0 ? "none came" : known(sums?.p99, (ms) => `${figureText(ms)} ms`)],
-    ["Failed in the last minute", known(sums?.failed, countText)],
-    ...(said.doubts ? [["In doubt now", known(said.doubts.size > 0 ? doubtsOf(said).length : null, countText)]] : []),
+    ["Payments per second", known(sums?.perSecond, figureText)],
+    ["p99 latency", sums?.payments === 0 ? "No requests" : known(sums?.p99, (ms) => `${figureText(ms)} ms`)],
+    ["Failures in the last minute", known(sums?.failed, countText)],
+    ...(said.doubts ? [["Transactions in doubt", known(said.doubts.size > 0 ? doubtsOf(said).length : null, countText)]] : []),
   ];
   return (
     <dl class="tiles">
@@ -65,17 +65,17 @@ function Tiles({ sums, said }: { sums?: Sums; said: Survey }) {
 function Alerts({ health, ledger, zone }: { health: Health; ledger: string; zone: string }) {
   return (
     <Table
-      caption="Open alerts"
+      caption="Active alerts"
       rows={health.alerts}
       rowKey={({ alert }) => alert.name}
       columns={[
-        { head: "What", cell: ({ alert }) => alert.summary },
+        { head: "Alert", cell: ({ alert }) => alert.summary },
         {
-          head: "Urgency",
+          head: "Severity",
           cell: ({ alert }) =>
-            alert.state === "pending" ? <Badge>Just begun</Badge> : alert.severity === "page" ? <Badge tone="bad">Act now</Badge> : <Badge tone="wait">Act soon</Badge>,
+            alert.state === "pending" ? <Badge>Pending</Badge> : alert.severity === "page" ? <Badge tone="bad">Critical</Badge> : <Badge tone="wait">Warning</Badge>,
         },
-        { head: "Said by", cell: ({ nodes }) => <span class={nodes.length > 3 ? undefined : "nowrap"}>{nodes.join(", ")}</span> },
+        { head: "Reported by", cell: ({ nodes }) => <span class={nodes.length > 3 ? undefined : "nowrap"}>{nodes.join(", ")}</span> },
         { head: "Since", cell: ({ alert }) => <span class="nowrap">{timeText(alert.since, zone)}</span> },
         { head: "Runbook", cell: ({ alert }) => <a href={href(ledger, "runbook", alert.name)}>{alert.name}</a> },
       ]}
@@ -96,25 +96,25 @@ function Places({ health, said }: { health: Health; said: Survey }) {
         columns={[
           { head: "Data centre", cell: ({ node }) => node.data_centre },
           health.nodes.some(({ node }) => node.name !== node.data_centre) && { head: "Node", cell: ({ node }) => node.name },
-          { head: "State", cell: ({ standing }) => <Badge tone={STANDINGS[standing][1]}>{STANDINGS[standing][0]}</Badge> },
-          { head: "Holds", figures: true, cell: ({ node }) => `${node.replicas} of ${counted(health.shards.length, "shard")}` },
-          said.alerts !== undefined && { head: "Open alerts", figures: true, cell: ({ node }) => alertsOf(node.name) ?? "not known" },
+          { head: "Status", cell: ({ standing }) => <Badge tone={STANDINGS[standing][1]}>{STANDINGS[standing][0]}</Badge> },
+          { head: "Replicas", figures: true, cell: ({ node }) => `${node.replicas} of ${counted(health.shards.length, "shard")}` },
+          said.alerts !== undefined && { head: "Active alerts", figures: true, cell: ({ node }) => alertsOf(node.name) ?? "Unknown" },
         ]}
       />
       {unwell.length === 0 ? (
-        <p class="lesser small">Each shard has all its copies, and none is moving.</p>
+        <p class="lesser small">All shards are fully replicated, and none is moving.</p>
       ) : (
         <details>
-          <summary>{unwell.length} of {counted(health.shards.length, "shard")} lack a copy or are moving</summary>
+          <summary>{unwell.length} of {counted(health.shards.length, "shard")} are missing a replica or moving</summary>
           <Table
-            caption="Shards that are not well"
+            caption="Affected shards"
             rows={unwell}
             columns={[
               { head: "Shard", cell: ({ shard }) => shard.shard },
-              { head: "Payments", cell: ({ works }) => (works ? "Work" : <Badge tone="bad">Stand still</Badge>) },
-              { head: "Copies that work", cell: ({ shard, able }) => `${able} of ${shard.members.length}` },
-              { head: "Held by", cell: ({ shard }) => listText(shard.members.map(nameOf)) },
-              unwell.some(({ shard }) => shard.state !== "in_place") && { head: "Move", cell: ({ shard }) => shard.state !== "in_place" && shard.step },
+              { head: "Payments", cell: ({ works }) => (works ? "Working" : <Badge tone="bad">Stopped</Badge>) },
+              { head: "Available replicas", cell: ({ shard, able }) => `${able} of ${shard.members.length}` },
+              { head: "Nodes", cell: ({ shard }) => listText(shard.members.map(nameOf)) },
+              unwell.some(({ shard }) => shard.state !== "in_place") && { head: "Move step", cell: ({ shard }) => shard.state !== "in_place" && shard.step },
             ]}
           />
         </details>
@@ -125,16 +125,16 @@ function Places({ health, said }: { health: Health; said: Survey }) {
 
 function Doubts({ said, zone }: { said: Survey; zone: string }) {
   const doubts = doubtsOf(said);
-  const shown = doubts.length > DOUBTS_SHOWN ? `; ${DOUBTS_SHOWN} of ${countText(doubts.length)} are shown` : "";
+  const shown = doubts.length > DOUBTS_SHOWN ? `. Showing ${DOUBTS_SHOWN} of ${countText(doubts.length)}` : "";
   return (
     <Table
-      caption={<>In doubt <span class="lesser">Money is set aside for these. They are decided by themselves once their shards work{shown}.</span></>}
+      caption={<>In doubt <span class="lesser">Funds are reserved for these transactions. They resolve automatically when their shards are available{shown}.</span></>}
       rows={doubts.slice(0, DOUBTS_SHOWN)}
       columns={[
         { head: "Payment", cell: ({ ledger, id }) => (may("transfers:read") ? <a href={href(ledger, "payment", id)}><Text>{id}</Text></a> : <Text>{id}</Text>) },
         { head: "Ledger", cell: ({ ledger }) => ledger },
-        { head: "Its shards", cell: ({ shards }) => shards.join(", ") },
-        { head: "Overdue since", cell: ({ due_at }) => (due_at ? timeText(due_at, zone, "seconds") : "not known") },
+        { head: "Shards", cell: ({ shards }) => shards.join(", ") },
+        { head: "Overdue since", cell: ({ due_at }) => (due_at ? timeText(due_at, zone, "seconds") : "Unknown") },
       ]}
     />
   );
@@ -153,7 +153,7 @@ export default function Now({ ledger, query, zone }: PageProps) {
   const sums = figures.problem ? undefined : figures.data?.sums;
   const health = read.data && healthOf(read.data);
   const verdict = read.problem
-    ? { tone: "wait" as const, title: "Not known whether payments work.", more: "The cluster cannot be read from this browser." }
+    ? { tone: "wait" as const, title: "Payment status is unknown.", more: "This browser cannot load the cluster status." }
     : health && verdictOf(health, sums && { payments: sums.payments ?? 0, failed: sums.failed ?? 0 });
   const span = query.span === "day" ? "day" : "hour";
   return (
@@ -164,7 +164,7 @@ export default function Now({ ledger, query, zone }: PageProps) {
         </Headline>
       )}
       <p class="spoken" role="status">{verdict && `${verdict.title} ${verdict.more}`}</p>
-      <Shown read={read} doing="Asking the data centres">
+      <Shown read={read} doing="Loading cluster status">
         {(said) => health && (
           <div class="operations">
             {may("metrics:read") && !read.problem && <Tiles sums={sums} said={said} />}
@@ -172,19 +172,19 @@ export default function Now({ ledger, query, zone }: PageProps) {
             <Doubts said={said} zone={zone} />
             {!read.problem && <Places health={health} said={said} />}
             {may("metrics:read") ? (
-              <Shown read={figures} doing="Reading the figures">
+              <Shown read={figures} doing="Loading metrics">
                 {(measured) => (
                   <>
                     <div class="filters">
-                      <Choice label="Figures of" value={span} options={{ hour: "the last hour", day: "the last day" }} onChange={(next) => setQuery({ span: next })} />
+                      <Choice label="Time range" value={span} options={{ hour: "Last hour", day: "Last 24 hours" }} onChange={(next) => setQuery({ span: next })} />
                     </div>
-                    {measured && measured.missing.length > 0 && <Notice tone="wait">The newest figures leave out {listText(measured.missing)}, which this browser does not reach.</Notice>}
+                    {measured && measured.missing.length > 0 && <Notice tone="wait">The latest metrics exclude {listText(measured.missing)}, which this browser cannot reach.</Notice>}
                     <Charts history={history} nodes={health.nodes.map(({ node }) => node)} changes={measured?.changes ?? []} minutes={span === "day" ? 1440 : 60} zone={zone} />
                   </>
                 )}
               </Shown>
             ) : (
-              <p class="lesser">Your role may not see alerts and figures.</p>
+              <p class="lesser">You do not have permission to view alerts and metrics.</p>
             )}
           </div>
         )}

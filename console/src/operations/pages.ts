@@ -10,10 +10,10 @@ function eitherRole(): Scope[] {
 }
 
 export const pages: Page[] = [
-  { ...OF_CLUSTER, name: "now", title: "Now", needs: ["cluster:read"], load: () => import("./now") },
-  { ...OF_CLUSTER, name: "safety", title: "Safety", get needs() { return eitherRole(); }, load: () => import("./safety") },
+  { ...OF_CLUSTER, name: "now", title: "Health", needs: ["cluster:read"], load: () => import("./now") },
+  { ...OF_CLUSTER, name: "safety", title: "Backups and audits", get needs() { return eitherRole(); }, load: () => import("./safety") },
   { ...OF_CLUSTER, name: "report", title: "Audit report", under: "safety", needs: ["audit:read"], load: () => import("./report") },
-  { ...OF_CLUSTER, name: "changes", title: "Changes", needs: ["cluster:read"], load: () => import("./changes") },
-  { ...OF_CLUSTER, name: "access", title: "Access", needs: ["audit:read"], load: () => import("./access") },
+  { ...OF_CLUSTER, name: "changes", title: "Settings", needs: ["cluster:read"], load: () => import("./changes") },
+  { ...OF_CLUSTER, name: "access", title: "Access journal", needs: ["audit:read"], load: () => import("./access") },
   { ...OF_CLUSTER, name: "runbook", title: "Runbook", needs: ["cluster:read"], load: () => import("./runbook") },
 ];

@@ -55,16 +55,16 @@ function Totals({ report }: { report: Report }) {
   });
   return (
     <Table
-      caption={report.totals ? "Totals over all ledgers" : "Totals by ledger"}
+      caption={report.totals ? "Totals for all ledgers" : "Totals by ledger"}
       rows={report.totals ?? report.assets}
-      empty="There was no account yet."
+      empty="No accounts existed at the time of the audit."
       columns={[
         !report.totals && { head: "Ledger", cell: ({ ledger }) => ledger },
         { head: "Currency", cell: ({ asset }) => codeOf(asset) },
         { head: "Accounts", figures: true, cell: ({ accounts }) => countText(accounts) },
         amount("Debits", "debits_posted"),
         amount("Credits", "credits_posted"),
-        amount("Held", "held"),
+        amount("On hold", "held"),
       ]}
     />
   );
@@ -75,40 +75,40 @@ export default function AuditReport({ ledger, id, zone }: PageProps) {
   const file = (type: string) => () => getFile("/v1/audit/reports/{id}", { id }, { headers: { Accept: type } });
   const name = `audit-${id.slice(0, 12)}`;
   return (
-    <Shown read={read} doing="Reading the report" whole>
+    <Shown read={read} doing="Loading the report" whole>
       {(report) => (
         <>
           <Headline about={<a href={href(ledger, "safety")}>Audits</a>} tone={VERDICTS[report.verdict].tone} title={VERDICTS[report.verdict].sentence}>
             {counted(report.shards.reduce((sum, { transfers }) => sum + transfers, 0), "transfer")} and{" "}
-            {counted(report.shards.reduce((sum, { accounts }) => sum + accounts, 0), "account")} were added up anew; {counted(report.findings_total, "finding")}.
+            {counted(report.shards.reduce((sum, { accounts }) => sum + accounts, 0), "account")} were checked, with {counted(report.findings_total, "finding")}.
           </Headline>
           <div class="actions">
-            <Download primary name={`${name}.html`} file={file("text/html")}>Download the page to sign</Download>
-            <Download name={`${name}.csv`} file={file("text/csv")}>Download as CSV</Download>
+            <Download primary name={`${name}.html`} file={file("text/html")}>Download HTML report</Download>
+            <Download name={`${name}.csv`} file={file("text/csv")}>Download CSV</Download>
           </div>
-          {report.not_checked.map((what) => <Notice tone="wait">Not looked at: <Text>{what}</Text></Notice>)}
+          {report.not_checked.map((what) => <Notice tone="wait">Not checked: <Text>{what}</Text></Notice>)}
           <Table
             caption="Findings"
             rows={report.findings}
             columns={[
-              { head: "What is wrong", cell: ({ text }) => <Text>{text}</Text> },
-              { head: "About", cell: ({ ids }) => <Text>{ids.join(", ")}</Text> },
+              { head: "Problem", cell: ({ text }) => <Text>{text}</Text> },
+              { head: "IDs", cell: ({ ids }) => <Text>{ids.join(", ")}</Text> },
               { head: "Expected", cell: ({ expected }) => <Text>{expected}</Text> },
-              { head: "Found", cell: ({ found }) => <Text>{found}</Text> },
-              { head: "In", cell: ({ data_centre }) => data_centre },
+              { head: "Actual", cell: ({ found }) => <Text>{found}</Text> },
+              { head: "Data centre", cell: ({ data_centre }) => data_centre },
             ]}
           />
           <Totals report={report} />
           <Facts
             rows={[
-              ["Balances of", report.balances_at && `${timeText(report.balances_at, zone, "seconds")} (${zoneText(zone)})`],
-              ["Made", `${timeText(report.made_at, zone, "seconds")} (${zoneText(zone)}), in ${report.data_centre}`],
-              ["Ordered by", report.ordered_by && <Text>{report.ordered_by}</Text>],
+              ["Balances as of", report.balances_at && `${timeText(report.balances_at, zone, "seconds")} (${zoneText(zone)})`],
+              ["Created", `${timeText(report.made_at, zone, "seconds")} (${zoneText(zone)}), in ${report.data_centre}`],
+              ["Requested by", report.ordered_by && <Text>{report.ordered_by}</Text>],
               ["Cluster", <code>{report.cluster_id}</code>],
               ["Report", <code>{id}</code>],
             ]}
           />
-          <p class="lesser small">The page to sign has all figures, the way to each account's balance, and the command that checks its signature.</p>
+          <p class="lesser small">The HTML report is for sign-off. It includes all totals, how each account's balance was calculated, and the command that verifies its signature.</p>
         </>
       )}
     </Shown>

@@ -29,15 +29,15 @@ export default function Runbook({ ledger, id }: PageProps) {
   if (!entry) {
     return (
       <>
-        <Headline about="Runbook" title="What each alert means, and what to type.">
-          {id && <>This runbook does not know <Text>{id}</Text>; that of a newer node may.</>}
+        <Headline about="Runbook" title="Alerts and how to resolve them">
+          {id && <>This runbook has no entry for <Text>{id}</Text>. The runbook on a newer node may have one.</>}
         </Headline>
         <Table
           caption="Alerts"
           rows={ENTRIES}
           columns={[
             { head: "Alert", cell: ({ alerts }) => <a href={href(ledger, "runbook", alerts[0])}>{alerts.join(", ")}</a> },
-            { head: "What it means for money", cell: ({ blocks }) => <Words text={blocks[0]?.text.split(/(?<=\.) /)[0] ?? ""} /> },
+            { head: "Impact on payments", cell: ({ blocks }) => <Words text={blocks[0]?.text.split(/(?<=\.) /)[0] ?? ""} /> },
           ]}
         />
       </>
@@ -45,12 +45,12 @@ export default function Runbook({ ledger, id }: PageProps) {
   }
   return (
     <div class="prose">
-      <Headline about={<a href={href(ledger, "runbook")}>Runbook</a>} title={`What to do about ${id}`} />
+      <Headline about={<a href={href(ledger, "runbook")}>Runbook</a>} title={`How to resolve ${id}`} />
       {entry.blocks.map((block) => <Part {...block} />)}
-      <h2>Before you type</h2>
+      <h2>Before you run these commands</h2>
       <p>
-        Type on the machine of the node in trouble, with <code>PAXLEDGER_ENDPOINTS</code>, <code>PAXLEDGER_CA</code> and <code>PAXLEDGER_API_KEY_FILE</code> set,
-        and these, with that node's name:
+        Run them on the affected node's machine, with <code>PAXLEDGER_ENDPOINTS</code>, <code>PAXLEDGER_CA</code> and <code>PAXLEDGER_API_KEY_FILE</code> set.
+        Also set these variables, using that node's name:
       </p>
       <Commands text={VARIABLES} />
     </div>

@@ -37,16 +37,16 @@ async function readReadiness(signal: AbortSignal): Promise<Readiness | undefined
 function Answer({ ready, reports, zone }: { ready?: Readiness; reports?: Reports; zone: string }) {
   const about = `Times in ${zoneText(zone)}`;
   const [audit, backup, drill] = [reports?.data[0], ready?.backups[0], ready?.drills[0]];
-  const audited = audit ? `The last audit, ${timeText(audit.made_at, zone)}, ${audit.verdict === "pass" ? "found the books right" : "was incomplete"}.` : reports && "No audit is known.";
+  const audited = audit ? `The latest audit (${timeText(audit.made_at, zone)}) ${audit.verdict === "pass" ? "passed" : "was incomplete"}.` : reports && "No audits found.";
   if (!ready || audit?.verdict === "fail")
     return (
-      <Headline about={about} tone={audit && VERDICTS[audit.verdict].tone} title={audit ? VERDICTS[audit.verdict].sentence : "No audit is known."}>
-        {audit && `So says the last audit, of ${timeText(audit.made_at, zone)}.`}
+      <Headline about={about} tone={audit && VERDICTS[audit.verdict].tone} title={audit ? VERDICTS[audit.verdict].sentence : "No audits found."}>
+        {audit && `The latest audit ran on ${timeText(audit.made_at, zone)}.`}
       </Headline>
     );
-  const drilled = drill ? `The last drill, ${timeText(drill.at, zone)}, ${drill.passed ? "passed" : "failed"}.` : "No drill yet.";
+  const drilled = drill ? `The latest drill (${timeText(drill.at, zone)}) ${drill.passed ? "passed" : "failed"}.` : "No drills yet.";
   const age = backup ? Date.now() - Date.parse(backup.complete_at) : Infinity;
-  const title = !backup ? "No backup is known." : age > OLD_MS ? `No backup has the payments of the last ${spanText(age)}.` : `A backup has every payment until ${spanText(age)} ago.`;
+  const title = !backup ? "No backups found." : age > OLD_MS ? `Payments from the last ${spanText(age)} are not backed up.` : `All payments are backed up as of ${spanText(age)} ago.`;
   return (
     <Headline about={about} title={title} tone={!backup ? "wait" : age > OLD_MS ? "bad" : undefined}>
       {audited} {drilled}
@@ -58,28 +58,28 @@ function BackupsAndDrills({ ready, ledger, zone }: { ready: Readiness; ledger: s
   return (
     <>
       <h2>Backups</h2>
-      {ready.missing.length > 0 && <Notice tone="wait">What writers told {listText(ready.missing)} is missing here: no answer.</Notice>}
+      {ready.missing.length > 0 && <Notice tone="wait">This list may be incomplete, because {listText(ready.missing)} did not respond.</Notice>}
       <Table
         caption={<span class="spoken">Backup writers</span>}
         rows={ready.backups}
-        empty={<>No writer has reported since the nodes started. <code>ledgerctl backup run</code> is one; its key needs <code>audit:run</code> to report.</>}
+        empty={<>No backup writer has reported since the nodes started. Start one with <code>ledgerctl backup run</code>. Its key needs <code>audit:run</code> to report its status.</>}
         columns={[
           { head: "Writer", cell: ({ writer }) => <Text>{writer}</Text> },
-          { head: "Has every payment until", cell: ({ complete_at }) => timeText(complete_at, zone, "seconds") },
-          { head: "Last heard", cell: ({ told_at }) => timeText(told_at, zone, "seconds") },
-          { head: "Trouble", cell: ({ trouble }) => (trouble ? <><Text>{trouble}</Text> <a href={href(ledger, "runbook", "BackupOld")}>What to do</a></> : "None") },
+          { head: "Complete up to", cell: ({ complete_at }) => timeText(complete_at, zone, "seconds") },
+          { head: "Last report", cell: ({ told_at }) => timeText(told_at, zone, "seconds") },
+          { head: "Last error", cell: ({ trouble }) => (trouble ? <><Text>{trouble}</Text> <a href={href(ledger, "runbook", "BackupOld")}>View runbook</a></> : "None") },
         ]}
       />
       <h2>Drills</h2>
       <Table
         caption={<span class="spoken">Drills</span>}
         rows={ready.drills}
-        empty={<>No drill yet. <code>ops/drill all --staging FILE</code> breaks a staging cluster on purpose, and records there how it went.</>}
+        empty={<>No drills yet. <code>ops/drill all --staging FILE</code> injects failures into a staging cluster, and records the results in that cluster.</>}
         columns={[
-          { head: "When", cell: ({ at }) => <span class="nowrap">{timeText(at, zone)}</span> },
+          { head: "Date", cell: ({ at }) => <span class="nowrap">{timeText(at, zone)}</span> },
           { head: "Result", cell: ({ passed }) => <Badge tone={passed ? "good" : "bad"}>{passed ? "Passed" : "Failed"}</Badge> },
-          { head: "What", cell: ({ summary }) => <Text>{summary}</Text> },
-          { head: "By", cell: ({ by }) => <Text>{by}</Text> },
+          { head: "Summary", cell: ({ summary }) => <Text>{summary}</Text> },
+          { head: "Run by", cell: ({ by }) => <Text>{by}</Text> },
         ]}
       />
     </>
@@ -92,13 +92,13 @@ export default function Safety({ ledger, query, zone }: PageProps) {
   const main = may("cluster:read") ? ready : reports;
   return (
     <>
-      {main.at ? <Answer ready={ready.data} reports={reports.data} zone={zone} /> : main.problem && <Headline title="This cannot be shown just now." />}
+      {main.at ? <Answer ready={ready.data} reports={reports.data} zone={zone} /> : main.problem && <Headline title="Unable to load this page." />}
       {may("cluster:read") && (
-        <Shown read={ready} doing="Asking the data centres">
+        <Shown read={ready} doing="Loading backups and drills">
           {(known) => known && <BackupsAndDrills ready={known} ledger={ledger} zone={zone} />}
         </Shown>
       )}
-      {may("audit:read") ? <Audits read={reports} job={query.job} ledger={ledger} zone={zone} /> : <p class="lesser">Your role may not see audits.</p>}
+      {may("audit:read") ? <Audits read={reports} job={query.job} ledger={ledger} zone={zone} /> : <p class="lesser">You do not have permission to view audits.</p>}
     </>
   );
 }

@@ -44,7 +44,7 @@ export function SettingForm({ setting, value: now, ledger, onSet, onClose }: Pro
   const where = places[Number(place)] ?? {};
   const value = typed.replace(/\s/g, "");
   const fits = /^\d+$/.test(value) && Number(value) >= setting.least && Number(value) <= setting.most;
-  const bounds = `A whole number from ${countText(setting.least)} to ${countText(setting.most)}.`;
+  const bounds = `Enter a whole number from ${countText(setting.least)} to ${countText(setting.most)}.`;
   const what = `Set ${setting.name}${fits ? ` to ${valueText(setting, value)}` : ""}`;
   // The cluster has no steps for a node's rest.
   const hasSteps = setting.name !== "node.rest";
@@ -53,7 +53,7 @@ export function SettingForm({ setting, value: now, ledger, onSet, onClose }: Pro
     if (fits) onSet({ ...where, value, why, at_once: atOnce }, what);
   };
   return (
-    <Dialog title={`Change ${setting.name}`} onClose={onClose}>
+    <Dialog title={`Edit ${setting.name}`} onClose={onClose}>
       <form class="stack" onSubmit={submit}>
         <p class="lesser">{setting.help}.</p>
         {isSwitch ? (
@@ -61,15 +61,15 @@ export function SettingForm({ setting, value: now, ledger, onSet, onClose }: Pro
         ) : (
           <Field label={`Value in ${setting.unit}`} value={typed} onInput={setTyped} inputMode="numeric" hint={bounds} wrong={!fits && bounds} focused />
         )}
-        <Choice label="Where" value={place} options={Object.fromEntries(places.map((one, index) => [index, whereText(one)]))} onChange={setPlace} />
-        <Field label="Why" value={why} onInput={setWhy} maxLength={80} required />
+        <Choice label="Apply to" value={place} options={Object.fromEntries(places.map((one, index) => [index, whereText(one)]))} onChange={setPlace} />
+        <Field label="Reason" value={why} onInput={setWhy} maxLength={80} required />
         {hasSteps && (
           <label class="check">
-            <input type="checkbox" checked={atOnce} onChange={(event) => setAtOnce(event.currentTarget.checked)} /> At once, unwatched
+            <input type="checkbox" checked={atOnce} onChange={(event) => setAtOnce(event.currentTarget.checked)} /> Apply immediately, without monitoring
           </label>
         )}
         <p class="lesser small">
-          {atOnce || !hasSteps ? "It holds at once, and only a person takes it back." : "It is released in steps of 4 minutes or more, and taken back by itself if payments get worse."}
+          {atOnce || !hasSteps ? "The change takes effect immediately, and is not rolled back automatically." : "The change rolls out in steps of at least 4 minutes, and is rolled back automatically if payments degrade."}
         </p>
         <div class="actions">
           <button class="primary" aria-disabled={!fits}>{what}</button>

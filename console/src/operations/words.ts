@@ -13,7 +13,7 @@ export function figureText(value: number): string {
 }
 
 export const VERDICTS: Record<Schemas["AuditReportName"]["verdict"], { word: string; sentence: string; tone: Tone }> = {
-  pass: { word: "Right", sentence: "The books are right.", tone: "good" },
-  fail: { word: "Not right", sentence: "The books are not right.", tone: "bad" },
-  incomplete: { word: "Incomplete", sentence: "Nothing wrong was found, but not everything could be looked at.", tone: "wait" },
+  pass: { word: "Passed", sentence: "The audit passed.", tone: "good" },
+  fail: { word: "Failed", sentence: "The audit found errors in the ledger.", tone: "bad" },
+  incomplete: { word: "Incomplete", sentence: "The audit found no errors, but could not check everything.", tone: "wait" },
 };

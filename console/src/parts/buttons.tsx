@@ -10,7 +10,7 @@ export function Copy({ text, children }: { text: string | (() => string); childr
       await navigator.clipboard.writeText(typeof text === "string" ? text : text());
       setSaid("Copied.");
     } catch {
-      setSaid("The browser does not allow it.");
+      setSaid("Your browser blocked access to the clipboard.");
     }
     setTimeout(() => setSaid(""), 3000);
   };
@@ -62,7 +62,7 @@ export function Download({ name, file, primary, children }: DownloadProps) {
         {children}
       </button>{" "}
       <span class={state === "busy" ? "lesser" : "bad"} role="status">
-        {state === "busy" ? "Fetching …" : state && `Nothing was saved. ${problemText(state)}`}
+        {state === "busy" ? "Downloading …" : state && `Download failed. ${problemText(state)}`}
       </span>
     </span>
   );

@@ -22,27 +22,27 @@ function Unknown({ wish, since }: { wish?: Wish; since: number }) {
     <Notice tone="wait" urgent>
       {wish?.what}:{" "}
       <strong>
-        {long ? "Still not known" : "Not known yet"} whether {wish?.whether}.
+        Outcome unknown. {long ? "Still checking" : "Checking"} whether {wish?.whether}.
       </strong>{" "}
       {long ? (
         <>
-          It cannot happen twice. Keep this tab open, and tell operations:{" "}
-          <Copy text={[...report, typeof sent?.body === "string" ? sent.body.slice(0, 1000) : ""].join("\n")}>Copy what they need</Copy>
+          The request cannot be applied twice. Keep this tab open, and contact your operations team:{" "}
+          <Copy text={[...report, typeof sent?.body === "string" ? sent.body.slice(0, 1000) : ""].join("\n")}>Copy request details</Copy>
         </>
       ) : (
-        "Checking; just wait."
+        "Retrying automatically."
       )}
     </Notice>
   );
 }
 
 const DECIDED: Record<Schemas["ApprovalStatus"], [Tone | undefined, string, string]> = {
-  pending: ["wait", "Waiting for a second person.", "Nothing was changed yet; it is carried out when they approve."],
-  approved: ["wait", "A second person approved it.", "Not known yet how it ends; this page finds out."],
-  done: ["good", "A second person approved it.", "It was carried out."],
-  failed: ["bad", "Not done.", "A second person approved it, but then it was refused."],
-  declined: [undefined, "Not done.", "It was declined."],
-  expired: [undefined, "Not done.", "Nobody decided it in time."],
+  pending: ["wait", "Waiting for approval.", "Nothing was changed yet. The request is processed when a second person approves it."],
+  approved: ["wait", "Request approved.", "The outcome is still unknown. This page updates automatically."],
+  done: ["good", "Request approved.", "The change was applied."],
+  failed: ["bad", "Request failed.", "The request was approved, but the ledger did not accept it."],
+  declined: [undefined, "Request declined.", "Approval was not given."],
+  expired: [undefined, "Request expired.", "Nobody approved the request in time."],
 };
 
 /** It may be approved at any moment, so "nothing was changed" is said only while that can be read. */
@@ -57,12 +57,12 @@ function Waits({ approval: { ledger, id }, doubt, wish }: { approval: Schemas["A
     deedsEnded.set(deedsEnded.value + 1);
   }, [status]);
   const [tone, state, sentence] =
-    status && (ended || !read.problem) ? DECIDED[status] : (["wait", "A second person was asked.", "It is carried out as soon as they approve."] as const);
-  const link = follows && <a href={href(ledger, "waiting", id)}>Show the request</a>;
+    status && (ended || !read.problem) ? DECIDED[status] : (["wait", "Approval requested.", "The request is processed as soon as a second person approves it."] as const);
+  const link = follows && <a href={href(ledger, "waiting", id)}>View request</a>;
   if (doubt && status !== "done")
     return (
       <Notice tone="wait" urgent>
-        <strong>Not known whether {wish?.whether}.</strong> An attempt got no response, and the next one asked for a second person. {ended && sentence} {link}
+        <strong>Outcome unknown. Unable to confirm whether {wish?.whether}.</strong> One attempt got no response, and the next one required approval. {ended && sentence} {link}
       </Notice>
     );
   return (
@@ -93,16 +93,16 @@ export function DeedNews<T>({ deed: { wish, outcome, dismiss }, done, refused }:
       // Only the last attempt is certain: the browser may have resent the request by itself after a lost response.
       return (
         <Notice tone="wait">
-          <strong>The last attempt was not carried out.</strong> {problemText(outcome.problem)} Next try in <Span until={outcome.nextTry} />.{" "}
+          <strong>The last attempt was not processed.</strong> {problemText(outcome.problem)} Retrying in <Span until={outcome.nextTry} />.{" "}
           <button type="button" class="link" onClick={dismiss}>
-            Stop trying
+            Stop retrying
           </button>
         </Notice>
       );
     case "done":
       return (
         <Notice tone="good">
-          {outcome.already && <strong>Already done, perhaps by a colleague. </strong>}
+          {outcome.already && <strong>Already completed, possibly by another user. </strong>}
           {done?.(outcome.answer) ?? "Done."}
         </Notice>
       );
@@ -111,12 +111,12 @@ export function DeedNews<T>({ deed: { wish, outcome, dismiss }, done, refused }:
     case "failed":
       return outcome.doubt ? (
         <Notice tone="wait" urgent>
-          <strong>Not known whether {wish?.whether}.</strong> An attempt may have been carried out without a response. The last one was rejected (
+          <strong>Outcome unknown. Unable to confirm whether {wish?.whether}.</strong> An attempt that got no response may have succeeded. The last attempt was rejected (
           {outcome.problem.code}). Check the current state before you try again.
         </Notice>
       ) : (
         <Notice tone="bad">
-          <strong>Not done.</strong> {refused?.(outcome.problem) ?? problemText(outcome.problem)}
+          <strong>Request failed.</strong> {refused?.(outcome.problem) ?? problemText(outcome.problem)}
         </Notice>
       );
   }

@@ -45,7 +45,7 @@ export function AmountField({ asset, label, wrong, ...rest }: Omit<FieldProps, "
   const typed = parseAmount(rest.value, asset);
   const question = "readings" in typed && (
     <>
-      Do you mean{" "}
+      Did you mean{" "}
       {typed.readings.map((minor, index) => (
         <>
           {index > 0 && " or "}

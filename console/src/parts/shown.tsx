@@ -36,9 +36,9 @@ function Failure({ read, problem, afterChange }: { read: Read<unknown>; problem:
   const changed = Object.keys(useCell(deeds)).length > 0 || importing || afterChange;
   return (
     <Notice tone={problem.passes ? "wait" : "bad"}>
-      {read.at ? <>These figures are <Span since={read.at} /> old.</> : `Could not be read.${changed ? "" : " Nothing was changed."}`} {problemText(problem)}{" "}
+      {read.at ? <>This data is <Span since={read.at} /> old.</> : `Unable to load the data.${changed ? "" : " Nothing was changed."}`} {problemText(problem)}{" "}
       {read.nextTry ? (
-        <>Next try in <Span until={read.nextTry} />.</>
+        <>Retrying in <Span until={read.nextTry} />.</>
       ) : place.value.query.cursor ? (
         <button type="button" class="link" onClick={() => setQuery({})}>First page</button>
       ) : (
@@ -50,7 +50,7 @@ function Failure({ read, problem, afterChange }: { read: Read<unknown>; problem:
 
 interface Props<T> {
   read: Read<T>;
-  /** "Looking in main" */
+  /** "Loading accounts" */
   doing: string;
   /** The page's headline is among the children, so a failure needs one of its own. */
   whole?: boolean;
@@ -63,7 +63,7 @@ interface Props<T> {
 export function Shown<T>({ read, doing, whole, afterChange, children }: Props<T>) {
   return (
     <>
-      {read.problem && whole && !read.at && <Headline title="This cannot be shown just now." />}
+      {read.problem && whole && !read.at && <Headline title="Unable to load this page." />}
       {read.problem && <Failure read={read} problem={read.problem} afterChange={afterChange} />}
       {read.at ? children(read.data as T) : !read.problem && <Loading doing={doing} />}
     </>

@@ -67,7 +67,7 @@ export function Table<Row>({ caption, columns, rows, rowKey, empty }: Props<Row>
 // Cursors lead forward only. By cursor, the one of the page before; "" is the first page.
 const cursorBefore = new Map<string, string>();
 
-/** Next and Back below a list that is read with `query[name]` as its cursor. */
+/** Next and Previous below a list that is read with `query[name]` as its cursor. */
 export function Pager({ page, name = "cursor" }: { page: { has_more: boolean; next_cursor: string | null }; name?: string }) {
   const now = place.value.query[name];
   const next = page.has_more ? page.next_cursor : null;
@@ -83,8 +83,8 @@ export function Pager({ page, name = "cursor" }: { page: { has_more: boolean; ne
   };
   return (
     <div class="actions">
-      <span class="print-only">This is a part of a longer list.</span>
-      {now && <button type="button" onClick={() => turn(cursorBefore.get(now))}>{cursorBefore.has(now) ? "Back" : "First page"}</button>}
+      <span class="print-only">This is one page of a longer list.</span>
+      {now && <button type="button" onClick={() => turn(cursorBefore.get(now))}>{cursorBefore.has(now) ? "Previous" : "First page"}</button>}
       {next && <button type="button" onClick={() => forward(next)}>Next</button>}
     </div>
   );

@@ -26,17 +26,17 @@ function Holds({ ledger, account, zone, query: { holds: cursor } }: Props) {
   const { id, asset, normal_side } = account;
   const read = useRead((signal) => get("/v1/ledgers/{ledger}/accounts/{id}/holds", { ledger, id, limit: 20, cursor }, { signal }), [ledger, id, cursor, versionOf(account)]);
   return (
-    <Shown read={read} doing="Reading the holds">
+    <Shown read={read} doing="Loading holds">
       {(page) => (
         <>
           <Table
-            caption={<>Held, not paid yet <span class="lesser">(times in {zoneText(zone)})</span></>}
+            caption={<>Uncaptured holds <span class="lesser">(times in {zoneText(zone)})</span></>}
             rows={page.data}
             columns={[
               { head: "Hold", cell: (hold) => <PaymentLink ledger={hold.ledger ?? ledger} id={hold.id} /> },
-              { head: "Other account", cell: (hold) => <AccountLink ledger={hold.counterpart_ledger ?? ledger} id={hold.counterpart} /> },
-              { head: "Runs out", cell: (hold) => (hold.expires_at ? timeText(hold.expires_at, zone) : "Never") },
-              { head: "If it is paid", figures: true, cell: (hold) => <Amount of={BigInt(hold.remaining_amount) * (hold.side === normal_side ? 1n : -1n)} asset={asset} signed /> },
+              { head: "Counterparty", cell: (hold) => <AccountLink ledger={hold.counterpart_ledger ?? ledger} id={hold.counterpart} /> },
+              { head: "Expires", cell: (hold) => (hold.expires_at ? timeText(hold.expires_at, zone) : "Never") },
+              { head: "Change if captured", figures: true, cell: (hold) => <Amount of={BigInt(hold.remaining_amount) * (hold.side === normal_side ? 1n : -1n)} asset={asset} signed /> },
             ]}
           />
           <Pager page={page} name="holds" />
@@ -47,27 +47,27 @@ function Holds({ ledger, account, zone, query: { holds: cursor } }: Props) {
 }
 
 function limitText({ limit, normal_side, overdraft, asset }: Account) {
-  if (limit === "none") return "None: the balance may be anything";
+  if (limit === "none") return "None";
   const floor = (limit === "debits_must_not_exceed_credits") === (normal_side === "credit");
-  return <>The balance may not go {floor ? "below" : "above"} <Amount of={BigInt(overdraft) * (floor ? -1n : 1n)} asset={asset} /></>;
+  return <>The balance cannot go {floor ? "below" : "above"} <Amount of={BigInt(overdraft) * (floor ? -1n : 1n)} asset={asset} /></>;
 }
 
 function Limits({ account, zone }: Props) {
   const { asset, spending, spent } = account;
   const limit = (most: Minor | null | undefined, used?: Minor | null) =>
-    most && <><Amount of={most} asset={asset} />{used && <>, of which <Amount of={used} asset={asset} /> are used</>}</>;
+    most && <><Amount of={most} asset={asset} />{used && <> (<Amount of={used} asset={asset} /> used)</>}</>;
   const metadata = Object.entries(account.metadata ?? {});
   return (
     <details open={Boolean(spending)}>
-      <summary>Limits and data</summary>
+      <summary>Limits and details</summary>
       <Facts
         rows={[
-          ["Limit", limitText(account)],
-          ["Most for one payment", limit(spending?.payment)],
-          ["Most in a day", limit(spending?.day, spent?.day)],
-          ["Most in a month", limit(spending?.month, spent?.month)],
-          ["Grows by", `${account.normal_side}s`],
-          ["Opened", account.created_at && timeText(account.created_at, zone)],
+          ["Balance limit", limitText(account)],
+          ["Limit per payment", limit(spending?.payment)],
+          ["Daily spending limit", limit(spending?.day, spent?.day)],
+          ["Monthly spending limit", limit(spending?.month, spent?.month)],
+          ["Normal side", account.normal_side],
+          ["Created", account.created_at && timeText(account.created_at, zone)],
           ...metadata.map(([name, value]): [VNode, VNode] => [<Text>{name}</Text>, <Text>{typeof value === "string" ? value : JSON.stringify(value)}</Text>]),
         ]}
       />
@@ -81,7 +81,7 @@ function Movement({ ledger, account, since, onShow }: { ledger: string; account:
   if (!now.data || versionOf(now.data) === versionOf(account)) return null;
   return (
     <Notice>
-      The account has moved since. <button type="button" class="link" onClick={onShow}>Show how it stands now</button>
+      This account has new activity. <button type="button" class="link" onClick={onShow}>Refresh</button>
     </Notice>
   );
 }
@@ -97,16 +97,16 @@ function Told({ at, again, ...props }: Props & { at: number; again: () => void }
   const ends = useEnds(ledger, account, days);
   const then = ends.data?.[1].balances.balance;
   const stands = (minor: bigint, has: string, is: string) => <>{minor < 0n ? `${is} overdrawn by` : has} <Amount of={minor < 0n ? -minor : minor} asset={asset} /></>;
-  const now = stands(balance, "has", "is");
-  const answer = !days ? now : <>{then !== undefined && stands(BigInt(then), "had", "was")} at the end of {dayText(days.until)}</>;
+  const now = stands(balance, "has a balance of", "is");
+  const answer = !days ? now : <>{then !== undefined && stands(BigInt(then), "had a balance of", "was")} at the end of {dayText(days.until)}</>;
   return (
     <>
       <Headline
         about={<>Account in {ledger}, as of {timeText(at, zone, "seconds")} in {zoneText(zone)}</>}
         title={<><Text>{id}</Text> {answer}.</>}
       >
-        {days && <>Now it {now}. </>}
-        {aside > 0n ? <><Amount of={aside} asset={asset} /> are set aside, which leaves <Amount of={balances.available} asset={asset} /> available.</> : "Nothing is set aside."}
+        {days && <>It currently {now}. </>}
+        {aside > 0n ? <><Amount of={aside} asset={asset} /> is reserved, and <Amount of={balances.available} asset={asset} /> is available.</> : "No funds are reserved."}
         {hindrance && <strong class="wait"> {hindrance}.</strong>}
       </Headline>
       <Movement ledger={ledger} account={account} since={at} onShow={again} />
@@ -121,13 +121,13 @@ export default function AccountPage(props: PageProps) {
   const { ledger, id } = props;
   const read = useRead(async (signal) => (isId(id) ? get("/v1/ledgers/{ledger}/accounts/{id}", { ledger, id }, { signal }).catch(absent) : undefined), [ledger, id]);
   return (
-    <Shown read={read} doing={`Looking in ${ledger}`} whole>
+    <Shown read={read} doing="Loading the account" whole>
       {(account) =>
         account ? (
           <Told {...props} account={account} at={read.at ?? 0} again={read.again} />
         ) : (
-          <Headline title={<>{ledger} has no account “<Text>{id}</Text>”.</>}>
-            <a href={href(ledger, "accounts", "", { prefix: id.slice(0, 2) })}>Look for a similar one</a>
+          <Headline title={<>Account “<Text>{id}</Text>” was not found in {ledger}.</>}>
+            <a href={href(ledger, "accounts", "", { prefix: id.slice(0, 2) })}>View similar accounts</a>
           </Headline>
         )
       }

@@ -16,7 +16,7 @@ import { isId } from "./question";
 
 const NONE = { data: [], has_more: false, next_cursor: null };
 
-/** Each thousand rows are of a moment of their own, so each row says when it was read; the page Month has all of one moment. */
+/** Each thousand rows are of a moment of their own, so each row says when it was read; the trial balance has all of one moment. */
 async function accountsFile(ledger: string, prefix: string | undefined): Promise<Blob> {
   const rows = await allRows(async (cursor) => {
     const page = await get("/v1/ledgers/{ledger}/accounts", { ledger, prefix, cursor, limit: 1000 }, { timeoutMs: 25_000 });
@@ -38,25 +38,25 @@ export default function Accounts({ ledger, query: { prefix, cursor }, zone }: Pa
   );
   if (read.data?.data.length === 0 && !begins && !cursor)
     return (
-      <Headline title={`No account yet in ${ledger}.`}>
-        Programs open accounts through <a href="/docs">the API</a>, people with <code>ledgerctl account open</code>.
+      <Headline title={`No accounts yet in ${ledger}.`}>
+        Create an account with <a href="/docs">the API</a> or with <code>ledgerctl account create</code>.
       </Headline>
     );
   return (
     <>
-      <Headline title={`Accounts in ${ledger}`}>By name, 100 to a page.</Headline>
+      <Headline title={`Accounts in ${ledger}`}>Sorted by name, 100 per page.</Headline>
       <div class="filters">
-        <Field label="Name begins with" type="search" value={prefix ?? ""} maxLength={64} onInput={(text) => setQuery({ prefix: text })} />
+        <Field label="Name starts with" type="search" value={prefix ?? ""} maxLength={64} onInput={(text) => setQuery({ prefix: text })} />
         {Boolean(read.data?.data.length) && (
           <Download name={`${["accounts", ledger, begins].filter(Boolean).join("-")}.csv`} file={() => accountsFile(ledger, begins)}>
-            {begins ? "Download all that fit" : "Download all"}
+            {begins ? "Download all matches" : "Download all"}
           </Download>
         )}
       </div>
-      <Shown read={read} doing={`Looking in ${ledger}`}>
+      <Shown read={read} doing="Loading accounts">
         {(page) => (
           <>
-            {page.data.length === 0 && <p class="empty" role="status">No account begins with “<Text>{begins}</Text>”. Capitals count.</p>}
+            {page.data.length === 0 && <p class="empty" role="status">No account names start with “<Text>{begins}</Text>”. Names are case-sensitive.</p>}
             <AccountTable rows={page.data.map((account) => ({ ledger, account }))} />
             <Pager page={page} />
             <p class="lesser">As of {timeText(read.at ?? 0, zone, "seconds")} in {zoneText(zone)}.</p>

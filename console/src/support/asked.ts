@@ -24,13 +24,13 @@ export function askedText(approval: Approval): string {
   if (refund) {
     const [, minor, asset] = /refunds (\d+) of (\S+\/\d+)/.exec(reason) ?? [];
     // Of several payments the reason names one asset only.
-    if (refund.whole) return `Refund the payments of ${refund.id}`;
-    return `Refund ${minor && asset ? `${amountText(minor, asset)} of ` : ""}${refund.id}`;
+    if (refund.whole) return `Refund transaction ${refund.id}`;
+    return `Refund ${minor && asset ? `${amountText(minor, asset)} of ` : ""}payment ${refund.id}`;
   }
   const name = decodeURIComponent(/\/(?:accounts|keys)\/([^/]+)/.exec(path)?.[1] ?? "");
   const body: Record<string, unknown> = request?.body ?? {};
   if (/^\/v1\/ledgers\/[^/]+\/accounts\//.test(path)) return `Change the limits of ${name}`;
-  if (path.startsWith("/v1/access/keys")) return name ? `Give the key ${name} a new secret` : "Make a key";
-  if (path.endsWith("/periods")) return typeof body.through === "string" && isDay(body.through) ? `Close the books through ${dayText(body.through)}` : "Close a period";
-  return path.endsWith("/four-eyes") ? "Change what needs a second person" : `${method} ${path}`;
+  if (path.startsWith("/v1/access/keys")) return name ? `Rotate API key ${name}` : "Create an API key";
+  if (path.endsWith("/periods")) return typeof body.through === "string" && isDay(body.through) ? `Close the period ending ${dayText(body.through)}` : "Close a period";
+  return path.endsWith("/four-eyes") ? "Change the approval policy" : `${method} ${path}`;
 }

@@ -53,10 +53,10 @@ export function askAnew(deed: Deed<Transfer>): void {
 }
 
 export function refundRefusalText(problem: Problem, story: Story): string {
-  if (problem.code === "approval_decided") return "The second person declined this refund, or let it run out.";
+  if (problem.code === "approval_decided") return "The approval request for this refund was declined or has expired.";
   const short = problem.code === "insufficient_funds" ? story.credit : problem.code === "credit_limit_exceeded" ? story.debit : undefined;
   const lessens = short && changeOf(short, short === story.credit ? "debit" : "credit", 1n) === -1n;
-  return lessens ? `${short.id} has too little to give back.` : problemText(problem);
+  return lessens ? `${short.id} has insufficient funds for this refund.` : problemText(problem);
 }
 
 // Nothing is sent before its trial is on the screen, and that comes later than the second Enter of a hasty hand.
@@ -123,7 +123,7 @@ function RefundPreview({ story, asset, amount }: { story: Story; asset: string; 
   return (
     <>
       <Moved story={back} amount={amount} tense="future" />.{" "}
-      {after.map(({ id, balance }) => <>{id} will have <Amount of={balance} asset={asset} />. </>)}A refund cannot be undone.
+      {after.map(({ id, balance }) => <>{id} will have a balance of <Amount of={balance} asset={asset} />. </>)}A refund cannot be undone.
     </>
   );
 }
@@ -134,7 +134,7 @@ export function RefundForm({ story, asset, deed, onClose }: Props) {
   const [text, setText] = useState(amountText(most, asset, { bare: true }));
   const [reason, setReason] = useState("");
   const typed = typedAmount(text, asset);
-  const wrong = typed === 0n ? "Type more than nothing." : typed !== undefined && typed > most && `Only ${amountText(most, asset)} can still go back.`;
+  const wrong = typed === 0n ? "Enter an amount greater than zero." : typed !== undefined && typed > most && `You can refund at most ${amountText(most, asset)}.`;
   const amount = wrong ? undefined : typed;
   // A whole refund names no amount, and so works in a cluster whose upgrade is unfinished.
   const part = (minor: bigint) => (String(minor) === payment.amount ? undefined : String(minor));
@@ -163,17 +163,17 @@ export function RefundForm({ story, asset, deed, onClose }: Props) {
   const wouldWork = tried === amount && trial.data && !trial.data.refusal;
   const waits = wouldWork && trial.data?.waits;
   return (
-    <Form title="Refund" button={waits ? `Ask for a second person: ${what}` : what} deed={deed} onClose={onClose} onSubmit={amount === undefined || !wouldWork ? undefined : () => refund(amount)}>
+    <Form title="Refund" button={waits ? `Request approval: ${what}` : what} deed={deed} onClose={onClose} onSubmit={amount === undefined || !wouldWork ? undefined : () => refund(amount)}>
       <AmountField label="Amount" asset={asset} value={text} onInput={setText} wrong={wrong} hint={`Up to ${amountText(most, asset)}.`} readOnly={deed.busy} focused />
-      <Field label="Reason (optional)" value={reason} onInput={setReason} maxLength={256} hint="Stays in the books for ever: no names or addresses." readOnly={deed.busy} />
+      <Field label="Reason (optional)" value={reason} onInput={setReason} maxLength={256} hint="Stored permanently. Do not include names or addresses." readOnly={deed.busy} />
       <div class="preview" aria-live="polite">
         {amount !== undefined && tried === amount && (
-          <Shown read={trial} doing="Trying it out">
+          <Shown read={trial} doing="Checking the request">
             {(said) =>
               said?.refusal ? (
-                <span class="bad">This would be refused. {refundRefusalText(said.refusal, story)}</span>
+                <span class="bad">This request would be declined. {refundRefusalText(said.refusal, story)}</span>
               ) : (
-                <>{waits && "Once a second person approves, "}<RefundPreview story={story} asset={asset} amount={amount} /></>
+                <>{waits && "After a second person approves, "}<RefundPreview story={story} asset={asset} amount={amount} /></>
               )
             }
           </Shown>
@@ -190,18 +190,18 @@ export function GiveUpForm({ story, asset, deed, onClose }: Props) {
   const isPlan = payment.kind === "plan";
   const amount = amountText(payment.remaining_amount ?? payment.amount ?? 0n, asset);
   const trial = useRead((signal) => refusalOf(call("post", "/v1/ledgers/{ledger}/transfers/{id}/void", { ledger, id: payment.id, dry_run: true }, {}, { signal })), []);
-  const what = `Give up the ${isPlan ? "plan" : "hold"} of ${amount}`;
+  const what = `Void ${isPlan ? "scheduled transfer" : "hold"} of ${amount}`;
   const giveUp = () =>
     deed.run(async () => {
       const body = { id: await nextId("void", story), reference: reason.trim() || undefined };
-      return { what, whether: "it was given up", request: request("post", "/v1/ledgers/{ledger}/transfers/{id}/void", { ledger, id: payment.id }, body) };
+      return { what, whether: "it was voided", request: request("post", "/v1/ledgers/{ledger}/transfers/{id}/void", { ledger, id: payment.id }, body) };
     });
   return (
-    <Form title={isPlan ? "Give up the plan" : "Give up the hold"} button={what} deed={deed} onClose={onClose} onSubmit={settled && trial.at && !trial.data ? giveUp : undefined}>
-      <Field label="Reason (optional)" value={reason} onInput={setReason} maxLength={256} hint="Stays in the books for ever: no names or addresses." readOnly={deed.busy} focused />
+    <Form title={isPlan ? "Void scheduled transfer" : "Void hold"} button={what} deed={deed} onClose={onClose} onSubmit={settled && trial.at && !trial.data ? giveUp : undefined}>
+      <Field label="Reason (optional)" value={reason} onInput={setReason} maxLength={256} hint="Stored permanently. Do not include names or addresses." readOnly={deed.busy} focused />
       <div class="preview" aria-live="polite">
-        <Shown read={trial} doing="Trying it out">
-          {(refusal) => (refusal ? <span class="bad">This would be refused. {problemText(refusal)}</span> : `No money moves. ${amount} will not be paid${isPlan ? "" : ", and are no longer set aside"}.`)}
+        <Shown read={trial} doing="Checking the request">
+          {(refusal) => (refusal ? <span class="bad">This request would be declined. {problemText(refusal)}</span> : `No money moves. ${amount} will not be paid${isPlan ? "" : ", and will no longer be reserved"}.`)}
         </Shown>
       </div>
     </Form>

@@ -21,5 +21,5 @@ export function PaymentLink({ ledger, id, children }: { ledger: string; id: stri
 /** Of a payment that was refused before its currency was known, no decimal mark is guessed. */
 export function Money({ of, asset }: { of: Minor | undefined; asset: string | null | undefined }) {
   if (of === undefined) return <>an unknown amount</>;
-  return asset ? <Amount of={of} asset={asset} /> : <>{countText(BigInt(of))} (smallest units)</>;
+  return asset ? <Amount of={of} asset={asset} /> : <>{countText(BigInt(of))} (minor units)</>;
 }

@@ -21,11 +21,11 @@ export function PaymentTable({ caption, rows, zone, empty }: { caption: string; 
       columns={[
         { head: "Payment", cell: ({ ledger, payment }) => <PaymentLink ledger={ledger} id={payment.id}><Text>{payment.id}</Text></PaymentLink> },
         otherLedgers && { head: "Ledger", cell: ({ ledger }) => ledger },
-        { head: "State", cell: ({ payment }) => <Badge tone={standingOf(payment).tone}>{standingOf(payment).words}</Badge> },
-        { head: "When", cell: ({ payment }) => timeOf(payment) && <span class="nowrap">{timeText(timeOf(payment), zone)}</span> },
-        rows.some(({ payment }) => payment.effective_date) && { head: "Dated", cell: ({ payment }) => payment.effective_date && dayText(payment.effective_date) },
-        { head: "Debited", cell: ({ payment }) => payment.debit_account && <span class="name"><Text>{payment.debit_account}</Text></span> },
-        { head: "Credited", cell: ({ payment }) => payment.credit_account && <span class="name"><Text>{payment.credit_account}</Text></span> },
+        { head: "Status", cell: ({ payment }) => <Badge tone={standingOf(payment).tone}>{standingOf(payment).words}</Badge> },
+        { head: "Date", cell: ({ payment }) => timeOf(payment) && <span class="nowrap">{timeText(timeOf(payment), zone)}</span> },
+        rows.some(({ payment }) => payment.effective_date) && { head: "Effective date", cell: ({ payment }) => payment.effective_date && dayText(payment.effective_date) },
+        { head: "Debit account", cell: ({ payment }) => payment.debit_account && <span class="name"><Text>{payment.debit_account}</Text></span> },
+        { head: "Credit account", cell: ({ payment }) => payment.credit_account && <span class="name"><Text>{payment.credit_account}</Text></span> },
         { head: "Reference", cell: ({ payment }) => payment.reference && <Text>{payment.reference}</Text> },
         { head: "Amount", figures: true, cell: ({ payment }) => !isCancelled(payment) && <Money of={payment.amount} asset={payment.asset} /> },
       ]}
@@ -48,7 +48,7 @@ export function AccountTable({ rows, query }: { rows: Found["accounts"]; query?:
       rowKey={({ ledger, account }) => `${ledger} ${account.id}`}
       columns={[
         { head: "Account", cell: ({ ledger, account }) => <AccountLink ledger={ledger} id={account.id} query={query} /> },
-        { head: "State", cell: ({ account }) => (hindranceOf(account) ? <Badge tone="wait">{hindranceOf(account)}</Badge> : "Open") },
+        { head: "Status", cell: ({ account }) => (hindranceOf(account) ? <Badge tone="wait">{hindranceOf(account)}</Badge> : "Open") },
         { head: "Available", figures: true, cell: ({ account }) => <Amount of={account.balances.available} asset={account.asset} /> },
         { head: "Balance", figures: true, cell: ({ account }) => <Amount of={account.balances.balance} asset={account.asset} /> },
       ]}

@@ -8,5 +8,5 @@ export const pages: Page[] = [
   { name: "payment", title: "Payment", needs: ["transfers:read"], under: "search", load: { default: Payment } },
   { name: "accounts", title: "Accounts", needs: ["accounts:read"], load: () => import("./accounts") },
   { name: "account", title: "Account", needs: ["accounts:read"], under: "accounts", load: () => import("./account") },
-  { name: "waiting", title: "Waiting", needs: ["approvals:write"], load: () => import("./waiting") },
+  { name: "waiting", title: "Approvals", needs: ["approvals:write"], load: () => import("./waiting") },
 ];

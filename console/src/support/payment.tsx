@@ -34,32 +34,32 @@ function stepAfterRefusal({ ledger, payment, debit, credit }: Story): [string, s
     may("accounts:read") && reaches(party.ledger) && party.id ? [words, href(party.ledger, "account", party.id)] : undefined;
   const figures = payment.refusal_figures;
   const atFault = figures?.account && { id: figures.account, ledger: figures.account_ledger ?? ledger };
-  if (payment.refusal === "insufficient_funds") return account("Show balance and holds", debit);
-  if (payment.refusal === "credit_limit_exceeded") return account("Show the limit", credit);
+  if (payment.refusal === "insufficient_funds") return account("View balance and holds", debit);
+  if (payment.refusal === "credit_limit_exceeded") return account("View balance limit", credit);
   if (payment.refusal === "debit_account_not_found" || payment.refusal === "credit_account_not_found") {
     const missing = payment.refusal === "debit_account_not_found" ? debit : credit;
-    return may("accounts:read") && missing.id ? ["Look for a similar account", href(ledger, "accounts", "", { prefix: missing.id.slice(0, 2) })] : undefined;
+    return may("accounts:read") && missing.id ? ["View similar accounts", href(ledger, "accounts", "", { prefix: missing.id.slice(0, 2) })] : undefined;
   }
-  if (atFault) return account("Open the account", atFault);
-  return payment.follows ? ["Show the payment", href(ledger, "payment", payment.follows)] : undefined;
+  if (atFault) return account("View account", atFault);
+  return payment.follows ? ["View original payment", href(ledger, "payment", payment.follows)] : undefined;
 }
 
 function Data({ story: { ledger, payment, debit, credit } }: { story: Story }) {
   const metadata = Object.entries(payment.metadata ?? {});
   return (
     <details>
-      <summary>Numbers and data</summary>
+      <summary>Payment details</summary>
       <Facts
         rows={[
-          ["Payment", <Text>{payment.id}</Text>],
+          ["ID", <Text>{payment.id}</Text>],
           ["Ledger", ledger],
-          ["Debited", debit.id && <AccountLink {...debit} />],
-          ["Credited", credit.id && <AccountLink {...credit} />],
-          ["Time in UTC", timeOf(payment)],
-          ["Counts for the day", payment.effective_date && dayText(payment.effective_date)],
-          ["Effective, in UTC", payment.effective_at],
+          ["Debit account", debit.id && <AccountLink {...debit} />],
+          ["Credit account", credit.id && <AccountLink {...credit} />],
+          ["Time (UTC)", timeOf(payment)],
+          ["Effective date", payment.effective_date && dayText(payment.effective_date)],
+          ["Effective time (UTC)", payment.effective_at],
           ["Code", payment.code && <Text>{payment.code}</Text>],
-          ["In the API's words", <code>{[payment.kind, payment.status, payment.refusal, payment.amount, payment.asset].filter(Boolean).join(" ")}</code>],
+          ["API values", <code>{[payment.kind, payment.status, payment.refusal, payment.amount, payment.asset].filter(Boolean).join(" ")}</code>],
           ...metadata.map(([name, value]): [VNode, VNode] => [<Text>{name}</Text>, <Text>{typeof value === "string" ? value : JSON.stringify(value)}</Text>]),
         ]}
       />
@@ -75,7 +75,7 @@ function Asked({ story: { ledger, payment } }: { story: Story }) {
     <>
       {asked?.map((approval) => (
         <Notice key={approval.id} tone="wait">
-          <Text>{approval.asked.person}</Text> asked for this, and a second person has yet to decide: <a href={href(ledger, "waiting", approval.id)}>{askedText(approval)}</a>
+          <Text>{approval.asked.person}</Text> requested a refund that is waiting for approval: <a href={href(ledger, "waiting", approval.id)}>{askedText(approval)}</a>
         </Notice>
       ))}
     </>
@@ -107,27 +107,27 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
   const allowed = asset && may(isOpen ? "transfers:post" : "transfers:correct");
   const [post] = posts;
   const next: [string, string] | undefined =
-    payment.status === "refused" ? stepAfterRefusal(story) : post && posts.length === 1 && !isOpen ? [allowed ? "Open the payment, to refund it" : "Open the payment", href(ledger, "payment", post.id)] : undefined;
+    payment.status === "refused" ? stepAfterRefusal(story) : post && posts.length === 1 && !isOpen ? [allowed ? "View payment to refund" : "View payment", href(ledger, "payment", post.id)] : undefined;
   const Form = form && refundableOf(form.payment) > 0n ? RefundForm : GiveUpForm;
   const open = () => {
     deed.dismiss();
     setForm(story);
   };
-  const done = (answer: Transfer) => (answer.kind === "reverse" ? <>The refund of <Money of={answer.amount} asset={asset} /> was paid.</> : "It was given up. No money moved by this.");
+  const done = (answer: Transfer) => (answer.kind === "reverse" ? <>The refund of <Money of={answer.amount} asset={asset} /> succeeded.</> : "Voided. This request moved no money.");
   return (
     <>
       {refundable > 0n && may("approvals:write") && deed.outcome?.kind !== "waits" && <Asked story={story} />}
       {/* News stands below the form, so that the button stays under the second click of a double one. */}
       {form && asset && <Form story={form} asset={asset} deed={deed} onClose={() => setForm(undefined)} />}
       <div ref={news}>
-        <DeedNews deed={deed} done={done} refused={(problem) => `No money moved by this. ${refundRefusalText(problem, story)}`} />
+        <DeedNews deed={deed} done={done} refused={(problem) => `This request moved no money. ${refundRefusalText(problem, story)}`} />
       </div>
       {!form && (
         <div class="actions no-print" ref={steps}>
-          {(refundable > 0n || isOpen) && !allowed && <span class="lesser">You can look at payments, not {isOpen ? "give them up" : "refund them"}.</span>}
+          {(refundable > 0n || isOpen) && !allowed && <span class="lesser">You do not have permission to {isOpen ? "void" : "refund"} payments.</span>}
           {(refundable > 0n || isOpen) && allowed && !deed.busy && (
             <button type="button" class="primary next" onClick={open}>
-              {isOpen ? `Give up the ${payment.kind === "plan" ? "plan" : "hold"}` : `Refund up to ${amountText(refundable, asset)}`}
+              {isOpen ? `Void ${payment.kind === "plan" ? "scheduled transfer" : "hold"}` : `Refund up to ${amountText(refundable, asset)}`}
             </button>
           )}
           {next && <a class="button primary next" href={next[1]}>{next[0]}</a>}
@@ -157,20 +157,20 @@ function Told({ story, zone }: { story: Story; zone: string }) {
       <Headline about={<>Payment <Text>{payment.id}</Text>{payment.reference && <> · reference <Text>{payment.reference}</Text></>}</>} title={words} tone={tone}>
         <span ref={sentence}>
           <Sentence story={story} zone={zone} />
-          {backOfPosts > 0n && later.length < SEQUELS_MAX && <> <Money of={backOfPosts} asset={asset} /> of what was paid went back.</>}
+          {backOfPosts > 0n && later.length < SEQUELS_MAX && <> <Money of={backOfPosts} asset={asset} /> of the amount paid was refunded.</>}
         </span>
       </Headline>
       {!isCancelled(payment) && payment.transaction_id !== payment.id && (
         <p>
-          It is one of <a href={href(ledger, "search", "", { q: payment.transaction_id })}>several that were booked together or not at all</a>
-          {payment.status === "refused" && "; the one at fault may be another"}.
+          This payment is part of <a href={href(ledger, "search", "", { q: payment.transaction_id })}>a transaction whose transfers succeed or fail together</a>
+          {payment.status === "refused" && ". Another transfer may have caused the decline"}.
         </p>
       )}
       <Steps story={story} posts={later.filter(pays)} summary={summary} />
-      <Shown read={sequels} doing="Reading what happened since">
+      <Shown read={sequels} doing="Loading the timeline">
         {(all) => <Timeline story={story} sequels={all} zone={zone} />}
       </Shown>
-      {later.length >= SEQUELS_MAX && <p class="lesser">Only the latest steps are listed. The account's statement has all.</p>}
+      {later.length >= SEQUELS_MAX && <p class="lesser">Only the latest events are shown. See the account statement for the full history.</p>}
       <Data story={story} />
     </>
   );
@@ -181,13 +181,13 @@ export default function Payment({ ledger, id, zone }: PageProps) {
   const read = useRead(async (signal) => (isPaymentId(id) ? readStory(ledger, id, signal) : undefined), [ledger, id], unsure ? 1000 : 15_000);
   useLayoutEffect(() => setUnsure(read.data?.payment.status === "in_doubt"), [read.data]);
   return (
-    <Shown read={read} doing={`Looking in ${ledger}`} whole>
+    <Shown read={read} doing="Loading the payment" whole>
       {(story) =>
         story ? (
           <Told story={story} zone={zone} />
         ) : (
-          <Headline title={<>{ledger} has no payment “<Text>{id}</Text>”.</>}>
-            It may be a reference, or the id of several payments that were booked together. A payment that was sent and got no response can still appear here.{" "}
+          <Headline title={<>Payment “<Text>{id}</Text>” was not found in {ledger}.</>}>
+            This may be a reference, or the ID of a transaction with several transfers. A payment that was sent and got no response can still appear here later.{" "}
             {may("accounts:read") && <a href={href(ledger, "search", "", { q: id })}>Search for it</a>}
           </Headline>
         )

@@ -29,26 +29,26 @@ function SearchRules({ rules }: { rules?: Schemas["Ledger"] }) {
   const ledger = rules?.id ?? "";
   const deed = useDeed("search rules", ledger);
   const search = rules?.search;
-  const lacks = [!search && "day", !search?.amount && "amount", !search?.reference && "the beginning of a reference"].filter(Boolean);
+  const lacks = [!search && "date", !search?.amount && "amount", !search?.reference && "partial reference"].filter(Boolean);
   const turnOn = () =>
     deed.run({
       what: `Turn on full search in ${ledger}`,
-      whether: "full search is on",
+      whether: "full search was turned on",
       request: request("patch", "/v1/ledgers/{ledger}", { ledger }, { search: { ...search, reference: true, amount: true, refused: true } }),
     });
   return (
     <>
       {lacks.length > 0 && (
         <Notice>
-          {ledger} is not set up to be searched by {lacks.join(" or by ")}. Ids, accounts and whole references are found.{" "}
+          Search by {lacks.join(" or ")} is not enabled in {ledger}. You can search by ID, account or full reference.{" "}
           {may("ledgers:write") ? (
             <button type="button" class="link" onClick={turnOn}>Turn on full search</button>
           ) : (
-            "Operations can turn on full search."
+            "Ask an operator to turn on full search."
           )}
         </Notice>
       )}
-      <DeedNews deed={deed} done={() => "Full search is on. A large ledger takes a while to be prepared."} />
+      <DeedNews deed={deed} done={() => "Full search is on. Indexing a large ledger can take a while."} />
     </>
   );
 }
@@ -60,24 +60,24 @@ function Beginning({ ledger, rules, zone }: PageProps) {
   const latest = useRead(async (signal) => (searched ? get("/v1/ledgers/{ledger}/transfers", { ledger, on: today, limit: 10 }, { signal }) : undefined), [ledger, today, searched]);
   if (accounts.data?.data.length === 0)
     return (
-      <Headline title={`No payment yet in ${ledger}.`}>
-        It has no account either. Programs open accounts and pay through <a href="/docs">the API</a>; all that they do can be found here at once.
+      <Headline title={`No payments yet in ${ledger}.`}>
+        This ledger has no accounts. Create accounts and payments with <a href="/docs">the API</a>, and they appear here immediately.
       </Headline>
     );
   return (
     <>
-      <Headline title="Find a payment by whatever the customer has.">Type it into the box above, and press Enter.</Headline>
+      <Headline title="Find a payment">Type any of these details in the search box, and press Enter.</Headline>
       <Facts
         rows={[
-          ["Payment or account", "its id; of an account the beginning is enough"],
-          ["Reference", rules?.search?.reference ? "whole, or the beginnings of its words" : "whole"],
-          ["Amount and day", rules?.search?.amount && <><code>12.50 yesterday</code> or <code>alice 12,50 3 Dec</code></>],
+          ["Payment or account", "The ID, or the start of an account name"],
+          ["Reference", rules?.search?.reference ? "The full reference, or the start of its words" : "The full reference"],
+          ["Amount and date", rules?.search?.amount && <><code>12.50 yesterday</code> or <code>alice 12,50 3 Dec</code></>],
         ]}
       />
       <SearchRules rules={rules} />
       {searched && (
-        <Shown read={latest} doing="Reading today's payments">
-          {(page) => <PaymentTable caption="Latest payments of today" rows={page?.data.map((payment) => ({ ledger: ledgerOf(payment, ledger), payment })) ?? []} zone={zone} />}
+        <Shown read={latest} doing="Loading today's payments">
+          {(page) => <PaymentTable caption="Today's latest payments" rows={page?.data.map((payment) => ({ ledger: ledgerOf(payment, ledger), payment })) ?? []} zone={zone} />}
         </Shown>
       )}
     </>
@@ -87,13 +87,13 @@ function Beginning({ ledger, rules, zone }: PageProps) {
 function TakenFor({ question: { amount, day, words } }: { question: Question }) {
   const parts = [
     { says: `Amount ${amount?.typed}`, typed: amount?.typed },
-    { says: day && `Day ${dayText(day.day)}`, typed: day?.typed },
+    { says: day && `Date ${dayText(day.day)}`, typed: day?.typed },
     { says: `Account or reference ${words}`, typed: words },
   ].filter(({ typed }) => typed);
   if (!amount && !day) return null;
   return (
     <div class="actions">
-      <span class="lesser">Also taken for</span>
+      <span class="lesser">Also searched as</span>
       {parts.map((part) => (
         <span class="badge">
           <Text>{part.says}</Text>{" "}
@@ -110,8 +110,8 @@ function TakenFor({ question: { amount, day, words } }: { question: Question }) 
 
 function titleOf({ payments, accounts, more }: Found, where: string): string {
   const counts = [payments.length > 0 && counted(payments.length, "payment"), accounts.length > 0 && counted(accounts.length, "account")].filter(Boolean);
-  if (counts.length === 0) return more ? `Nothing among the newest payments in ${where} fits` : `Nothing in ${where} fits`;
-  return `${more ? "At least " : ""}${counts.join(" and ")} in ${where} ${payments.length + accounts.length === 1 ? "fits" : "fit"}`;
+  if (counts.length === 0) return more ? `No results among the latest payments in ${where} for` : `No results in ${where} for`;
+  return `${more ? "At least " : ""}${counts.join(" and ")} in ${where} ${payments.length + accounts.length === 1 ? "matches" : "match"}`;
 }
 
 function onlyHit({ payments: [payment, ...otherPayments], accounts: [account, ...otherAccounts], more, problems }: Found, question: Question): string | undefined {
@@ -148,23 +148,23 @@ function Results({ ledger, rules, zone, query, text }: PageProps & { text: strin
     if (only) go(only);
   }, [read.data]);
   return (
-    <Shown read={read} doing={`Looking in ${query.all ? "all ledgers" : ledger}`} whole>
+    <Shown read={read} doing={`Searching ${query.all ? "all ledgers" : ledger}`} whole>
       {(found) => (
         <>
           <Headline title={<>{titleOf(found, found.where)} “<Text>{text}</Text>”.</>} />
           <TakenFor question={question} />
           {found.problems[0] && (
             <Notice tone="wait">
-              There may be more: not every way of looking worked. {problemText(found.problems[0])}{" "}
-              <button type="button" class="link" onClick={read.again}>Look again</button>
+              Results may be incomplete, because part of the search failed. {problemText(found.problems[0])}{" "}
+              <button type="button" class="link" onClick={read.again}>Search again</button>
             </Notice>
           )}
           {found.payments.length === 0 && <SearchRules rules={rules} />}
           <PaymentTable caption="Payments" rows={found.payments} zone={zone} />
           <AccountTable rows={found.accounts} query={{ from: question.day?.day, until: question.day?.day }} />
           <div class="actions">
-            {found.more && (query.many ? <span>There may be more. Add an account, an amount or a day.</span> : <a class="button" href={hrefWith({ many: "1" })}>Show more</a>)}
-            {found.payments.length === 0 && !query.all && may("ledgers:read") && <a class="button" href={hrefWith({ all: "1" })}>Look in all ledgers</a>}
+            {found.more && (query.many ? <span>There may be more results. Add an account, amount or date to narrow the search.</span> : <a class="button" href={hrefWith({ many: "1" })}>Show more</a>)}
+            {found.payments.length === 0 && !query.all && may("ledgers:read") && <a class="button" href={hrefWith({ all: "1" })}>Search all ledgers</a>}
           </div>
         </>
       )}

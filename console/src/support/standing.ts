@@ -23,12 +23,12 @@ export function refundableOf(payment: Transfer): bigint {
 }
 
 function postedWords(payment: Transfer): string {
-  if (payment.kind === "reverse") return "Refund paid";
-  if (payment.kind === "void") return "Given up";
-  if (payment.kind === "expire") return "Hold ran out";
-  if (payment.kind === "hold") return payment.posted_amount && payment.posted_amount !== payment.amount ? "Paid, less than was held" : "Paid";
+  if (payment.kind === "reverse") return "Refund succeeded";
+  if (payment.kind === "void") return "Voided";
+  if (payment.kind === "expire") return "Hold expired";
+  if (payment.kind === "hold") return payment.posted_amount && payment.posted_amount !== payment.amount ? "Partially captured, remainder released" : "Captured";
   if (refundedOf(payment) === 0n) return "Paid";
-  return refundableOf(payment) > 0n ? "Paid, partly refunded" : "Refunded";
+  return refundableOf(payment) > 0n ? "Partially refunded" : "Refunded";
 }
 
 /** How a payment stands, in a few words. */
@@ -39,23 +39,23 @@ export function standingOf(payment: Transfer): { words: string; tone?: Tone } {
     case "posted":
       return { words: postedWords(payment) };
     case "pending":
-      return { words: partly ? "Partly paid" : "Held, not paid yet", tone: "wait" };
+      return { words: partly ? "Partially captured" : "Uncaptured", tone: "wait" };
     case "voided":
-      return { words: payment.kind === "plan" ? "Plan given up" : partly ? "Partly paid, the rest given up" : "Hold given up" };
+      return { words: payment.kind === "plan" ? "Scheduled transfer voided" : partly ? "Partially captured, remainder voided" : "Hold voided" };
     case "expired":
-      return { words: partly ? "Partly paid, the rest ran out" : "Hold ran out" };
+      return { words: partly ? "Partially captured, remainder expired" : "Hold expired" };
     case "refused":
-      return { words: payment.kind === "reverse" ? "Refund refused" : "Refused", tone: "bad" };
+      return { words: payment.kind === "reverse" ? "Refund declined" : "Declined", tone: "bad" };
     case "aborted":
-      return { words: "Not carried out" };
+      return { words: "Not processed" };
     case "in_doubt":
-      return { words: "Not known yet", tone: "wait" };
+      return { words: "Outcome unknown", tone: "wait" };
     case "planned":
-      return { words: "Planned, not paid yet", tone: "wait" };
+      return { words: "Scheduled", tone: "wait" };
     case "executed":
-      return { words: "Paid as planned" };
+      return { words: "Paid as scheduled" };
     case "lapsed":
-      return { words: "Planned, never paid", tone: "bad" };
+      return { words: "Scheduled transfer expired", tone: "bad" };
     case "cancelled":
       return { words: "Cancelled" };
     default:

@@ -61,10 +61,10 @@ function columnsOf(ledger: string, { asset, normal_side }: Account, book: boolea
     return <><Amount of={debit < 0n ? -debit : debit} asset={asset} bare />{debit !== 0n && (debit > 0n ? "\u00a0Dr" : "\u00a0Cr")}</>;
   };
   return [
-    byDay && { head: "Day", cell: (line) => line.date && dayText(line.date) },
+    byDay && { head: "Date", cell: (line) => line.date && dayText(line.date) },
     { head: "Booked", cell: (line) => <span class="nowrap">{timeText(line.committed_at, zone)}</span> },
     { head: "Payment", cell: (line) => <PaymentLink ledger={ledgerOf(line, ledger)} id={line.transfer_id} /> },
-    { head: "Other account", cell: (line) => <AccountLink ledger={line.counterpart_ledger ?? ledger} id={line.counterpart} /> },
+    { head: "Counterparty", cell: (line) => <AccountLink ledger={line.counterpart_ledger ?? ledger} id={line.counterpart} /> },
     book && { head: "Code", cell: (line) => line.code && <Text>{line.code}</Text> },
     { head: "Reference", cell: (line) => line.reference && <Text>{line.reference}</Text> },
     book ? side("Debit", "debit") : side("In", normal_side),
@@ -87,7 +87,7 @@ type EndsRead = ReturnType<typeof useEnds>;
 
 function Ends({ read, asset, days }: { read: EndsRead; asset: string; days: Days }) {
   return (
-    <Shown read={read} doing="Adding up">
+    <Shown read={read} doing="Calculating balances">
       {(ends) => {
         if (!ends) return null;
         const [start, end] = ends;
@@ -95,12 +95,12 @@ function Ends({ read, asset, days }: { read: EndsRead; asset: string; days: Days
         return (
           <>
             <dl class="tiles">
-              <div><dt>{dayText(days.from)}, start</dt><dd><Amount of={start.balances.balance} asset={asset} /></dd></div>
+              <div><dt>Opening balance, {dayText(days.from)}</dt><dd><Amount of={start.balances.balance} asset={asset} /></dd></div>
               <div><dt>Debits</dt><dd>{sum("debits_posted")}</dd></div>
               <div><dt>Credits</dt><dd>{sum("credits_posted")}</dd></div>
-              <div><dt>{dayText(days.until)}, end</dt><dd><Amount of={end.balances.balance} asset={asset} /></dd></div>
+              <div><dt>Closing balance, {dayText(days.until)}</dt><dd><Amount of={end.balances.balance} asset={asset} /></dd></div>
             </dl>
-            <p class="lesser">{end.final ? "These days are closed. This stands for ever." : "Not closed yet: payments can still be dated into these days."}</p>
+            <p class="lesser">{end.final ? "This period is closed, so these balances are final." : "This period is not closed, so these balances can still change."}</p>
           </>
         );
       }}
@@ -128,23 +128,23 @@ export function Statement({ ledger, query, zone, rules, account, ends }: PagePro
     <>
       <h2>Statement</h2>
       <div class="filters">
-        <DayField label="From" value={query.from ?? ""} onChange={(from) => setQuery({ from, until: query.until ?? (from < today ? today : from) })} />
-        <DayField label="Until" value={query.until ?? ""} onChange={(until) => setQuery({ until })} />
+        <DayField label="Start date" value={query.from ?? ""} onChange={(from) => setQuery({ from, until: query.until ?? (from < today ? today : from) })} />
+        <DayField label="End date" value={query.until ?? ""} onChange={(until) => setQuery({ until })} />
         <Choice label="Columns" value={book ? "book" : "plain"} options={{ plain: "In and out", book: "Debit and credit" }} onChange={(view) => setQuery({ view, cursor })} />
-        {days && <button type="button" onClick={() => setQuery({ from: undefined, until: undefined })}>Latest lines</button>}
+        {days && <button type="button" onClick={() => setQuery({ from: undefined, until: undefined })}>Clear dates</button>}
         <Download name={[ledger, id, days?.from, days?.until].filter(Boolean).join("-") + ".csv"} file={() => statementFile(ledger, account, days)}>
-          {days ? "Download statement" : "Download all lines"}
+          {days ? "Download statement" : "Download full statement"}
         </Download>
       </div>
       {days && <Ends read={ends} asset={asset} days={days} />}
-      <Shown read={read} doing="Reading the statement">
+      <Shown read={read} doing="Loading the statement">
         {(page) => (
           <>
             <Table
               caption={<>{days ? daysText(days) : "Newest first"} <span class="lesser">(in {codeOf(asset)}, times in {zoneText(zone)})</span></>}
               rows={page.data}
               columns={columnsOf(ledger, account, book, zone, Boolean(days))}
-              empty={page.has_more ? undefined : days ? `No movement ${days.from === days.until ? "on this day" : "in these days"}. Balance as before.` : "No payment has touched this account yet."}
+              empty={page.has_more ? undefined : days ? `No activity ${days.from === days.until ? "on this day" : "in this period"}. The balance did not change.` : "This account has no payments yet."}
             />
             <Pager page={page} />
           </>

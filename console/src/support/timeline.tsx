@@ -23,21 +23,21 @@ function firstStep({ payment, asset }: Story): Step {
   const at = timeOf(payment);
   const money = <Money of={payment.amount} asset={asset} />;
   if (!payment.committed_at || payment.kind === "void" || payment.kind === "expire") return { at, what: standingOf(payment).words };
-  if (payment.kind === "hold") return { at, what: <>{money} held</> };
-  if (payment.kind === "plan") return { at, what: <>{money} planned</> };
-  return { at, what: payment.kind === "reverse" ? "Refund paid" : "Paid", moved: BigInt(payment.amount ?? 0) };
+  if (payment.kind === "hold") return { at, what: <>{money} placed on hold</> };
+  if (payment.kind === "plan") return { at, what: <>{money} scheduled</> };
+  return { at, what: payment.kind === "reverse" ? "Refund succeeded" : "Paid", moved: BigInt(payment.amount ?? 0) };
 }
 
 function laterStep(ledger: string, sequel: Transfer): Step {
   const amount = BigInt(sequel.amount ?? 0);
-  const [words, moved] = sequel.kind === "reverse" ? ["Refunded", -amount] : pays(sequel) ? ["Paid", amount] : [standingOf(sequel).words];
+  const [words, moved] = sequel.kind === "reverse" ? ["Refunded", -amount] : pays(sequel) ? [sequel.kind === "post" ? "Captured" : "Paid", amount] : [standingOf(sequel).words];
   return { at: timeOf(sequel), what: <PaymentLink ledger={ledger} id={sequel.id}>{words}</PaymentLink>, moved, note: sequel.reference };
 }
 
 export function Timeline({ story, sequels, zone }: { story: Story; sequels: Transfer[]; zone: string }) {
   const { ledger, payment, asset, debit, credit } = story;
   const steps = [firstStep(story), ...sequels.filter(({ kind }) => kind !== "expire").map((sequel) => laterStep(ledger, sequel))];
-  if (payment.status === "expired") steps.push({ at: payment.expires_at ?? "", what: "Hold ran out" });
+  if (payment.status === "expired") steps.push({ at: payment.expires_at ?? "", what: "Hold expired" });
   steps.sort((one, other) => one.at.localeCompare(other.at));
   const moves = steps.some(({ moved }) => moved !== undefined);
   const column = (party: Party, side: "debit" | "credit"): Column<Step> => ({
@@ -48,11 +48,11 @@ export function Timeline({ story, sequels, zone }: { story: Story; sequels: Tran
   const sidesKnown = Boolean(debit.account && credit.account);
   return (
     <Table
-      caption={<>What happened <span class="lesser">(times in {zoneText(zone)})</span></>}
+      caption={<>Timeline <span class="lesser">(times in {zoneText(zone)})</span></>}
       rows={steps}
       columns={[
-        { head: "When", cell: ({ at }) => (at ? <span class="nowrap">{timeText(at, zone)}</span> : "Time not kept") },
-        { head: "What", cell: ({ what, note }) => <>{what}{note && <>: <Text>{note}</Text></>}</> },
+        { head: "Date", cell: ({ at }) => (at ? <span class="nowrap">{timeText(at, zone)}</span> : "Not recorded") },
+        { head: "Event", cell: ({ what, note }) => <>{what}{note && <>: <Text>{note}</Text></>}</> },
         moves && sidesKnown && column(debit, "debit"),
         moves && sidesKnown && column(credit, "credit"),
         moves && !sidesKnown && { head: "Amount", figures: true, cell: ({ moved }) => moved !== undefined && <Money of={moved} asset={asset} /> },

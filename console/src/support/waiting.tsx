@@ -25,8 +25,8 @@ import { PaymentLink } from "./links";
 type Approval = Schemas["Approval"];
 type Status = Schemas["ApprovalStatus"];
 
-const PAST = { done: "Approved and done", approved: "Being carried out", failed: "Approved, then refused", declined: "Declined", expired: "Ran out" };
-const STATES: Record<Status, string> = { pending: "Waiting", ...PAST };
+const PAST = { done: "Completed", approved: "Processing", failed: "Approved but failed", declined: "Declined", expired: "Expired" };
+const STATES: Record<Status, string> = { pending: "Pending", ...PAST };
 
 function isMine(approval: Approval): boolean {
   return approval.asked.person === session.value?.caller.person;
@@ -43,9 +43,9 @@ function Requests({ caption, rows, zone, empty }: { caption: string; rows: Appro
       empty={empty}
       columns={[
         { head: "Request", cell: (one) => <a href={href(one.ledger, "waiting", one.id)}>{askedText(one)}</a> },
-        { head: "Asked by", cell: (one) => <Text>{one.asked.person}</Text> },
-        { head: "Asked", cell: (one) => time(one.asked.at) },
-        decided ? { head: "Decided by", cell: (one) => <Text>{one.decided?.person}</Text> } : { head: "Runs out", cell: (one) => time(one.expires_at) },
+        { head: "Requested by", cell: (one) => <Text>{one.asked.person}</Text> },
+        { head: "Requested", cell: (one) => time(one.asked.at) },
+        decided ? { head: "Reviewed by", cell: (one) => <Text>{one.decided?.person}</Text> } : { head: "Expires", cell: (one) => time(one.expires_at) },
       ]}
     />
   );
@@ -56,14 +56,14 @@ function Earlier({ ledger, zone, query: { cursor, state } }: PageProps) {
   const read = useRead((signal) => get("/v1/ledgers/{ledger}/approvals", { ledger, status, cursor }, { signal }), [ledger, status, cursor]);
   return (
     <details open={Boolean(state ?? cursor)}>
-      <summary>Earlier requests</summary>
+      <summary>Past requests</summary>
       <div class="filters">
-        <Choice label="State" value={status} options={PAST} onChange={(next) => setQuery({ state: next })} />
+        <Choice label="Status" value={status} options={PAST} onChange={(next) => setQuery({ state: next })} />
       </div>
-      <Shown read={read} doing="Looking for them">
+      <Shown read={read} doing="Loading past requests">
         {(page) => (
           <>
-            <Requests caption={STATES[status]} rows={page.data} zone={zone} empty={page.has_more ? "None on this page." : "None."} />
+            <Requests caption={STATES[status]} rows={page.data} zone={zone} empty={page.has_more ? "No requests on this page." : "No requests."} />
             <Pager page={page} />
           </>
         )}
@@ -76,16 +76,16 @@ function List(props: PageProps) {
   const { ledger, zone } = props;
   const read = useRead((signal) => readWaiting(ledger, signal), [ledger], 10_000);
   return (
-    <Shown read={read} doing={`Looking in ${ledger}`} whole>
+    <Shown read={read} doing="Loading approvals" whole>
       {(all) => {
         const others = all.filter((one) => !isMine(one));
         return (
           <>
-            <Headline title={others.length > 0 ? `${counted(others.length, "request waits", "requests wait")} for you.` : `Nothing in ${ledger} waits for you.`}>
-              {all.length > 0 ? "Nothing is changed until a second person approves." : "Where the ledger asks for it, large refunds, new limits and closings wait here for a second person."}
+            <Headline title={others.length > 0 ? `${counted(others.length, "request needs", "requests need")} your review.` : `No requests in ${ledger} need your review.`}>
+              {all.length > 0 ? "Nothing is changed until a second person approves." : "Large refunds, limit changes and period closes appear here if the ledger's approval policy requires a second person."}
             </Headline>
-            <Requests caption="For you to decide" rows={others} zone={zone} />
-            <Requests caption="Yours, for somebody else to decide" rows={all.filter(isMine)} zone={zone} />
+            <Requests caption="Needs your review" rows={others} zone={zone} />
+            <Requests caption="Your pending requests" rows={all.filter(isMine)} zone={zone} />
             <Earlier {...props} />
           </>
         );
@@ -97,12 +97,12 @@ function List(props: PageProps) {
 function standing(approval: Approval, zone: string): [Tone | undefined, ComponentChildren] {
   const by = <Text>{approval.decided?.person}</Text>;
   const sentences: Record<Status, [Tone | undefined, ComponentChildren]> = {
-    pending: ["wait", `Nothing was changed yet. It runs out on ${timeText(approval.expires_at, zone)}.`],
-    approved: ["wait", <>{by} approved it. Not known yet how it ends; this page finds out.</>],
-    done: [undefined, <>{by} approved it, and it was carried out.</>],
-    failed: ["bad", <>{by} approved it, but nothing was changed. {approval.outcome?.code && codeText(approval.outcome.code)}</>],
-    declined: [undefined, <>{by} declined it. Nothing was changed.</>],
-    expired: [undefined, "Nobody decided it in time. Nothing was changed."],
+    pending: ["wait", `Nothing was changed yet. The request expires on ${timeText(approval.expires_at, zone)}.`],
+    approved: ["wait", <>{by} approved the request. The outcome is still unknown. This page updates automatically.</>],
+    done: [undefined, <>{by} approved the request, and the change was applied.</>],
+    failed: ["bad", <>{by} approved the request, but it failed. Nothing was changed. {approval.outcome?.code && codeText(approval.outcome.code)}</>],
+    declined: [undefined, <>{by} declined the request. Nothing was changed.</>],
+    expired: [undefined, "Nobody approved the request in time. Nothing was changed."],
   };
   return sentences[approval.status];
 }
@@ -112,11 +112,11 @@ function Decision({ approval }: { approval: Approval }) {
   const deed = useDeed<Approval>("decide", ledger, id);
   const [remark, setRemark] = useState("");
   const asked = askedText(approval);
-  const wrong = new TextEncoder().encode(remark).length > 255 && "That is too long.";
+  const wrong = new TextEncoder().encode(remark).length > 255 && "The comment is too long. The limit is 255 bytes.";
   const decide = (verb: "approve" | "decline") => {
     if (wrong) return;
     const sent = request("post", `/v1/ledgers/{ledger}/approvals/{id}/${verb}`, { ledger, id }, { digest, remark: remark.trim() || undefined });
-    deed.run({ what: `${verb === "approve" ? "Approve" : "Decline"}: ${asked}`, whether: verb === "approve" ? "it was carried out" : "it was declined", request: sent });
+    deed.run({ what: `${verb === "approve" ? "Approve" : "Decline"}: ${asked}`, whether: verb === "approve" ? "the change was applied" : "the request was declined", request: sent });
   };
   return (
     <>
@@ -124,11 +124,11 @@ function Decision({ approval }: { approval: Approval }) {
       {(deed.outcome?.kind !== "done" || deed.outcome.answer.status !== "failed") && <DeedNews deed={deed} done={({ status }) => `${STATES[status]}.`} />}
       {approval.status === "pending" && deed.outcome?.kind !== "done" && (
         <div class="panel stack no-print">
-          {isMine(approval) && <p>You asked for this, so somebody else has to approve it.</p>}
-          <Field label="Remark (optional)" value={remark} onInput={setRemark} maxLength={255} wrong={wrong} readOnly={deed.busy} />
+          {isMine(approval) && <p>You cannot approve your own request.</p>}
+          <Field label="Comment (optional)" value={remark} onInput={setRemark} maxLength={255} wrong={wrong} readOnly={deed.busy} />
           <div class="actions">
             {!isMine(approval) && <button type="button" class="primary" aria-disabled={deed.busy} onClick={() => decide("approve")}>Approve: {asked}</button>}
-            <button type="button" aria-disabled={deed.busy} onClick={() => decide("decline")}>{isMine(approval) ? "Take it back" : "Decline"}</button>
+            <button type="button" aria-disabled={deed.busy} onClick={() => decide("decline")}>{isMine(approval) ? "Withdraw request" : "Decline"}</button>
           </div>
         </div>
       )}
@@ -143,21 +143,21 @@ function One({ approval, zone }: { approval: Approval; zone: string }) {
   const act = ({ person, at }: Schemas["ApprovalAct"]) => <><Text>{person}</Text>, {timeText(at, zone)} in {zoneText(zone)}</>;
   return (
     <>
-      <Headline about="Request for a second person" title={`${STATES[approval.status]}: ${askedText(approval)}`} tone={tone}>{sentence}</Headline>
+      <Headline about="Approval request" title={`${STATES[approval.status]}: ${askedText(approval)}`} tone={tone}>{sentence}</Headline>
       <Facts
         rows={[
-          ["Asked by", act(approval.asked)],
-          ["Why it needs two", <Text>{reasonText(approval)}</Text>],
+          ["Requested by", act(approval.asked)],
+          ["Why approval is needed", <Text>{reasonText(approval)}</Text>],
           ["Payment", refund && (refund.whole ? <a href={href(refund.ledger, "search", "", { q: refund.id })}>{refund.id}</a> : <PaymentLink {...refund} />)],
           ["Reason given", typeof body.reference === "string" && <Text>{body.reference}</Text>],
-          ["Decided by", approval.decided && act(approval.decided)],
-          ["Remark", approval.decided?.remark && <Text>{approval.decided.remark}</Text>],
+          ["Reviewed by", approval.decided && act(approval.decided)],
+          ["Comment", approval.decided?.remark && <Text>{approval.decided.remark}</Text>],
         ]}
       />
       <details open={!refund || refund.whole}>
-        <summary>The request as it was sent</summary>
-        <Facts rows={[["Call", <code>{approval.method} {approval.path}</code>], ...Object.entries(body).map(([name, value]): [ComponentChildren, ComponentChildren] => [<Text>{name}</Text>, <code><Text>{JSON.stringify(value)}</Text></code>])]} />
-        <p class="hint">Amounts here are in the smallest unit, such as cents.</p>
+        <summary>Original API request</summary>
+        <Facts rows={[["Request", <code>{approval.method} {approval.path}</code>], ...Object.entries(body).map(([name, value]): [ComponentChildren, ComponentChildren] => [<Text>{name}</Text>, <code><Text>{JSON.stringify(value)}</Text></code>])]} />
+        <p class="hint">Amounts here are in minor units, such as cents.</p>
       </details>
       <Decision approval={approval} />
     </>
@@ -167,8 +167,8 @@ function One({ approval, zone }: { approval: Approval; zone: string }) {
 function Single({ ledger, id, zone }: PageProps) {
   const read = useRead((signal) => get("/v1/ledgers/{ledger}/approvals/{id}", { ledger, id }, { signal }).catch(absent), [ledger, id], 5000);
   return (
-    <Shown read={read} doing={`Looking in ${ledger}`} whole>
-      {(approval) => (approval ? <One approval={approval} zone={zone} /> : <Headline title={`${ledger} has no such request.`} />)}
+    <Shown read={read} doing="Loading approvals" whole>
+      {(approval) => (approval ? <One approval={approval} zone={zone} /> : <Headline title={`Approval request not found in ${ledger}.`} />)}
     </Shown>
   );
 }

@@ -76,7 +76,7 @@ export function parseAmount(typed: string, asset: string, mark: string = MARK): 
   if (text.toUpperCase().endsWith(code)) text = text.slice(0, -code.length).trim();
 
   const parts = /^(\d*|[1-9]\d{0,2}([.,'\s])\d{3}(?:\2\d{3})*)(?:(?!\2\d)([.,])(\d+))?$/.exec(text) ?? /^(\d*)()([.,])(\d+)$/.exec(text);
-  if (!parts || text === "") return { wrong: `Type an amount, such as ${amountText(125n * 10n ** BigInt(scale) / 10n, asset, { bare: true, mark })}.` };
+  if (!parts || text === "") return { wrong: `Enter an amount, such as ${amountText(125n * 10n ** BigInt(scale) / 10n, asset, { bare: true, mark })}.` };
 
   const either = /^([1-9]\d{0,2})([.,])(\d{3})$/.exec(text);
   if (either) {
@@ -87,6 +87,6 @@ export function parseAmount(typed: string, asset: string, mark: string = MARK): 
     return { readings: [scaled(whole + rest, "", scale), small].filter((one) => one !== undefined) };
   }
   const minor = scaled((parts[1] ?? "").replace(/\D/g, "") || "0", parts[4] ?? "", scale);
-  if (minor === undefined) return { wrong: scale === 0 ? `${code} has no decimals.` : `${code} has only ${counted(scale, "decimal")}.` };
-  return minor > AMOUNT_MAX ? { wrong: "That is more than any account can hold." } : { minor };
+  if (minor === undefined) return { wrong: scale === 0 ? `${code} amounts must be whole numbers.` : `${code} amounts can have at most ${counted(scale, "decimal place")}.` };
+  return minor > AMOUNT_MAX ? { wrong: "This amount is larger than the maximum that an account can hold." } : { minor };
 }
