@@ -26,14 +26,14 @@ absl::StatusOr<ColumnTemplate> ColumnTemplate::Parse(std::string_view text,
       const size_t close = text.find('}', i);
       if (close == std::string_view::npos) {
         return absl::InvalidArgumentError(
-            absl::StrCat("template '", ToAbsl(text), "': a brace does not close"));
+            absl::StrCat("template '", ToAbsl(text), "': a closing brace is missing"));
       }
       const std::string_view name = text.substr(i + 1, close - i - 1);
       const auto column = std::find(header.begin(), header.end(), name);
       if (name != "row" && column == header.end()) {
         return absl::InvalidArgumentError(absl::StrCat("template '", ToAbsl(text), "': no column '",
                                                        ToAbsl(name),
-                                                       "'; there are: ", absl::StrJoin(header, ", ")));
+                                                       "'; the columns are: ", absl::StrJoin(header, ", ")));
       }
       flush();
       out.parts_.push_back(Part{name == "row" ? kRow : static_cast<size_t>(column - header.begin())});

@@ -102,7 +102,7 @@ bool CsvReader::ReadField(std::string* field) {
   }
   UnmarkCsvField(field);
   if (status_.ok() && field->size() > bounds_.field_bytes)
-    Fail(absl::StrCat("a field of more than ", bounds_.field_bytes, " bytes"));
+    Fail(absl::StrCat("a field is longer than ", bounds_.field_bytes, " bytes"));
   if (at_ >= text_.size() || !status_.ok()) return false;
   const char c = text_[at_];
   if (c != delimiter_ && c != '\n' && c != '\r') {
@@ -121,7 +121,7 @@ void CsvReader::ReadQuoted(std::string* field) {
   while (true) {
     const size_t quote = text_.find('"', at_);
     if (quote == std::string_view::npos) {
-      Fail("a quote never closes");
+      Fail("a closing quote is missing");
       at_ = text_.size();
       return;
     }

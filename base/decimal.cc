@@ -111,7 +111,7 @@ absl::StatusOr<uint32_t> AssetScale(std::string_view asset) {
   uint32_t scale = 0;
   if (!IsAsset(asset) || !absl::SimpleAtoi(ToAbsl(asset.substr(slash + 1)), &scale)) {
     return absl::InvalidArgumentError(
-        absl::StrCat("asset '", ToAbsl(asset), "' is not of the form CODE/scale, as USD/2"));
+        absl::StrCat("asset '", ToAbsl(asset), "' must have the form CODE/scale, such as USD/2"));
   }
   return scale;
 }

@@ -59,11 +59,11 @@ absl::StatusOr<HostPort> HostPort::Parse(std::string_view text) {
   std::string_view written = text.substr(0, colon);
   std::string_view host = WithoutBrackets(written);
   HostPort parsed{std::string(host), 0};
-  if (!ReadPort(text.substr(colon + 1), &parsed.port)) return wrong("the port is a number up to 65535");
+  if (!ReadPort(text.substr(colon + 1), &parsed.port)) return wrong("the port must be a number up to 65535");
   bool sound =
       host.size() < written.size() ? LooksLikeIpv6(host) : LooksLikeName(host) || LooksLikeIpv6(host);
   if (!sound || host.size() > kHostBytesMax) {
-    return wrong("the host is a name, an address of IPv4, or one of IPv6 in brackets");
+    return wrong("the host must be a name, an IPv4 address, or an IPv6 address in brackets");
   }
   return parsed;
 }

@@ -83,7 +83,7 @@ class JsonParser {
   }
 
   bool AddNode(JsonKind kind, uint32_t* index) {
-    if (document_.nodes_.size() >= limits::kJsonNodesMax) return Fail("more values than are allowed");
+    if (document_.nodes_.size() >= limits::kJsonNodesMax) return Fail("too many JSON values");
     *index = static_cast<uint32_t>(document_.nodes_.size());
     document_.nodes_.push_back(Node{static_cast<uint32_t>(at_), 0, 0, kind});
     return true;
@@ -108,11 +108,11 @@ class JsonParser {
         break;
     }
     if (Peek() == '-' || IsDigit(Peek())) return Number();
-    return Fail(AtEnd() ? "the text ends where a value should stand" : "no JSON value");
+    return Fail(AtEnd() ? "unexpected end of input: expected a JSON value" : "expected a JSON value");
   }
 
   bool Word(std::string_view word, JsonKind kind) {
-    if (text_.substr(at_, word.size()) != word) return Fail("no JSON value");
+    if (text_.substr(at_, word.size()) != word) return Fail("expected a JSON value");
     uint32_t index = 0;
     if (!AddNode(kind, &index)) return false;
     at_ += word.size();
@@ -131,7 +131,7 @@ class JsonParser {
     if (!AddNode(JsonKind::kNumber, &index)) return false;
     (void)Take('-');
     if (!Take('0') && !Digits()) return false;
-    if (IsDigit(Peek())) return Fail("a number begins with a zero");
+    if (IsDigit(Peek())) return Fail("a number has a leading zero");
     if (Take('.') && !Digits()) return false;
     if (Peek() == 'e' || Peek() == 'E') {
       ++at_;
@@ -149,13 +149,13 @@ class JsonParser {
     const size_t content = at_;
     while (true) {
       while (at_ < text_.size() && kPlain[static_cast<uint8_t>(text_[at_])]) ++at_;
-      if (AtEnd()) return Fail("a string has no end");
+      if (AtEnd()) return Fail("unterminated string");
       const uint8_t c = static_cast<uint8_t>(text_[at_]);
       if (c == '"') break;
       if (c == '\\') return EscapedString(index, content);
-      if (c < 0x20) return Fail("a control character within a string");
+      if (c < 0x20) return Fail("unescaped control character in a string");
       const size_t length = Utf8Sequence(text_.substr(at_, 4));
-      if (length == 0) return Fail("no valid UTF-8");
+      if (length == 0) return Fail("invalid UTF-8");
       at_ += length;
     }
     ++at_;
@@ -171,15 +171,15 @@ class JsonParser {
     const size_t offset = pool.size();
     pool.append(text_.substr(content, at_ - content));
     while (Peek() != '"' || AtEnd()) {
-      if (AtEnd()) return Fail("a string has no end");
+      if (AtEnd()) return Fail("unterminated string");
       const uint8_t c = static_cast<uint8_t>(text_[at_]);
       if (c == '\\') {
         if (!Escape(&pool)) return false;
         continue;
       }
-      if (c < 0x20) return Fail("a control character within a string");
+      if (c < 0x20) return Fail("unescaped control character in a string");
       const size_t length = Utf8Sequence(text_.substr(at_, 4));
-      if (length == 0) return Fail("no valid UTF-8");
+      if (length == 0) return Fail("invalid UTF-8");
       pool.append(text_.substr(at_, length));
       at_ += length;
     }
@@ -214,12 +214,12 @@ class JsonParser {
   bool UnicodeEscape(std::string* out) {
     uint32_t point = 0;
     if (!Hex4(&point)) return false;
-    if (point >= 0xDC00 && point <= 0xDFFF) return Fail("half of a surrogate pair");
+    if (point >= 0xDC00 && point <= 0xDFFF) return Fail("incomplete surrogate pair");
     if (point >= 0xD800 && point <= 0xDBFF) {
       uint32_t low = 0;
-      if (!Take('\\') || !Take('u')) return Fail("half of a surrogate pair");
+      if (!Take('\\') || !Take('u')) return Fail("incomplete surrogate pair");
       if (!Hex4(&low)) return false;
-      if (low < 0xDC00 || low > 0xDFFF) return Fail("half of a surrogate pair");
+      if (low < 0xDC00 || low > 0xDFFF) return Fail("incomplete surrogate pair");
       point = 0x10000 + ((point - 0xD800) << 10) + (low - 0xDC00);
     }
     AppendUtf8(out, point);
@@ -229,7 +229,7 @@ class JsonParser {
   bool Escape(std::string* out) {
     ++at_;
     const char c = Peek();
-    if (AtEnd()) return Fail("a string has no end");
+    if (AtEnd()) return Fail("unterminated string");
     ++at_;
     switch (c) {
       case '"':
@@ -255,12 +255,12 @@ class JsonParser {
       case 'u':
         return UnicodeEscape(out);
       default:
-        return Fail("an unknown escape");
+        return Fail("invalid escape sequence");
     }
   }
 
   bool Array(size_t depth) {
-    if (depth > limits::kJsonDepthMax) return Fail("nested more deeply than is allowed");
+    if (depth > limits::kJsonDepthMax) return Fail("the JSON is nested too deeply");
     uint32_t index = 0;
     if (!AddNode(JsonKind::kArray, &index)) return false;
     ++at_;
@@ -279,7 +279,7 @@ class JsonParser {
   }
 
   bool Object(size_t depth) {
-    if (depth > limits::kJsonDepthMax) return Fail("nested more deeply than is allowed");
+    if (depth > limits::kJsonDepthMax) return Fail("the JSON is nested too deeply");
     uint32_t index = 0;
     if (!AddNode(JsonKind::kObject, &index)) return false;
     const size_t names = names_.size();
@@ -301,7 +301,7 @@ class JsonParser {
         SkipSpace();
       }
     }
-    if (!NamesDiffer(names)) return Fail("an object has two members of one name");
+    if (!NamesDiffer(names)) return Fail("an object has a duplicate key");
     names_.resize(names);
     EndContainer(index);
     return true;

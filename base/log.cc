@@ -70,9 +70,9 @@ class Output {
     std::lock_guard lock(mutex_);
     if (lost_ > 0) {
       const std::string gap =
-          as_json ? absl::StrCat(R"({"level":"warn","message":"nobody read the log","lines_missing":)", lost_,
-                                 "}\n")
-                  : absl::StrCat("... ", lost_, " lines are missing: nobody read the log\n");
+          as_json ? absl::StrCat(R"({"level":"warn","message":"the log output was blocked","lines_missing":)",
+                                 lost_, "}\n")
+                  : absl::StrCat("... ", lost_, " lines are missing: the log output was blocked\n");
       if (!WriteWhole(gap, 0)) return void(++lost_);
       lost_ = 0;
     }

@@ -47,7 +47,7 @@ absl::Status CatchUp::Recover(ShardReplica& shard) {
     absl::Status read = shard.machine->Reload(nullptr);
     // Checkpoints may be gone whose rows in other tables are there.
     const bool cut = read.ok() && ports_.engine->was_cut();
-    if (cut) read = absl::DataLossError("the end of what was written to this disk could not be read");
+    if (cut) read = absl::DataLossError("the most recent writes to this disk could not be read");
     if (!absl::IsDataLoss(read)) return read;
     LoseState(shard, read);
     shard.health.Remove();
@@ -83,7 +83,8 @@ void CatchUp::LoseState(ShardReplica& shard, const absl::Status& why) {
   if (!shard.health.Damage()) return;
   Mark("repair.state_lost");
   if (ports_.metrics != nullptr) ports_.metrics->counter("paxledger_states_damaged_total").Add();
-  Log(LogLevel::kWarn, "repair", "this node's copy of a shard is damaged: it is replaced with another node's")
+  Log(LogLevel::kWarn, "repair",
+      "this node's replica of a shard is damaged: replacing it with a copy from another node")
       .With("shard", shard.id.value)
       .With("why", ToStd(why.message()));
   turn_.TickSoon();
@@ -194,8 +195,8 @@ void CatchUp::ReplayJournal(ShardReplica& shard) {
   Mark("snapshot.replayed_instead");
   shard.health.Replay();
   Log(LogLevel::kWarn, "snapshot",
-      "no other node has a good copy of the shard: this node computes its balances again from the journal, "
-      "and does not answer for it until then")
+      "no other node has a good copy of the shard: this node is rebuilding the balances from the journal, "
+      "and does not serve the shard until that is complete")
       .With("shard", shard.id.value)
       .With("entries", shard.durable().value);
   auto begin = [this, &shard, alive = LifeOf(shard)] {

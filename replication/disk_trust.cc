@@ -157,11 +157,11 @@ void DiskTrust::Start() {
   ports_.memory->Forget();
   Mark(standing_ == DiskStanding::kSetBack ? "disk.set_back" : "disk.in_doubt");
   Log(LogLevel::kWarn, "disk",
-      standing_ == DiskStanding::kSetBack ? "this disk is an older copy: the node helps to confirm no "
-                                            "payments until all other nodes have answered it"
-                                          : "the machine does not remember this disk, which may be an older "
-                                            "copy: the node helps to confirm no payments until "
-                                            "all other nodes have answered it");
+      standing_ == DiskStanding::kSetBack
+          ? "this disk is an older copy: this node does not vote on payments until all other nodes have "
+            "responded"
+          : "this disk may be an older copy, because the machine has no record of its last write: this node "
+            "does not vote on payments until all other nodes have responded");
 }
 
 uint64_t DiskTrust::AddWrite(EngineBatch& batch) {
@@ -225,7 +225,7 @@ void DiskTrust::NoteHeard(const DiskWrite& heard) {
   LogStore::AddNumber(kDoubtName, static_cast<uint64_t>(standing_), batch);
   ports_.engine->Write(std::move(batch), Durability::kSync, [] {});
   Mark("disk.heard_newer");
-  Log(LogLevel::kWarn, "disk", "another node heard of a later write to this disk, which is an older copy")
+  Log(LogLevel::kWarn, "disk", "this disk is an older copy: another node knows of a later write to it")
       .With("heard", heard.number)
       .With("found", ends_.empty() ? 0 : ends_.front().number);
 }
@@ -291,10 +291,10 @@ absl::Status DiskTrust::TrustDisk() {
   if (vouching_ || doubt() == DiskStanding::kSure) return absl::OkStatus();
   if (doubt() == DiskStanding::kSetBack) {
     return absl::FailedPreconditionError(
-        "this disk is known to be an older copy: bring a lost node back, which then answers it; no word "
-        "makes the disk newer");
+        "this disk is known to be an older copy, so it cannot be trusted. Bring a missing node back, so that "
+        "this node can recover from it");
   }
-  Log(LogLevel::kWarn, "disk", "an operator says that this disk is the newest there was")
+  Log(LogLevel::kWarn, "disk", "an operator declared that this disk is current (trust-disk)")
       .With("write", last_.number);
   word_given_ = true;
   if (!MayBeNoted() || Bug("lineage.word_too_soon")) Vouch(By::kOperator, {});
@@ -351,7 +351,7 @@ void DiskTrust::Vouch(By whom, const std::map<ShardId, Forgotten>& forgotten) {
     inquiry_.reset();
     if (!sure()) {
       Mark("disk.healed");
-      Log(LogLevel::kInfo, "disk", "this node helps to confirm payments again").With("write", last_.number);
+      Log(LogLevel::kInfo, "disk", "this node votes on payments again").With("write", last_.number);
       if (healed_ != nullptr) healed_->Add();
     }
     standing_ = DiskStanding::kSure;

@@ -62,18 +62,18 @@ absl::Status DiskWatch::MayBegin(const std::vector<ReplicaId>& members) const {
       std::any_of(members.begin(), members.end(), [this](ReplicaId m) { return IsInDoubt(m); });
   if (static_cast<size_t>(full) > (members.size() - 1) / 2 && doubt) {
     return absl::UnavailableError(absl::StrCat(full, " of ", members.size(),
-                                               " data centres do not confirm payments: a disk there may be "
-                                               "an older copy, or is full; nothing was proposed"));
+                                               " data centres cannot confirm payments because a disk is full "
+                                               "or may be an older copy, so new writes are rejected"));
   }
   if (static_cast<size_t>(full) > (members.size() - 1) / 2) {
     return absl::UnavailableError(absl::StrCat("the disks of ", full, " of ", members.size(),
-                                               " data centres are full; nothing was proposed"));
+                                               " data centres are full, so new writes are rejected"));
   }
   EnginePressure own = engine_.pressure();
   if (!own.backlogged) return absl::OkStatus();
-  return absl::UnavailableError(own.no_room
-                                    ? "the disk of this data centre is full; nothing was proposed"
-                                    : "the disk of this data centre is too slow; nothing was proposed");
+  return absl::UnavailableError(
+      own.no_room ? "the disk of this data centre is full, so new writes are rejected here"
+                  : "the disk of this data centre is too slow, so new writes are rejected here");
 }
 
 absl::Status DiskWatch::Begin(const std::vector<ReplicaId>& members) {

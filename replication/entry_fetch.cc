@@ -51,7 +51,8 @@ void EntryFetch::Tick() {
     if (!wanted.waiting.empty() && now_us - wanted.asked_at_us > kAskNextAfterUs) AskNext(name, wanted);
   }
   std::erase_if(wanted_, [](const auto& entry) { return entry.second.waiting.empty(); });
-  for (Waiting& one : given_up) one.done(absl::UnavailableError("no peer had the entry in time"));
+  for (Waiting& one : given_up)
+    one.done(absl::UnavailableError("no other node supplied the journal entry in time"));
 }
 
 }  // namespace paxledger

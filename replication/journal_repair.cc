@@ -33,12 +33,14 @@ absl::StatusOr<SharedBytes> JournalRepair::Read(ShardId id, LogIndex index) cons
   if (!shard.hosted()) return absl::NotFoundError("the shard is not hosted here");
   if (index > shard.applied()) {
     // While a snapshot takes the place of the state, the log knows more than is applied.
-    if (index <= shard.log->chosen()) return absl::UnavailableError("the entry is not applied here yet");
-    return absl::NotFoundError("the entry is not chosen here yet");
+    if (index <= shard.log->chosen())
+      return absl::UnavailableError("this node has not applied the journal entry yet");
+    return absl::NotFoundError("the journal entry is not committed on this node yet");
   }
   if (SharedBytes recent = shard.FindRecent(index); recent != nullptr) return recent;
   bool waits = shard.gap.has_value() && shard.gap->Contains(index);
-  absl::StatusOr<SharedBytes> value = absl::UnavailableError("the row of the entry is not here yet");
+  absl::StatusOr<SharedBytes> value =
+      absl::UnavailableError("this node has not stored the journal entry yet");
   if (!waits) value = store_.ReadValue(id, index);
   if (value.ok()) return value;
   for (const FetchedEntry& entry : fetched_) {
@@ -71,8 +73,7 @@ void JournalRepair::Repair(const ShardReplica& shard, LogIndex index, const absl
   if (!shards_damage_[shard.id.value].repairing.insert(index).second) return;
   Mark("repair.entry");
   if (ports_.metrics != nullptr) ports_.metrics->counter("paxledger_log_rows_damaged_total").Add();
-  Log(LogLevel::kWarn, "repair",
-      "an entry of the journal is damaged on this disk: it is fetched from another node")
+  Log(LogLevel::kWarn, "repair", "a journal entry is damaged on this disk: fetching it from another node")
       .With("shard", shard.id.value)
       .With("index", index.value)
       .With("why", ToStd(why.message()));
@@ -99,8 +100,8 @@ void JournalRepair::NoteDamage(ShardId shard, LogIndex through) {
   Mark("repair.damaged_at_start");
   if (ports_.metrics != nullptr) ports_.metrics->counter("paxledger_log_rows_damaged_total").Add();
   Log(LogLevel::kWarn, "repair",
-      "the end of the journal is damaged on this disk: this node does not help to confirm payments of the "
-      "shard until other nodes have sent what is missing")
+      "the end of the journal is damaged on this disk: this node does not vote on the shard's payments until "
+      "other nodes have sent the missing entries")
       .With("shard", shard.value)
       .With("through", through.value);
 }

@@ -299,7 +299,7 @@ absl::StatusOr<RecoveredLog> LogStore::Recover(ShardId shard, Known known) const
   if (!newest.ok()) return newest.status();
   if (newest->since != members->since) {
     // The entries that made it are learned anew, but a snapshot may have left out the configurations between.
-    return Damaged(shard, known.chosen, "all entries since the members changed cannot be read");
+    return Damaged(shard, known.chosen, "none of the entries since the last membership change can be read");
   }
   log.members = *std::move(members);
   absl::Status scanned = ScanAbove(shard, &log);

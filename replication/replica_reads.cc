@@ -68,17 +68,18 @@ Task<absl::StatusOr<LogIndex>> Replica::State::ReadBarrier(ShardId id, Deadline 
   if (!shard.hosted()) co_return absl::UnavailableError("the shard is not hosted here");
   if (!shard.Serves())
     co_return absl::UnavailableError("the state of the shard is being replaced by a snapshot");
-  if (!HasQuorum(shard)) co_return absl::UnavailableError("most data centres have not answered for a second");
+  if (!HasQuorum(shard))
+    co_return absl::UnavailableError("a majority of data centres has been unreachable for a second");
   int64_t now_us = ports.clock->MonotonicMicros();
   if (deadline.Passed(now_us))
     co_return absl::DeadlineExceededError("the deadline passed before the read began");
   ReadTicket ticket = next_ticket_++;
   Completion<absl::StatusOr<LogIndex>> done(*ports.executor);
-  TimerId timer =
-      ports.executor->After(absl::Microseconds(deadline.monotonic_us - now_us), [this, &shard, ticket] {
-        AnswerRead(shard, ticket,
-                   absl::DeadlineExceededError("most data centres did not answer the read in time"));
-      });
+  TimerId timer = ports.executor->After(absl::Microseconds(deadline.monotonic_us - now_us), [this, &shard,
+                                                                                             ticket] {
+    AnswerRead(shard, ticket,
+               absl::DeadlineExceededError("a majority of data centres did not confirm the read in time"));
+  });
   shard.reads.emplace(ticket, ShardReplica::WaitingRead{done, timer});
   RunBarrier(shard, shard.barrier->Read(ticket, LocalOf(shard)));
   absl::StatusOr<LogIndex> index = co_await done;

@@ -18,8 +18,7 @@ absl::Status Replica::State::Recover(std::function<StateMachine&(ShardId)> machi
   if (*gone != 0) {
     return absl::DataLossError(
         "this data directory is an old copy, or has lost records that the other nodes rely on: the node "
-        "cannot "
-        "start from it (consensus.md rule 18)");
+        "cannot start from it (docs/internals/consensus.md rule 18)");
   }
   absl::StatusOr<std::vector<Incarnation>> before = store_.ReadLineage();
   if (!before.ok()) return before.status();

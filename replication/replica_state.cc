@@ -59,10 +59,11 @@ Replica::State::State(ReplicaOptions replica_options, ReplicaPorts replica_ports
 absl::Status Replica::State::Submit(ShardId id, MachineId machine, std::string_view bytes, Urgency urgency,
                                     uint32_t attempt) {
   const ShardReplica& shard = shards[id];
-  if (!HasQuorum(shard)) return absl::UnavailableError("no majority of data centres was heard for a second");
+  if (!HasQuorum(shard))
+    return absl::UnavailableError("a majority of data centres has been unreachable for a second");
   if (absl::Status may = disk.Begin(shard.members().members); !may.ok()) return may;
   if (shard.hosted() && shard.log->queued_bytes() > limits::kShardQueueBytesMax) {
-    return absl::ResourceExhaustedError("the proposal queue of the shard is full");
+    return absl::ResourceExhaustedError("the shard's write queue is full");
   }
   auto command = std::make_shared<const std::string>(EncodeCommand(machine, bytes));
   router.Route(id, PendingCommand{std::move(command), urgency}, attempt);

@@ -173,7 +173,7 @@ void Scrub::EndLog() {
   if (broken_chains_ != nullptr) broken_chains_->Add();
   Log(LogLevel::kError, "scrub",
       "the journal on this disk was changed after it was written: stop this node, move its data directory "
-      "away (keep it) and run ledgerd rejoin; one node at a time")
+      "elsewhere (do not delete it) and run ledgerd rejoin. Do this on one node at a time")
       .With("shard", shard_.value);
 }
 

@@ -28,7 +28,7 @@ absl::StatusOr<PackedPieces> CheckedPieces(ShardId shard, Table table, const std
     PackedRowReader rows(*part);
     while (rows.Next()) {
       if (!rows.key().starts_with(prefix) || rows.key() <= last) {
-        return absl::InvalidArgumentError("a snapshot holds rows that are not its own");
+        return absl::InvalidArgumentError("a snapshot contains rows that do not belong to it");
       }
       last = rows.key();
       check.Add(table, rows.key(), rows.value());
@@ -162,7 +162,7 @@ bool SnapshotInstall::IsSound() const {
   Mark("snapshot.unsound");
   if (unsound_ != nullptr) unsound_->Add();
   Log(LogLevel::kError, "snapshot",
-      "the copy of a shard that another node sent is damaged: the next one is asked")
+      "the shard snapshot that another node sent is damaged: trying the next node")
       .With("shard", shard_.value)
       .With("from", pull_->source().value)
       .With("why", ToStd(sound.message()));

@@ -249,7 +249,7 @@ void Node::ChangeAccount(ChangeAccountRequest request, Deadline deadline, DoneOr
 
 Task<absl::StatusOr<ChangeAccountResult>> Node::Change(ChangeAccountRequest request, Deadline deadline) {
   const absl::Status based = co_await days_.AddBase(&request, deadline);
-  if (!based.ok()) co_return absl::UnavailableError("what the account has spent could not be read");
+  if (!based.ok()) co_return absl::UnavailableError("the account's spending totals could not be read");
   absl::StatusOr<ChangeAccountResult> changed = co_await changer_.Change(std::move(request), deadline);
   co_return changed;
 }
@@ -444,8 +444,8 @@ void Node::TrustDisk(std::string name, DoneOr<DiskStanding> done) {
   node_.ports().executor->Post([this, name = std::move(name), done = std::move(done)]() mutable {
     const NodeEntry* self = cluster_.registrar().directory().Find(node_.options().self);
     if (self == nullptr || self->name != name)
-      return done(
-          absl::FailedPreconditionError(absl::StrCat("only ", name, " itself can be told this: ask it")));
+      return done(absl::FailedPreconditionError(absl::StrCat(
+          "this endpoint is not node ", name, ". Nothing was changed. Send the request to that node")));
     const absl::Status told = node_.replica().TrustDisk();
     if (!told.ok()) return done(told);
     done(DiskStanding::kSure);
@@ -492,15 +492,16 @@ absl::Status Node::ReadyNow() const {
   }
   if (node_.replica().disk_standing() != DiskStanding::kSure) {
     return absl::UnavailableError(
-        absl::StrCat("the disk of this node may be an older copy; it waits for the answers of ",
+        absl::StrCat("the disk of this node may be an older copy; the node is waiting for a response from ",
                      absl::StrJoin(DiskWaitsFor(), ", ")));
   }
-  if (!node_.replica().HasQuorum()) return absl::UnavailableError("most data centres do not answer");
+  if (!node_.replica().HasQuorum())
+    return absl::UnavailableError("this node cannot reach a majority of data centres");
   if (absl::Status may = node_.replica().MayBegin(); !may.ok()) return may;
   if (behind_ > 0) return absl::UnavailableError("shards are catching up");
   for (uint32_t shard = 0; shard < node_.shards(); ++shard) {
     if (!node_.Hosts(ShardId{shard}) && node_.remote().HostsOf(ShardId{shard}).empty())
-      return absl::UnavailableError("no node that hosts a shard is up");
+      return absl::UnavailableError("at least one shard has no reachable node");
   }
   return absl::OkStatus();
 }

@@ -124,22 +124,23 @@ Task<absl::StatusOr<DirectoryResult>> NodeCluster::Propose(DirectoryCommand comm
 absl::Status NodeCluster::MayRaise(const RaiseLevel& raise) const {
   if (raise.level > node_.options().level_max) {
     return absl::FailedPreconditionError(
-        absl::StrCat("this node's release knows no level above ", node_.options().level_max));
+        absl::StrCat("this node's release supports format levels only up to ", node_.options().level_max));
   }
   for (const NodeEntry& node : registrar_.directory().nodes) {
     if (node.state == NodeState::kGone || node.number == node_.options().self) continue;
     const std::optional<uint32_t> known = node_.replica().LevelOf(node.number);
     if (known.has_value() && *known < raise.level) {
       return absl::FailedPreconditionError(absl::StrCat("the release of ", node.name,
-                                                        " knows no level above ", *known,
-                                                        ": start the newer release there first"));
+                                                        " supports format levels only up to ", *known,
+                                                        ": upgrade that node first"));
     }
     const bool left_out =
         std::find(raise.without.begin(), raise.without.end(), node.name) != raise.without.end();
     if (!known.has_value() && !left_out) {
-      return absl::FailedPreconditionError(absl::StrCat(
-          node.name,
-          " was not heard for a minute: start it, or leave it out; it will then need the newer release"));
+      return absl::FailedPreconditionError(
+          absl::StrCat(node.name,
+                       " has not been reachable for a minute: start it, or exclude it with \"without\". An "
+                       "excluded node needs the newer release before it can reconnect"));
     }
   }
   return absl::OkStatus();

@@ -130,11 +130,11 @@ absl::Status ShardHost::Admit(ReplicaId from, const Question& question) {
   const MethodPolicy::Rank rank = PolicyOf(question.body).rank;
   const bool always = rank == MethodPolicy::Rank::kConsensus;
   if (running_of_[rank] >= SlotsOf(rank) || (!always && running_ >= limits::kPeerQuestionsMax))
-    return absl::ResourceExhaustedError("the node answers too many questions of other nodes already");
+    return absl::ResourceExhaustedError("the node is handling too many requests from other nodes");
   const std::optional<int64_t> ahead_us = node_.replica().ClockAheadMicros(from);
   if (always || question.sent_us == 0 || !ahead_us.has_value()) return absl::OkStatus();
   if (node_.wall_us() + *ahead_us - question.within_us <= question.sent_us) return absl::OkStatus();
-  return absl::DeadlineExceededError("the question waited longer than who asked it");
+  return absl::DeadlineExceededError("the request timed out in the queue of the node that hosts the shard");
 }
 
 void ShardHost::OnQuestion(ReplicaId from, Question question) {

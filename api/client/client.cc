@@ -220,7 +220,7 @@ void Client::Pool::ProbeEnded(size_t index, const ClientAnswer& answer) {
     return;
   }
   if (answer.failure.ok()) return endpoint.watch.Refused(NowMicros());  // what it took on it may still answer
-  const DoorTrouble why{endpoint.trouble.text.empty() ? "it does not answer" : endpoint.trouble.text,
+  const DoorTrouble why{endpoint.trouble.text.empty() ? "it does not respond" : endpoint.trouble.text,
                         endpoint.trouble.outlook};
   TakeDown(index, why);
   MoveExchanges(index, why);
@@ -264,7 +264,7 @@ bool Client::Pool::IsShed(ClientCall& call, int64_t now_us) {
 void Client::Pool::HoldBack(CallPtr call, int64_t now_us) {
   ++counters_.held_back;
   call->shed = true;
-  Blame(*call, "the cluster is overloaded, and takes no request of this kind now");
+  Blame(*call, "the cluster is overloaded and is rejecting requests of this priority");
   const int64_t again_us = now_us + random_.Between(kHeldUsMin, kHeldUsMax);
   if (call->request.when_shed == WhenShed::kGiveUp || again_us >= call->deadline_us)
     return GiveUp(std::move(call));

@@ -65,7 +65,7 @@ inline absl::StatusOr<ClientEndpointAddress> ParseEndpoint(const std::string& ur
   uint32_t port = 443;
   const std::string named(parsed->port());
   if (!named.empty() && (!absl::SimpleAtoi(named, &port) || port < 1 || port > UINT16_MAX))
-    return absl::InvalidArgumentError(absl::StrCat("endpoint '", url, "' names no port from 1 to 65535"));
+    return absl::InvalidArgumentError(absl::StrCat("endpoint '", url, "' must have a port from 1 to 65535"));
   ClientEndpointAddress address;
   address.url = url;
   address.host = parsed->host_address();
@@ -185,17 +185,17 @@ class ClientConnection : public std::enable_shared_from_this<ClientConnection> {
 };
 
 inline DoorTrouble ClientConnection::Slowness() const {
-  if (ready_) return {"it did not answer in time"};
+  if (ready_) return {"it did not respond in time"};
   switch (phase_) {
     case Phase::kLookup:
-      return {absl::StrCat("the name '", address_.host, "' is not looked up in time")};
+      return {absl::StrCat("the name '", address_.host, "' could not be resolved in time")};
     case Phase::kConnect:
       return {
           "the connection was not accepted in time: is the address right, and does a firewall let it "
           "through?"};
     case Phase::kHandshake:
       return {
-          "it accepts connections but does not answer: is it still starting, and is this its HTTPS port?"};
+          "it accepts connections but does not respond: is it still starting, and is this its HTTPS port?"};
   }
   return {};
 }

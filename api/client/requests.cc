@@ -64,7 +64,7 @@ std::string_view FirstReason(const json::object& object) {
 
 absl::StatusOr<ItemResult> ReadItem(const json::value& value) {
   const json::object* object = value.if_object();
-  if (object == nullptr) return absl::InvalidArgumentError("an item is no object");
+  if (object == nullptr) return absl::InvalidArgumentError("an item in the response is not a JSON object");
   const absl::StatusOr<ItemStatus> status = StatusFromName(TextOf(*object, "status"));
   if (!status.ok()) return status.status();
   ItemResult result;
@@ -140,7 +140,7 @@ absl::StatusOr<std::vector<ItemResult>> ParseBatchAnswer(std::string_view body, 
   const json::value* data = object == nullptr ? nullptr : object->if_contains("data");
   const json::array* list = data == nullptr ? nullptr : data->if_array();
   if (list == nullptr || list->size() != count) {
-    return absl::InvalidArgumentError("a batch was answered with other than one result for each item");
+    return absl::InvalidArgumentError("the batch response does not have exactly one result for each item");
   }
   std::vector<ItemResult> results;
   results.reserve(count);
@@ -159,7 +159,8 @@ absl::StatusOr<ItemResult> ParseSingleAnswer(int http_status, std::string_view b
   if (http_status == 200 || http_status == 201) {
     json::error_code error;
     const json::value document = json::parse(json::string_view(body.data(), body.size()), error);
-    if (error || !document.is_object()) return absl::InvalidArgumentError("the answer is no JSON object");
+    if (error || !document.is_object())
+      return absl::InvalidArgumentError("the response is not a JSON object");
     const std::string_view status = TextOf(document.get_object(), "status");
     ItemResult opened{.status = http_status == 201 ? ItemStatus::kOpened : ItemStatus::kExists};
     if (status == "open" || status == "closed") return opened;  // an account

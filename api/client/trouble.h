@@ -32,7 +32,7 @@ inline constexpr char kNodesOnly[] =
     "port";
 
 inline DoorTrouble LookupTrouble(const std::string& host, const boost::system::error_code& error) {
-  return {absl::StrCat("the name '", host, "' cannot be looked up: ", error.message()), Outlook::kAbsent};
+  return {absl::StrCat("the name '", host, "' cannot be resolved: ", error.message()), Outlook::kAbsent};
 }
 
 inline DoorTrouble ConnectTrouble(const boost::system::error_code& error) {
@@ -86,7 +86,7 @@ inline std::string CertificateTrouble(X509_STORE_CTX* checked, const std::string
       return absl::StrCat("its certificate is not signed by the CA in '", ca_file,
                           "': use the CA file of this cluster");
     default:
-      return absl::StrCat("its certificate is refused: ", X509_verify_cert_error_string(error));
+      return absl::StrCat("its certificate was rejected: ", X509_verify_cert_error_string(error));
   }
 }
 
@@ -101,7 +101,7 @@ inline DoorTrouble HandshakeTrouble(const boost::system::error_code& error, cons
     case SSL_R_UNKNOWN_PROTOCOL:
     case SSL_R_UNSUPPORTED_PROTOCOL:
     case SSL_R_TLSV1_ALERT_PROTOCOL_VERSION:
-      return {absl::StrCat("it does not answer with TLS: is this the HTTPS port? (", error.message(), ")"),
+      return {absl::StrCat("it does not respond with TLS: is this the HTTPS port? (", error.message(), ")"),
               Outlook::kLasting};
     case SSL_R_SSLV3_ALERT_HANDSHAKE_FAILURE:
       return {kNodesOnly, Outlook::kLasting};

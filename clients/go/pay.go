@@ -156,7 +156,7 @@ func main() {
 		must(cryptorand.Read(random))
 		words := append(strings.Fields(lines.Text()), fmt.Sprintf("%x", random)) // 1
 		if len(words) < 4 {
-			log.Fatal("a line is DEBIT CREDIT AMOUNT [ID]")
+			log.Fatal("each line must be DEBIT CREDIT AMOUNT [ID]")
 		}
 		transfer := NewTransfer{ID: &words[3], DebitAccount: words[0], CreditAccount: words[1], Amount: &Amount{String: &words[2]}} // 2
 		fmt.Println(words[3], p.pay(words[3], must(json.Marshal(transfer)), time.Now().Add(time.Duration(seconds)*time.Second)))

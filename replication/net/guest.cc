@@ -71,7 +71,7 @@ asio::awaitable<bool> ReadFrame(Visit& visit) {
   }
   size_t length = FrameLength(visit.in);
   if (length > kAnswerBytesMax) {
-    visit.why = "not a frame of a node";
+    visit.why = "the response is not in the protocol that nodes use";
     co_return false;
   }
   visit.in.resize(length);
@@ -120,7 +120,7 @@ asio::awaitable<void> Ask(Visit& visit, const GuestOptions& options, tcp::endpoi
       visit.frame.hello.has_value() && visit.frame.hello->cluster_id == options.cluster_id &&
       CertificateCarries(certificate.get(), PeerCertificateName(visit.frame.hello->name, options.cluster_id));
   if (!known) {
-    visit.why = "who answers there is not a node of this cluster";
+    visit.why = "the server at that address is not a node of this cluster";
     co_return;
   }
   if (!visit.frames.Add(std::move(question))) co_return;
@@ -140,7 +140,7 @@ void RunVisit(asio::io_context& context, Visit& visit, Steady::time_point until)
   context.restart();
   context.run_until(until);
   if (context.stopped()) return;
-  if (visit.why.empty()) visit.why = "no answer in time";
+  if (visit.why.empty()) visit.why = "no response in time";
   ErrorCode ignored;
   visit.stream.next_layer().close(ignored);
   context.run_for(std::chrono::seconds(1));  // what is under way ends with an error

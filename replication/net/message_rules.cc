@@ -22,7 +22,7 @@ constexpr int64_t kMonotonicMaxUs = int64_t{1} << 60;
 constexpr uint32_t kHopsMax = 127;
 constexpr uint64_t kPartsMax = uint64_t{1} << 56;
 
-constexpr char kFarOff[] = "an index that no log reaches";
+constexpr char kFarOff[] = "a journal index that is out of range";
 
 bool Reachable(LogIndex index) { return index.value <= kIndexMax; }
 
@@ -49,12 +49,13 @@ bool IsCommand(std::string_view bytes) {
 struct Rules {
   absl::string_view operator()(const PaxosMessage& m) const {
     if (!Reachable(m.index) || !Reachable(m.chosen)) return kFarOff;
-    if (!IsRecord(m.mine) || !IsRecord(m.yours)) return "a record that no replica holds";
+    if (!IsRecord(m.mine) || !IsRecord(m.yours)) return "an invalid consensus record";
     if (!IsBallot(m.proposed) || m.proposed.none() != m.proposed_digest.none()) {
       return "a proposal without a ballot or a value";
     }
     if (m.chosen > LogIndex{} && m.chosen_digest.none()) return "a chosen entry without a digest";
-    if (m.value != nullptr && !DecodeEnvelope(*m.value).ok()) return "a value that is no entry";
+    if (m.value != nullptr && !DecodeEnvelope(*m.value).ok())
+      return "a value that is not a valid journal entry";
     return "";
   }
   absl::string_view operator()(const FetchRequest& m) const {
@@ -64,8 +65,9 @@ struct Rules {
     if (!Reachable(m.from) || m.entries.size() > limits::kFetchEntriesMax) return kFarOff;
     LogIndex next = m.from;
     for (const ChosenValue& entry : m.entries) {
-      if (entry.index != next) return "entries that do not follow one another";
-      if (entry.value == nullptr || !DecodeEnvelope(*entry.value).ok()) return "a value that is no entry";
+      if (entry.index != next) return "entries that are not consecutive";
+      if (entry.value == nullptr || !DecodeEnvelope(*entry.value).ok())
+        return "a value that is not a valid journal entry";
       next = Next(next);
     }
     return "";
@@ -76,14 +78,14 @@ struct Rules {
   }
   absl::string_view operator()(const ForwardedCommands& m) const {
     if (!Reachable(m.chosen)) return kFarOff;
-    if (m.hops > kHopsMax) return "commands that went too far";
+    if (m.hops > kHopsMax) return "commands that were forwarded too many times";
     bool sound = std::all_of(m.commands.begin(), m.commands.end(), [](const SharedBytes& command) {
       return command != nullptr && IsCommand(*command);
     });
-    return sound ? "" : "a command that is none";
+    return sound ? "" : "an invalid command";
   }
   absl::string_view operator()(const Notices& m) const {
-    if (m.shards.size() > limits::kShardsMax) return "more shards than there are";
+    if (m.shards.size() > limits::kShardsMax) return "too many shards";
     bool sound = std::all_of(m.shards.begin(), m.shards.end(), [](const ShardNotice& notice) {
       return Reachable(notice.members.since) && Reachable(notice.durable) && Reachable(notice.whole);
     });
@@ -92,16 +94,16 @@ struct Rules {
   absl::string_view operator()(const DiskNotice&) const { return ""; }
   absl::string_view operator()(const RowsRequest& m) const {
     if (!Reachable(m.from) || !Reachable(m.to)) return kFarOff;
-    if (m.part > kPartsMax || m.parts_end > kPartsMax) return "parts that no answer has";
+    if (m.part > kPartsMax || m.parts_end > kPartsMax) return "a part number that is out of range";
     // There is no entry 0, and what comes before it is everything.
     bool begins = m.kind == RowsKind::kLog && m.part == 0;
-    return begins && (m.from == LogIndex{} || m.to < m.from) ? "rows of no entry" : "";
+    return begins && (m.from == LogIndex{} || m.to < m.from) ? "an invalid range of journal entries" : "";
   }
   absl::string_view operator()(const RowsHead& m) const {
     return Reachable(m.index) && m.members.since <= m.index ? "" : kFarOff;
   }
   absl::string_view operator()(const RowsPart& m) const {
-    return m.part <= kPartsMax ? "" : "parts that no answer has";
+    return m.part <= kPartsMax ? "" : "a part number that is out of range";
   }
   absl::string_view operator()(const AppMessage&) const { return ""; }  // its own layer knows
   absl::string_view operator()(const StartQuestion&) const { return ""; }
@@ -120,7 +122,7 @@ bool IsTime(int64_t us, int64_t most_us) { return us >= 0 && us <= most_us; }
 absl::Status CheckPeerMessage(const PeerMessage& message) {
   absl::string_view wrong = std::visit(Rules{}, message);
   return wrong.empty() ? absl::OkStatus()
-                       : absl::InvalidArgumentError(absl::StrCat("a message names ", wrong));
+                       : absl::InvalidArgumentError(absl::StrCat("a message contains ", wrong));
 }
 
 absl::Status CheckPeerFrame(const PeerFrame& frame) {
@@ -128,7 +130,7 @@ absl::Status CheckPeerFrame(const PeerFrame& frame) {
   bool sound = IsTime(times.wall_us, kWallMaxUs) && IsTime(times.sent_us, kMonotonicMaxUs) &&
                IsTime(times.echo_us, kMonotonicMaxUs) && IsTime(times.held_us, kMonotonicMaxUs) &&
                IsTime(times.withheld_us, kWallMaxUs) && IsTime(times.unconfirmed_us, kWallMaxUs);
-  if (!sound) return absl::InvalidArgumentError("a frame names a time that no clock shows");
+  if (!sound) return absl::InvalidArgumentError("a frame contains a timestamp that is out of range");
   for (const PeerMessage& message : frame.messages) {
     if (absl::Status checked = CheckPeerMessage(message); !checked.ok()) return checked;
   }

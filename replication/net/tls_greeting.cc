@@ -27,8 +27,11 @@ constexpr size_t kGuestsMax = 16;
 
 PeerReject RejectOf(Admission refused) {
   if (refused == Admission::kSetBack)
-    return {RejectCode::kSetBack, "it lacks writes that it had told: did its machine go back in time?"};
-  return {RejectCode::kOldIncarnation, "a newer process of this node was seen, or one from another disk"};
+    return {RejectCode::kSetBack,
+            "it is missing writes that it reported earlier: check whether its machine was restored from a "
+            "snapshot"};
+  return {RejectCode::kOldIncarnation,
+          "the node has already connected from a newer process or with a different disk"};
 }
 
 Greeting GreetingOf(const PeerHello& hello, const FrameTimes& times) {
@@ -44,11 +47,11 @@ std::string TlsProblem(Stream& stream, const ErrorCode& error) {
 
 /// Why the certificate of who says that it is node `name` does not show that; empty: it does.
 std::string WhyNot(Stream& stream, const std::string& name, std::string_view cluster_id) {
-  if (!IsNodeName(name)) return "it gives no name that a node can have";
+  if (!IsNodeName(name)) return "it did not send a valid node name";
   std::unique_ptr<X509, decltype(&X509_free)> certificate(SSL_get1_peer_certificate(stream.native_handle()),
                                                           &X509_free);
   if (!CertificateCarries(certificate.get(), PeerCertificateName(name, cluster_id))) {
-    return absl::StrCat("its certificate is not of node ", name, " of this cluster");
+    return absl::StrCat("its certificate was not issued for node ", name, " of this cluster");
   }
   std::string_view unfit = UnfitForPeers(certificate.get());
   return unfit.empty() ? std::string() : absl::StrCat("its certificate ", ToAbsl(unfit));
@@ -67,12 +70,12 @@ std::optional<PeerReject> TlsTransport::State::JudgeCluster(Connection& connecti
                                                             const PeerHello& hello) const {
   if (hello.protocol != kPeerProtocol) {
     return PeerReject{RejectCode::kProtocol,
-                      absl::StrCat("speaks protocol ", hello.protocol, ", not ", kPeerProtocol)};
+                      absl::StrCat("uses protocol version ", hello.protocol, ", not ", kPeerProtocol)};
   }
   if (hello.cluster_id != options_.cluster_id) {
     std::string other = IsClusterId(hello.cluster_id) ? absl::StrCat(" ", hello.cluster_id) : "";
     return PeerReject{RejectCode::kCluster,
-                      absl::StrCat("is of another cluster", other, ", not of ", options_.cluster_id)};
+                      absl::StrCat("belongs to another cluster", other, ", not to ", options_.cluster_id)};
   }
   if (std::string why = WhyNot(connection.stream, hello.name, options_.cluster_id); !why.empty()) {
     return PeerReject{RejectCode::kIdentity, std::move(why)};
@@ -81,11 +84,11 @@ std::optional<PeerReject> TlsTransport::State::JudgeCluster(Connection& connecti
   const Levels& other = hello.lineage.levels;
   if (!own.Meet(other)) {
     const bool is_old = other.max < own.min;
-    return PeerReject{
-        RejectCode::kProtocol,
-        absl::StrCat("the cluster is at level ", is_old ? own.min : other.min, ", and the release of node ",
-                     is_old ? hello.name : options_.name, " knows none above ", is_old ? other.max : own.max,
-                     ": start a newer release there")};
+    return PeerReject{RejectCode::kProtocol,
+                      absl::StrCat("the cluster is at format level ", is_old ? own.min : other.min,
+                                   ", and the release of node ", is_old ? hello.name : options_.name,
+                                   " supports format levels only up to ", is_old ? other.max : own.max,
+                                   ": upgrade that node")};
   }
   return std::nullopt;
 }
@@ -94,8 +97,9 @@ std::optional<PeerReject> TlsTransport::State::Judge(Connection& connection, con
   auto it = peers_.find(hello.from);
   bool expected = connection.peer == ReplicaId{} || connection.peer == hello.from;
   if (it == peers_.end() || !expected || hello.to != options_.self) {
-    return PeerReject{RejectCode::kIdentity, absl::StrCat("node ", hello.from.value, " looked for node ",
-                                                          hello.to.value, " at node ", options_.self.value)};
+    return PeerReject{RejectCode::kIdentity,
+                      absl::StrCat("node ", hello.from.value, " tried to reach node ", hello.to.value,
+                                   " and connected to node ", options_.self.value)};
   }
   const Peer& peer = *it->second;
   if (hello.name != peer.address.name) {
@@ -104,7 +108,8 @@ std::optional<PeerReject> TlsTransport::State::Judge(Connection& connection, con
   }
   // Two processes with one incarnation come from a copied disk (consensus.md rule 1).
   if (peer.incarnation == hello.lineage.incarnation && peer.process != hello.process && peer.process != 0) {
-    return PeerReject{RejectCode::kOldIncarnation, "another process runs as this node: was its disk copied?"};
+    return PeerReject{RejectCode::kOldIncarnation,
+                      "another process is running as this node: check whether its disk was copied"};
   }
   return std::nullopt;
 }
@@ -133,7 +138,7 @@ void TlsTransport::State::Greeted(const ConnectionPtr& connection, Peer& peer, c
     for (const ConnectionPtr& other : {peer.accepted, peer.dialled}) {
       if (other != nullptr && other != connection && other->greeted &&
           other->incarnation != hello.lineage.incarnation) {
-        Close(*other, "a newer process greeted");
+        Close(*other, "a newer process of the node connected");
       }
     }
   }
@@ -161,7 +166,7 @@ asio::awaitable<void> TlsTransport::State::Refuse(Self self, ConnectionPtr conne
   self->rejections_.Add();
   std::string text = absl::StrCat("node ", connection->peer.value, ": ", reject.reason);
   if (self->problems_.IsNews(text, self->clock_.MonotonicMicros())) {
-    Log(LogLevel::kWarn, "transport", "a node that wanted to connect was refused").With("reason", text);
+    Log(LogLevel::kWarn, "transport", "rejected a connection from another node").With("reason", text);
   }
   connection->greeted = false;
   connection->frames.AddReject(reject);
@@ -177,9 +182,10 @@ asio::awaitable<void> TlsTransport::State::Refuse(Self self, ConnectionPtr conne
 }
 
 void TlsTransport::State::HandleReject(const PeerReject& reject, ReplicaId from) {
-  std::string text = absl::StrCat("node ", from.value, " refused this one: ", reject.reason);
+  std::string text = absl::StrCat("node ", from.value, " rejected this node: ", reject.reason);
   if (problems_.IsNews(text, clock_.MonotonicMicros())) {
-    Log(LogLevel::kError, "transport", "another node refused this one: correct what the reason names")
+    Log(LogLevel::kError, "transport",
+        "another node rejected this node's connection: fix the problem given in reason")
         .With("reason", text);
   }
   if (reject.code == RejectCode::kSetBack)
@@ -203,7 +209,7 @@ asio::awaitable<void> TlsTransport::State::AcceptLoop(Self self) {
     if (self->stopped_) co_return;
     if (error) {  // out of file descriptors, or the like
       if (self->problems_.IsNews(error.message(), self->clock_.MonotonicMicros())) {
-        Log(LogLevel::kError, "transport", "cannot accept connections of other nodes")
+        Log(LogLevel::kError, "transport", "cannot accept connections from other nodes")
             .With("error", error.message());
       }
       asio::steady_timer pause(self->context_, std::chrono::milliseconds(100));
@@ -214,7 +220,7 @@ asio::awaitable<void> TlsTransport::State::AcceptLoop(Self self) {
     if (self->Ungreeted() >= kUngreetedMax) {
       // The oldest has had its time: strangers that say nothing must not keep the peers out.
       auto oldest = std::find_if(self->accepted_.begin(), self->accepted_.end(), WaitsForGreeting);
-      self->Close(**oldest, "others want to greet");
+      self->Close(**oldest, "too many connections are waiting for a handshake");
     }
     ErrorCode ignored;
     socket.set_option(tcp::no_delay(true), ignored);
@@ -235,7 +241,7 @@ asio::awaitable<void> TlsTransport::State::Serve(Self self, ConnectionPtr connec
   PeerFrame frame;
   bool read = body.has_value() && self->ReadFrame(*connection, *body, &frame);
   if (!read || !frame.hello.has_value()) {
-    self->Close(*connection, "no hello");
+    self->Close(*connection, "no handshake message received");
     if (!self->stopped_ && self->problems_.IsNews(connection->problem, self->clock_.MonotonicMicros())) {
       Log(LogLevel::kWarn, "transport", "a connection to the port for other nodes failed")
           .With("why", connection->problem);
@@ -246,8 +252,8 @@ asio::awaitable<void> TlsTransport::State::Serve(Self self, ConnectionPtr connec
   std::optional<PeerReject> reject = self->JudgeCluster(*connection, *frame.hello);
   bool gone = self->options_.is_gone != nullptr && self->options_.is_gone(frame.hello->from);
   if (!reject.has_value() && gone) {
-    reject = PeerReject{RejectCode::kGone, absl::StrCat("number ", frame.hello->from.value,
-                                                        " was given up: another took its place")};
+    reject = PeerReject{RejectCode::kGone, absl::StrCat("node number ", frame.hello->from.value,
+                                                        " was retired: another node replaced it")};
   }
   bool guest = !reject.has_value() && self->IsGuest(*frame.hello);
   if (!reject.has_value() && !guest) reject = self->Judge(*connection, *frame.hello);
@@ -269,12 +275,12 @@ asio::awaitable<void> TlsTransport::State::ServePeer(Self self, ConnectionPtr co
   auto known = self->peers_.find(hello.from);  // it may have left meanwhile
   if (admitted != Admission::kAdmitted || known == self->peers_.end()) {
     PeerReject reject = RejectOf(admitted);
-    if (known == self->peers_.end()) reject = {RejectCode::kIdentity, "it is no peer any more"};
+    if (known == self->peers_.end()) reject = {RejectCode::kIdentity, "the node is no longer a peer"};
     co_await Refuse(self, connection, std::move(reject));
     co_return;
   }
   PeerPtr peer = known->second;
-  if (peer->accepted != nullptr) self->Close(*peer->accepted, "the peer dialled again");
+  if (peer->accepted != nullptr) self->Close(*peer->accepted, "the node opened a new connection");
   peer->accepted = connection;
   self->Greeted(connection, *peer, hello);
   self->SendHello(connection, hello.from);
@@ -333,7 +339,7 @@ asio::awaitable<TlsTransport::State::ConnectionPtr> TlsTransport::State::DialAdd
   }
   if (!self->stopped_ && problems != peer->logged_problem) {
     peer->logged_problem = problems;
-    Log(LogLevel::kWarn, "transport", "cannot reach a node: tried again until it answers")
+    Log(LogLevel::kWarn, "transport", "cannot reach a node: retrying until it responds")
         .With("peer", address.replica.value)
         .With("address", HostPort{address.host, address.port}.Format())
         .With("why", problems);
@@ -363,14 +369,14 @@ asio::awaitable<void> TlsTransport::State::Dial(Self self, PeerPtr peer, Connect
   PeerFrame frame;
   if (!self->ReadFrame(*connection, *body, &frame)) co_return;
   if (!frame.hello.has_value() && !frame.reject.has_value()) {
-    self->Close(*connection, "answered without a hello");
+    self->Close(*connection, "the response was not a handshake message");
     co_return;
   }
   if (frame.reject.has_value()) {
     // A refusal may end this process for good, and names nobody: only the certificate says that it is the peer's.
     std::string stranger = WhyNot(connection->stream, peer->address.name, self->options_.cluster_id);
     if (stranger.empty()) self->HandleReject(*frame.reject, peer->address.replica);
-    self->Close(*connection, absl::StrCat("refused: ", frame.reject->reason));
+    self->Close(*connection, absl::StrCat("rejected: ", frame.reject->reason));
     co_return;
   }
   std::optional<PeerReject> reject = self->JudgeCluster(*connection, *frame.hello);

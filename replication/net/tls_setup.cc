@@ -37,12 +37,12 @@ absl::Status CheckOwnCertificate(SSL_CTX* context, const TlsFiles& files, std::s
   }
   if (X509_verify_cert(check.get()) != 1) {
     return Bad("certificate", files.certificate,
-               absl::StrCat("not valid under ", files.ca, ": ",
+               absl::StrCat("cannot be verified with the CA file ", files.ca, ": ",
                             X509_verify_cert_error_string(X509_STORE_CTX_get_error(check.get())),
-                            ": write a valid one to this file"));
+                            ": replace it with a valid certificate"));
   }
   if (!CertificateCarries(own, own_name)) {
-    return Bad("certificate", files.certificate, absl::StrCat("is not of ", ToAbsl(own_name)));
+    return Bad("certificate", files.certificate, absl::StrCat("was not issued for ", ToAbsl(own_name)));
   }
   if (std::string_view why = UnfitForPeers(own); !why.empty())
     return Bad("certificate", files.certificate, why);
@@ -72,9 +72,11 @@ bool CertificateCarries(x509_st* certificate, std::string_view name) {
 
 std::string_view UnfitForPeers(x509_st* certificate) {
   // Who may sign certificates is not who they are for: its key lies elsewhere, and is not on a node's disk.
-  if (X509_check_ca(certificate) == 1) return "is an authority's, which signs others, and not a node's";
-  if (X509_check_purpose(certificate, X509_PURPOSE_SSL_CLIENT, 0) != 1) return "is not for clients of TLS";
-  if (X509_check_purpose(certificate, X509_PURPOSE_SSL_SERVER, 0) != 1) return "is not for servers of TLS";
+  if (X509_check_ca(certificate) == 1) return "is a CA certificate, not a node certificate";
+  if (X509_check_purpose(certificate, X509_PURPOSE_SSL_CLIENT, 0) != 1)
+    return "is not valid for TLS client authentication";
+  if (X509_check_purpose(certificate, X509_PURPOSE_SSL_SERVER, 0) != 1)
+    return "is not valid for TLS server authentication";
   return "";
 }
 

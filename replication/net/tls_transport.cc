@@ -57,9 +57,9 @@ absl::Status TlsTransport::State::Listen() {
   asio::ip::address address =
       asio::ip::make_address(std::string(WithoutBrackets(options_.listen_host)), error);
   if (error) {
-    return absl::InvalidArgumentError(
-        absl::StrCat("cannot listen for peers on '", options_.listen_host,
-                     "': not an address; peers.listen names one where the creation document has a name"));
+    return absl::InvalidArgumentError(absl::StrCat("cannot listen for peers on '", options_.listen_host,
+                                                   "': not an IP address. If the genesis file has a host "
+                                                   "name, set peers.listen to an IP address and port"));
   }
   tcp::endpoint endpoint(address, options_.listen_port);
   acceptor_.open(endpoint.protocol(), error);
@@ -114,7 +114,7 @@ void TlsTransport::State::SetPeers(const std::vector<PeerAddress>& wanted) {
     peer->removed = true;
     peer->retry.cancel();
     for (const ConnectionPtr& connection : {peer->dialled, peer->accepted}) {
-      if (connection != nullptr) Close(*connection, "it is no peer any more");
+      if (connection != nullptr) Close(*connection, "the node is no longer a peer");
     }
     peers_.erase(peer->address.replica);
   }
@@ -124,7 +124,7 @@ void TlsTransport::State::SetPeers(const std::vector<PeerAddress>& wanted) {
       AddPeer(address);
     } else if (known->second->address != address) {
       known->second->address = address;
-      if (known->second->dialled != nullptr) Close(*known->second->dialled, "its address is another one");
+      if (known->second->dialled != nullptr) Close(*known->second->dialled, "the node's address changed");
     }
   }
 }
@@ -138,7 +138,7 @@ void TlsTransport::State::AddPeer(const PeerAddress& address) {
   std::vector<ConnectionPtr> accepted = accepted_;
   for (const ConnectionPtr& connection : accepted) {
     if (connection->guest.has_value() && connection->peer == address.replica)
-      Close(*connection, "it is a peer now");
+      Close(*connection, "the node has become a peer");
   }
   asio::co_spawn(context_, DialLoop(shared_from_this(), std::move(peer)), asio::detached);
 }
@@ -299,7 +299,7 @@ bool TlsTransport::State::HandleFrame(const ConnectionPtr& connection, std::stri
   if (connection->guest.has_value()) return HandleGuestFrame(connection);
   if (frame_.reject.has_value()) {
     HandleReject(*frame_.reject, connection->peer);
-    Close(*connection, absl::StrCat("refused: ", frame_.reject->reason));
+    Close(*connection, absl::StrCat("rejected: ", frame_.reject->reason));
     return false;
   }
   TakeTimes(connection->peer, connection->incarnation, frame_.times);
@@ -327,7 +327,7 @@ bool TlsTransport::State::ReadFrame(Connection& connection, std::string_view bod
   if (connection.greeted &&
       problems_.IsNews(absl::StrCat(connection.peer.value, why), clock_.MonotonicMicros())) {
     Log(LogLevel::kWarn, "transport",
-        "what came from a node cannot be read: the connection is closed and made again")
+        "cannot decode data from another node: closing the connection and reconnecting")
         .With("peer", connection.peer.value)
         .With("why", why);
   }
@@ -342,7 +342,7 @@ bool TlsTransport::State::HandleGuestFrame(const ConnectionPtr& connection) {
     if (app == nullptr || app->machine != static_cast<uint8_t>(MachineId::kCluster)) continue;
     // A question is short and its answer is long.
     if (connection->frames.bytes() + connection->writing.size() > kGuestAnswersBytesMax) {
-      Close(*connection, "a guest asks faster than it reads");
+      Close(*connection, "a non-member node sends requests faster than it reads the responses");
       return false;
     }
     std::weak_ptr<State> self = weak_from_this();
@@ -380,7 +380,7 @@ void TlsTransport::State::Tick(int64_t now_us, int64_t since_us) {
     // The cluster's level was raised since they met.
     for (const ConnectionPtr& connection : {peer->dialled, peer->accepted}) {
       const bool met = connection != nullptr && connection->greeted && !OwnLevels().Meet(peer->levels);
-      if (met) Close(*connection, "its release does not know the level of the cluster");
+      if (met) Close(*connection, "the node's release does not support the cluster's format level");
     }
     if (peer->dialled != nullptr) watched.push_back(peer->dialled);
   }
@@ -394,7 +394,7 @@ void TlsTransport::State::Watch(const ConnectionPtr& connection, int64_t now_us,
   Connection& c = *connection;
   if (c.closed) return;
   if (!c.greeted) {
-    if (now_us - c.made_us > c.greeting_us_max) Close(c, "no greeting in time");
+    if (now_us - c.made_us > c.greeting_us_max) Close(c, "the handshake timed out");
     return;
   }
   if (tardiness == Tardiness::kLate) c.heard_us = now_us;

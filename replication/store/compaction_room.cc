@@ -91,8 +91,8 @@ void CompactionRoom::Take(Family& family) {
   family.spare_then = spare_();
   family.taken_us = clock_.MonotonicMicros();
   Log(LogLevel::kWarn, "disk",
-      "too little free disk space to tidy up a large table: only small parts of it are merged until there is "
-      "more")
+      "not enough free disk space to compact a large table: only small compactions run until more space is "
+      "free")
       .With("table", family.handle->GetName())
       .With("table_bytes", Number(family, rocksdb::DB::Properties::kLiveSstFilesSize))
       .With("spare_bytes", family.spare_then);
@@ -108,7 +108,7 @@ bool CompactionRoom::MayGiveBack(const Family& family) {
 
 void CompactionRoom::GiveBack(Family& family) {
   family.taken = false;
-  Log(LogLevel::kInfo, "disk", "there is enough free disk space to tidy up the table again")
+  Log(LogLevel::kInfo, "disk", "there is enough free disk space to compact the table again")
       .With("table", family.handle->GetName());
   DisableChoice(family, "false");
 }
@@ -117,7 +117,7 @@ void CompactionRoom::DisableChoice(const Family& family, const char* disabled) {
   taken_.Set(
       std::count_if(families_.begin(), families_.end(), [](const Family& each) { return each.taken; }));
   rocksdb::Status set = db_.SetOptions(family.handle, {{"disable_auto_compactions", disabled}});
-  if (!set.ok()) Log(LogLevel::kWarn, "disk", "RocksDB refused an option").With("error", set.ToString());
+  if (!set.ok()) Log(LogLevel::kWarn, "disk", "RocksDB rejected an option").With("error", set.ToString());
 }
 
 void CompactionRoom::MergeSmallest(const Family& family) {

@@ -47,7 +47,8 @@ absl::StatusOr<uint32_t> CheckFormat(const std::string& path) {
     std::error_code error;
     if (fs::exists(path + "/db", error)) {
       return absl::FailedPreconditionError(absl::StrCat(
-          "data directory ", path, " holds a database but no FORMAT file: not one of ours, or damaged"));
+          "data directory ", path,
+          " contains a database but no FORMAT file: it is damaged, or is not a PaxLedger data directory"));
     }
     // Durable under its name before there is anything to describe.
     if (absl::Status named = WriteFormat(path, DataDirectory::kFormat); !named.ok()) return named;
@@ -61,14 +62,14 @@ absl::StatusOr<uint32_t> CheckFormat(const std::string& path) {
   }
   if (found > kFormatMax) {
     return absl::FailedPreconditionError(absl::StrCat("data directory ", path, " has format ", found,
-                                                      "; this program knows formats up to ", kFormatMax,
-                                                      ": run a newer one"));
+                                                      "; this release supports formats up to ", kFormatMax,
+                                                      ": run a newer release"));
   }
   if (found < DataDirectory::kFormat) {
-    return absl::FailedPreconditionError(absl::StrCat("data directory ", path, " has format ", found,
-                                                      " of an early development version; this program reads ",
-                                                      "none before format ", DataDirectory::kFormat,
-                                                      ": start the cluster anew"));
+    return absl::FailedPreconditionError(
+        absl::StrCat("data directory ", path, " has format ", found,
+                     " from an early development version; this release supports ",
+                     "nothing older than format ", DataDirectory::kFormat, ": create a new cluster"));
   }
   return static_cast<uint32_t>(found - DataDirectory::kFormat + 1);
 }

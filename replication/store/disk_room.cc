@@ -24,7 +24,7 @@ absl::StatusOr<DiskSpace> MeasureDiskSpace(const std::string& directory) {
   struct statvfs now{};
   if (::statvfs(directory.c_str(), &now) != 0) {
     return absl::InternalError(
-        absl::StrCat("cannot see how much room ", directory, " has: ", std::strerror(errno)));
+        absl::StrCat("cannot read the free disk space of ", directory, ": ", std::strerror(errno)));
   }
   DiskSpace space;
   space.bytes = uint64_t{now.f_bavail} * now.f_frsize;
@@ -50,10 +50,11 @@ absl::StatusOr<std::unique_ptr<DiskRoom>> DiskRoom::Open(DiskRoomOptions options
   uint64_t needed = room->ballast_ ? room->options_.min_free_bytes : room->enough_bytes();
   if (space->bytes < needed || space->inodes < kInodesMin) {
     return absl::ResourceExhaustedError(absl::StrCat(
-        "no room on the disk of ", room->options_.directory, ": ", space->bytes / kMiB,
-        " MiB are free, starting needs ", needed / kMiB, " (min_free_mib)",
-        space->inodes < kInodesMin ? absl::StrCat("; of ", kInodesMin, " inodes there are ", space->inodes)
-                                   : ""));
+        "not enough free space on the disk of ", room->options_.directory, ": ", space->bytes / kMiB,
+        " MiB are free, and starting needs ", needed / kMiB, " (min_free_mib)",
+        space->inodes < kInodesMin
+            ? absl::StrCat("; it also needs ", kInodesMin, " free inodes and has ", space->inodes)
+            : ""));
   }
   absl::Status made = room->MakeBallast();
   if (!made.ok()) return made;
@@ -78,8 +79,8 @@ bool DiskRoom::Look(uint64_t promised) {
     full_gauge_.Set(1);
     times_full_.Add();
     Log(LogLevel::kWarn, "disk",
-        "too little free disk space: this node writes nothing until you free some; confirmed payments are "
-        "safe")
+        "not enough free disk space: this node has stopped writing until you free some; confirmed payments "
+        "are safe")
         .With("free_bytes", space->bytes)
         .With("min_free_bytes", options_.min_free_bytes)
         .With("free_inodes", space->inodes);
@@ -90,7 +91,7 @@ bool DiskRoom::Look(uint64_t promised) {
   if (!HasFree(space->bytes, needed) || space->inodes < kInodesMin || !MakeBallast().ok()) return false;
   has_room_.store(true, std::memory_order_relaxed);
   full_gauge_.Set(0);
-  Log(LogLevel::kInfo, "disk", "there is room on the disk again: writing goes on")
+  Log(LogLevel::kInfo, "disk", "there is enough free disk space again: this node has resumed writing")
       .With("free_bytes", space->bytes);
   return true;
 }
@@ -113,7 +114,8 @@ absl::Status DiskRoom::MakeBallast() {
   ::close(fd);
   if (error != 0) {
     ::unlink(ballast_path().c_str());
-    std::string text = absl::StrCat("cannot reserve room in ", ballast_path(), ": ", std::strerror(error));
+    std::string text =
+        absl::StrCat("cannot reserve disk space in ", ballast_path(), ": ", std::strerror(error));
     return error == ENOSPC || error == EDQUOT ? absl::ResourceExhaustedError(text)
                                               : absl::InternalError(text);
   }
@@ -124,7 +126,7 @@ absl::Status DiskRoom::MakeBallast() {
 void DiskRoom::GiveUpBallast() {
   ::unlink(ballast_path().c_str());
   ballast_ = false;
-  Log(LogLevel::kWarn, "disk", "the reserve file is deleted, so that writes under way can end")
+  Log(LogLevel::kWarn, "disk", "deleted the reserve file so that writes in progress can finish")
       .With("bytes", ballast_bytes());
 }
 

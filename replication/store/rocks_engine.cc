@@ -111,7 +111,7 @@ class StopOnError : public rocksdb::EventListener {
   [[noreturn]] void Stop(std::string_view what, const rocksdb::Status& status) const {
     {
       Log(LogLevel::kError, "engine",
-          "a write to the disk did not succeed: this node stops; confirmed payments are safe")
+          "a write to the disk failed: this node is stopping; confirmed payments are safe")
           .With("doing", what)
           .With("error", status.ToString());
     }
@@ -305,8 +305,9 @@ class RocksEngine::State {
     if (backlogged_.exchange(backlogged, std::memory_order_relaxed) == backlogged) return;
     backlogged_gauge_.Set(backlogged ? 1 : 0);
     Log(backlogged ? LogLevel::kWarn : LogLevel::kInfo, "disk",
-        backlogged ? "the disk is too slow for the load: this node refuses new payments until it keeps up"
-                   : "the disk keeps up again: this node takes new payments")
+        backlogged
+            ? "the disk is too slow for the load: this node rejects new payments until the disk catches up"
+            : "the disk has caught up: this node accepts new payments again")
         .With("queued_bytes", queued_bytes_.load(std::memory_order_relaxed));
   }
 
@@ -383,7 +384,7 @@ class RocksEngine::State {
       PendingWrite& write = pending[i];
       for (const EngineBatch::Change* change : InOrderOfKeys(write.batch)) AddToGroup(*change);
       if (absl::Status named = directory_->RaiseLevel(write.batch.level()); !named.ok()) {
-        on_error_->Stop("naming the level of the data",
+        on_error_->Stop("recording the format level of the data",
                         rocksdb::Status::IOError(std::string(named.message())));
       }
       write.batch = EngineBatch();
@@ -425,7 +426,7 @@ class RocksEngine::State {
           }
         },
         change);
-    if (!status.ok()) on_error_->Stop("gathering a group", status);
+    if (!status.ok()) on_error_->Stop("assembling a group of writes", status);
   }
 
   void Commit(bool sync) {
@@ -442,7 +443,7 @@ class RocksEngine::State {
     } else if (sync) {
       status = db_->SyncWAL();  // nothing new, but what was written lazily before must be durable now
     }
-    if (!status.ok()) on_error_->Stop("writing a group", status);
+    if (!status.ok()) on_error_->Stop("storing a group of writes", status);
     groups_.Add();
     int64_t end_us = clock_.MonotonicMicros();
     if (sync) {

@@ -51,9 +51,8 @@ TmpfsMemory::TmpfsMemory(const std::vector<std::string>& folders, const std::str
     return;
   }
   Log(LogLevel::kWarn, "disk",
-      "this machine has no place for what a restart shall remember: after each start the node waits for the "
-      "answers of all others "
-      "(memory_dir)");
+      "no usable tmpfs folder to record the last disk write: after each start, this node waits for all other "
+      "nodes to respond. Set memory_dir to a folder on a tmpfs");
 }
 
 TmpfsMemory::~TmpfsMemory() {
@@ -103,7 +102,8 @@ void TmpfsMemory::Write() {
   const int error = errno;
   Forget();
   Log(LogLevel::kWarn, "disk",
-      "the machine cannot remember the last write: the next start waits for the answers of all other nodes")
+      "cannot record the last disk write in memory_dir: at its next start, this node will wait for all other "
+      "nodes to respond")
       .With("file", path_)
       .With("error", std::strerror(error));
 }

@@ -160,7 +160,7 @@ absl::Status Truncate(const std::string& path, size_t bytes) {
   const bool done = fd >= 0 && ::ftruncate(fd, static_cast<off_t>(bytes)) == 0 && ::fsync(fd) == 0;
   const std::string why = done ? "" : std::strerror(errno);
   if (fd >= 0) ::close(fd);
-  return done ? absl::OkStatus() : absl::InternalError(absl::StrCat("cannot cut ", path, ": ", why));
+  return done ? absl::OkStatus() : absl::InternalError(absl::StrCat("cannot truncate ", path, ": ", why));
 }
 
 }  // namespace
@@ -179,8 +179,8 @@ absl::Status CutWriteAheadLogs(const std::string& database, const std::string& a
     const bool cut = verdict.end == LogEnd::kDamaged || (verdict.end == LogEnd::kTorn && later);
     if (!cut || bytes->empty()) continue;
     Log(LogLevel::kWarn, "engine",
-        "the end of what was written cannot be read, as after a power cut: it is put aside, and the other "
-        "nodes say whether it counted")
+        "the end of the write-ahead log is unreadable, which can happen after a power cut: moving it aside; "
+        "the other nodes determine whether those writes were committed")
         .With("file", log->second.string())
         .With("at", verdict.good)
         .With("aside", aside);

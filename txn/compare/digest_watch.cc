@@ -229,12 +229,12 @@ void DigestWatch::NoteDivergence(ShardId shard, LogIndex at) {
     watched.divergence = Divergence{at, node_.wall_us(), verdict.odd, {}, false, watched.wrong};
     Log(LogLevel::kError, "audit",
         verdict.agreement == Agreement::kJournalsDiffer
-            ? "the copies of a shard have different histories, which ledgerd cannot repair: check each data "
+            ? "the replicas of a shard have different journals, which ledgerd cannot repair: check each data "
               "centre with ledgerctl audit run --data-centre NAME"
-        : verdict.undecided ? "the copies of a shard differ and ledgerd cannot tell which is right: balances "
-                              "shown may be wrong; "
-                              "check each data centre with ledgerctl audit run --data-centre NAME"
-                            : "the copies of a shard differ: a wrong one answers nobody until it is replaced")
+        : verdict.undecided
+            ? "the replicas of a shard differ and ledgerd cannot tell which is correct, so balances may be "
+              "wrong: check each data centre with ledgerctl audit run --data-centre NAME"
+            : "the replicas of a shard differ: an incorrect replica serves no requests until it is replaced")
         .With("shard", shard.value)
         .With("index", at.value)
         .With(verdict.undecided ? "differ_from_here" : "wrong", Names(verdict.odd));
@@ -254,7 +254,8 @@ Task<void> DigestWatch::Look(DivergedWithin within) {
   DivergencePlace place = co_await FindDivergence(node_, within, Deadline{node_.now_us() + kLookWithinUs});
   Watched& watched = shards_[within.shard.value];
   watched.looking = false;
-  Log(LogLevel::kError, "audit", "the copies of a shard differ from this journal entry on, in these records")
+  Log(LogLevel::kError, "audit",
+      "the replicas of a shard differ in these records, starting at this journal entry")
       .With("shard", within.shard.value)
       .With("index", place.first.value)
       .With("keys", Text(place.keys));
@@ -267,14 +268,15 @@ Task<void> DigestWatch::Look(DivergedWithin within) {
 
 void DigestWatch::Replace(ShardId shard, LogIndex wrong_since) {
   Watched& watched = shards_[shard.value];
-  node_.replica().ReplaceState(shard, absl::DataLossError(absl::StrCat(
-                                          "it is not as most replicas' since index ", wrong_since.value)));
+  node_.replica().ReplaceState(
+      shard, absl::DataLossError(absl::StrCat(
+                 "the state differs from the majority of replicas since journal entry ", wrong_since.value)));
   if (watched.wrong < 2) return;
   Mark("digests.wrong_again");
   const int64_t rest_us = kRestUs << std::min(watched.wrong - 2, kRestDoublingsMax);
   watched.rests_until_us = node_.now_us() + rest_us;
   Log(LogLevel::kError, "audit",
-      "the copy of a shard goes wrong on this node again and again: check this machine's memory and disk")
+      "this node's replica of a shard has diverged repeatedly: check this machine's memory and disk")
       .With("shard", shard.value)
       .With("times", watched.wrong)
       .With("serves_again_in_s", rest_us / 1'000'000);

@@ -151,7 +151,7 @@ Task<absl::Status> NodeContext::SleepUntil(LogTime at, Deadline deadline) {
   const int64_t wait_us = at.value - wall_us();
   if (wait_us <= 0) co_return absl::OkStatus();
   if (deadline.Passed(now_us() + wait_us))
-    co_return absl::DeadlineExceededError("the time was not reached before the deadline");
+    co_return absl::DeadlineExceededError("timed out waiting for the clock to reach the required time");
   co_await SleepFor(*ports_.executor, absl::Microseconds(wait_us));
   co_return absl::OkStatus();
 }
@@ -196,7 +196,7 @@ Task<absl::Status> NodeContext::RaiseClock(ShardId shard, LogTime at, Deadline d
   std::string close = EncodeTxnCommand(CloseCommand{at});
   for (uint32_t attempt = 0; machine(shard).clock() < at; ++attempt) {
     if (deadline.Passed(now_us()))
-      co_return absl::DeadlineExceededError("the shard's clock was not raised in time");
+      co_return absl::DeadlineExceededError("timed out advancing the shard's clock");
     absl::Status submitted = Submit(shard, close, Urgency::kNow, attempt);
     if (!submitted.ok() && attempt == 0) co_return submitted;
     bool raised = co_await wakeup.Wait(std::min(deadline.monotonic_us, now_us() + PatienceMicros()));
@@ -208,7 +208,7 @@ Task<absl::Status> NodeContext::RaiseClock(ShardId shard, LogTime at, Deadline d
 
 absl::StatusOr<RecordedBody> ReadBody(NodeContext& node, ShardId shard, const TransactionRecord& record) {
   if (record.body_at.value == 0)
-    return absl::NotFoundError("the shard never saw the body of the transaction");
+    return absl::NotFoundError("the shard has not received the contents of the transaction");
   absl::StatusOr<SharedBytes> value = node.replica().ReadEntry(shard, record.body_at);
   if (!value.ok()) return value.status();
   absl::StatusOr<Envelope> entry = DecodeEnvelope(**value);
@@ -221,7 +221,7 @@ absl::StatusOr<RecordedBody> ReadBody(NodeContext& node, ShardId shard, const Tr
     std::optional<RecordedBody> body = BodyOf(*std::move(decoded), record.of, stamp_us);
     if (body.has_value()) return *std::move(body);
   }
-  return absl::DataLossError("the journal entry does not hold the transaction that the index names");
+  return absl::DataLossError("the journal entry does not contain the transaction that the index refers to");
 }
 
 Task<absl::Status> FetchBodies(NodeContext& node, ShardId shard, LedgerKey key, Deadline deadline) {

@@ -186,8 +186,8 @@ bool RemoteShards::MayRepeat(Inquiry& inquiry) {
 
 void RemoteShards::SendQuestion(Inquiry& inquiry, ReplicaId host) {
   if (node_.replica().LevelOf(host).value_or(1) < inquiry.policy.level) {
-    inquiry.failure =
-        absl::UnavailableError("the release of the node that hosts the shard is too old for this");
+    inquiry.failure = absl::UnavailableError(
+        "the node that hosts the shard runs a release that is too old for this request");
     inquiry.refused = true;
     return inquiry.meter.End(CallEnd::kUnknown, 0);
   }
@@ -209,7 +209,7 @@ void RemoteShards::CloseLost(Inquiry& inquiry) {
     if (node_.ports().transport->IsUp(sent.host)) return false;
     calls_.erase(sent.call);
     inquiry.meter.End(CallEnd::kLost, 0);
-    inquiry.failure = absl::UnavailableError("the node that was asked was lost");
+    inquiry.failure = absl::UnavailableError("the connection to the node that hosts the shard was lost");
     return true;
   });
 }
@@ -225,7 +225,7 @@ void RemoteShards::OnAnswer(ReplicaId from, Answer answer) {
   inquiry.open.erase(sent);
   calls_.erase(it);
   bool fits = !answer.body.ok() || answer.body->index() == inquiry.body.index();
-  if (!fits) answer.body = absl::AbortedError("the answer is of another kind than the question");
+  if (!fits) answer.body = absl::AbortedError("another node sent a response of the wrong type");
   const CallEnd end = EndOf(answer.body.status());
   inquiry.meter.End(end, took_us);
   if (end != CallEnd::kOk) {
@@ -278,7 +278,7 @@ Task<absl::StatusOr<AnswerBody>> RemoteShards::AskAny(ShardId shard, QuestionBod
     co_await AwaitAnswer(inquiry, patience_us + patience_us * static_cast<int64_t>(next_id_ % 16) / 128);
     if (inquiry.answer.has_value()) co_return *std::move(inquiry.answer);
   }
-  co_return absl::DeadlineExceededError("no node that hosts the shard answered in time");
+  co_return absl::DeadlineExceededError("no node that hosts the shard responded in time");
 }
 
 Task<absl::StatusOr<AnswerBody>> RemoteShards::AskAnyAt(ReplicaId host, QuestionBody question,
@@ -291,7 +291,8 @@ Task<absl::StatusOr<AnswerBody>> RemoteShards::AskAnyAt(ReplicaId host, Question
   }
   if (inquiry.answer.has_value()) co_return *std::move(inquiry.answer);
   if (inquiry.refused) co_return inquiry.failure;
-  co_return absl::DeadlineExceededError("the node that hosts the shard was lost, or did not answer in time");
+  co_return absl::DeadlineExceededError(
+      "the node that hosts the shard disconnected or did not respond in time");
 }
 
 // --- votes and assets -----------------------------------------------------------------------------------------------
@@ -306,7 +307,9 @@ Task<absl::Status> RemoteShards::AskVotesOf(VotesQuestion question, std::vector<
     if (answer->votes[i].has_value()) tallies[i]->See(shard, *answer->votes[i]);
   }
   bool whole = answer->votes.size() == tallies.size();
-  co_return whole ? absl::OkStatus() : absl::UnavailableError("a host left votes out");
+  co_return whole
+      ? absl::OkStatus()
+      : absl::UnavailableError("a node that hosts the shard did not report all transaction votes");
 }
 
 Task<absl::Status> RemoteShards::LearnVotes(std::vector<Tally*> tallies, std::vector<ShardId> shards,

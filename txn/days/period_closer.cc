@@ -178,7 +178,8 @@ Task<absl::Status> PeriodCloser::Complete(ClosedPeriod period, LedgerRules rules
     const absl::StatusOr<SnapshotTime> own =
         co_await ChooseSnapshotTime(node_, period.ledger, shards, std::nullopt, Soon());
     if (!own.ok()) co_return own.status();
-    if (!node_.IsAhead(own->at)) co_return absl::UnavailableError("the time of another shard is ahead");
+    if (!node_.IsAhead(own->at))
+      co_return absl::UnavailableError("the time of another shard is ahead of this node's clock");
     // The entry must be later than every gate, or a restore or a webhook could miss one of them.
     shards.push_back(ShardOfAccount(kBookOfPeriods, "", node_.shards()));
     const absl::Status raised = co_await CloseShards(node_, std::move(shards), {period.cut, true}, Soon());

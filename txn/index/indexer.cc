@@ -95,7 +95,7 @@ Task<absl::StatusOr<bool>> Indexer::Pass(ShardId shard) {
   if (!node_.Hosts(shard)) co_return absl::UnavailableError("the shard is served by other nodes now");
   const EnginePressure pressure = node_.ports().engine->pressure();
   if (pressure.no_room || pressure.backlogged)
-    co_return absl::UnavailableError("the disk has no room for an index now");
+    co_return absl::UnavailableError("the disk is too full or too busy to update the index");
   const LogIndex target = node_.machine(shard).applied();
   const uint64_t generation = node_.machine(shard).generation();
   absl::StatusOr<std::vector<IndexLane>> lanes = LanesOf(shard);

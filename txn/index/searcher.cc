@@ -61,7 +61,8 @@ Task<absl::StatusOr<SearchPage>> Searcher::Search(SearchRequest request, Deadlin
   const std::vector<ShardId> shards = ShardsOfLedger(request.ledger, node_.shards());
   std::vector<uint64_t>& below = request.place.below;
   if (!below.empty() && (request.place.edition != page.next.edition || below.size() != shards.size()))
-    co_return absl::OutOfRangeError("the ledger's rules have changed since the first page");
+    co_return absl::OutOfRangeError(
+        "the ledger's calendar or search setting has changed since the first page");
   below.resize(shards.size(), UINT64_MAX);
   const absl::StatusOr<std::vector<WordRange>> ranges =
       RangesOf(request.filters, request.collection, rules->search, node_.level());
@@ -112,7 +113,7 @@ Task<absl::Status> Searcher::ReadHits(const SearchRequest* request, std::vector<
     }
     const TransferRead& read = transactions[hit.id];
     if (hit.part >= read.transaction.transfers.size())
-      co_return absl::DataLossError("an index names a transfer that is not there");
+      co_return absl::DataLossError("an index refers to a transfer that does not exist");
     if (request->status.has_value() && ListedStatus(read, hit.part) != request->status) continue;
     TransferRead& listed = page->transfers.emplace_back(read, hit.part).of;
     // One from before the ledger kept figures.

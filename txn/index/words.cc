@@ -83,24 +83,26 @@ std::vector<std::string> Sorted(std::vector<std::string> words) {
 }
 
 absl::Status NotSearched(std::string_view what, std::string_view setting) {
-  return absl::InvalidArgumentError(absl::StrCat("this ledger is not searched by ", ToAbsl(what),
-                                                 ": PATCH it with \"search\": {", ToAbsl(setting), "}"));
+  return absl::InvalidArgumentError(absl::StrCat("this ledger has no search index for ", ToAbsl(what),
+                                                 ": PATCH the ledger with \"search\": {", ToAbsl(setting),
+                                                 "}"));
 }
 
 absl::Status CheckRules(const SearchFilters& filters, Collection collection, const SearchRules& search) {
   if (collection == Collection::kRefused && !search.refused)
-    return NotSearched("refusals", R"("refused": true)");
+    return NotSearched("declined transfers", R"("refused": true)");
   if (!filters.reference_prefix.empty() && !search.reference)
-    return NotSearched("words of references", R"("reference": true)");
+    return NotSearched("reference prefixes", R"("reference": true)");
   if ((filters.amount_min.has_value() || filters.amount_max.has_value()) && !search.amount)
-    return NotSearched("amount", R"("amount": true)");
+    return NotSearched("amounts", R"("amount": true)");
   for (const auto& [name, value] : filters.metadata) {
     if (std::ranges::find(search.metadata, name) == search.metadata.end())
-      return NotSearched("that member of metadata", R"("metadata": [its name, and those that are there])");
+      return NotSearched("that metadata key",
+                         R"("metadata": [the new key and all keys that are already indexed])");
   }
   const bool always_found =
       collection == Collection::kPlans || !filters.follows.empty() || !filters.subject.empty();
-  return always_found || search.any() ? absl::OkStatus() : NotSearched("day", R"("amount": true)");
+  return always_found || search.any() ? absl::OkStatus() : NotSearched("business days", R"("amount": true)");
 }
 
 }  // namespace
@@ -172,7 +174,7 @@ absl::StatusOr<std::vector<WordRange>> RangesOf(const SearchFilters& filters, Co
   if (!filters.code.empty()) ranges.push_back(Exactly(Hashed(kCode, "", filters.code)));
   const std::vector<std::string> beginnings = WordsOfText(filters.reference_prefix, level);
   if (beginnings.empty() && !filters.reference_prefix.empty())
-    return absl::InvalidArgumentError("reference_prefix has no letter or digit");
+    return absl::InvalidArgumentError("reference_prefix must contain a letter or digit");
   for (const std::string& word : beginnings)
     ranges.push_back({Plain(kOfReference, word), Plain(kOfReference, word) + '\xFF'});
   if (filters.amount_min.has_value() || filters.amount_max.has_value())
@@ -183,7 +185,7 @@ absl::StatusOr<std::vector<WordRange>> RangesOf(const SearchFilters& filters, Co
         Between(DayWord(filters.from.value_or(kDateMin)), DayWord(filters.until.value_or(kDateMax))));
   if (ranges.size() > limits::kSearchFiltersMax)
     return absl::InvalidArgumentError(
-        absl::StrCat("a search has up to ", limits::kSearchFiltersMax, " filters and words"));
+        absl::StrCat("a search can have at most ", limits::kSearchFiltersMax, " filters and words"));
   return ranges;
 }
 

@@ -525,7 +525,7 @@ Task<absl::StatusOr<OutboxPage>> EventReader::TakeNoticesHere(OutboxQuestion que
 Task<absl::StatusOr<OutboxPage>> EventReader::TakeHere(OutboxQuestion question, Deadline deadline) {
   if (question.if_ahead == OutboxQuestion::IfAhead::kReject &&
       question.until.value > node_.wall_us() + kAheadUsMax)
-    co_return absl::InvalidArgumentError("the span ends in the future");
+    co_return absl::InvalidArgumentError("the time range ends in the future");
   // Before the outbox is read: what is finished meanwhile is later.
   const absl::StatusOr<LogTime> closed = co_await CloseHere(&question, deadline);
   if (!closed.ok()) co_return closed.status();

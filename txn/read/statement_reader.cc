@@ -106,11 +106,11 @@ Task<absl::Status> StatementReader::ReadBodies(ShardId shard, const LedgerKey* a
     if (!body.ok()) co_return body.status();
     const TransactionView& transaction = **body;
     if (transaction.id != line.key.transaction || line.key.transfer >= transaction.transfers.size())
-      co_return absl::DataLossError("a line names a transfer that its body does not hold");
+      co_return absl::DataLossError("a statement line refers to a transfer that is not in its transaction");
     const TransferView& transfer = transaction.transfers[line.key.transfer];
     const Ends ends = EndsOf(transaction, transfer, line.side);
     if (ends.own_ledger != account->ledger || ends.own != account->id)
-      co_return absl::DataLossError("a line names a transfer of other accounts");
+      co_return absl::DataLossError("a statement line refers to a transfer between other accounts");
     StatementLine& out = page->lines.emplace_back();
     out.transfer_id = transfer.id.empty()
                           ? DerivedTransferId(transaction.id, line.key.transfer, transaction.transfers.size())
@@ -166,7 +166,7 @@ Task<absl::Status> StatementReader::AddExpiries(ShardId shard, std::vector<OpenH
         co_await AskShard(node_, owner, std::move(question), deadline);
     if (!answer.ok()) co_return answer.status();
     if (answer->follow_ups.size() != some.size())
-      co_return absl::UnavailableError("a host answered another question");
+      co_return absl::UnavailableError("another node sent a response that does not match the request");
     for (size_t i = 0; i < some.size(); ++i)
       some[i]->hold.expires_at = answer->follow_ups[i].value_or(FollowUp{}).expires_at;
   }

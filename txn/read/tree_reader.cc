@@ -76,7 +76,8 @@ Task<absl::StatusOr<uint64_t>> TreeReader::FindLeaf(TreeRequest request, Deadlin
     return one.key.transaction == wanted.transaction && one.key.transfer == wanted.transfer &&
            one.side == Side::kDebit;
   });
-  if (line == scan->lines().end()) co_return absl::UnavailableError("the transfer is not finished here yet");
+  if (line == scan->lines().end())
+    co_return absl::UnavailableError("this replica has not finished applying the transfer yet");
   co_return node_.machine(request.shard).LeafOf(*line);
 }
 

@@ -52,9 +52,9 @@ absl::Status StateRowsCheck::AddState(std::string_view key, std::string_view val
 
 absl::Status StateRowsCheck::End() const {
   if (!status_.ok()) return status_;
-  if (!head_.has_value()) return absl::DataLossError("a state without a head");
+  if (!head_.has_value()) return absl::DataLossError("the shard's state has no head row");
   if (digest_.value() != head_->state)
-    return absl::DataLossError("the rows are not the state that their head names");
+    return absl::DataLossError("the rows of the shard's state do not match the digest in its head row");
   return absl::OkStatus();
 }
 

@@ -168,7 +168,7 @@ absl::StatusOr<OpenTry> DecodeTry(std::string_view value, AccountCache* accounts
     for (uint64_t i = 0; i < lookups && in.ok(); ++i) t.lookups.push_back(ReadLookup(in));
     if (in.remaining() > 0) t.figures = Boxed(ReadRefusalFigures(in));
   }
-  if (!in.AtEnd()) return absl::DataLossError("the row of a try in doubt is damaged");
+  if (!in.AtEnd()) return absl::DataLossError("the row of an in-doubt transaction attempt is damaged");
   return t;
 }
 
@@ -296,23 +296,25 @@ absl::Status TryTable::Recover(Engine& engine, AccountCache& accounts, uint64_t 
     absl::StatusOr<OpenTry> t = DecodeTry(rows->value(), &accounts);
     if (!t.ok()) return t.status();
     if (rows->key().size() != kRowPrefixBytes + 8)
-      return absl::DataLossError("the key of a try in doubt is damaged");
+      return absl::DataLossError("the key of an in-doubt transaction attempt is damaged");
     t->sequence = ReadBigEndian64(rows->key().substr(kRowPrefixBytes));
     t->persisted = true;
     t->element = ElementOf(digest_, *t);
-    if (Find(t->key, t->digest) != nullptr) return absl::DataLossError("a try is in doubt twice");
+    if (Find(t->key, t->digest) != nullptr)
+      return absl::DataLossError("an in-doubt transaction attempt is stored twice");
     Enter(*std::move(t));
   }
   if (!rows->status().ok()) return rows->status();
   next_sequence_ = next_sequence;
   if (!tries_.empty() && tries_.back().sequence >= next_sequence) {
-    return absl::DataLossError("a try in doubt is newer than its checkpoint");
+    return absl::DataLossError("an in-doubt transaction attempt is newer than its checkpoint");
   }
   return CheckSums();
 }
 
 absl::Status TryTable::CheckSums() const {
-  const absl::Status differ = absl::DataLossError("an account's sums in doubt differ from its reservations");
+  const absl::Status differ =
+      absl::DataLossError("an account's in-doubt totals do not match its reservations");
   std::map<std::string_view, std::pair<const Account*, Account>> sums;
   for (const OpenTry& t : tries_) {
     for (const ReservedLeg& leg : t.legs) {

@@ -138,7 +138,8 @@ Task<absl::StatusOr<ChangeAccountResult>> AccountChanger::ChangeHere(ChangeAccou
     co_return answer;
   }
   if (!may_have_proposed) co_return not_sent;
-  co_return absl::DeadlineExceededError("whether the account was changed is not known: read it");
+  co_return absl::DeadlineExceededError(
+      "the outcome is unknown: read the account to see whether it was changed");
 }
 
 }  // namespace paxledger

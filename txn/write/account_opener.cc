@@ -139,7 +139,8 @@ Task<void> AccountOpener::OpenElsewhere(std::shared_ptr<Split> split, std::vecto
   }
   for (size_t i : items) {
     if (split->unknown[i] != 0)
-      split->results[i].failure = absl::DeadlineExceededError("whether it was opened is not known");
+      split->results[i].failure =
+          absl::DeadlineExceededError("it is unknown whether the account was created");
   }
   --in_flight_;
   split->End();
@@ -171,7 +172,9 @@ Task<absl::Status> AccountOpener::OpenAt(ReplicaId host, std::shared_ptr<Split> 
   absl::StatusOr<std::vector<OpenAccountResult>> answer =
       co_await node_.remote().AskAt(host, std::move(question), deadline);
   absl::Status unanswered =
-      answer.ok() ? absl::DeadlineExceededError("the host left some out") : answer.status();
+      answer.ok() ? absl::DeadlineExceededError(
+                        "the node that hosts the shard did not report a result for every account")
+                  : answer.status();
   std::vector<OpenAccountResult> results = std::move(answer).value_or(std::vector<OpenAccountResult>());
   for (size_t k = 0; k < items.size(); ++k) {
     OpenAccountResult& result = split->results[items[k]];
@@ -262,7 +265,7 @@ Task<void> AccountOpener::OpenMoved(Batch& batch, std::vector<size_t> moved) {
     OpenAccountResult& result = batch.results[moved[k]];
     result = std::move(results[k]);
     if (!result.failure.ok() && batch.items[moved[k]].may_have_proposed)
-      result.failure = absl::DeadlineExceededError("whether it was opened is not known");
+      result.failure = absl::DeadlineExceededError("it is unknown whether the account was created");
   }
 }
 
@@ -281,8 +284,9 @@ void AccountOpener::Answer(Batch& batch) {
     if (item.watch == nullptr) continue;
     if (!item.watch->status().has_value()) {
       if (item.may_have_proposed)
-        result.failure = absl::DeadlineExceededError("whether it was opened is not known");
-      if (result.failure.ok()) result.failure = absl::UnavailableError("nothing was proposed in time");
+        result.failure = absl::DeadlineExceededError("it is unknown whether the account was created");
+      if (result.failure.ok())
+        result.failure = absl::UnavailableError("the write could not be started in time");
       continue;
     }
     result.failure = absl::OkStatus();

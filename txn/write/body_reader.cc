@@ -10,14 +10,15 @@ absl::StatusOr<const TransactionView*> BodyReader::Read(LogIndex index, uint32_t
   if (value_ == nullptr || index != index_) {
     absl::StatusOr<SharedBytes> value = node_.replica().ReadEntry(shard_, index);
     if (absl::IsNotFound(value.status()))
-      return absl::UnavailableError("the journal that far back is not in this data centre");
+      return absl::UnavailableError("this data centre does not have that older part of the journal");
     if (!value.ok()) return value.status();
     if (absl::Status held = Hold(index, *std::move(value)); !held.ok()) return held;
   }
   bool found = command < entry_.commands.size() && entry_.commands[command].machine == MachineId::kTxn &&
                view_.Decode(entry_.commands[command].bytes) &&
                (view_.kind == CommandKind::kExecute || view_.kind == CommandKind::kPrepare);
-  if (!found) return absl::DataLossError("a journal entry does not hold the transaction that a row names");
+  if (!found)
+    return absl::DataLossError("a journal entry does not contain the transaction that a row refers to");
   return &view_.body;
 }
 

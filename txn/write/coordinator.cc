@@ -222,7 +222,7 @@ void Coordinator::GiveUpWaiting() {
     waiting_transactions_ -= call->bodies.size() - call->next;
     for (; call->next < call->bodies.size(); ++call->next) {
       TransactionResult nothing = NothingHappened(TransactionState::kUnavailable);
-      nothing.reason = "its time was over before its turn in the batch came";
+      nothing.reason = "the request timed out before this item of the batch was started";
       outcomes_[static_cast<size_t>(nothing.state)]->Add();
       call->batch->Answer(call->next, std::move(nothing));
     }

@@ -100,7 +100,7 @@ Task<absl::StatusOr<ChangeAccountResult>> DryRun::RunChange(ChangeAccountRequest
       co_return ChangeAccountResult{ChangeStatus::kRefused, vote->refusal, {}};
     co_await settler_.SettleAll(std::move(vote->blockers), deadline.monotonic_us);
   }
-  co_return absl::UnavailableError("the account was too busy to say what the change would come to");
+  co_return absl::UnavailableError("the account was too busy for a dry run of the change");
 }
 
 Task<absl::StatusOr<std::vector<ShardVote>>> DryRun::AskAll(PrepareCommand prepare, Deadline deadline) {
@@ -115,7 +115,7 @@ Task<absl::StatusOr<std::vector<ShardVote>>> DryRun::AskAll(PrepareCommand prepa
     std::optional<Vote>& vote = answer->vote;
     const bool senseless =
         !vote.has_value() || (vote->kind == VoteKind::kSuperseded && vote->of.attempt <= attempt);
-    if (senseless) co_return absl::UnavailableError("a shard did not say how it would vote");
+    if (senseless) co_return absl::UnavailableError("a shard returned no usable result for the dry run");
     votes.push_back({shard, *std::move(vote)});
   }
   co_return votes;

@@ -15,7 +15,7 @@ Task<absl::Status> ApplyFence(NodeContext& node, FenceCommand command, Deadline 
   const uint64_t losses = node.peer_losses();
   while (std::ranges::find(watch.fenced(), command.at) == watch.fenced().end()) {
     if (node.now_us() >= until_us || node.peer_losses() != losses)
-      co_return absl::UnavailableError("the account could not be fenced in time");
+      co_return absl::UnavailableError("the account's payments could not be paused in time");
     const bool applied = co_await watch.wakeup().Wait(until_us);
     (void)applied;
   }

@@ -103,7 +103,7 @@ absl::StatusOr<std::vector<size_t>> Followed(const FollowUpRequest& request, con
       numbers.push_back(i);
   }
   if (named != request.amounts.size())
-    return absl::InvalidArgumentError("names a transfer that the transaction does not have");
+    return absl::InvalidArgumentError("lists a transfer that is not part of the transaction");
   if (!numbers.empty()) return numbers;
   return named > 0 ? absl::InvalidArgumentError("leaves nothing to refund")
                    : absl::NotFoundError("the transaction has no such transfer");

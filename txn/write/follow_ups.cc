@@ -84,9 +84,9 @@ Task<absl::StatusOr<FollowUpBody>> FollowUps::Compose(FollowUpRequest request, D
     co_return absl::UnavailableError("the outcome of the transfer is not known yet");
   // Its id is free for another attempt, so no refusal could stand.
   if (original->result.state == TransactionState::kContended)
-    co_return absl::NotFoundError("the transfer was aborted: nothing of it happened");
+    co_return absl::NotFoundError("the transfer was aborted and had no effect");
   if (original->result.state == TransactionState::kCancelled)
-    co_return absl::NotFoundError("the id was cancelled: nothing happened under it");
+    co_return absl::NotFoundError("the id was cancelled, so no transfer is booked under it");
   RefundDating dating;
   for (const std::string& ledger : DatingLedgers(request, original->transaction)) {
     const ShardId shard = ShardOfRules(ledger, node_.shards());
@@ -104,7 +104,8 @@ Task<absl::StatusOr<FollowUpBody>> FollowUps::Compose(FollowUpRequest request, D
   WriteTransaction(out, body->transaction);
   if (bytes.size() > limits::kTransactionBytesMax)
     co_return absl::InvalidArgumentError(
-        "are too many for one transaction with such texts: shorten reference and metadata");
+        "the refund is too large for one transaction, because each leg repeats the reference and metadata: "
+        "shorten them");
   co_return body;
 }
 
@@ -275,7 +276,7 @@ Task<absl::Status> FollowUps::AddFollowUps(TransferRead* read, Deadline deadline
     absl::StatusOr<FollowUpsAnswer> answer = co_await AskShard(node_, shard, std::move(question), deadline);
     if (!answer.ok()) co_return answer.status();
     if (answer->follow_ups.size() != transfers.size())
-      co_return absl::UnavailableError("a host answered another question");
+      co_return absl::UnavailableError("another node sent a response that does not match the request");
     for (size_t k = 0; k < transfers.size(); ++k)
       read->follow_ups[transfers[k]] = std::move(answer->follow_ups[k]);
   }

@@ -38,7 +38,7 @@ Task<absl::StatusOr<LedgerRules>> RulesKeeper::Change(RulesRequest request, Dead
     }
     if (next == *rules) break;
     if (request.made_of.value_or(rules->version) != rules->version)
-      co_return absl::AbortedError("the ledger's rules were changed meanwhile");
+      co_return absl::AbortedError("another request changed the ledger's settings at the same time");
     ++next.version;
     rules = co_await Propose(request.ledger, std::move(next), deadline);
   }
@@ -66,7 +66,7 @@ Task<absl::StatusOr<std::vector<KeptRules>>> RulesKeeper::Spread(std::string led
 Task<absl::Status> RulesKeeper::Mend(std::string ledger, LedgerRules rules, Deadline deadline) {
   const absl::StatusOr<std::vector<KeptRules>> spread =
       co_await Spread(std::move(ledger), std::move(rules), deadline);
-  co_return spread.ok() ? absl::UnavailableError("the ledger's rules are being changed") : spread.status();
+  co_return spread.ok() ? absl::UnavailableError("the ledger's settings are being changed") : spread.status();
 }
 
 Task<absl::StatusOr<KeptRules>> RulesKeeper::AnswerHere(RulesQuestion question, Deadline deadline) {
@@ -84,7 +84,7 @@ Task<absl::StatusOr<KeptRules>> RulesKeeper::AnswerHere(RulesQuestion question, 
     const KeptRules& kept = node_.machine(shard).rules().Of(question.ledger);
     if (kept.rules.version >= command.rules.version) co_return kept;
     if (deadline.Passed(node_.now_us()))
-      co_return absl::DeadlineExceededError("a shard did not take the ledger's rules in time");
+      co_return absl::DeadlineExceededError("a shard did not apply the ledger's settings in time");
     // Also where the shard's clock had not passed the end of the period.
     if (node_.now_us() >= again_us) {
       absl::Status submitted = node_.Submit(shard, EncodeTxnCommand(command), Urgency::kNow, round);

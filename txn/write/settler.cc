@@ -137,7 +137,7 @@ Task<absl::Status> Settler::FinishHere(std::vector<Due> due, Deadline deadline) 
     } else if (!Holds(due[i])) {
       ++i;
     } else if (deadline.Passed(node_.now_us())) {
-      status = absl::DeadlineExceededError("what is decided was not finished in time");
+      status = absl::DeadlineExceededError("timed out waiting for decided transactions to be applied");
     } else {
       if (begun[i]->over) begun[i] = begin(due[i]);  // its commands were lost again and again
       bool changed = co_await applied.Wait(deadline.monotonic_us);

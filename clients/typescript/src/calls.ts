@@ -128,7 +128,7 @@ export class Calls {
       unsure: plan.unsure === true,
       faults: 0,
       rejections: 0,
-      trouble: "it was ended",
+      trouble: "the call was aborted or the client was closed",
     };
     for (let attempts = 1; ; ++attempts) {
       const door = await this.#admittingDoor(call);
@@ -164,7 +164,7 @@ export class Calls {
         call.met.add(door);
         return door;
       }
-      call.trouble = `${door.origin} sheds load`;
+      call.trouble = `${door.origin} is overloaded and is shedding load`;
       if (performance.now() + SHED_MS >= call.deadline) throw this.#givenUp(call);
       await sleep(SHED_MS * (0.5 + Math.random() / 2));
     }
@@ -314,6 +314,8 @@ function ignore(): void {}
 
 function checkedList(json: unknown): Received<"DoorList"> {
   const list = json as Received<"DoorList">;
-  if (!/^[!-~]+$/.test(list.books ?? "") || !Number.isInteger(list.version) || !Array.isArray(list.data)) throw new TypeError("no list of doors");
+  if (!/^[!-~]+$/.test(list.books ?? "") || !Number.isInteger(list.version) || !Array.isArray(list.data)) {
+    throw new TypeError("the response is not a list of endpoints");
+  }
   return list;
 }

@@ -58,7 +58,7 @@ export class Doors {
     if (seeds.length === 0) throw new TypeError("no endpoint given");
     this.all = seeds.map((seed) => {
       const origin = originOf(seed);
-      if (origin === undefined) throw new TypeError(`'${seed}' is no https URL`);
+      if (origin === undefined) throw new TypeError(`'${seed}' is not an https URL`);
       return new Door(origin, true);
     });
   }

@@ -17,7 +17,7 @@ const EVENTS_WAIT_S = 20;
 
 /** An id as part of a path. */
 function segment(id: string): string {
-  if (id === "" || id === "." || id === "..") throw new TypeError(`'${id}' cannot stand in a URL`);
+  if (id === "" || id === "." || id === "..") throw new TypeError(`the id '${id}' cannot be used in a URL`);
   return encodeURIComponent(id);
 }
 

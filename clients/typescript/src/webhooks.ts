@@ -29,17 +29,17 @@ function headerOf(headers: Headers, name: string): string {
 export function verifyWebhook(secret: string, headers: Headers, body: string | Uint8Array, options: WebhookOptions = {}): WebhookMessage {
   const { toleranceSeconds = 300, now = new Date() } = options;
   // With an empty key, as of a variable that is not set, anybody could sign.
-  if (!/^whsec_[A-Za-z0-9+/]{32,}={0,2}$/.test(secret)) throw new TypeError("the secret is not as the cluster gave it: whsec_ and base64");
+  if (!/^whsec_[A-Za-z0-9+/]{32,}={0,2}$/.test(secret)) throw new TypeError("the webhook secret must be whsec_ followed by base64");
   const id = headerOf(headers, "webhook-id");
   const timestamp = headerOf(headers, "webhook-timestamp");
   if (!/^\d{1,12}$/.test(timestamp) || !(Math.abs(now.getTime() / 1000 - Number(timestamp)) <= toleranceSeconds)) {
-    throw new WebhookError("the message is too old, or its time is yet to come");
+    throw new WebhookError("the webhook timestamp is invalid, too old or in the future");
   }
   const key = Buffer.from(secret.slice("whsec_".length), "base64");
   const wanted = Buffer.from(`v1,${createHmac("sha256", key).update(`${id}.${timestamp}.`).update(body).digest("base64")}`);
   const given = headerOf(headers, "webhook-signature").split(" ").map((signature) => Buffer.from(signature));
   if (!given.some((signature) => signature.length === wanted.length && timingSafeEqual(signature, wanted))) {
-    throw new WebhookError("no signature fits the secret");
+    throw new WebhookError("no signature matches the secret");
   }
   return JSON.parse(Buffer.from(body).toString()) as WebhookMessage;
 }

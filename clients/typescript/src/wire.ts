@@ -11,7 +11,7 @@ export function makeId(): string {
 export function toJson(body: unknown): string {
   return JSON.stringify(body, (name, value: unknown) => {
     if (typeof value === "number" && !(Math.abs(value) <= Number.MAX_SAFE_INTEGER)) {
-      throw new RangeError(`${name}: ${value} is no exact number; give a bigint or a string`);
+      throw new RangeError(`${name}: ${value} cannot be represented exactly as a number; use a bigint or a string`);
     }
     return typeof value === "bigint" ? value.toString() : value;
   });
@@ -48,7 +48,7 @@ export function exchange(agent: Agent, { url, method, headers, body, connectMs, 
     let refusesCertificate = () => false;
     const outgoing = request(url, { agent, method, headers, signal });
     const connecting = setTimeout(() => outgoing.destroy(new Error("no connection in time")), connectMs);
-    const waiting = setTimeout(() => outgoing.destroy(new Error("no answer in time")), answerMs);
+    const waiting = setTimeout(() => outgoing.destroy(new Error("no response in time")), answerMs);
     const end = (outcome: Reply | Silence) => {
       clearTimeout(connecting);
       clearTimeout(waiting);
