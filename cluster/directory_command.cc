@@ -441,29 +441,29 @@ std::string_view DirectoryOutcomeText(DirectoryOutcome outcome) {
     case DirectoryOutcome::kDone:
       return "done";
     case DirectoryOutcome::kVersionMismatch:
-      return "the directory was changed meanwhile";
+      return "the cluster's membership or settings have changed since the version that you specified";
     case DirectoryOutcome::kUnknownNode:
       return "no node has this name";
     case DirectoryOutcome::kNameTaken:
-      return "a node with other fields has this name";
+      return "a node with this name already exists, with a different data centre or peer address";
     case DirectoryOutcome::kMalformedField:
       return "a name or an address is malformed";
     case DirectoryOutcome::kLastOfDataCentre:
-      return "it is the last active node of its data centre, which would have no replicas any more";
+      return "it is the last active node of its data centre, which would be left without replicas";
     case DirectoryOutcome::kWrongState:
       return "the node must be drained first";
     case DirectoryOutcome::kFull:
-      return "too many nodes, data centres or values of settings";
+      return "the cluster has reached its limit of nodes, data centres or setting values";
     case DirectoryOutcome::kUnknownShard:
       return "no such shard";
     case DirectoryOutcome::kAnotherRelease:
-      return "another release is under way: wait for it, or undo it";
+      return "another rollout is in progress: wait for it to finish, or roll it back";
     case DirectoryOutcome::kChangedSince:
-      return "the setting was changed again since: set the value that you want";
+      return "the setting was changed again after that version: set the value that you want instead";
     case DirectoryOutcome::kUnknownChange:
       return "none of the last 100 changes has this version";
     case DirectoryOutcome::kLevelTooLow:
-      return "the cluster keeps settings and drills from level 4 on: finish the upgrade first";
+      return "settings and drill records need format level 4: finish the upgrade first";
   }
   return "";
 }

@@ -42,7 +42,7 @@ std::string BrokenRule(const Genesis& genesis, uint32_t format) {
   absl::string_view list = of_nodes ? "nodes" : "data_centres";
   size_t n = genesis.members.size();
   if (n == 0 || n > limits::kNodesMax)
-    return absl::StrCat(list, ": must be 1..", limits::kNodesMax, " of them");
+    return absl::StrCat(list, ": must have 1..", limits::kNodesMax, " entries");
   std::set<std::string> names;
   std::set<std::string> data_centres;
   std::set<std::string> addresses;
@@ -52,16 +52,16 @@ std::string BrokenRule(const Genesis& genesis, uint32_t format) {
     if (!IsNodeName(member.name)) return at + ".name: must be 1..32 letters, digits, '-' or '_'";
     if (!IsNodeName(member.data_centre))
       return at + ".data_centre: must be 1..32 letters, digits, '-' or '_'";
-    if (!names.insert(member.name).second) return at + ".name: stands there twice";
+    if (!names.insert(member.name).second) return at + ".name: is listed twice";
     data_centres.insert(member.data_centre);
     if (member.replica.value != i + 1) {
       return at + (of_nodes ? ".number: nodes" : ".replica_id: replicas") + " are numbered 1..n in order";
     }
     absl::StatusOr<HostPort> address = HostPort::Parse(member.peer_address);
     if (!address.ok() || address->port == 0) {
-      return at + ".peer_address: must be host:port; an address of IPv6 stands in brackets";
+      return at + ".peer_address: must be host:port; put an IPv6 address in brackets";
     }
-    if (!addresses.insert(member.peer_address).second) return at + ".peer_address: stands there twice";
+    if (!addresses.insert(member.peer_address).second) return at + ".peer_address: is listed twice";
   }
   if (data_centres.size() > limits::kReplicasMax) {
     return absl::StrCat(list, ": at most ", limits::kReplicasMax, " data centres");
@@ -148,10 +148,10 @@ absl::Status ReadModes(const cluster::GenesisDocument& document, Genesis& genesi
     bool is_member = std::find(members.begin(), members.end(), primary) != members.end();
     if (entry.primary() != 0 && (!wanted || !is_member)) {
       return absl::InvalidArgumentError(
-          absl::StrCat(at, ".primary: must be a member of the shard, and in mode primary only"));
+          absl::StrCat(at, ".primary: must be a member of the shard, and is allowed only in primary mode"));
     }
     if (!genesis.shard_modes.emplace(entry.shard(), ShardRouting{*mode, primary}).second) {
-      return absl::InvalidArgumentError(absl::StrCat(at, ".shard: stands there twice"));
+      return absl::InvalidArgumentError(absl::StrCat(at, ".shard: is listed twice"));
     }
   }
   return absl::OkStatus();
@@ -160,16 +160,16 @@ absl::Status ReadModes(const cluster::GenesisDocument& document, Genesis& genesi
 // Likewise.
 absl::Status ReadRestored(const cluster::GenesisDocument& document, Genesis& genesis) {
   if (document.has_restored() != (document.format_version() == kFormatOfRestored))
-    return absl::InvalidArgumentError("restored: must be there in format 3, and in no other");
+    return absl::InvalidArgumentError("restored: is required in format 3, and not allowed in other formats");
   if (!document.has_restored()) return absl::OkStatus();
   const cluster::RestoredBooks& from = document.restored();
   RestoredBooks restored{
       {from.books(), from.generation(), ReadCuts(from), from.drill()}, from.from_cluster(), {}};
   if (!IsClusterId(restored.books.id) || !IsClusterId(restored.from_cluster) ||
       restored.books.generation == 0)
-    return absl::InvalidArgumentError("restored: books, from_cluster and generation must be there");
+    return absl::InvalidArgumentError("restored: books, from_cluster and generation are required");
   if (static_cast<uint32_t>(from.shards_size()) != genesis.shards)
-    return absl::InvalidArgumentError("restored.shards: must be one for each shard");
+    return absl::InvalidArgumentError("restored.shards: must have one entry for each shard");
   for (const BooksCut& cut : restored.books.cuts) {
     if (cut.last.size() != genesis.shards)
       return absl::InvalidArgumentError("restored.cuts: must have an index for each shard");
@@ -178,7 +178,7 @@ absl::Status ReadRestored(const cluster::GenesisDocument& document, Genesis& gen
     const std::string chain = FromHex(shard.journal_hash());
     if (shard.journal_hash().size() != (shard.index() == 0 ? 0 : 64))
       return absl::InvalidArgumentError(
-          "restored.shards: a journal_hash has 64 hexadecimal digits, and none at index 0");
+          "restored.shards: journal_hash must be 64 hexadecimal digits, or empty at index 0");
     restored.shards.push_back({LogIndex{shard.index()}, Digest::FromRaw(chain)});
   }
   genesis.restored = std::move(restored);
@@ -199,7 +199,7 @@ absl::StatusOr<Genesis> ParseGenesis(std::string_view json, std::string_view sou
   }
   if (document.format_version() == 0 || document.protocol_version() == 0) {
     return absl::InvalidArgumentError(
-        absl::StrCat(where, ": format_version and protocol_version must be there"));
+        absl::StrCat(where, ": format_version and protocol_version are required"));
   }
   Genesis genesis{.cluster_id = document.cluster_id(),
                   .protocol_version = document.protocol_version(),
@@ -222,9 +222,9 @@ absl::StatusOr<Genesis> ParseGenesis(std::string_view json, std::string_view sou
   }
   genesis.level = std::max(document.level(), uint32_t{1});
   if (genesis.level > kLevelMax) {
-    return absl::FailedPreconditionError(absl::StrCat(where, ": the cluster began at level ", genesis.level,
-                                                      ", and this release knows none above ", kLevelMax,
-                                                      ": run a newer one"));
+    return absl::FailedPreconditionError(
+        absl::StrCat(where, ": the cluster began at format level ", genesis.level,
+                     ", but this release supports only levels up to ", kLevelMax, ": run a newer release"));
   }
   genesis.main_together = document.main_ledger() == kTogether;
   if (!genesis.main_together && !document.main_ledger().empty() && document.main_ledger() != kSpread) {

@@ -75,7 +75,7 @@ std::string Explain(absl::string_view said, std::string_view json) {
   if (absl::EndsWith(said, "^") && first_end < last_end) {
     const size_t piece = json.rfind(ToStd(said.substr(first_end + 1, last_end - first_end - 1)));
     const size_t mark = said.size() - last_end - 2;
-    return absl::StrCat("no valid JSON: ", said.substr(0, first_end),
+    return absl::StrCat("invalid JSON: ", said.substr(0, first_end),
                         piece == std::string_view::npos ? "" : LineAt(json, piece + mark));
   }
   said = said.substr(0, first_end);
@@ -87,7 +87,7 @@ std::string Explain(absl::string_view said, std::string_view json) {
   if (!absl::ConsumeSuffix(&said, ": Cannot find field.")) {
     const std::string why =
         absl::StrReplaceAll(said, {{" for type TYPE_UINT32", ": must be a whole number"},
-                                   {" for type TYPE_STRING", ": must be a text in quotes"}});
+                                   {" for type TYPE_STRING", ": must be a string in quotes"}});
     return absl::StrCat(key, key.empty() ? "" : ": ", why, LineOfKey(json, key));
   }
   absl::StrAppend(&key, key.empty() ? "" : ".", said);

@@ -79,8 +79,8 @@ struct Describe {
     return absl::StrCat(NameOf(directory, step.joiner), " is asked to hold a replica");
   }
   std::string operator()(const move::Fetching& step) const {
-    return absl::StrCat(NameOf(directory, step.joiner), " fetches, at ", step.durable.value, " of ",
-                        step.target.value);
+    return absl::StrCat(NameOf(directory, step.joiner), " is copying the shard, at entry ",
+                        step.durable.value, " of ", step.target.value);
   }
   std::string operator()(const move::Change& step) const {
     const MembershipChange& change = step.change;
@@ -92,13 +92,13 @@ struct Describe {
   std::string operator()(const move::Waiting& step) const {
     switch (step.obstacle) {
       case move::Obstacle::kJoinerDown:
-        return absl::StrCat("waits: ", NameOf(directory, step.node), " does not answer");
+        return absl::StrCat("waiting: ", NameOf(directory, step.node), " is not responding");
       case move::Obstacle::kNoMajority:
-        return "waits: too few of the members that would be answer";
+        return "waiting: a majority of the shard's future replicas must be reachable";
       case move::Obstacle::kNobodyIsLeft:
-        return "waits: no node is active";
+        return "waiting: no node is active";
       case move::Obstacle::kNotHeard:
-        return "not known here yet: too few of those who hold it were heard";
+        return "unknown: this node has heard from too few of the shard's replicas";
     }
     return "";
   }

@@ -62,7 +62,7 @@ void MoverTask::Look() {
       Held held = Bug("cluster.journal_forgotten") ? Held::kDurable : Held::kWhole;
       bool may_drop = replica_.MayDrop(shard) && MayDrop(registrar_.directory(), ViewOf(shard, held), self_);
       if (may_drop) {
-        Log(LogLevel::kInfo, "mover", "a replica is given up: the shard has other members")
+        Log(LogLevel::kInfo, "mover", "removing this node's replica: the shard has moved to other nodes")
             .With("shard", shard.value);
         replica_.Drop(shard, [] {});
       }
@@ -101,7 +101,7 @@ void MoverTask::TakeStep(const ShardView& view) {
     changes_.Add();
     absl::Status proposed = replica_.ChangeMembers(view.shard, change->change);
     if (!proposed.ok()) {
-      Log(LogLevel::kWarn, "mover", "cannot move a shard to another node yet: tried again")
+      Log(LogLevel::kWarn, "mover", "cannot move a shard to another node yet: retrying")
           .With("shard", view.shard.value)
           .With("why", ToStd(proposed.message()));
     }
@@ -119,7 +119,7 @@ void MoverTask::HostAsked(const HostShard& asked) {
   // With an older directory than the mover's it would be given up again at once.
   if (asked.version > registrar_.directory().version || replica_.Hosts(asked.shard)) return;
   if (Learners() >= kLearnersMax) return;
-  Log(LogLevel::kInfo, "mover", "holds a replica from now on").With("shard", asked.shard.value);
+  Log(LogLevel::kInfo, "mover", "this node now holds a replica").With("shard", asked.shard.value);
   replica_.Host(asked.shard);
 }
 

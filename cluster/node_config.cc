@@ -38,7 +38,7 @@ class Findings {
         absl::StrCat(source_, ": ", ToAbsl(key), ": ", ToAbsl(why), LineOfKey(json_, key)));
   }
   std::string Text(std::string_view key, const std::string& value) {
-    if (value.empty()) Wrong(key, "must be there");
+    if (value.empty()) Wrong(key, "is required");
     return value;
   }
   std::string Path(std::string_view key, const std::string& value) {
@@ -75,7 +75,7 @@ ApiKeyConfig ReadApiKey(const cluster::ApiKey& document, std::string_view at, Fi
   if (raw.empty() && document.sha256().size() == 64) raw = FromHex(document.sha256());
   if (raw.size() != 32) findings.Wrong(absl::StrCat(ToAbsl(at), ".sha256"), "must be 64 hexadecimal digits");
   key.sha256 = Digest::FromRaw(raw);
-  if (document.scopes().empty()) findings.Wrong(absl::StrCat(ToAbsl(at), ".scopes"), "must be there");
+  if (document.scopes().empty()) findings.Wrong(absl::StrCat(ToAbsl(at), ".scopes"), "is required");
   key.scopes.assign(document.scopes().begin(), document.scopes().end());
   key.ledgers.assign(document.ledgers().begin(), document.ledgers().end());
   key.person = document.person();
@@ -98,11 +98,11 @@ IssuerConfig ReadIssuer(const cluster::Issuer& document, const std::string& at, 
   issuer.key_set_path = findings.PathIfAny(document.key_set_file());
   issuer.key_set_url = document.key_set_url();
   if (issuer.key_set_path.empty() == issuer.key_set_url.empty())
-    findings.Wrong(at + ".key_set_url", "or key_set_file must be there, and not both");
+    findings.Wrong(at + ".key_set_url", "set exactly one of key_set_url and key_set_file");
   if (!issuer.key_set_url.empty() && !issuer.key_set_url.starts_with("https://"))
     findings.Wrong(at + ".key_set_url", "must begin with https://");
   issuer.ca_path = findings.PathIfAny(document.ca_file());
-  if (document.rights().empty()) findings.Wrong(at + ".rights", "must be there");
+  if (document.rights().empty()) findings.Wrong(at + ".rights", "is required");
   issuer.rights.assign(document.rights().begin(), document.rights().end());
   issuer.ledgers.assign(document.ledgers().begin(), document.ledgers().end());
   if (document.life_s_max() != 0) issuer.life_s_max = document.life_s_max();
@@ -112,9 +112,18 @@ IssuerConfig ReadIssuer(const cluster::Issuer& document, const std::string& at, 
   return issuer;
 }
 
+void ReadSigningSecret(const cluster::NodeDocument& document, NodeConfig& config, Findings& findings) {
+  config.door_key_path = findings.PathIfAny(document.signing_secret_file());
+  if (document.door_key_file().empty()) return;
+  if (!config.door_key_path.empty())
+    findings.Wrong("door_key_file", "is the old name of signing_secret_file, and both are set: remove one");
+  config.door_key_path = findings.PathIfAny(document.door_key_file());
+  config.door_key_name = "door_key_file";
+}
+
 /// Whom the door trusts, and whom it calls.
 void ReadOthers(const cluster::NodeDocument& document, NodeConfig& config, Findings& findings) {
-  config.door_key_path = findings.PathIfAny(document.door_key_file());
+  ReadSigningSecret(document, config, findings);
   config.client_ca_path = findings.PathIfAny(document.https().client_ca());
   for (int i = 0; i < document.issuers_size(); ++i)
     config.issuers.push_back(ReadIssuer(document.issuers(i), absl::StrCat("issuers[", i, "]"), findings));
@@ -144,11 +153,14 @@ std::string ReadAdvertised(const std::string& text, std::string_view peer_host, 
   if (text.empty()) return "";
   const absl::StatusOr<HostPort> address = HostPort::Parse(text);
   if (!address.ok() || address->port == 0 || address->host == "0.0.0.0" || address->host == "::") {
-    findings.Wrong("https.advertise", "must be host:port as clients reach this node, without https://");
+    findings.Wrong("https.advertise",
+                   "must be the host:port at which clients reach this node, without https://");
     return "";
   }
   if (IsLoopback(address->host) && !IsLoopback(peer_host))
-    findings.Wrong("https.advertise", "would send clients to their own machine: name this one");
+    findings.Wrong("https.advertise",
+                   "is a loopback address, which would send clients to their own machine: use this node's "
+                   "host name or address");
   return address->Format();
 }
 
@@ -169,8 +181,8 @@ void ReadKeyStore(const cluster::NodeDocument& document, NodeConfig& config, Fin
   if (document.master_key_file().empty() && !mirrors) return;
   const auto outside = [&](std::string_view key, const std::string& value) {
     std::string path = findings.Path(key, value);
-    if (IsWithin(path, config.data_dir)) findings.Wrong(key, "must lie outside data_dir");
-    if (IsWithin(path, config.key_mirror_dir)) findings.Wrong(key, "must lie outside key_mirror_dir");
+    if (IsWithin(path, config.data_dir)) findings.Wrong(key, "must be outside data_dir");
+    if (IsWithin(path, config.key_mirror_dir)) findings.Wrong(key, "must be outside key_mirror_dir");
     return path;
   };
   if (mirrors) {
@@ -179,7 +191,7 @@ void ReadKeyStore(const cluster::NodeDocument& document, NodeConfig& config, Fin
   }
   config.master_key_path = outside("master_key_file", document.master_key_file());
   if (config.master_key_path == config.key_mirror_key_path)
-    findings.Wrong("key_mirror_key_file", "must not be master_key_file");
+    findings.Wrong("key_mirror_key_file", "must not be the same file as master_key_file");
 }
 
 NodeConfig ReadConfig(const cluster::NodeDocument& document, Findings& findings) {
@@ -246,10 +258,10 @@ Member FindSelf(const NodeConfig& config, const Genesis& genesis, Findings& find
     if (there.empty()) {
       findings.Wrong("data_centre",
                      absl::StrCat("\"", config.data_centre, "\" is not in ", config.genesis_path,
-                                  "; a node that joins has a name of its own: node"));
+                                  "; if this node joins later, set \"node\" to its name"));
     } else {
-      findings.Wrong("node",
-                     absl::StrCat("data centre ", config.data_centre, " has several nodes: say which"));
+      findings.Wrong("node", absl::StrCat("data centre ", config.data_centre,
+                                          " has several nodes: set this key to the name of one of them"));
     }
     return {};
   }
@@ -260,7 +272,9 @@ Member FindSelf(const NodeConfig& config, const Genesis& genesis, Findings& find
     return *self;
   }
   if (!IsNodeName(config.node)) findings.Wrong("node", "must be 1..32 letters, digits, '-' or '_'");
-  if (!IsNodeName(config.data_centre)) findings.Wrong("data_centre", "must be there for a node that joins");
+  if (!IsNodeName(config.data_centre))
+    findings.Wrong("data_centre",
+                   "is required for a node that joins later, and must be 1..32 letters, digits, '-' or '_'");
   return Member{ReplicaId{}, config.node, config.data_centre, ""};
 }
 
@@ -310,7 +324,7 @@ std::string KeysThatNeedARestart(const NodeConfig& started, const NodeConfig& no
   note("master_key_file", started.master_key_path, now.master_key_path);
   note("key_mirror_dir", started.key_mirror_dir, now.key_mirror_dir);
   note("key_mirror_key_file", started.key_mirror_key_path, now.key_mirror_key_path);
-  note("door_key_file", started.door_key_path, now.door_key_path);
+  note((now.door_key_path.empty() ? started : now).door_key_name, started.door_key_path, now.door_key_path);
   note("https.client_ca", started.client_ca_path, now.client_ca_path);
   note("issuers", started.issuers, now.issuers);
   note("webhooks", started.webhooks, now.webhooks);
@@ -324,7 +338,7 @@ absl::StatusOr<NodeSetup> LoadNodeSetup(const std::string& path) {
   cluster::NodeDocument document;
   if (absl::Status parsed = ParseJsonDocument(*json, path, document); !parsed.ok())
     return absl::InvalidArgumentError(
-        absl::StrCat(parsed.message(), "; `ledgerd --help-config` says what the file can hold"));
+        absl::StrCat(parsed.message(), "; `ledgerd --help-config` lists the valid keys"));
 
   Findings findings(path, *json, std::filesystem::path(path).parent_path());
   NodeSetup setup;

@@ -36,9 +36,10 @@ absl::StatusOr<Directory> DecodeRow(std::string_view row) {
   ByteReader in(row);
   std::string_view bytes = in.Bytes();
   if (in.U64() != Checksum64(bytes) || !in.AtEnd())
-    return absl::DataLossError("the stored directory is damaged");
+    return absl::DataLossError("the stored cluster directory (membership and settings) is damaged");
   absl::StatusOr<Directory> directory = DecodeDirectory(bytes);
-  if (!directory.ok()) return absl::DataLossError("the stored directory is damaged");
+  if (!directory.ok())
+    return absl::DataLossError("the stored cluster directory (membership and settings) is damaged");
   return directory;
 }
 
@@ -111,7 +112,8 @@ void Registrar::Learn(Directory directory) {
   directory_ = std::move(directory);
   replica_.SetLevel(directory_.level);
   if (!started_) return;
-  Log(LogLevel::kInfo, "cluster", "the directory changed").With("version", directory_.version);
+  Log(LogLevel::kInfo, "cluster", "the cluster's membership or settings changed")
+      .With("version", directory_.version);
   Write();
   ShowNodes();
   for (ReplicaId node : seen_up_) Send(node, DirectoryNews{directory_});
@@ -250,7 +252,8 @@ Task<absl::StatusOr<DirectoryResult>> Registrar::Propose(DirectoryCommand comman
     }
   }
   asked_.erase(ticket);
-  co_return absl::DeadlineExceededError("whether the directory was changed is not known yet; ask again");
+  co_return absl::DeadlineExceededError(
+      "the outcome of the cluster change is unknown; retry the same request");
 }
 
 Task<bool> Registrar::WaitForNews(int64_t until_us) {

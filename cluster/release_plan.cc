@@ -8,6 +8,7 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
 #include "cluster/limits.h"
+#include "cluster/setting_words.h"
 #include "cluster/settings.h"
 
 namespace paxledger {
@@ -26,12 +27,13 @@ std::set<std::string> DataCentres(const Directory& directory) {
 
 absl::Status CheckPlace(const SettingKey& key, const Directory& directory) {
   if (!key.node.empty() && !key.data_centre.empty())
-    return absl::InvalidArgumentError("name a node or a data centre, not both");
+    return absl::InvalidArgumentError("specify a node or a data centre, not both");
   if (!key.node.empty() && directory.FindName(key.node) == nullptr)
     return absl::InvalidArgumentError(absl::StrCat("the cluster has no node ", key.node));
   const std::set<std::string> known = DataCentres(directory);
   if (!key.data_centre.empty() && !known.contains(key.data_centre))
-    return absl::InvalidArgumentError(absl::StrCat("the data centres are ", absl::StrJoin(known, ", ")));
+    return absl::InvalidArgumentError(absl::StrCat("the cluster has no active data centre ", key.data_centre,
+                                                   "; the data centres are ", absl::StrJoin(known, ", ")));
   return absl::OkStatus();
 }
 
@@ -39,19 +41,25 @@ absl::Status NobodyRests(const Directory& directory, std::string_view but = {}) 
   const NodeEntry* resting = RestingNode(directory);
   if (resting == nullptr || resting->name == but) return absl::OkStatus();
   return absl::FailedPreconditionError(
-      absl::StrCat(resting->name, " rests: mend it, and set node.rest to 0 there first"));
+      absl::StrCat(resting->name,
+                   " is cordoned: fix that node first, then run `ledgerctl cluster set node.cordon=0 --node ",
+                   resting->name, "`"));
 }
 
 absl::StatusOr<SettingChange> PlanProgram(SettingChange change, const SettingWish& wish,
                                           const Directory& directory) {
   if (change.value.empty() || !change.key.ledger.empty() || !change.key.data_centre.empty())
-    return absl::InvalidArgumentError("a program has a name, and is for one node");
+    return absl::InvalidArgumentError(
+        "node.program needs the name of the new program as its value, and cannot be restricted to a ledger "
+        "or a data centre");
   if (absl::Status may = NobodyRests(directory); !may.ok()) return may;
   const NodeEntry* next = NextToUpgrade(change.value, directory);
   if (next == nullptr)
-    return absl::FailedPreconditionError(absl::StrCat("all nodes were watched with ", change.value));
+    return absl::FailedPreconditionError(
+        absl::StrCat("all nodes have already been upgraded to ", change.value));
   if (!change.key.node.empty() && change.key.node != next->name)
-    return absl::FailedPreconditionError(absl::StrCat(next->name, " is next"));
+    return absl::FailedPreconditionError(
+        absl::StrCat("the next node to upgrade is ", next->name, ", not ", change.key.node));
   change.key.node = next->name;
   if (!wish.at_once) change.steps = {{.node = next->name}};
   return change;
@@ -62,7 +70,9 @@ absl::StatusOr<std::vector<ReleaseStep>> PlanSteps(const SettingWish& wish, cons
   std::vector<ReleaseStep> steps;
   const bool limited = !wish.key.node.empty() || !wish.key.data_centre.empty();
   if (!wish.shares.empty() && (limited || !spec.of_requests))
-    return absl::InvalidArgumentError("shares are for a setting of requests in all data centres");
+    return absl::InvalidArgumentError(
+        "shares can be used only for a setting that applies to requests, and not together with a node or a "
+        "data centre");
   if (limited) {
     steps.push_back({.data_centre = wish.key.data_centre, .node = wish.key.node});
   } else if (!spec.of_requests) {
@@ -72,7 +82,8 @@ absl::StatusOr<std::vector<ReleaseStep>> PlanSteps(const SettingWish& wish, cons
     if (shares.size() > limits::kReleaseStepsMax || shares.front() < 1 || shares.back() > kShareMax ||
         std::ranges::adjacent_find(shares, std::greater_equal()) != shares.end())
       return absl::InvalidArgumentError(
-          "shares are up to 8 rising percentages from 1 to 50; all accounts follow the last");
+          "shares must be up to 8 rising percentages from 1 to 50; after the last one, the value applies to "
+          "all accounts");
     for (uint64_t share : shares) steps.push_back({.percent = static_cast<uint8_t>(share)});
   }
   return steps;
@@ -82,32 +93,36 @@ absl::StatusOr<std::vector<ReleaseStep>> PlanSteps(const SettingWish& wish, cons
 
 absl::StatusOr<SettingChange> PlanChange(const SettingWish& wish, const Directory& directory) {
   if (wish.step_s < 1 || wish.step_s > kStepSecondsMax)
-    return absl::InvalidArgumentError("a step lasts from a second to a day");
+    return absl::InvalidArgumentError("a rollout step must last from 1 second to 1 day");
   if (wish.at_once && !wish.shares.empty())
-    return absl::InvalidArgumentError("a value that is set at once has no shares");
+    return absl::InvalidArgumentError("shares cannot be combined with at_once");
   SettingChange change{
       .key = wish.key, .value = wish.value, .by = wish.by, .step_s = static_cast<uint32_t>(wish.step_s)};
+  change.key.name = std::string(StoredSettingName(wish.key.name));
   // What is left of another release, or of a node that is gone, can always be taken out.
-  if (wish.at_once && wish.value.empty() && !directory.settings.ValueOf(wish.key).empty()) return change;
+  if (wish.at_once && wish.value.empty() && !directory.settings.ValueOf(change.key).empty()) return change;
   if (absl::Status place = CheckPlace(wish.key, directory); !place.ok()) return place;
   if (wish.key.name == kProgramOfNode) return PlanProgram(std::move(change), wish, directory);
-  const SettingSpec* spec = FindSetting(wish.key.name);
+  const SettingSpec* spec = FindSetting(change.key.name);
   if (spec == nullptr) {
     const auto name = [](std::string* out, const SettingSpec& known) { out->append(known.name); };
     return absl::InvalidArgumentError(
-        absl::StrCat("no such setting; there are ", absl::StrJoin(SettingSpecs(), ", ", name)));
+        absl::StrCat("no such setting; the settings are ", absl::StrJoin(SettingSpecs(), ", ", name)));
   }
   if (!wish.value.empty()) {
     const std::optional<int64_t> number = spec->Read(wish.value);
     if (!number.has_value())
-      return absl::InvalidArgumentError(absl::StrCat(spec->name, " is a whole number from ", spec->least,
-                                                     " to ", spec->most, " (", spec->unit, ")"));
+      return absl::InvalidArgumentError(absl::StrCat(wish.key.name, " must be a whole number from ",
+                                                     spec->least, " to ", spec->most, " (", spec->unit, ")"));
     change.value = absl::StrCat(*number);
   }
   if (!wish.key.ledger.empty() && !spec->of_requests)
-    return absl::InvalidArgumentError(absl::StrCat(spec->name, " holds for whole nodes, not for a ledger"));
+    return absl::InvalidArgumentError(
+        absl::StrCat(wish.key.name, " is set for whole nodes, not for a ledger"));
   if (spec->id == Setting::kNodeRest) {
-    if (wish.key.node.empty()) return absl::InvalidArgumentError("node.rest is for one node: name it");
+    if (wish.key.node.empty())
+      return absl::InvalidArgumentError(
+          absl::StrCat(wish.key.name, " applies to one node: specify the node"));
     if (absl::Status may = NobodyRests(directory, wish.key.node); !may.ok() && change.value == "1")
       return may;
     return change;  // who rests has no payments to be judged by

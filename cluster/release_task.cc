@@ -111,7 +111,7 @@ Task<void> ReleaseTask::Propose(ReleaseVerdict verdict) {
   verdict.by.at_us = ports_.clock->WallMicros();
   verdict.by.who = kTheCluster;
   if (verdict.kind == ReleaseVerdict::Kind::kTakeBack)
-    Log(LogLevel::kWarn, "cluster", "a release is taken back")
+    Log(LogLevel::kWarn, "cluster", "rolling back a rollout")
         .With("version", verdict.version)
         .With("why", verdict.by.why);
   DirectoryCommand command{.request = absl::StrCat("verdict-", self_.value, "-", verdict.by.at_us),

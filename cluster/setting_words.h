@@ -2,8 +2,17 @@
 
 #include <string_view>
 
-/// What tells the changes in a history of settings apart that no operator asked for by themselves.
+#include "cluster/setting_log.h"
+
+/// Words that nodes and ledgerctl share: aliases of settings, and the marks of changes that no operator asked for directly.
 namespace paxledger {
+
+inline constexpr std::string_view kCordonOfNode = "node.cordon";
+
+/// The name under which the setting `name` is stored, replicated and listed. An alias is only for input: older releases do not know it.
+constexpr std::string_view StoredSettingName(std::string_view name) {
+  return name == kCordonOfNode ? kRestOfNode : name;
+}
 
 /// The author of verdicts, and of what follows from them.
 inline constexpr std::string_view kTheCluster = "the cluster";

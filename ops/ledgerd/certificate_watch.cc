@@ -53,8 +53,8 @@ absl::Status CheckAdvertised(const std::string& path, const std::string& address
       X509_check_host(certificate.get(), host.data(), host.size(), 0, nullptr) == 1)
     return absl::OkStatus();
   return absl::InvalidArgumentError(
-      absl::StrCat("https.advertise: ", path, " is not for ", host,
-                   ", so clients would refuse this node: use a name that it lists"));
+      absl::StrCat("https.advertise: ", path, " is not valid for ", host,
+                   ", so clients would reject this node: use a name that the certificate lists"));
 }
 
 CertificateWatch::CertificateWatch(std::vector<WatchedCertificate> certificates, Metrics& metrics)
@@ -87,7 +87,7 @@ void CertificateWatch::Look(int64_t now_s) {
     const std::string wrong(followed.message());
     if (wrong == std::exchange(watched.wrong, wrong) || followed.ok()) continue;
     Log(LogLevel::kWarn, "ledgerd",
-        "a renewed certificate cannot be used: the earlier one stays until the files are corrected")
+        "a renewed certificate cannot be used: the node keeps the previous one until you correct the files")
         .With("door", watched.certificate.door)
         .With("why", wrong);
   }
@@ -104,8 +104,8 @@ absl::Status CertificateWatch::Follow(Watched& watched, int64_t now_s) {
   if (text == watched.seen) return absl::OkStatus();
   const int64_t expires_s = ExpiryOf(text);
   if (!watched.seen.empty() && expires_s != 0 && expires_s <= now_s)
-    return absl::InvalidArgumentError(
-        absl::StrCat(watched.certificate.files.front(), " has expired: write a valid one to this file"));
+    return absl::InvalidArgumentError(absl::StrCat(watched.certificate.files.front(),
+                                                   " has expired: write a valid certificate to this file"));
   // At the first look too: a start may have taken minutes since the files were read.
   if (absl::Status renewed = watched.certificate.renew(); !renewed.ok()) return renewed;
   if (!watched.seen.empty())
@@ -121,9 +121,9 @@ void CertificateWatch::WarnOfExpiry(Watched& watched, int64_t now_s) {
   watched.warned_s = now_s;
   Log(LogLevel::kWarn, "ledgerd",
       expires_s <= now_s
-          ? "the certificate has expired, and nobody accepts it: write a new one to the same file, which is "
-            "taken over at once"
-          : "the certificate expires soon: write a new one to the same file, which is taken over at once")
+          ? "the certificate has expired, so clients and nodes reject it: write a new one to the same file. "
+            "No restart is needed"
+          : "the certificate expires soon: write a new one to the same file. No restart is needed")
       .With("door", watched.certificate.door)
       .With("file", watched.certificate.files.front())
       .With("expires",

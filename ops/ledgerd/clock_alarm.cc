@@ -36,12 +36,13 @@ void ClockAlarm::Look() {
   if (off && (!was_off || ++looks_since_warning_ >= kLooksBetweenWarnings)) {
     looks_since_warning_ = 0;
     Log(LogLevel::kWarn, "clock",
-        "the clock of this machine differs too much from those of the other nodes: correct it (NTP). No "
-        "payment is lost or doubled by it")
+        "the clock of this machine differs too much from those of the other nodes: correct it (NTP). The "
+        "offset cannot lose or duplicate a payment")
         .With("offset_us", offset_us)
         .With("bound_us", limits::kClockSkewMaxUs);
   }
-  if (!off && was_off) Log(LogLevel::kInfo, "clock", "within bounds again").With("offset_us", offset_us);
+  if (!off && was_off)
+    Log(LogLevel::kInfo, "clock", "the clock offset is within bounds again").With("offset_us", offset_us);
 }
 
 }  // namespace paxledger

@@ -13,8 +13,9 @@ void EndOnDiskFailure(DiskFailure why) {
   {
     Log(LogLevel::kError, "ledgerd",
         why == DiskFailure::kNoRoom
-            ? "no room on the disk; what was confirmed is safe: free some, then start again"
-            : "writing to the disk failed; what was confirmed is safe: check the disk, then start again")
+            ? "the disk is full; acknowledged writes are safe. Free some space, then start the node again"
+            : "writing to the disk failed; acknowledged writes are safe. Check the disk, then start the node "
+              "again")
         .With("exit", static_cast<int>(code));
   }
   ::_exit(static_cast<int>(code));

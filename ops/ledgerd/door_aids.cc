@@ -52,7 +52,8 @@ std::vector<IssuerOptions> IssuersOf(const NodeConfig& config) {
 absl::Status CheckRights(const IssuerConfig& issuer) {
   absl::Status status = ReadRights(issuer.rights).status();
   if (!std::ranges::all_of(issuer.ledgers, IsLedgerPattern))
-    status = absl::InvalidArgumentError("a ledger that is no name, \"shop-*\" or \"*\"");
+    status = absl::InvalidArgumentError(
+        "an invalid entry in ledgers: use a ledger name, or a pattern such as \"shop-*\" or \"*\"");
   if (status.ok()) return status;
   return absl::InvalidArgumentError(absl::StrCat("issuer '", issuer.name, "' has ", status.message()));
 }

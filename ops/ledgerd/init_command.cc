@@ -59,14 +59,15 @@ absl::StatusOr<std::vector<Member>> ReadMembers(const std::string& names, uint64
       std::string name = NodeName(data_centre, node, nodes_per_data_centre);
       auto address = addresses.extract(name);
       if (address.empty()) {
-        return absl::InvalidArgumentError(absl::StrCat("--peers has no address of \"", name, "\""));
+        return absl::InvalidArgumentError(absl::StrCat("--peers has no address for node \"", name, "\""));
       }
       members.push_back(Member{ReplicaId{}, name, std::string(data_centre), address.mapped()});
     }
   }
   if (!addresses.empty()) {
     return absl::InvalidArgumentError(
-        absl::StrCat("--peers names \"", addresses.begin()->first, "\", which --data-centres does not"));
+        absl::StrCat("--peers names \"", addresses.begin()->first,
+                     "\", which is not a node of any data centre in --data-centres"));
   }
   return members;
 }
@@ -108,9 +109,10 @@ absl::StatusOr<InitOptions> ReadOptions(const std::vector<std::string>& words) {
   if (restores != line->Given("identity") ||
       (!restores && (line->Given("at") || line->Given("cluster") || line->Given("drill"))))
     return absl::InvalidArgumentError(
-        "--restore goes with --identity, and --at, --cluster and --drill with both");
+        "--restore and --identity must be given together; --at, --cluster and --drill require both");
   if (restores && (line->Given("shards") || line->Given("main-ledger")))
-    return absl::InvalidArgumentError("--shards and --main-ledger are those of the books that are restored");
+    return absl::InvalidArgumentError(
+        "--shards and --main-ledger cannot be used with --restore: the backup determines them");
   return InitOptions{*std::move(members),
                      static_cast<uint32_t>(*shards),
                      *mode,
@@ -143,8 +145,7 @@ bool WriteNewFile(const std::string& path, const std::string& text) {
 NodeExit RunInit(const std::vector<std::string>& words) {
   absl::StatusOr<InitOptions> options = ReadOptions(words);
   if (!options.ok()) {
-    std::fprintf(stderr, "ledgerd init: %s (--help tells more)\n",
-                 std::string(options.status().message()).c_str());
+    std::fprintf(stderr, "ledgerd init: %s (see --help)\n", std::string(options.status().message()).c_str());
     return NodeExit::kUsage;
   }
   std::optional<BooksFound> found;
@@ -177,9 +178,9 @@ NodeExit RunInit(const std::vector<std::string>& words) {
               genesis->cluster_id.c_str(), genesis->members.size(), genesis->shards);
   if (found.has_value()) {
     std::printf(
-        "books %s, generation %u: all that was confirmed until %s; %llu later entries of the backup are left "
-        "out\n"
-        "next, on each node: ledgerd restore --config FILE --from URL --identity FILE\n",
+        "data of cluster %s, generation %u: includes every write acknowledged up to %s; %llu later entries "
+        "of the backup are left out\nnext, on each node: ledgerd restore --config FILE --from URL --identity "
+        "FILE\n",
         found->books.books.id.c_str(), found->books.books.generation, audit::TimeText(found->at_us).c_str(),
         static_cast<unsigned long long>(found->entries_left));
   }

@@ -57,20 +57,21 @@ absl::StatusOr<ClusterMessage> AskPeers(const NodeSetup& setup, const ClusterMes
           bytes.ok() ? DecodeClusterMessage(*bytes) : absl::StatusOr<ClusterMessage>(bytes.status());
       const auto* done = answer.ok() ? std::get_if<CommandDone>(&*answer) : nullptr;
       if (done != nullptr && !done->result.has_value()) {
-        last = absl::UnavailableError(absl::StrCat(peer, ": it does not reach enough of the other nodes"));
+        last =
+            absl::UnavailableError(absl::StrCat(peer, ": that node cannot reach a majority of the cluster"));
         continue;
       }
       if (answer.ok()) return answer;
       last = answer.status();
-      Log(LogLevel::kInfo, "ledgerd", "a peer does not answer").With("why", ToStd(last.message()));
+      Log(LogLevel::kInfo, "ledgerd", "a peer is not responding").With("why", ToStd(last.message()));
     }
   }
-  return absl::UnavailableError(absl::StrCat("no node of the cluster answers: ", last.message()));
+  return absl::UnavailableError(absl::StrCat("no node of the cluster is responding: ", last.message()));
 }
 
 absl::Status Settle(NodeSetup& setup, NodeIdentity identity, ReplicaId number) {
   identity.number = setup.self.replica = number;
-  Log(LogLevel::kInfo, "ledgerd", "the cluster knows this node")
+  Log(LogLevel::kInfo, "ledgerd", "this node is registered in the cluster")
       .With("node", identity.name)
       .With("number", number.value);
   return WriteNodeIdentity(setup.config.data_dir, identity);
@@ -82,15 +83,16 @@ absl::StatusOr<Directory> Join(NodeSetup& setup) {
   auto* news = std::get_if<DirectoryNews>(&*answer);
   if (news == nullptr)
     return absl::UnavailableError(
-        "a node gave an answer that this program does not know: do both run the same version?");
+        "another node sent an unexpected response: check that both nodes run the same release");
   const NodeEntry* self = news->directory.FindName(setup.self.name);
   if (self == nullptr) {
     return absl::NotFoundError(absl::StrCat("the cluster has no node \"", setup.self.name,
                                             "\": add it first, with ledgerctl cluster add-node"));
   }
   if (self->data_centre != setup.self.data_centre) {
-    return absl::FailedPreconditionError(absl::StrCat("the cluster knows ", self->name, " in data centre ",
-                                                      self->data_centre, ", not ", setup.self.data_centre));
+    return absl::FailedPreconditionError(
+        absl::StrCat("node ", self->name, " is registered in data centre ", self->data_centre,
+                     ", but its configuration has data_centre ", setup.self.data_centre));
   }
   NodeIdentity identity{setup.genesis.cluster_id, setup.self.name, "", ReplicaId{}};
   if (absl::Status settled = Settle(setup, std::move(identity), self->number); !settled.ok()) return settled;
@@ -107,13 +109,15 @@ absl::StatusOr<Directory> Rejoin(NodeSetup& setup, NodeIdentity identity) {
   auto* done = std::get_if<CommandDone>(&*answer);
   if (done == nullptr)
     return absl::UnavailableError(
-        "a node gave an answer that this program does not know: do both run the same version?");
+        "another node sent an unexpected response: check that both nodes run the same release");
   if (done->result->outcome != DirectoryOutcome::kDone) {
-    return absl::NotFoundError(absl::StrCat("the cluster gives node \"", identity.name, "\" no new number: ",
-                                            ToAbsl(DirectoryOutcomeText(done->result->outcome))));
+    return absl::NotFoundError(absl::StrCat("the cluster did not assign a new number to node \"",
+                                            identity.name,
+                                            "\": ", ToAbsl(DirectoryOutcomeText(done->result->outcome))));
   }
   ReplicaId number = done->result->number;
-  if (number == ReplicaId{}) return absl::UnavailableError("a node answered without a number");
+  if (number == ReplicaId{})
+    return absl::UnavailableError("the cluster's response has no node number: run ledgerd rejoin again");
   if (absl::Status settled = Settle(setup, std::move(identity), number); !settled.ok()) return settled;
   return std::move(done->directory);
 }
@@ -138,7 +142,7 @@ absl::StatusOr<Directory> FindIdentity(Entry entry, NodeSetup& setup) {
     if (is_unfinished) {
       return absl::FailedPreconditionError(
           absl::StrCat("data directory ", data_dir,
-                       " is of a rejoin that was interrupted: ledgerd rejoin --config FILE finishes it"));
+                       " belongs to an interrupted rejoin: run ledgerd rejoin --config FILE to finish it"));
     }
     if (entry != Entry::kRejoinWithData) return Directory{};
   }
@@ -148,9 +152,9 @@ absl::StatusOr<Directory> FindIdentity(Entry entry, NodeSetup& setup) {
   }
   const bool holds_data = HoldsDatabase(data_dir);
   if (holds_data && entry == Entry::kRejoin) {
-    return absl::FailedPreconditionError(
-        absl::StrCat("data directory ", data_dir,
-                     " holds data. ledgerd run starts from it; to rejoin without it, move it away"));
+    return absl::FailedPreconditionError(absl::StrCat(
+        "data directory ", data_dir,
+        " holds data. To start from that data, use ledgerd run. To rejoin without it, move it away first"));
   }
   setup.keeps_data = holds_data;
   return Rejoin(

@@ -68,7 +68,7 @@ void KeyWatch::Look() {
   const std::string wrong(followed.message());
   if (wrong == wrong_) return;
   if (followed.ok()) {
-    Log(LogLevel::kInfo, "ledgerd", "the API keys are read again");
+    Log(LogLevel::kInfo, "ledgerd", "the API keys can be read from the configuration file again");
   } else {
     Log(LogLevel::kWarn, "ledgerd",
         "the API keys cannot be read from the configuration file: the earlier keys stay valid until it is "

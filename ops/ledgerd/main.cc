@@ -29,81 +29,92 @@ namespace {
 
 constexpr char kTryHelp[] = R"(
   ledgerd try [--port 7100] [--folder paxledger-try]
-      Runs one small node for a laptop or a CI job, with a sandbox and no real money, on 127.0.0.1. It makes its certificate and its API key
-      in the folder, says how to call it, and then "ready". With the same folder it goes on where it was.
+      Runs one small node on 127.0.0.1 with a sandbox ledger, for a laptop or a CI job. Do not use it for
+      real money. It creates a certificate and an API key in the folder, prints example requests, and then
+      prints "ready". Start it with the same folder to keep your data.
 )";
 
 constexpr char kInitHelp[] = R"(
   ledgerd init --data-centres dc1,dc2,dc3 --peers dc1=host:port,dc2=host:port,dc3=host:port
                [--nodes-per-dc 1] [--shards 12] [--mode leaderless] [--main-ledger together]
                [--out genesis.json]
-      Describes a new cluster in the file --out, of which every node needs a copy. A file that exists is never overwritten.
-      --peers says where the nodes listen for each other. With several nodes in each data centre they are called dc1-a,
-      dc1-b, dc2-a, ..., and --peers names all.
-      --shards says into how many parts the books are split; it cannot be changed later.
-      --mode leaderless: the nodes share the writing. --mode primary: each part is written by one node, and by others only
-      while that one is down.
-      --main-ledger together: the accounts of the ledger "main" are in one part, and its transfers cross none. --main-ledger spread: they
-      are in all, so that several nodes of a data centre share the work.
+      Writes the genesis file of a new cluster to --out. Copy it to every node. An existing file is never
+      overwritten.
+      --peers        The address at which each node listens for the other nodes. List every node. With
+                     several nodes per data centre, their names are dc1-a, dc1-b, dc2-a, and so on.
+      --shards       The number of partitions of the data. You cannot change it later.
+      --mode         leaderless: the nodes share the writing. primary: one node writes for each shard, and
+                     the others write only while that node is down.
+      --main-ledger  together: all accounts of the ledger "main" are on one shard, so its transfers never
+                     cross shards. spread: its accounts are on all shards, so several nodes in a data
+                     centre share the work.
 )";
 
 constexpr char kRunHelp[] = R"(
   ledgerd run --config FILE [--seed HOST:PORT,...] [--default-settings]
-      Runs a node until SIGTERM, SIGINT or SIGQUIT; then it finishes the requests in progress, hands over to the other nodes
-      and ends. SIGHUP, which a closed terminal sends too, does not end it. It takes over api_keys, log_level, connections_max and renewed
-      certificates within a second of a change.
-      FILE is JSON; `ledgerd --help-config` describes its keys. The log goes to standard error.
-      A node that was added to the cluster later (ledgerctl cluster add-node) asks the others for its number first: those of
-      --seed (also for rejoin), then those of the genesis file.
-      After SIGTERM it first says "not ready" and serves on for stop_notice_ms.
-      --default-settings ignores the settings of the cluster, for a value that stops every node: start so, then take it back.
+      Runs a node and logs to standard error. FILE is JSON; `ledgerd --help-config` describes its keys.
+      The node applies changes to api_keys, log_level, connections_max and its certificates within a second.
+      On SIGTERM, SIGINT or SIGQUIT, it finishes the requests in progress, hands over to the other nodes and
+      exits. On SIGTERM, it first reports "not ready" and keeps serving for stop_notice_ms. SIGHUP, which a
+      closed terminal also sends, does not stop it.
+      --seed              A node that was added later (ledgerctl cluster add-node), or that rejoins, first
+                          gets its node number from the cluster. It asks these peers, and then the nodes in
+                          the genesis file.
+      --default-settings  Ignores the cluster settings. If a value stops every node, start the nodes with
+                          this flag, and then roll back the value (ledgerctl cluster undo).
 )";
 
 constexpr char kRejoinHelp[] = R"(
   ledgerd rejoin --config FILE
-      Brings back a node that lost its disk: it starts with an empty data directory, gets a new number from the cluster,
-      copies its data from the other nodes, and goes on as `ledgerd run`. To run it again does no harm.
+      Recovers a node that lost its disk. The node starts with an empty data directory, gets a new node
+      number from the cluster, copies its data from the other nodes, and continues as `ledgerd run`. It is
+      safe to run this command again.
 
   ledgerd rejoin --config FILE --keep-data
-      For a disk that may be an older copy, where too few nodes can confirm it (ledgerctl status says so) and most are there. It
-      keeps its data, gets a new number, and takes from the others what it lacks. Afterwards `ledgerd run` starts it; each
-      time that this is run it takes another number.
+      Recovers a node whose disk may be an older copy. Use it when too few nodes can verify the disk
+      (ledgerctl status reports this) but a majority of the nodes is up. The node keeps its data, gets a new
+      node number, and copies what it is missing from the other nodes. Afterwards, start it with
+      `ledgerd run`, because each run with --keep-data uses up another node number.
 )";
 
 constexpr char kRestoreHelp[] = R"(
   ledgerd init --restore URL --identity KEY [--at TIME] [--cluster ID] [--drill]
                --data-centres dc1,dc2,dc3 --peers dc1=host:port,dc2=host:port,dc3=host:port [--out genesis.json]
-      Describes a new cluster that goes on with the books of a backup (ledgerctl backup run): as they were at TIME, or with all that is
-      there. KEY is the file with the private key of the backup. The new cluster has an id of its own, so that it cannot be mistaken for the
-      old one, and its backup goes to a place of its own. With --drill it is one to look at: it refuses all writes, signs nothing and is not backed up.
+      Writes the genesis file of a new cluster that starts from a backup (ledgerctl backup run). The new
+      cluster has its own id, so that it cannot be mistaken for the old one. Its backup is stored separately.
+      --identity  The file with the private key of the backup.
+      --at        Restores the data as it was at TIME. Default: the latest data in the backup.
+      --cluster   The cluster to restore, if URL holds the backups of several.
+      --drill     Creates a read-only test cluster. It rejects all writes, signs nothing and is not backed up.
 
   ledgerd restore --config FILE --from URL --identity KEY
-      Fills the data directory of a node of that cluster, which must be empty. Every node needs it before `ledgerd run`. It can be
-      interrupted and run again.
+      Restores the backup into the data directory of one node of that cluster. The directory must be empty.
+      Run this on every node before `ledgerd run`. If it is interrupted, run it again.
 )";
 
 constexpr char kOtherHelp[] = R"(
   ledgerd --help-config
-      Says what the configuration file can hold.
+      Lists the keys of the configuration file.
   ledgerd --version
 )";
 
 constexpr char kExitCodes[] = R"(
 Exit codes:
-   0  done, or stopped by a signal
-  64  wrong command line
-  65  data that is damaged, or of a newer format than this program knows
-  68  a node that joins or rejoins reaches no other node of the cluster
-  69  a port is taken, or its address is not of this machine
-  70  refused by the other nodes: its data are older than what they know of it (was the disk emptied, or an old copy
-      restored?); `ledgerd rejoin` brings it back
-  71  the operating system refused something, a permission for instance
-  73  no room on the disk of the data directory: free some, then start again
-  74  writing to the disk failed; what was confirmed before is safe. Check the disk, then start again
-  75  another process uses the data directory
-  76  the machine went back in time while the node ran, as when it is resumed from a snapshot. Start it again
-  78  configuration: a wrong key or value, a file or a certificate that cannot be used
- 134  an internal check failed; the last line of the log says which
+   0  success, or stopped by a signal
+  64  invalid command line
+  65  the data is damaged, or its format is newer than this release supports
+  68  a node that joins or rejoins cannot reach any other node of the cluster
+  69  a port is in use, or its address does not belong to this machine
+  70  rejected by the other nodes, which have seen newer data from this node. Its disk may have been emptied
+      or restored from an old copy. Recover it with `ledgerd rejoin`
+  71  an operating system error, such as a missing permission
+  73  the disk of the data directory is full. Free some space, then start the node again
+  74  a disk write failed. Acknowledged writes are safe. Check the disk, then start the node again
+  75  another process is using the data directory
+  76  the machine went back in time while the node ran, for example because it was resumed from a snapshot.
+      Start the node again
+  78  invalid configuration: a wrong key or value, or a file or certificate that cannot be used
+ 134  an internal check failed. The last line of the log says which
 )";
 
 int WriteHelp(std::initializer_list<const char*> commands) {
@@ -130,10 +141,10 @@ bool AsksForHelp(const std::string& word) { return word == "--help" || word == "
   try {
     if (std::exception_ptr thrown = std::current_exception()) std::rethrow_exception(thrown);
   } catch (const std::system_error& refused) {
-    EndRefused("the operating system refused a thread or another resource; what was confirmed is safe",
+    EndRefused("the operating system refused a thread or another resource; acknowledged writes are safe",
                refused.what());
   } catch (const std::bad_alloc& refused) {
-    EndRefused("out of memory; what was confirmed is safe", refused.what());
+    EndRefused("out of memory; acknowledged writes are safe", refused.what());
   } catch (const std::exception& fault) {
     std::fprintf(stderr, "an unexpected exception: %s\n", fault.what());
   }

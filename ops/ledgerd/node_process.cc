@@ -53,8 +53,8 @@ constexpr std::chrono::seconds kNodeDrain{4};
 
 // What an operator can do about data that cannot be run from.
 constexpr char kRejoinHint[] =
-    "; a node whose data were lost, damaged or restored from an old copy comes back with an empty data "
-    "directory: ledgerd rejoin --config FILE";
+    "; if this node's data was lost, damaged or restored from an old copy, give it an empty data directory "
+    "and run ledgerd rejoin --config FILE";
 
 uint64_t Seed() {
   std::random_device device;
@@ -269,7 +269,7 @@ std::optional<Failure> NodeProcess::Parts::TakePorts() {
   options->on_rejected = [this](std::string reason) {
     // Marked on disk first: a supervisor that starts the process again and again would count its way past the peers.
     node_->replica().Retire([this, reason] {
-      GiveUp({NodeExit::kRefusedByPeers, absl::StrCat("refused by another node: ", reason, kRejoinHint)});
+      GiveUp({NodeExit::kRefusedByPeers, absl::StrCat("rejected by another node: ", reason, kRejoinHint)});
     });
   };
   options->level = [this] { return node_->registrar().directory().level; };
@@ -290,9 +290,9 @@ std::optional<Failure> NodeProcess::Parts::TakePorts() {
   NodeOptions node_options = NodeOptionsOf(setup_);
   node_options.heard = heard_;
   node_options.on_unknown_level = [this](uint32_t level) {
-    GiveUp({NodeExit::kData,
-            absl::StrCat("the cluster was raised to level ", level, ", and this release knows none above ",
-                         kLevelMax, ": start a newer one")});
+    GiveUp({NodeExit::kData, absl::StrCat("the cluster is at format level ", level,
+                                          ", but this release supports only levels up to ", kLevelMax,
+                                          ": start a newer release")});
   };
   node_ = std::make_unique<Node>(std::move(node_options), ReplicaPorts{.clock = &clock_,
                                                                        .executor = &executor_,
@@ -305,7 +305,8 @@ std::optional<Failure> NodeProcess::Parts::TakePorts() {
   node_->replica().set_set_back_handler([] {
     {
       Log(LogLevel::kError, "ledgerd",
-          "this machine went back in time, as when it is resumed from a snapshot: start the node again");
+          "this machine went back in time, for example because it was resumed from a snapshot: start the "
+          "node again");
     }
     ::_exit(static_cast<int>(NodeExit::kSetBack));
   });
@@ -370,7 +371,7 @@ void NodeProcess::Parts::TakeOver(const NodeConfig& config) {
       DescriptorPlan::Of(descriptors_max_, wanted, setup_.genesis.members.size()).connections);
   const std::string waiting = KeysThatNeedARestart(setup_.config, config);
   if (!waiting.empty())
-    Log(LogLevel::kWarn, "ledgerd", "changed settings come into force only at the next start")
+    Log(LogLevel::kWarn, "ledgerd", "these configuration changes take effect only after a restart")
         .With("keys", waiting);
 }
 
@@ -384,8 +385,8 @@ void NodeProcess::Parts::ShareDescriptors(ApiServerOptions* options) {
   const bool short_of_them = plan.connections < (configured == 0 ? limits::kConnectionsUsual : configured);
   Log(short_of_them ? LogLevel::kWarn : LogLevel::kInfo, "ledgerd",
       short_of_them
-          ? "room for few client connections: raise the limit of open files (ulimit -Hn, LimitNOFILE)"
-          : "room for clients")
+          ? "the open file limit allows too few client connections: raise it (ulimit -Hn, LimitNOFILE)"
+          : "client connection limit")
       .With("connections_max", plan.connections)
       .With("open_files_max", descriptors_max_);
 }
@@ -495,7 +496,8 @@ void NodeProcess::Parts::Drain() {
   service_.Tell("STOPPING=1");
   if (absl::Status drained = api_->Drain(kDoorDrain); !drained.ok()) {
     Log(LogLevel::kWarn, "ledgerd",
-        "shutting down before all requests were answered: who got no answer must ask again with the same id")
+        "shutting down with requests still in progress: a client that got no response must retry with the "
+        "same id")
         .With("status", ToStd(drained.message()));
   }
   auto done = std::make_shared<std::promise<void>>();
@@ -503,7 +505,7 @@ void NodeProcess::Parts::Drain() {
   executor_.Post([this, done] { node_->Drain([done] { done->set_value(); }); });
   if (drained.wait_for(kNodeDrain) != std::future_status::ready) {
     Log(LogLevel::kWarn, "ledgerd",
-        "handing over to the other nodes did not finish in time: they take over by themselves");
+        "the handover to the other nodes timed out: they will take over automatically");
   }
 }
 

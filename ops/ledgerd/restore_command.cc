@@ -88,13 +88,13 @@ class Filling {
     if (!begun && !IsEmpty(data_dir)) {
       return absl::FailedPreconditionError(
           absl::StrCat("data directory ", data_dir,
-                       " is not empty, and nothing is ever written over: move away what is there"));
+                       " is not empty, and a restore never overwrites data: move its contents away first"));
     }
     mark_ = ::open(MarkOf(data_dir).c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (mark_ < 0)
       return absl::InternalError(absl::StrCat("cannot write ", MarkOf(data_dir), ": ", std::strerror(errno)));
     if (::flock(mark_, LOCK_EX | LOCK_NB) != 0)
-      return absl::FailedPreconditionError(absl::StrCat("another restore fills ", data_dir));
+      return absl::FailedPreconditionError(absl::StrCat("another restore is writing to ", data_dir));
     for (const fs::path& left : EntriesOf(data_dir)) {
       fs::remove_all(left, error);
       if (error)
@@ -165,11 +165,11 @@ class Filler : public backup::JournalSink {
   /// A replica may have been wrong as it was copied, and right later: what counts is the last that was said of each shard.
   absl::Status CheckStates() const {
     if (others_.empty()) return absl::OkStatus();
-    return absl::DataLossError(
-        absl::StrCat("shard ", others_.begin()->first.value,
-                     " has another state than the replica had that was copied, since entry ",
-                     others_.begin()->second.value,
-                     ": `ledgerctl backup verify` tells more, and another release may do better"));
+    return absl::DataLossError(absl::StrCat(
+        "shard ", others_.begin()->first.value,
+        ": the restored state differs from the state of the replica that was backed up, since entry ",
+        others_.begin()->second.value,
+        ". Run `ledgerctl backup verify` for details, or try the restore with another release"));
   }
   const RestoreLog& log() const { return log_; }
 
@@ -199,7 +199,7 @@ absl::Status Fill(const NodeSetup& setup, backup::Store& store,
   if (absl::Status fed = backup::FeedJournal(store, *archive, identities, cut, filler); !fed.ok()) return fed;
   if (absl::Status states = filler.CheckStates(); !states.ok()) return states;
   (*builder)->Finish();
-  Log(LogLevel::kInfo, "restore", "restored: all other nodes need it too, then `ledgerd run` starts them")
+  Log(LogLevel::kInfo, "restore", "restored: restore all other nodes too, then start each with `ledgerd run`")
       .With("entries", filler.log().done())
       .With("in_doubt", (*builder)->in_doubt())
       .With("seconds", filler.log().seconds());
@@ -229,8 +229,8 @@ absl::Status Restore(const Arguments& line) {
   if (!setup.ok()) return setup.status();
   if (!setup->genesis.restored.has_value()) {
     return absl::InvalidArgumentError(absl::StrCat(setup->config.genesis_path,
-                                                   " is of a cluster that begins without books: `ledgerd "
-                                                   "init --restore` makes one with those of a backup"));
+                                                   " describes a new, empty cluster: to restore a backup, "
+                                                   "create the genesis file with `ledgerd init --restore`"));
   }
   const absl::StatusOr<std::string> keys = ReadTextFile(line.Get("identity"));
   if (!keys.ok()) return absl::InvalidArgumentError(keys.status().message());
@@ -255,17 +255,18 @@ absl::Status CheckRestored(const NodeSetup& setup) {
   const std::string& data_dir = setup.config.data_dir;
   std::error_code ignored;
   if (fs::exists(MarkOf(data_dir), ignored)) {
-    return absl::FailedPreconditionError(absl::StrCat(
-        "the restore into ", data_dir, " was not finished: run `ledgerd restore` again, which begins anew"));
+    return absl::FailedPreconditionError(
+        absl::StrCat("the restore into ", data_dir,
+                     " was not finished: run `ledgerd restore` again. It starts from the beginning"));
   }
   // Who joined or rejoined has an identity too. Data without one are of the cluster before, or of another restore.
   const absl::StatusOr<std::optional<NodeIdentity>> identity = ReadNodeIdentity(data_dir);
   const bool founder = setup.genesis.restored.has_value() && setup.self.replica != ReplicaId{};
   if (!founder || !identity.ok() || identity->has_value()) return identity.status();
   return absl::FailedPreconditionError(
-      absl::StrCat("the books of this cluster come from a backup, and ", data_dir,
-                   HoldsDatabase(data_dir) ? " holds others: move them away, then run `ledgerd restore`"
-                                           : " has none of them: run `ledgerd restore` first"));
+      absl::StrCat("this cluster starts from a backup, but ", data_dir,
+                   HoldsDatabase(data_dir) ? " holds other data: move it away, then run `ledgerd restore`"
+                                           : " has not been restored: run `ledgerd restore` first"));
 }
 
 NodeExit RunRestore(const std::vector<std::string>& words) {
@@ -274,9 +275,10 @@ NodeExit RunRestore(const std::vector<std::string>& words) {
   const bool whole = line.ok() && line->positional().empty() && line->Given("config") &&
                      line->Given("from") && line->Given("identity");
   if (!whole) {
-    std::fprintf(stderr, "ledgerd restore: %s (--help tells more)\n",
-                 line.ok() ? "--config, --from and --identity are needed, and nothing else is known"
-                           : std::string(line.status().message()).c_str());
+    std::fprintf(
+        stderr, "ledgerd restore: %s (see --help)\n",
+        line.ok() ? "--config, --from and --identity are required, and positional arguments are not allowed"
+                  : std::string(line.status().message()).c_str());
     return NodeExit::kUsage;
   }
   const absl::Status restored = Restore(*line);

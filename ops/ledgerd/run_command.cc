@@ -35,8 +35,8 @@ void ReadConfigurationAgain(const std::string& path) {
   absl::StatusOr<NodeSetup> setup = LoadNodeSetup(path);
   if (!setup.ok()) {
     Log(LogLevel::kWarn, "ledgerd",
-        "the configuration file cannot be used, and the settings stay as they were: correct it, then send "
-        "SIGHUP again")
+        "the configuration file cannot be used, so the node keeps its previous configuration: correct the "
+        "file, then send SIGHUP again")
         .With("why", ToStd(setup.status().message()));
     return;
   }
@@ -52,8 +52,8 @@ NodeExit RunNode(Entry entry, const std::vector<std::string>& words) {
   if (entry == Entry::kRejoin) flags.push_back({"keep-data", "", "", ""});
   absl::StatusOr<Arguments> line = Arguments::Parse(std::move(flags), words);
   if (!line.ok() || !line->Given("config") || !line->positional().empty()) {
-    std::fprintf(stderr, "ledgerd %s: %s (--help tells more)\n", name,
-                 line.ok() ? "--config FILE is needed, and nothing else is known"
+    std::fprintf(stderr, "ledgerd %s: %s (see --help)\n", name,
+                 line.ok() ? "--config FILE is required, and positional arguments are not allowed"
                            : std::string(line.status().message()).c_str());
     return NodeExit::kUsage;
   }

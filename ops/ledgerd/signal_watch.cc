@@ -82,19 +82,20 @@ void SignalWatch::Hear(int signal) {
   if (std::find(std::begin(kEnds), std::end(kEnds), signal) != std::end(kEnds))
     return AskForEnd(NameOf(signal));
   if (signal == SIGHUP) return HangUp();
-  Log(LogLevel::kInfo, "ledgerd", "a signal that means nothing here").With("signal", NameOf(signal));
+  Log(LogLevel::kInfo, "ledgerd", "ignoring a signal").With("signal", NameOf(signal));
 }
 
 void SignalWatch::AskForEnd(const std::string& name) {
   std::lock_guard lock(mutex_);
   if (!serving_ && !ends_) {
     {
-      Log(LogLevel::kInfo, "ledgerd", "stopped before it served").With("signal", name);
+      Log(LogLevel::kInfo, "ledgerd", "stopped during startup").With("signal", name);
     }
     ::_exit(static_cast<int>(NodeExit::kOk));  // as if killed, which loses nothing
   }
   if (ends_) {
-    Log(LogLevel::kInfo, "ledgerd", "it is ending already, within seconds").With("signal", name);
+    Log(LogLevel::kInfo, "ledgerd", "already shutting down; the node will exit within seconds")
+        .With("signal", name);
     return;
   }
   ends_ = true;
@@ -103,7 +104,8 @@ void SignalWatch::AskForEnd(const std::string& name) {
 }
 
 void SignalWatch::HangUp() {
-  Log(LogLevel::kInfo, "ledgerd", "goes on, and reads again what can be").With("signal", "SIGHUP");
+  Log(LogLevel::kInfo, "ledgerd", "reloading the configuration; the node keeps running")
+      .With("signal", "SIGHUP");
   std::vector<std::function<void()>> all;
   {
     std::lock_guard lock(mutex_);

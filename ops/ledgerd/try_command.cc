@@ -46,14 +46,15 @@ constexpr char kConfiguration[] = R"({
   "https": {"listen": "127.0.0.1:$0", "certificate": "node.pem", "private_key": "node.key"},
   "peers": {"listen": "127.0.0.1:0", "certificate": "node.pem", "private_key": "node.key", "ca": "ca.pem"},
   "api_keys": [{"name": "try", "sha256": "$1", "scopes": ["*"], "ledgers": ["$2"]}],
-  "signing_key": "signing.key", "door_key_file": "door.key", "master_key_file": "master.key",
+  "signing_key": "signing.key", "signing_secret_file": "door.key", "master_key_file": "master.key",
   "webhooks": {"loopback_for_tests": true},
   "memory_mib": 128, "min_free_mib": 64, "connections_max": 512, "stop_notice_ms": 0, "log_level": "error"
 }
 )";
 
 // $0: the address, $1: the folder, quoted for a shell, $2: the ledger.
-constexpr char kHowToCall[] = R"text(A place to try: one node, no copies, no real money. Ctrl-C ends it.
+constexpr char kHowToCall[] =
+    R"text(This is a sandbox on one node, without replication. Do not use it for real money. Press Ctrl-C to stop it.
 
   export PAXLEDGER_ENDPOINTS=$0 PAXLEDGER_LEDGER=$2 PAXLEDGER_CA=$1/ca.pem PAXLEDGER_API_KEY=$$(cat $1/api-key)
   url=$0/v1/ledgers/$2
@@ -63,7 +64,7 @@ constexpr char kHowToCall[] = R"text(A place to try: one node, no copies, no rea
   call $$url/transfers -d '{"id":"pay-2","debit_account":"alice","credit_account":"shop","amount":"250"}' -H 'Sandbox-Outcome: in_doubt'
   call $$url/empty -X POST
 
-ledgerctl and the examples of clients read the same variables. The reference is at $0/docs.
+ledgerctl and the client examples read the same variables. The API reference is at $0/docs.
 ready
 )text";
 
@@ -167,8 +168,8 @@ absl::StatusOr<std::string> Prepare(const fs::path& folder, uint64_t port) {
   std::error_code error;
   const bool is_ours = fs::exists(folder / kMarker, error);
   if (!is_ours && fs::exists(folder, error) && !fs::is_empty(folder, error))
-    return absl::InvalidArgumentError(folder.string() +
-                                      " holds something else: name a new or an empty --folder");
+    return absl::InvalidArgumentError(
+        folder.string() + " holds files that ledgerd try did not create: choose a new or empty --folder");
   absl::Status status = MakeFolder(folder, 0700);
   if (status.ok() && !is_ours) status = ReplaceFile(folder / kMarker, "Nothing here is real money.\n", 0600);
   if (status.ok() && !fs::exists(folder / "genesis.json", error)) status = MakeCluster(folder);
@@ -176,7 +177,9 @@ absl::StatusOr<std::string> Prepare(const fs::path& folder, uint64_t port) {
   std::string key;
   std::ifstream(folder / "api-key") >> key;
   if (key.empty())
-    return absl::InvalidArgumentError(folder.string() + " has lost its api-key: remove the folder");
+    return absl::InvalidArgumentError(
+        folder.string() +
+        " has no api-key file, or it is empty: remove the folder and run ledgerd try again");
   const std::string configuration =
       absl::Substitute(kConfiguration, port, ToHex(Sha256(key).view()), ToAbsl(kLedgersOfTests));
   status = ReplaceFile(folder / "node.json", configuration, 0600);
@@ -225,7 +228,7 @@ NodeExit RunTry(const std::vector<std::string>& words) {
   if (!line.ok()) return Refuse(NodeExit::kUsage, line.status());
   if (!line->positional().empty() || line->Get("folder").empty())
     return Refuse(NodeExit::kUsage,
-                  absl::InvalidArgumentError("--port N and --folder FOLDER are all that it takes"));
+                  absl::InvalidArgumentError("the only valid arguments are --port N and --folder FOLDER"));
   const absl::StatusOr<uint64_t> port = line->GetNumber("port", 1, UINT16_MAX);
   if (!port.ok()) return Refuse(NodeExit::kUsage, port.status());
   std::error_code error;
@@ -253,7 +256,7 @@ NodeExit RunTry(const std::vector<std::string>& words) {
     } else if (!absl::IsCancelled(made)) {
       failed = true;
       Refuse(NodeExit::kMachine,
-             absl::UnavailableError(absl::StrCat("no sandbox was made: ", made.message())));
+             absl::UnavailableError(absl::StrCat("cannot create the sandbox ledger: ", made.message())));
       ::kill(::getpid(), SIGTERM);
     }
   });
