@@ -14,6 +14,7 @@
 #include "files/cells/text.h"
 #include "files/rows/reader.h"
 #include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/connection.h"
 #include "ops/ledgerctl/import_report.h"
 #include "ops/ledgerctl/mappings.h"
 #include "ops/ledgerctl/pages.h"
@@ -31,7 +32,7 @@ constexpr char kHelp[] = R"(Compare another system's balances with the ledger's.
 Usage: ledgerctl audit compare FILE --account TEMPLATE --amount TEMPLATE [flags]
 
 Use this every day while both systems run during a migration. A TEMPLATE is text with column names in braces.
-With --date (a column, or one day for all rows), the ledger's balances are those at the end of that day in UTC.
+With --date (a column, or one day for all rows), the ledger's balances are those at the end of that business day.
 Without it, they are the current ones. A balance is counted on the account's normal side.
 An account that has a balance but is missing from the file is also a difference. See docs/guides/migration.md.
 
@@ -73,6 +74,7 @@ class Comparison {
     if (!status.ok()) return status;
     if (theirs_.empty())
       return files::Unreadable(file.name, ": the file has no balances for the selected accounts");
+    if (last_day_ != kNow) by_business_day_ = MayHaveCalendar();
     const auto compare = [&](const boost::json::object& account) {
       status = Compare(account, file);
       return status.ok();
@@ -98,6 +100,32 @@ class Comparison {
   }
 
  private:
+  /// A statement by business day needs an index, so it is requested only where its days can differ from UTC days.
+  bool MayHaveCalendar() {
+    const absl::StatusOr<boost::json::object> ledger =
+        ReadObject(client_.Call({.target = LedgerPath(arguments_)}));
+    if (ledger.ok()) {
+      return ledger->contains("time_zone") &&
+             (JsonText(*ledger, "time_zone") != "UTC" || JsonText(*ledger, "day_ends") != "00:00");
+    }
+    // The key may lack `ledgers:read`. A cluster from before calendars rejects a read by day with 400 or 409.
+    const int status =
+        client_
+            .Call({.target = files::Cat(LedgerPath(arguments_),
+                                        "/accounts/any/balance?on=", files::DayText(last_day_))})
+            .http_status;
+    return status != 400 && status != 409;
+  }
+
+  /// The business day of a statement line, or else its UTC day.
+  static Day DayOf(const boost::json::object& line) {
+    for (const char* field : {"date", "effective_date", "effective_at", "committed_at"}) {
+      if (const std::string text = JsonText(line, field); !text.empty())
+        return files::ParseIsoDay(text).value_or(0);
+    }
+    return 0;
+  }
+
   absl::Status Compare(const boost::json::object& account, const files::File& file) {
     const std::string id = JsonText(account, "id");
     const uint32_t scale = AssetScale(JsonText(account, "asset")).value_or(0);
@@ -119,14 +147,12 @@ class Comparison {
       status = ForEachListed(
           client_, files::Cat(LedgerPath(arguments_), "/accounts/", UrlEncode(id), "/postings?limit=1000"),
           [&](const boost::json::object& line) {
-            const std::string effective =
-                JsonText(line, line.contains("effective_date") ? "effective_date" : "effective_at");
             const Number amount = units(JsonText(line, "amount"));
-            moved[files::ParseIsoDay(effective.empty() ? JsonText(line, "committed_at") : effective)
-                      .value_or(0)] +=
+            moved[DayOf(line)] +=
                 JsonText(line, "side") == JsonText(account, "normal_side") ? amount : -amount;
             return true;
-          });
+          },
+          by_business_day_ ? "&until_date=" + files::DayText(last_day_) : "");
     }
     Number ours;
     auto until = [&, next = moved.begin()](Day day) mutable {
@@ -170,6 +196,7 @@ class Comparison {
   std::map<std::string, std::map<std::string, uint64_t>>
       currencies_;  // by account, as written, with the first line
   Day last_day_ = 0;
+  bool by_business_day_ = false;
   uint64_t agree_ = 0;
   Table table_{{"account", "day", "theirs", "ours", "difference"}};
   boost::json::array differences_;

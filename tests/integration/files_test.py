@@ -61,7 +61,7 @@ class Files(unittest.TestCase):
             self.ctl("import", self.file(head + tea), *BANK, "--take-doubtful")
             self.assertEqual(self.balances()["bank"], -40840)
         self.assertEqual([one["record"]["rows"] for one in self.get("imports")["data"]], [1, 1, 1, 4, 4, 3])
-        self.assertIn("there is more", self.ctl("imports", "--max", 1))
+        self.assertIn("there are more results", self.ctl("imports", "--max", 1))
 
     def test_ids_of_the_file(self):
         said = self.ctl("import", self.file("id,payer,amount\n1,a,1\n1,a,1\n2,a,2\n2,a,3\n3,Zoë Ray,4\n4,a,-0.25\n"), *LIST, *EUROS, code=5)
@@ -150,7 +150,7 @@ class Files(unittest.TestCase):
             return [line["reference"] for line in result["missing_here"] + result["missing_there"]], " ".join(result["findings"])
         self.assertEqual(statement("251231EUR0", "260105C10,NTRFA1", "260105EUR10"), (["A0", "A2"], ""))
         self.assertEqual(statement("260105EUR10", "260104C5,NTRFA2", "260106EUR15"), (["A0"], ""))
-        self.assertIn("the statement before closed with 15.00", statement("260107EUR16", "260108C3,NTRFA0", "260108EUR19")[1])
+        self.assertIn("the previous statement closed with 15.00", statement("260107EUR16", "260108C3,NTRFA0", "260108EUR19")[1])
         statement("251231EUR0", "260105C10,NTRFB1", "260105EUR10")
         self.assertIn("reconcile those again", statement("260108EUR19", "260109C1,NTRFB2", "260109EUR20")[1])
 
@@ -166,7 +166,8 @@ class Files(unittest.TestCase):
             path = next((SAMPLES / kind).glob("statement.*"))
             self.ctl("import", path, "--debit", "outside", "--credit", kind, *EUROS)
             self.assertEqual(self.balances()[kind], balance)
-            self.assertIn("0 differing, 0 missing here, 0 missing there", self.ctl("audit", "reconcile", path, "--account", kind, code=code))
+            self.assertIn("0 differing, 0 missing from the ledger, 0 missing from the statement",
+                          self.ctl("audit", "reconcile", path, "--account", kind, code=code))
         iban = "DE89370400440532013000"
         self.ctl("import", path, "--debit", "outside", "--credit", iban, *EUROS)
         ours = self.file(self.cluster.ledgerctl("audit", "export", "--format", "camt.053", "--account", iban).stdout)
@@ -193,10 +194,24 @@ class Files(unittest.TestCase):
         self.assertEqual([(one["account"], one["difference"]) for one in self.ctl(*compare, "--json", code=5)["differences"]],
                          [("c:b", "-3.00"), ("c:c", "3.00")])
         self.file("account,balance\na,3 USD\n")
-        self.assertIn("line 2: the balance is in USD, and account c:a in EUR/2", self.ctl(*compare, code=1))
+        self.assertIn("line 2: the balance is in USD, and account c:a is in EUR/2", self.ctl(*compare, code=1))
         self.file("account,balance,day\na,3,2020-12-31\nb,7,2020-12-31\nc,3,2021-12-31\n")
         self.assertEqual([(one["account"], one["day"]) for one in self.ctl(*compare, "--date", "{day}", "--json", code=5)["differences"]],
                          [("c:b", "2021-12-31")])
+
+    def test_balances_are_compared_by_the_ledgers_business_days(self):
+        self.ctl("ledger", "set", "main", "--time-zone", "America/New_York", "--day-ends", "17:00")
+        for account in ("bank", "c:a"):
+            self.ctl("account", "create", account, "--asset", "USD/2", "--limit", "none")
+        for amount, time in (("1000", "2025-03-31T20:30:00Z"), ("300", "2025-03-31T21:30:00Z")):
+            transfer = {"id": amount, "debit_account": "bank", "credit_account": "c:a", "amount": amount, "effective_at": time}
+            self.assertEqual(self.cluster.call("dc1", "POST", "/v1/ledgers/main/transfers", transfer)[0], 201)
+        balances = self.file("account,balance,day\na,10,2025-03-31\na,13,2025-04-01\n")
+        compare = ("audit", "compare", balances, "--account", "c:{account}", "--amount", "{balance}", "--date", "{day}", "--prefix", "c:", "--json")
+        self.assertEqual(self.ctl(*compare), {"agree": 2, "differences": []})
+        self.ctl("keys", "create", "reader", "--scopes", "accounts:read", "--key-file", self.folder / "reader.key")
+        self.cluster.key_file = str(self.folder / "reader.key")
+        self.assertEqual(self.ctl(*compare), {"agree": 2, "differences": []})
 
     def test_what_is_left_out_once_is_not_taken_by_another_way(self):
         rejects = self.folder / "rejects.csv"
@@ -204,7 +219,7 @@ class Files(unittest.TestCase):
         self.ctl("import", rejects, *BANK, code=5)
         ofx = (SAMPLES / "ofx" / "statement.ofx").read_text().replace("<FITID>9", "<FITID>A9")
         entry = ofx.splitlines(keepends=True)[6]
-        self.assertIn("same id of the bank", self.ctl("import", self.file(ofx.replace(entry, 2 * entry)), *BANK, code=5))
+        self.assertIn("same bank id", self.ctl("import", self.file(ofx.replace(entry, 2 * entry)), *BANK, code=5))
         self.assertEqual(self.balances()["bank"], 100 - 3100 - 75)
 
     def test_statements_out_of_order_take_no_transfer_twice(self):
