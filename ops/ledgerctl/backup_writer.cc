@@ -3,6 +3,7 @@
 #include <random>
 #include <utility>
 
+#include "absl/strings/ascii.h"
 #include "absl/strings/match.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_format.h"
@@ -33,14 +34,20 @@ absl::StatusOr<std::vector<backup::Recipient>> ReadRecipients(const std::string&
     keys = *std::move(file);
   }
   std::vector<backup::Recipient> recipients;
-  for (absl::string_view key : absl::StrSplit(keys, absl::ByAnyChar(",\n"), absl::SkipWhitespace())) {
-    key = absl::StripAsciiWhitespace(key);
-    if (absl::StartsWith(key, "#")) continue;
-    absl::StatusOr<backup::Recipient> recipient = backup::Recipient::FromText(ToStd(key));
-    if (!recipient.ok())
-      return absl::InvalidArgumentError(
-          absl::StrCat("--recipient ", key, ": ", recipient.status().message()));
-    recipients.push_back(*std::move(recipient));
+  for (const absl::string_view line : absl::StrSplit(keys, '\n')) {
+    for (absl::string_view key :
+         absl::StrSplit(line.substr(0, line.find('#')), ',', absl::SkipWhitespace())) {
+      key = absl::StripAsciiWhitespace(key);
+      // The message must not repeat a secret: it goes to the service's log.
+      if (absl::StrContains(absl::AsciiStrToUpper(key), "AGE-SECRET-KEY-"))
+        return absl::InvalidArgumentError(
+            "--recipient is a private key. Give its public key, which starts with age1");
+      absl::StatusOr<backup::Recipient> recipient = backup::Recipient::FromText(ToStd(key));
+      if (!recipient.ok())
+        return absl::InvalidArgumentError(
+            absl::StrCat("--recipient ", key, ": ", recipient.status().message()));
+      recipients.push_back(*std::move(recipient));
+    }
   }
   if (recipients.empty())
     return absl::InvalidArgumentError(absl::StrCat("--recipient: there is no key in ", text));

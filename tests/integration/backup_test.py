@@ -153,11 +153,32 @@ class BackupTest(unittest.TestCase):
             until(lambda: self.status(store.url, store.environment)[0]["whole"], 90, "it was copied again")
             self.assertIsNone(process.poll())
 
+    def test_a_private_key_as_recipient_is_rejected_and_not_printed(self):
+        with open(self.key, encoding="utf-8") as file:
+            secret = next(line.strip() for line in file if line.startswith("AGE-SECRET-KEY-"))
+        for recipient in (self.key, secret, secret.lower()):
+            arguments = self.arguments("file:" + self.cluster.folder, "--once")
+            arguments[arguments.index("--recipient") + 1] = recipient
+            done = subprocess.run(arguments, capture_output=True, text=True, check=False)
+            self.assertEqual(done.returncode, 2, done)
+            self.assertIn("is a private key", done.stderr)
+            self.assertNotIn(secret, (done.stdout + done.stderr).upper())
+
+    def test_a_key_in_a_comment_is_not_a_recipient(self):
+        recipients = os.path.join(self.cluster.folder, "recipients")
+        with open(recipients, "w", encoding="utf-8") as file:
+            file.write(f"# removed in March, {self.recipient}\n")
+        arguments = self.arguments("file:" + self.folder("commented"), "--once")
+        arguments[arguments.index("--recipient") + 1] = recipients
+        done = subprocess.run(arguments, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, 2, done)
+        self.assertIn("there is no key", done.stderr)
+
     def test_mistakes_are_named(self):
         folder = self.folder("mistakes")
         for change, cause in (({"--to": "file:/no/such"}, "there is no folder"), ({"--to": "ftp://x"}, "neither file:/path nor s3://"),
                               ({"--recipient": self.recipient[:-1] + ("p" if self.recipient[-1] == "q" else "q")}, "checksum"),
-                              ({"--to": "s3://books?endpont=https://x"}, "known are endpoint, region and ca")):
+                              ({"--to": "s3://books?endpont=https://x"}, "the valid parameters are endpoint, region and ca")):
             arguments = self.arguments("file:" + folder, "--once")
             for flag, value in change.items():
                 arguments[arguments.index(flag) + 1] = value
@@ -166,7 +187,7 @@ class BackupTest(unittest.TestCase):
             self.assertIn(cause, done.stderr)
         again = self.cluster.run("ledgerctl", "backup", "key", "--out", self.key, check=False)
         self.assertEqual(again.returncode, 1)
-        self.assertIn("is there already", again.stderr)
+        self.assertIn("already exists", again.stderr)
         with S3Store() as store:
             done = subprocess.run(self.arguments(store.url, "--once"), capture_output=True, text=True, check=False,
                                   env={**os.environ, **store.environment, "AWS_SECRET_ACCESS_KEY": "wrong"})
