@@ -60,7 +60,7 @@ add_custom_command(
 add_custom_command(
   OUTPUT reference_page.cc
   COMMAND ${Python3_EXECUTABLE} ${here}/reference_page.py ${here}/openapi.yaml reference_page.cc
-  DEPENDS reference_page.py reference_page.css openapi.yaml)
+  DEPENDS reference_page.py reference_page.css openapi.yaml ${PROJECT_SOURCE_DIR}/docs/reference/errors.md)
 add_custom_command(
   OUTPUT alert_rules.cc
   COMMAND ${Python3_EXECUTABLE} ${here}/monitor/alerts_to_cc.py ${here}/monitor/alerts.yaml alert_rules.cc

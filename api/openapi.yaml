@@ -20,7 +20,7 @@ info:
       a 409 `idempotency_conflict`, or an error with `recorded`. A 503 with `retryable` describes only that attempt. A 404 for a transfer means "not yet".
       To make sure that the transfer is never booked, send `POST .../cancel`.
     * **Errors** are problem documents (RFC 9457) with a stable `code` and a `retryable` flag. A 5xx with `"retryable": false` means that the request may
-      have taken effect. `docs/reference/errors.md` explains every code.
+      have taken effect. `doc_url` links to the explanation of the code.
     * **Future times**: if `at` is up to 500 ms ahead of the node's clock, the node waits for that time. A later time returns 400, unless the ledger's own
       time has reached it. The same applies to `from` and `until` in an export.
     * **Timeouts**: the default is 5 s, and `Request-Timeout-Ms` overrides it. `Prefer: wait=n` limits the wait before a 202.
@@ -33,10 +33,10 @@ info:
       dates, scheduled transfers, periods, spending limits, search, typed events and personal data need level 5. Their fields appear in responses only when
       used. API keys stored in the cluster, short-lived tokens, approvals, webhooks and sandboxes need level 6. `cancel` and `cross_ledger` need level 7.
     * **Ledger access**: a ledger that you have no access to returns 404 `ledger_not_found`, also when used as `debit_ledger` or `credit_ledger`. Routes
-      without a ledger in the path require access to all ledgers. The exceptions are `/v1/ledgers`, `/v1/doors`, and `self`, `tokens` and `keys` under
+      without a ledger in the path require access to all ledgers. The exceptions are `/v1/ledgers`, `/v1/endpoints`, and `self`, `tokens` and `keys` under
       `/v1/access`.
     * **Overload and rate limits**: after 429 `overloaded`, wait. After 503 `door_busy`, use another endpoint. After 429 `quota_exceeded`, do either. The
-      attempt had no effect. Load shedding never affects health checks, metrics, `/v1/cluster`, `/v1/doors`, key management or journal pages.
+      attempt had no effect. Load shedding never affects health checks, metrics, `/v1/cluster`, `/v1/endpoints`, key management or journal pages.
     * **Headers**: each response lists its headers. A request header described as "valid on any request" works on every route. `x-http-headers` lists the
       standard HTTP headers, and `x-limits` lists the limits.
 
@@ -69,7 +69,7 @@ tags:
   - name: access
     description: Authentication and permissions
   - name: approvals
-    description: Approval by a second person (maker-checker), and the access log
+    description: Approval by a second person (maker-checker), and the access journal
   - name: operations
     description: Cluster administration, monitoring and audits
 x-limits:
@@ -1141,12 +1141,12 @@ paths:
         "202": {$ref: "#/components/responses/InDoubt"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
-  /v1/ledgers/{ledger}/transfers/{id}/post:
+  /v1/ledgers/{ledger}/transfers/{id}/capture:
     parameters:
       - $ref: "#/components/parameters/ledger"
       - $ref: "#/components/parameters/transfer"
-    post:
-      operationId: postHold
+    post: &captureHold
+      operationId: captureHold
       summary: Capture a hold
       description: |
         Requires the scope `transfers:post`. Moves the held money and returns the capture, which is a new transfer. Without a body, it captures everything
@@ -1227,12 +1227,12 @@ paths:
         "202": {$ref: "#/components/responses/TransferInDoubt"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
-  /v1/ledgers/{ledger}/transfers/{id}/reverse:
+  /v1/ledgers/{ledger}/transfers/{id}/refund:
     parameters:
       - $ref: "#/components/parameters/ledger"
       - $ref: "#/components/parameters/transfer"
-    post:
-      operationId: reverseTransfer
+    post: &refundTransfer
+      operationId: refundTransfer
       summary: Refund a transfer
       description: |
         Requires the scope `transfers:correct`. By default, moves the whole amount from the credit account back to the debit account. The usual rules for
@@ -1378,12 +1378,12 @@ paths:
         "202": {$ref: "#/components/responses/InDoubt"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
-  /v1/ledgers/{ledger}/transactions/{id}/reverse:
+  /v1/ledgers/{ledger}/transactions/{id}/refund:
     parameters:
       - $ref: "#/components/parameters/ledger"
       - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Id"}}
-    post:
-      operationId: reverseTransaction
+    post: &refundTransaction
+      operationId: refundTransaction
       summary: Refund a transaction
       description: |
         Requires the scope `transfers:correct`. You must send an `id` or `Idempotency-Key`. All legs are refunded atomically, in reverse order. **A leg that
@@ -2090,9 +2090,9 @@ paths:
               example: {node: dc1, moved_us: 3600000000, time: "2026-03-31T10:00:00.000000Z"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
-  /v1/cluster/level:
-    put:
-      operationId: putClusterLevel
+  /v1/cluster/format-level:
+    put: &setFormatLevel
+      operationId: setFormatLevel
       summary: Finish an upgrade
       description: |
         Requires the scope `cluster:write`. Raises the format level, which determines what nodes store and send. **Afterwards, no node can be rolled back to
@@ -2127,9 +2127,9 @@ paths:
         "200": {$ref: "#/components/responses/ClusterChange"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
-  /v1/doors:
-    get:
-      operationId: listDoors
+  /v1/endpoints:
+    get: &listEndpoints
+      operationId: listEndpoints
       summary: List API endpoints
       description: |
         Requires the scope `doors:read`, which every caller has. Every response has a `Doors-Version` header. Fetch this list again when that number
@@ -2196,9 +2196,9 @@ paths:
               schema: {$ref: "#/components/schemas/SettingChangeList"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
-  /v1/cluster/changes/{id}/undo:
-    post:
-      operationId: undoChange
+  /v1/cluster/changes/{id}/rollback:
+    post: &rollBackChange
+      operationId: rollBackChange
       summary: Roll back a setting change
       description: |
         Requires the scope `cluster:write`. Restores the previous value immediately, and records that as a new change. Returns 409 if the setting has
@@ -2230,9 +2230,9 @@ paths:
               schema: {$ref: "#/components/schemas/AlertList"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
-  /v1/figures:
-    get:
-      operationId: listFigures
+  /v1/metrics/history:
+    get: &getMetricsHistory
+      operationId: getMetricsHistory
       summary: Get this node's metrics history
       description: |
         Requires the scope `metrics:read`. Returns one entry per minute for up to a day, oldest first. The history is lost when the node restarts.
@@ -2457,9 +2457,9 @@ paths:
         "202": {$ref: "#/components/responses/InDoubt"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
-  /v1/access/refused-tokens:
-    get:
-      operationId: listRefusedTokens
+  /v1/access/blocked-tokens:
+    get: &listBlockedTokens
+      operationId: listBlockedTokens
       summary: List JWT blocks
       description: Requires the scope `access:write` on all ledgers.
       tags: [access]
@@ -2476,8 +2476,8 @@ paths:
               example: {data: [], has_more: false, next_cursor: null}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
-    post:
-      operationId: refuseTokens
+    post: &blockTokens
+      operationId: blockTokens
       summary: Block JWTs by subject, client or token id
       description: |
         Requires the scope `access:write` on all ledgers. A block takes effect as quickly as a key revocation. To change `until`, send the same claim again.
@@ -2665,11 +2665,11 @@ paths:
               schema: {$ref: "#/components/schemas/DeadLetterPage"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
-  /v1/ledgers/{ledger}/four-eyes:
+  /v1/ledgers/{ledger}/approval-rules:
     parameters:
       - $ref: "#/components/parameters/ledger"
-    get:
-      operationId: getFourEyes
+    get: &getApprovalRules
+      operationId: getApprovalRules
       summary: Get the approval rules
       description: Requires the scope `ledgers:read`.
       tags: [approvals]
@@ -2679,8 +2679,8 @@ paths:
         "200": {$ref: "#/components/responses/FourEyes"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
-    put:
-      operationId: setFourEyes
+    put: &setApprovalRules
+      operationId: setApprovalRules
       summary: Set the approval rules
       description: |
         Requires the scope `ledgers:write`. Replaces the rules that say which requests need a second person's approval. `{}` removes them. Once rules exist,
@@ -2804,7 +2804,7 @@ paths:
   /v1/access/journal:
     get:
       operationId: listAccessJournal
-      summary: Read the access log
+      summary: Read the access journal
       description: |
         Requires the scope `audit:read` on all ledgers. Shows who requested what and who was denied access, newest first. An entry records that a request
         was accepted for processing, not its outcome.
@@ -2997,6 +2997,38 @@ paths:
             image/svg+xml: {schema: {type: string}}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
+  # The earlier names of some routes. They are permanent.
+  /v1/ledgers/{ledger}/transfers/{id}/post:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/transfer"
+    post: {<<: *captureHold, operationId: postHold, x-alias-of: captureHold}
+  /v1/ledgers/{ledger}/transfers/{id}/reverse:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/transfer"
+    post: {<<: *refundTransfer, operationId: reverseTransfer, x-alias-of: refundTransfer}
+  /v1/ledgers/{ledger}/transactions/{id}/reverse:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Id"}}
+    post: {<<: *refundTransaction, operationId: reverseTransaction, x-alias-of: refundTransaction}
+  /v1/cluster/level:
+    put: {<<: *setFormatLevel, operationId: putClusterLevel, x-alias-of: setFormatLevel}
+  /v1/doors:
+    get: {<<: *listEndpoints, operationId: listDoors, x-alias-of: listEndpoints}
+  /v1/cluster/changes/{id}/undo:
+    post: {<<: *rollBackChange, operationId: undoChange, x-alias-of: rollBackChange}
+  /v1/figures:
+    get: {<<: *getMetricsHistory, operationId: listFigures, x-alias-of: getMetricsHistory}
+  /v1/access/refused-tokens:
+    get: {<<: *listBlockedTokens, operationId: listRefusedTokens, x-alias-of: listBlockedTokens}
+    post: {<<: *blockTokens, operationId: refuseTokens, x-alias-of: blockTokens}
+  /v1/ledgers/{ledger}/four-eyes:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    get: {<<: *getApprovalRules, operationId: getFourEyes, x-alias-of: getApprovalRules}
+    put: {<<: *setApprovalRules, operationId: setFourEyes, x-alias-of: setApprovalRules}
 webhooks:
   events:
     post:
@@ -3193,7 +3225,7 @@ components:
     Books-Id:
       name: Books-Id
       in: header
-      description: Valid on any request. The `books` value from `/v1/doors`. A cluster with different data returns 503 and books nothing
+      description: Valid on any request. The `books` value from `/v1/endpoints`. A cluster with different data returns 503 and books nothing
       schema: {type: string}
       example: e0d3a7ae73fbc2fe56c979f5f243bc76
     Request-Id:
@@ -3284,7 +3316,7 @@ components:
       schema: {type: string, pattern: "^[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$"}
       example: 00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01
     Doors-Version:
-      description: The version of the endpoint list. Fetch `/v1/doors` again when it increases
+      description: The version of the endpoint list. Fetch `/v1/endpoints` again when it increases
       schema: {type: integer}
       example: 7
     Door-Closing:
@@ -3382,24 +3414,25 @@ components:
             malformed_request:
               description: |
                 The request is not valid HTTP or JSON. The status is 406 for an unsupported `Accept-Encoding`, and 417 for an unsupported `Expect`
-              value: {type: "urn:paxledger:problem:malformed_request", title: The request cannot be read, status: 400,
-                      detail: The request cannot be read, instance: /v1/ledgers/main/transfers, code: malformed_request, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:malformed_request", title: The request is malformed, status: 400,
+                      detail: The request is malformed, instance: /v1/ledgers/main/transfers, code: malformed_request, retryable: false, errors: []}
             invalid_field:
               description: "`errors` names the field, parameter or header, and gives the reason"
-              value: {type: "urn:paxledger:problem:invalid_field", title: A field has a wrong value, status: 400,
-                      detail: A field has a wrong value, instance: /v1/ledgers/main/transfers, code: invalid_field, retryable: false, errors: [{pointer: /amount, code: invalid_field, reason: must be a positive whole number of minor units}]}
+              value: {type: "urn:paxledger:problem:invalid_field", title: A field has an invalid value, status: 400,
+                      detail: A field has an invalid value, instance: /v1/ledgers/main/transfers, code: invalid_field,
+                      doc_url: "/docs#error-invalid_field", retryable: false, errors: [{pointer: /amount, code: invalid_field, reason: must be a positive whole number of minor units}]}
             unknown_field:
               description: "`errors` names the field. Unknown fields are never ignored"
-              value: {type: "urn:paxledger:problem:unknown_field", title: A field is not known, status: 400,
-                      detail: A field is not known, instance: /v1/ledgers/main/transfers, code: unknown_field, retryable: false, errors: [{pointer: /timeout, code: unknown_field, reason: is not a field of this request}]}
+              value: {type: "urn:paxledger:problem:unknown_field", title: The request has an unknown field, status: 400,
+                      detail: The request has an unknown field, instance: /v1/ledgers/main/transfers, code: unknown_field, retryable: false, errors: [{pointer: /timeout, code: unknown_field, reason: is not a field of this request}]}
             unauthenticated:
               description: The credential is missing, unknown, expired or revoked
-              value: {type: "urn:paxledger:problem:unauthenticated", title: No valid API key, status: 401,
-                      detail: No valid API key, instance: /v1/ledgers/main/transfers, code: unauthenticated, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:unauthenticated", title: Authentication failed, status: 401,
+                      detail: Authentication failed, instance: /v1/ledgers/main/transfers, code: unauthenticated, retryable: false, errors: []}
             forbidden:
               description: The credential lacks a scope, or lacks access to all ledgers
-              value: {type: "urn:paxledger:problem:forbidden", title: The API key does not allow this, status: 403,
-                      detail: The API key does not allow this, instance: /v1/ledgers/main/transfers, code: forbidden, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:forbidden", title: You do not have permission for this request, status: 403,
+                      detail: You do not have permission for this request, instance: /v1/ledgers/main/transfers, code: forbidden, retryable: false, errors: []}
             account_not_found:
               description: The account in the path does not exist in this ledger
               value: {type: "urn:paxledger:problem:account_not_found", title: No such account, status: 404,
@@ -3419,31 +3452,31 @@ components:
             method_not_allowed:
               description: "`Allow` lists the supported methods"
               value: {type: "urn:paxledger:problem:method_not_allowed", title: The path does not support this method, status: 405,
-                      detail: The path does not support this method, instance: /v1/doors, code: method_not_allowed, retryable: false, errors: []}
+                      detail: The path does not support this method, instance: /v1/endpoints, code: method_not_allowed, retryable: false, errors: []}
             request_timeout:
               description: The headers or body did not arrive in time. Send the request again
               value: {type: "urn:paxledger:problem:request_timeout", title: The request arrived too slowly, status: 408,
                       detail: The request arrived too slowly, instance: /v1/ledgers/main/transfers, code: request_timeout, retryable: true, errors: []}
             account_exists_with_other_fields:
               description: Read the existing account, or choose another id
-              value: {type: "urn:paxledger:problem:account_exists_with_other_fields", title: An account with this id exists with other settings, status: 409,
-                      detail: An account with this id exists with other settings, instance: /v1/ledgers/main/accounts, code: account_exists_with_other_fields, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:account_exists_with_other_fields", title: An account with this id already exists with different settings, status: 409,
+                      detail: An account with this id already exists with different settings, instance: /v1/ledgers/main/accounts, code: account_exists_with_other_fields, retryable: false, errors: []}
             idempotency_conflict:
               description: You cannot reuse an id with a different body. Use a new id for a new payment
-              value: {type: "urn:paxledger:problem:idempotency_conflict", title: The id was used before for another request; this one changed nothing, status: 409,
-                      detail: The id was used before for another request; this one changed nothing, instance: /v1/ledgers/main/transfers, code: idempotency_conflict, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:idempotency_conflict", title: The id was already used for a different request; this one changed nothing, status: 409,
+                      detail: The id was already used for a different request; this one changed nothing, instance: /v1/ledgers/main/transfers, code: idempotency_conflict, retryable: false, errors: []}
             cluster_change_refused:
               description: "`detail` says what prevents the change"
               value: {type: "urn:paxledger:problem:cluster_change_refused", title: The cluster cannot be changed in this way, status: 409,
-                      detail: The cluster cannot be changed in this way, instance: /v1/cluster/level, code: cluster_change_refused, retryable: false, errors: []}
+                      detail: The cluster cannot be changed in this way, instance: /v1/cluster/format-level, code: cluster_change_refused, retryable: false, errors: []}
             cursor_expired:
               description: The data is no longer retained, the ledger's rules changed, or the sandbox was emptied. Start again without a cursor
               value: {type: "urn:paxledger:problem:cursor_expired", title: The cursor is too old, status: 410,
                       detail: The cursor is too old, instance: /v1/ledgers/main/events, code: cursor_expired, retryable: false, errors: []}
             books_restored:
               description: Events that you received after `next_cursor` are no longer in the ledger. Continue from `next_cursor`
-              value: {type: "urn:paxledger:problem:books_restored", title: "The books were restored from a backup, and the cursor lies behind them", status: 410,
-                      detail: "The books were restored from a backup, and the cursor lies behind them", instance: /v1/ledgers/main/events, code: books_restored, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:books_restored", title: The cluster was restored from a backup that ends before this cursor, status: 410,
+                      detail: The cluster was restored from a backup that ends before this cursor, instance: /v1/ledgers/main/events, code: books_restored, retryable: false, errors: []}
             precondition_failed:
               description: "`If-Match`, `if_version` or a digest does not match, or the webhook has ended. Read the resource again"
               value: {type: "urn:paxledger:problem:precondition_failed", title: The resource has changed, status: 412,
@@ -3466,8 +3499,8 @@ components:
                       detail: The header is too large, instance: /v1/ledgers/main/transfers, code: header_too_large, retryable: false, errors: []}
             internal:
               description: The outcome of a write is unknown. Repeat the request with the same id
-              value: {type: "urn:paxledger:problem:internal", title: A fault of the server, status: 500,
-                      detail: A fault of the server, instance: /v1/ledgers/main/transfers, code: internal, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:internal", title: Internal server error, status: 500,
+                      detail: Internal server error, instance: /v1/ledgers/main/transfers, code: internal, retryable: false, errors: []}
             contended:
               description: This attempt had no effect. Repeat the request
               value: {type: "urn:paxledger:problem:contended", title: Too many requests for the same accounts at once, status: 503,
@@ -3476,8 +3509,8 @@ components:
               description: |
                 This node cannot reach a majority, is stopping, or does not match `Books-Id`. Retry at another endpoint. If `retryable` is false, the
                 outcome is unknown
-              value: {type: "urn:paxledger:problem:unavailable", title: Not available at the moment, status: 503,
-                      detail: Not available at the moment, instance: /v1/ledgers/main/transfers, code: unavailable, retryable: true, errors: []}
+              value: {type: "urn:paxledger:problem:unavailable", title: The service is temporarily unavailable, status: 503,
+                      detail: The service is temporarily unavailable, instance: /v1/ledgers/main/transfers, code: unavailable, retryable: true, errors: []}
             upgrade_unfinished:
               description: The feature needs a higher format level than the cluster has
               value: {type: "urn:paxledger:problem:upgrade_unfinished", title: The cluster's upgrade is not finished, status: 409,
@@ -3500,59 +3533,59 @@ components:
                       detail: No such subject, instance: /v1/ledgers/main/subjects/p-7/key, code: subject_not_found, retryable: false, errors: []}
             subject_forgotten:
               description: The subject's personal data was erased, and no more is accepted
-              value: {type: "urn:paxledger:problem:subject_forgotten", title: The subject's key was destroyed, status: 410,
-                      detail: The subject's key was destroyed, instance: /v1/ledgers/main/accounts, code: subject_forgotten, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:subject_forgotten", title: The subject's personal data was erased, status: 410,
+                      detail: The subject's personal data was erased, instance: /v1/ledgers/main/accounts, code: subject_forgotten, retryable: false, errors: []}
             no_key_store:
               description: The operator must set `master_key_file`
-              value: {type: "urn:paxledger:problem:no_key_store", title: This node keeps no keys for personal data, status: 409,
-                      detail: This node keeps no keys for personal data, instance: /v1/ledgers/main/accounts, code: no_key_store, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:no_key_store", title: This node has no master key for personal data, status: 409,
+                      detail: This node has no master key for personal data, instance: /v1/ledgers/main/accounts, code: no_key_store, retryable: false, errors: []}
             access_not_confirmed:
               description: The node is cut off from the other nodes or from the token's issuer. Retry at another endpoint
-              value: {type: "urn:paxledger:problem:access_not_confirmed", title: This door cannot tell now whether the credential holds, status: 503,
-                      detail: This door cannot tell now whether the credential holds, instance: /v1/ledgers/main/transfers, code: access_not_confirmed, retryable: true, errors: []}
+              value: {type: "urn:paxledger:problem:access_not_confirmed", title: This node cannot verify the credential at the moment, status: 503,
+                      detail: This node cannot verify the credential at the moment, instance: /v1/ledgers/main/transfers, code: access_not_confirmed, retryable: true, errors: []}
             key_not_found:
               description: The key does not exist, or covers ledgers that you have no access to
               value: {type: "urn:paxledger:problem:key_not_found", title: No such key, status: 404,
                       detail: No such key, instance: /v1/access/keys/shop-9, code: key_not_found, retryable: false, errors: []}
             no_door_key:
-              description: The operator must set `door_key_file`
-              value: {type: "urn:paxledger:problem:no_door_key", title: This node has no key to sign webhooks and tokens with, status: 409,
-                      detail: This node has no key to sign webhooks and tokens with, instance: /v1/ledgers/main/webhooks, code: no_door_key, retryable: false, errors: []}
+              description: The operator must set `signing_secret_file`
+              value: {type: "urn:paxledger:problem:no_door_key", title: This node has no signing secret for webhooks and tokens, status: 409,
+                      detail: This node has no signing secret for webhooks and tokens, instance: /v1/ledgers/main/webhooks, code: no_door_key, retryable: false, errors: []}
             approval_needed:
               description: Nothing has changed yet. The request is carried out when someone approves it. Repeating it returns the same `approval`
-              value: {type: "urn:paxledger:problem:approval_needed", title: A second person has to approve this, status: 409,
-                      detail: A second person has to approve this, instance: /v1/ledgers/main/transfers/pay-1/reverse, code: approval_needed, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:approval_needed", title: A second person must approve this request, status: 409,
+                      detail: A second person must approve this request, instance: /v1/ledgers/main/transfers/pay-1/refund, code: approval_needed, retryable: false, errors: []}
             approval_not_found:
               description: This id does not exist in the ledger
               value: {type: "urn:paxledger:problem:approval_not_found", title: No such approval, status: 404,
                       detail: No such approval, instance: /v1/ledgers/main/approvals/f9b1, code: approval_not_found, retryable: false, errors: []}
             approval_decided:
               description: "`approval` shows the current status"
-              value: {type: "urn:paxledger:problem:approval_decided", title: "It was declined, has run out, or is decided already", status: 409,
-                      detail: "It was declined, has run out, or is decided already", instance: /v1/ledgers/main/approvals/f9b1/approve, code: approval_decided, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:approval_decided", title: The approval request was already decided or has expired, status: 409,
+                      detail: The approval request was already decided or has expired, instance: /v1/ledgers/main/approvals/f9b1/approve, code: approval_decided, retryable: false, errors: []}
             webhook_not_found:
               description: This id does not exist in the ledger
               value: {type: "urn:paxledger:problem:webhook_not_found", title: No such webhook, status: 404,
                       detail: No such webhook, instance: /v1/ledgers/main/webhooks/shop, code: webhook_not_found, retryable: false, errors: []}
             limit_reached:
               description: This applies to API keys, JWT blocks, approvals, webhooks and resets of a sandbox
-              value: {type: "urn:paxledger:problem:limit_reached", title: There are as many of these as there may be, status: 409,
-                      detail: There are as many of these as there may be, instance: /v1/ledgers/main/webhooks, code: limit_reached, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:limit_reached", title: The limit for this resource has been reached, status: 409,
+                      detail: The limit for this resource has been reached, instance: /v1/ledgers/main/webhooks, code: limit_reached, retryable: false, errors: []}
             quota_exceeded:
               description: Wait for `Retry-After`. Each node enforces its own share of the rate limit
-              value: {type: "urn:paxledger:problem:quota_exceeded", title: The quota of this key or ledger is used up, status: 429,
-                      detail: The quota of this key or ledger is used up, instance: /v1/ledgers/main/transfers, code: quota_exceeded, retryable: true, errors: []}
+              value: {type: "urn:paxledger:problem:quota_exceeded", title: The rate limit of this key or ledger is exceeded, status: 429,
+                      detail: The rate limit of this key or ledger is exceeded, instance: /v1/ledgers/main/transfers, code: quota_exceeded, retryable: true, errors: []}
             door_busy:
               description: Retry at another endpoint
-              value: {type: "urn:paxledger:problem:door_busy", title: This door is full; another may not be, status: 503,
-                      detail: This door is full; another may not be, instance: /v1/ledgers/main/transfers, code: door_busy, retryable: true, errors: []}
+              value: {type: "urn:paxledger:problem:door_busy", title: This node is busy; retry at another endpoint, status: 503,
+                      detail: This node is busy; retry at another endpoint, instance: /v1/ledgers/main/transfers, code: door_busy, retryable: true, errors: []}
             not_a_sandbox:
               description: Only a sandbox can be emptied
-              value: {type: "urn:paxledger:problem:not_a_sandbox", title: This ledger is no sandbox, status: 409,
-                      detail: This ledger is no sandbox, instance: /v1/ledgers/main/empty, code: not_a_sandbox, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:not_a_sandbox", title: This ledger is not a sandbox, status: 409,
+                      detail: This ledger is not a sandbox, instance: /v1/ledgers/main/empty, code: not_a_sandbox, retryable: false, errors: []}
             same_account:
-              value: {type: "urn:paxledger:problem:same_account", title: Debit and credit account are the same, status: 422,
-                      detail: Debit and credit account are the same, instance: /v1/ledgers/main/transfers, code: same_account, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:same_account", title: The debit account and the credit account are the same, status: 422,
+                      detail: The debit account and the credit account are the same, instance: /v1/ledgers/main/transfers, code: same_account, retryable: false, errors: []}
             debit_account_not_found:
               value: {type: "urn:paxledger:problem:debit_account_not_found", title: No such debit account, status: 422,
                       detail: No such debit account, instance: /v1/ledgers/main/transfers, code: debit_account_not_found, retryable: false, errors: []}
@@ -3570,13 +3603,13 @@ components:
                       detail: An account is frozen, instance: /v1/ledgers/main/transfers, code: account_frozen, retryable: false, errors: []}
             not_pending:
               value: {type: "urn:paxledger:problem:not_pending", title: The transfer is not pending, status: 422,
-                      detail: The transfer is not pending, instance: /v1/ledgers/main/transfers/pay-1/post, code: not_pending, retryable: false, errors: []}
+                      detail: The transfer is not pending, instance: /v1/ledgers/main/transfers/pay-1/capture, code: not_pending, retryable: false, errors: []}
             pending_expired:
               value: {type: "urn:paxledger:problem:pending_expired", title: The pending transfer has expired, status: 422,
-                      detail: The pending transfer has expired, instance: /v1/ledgers/main/transfers/hotel-7/post, code: pending_expired, retryable: false, errors: []}
+                      detail: The pending transfer has expired, instance: /v1/ledgers/main/transfers/hotel-7/capture, code: pending_expired, retryable: false, errors: []}
             amount_exceeds_pending:
-              value: {type: "urn:paxledger:problem:amount_exceeds_pending", title: The amount is more than what is held, status: 422,
-                      detail: The amount is more than what is held, instance: /v1/ledgers/main/transfers/hotel-7/post, code: amount_exceeds_pending, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:amount_exceeds_pending", title: The amount exceeds the amount on hold, status: 422,
+                      detail: The amount exceeds the amount on hold, instance: /v1/ledgers/main/transfers/hotel-7/capture, code: amount_exceeds_pending, retryable: false, errors: []}
             condition_failed:
               value: {type: "urn:paxledger:problem:condition_failed", title: A condition of the request is not met, status: 422,
                       detail: A condition of the request is not met, instance: /v1/ledgers/main/transfers, code: condition_failed, retryable: false, errors: []}
@@ -3584,38 +3617,38 @@ components:
               value: {type: "urn:paxledger:problem:insufficient_funds", title: The debit account has insufficient funds, status: 422,
                       detail: The debit account has insufficient funds, instance: /v1/ledgers/main/transfers, code: insufficient_funds, retryable: false, errors: []}
             credit_limit_exceeded:
-              value: {type: "urn:paxledger:problem:credit_limit_exceeded", title: The credit account would go past its limit, status: 422,
-                      detail: The credit account would go past its limit, instance: /v1/ledgers/main/transfers, code: credit_limit_exceeded, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:credit_limit_exceeded", title: The credit account would exceed its limit, status: 422,
+                      detail: The credit account would exceed its limit, instance: /v1/ledgers/main/transfers, code: credit_limit_exceeded, retryable: false, errors: []}
             amount_overflow:
-              value: {type: "urn:paxledger:problem:amount_overflow", title: A total of an account would become too large to record, status: 422,
-                      detail: A total of an account would become too large to record, instance: /v1/ledgers/main/transfers, code: amount_overflow, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:amount_overflow", title: An account total would exceed the largest supported value, status: 422,
+                      detail: An account total would exceed the largest supported value, instance: /v1/ledgers/main/transfers, code: amount_overflow, retryable: false, errors: []}
             account_not_empty:
               value: {type: "urn:paxledger:problem:account_not_empty", title: "The account is not empty, so it cannot be closed", status: 422,
                       detail: "The account is not empty, so it cannot be closed", instance: /v1/ledgers/main/accounts/alice, code: account_not_empty, retryable: false, errors: []}
             already_resolved:
-              value: {type: "urn:paxledger:problem:already_resolved", title: The hold was already posted or voided, status: 409,
-                      detail: The hold was already posted or voided, instance: /v1/ledgers/main/transfers/hotel-7/void, code: already_resolved, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:already_resolved", title: The hold was already captured or voided, status: 409,
+                      detail: The hold was already captured or voided, instance: /v1/ledgers/main/transfers/hotel-7/void, code: already_resolved, retryable: false, errors: []}
             already_reversed:
-              value: {type: "urn:paxledger:problem:already_reversed", title: The transfer is reversed already, status: 409,
-                      detail: The transfer is reversed already, instance: /v1/ledgers/main/transfers/pay-1/reverse, code: already_reversed, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:already_reversed", title: The transfer was already refunded, status: 409,
+                      detail: The transfer was already refunded, instance: /v1/ledgers/main/transfers/pay-1/refund, code: already_reversed, retryable: false, errors: []}
             not_posted:
-              value: {type: "urn:paxledger:problem:not_posted", title: Only a posted transfer can be reversed, status: 422,
-                      detail: Only a posted transfer can be reversed, instance: /v1/ledgers/main/transfers/hotel-7/reverse, code: not_posted, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:not_posted", title: Only a posted transfer can be refunded, status: 422,
+                      detail: Only a posted transfer can be refunded, instance: /v1/ledgers/main/transfers/hotel-7/refund, code: not_posted, retryable: false, errors: []}
             refund_exceeds_payment:
-              value: {type: "urn:paxledger:problem:refund_exceeds_payment", title: The amount is more than what is left to refund, status: 422,
-                      detail: The amount is more than what is left to refund, instance: /v1/ledgers/main/transfers/pay-1/reverse, code: refund_exceeds_payment, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:refund_exceeds_payment", title: The amount exceeds the refundable amount, status: 422,
+                      detail: The amount exceeds the refundable amount, instance: /v1/ledgers/main/transfers/pay-1/refund, code: refund_exceeds_payment, retryable: false, errors: []}
             period_closed:
-              value: {type: "urn:paxledger:problem:period_closed", title: The day lies in a closed period, status: 422,
-                      detail: The day lies in a closed period, instance: /v1/ledgers/main/transfers, code: period_closed, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:period_closed", title: The date is in a closed period, status: 422,
+                      detail: The date is in a closed period, instance: /v1/ledgers/main/transfers, code: period_closed, retryable: false, errors: []}
             spending_limit_exceeded:
-              value: {type: "urn:paxledger:problem:spending_limit_exceeded", title: The account would spend more than its limit, status: 422,
-                      detail: The account would spend more than its limit, instance: /v1/ledgers/main/transfers, code: spending_limit_exceeded, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:spending_limit_exceeded", title: The account would exceed its spending limit, status: 422,
+                      detail: The account would exceed its spending limit, instance: /v1/ledgers/main/transfers, code: spending_limit_exceeded, retryable: false, errors: []}
             day_is_over:
-              value: {type: "urn:paxledger:problem:day_is_over", title: The day of the plan is over, status: 422,
-                      detail: The day of the plan is over, instance: /v1/ledgers/main/transfers, code: day_is_over, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:day_is_over", title: The date of the scheduled transfer has passed, status: 422,
+                      detail: The date of the scheduled transfer has passed, instance: /v1/ledgers/main/transfers, code: day_is_over, retryable: false, errors: []}
             dated_before_payment:
               value: {type: "urn:paxledger:problem:dated_before_payment", title: The refund is dated before its payment, status: 422,
-                      detail: The refund is dated before its payment, instance: /v1/ledgers/main/transfers/pay-1/reverse, code: dated_before_payment, retryable: false, errors: []}
+                      detail: The refund is dated before its payment, instance: /v1/ledgers/main/transfers/pay-1/refund, code: dated_before_payment, retryable: false, errors: []}
     Health:
       description: The check passed
       headers: *common-headers
@@ -4882,6 +4915,7 @@ components:
         detail: {type: string}
         instance: {type: string}
         code: {$ref: "#/components/schemas/Code"}
+        doc_url: {description: "A link to the explanation of `code`, relative to the endpoint. Nodes of older releases omit it", type: string}
         retryable: {description: "This attempt had no effect, and the same request may be sent again. It says nothing about an earlier attempt", type: boolean}
         recorded:
           description: >-
@@ -5160,7 +5194,7 @@ components:
           properties:
             node: {description: The name of the responding node, type: string}
             version: {description: The version of the cluster's list of nodes and settings, type: integer}
-            level: {description: The format level. `PUT /v1/cluster/level` raises it, type: integer}
+            level: {description: The format level. `PUT /v1/cluster/format-level` raises it, type: integer}
             nodes: {type: array, items: {$ref: "#/components/schemas/ClusterNode"}}
             pins:
               type: array

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Makes the page that /docs answers from the contract: it loads nothing else and has no script.
+"""Makes the page that /docs answers from the contract and the manual's page of errors: it loads nothing else and has no script.
 
 usage: reference_page.py OPENAPI.YAML OUT.CC|OUT.HTML
 """
@@ -15,6 +15,7 @@ from typing import Any, Iterable, Iterator
 import yaml  # type: ignore
 
 Node = dict[str, Any]
+ERRORS_PAGE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "docs", "reference", "errors.md")
 METHODS = ("get", "post", "put", "patch", "delete")
 BOUNDS = {"minimum": "at least", "maximum": "at most", "minLength": "characters at least", "maxLength": "characters at most",
           "minItems": "items at least", "maxItems": "items at most", "maxProperties": "members at most", "default": "default", "pattern": "form"}
@@ -81,11 +82,30 @@ def examples(holder: Node) -> str:
                    for name, one in found.items())
 
 
+def manual_block(block: str) -> str:
+    """A paragraph, list or table of the manual. Links become text, because a node does not serve the other pages."""
+    block = re.sub(r"\[([^]]+)\]\([^)]+\)", r"\1", block)
+    if not block.startswith("|"):
+        return prose(re.sub(r"^- ", "* ", block, flags=re.M))
+    heads, _, *rows = [[inline(cell.strip()) for cell in line.strip("|").split("|")] for line in block.splitlines()]
+    return table(heads, rows)
+
+
+def error_entries() -> dict[str, str]:
+    """The manual's entry for each error code."""
+    with open(ERRORS_PAGE, encoding="utf-8") as file:
+        entries = re.findall(r"^### `(\w+)`\n(.*?)(?=^#|\Z)", file.read(), re.M | re.S)
+    return {name: "".join(map(manual_block, entry.strip().split("\n\n"))) for name, entry in entries}
+
+
 class Page:
     def __init__(self, contract: Node):
         self.contract = contract
-        self.operations = [(method, path, item, item[method]) for path, item in [*contract["paths"].items(), *contract["webhooks"].items()]
-                           for method in METHODS if method in item]
+        operations = [(method, path, item, item[method]) for path, item in [*contract["paths"].items(), *contract["webhooks"].items()]
+                      for method in METHODS if method in item]
+        self.operations = [one for one in operations if "x-alias-of" not in one[3]]
+        self.earlier_names = {one["x-alias-of"]: f'<p id="{text(one["operationId"])}">The earlier path {code(path)} also works.</p>'
+                              for _, path, _, one in operations if "x-alias-of" in one}
 
     def resolve(self, node: Node) -> Node:
         if "$ref" not in node:
@@ -125,6 +145,7 @@ class Page:
         body = self.content(operation.get("requestBody", {}))
         return (f'<section id="{text(operation["operationId"])}"><h3>{text(operation["summary"])}</h3>'
                 f'<p class="route"><b>{method.upper()}</b> {code(path) if path.startswith("/") else "to your URL"}</p>'
+                + self.earlier_names.get(operation["operationId"], "")
                 + prose(operation.get("description", "")) + table(("parameter", "in", "type", ""), rows) + (body and f"<h4>Body</h4>{body}")
                 + "<h4>Responses</h4>" + "".join(self.answer(*one) for one in operation["responses"].items()) + "</section>")
 
@@ -138,11 +159,9 @@ class Page:
 
     def problems(self) -> str:
         found = self.contract["components"]["responses"]["Problem"]["content"]["application/problem+json"]["examples"]
-        rows = [[code(name), text(one["value"]["status"]), "yes" if one["value"]["retryable"] else "",
-                 text(one["value"]["title"]) + ". " + inline(one.get("description", ""))]
-                for name, one in sorted(found.items(), key=lambda one: int(one[1]["value"]["status"]))]
-        return (f"<p>Each is a {link('schema-Problem', 'Problem')}, as <code>application/problem+json</code>.</p>"
-                + examples({"example": found["invalid_field"]["value"]}) + table(("code", "status", "retryable", ""), rows))
+        entries = "".join(f'<section id="error-{text(name)}"><h3>{code(name)}</h3>{entry}</section>' for name, entry in error_entries().items())
+        return (f"<p>Each error is a {link('schema-Problem', 'Problem')}, sent as <code>application/problem+json</code>.</p>"
+                + examples({"example": found["invalid_field"]["value"]}) + entries)
 
     def chapters(self) -> dict[str, str]:
         """Those after the routes, by title."""

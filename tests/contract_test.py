@@ -117,6 +117,7 @@ class DocumentTest(unittest.TestCase):
         self.assertEqual(len(places), len(set(places)))
         self.assertEqual({target.removeprefix("#") for target in re.findall(r' href="([^"]+)"', page)} - set(places), {"openapi.json"})
         self.assertEqual({node["operationId"] for _, node in openapi_check.objects(self.document) if "operationId" in node} - set(places), set())
+        self.assertEqual({f"error-{code}" for code in self.document["components"]["schemas"]["Code"]["enum"]} - set(places), set())
         style = re.search("<style>(.*)</style>", page, re.S)[1]
         self.assertIn(base64.b64encode(hashlib.sha256(style.encode()).digest()).decode(), reference_page.POLICY)
 

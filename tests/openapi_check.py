@@ -33,10 +33,10 @@ def routes():
     """(method, path) -> (scope, set of query parameters)."""
     table = re.sub(r'"\s*\n\s*"', "", read("api/handlers/routes.cc"))  # a long text stands in pieces
     scopes = scope_names()
-    pattern = r'\{RouteId::\w+,\s*"(\w+)",\s*"([^"]+)",\s*Scope::(\w+),\s*\w+(?:,\s*"([^"]*)")?'
+    pattern = r'\{RouteId::\w+,\s*"(\w+)",\s*"([^"]+)",\s*Scope::(\w+),\s*\w+(?:,\s*"([^"]*)"(?:,[^"}]+,\s*"(/[^"]+)")?)?'
     return {
-        (method.lower(), path): (scopes[scope], set(query.split()))
-        for method, path, scope, query in re.findall(pattern, table)
+        (method.lower(), name): (scopes[scope], set(query.split()))
+        for method, path, scope, query, alias in re.findall(pattern, table) for name in (path, alias) if name
     }
 
 
@@ -207,7 +207,7 @@ def check(document):
     if not str(document.get("openapi", "")).startswith("3.1."):
         yield "openapi must be 3.1.x"
     known = routes()
-    if len(known) != len(re.findall(r"\{RouteId::", read("api/handlers/routes.cc"))):
+    if len(known) != len(re.findall(r'"/[^"]*"', read("api/handlers/routes.cc"))):
         yield "this check cannot read all of api/handlers/routes.cc"
     documented = set()
     ids = []

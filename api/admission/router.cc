@@ -67,7 +67,8 @@ RouteMatch MatchRoute(std::span<const RouteSpec> routes, std::string_view method
   const std::string_view wanted = method == "HEAD" ? std::string_view("GET") : method;
   for (const RouteSpec& route : routes) {
     PathParameters parameters;
-    if (!MatchPattern(route.pattern, path, &parameters)) continue;
+    if (!MatchPattern(route.pattern, path, &parameters) && !MatchPattern(route.alias, path, &parameters))
+      continue;
     if (route.method != wanted) {
       if (match.allow.find(route.method) != std::string::npos) continue;
       match.allow.append(match.allow.empty() ? "" : ", ").append(route.method);

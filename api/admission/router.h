@@ -150,6 +150,8 @@ struct RouteSpec {
   Handler handler;
   std::string_view query = {};  // the parameters that it knows, with a space between
   int traits = 0;
+  /// A second path, with the standard name. `pattern` remains the route's identity: approvals, cursors and the access journal store it.
+  std::string_view alias = {};
 
   bool Is(RouteTrait trait) const { return (traits & trait) != 0; }
   bool Knows(std::string_view parameter) const;

@@ -28,15 +28,15 @@ std::string_view NameOf(FieldPlace place) {
 ProblemKind KindOf(ApiCode code) {  // tidy:allow(size) one switch, so that the compiler sees a code missing
   switch (code) {
     case ApiCode::kMalformedRequest:
-      return {"malformed_request", 400, "The request cannot be read", false};
+      return {"malformed_request", 400, "The request is malformed", false};
     case ApiCode::kInvalidField:
-      return {"invalid_field", 400, "A field has a wrong value", false};
+      return {"invalid_field", 400, "A field has an invalid value", false};
     case ApiCode::kUnknownField:
-      return {"unknown_field", 400, "A field is not known", false};
+      return {"unknown_field", 400, "The request has an unknown field", false};
     case ApiCode::kUnauthenticated:
-      return {"unauthenticated", 401, "No valid API key", false};
+      return {"unauthenticated", 401, "Authentication failed", false};
     case ApiCode::kForbidden:
-      return {"forbidden", 403, "The API key does not allow this", false};
+      return {"forbidden", 403, "You do not have permission for this request", false};
     case ApiCode::kAccountNotFound:
       return {"account_not_found", 404, "No such account", false};
     case ApiCode::kTransferNotFound:
@@ -50,17 +50,17 @@ ProblemKind KindOf(ApiCode code) {  // tidy:allow(size) one switch, so that the 
     case ApiCode::kRequestTimeout:
       return {"request_timeout", 408, "The request arrived too slowly", true};
     case ApiCode::kAccountExistsWithOtherFields:
-      return {"account_exists_with_other_fields", 409, "An account with this id exists with other settings",
-              false};
+      return {"account_exists_with_other_fields", 409,
+              "An account with this id already exists with different settings", false};
     case ApiCode::kIdempotencyConflict:
       return {"idempotency_conflict", 409,
-              "The id was used before for another request; this one changed nothing", false};
+              "The id was already used for a different request; this one changed nothing", false};
     case ApiCode::kClusterChangeRefused:
       return {"cluster_change_refused", 409, "The cluster cannot be changed in this way", false};
     case ApiCode::kCursorExpired:
       return {"cursor_expired", 410, "The cursor is too old", false};
     case ApiCode::kBooksRestored:
-      return {"books_restored", 410, "The books were restored from a backup, and the cursor lies behind them",
+      return {"books_restored", 410, "The cluster was restored from a backup that ends before this cursor",
               false};
     case ApiCode::kPreconditionFailed:
       return {"precondition_failed", 412, "The resource has changed", false};
@@ -73,11 +73,11 @@ ProblemKind KindOf(ApiCode code) {  // tidy:allow(size) one switch, so that the 
     case ApiCode::kHeaderTooLarge:
       return {"header_too_large", 431, "The header is too large", false};
     case ApiCode::kInternal:
-      return {"internal", 500, "A fault of the server", false};
+      return {"internal", 500, "Internal server error", false};
     case ApiCode::kContended:
       return {"contended", 503, "Too many requests for the same accounts at once", true};
     case ApiCode::kUnavailable:
-      return {"unavailable", 503, "Not available at the moment", true};
+      return {"unavailable", 503, "The service is temporarily unavailable", true};
     case ApiCode::kUpgradeUnfinished:
       return {"upgrade_unfinished", 409, "The cluster's upgrade is not finished", false};
     case ApiCode::kIndexBuilding:
@@ -89,33 +89,33 @@ ProblemKind KindOf(ApiCode code) {  // tidy:allow(size) one switch, so that the 
     case ApiCode::kSubjectNotFound:
       return {"subject_not_found", 404, "No such subject", false};
     case ApiCode::kSubjectForgotten:
-      return {"subject_forgotten", 410, "The subject's key was destroyed", false};
+      return {"subject_forgotten", 410, "The subject's personal data was erased", false};
     case ApiCode::kNoKeyStore:
-      return {"no_key_store", 409, "This node keeps no keys for personal data", false};
+      return {"no_key_store", 409, "This node has no master key for personal data", false};
     case ApiCode::kAccessNotConfirmed:
-      return {"access_not_confirmed", 503, "This door cannot tell now whether the credential holds", true};
+      return {"access_not_confirmed", 503, "This node cannot verify the credential at the moment", true};
     case ApiCode::kKeyNotFound:
       return {"key_not_found", 404, "No such key", false};
     case ApiCode::kNoDoorKey:
-      return {"no_door_key", 409, "This node has no key to sign webhooks and tokens with", false};
+      return {"no_door_key", 409, "This node has no signing secret for webhooks and tokens", false};
     case ApiCode::kApprovalNeeded:
-      return {"approval_needed", 409, "A second person has to approve this", false};
+      return {"approval_needed", 409, "A second person must approve this request", false};
     case ApiCode::kApprovalNotFound:
       return {"approval_not_found", 404, "No such approval", false};
     case ApiCode::kApprovalDecided:
-      return {"approval_decided", 409, "It was declined, has run out, or is decided already", false};
+      return {"approval_decided", 409, "The approval request was already decided or has expired", false};
     case ApiCode::kWebhookNotFound:
       return {"webhook_not_found", 404, "No such webhook", false};
     case ApiCode::kLimitReached:
-      return {"limit_reached", 409, "There are as many of these as there may be", false};
+      return {"limit_reached", 409, "The limit for this resource has been reached", false};
     case ApiCode::kQuotaExceeded:
-      return {"quota_exceeded", 429, "The quota of this key or ledger is used up", true};
+      return {"quota_exceeded", 429, "The rate limit of this key or ledger is exceeded", true};
     case ApiCode::kDoorBusy:
-      return {"door_busy", 503, "This door is full; another may not be", true};
+      return {"door_busy", 503, "This node is busy; retry at another endpoint", true};
     case ApiCode::kNotASandbox:
-      return {"not_a_sandbox", 409, "This ledger is no sandbox", false};
+      return {"not_a_sandbox", 409, "This ledger is not a sandbox", false};
   }
-  return {"internal", 500, "A fault of the server", false};
+  return {"internal", 500, "Internal server error", false};
 }
 
 ProblemKind KindOf(Outcome refusal) {
@@ -126,7 +126,7 @@ ProblemKind KindOf(Outcome refusal) {
     case Outcome::kCommitted:
       break;
     case Outcome::kSameAccount:
-      return refused("Debit and credit account are the same");
+      return refused("The debit account and the credit account are the same");
     case Outcome::kDebitAccountNotFound:
       return refused("No such debit account");
     case Outcome::kCreditAccountNotFound:
@@ -142,31 +142,31 @@ ProblemKind KindOf(Outcome refusal) {
     case Outcome::kPendingExpired:
       return refused("The pending transfer has expired");
     case Outcome::kAmountExceedsPending:
-      return refused("The amount is more than what is held");
+      return refused("The amount exceeds the amount on hold");
     case Outcome::kConditionFailed:
       return refused("A condition of the request is not met");
     case Outcome::kInsufficientFunds:
       return refused("The debit account has insufficient funds");
     case Outcome::kCreditLimitExceeded:
-      return refused("The credit account would go past its limit");
+      return refused("The credit account would exceed its limit");
     case Outcome::kAmountOverflow:
-      return refused("A total of an account would become too large to record");
+      return refused("An account total would exceed the largest supported value");
     case Outcome::kAccountNotEmpty:
       return refused("The account is not empty, so it cannot be closed");
     case Outcome::kAlreadyResolved:
-      return {OutcomeCode(refusal), 409, "The hold was already posted or voided", false};
+      return {OutcomeCode(refusal), 409, "The hold was already captured or voided", false};
     case Outcome::kAlreadyReversed:
-      return {OutcomeCode(refusal), 409, "The transfer is reversed already", false};
+      return {OutcomeCode(refusal), 409, "The transfer was already refunded", false};
     case Outcome::kNotPosted:
-      return refused("Only a posted transfer can be reversed");
+      return refused("Only a posted transfer can be refunded");
     case Outcome::kRefundExceedsPayment:
-      return refused("The amount is more than what is left to refund");
+      return refused("The amount exceeds the refundable amount");
     case Outcome::kPeriodClosed:
-      return refused("The day lies in a closed period");
+      return refused("The date is in a closed period");
     case Outcome::kSpendingLimitExceeded:
-      return refused("The account would spend more than its limit");
+      return refused("The account would exceed its spending limit");
     case Outcome::kDayIsOver:
-      return refused("The day of the plan is over");
+      return refused("The date of the scheduled transfer has passed");
     case Outcome::kDatedBeforePayment:
       return refused("The refund is dated before its payment");
   }
@@ -202,6 +202,7 @@ HttpResponse RenderProblem(const Problem& problem) {
     to.Text("title", problem.kind.title).Number("status", problem.kind.status);
     to.Text("detail", problem.detail.empty() ? problem.kind.title : std::string_view(problem.detail));
     to.Text("instance", problem.instance).Text("code", problem.kind.code);
+    to.Text("doc_url", std::string("/docs#error-").append(problem.kind.code));
     to.Flag("retryable", problem.kind.retryable);
     if (problem.recorded) to.Flag("recorded", true);
     AppendFieldErrors(to.Value("errors"), problem.errors);

@@ -21,7 +21,7 @@ WITHOUT_DRY_RUN = {"openAccounts", "postTransfers", "tryTransfers", "previewImpo
 def operations():
     for path, item in contract().document["paths"].items():
         for method in ("post", "put", "patch", "delete"):
-            if method in item:
+            if method in item and "x-alias-of" not in item[method]:
                 yield method.upper(), path, item[method]
 
 
@@ -78,12 +78,12 @@ class ContractRoutes(unittest.TestCase):
             "changeAccount": ({"id": "till"}, {"frozen": "both"}),
             "postTransfer": ({}, MOVE),
             "postTransaction": ({}, {"transfers": [MOVE, MOVE]}),
-            "postHold": ({"id": "held"}, {}),
+            "captureHold": ({"id": "held"}, {}),
             "voidHold": ({"id": "held"}, {}),
             "cancelTransfer": ({"id": "never-sent"}, {}),
             "cancelTransaction": ({"id": "never-sent"}, {}),
-            "reverseTransfer": ({"id": "paid"}, {}),
-            "reverseTransaction": ({"id": "paid"}, {"id": "refund"}),
+            "refundTransfer": ({"id": "paid"}, {}),
+            "refundTransaction": ({"id": "paid"}, {"id": "refund"}),
             "closePeriod": ({}, {"through": "2021-02-28"}),
             "forgetSubject": ({"id": "kim"}, None),
             "keepImport": ({}, {"file": "may.csv", "mapping": ""}),
@@ -93,7 +93,7 @@ class ContractRoutes(unittest.TestCase):
             "endWebhook": ({"id": "feed"}, None),
             "rotateWebhookSecret": ({"id": "feed"}, {}),
             "replayWebhook": ({"id": "feed"}, {"from": self.made["committed_at"]}),
-            "setFourEyes": ({}, {}),
+            "setApprovalRules": ({}, {}),
             "approve": ({"id": self.approval["id"]}, {"digest": self.approval["digest"]}),
             "decline": ({"id": self.approval["id"]}, {}),
         }
@@ -127,7 +127,7 @@ class ContractRoutes(unittest.TestCase):
     def test_every_body_rejects_an_unknown_field(self):
         writes = self.writes_to_a_ledger()
         changed = self.must("PUT", "/v1/cluster/settings/request.timeout_ms", {"value": "6000", "at_once": True})
-        ids = {"putShard": "0", "undoChange": str(changed["version"]), "putSetting": "request.timeout_ms"}
+        ids = {"putShard": "0", "rollBackChange": str(changed["version"]), "putSetting": "request.timeout_ms"}
         for method, path, operation in operations():
             content = operation.get("requestBody", {"content": {"application/json": {}}})["content"]
             if "application/json" not in content or resolved(content["application/json"].get("schema", {})).get("additionalProperties") is True:

@@ -500,6 +500,8 @@ class Rights(unittest.TestCase):
         self.operations = {operation["operationId"]: (method.upper(), "^" + re.sub(r"\{\w+\}", "[^/]+", path) + "$")
                            for path, item in self.do("GET", "/openapi.json")["paths"].items()
                            for method, operation in item.items() if "operationId" in operation}
+        for operation in re.findall(r'"x-alias-of": "(\w+)"', json.dumps(self.do("GET", "/openapi.json"))):
+            del self.operations[operation]  # the rows use the other name of this route
         self.faults, self.answered, self.seen = [], set(), set()
         for row in (*self.rows_of_readers(), *self.rows_of_writers(), *self.rows_of_all_ledgers()):
             request = None

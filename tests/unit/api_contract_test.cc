@@ -257,6 +257,7 @@ TEST(Problems, HaveTheStatusOfTheContract) {
       response.body,
       R"({"type":"urn:paxledger:problem:unknown_field","title":"A field is not known","status":400,)"
       R"("detail":"/\"x: is no field","instance":"/v1/ledgers/main/transfers","code":"unknown_field",)"
+      R"("doc_url":"/docs#error-unknown_field",)"
       R"("retryable":false,"errors":[{"pointer":"/\"x","code":"unknown_field","reason":"is no field"}]})");
 }
 
@@ -464,7 +465,7 @@ TEST_F(Admission, KnowsWhereAnIdempotencyKeyBelongs) {
   EXPECT_EQ(Refused(head).status, 400);
   head.idempotency_key = "key-1";
   head.target = "/v1/ledgers/main/transfers/batch";
-  EXPECT_THAT(Refused(head).body, HasSubstr("is not for batches"));
+  EXPECT_THAT(Refused(head).body, HasSubstr("is not supported for batches: give each item an id"));
 }
 
 TEST_F(Admission, KnowsWhereABodyMayBeMissingAndWhatAPatchIsCalled) {
@@ -493,7 +494,7 @@ TEST_F(Admission, KnowsWhatCanBeTriedOut) {
   EXPECT_FALSE(Admitted(Post("/v1/ledgers/main/transfers?dry_run=false")).dry_run);
   EXPECT_FALSE(Admitted(Post("/v1/ledgers/main/transfers/batch?dry_run=false")).dry_run);
   EXPECT_THAT(Refused(Post("/v1/ledgers/main/transfers/batch?dry_run=true")).body,
-              HasSubstr("is for single requests"));
+              HasSubstr("is not supported for batches: send a dry run"));
   for (const char* follow_up : {"post", "void", "reverse"}) {
     const std::string path = std::string("/v1/ledgers/main/transfers/hold-1/") + follow_up;
     EXPECT_TRUE(Admitted(Post(path + "?dry_run=true")).dry_run) << path;

@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "absl/strings/str_replace.h"
 #include "api/admission/auth.h"
 #include "api/admission/router.h"
 #include "api/admission/tokens.h"
@@ -12,6 +13,7 @@
 #include "api/wire/fields.h"
 #include "api/wire/json.h"
 #include "api/wire/problem.h"
+#include "base/bytes.h"
 #include "base/json_fields.h"
 #include "base/limits.h"
 
@@ -305,6 +307,23 @@ TEST(Routes, MatchPathAndMethod) {
     EXPECT_EQ(MatchRoute(Routes(), "GET", unknown).route, nullptr) << unknown;
     EXPECT_EQ(MatchRoute(Routes(), "GET", unknown).allow, "") << unknown;
   }
+}
+
+TEST(Routes, BothNamesLeadToTheSameRoute) {
+  int aliases = 0;
+  for (const RouteSpec& route : Routes()) {
+    if (route.alias.empty()) continue;
+    ++aliases;
+    for (const std::string_view pattern : {route.pattern, route.alias}) {
+      const std::string path = absl::StrReplaceAll(ToAbsl(pattern), {{"{ledger}", "shop"}, {"{id}", "7"}});
+      const RouteMatch match = MatchRoute(Routes(), route.method, path);
+      EXPECT_EQ(match.route, &route) << path;
+      EXPECT_EQ(match.ledger, route.pattern.find("{ledger}") == std::string_view::npos ? "" : "shop") << path;
+      EXPECT_EQ(match.id, route.pattern.find("{id}") == std::string_view::npos ? "" : "7") << path;
+    }
+  }
+  EXPECT_EQ(aliases, 11);
+  EXPECT_EQ(MatchRoute(Routes(), "POST", "/v1/endpoints").allow, "GET, HEAD");
 }
 
 TEST(Routes, SayWhatIsAllowed) {

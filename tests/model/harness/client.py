@@ -1,11 +1,14 @@
 """A small HTTP/1.1 client. http.client would spend more time on headers than the rest of the test spends on a request."""
 import json
+import re
 import socket
 import ssl
 from collections.abc import Callable
 
 from harness.contract_check import ContractCheck
 from protocol import Response, wall_clock
+
+_STANDARD_NAMES = {"post": "capture", "reverse": "refund"}
 
 
 class Connection:
@@ -48,8 +51,9 @@ class Connection:
 class Client:
     """Sends each request to the next node. Not thread-safe. The caller sees `{run}` where the server sees `run`."""
 
-    def __init__(self, connect: Callable[[int], Connection], nodes: int, run: str, contract: ContractCheck | None) -> None:
+    def __init__(self, connect: Callable[[int], Connection], nodes: int, run: str, contract: ContractCheck | None, *, aliases: bool = False) -> None:
         self._connect = connect
+        self._aliases = aliases  # Every other capture and refund uses the route's second name.
         self._connections: list[Connection | None] = [None] * nodes
         self._contract = contract
         self.violations: list[str] = []  # Of the contract. The first line of each names the route and the status.
@@ -65,6 +69,8 @@ class Client:
         self.requests += 1
         connection = self._connections[node] = self._connections[node] or self._connect(node)
         target = "/v1/ledgers" + path.replace("{run}", self.run)
+        if self._aliases and method == "POST" and self.requests % 2:
+            target = re.sub(r"(/trans\w+/[^/?]+/)(post|reverse)\b", lambda match: match[1] + _STANDARD_NAMES[match[2]], target)
         sent_at = wall_clock()
         status, headers, raw = connection.exchange(method, target, body.replace("{run}", self.run).encode())
         received_at = wall_clock()

@@ -41,7 +41,7 @@ class Deployment:
         with self._lock:
             self._runs[seed] += 1
             run = f"Q{seed:06}R{self._runs[seed]:03}Z"
-        return Client(self._connect, len(self._nodes.names), run, self._contract)
+        return Client(self._connect, len(self._nodes.names), run, self._contract, aliases=not self.options.old_release)
 
     def _connect(self, node: int) -> Connection:
         return Connection(self._nodes.https[self._nodes.names[node]], self._nodes.tls, cluster.KEY)
