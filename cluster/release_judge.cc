@@ -101,7 +101,8 @@ std::optional<ReleaseVerdict> ReleaseJudge::Hear(const Directory& directory,
     if (std::string why = Slowness(first.step, first.thin.closed, kFarSlower); !why.empty())
       return Verdict(ReleaseVerdict::Kind::kTakeBack, std::move(why));
   }
-  if (!CloseWindow()) return Wait("too little traffic to compare: set it at once, or undo it");
+  if (!CloseWindow())
+    return Wait("too little traffic to compare: apply the change immediately, or roll it back");
   const bool waited = std::exchange(rounds_in_vain_, 0) >= kRoundsOfPatience;
   if (std::string why = Slowness(first.step, first.full.closed, 1); in_force && !why.empty())
     return Verdict(ReleaseVerdict::Kind::kTakeBack, std::move(why));
@@ -115,8 +116,8 @@ std::string ReleaseJudge::Disturbance(const Directory& directory,
   for (const NodeEntry& node : directory.nodes) {
     if (node.state != NodeState::kActive) continue;
     const auto told = round.find(node.number);
-    if (told == round.end()) return absl::StrCat(node.name, " does not answer");
-    if (told->second.disturbed) return absl::StrCat(node.name, " has a full disk, or moves a shard");
+    if (told == round.end()) return absl::StrCat(node.name, " does not respond");
+    if (told->second.disturbed) return absl::StrCat(node.name, " has a full disk, or is moving a shard");
     if (release_.old_process != 0 && node.name == release_.key.node &&
         told->second.process == release_.old_process)
       return absl::StrCat(node.name, " has not been started with the new program");
@@ -132,9 +133,9 @@ std::string ReleaseJudge::Breakage(const NodeEntry& node, const PaymentCounts& c
     seen.divergences = 0;
   }
   if (counts.divergences > seen.divergences)
-    return absl::StrCat(node.name, " found that the books of replicas differ");
+    return absl::StrCat(node.name, " found that the data of replicas differs");
   if (seen.restarts >= 2 && Reaches(comparisons_.front().step, node))
-    return absl::StrCat(node.name, " ended and started again twice");
+    return absl::StrCat(node.name, " restarted twice");
   return "";
 }
 
@@ -148,7 +149,7 @@ std::string ReleaseJudge::Absence(const Directory& directory,
   rounds_absent_ = heard ? 0 : rounds_absent_ + 1;
   const uint64_t seconds = rounds_absent_ * release_.step_s / kWindows;
   if (rounds_absent_ < kRoundsOfPatience || seconds < kAbsentSecondsMin) return "";
-  return absl::StrCat(DescribeGroup(step), " has not answered for ", seconds, " s");
+  return absl::StrCat(DescribeGroup(step), " has not responded for ", seconds, " s");
 }
 
 void ReleaseJudge::Add(const Directory& directory, const NodeEntry& node, const PaymentCounts& counts,
@@ -192,7 +193,7 @@ std::string ReleaseJudge::Errors(const Comparison& comparison) {
                            : static_cast<double>(tried.payments) /
                                  static_cast<double>(tried.payments + one.payments + other.payments);
   if (BinomialTail(failed, all, share) >= kByChance) return "";
-  return absl::StrFormat("payments of %d accounts failed in %s, of %d in its controls", failed,
+  return absl::StrFormat("payments of %d accounts failed in %s, and of %d in the control groups", failed,
                          DescribeGroup(step), all - failed);
 }
 
@@ -225,7 +226,7 @@ std::string ReleaseJudge::Slowness(const ReleaseStep& step, const std::vector<Gr
   const bool slower = above_both >= kWindowsWorse && Median(excess) >= kSlower;
   if (!slower && all_slower < kWindowsWorse) return "";
   return absl::StrFormat(
-      "%spayments in %s took %.1f times their usual time, controls %.1f (%d of %d windows)",
+      "%spayments in %s took %.1f times their usual time, control groups %.1f (%d of %d windows)",
       slower ? "" : "all got slower: ", DescribeGroup(step), Median(tried), Median(controls),
       slower ? above_both : all_slower, tried.size());
 }

@@ -61,7 +61,8 @@ SettingOutcome Apply(const SettingChange& wish, uint64_t version, SettingLog& lo
   if (change.old_value.empty() &&
       log.values.size() + (release != nullptr ? 1 : 0) >= limits::kSettingValuesMax)
     return SettingOutcome::kFull;
-  if (overtakes) TakeBack(*Find(release->version, log), wish.by.at_us, "another value was set at once");
+  if (overtakes)
+    TakeBack(*Find(release->version, log), wish.by.at_us, "another value was applied immediately");
   if (at_once) PutValue(change.key, change.value, log.values);
   log.changes.push_back(std::move(change));
   if (log.changes.size() > limits::kSettingChangesKept)

@@ -1,4 +1,4 @@
-"""Checks the text of the manual: every link leads somewhere, every page can be reached, and no private vocabulary is used."""
+"""Checks the manual and the messages: every link leads somewhere, every page can be reached, and no private vocabulary is used."""
 import pathlib
 import re
 import subprocess
@@ -8,6 +8,28 @@ ROOT = pathlib.Path(__file__).resolve().parents[1]
 PRIVATE_WORDS = re.compile(
     r"\b(doors?|the books|refus\w+|laps(e|es|ed)|follow-ups?|four.eyes|errands?|deeds?|wish(es)?|shelf|shelves|custody|strands?|anew|mend(s|ed)?)\b",
     re.I)
+
+# "Refused" and "lapsed" are values in the API, so messages can name them.
+PRIVATE_IN_MESSAGES = re.compile(
+    r"\b(doors?(?!\.key)|the books(?!-)|refus(es?|als?)|four eyes|errands?|wish(es)?|custody|anew|taken back|for ever)\b", re.I)
+FIXED_TEXTS = {
+    "paxledger door", "paxledger door key id",  # inputs of cryptographic functions
+    "Expiry of each certificate, by door: https or peers",  # names a label
+    "block|refuse ISSUER CLAIM VALUE",  # names an earlier verb
+}
+
+
+def sources():
+    """The product's C++ files, except for the list of foreign words that the file reader recognises."""
+    listed = subprocess.check_output(["git", "ls-files", "*.cc", "*.h", ":!tests", ":!files/cells/words.cc"], cwd=ROOT, text=True)
+    return [ROOT / name for name in listed.splitlines()]
+
+
+def messages(source):
+    """The strings of a C++ file that have several words. Assertions are for developers, and are left out."""
+    tokens = re.finditer(r'''//.*|\bCheck\((?s:.*?)\);|'(?:\\.|[^'\\])'|R"\((?P<raw>(?s:.*?))\)"|"(?P<plain>(?:\\.|[^"\\\n])*)"''',
+                         re.sub(r'"\n *"', "", source.read_text(encoding="utf-8")))
+    return [text for token in tokens if " " in (text := token["raw"] or token["plain"] or "")]
 
 
 def pages():
@@ -62,6 +84,15 @@ class ManualText(unittest.TestCase):
     def test_private_words_appear_only_in_code_font(self):
         self.none_of([(page, word[0]) for page in pages() if not page.is_relative_to(ROOT / "docs/internals")
                       for word in PRIVATE_WORDS.finditer(re.sub(r"\]\([^)]*\)", "", prose(page)))])
+
+    def test_messages_use_no_private_words(self):
+        self.none_of([(source, message) for source in sources() for message in messages(source)
+                      if PRIVATE_IN_MESSAGES.search(re.sub(r"`[^`]*`", "", message)) and message not in FIXED_TEXTS])
+
+    def test_pages_that_messages_name_exist(self):
+        self.none_of([(source, page + anchor) for source in sources() for message in messages(source)
+                      for page, anchor in re.findall(r"(docs/[\w/-]+\.md)(#[\w-]+)?", message)
+                      if not (ROOT / page).exists() or (anchor and anchor[1:] not in anchors(ROOT / page))])
 
 
 if __name__ == "__main__":

@@ -132,7 +132,7 @@ Task<Judged> JudgeShares(ApiContext& context, const Refund& refund, Deadline dea
     waiting.ledgers.push_back(of.first);
     if (waiting.reason.empty())
       waiting.reason = absl::StrCat("it refunds ", amount, " of ", of.second,
-                                    is_large ? "" : ", beside earlier refunds of the same payment");
+                                    is_large ? "" : ", in addition to earlier refunds of the same payment");
   }
   if (const auto own = std::ranges::find(waiting.ledgers, request.ledger); own != waiting.ledgers.end())
     std::swap(*own, waiting.ledgers.front());
@@ -217,10 +217,9 @@ Task<Judged> JudgeRules(ApiContext& context, std::optional<FourEyes> wish, Deadl
   const absl::StatusOr<KeptFourEyes> kept = co_await ReadFourEyes(context, rules.ledger, deadline);
   if (!kept.ok()) co_return kept.status();
   if (!kept->rules.any() || kept->rules == rules) co_return ApprovalJudgement{.version = kept->version};
-  co_return ApprovalJudgement{
-      {rules.ledger},
-      rules.any() ? "it changes the rules of four eyes" : "it lifts the rules of four eyes",
-      kept->version};
+  co_return ApprovalJudgement{{rules.ledger},
+                              rules.any() ? "it changes the approval rules" : "it removes the approval rules",
+                              kept->version};
 }
 
 /// nullopt: the body is malformed, or has other fields.
@@ -237,7 +236,7 @@ Task<Judged> JudgePeriod(ApiContext& context, const Call& call, std::optional<Da
   const absl::StatusOr<KeptFourEyes> kept = co_await ReadFourEyes(context, call.ledger, call.deadline);
   if (!kept.ok()) co_return kept.status();
   if (!kept->rules.periods) co_return ApprovalJudgement{};
-  co_return ApprovalJudgement{{call.ledger}, "it closes a period for ever"};
+  co_return ApprovalJudgement{{call.ledger}, "it closes a period permanently"};
 }
 
 // --- keys ---
@@ -276,7 +275,7 @@ Task<Judged> JudgeKey(ApiContext& context, const Call& call, std::optional<KeyRe
   }
   if (!KnownRights(key.scopes).HasAny(kOfFourEyes)) co_return ApprovalJudgement{};
   ApprovalJudgement waiting;
-  waiting.reason = absl::StrCat("whoever has the new secret can ask or approve as the person ", key.person);
+  waiting.reason = absl::StrCat("the new secret lets its holder request or approve as ", key.person);
   for (const FourEyes& rules : *all) {
     // Nobody makes or rotates a key for a ledger that he has no rights in.
     if (LedgersCover(key.ledgers, rules.ledger) && call.permit.Covers(rules.ledger))

@@ -107,17 +107,16 @@ std::optional<FourEyes> DecodeFourEyes(std::string_view json) {
 
 std::string WhyLimitWaits(const AccountSettings& before, const AccountSettings& after, Amount from) {
   // The other rule leaves the side without a limit that had one.
-  if (before.limit != LimitRule::kNone && after.limit != before.limit)
-    return "it lifts the limit of the balance";
+  if (before.limit != LimitRule::kNone && after.limit != before.limit) return "it removes the balance limit";
   if (after.overdraft != before.overdraft && after.overdraft >= from)
     return Sets("the overdraft", after.overdraft);
   const SpendingLimits& was = before.extras->spending;
   const SpendingLimits& is = after.extras->spending;
-  for (const auto& [what, old_limit, limit] : {std::tuple("the limit of a payment", was.payment, is.payment),
-                                               std::tuple("the limit of a day", was.day, is.day),
-                                               std::tuple("the limit of a month", was.month, is.month)}) {
+  for (const auto& [what, old_limit, limit] : {std::tuple("the limit per payment", was.payment, is.payment),
+                                               std::tuple("the daily limit", was.day, is.day),
+                                               std::tuple("the monthly limit", was.month, is.month)}) {
     if (limit == old_limit) continue;
-    if (!limit.has_value()) return absl::StrCat("it lifts ", what);
+    if (!limit.has_value()) return absl::StrCat("it removes ", what);
     if (*limit >= from) return Sets(what, *limit);
   }
   return "";

@@ -34,7 +34,7 @@ walk("an audit is run once, and its page is saved and verified", async ({ cluste
   assert.match((await cluster.ledgerctl("audit", "verify", file, "--key", key)).stdout, /\nverified/);
   const saved = await page.context().newPage();
   await saved.goto(`file://${file}`);
-  await sees(saved, /Ordered by otto.*order first-dc1/);
+  await sees(saved, /Requested by otto.*order first-dc1/);
   await shot(saved, "report-to-sign");
 
   await cluster.must("PUT", "/v1/backups/vault", { age_seconds: 7200, trouble: NASTY }, { at: "dc3" });

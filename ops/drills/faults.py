@@ -68,9 +68,9 @@ def release(fault: Fault, target: Target, node: str, _seconds: float) -> str:
     target.act(fault.actions[0], node)
     until(lambda: "if nothing gets worse" not in target.ledgerctl("cluster", "release", "status"), 1800, "the release is judged")
     said = target.ledgerctl("cluster", "release", "status").strip()
-    if "was taken back" not in said:
+    if "was rolled back" not in said:
         target.ledgerctl("cluster", "undo", "last")
-        raise DrillError(f"a bad setting was not taken back: {said}")
+        raise DrillError(f"a bad setting was not rolled back: {said}")
     return said
 
 

@@ -238,7 +238,7 @@ ExitCode Finish(const Arguments& arguments, const ImportRun& run, const ImportRe
   if (arguments.Given("json")) {
     WriteJson(json);
   } else if (dry) {
-    Say("%s new, %s already there, %s skipped, %s refused, %s in doubt; each row was checked separately "
+    Say("%s new, %s already there, %s skipped, %s declined, %s in doubt; each row was checked separately "
         "against the current ledger\ndry run: nothing was booked\n",
         Grouped(report.count(kAccepted)), Grouped(report.count(kAlreadyThere)),
         Grouped(report.count(kSkipped)), Grouped(report.count(kRefused)), Grouped(report.count(kInDoubt)));

@@ -212,7 +212,7 @@ ExitCode SettingsCommand::Set() {
   const size_t equals = word(1).find('=');
   if (equals == std::string::npos || equals == 0)
     return Usage("the argument of `set` must have the form NAME=VALUE");
-  const std::string name = word(1).substr(0, equals);
+  const std::string name(StoredSettingName(word(1).substr(0, equals)));
   if (name == kProgramOfNode)
     return Usage("node.program cannot be set directly: `ledgerctl cluster upgrade next` records it");
   Json body{{"value", word(1).substr(equals + 1)},

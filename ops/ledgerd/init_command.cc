@@ -177,6 +177,8 @@ NodeExit RunInit(const std::vector<std::string>& words) {
   std::printf("%s: cluster %s of %zu nodes and %u shards\n", options->out.c_str(),
               genesis->cluster_id.c_str(), genesis->members.size(), genesis->shards);
   if (found.has_value()) {
+    if (found->last_entry_us > 0)
+      std::printf("newest restored entry: %s\n", audit::TimeText(found->last_entry_us).c_str());
     std::printf(
         "data of cluster %s, generation %u: includes every write acknowledged up to %s; %llu later entries "
         "of the backup are left out\nnext, on each node: ledgerd restore --config FILE --from URL --identity "

@@ -52,6 +52,8 @@ absl::StatusOr<BooksFound> FindBooks(const RestoreWish& wish) {
   for (const backup::Mark& mark : cut->shards) found.books.shards.push_back({mark.index, mark.chain});
   found.main_together = archive->main_ledger != "spread";
   found.at_us = cut->at_us;
+  for (const backup::Mark& mark : cut->shards)
+    found.last_entry_us = std::max(found.last_entry_us, mark.clock_us);
   found.entries_left = cut->entries_left;
   return found;
 }

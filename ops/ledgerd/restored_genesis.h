@@ -19,6 +19,7 @@ struct BooksFound {
   RestoredBooks books;
   bool main_together = true;
   int64_t at_us = 0;          // nothing is missing that was confirmed until then
+  int64_t last_entry_us = 0;  // time of the newest entry that is taken over; may be after `at_us`
   uint64_t entries_left = 0;  // in the backup, and not taken over
 };
 

@@ -137,6 +137,9 @@ class Source:
             else:
                 cells = [f"{default:,}", f"{least:,} to {most:,}", rule["unit"]]
             facts[rule["name"]] = [*cells, "requests" if rule.get("of_requests") == "true" else "nodes"]
+        # The manual lists this setting under its alias.
+        [(cordon,)] = find_each("kCordonOfNode =", r'kCordonOfNode = "([\w.]+)"', self._code("cluster/setting_words.h"))
+        facts[cordon] = facts.pop("node.rest")
         return facts
 
     def metrics(self) -> Facts:

@@ -178,7 +178,7 @@ TEST(ReadProblem, SaysWhyNothingCouldBeRead) {
       ReadProblem(absl::UnavailableError("the account was too busy"), ApiCode::kAccountNotFound, "/a");
   EXPECT_EQ(busy.status, 503);
   EXPECT_THAT(busy.body,
-              HasSubstr("the account was too busy; this attempt had no effect: send the same again"));
+              HasSubstr("the account was too busy; this attempt had no effect. Retry the request"));
 }
 
 TEST_F(ApiServerTest, ProvesNothingThatItsTreeContradicts) {

@@ -128,7 +128,7 @@ TEST_F(ApiWritesTest, BoundsTransactions) {
     absl::StrAppend(&many, i == 0 ? "" : ",", R"({"debit_account":"a","credit_account":"b","amount":"5"})");
   HttpAnswer answer = Post(kTransactions, many + "]}");
   ExpectProblem(answer, 400, "invalid_field");
-  EXPECT_THAT(answer.body, HasSubstr("up to 1000 transfers"));
+  EXPECT_THAT(answer.body, HasSubstr("at most 1000 transfers"));
   ExpectProblem(Post(kTransactions, std::string(limits::kTransactionBytesMax + 1, ' ')), 413,
                 "body_too_large");
   EXPECT_EQ(service_.executed(), 0u);
@@ -240,7 +240,7 @@ TEST_F(ApiWritesTest, ReadsABalanceOfThePast) {
               HasSubstr(R"({"debits_posted":"0","credits_posted":"0","balance":"0"})"));
   answer = Get(at + "9999-01-01T00:00:00Z");
   ExpectProblem(answer, 400, "invalid_field");
-  EXPECT_THAT(answer.body, HasSubstr("lies in the future"));
+  EXPECT_THAT(answer.body, HasSubstr("is in the future"));
   ExpectProblem(Get(at + "yesterday"), 400, "invalid_field");
   ExpectProblem(Get("/v1/ledgers/main/accounts/bob/balance?at=1970-01-01T00:00:01Z"), 404,
                 "account_not_found");
@@ -273,7 +273,7 @@ TEST_F(ApiWritesTest, DryRunsChangeNothing) {
   for (const std::string& batch : {absl::StrCat(kTransfers, "/batch"), accounts + "/batch"}) {
     answer = Post(batch + "?dry_run=true", "{}");
     ExpectProblem(answer, 400, "invalid_field");
-    EXPECT_THAT(answer.body, HasSubstr("is for single requests"));
+    EXPECT_THAT(answer.body, HasSubstr("is not supported for batches: send a dry run"));
   }
 }
 

@@ -111,7 +111,7 @@ class ApprovalsTest(unittest.TestCase):
         cluster.wait_ready()
         cluster.open_account("bank", normal_side="debit", limit="none")
         cluster.open_account("shop", limit="none")
-        self.assertIn("from 10.00 on", cluster.ledgerctl("approval", "rules", "USD/2=10.00", "periods").stdout)
+        self.assertIn("at 10.00 or more", cluster.ledgerctl("approval", "rules", "USD/2=10.00", "periods").stdout)
         pool = self.enterContext(concurrent.futures.ThreadPoolExecutor(2))
         self.check_two_approvers(pool)
         self.check_period_by_the_tool()

@@ -61,7 +61,7 @@ class AuditReports(unittest.TestCase):
         until(lambda: self.divergence("dc3")["over"], 30, "dc3 has the state of the others again")
         self.assertEqual(self.divergence("dc3")["keys"][0]["key"], "main/bob")
         until(lambda: self.balance("dc3") == self.balance("dc1"), 20, "the balances are equal")
-        self.assertIn("the copies of a shard differ from this journal entry on", self.cluster.log("dc3"))
+        self.assertIn("the replicas of a shard differ in these records, starting at this journal entry", self.cluster.log("dc3"))
 
     def compared(self, name):
         """The shards that have entries, once all were compared with the other data centres."""
@@ -74,7 +74,7 @@ class AuditReports(unittest.TestCase):
         done = self.cluster.ledgerctl("audit", "report", "--html", page)
         self.assertIn("verdict: pass", done.stdout)
         with open(page, encoding="utf-8") as file:
-            self.assertIn("The books are right.", file.read())
+            self.assertIn("The audit found no errors.", file.read())
         report = self.cluster.call("dc1", "GET", "/v1/audit/reports")[1]["data"][0]
         self.assertEqual(report["verdict"], "pass")
         path = "/v1/audit/reports/" + report["id"]
@@ -113,7 +113,7 @@ class AuditReports(unittest.TestCase):
         self.assertNotIn("8.00", self.cluster.ledgerctl(*of_main).stdout)
         self.assertRegex(self.cluster.ledgerctl(*of_shop).stdout, r"sales .* 1,?234\.56")
         said = self.cluster.ledgerctl(*of_paper, "--html", str(folder / "again.html")).stdout
-        self.assertRegex(said, r"(?s)ordered by: test\n.*USD/2 +4 +1235\.56 +1235\.56 .*\nverified")
+        self.assertRegex(said, r"(?s)requested by: test\n.*USD/2 +4 +1235\.56 +1235\.56 .*\nverified")
         self.assertIn(re.search("signature: ([0-9a-f]{128})", said)[1], page)
         self.assertEqual((folder / "again.html").read_text(encoding="utf-8"), page)
 
@@ -133,7 +133,7 @@ class AuditReports(unittest.TestCase):
         self.cluster.kill("dc3")
         done = self.cluster.ledgerctl("audit", "report", check=False)
         self.assertEqual(done.returncode, 3, done.stdout + done.stderr)
-        self.assertIn("not checked: whether dc3 has the same books", done.stdout)
+        self.assertIn("not checked: whether dc3 has the same data", done.stdout)
 
 
 class SeveralNodes(unittest.TestCase):

@@ -201,7 +201,7 @@ TEST_F(ClientTrouble, SaysWhyItWaitsForACluster) {
 TEST_F(ClientTrouble, SaysSoonThatANameIsUnknown) {
   urls_ = {
       absl::StrCat("https://", std::string(70, 'a'), ":7101")};  // no name can be so long: nobody is asked
-  EXPECT_THAT(std::string(Pay({}).failure.message()), HasSubstr("cannot be looked up"));
+  EXPECT_THAT(std::string(Pay({}).failure.message()), HasSubstr("cannot be resolved"));
 }
 
 TEST_F(ClientTrouble, RefusesAnEndpointWithoutAPort) {
@@ -216,13 +216,13 @@ TEST_F(ClientTrouble, RefusesAnEndpointWithoutAPort) {
 
 TEST_F(ClientTrouble, SaysAtOnceThatAServerSpeaksNoTls) {
   Serve(Speech::kPlain, files_, NoHttps);
-  EXPECT_THAT(std::string(Pay({}).failure.message()), HasSubstr("does not answer with TLS"));
+  EXPECT_THAT(std::string(Pay({}).failure.message()), HasSubstr("does not respond with TLS"));
 }
 
 TEST_F(ClientTrouble, TellsOfASilentServerWhileItWaits) {
   Serve(Speech::kNothing, files_, NoHttps);
   const std::string said = Run("account get a", files_.ca);
-  EXPECT_THAT(said, AllOf(HasSubstr("still trying"), HasSubstr("accepts connections but does not answer"),
+  EXPECT_THAT(said, AllOf(HasSubstr("still trying"), HasSubstr("accepts connections but does not respond"),
                           HasSubstr("exit 4")));
 }
 

@@ -25,7 +25,7 @@ class ConfigurationTest(unittest.TestCase):
         for right, wrong, cause in (('"data_dir"', '"data_dri"', "no such key"), ('"ca"', '"cas"', "peers.cas"),
                                     ('"scopes"', '"scope"', "api_keys[0].scope"), (": 256", ': "1 GB"', "must be a whole number"),
                                     (": 256", ": 2", "memory_mib: must be 64.."), ('"info"', '"loud"', "debug, info"),
-                                    ('"sha256": "', '"sha256": "x', "64 hexadecimal digits"), ('"data_dir":', '"data_dir"', "no valid JSON")):
+                                    ('"sha256": "', '"sha256": "x', "64 hexadecimal digits"), ('"data_dir":', '"data_dir"', "invalid JSON")):
             with self.subTest(wrong):
                 self.write(text.replace(right, wrong))
                 said = self.refusal()
@@ -47,10 +47,10 @@ class ConfigurationTest(unittest.TestCase):
         subprocess.run(["openssl", "x509", "-req", "-copy_extensions", "copy", "-CA", cluster.ca, "-CAkey", cluster.ca[:-3] + "key",
                         "-days", "0", "-out", expired], input=request, check=True, capture_output=True)
         cluster.write_config("dc1", peers={**config["peers"], "certificate": expired})
-        self.assertRegex(self.refusal(), "expired.pem.*has expired.*write a valid one")
+        self.assertRegex(self.refusal(), "expired.pem.*has expired.*replace it with a valid certificate")
         cluster.write_config("dc1", https={**config["https"], "certificate": expired})
         cluster.start()
-        until(lambda: "has expired, and nobody accepts it: write a new one" in cluster.log("dc1"), 20, "the node says it")
+        until(lambda: "has expired, so clients and nodes reject it: write a new one" in cluster.log("dc1"), 20, "the node says it")
         self.assertIn("it must be renewed", cluster.ledgerctl("account", "list", check=False).stderr)
 
     def test_limits_and_keys_change_under_an_open_connection(self):
@@ -66,7 +66,7 @@ class ConfigurationTest(unittest.TestCase):
         self.assertEqual(cluster.call("dc1", "GET", "/v1/ledgers", connection=connection)[0], 200)
         cluster.write_config("dc1", api_keys=[{"name": "other", "sha256": "1" * 64, "scopes": ["*"]}], log_level="error")
         until(lambda: cluster.call("dc1", "GET", "/v1/ledgers")[0] == 401, 10, "the key is revoked")
-        self.assertIn("ask the operator for a new one", cluster.ledgerctl("account", "list", check=False).stderr)
+        self.assertIn("ask your administrator for a new one", cluster.ledgerctl("account", "list", check=False).stderr)
         self.assertEqual(cluster.stop("dc1")[0], 0)
         self.assertNotIn("draining", cluster.log("dc1"), "only errors are logged by now")
 

@@ -105,7 +105,7 @@ class Connections(unittest.TestCase):
             self.assertGreater(came["told"], CLIENTS - USUAL, came)
             self.assertEqual(came["served"] + came["told"], came["came"], came)
             self.assertGreaterEqual(cluster.metric("dc1", "paxledger_http_connections_refused_total"), came["told"])
-            self.assertIn("a client was refused: all client connections are in use", cluster.log("dc1"))
+            self.assertIn("rejected a client connection: all client connections are in use", cluster.log("dc1"))
             self.assertGreater(total(cluster, "dc2"), 0)
 
     def test_strangers_who_say_nothing_keep_out_no_payer(self):

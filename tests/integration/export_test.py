@@ -189,7 +189,7 @@ class Exports(unittest.TestCase):
                    "{text}", "--amount", "{sum}", "--date", "{booked}")
         done = self.cluster.ledgerctl(*command, check=False)
         self.assertEqual(done.returncode, 5, done.stderr)
-        self.assertIn("2,498 matched, 1 differing, 1 missing here, 1 missing there", done.stdout)
+        self.assertIn("2,498 matched, 1 differing, 1 missing from the ledger, 1 missing from the statement", done.stdout)
         result = json.loads(self.cluster.ledgerctl(*command, "--json", check=False).stdout)
         self.assertEqual(result["missing_there"][0]["transfer_id"], "t-7")
         self.assertEqual(result["missing_here"][0], {"line": 2501, "reference": "fee", "date": today, "side": "debit",

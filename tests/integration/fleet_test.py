@@ -82,7 +82,7 @@ class Fleet(unittest.TestCase):
         shutil.rmtree(cluster.data_dir("dc2"))
         cluster.start("dc2", entry=f"rejoin --seed 127.0.0.1:{cluster.peers['dc1-b']}")
         self.wait_for_payments("dc2")
-        self.assertNotIn("a peer does not answer", cluster.log("dc2"), "the seed is asked before the founder that is gone")
+        self.assertNotIn("a peer is not responding", cluster.log("dc2"), "the seed is asked before the founder that is gone")
         self.ctl("wait")
         self.assert_none_failed()
 
@@ -90,10 +90,10 @@ class Fleet(unittest.TestCase):
         self.begin()
         self.pay(1500)
         self.assertIn("with dc2", self.ctl("set", "payment.gather_us=100000", "--dc", "dc2", "--step", "1s", "--why", "fewer syncs"))
-        self.assertIn("another release is under way", self.ctl("set", "calls.hedge=off", code=1))
+        self.assertIn("another rollout is in progress", self.ctl("set", "calls.hedge=off", code=1))
         said = self.ctl("release", "wait", "--timeout", "200s", code=5)
         print(said)
-        self.assertRegex(said, r"was taken back at .*payments in dc2 took [0-9.]+ times their usual time")
+        self.assertRegex(said, r"was rolled back at .*payments in dc2 took [0-9.]+ times their usual time")
         self.assertEqual(self.cluster.call("dc2", "GET", "/v1/cluster/settings")[1]["values"], [])
         self.assert_none_failed()
 
@@ -108,18 +108,26 @@ class Fleet(unittest.TestCase):
             cluster.start("dc1")
             until(lambda: "serving" in cluster.log("dc1").rsplit("memory for caches", 1)[1], 30, "it runs")
             time.sleep(2)
-        self.assertIn("taken back", self.ctl("upgrade", "watch", "dc1", "--timeout", "60s", code=5))
+        self.assertIn("rolled back", self.ctl("upgrade", "watch", "dc1", "--timeout", "60s", code=5))
         self.assertEqual([door["state"] for door in self.read("/v1/doors")], ["resting", "active", "active"])
-        self.assertIn("dc1 rests", self.ctl("upgrade", "next", "--program", "2.0", code=1))
+        self.assertIn("dc1 is cordoned", self.ctl("upgrade", "next", "--program", "2.0", code=1))
         self.ctl("set", "node.rest=0", "--node", "dc1")
         cluster.wait_ready()
         self.assert_none_failed()
+
+    def test_node_cordon_is_an_alias_of_node_rest(self):
+        cluster = self.begin()
+        status, answer = cluster.call("dc1", "PUT", "/v1/cluster/settings/node.cordon", {"value": "on", "node": "dc3"})
+        self.assertEqual(status, 200, answer)
+        self.assertEqual(cluster.call("dc1", "GET", "/v1/cluster/settings")[1]["values"], [{"name": "node.rest", "node": "dc3", "value": "1"}])
+        self.assertEqual([door["state"] for door in self.read("/v1/doors")], ["active", "active", "resting"])
+        self.assertIn("node.rest=0 (dc3)", self.ctl("set", "node.cordon=off", "--node", "dc3"))
 
     def test_a_setting_holds_is_remembered_and_undone(self):
         cluster = self.begin(log_format="json")
         self.assertIn("from 50 to 60000", self.ctl("set", "request.timeout_ms=3s", code=1))
         self.assertIn("ledger_not_found", self.ctl("set", "request.timeout_ms=300", "--ledger", "nobody", code=1))
-        self.assertIn("holds since", self.ctl("set", "log.requests=on", "--at-once", "--why", 'a "reason"\n'))
+        self.assertIn("in effect since", self.ctl("set", "log.requests=on", "--at-once", "--why", 'a "reason"\n'))
         change, = self.read("/v1/cluster/changes")
         self.assertEqual((change["by"], change["why"], change["value"]), ("test", 'a "reason"\n', "1"))
 
@@ -152,11 +160,11 @@ class Fleet(unittest.TestCase):
 
     def test_undo_takes_what_is_meant_and_an_upgrade_has_an_end(self):
         cluster = self.begin()
-        self.assertIn("no release", self.ctl("release", "status"))
+        self.assertIn("no rollout", self.ctl("release", "status"))
         self.ctl("set", "calls.hedge=0")
         self.ctl("set", "log.requests=1", "--at-once")
         self.assertIn("calls.hedge", self.ctl("release", "undo"))
-        self.assertRegex(self.ctl("release", "status"), "calls.hedge=0 .* taken back")
+        self.assertRegex(self.ctl("release", "status"), "calls.hedge=0 .* rolled back")
 
         def values():
             return [value["name"] for value in cluster.call("dc1", "GET", "/v1/cluster/settings")[1]["values"]]
@@ -188,7 +196,7 @@ class Fleet(unittest.TestCase):
 
     def test_an_address_that_clients_could_not_use_is_refused(self):
         with Cluster(names=("dc1",)) as cluster:
-            for address, words in (("pay.example:7101", "is not for pay.example"), ("0.0.0.0:7101", "as clients reach this node")):
+            for address, words in (("pay.example:7101", "is not valid for pay.example"), ("0.0.0.0:7101", "at which clients reach this node")):
                 cluster.write_config("dc1", https={**cluster.config("dc1")["https"], "advertise": address})
                 cluster.start()
                 self.assertEqual(cluster.end_of("dc1"), 78)

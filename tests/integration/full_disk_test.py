@@ -72,7 +72,7 @@ class FullDisk(unittest.TestCase):
         lanes = {identifier.split("-")[1] for identifier, _, _ in payers.posted[before:]}
         self.assertEqual(lanes, set("012345"), "each data centre took some")
         self.assertEqual(cluster.call("dc2", "GET", "/readyz")[0], 200)
-        self.assertIn("too little free disk space: this node writes nothing", cluster.log("dc2"))
+        self.assertIn("not enough free disk space: this node has stopped writing", cluster.log("dc2"))
         disk.clear()
         until(lambda: not is_full(cluster, "dc2"), 5, "dc2 sees it")
         until(lambda: cluster.metric("dc2", "paxledger_engine_groups_total") > groups, 5, "it writes again")
@@ -141,7 +141,7 @@ class FullDisk(unittest.TestCase):
         disk.fill(leave_mib=MIN_FREE_MIB // 2)
         cluster.start("dc2")
         self.assertEqual(cluster.end_of("dc2"), NO_ROOM, cluster.log("dc2"))
-        self.assertIn("no room on the disk", cluster.log("dc2"))
+        self.assertIn("not enough free space on the disk", cluster.log("dc2"))
         disk.clear()
         cluster.start("dc2")
         cluster.wait_ready("dc2")

@@ -75,7 +75,7 @@ class JobsAnywhere(unittest.TestCase):
         self.assertEqual((status, headers["Idempotent-Replayed"]), (202, "true"))
         status, _, body = self.request("GET", "/v1/audit/reconciliations/still-running", at="dc2")
         self.assertEqual(status, 503)
-        self.assertIn("dc1 may", json.loads(body)["detail"])
+        self.assertIn("may be in one that did not respond: dc1.", json.loads(body)["detail"])
         listed = json.loads(self.request("GET", "/v1/audit/reconciliations", at="dc3")[2])
         self.assertEqual(([job["id"] for job in listed["data"]], listed["silent"]), (["bank"], ["dc1"]))
 

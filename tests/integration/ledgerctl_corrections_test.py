@@ -90,10 +90,10 @@ class Tools(Business):
         self.assertIn("period_not_over", self.ctl(f"period close {day(2)}", code=1))
         self.assertIn("the first open day is 2020-04-01", self.ctl("transfer reverse march --amount 1 --date 2020-03-31", code=1))
         self.assertIn("concerns 2020-03-31", self.ctl("transfer reverse march --amount 1 --date 2020-04-01 --concerns 2020-03-31 --id mended"))
-        self.assertRegex(self.ctl("account balance shop --on 2020-03-31"), "closed, and final .* balance 12.50")
+        self.assertRegex(self.ctl("account balance shop --on 2020-03-31"), "final, because the day is closed .* balance 12.50")
         self.assertRegex(self.ctl("account statement shop --on 2020-04-01"), r"reference 2020-04-01 \S+ mended alice 1.00 11.50$")
         self.assertIn("shop USD/2 0.00 12.50 credit 12.50", self.ctl("ledger balance --accounts --on 2020-03-31"))
-        self.assertIn("closed, and final", self.ctl("ledger balance --on 2020-03-31"))
+        self.assertIn("final, because the day is closed", self.ctl("ledger balance --on 2020-03-31"))
         self.assertIn("2020-03-31 closed", self.ctl("period list"))
         self.assertIn("shop USD/2 credit 0.00 0.00 12.50 12.50", self.ctl("period report 2020-03-31"))
         self.assertIn("period_closed through 2020-03-31", self.ctl("events --types period_closed"))
@@ -106,9 +106,10 @@ class Tools(Business):
         signed_by_others = [self.get("/periods/2020-03-31")["signature"] for _ in self.cluster.names]
         other = next(one for one in signed_by_others if one["data_centre"] != period["signature"]["data_centre"])
         for date, changes, text, code, said in (
-                ("2020-03-31", {}, report, 0, "proven"), ("2020-03-31", {}, report.replace("1250", "1251"), 5, "has the SHA-256"),
-                ("2020-03-30", {}, report, 5, "this is the period"), ("2020-03-30", {"through": "2020-03-30"}, report, 5, "what is signed"),
-                ("2020-03-31", {"signature": other}, report, 5, "does not fit the key")):
+                ("2020-03-31", {}, report, 0, "proven"), ("2020-03-31", {}, report.replace("1250", "1251"), 5, "report's SHA-256 is"),
+                ("2020-03-30", {}, report, 5, "this is the period"),
+                ("2020-03-30", {"through": "2020-03-30"}, report, 5, "the signature is for a different report or period"),
+                ("2020-03-31", {"signature": other}, report, 5, "does not match the key")):
             files = ["--period", self.file("period.json", json.dumps({**period, **changes})), "--report", self.file("report.json", text)]
             self.assertIn(said, self.ctl(f"period verify {date}", *files, "--key", key, code=code))
 
@@ -131,7 +132,7 @@ class Tools(Business):
         self.assertEqual(self.found("--metadata order=a,1 --reference-prefix inv --amount-min 2.00 --account shop"), ["p5", "p3"])
         self.assertEqual(self.found(f"--amount 4.00 --asset USD/2 --on {day()}"), ["p4"])
         self.ctl("transfer list --amount 4.00", code=2)
-        self.assertIn("there is more", self.ctl("transfer list --reference-prefix inv --max 2"))
+        self.assertIn("there are more results", self.ctl("transfer list --reference-prefix inv --max 2"))
         self.assertIn("shop has 15.00 USD left", self.ctl("transfer post --debit shop --credit alice --amount 16", code=1))
         self.assertIn("insufficient_funds shop has 15.00 USD left", self.ctl("transfer list --status refused"))
         self.ctl(f"transfer post --debit alice --credit shop --amount 1 --execute-on {day(3)} --retry-until {day(5)} --id rent")
@@ -160,7 +161,7 @@ class Tools(Business):
         self.assertIn("alice", self.ctl("account list --subject c:7"))
         self.assertIn("active", self.ctl("subject status c:7"))
         until(lambda: self.cluster.ledgerctl("subject", "forget", "c:7", "--ledger", self.ledger, check=False).returncode == 0, 20, "it is forgotten")
-        self.assertIn("was forgotten", self.ctl(f"transfer personal {paid}"))
+        self.assertIn("was erased", self.ctl(f"transfer personal {paid}"))
         self.ctl("account personal alice --subject", "")
         self.assertIn("has no subject", self.ctl("account personal alice"))
 

@@ -98,6 +98,17 @@ class Outcomes(unittest.TestCase):
                 report = json.loads(done.stdout)
                 self.assertEqual((report["failed"], report["refused"]), (2, 0))
 
+    def test_waiting_for_the_cluster_stops_at_a_401_or_403(self):
+        for status, code in ((401, "unauthenticated"), (403, "forbidden")):
+            for words, exit_code in (("cluster wait", 1), ("cluster drain n", 3)):
+                with self.subTest(status=status, words=words):
+                    done = self.api.run(words + " --timeout 5s", in_turn((200, {"version": 2})), in_turn(problem(status, code, detail="not you")))
+                    self.assertEqual(done.returncode, exit_code, done.stderr)
+                    self.assertEqual([request for request in self.api.requests if request.startswith("GET")], ["GET /v1/cluster "])
+                    self.assertIn("not you", done.stderr)
+                    self.assertNotIn("still trying", done.stderr)
+                    self.assertEqual("the change was accepted" in done.stderr, exit_code == 3)
+
     def test_an_import_reports_what_is_certain(self):
         self.assertEqual(self.api.run(IMPORT, payments(LOST, items("aborted"), items("posted"))).returncode, 0)
         self.assertEqual(self.api.run(IMPORT, payments(LOST, items("refused", code="insufficient_funds"))).returncode, 5)

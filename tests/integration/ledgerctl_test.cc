@@ -72,7 +72,7 @@ TEST_F(LedgerctlTest, HoldsPostsVoidsAndReverses) {
   EXPECT_THAT(Run("transfer reverse pay-1~0 --id rev --reference dispute-7"), ContainsRegex("kind +reverse"));
   EXPECT_THAT(Run("transfer post hold-1 --keep-rest"),
               AllOf(HasSubstr("--keep-rest needs --amount"), HasSubstr("exit 2")));
-  EXPECT_THAT(Run("transfer post"), HasSubstr("--debit is needed, or the ID of a hold to post"));
+  EXPECT_THAT(Run("transfer post"), HasSubstr("--debit is needed, or the ID of a hold to capture"));
 }
 
 TEST_F(LedgerctlTest, PostsTransactionsAndTriesThem) {

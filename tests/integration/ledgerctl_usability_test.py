@@ -17,8 +17,8 @@ from describe import commands_of, section  # noqa: E402
 
 PAYMENT = "--debit a --credit b --amount 1 --id t"
 FORBIDDEN = problem(403, "forbidden")
-# These commands would keep polling a server that rejects them.
-SHORTENED = {"audit watch": ("--times", "1"), "cluster wait": ("--timeout", "1ms")}
+# This command would keep polling a server that rejects it.
+SHORTENED = {"audit watch": ("--times", "1")}
 
 
 class Help(unittest.TestCase):

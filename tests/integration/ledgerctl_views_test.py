@@ -57,7 +57,7 @@ class Views(unittest.TestCase):
         done = self.cluster.run("ledgerctl", "audit", "quick", "--wait", "1s", "--endpoints", f"https://127.0.0.1:{self.cluster.https['dc1']}",
                                 "--ca", self.cluster.ca, "--api-key-file", self.cluster.key_file, check=False)
         self.assertEqual(done.returncode, 3, done.stdout + done.stderr)
-        self.assertIn("no copies were compared", done.stdout)
+        self.assertIn("no replicas were compared", done.stdout)
 
 
 if __name__ == "__main__":

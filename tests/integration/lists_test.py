@@ -78,8 +78,8 @@ class Lists(unittest.TestCase):
         def listed(*words):
             done = self.cluster.ledgerctl(*words, "--json")
             lines = [json.loads(line) for line in done.stdout.splitlines()]
-            self.assertEqual("there is more" in done.stderr, lines[-1]["has_more"], words)
-            self.assertEqual("there is more" in self.cluster.ledgerctl(*words).stderr, lines[-1]["has_more"], words)
+            self.assertEqual("there are more results" in done.stderr, lines[-1]["has_more"], words)
+            self.assertEqual("there are more results" in self.cluster.ledgerctl(*words).stderr, lines[-1]["has_more"], words)
             return len(lines[0]["data"]) if "data" in lines[0] else len(lines) - (words[0] == "events"), lines[-1]["has_more"]
         for words in (("account", "list"), ("account", "statement", "a000"), ("transfer", "list", "--account", "a000"), ("events",)):
             self.assertEqual(listed(*words), (100, True), words)

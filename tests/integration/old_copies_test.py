@@ -94,9 +94,9 @@ class OldCopies(unittest.TestCase):
         self.assertEqual(self.cluster.metric("dc3", "paxledger_disk_healed_total"), 0, "the machine remembers it")
 
     def test_a_killed_process_votes_at_once_though_another_data_centre_is_lost(self):
-        self.assertIn("payments go on while dc1", self.cluster.ledgerctl("cluster", "can-stop", "dc1").stdout)
+        self.assertIn("payments continue while dc1", self.cluster.ledgerctl("cluster", "can-stop", "dc1").stdout)
         self.cluster.kill("dc3")
-        until(lambda: "dc3 must be back first" in self.cluster.ledgerctl("cluster", "can-stop", "dc1", check=False).stdout, 10,
+        until(lambda: "dc3 must be up and voting first" in self.cluster.ledgerctl("cluster", "can-stop", "dc1", check=False).stdout, 10,
               "a stop would be too much")
         self.cluster.kill("dc1")
         self.cluster.start("dc1")

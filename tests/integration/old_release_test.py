@@ -95,7 +95,7 @@ class OldRelease(Books, unittest.TestCase):
         self.pay("dc2", "back-again")
         refused = self.cluster.ledgerctl("cluster", "upgrade", "finish", check=False)
         self.assertEqual(refused.returncode, 1)
-        self.assertIn("the release of dc2 knows no level above 1", refused.stderr)
+        self.assertIn("the release of dc2 supports format levels only up to 1", refused.stderr)
         self.assertIn("start the newer release on dc2", self.cluster.ledgerctl("cluster", "upgrade", "status").stdout)
         switch("dc2", "ledgerd")
         self.cluster.wait_ready("dc2")
@@ -108,7 +108,7 @@ class OldRelease(Books, unittest.TestCase):
         self.cluster.releases["dc2"] = old
         self.cluster.start("dc2")
         self.assertEqual(self.cluster.end_of("dc2"), 65)
-        self.assertIn("run a newer one", self.cluster.log("dc2"))
+        self.assertIn("run a newer release", self.cluster.log("dc2"))
         self.assertEqual(self.files_of("dc2"), before, "refused before anything was written")
         self.cluster.releases["dc2"] = "ledgerd"
         self.cluster.start("dc2")

@@ -110,7 +110,7 @@ class Starts(unittest.TestCase):
                     self.ends(CONFIGURATION)
         with self.subTest("the certificate of another replica"):
             self.config_with(peers={**good["peers"], "certificate": other_pem, "private_key": other_key})
-            self.ends(CONFIGURATION, "is not of dc1.")
+            self.ends(CONFIGURATION, "was not issued for dc1.")
 
     def test_data_of_a_newer_format(self):
         self.config_with(data_dir="newer")
@@ -120,7 +120,7 @@ class Starts(unittest.TestCase):
         path = os.path.join(self.cluster.folder, "newer", "FORMAT")
         with open(path, "w", encoding="utf-8") as file:
             file.write("paxledger-data 99\n")
-        self.ends(DATA, "has format 99; this program knows formats up to")
+        self.ends(DATA, "has format 99; this release supports formats up to")
 
     def test_genesis_of_a_newer_format(self):
         with open(self.cluster.genesis, encoding="utf-8") as file:

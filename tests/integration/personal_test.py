@@ -153,7 +153,7 @@ class PersonalTest(unittest.TestCase):
             def lacks_key(name=name):
                 status, answer = then.call(name, "GET", MAIN + "/accounts/a1/personal")
                 self.assertEqual(status, 503, answer)
-                return "has the key" in answer["detail"]
+                return "no reachable node has the subject's encryption key" in answer["detail"]
             until(lacks_key, 30, "nobody has the key")
 
         folders = (cluster.folder, today.folder, then.folder)
@@ -203,7 +203,7 @@ class PersonalTest(unittest.TestCase):
         cluster.write_config("dc1", master_key_file="data-dc1/master.key")
         cluster.start("dc1")
         self.assertEqual(cluster.end_of("dc1"), 78)
-        self.assertIn("master_key_file: must lie outside data_dir", cluster.log("dc1"))
+        self.assertIn("master_key_file: must be outside data_dir", cluster.log("dc1"))
         for name in ("dc1", "dc2"):
             cluster.write_config(name, master_key_file="")
         cluster.start()

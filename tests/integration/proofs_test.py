@@ -153,7 +153,7 @@ class Proofs(unittest.TestCase):
         done = self.cluster.run("ledgerctl", "proof", "verify", proof, "--key", keys)
         self.assertIn(f"main/{transfer}", done.stdout)
         self.assertTrue(done.stdout.endswith("\nproven\n"), done.stdout)
-        self.assertIn("vouched for at", done.stdout)
+        self.assertIn("signed them at", done.stdout)
         self.assertIn("give --key", self.cluster.run("ledgerctl", "audit", "proof", "verify", proof).stdout)
         other = json.loads(text)
         other["older"]["head"]["root"] = "11" * 32

@@ -3,6 +3,7 @@ import http.client
 import json
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import threading
@@ -155,13 +156,13 @@ class RestoreTest(unittest.TestCase):
                 self.assertEqual(sum(balances.values()), len(told))
                 payee, payer = json.loads(backup.read("--ledger", "apart", "--at", named, "--json"))["accounts"]
                 self.assertEqual([int(payee["credits_posted"]), int(payer["debits_posted"])], [balances["apart"]] * 2)
-                self.assertIn("still in the books", new.ledgerctl("audit", "proof", "recheck", early).stdout)
+                self.assertIn("still in the ledger", new.ledgerctl("audit", "proof", "recheck", early).stdout)
                 new.run("ledgerctl", "proof", "verify", keep_proof(new, "apart", "p0-41", "--since", early))
                 gone = new.ledgerctl("audit", "proof", "recheck", late, check=False)
                 self.assertEqual(gone.returncode, 3, gone)
-                self.assertIn("lay behind the cut of generation 1", gone.stdout)
+                self.assertIn("came after the restore point of generation 1", gone.stdout)
                 since = new.run("ledgerctl", "proof", "verify", keep_proof(new, "main", "p0-0", "--since", late), check=False)
-                self.assertIn("the older head lay behind the cut of generation 1", since.stdout)
+                self.assertIn("the older tree head came after the restore point of generation 1", since.stdout)
                 self.check_events(new, seen)
 
 
@@ -215,7 +216,7 @@ class AfterAMistake(Books, unittest.TestCase):
         self.assertEqual(json.loads(new.ledgerctl(*resend).stdout), {"posted": 0, "there_before": 52, "refused": []})
         self.pay("dc1", "rich", **rich)
         self.assertEqual(self.totals(), expected)
-        self.assertIn("posted again", new.ledgerctl("audit", "proof", "recheck", proof).stdout)
+        self.assertIn("booked again", new.ledgerctl("audit", "proof", "recheck", proof).stdout)
 
         # Restored once more, the books tell of both cuts.
         backup.copy(new)
@@ -226,6 +227,22 @@ class AfterAMistake(Books, unittest.TestCase):
         newest["head"]["restores"][0]["log_index"] -= 1
         ids.write_text(json.dumps(newest), encoding="utf-8")
         self.assertEqual(again.run("ledgerctl", "proof", "verify", ids, check=False).returncode, 5)
+
+    def test_the_printed_end_of_a_restore_includes_its_last_transfer(self):
+        last = self.move("last")["committed_at"]
+        backup = self.backup
+        backup.copy()
+        verified = self.old.run("ledgerctl", "backup", "verify", *backup.source).stdout
+        created = self.old.run("ledgerd", "init", "--restore", backup.url, "--identity", backup.key, "--data-centres", "dc1",
+                               "--peers", "dc1=127.0.0.1:1", "--out", os.path.join(self.old.folder, "restored.json")).stdout
+        newest = re.search(r"newest restored entry: (\S+)", verified)[1]
+        self.assertGreaterEqual(newest, last)
+        self.assertIn(f"newest restored entry: {newest}\n", created)
+        self.assertIn("guaranteed complete up to: ", verified)
+
+    def test_the_title_of_an_export_is_plain_text(self):
+        self.backup.copy()
+        self.assertEqual(self.backup.read("--format", "hledger").splitlines()[0], "; ledger main (from a backup)")
 
     def test_a_drill_cluster_is_only_read(self):
         self.move("one")
@@ -255,7 +272,7 @@ class AfterAMistake(Books, unittest.TestCase):
         self.assertEqual(new.balance("dc1", "b"), 20)
         new.ledgerctl("audit", "run")
         new.kill("dc1")
-        self.assertIn("is of another cluster", old.run(*salvage, new.data_dir("dc1"), check=False).stderr)
+        self.assertIn("does not belong to cluster", old.run(*salvage, new.data_dir("dc1"), check=False).stderr)
 
     def test_two_disks_set_back_together_stop_the_writer(self):
         old = self.old
@@ -278,8 +295,8 @@ class AfterAMistake(Books, unittest.TestCase):
         old.start()
         old.wait_ready()
         self.assertEqual(old.balance("dc1", "b"), 0, "no node can know")
-        self.assertIn("no restore says why", old.ledgerctl("audit", "proof", "recheck", proof, check=False).stdout)
-        self.assertIn("the history was changed", writer.communicate(timeout=90)[1])
+        self.assertIn("no restore explains this", old.ledgerctl("audit", "proof", "recheck", proof, check=False).stdout)
+        self.assertIn("the cluster's history has changed", writer.communicate(timeout=90)[1])
         self.assertEqual(writer.returncode, 5)
         new = self.backup.restored()
         self.assertEqual(new.balance("dc1", "b"), 10)

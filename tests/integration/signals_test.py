@@ -61,7 +61,7 @@ class Serving(unittest.TestCase):
         self.signal("SIGUSR1")  # worth no line now
         self.cluster.write_config("dc1", log_level="nonsense")
         self.signal("SIGHUP")
-        said("the settings stay as they were")
+        said("keeps its previous configuration")
         self.cluster.write_config("dc1")
         self.signal("SIGHUP")
         time.sleep(0.3)
@@ -100,7 +100,7 @@ class Starting(unittest.TestCase):
         for name in ENDS:
             with self.subTest(name):
                 self.cluster.start("dc1-b")
-                until(lambda: "does not answer" in self.cluster.log("dc1-b"), 20, "it asks")
+                until(lambda: "is not responding" in self.cluster.log("dc1-b"), 20, "it asks")
                 self.cluster.processes["dc1-b"].send_signal(signal.SIGHUP)
                 time.sleep(0.2)
                 self.assertIsNone(self.cluster.processes["dc1-b"].poll())

@@ -317,7 +317,7 @@ TEST_F(TlsTransportTest, AGivenUpNumberIsRefusedAndToldSo) {
   Node& one = StartNode(std::move(options));
   Node& two = StartNode(2);
   ASSERT_TRUE(RunUntil([&] { return !two.rejected.empty(); }));
-  EXPECT_THAT(two.rejected, testing::HasSubstr("given up"));
+  EXPECT_THAT(two.rejected, testing::HasSubstr("was retired"));
   EXPECT_FALSE(one.transport->IsUp(kTwo));
 }
 
@@ -376,7 +376,7 @@ TEST_F(TlsTransportTest, AGuestsCertificateIsOfItsName) {
   three.self = ReplicaId{9};
   three.name = "node-9";
   absl::Status listening = TlsTransport(std::move(three), context_, clock_, metrics_).Listen();
-  EXPECT_THAT(std::string(listening.message()), testing::HasSubstr("is not of node-9."));
+  EXPECT_THAT(std::string(listening.message()), testing::HasSubstr("not issued for node-9."));
 }
 
 TEST_F(TlsTransportTest, GarbageAndPlainTextCloseOnlyTheirConnection) {
@@ -417,10 +417,10 @@ TEST_F(TlsTransportTest, ATakenPortAndBadCertificatesAreNamed) {
   TlsFiles three = FilesOf(*certificates_, kThree, kCluster);
   EXPECT_THAT(std::string(listen({good.certificate, three.key, good.ca}).message()),
               testing::HasSubstr("private key"));
-  EXPECT_THAT(std::string(listen(three).message()), testing::HasSubstr("is not of node-2."));
+  EXPECT_THAT(std::string(listen(three).message()), testing::HasSubstr("not issued for node-2."));
   TestCertificates other(directory_.string(), "other-ca");
   EXPECT_THAT(std::string(listen({good.certificate, good.key, other.ca()}).message()),
-              testing::HasSubstr("not valid under"));
+              testing::HasSubstr("cannot be verified with the CA file"));
   TestCertificates::Files expired = certificates_->Issue(PeerCertificateName("node-2", kCluster), "", -60);
   EXPECT_THAT(std::string(listen({expired.certificate, expired.key, expired.ca}).message()),
               testing::HasSubstr("expired"));

@@ -55,7 +55,7 @@ class Traces(unittest.TestCase):
             self.assertNotEqual(own, PARENT)
 
             # The collector is not there yet, and payments go on.
-            until(lambda: "the collector takes no spans" in cluster.log("dc1"), 10, "the node misses its collector")
+            until(lambda: "cannot export spans to the collector" in cluster.log("dc1"), 10, "the node misses its collector")
             plain = post(cluster, "/main/transfers", transfers[0], {"traceparent": "nonsense"})
             self.assertEqual(plain.status, 201)
             self.assertRegex(plain.getheader("traceparent"), "^00-[0-9a-f]{32}-[0-9a-f]{16}-00$")

@@ -38,7 +38,7 @@ class Releases {
     cluster_.Isolate(3);
     cluster_.RunFor(absl::Seconds(35));
     Check(Of(3, Setting::kPaymentGatherUs) == 0, "who is cut off drops an unfinished release");
-    Check(absl::StrContains(Last(2).verdict, "does not answer"), "a release waits while a node is away");
+    Check(absl::StrContains(Last(2).verdict, "does not respond"), "a release waits while a node is away");
     cluster_.network().HealAll();
     Restart(1);
     PayUntil([&] { return Last(3).state != ChangeState::kUnderWay; });

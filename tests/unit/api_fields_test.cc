@@ -116,7 +116,7 @@ INSTANTIATE_TEST_SUITE_P(
         WrongField{"ModeIsUnknown", R"("amount_mode":"at_most")",
                    R"(/amount_mode must be "exact" or "up_to")"},
         WrongField{"UpToIsHeld", R"("amount_mode":"up_to","pending":true)",
-                   "/amount_mode up_to cannot be held"},
+                   "/amount_mode up_to cannot be used for a hold"},
         WrongField{"LedgerIsNoId", R"("debit_ledger":"a b")", "/debit_ledger must be the name of a ledger"},
         WrongField{"ConditionsAreNoArray", R"("conditions":{})", "/conditions must be an array"},
         WrongField{"ConditionIsNoObject", R"("conditions":[7])", "/conditions/0 must be an object"},
@@ -135,7 +135,7 @@ INSTANTIATE_TEST_SUITE_P(
         WrongField{"BoundIsNegative", R"("conditions":[{"account":"a","balance":{"gte":"-1"}}])",
                    "/conditions/0/balance/gte must be a whole number of minor units"},
         WrongField{"TooManyBounds", Bounds(limits::kConditionsPerTransferMax + 1),
-                   "/conditions must have up to 16 bounds"},
+                   "/conditions must have at most 16 bounds"},
         WrongField{"StatusIsReadOnly", R"("remaining_amount":"5")", "/remaining_amount is read-only"}),
     NameOf);
 
@@ -155,12 +155,14 @@ INSTANTIATE_TEST_SUITE_P(
         WrongField{"Empty", R"({"transfers":[]})", "/transfers must be an array of 1 to 1000 transfers"},
         WrongField{"Unknown", absl::StrCat(R"({"code":"x","transfers":[)", Pay(R"("code":"y")"), "]}"),
                    "/code is not a field"},
-        WrongField{"OwnIdOfATransfer", absl::StrCat(R"({"transfers":[)", Pay(R"("id":"mine")"), "]}"),
-                   "/transfers/0/id is made of the transaction's, as {transaction}~{n}: leave it out"},
-        WrongField{"UpTo",
-                   absl::StrCat(R"({"transfers":[)", Pay(R"("code":"y")"), ",",
-                                Pay(R"("amount_mode":"up_to")"), "]}"),
-                   "/transfers/1/amount_mode up_to is for single transfers: post it alone"}),
+        WrongField{
+            "OwnIdOfATransfer", absl::StrCat(R"({"transfers":[)", Pay(R"("id":"mine")"), "]}"),
+            "/transfers/0/id is generated from the transaction's id, as {transaction}~{n}: leave it out"},
+        WrongField{
+            "UpTo",
+            absl::StrCat(R"({"transfers":[)", Pay(R"("code":"y")"), ",", Pay(R"("amount_mode":"up_to")"),
+                         "]}"),
+            "/transfers/1/amount_mode up_to is only for single transfers: send the transfer on its own"}),
     NameOf);
 
 // --- what follows up a transfer -------------------------------------------------------------------------------------
@@ -193,7 +195,7 @@ TEST(FollowUpFields, SayWhatToDoWhereTheyAreWrong) {
   EXPECT_THAT(said(R"({"amount":"0"})", TransferKind::kPost),
               ElementsAre(HasSubstr("/amount must be a positive")));
   EXPECT_THAT(said(R"({"amount":"1"})", TransferKind::kVoid),
-              ElementsAre(HasSubstr("post that part instead")));
+              ElementsAre(HasSubstr("capture that part instead")));
   EXPECT_THAT(said(R"({"amount":"1"})", TransferKind::kReverse), ElementsAre()) << "a refund in part";
   EXPECT_THAT(said(R"({"final":true})", TransferKind::kVoid),
               ElementsAre("/final is not a field of this request"));
@@ -226,7 +228,7 @@ TEST(AccountChange, LeavesWhatItDoesNotName) {
 
 TEST(AccountChange, FitsWhatStays) {
   EXPECT_THAT(Said(Changed({}, R"({"overdraft":"5"})").errors),
-              ElementsAre("/overdraft needs a limit: set limit too"));
+              ElementsAre("/overdraft needs a balance limit: also set limit"));
   AccountSettings full;
   full.metadata = absl::StrCat(R"({"a":")", std::string(limits::kMetadataBytesMax - 8, 'x'), R"("})");
   EXPECT_THAT(Said(Changed(full, R"({"metadata":{"b":1}})").errors),
@@ -248,7 +250,7 @@ INSTANTIATE_TEST_SUITE_P(
         WrongField{"Limit", R"({"limit":null})", "/limit must be \"none\""},
         WrongField{"Overdraft", R"({"overdraft":"-1"})", "/overdraft must be a whole number of minor units"},
         WrongField{"Metadata", R"({"metadata":[]})", "/metadata must be an object"},
-        WrongField{"Asset", R"({"asset":"EUR/2"})", "/asset cannot be changed: open another account"},
+        WrongField{"Asset", R"({"asset":"EUR/2"})", "/asset cannot be changed: create a new account"},
         WrongField{"Version", R"({"version":7})", "/version is read-only"},
         WrongField{"Unknown", R"({"freeze":true})", "/freeze is not a field"}),
     NameOf);

@@ -135,11 +135,11 @@ TEST_F(ReportsTest, AnAuditLeavesTheBooksTheirRoom) {
   door_.context().reports = &desk;
   HttpResponse refused = PostReport();
   EXPECT_EQ(refused.status, 503);
-  EXPECT_THAT(refused.body, HasSubstr("too little room"));
+  EXPECT_THAT(refused.body, HasSubstr("not enough disk space"));
   free = 300;
   const std::string job = AwaitJob(PostReport());
   EXPECT_EQ(ValueOf(job, R"("status":")"), "failed");
-  EXPECT_THAT(job, HasSubstr("too little room"));
+  EXPECT_THAT(job, HasSubstr("not enough disk space"));
   EXPECT_FALSE(std::filesystem::exists(folder_ + "/scratch"));
   door_.StopJobs();
 }

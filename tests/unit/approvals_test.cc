@@ -69,10 +69,10 @@ TEST(FourEyes, ALimitWaitsByItsNewValue) {
   EXPECT_EQ(why(before), "");
   EXPECT_EQ(why(settings(kDebitsMustNotExceedCredits, 0, 999)), "");
   EXPECT_EQ(why(settings(kDebitsMustNotExceedCredits, 1000, 5000)), "it sets the overdraft to 1000");
-  EXPECT_EQ(why(settings(kDebitsMustNotExceedCredits, 999, 1000)), "it sets the limit of a day to 1000");
-  EXPECT_EQ(why(settings(kDebitsMustNotExceedCredits, 999, std::nullopt)), "it lifts the limit of a day");
-  EXPECT_EQ(why(settings(kNone, 0, 5000)), "it lifts the limit of the balance");
-  EXPECT_EQ(why(settings(kCreditsMustNotExceedDebits, 999, 5000)), "it lifts the limit of the balance");
+  EXPECT_EQ(why(settings(kDebitsMustNotExceedCredits, 999, 1000)), "it sets the daily limit to 1000");
+  EXPECT_EQ(why(settings(kDebitsMustNotExceedCredits, 999, std::nullopt)), "it removes the daily limit");
+  EXPECT_EQ(why(settings(kNone, 0, 5000)), "it removes the balance limit");
+  EXPECT_EQ(why(settings(kCreditsMustNotExceedDebits, 999, 5000)), "it removes the balance limit");
   EXPECT_EQ(WhyLimitWaits(settings(kNone, 0, 5000), before, 1000), "");
 }
 
@@ -360,7 +360,7 @@ TEST(FourEyes, WhatIsDeclinedExpiredOrRefusedChangesNothing) {
   std::vector<ApiKey> keys = World::Keys();
   keys.front().scopes = {"reader"};
   ASSERT_TRUE(world.doors[1]->context().authenticator->Replace(keys).ok());
-  EXPECT_THAT(world.Approve("bob", anew).body, HasSubstr("no longer has the rights"));
+  EXPECT_THAT(world.Approve("bob", anew).body, HasSubstr("no longer has the permissions"));
   EXPECT_EQ(world.cluster.Balance(1, "shop"), 4999);
 }
 

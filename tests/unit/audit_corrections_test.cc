@@ -203,7 +203,7 @@ TEST_F(AuditCorrections, FindsRefundsThatThePaymentDoesNotBear) {
   world.MustCommit(Back("41", pay, 41));
   world.MustCommit(Back("100", pay, 100));
   ExpectFinding(Forged(Part("41", pay, 41)), "refunded than was paid");
-  ExpectFinding(Forged(Part("41", Spend("pay", 200), 41)), "another amount");
+  ExpectFinding(Forged(Part("41", Spend("pay", 200), 41)), "different amount");
   ExpectFinding(Forged(Whole("100", pay)), "refunded in part too");
 }
 
@@ -212,7 +212,7 @@ TEST_F(AuditCorrections, FindsAPartOfOtherAccountsOrBesideAReversal) {
   const Transaction other = Pay("pay", world.world, world.bob, 100);
   world.MustCommit(pay);
   world.MustCommit(Back("astray", other, 1));
-  ExpectFinding(Forged(Part("astray", other, 1)), "another account");
+  ExpectFinding(Forged(Part("astray", other, 1)), "different account");
   world.MustCommit(Whole("whole", pay));
   world.MustCommit(Back("late", pay, 1));
   ExpectFinding(Forged(Part("late", pay, 1)), "refunded in part too");
@@ -223,7 +223,7 @@ TEST_F(AuditCorrections, FindsARestThatIsNotTheRest) {
   world.MustCommit(pay);
   const Transaction part = Part("part", pay, 30);
   world.MustCommit(part);
-  ExpectFinding(Forged(Part("part", pay, 0)), "did not give back the rest");
+  ExpectFinding(Forged(Part("part", pay, 0)), "did not refund the rest");
 }
 
 TEST_F(AuditCorrections, KeepsTheSumsOfTheLastAuditThatWasSaved) {
@@ -263,10 +263,10 @@ TEST_F(AuditCorrections, FindsPlansThatEndOtherwiseThanTheyMay) {
   ExpectSound();
   ExpectFinding(Forged(CarryingOut(Spend("5", 5), "rent")), "carried out twice");
   ExpectFinding(Forged(CarryingOut(Spend("5", 5), "given-up")), "after it was voided");
-  ExpectFinding(Forged(CarryingOut(Spend("5", 5), "none")), "never made");
-  ExpectFinding(Forged(CarryingOut(Spend("6", 6), "open")), "another amount");
-  ExpectFinding(Forged(CarryingOut(Spend("early", 5), "open")), "before its time");
-  ExpectFinding(Forged(CarryingOut(Spend("5", 5), "open", 2)), "before its time");
+  ExpectFinding(Forged(CarryingOut(Spend("5", 5), "none")), "never created");
+  ExpectFinding(Forged(CarryingOut(Spend("6", 6), "open")), "different amount");
+  ExpectFinding(Forged(CarryingOut(Spend("early", 5), "open")), "before it was due");
+  ExpectFinding(Forged(CarryingOut(Spend("5", 5), "open", 2)), "before it was due");
 }
 
 TEST_F(AuditCorrections, APlanIsDueByTheCalendarOfItsVote) {
@@ -354,7 +354,7 @@ TEST_F(AuditPeriods, FindsAnotherReport) {
   ClosedPeriod second = CloseSecond();
   second.report = first.report;
   Record(second);
-  ExpectFinding(AuditedBooks(world.shards), "through 1970-01-02 has another report");
+  ExpectFinding(AuditedBooks(world.shards), "through 1970-01-02 has a report that does not match");
 }
 
 TEST_F(AuditPeriods, FindsOneThatLeavesDaysOut) {
@@ -370,17 +370,18 @@ TEST_F(AuditPeriods, FindsAnotherCutAlsoWhereItGoesOn) {
   FinishLate();
   const audit::AuditReport report = AuditedBooks(world.shards).Continue(ids, &saved);
   ASSERT_EQ(report.findings.size(), 1u) << Text(report);
-  EXPECT_NE(Text(report).find("not cut at the latest of its gates"), std::string::npos) << Text(report);
+  EXPECT_NE(Text(report).find("not cut at the time of its latest period lock"), std::string::npos)
+      << Text(report);
 }
 
 TEST_F(AuditPeriods, FindsAVoteFromBehindAGate) {
   FinishLate();
   world.MustCommit(Spend("far", 1));
   world.MustCommit(Pay("near", world.alice, world.world, 1));
-  ExpectFinding(Forged(Dated(Spend("far", 1), 0)), "behind its gate");
+  ExpectFinding(Forged(Dated(Spend("far", 1), 0)), "after its period lock");
   ExpectFinding(Forged(With(Pay("near", world.alice, world.world, 1),
                             [](Transfer& t, TransferExtras&) { t.effective_at_us = kHourUs - 1; })),
-                "behind its gate");
+                "after its period lock");
   EXPECT_EQ(Forged(Dated(Spend("far", 1), 1)).Audit().verdict, audit::Verdict::kPass);
 }
 
@@ -391,7 +392,7 @@ TEST_F(AuditPeriods, FindsAShardWithoutAGate) {
   ExpectSound();
   world.PassAnHour(kTwo);
   world.PassAnHour(kTwo);
-  ExpectFinding(AuditedBooks(world.shards), "without a gate in shard 1");
+  ExpectFinding(AuditedBooks(world.shards), "without a period lock in shard 1");
 }
 
 // --- limits ---------------------------------------------------------------------------------------------------------

@@ -64,7 +64,7 @@ TEST(ReportHtml, NeedsNothingElseAndSaysTheVerdictFirst) {
   EXPECT_LT(page.size(), 400'000u) << "however many hours there are";
   for (const char* outside : {"http:", "https:", "<script", "src=", "@import", "url("})
     EXPECT_THAT(page, Not(HasSubstr(outside)));
-  EXPECT_LT(page.find("The books are not right."), page.find("Findings"));
+  EXPECT_LT(page.find("The audit found errors."), page.find("Findings"));
   EXPECT_THAT(page, HasSubstr("&lt;the journal&gt; ends there &amp; nobody"));
   EXPECT_THAT(page, HasSubstr("the-id"));
 }
@@ -72,7 +72,7 @@ TEST(ReportHtml, NeedsNothingElseAndSaysTheVerdictFirst) {
 TEST(ReportHtml, OfAnEmptyClusterIsAPageToo) {
   AuditReport empty;
   empty.verdict = Verdict::kPass;
-  EXPECT_THAT(ReportHtml(empty, "id"), HasSubstr("The books are right."));
+  EXPECT_THAT(ReportHtml(empty, "id"), HasSubstr("The audit found no errors."));
   EXPECT_THAT(ReportHtml(empty, "id"), HasSubstr("Data centres have equal states: not compared"));
 }
 

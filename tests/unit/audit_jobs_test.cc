@@ -116,7 +116,7 @@ TEST_F(JobTableTest, AnExceptionEndsTheJobAlone) {
   std::optional<JobView> job = jobs_.Find(JobKind::kReport, "a");
   ASSERT_TRUE(job.has_value());
   EXPECT_EQ(job->state, JobState::kFailed);
-  EXPECT_THAT(std::string(job->failure.message()), testing::StartsWith("the job broke off: "));
+  EXPECT_THAT(std::string(job->failure.message()), testing::StartsWith("the job failed: "));
 }
 
 TEST_F(JobTableTest, AwaitsAnAnswerOfAnotherThread) {

@@ -84,7 +84,7 @@ TEST(Auditor, AReplicaThatStaysBehindIsNoEndOfTheJournal) {
   EXPECT_GT(pauses, 0);
   EXPECT_EQ(report.verdict, audit::Verdict::kIncomplete) << Text(report);
   ASSERT_EQ(report.not_checked.size(), kShards);
-  EXPECT_NE(report.not_checked.front().find("has not come as far"), std::string::npos) << Text(report);
+  EXPECT_NE(report.not_checked.front().find("replica is behind one"), std::string::npos) << Text(report);
 }
 
 TEST(Auditor, ALostShardTakesNoMemory) {

@@ -67,7 +67,7 @@ TEST_F(Archive, AHeadOfAnotherSliceIsNoticed) {
   object[at + 1] = '4';
   EXPECT_EQ(ReadSliceHead(object)->number, 4U);
   EXPECT_THAT(OpenSlice(object, std::vector<Identity>{key_}).status().ToString(),
-              HasSubstr("head was changed"));
+              HasSubstr("header was modified"));
   EXPECT_THAT(ReadSliceHead("paxledger slice 2 3\nabc").status().ToString(), HasSubstr("later release"));
 }
 
@@ -108,7 +108,8 @@ TEST_F(Archive, TwoHistoriesAreNoticed) {
   Write(first, 3);
   ArchiveWriter second(store_, kCluster, "b", {key_.recipient()}, {{LogIndex{3}, Sha256("other"), {}, 0}});
   EXPECT_TRUE(second.Begin().ok());
-  EXPECT_THAT(ReadArchive(store_, kCluster).status().ToString(), HasSubstr("another journal of shard 0"));
+  EXPECT_THAT(ReadArchive(store_, kCluster).status().ToString(),
+              HasSubstr("a journal of shard 0 that differs"));
 }
 
 TEST_F(Archive, SmallSlicesAreJoinedAndTheSame) {

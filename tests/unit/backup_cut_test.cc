@@ -83,7 +83,7 @@ TEST_F(CutTest, AMomentHasAllEntriesUpToIt) {
   EXPECT_EQ(at(90), (std::vector<uint64_t>{4, 1}));
   // By clocks that differ a little something may still have come then.
   EXPECT_THAT(CutAt(store_, archive, keys_, kBeganUs + 95 * kSecondUs).status().ToString(),
-              HasSubstr("the latest moment that can be named"));
+              HasSubstr("the latest time that you can give with --at"));
 }
 
 TEST_F(CutTest, RulesNeedTheShardThatGaveTheirVersionOut) {

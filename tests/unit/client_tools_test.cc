@@ -45,7 +45,7 @@ TEST(ClusterView, ALeaverThatKeepsAJournalForTheOthersIsNotDone) {
                "replicas":[{"number":1,"durable":4,"member":true}]}]})");
   ASSERT_TRUE(view.ok()) << view.status();
   EXPECT_EQ(view->in_place(), 1u);
-  EXPECT_THAT(view->next_step(), HasSubstr("shard 0: the node it left keeps it"));
+  EXPECT_THAT(view->next_step(), HasSubstr("shard 0: the previous node keeps its replica"));
   EXPECT_EQ(view->ReplicasOf(1), 2u);
   EXPECT_EQ(view->ReplicasOf(2), 1u);
   EXPECT_EQ(view->FirstUnheard(), nullptr);
@@ -571,11 +571,11 @@ TEST(ChangeWords, BecomeTheBodyOfAPatch) {
   EXPECT_EQ(body({"metadata", {"tier=gold", "trial=", "note=a=b"}, "both", ""}),
             R"({"metadata":{"tier":"gold","trial":null,"note":"a=b"}})");
   EXPECT_EQ(body({"metadata", {R"({"n":[1]})"}, "both", ""}), R"({"metadata":{"n":[1]}})");
-  EXPECT_THAT(body({"metadata", {"gold"}, "both", ""}), HasSubstr("neither NAME=TEXT nor NAME="));
-  EXPECT_THAT(body({"metadata", {"{"}, "both", ""}), HasSubstr("no JSON object"));
+  EXPECT_THAT(body({"metadata", {"gold"}, "both", ""}), HasSubstr("must be NAME=TEXT, NAME="));
+  EXPECT_THAT(body({"metadata", {"{"}, "both", ""}), HasSubstr("not a valid JSON object"));
   EXPECT_THAT(body({"metadata", {}, "both", ""}), HasSubstr("is needed"));
   EXPECT_THAT(body({"limit", {}, "both", ""}), HasSubstr("'limit ID RULE' is needed"));
-  EXPECT_THAT(body({"close", {"now"}, "both", ""}), HasSubstr("'now' is one word too many"));
+  EXPECT_THAT(body({"close", {"now"}, "both", ""}), HasSubstr("unexpected argument 'now'"));
 }
 
 TEST(ChangeWords, OfATransactionAreThree) {
@@ -722,8 +722,9 @@ TEST(AuditQuick, JudgesTheNodesOfADataCentreAsOne) {
   nodes.erase(nodes.begin() + 1);
   findings = JudgeStatuses(nodes, nodes);
   EXPECT_THAT(findings.differences, SizeIs(0));
-  EXPECT_THAT(findings.open,
-              ElementsAre("dc1 shard 1: no node that holds it was asked; name all nodes in --endpoints"));
+  EXPECT_THAT(
+      findings.open,
+      ElementsAre("dc1 shard 1: no node that hosts this shard was queried; list all nodes in --endpoints"));
 }
 
 TEST(NodeStatus, ReadsTheAuditDocument) {
@@ -751,7 +752,7 @@ TEST(FiguresInWords, SaysNoMoreThanIsKnown) {
   };
   EXPECT_EQ(words(R"({"code":"insufficient_funds"})", "USD/2"), "");
   EXPECT_EQ(words(R"({"account":"ada","rule":"month","resets_at":"T"})", "USD/2"),
-            "it goes beyond what ada may spend in a month until T");
+            "the amount exceeds the per-month spending limit of ada, which resets at T");
   EXPECT_EQ(words(R"({"account":"ada","rule":"payment","limit":"250"})", "USD/2"),
             "ada may spend 2.50 USD in one payment");
   EXPECT_EQ(words(R"({"account":"ada","rule":"payment","limit":"250"})", ""),

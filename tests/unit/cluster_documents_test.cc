@@ -110,7 +110,7 @@ TEST(Genesis, SaysAtWhichLevelTheClusterBegins) {
   EXPECT_EQ(CreationDirectory(genesis).level, kLevelMax);
   const std::string newer =
       absl::StrReplaceAll(json, {{absl::StrCat("\"level\": ", kLevelMax), "\"level\": 99"}});
-  EXPECT_THAT(ReadError(newer), HasSubstr("began at level 99"));
+  EXPECT_THAT(ReadError(newer), HasSubstr("began at format level 99"));
   EXPECT_EQ(ParseGenesis(newer, "").status().code(), absl::StatusCode::kFailedPrecondition);
 }
 
@@ -252,6 +252,23 @@ TEST_F(NodeConfigFile, ResolvesPathsAndDefaults) {
   EXPECT_EQ(setup->config.log_level, LogLevel::kDebug);
 }
 
+TEST_F(NodeConfigFile, TheSigningSecretHasTwoNamesButOnlyOneMayBeSet) {
+  const auto with = [&](const char* keys) {
+    return absl::StrReplaceAll(good_, {{R"("log_level": "debug")", keys}});
+  };
+  const NodeConfig none = Load(good_).value().config;
+  const NodeConfig by_new = Load(with(R"("signing_secret_file": "secret")")).value().config;
+  const NodeConfig by_old = Load(with(R"("door_key_file": "secret")")).value().config;
+  EXPECT_EQ(by_new.door_key_path, folder_ + "/secret");
+  EXPECT_EQ(by_old.door_key_path, folder_ + "/secret");
+  EXPECT_EQ(KeysThatNeedARestart(by_old, by_new), "");
+  EXPECT_EQ(KeysThatNeedARestart(none, by_new), "signing_secret_file");
+  EXPECT_EQ(KeysThatNeedARestart(none, by_old), "door_key_file");
+  EXPECT_EQ(KeysThatNeedARestart(by_old, none), "door_key_file");
+  EXPECT_THAT(Error(with(R"("signing_secret_file": "secret", "door_key_file": "secret")")),
+              HasSubstr("door_key_file: is the old name of signing_secret_file, and both are set"));
+}
+
 TEST_F(NodeConfigFile, NodesAreNamedWhereADataCentreHasSeveral) {
   Write("genesis.json", FormatGenesis(TwoInEachOfThree()));
   EXPECT_THAT(Error(good_), HasSubstr("node: data centre dc2 has several nodes"));
@@ -300,7 +317,7 @@ TEST_F(NodeConfigFile, ErrorsNameTheKey) {
   EXPECT_THAT(with("\"listen\"", "\"listn\""), HasSubstr("no such key: \"https.listn\""));
   EXPECT_THAT(with("\"dc2\"", "\"dc9\""), HasSubstr("data_centre: \"dc9\" is not in"));
   EXPECT_THAT(with("127.0.0.1:7102", "7102"), HasSubstr("https.listen"));
-  EXPECT_THAT(with("\"ca.pem\"", "\"\""), HasSubstr("peers.ca: must be there"));
+  EXPECT_THAT(with("\"ca.pem\"", "\"\""), HasSubstr("peers.ca: is required"));
   EXPECT_THAT(with("00ff\"", "00f\""), HasSubstr("api_keys[0].sha256"));
   EXPECT_THAT(with("\"debug\"", "\"loud\""), HasSubstr("log_level"));
   EXPECT_THAT(with("\"log_level\": \"debug\"", "\"memory_budget_mib\": 1"), HasSubstr("memory_budget_mib"));

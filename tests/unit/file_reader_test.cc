@@ -75,7 +75,7 @@ std::string Days(std::string_view cells) {
 TEST(FileReader, TheColumnDecidesTheDecimalMark) {
   Expect({{Amounts("2.750|19,95"), "2750.00 | 19.95"},
           {Amounts("2.750|0.00000001"), "2.75 | 0.00000001", "asset=BTC/8"},
-          {Amounts("3|2.750"), R"(asks: line 3, column 1 "amount": "2.750" has two readings)"},
+          {Amounts("3|2.750"), R"(asks: line 3, column 1 "amount": "2.750" is ambiguous)"},
           {Amounts("2.750"), "2750.00", "decimal=comma"},
           {Amounts("2,750"), "2750.00", "asset=JPY/0"},
           {Amounts("2.750|1.125"), "2.75 | 1.125", "asset=BHD/3"},
@@ -114,15 +114,15 @@ TEST(FileReader, TheSignBelongsToTheColumn) {
 }
 
 TEST(FileReader, ColumnsWithoutKnownNamesAreNotPassedOver) {
-  Expect({{"a,1.50,EUR\nb,2.50,CHF\n", R"(asks: line 2, column 3: "CHF" is another currency than EUR)"},
+  Expect({{"a,1.50,EUR\nb,2.50,CHF\n", R"(asks: line 2, column 3: "CHF" is a different currency from EUR)"},
           {"a,1.50,EUR\nb,2.50,CHF\n", "1.50 | other_currency", "currency={3}"},
           {"a,1.50,EUR\nb,2.50,CHF\n", "1.50 | 2.50", "currency="},
           {"amount,paid as\n1,\n2,CHF\n4,\n", "1.00 | 2.00 | 4.00"},
           {"a,-35,100.50\nb,20,120.50\n",
-           "asks: two columns can be the amount: add --amount '{2}' or --amount '{3}'"},
+           "asks: two columns could be the amount: add --amount '{2}' or --amount '{3}'"},
           {"a,0,9.00,9.00\nb,2.00,0,7.00\nc,3.00,0,4.00\n",
-           "asks: several columns can be the amount: add --amount '{2}' or --amount '{3}' or --amount '{4}'; "
-           "and --amount-out"},
+           "asks: several columns could be the amount: add --amount '{2}' or --amount '{3}' or --amount "
+           "'{4}'; also add --amount-out"},
           {"a,0,9.00\nb,2.00,0\nc,0,0\n", "invalid_amount | 2.00 | zero", "amount={2}"},
           {"a,0,9.00\nb,2.00,7.00\n", "zero | 2.00", "amount={2}"},
           {"text,amount,\na,4,\nb,5,\nc,9,CR\n",
@@ -131,7 +131,7 @@ TEST(FileReader, ColumnsWithoutKnownNamesAreNotPassedOver) {
           {"holder,date,status,amount,start\nme,,,,7\n,1.3.26,paid,2,\n", "note | 2026-03-01 2.00"}});
   const absl::StatusOr<File> undated =
       Inspect("", Spool(std::string("20260304,a,1.50\n")), {}, Purpose::kImport);
-  EXPECT_THAT(undated.value().notes, testing::Contains(HasSubstr("--date '{1}' may be it")));
+  EXPECT_THAT(undated.value().notes, testing::Contains(HasSubstr("--date '{1}' if it has the dates")));
 }
 
 TEST(FileReader, TheColumnDecidesTheOrderOfDates) {
@@ -140,7 +140,7 @@ TEST(FileReader, TheColumnDecidesTheOrderOfDates) {
         "Mi, 4. März 2026", "2026-03-04T23:30-05:00", "2026年3月4日", "20260304233000.000[-5:EST]"})
     EXPECT_EQ(Reading(Days(day)), "2026-03-04 1.00") << day;
   Expect({{Days("05/06/2026|6/25/2026 1:05 PM"), "2026-05-06 1.00 | 2026-06-25 1.00"},
-          {Days("05/06/2026"), R"(asks: line 2, column 1 "date": "05/06/2026" has two readings)"},
+          {Days("05/06/2026"), R"(asks: line 2, column 1 "date": "05/06/2026" is ambiguous)"},
           {Days("05/05/2026"), "2026-05-05 1.00"},
           {"Until 30/06/2026\n" + Days("05/06/2026"), "2026-06-05 1.00"},
           {Days("25/06/2026|06/25/2026"), "refuses: the dates have different orders"},
@@ -155,7 +155,7 @@ TEST(FileReader, FindsTheTableInTheFile) {
   Expect({{Sample("table/payouts.csv"), "2026-03-02 1200.00 fee -3.50 | not_done | total"},
           {"sep=|\rAMOUNT | Ref\r1,5|'007|\r|\r2|5\" pipe\r", "1.50 007 | 2.00 5\" pipe", "amount={amount}"},
           {"8,a,1.5\n9,b,2\n", "1.50 | 2.00", "amount={3}"},
-          {"8;1,5\n9;2,5\n", "asks: the separator", "amount={2}"},
+          {"8;1,5\n9;2,5\n", "asks: the delimiter", "amount={2}"},
           {"ref,amount\na,1,50\nb;2\nref,amount\nPrinted on page 1\n",
            "malformed_row | malformed_row | header | note"},
           {"ref,amount,text\na,1,x\nb,2", "1.00 a | malformed_row"},
@@ -167,7 +167,7 @@ TEST(FileReader, FindsTheTableInTheFile) {
           {"id,to,amount\n1,,2\n1.2E+17,a,3\n", "invalid_id | invalid_id", "id={id};credit=shop:{to}"},
           {" \n", "refuses: the file is empty"},
           {"%PDF-1.7", "refuses: this is a PDF"},
-          {"PK\3\4", "refuses: this is no whole"}});
+          {"PK\3\4", "refuses: this is not a complete"}});
 }
 
 TEST(FileReader, AsksForTheEncodingOnlyWhereItMatters) {
@@ -199,7 +199,7 @@ TEST(FileReader, WordsAloneDropNoPayment) {
           {"data,causale,importo\n1.3.26,Acconto,5\n2.3.26,Saldo,5\n", "2026-03-01 5.00 | in_doubt"},
           {"1.3.26,a,1\ndate,text,amount\n2.3.26,b,2\n", "asks: line 1 looks like a payment"},
           {"name;amount\na;5\nb 7.00\n", "5.00 | malformed_row"},
-          {"Betrag,Info\n5,Umsatz vorgemerkt\n", "asks: by column"},
+          {"Betrag,Info\n5,Umsatz vorgemerkt\n", "asks: according to column"},
           {"amount,status,Balance Impact\n5,Pending,Credit\n5,Completed,Memo\n", "5.00 | not_taken"},
           {"amount,type,balance\n5,Sale,5\n-5,Hold,0\n5,Release,5\n",
            R"(5.00 | not_done | 5.00 | line 4, column 3 "balance": "5")"}});
@@ -230,19 +230,19 @@ TEST(FileReader, WhatAFileSaysBesideItsRowsCounts) {
   Expect(
       {{"direction,amount\nIncoming,1\nOutgoing,2\n", "1.00 | -2.00"},
        {"direction,amount\nhither,1\nthither,2\n",
-        R"(asks: column "direction" has words that are no known direction)"},
+        R"(asks: column "direction" has values that are not a known direction)"},
        {"direction,amount\nhither,1\n", "1.00", "direction="},
        {"result,amount\nApproved,1\nDeclined,2\n", "1.00 | not_done"},
        {"outcome,amount\nfine,1\nDeclined,2\n",
-        R"(asks: line 2, column 1 "outcome": "fine" is no known state)"},
+        R"(asks: line 2, column 1 "outcome": "fine" is not a known status)"},
        {"type,amount\nPayment,1\nDeclined,2\nUnpaid,3\n", "1.00 | not_done | 3.00"},
        {"Pending transactions\ntext,amount\na,1\nPosted transactions\nb,2\n", "in_doubt | note | 2.00"},
-       {"gross,fee,net\n10,1,9\n", R"(asks: column "net" is what the fee leaves)", "amount={net};fee={fee}"},
+       {"gross,fee,net\n10,1,9\n", R"(asks: column "net" is net of the fee)", "amount={net};fee={fee}"},
        {"amount,fee,fee currency\n10,1,EUR\n10,1,USD\n", "10.00 fee -1.00 | other_currency"},
        {"All amounts in USD\ntext,amount\na,1\n", "other_currency"},
        {"text,amount\na,1\nCurrency: USD\ntext,amount\nb,2\n", "1.00 | note | header | other_currency"},
-       {"text,amount_cents\na,1000\n", R"(asks: by its name column "amount_cents" counts cents)",
-        "amount={amount_cents}"},
+       {"text,amount_cents\na,1000\n",
+        R"(asks: the name of column "amount_cents" suggests that it is in cents)", "amount={amount_cents}"},
        {"text,amount_cents\na,1000\n", "10.00", "amount={amount_cents};minor-units=yes"},
        {"text,debit,credit\na,,1\ntext,credit,debit\nb,2,\n",
         "refuses: line 3 is a header with the columns in another order"}});
@@ -268,7 +268,7 @@ TEST(FileReader, BalancesShowRowsThatAreMissingOrDoubled) {
           {"amount,balance\n1,11\n2,13\n4,20\n",
            R"(1.00 | 2.00 | 4.00 | line 4, column 2 "balance": "20": the running balance is off by 3.00)"},
           {"Opening balance,10\ntext,amount\nx,1\nClosing balance,12\n",
-           "1.00 | balance | the opening balance of 10.00 and the rows make 11.00, but the closing balance "
+           "1.00 | balance | the opening balance of 10.00 plus the rows is 11.00, but the closing balance "
            "is 12.00: rows"}});
 }
 
@@ -281,7 +281,7 @@ TEST(FileReader, ReadsCamt) {
           {Sample(name, "30.00", "31.00"), "2026-03-02 69.00 | " + rest},
           {Sample(name, "79.00", "78.00"), "refuses: line 3: the balances differ"},
           {Sample(name, "69.00", "69,00"), "refuses: line 6, Ntry[1]/Amt"},
-          {Sample(name, "</Document>"), "refuses: line 16: the XML is cut off"},
+          {Sample(name, "</Document>"), "refuses: line 16: the XML is truncated"},
           {Sample(name, "<Document", "<!DOCTYPE a><Document"), "refuses: line 2: a DOCTYPE"},
           {absl::StrReplaceAll(Sample(name), {{"CstmrStmt", "CstmrAcctRpt"}, {"Stmt", "Rpt"}}),
            "asks: the day's statement will repeat"}});
@@ -292,7 +292,7 @@ TEST(FileReader, ReadsMt940OfxAndBai2) {
   const std::string rows = "2025-12-30 12.00 RE-1 | 2026-01-02 -2.00 RE-0 | 2026-01-02 0.50 LF-2",
                     two = Sample(mt940) + Sample(mt940, "4455", "9");
   Expect({{Sample(mt940), rows},
-          {two, "asks: it has the accounts"},
+          {two, "asks: the file covers the accounts"},
           {two, rows, "statement=70010000/9"},
           {Sample(mt940, "20,50", "21,50"), rows + " | line 4: the opening balance"},
           {Sample(mt940, ":62F:"), "refuses: line 4: this statement has no closing balance"},
@@ -319,7 +319,7 @@ TEST(FileReader, ReadsWorkbooks) {
           {WorkbookOf(Sample(name, ">12<", ">1234567890123456800<"), "date1904='1'"),
            "invalid_id | 2030-03-04 1.50 | invalid_amount"},
           {WorkbookOf(Sample(name, R"(s="1"><v>46085)", R"(t="str"><v>13/03/2026)")),
-           R"(refuses: May!A3 "date": "2026-03-02" is a date, and May!A6)"}});
+           R"(refuses: May!A3 "date": "2026-03-02" is a date, but May!A6)"}});
   std::string whys;
   Reading(WorkbookOf(Sample(name)), "", &whys);
   EXPECT_THAT(whys, AllOf(HasSubstr("May!C6"), HasSubstr("a formula without a value")));
@@ -331,7 +331,7 @@ TEST(FileReader, NamesItsLimits) {
     deep += "<a>";
     wide += "a,";
   }
-  Expect({{deep, "refuses: line 1: elements more than 64 deep"},
+  Expect({{deep, "refuses: line 1: elements are nested more than 64 deep"},
           {wide, "refuses: line 1: more than 256 fields"},
           {Amounts(std::string(kFieldBytesMax + 1, '1')), "refuses: line 2: more than 65536 bytes"},
           {WorkbookOf(std::string(11 << 20, ' ')),

@@ -283,8 +283,8 @@ TEST_F(Tokens, AreRefusedForEachFaultOfTheirHeader) {
       {{{"alg", R"("HS256")"}}, "not signed with"},
       {{{"alg", R"("es256")"}}, "not signed with"},
       {{{"alg", ""}}, "not signed with"},
-      {{{"alg", R"("RS256")"}}, "do not name one key"},
-      {{{"alg", R"("ES256","alg":"none")"}}, "no signed JWT"},
+      {{{"alg", R"("RS256")"}}, "do not match exactly one key"},
+      {{{"alg", R"("ES256","alg":"none")"}}, "not a signed JWT"},
       {{{"typ", R"("JWT")"}}, "`typ`"},
       {{{"typ", ""}}, "`typ`"},
       {{{"kid", "1"}}, "`kid`"},
@@ -300,7 +300,7 @@ TEST_F(Tokens, AreRefusedForEachFaultOfTheirHeader) {
 
 TEST_F(Tokens, AreRefusedForEachFaultOfTheirClaims) {
   const std::pair<TestMembers, const char*> table[] = {
-      {{{"iss", R"("https://issuer.test/")"}}, "issuer is not known"},
+      {{{"iss", R"("https://issuer.test/")"}}, "issuer is not configured"},
       {{{"aud", R"("https://other.test")"}}, "another audience"},
       {{{"aud", "[]"}}, "another audience"},
       {{{"aud", R"({"https://ledger.test":"x"})"}}, "`aud`"},
@@ -310,7 +310,7 @@ TEST_F(Tokens, AreRefusedForEachFaultOfTheirClaims) {
       {{{"exp", R"("1800000600")"}}, "`exp`"},
       {{{"exp", "1800000600.0e9"}}, "`exp`"},
       {{{"exp", "99999999999999999999"}}, "`exp`"},
-      {{{"exp", "1800003601"}}, "lives longer"},
+      {{{"exp", "1800003601"}}, "lifetime longer"},
       {{{"iat", "1800000061"}}, "not valid yet"},
       {{{"nbf", "1800000061"}}, "not valid yet"},
       {{{"nbf", "null"}}, "`nbf`"},
@@ -369,7 +369,7 @@ TEST_F(Tokens, EndWithTheirKeyAlthoughTheyAreRemembered) {
   const TestIssuer next("EdDSA", "k2");
   next.Options(path);
   EXPECT_EQ(OnceRead(next.Token(kNow)), absl::OkStatus());
-  EXPECT_THAT(Refusal(old_token), HasSubstr("not among"));
+  EXPECT_THAT(Refusal(old_token), HasSubstr("not in its issuer's key set"));
 }
 
 TEST_F(Tokens, AreTakenAfterARestartWhileTheirIssuerIsAway) {

@@ -146,7 +146,7 @@ TEST(HoldAgainstNext, FindsATransferThatBothTookAndAGapInTheBalances) {
   EXPECT_THAT(quiet.findings, testing::IsEmpty());
   quiet.closing = "10.00";
   HoldAgainstNext(april, &quiet);
-  EXPECT_THAT(quiet.findings, testing::ElementsAre(testing::HasSubstr("one is missing")));
+  EXPECT_THAT(quiet.findings, testing::ElementsAre(testing::HasSubstr("a statement is missing")));
 }
 
 TEST(ApplyDecisions, TouchOnlyWhatIsOpen) {

@@ -333,7 +333,7 @@ TEST(Membership, ALevelIsRaisedOnceAllNodesKnowIt) {
   absl::StatusOr<DirectoryResult> refused = cluster.Wish(1, RaiseLevel{.level = 2});
   EXPECT_EQ(refused.status().code(), absl::StatusCode::kFailedPrecondition);
   EXPECT_THAT(std::string(refused.status().message()),
-              testing::HasSubstr("the release of dc3 knows no level above 1"));
+              testing::HasSubstr("the release of dc3 supports format levels only up to 1"));
   EXPECT_EQ(cluster.Report(1).levels,
             (std::map<ReplicaId, uint32_t>{{kOne, kLevelMax}, {kTwo, kLevelMax}, {kThree, 1}}));
   EXPECT_FALSE(cluster.Wish(3, RaiseLevel{.level = 2}).ok());
@@ -341,7 +341,8 @@ TEST(Membership, ALevelIsRaisedOnceAllNodesKnowIt) {
   cluster.Kill(3);
   cluster.RunFor(absl::Seconds(61));
   refused = cluster.Wish(1, RaiseLevel{.level = 2});
-  EXPECT_THAT(std::string(refused.status().message()), testing::HasSubstr("dc3 was not heard for a minute"));
+  EXPECT_THAT(std::string(refused.status().message()),
+              testing::HasSubstr("dc3 has not been reachable for a minute"));
   ASSERT_TRUE(cluster.Wish(1, RaiseLevel{.level = 2, .without = {"dc3"}}).ok());
   EXPECT_TRUE(cluster.RunUntil([&] { return cluster.node(2).registrar().directory().level == 2; }));
   cluster.Pay(1, 5);

@@ -167,17 +167,17 @@ TEST(ExternalStatement, BoundsWhatAFileMayAskFor) {
   const std::string field(limits::kReconciliationFieldBytesMax, 'x');
   EXPECT_EQ(error(header + "2026-01-31," + field + ",1", Format()), "");
   EXPECT_EQ(error(header + "2026-01-31," + field + "x,1", Format()),
-            "line 2: a field of more than 4096 bytes");
+            "line 2: a field is longer than 4096 bytes");
   EXPECT_EQ(error(header + "2026-01-31,\"" + field + "x\",1", Format()),
-            "line 2: a field of more than 4096 bytes");
+            "line 2: a field is longer than 4096 bytes");
   StatementFormat twice = Format();
   twice.reference = "{ref}{ref}";
   EXPECT_EQ(error(header + "2026-01-31," + field + ",1", twice),
-            "line 2: a template makes more than 4096 bytes of it");
+            "line 2: a template expands to more than 4096 bytes");
   std::string rows = header;
   for (size_t bytes = 0; bytes <= limits::kReconciliationTextBytesMax; bytes += field.size())
     absl::StrAppend(&rows, "2026-01-31,", field, ",1\n");
-  EXPECT_EQ(error(rows, Format()), "line 4098: the references are too long in all");
+  EXPECT_EQ(error(rows, Format()), "line 4098: the total size of the references is too large");
 }
 
 TEST(ExternalStatement, KnowsTheYearsThatBooksMayHave) {
@@ -186,7 +186,7 @@ TEST(ExternalStatement, KnowsTheYearsThatBooksMayHave) {
   for (const char* date : {"1969-12-31", "10000-01-01", "-5-01-01", "infinite-future", "infinite-past"}) {
     const std::string csv = absl::StrCat("date,ref,amount\n", date, ",a,1\n");
     EXPECT_THAT(std::string(ReadExternalStatement(csv, format, 2).status().message()),
-                testing::HasSubstr("not of the years 1970 to 9999"))
+                testing::HasSubstr("the year must be from 1970 to 9999"))
         << date;
   }
   absl::StatusOr<ExternalStatement> last =

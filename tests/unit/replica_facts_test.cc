@@ -83,7 +83,7 @@ TEST(AddReplicas, NamesTheDataCentreThatWasNotCompared) {
   EXPECT_FALSE(IsWhole(all.shards, all.report));
   EXPECT_EQ(all.Add().verdict, Verdict::kIncomplete);
   ASSERT_EQ(all.report.not_checked.size(), 1u);
-  EXPECT_THAT(all.report.not_checked[0], HasSubstr("whether dc3 has the same books: of 2 shards"));
+  EXPECT_THAT(all.report.not_checked[0], HasSubstr("whether dc3 has the same data: for 2 shards"));
 }
 
 TEST(AddReplicas, ADifferenceIsFoundThoughNobodyHereKnewOfIt) {
@@ -101,7 +101,8 @@ TEST(AddReplicas, WhatWasHealedIsToldForADay) {
   healed = {LogIndex{5}, kNowUs - 1, {ReplicaId{3}}, {{"main/bob", "credits 7", "credits 5"}}, true};
   EXPECT_EQ(all.Add().verdict, Verdict::kFail);
   ASSERT_EQ(all.report.findings.size(), 1u);
-  EXPECT_THAT(all.report.findings[0].text, HasSubstr("in dc3 was not that of the others; it was healed"));
+  EXPECT_THAT(all.report.findings[0].text,
+              HasSubstr("in dc3 differed from the other replicas; it has been repaired"));
   EXPECT_EQ(all.report.findings[0].ids, std::vector<std::string>{"main/bob"});
 
   Compared later;

@@ -85,14 +85,14 @@ TEST_F(SettingsTest, TheNarrowestValueHolds) {
 }
 
 TEST_F(SettingsTest, AWrongWishIsRefusedWithItsCause) {
-  EXPECT_THAT(Refusal({{"request.timeout"}, "1"}), HasSubstr("there are request.timeout_ms"));
+  EXPECT_THAT(Refusal({{"request.timeout"}, "1"}), HasSubstr("settings are request.timeout_ms"));
   EXPECT_THAT(Refusal({{kTimeout}, "3s"}), HasSubstr("from 50 to 60000 (ms)"));
   EXPECT_THAT(Refusal({{kTimeout}, "49"}), HasSubstr("from 50"));
   EXPECT_THAT(Refusal({{"calls.hedge", "shop"}, "Off"}), HasSubstr("not for a ledger"));
   EXPECT_THAT(Refusal({{kTimeout, "", "dc9"}, "100"}), HasSubstr("dc1, dc2, dc3"));
   EXPECT_THAT(Refusal({.key = {kTimeout}, .value = "100", .shares = {10, 10}}), HasSubstr("rising"));
   Set({.name = "node.rest", .node = "dc1"}, "on");
-  EXPECT_THAT(Refusal({{.name = "node.rest", .node = "dc2"}, "1"}), HasSubstr("dc1 rests"));
+  EXPECT_THAT(Refusal({{.name = "node.rest", .node = "dc2"}, "1"}), HasSubstr("dc1 is cordoned"));
 }
 
 TEST_F(SettingsTest, WhatAnotherReleaseAllowedIsKeptAndIgnored) {
@@ -126,9 +126,21 @@ TEST_F(SettingsTest, OneNodeRestsWhateverIsUndoneOrMeets) {
   const uint64_t woken = Set(second, "0");
   EXPECT_TRUE(CheckUndo(woken, directory_).ok());
   Set(first, "1");
-  EXPECT_THAT(std::string(CheckUndo(woken, directory_).message()), HasSubstr("dc1 rests"));
+  EXPECT_THAT(std::string(CheckUndo(woken, directory_).message()), HasSubstr("dc1 is cordoned"));
   EXPECT_EQ(Do(UndoChange{woken}), DirectoryOutcome::kDone);
   EXPECT_THAT(ValuesInForce(directory_), ElementsAre(SettingValue{first, "1"}));
+}
+
+TEST_F(SettingsTest, CordonIsStoredUnderItsOldName) {
+  const SettingKey cordon{.name = "node.cordon", .node = "dc1"}, rest{.name = "node.rest", .node = "dc1"};
+  Set(cordon, "on");
+  EXPECT_THAT(directory_.settings.values, ElementsAre(SettingValue{rest, "1"}));
+  EXPECT_EQ(directory_.settings.changes.back().key, rest);
+  EXPECT_EQ(On("dc1").Of(Setting::kNodeRest), 1);
+  EXPECT_THAT(Refusal({{.name = "node.cordon", .node = "dc2"}, "1"}), HasSubstr("dc1 is cordoned"));
+  EXPECT_THAT(Refusal({{"node.cordon"}, "1"}), HasSubstr("node.cordon applies to one node"));
+  Set(cordon, "");
+  EXPECT_TRUE(directory_.settings.values.empty());
 }
 
 TEST_F(SettingsTest, WhoIsInAReleaseStaysIn) {
@@ -264,7 +276,7 @@ TEST_F(JudgeTest, BooksThatDifferEndItWhateverElseHappens) {
   const Effect differ = [&](uint16_t, PaymentCounts& counts) {
     counts = {.divergences = ++rounds / 10, .disturbed = true};
   };
-  EXPECT_THAT(Judge({0, "", "dc1"}, 1, differ).by.why, HasSubstr("books of replicas differ"));
+  EXPECT_THAT(Judge({0, "", "dc1"}, 1, differ).by.why, HasSubstr("data of replicas differs"));
 }
 
 TEST_F(JudgeTest, AGroupThatStaysAwayEndsItAndAControlDoesNot) {
