@@ -46,7 +46,7 @@ class Books:
     transfers: int
 
     def __str__(self) -> str:
-        return f"{self.accounts:,} accounts, " + (f"{self.transfers:,} transfers before" if self.transfers else "a fresh ledger")
+        return f"{self.accounts:,} accounts, " + (f"{self.transfers:,} existing transfers" if self.transfers else "a fresh ledger")
 
 
 @dataclass(frozen=True)
@@ -194,7 +194,7 @@ class PostgreSql(Contender):
 
     def __init__(self) -> None:
         if not os.path.exists(f"{self.PROGRAMS}/postgres"):
-            raise Unavailable("no PostgreSQL 15: apt-get install postgresql-15")
+            raise Unavailable("PostgreSQL 15 is not installed; run: apt-get install postgresql-15")
         super().__init__()
         self.user = pwd.getpwnam("postgres") if os.geteuid() == 0 else pwd.getpwuid(os.geteuid())  # it runs for no root
         os.chown(self.folder, self.user.pw_uid, self.user.pw_gid)
@@ -208,7 +208,7 @@ class PostgreSql(Contender):
         done = subprocess.run([f"{self.PROGRAMS}/{name}", *words], capture_output=True, text=True, cwd=self.folder, check=False,
                               **self.identity())
         if done.returncode != 0:
-            raise AssertionError(f"{name} ended with {done.returncode}: {done.stderr[-2000:]}")
+            raise AssertionError(f"{name} exited with code {done.returncode}: {done.stderr[-2000:]}")
         return str(done.stdout)
 
     def sql(self, *words: str) -> str:
@@ -226,11 +226,11 @@ class PostgreSql(Contender):
         self.books = books
         self.tool("initdb", "-D", "first", "--no-sync", "--auth", "trust", "--locale", "C", "--encoding", "UTF8")
         self.serve("first", self.port)
-        until(self.answers, 60, "PostgreSQL answers")
+        until(self.answers, 60, "PostgreSQL accepts connections")
         self.tool("pg_basebackup", "-D", "second", "-R", "-h", self.folder, "-p", str(self.port), "-c", "fast")
         self.serve("second", self.standby_port)
         until(lambda: self.sql("-c", "select count(*) from pg_stat_replication where state = 'streaming'").strip() == "1", 60,
-              "the standby follows")
+              "the standby is streaming")
         self.sql("-f", os.path.join(HERE, "ledger.sql"))
         self.sql("-c", f"insert into accounts (id, credits) select i, {FUNDS} from generate_series(1, {books.accounts + 100}) as i")
         self.sql("-c", "alter system set synchronous_standby_names = '*'", "-c", "select pg_reload_conf()")
@@ -270,7 +270,7 @@ class PostgreSql(Contender):
             found = re.search(r"^tps = ([\d.]+)", output, re.M)
             made = re.search(r"transactions actually processed: (\d+)", output)
             if found is None or made is None:
-                raise AssertionError(f"pgbench says {output}")
+                raise AssertionError(f"unexpected output from pgbench: {output}")
             return float(found[1]) * load.batch, int(made[1]) * load.batch
         return self.measure([process.pid for process in self.processes], work)
 
@@ -283,7 +283,7 @@ class Etcd(Contender):
 
     def __init__(self) -> None:
         if shutil.which("etcd") is None or shutil.which("etcdctl") is None:
-            raise Unavailable("no etcd: apt-get install etcd-server etcd-client")
+            raise Unavailable("etcd is not installed; run: apt-get install etcd-server etcd-client")
         super().__init__()
         ports = free_ports(6)
         self.members = [(f"m{i}", ports[2 * i], ports[2 * i + 1]) for i in range(3)]
@@ -303,7 +303,7 @@ class Etcd(Contender):
             self.spawn(["etcd", "--name", name, "--data-dir", name, "--listen-peer-urls", at, "--initial-advertise-peer-urls", at,
                         "--listen-client-urls", door, "--advertise-client-urls", door, "--initial-cluster", peers,
                         "--quota-backend-bytes", str(8 << 30)], f"{name}.log")
-        until(lambda: self.control("endpoint", "health").returncode == 0, 60, "etcd answers")
+        until(lambda: self.control("endpoint", "health").returncode == 0, 60, "etcd is healthy")
 
     def takes(self, load: Load) -> bool:
         return load.batch == 1 and load.hot == 0 and load.in_flight > 1
@@ -316,7 +316,7 @@ class Etcd(Contender):
             output = self.control("check", "perf", "--load", size).stdout
             found = re.search(r"[Tt]hroughput (?:is |too low: )(\d+) writes/s", output)
             if found is None:
-                raise AssertionError(f"etcdctl says {output}")
+                raise AssertionError(f"unexpected output from etcdctl: {output}")
             return float(found[1]), float(found[1]) * 60
         return self.measure([process.pid for process in self.processes], work)
 
@@ -330,7 +330,7 @@ class TigerBeetle(Contender):
 
     def __init__(self, program: str) -> None:
         if not os.access(program, os.X_OK):
-            raise Unavailable(f"{program} is no program")
+            raise Unavailable(f"{program} is not an executable file")
         super().__init__()
         self.program = os.path.abspath(program)
         self.ports = free_ports(3)
@@ -362,7 +362,7 @@ class TigerBeetle(Contender):
             capture_output=True, text=True, check=False)
         found = re.search(r"load accepted = (\d+) tx/s", done.stdout + done.stderr)
         if found is None:
-            raise AssertionError(f"tigerbeetle benchmark ended with {done.returncode}: {(done.stdout + done.stderr)[-500:]}")
+            raise AssertionError(f"tigerbeetle benchmark exited with code {done.returncode}: {(done.stdout + done.stderr)[-500:]}")
         return float(found[1])
 
     def run(self, load: Load, seconds: int) -> Figure:

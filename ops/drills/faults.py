@@ -1,6 +1,8 @@
 """What a drill does to a cluster, in terms of the actions of a target."""
 from __future__ import annotations
 
+import contextlib
+import json
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
@@ -65,10 +67,15 @@ def roll(fault: Fault, target: Target, _node: str, _seconds: float) -> str:
 
 
 def release(fault: Fault, target: Target, node: str, _seconds: float) -> str:
+    def state() -> str:
+        """Of the newest rollout. One that is waiting for enough requests to be evaluated is still "under_way"."""
+        changes = json.loads(target.ledgerctl("cluster", "history", "--json"))["data"]
+        return next((str(change["state"]) for change in changes if change.get("steps")), "none")
     target.act(fault.actions[0], node)
-    until(lambda: "if nothing gets worse" not in target.ledgerctl("cluster", "release", "status"), 1800, "the release is judged")
+    with contextlib.suppress(DrillError):  # a rollout that never ends is undone and reported below
+        until(lambda: state() != "under_way", 1800, "the rollout has ended")
     said = target.ledgerctl("cluster", "release", "status").strip()
-    if "was rolled back" not in said:
+    if state() != "taken_back":
         target.ledgerctl("cluster", "undo", "last")
         raise DrillError(f"a bad setting was not rolled back: {said}")
     return said
@@ -82,18 +89,18 @@ def once(fault: Fault, target: Target, node: str, _seconds: float) -> str:
 
 FAULTS = {
     "crash": Fault("a node is killed", ("kill", "start"), hold, needs_takeover=True),
-    "stall": Fault("a node stands still", ("freeze", "thaw"), hold),
-    "outage": Fault("nobody hears a data centre", ("unplug", "reconnect"), hold),
-    "partition": Fault("a data centre is cut off from the others, not from clients", ("cut", "reconnect"), hold),
-    "one-way": Fault("a data centre is heard by the others, and does not hear them", ("deafen", "reconnect"), hold),
-    "flapping": Fault("a partition comes and goes", ("cut", "reconnect"), flap),
+    "stall": Fault("a node is frozen", ("freeze", "thaw"), hold),
+    "outage": Fault("a data centre is cut off from the others and from clients", ("unplug", "reconnect"), hold),
+    "partition": Fault("a data centre is cut off from the others, but not from clients", ("cut", "reconnect"), hold),
+    "one-way": Fault("a data centre can send packets to the others, but receives none from them", ("deafen", "reconnect"), hold),
+    "flapping": Fault("a partition starts and ends repeatedly", ("cut", "reconnect"), flap),
     "slow-link": Fault("the link to a data centre is slow", ("slow_link", "fast_link"), hold),
     "slow-disk": Fault("a disk is slow", ("slow_disk", "fast_disk"), hold),
     "full-disk": Fault("a disk is full", ("fill_disk", "free_disk"), hold),
     "lost-disk": Fault("a disk is replaced with an empty one", ("lose_disk", "rejoin"), hold),
-    "clock-jump": Fault("a clock jumps ahead, and back", ("jump_clock", "set_clock"), hold),
+    "clock-jump": Fault("a clock jumps ahead, then back", ("jump_clock", "set_clock"), hold),
     "power-loss": Fault("all machines lose power", ("power_off", "power_on"), hold, of_all=True),
-    "upgrade": Fault("one node after the other gets a program", ("upgrade",), roll, of_all=True),
+    "upgrade": Fault("the nodes are upgraded one at a time", ("upgrade",), roll, of_all=True),
     "bad-setting": Fault("a setting makes a data centre slow", ("bad_setting",), release),
     "restore": Fault("after the load, all disks are lost and the backup is restored", ("restore",), once, of_all=True),
 }

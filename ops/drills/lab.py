@@ -30,9 +30,9 @@ def enter_namespaces() -> None:
     if os.getpid() == 1 and "PAXLEDGER_IN_LAB" in os.environ:
         return
     if os.geteuid() != 0:
-        raise DrillError("namespaces and file systems need root; --staging does not")
+        raise DrillError("this drill needs root to create namespaces and file systems; run it with sudo, or use --staging")
     if not SHIM.exists():
-        raise DrillError(f"there is no {SHIM}: cmake --build build/release --target all tamper")
+        raise DrillError(f"{SHIM} does not exist; build it with: cmake --build build/release --target all tamper")
     os.environ["PAXLEDGER_IN_LAB"] = "1"
     os.execvp("unshare", ["unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc", sys.executable, *sys.argv])
 

@@ -68,13 +68,14 @@ def draw(chart: Chart, report: dict[str, Any], began: float) -> str:
 def year_section(report: dict[str, Any]) -> str:
     views, rates = report["year"], report["rates"]
     fast, slow = (view["lost_s"] for view in views[:2])
-    return (f"<h2>A year</h2><p>What no drill shows is assumed to cost {report['unshown_s']:.0f} s a year. Five nines allow 316 s, six nines 32 s. "
-            "A short drill cannot show that bad requests are rare between faults: it counts three at least.</p>"
-            + table(["requests", "client", "within, ms", "good in this drill", "lost a year, s", "available", "aim"],
+    return (f"<h2>Estimated availability over a year</h2><p>Causes that no drill injects are assumed to cost {report['unshown_s']:.0f} s per year. "
+            "Five nines allow 316 s, and six nines allow 32 s. A short drill cannot prove that failed or late requests are rare between faults, "
+            "so the estimate counts at least three.</p>"
+            + table(["requests", "client", "deadline, ms", "good in this drill", "lost per year, s", "availability", "target"],
                     [[view["requests"], view["client"], view["within_ms"], f"{view['good']:.4%}", round(sum(view["lost_s"].values())),
                       f"{view['available']:.5%}", f"{view['aim']:.4%}: {'met' if view['available'] >= view['aim'] else 'missed'}"] for view in views])
-            + "<h3>Seconds lost a year by payments with the library</h3>"
-            + table(["cause", "within 1 s", "within 100 ms", "times a year", "lasts, s", "source"],
+            + "<h3>Seconds lost per year for payments through the client library</h3>"
+            + table(["cause", "1 s deadline", "100 ms deadline", "times per year", "duration, s", "source"],
                     [[name, lost, fast[name], *([f"{rates[name]['a_year']:g}", round(rates[name]["lasts_s"]), rates[name]["source"]]
                                                 if name in rates else ["", "", "measured between the faults"])] for name, lost in slow.items()]))
 
@@ -85,12 +86,12 @@ def page(report: dict[str, Any], seen: list[Chart], dashboard: list[Chart], bega
         f'<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>Drill {verdict}</title>',
         f'<style>{STYLE}</style><h1>Drill <span class="{verdict}">{verdict}</span></h1><p>{escape(report["summary"])}.</p>',
         *(f'<p class="failed">{escape(problem)}</p>' for problem in report["problems"]),
-        f'<p>{report["began"]}, {report["seconds"]:,} s, {report["rate"]:,} payments due each second in ledger {report["ledger"]}.',
-        f'Not played: {escape(", ".join(report["not_played"]))}.' if report["not_played"] else "",
+        f'<p>{report["began"]}, {report["seconds"]:,} s, {report["rate"]:,} payments scheduled per second in ledger {report["ledger"]}.',
+        f'Not run: {escape(", ".join(report["not_played"]))}.' if report["not_played"] else "",
         "<h2>What clients saw</h2>", *(draw(chart, report, began) for chart in seen),
-        "<h2>Events</h2><p>Lost: payments that failed or came late, as seconds without any service.</p>",
-        table(["", "at, s", "fault", "where", "longest gap, ms", "lost at 100 ms, s", "lost at 1 s, s", "failed", "alerts", "what happened"],
+        "<h2>Events</h2><p>Lost time is the equivalent of the failed and late payments, in seconds of complete outage.</p>",
+        table(["", "at, s", "fault", "node", "longest gap, ms", "lost at 100 ms, s", "lost at 1 s, s", "failed", "alerts", "what happened"],
               [[number + 1, round(event["at_s"]), event["fault"], event["node"], event["longest_gap_ms"], *event["lost_s"], event["failed"],
                 ", ".join(event["alerts"]), event["remark"]] for number, event in enumerate(report["events"])]),
         year_section(report) if "year" in report else "",
-        "<h2>The dashboard</h2>", *(draw(chart, report, began) for chart in dashboard), ""])
+        "<h2>Dashboard</h2>", *(draw(chart, report, began) for chart in dashboard), ""])

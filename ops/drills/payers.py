@@ -67,7 +67,7 @@ class Payers:
 
     def stop(self) -> None:
         if self.process.poll() is not None:
-            raise DrillError(f"ledger-bench ended early, with {self.process.returncode}")
+            raise DrillError(f"ledger-bench exited early with code {self.process.returncode}")
         self.process.send_signal(signal.SIGINT)
         self.process.wait()
         last_us = 0
@@ -119,7 +119,7 @@ class Payers:
     def untold(self, accounts: set[str]) -> list[str]:
         """Transfers between these accounts that are in the books, though their clients were told that nothing had happened."""
         with open(self.events, newline="", encoding="utf-8") as file:
-            return [f"{row['id']} is posted, and its client was told '{row['outcome']}' after {row['attempts']} attempts"
+            return [f"{row['id']} was booked, but its client saw '{row['outcome']}' after {row['attempts']} attempts"
                     for row in csv.DictReader(file) if row["id"] and row["outcome"] not in ("posted", "unknown")
                     and f"bench:{row['debit']}" in accounts and self.was_posted(row["id"])]
 
@@ -139,7 +139,8 @@ class Payers:
                     sums[line["side"]] += int(line["amount"])
                     later = sums[line["side"]] > self.baseline[account, line["side"]]
                     if transfer in seen or (later and told.get(transfer) != "posted"):
-                        why = "a second time" if transfer in seen else f"told '{told.get(transfer, 'nothing')}'"
+                        saw = f"its client saw '{told[transfer]}'" if transfer in told else "unknown to the clients"
+                        why = "booked twice" if transfer in seen else saw
                         found.append(f"{account}: {line['side']} {line['amount']} by {transfer} at {line['committed_at']}, {why}")
                     seen.add(transfer)
                 if not page["has_more"]:

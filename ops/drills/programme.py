@@ -1,12 +1,13 @@
-"""Does harm to a cluster under load, and writes one report with a verdict.
+"""Injects faults into a cluster under load, and writes a report that says whether the cluster passed.
 
-  ops/drill all                       each fault once
-  ops/drill run partition,slow-disk   those
-  ops/drill year --hours 6            each fault five times, in random order: the seconds that are lost in a year
-  ops/drill alerts [NAME,...]         makes each alert fire, and types its entry of docs/operating/runbook.md
+  ops/drill all                       inject each fault once
+  ops/drill run partition,slow-disk   inject the named faults
+  ops/drill year --hours 6            inject each fault five times in random order, and estimate the yearly downtime
+  ops/drill alerts [NAME,...]         trigger each alert, and run its commands from docs/operating/runbook.md
 
-It starts three data centres in network namespaces, as root. With --staging it uses a cluster that runs: docs/operating/drills.md.
-Exit codes: 0 passed; 1 failed, or could not go on; 2 wrong usage.
+The drill starts three data centres in network namespaces, which needs root. With --staging, it uses a running cluster
+instead: see docs/operating/drills.md.
+Exit codes: 0 the drill passed; 1 it failed or could not continue; 2 the command line is wrong.
 """
 from __future__ import annotations
 
@@ -42,25 +43,28 @@ def parse(words: list[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser("ops/drill", formatter_class=argparse.RawDescriptionHelpFormatter, description=__doc__,
                                      epilog="faults:\n" + listed)
     parser.add_argument("mode", choices=MODES)
-    parser.add_argument("names", nargs="?", default="", help="of faults or alerts, with commas")
-    parser.add_argument("--rate", type=int, default=400, help="payments due each second (400)")
-    parser.add_argument("--seconds", type=float, default=8, help="that a fault lasts, and the rest after it (8)")
-    parser.add_argument("--hours", type=float, default=6, help="of `year` (6)")
-    parser.add_argument("--seed", type=int, default=1, help="of its order (1)")
-    parser.add_argument("--rates", type=Path, default=ROOT / "ops" / "rates.json", metavar="FILE", help="how often faults come (ops/rates.json)")
-    parser.add_argument("--staging", type=Path, metavar="FILE", help="describes a cluster that runs")
-    parser.add_argument("--upgrade-to", type=Path, default=BIN / "ledgerd", metavar="LEDGERD", help="of the fault `upgrade` (the same again)")
-    parser.add_argument("--out", type=Path, default=ROOT / "var" / "drill", metavar="FOLDER", help="for report.html, report.json, logs (var/drill)")
+    parser.add_argument("names", nargs="?", default="", help="the names of faults or alerts, separated by commas")
+    parser.add_argument("--rate", type=int, default=400, help="payments per second (400)")
+    parser.add_argument("--seconds", type=float, default=8, help="the duration of each fault, and of the pause after it (8)")
+    parser.add_argument("--hours", type=float, default=6, help="the duration of `year` (6)")
+    parser.add_argument("--seed", type=int, default=1, help="the random seed for the order of faults in `year` (1)")
+    parser.add_argument("--rates", type=Path, default=ROOT / "ops" / "rates.json", metavar="FILE",
+                        help="how often each fault occurs per year (ops/rates.json)")
+    parser.add_argument("--staging", type=Path, metavar="FILE", help="use the running cluster that this file describes")
+    parser.add_argument("--upgrade-to", type=Path, default=BIN / "ledgerd", metavar="LEDGERD",
+                        help="the binary that the fault `upgrade` installs (the one that is already running)")
+    parser.add_argument("--out", type=Path, default=ROOT / "var" / "drill", metavar="FOLDER",
+                        help="the folder for report.html, report.json and the logs (var/drill)")
     options = parser.parse_args(words)
     known = runbook.alert_names() if options.mode == "alerts" else list(faults.FAULTS)
     options.named = bool(options.names)
     options.names = options.names.split(",") if options.named else known
     if not set(options.names) <= set(known) or (options.mode == "run" and not options.named):
-        parser.error("name some of " + ", ".join(known))
+        parser.error("give one or more of these names, separated by commas: " + ", ".join(known))
     if options.staging and options.mode == "alerts":
-        parser.error("alerts are rehearsed in a cluster of the drill's own")
+        parser.error("`alerts` cannot be used with --staging: it needs a cluster that the drill starts itself")
     if not (1 <= options.rate <= 100_000 and 1 <= options.seconds <= 3600 and 0 < options.hours <= 48):
-        parser.error("--rate is 1 to 100000, --seconds 1 to 3600, --hours up to 48")
+        parser.error("--rate must be from 1 to 100000, --seconds from 1 to 3600, and --hours above 0 and at most 48")
     return options
 
 
@@ -105,7 +109,7 @@ def drill(options: argparse.Namespace, rates: dict[str, Rate], target: Target, f
     lost, doubled = payers.compare()
     troubles += payers.untold(doubled) + payers.unexplained(doubled)
     try:
-        until(lambda: target.ledgerctl("audit", "quick"), 30, "the books balance, and all replicas agree")
+        until(lambda: target.ledgerctl("audit", "quick"), 30, "the ledger balances and all replicas agree")
         if "restore" in names and options.mode != "year":
             episodes.append(faults.play("restore", target, target.nodes[0], 0))
             lost, doubled = (before | after for before, after in zip((lost, doubled), payers.compare()))
@@ -125,7 +129,7 @@ def drill(options: argparse.Namespace, rates: dict[str, Rate], target: Target, f
     (options.out / "report.html").write_text(page(result, report.client_charts(seconds), dashboard, first), encoding="utf-8")
     status, answer = target.call(target.nodes[0], "/v1/drills", {"passed": not result["problems"], "summary": result["summary"]})
     if status != 200:
-        print(f"the cluster keeps no record of it: {answer.get('detail', status)}")
+        print(f"the result could not be stored in the cluster: {answer.get('detail', status)}")
     return result
 
 

@@ -27,14 +27,14 @@ def events(seconds: dict[int, Second], episodes: list[Episode], watcher: Watcher
 
 def verdict(seconds: dict[int, Second], rows: list[dict[str, Any]], lost: set[str], doubled: set[str], troubles: list[str]) -> dict[str, Any]:
     problems = [f"{len(accounts)} accounts {what}, such as {min(accounts)}" for accounts, what in
-                ((lost, "lack a transfer that was confirmed"), (doubled, "have more than clients were told")) if accounts] + troubles
+                ((lost, "are missing an acknowledged transfer"), (doubled, "have postings that no response accounts for")) if accounts] + troubles
     failed = sum(second.failed for second in seconds.values())
     if unexcused := failed - sum(row["failed"] for row in rows if row["fault"] in NO_MAJORITY):
-        problems.append(f"{unexcused} requests failed while most data centres were there")
+        problems.append(f"{unexcused} requests failed while a majority of data centres was available")
     posted, gap = sum(second.posted for second in seconds.values()), round(max(second.gap_ms for second in seconds.values()))
     return {"verdict": "failed" if problems else "passed", "problems": problems, "transfers": posted, "failed": failed, "longest_gap_ms": gap,
             "accounts_with_lost": len(lost), "accounts_with_doubled": len(doubled), "events": rows,
-            "summary": f"{len(rows)} faults, {posted:,} transfers: {'some' if lost else 'none'} lost, {'some' if doubled else 'none'} doubled, "
+            "summary": f"{len(rows)} faults, {posted:,} transfers: {'some' if lost else 'none'} lost, {'some' if doubled else 'none'} duplicated, "
                        f"{failed:,} requests failed; longest gap {gap:,} ms"}
 
 
@@ -52,5 +52,5 @@ def client_charts(seconds: dict[int, Second]) -> list[Chart]:
     def quantile(share: float) -> list[tuple[float, float]]:
         return [(at + 0.5, sorted(second.took_ms)[int(share * len(second.took_ms))] / 1000) for at, second in ordered if second.took_ms]
     ordered = sorted(seconds.items())[:-1]  # the last is not whole
-    return [Chart("Payments confirmed a second", "none", 1, {"confirmed": [(at + 0.5, second.posted) for at, second in ordered]}),
-            Chart("Time from when a payment was due", "s", 1, {"50%": quantile(0.5), "99%": quantile(0.99)})]
+    return [Chart("Payments booked per second", "none", 1, {"booked": [(at + 0.5, second.posted) for at, second in ordered]}),
+            Chart("Payment latency from the scheduled start", "s", 1, {"p50": quantile(0.5), "p99": quantile(0.99)})]

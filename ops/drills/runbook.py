@@ -138,11 +138,11 @@ def type_commands(lab: Lab, commands: str) -> None:
                 step()
             os.write(ours.fileno(), b"0\n" if line in known else b"1\n")
     if shell.wait() != 0:
-        raise DrillError(f"the runbook's commands ended with {shell.returncode}:\n{commands}{log.read_text()[-1000:]}")
+        raise DrillError(f"the runbook's commands exited with code {shell.returncode}:\n{commands}{log.read_text()[-1000:]}")
 
 
 def rehearse(alert: str, lab: Lab, watcher: Watcher) -> Episode:
-    until(lambda: alert not in watcher.firing(), 120, f"{alert} is out before its cause")
+    until(lambda: alert not in watcher.firing(), 120, f"{alert} is not firing before the drill triggers it")
     lab.issue(NODE, "new", days=365)
     shutil.copy(lab.etc(NODE) / "ledgerd.json", lab.etc(NODE) / "good.json")
     began = time.monotonic()
@@ -156,8 +156,8 @@ def rehearse(alert: str, lab: Lab, watcher: Watcher) -> Episode:
     # An alert goes out too while its node cannot be read.
     until(lambda: lab.read(NODE, "/readyz"), 120, f"{NODE} is ready")
     time.sleep(4)
-    until(lambda: alert not in watcher.firing(), 120, f"{alert} goes out")
+    until(lambda: alert not in watcher.firing(), 120, f"{alert} stops firing")
     ended = time.monotonic()
     lab.do_start(OTHER)
     lab.wait_ready()
-    return Episode(alert, NODE, began, ended, f"fired after {typed - began:.0f} s; out {ended - typed:.0f} s after its commands")
+    return Episode(alert, NODE, began, ended, f"fired after {typed - began:.0f} s; cleared {ended - typed:.0f} s after its runbook commands started")

@@ -24,7 +24,7 @@ class DrillError(Exception):
 def run(*words: object, text: str | None = None, environment: dict[str, str] | None = None) -> str:
     done = subprocess.run([str(word) for word in words], input=text or "", env=environment, capture_output=True, text=True, check=False)
     if done.returncode != 0:
-        raise DrillError(f"{shlex.join(done.args)} ended with {done.returncode}: {(done.stdout + done.stderr).strip()[-1000:]}")
+        raise DrillError(f"{shlex.join(done.args)} exited with code {done.returncode}: {(done.stdout + done.stderr).strip()[-1000:]}")
     return done.stdout
 
 
@@ -38,7 +38,7 @@ def until(condition: Callable[[], object], seconds: float, what: str) -> None:
         except (OSError, http.client.HTTPException, DrillError) as error:
             last = f" ({error})"
         time.sleep(0.1)
-    raise DrillError(f"not within {seconds} s: {what}{last}")
+    raise DrillError(f"timed out after {seconds} s waiting until {what}{last}")
 
 
 class Target:
@@ -99,9 +99,9 @@ class Staging(Target):
         except (OSError, ValueError, TypeError, AttributeError) as error:
             raise DrillError(f"{path}: {error}") from error
         if unknown := sorted(set(self.commands) - known):
-            raise DrillError(f"{path}: there is no action {unknown[0]}; there are {', '.join(sorted(known))}")
+            raise DrillError(f"{path}: unknown action {unknown[0]}; the actions are {', '.join(sorted(known))}")
         if not self.nodes or not all(url.startswith("https://") for url in self.doors.values()):
-            raise DrillError(f"{path}: nodes must give each name its https://HOST:PORT")
+            raise DrillError(f"{path}: `nodes` must map each node's name to a URL of the form https://HOST:PORT")
 
     def can(self, action: str) -> bool:
         return action in self.commands

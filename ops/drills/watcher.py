@@ -49,7 +49,7 @@ class Watcher:
                 ["prometheus", "--config.file", folder / "prometheus.yaml", "--storage.tsdb.path", folder / "series",
                  "--web.listen-address", self.address], stdout=log, stderr=log))
         stack.callback(process.kill)
-        until(lambda: len(self.ask("query", query="paxledger_quorum")) == len(target.nodes), 60, "Prometheus has read all nodes")
+        until(lambda: len(self.ask("query", query="paxledger_quorum")) == len(target.nodes), 60, "Prometheus has scraped all nodes")
 
     def ask(self, what: str, **parameters: object) -> Any:
         direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))

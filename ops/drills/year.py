@@ -30,7 +30,7 @@ def read_rates(path: Path) -> dict[str, Rate]:
         raise DrillError(f"{path}: each cause needs a_year and source, and may have lasts_s: {error}") from error
     for name, rate in rates.items():
         if not (rate.a_year >= 0 and rate.lasts_s >= 0) or (name not in FAULTS and rate.lasts_s == 0):
-            raise DrillError(f"{path}: {name}: no number may be below 0, and what is no fault of the drill needs lasts_s")
+            raise DrillError(f"{path}: {name}: numbers must not be negative, and a cause that the drill does not inject needs lasts_s above 0")
     return rates
 
 

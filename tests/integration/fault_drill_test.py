@@ -42,9 +42,9 @@ class FaultDrill(unittest.TestCase):
                 "nodes": {name: f"https://127.0.0.1:{port}" for name, port in cluster.https.items()}, "ca": cluster.ca, "api_key_file": "api-key",
                 "actions": {"freeze": f"kill -STOP {pid}", "thaw": f"kill -CONT {pid} && {extra}"}}), encoding="utf-8-sig")
             report = self.drill("all", "--staging", described, "--seconds", "1", "--rate", "100", code=1)
-            self.assertEqual(report["problems"][0], "2 accounts have more than clients were told, such as bench:1")
+            self.assertEqual(report["problems"][0], "2 accounts have postings that no response accounts for, such as bench:1")
             self.assertEqual([(line.split(" by ")[0], line.split(", ")[-1]) for line in report["problems"][1:]],
-                             [("bench:1: debit 100", "told 'nothing'"), ("bench:2: credit 100", "told 'nothing'")])
+                             [("bench:1: debit 100", "unknown to the clients"), ("bench:2: credit 100", "unknown to the clients")])
             self.assertEqual([event["fault"] for event in report["events"]], ["stall"])
             self.assertEqual([drill["passed"] for drill in cluster.call("dc1", "GET", "/v1/drills")[1]["data"]], [False])
 
