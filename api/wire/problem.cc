@@ -199,10 +199,10 @@ HttpResponse RenderProblem(const Problem& problem) {
   {
     JsonFields to(&response.body);
     to.Text("type", std::string("urn:paxledger:problem:").append(problem.kind.code));
+    to.Text("doc_url", std::string("/docs#error-").append(problem.kind.code));
     to.Text("title", problem.kind.title).Number("status", problem.kind.status);
     to.Text("detail", problem.detail.empty() ? problem.kind.title : std::string_view(problem.detail));
     to.Text("instance", problem.instance).Text("code", problem.kind.code);
-    to.Text("doc_url", std::string("/docs#error-").append(problem.kind.code));
     to.Flag("retryable", problem.kind.retryable);
     if (problem.recorded) to.Flag("recorded", true);
     AppendFieldErrors(to.Value("errors"), problem.errors);

@@ -81,8 +81,9 @@ TEST_F(PeerGuardTest, CertificatesForOtherPurposesAreRefused) {
     const char* usage;
     const char* why;
   };
-  for (const Case& c : {Case{"CA:TRUE", "", "authority"}, Case{"CA:FALSE", "serverAuth", "clients"},
-                        Case{"CA:FALSE", "clientAuth", "servers"}}) {
+  for (const Case& c : {Case{"CA:TRUE", "", "is a CA certificate"},
+                        Case{"CA:FALSE", "serverAuth", "TLS client authentication"},
+                        Case{"CA:FALSE", "clientAuth", "TLS server authentication"}}) {
     TlsTransportOptions own = Options(kTwo);  // issues a sound one under the same name
     TestCertificates::Files issued = certificates_->IssueFor(name, c.constraints, c.usage);
     TlsFiles files{issued.certificate, issued.key, issued.ca};

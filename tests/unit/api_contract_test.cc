@@ -255,9 +255,9 @@ TEST(Problems, HaveTheStatusOfTheContract) {
   EXPECT_EQ(response.content_type, "application/problem+json");
   EXPECT_EQ(
       response.body,
-      R"({"type":"urn:paxledger:problem:unknown_field","title":"A field is not known","status":400,)"
+      R"({"type":"urn:paxledger:problem:unknown_field","doc_url":"/docs#error-unknown_field",)"
+      R"("title":"The request has an unknown field","status":400,)"
       R"("detail":"/\"x: is no field","instance":"/v1/ledgers/main/transfers","code":"unknown_field",)"
-      R"("doc_url":"/docs#error-unknown_field",)"
       R"("retryable":false,"errors":[{"pointer":"/\"x","code":"unknown_field","reason":"is no field"}]})");
 }
 
