@@ -48,8 +48,9 @@ TEST_F(LedgerctlTest, ChangesAccounts) {
               AllOf(ContainsRegex("limit +debits_must_not_exceed_credits"), ContainsRegex("version +8"),
                     HasSubstr("exit 0")));
   EXPECT_THAT(Run("account freeze alice --side debits --if-version 8"), ContainsRegex("frozen +debits"));
-  EXPECT_THAT(Run("account unfreeze alice --if-version 8"),
-              AllOf(HasSubstr("precondition_failed"), HasSubstr("the ETag \"9\" now"), HasSubstr("exit 1")));
+  EXPECT_THAT(
+      Run("account unfreeze alice --if-version 8"),
+      AllOf(HasSubstr("precondition_failed"), HasSubstr("now has the ETag \"9\""), HasSubstr("exit 1")));
   EXPECT_THAT(Run("account metadata alice tier=gold"), HasSubstr(R"({"tier":"gold"})"));
   EXPECT_THAT(Run("account close alice"), AllOf(HasSubstr("account_not_empty"), HasSubstr("exit 1")));
   EXPECT_THAT(Run("account limit alice"), AllOf(HasSubstr("'limit ID RULE' is needed"), HasSubstr("exit 2")));
@@ -108,7 +109,7 @@ TEST_F(LedgerctlTest, EndsAsAnAuditDoes) {
   EXPECT_THAT(Run("audit report"), AllOf(HasSubstr("verdict: incomplete"), HasSubstr("exit 3")));
   service_.Hold();
   EXPECT_THAT(Run("audit report --wait 1ms"),
-              AllOf(HasSubstr("still runs: /v1/audit/reports/"), HasSubstr("exit 3")));
+              AllOf(HasSubstr("is still running: /v1/audit/reports/"), HasSubstr("exit 3")));
 }
 
 TEST_F(LedgerctlTest, AwaitsAnAuditThoughTheNodeRefusesToAnswerNowAndThen) {
