@@ -3602,8 +3602,8 @@ components:
               value: {type: "urn:paxledger:problem:account_frozen", title: An account is frozen, status: 422,
                       detail: An account is frozen, instance: /v1/ledgers/main/transfers, code: account_frozen, retryable: false, errors: []}
             not_pending:
-              value: {type: "urn:paxledger:problem:not_pending", title: The transfer is not pending, status: 422,
-                      detail: The transfer is not pending, instance: /v1/ledgers/main/transfers/pay-1/capture, code: not_pending, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:not_pending", title: The transfer is not a hold, status: 422,
+                      detail: The transfer is not a hold, instance: /v1/ledgers/main/transfers/pay-1/capture, code: not_pending, retryable: false, errors: []}
             pending_expired:
               value: {type: "urn:paxledger:problem:pending_expired", title: The pending transfer has expired, status: 422,
                       detail: The pending transfer has expired, instance: /v1/ledgers/main/transfers/hotel-7/capture, code: pending_expired, retryable: false, errors: []}
@@ -3629,11 +3629,11 @@ components:
               value: {type: "urn:paxledger:problem:already_resolved", title: The hold was already captured or voided, status: 409,
                       detail: The hold was already captured or voided, instance: /v1/ledgers/main/transfers/hotel-7/void, code: already_resolved, retryable: false, errors: []}
             already_reversed:
-              value: {type: "urn:paxledger:problem:already_reversed", title: The transfer was already refunded, status: 409,
-                      detail: The transfer was already refunded, instance: /v1/ledgers/main/transfers/pay-1/refund, code: already_reversed, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:already_reversed", title: The transfer was already refunded in full or in part, status: 409,
+                      detail: The transfer was already refunded in full or in part, instance: /v1/ledgers/main/transfers/pay-1/refund, code: already_reversed, retryable: false, errors: []}
             not_posted:
-              value: {type: "urn:paxledger:problem:not_posted", title: Only a posted transfer can be refunded, status: 422,
-                      detail: Only a posted transfer can be refunded, instance: /v1/ledgers/main/transfers/hotel-7/refund, code: not_posted, retryable: false, errors: []}
+              value: {type: "urn:paxledger:problem:not_posted", title: Only a posted payment or a capture can be refunded, status: 422,
+                      detail: Only a posted payment or a capture can be refunded, instance: /v1/ledgers/main/transfers/hotel-7/refund, code: not_posted, retryable: false, errors: []}
             refund_exceeds_payment:
               value: {type: "urn:paxledger:problem:refund_exceeds_payment", title: The amount exceeds the refundable amount, status: 422,
                       detail: The amount exceeds the refundable amount, instance: /v1/ledgers/main/transfers/pay-1/refund, code: refund_exceeds_payment, retryable: false, errors: []}

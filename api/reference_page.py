@@ -36,8 +36,8 @@ def code(value: object) -> str:
 
 
 def inline(words: str) -> str:
-    parts = words.split("`")
-    return "".join(code(part) if number % 2 else re.sub(r"\*\*(.+?)\*\*", r"<b>\1</b>", text(part)) for number, part in enumerate(parts))
+    escaped = "".join(code(part) if number % 2 else text(part) for number, part in enumerate(words.split("`")))
+    return re.sub(r"\*\*(.+?)\*\*", r"<b>\1</b>", escaped, flags=re.S)
 
 
 def prose(words: str) -> str:

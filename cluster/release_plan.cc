@@ -42,7 +42,8 @@ absl::Status NobodyRests(const Directory& directory, std::string_view but = {}) 
   if (resting == nullptr || resting->name == but) return absl::OkStatus();
   return absl::FailedPreconditionError(
       absl::StrCat(resting->name,
-                   " is cordoned: fix that node first, then run `ledgerctl cluster set node.cordon=0 --node ",
+                   " is cordoned, and only one node may be out of service at a time. Nothing was changed. "
+                   "Fix that node, then run `ledgerctl cluster set node.cordon=0 --node ",
                    resting->name, "`"));
 }
 
@@ -122,7 +123,7 @@ absl::StatusOr<SettingChange> PlanChange(const SettingWish& wish, const Director
   if (spec->id == Setting::kNodeRest) {
     if (wish.key.node.empty())
       return absl::InvalidArgumentError(
-          absl::StrCat(wish.key.name, " applies to one node: specify the node"));
+          absl::StrCat(wish.key.name, " applies to one node: set `node`, or --node in ledgerctl"));
     if (absl::Status may = NobodyRests(directory, wish.key.node); !may.ok() && change.value == "1")
       return may;
     return change;  // who rests has no payments to be judged by

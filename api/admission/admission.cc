@@ -30,11 +30,11 @@ HttpResponse RefuseStranger(const Identity& identity, std::string_view path) {
   if (identity.access == Access::kUnconfirmed)
     return ProblemAt(ApiCode::kAccessNotConfirmed, path, identity.cause);
   const bool is_known = !identity.cause.empty();
-  HttpResponse response =
-      ProblemAt(ApiCode::kUnauthenticated, path,
-                is_known ? identity.cause
-                         : "send a valid API key in the header Authorization: Bearer KEY. If this key worked "
-                           "before, it was revoked; ask your administrator for a new one");
+  HttpResponse response = ProblemAt(
+      ApiCode::kUnauthenticated, path,
+      is_known ? identity.cause
+               : "send a valid API key in the header Authorization: Bearer KEY. If you sent one, this "
+                 "cluster does not know it, or it was revoked");
   response.AddHeader("WWW-Authenticate", is_known ? R"(Bearer realm="paxledger", error="invalid_token")"
                                                   : R"(Bearer realm="paxledger")");
   return response;

@@ -138,7 +138,7 @@ ProblemKind KindOf(Outcome refusal) {
     case Outcome::kAccountFrozen:
       return refused("An account is frozen");
     case Outcome::kNotPending:
-      return refused("The transfer is not pending");
+      return refused("The transfer is not a hold");
     case Outcome::kPendingExpired:
       return refused("The pending transfer has expired");
     case Outcome::kAmountExceedsPending:
@@ -156,9 +156,9 @@ ProblemKind KindOf(Outcome refusal) {
     case Outcome::kAlreadyResolved:
       return {OutcomeCode(refusal), 409, "The hold was already captured or voided", false};
     case Outcome::kAlreadyReversed:
-      return {OutcomeCode(refusal), 409, "The transfer was already refunded", false};
+      return {OutcomeCode(refusal), 409, "The transfer was already refunded in full or in part", false};
     case Outcome::kNotPosted:
-      return refused("Only a posted transfer can be refunded");
+      return refused("Only a posted payment or a capture can be refunded");
     case Outcome::kRefundExceedsPayment:
       return refused("The amount exceeds the refundable amount");
     case Outcome::kPeriodClosed:

@@ -1,8 +1,14 @@
+#include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "absl/strings/ascii.h"
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
+#include "absl/strings/str_replace.h"
+#include "absl/strings/str_split.h"
+#include "absl/strings/strip.h"
 #include "base/decimal.h"
 #include "base/json_fields.h"
 #include "ops/ledgerctl/commands.h"
@@ -40,6 +46,25 @@ std::string ActInWords(const boost::json::object& act) {
                       remark.empty() ? "" : ": ", remark);
 }
 
+/// The server states amounts in minor units, as in "it refunds 5000 of USD/2". This gives "it refunds 50.00 USD".
+std::string ReasonInWords(const boost::json::object& approval) {
+  std::string reason = JsonText(approval, "reason");
+  std::string asset;
+  for (const absl::string_view word : absl::StrSplit(reason, absl::ByAnyChar(" ,"))) {
+    if (IsAsset(ToStd(word))) asset = std::string(word);
+  }
+  if (asset.empty()) return reason;
+  absl::StrReplaceAll({{" of " + asset, ""}, {", in " + asset, ""}}, &reason);
+  std::vector<std::string> words = absl::StrSplit(reason, ' ');
+  for (std::string& word : words) {
+    const std::string digits(absl::StripSuffix(word, ","));
+    if (digits.empty() || !std::ranges::all_of(digits, absl::ascii_isdigit)) continue;
+    word = absl::StrCat(WithDecimalPoint(digits, AssetScale(asset).value_or(0)), " ",
+                        asset.substr(0, asset.find('/')), word.substr(digits.size()));
+  }
+  return absl::StrJoin(words, " ");
+}
+
 void PrintApproval(const boost::json::object& approval) {
   Table table({"approval", JsonText(approval, "id")});
   table.Add({"status", JsonText(approval, "status")});
@@ -47,7 +72,7 @@ void PrintApproval(const boost::json::object& approval) {
   table.Add({"request", absl::StrCat(JsonText(approval, "method"), " ", JsonText(approval, "path"))});
   for (const auto& member : JsonObject(approval, "request"))
     table.Add({std::string(member.key()), boost::json::serialize(member.value())});
-  table.Add({"reason", JsonText(approval, "reason")});
+  table.Add({"reason", ReasonInWords(approval)});
   table.Add({"digest", JsonText(approval, "digest")});
   if (approval.contains("decided")) {
     table.Add({"decided by", ActInWords(JsonObject(approval, "decided"))});
@@ -98,7 +123,7 @@ ExitCode List(const Arguments& arguments, Client& client) {
                     table.Add({JsonText(approval, "id"), JsonText(approval, "status"), JsonText(asked, "at"),
                                JsonText(asked, "person"),
                                absl::StrCat(JsonText(approval, "method"), " ", JsonText(approval, "path")),
-                               JsonText(approval, "reason")});
+                               ReasonInWords(approval)});
                   });
 }
 

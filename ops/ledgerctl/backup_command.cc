@@ -171,8 +171,8 @@ void Print(const Shelf& shelf) {
   if (!archive.has_hole()) {
     const int64_t at_us = archive.complete_at_us();
     if (at_us > 0)
-      Say("  nothing is missing: the backup is complete as of %s (%s)\n", audit::TimeText(at_us),
-          AgeText(at_us));
+      Say("  the backup has no gaps, and last caught up with the cluster at %s (%s)\n",
+          audit::TimeText(at_us), AgeText(at_us));
     if (at_us == 0) Say("  the first copy is not finished\n");
     return;
   }

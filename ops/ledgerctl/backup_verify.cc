@@ -243,7 +243,7 @@ void Print(const Drill& drill) {
     Say("newest restored entry: %s\n", audit::TimeText(drill.last_entry_us));
     Say("guaranteed complete up to: %s\n", audit::TimeText(drill.until_us));
   }
-  Say("compared with %s states that replicas reported, and %s signed tree heads\n", Grouped(drill.states),
+  Say("compared with %s state digests from the replicas, and %s signed tree heads\n", Grouped(drill.states),
       Grouped(drill.heads));
   Say("%s in %.0f s\n", drill.verdict == "pass" ? "PASSED" : "FAILED", drill.seconds);
 }

@@ -179,12 +179,13 @@ NodeExit RunInit(const std::vector<std::string>& words) {
   if (found.has_value()) {
     if (found->last_entry_us > 0)
       std::printf("newest restored entry: %s\n", audit::TimeText(found->last_entry_us).c_str());
-    std::printf(
-        "data of cluster %s, generation %u: includes every write acknowledged up to %s; %llu later entries "
-        "of the backup are left out\nnext, on each node: ledgerd restore --config FILE --from URL --identity "
-        "FILE\n",
-        found->books.books.id.c_str(), found->books.books.generation, audit::TimeText(found->at_us).c_str(),
-        static_cast<unsigned long long>(found->entries_left));
+    std::printf("guaranteed complete up to: %s\nsource: the data of cluster %s, generation %u\n",
+                audit::TimeText(found->at_us).c_str(), found->books.books.id.c_str(),
+                found->books.books.generation);
+    if (found->entries_left > 0)
+      std::printf("%llu later entries of the backup are left out\n",
+                  static_cast<unsigned long long>(found->entries_left));
+    std::printf("next, on each node: ledgerd restore --config FILE --from URL --identity FILE\n");
   }
   return NodeExit::kOk;
 }

@@ -199,7 +199,8 @@ absl::Status Fill(const NodeSetup& setup, backup::Store& store,
   if (absl::Status fed = backup::FeedJournal(store, *archive, identities, cut, filler); !fed.ok()) return fed;
   if (absl::Status states = filler.CheckStates(); !states.ok()) return states;
   (*builder)->Finish();
-  Log(LogLevel::kInfo, "restore", "restored: restore all other nodes too, then start each with `ledgerd run`")
+  Log(LogLevel::kInfo, "restore",
+      "this node is restored. Restore the other nodes, then start each with `ledgerd run`")
       .With("entries", filler.log().done())
       .With("in_doubt", (*builder)->in_doubt())
       .With("seconds", filler.log().seconds());

@@ -108,7 +108,7 @@ class OldRelease(Books, unittest.TestCase):
         self.cluster.releases["dc2"] = old
         self.cluster.start("dc2")
         self.assertEqual(self.cluster.end_of("dc2"), 65)
-        self.assertIn("run a newer release", self.cluster.log("dc2"))
+        self.assertIn("run a newer one", self.cluster.log("dc2"))
         self.assertEqual(self.files_of("dc2"), before, "refused before anything was written")
         self.cluster.releases["dc2"] = "ledgerd"
         self.cluster.start("dc2")
