@@ -15,6 +15,7 @@ from payers import Payers, open_accounts, resident_mib, total
 from small_disk import SmallDisk, SmallFileSystem, needs_root
 
 NO_ROOM = 73
+DISK_QUEUE_BYTES = 64 << 20  # limits::kDiskQueueBytesMax
 DISK_MIB, MIN_FREE_MIB = 256, 64
 
 
@@ -117,13 +118,14 @@ class FullDisk(unittest.TestCase):
         until(lambda: is_full(cluster, "dc2"), 5, "dc2 sees it")
         before = resident_mib(cluster.processes["dc2"])
         payers = Payers(cluster, ("dc1", "dc3"), 12, "big", metadata={"text": "x" * 3500})
-        until(lambda: cluster.metric("dc2", "paxledger_engine_backlogged") == 1, 120, "the queue is full")
+        while cluster.metric("dc2", "paxledger_engine_backlogged") != 1:
+            self.assertLess(len(payers.posted) * 3500, 2 * DISK_QUEUE_BYTES, "the queue is still not full")
+            payers.wait_for_more(200)
         status, headers, body = post(cluster, "dc2", "refused")
         self.assertEqual((status, body["code"]), (503, "unavailable"), body)
         self.assertIn("disk", body["detail"])
         posted = len(payers.posted)
-        time.sleep(5)
-        self.assertGreater(len(payers.posted), posted + 100, "the others go on")
+        payers.wait_for_more(2000)  # the others go on
         grown = resident_mib(cluster.processes["dc2"]) - before
         print(f"{posted} transfers of 3.5 KiB until the queue was full; dc2 grew by {grown} MiB")
         self.assertLess(grown, 512)

@@ -2,6 +2,8 @@
 import threading
 import time
 
+from cluster import until
+
 
 class Payers:
     """Threads that pay from `bank` to `alice`, one request after another each, and note when each was answered."""
@@ -11,7 +13,8 @@ class Payers:
         self.posted = []  # (id, asked at, answered at)
         self.others = []  # (id, status, body)
         self.stopping = threading.Event()
-        self.threads = [threading.Thread(target=self.pay, args=(n,)) for n in range(threads)]
+        # Daemons, so that a test that fails before `stop` still ends.
+        self.threads = [threading.Thread(target=self.pay, args=(n,), daemon=True) for n in range(threads)]
         for thread in self.threads:
             thread.start()
 
@@ -36,6 +39,10 @@ class Payers:
             else:
                 self.others.append((transfer["id"], status, body))
         connection.close()
+
+    def wait_for_more(self, count):
+        wanted = len(self.posted) + count
+        until(lambda: len(self.posted) >= wanted, 120, f"{count} more transfers are posted")
 
     def stop(self):
         self.stopping.set()
