@@ -49,6 +49,7 @@ class ApprovalsTest(unittest.TestCase):
 
     def check_two_approvers(self, pool):
         approval = self.refund_that_waits("first")
+        self.assertIn("it refunds 50.00 USD", self.ledgerctl_as("bob", "approval", "list"))
         answers = list(pool.map(lambda who: self.approve(*who, approval), zip(PEOPLE, ("dc2", "dc3"))))
         self.assertEqual(sorted((status, body.get("code")) for status, body in answers), [(200, None), (409, "approval_decided")], answers)
         self.assertEqual(self.expect(200, "dc3", "POST", MAIN + "/transfers/first/reverse", {})["id"], "approval-" + approval["id"])

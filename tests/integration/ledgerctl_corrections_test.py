@@ -196,7 +196,7 @@ class Tools(Business):
         new = backup.restored("--at", before)
         self.assertIn("proven", self.ctl("period verify 2019-12-31", cluster=new))
         sent = json.loads(self.ctl("backup resend --json --ids", ids, *backup.source, cluster=new))
-        self.assertEqual([note.split(":")[0] for note in sent["notes"] if "sealed" in note], ["account alice", "named", "gone"])
+        self.assertEqual([note.split(":")[0] for note in sent["notes"] if "encrypted" in note], ["account alice", "named", "gone"])
         until(lambda: "executed" in self.ctl("transfer get today", cluster=new), 20, "the plan is paid again")
         self.has(json.loads(self.ctl("backup resend --json --ids", ids, *backup.source, cluster=new)), posted=0, there_before=13, refused=[])
         for path, names in (("/accounts/alice", "balances spending low_balance subject"), ("/accounts/shop", "balances"),
