@@ -31,6 +31,8 @@ install(FILES ${texts}/ledgerctl.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-
 install(FILES ${texts}/_ledgerctl DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions COMPONENT server)
 install(PROGRAMS ../certificates DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
 install(FILES ${PROJECT_SOURCE_DIR}/api/monitor/alerts.yaml dashboard.json DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
+install(FILES kubernetes.yaml DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
+install(DIRECTORY chart DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server PATTERN __pycache__ EXCLUDE)
 set(manual ARCHITECTURE.md CONTRIBUTING.md LICENSE README.md SECURITY.md)
 list(TRANSFORM manual PREPEND ${PROJECT_SOURCE_DIR}/)
 install(FILES ${manual} DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT server)

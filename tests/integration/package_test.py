@@ -54,6 +54,11 @@ class PackageTest(unittest.TestCase):
                 with open(os.path.join(folder, name), "rb") as file:
                     self.assertEqual(any_path.findall(file.read())[:5], [], os.path.join(folder, name))
 
+    def test_the_chart_and_its_manifest_are_installed(self):
+        for name in ("chart", "kubernetes.yaml"):
+            subprocess.run(["diff", "--recursive", "--exclude=__pycache__", os.path.join(ROOT, "ops", "package", name),
+                            self.installed("share", "paxledger", name)], check=True)
+
     def test_units_are_sound(self):
         units = []
         for name in ("paxledger.service", "paxledger-backup.service"):
