@@ -98,8 +98,10 @@ class SpareDescriptor {
   SpareDescriptor(const SpareDescriptor&) = delete;
   SpareDescriptor& operator=(const SpareDescriptor&) = delete;
 
-  void Take() {
+  /// False: no descriptor is free.
+  bool Take() {
     if (descriptor_ < 0) descriptor_ = ::open("/dev/null", O_RDONLY | O_CLOEXEC);
+    return descriptor_ >= 0;
   }
   void Give() {
     if (descriptor_ >= 0) ::close(std::exchange(descriptor_, -1));
@@ -261,10 +263,15 @@ class ApiServer::State {
     if (why.value() == EMFILE || why.value() == ENFILE) {
       spare_.Give();
       ErrorCode error;
-      for (int i = 0; i < kTurnedAwayAtOnce && !error; ++i) {
-        tcp::socket closed_at_once(loops_.front()->io());
-        acceptor_->accept(closed_at_once, error);
-        if (!error) loops_.front()->http_metrics().connections_refused.Add();
+      for (int i = 0; i < kTurnedAwayAtOnce; ++i) {
+        tcp::socket socket(loops_.front()->io());
+        acceptor_->accept(socket, error);
+        if (error) break;
+        if (spare_.Take()) {  // the shortage is over, so this client is served
+          Assign(std::move(socket), *loops_.front());
+          break;
+        }
+        loops_.front()->http_metrics().connections_refused.Add();
       }
       spare_.Take();
     }
