@@ -35,7 +35,7 @@ endforeach()
 # The main promises: payments, a killed owner, the manual, earlier releases, the installed package, a restore.
 paxledger_process_test(cluster_test.py SANITIZED)
 paxledger_process_test(drill_test.py ALONE FULL EXCEPT test_kill)
-paxledger_process_test(manual_test.py FULL EXCEPT "readme|tutorials")
+paxledger_process_test(manual_test.py FULL EXCEPT "readme|tutorials" NEEDS package_texts paxledger_client)
 # Without network namespaces, all pages use the same ports.
 get_directory_property(manual_tests TESTS)
 list(FILTER manual_tests INCLUDE REGEX "^manual_test")

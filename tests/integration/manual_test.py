@@ -6,7 +6,7 @@ usage: manual_test.py [Class.test...], as unittest
 import re
 import unittest
 
-from manual_pages import ROOT, run, steps_of
+from manual_pages import BIN, ROOT, run, steps_of
 
 TUTORIALS = [ROOT / "docs/guides" / name for name in ("wallet.md", "marketplace.md", "card-payments.md")]
 
@@ -38,6 +38,28 @@ class Manual(unittest.TestCase):
 
     def test_task_guides(self):
         self.check_all(set(ROOT.glob("docs/guides/*.md")) - set(TUTORIALS))
+
+    def test_clients_are_built_as_the_guide_says(self):
+        """The `bash` blocks need the real build tools, an installed library and npm's cache. Each example pays 1.00."""
+        page = (ROOT / "docs/guides/clients.md").read_text(encoding="utf-8")
+        page = page.replace("```bash", "```sh").replace("npm install PATH/", "npm install $PWD/")
+        before = f"""```sh
+rm tools/cmake && hash -r
+mkdir api tests && cp {ROOT}/api/openapi.yaml api && ln -s {ROOT}/tests/npm tests/npm
+cmake --install {BIN.parent} --prefix installed
+export CMAKE_PREFIX_PATH=$PWD/installed npm_config_offline=true
+echo '{{}}' > package.json
+```
+"""
+        after = """```sh
+node --input-type=module --eval 'import { Client } from "paxledger"; console.log(typeof Client)'
+#> function
+ledgerctl account statement hello-alice | grep -c 'hello-bank  *1\\.00 '
+#> 2
+```
+"""
+        output, differences = run(before + page + after)
+        self.assertEqual(differences, [], output)
 
     def test_a_wrong_page_is_noticed(self):
         _, differences = run("```sh\necho one\n#> o…\necho two\n#> one\ntrue  # exits with 1\nfalse  # exits with 1\n```\n")
