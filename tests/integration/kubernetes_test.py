@@ -59,8 +59,9 @@ class Kubernetes(unittest.TestCase):
 
     def sh(self, script, check=True):
         script = re.sub(r"--timeout \w+", f"--timeout {PATIENCE}s", FUNCTIONS + script)
-        done = subprocess.run(["bash", "-euo", "pipefail", "-c", script], cwd=self.work, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                              env={**self.plane.environment, "chart": str(PACKAGE / "chart")}, check=False)
+        done = subprocess.run(["timeout", "--verbose", str(2 * PATIENCE), "bash", "-euo", "pipefail", "-c", script], cwd=self.work, text=True,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, env={**self.plane.environment, "chart": str(PACKAGE / "chart")},
+                              check=False)
         if check and done.returncode != 0:
             self.fail(script + done.stdout + "".join(f"\n{pod.name}:\n{pod.log()[-1500:]}" for pod in self.kubelet.named("")))
         return done.stdout
@@ -261,7 +262,9 @@ class Kubernetes(unittest.TestCase):
         self.sh(secret + load)
         self.assertEqual([pod.exits for pod in self.pods()], [[0]] * 3)
         (self.kubelet.volume("data-paxledger-zone-b-0") / "RESTORING").touch()  # as after an interruption
-        self.sh("kubectl delete pod paxledger-zone-{a,b}-0\n" + load)
+        self.sh("kubectl delete pod paxledger-zone-{a,b}-0 --wait=false")
+        until(lambda: len(self.pods()) == 5, PATIENCE, "zones a and b have new pods")
+        self.sh(load)
         self.assertIn("Nothing was changed", self.pods("a")[-1].log())
         self.assertIn("restored", self.pods("b")[-1].log())
         self.sh(start)
