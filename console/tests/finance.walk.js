@@ -189,6 +189,26 @@ walk("a question of the reader is answered, and a row that the books have refuse
   assert.equal(await balance(cluster, "wallets", "till"), "100");
 });
 
+walk("a provider's report is recognised, and a column that may hold money needs a decision", async ({ cluster, open }) => {
+  await makeLedger(cluster, "psp", ["stripe", "other", "outside", "fees"]);
+  const page = await open("fiona", "#/psp/import");
+  await choose(page, "stripe.csv", "balance_transaction_id,created_utc,currency,gross,fee,net\nt1,2025-03-03 09:00:00,eur,120.00,2.05,117.95\n");
+  await page.getByLabel("Fee account").fill("fees");
+  await nameAccounts(page, "stripe", "outside");
+  await press(page, "Post 1 payment");
+  await sees(page, "1 payment was posted.");
+  assert.deepEqual([await balance(cluster, "psp", "stripe"), await balance(cluster, "psp", "fees")], ["11795", "205"]);
+
+  await choose(page, "other.csv", "date,text,amount,commission\n2025-03-05,one,10.00,0.40\n2025-03-06,two,25.00,0.90\n");
+  await nameAccounts(page, "other", "outside");
+  await sees(page, "More information is needed to read this file.");
+  await page.getByLabel("Columns to ignore").fill("{commission}");
+  await press(page, "Preview import");
+  await press(page, "Post 2 payments");
+  await sees(page, "2 payments were posted.");
+  assert.deepEqual([await balance(cluster, "psp", "other"), await balance(cluster, "psp", "fees")], ["3500", "205"]);
+});
+
 walk("a statement's difference is explained and its open lines are worked through", async ({ cluster, open }) => {
   await makeLedger(cluster, "firm", [{ id: "bank:main", normal_side: "debit" }, "sales"], [
     ["2025-10-15", "bank:main", "sales", "1240000", "opening"],

@@ -90,6 +90,27 @@ class Files(unittest.TestCase):
         self.ctl("import", rejects, *flags)
         self.assertEqual(self.balances()["psp"], 31000)
 
+    def test_a_providers_report_meets_business_days_a_closed_period_and_a_hold(self):
+        self.ctl("ledger", "set", "main", "--time-zone", "America/New_York", "--day-ends", "17:00")
+        for account, limit in (("outside", "none"), ("fees", "none"), ("psp", "debits_must_not_exceed_credits")):
+            self.ctl("account", "create", account, "--asset", "EUR/2", "--limit", limit)
+        self.assertEqual(self.cluster.call("dc1", "POST", "/v1/ledgers/main/periods", {"through": "2025-03-31"})[0], 201)
+        head = "balance_transaction_id,created_utc,currency,gross,fee,net\n"
+        accounts = ("--debit", "outside", "--credit", "psp", "--fee-account", "fees", "--asset", "EUR/2", "--json")
+        # The closed day ends at 21:00 UTC. The fee of the declined row must not be booked alone.
+        charges = head + "t1,2025-03-31 20:59:59,eur,50.00,2.00,48.00\nt2,2025-03-31 21:00:00,eur,100.00,3.00,97.00\n"
+        self.assertEqual(self.ctl("import", self.file(charges), *accounts, code=5)["refused_by_code"], {"period_closed": 1})
+        self.assertEqual(self.balances(), {"psp": 9700, "fees": 300, "outside": -10000})
+
+        self.ctl("transfer", "hold", "--debit", "psp", "--credit", "outside", "--amount", "90.00", "--id", "reserve")
+        refund, rejects = head + "t3,2025-04-02 10:00:00,eur,-20.00,1.00,-21.00\n", self.folder / "rejects.csv"
+        self.assertEqual(self.ctl("import", self.file(refund), *accounts, "--rejects", rejects, code=5)["refused_by_code"], {"insufficient_funds": 1})
+        self.assertEqual(self.balances(), {"psp": 9700, "fees": 300, "outside": -10000})
+        self.assertEqual(self.cluster.call("dc1", "POST", "/v1/ledgers/main/transfers/reserve/void", {})[0], 201)
+        self.ctl("import", rejects, *accounts)
+        self.assertEqual(self.balances(), {"psp": 7600, "fees": 400, "outside": -8000})
+        self.ctl("audit", "quick", "--wait", "60s")
+
     def test_equal_rows_with_a_composed_id_are_booked_only_on_request(self):
         twice = self.file("date,payer,amount\n2026-03-02,ada,3.20\n2026-03-02,ada,3.20\n")
         flags = ("--id", "{date}-{payer}-{amount}", "--debit", "{payer}", "--credit", "shop", "--amount", "{amount}", *EUROS)
