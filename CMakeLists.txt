@@ -40,7 +40,7 @@ set(common_headers
   <absl/strings/str_split.h> <absl/time/time.h>)
 paxledger_precompile(precompiled_headers HEADERS ${common_headers})
 
-foreach(folder base files ledger replication cluster txn audit api)
+foreach(folder base files ledger replication cluster txn audit services api)
   add_subdirectory(${folder})
 endforeach()
 include(ops/cmake/client_library.cmake)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Builds console/ into OUT/console, and writes its files as OUT/console_files.cc (api/handlers/console.h) and what they are made of as
+"""Builds console/ into OUT/console, and writes its files as OUT/console_files.cc (api/v1/site/console.h) and what they are made of as
 OUT/console_files.d. Without Node, or before ops/install-packages, the program gets no console.
 
 usage: console_to_cc.py ROOT OUT
@@ -40,7 +40,7 @@ def asset(path: Path) -> str:
 
 
 def source(index: bytes, assets: list[Path]) -> str:
-    return ('#include <array>\n\n#include "api/handlers/console.h"\n\n#pragma GCC diagnostic ignored "-Woverlength-strings"\n\n'
+    return ('#include <array>\n\n#include "api/v1/site/console.h"\n\n#pragma GCC diagnostic ignored "-Woverlength-strings"\n\n'
             "namespace paxledger {\n\nusing namespace std::string_view_literals;\n\n"
             f"std::string_view ConsoleIndex() {{ return {literal(index)}; }}\n\n"
             "std::span<const ConsoleAsset> ConsoleAssets() {\n"

@@ -198,7 +198,7 @@ class Page:
 def as_source(page: str) -> str:
     # Compilers bound the length of a literal. No text can end one early, since its quotes are escaped.
     parts = "".join(f'    text += R"page({page[at:at + 8000]})page";\n' for at in range(0, len(page), 8000))
-    return ('#include <string>\n\n#include "api/handlers/docs.h"\n\nnamespace paxledger {\n\n'
+    return ('#include <string>\n\n#include "api/v1/site/docs.h"\n\nnamespace paxledger {\n\n'
             f'std::string_view ReferencePagePolicy() {{ return "{POLICY}"; }}\n\n'
             "std::string_view ReferencePage() {\n  static const std::string page = [] {\n    std::string text;\n"
             f"{parts}    return text;\n  }}();\n  return page;\n}}\n\n}}  // namespace paxledger\n")

@@ -1,6 +1,7 @@
 paxledger_library(base_core
-  bytes.cc check.cc column_template.cc csv.cc decimal.cc digest.cc durable_file.cc host_port.cc json_document.cc json_string.cc mark.cc
-  memory_limit.cc merkle.cc metric_catalog.cc metrics.cc node_name.cc sha256_stream.cc timer_wheel.cc turn_meter.cc utf8.cc wide_amount.cc)
+  bytes.cc check.cc text/column_template.cc text/csv.cc text/decimal.cc digest.cc durable_file.cc host_port.cc json/json_document.cc
+  json/json_string.cc mark.cc memory_limit.cc merkle.cc metrics/metric_catalog.cc metrics/metrics.cc node_name.cc sha256_stream.cc
+  async/timer_wheel.cc metrics/turn_meter.cc text/utf8.cc wide_amount.cc json/canonical_json.cc text/fields.cc tzdata_version.cc)
 target_link_libraries(base_core PUBLIC paxledger_options
   absl::status absl::statusor absl::strings absl::time absl::any_invocable absl::flat_hash_map absl::span OpenSSL::Crypto xxhash)
 
@@ -9,7 +10,7 @@ paxledger_library(base_log log.cc)
 target_link_libraries(base_log PUBLIC base_core)
 
 # The real Executor and Clock, which need Asio.
-paxledger_library(base_io asio_executor.cc)
+paxledger_library(base_io async/asio_executor.cc)
 target_link_libraries(base_io PUBLIC base_core absl::btree Boost::headers)
 
 # Policies for the methods of internal services.

@@ -11,7 +11,7 @@
 #include "absl/strings/str_cat.h"
 #include "absl/time/clock.h"
 #include "absl/time/time.h"
-#include "base/json_string.h"
+#include "base/json/json_string.h"
 
 namespace paxledger {
 namespace {

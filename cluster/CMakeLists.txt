@@ -9,13 +9,13 @@ paxledger_library(cluster_directory
 target_link_libraries(cluster_directory PUBLIC replication_core)
 
 # What settings mean, and how they are released.
-paxledger_library(cluster_settings release_judge.cc release_plan.cc settings.cc)
+paxledger_library(cluster_settings rollout/release_judge.cc rollout/release_plan.cc settings.cc)
 target_link_libraries(cluster_settings PUBLIC cluster_directory PRIVATE cluster_proto absl::str_format)
 
 # The tasks of a node that run the cluster.
 paxledger_library(cluster_shell
   PLANTED
-  mover_task.cc registrar.cc release_task.cc)
+  mover_task.cc registrar.cc rollout/release_task.cc)
 target_link_libraries(cluster_shell PUBLIC cluster_settings replication_driver base_log PRIVATE base_service cluster_proto)
 
 paxledger_library(cluster_core COLD genesis.cc json_document.cc node_config.cc node_identity.cc)

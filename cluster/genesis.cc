@@ -5,10 +5,10 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
-#include "base/hex.h"
 #include "base/host_port.h"
 #include "base/level.h"
 #include "base/limits.h"
+#include "base/text/hex.h"
 #include "cluster/books_cuts.h"
 #include "cluster/genesis.pb.h"
 #include "cluster/json_document.h"

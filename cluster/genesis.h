@@ -12,7 +12,7 @@
 #include "base/random.h"
 #include "base/strong_id.h"
 #include "cluster/directory.h"
-#include "replication/routing.h"
+#include "replication/driver/routing.h"
 
 namespace paxledger {
 

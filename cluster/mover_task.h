@@ -4,11 +4,11 @@
 #include <map>
 #include <string>
 
-#include "base/metrics.h"
+#include "base/metrics/metrics.h"
 #include "base/strong_id.h"
 #include "cluster/mover.h"
 #include "cluster/registrar.h"
-#include "replication/replica.h"
+#include "replication/driver/replica.h"
 
 namespace paxledger {
 

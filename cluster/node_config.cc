@@ -7,8 +7,8 @@
 #include "absl/strings/str_cat.h"
 #include "absl/time/time.h"
 #include "base/bytes.h"
-#include "base/hex.h"
 #include "base/host_port.h"
+#include "base/text/hex.h"
 #include "cluster/json_document.h"
 #include "cluster/node_config.pb.h"
 

@@ -10,14 +10,14 @@
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
+#include "base/async/task.h"
 #include "base/clock.h"
 #include "base/level.h"
 #include "base/strong_id.h"
-#include "base/task.h"
 #include "cluster/cluster_machine.h"
 #include "cluster/cluster_message.h"
 #include "cluster/directory.h"
-#include "replication/replica.h"
+#include "replication/driver/replica.h"
 
 namespace paxledger {
 

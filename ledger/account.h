@@ -4,15 +4,12 @@
 #include <optional>
 #include <string>
 
+#include "base/amount.h"
 #include "base/boxed.h"
 #include "base/bytes.h"
 #include "base/strong_id.h"
 
 namespace paxledger {
-
-/// Minor units of one asset. Totals never exceed 2^128-1; one transfer moves at most 2^127-1.
-using Amount = Uint128;
-inline constexpr Amount kTransferAmountMax = (Amount{1} << 127) - 1;
 
 enum class Side : uint8_t { kDebit = 0, kCredit = 1 };
 

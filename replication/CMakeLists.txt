@@ -6,12 +6,13 @@ target_link_libraries(replication_core PUBLIC base_core)
 
 paxledger_library(replication_driver
   GROUP PLANTED
-    catch_up_install.cc disk_trust.cc guarded_clock.cc peers.cc replica_recovery.cc replica_state.cc resume_guard.cc start_inquiry.cc
-    stop_notes.cc
+    recovery/catch_up_install.cc rollback_guard/disk_trust.cc driver/guarded_clock.cc driver/peers.cc driver/replica_recovery.cc
+    driver/replica_state.cc rollback_guard/resume_guard.cc rollback_guard/start_inquiry.cc rollback_guard/stop_notes.cc
   GROUP
-    backfill.cc catch_up.cc command_router.cc disk_watch.cc entry_fetch.cc journal_repair.cc log_row.cc log_store.cc peer_watch.cc
-    replica.cc replica_hosting.cc replica_reads.cc routing.cc row_pull.cc row_source.cc scrub.cc shard_replica.cc snapshot_install.cc
-    state_health.cc)
+    recovery/backfill.cc recovery/catch_up.cc driver/command_router.cc driver/disk_watch.cc recovery/entry_fetch.cc
+    recovery/journal_repair.cc driver/log_row.cc driver/log_store.cc driver/peer_watch.cc driver/replica.cc driver/replica_hosting.cc
+    driver/replica_reads.cc driver/routing.cc recovery/row_pull.cc recovery/row_source.cc recovery/scrub.cc driver/shard_replica.cc
+    recovery/snapshot_install.cc driver/state_health.cc)
 target_link_libraries(replication_driver PUBLIC replication_core PRIVATE base_log)
 
 # The data models over the engine port: 2-D table and FIFO queue.

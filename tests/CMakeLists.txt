@@ -104,10 +104,11 @@ paxledger_add_test(ManualText lint COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}
 paxledger_add_test(ReferencePages lint COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/reference_pages_test.py)
 paxledger_add_test(Format lint COMMAND ${PROJECT_SOURCE_DIR}/ops/format --check)
 # It needs the generated headers, and takes minutes where many files are new.
-paxledger_add_test(Lint lint CORES 2 TIMEOUT 3000 NEEDS ledgerd sim_build_facts COMMAND ${PROJECT_SOURCE_DIR}/ops/lint --build ${PROJECT_BINARY_DIR})
+paxledger_add_test(Lint lint CORES 2 TIMEOUT 3000 NEEDS ledgerd sim_build_facts COMMAND ${PROJECT_SOURCE_DIR}/ops/lint --build
+  ${PROJECT_BINARY_DIR})
 paxledger_add_test(LintItself lint COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py)
 paxledger_add_test(Version lint COMMAND ${python} ${PROJECT_SOURCE_DIR}/ops/version --check)
-paxledger_add_test(UnityFiles unit COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/unit/unity_test.py)
+paxledger_add_test(UnityFiles unit COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/unit/ops/unity_test.py)
 paxledger_add_test(OpenApi lint COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/openapi_check.py)
 paxledger_add_test(Contract unit COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/contract_test.py)
 file(GLOB scripts CONFIGURE_DEPENDS LIST_DIRECTORIES false ${PROJECT_SOURCE_DIR}/ops/* ${PROJECT_SOURCE_DIR}/.ci/run)

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Compares api/openapi.yaml with the code, and checks that it hangs together.
 
-Every route of api/handlers/routes.cc is documented with its method, parameters and scope, and nothing else is. Every code of
-api/wire/problem.cc and ledger/outcome.cc, every header that is read or sent and every limit of the door stands there with an example or its
+Every route of api/v1/routes.cc is documented with its method, parameters and scope, and nothing else is. Every code of
+api/http/wire/problem.cc and ledger/outcome.cc, every header that is read or sent and every limit of the door stands there with an example or its
 value. Every $ref leads somewhere, every component is used, and nothing is written in a way that generators of types get wrong.
 """
 import ast
@@ -26,12 +26,12 @@ def read(path):
 
 
 def scope_names():
-    return {"kNone": NO_SCOPE, **dict(re.findall(r'\{(k\w+), "(\w+:\w+)"', read("api/admission/scopes.cc")))}
+    return {"kNone": NO_SCOPE, **dict(re.findall(r'\{(k\w+), "(\w+:\w+)"', read("services/auth/scopes.cc")))}
 
 
 def routes():
     """(method, path) -> (scope, set of query parameters)."""
-    table = re.sub(r'"\s*\n\s*"', "", read("api/handlers/routes.cc"))  # a long text stands in pieces
+    table = re.sub(r'"\s*\n\s*"', "", read("api/v1/routes.cc"))  # a long text stands in pieces
     scopes = scope_names()
     pattern = r'\{RouteId::\w+,\s*"(\w+)",\s*"([^"]+)",\s*Scope::(\w+),\s*\w+(?:,\s*"([^"]*)"(?:,[^"}]+,\s*"(/[^"]+)")?)?'
     return {
@@ -79,7 +79,7 @@ def door_sources():
 
 def problems():
     """code -> (status, title, retryable)"""
-    source = re.sub(r"\s+", " ", read("api/wire/problem.cc"))
+    source = re.sub(r"\s+", " ", read("api/http/wire/problem.cc"))
     found = {code: (int(status), title, retryable == "true")
              for code, status, title, retryable in re.findall(r'\{"(\w+)", ([1-5]\d\d), "([^"]*)", (true|false)\}', source)}
     names = dict(re.findall(r'case Outcome::(\w+):\s*return "(\w+)";', read("ledger/outcome.cc")))
@@ -91,8 +91,8 @@ def problems():
 def check_problems(document):
     known = problems()
     refusals = set(re.findall(r'return "(\w+)";', read("ledger/outcome.cc"))) - {"committed"}
-    if refusals - known.keys() or len(known) != len(refusals) + read("api/wire/problem.cc").count("case ApiCode::"):
-        yield "this check cannot read all of api/wire/problem.cc"
+    if refusals - known.keys() or len(known) != len(refusals) + read("api/http/wire/problem.cc").count("case ApiCode::"):
+        yield "this check cannot read all of api/http/wire/problem.cc"
     schemas = document["components"]["schemas"]
     if set(schemas["Code"]["enum"]) != known.keys():
         yield f"schema Code differs by {sorted(set(schemas['Code']['enum']) ^ known.keys())}"
@@ -120,7 +120,7 @@ def check_headers(document):
         if "example" not in header or not header.get("description"):
             yield f"the header {name} needs a description and an example"
     source = door_sources()
-    fields = set(re.findall(r'Field\{"([\w-]+)"', read("api/server/request_parser.cc"))) | {"Content-Length", "Transfer-Encoding"}
+    fields = set(re.findall(r'Field\{"([\w-]+)"', read("api/http/server/request_parser.cc"))) | {"Content-Length", "Transfer-Encoding"}
     for name in sorted(fields ^ taken.keys()):
         yield f"the request header {name} is " + ("not documented" if name in fields else "read by nobody")
     if re.search(r'[.>]AddHeader\(\s*[^"\s]', source):
@@ -144,8 +144,8 @@ def constant(name, source):
 
 
 def check_limits(document):
-    folders = ("base", "ledger", "replication/core", "cluster", "txn/shard", "audit/jobs", "audit/reconcile", "api/wire")
-    source = "".join(read(f"{folder}/limits.h") for folder in folders) + read("api/wire/message.h")
+    folders = ("base", "ledger", "replication/core", "cluster", "txn/shard", "audit/jobs", "audit/reconcile", "api/http/wire")
+    source = "".join(read(f"{folder}/limits.h") for folder in folders) + read("api/http/wire/message.h")
     stated = {"k" + name.title().replace("_", ""): limit for name, limit in document["x-limits"].items()}
     for name, limit in stated.items():
         if limit["value"] != constant(name, source):
@@ -207,8 +207,8 @@ def check(document):
     if not str(document.get("openapi", "")).startswith("3.1."):
         yield "openapi must be 3.1.x"
     known = routes()
-    if len(known) != len(re.findall(r'"/[^"]*"', read("api/handlers/routes.cc"))):
-        yield "this check cannot read all of api/handlers/routes.cc"
+    if len(known) != len(re.findall(r'"/[^"]*"', read("api/v1/routes.cc"))):
+        yield "this check cannot read all of api/v1/routes.cc"
     documented = set()
     ids = []
     for path, item in document["paths"].items():

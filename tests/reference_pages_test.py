@@ -49,13 +49,13 @@ class ReferencePages(unittest.TestCase):
 
     def test_each_kind_of_mismatch_fails(self):
         for path, old, new, message in (
-            ("api/wire/problem.cc", '"contended", 503', '"contended", 429', "errors.md: the page is stale"),
+            ("api/http/wire/problem.cc", '"contended", 503', '"contended", 429', "errors.md: the page is stale"),
             ("base/limits.h", "kShardsMax = ", "kShardsMax = 2 * ", "limits.md: the page is stale"),
             ("cluster/node_config.proto", "string genesis", "bool extra = 99; string genesis", "`extra` has no description"),
             ("docs/reference/errors.md", "### `internal`", "### `internal`\n\n## Other", "`internal` has no description"),
-            ("base/metric_catalog.cc", '{"quorum"', '// {"quorum"', "`paxledger_quorum` is not in the source"),
+            ("base/metrics/metric_catalog.cc", '{"quorum"', '// {"quorum"', "`paxledger_quorum` is not in the source"),
             ("docs/reference/limits.md", "| Nodes |", "| Shards |", "`Shards` has 2 entries"),
-            ("api/wire/problem.cc", '"contended", 503', '"contended", kBusy', "update ops/reference/source.py"),
+            ("api/http/wire/problem.cc", '"contended", 503', '"contended", kBusy', "update ops/reference/source.py"),
         ):
             with self.subTest(message), edited_tree(path, old, new) as root:
                 self.assert_check_fails(root, message)

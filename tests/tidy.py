@@ -6,6 +6,7 @@ Prints "file:line: [rule] what is wrong and what to do instead" and exits 1 wher
 A line that breaks a rule with good reason says so in the line: `// tidy:allow(rule) the reason`.
 tests/tidy_test.py plants a violation of every rule and sees it found.
 """
+import collections
 import dataclasses
 import os
 import re
@@ -20,8 +21,9 @@ MAY_INCLUDE = {
     "cluster": {"base", "replication"},
     "txn": {"base", "ledger", "replication", "cluster"},
     "audit": {"base", "files", "ledger", "replication", "cluster", "txn"},
-    "api": {"base", "files", "ledger", "replication", "cluster", "txn", "audit"},
-    "ops": {"base", "files", "ledger", "replication", "cluster", "txn", "audit", "api"},
+    "services": {"base", "files", "ledger", "replication", "cluster", "txn", "audit"},
+    "api": {"base", "files", "ledger", "replication", "cluster", "txn", "audit", "services"},
+    "ops": {"base", "files", "ledger", "replication", "cluster", "txn", "audit", "services", "api"},
 }
 MAY_INCLUDE["tests"] = set(MAY_INCLUDE)
 
@@ -30,8 +32,11 @@ ROOMS = {
     "files": ("cells", "formats", "profiles", "rows", "payments"),
     "txn": ("shard", "context", "write", "read", "index", "days", "compare"),
     "audit": ("reconcile", "proof", "report", "fold", "export", "jobs"),
-    "api": ("wire", "requests", "client", "outbound", "identity", "traces", "admission", "overload", "monitor", "answers", "vault", "webhooks",
-            "handlers", "server"),
+    "services": ("runtime", "http_client", "system_tables", "auth", "tracing", "alerts", "privacy", "ledgers", "access_log", "approvals",
+                 "webhooks", "settings", "jobs"),
+    # A subfolder belongs to the longest name that its path begins with. So "v1" stands for the folders of the resources.
+    "api": ("http/wire", "v1/requests", "client", "http/routing", "middleware/authentication", "middleware/rate_limits", "middleware/overload",
+            "v1/responses", "v1/common", "middleware/sandbox", "middleware/approvals", "v1", "middleware", "http/server"),
 }
 ROOM_OF = {"api/client.h": "client"}  # programs of others include it by this name
 
@@ -62,6 +67,7 @@ SLEEP = r"sleep_for\b|sleep_until\b|\bu?sleep\(|\bnanosleep\(|absl::SleepFor\b"
 RULES = ("consensus", "transactions")  # documents of numbered rules, which the code cites
 LINES_MAX = 800
 FUNCTION_LINES_MAX = 70
+FOLDER_FILES_MAX = 45
 CODE = (".cc", ".h")
 
 
@@ -164,10 +170,10 @@ def check_rooms(tree):
         top = path.split("/")[0]
 
         def room(file, rooms=ROOMS[top]):
-            name = ROOM_OF.get(file, file.split("/")[1])
-            return rooms.index(name) if name in rooms else len(rooms)
+            names = [name for name in rooms if file.startswith(f"{top}/{name}/") or ROOM_OF.get(file) == name]
+            return rooms.index(max(names, key=len)) if names else len(rooms)
 
-        if path.count("/") > 1 and path.split("/")[1] not in ROOMS[top]:
+        if path.count("/") > 1 and room(path) == len(ROOMS[top]):
             tree.report(path, 1, "room", f"{top}/ has no such room: " + ", ".join(ROOMS[top]))
         for match in re.finditer(rf'^#include "({top}/[^"]+)"', text, re.M):
             if room(match.group(1)) > room(path):
@@ -181,7 +187,7 @@ def check_core(tree):
         for pattern, instead in NOT_IN_CORE:
             for match in re.finditer(pattern, code):
                 tree.report(path, line_of(code, match.start()), "core", f"`{match.group(0)}`: {instead}")
-        for include in ("base/log.h", "base/executor.h", "base/task.h", "base/metrics.h", "cluster/settings.h"):
+        for include in ("base/log.h", "base/async/executor.h", "base/async/task.h", "base/metrics/metrics.h", "cluster/settings.h"):
             for match in re.finditer(rf'^#include "{include}"', text, re.M):
                 tree.report(path, line_of(text, match.start()), "core", f"{include} belongs to the shell")
 
@@ -237,6 +243,12 @@ def check_sizes(tree):
                 start = None
             elif line and not line.startswith(" ") and line.rstrip().endswith(";"):
                 start = None
+
+
+def check_folder_sizes(tree):
+    for folder, count in collections.Counter(map(os.path.dirname, tree.text)).items():
+        if count > FOLDER_FILES_MAX and not folder.startswith(("docs", "tests/sim", "tests/integration")):
+            tree.report(folder, 1, "size", f"{count} files, more than {FOLDER_FILES_MAX}: group them in subfolders")
 
 
 def without_heads(statement):
@@ -369,7 +381,7 @@ def check_readmes(tree):
 
 
 CHECKS = (check_includes, check_rooms, check_core, check_hash_order, check_words, check_sizes, check_co_await, check_dead_files,
-          check_one_definition, check_marks, check_formats, check_rules, check_guards, check_readmes)
+          check_one_definition, check_marks, check_formats, check_rules, check_guards, check_readmes, check_folder_sizes)
 
 
 def findings(root):

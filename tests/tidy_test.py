@@ -61,8 +61,8 @@ class Tidy(unittest.TestCase):
         # Nor by a detour.
         pages = {**audit, "audit/report/html.h": "#pragma once\n"}
         self.assertEqual(self.rules({**pages, "audit/fold/fold.cc": '#include "audit/report/html.h"\n'}), ["include"])
-        core = {"replication/README.md": "r", "replication/CMakeLists.txt": "core/log.cc", "replication/replica.h": "#pragma once\n"}
-        self.assertEqual(self.rules({**core, "replication/core/log.cc": '#include "replication/replica.h"\n'}), ["include"])
+        core = {"replication/README.md": "r", "replication/CMakeLists.txt": "core/log.cc", "replication/driver/replica.h": "#pragma once\n"}
+        self.assertEqual(self.rules({**core, "replication/core/log.cc": '#include "replication/driver/replica.h"\n'}), ["include"])
 
     def test_rooms_include_in_one_direction(self):
         reader = {"txn/read/README.md": "", "txn/CMakeLists.txt": CLEAN["txn/CMakeLists.txt"] + "add_library(txn_read read/reader.cc)\n",
@@ -75,6 +75,19 @@ class Tidy(unittest.TestCase):
         self.assertEqual(self.rules({**reader, "txn/read/reader.cc": '#include "txn/machine.h"\n#include "txn/read/reader.h"\n'}), ["room"])
         self.assertEqual(self.rules({"txn/cellar/README.md": "", "txn/cellar/old.h": "#pragma once\n",
                                      "txn/node.cc": '#include "txn/cellar/old.h"\n' + CLEAN["txn/node.cc"]}), ["room"])
+
+    def test_services_know_no_http_type(self):
+        tree = {"services/README.md": "", "api/README.md": "", "api/http/wire/message.h": "#pragma once\n", "services/auth/keys.h": "#pragma once\n",
+                "api/CMakeLists.txt": "v1/keys/keys.cc",
+                "api/v1/keys/keys.cc": '#include "api/http/wire/message.h"\n#include "services/auth/keys.h"\n'}
+        self.assertEqual(self.rules(tree), [])
+        self.assertEqual(self.rules({**tree, "services/auth/keys.h": '#pragma once\n#include "api/http/wire/message.h"\n'}), ["include"])
+        upwards = {"api/v1/keys/keys.h": "#pragma once\n", "api/http/wire/message.h": '#pragma once\n#include "api/v1/keys/keys.h"\n'}
+        self.assertEqual(self.rules({**tree, **upwards}), ["room"])
+
+    def test_a_folder_has_few_files(self):
+        self.assertEqual(self.rules({f"base/more/{n}.md": "" for n in range(45)}), [])
+        self.assertEqual(self.rules({f"base/more/{n}.md": "" for n in range(46)}), ["size"])
 
     def test_core_is_pure(self):
         for line in ("double ratio = 0;", "std::thread worker;", "auto now = std::chrono::steady_clock::now();",

@@ -1,15 +1,16 @@
 # The pure part: keys, commands, the state machine of a shard. Its index of ids and its checkpoints go through `Engine`.
 paxledger_library(txn_core
   GROUP PLANTED
-    shard/account_cache.cc shard/applier.cc shard/body_judge.cc shard/bounds_judge.cc shard/checkpoint.cc shard/command.cc
-    shard/command_view.cc shard/follow_up_judge.cc shard/id_index.cc shard/line_key.cc shard/placement.cc shard/plan_judge.cc
-    shard/rules_table.cc shard/tally.cc
+    shard/tables/account_cache.cc shard/applier.cc shard/body_judge.cc shard/bounds_judge.cc shard/state/checkpoint.cc shard/command.cc
+    shard/command_view.cc shard/follow_up_judge.cc shard/tables/id_index.cc shard/tables/line_key.cc shard/placement.cc shard/plan_judge.cc
+    shard/tables/rules_table.cc shard/tally.cc
   GROUP
-    compare/digest_verdict.cc shard/account_list.cc shard/applier_notices.cc shard/audit_pages.cc shard/books.cc shard/closed_period.cc
-    shard/current_windows.cc shard/entry_row.cc shard/fence_table.cc shard/follow_up_encoding.cc shard/follow_up_table.cc shard/id_filter.cc
-    shard/key_set.cc shard/notice.cc shard/outbox.cc shard/packed_changes.cc shard/plan_queue.cc shard/plan_times.cc shard/shard_machine.cc
-    shard/state_rows.cc shard/state_rows_check.cc shard/statement_scan.cc shard/statement_table.cc shard/transfer_index.cc
-    shard/transfer_tree.cc shard/try_table.cc write/recovery_token.cc)
+    compare/digest_verdict.cc shard/tables/account_list.cc shard/applier_notices.cc shard/audit_pages.cc shard/books.cc
+    shard/tables/closed_period.cc shard/tables/current_windows.cc shard/state/entry_row.cc shard/tables/fence_table.cc
+    shard/follow_up_encoding.cc shard/tables/follow_up_table.cc shard/tables/id_filter.cc shard/tables/key_set.cc shard/notice.cc
+    shard/tables/outbox.cc shard/state/packed_changes.cc shard/tables/plan_queue.cc shard/plan_times.cc shard/shard_machine.cc
+    shard/state/state_rows.cc shard/state/state_rows_check.cc shard/tables/statement_scan.cc shard/tables/statement_table.cc
+    shard/tables/transfer_index.cc shard/tables/transfer_tree.cc shard/tables/try_table.cc write/recovery_token.cc)
 target_link_libraries(txn_core PUBLIC ledger_core replication_core cluster_directory replication_models)
 
 # Messages between nodes about transactions.

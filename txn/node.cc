@@ -6,7 +6,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
-#include "replication/guarded_clock.h"
+#include "replication/driver/guarded_clock.h"
 #include "txn/read/moments.h"
 
 namespace paxledger {

@@ -8,7 +8,7 @@
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
-#include "base/task.h"
+#include "base/async/task.h"
 #include "txn/compare/digest_survey.h"
 #include "txn/compare/digest_watch.h"
 #include "txn/context/ledger_service.h"

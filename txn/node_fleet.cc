@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "cluster/release_plan.h"
+#include "cluster/rollout/release_plan.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "cluster/registrar.h"
-#include "cluster/release_task.h"
+#include "cluster/rollout/release_task.h"
 #include "cluster/settings.h"
 #include "txn/context/ledger_service.h"
 #include "txn/context/node_context.h"

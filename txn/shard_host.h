@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
+#include "base/async/task.h"
 #include "base/digest.h"
-#include "base/metrics.h"
-#include "base/task.h"
+#include "base/metrics/metrics.h"
 #include "txn/compare/digest_watch.h"
 #include "txn/context/node_context.h"
 #include "txn/context/node_messages.h"

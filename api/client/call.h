@@ -8,7 +8,7 @@
 #include "absl/strings/str_cat.h"
 #include "api/client.h"
 #include "api/client/outcome.h"
-#include "api/wire/limits.h"
+#include "api/http/wire/limits.h"
 #include "base/bytes.h"
 
 /// Part of client.cc, as connection.h: one call, and its words on the wire.

@@ -22,10 +22,10 @@
 #include "absl/status/statusor.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
-#include "api/client/priority.h"
 #include "api/client/trouble.h"
-#include "api/wire/fields.h"
 #include "base/check.h"
+#include "base/priority.h"
+#include "base/text/fields.h"
 
 /// Part of client.cc, which alone includes it: Asio and Beast are compiled there once.
 namespace paxledger {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "api/wire/fields.h"
-#include "api/wire/json.h"
+#include "base/json/json_document.h"
+#include "base/text/fields.h"
 #include "cluster/limits.h"
 
 namespace paxledger {

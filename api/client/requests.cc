@@ -8,9 +8,9 @@
 
 #include "absl/status/status.h"
 #include "absl/strings/str_cat.h"
-#include "api/wire/fields.h"
 #include "base/bytes.h"
-#include "base/json_fields.h"
+#include "base/json/json_fields.h"
+#include "base/text/fields.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {

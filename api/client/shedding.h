@@ -7,7 +7,7 @@
 
 #include "absl/strings/str_split.h"
 #include "api/client.h"
-#include "api/client/priority.h"
+#include "base/priority.h"
 
 namespace paxledger {
 

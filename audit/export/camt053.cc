@@ -5,9 +5,9 @@
 #include "absl/strings/str_cat.h"
 #include "audit/export/names.h"
 #include "audit/report/text.h"
-#include "base/characters.h"
-#include "base/decimal.h"
 #include "base/digest.h"
+#include "base/text/characters.h"
+#include "base/text/decimal.h"
 
 namespace paxledger::audit {
 

@@ -2,7 +2,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "audit/report/text.h"
-#include "base/decimal.h"
+#include "base/text/decimal.h"
 
 namespace paxledger::audit {
 

@@ -6,7 +6,7 @@
 #include "absl/strings/str_cat.h"
 #include "absl/time/time.h"
 #include "base/bytes.h"
-#include "base/characters.h"
+#include "base/text/characters.h"
 
 namespace paxledger::audit {
 

@@ -9,8 +9,8 @@
 #include "audit/jobs/jobs.h"
 #include "audit/report/report.h"
 #include "audit/report/store.h"
+#include "base/async/work_thread.h"
 #include "base/clock.h"
-#include "base/work_thread.h"
 #include "txn/context/ledger_service.h"
 
 namespace paxledger::audit {

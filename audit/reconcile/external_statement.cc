@@ -6,9 +6,9 @@
 #include "absl/strings/str_cat.h"
 #include "absl/time/time.h"
 #include "audit/reconcile/limits.h"
-#include "base/column_template.h"
-#include "base/csv.h"
-#include "base/decimal.h"
+#include "base/text/column_template.h"
+#include "base/text/csv.h"
+#include "base/text/decimal.h"
 
 namespace paxledger::audit {
 

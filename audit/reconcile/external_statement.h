@@ -18,7 +18,7 @@ enum class Perspective : uint8_t {
   kOpposite,  // theirs: where our account mirrors one that they keep, what they credit is debited here
 };
 
-/// How a CSV file tells of movements. The first line names the columns; base/column_template.h has the templates.
+/// How a CSV file tells of movements. The first line names the columns; base/text/column_template.h has the templates.
 struct StatementFormat {
   char delimiter = ',';
   std::string reference;  // templates, as "{booking}-{number}"; empty: there is none

@@ -9,8 +9,8 @@
 #include "absl/container/flat_hash_map.h"
 #include "absl/status/status.h"
 #include "audit/reconcile/limits.h"
-#include "base/decimal.h"
 #include "base/digest.h"
+#include "base/text/decimal.h"
 #include "files/cells/text.h"
 #include "files/rows/reader.h"
 

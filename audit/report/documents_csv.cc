@@ -4,8 +4,8 @@
 #include "absl/strings/str_join.h"
 #include "audit/report/documents.h"
 #include "audit/report/text.h"
-#include "base/csv.h"
-#include "base/decimal.h"
+#include "base/text/csv.h"
+#include "base/text/decimal.h"
 
 namespace paxledger::audit {
 namespace {

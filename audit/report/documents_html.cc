@@ -12,7 +12,7 @@
 #include "audit/report/page_words.h"
 #include "audit/report/style.h"
 #include "audit/report/text.h"
-#include "base/decimal.h"
+#include "base/text/decimal.h"
 
 namespace paxledger::audit {
 namespace {

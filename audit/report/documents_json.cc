@@ -1,7 +1,7 @@
 #include "absl/strings/str_format.h"
 #include "audit/report/documents.h"
 #include "audit/report/text.h"
-#include "base/json_fields.h"
+#include "base/json/json_fields.h"
 
 namespace paxledger::audit {
 namespace {

@@ -6,7 +6,7 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_format.h"
 #include "audit/report/text.h"
-#include "base/characters.h"
+#include "base/text/characters.h"
 
 namespace paxledger::audit {
 namespace {

@@ -3,7 +3,7 @@
 #include "absl/strings/escaping.h"
 #include "base/check.h"
 #include "base/digest.h"
-#include "base/hex.h"
+#include "base/text/hex.h"
 
 namespace paxledger::audit {
 namespace {

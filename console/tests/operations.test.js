@@ -48,7 +48,7 @@ test("what was not measured is a gap, and a node that dies keeps its past", () =
 });
 
 test("each alert has its page of the runbook, with words first and no fence left", () => {
-  const rules = readFileSync(new URL("../../api/monitor/alerts.yaml", import.meta.url), "utf8");
+  const rules = readFileSync(new URL("../../services/alerts/alerts.yaml", import.meta.url), "utf8");
   const names = [...rules.matchAll(/- alert: (\w+)/g)].map(([, name]) => name);
   assert.ok(names.length > 20);
   for (const name of names) {

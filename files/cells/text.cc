@@ -9,8 +9,8 @@
 
 #include "absl/strings/ascii.h"
 #include "absl/strings/str_join.h"
-#include "base/characters.h"
 #include "base/check.h"
+#include "base/text/characters.h"
 
 namespace paxledger::files {
 namespace {

@@ -8,11 +8,11 @@
 
 #include "absl/strings/ascii.h"
 #include "base/bytes.h"
-#include "base/decimal.h"
 #include "base/digest.h"
-#include "base/json_fields.h"
+#include "base/json/json_fields.h"
 #include "base/limits.h"
-#include "base/utf8.h"
+#include "base/text/decimal.h"
+#include "base/text/utf8.h"
 #include "files/cells/text.h"
 #include "files/rows/rejects.h"
 

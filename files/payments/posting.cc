@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "absl/strings/escaping.h"
-#include "base/json_fields.h"
+#include "base/json/json_fields.h"
 #include "files/cells/text.h"
 
 namespace paxledger::files {

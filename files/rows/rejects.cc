@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/csv.h"
+#include "base/text/csv.h"
 #include "files/cells/text.h"
 
 namespace paxledger::files {

@@ -6,7 +6,7 @@
 #include "absl/status/statusor.h"
 #include "absl/strings/str_join.h"
 #include "absl/time/civil_time.h"
-#include "base/decimal.h"
+#include "base/text/decimal.h"
 #include "files/cells/currency.h"
 #include "files/cells/text.h"
 #include "files/cells/zone.h"

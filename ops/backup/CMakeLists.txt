@@ -3,12 +3,13 @@ paxledger_protobuf(backup_proto ops/backup/archive.proto)
 
 paxledger_library(backup_core
   PLANTED
-  age.cc archive.cc archive_writer.cc bech32.cc copier.cc cut.cc folder_store.cc join_slices.cc journal_copy.cc journal_feed.cc slice.cc
-  store.cc upkeep.cc)
+  age.cc archive.cc archive_writer.cc bech32.cc copier.cc cut.cc stores/folder_store.cc join_slices.cc journal_copy.cc journal_feed.cc
+  slice.cc stores/store.cc upkeep.cc)
 target_link_libraries(backup_core PUBLIC audit_core cluster_core PRIVATE audit_text backup_proto zstd)
 
 paxledger_library(backup_stores COLD
-  aws_config.cc aws_credentials.cc aws_responses.cc credential_process.cc curl_client.cc open_store.cc s3_store.cc)
+  stores/aws_config.cc stores/aws_credentials.cc stores/aws_responses.cc stores/credential_process.cc stores/curl_client.cc
+  stores/open_store.cc stores/s3_store.cc)
 target_link_libraries(backup_stores PUBLIC backup_core PRIVATE Boost::json Boost::url CURL::libcurl)
 
 # Rebuilds a node's data from a journal.

@@ -8,7 +8,7 @@
 
 #include "absl/status/statusor.h"
 #include "ops/backup/slice.h"
-#include "ops/backup/store.h"
+#include "ops/backup/stores/store.h"
 
 namespace paxledger::backup {
 

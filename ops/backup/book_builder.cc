@@ -5,8 +5,8 @@
 
 #include "absl/strings/str_cat.h"
 #include "ops/ledgerd/memory_shares.h"
-#include "replication/log_store.h"
-#include "txn/shard/state_memory.h"
+#include "replication/driver/log_store.h"
+#include "txn/shard/state/state_memory.h"
 
 namespace paxledger::backup {
 namespace {

@@ -12,9 +12,9 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
-#include "base/asio_executor.h"
+#include "base/async/asio_executor.h"
 #include "base/digest.h"
-#include "base/metrics.h"
+#include "base/metrics/metrics.h"
 #include "base/strong_id.h"
 #include "replication/store/rocks_engine.h"
 #include "txn/shard/shard_machine.h"

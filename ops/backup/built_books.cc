@@ -8,9 +8,9 @@
 #include "audit/fold/journal_format.h"
 #include "ops/backup/book_builder.h"
 #include "txn/shard/audit_pages.h"
-#include "txn/shard/entry_row.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
+#include "txn/shard/state/entry_row.h"
 #include "txn/write/sandbox_names.h"
 
 namespace paxledger::backup {

@@ -13,7 +13,7 @@
 #include "ops/backup/age.h"
 #include "ops/backup/archive_writer.h"
 #include "ops/backup/journal_copy.h"
-#include "ops/backup/store.h"
+#include "ops/backup/stores/store.h"
 
 namespace paxledger::backup {
 

@@ -10,7 +10,7 @@
 #include "ops/backup/age.h"
 #include "ops/backup/archive.h"
 #include "ops/backup/slice.h"
-#include "ops/backup/store.h"
+#include "ops/backup/stores/store.h"
 
 namespace paxledger::backup {
 

@@ -9,8 +9,8 @@
 #include "audit/export/journal.h"
 #include "audit/export/sandbox_mark.h"
 #include "audit/report/text.h"
-#include "base/csv.h"
-#include "base/decimal.h"
+#include "base/text/csv.h"
+#include "base/text/decimal.h"
 
 namespace paxledger::backup {
 namespace {

@@ -10,9 +10,9 @@
 
 #include "absl/strings/str_cat.h"
 #include "audit/fold/journal_format.h"
-#include "base/asio_executor.h"
+#include "base/async/asio_executor.h"
 #include "cluster/node_identity.h"
-#include "replication/log_store.h"
+#include "replication/driver/log_store.h"
 #include "replication/store/read_only_engine.h"
 #include "txn/shard/audit_pages.h"
 

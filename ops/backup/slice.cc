@@ -11,7 +11,7 @@
 #include "absl/strings/strip.h"
 #include "base/bytes.h"
 #include "base/check.h"
-#include "base/hex.h"
+#include "base/text/hex.h"
 #include "cluster/books_cuts.h"
 #include "cluster/json_document.h"
 #include "ops/backup/archive.pb.h"

@@ -12,7 +12,7 @@
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
 #include "base/random.h"
-#include "replication/log_row.h"
+#include "replication/driver/log_row.h"
 #include "replication/store/engine.h"
 #include "replication/store/rocks_options.h"
 #include "rocksdb/db.h"

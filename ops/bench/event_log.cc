@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "base/csv.h"
+#include "base/text/csv.h"
 
 namespace paxledger {
 

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "ops/ledgerctl/import.h"
+#include "ops/ledgerctl/import/import.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {

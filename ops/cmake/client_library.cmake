@@ -1,5 +1,6 @@
 # `paxledger::client`, for programs outside: all of api/client.h in one archive, so that nothing else of ours need be installed or named.
-set(client_parts api_client api_core api_guard api_identity audit_proofs audit_signing base_core base_log cluster_directory ledger_core
+set(client_parts api_client api_core services_guard services_auth audit_proofs audit_signing base_core base_log cluster_directory
+  ledger_core
   replication_core replication_models txn_core)
 add_library(paxledger_client STATIC)
 foreach(part ${client_parts})

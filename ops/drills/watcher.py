@@ -16,7 +16,7 @@ from typing import Any
 
 from target import ROOT, Target, until
 
-RULES = ROOT / "api" / "monitor" / "alerts.yaml"
+RULES = ROOT / "services" / "alerts" / "alerts.yaml"
 DASHBOARD = ROOT / "ops" / "package" / "dashboard.json"
 
 

@@ -1,4 +1,4 @@
-#include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/cli/commands.h"
 
 namespace paxledger {
 

@@ -8,10 +8,10 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
-#include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/cli/commands.h"
+#include "ops/ledgerctl/cli/spelling.h"
+#include "ops/ledgerctl/cli/terminal.h"
 #include "ops/ledgerctl/help_pages.h"
-#include "ops/ledgerctl/spelling.h"
-#include "ops/ledgerctl/terminal.h"
 
 namespace paxledger {
 namespace {

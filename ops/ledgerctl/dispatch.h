@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ops/ledgerctl/command_table.h"
+#include "ops/ledgerctl/cli/command_table.h"
 
 namespace paxledger {
 

@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "ops/ledgerctl/command_table.h"
-#include "ops/ledgerctl/help_topics.h"
+#include "ops/ledgerctl/cli/command_table.h"
+#include "ops/ledgerctl/cli/help_topics.h"
 
 namespace paxledger {
 

@@ -1,5 +1,5 @@
+#include "ops/ledgerctl/cli/terminal.h"
 #include "ops/ledgerctl/dispatch.h"
-#include "ops/ledgerctl/terminal.h"
 #include "ops/version.h"
 
 int main(int argc, char** argv) {

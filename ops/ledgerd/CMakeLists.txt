@@ -4,8 +4,8 @@ add_custom_command(
   DEPENDS config_help.py ${PROJECT_SOURCE_DIR}/cluster/node_config.proto)
 
 # `ledgerd setup` sends this script to each server.
-file(READ server_steps.sh server_steps)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS server_steps.sh)
+file(READ setup/server_steps.sh server_steps)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS setup/server_steps.sh)
 file(CONFIGURE OUTPUT server_steps.cc @ONLY
   CONTENT "namespace paxledger {\nconst char* ServerSteps() { return R\"script(@server_steps@)script\"; }\n}\n")
 
@@ -15,9 +15,10 @@ paxledger_program(ledgerd
     certificate_watch.cc clock_alarm.cc descriptors.cc disk_end.cc door_aids.cc join.cc key_watch.cc node_process.cc run_command.cc
     master_key_rotation.cc secret_files.cc service_notify.cc signal_watch.cc
   GROUP
-    ${PROJECT_SOURCE_DIR}/ops/ledgerctl/arguments.cc init_command.cc main.cc restore_command.cc restored_genesis.cc try_command.cc
+    ${PROJECT_SOURCE_DIR}/ops/ledgerctl/cli/arguments.cc setup/init_command.cc main.cc restore_command.cc restored_genesis.cc try_command.cc
   GROUP COLD
-    certificate_authority.cc new_cluster.cc new_file.cc setup_command.cc setup_deploy.cc setup_folder.cc)
+    setup/certificate_authority.cc setup/new_cluster.cc setup/new_file.cc setup/setup_command.cc setup/setup_deploy.cc
+    setup/setup_folder.cc)
 target_sources(ledgerd PRIVATE config_help.cc ${CMAKE_CURRENT_BINARY_DIR}/server_steps.cc)
 # The linker keeps the first copy of an inline function, so fully optimised libraries come before those with COLD groups.
 target_link_libraries(ledgerd PRIVATE

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "absl/status/status.h"
-#include "base/metrics.h"
+#include "base/metrics/metrics.h"
 
 namespace paxledger {
 

@@ -3,8 +3,8 @@
 #include <cstdint>
 #include <functional>
 
-#include "base/executor.h"
-#include "base/metrics.h"
+#include "base/async/executor.h"
+#include "base/metrics/metrics.h"
 #include "replication/core/limits.h"
 
 namespace paxledger {

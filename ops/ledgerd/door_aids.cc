@@ -6,12 +6,12 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
-#include "api/admission/scopes.h"
-#include "api/identity/client_certificate.h"
-#include "api/identity/providers.h"
-#include "api/traces/collector_headers.h"
 #include "cluster/json_document.h"
 #include "cluster/settings.h"
+#include "services/auth/client_certificate.h"
+#include "services/auth/providers.h"
+#include "services/auth/scopes.h"
+#include "services/tracing/collector_headers.h"
 
 namespace paxledger {
 namespace {

@@ -3,12 +3,12 @@
 #include <memory>
 
 #include "absl/status/status.h"
-#include "api/identity/door_key.h"
-#include "api/identity/token_verifier.h"
-#include "api/outbound/outbound.h"
-#include "api/server/server.h"
-#include "api/traces/tracer.h"
+#include "api/http/server/server.h"
 #include "cluster/node_config.h"
+#include "services/auth/door_key.h"
+#include "services/auth/token_verifier.h"
+#include "services/http_client/outbound.h"
+#include "services/tracing/tracer.h"
 
 namespace paxledger {
 

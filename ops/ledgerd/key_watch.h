@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "absl/status/status.h"
-#include "api/admission/auth.h"
-#include "base/metrics.h"
+#include "base/metrics/metrics.h"
 #include "cluster/node_config.h"
+#include "services/auth/auth.h"
 
 namespace paxledger {
 

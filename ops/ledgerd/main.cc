@@ -13,11 +13,11 @@
 
 #include "base/log.h"
 #include "ops/ledgerd/descriptors.h"
-#include "ops/ledgerd/init_command.h"
 #include "ops/ledgerd/node_exit.h"
 #include "ops/ledgerd/restore_command.h"
 #include "ops/ledgerd/run_command.h"
-#include "ops/ledgerd/setup_command.h"
+#include "ops/ledgerd/setup/init_command.h"
+#include "ops/ledgerd/setup/setup_command.h"
 #include "ops/ledgerd/try_command.h"
 #include "ops/version.h"
 

@@ -3,7 +3,7 @@
 #include <string>
 
 #include "absl/status/status.h"
-#include "api/vault/key_store.h"
+#include "services/privacy/key_store.h"
 
 namespace paxledger {
 

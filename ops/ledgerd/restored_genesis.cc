@@ -11,7 +11,7 @@
 #include "cluster/json_document.h"
 #include "ops/backup/archive.h"
 #include "ops/backup/cut.h"
-#include "ops/backup/store.h"
+#include "ops/backup/stores/store.h"
 
 namespace paxledger {
 

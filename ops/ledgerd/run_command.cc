@@ -9,7 +9,7 @@
 #include "base/log.h"
 #include "cluster/node_config.h"
 #include "cluster/node_identity.h"
-#include "ops/ledgerctl/arguments.h"
+#include "ops/ledgerctl/cli/arguments.h"
 #include "ops/ledgerd/descriptors.h"
 #include "ops/ledgerd/node_process.h"
 #include "ops/ledgerd/restore_command.h"

@@ -6,7 +6,7 @@
 #include <thread>
 #include <vector>
 
-#include "base/metrics.h"
+#include "base/metrics/metrics.h"
 #include "cluster/node_config.h"
 
 namespace paxledger {

@@ -14,7 +14,6 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/substitute.h"
 #include "absl/time/clock.h"
-#include "api/admission/key_forms.h"
 #include "api/client.h"
 #include "audit/proof/signing.h"
 #include "base/bytes.h"
@@ -23,10 +22,11 @@
 #include "base/level.h"
 #include "base/random.h"
 #include "cluster/genesis.h"
-#include "ops/ledgerctl/arguments.h"
-#include "ops/ledgerd/certificate_authority.h"
+#include "ops/ledgerctl/cli/arguments.h"
 #include "ops/ledgerd/run_command.h"
-#include "ops/ledgerd/shell_word.h"
+#include "ops/ledgerd/setup/certificate_authority.h"
+#include "ops/ledgerd/setup/shell_word.h"
+#include "services/auth/key_forms.h"
 
 namespace paxledger {
 namespace {

@@ -30,7 +30,8 @@ install(FILES ${texts}/ledgerctl.1 ${texts}/ledger-bench.1 DESTINATION ${CMAKE_I
 install(FILES ${texts}/ledgerctl.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME ledgerctl COMPONENT server)
 install(FILES ${texts}/_ledgerctl DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions COMPONENT server)
 install(PROGRAMS ../certificates DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
-install(FILES ${PROJECT_SOURCE_DIR}/api/monitor/alerts.yaml dashboard.json DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
+install(FILES ${PROJECT_SOURCE_DIR}/services/alerts/alerts.yaml dashboard.json DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT
+  server)
 install(FILES kubernetes.yaml DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
 install(DIRECTORY chart DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server PATTERN __pycache__ EXCLUDE)
 set(manual ARCHITECTURE.md CONTRIBUTING.md LICENSE README.md SECURITY.md)
@@ -64,7 +65,8 @@ install(FILES paxledger.sysusers DESTINATION lib/sysusers.d RENAME paxledger.con
 
 install(TARGETS paxledger_client EXPORT paxledger ARCHIVE COMPONENT client)
 install(FILES ${PROJECT_SOURCE_DIR}/api/client.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/paxledger/api COMPONENT client)
-install(EXPORT paxledger NAMESPACE paxledger:: FILE paxledger-targets.cmake DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/paxledger COMPONENT client)
+install(EXPORT paxledger NAMESPACE paxledger:: FILE paxledger-targets.cmake DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/paxledger COMPONENT
+  client)
 configure_package_config_file(paxledger-config.cmake.in ${PROJECT_BINARY_DIR}/paxledger-config.cmake
   INSTALL_DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/paxledger NO_SET_AND_CHECK_MACRO)
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/paxledger-config-version.cmake COMPATIBILITY SameMajorVersion)

@@ -12,25 +12,25 @@ DECLINE = "[Decline](#declines): final if `recorded`"
 # Limits that users meet and that `x-limits` of the OpenAPI document does not list: label -> file, constant.
 OTHER_LIMITS = {
     "Events retained": ("txn/shard/limits.h", "kEventsKeptMin"),
-    "API keys": ("api/admission/access_list.h", "kKeysMax"),
-    "JWT blocks": ("api/admission/access_list.h", "kTokenRefusalsMax"),
-    "Scopes": ("api/admission/access_wishes.cc", "kScopesMax"),
-    "Ledger patterns": ("api/admission/access_wishes.cc", "kLedgersMax"),
-    "Key overlap": ("api/admission/access_wishes.cc", "kOverlapSecondsMax"),
-    "Token lifetime": ("api/admission/access_wishes.cc", "kShortTokenSecondsMax"),
-    "JWT size": ("api/identity/access_token.h", "kBytesMax"),
-    "Pending approvals": ("api/handlers/supervision.cc", "kPendingOfPersonMax"),
-    "Approval thresholds": ("api/requests/four_eyes.h", "kAssetsMax"),
-    "Webhooks per ledger": ("api/webhooks/options.h", "of_ledger_max"),
-    "Webhooks per cluster": ("api/webhooks/options.h", "of_cluster_max"),
-    "Webhook ids": ("api/handlers/webhooks.cc", "kRowsMax"),
-    "Webhook URL": ("api/webhooks/wishes.cc", "kUrlBytesMax"),
-    "Events per message": ("api/webhooks/wishes.cc", "kEventsOfMessageMax"),
-    "Unordered accounts": ("api/webhooks/wishes.cc", "kUnorderedMax"),
+    "API keys": ("services/auth/access_list.h", "kKeysMax"),
+    "JWT blocks": ("services/auth/access_list.h", "kTokenRefusalsMax"),
+    "Scopes": ("api/v1/requests/access_wishes.cc", "kScopesMax"),
+    "Ledger patterns": ("api/v1/requests/access_wishes.cc", "kLedgersMax"),
+    "Key overlap": ("api/v1/requests/access_wishes.cc", "kOverlapSecondsMax"),
+    "Token lifetime": ("api/v1/requests/access_wishes.cc", "kShortTokenSecondsMax"),
+    "JWT size": ("services/auth/access_token.h", "kBytesMax"),
+    "Pending approvals": ("api/middleware/approvals/supervision.cc", "kPendingOfPersonMax"),
+    "Approval thresholds": ("api/v1/requests/four_eyes.h", "kAssetsMax"),
+    "Webhooks per ledger": ("services/webhooks/options.h", "of_ledger_max"),
+    "Webhooks per cluster": ("services/webhooks/options.h", "of_cluster_max"),
+    "Webhook ids": ("api/v1/webhooks/webhooks.cc", "kRowsMax"),
+    "Webhook URL": ("api/v1/webhooks/wishes.cc", "kUrlBytesMax"),
+    "Events per message": ("api/v1/webhooks/wishes.cc", "kEventsOfMessageMax"),
+    "Unordered accounts": ("api/v1/webhooks/wishes.cc", "kUnorderedMax"),
     "File rows": ("files/cells/bounds.h", "kRowsMax"),
     "Field size": ("files/cells/bounds.h", "kFieldBytesMax"),
-    "Preview rows": ("api/handlers/import_preview.cc", "kRowsMax"),
-    "Stored record": ("api/handlers/shelves.cc", "kRecordBytes"),
+    "Preview rows": ("api/v1/imports/import_preview.cc", "kRowsMax"),
+    "Stored record": ("api/v1/imports/shelves.cc", "kRecordBytes"),
     "Queued jobs": ("audit/jobs/limits.h", "kJobsWaitingMax"),
     "Audit reports": ("audit/report/limits.h", "kReportsKept"),
     "Shards": ("base/limits.h", "kShardsMax"),
@@ -100,7 +100,7 @@ class Source:
 
     def errors(self) -> dict[str, str]:
         """The status line of each error code."""
-        text = self._code("api/wire/problem.cc")
+        text = self._code("api/http/wire/problem.cc")
         kinds = find_each("case ApiCode::", r'case ApiCode::\w+: return \{"(\w+)", (\d+), (?:"[^"]*" ?)+, (true|false)\}', text)
         lines = {code: f"**HTTP {status}** · {error_class(code, status, retryable == 'true')}" for code, status, retryable in kinds}
         statuses = dict(re.findall(r"case Outcome::(\w+): return \{OutcomeCode\(\w+\), (\d+),", text))
@@ -144,13 +144,13 @@ class Source:
 
     def metrics(self) -> Facts:
         # The catalogue has no types. Counters end in _total, and histograms are found where they are registered.
-        files = [path for layer in ("api", "audit", "base", "cluster", "ops", "replication", "txn")
+        files = [path for layer in ("api", "audit", "base", "cluster", "ops", "replication", "services", "txn")
                  for path in (self._root / layer).rglob("*") if path.suffix in (".cc", ".h")]
         registration = re.compile(r'(?:latency|durations)\(\s*(?:absl::StrCat\(\s*)?"paxledger_(?:", \w+, ")?(\w+)')
         histograms = {name for path in files for name in registration.findall(path.read_text(encoding="utf-8"))}
         suffixes = tuple(name for name in histograms if name.startswith("_"))  # these follow the name of a thread
         facts = {}
-        for name, unit in find_each('{"', r'\{"(\w+)", "([^"]*)",', self._code("base/metric_catalog.cc")):
+        for name, unit in find_each('{"', r'\{"(\w+)", "([^"]*)",', self._code("base/metrics/metric_catalog.cc")):
             if name in histograms or name.endswith(suffixes):
                 kind = "histogram"
             else:

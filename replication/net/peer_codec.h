@@ -11,7 +11,7 @@
 #include "absl/status/status.h"
 #include "base/strong_id.h"
 #include "replication/core/message.h"
-#include "replication/lineage.h"
+#include "replication/rollback_guard/lineage.h"
 
 namespace paxledger {
 

@@ -8,7 +8,7 @@
 
 #include "absl/status/status.h"
 #include "base/clock.h"
-#include "base/metrics.h"
+#include "base/metrics/metrics.h"
 #include "base/strong_id.h"
 #include "replication/net/address_finder.h"
 #include "replication/net/tls_setup.h"

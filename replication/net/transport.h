@@ -8,7 +8,7 @@
 #include "base/strong_id.h"
 #include "replication/core/limits.h"
 #include "replication/core/message.h"
-#include "replication/lineage.h"
+#include "replication/rollback_guard/lineage.h"
 
 namespace paxledger {
 

@@ -10,7 +10,7 @@
 #include <thread>
 #include <vector>
 
-#include "base/metrics.h"
+#include "base/metrics/metrics.h"
 #include "base/system_clock.h"
 #include "replication/store/merges_under_way.h"
 #include "replication/store/rocks_options.h"

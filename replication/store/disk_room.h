@@ -7,7 +7,7 @@
 #include <string>
 
 #include "absl/status/statusor.h"
-#include "base/metrics.h"
+#include "base/metrics/metrics.h"
 
 namespace paxledger {
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "absl/status/statusor.h"
-#include "base/executor.h"
+#include "base/async/executor.h"
 #include "replication/store/engine.h"
 
 namespace paxledger {

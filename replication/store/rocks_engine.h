@@ -13,8 +13,8 @@
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
-#include "base/executor.h"
-#include "base/metrics.h"
+#include "base/async/executor.h"
+#include "base/metrics/metrics.h"
 #include "replication/store/disk_room.h"
 #include "replication/store/engine.h"
 

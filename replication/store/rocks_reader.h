@@ -11,7 +11,7 @@
 
 #include "absl/status/status.h"
 #include "absl/strings/string_view.h"
-#include "base/executor.h"
+#include "base/async/executor.h"
 #include "replication/store/engine.h"
 #include "replication/store/range_deletions.h"
 #include "rocksdb/db.h"

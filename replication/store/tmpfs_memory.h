@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "replication/machine_memory.h"
+#include "replication/rollback_guard/machine_memory.h"
 
 namespace paxledger {
 

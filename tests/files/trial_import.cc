@@ -1,7 +1,7 @@
 #include "tests/files/trial_import.h"
 
 #include "absl/status/statusor.h"
-#include "base/decimal.h"
+#include "base/text/decimal.h"
 #include "files/cells/text.h"
 #include "files/payments/payment_list.h"
 #include "files/payments/posting.h"

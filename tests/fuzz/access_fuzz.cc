@@ -7,12 +7,12 @@
 #include <vector>
 
 #include "absl/strings/escaping.h"
-#include "api/admission/access_wishes.h"
-#include "api/admission/auth.h"
-#include "api/identity/door_key.h"
+#include "api/v1/requests/access_wishes.h"
 #include "base/bytes.h"
 #include "base/check.h"
 #include "base/limits.h"
+#include "services/auth/auth.h"
+#include "services/auth/door_key.h"
 
 namespace paxledger {
 namespace {

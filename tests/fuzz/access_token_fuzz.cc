@@ -5,11 +5,11 @@
 #include <string>
 #include <string_view>
 
-#include "api/identity/access_token.h"
-#include "api/identity/key_set.h"
-#include "api/identity/providers.h"
 #include "base/check.h"
-#include "tests/unit/test_tokens.h"
+#include "services/auth/access_token.h"
+#include "services/auth/key_set.h"
+#include "services/auth/providers.h"
+#include "tests/unit/services/test_tokens.h"
 
 namespace paxledger {
 namespace {

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "absl/strings/escaping.h"
-#include "api/requests/cursors.h"
+#include "api/v1/requests/cursors.h"
 #include "base/bytes.h"
 #include "base/check.h"
 #include "base/digest.h"

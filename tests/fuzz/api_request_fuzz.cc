@@ -8,15 +8,15 @@
 #include <utility>
 #include <vector>
 
-#include "api/admission/router.h"
-#include "api/admission/tokens.h"
-#include "api/answers/render.h"
-#include "api/handlers/routes.h"
-#include "api/requests/account_change.h"
-#include "api/requests/cluster_wish.h"
-#include "api/requests/parse.h"
-#include "api/wire/json.h"
+#include "api/http/routing/router.h"
+#include "api/http/routing/tokens.h"
+#include "api/v1/common/routes.h"
+#include "api/v1/requests/account_change.h"
+#include "api/v1/requests/cluster_wish.h"
+#include "api/v1/requests/parse.h"
+#include "api/v1/responses/render.h"
 #include "base/check.h"
+#include "base/json/json_document.h"
 #include "base/limits.h"
 #include "txn/shard/command.h"
 

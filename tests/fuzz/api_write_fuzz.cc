@@ -8,13 +8,13 @@
 #include <vector>
 
 #include "absl/strings/str_replace.h"
-#include "api/admission/router.h"
-#include "api/handlers/routes.h"
-#include "api/wire/json.h"
+#include "api/http/routing/router.h"
+#include "api/v1/common/routes.h"
 #include "base/check.h"
+#include "base/json/json_document.h"
 #include "base/system_clock.h"
 #include "tests/integration/fake_ledger_service.h"
-#include "tests/unit/handler_door.h"
+#include "tests/unit/api/handler_door.h"
 #include "txn/shard/command.h"
 
 namespace paxledger {

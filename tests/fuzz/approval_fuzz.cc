@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "api/admission/approval.h"
-#include "api/requests/four_eyes.h"
+#include "api/middleware/approvals/approval.h"
+#include "api/v1/requests/four_eyes.h"
 #include "base/check.h"
 #include "base/limits.h"
 

@@ -8,12 +8,12 @@
 
 #include "base/check.h"
 #include "cluster/json_document.h"
-#include "ops/backup/aws_config.h"
-#include "ops/backup/aws_credentials.h"
-#include "ops/backup/aws_responses.h"
 #include "ops/backup/journal_feed.h"
 #include "ops/backup/slice.h"
-#include "ops/ledgerctl/id_list.h"
+#include "ops/backup/stores/aws_config.h"
+#include "ops/backup/stores/aws_credentials.h"
+#include "ops/backup/stores/aws_responses.h"
+#include "ops/ledgerctl/backup/id_list.h"
 
 namespace paxledger::backup {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/check.h"
-#include "base/csv.h"
+#include "base/text/csv.h"
 
 namespace paxledger {
 namespace {

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "base/check.h"
-#include "ops/ledgerctl/doctor_checks.h"
+#include "ops/ledgerctl/cluster/doctor_checks.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace paxledger;

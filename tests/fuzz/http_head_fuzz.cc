@@ -11,8 +11,8 @@
 
 #include "absl/strings/ascii.h"
 #include "absl/strings/match.h"
-#include "api/server/request_parser.h"
-#include "api/wire/limits.h"
+#include "api/http/server/request_parser.h"
+#include "api/http/wire/limits.h"
 #include "base/bytes.h"
 #include "base/check.h"
 #include "base/random.h"

@@ -6,12 +6,12 @@
 #include <string>
 #include <string_view>
 
-#include "tests/unit/memory_engine.h"
+#include "tests/unit/replication/memory_engine.h"
 #include "txn/index/day_index.h"
 #include "txn/index/word_index.h"
 #include "txn/index/words.h"
-#include "txn/shard/closed_period.h"
-#include "txn/shard/line_key.h"
+#include "txn/shard/tables/closed_period.h"
+#include "txn/shard/tables/line_key.h"
 
 namespace paxledger {
 namespace {

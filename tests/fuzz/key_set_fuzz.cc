@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <string>
 
-#include "api/identity/key_set.h"
 #include "base/check.h"
-#include "tests/unit/test_tokens.h"
+#include "services/auth/key_set.h"
+#include "tests/unit/services/test_tokens.h"
 
 namespace paxledger {
 namespace {

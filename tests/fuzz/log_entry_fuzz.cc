@@ -8,7 +8,7 @@
 
 #include "base/check.h"
 #include "replication/core/envelope.h"
-#include "replication/log_row.h"
+#include "replication/driver/log_row.h"
 
 namespace paxledger {
 namespace {

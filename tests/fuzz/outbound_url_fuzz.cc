@@ -8,10 +8,10 @@
 #include <string>
 #include <string_view>
 
-#include "api/outbound/address.h"
-#include "api/outbound/url.h"
 #include "base/check.h"
 #include "base/host_port.h"
+#include "services/http_client/address.h"
+#include "services/http_client/url.h"
 
 namespace paxledger {
 namespace {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string_view>
 
-#include "api/overload/classes.h"
+#include "api/middleware/overload/classes.h"
 #include "base/check.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {

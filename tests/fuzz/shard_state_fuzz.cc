@@ -8,7 +8,7 @@
 #include <string_view>
 #include <utility>
 
-#include "tests/unit/test_shard.h"
+#include "tests/unit/txn/shard/test_shard.h"
 
 namespace paxledger {
 namespace {

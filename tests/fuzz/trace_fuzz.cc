@@ -4,12 +4,12 @@
 #include <string>
 #include <string_view>
 
-#include "api/requests/sandbox_outcome.h"
-#include "api/traces/collector_headers.h"
-#include "api/traces/request_lines.h"
-#include "api/traces/spans.h"
-#include "api/traces/trace.h"
+#include "api/middleware/sandbox/sandbox_outcome.h"
 #include "base/check.h"
+#include "services/tracing/collector_headers.h"
+#include "services/tracing/request_lines.h"
+#include "services/tracing/spans.h"
+#include "services/tracing/trace.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace paxledger;

@@ -3,9 +3,9 @@
 #include <cstdint>
 #include <string_view>
 
-#include "api/vault/cipher.h"
-#include "api/vault/key_words.h"
 #include "base/check.h"
+#include "services/privacy/cipher.h"
+#include "services/privacy/key_words.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace paxledger;

@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "api/webhooks/wishes.h"
+#include "api/v1/webhooks/wishes.h"
 #include "base/check.h"
 #include "base/limits.h"
 

@@ -3,7 +3,7 @@ paxledger_test(engine_test integration SOURCES
   LIBS base_io replication_store RocksDB::rocksdb-shared)
 
 paxledger_test(network_test integration SOURCES outbound_test.cc peer_addresses_test.cc peer_guard_test.cc tls_transport_test.cc
-  LIBS api_outbound base_io replication_net OpenSSL::SSL)
+  LIBS services_http_client base_io replication_net OpenSSL::SSL)
 
 paxledger_test(server_test integration SOURCES
   api_server_test.cc api_writes_test.cc client_failover_test.cc client_outcome_test.cc client_trouble_test.cc crowded_door_test.cc
@@ -13,7 +13,7 @@ target_compile_definitions(server_test PRIVATE PAXLEDGER_LEDGERCTL="$<TARGET_FIL
 add_dependencies(server_test ledgerctl)
 
 # Much load for a long virtual time: too slow for the sanitizers.
-paxledger_test(sim_test full SOURCES sim_test.cc ${PROJECT_SOURCE_DIR}/tests/unit/txn_routing_test.cc
+paxledger_test(sim_test full SOURCES sim_test.cc ${PROJECT_SOURCE_DIR}/tests/unit/txn/txn_routing_test.cc
   LIBS txn_shell_cluster)
 
 # Counts allocations with its own operator new, which a sanitizer would have to share. The optimiser removes some of them.

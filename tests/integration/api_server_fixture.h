@@ -11,9 +11,9 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "api/server/server.h"
-#include "api/wire/json.h"
+#include "api/http/server/server.h"
 #include "base/bytes.h"
+#include "base/json/json_document.h"
 #include "base/system_clock.h"
 #include "tests/integration/fake_ledger_service.h"
 #include "tests/integration/http_test_client.h"

@@ -9,11 +9,11 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
-#include "api/admission/tokens.h"
-#include "api/handlers/handlers.h"
-#include "api/requests/cursors.h"
-#include "api/server/server.h"
-#include "api/wire/limits.h"
+#include "api/http/routing/tokens.h"
+#include "api/http/server/server.h"
+#include "api/http/wire/limits.h"
+#include "api/v1/common/handlers.h"
+#include "api/v1/requests/cursors.h"
 #include "base/bytes.h"
 #include "ledger/limits.h"
 #include "tests/integration/api_server_fixture.h"

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
-#include "api/admission/tokens.h"
+#include "api/http/routing/tokens.h"
 #include "ledger/limits.h"
 #include "tests/integration/api_server_fixture.h"
 #include "tests/integration/http_test_client.h"

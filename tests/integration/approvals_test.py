@@ -89,7 +89,7 @@ class ApprovalsTest(unittest.TestCase):
         self.assertEqual(len(self.expect(200, "dc1", "GET", MAIN + "/events?start=oldest")["data"]), 2)
 
     def check_death(self, pool):
-        """tests/unit/approvals_test.cc kills the node at each moment; here it dies as soon as another one knows of the approval."""
+        """tests/unit/api/approvals_test.cc kills the node at each moment; here it dies as soon as another one knows of the approval."""
         approval = self.refund_that_waits("second")
         connection = self.cluster.connect("dc2")
         self.addCleanup(connection.close)

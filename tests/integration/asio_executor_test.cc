@@ -1,4 +1,4 @@
-#include "base/asio_executor.h"
+#include "base/async/asio_executor.h"
 
 #include <algorithm>
 #include <boost/asio/executor_work_guard.hpp>
@@ -11,8 +11,8 @@
 #include <thread>
 #include <vector>
 
-#include "base/metrics.h"
-#include "base/turn_meter.h"
+#include "base/metrics/metrics.h"
+#include "base/metrics/turn_meter.h"
 #include "gmock/gmock.h"
 #include "gtest/gtest.h"
 

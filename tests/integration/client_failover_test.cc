@@ -9,8 +9,8 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/client.h"
-#include "api/server/server.h"
-#include "base/metrics.h"
+#include "api/http/server/server.h"
+#include "base/metrics/metrics.h"
 #include "base/system_clock.h"
 #include "tests/integration/fake_ledger_service.h"
 #include "tests/integration/test_certificates.h"

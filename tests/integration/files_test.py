@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""People's files through ledgerctl into real books. How each kind is read stands in tests/unit/file_reader_test.cc."""
+"""People's files through ledgerctl into real books. How each kind is read stands in tests/unit/files/file_reader_test.cc."""
 import csv
 import datetime
 import json

@@ -210,7 +210,8 @@ class Fleet(unittest.TestCase):
         self.assertEqual(self.read("/v1/audit/in-doubt"), [])
         bounds = {f"paxledger_{name}": int(most or 1) for name, most in
                   re.findall(r'\{"(\w+)",[^}]*"(?:,\s+(\d+))?\}', Path(ROOT, "base", "metric_catalog.cc").read_text())}
-        named = {name for folder in ("api", "cluster", "ops", "replication", "txn") for source in Path(ROOT, folder).rglob("*")
+        named = {name for folder in ("api", "cluster", "ops", "replication", "services", "txn")
+                 for source in Path(ROOT, folder).rglob("*")
                  if source.suffix in (".cc", ".h") for name in re.findall(r'"(paxledger_\w+)["{]', source.read_text())}
         self.assertEqual(named - set(bounds), set())
         text = cluster.call("dc1", "GET", "/metrics")[1]

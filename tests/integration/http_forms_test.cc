@@ -11,7 +11,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_replace.h"
-#include "api/wire/limits.h"
+#include "api/http/wire/limits.h"
 #include "tests/integration/api_server_fixture.h"
 #include "tests/integration/http_test_client.h"
 

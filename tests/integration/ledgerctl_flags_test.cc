@@ -12,7 +12,7 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_split.h"
 #include "base/bytes.h"
-#include "ops/ledgerctl/commands.h"
+#include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/help_pages.h"
 
 namespace paxledger {

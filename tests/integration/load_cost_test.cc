@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
-#include "ops/ledgerctl/capacity.h"
-#include "tests/unit/txn_shell_cluster.h"
+#include "ops/ledgerctl/cluster/capacity.h"
+#include "tests/unit/txn/txn_shell_cluster.h"
 #include "txn/shard/placement.h"
 
 namespace {

@@ -1,7 +1,7 @@
 // The client against servers of this test. Every name is resolved by the test, and only ever to 127.0.0.1; what the guard makes
-// of other addresses is in tests/unit/address_guard_test.cc, without sockets.
+// of other addresses is in tests/unit/services/address_guard_test.cc, without sockets.
 
-#include "api/outbound/outbound.h"
+#include "services/http_client/outbound.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -18,8 +18,8 @@
 #include <thread>
 #include <vector>
 
-#include "api/outbound/resolver.h"
 #include "base/system_clock.h"
+#include "services/http_client/resolver.h"
 #include "tests/integration/held_port.h"
 #include "tests/integration/scripted_server.h"
 

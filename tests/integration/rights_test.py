@@ -97,7 +97,7 @@ class Caller:
 
 
 def callers():
-    """tests/unit/disclosure_test.cc has the whole product of roles, kinds and standings in each run; here the kinds take turns."""
+    """tests/unit/api/disclosure_test.cc has the whole product of roles, kinds and standings in each run; here the kinds take turns."""
     for (r, role), (s, standing), (k, kind) in itertools.product(*map(enumerate, (ROLES, LEDGERS, KINDS))):
         if by_size((r + s) % len(KINDS) == k, True):
             yield Caller((role,), kind, standing)

@@ -18,7 +18,7 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
-#include "base/asio_executor.h"
+#include "base/async/asio_executor.h"
 #include "gtest/gtest.h"
 #include "replication/store/rocks_engine.h"
 

@@ -20,7 +20,7 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
-#include "base/asio_executor.h"
+#include "base/async/asio_executor.h"
 #include "gmock/gmock.h"
 #include "gtest/gtest.h"
 #include "replication/core/limits.h"

@@ -16,12 +16,12 @@
 
 #include "ledger/encoding.h"
 #include "replication/core/envelope.h"
-#include "replication/log_row.h"
-#include "txn/shard/account_cache.h"
+#include "replication/driver/log_row.h"
 #include "txn/shard/command.h"
-#include "txn/shard/entry_row.h"
 #include "txn/shard/placement.h"
-#include "txn/shard/state_rows.h"
+#include "txn/shard/state/entry_row.h"
+#include "txn/shard/state/state_rows.h"
+#include "txn/shard/tables/account_cache.h"
 
 namespace paxledger {
 namespace {

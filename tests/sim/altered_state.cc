@@ -6,7 +6,7 @@
 #include "base/bytes.h"
 #include "base/check.h"
 #include "base/digest.h"
-#include "txn/shard/state_rows.h"
+#include "txn/shard/state/state_rows.h"
 
 namespace paxledger::sim {
 namespace {

@@ -6,7 +6,7 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "absl/strings/str_cat.h"
-#include "tests/unit/audit_books.h"
+#include "tests/unit/audit/audit_books.h"
 
 namespace paxledger::sim {
 namespace {

@@ -17,7 +17,7 @@
 #include "ops/backup/cut.h"
 #include "ops/backup/journal_feed.h"
 #include "tests/sim/restored_cluster.h"
-#include "tests/unit/backup_world.h"
+#include "tests/unit/ops/backup_world.h"
 
 namespace paxledger::sim {
 namespace {

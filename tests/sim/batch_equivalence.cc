@@ -11,9 +11,9 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
 #include "base/bytes.h"
-#include "tests/unit/txn_shell_cluster.h"
+#include "tests/unit/txn/txn_shell_cluster.h"
 #include "txn/shard/placement.h"
-#include "txn/shard/state_rows.h"
+#include "txn/shard/state/state_rows.h"
 
 namespace paxledger::sim {
 namespace {

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "base/async/task.h"
 #include "base/random.h"
-#include "base/task.h"
 #include "tests/sim/door.h"
 #include "tests/sim/http_words.h"
 #include "tests/sim/plan.h"

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "tests/sim/fleet_scenes.h"
-#include "tests/unit/txn_shell_cluster.h"
+#include "tests/unit/txn/txn_shell_cluster.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger::sim {

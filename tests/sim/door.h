@@ -7,9 +7,9 @@
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/statusor.h"
+#include "base/async/task.h"
 #include "base/clock.h"
 #include "base/random.h"
-#include "base/task.h"
 #include "tests/sim/sim_cluster.h"
 
 namespace paxledger::sim {

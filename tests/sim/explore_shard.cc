@@ -4,7 +4,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/check.h"
-#include "tests/unit/test_shard.h"
+#include "tests/unit/txn/shard/test_shard.h"
 #include "txn/shard/command_view.h"
 #include "txn/shard/placement.h"
 

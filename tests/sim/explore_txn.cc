@@ -15,7 +15,7 @@
 #include "tests/sim/explore_names.h"
 #include "tests/sim/explore_shard.h"
 #include "tests/sim/path_on_abort.h"
-#include "tests/unit/test_shard.h"
+#include "tests/unit/txn/shard/test_shard.h"
 #include "txn/shard/tally.h"
 
 namespace paxledger::sim {

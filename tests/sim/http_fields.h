@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "api/wire/json.h"
-#include "api/wire/message.h"
+#include "api/http/wire/message.h"
+#include "base/json/json_document.h"
 #include "ledger/transfer.h"
 
 namespace paxledger::sim {

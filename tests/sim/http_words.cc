@@ -7,11 +7,11 @@
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
 #include "absl/time/time.h"
-#include "api/admission/tokens.h"
-#include "api/wire/fields.h"
-#include "api/wire/json.h"
-#include "api/wire/problem.h"
+#include "api/http/routing/tokens.h"
+#include "api/http/wire/problem.h"
 #include "base/bytes.h"
+#include "base/json/json_document.h"
+#include "base/text/fields.h"
 #include "tests/sim/http_fields.h"
 
 namespace paxledger::sim {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "api/wire/message.h"
+#include "api/http/wire/message.h"
 #include "txn/context/read_requests.h"
 #include "txn/context/write_requests.h"
 

@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "api/wire/fields.h"
 #include "base/bytes.h"
+#include "base/text/fields.h"
 #include "tests/sim/http_fields.h"
 #include "tests/sim/http_words.h"
 #include "tests/sim/sim_api.h"

@@ -6,8 +6,8 @@
 
 #include "absl/status/statusor.h"
 #include "absl/strings/str_cat.h"
+#include "base/async/task.h"
 #include "base/random.h"
-#include "base/task.h"
 #include "cluster/cluster_message.h"
 #include "cluster/cluster_report.h"
 #include "tests/sim/door.h"

@@ -9,7 +9,7 @@
 #include "ledger/rules.h"
 #include "tests/sim/business_days.h"
 #include "tests/sim/carried.h"
-#include "txn/shard/closed_period.h"
+#include "txn/shard/tables/closed_period.h"
 
 namespace paxledger::sim {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "base/level.h"
-#include "replication/replica.h"
+#include "replication/driver/replica.h"
 #include "tests/sim/sim_engine.h"
 #include "tests/sim/sim_network.h"
 

@@ -4,10 +4,10 @@
 #include "absl/strings/match.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_format.h"
-#include "cluster/release_plan.h"
+#include "cluster/rollout/release_plan.h"
 #include "cluster/settings.h"
 #include "tests/sim/fleet_scenes.h"
-#include "tests/unit/txn_shell_cluster.h"
+#include "tests/unit/txn/txn_shell_cluster.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger::sim {

@@ -9,8 +9,8 @@
 
 #include "absl/functional/any_invocable.h"
 #include "absl/time/time.h"
+#include "base/async/executor.h"
 #include "base/clock.h"
-#include "base/executor.h"
 
 namespace paxledger::sim {
 

@@ -4,13 +4,13 @@
 #include <utility>
 #include <variant>
 
-#include "api/admission/admission.h"
-#include "api/admission/auth.h"
-#include "api/handlers/handlers.h"
-#include "api/handlers/routes.h"
+#include "api/middleware/authentication/admission.h"
+#include "api/v1/common/handlers.h"
+#include "api/v1/common/routes.h"
+#include "base/async/task.h"
 #include "base/check.h"
 #include "base/digest.h"
-#include "base/task.h"
+#include "services/auth/auth.h"
 
 namespace paxledger::sim {
 namespace {

@@ -5,9 +5,9 @@
 #include <string>
 
 #include "absl/functional/any_invocable.h"
-#include "api/wire/message.h"
+#include "api/http/wire/message.h"
 #include "base/clock.h"
-#include "base/metrics.h"
+#include "base/metrics/metrics.h"
 #include "tests/sim/scheduler.h"
 #include "txn/context/ledger_service.h"
 

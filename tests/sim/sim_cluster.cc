@@ -6,7 +6,7 @@
 #include "absl/strings/str_cat.h"
 #include "base/check.h"
 #include "cluster/placement.h"
-#include "replication/log_store.h"
+#include "replication/driver/log_store.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger::sim {

@@ -10,11 +10,11 @@
 #include <utility>
 #include <vector>
 
-#include "base/metrics.h"
+#include "base/async/task.h"
+#include "base/metrics/metrics.h"
 #include "base/random.h"
-#include "base/task.h"
 #include "cluster/directory_command.h"
-#include "replication/guarded_clock.h"
+#include "replication/driver/guarded_clock.h"
 #include "tests/sim/plan.h"
 #include "tests/sim/scheduler.h"
 #include "tests/sim/sim_api.h"

@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "replication/machine_memory.h"
+#include "replication/rollback_guard/machine_memory.h"
 
 namespace paxledger::sim {
 

@@ -6,8 +6,8 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_split.h"
-#include "api/wire/json.h"
 #include "base/bytes.h"
+#include "base/json/json_document.h"
 #include "tests/sim/build_facts.h"
 
 namespace paxledger::sim {

@@ -4,7 +4,7 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_format.h"
 #include "tests/sim/fleet_scenes.h"
-#include "tests/unit/txn_shell_cluster.h"
+#include "tests/unit/txn/txn_shell_cluster.h"
 
 namespace paxledger::sim {
 namespace {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "base/async/task.h"
 #include "base/random.h"
-#include "base/task.h"
 #include "tests/sim/amounts.h"
 #include "tests/sim/business_days.h"
 #include "tests/sim/client_calls.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/join.h"
+#include "base/async/join.h"
 #include "txn/compare/digest_verdict.h"
 
 namespace paxledger {

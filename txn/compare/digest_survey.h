@@ -5,9 +5,9 @@
 #include <utility>
 #include <vector>
 
+#include "base/async/task.h"
 #include "base/clock.h"
 #include "base/strong_id.h"
-#include "base/task.h"
 #include "txn/compare/digest_watch.h"
 #include "txn/context/node_context.h"
 #include "txn/context/node_messages.h"

@@ -6,7 +6,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
-#include "base/join.h"
+#include "base/async/join.h"
 #include "base/log.h"
 #include "base/mark.h"
 

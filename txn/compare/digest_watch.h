@@ -5,9 +5,9 @@
 #include <optional>
 #include <vector>
 
-#include "base/metrics.h"
+#include "base/async/task.h"
+#include "base/metrics/metrics.h"
 #include "base/strong_id.h"
-#include "base/task.h"
 #include "txn/compare/digest_verdict.h"
 #include "txn/compare/divergence_finder.h"
 #include "txn/context/node_context.h"

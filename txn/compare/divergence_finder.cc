@@ -5,10 +5,10 @@
 #include <string>
 #include <utility>
 
-#include "base/decimal.h"
+#include "base/text/decimal.h"
 #include "txn/compare/digest_verdict.h"
-#include "txn/shard/entry_row.h"
 #include "txn/shard/placement.h"
+#include "txn/shard/state/entry_row.h"
 #include "txn/write/body_reader.h"
 
 namespace paxledger {

@@ -2,9 +2,9 @@
 
 #include <vector>
 
+#include "base/async/task.h"
 #include "base/clock.h"
 #include "base/strong_id.h"
-#include "base/task.h"
 #include "txn/context/node_context.h"
 #include "txn/shard/shard_comparison.h"
 

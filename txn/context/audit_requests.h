@@ -6,7 +6,7 @@
 #include "base/merkle.h"
 #include "base/strong_id.h"
 #include "ledger/account.h"
-#include "txn/shard/shard_values.h"
+#include "txn/shard/state/shard_values.h"
 
 /// Reads of a shard's journal and Merkle tree.
 namespace paxledger {

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "absl/strings/str_cat.h"
-#include "base/metrics.h"
+#include "base/metrics/metrics.h"
 
 namespace paxledger {
 

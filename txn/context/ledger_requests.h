@@ -8,7 +8,7 @@
 
 #include "ledger/rules.h"
 #include "txn/context/read_requests.h"
-#include "txn/shard/closed_period.h"
+#include "txn/shard/tables/closed_period.h"
 
 /// What a node is asked about the rules of a ledger, its business days and periods, and by search (docs/corrections.md).
 namespace paxledger {

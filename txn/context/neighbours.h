@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
+#include "base/async/task.h"
 #include "base/clock.h"
-#include "base/metrics.h"
+#include "base/metrics/metrics.h"
 #include "base/strong_id.h"
-#include "base/task.h"
 #include "cluster/registrar.h"
 #include "replication/core/message.h"
 #include "txn/context/node_context.h"

@@ -5,7 +5,7 @@
 #include <utility>
 #include <variant>
 
-#include "base/join.h"
+#include "base/async/join.h"
 #include "base/mark.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"

@@ -4,10 +4,10 @@
 #include <map>
 #include <string>
 
-#include "base/executor.h"
-#include "base/metrics.h"
+#include "base/async/executor.h"
+#include "base/metrics/metrics.h"
 #include "base/strong_id.h"
-#include "replication/replica.h"
+#include "replication/driver/replica.h"
 #include "txn/context/node_messages.h"
 
 namespace paxledger {

@@ -15,8 +15,8 @@
 #include "txn/context/node.pb.h"
 #include "txn/context/node_values.h"
 #include "txn/shard/command_view.h"
-#include "txn/shard/follow_up_table.h"
 #include "txn/shard/limits.h"
+#include "txn/shard/tables/follow_up_table.h"
 
 namespace paxledger {
 namespace {

@@ -12,9 +12,9 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
+#include "base/async/task.h"
 #include "base/clock.h"
 #include "base/service_policy.h"
-#include "base/task.h"
 #include "txn/context/audit_requests.h"
 #include "txn/context/event_requests.h"
 #include "txn/context/ledger_questions.h"
@@ -22,7 +22,7 @@
 #include "txn/context/write_requests.h"
 #include "txn/shard/command.h"
 #include "txn/shard/limits.h"
-#include "txn/shard/transfer_index.h"
+#include "txn/shard/tables/transfer_index.h"
 
 namespace paxledger {
 

@@ -9,10 +9,10 @@
 #include "absl/functional/any_invocable.h"
 #include "base/strong_id.h"
 #include "cluster/directory.h"
-#include "replication/machine_memory.h"
+#include "replication/rollback_guard/machine_memory.h"
 #include "replication/store/engine.h"
 #include "txn/shard/shard_comparison.h"
-#include "txn/shard/shard_values.h"
+#include "txn/shard/state/shard_values.h"
 
 /// The status of a node, and what it asks of other nodes.
 namespace paxledger {

@@ -9,7 +9,7 @@
 #include "base/wide_amount.h"
 #include "ledger/account.h"
 #include "txn/context/write_requests.h"
-#include "txn/shard/shard_values.h"
+#include "txn/shard/state/shard_values.h"
 
 /// Reads of accounts, statements, lists of transfers and trial balances.
 namespace paxledger {

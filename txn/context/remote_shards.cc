@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/join.h"
+#include "base/async/join.h"
 #include "base/mark.h"
 #include "base/planted.h"
 #include "replication/core/limits.h"

@@ -9,10 +9,10 @@
 
 #include "absl/container/flat_hash_map.h"
 #include "absl/status/statusor.h"
+#include "base/async/task.h"
 #include "base/clock.h"
-#include "base/metrics.h"
+#include "base/metrics/metrics.h"
 #include "base/retry_budget.h"
-#include "base/task.h"
 #include "ledger/account.h"
 #include "txn/context/call_meter.h"
 #include "txn/context/node_mail.h"

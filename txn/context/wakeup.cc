@@ -4,7 +4,7 @@
 
 #include "base/check.h"
 #include "base/mark.h"
-#include "base/turn_meter.h"
+#include "base/metrics/turn_meter.h"
 #include "txn/shard/limits.h"
 
 namespace paxledger {

@@ -6,10 +6,10 @@
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
+#include "base/async/executor.h"
+#include "base/async/task.h"
+#include "base/async/timer_wheel.h"
 #include "base/clock.h"
-#include "base/executor.h"
-#include "base/task.h"
-#include "base/timer_wheel.h"
 
 namespace paxledger {
 

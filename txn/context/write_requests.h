@@ -13,7 +13,7 @@
 #include "ledger/refusal.h"
 #include "ledger/transfer.h"
 #include "txn/context/try_times.h"
-#include "txn/shard/shard_values.h"
+#include "txn/shard/state/shard_values.h"
 
 /// Requests that change accounts or book transactions, and their results.
 namespace paxledger {

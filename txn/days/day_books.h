@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "base/task.h"
+#include "base/async/task.h"
 #include "txn/context/node_context.h"
 #include "txn/index/day_index.h"
 #include "txn/index/indexer.h"

@@ -4,8 +4,8 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/time/time.h"
-#include "base/decimal.h"
-#include "base/json_fields.h"
+#include "base/json/json_fields.h"
+#include "base/text/decimal.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 

@@ -5,8 +5,8 @@
 
 #include "base/bytes.h"
 #include "ledger/encoding.h"
-#include "txn/shard/line_key.h"
-#include "txn/shard/state_rows.h"
+#include "txn/shard/state/state_rows.h"
+#include "txn/shard/tables/line_key.h"
 
 namespace paxledger {
 namespace {

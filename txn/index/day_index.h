@@ -13,7 +13,7 @@
 #include "ledger/calendar.h"
 #include "replication/store/engine.h"
 #include "txn/context/ledger_requests.h"
-#include "txn/shard/shard_values.h"
+#include "txn/shard/state/shard_values.h"
 
 /// The lines of a ledger's accounts by business day, and their sums over 1, 32 and 1,024 days: a balance on any day is a few dozen rows,
 /// however many lines there are (corrections.md rule 5).

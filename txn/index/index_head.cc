@@ -4,7 +4,7 @@
 
 #include "base/bytes.h"
 #include "base/digest.h"
-#include "txn/shard/state_rows.h"
+#include "txn/shard/state/state_rows.h"
 
 namespace paxledger {
 namespace {

@@ -7,9 +7,9 @@
 
 #include "txn/index/word_index.h"
 #include "txn/index/words.h"
-#include "txn/shard/line_key.h"
 #include "txn/shard/placement.h"
-#include "txn/shard/state_rows.h"
+#include "txn/shard/state/state_rows.h"
+#include "txn/shard/tables/line_key.h"
 
 namespace paxledger {
 namespace {

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "absl/status/status.h"
-#include "base/task.h"
+#include "base/async/task.h"
 #include "replication/core/envelope.h"
 #include "txn/context/node_context.h"
 #include "txn/index/day_index.h"

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "base/mark.h"
-#include "txn/shard/entry_row.h"
+#include "txn/shard/state/entry_row.h"
 #include "txn/write/body_reader.h"
 
 namespace paxledger {

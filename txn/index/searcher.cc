@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "base/join.h"
+#include "base/async/join.h"
 #include "txn/index/word_index.h"
 #include "txn/index/words.h"
 #include "txn/read/transfer_lister.h"

@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "base/task.h"
+#include "base/async/task.h"
 #include "txn/context/node_context.h"
 #include "txn/index/indexer.h"
 #include "txn/read/reader.h"

@@ -9,7 +9,7 @@
 #include "absl/strings/ascii.h"
 #include "absl/strings/str_replace.h"
 #include "base/check.h"
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 
 namespace paxledger {
 namespace {

@@ -9,8 +9,8 @@
 #include "absl/strings/escaping.h"
 #include "absl/strings/str_cat.h"
 #include "base/digest.h"
-#include "base/json_document.h"
-#include "base/utf8.h"
+#include "base/json/json_document.h"
+#include "base/text/utf8.h"
 #include "txn/shard/limits.h"
 
 namespace paxledger {

@@ -5,13 +5,13 @@
 #include <tuple>
 #include <utility>
 
-#include "base/join.h"
+#include "base/async/join.h"
 #include "ledger/limits.h"
 #include "replication/core/limits.h"
-#include "txn/shard/closed_period.h"
 #include "txn/shard/command_view.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
+#include "txn/shard/tables/closed_period.h"
 
 namespace paxledger {
 namespace {

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "base/async/task.h"
 #include "base/strong_id.h"
-#include "base/task.h"
 #include "txn/context/event_requests.h"
 #include "txn/context/node_context.h"
 #include "txn/context/node_messages.h"

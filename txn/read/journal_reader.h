@@ -3,8 +3,8 @@
 #include <string>
 
 #include "absl/status/statusor.h"
+#include "base/async/task.h"
 #include "base/clock.h"
-#include "base/task.h"
 #include "cluster/registrar.h"
 #include "txn/context/audit_requests.h"
 #include "txn/context/node_context.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/join.h"
+#include "base/async/join.h"
 #include "replication/core/limits.h"
 #include "txn/shard/placement.h"
 

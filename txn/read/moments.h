@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "base/async/task.h"
 #include "base/clock.h"
-#include "base/task.h"
 #include "txn/context/node_context.h"
 
 /// Chooses the time of a snapshot over several shards (transactions.md rule 11). A shard whose time is ahead of the wall clock passes its

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "base/async/task.h"
 #include "base/clock.h"
-#include "base/metrics.h"
-#include "base/task.h"
+#include "base/metrics/metrics.h"
 #include "txn/context/node_context.h"
 #include "txn/context/read_requests.h"
 #include "txn/write/settler.h"

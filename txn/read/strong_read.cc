@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/join.h"
+#include "base/async/join.h"
 #include "base/mark.h"
 #include "base/planted.h"
 #include "txn/read/reader.h"

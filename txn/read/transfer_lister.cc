@@ -5,7 +5,7 @@
 #include <optional>
 #include <utility>
 
-#include "base/join.h"
+#include "base/async/join.h"
 #include "ledger/encoding.h"
 #include "txn/shard/placement.h"
 

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "base/async/task.h"
 #include "base/clock.h"
-#include "base/task.h"
 #include "txn/context/node_context.h"
 #include "txn/context/node_messages.h"
 #include "txn/context/read_requests.h"

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "absl/status/statusor.h"
+#include "base/async/task.h"
 #include "base/clock.h"
-#include "base/task.h"
 #include "txn/context/audit_requests.h"
 #include "txn/context/node_context.h"
 #include "txn/read/reader.h"

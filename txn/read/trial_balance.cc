@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "base/join.h"
+#include "base/async/join.h"
 #include "txn/read/moments.h"
 #include "txn/shard/placement.h"
 

@@ -7,13 +7,13 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "base/async/task.h"
 #include "base/clock.h"
-#include "base/task.h"
 #include "txn/context/node_context.h"
 #include "txn/context/node_messages.h"
 #include "txn/context/read_requests.h"
 #include "txn/read/reader.h"
-#include "txn/shard/statement_scan.h"
+#include "txn/shard/tables/statement_scan.h"
 
 namespace paxledger {
 

@@ -12,11 +12,11 @@
 #include "ledger/posting.h"
 #include "ledger/settings.h"
 #include "ledger/spending.h"
-#include "txn/shard/closed_period.h"
 #include "txn/shard/limits.h"
-#include "txn/shard/line_key.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/plan_times.h"
+#include "txn/shard/tables/closed_period.h"
+#include "txn/shard/tables/line_key.h"
 
 namespace paxledger {
 namespace {

@@ -11,7 +11,7 @@
 #include "txn/shard/body_judge.h"
 #include "txn/shard/command_view.h"
 #include "txn/shard/shard_machine.h"
-#include "txn/shard/shard_state.h"
+#include "txn/shard/state/shard_state.h"
 
 namespace paxledger {
 

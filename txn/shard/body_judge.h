@@ -9,11 +9,11 @@
 #include "base/strong_id.h"
 #include "ledger/account.h"
 #include "ledger/outcome.h"
-#include "txn/shard/account_cache.h"
 #include "txn/shard/command_view.h"
-#include "txn/shard/follow_up_table.h"
-#include "txn/shard/shard_state.h"
-#include "txn/shard/try_table.h"
+#include "txn/shard/state/shard_state.h"
+#include "txn/shard/tables/account_cache.h"
+#include "txn/shard/tables/follow_up_table.h"
+#include "txn/shard/tables/try_table.h"
 
 namespace paxledger {
 

@@ -5,7 +5,7 @@
 
 #include "base/check.h"
 #include "ledger/encoding.h"
-#include "txn/shard/account_cache.h"
+#include "txn/shard/tables/account_cache.h"
 
 namespace paxledger {
 

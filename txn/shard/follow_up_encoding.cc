@@ -3,7 +3,7 @@
 #include "ledger/encoding.h"
 #include "ledger/limits.h"
 #include "txn/shard/command_view.h"
-#include "txn/shard/follow_up_table.h"
+#include "txn/shard/tables/follow_up_table.h"
 
 namespace paxledger {
 namespace {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "ledger/calendar.h"
-#include "txn/shard/shard_values.h"
+#include "txn/shard/state/shard_values.h"
 
 namespace paxledger {
 

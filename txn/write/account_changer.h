@@ -3,9 +3,9 @@
 #include <optional>
 
 #include "absl/status/statusor.h"
+#include "base/async/task.h"
 #include "base/clock.h"
-#include "base/metrics.h"
-#include "base/task.h"
+#include "base/metrics/metrics.h"
 #include "txn/context/node_context.h"
 #include "txn/context/write_requests.h"
 #include "txn/write/settler.h"

@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "base/join.h"
+#include "base/async/join.h"
 #include "ledger/settings.h"
 #include "replication/core/limits.h"
 #include "txn/shard/limits.h"

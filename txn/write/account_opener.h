@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
+#include "base/async/task.h"
 #include "base/clock.h"
-#include "base/metrics.h"
-#include "base/task.h"
+#include "base/metrics/metrics.h"
 #include "txn/context/node_context.h"
 #include "txn/context/write_requests.h"
 

@@ -4,9 +4,9 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
+#include "base/async/task.h"
 #include "base/clock.h"
 #include "base/strong_id.h"
-#include "base/task.h"
 #include "ledger/encoding.h"
 #include "replication/core/envelope.h"
 #include "txn/context/node_context.h"

@@ -5,8 +5,8 @@
 #include <memory>
 
 #include "absl/container/flat_hash_map.h"
+#include "base/async/task.h"
 #include "base/digest.h"
-#include "base/task.h"
 #include "txn/context/node_context.h"
 #include "txn/write/order.h"
 

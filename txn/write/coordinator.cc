@@ -7,8 +7,8 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/mark.h"
+#include "base/metrics/turn_meter.h"
 #include "base/planted.h"
-#include "base/turn_meter.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 #include "txn/write/recovery_token.h"

@@ -8,11 +8,11 @@
 
 #include "absl/container/flat_hash_map.h"
 #include "absl/functional/any_invocable.h"
+#include "base/async/task.h"
 #include "base/clock.h"
 #include "base/digest.h"
-#include "base/metrics.h"
+#include "base/metrics/metrics.h"
 #include "base/retry_budget.h"
-#include "base/task.h"
 #include "txn/context/batch_pace.h"
 #include "txn/context/node_context.h"
 #include "txn/context/write_requests.h"

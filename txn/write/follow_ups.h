@@ -7,9 +7,9 @@
 
 #include "absl/container/flat_hash_set.h"
 #include "absl/status/statusor.h"
+#include "base/async/task.h"
 #include "base/clock.h"
-#include "base/metrics.h"
-#include "base/task.h"
+#include "base/metrics/metrics.h"
 #include "txn/context/node_context.h"
 #include "txn/context/write_requests.h"
 #include "txn/write/coordinator.h"

@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "base/join.h"
+#include "base/async/join.h"
 
 namespace paxledger {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
-#include "base/task.h"
+#include "base/async/task.h"
 #include "txn/context/node_context.h"
 #include "txn/write/coordinator.h"
 #include "txn/write/settler.h"

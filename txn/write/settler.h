@@ -6,10 +6,10 @@
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
+#include "base/async/task.h"
 #include "base/digest.h"
-#include "base/metrics.h"
+#include "base/metrics/metrics.h"
 #include "base/strong_id.h"
-#include "base/task.h"
 #include "txn/context/node_context.h"
 #include "txn/shard/command.h"
 #include "txn/shard/tally.h"

@@ -1,0 +1,184 @@
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "api/http/wire/message.h"
+#include "base/async/task.h"
+#include "services/auth/auth.h"
+
+namespace paxledger {
+
+enum class RouteId : uint8_t {
+  kListLedgers,
+  kPostLedger,
+  kReadLedger,
+  kListAccounts,
+  kOpenAccount,
+  kOpenAccounts,
+  kReadAccount,
+  kChangeAccount,
+  kReadBalance,
+  kListPostings,
+  kListTransfers,
+  kTrialBalance,
+  kTrialBalanceAccounts,
+  kPostTransfer,
+  kPostTransfers,
+  kPostHold,
+  kVoidHold,
+  kReverseTransfer,
+  kPostTransaction,
+  kReadTransfer,
+  kReadTransaction,
+  kListEvents,
+  kAuditStatus,
+  kAuditJournal,
+  kAuditAccounts,
+  kPostAuditReport,
+  kListAuditReports,
+  kReadAuditReport,
+  kTreeHeads,
+  kTreeConsistency,
+  kTransferProof,
+  kCluster,
+  kClusterNodes,
+  kPutClusterNode,
+  kReplaceClusterNode,
+  kTrustDisk,
+  kAcceptClock,
+  kPutClusterLevel,
+  kPutClusterShard,
+  kLive,
+  kReady,
+  kMetrics,
+  kOpenApi,
+  kFrontPage,
+  kExport,
+  kPostReconciliation,
+  kListReconciliations,
+  kReadReconciliation,
+  kDoors,
+  kSettings,
+  kPutSetting,
+  kChanges,
+  kUndoChange,
+  kAlerts,
+  kFigures,
+  kInDoubt,
+  kDrills,
+  kPostDrill,
+  kBackups,
+  kPutBackup,
+  kTryTransfers,
+  kPostStatement,
+  kPostDecisions,
+  kListImports,
+  kPostImport,
+  kPreviewImport,
+  kListImportMarks,
+  kPostImportMarks,
+  kListMappings,
+  kPostMapping,
+  kChangeLedger,
+  kReverseTransaction,
+  kClosePeriod,
+  kListPeriods,
+  kReadPeriod,
+  kPeriodReport,
+  kListHolds,
+  kAccountPersonal,
+  kTransferPersonal,
+  kReadSubjectKey,
+  kForgetSubject,
+  kListKeys,
+  kPostKey,
+  kReadKey,
+  kRotateKey,
+  kRevokeKey,
+  kListRefusedTokens,
+  kRefuseTokens,
+  kReadSelf,
+  kPostToken,
+  kAccessJournal,
+  kReadFourEyes,
+  kPutFourEyes,
+  kListApprovals,
+  kReadApproval,
+  kApprove,
+  kDecline,
+  kListWebhooks,
+  kPostWebhook,
+  kReadWebhook,
+  kChangeWebhook,
+  kEndWebhook,
+  kRotateWebhook,
+  kReplayWebhook,
+  kListDeadLetters,
+  kEmptySandbox,
+  kCancelTransfer,
+  kCancelTransaction,
+  kNodeStatus,
+  kDocs,
+  kConsoleAsset,
+};
+
+struct ApiContext;
+struct Call;
+using Handler = Task<HttpResponse> (*)(ApiContext& context, Call call);
+
+/// What sets a route apart; see RouteSpec::Is.
+enum RouteTrait : uint8_t {
+  kPosts = 1,        // it becomes entries of journals: refused while too many are under way
+  kBatch = 2,        // of many independent items, each with an answer of its own
+  kMayLackBody = 4,  // the path says it all: a body may add to it
+  kTakesFile = 8,    // its body is a file of any type
+  kOfLevel5 = 16,    // refused until the cluster's upgrade to that level is finished
+  kOfLevel6 = 32,
+  kOfLevel7 = 64,
+};
+
+/// One call: who may make it, what it knows, and what does it. Admission, limits and the check of the contract follow from here.
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the fields are in the order of the route table
+struct RouteSpec {
+  RouteId id;
+  std::string_view method;
+  std::string_view pattern;  // segments in braces are parameters
+  Scope scope;
+  Handler handler;
+  std::string_view query = {};  // the parameters that it knows, with a space between
+  int traits = 0;
+  /// A second path, with the standard name. `pattern` remains the route's identity: approvals, cursors and the access journal store it.
+  std::string_view alias = {};
+
+  bool Is(RouteTrait trait) const { return (traits & trait) != 0; }
+  bool Knows(std::string_view parameter) const;
+};
+
+/// Where a request leads.
+struct RouteMatch {
+  const RouteSpec* route = nullptr;  // nullptr: no such path, or not with this method
+  std::string ledger;                // the path's parameters, decoded
+  std::string id;
+  std::string allow;  // methods of the path, where only the method is wrong; empty: no such path
+};
+
+/// `path`: without the query. HEAD is answered as GET.
+RouteMatch MatchRoute(std::span<const RouteSpec> routes, std::string_view method, std::string_view path);
+
+/// Decodes %XX. False: a bad escape.
+bool PercentDecode(std::string_view text, std::string* out);
+
+struct QueryParameter {
+  std::string name;
+  std::string value;  // decoded; may be any bytes
+};
+
+/// Splits "a=1&b=2". A '+' is a space, as in forms, but for text that also has %20: who writes that means '+' by it. False: a bad escape.
+bool ParseQuery(std::string_view query, std::vector<QueryParameter>* out);
+
+}  // namespace paxledger

@@ -1,0 +1,102 @@
+#pragma once
+
+#include <atomic>
+#include <boost/asio/executor_work_guard.hpp>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/ssl/context.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <thread>
+#include <vector>
+
+#include "api/http/server/connection_list.h"
+#include "api/http/server/exchange.h"
+#include "api/http/server/refusals.h"
+#include "api/middleware/overload/background.h"
+#include "services/privacy/custody.h"
+
+namespace paxledger {
+
+/// What all threads of a door have in common. It outlives them.
+struct DoorParts {
+  const ApiServerOptions& options;
+  LedgerService& service;
+  Clock& clock;
+  Metrics& metrics;
+  audit::JobTable& jobs;
+  Authenticator& authenticator;
+  RefusalSums& refusals;
+  OverloadGate& gate;
+  const std::atomic<bool>& draining;
+  boost::asio::ssl::context& tls;
+  DoorRoom& room;
+  const ClientAuthorities& client_authorities;
+};
+
+/// One thread with its connections.
+/// Threads: the server's caller, but for what says otherwise.
+class ApiLoop : private BackgroundPace {
+ public:
+  ApiLoop(const DoorParts& parts, size_t thread);
+
+  boost::asio::io_context& io() { return io_; }
+  HttpMetrics& http_metrics() { return http_metrics_; }
+
+  void Start();
+  /// From now on it does what one thread does for all: answers the doors of other nodes, sends spans, and does the duties.
+  void Lead();
+  /// Takes a new client; on the loop's own thread.
+  void Adopt(boost::asio::ip::tcp::socket socket);
+  /// Of a client for whom there is no room; on the loop's own thread.
+  void TurnAway(boost::asio::ip::tcp::socket socket);
+  void Drain();
+  void Stop();
+
+ private:
+  struct Round {
+    Duty duty;
+    int64_t due_us = 0;  // INT64_MAX while it runs
+  };
+
+  int64_t RestAfter(int64_t worked_us) override;
+  void WakeAfter(int64_t rest_us, absl::AnyInvocable<void(bool)> wake) override;
+
+  Task<void> Serve(std::unique_ptr<HttpConnection> connection, int socket);
+  Task<void> RepairKeys();
+  Task<void> Do(Round& round);
+  void Tick();
+  void LeadOnce(int64_t now_us);
+  /// Measures how long work waits for this thread and for the strand, for as long as the gate wants to know.
+  void Probe();
+  void NoteLateness(const boost::asio::steady_timer& timer);
+  void NoteWork();
+  void FinishIfStopped();
+
+  boost::asio::io_context io_{1};
+  HttpMetrics http_metrics_;
+  std::shared_ptr<HandoverQueue> queue_;
+  ConnectionShared shared_;
+  boost::asio::ssl::context& tls_;
+  DoorRoom& room_;
+  ConnectionList connections_;
+  DoorRefusals refusals_;
+  boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard_;
+  boost::asio::steady_timer tick_;
+  boost::asio::steady_timer beat_;  // of probes
+  TaskGroup tasks_;
+  bool stopping_ = false;
+  bool probing_ = false;
+  int64_t cpu_us_ = 0;          // of this thread, at the last tick
+  bool awaits_strand_ = false;  // a probe is on its way
+  bool leads_ = false;
+  std::vector<Round> rounds_;
+  int64_t repair_keys_at_us_ = INT64_MAX;
+  std::optional<SubjectId> destructions_read_to_;
+  std::thread thread_;
+};
+
+}  // namespace paxledger

@@ -1,0 +1,128 @@
+#include "api/http/server/exchange.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "absl/strings/str_cat.h"
+#include "api/middleware/authentication/cors.h"
+#include "api/v1/common/refusal_sums.h"
+#include "api/v1/common/routes.h"
+#include "base/log.h"
+#include "cluster/settings.h"
+#include "services/tracing/tracer.h"
+
+namespace paxledger {
+namespace {
+
+constexpr size_t kVitalSlots = 16;
+
+bool IsPoll(const Call& call) {
+  return call.route == RouteId::kListEvents && call.Parameter("wait") != nullptr;
+}
+
+}  // namespace
+
+std::string_view PathOf(const HttpRequest& head) {
+  const std::string_view target = head.target;
+  const bool printable =
+      std::all_of(target.begin(), target.end(), [](char c) { return c > 0x20 && c < 0x7F; });
+  return printable ? target.substr(0, target.find('?')) : std::string_view();
+}
+
+void Exchange::Open() {
+  if (IsRequestId(head_.request_id)) request_id_ = head_.request_id;
+  if (shared_.options.tracer != nullptr)
+    trace_ = shared_.options.tracer->Begin(head_.traceparent, head_.tracestate);
+}
+
+void Exchange::NameRequest() {
+  if (request_id_.empty()) request_id_ = shared_.api.ids.RequestId();
+}
+
+std::optional<HttpResponse> Exchange::Judge(const Call& call, uint64_t body_bytes) {
+  route_ = call.spec;
+  std::optional<HttpResponse> refused = shared_.gate.Judge(call, body_bytes, *FleetOf(shared_.api), &pass_);
+  // Who runs into his quota is served as was agreed: nobody is to be paged for that.
+  if (refused.has_value() && !pass_.over_quota) shared_.metrics.CountRefusal(*route_);
+  return refused;
+}
+
+size_t* Exchange::FindRoom(const Call& call) {
+  size_t* usual = IsPoll(call) ? &shared_.polls_in_flight : &shared_.requests_in_flight;
+  if (*usual < shared_.requests_in_flight_max) return usual;
+  const bool has_slot = pass_.work == WorkClass::kVital && shared_.vital_in_flight < kVitalSlots;
+  return has_slot ? &shared_.vital_in_flight : nullptr;
+}
+
+Task<HttpResponse> Exchange::Answer(Call call) {
+  size_t* in_flight = FindRoom(call);
+  if (in_flight == nullptr) {
+    shared_.metrics.CountAnswer(*route_, 429, 0);
+    co_return ProblemAt(ApiCode::kOverloaded, call.path,
+                        IsPoll(call)
+                            ? "too many requests are waiting for events. Retry in a moment"
+                            : "too many concurrent requests; this attempt had no effect. Retry in a moment");
+  }
+  ++*in_flight;
+  NameRequest();
+  call.request_id = request_id_;
+  if (trace_.has_value()) call.trace = &*trace_;
+  const int64_t began_us = shared_.api.clock.MonotonicMicros();
+  const bool staged = !call.sandbox_outcome.empty();  // what a test asked for is to page nobody
+  shared_.gate.Begin(call, pass_, began_us);
+  HttpResponse response = co_await Handle(shared_.api, std::move(call));
+  const int64_t took_us = shared_.api.clock.MonotonicMicros() - began_us;
+  took_us_ = took_us;
+  shared_.gate.End(pass_, took_us, began_us + took_us, &response);
+  if (!staged) {
+    shared_.metrics.request_seconds.Record(took_us);
+    shared_.metrics.CountAnswer(*route_, response.status, took_us);
+  }
+  --*in_flight;
+  co_return response;
+}
+
+void Exchange::AddFields(const FleetView& fleet, HttpResponse* response) const {
+  response->AddHeader("Request-Id", request_id_);
+  if (trace_.has_value() && trace_->exports) {
+    response->AddHeader("traceparent", trace_->traceparent());
+  } else if (IsTraceparent(head_.traceparent)) {
+    response->AddHeader("traceparent", head_.traceparent);
+  }
+  if (!fleet.books.empty()) response->AddHeader("Doors-Version", absl::StrCat(fleet.doors_version));
+  if (shared_.api.draining.load(std::memory_order_relaxed)) response->AddHeader("Door-Closing", "true");
+  if (!head_.origin.empty()) AddCorsHeaders(head_, fleet, response);
+}
+
+void Exchange::Close(HttpResponse* response) {
+  const std::shared_ptr<const FleetView> fleet = FleetOf(shared_.api);
+  NameRequest();
+  AddFields(*fleet, response);
+  const int status = response->status;
+  shared_.metrics.CountRequest(status);
+  const bool admitted = route_ != nullptr;
+  const RouteSpec* route = admitted ? route_ : MatchRoute(Routes(), head_.method, PathOf(head_)).route;
+  const std::string_view pattern = route == nullptr ? std::string_view() : route->pattern;
+  // Before a call is admitted, a route answers 404 only for a ledger that is none of the caller's.
+  const bool denied = status == 401 || status == 403 || (status == 404 && !admitted && route != nullptr);
+  const bool always =
+      took_us_.has_value() && route != nullptr &&
+      (route->scope == Scope::kClusterWrite || route->scope == Scope::kAccessWrite || status == 500);
+  const bool logged = always || fleet->settings.Of(Setting::kLogRequests) != 0;
+  if (!admitted && (denied || logged || trace_.has_value()))
+    pass_.caller = shared_.authenticator.NameOf(CredentialsOf(head_));
+  if (denied) shared_.api.refusals->Count(pass_.caller, pattern, status, shared_.api.clock.WallMicros());
+  if (trace_.has_value())
+    shared_.options.tracer->End(*trace_, {head_.method, pattern, request_id_, status, pass_.caller});
+  if (!logged) return;
+  Log line(LogLevel::kInfo, "api", "answered");
+  line.With("request_id", request_id_)
+      .With("method", head_.method)
+      .With("path", PathOf(head_))
+      .With("status", status)
+      .With("key", pass_.caller);
+  if (took_us_.has_value()) line.With("took_us", *took_us_);
+}
+
+}  // namespace paxledger

@@ -1,0 +1,74 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "api/http/server/http_metrics.h"
+#include "api/http/server/server.h"
+#include "api/middleware/overload/gate.h"
+#include "api/v1/common/handlers.h"
+#include "base/async/task.h"
+#include "services/auth/client_authorities.h"
+#include "services/tracing/trace.h"
+
+namespace paxledger {
+
+/// What the connections of one thread share.
+/// Threads: that thread.
+struct ConnectionShared {
+  ApiContext api;
+  const Authenticator& authenticator;
+  const ApiServerOptions& options;
+  HttpMetrics& metrics;
+  OverloadGate& gate;
+  const ClientAuthorities& client_authorities;
+  size_t requests_in_flight_max = 0;  // this thread's part of the bounds in `options`
+  size_t body_bytes_in_flight_max = 0;
+  size_t requests_in_flight = 0;
+  size_t body_bytes_in_flight = 0;
+  size_t polls_in_flight = 0;  // that wait for events; as many as requests, but they take no room from them
+  size_t vital_in_flight = 0;  // probes and operators' commands that found no room among the requests
+  bool closing = false;        // no further request is read
+  std::string date = {};       // of the Date header, renewed by the thread's tick
+};
+
+/// The path of a request; empty where it cannot be shown.
+std::string_view PathOf(const HttpRequest& head);
+
+/// One request and its answer, apart from the socket: whether there is room for it, its handler, and all that is counted, traced and logged.
+/// Borrows: `shared`, and the head, which may not have come yet.
+/// Threads: the thread of `shared`.
+class Exchange {
+ public:
+  Exchange(ConnectionShared& shared, const HttpRequest& head) : shared_(shared), head_(head) {}
+  Exchange(const Exchange&) = delete;
+  Exchange& operator=(const Exchange&) = delete;
+
+  /// The head has come.
+  void Open();
+  /// What overload and quotas have against it; see OverloadGate::Judge.
+  std::optional<HttpResponse> Judge(const Call& call, uint64_t body_bytes);
+  /// Of a call that `Judge` has let pass.
+  Task<HttpResponse> Answer(Call call);
+  /// For every answer, before it is written: adds the fields that all have.
+  void Close(HttpResponse* response);
+
+ private:
+  /// The count of those under way that has room for the call; nullptr: none has.
+  size_t* FindRoom(const Call& call);
+  void NameRequest();
+  void AddFields(const FleetView& fleet, HttpResponse* response) const;
+
+  ConnectionShared& shared_;
+  const HttpRequest& head_;
+  GatePass pass_;
+  const RouteSpec* route_ = nullptr;  // null: it was refused before it was a call
+  std::string request_id_;
+  std::optional<Trace> trace_;
+  std::optional<int64_t> took_us_;  // nullopt: it was refused before it was begun
+};
+
+}  // namespace paxledger

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "api/middleware/approvals/approval.h"
+#include "api/v1/common/handlers.h"
+
+namespace paxledger {
+
+/// Whether it is about books of a sandbox that was emptied since, as `KnowsLedger` last found it.
+bool IsOfEmptiedBooks(const ApiContext& context, const WaitingRequest& request);
+
+/// Carries out what is approved, and gives the answer that its asker would get. Where that is final and could be recorded, the approval is
+/// kDone or kFailed afterwards. Any number of nodes may do this at once, or again: the request has one effect.
+Task<HttpResponse> CarryOut(ApiContext& context, Approval* approval, Deadline deadline);
+
+/// The answer to a call that was approved and is done, when it is sent again.
+Task<HttpResponse> AnswerAgain(ApiContext& context, const Approval& approval, Call call);
+
+}  // namespace paxledger

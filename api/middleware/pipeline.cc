@@ -1,0 +1,74 @@
+// The checks between a request's admission and its handler, in their order.
+#include <utility>
+
+#include "absl/strings/str_cat.h"
+#include "api/middleware/authentication/disclosure.h"
+#include "api/v1/common/future_times.h"
+#include "api/v1/common/handlers.h"
+#include "base/level.h"
+#include "cluster/settings.h"
+
+namespace paxledger {
+
+namespace {
+
+bool ChangesBooks(const Call& call) {
+  constexpr Scopes kOfReadersAndOperators{Scope::kDoorsRead, Scope::kAuditRun, Scope::kClusterWrite,
+                                          Scope::kAccessWrite};
+  return call.spec->method != "GET" && !kOfReadersAndOperators.Has(call.spec->scope);
+}
+
+/// The format level that the route needs.
+uint32_t LevelOf(const RouteSpec& route) {
+  if (route.Is(kOfLevel7)) return kLevelOfStrictOrder;
+  if (route.Is(kOfLevel6)) return kLevelOfAccess;
+  return route.Is(kOfLevel5) ? kLevelOfCorrections : 1;
+}
+
+}  // namespace
+
+Task<HttpResponse> Handle(ApiContext& context, Call call) {
+  const std::shared_ptr<const FleetView> fleet = FleetOf(context);
+  if (!call.books_id.empty() && call.books_id != fleet->books)
+    co_return ProblemAt(ApiCode::kUnavailable, call.path,
+                        "the Books-Id header does not match this cluster's ledger data; this attempt had no "
+                        "effect. Check that the address points to the right cluster");
+  LimitTime(*fleet, "", call);
+  context.intake.set_wait_us(1000 * fleet->settings.Of(Setting::kIntakeWaitMs));
+  const bool is_full = call.spec->Is(kBatch) ? context.intake.full_for_batches() : context.intake.full();
+  if (is_full && call.spec->Is(kPosts))
+    co_return ProblemAt(ApiCode::kOverloaded, call.path,
+                        "the server has more requests than it can process in time; this attempt had no "
+                        "effect. Retry the request");
+  if (context.origin.drill && ChangesBooks(call))
+    co_return ProblemAt(ApiCode::kForbidden, call.path,
+                        "this cluster is a read-only restore drill; this attempt had no effect. Send the "
+                        "request to the real cluster");
+  if (const uint32_t level = LevelOf(*call.spec); level > 1) {
+    if (std::optional<HttpResponse> refused = RefuseBelowLevel(level, context, call))
+      co_return *std::move(refused);
+  }
+  if (std::optional<HttpResponse> refused = RefuseDryRun(call)) co_return *std::move(refused);
+  if (!call.ledger.empty() && !context.ledgers.contains(call.ledger)) {
+    absl::StatusOr<bool> known = co_await KnowsLedger(context, call.ledger, call.deadline);
+    if (!known.ok()) co_return ReadProblem(known.status(), ApiCode::kLedgerNotFound, call.path);
+    if (!*known) co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
+  }
+  const ReadMode wanted_mode = call.mode;
+  const bool token_is_ahead = HasTokenAhead(context, call);
+  if (token_is_ahead) {
+    std::optional<HttpResponse> problem = co_await ReplaceTokenAhead(context, call);
+    if (problem.has_value()) co_return *std::move(problem);
+  }
+  const std::optional<uint64_t> wait_s = call.preferred_wait_s;
+  const Handler handler = MayBeOfSandbox(call) ? InSandbox
+                          : IsSupervised(call) ? Supervise
+                                               : call.spec->handler;
+  HttpResponse response = co_await handler(context, std::move(call));
+  if (token_is_ahead && response.status == 200) AddStaleness(wanted_mode, 0, &response);
+  // The deadline was set by the client's wish (RFC 7240).
+  if (wait_s.has_value()) response.AddHeader("Preference-Applied", absl::StrCat("wait=", *wait_s));
+  co_return response;
+}
+
+}  // namespace paxledger

@@ -1,0 +1,236 @@
+// What stands around every call that is about a sandbox: its mark, the answers that need no books, and the end of all that was begun
+// before an emptying.
+#include "api/middleware/sandbox/sandbox.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "absl/container/flat_hash_map.h"
+#include "absl/strings/str_cat.h"
+#include "absl/strings/str_replace.h"
+#include "api/middleware/overload/background.h"
+#include "api/middleware/sandbox/sandbox_outcome.h"
+#include "audit/export/sandbox_mark.h"
+#include "base/bytes.h"
+#include "base/text/fields.h"
+#include "txn/shard/limits.h"
+#include "txn/write/sandbox_names.h"
+
+namespace paxledger {
+
+struct Sandboxes {
+  absl::flat_hash_map<std::string, uint64_t> generations;  // the latest that this thread has read
+};
+
+namespace {
+
+using Kind = SandboxOutcome::Kind;
+
+// A server that goes out of service does not stand in a longer wait.
+constexpr int64_t kLateSliceUs = 250'000;
+
+/// Of a list of what is in the books, rather than of something that an emptying leaves.
+bool HasCursorOfBooks(RouteId route) {
+  return route == RouteId::kListAccounts || route == RouteId::kListPostings ||
+         route == RouteId::kListTransfers || route == RouteId::kTrialBalanceAccounts ||
+         route == RouteId::kListEvents || route == RouteId::kListPeriods || route == RouteId::kListHolds;
+}
+
+/// Stands before each such cursor.
+std::string CursorMark(uint64_t generation) { return absl::StrCat("g", generation, "-"); }
+
+/// False: it is of other books. What has no mark is left for the handler to refuse.
+bool UnmarkCursor(uint64_t generation, std::string* cursor) {
+  const size_t dash = cursor->find('-');
+  if (!cursor->starts_with('g') || dash == std::string::npos) return true;
+  const std::optional<uint64_t> of = ParseUint64(std::string_view(*cursor).substr(1, dash - 1));
+  if (!of.has_value()) return true;
+  cursor->erase(0, dash + 1);
+  return *of == generation;
+}
+
+bool UnmarkCursors(uint64_t generation, Call* call) {
+  if (call->wants_event_stream && !call->last_event_id.empty()) {
+    const bool fits = UnmarkCursor(generation, &call->last_event_id);
+    if (call->route == RouteId::kListEvents) return fits;  // then the parameter is not looked at
+  }
+  return std::ranges::all_of(call->query, [generation](QueryParameter& parameter) {
+    return parameter.name != "cursor" || UnmarkCursor(generation, &parameter.value);
+  });
+}
+
+/// A page has its cursor behind its items, whose metadata may have a member of that name.
+void MarkNextCursor(uint64_t generation, std::string* page) {
+  constexpr std::string_view kMember = R"("next_cursor":)";
+  const size_t at = page->rfind(kMember);
+  if (at != std::string::npos && (*page)[at + kMember.size()] == '"')
+    page->insert(at + kMember.size() + 1, CursorMark(generation));
+}
+
+HttpResponse Emptied(std::string_view path) {
+  return ProblemAt(ApiCode::kCursorExpired, path,
+                   "the sandbox was emptied after this cursor was issued. Start again without a cursor");
+}
+
+/// Events, an export or a period's report, for as long as the sandbox has the books with which they began.
+class SandboxStream : public BodyStream {
+ public:
+  SandboxStream(ApiContext& context, RouteId route, std::string ledger, uint64_t generation,
+                std::shared_ptr<BodyStream> stream)
+      : context_(context),
+        route_(route),
+        ledger_(std::move(ledger)),
+        generation_(generation),
+        stream_(std::move(stream)) {}
+
+  bool whole() const override { return !cut_ && stream_->whole(); }
+  bool is_endless() const override { return stream_->is_endless(); }
+  void Rest() override { stream_->Rest(); }
+
+  Task<std::optional<std::string>> Next() override {
+    if (cut_) co_return std::nullopt;
+    std::optional<std::string> piece = co_await stream_->Next();
+    if (!piece.has_value()) co_return std::nullopt;
+    const Deadline deadline{context_.clock.MonotonicMicros() + limits::kRequestTimeoutDefaultUs};
+    const absl::StatusOr<bool> known = co_await KnowsLedger(context_, ledger_, deadline);
+    cut_ = !known.ok() || KnownGeneration(context_, ledger_) != generation_;
+    if (cut_) co_return std::nullopt;
+    co_return Marked(*std::move(piece));
+  }
+
+ private:
+  std::string Marked(std::string piece) {
+    if (is_endless()) {
+      // No line of an event's data begins so.
+      const std::string marked = absl::StrCat("\nid: ", CursorMark(generation_));
+      return absl::StrReplaceAll("\n" + piece, {{"\nid: ", marked}}).substr(1);
+    }
+    // A period's report is JSON, and its bytes are signed.
+    if (route_ != RouteId::kExport || std::exchange(begun_, true)) return piece;
+    return audit::MarkedAsSandbox(std::move(piece));
+  }
+
+  ApiContext& context_;
+  const RouteId route_;
+  const std::string ledger_;
+  const uint64_t generation_;
+  const std::shared_ptr<BodyStream> stream_;
+  bool begun_ = false;
+  bool cut_ = false;
+};
+
+HttpResponse WrongOutcome(const Call& call, std::string_view reason) {
+  return RenderFieldErrors(
+      {{ApiCode::kInvalidField, FieldPlace::kHeader, "Sandbox-Outcome", std::string(reason)}}, call.path);
+}
+
+/// The answer where the wish is all that there is to do, or cannot be met.
+std::optional<HttpResponse> AnswerAtOnce(const Call& call, const SandboxOutcome& wish) {
+  constexpr std::string_view kAsked =
+      "error simulated by the Sandbox-Outcome header; this attempt had no effect. Retry the request";
+  if (wish.kind == Kind::kUnavailable)
+    return ProblemAt(ApiCode::kUnavailable, call.path, std::string(kAsked));
+  if (wish.kind == Kind::kOverloaded) return ProblemAt(ApiCode::kOverloaded, call.path, std::string(kAsked));
+  if (wish.kind == Kind::kLate || wish == SandboxOutcome{}) return std::nullopt;
+  const RouteId route = call.route;
+  const bool pays = route == RouteId::kPostTransfer || route == RouteId::kPostTransaction ||
+                    route == RouteId::kPostTransfers;
+  const bool follows_up = call.spec->handler == PostFollowUp && wish == SandboxOutcome{Kind::kInDoubt};
+  if (!call.dry_run && (pays || follows_up)) return std::nullopt;
+  return WrongOutcome(call,
+                      "is not supported for this request. Every request supports unavailable, overloaded and "
+                      "late. Except in a dry run, a capture, void or refund also supports in_doubt, and new "
+                      "transfers, transactions and batches support all outcomes");
+}
+
+Task<void> Linger(ApiContext& context, int64_t until_us) {
+  while (context.background != nullptr && !context.draining.load(std::memory_order_relaxed)) {
+    const int64_t left_us = until_us - context.clock.MonotonicMicros();
+    if (left_us <= 0) break;
+    Answer<bool> rested(context.queue);
+    context.background->WakeAfter(std::min(left_us, kLateSliceUs), rested.Callback());
+    const std::optional<bool> woken = co_await rested;
+    if (!woken.has_value()) break;
+  }
+}
+
+Task<HttpResponse> HandleUsually(ApiContext& context, Call call) {
+  const Handler handler = IsSupervised(call) ? Supervise : call.spec->handler;
+  return handler(context, std::move(call));
+}
+
+Task<HttpResponse> HandleInBooks(ApiContext& context, Call call, uint64_t generation) {
+  const std::optional<SandboxOutcome> wish =
+      call.sandbox_outcome.empty() ? SandboxOutcome{} : ParseSandboxOutcome(call.sandbox_outcome);
+  if (!wish.has_value()) co_return WrongOutcome(call, kSandboxOutcomeForms);
+  if (std::optional<HttpResponse> answer = AnswerAtOnce(call, *wish)) co_return *std::move(answer);
+  const bool lists = HasCursorOfBooks(call.route);
+  if (lists && !UnmarkCursors(generation, &call)) co_return Emptied(call.path);
+  const int64_t due_us = context.clock.MonotonicMicros() + 1000 * wish->late_ms;
+  const std::string ledger = call.ledger;
+  const std::string path = call.path;
+  const RouteId route = call.route;
+  HttpResponse response = co_await HandleUsually(context, std::move(call));
+  if (response.stream != nullptr) {
+    response.stream =
+        std::make_shared<SandboxStream>(context, route, ledger, generation, std::move(response.stream));
+  } else if (lists) {
+    MarkNextCursor(generation, &response.body);
+  }
+  if (route == RouteId::kListEvents && response.stream == nullptr && response.status == 200) {
+    // It may have waited for events while the sandbox was emptied.
+    const Deadline deadline{context.clock.MonotonicMicros() + limits::kRequestTimeoutDefaultUs};
+    const absl::StatusOr<bool> known = co_await KnowsLedger(context, ledger, deadline);
+    if (!known.ok()) co_return ReadProblem(known.status(), ApiCode::kLedgerNotFound, path);
+    if (KnownGeneration(context, ledger) != generation) co_return Emptied(path);
+  }
+  co_await Linger(context, due_us);
+  co_return response;
+}
+
+}  // namespace
+
+uint64_t KnownGeneration(const ApiContext& context, std::string_view ledger) {
+  if (context.sandboxes == nullptr) return 0;
+  const auto found = context.sandboxes->generations.find(ToAbsl(ledger));
+  return found == context.sandboxes->generations.end() ? 0 : found->second;
+}
+
+bool IsSandbox(const ApiContext& context, std::string_view ledger) {
+  return ledger.starts_with(kSandboxPrefix) && KnownGeneration(context, ledger) != 0;
+}
+
+void NoteSandbox(ApiContext& context, const std::string& ledger, uint64_t generation) {
+  if (context.sandboxes == nullptr) context.sandboxes = std::make_shared<Sandboxes>();
+  uint64_t& known = context.sandboxes->generations[ledger];
+  known = std::max(known, generation);
+}
+
+bool IsForSandboxesOnly(const Permit& permit) {
+  return permit.principal != nullptr && permit.principal->sandboxes_only;
+}
+
+void MarkAsSandbox(HttpResponse* response) { response->AddHeader("Sandbox", "true"); }
+
+bool MayBeOfSandbox(const Call& call) {
+  return !call.sandbox_outcome.empty() || call.ledger.starts_with(kSandboxPrefix);
+}
+
+Task<HttpResponse> InSandbox(ApiContext& context, Call call) {
+  const uint64_t generation = KnownGeneration(context, call.ledger);  // `Handle` has just read it
+  if (generation != 0) {
+    HttpResponse response = co_await HandleInBooks(context, std::move(call), generation);
+    MarkAsSandbox(&response);
+    co_return response;
+  }
+  if (!call.ledger.empty() && IsForSandboxesOnly(call.permit))
+    co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
+  if (!call.sandbox_outcome.empty())
+    co_return WrongOutcome(call,
+                           "is only allowed in requests to a sandbox ledger; the request was not processed");
+  HttpResponse response = co_await HandleUsually(context, std::move(call));
+  co_return response;
+}
+
+}  // namespace paxledger

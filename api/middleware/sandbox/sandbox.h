@@ -1,0 +1,31 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "api/v1/common/handlers.h"
+#include "api/v1/common/recorded_requests.h"
+
+/// Ledgers that are a place to try (docs/sandbox.md).
+namespace paxledger {
+
+/// As `KnowsLedger` found it on this thread.
+bool IsSandbox(const ApiContext& context, std::string_view ledger);
+/// Likewise; 0: it is no sandbox.
+uint64_t KnownGeneration(const ApiContext& context, std::string_view ledger);
+void NoteSandbox(ApiContext& context, const std::string& ledger, uint64_t generation);
+/// Of a test key.
+bool IsForSandboxesOnly(const Permit& permit);
+void MarkAsSandbox(HttpResponse* response);
+
+/// `ExecuteAsMeant` on the terms of a call: noted in its trace, and with the outcome that it asks of a sandbox.
+Task<std::optional<Executed>> ExecuteCall(ApiContext& context, const Call& call,
+                                          std::vector<Transaction> transactions);
+/// Of a follow-up that was committed, where the call asks a sandbox for a 202.
+void HideOutcome(ApiContext& context, const Call& call, const Transaction& transaction,
+                 TransactionResult* result);
+
+}  // namespace paxledger

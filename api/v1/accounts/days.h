@@ -1,0 +1,14 @@
+#pragma once
+
+#include "api/v1/common/handlers.h"
+
+/// What routes of before level 5 answer where they are asked by business day, or by a filter of search.
+namespace paxledger {
+
+/// Of one account, summed by asset, or account by account, as the route is.
+Task<HttpResponse> GetBalancesOn(ApiContext& context, Call call);
+Task<HttpResponse> GetPostingsByDay(ApiContext& context, Call call);
+/// Of transfers, or of accounts.
+Task<HttpResponse> Search(ApiContext& context, Call call);
+
+}  // namespace paxledger

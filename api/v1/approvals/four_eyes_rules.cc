@@ -1,0 +1,48 @@
+// What waits in a ledger.
+#include <algorithm>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "api/middleware/approvals/approval_rows.h"
+#include "api/v1/common/handlers.h"
+#include "api/v1/responses/render.h"
+
+namespace paxledger {
+
+Task<HttpResponse> GetFourEyes(ApiContext& context, Call call) {
+  const absl::StatusOr<KeptFourEyes> kept = co_await ReadFourEyes(context, call.ledger, call.deadline);
+  if (!kept.ok()) co_return ReadProblem(kept.status(), ApiCode::kLedgerNotFound, call.path);
+  HttpResponse response;
+  response.body = EncodeFourEyes(kept->rules);
+  co_return response;
+}
+
+// `if_match` is no header here: it names the rules by which this change was judged.
+Task<HttpResponse> PutFourEyes(ApiContext& context, Call call) {
+  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
+  std::vector<FieldError> errors;
+  const FourEyes wish = ParseFourEyes(context.json.root(), call.ledger, &errors);
+  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  // Who comes second reads again: the first may have written the same.
+  for (bool done = call.dry_run; !done;) {
+    absl::StatusOr<KeptFourEyes> kept = co_await ReadFourEyes(context, call.ledger, call.deadline);
+    if (!kept.ok()) co_return ReadProblem(kept.status(), ApiCode::kLedgerNotFound, call.path);
+    if (kept->rules == wish) break;
+    if (!call.if_match.has_value()) call.if_match.emplace(1U, kept->version);
+    if (std::ranges::count(*call.if_match, kept->version) == 0)
+      co_return ProblemAt(ApiCode::kPreconditionFailed, call.path,
+                          "another request changed the approval policy in the meantime; this request changed "
+                          "nothing. Read the policy again before you retry");
+    kept->rules = wish;
+    const absl::StatusOr<bool> written = co_await WriteFourEyes(context, *kept, call.deadline);
+    if (!written.ok()) co_return InDoubtAt(call.ledger, call.path);
+    done = *written;
+  }
+  HttpResponse response;
+  response.body = EncodeFourEyes(wish);
+  if (call.dry_run) MarkDryRun(&response.body);
+  co_return response;
+}
+
+}  // namespace paxledger

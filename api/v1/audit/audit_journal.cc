@@ -1,0 +1,39 @@
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "api/v1/common/ask_service.h"
+#include "api/v1/common/handlers.h"
+#include "api/v1/common/query.h"
+#include "base/text/fields.h"
+
+namespace paxledger {
+
+Task<HttpResponse> GetAuditPage(ApiContext& context, Call call) {
+  const std::optional<uint64_t> shard = ParseUint64(call.id);
+  if (!shard.has_value() || *shard >= context.service.shards())
+    co_return ProblemAt(ApiCode::kNotFound, call.path);
+  AuditPageRequest request;
+  request.shard = ShardId{static_cast<uint32_t>(*shard)};
+  if (call.route == RouteId::kAuditAccounts) request.part = AuditPageRequest::Part::kAccounts;
+  std::vector<FieldError> errors;
+  request.limit = ReadLimit(call, &errors);
+  if (const std::string* after = call.Parameter("after")) request.after = *after;
+  if (const std::string* from = call.Parameter("from")) {
+    const std::optional<uint64_t> index = ParseUint64(*from);
+    if (index.value_or(0) == 0)
+      errors.push_back(WrongParameter("from", "must be the number of a journal entry, 1 or more"));
+    request.from = LogIndex{index.value_or(0)};
+  }
+  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  absl::StatusOr<std::string> page =
+      co_await Ask(context, &LedgerService::ReadAuditPage, std::move(request), call.deadline);
+  if (!page.ok()) co_return ProblemAt(ApiCode::kUnavailable, call.path, std::string(page.status().message()));
+  HttpResponse response;
+  response.content_type = "application/octet-stream";
+  response.body = *std::move(page);
+  co_return response;
+}
+
+}  // namespace paxledger

@@ -1,0 +1,75 @@
+// What clients and operators ask one node about the fleet.
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "api/v1/common/ask_service.h"
+#include "api/v1/common/handlers.h"
+#include "api/v1/requests/cluster_wish.h"
+#include "api/v1/responses/render_fleet.h"
+#include "base/text/fields.h"
+
+namespace paxledger {
+namespace {
+
+HttpResponse NoMonitor(const Call& call) {
+  return ProblemAt(ApiCode::kNotFound, call.path, "this server does not keep monitoring data");
+}
+
+}  // namespace
+
+Task<HttpResponse> GetDoors(ApiContext& context, Call) { co_return RenderDoors(*FleetOf(context)); }
+
+Task<HttpResponse> GetSettings(ApiContext& context, Call) { co_return RenderSettings(*FleetOf(context)); }
+
+Task<HttpResponse> GetChanges(ApiContext& context, Call) { co_return RenderChanges(*FleetOf(context)); }
+
+Task<HttpResponse> GetDrills(ApiContext& context, Call) { co_return RenderDrills(*FleetOf(context)); }
+
+Task<HttpResponse> GetNodeStatus(ApiContext& context, Call call) {
+  const absl::StatusOr<NodeReport> report =
+      co_await Ask(context, &LedgerService::Report, std::vector<LogIndex>());
+  if (!report.ok()) co_return AbandonedProblem(call.path);
+  co_return RenderNodeStatus(*report);
+}
+
+Task<HttpResponse> GetAlerts(ApiContext& context, Call call) {
+  if (context.monitor == nullptr) co_return NoMonitor(call);
+  co_return RenderAlerts(*FleetOf(context), *context.monitor);
+}
+
+Task<HttpResponse> GetFigures(ApiContext& context, Call call) {
+  if (context.monitor == nullptr) co_return NoMonitor(call);
+  co_return RenderFigures(*FleetOf(context), *context.monitor);
+}
+
+Task<HttpResponse> GetBackups(ApiContext& context, Call call) {
+  if (context.monitor == nullptr) co_return NoMonitor(call);
+  co_return RenderBackups(*FleetOf(context), *context.monitor);
+}
+
+Task<HttpResponse> PutBackup(ApiContext& context, Call call) {
+  if (context.monitor == nullptr) co_return NoMonitor(call);
+  if (!IsId(call.id)) co_return ProblemAt(ApiCode::kNotFound, call.path);
+  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
+  BackupReport report{.told_at_us = context.clock.WallMicros()};
+  int64_t age_s = 0;
+  std::vector<FieldError> errors =
+      ParseBackupReport(context.json.root(), &age_s, &report.trouble, &report.history_changed);
+  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  report.complete_at_us = report.told_at_us - age_s * 1'000'000;
+  context.monitor->NoteBackup(call.id, std::move(report));
+  HttpResponse response;
+  response.body = "{}";
+  co_return response;
+}
+
+Task<HttpResponse> GetInDoubt(ApiContext& context, Call call) {
+  absl::StatusOr<std::vector<DoubtfulTransaction>> doubtful =
+      co_await Ask(context, &LedgerService::ListDoubtful);
+  if (!doubtful.ok()) co_return AbandonedProblem(call.path);
+  co_return RenderDoubtful(*FleetOf(context), *doubtful);
+}
+
+}  // namespace paxledger

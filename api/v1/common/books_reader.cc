@@ -1,0 +1,104 @@
+#include "api/v1/common/books_reader.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "api/middleware/overload/background.h"
+#include "api/v1/common/ask_service.h"
+#include "txn/shard/limits.h"
+
+namespace paxledger {
+
+namespace {
+
+constexpr int kAttemptsMax = 4;
+constexpr size_t kAccountsPerPage = 256;  // each with its metadata
+constexpr size_t kItemsBesidePayments = 64;
+
+Deadline NextDeadline(ApiContext& context) {
+  return Deadline{context.clock.MonotonicMicros() + limits::kRequestTimeoutDefaultUs};
+}
+
+bool MayTryAgain(const absl::Status& status) {
+  return absl::IsUnavailable(status) || absl::IsDeadlineExceeded(status) || absl::IsResourceExhausted(status);
+}
+
+}  // namespace
+
+Task<absl::StatusOr<LogTime>> BooksReader::Close(ApiContext& context, std::string ledger, LogTime at,
+                                                 Deadline deadline) {
+  absl::StatusOr<TrialBalance> closed =
+      co_await Ask(context, &LedgerService::ReadMoment, std::move(ledger),
+                   at == LogTime{} ? std::nullopt : std::optional(at), deadline);
+  if (!closed.ok()) co_return closed.status();
+  co_return closed->at;
+}
+
+Task<bool> BooksReader::GiveWay() {
+  BackgroundPace* pace = context_.background;
+  const int64_t rest_us =
+      pace == nullptr ? 0 : pace->RestAfter(context_.clock.MonotonicMicros() - rested_us_);
+  if (rest_us > 0) {
+    Answer<bool> woken(context_.queue);
+    pace->WakeAfter(rest_us, woken.Callback());
+    co_await woken;  // where the server stops, the read that follows says so
+  }
+  rested_us_ = context_.clock.MonotonicMicros();
+  co_return rest_us > 0;
+}
+
+Task<absl::StatusOr<AccountPage>> BooksReader::ReadAccounts(std::string after) {
+  const bool rested = co_await GiveWay();
+  const size_t limit = rested ? kItemsBesidePayments : kAccountsPerPage;
+  for (int attempt = 1;; ++attempt) {
+    absl::StatusOr<AccountPage> page =
+        co_await Ask(context_, &LedgerService::ListAccounts, ledger_, "", after, limit, ReadMode::kSnapshot,
+                     NextDeadline(context_));
+    if (page.ok() || attempt == kAttemptsMax || !MayTryAgain(page.status())) co_return page;
+  }
+}
+
+Task<absl::StatusOr<StatementPage>> BooksReader::ReadLines(std::string account, LogTime from,
+                                                           std::optional<LineKey> after) {
+  StatementRequest request;
+  request.account = {ledger_, std::move(account)};
+  request.from = from;
+  request.until = at_;
+  request.after = std::move(after);
+  request.limit = limits::kPageItemsMax;
+  absl::StatusOr<StatementPage> page = co_await Read(std::move(request));
+  co_return page;
+}
+
+Task<absl::StatusOr<audit::PostedSums>> BooksReader::ReadSums(std::string account, LogTime until) {
+  StatementRequest request;
+  request.account = {ledger_, std::move(account)};
+  request.until = until;
+  request.order = LineOrder::kNewestFirst;
+  absl::StatusOr<StatementPage> page = co_await Read(std::move(request));
+  if (!page.ok()) co_return page.status();
+  if (page->lines.empty()) co_return audit::PostedSums{};
+  const LedgerLine& last = page->lines.front().line;
+  co_return audit::PostedSums{last.debits_after, last.credits_after};
+}
+
+Task<absl::StatusOr<StatementPage>> BooksReader::Read(StatementRequest request) {
+  const bool rested = co_await GiveWay();
+  if (rested) request.limit = std::min(request.limit, kItemsBesidePayments);
+  ReadMode mode = ReadMode::kLocal;
+  for (int attempt = 1;; ++attempt) {
+    absl::StatusOr<StatementPage> page =
+        co_await Ask(context_, &LedgerService::ReadStatement, request, mode, at_, NextDeadline(context_));
+    // A replica may have passed the moment and still hold something in doubt that was begun before it.
+    const bool whole = page.ok() && page->closed_until >= request.until;
+    if (whole || (!page.ok() && !MayTryAgain(page.status()))) co_return page;
+    if (attempt == kAttemptsMax)
+      co_return page.ok()
+          ? absl::UnavailableError("the outcome of a transaction in the requested period is still unknown")
+          : page.status();
+    mode = ReadMode::kStrong;
+  }
+}
+
+}  // namespace paxledger

@@ -1,0 +1,51 @@
+#pragma once
+
+#include <string>
+
+#include "absl/status/statusor.h"
+#include "api/v1/common/handlers.h"
+#include "audit/export/records.h"
+#include "base/async/task.h"
+#include "base/strong_id.h"
+#include "txn/context/read_requests.h"
+
+namespace paxledger {
+
+/// Reads a ledger as it stood at one moment that all shards have closed: whatever happens meanwhile, all reads together show each
+/// transfer whole or not at all (transactions.md rule 11). From this data centre where it knows enough, and again where a read fails.
+/// Beside payments its pages are short, and it rests before each.
+/// Threads: the context's.
+class BooksReader {
+ public:
+  BooksReader(ApiContext& context, std::string ledger, LogTime at)
+      : context_(context), ledger_(std::move(ledger)), at_(at) {}
+
+  /// Has all shards close their past up to `at`, or, where that is 0, up to a time that holds all that was acknowledged before; says
+  /// which.
+  /// Errors: kDeadlineExceeded, kUnavailable
+  static Task<absl::StatusOr<LogTime>> Close(ApiContext& context, std::string ledger, LogTime at,
+                                             Deadline deadline);
+
+  const std::string& ledger() const { return ledger_; }
+  LogTime at() const { return at_; }
+
+  /// Accounts behind `after`, in order of id; also those that were opened later.
+  Task<absl::StatusOr<AccountPage>> ReadAccounts(std::string after);
+  /// Lines that were committed from `from` on, behind `after`.
+  Task<absl::StatusOr<StatementPage>> ReadLines(std::string account, LogTime from,
+                                                std::optional<LineKey> after);
+  /// What had been posted at `until`, which is not later than `at`.
+  Task<absl::StatusOr<audit::PostedSums>> ReadSums(std::string account, LogTime until);
+
+ private:
+  /// False: there are no payments to give way to.
+  Task<bool> GiveWay();
+  Task<absl::StatusOr<StatementPage>> Read(StatementRequest request);
+
+  ApiContext& context_;
+  std::string ledger_;
+  LogTime at_;
+  int64_t rested_us_ = context_.clock.MonotonicMicros();  // when last
+};
+
+}  // namespace paxledger

@@ -1,0 +1,62 @@
+#include "api/v1/common/errands.h"
+
+#include <memory>
+#include <new>
+#include <optional>
+#include <utility>
+
+#include "absl/status/status.h"
+
+namespace paxledger {
+
+namespace {
+
+enum class Effect : uint8_t { kReads, kWrites };
+
+Task<HttpResponse> Run(ApiContext& context, std::string path, Errand errand, Effect effect) {
+  if (context.errands == nullptr) context.errands = std::make_shared<audit::JobTable>(context.clock);
+  Answer<absl::StatusOr<HttpResponse>> answer(context.queue);
+  const absl::StatusOr<audit::BegunJob> begun = context.errands->StartOrFind(
+      audit::JobKind::kReconciliation, context.ids.Uuid7(context.clock.WallMicros()), Digest(),
+      [&service = context.service, &clock = context.clock, errand = std::move(errand),
+       done = answer.Callback()](audit::JobRun& run) mutable {
+        audit::Archive archive(service, clock, run);
+        try {
+          done(errand(archive));
+        } catch (const std::bad_alloc&) {
+          done(absl::ResourceExhaustedError("the node does not have enough memory for this request now"));
+        }
+        return audit::Documents();
+      });
+  if (!begun.ok()) co_return ProblemAt(ApiCode::kOverloaded, path, std::string(begun.status().message()));
+  std::optional<absl::StatusOr<HttpResponse>> done = co_await answer;
+  if (!done.has_value()) co_return AbandonedProblem(path);
+  if (done->ok()) co_return **std::move(done);
+  const absl::Status& status = done->status();
+  const ApiCode code = absl::IsNotFound(status)          ? ApiCode::kNotFound
+                       : absl::IsInvalidArgument(status) ? ApiCode::kInvalidField
+                       : absl::IsDataLoss(status)        ? ApiCode::kInternal
+                                                         : ApiCode::kUnavailable;
+  if (code == ApiCode::kUnavailable && effect == Effect::kWrites)
+    co_return UnknownOutcome(path, "Read the resource to see whether it was stored");
+  co_return ProblemAt(code, path, std::string(status.message()));
+}
+
+}  // namespace
+
+Task<HttpResponse> RunErrand(ApiContext& context, std::string path, Errand errand) {
+  return Run(context, std::move(path), std::move(errand), Effect::kReads);
+}
+
+Task<HttpResponse> RunWritingErrand(ApiContext& context, std::string path, Errand errand) {
+  return Run(context, std::move(path), std::move(errand), Effect::kWrites);
+}
+
+absl::StatusOr<HttpResponse> Kept(const absl::Status& status) {
+  if (!status.ok()) return status;
+  HttpResponse response;
+  response.body = R"({"status":"kept"})";
+  return response;
+}
+
+}  // namespace paxledger

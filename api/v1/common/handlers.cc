@@ -1,0 +1,149 @@
+#include "api/v1/common/handlers.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "absl/strings/str_cat.h"
+#include "api/v1/requests/cluster_wish.h"
+#include "base/bytes.h"
+#include "base/level.h"
+#include "base/text/fields.h"
+#include "cluster/settings.h"
+
+namespace paxledger {
+
+std::shared_ptr<const FleetView> FleetOf(const ApiContext& context) {
+  static const auto none = std::make_shared<const FleetView>();
+  std::shared_ptr<const FleetView> fleet = context.service.fleet();
+  return fleet == nullptr ? none : fleet;
+}
+
+bool IsAtLevel(uint32_t level, const ApiContext& context) {
+  const std::shared_ptr<const FleetView> fleet = context.service.fleet();
+  return fleet == nullptr || fleet->directory.level >= level;
+}
+
+std::optional<HttpResponse> RefuseBelowLevel(uint32_t level, const ApiContext& context, const Call& call) {
+  if (IsAtLevel(level, context)) return std::nullopt;
+  return ProblemAt(ApiCode::kUpgradeUnfinished, call.path,
+                   absl::StrCat("this request needs format level ", level,
+                                "; nothing was changed. Upgrade every node to this release, then run "
+                                "ledgerctl cluster upgrade finish"));
+}
+
+std::optional<HttpResponse> RefuseBelowLevel5(const ApiContext& context, const Call& call) {
+  return RefuseBelowLevel(kLevelOfCorrections, context, call);
+}
+
+void LimitTime(const FleetView& fleet, std::string_view account, Call& call) {
+  if (!call.unlimited_since_us.has_value()) return;
+  call.deadline = Deadline{*call.unlimited_since_us +
+                           1000 * fleet.settings.Of(Setting::kRequestTimeoutMs, call.ledger, account)};
+}
+
+std::optional<HttpResponse> ReadJson(ApiContext& context, const Call& call) {
+  absl::Status parsed = context.json.Parse(call.body);
+  if (parsed.ok()) return std::nullopt;
+  return ProblemAt(ApiCode::kMalformedRequest, call.path, std::string(parsed.message()));
+}
+
+std::optional<HttpResponse> RejectFields(ApiContext& context, const Call& call) {
+  if (call.body.empty()) return std::nullopt;
+  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) return malformed;
+  std::vector<FieldError> errors = ParseNothing(context.json.root());
+  if (errors.empty()) return std::nullopt;
+  return RenderFieldErrors(std::move(errors), call.path);
+}
+
+std::optional<HttpResponse> SettleId(const Call& call, std::string* id) {
+  if (call.idempotency_key.empty() || *id == call.idempotency_key) return std::nullopt;
+  if (id->empty()) {
+    *id = call.idempotency_key;
+    return std::nullopt;
+  }
+  return RenderFieldErrors({FieldError{ApiCode::kInvalidField, FieldPlace::kHeader, "Idempotency-Key",
+                                       "differs from the id in the body"}},
+                           call.path);
+}
+
+std::string AccountPath(const LedgerKey& key) {
+  return absl::StrCat("/v1/ledgers/", key.ledger, "/accounts/", key.id);
+}
+
+std::string TransferPath(std::string_view ledger, std::string_view id) {
+  return absl::StrCat("/v1/ledgers/", ToAbsl(ledger), "/transfers/", ToAbsl(id));
+}
+
+void NameAssets(const TransactionResult& result, Transaction* transaction) {
+  for (size_t i = 0; i < result.assets.size() && i < transaction->transfers.size(); ++i) {
+    if (transaction->transfers[i].asset.empty()) transaction->transfers[i].asset = result.assets[i];
+  }
+}
+
+void AddToken(std::span<const TransactionResult> results, HttpResponse* response) {
+  LogTime latest;
+  for (const TransactionResult& result : results) {
+    if (result.state == TransactionState::kCommitted) latest = std::max(latest, result.committed_at);
+  }
+  if (latest.value > 0) response->AddHeader("Consistency-Token", EncodeConsistencyToken(latest));
+}
+
+void AddStaleness(ReadMode mode, int64_t staleness_us, HttpResponse* response) {
+  if (mode == ReadMode::kLocal)
+    response->AddHeader("Staleness-Ms", absl::StrCat((staleness_us + 999) / 1000));
+}
+
+std::optional<std::string> TransactionOfTransfer(std::string_view transfer_id) {
+  const size_t tilde = transfer_id.find('~');
+  const std::string_view transaction = transfer_id.substr(0, tilde);
+  if (!IsId(transaction)) return std::nullopt;
+  const bool numbered = tilde != std::string_view::npos;
+  if (numbered && !ParseUint64(transfer_id.substr(tilde + 1)).has_value()) return std::nullopt;
+  return std::string(transaction);
+}
+
+HttpResponse ReadProblem(const absl::Status& status, ApiCode not_found, std::string_view path) {
+  switch (status.code()) {
+    case absl::StatusCode::kCancelled:
+      return AbandonedProblem(path);
+    case absl::StatusCode::kNotFound:
+      return ProblemAt(not_found, path);
+    case absl::StatusCode::kInvalidArgument:
+      return RenderFieldErrors(
+          {FieldError{ApiCode::kInvalidField, FieldPlace::kQuery, "recovery",
+                      "must be the token from the Location header of a 202 response for this transfer"}},
+          path);
+    case absl::StatusCode::kResourceExhausted:
+      return ProblemAt(ApiCode::kOverloaded, path,
+                       "too many concurrent requests; this attempt had no effect. Retry the request");
+    case absl::StatusCode::kFailedPrecondition:
+      return ProblemAt(ApiCode::kIndexBuilding, path,
+                       absl::StrCat(status.message(), ". Indexing is in progress, so retry later"));
+    case absl::StatusCode::kDeadlineExceeded:
+      return ProblemAt(ApiCode::kUnavailable, path,
+                       "the request timed out; this attempt had no effect. Retry the request");
+    case absl::StatusCode::kUnavailable:
+      return ProblemAt(ApiCode::kUnavailable, path,
+                       absl::StrCat(status.message(), "; this attempt had no effect. Retry the request"));
+    default:
+      return ProblemAt(ApiCode::kUnavailable, path,
+                       "the data cannot be read right now; this attempt had no effect. Retry the request");
+  }
+}
+
+HttpResponse UnknownOutcome(std::string_view path, std::string_view advice) {
+  Problem problem{KindOf(ApiCode::kUnavailable),
+                  absl::StrCat("The outcome is unknown: the request may have taken effect. ", ToAbsl(advice)),
+                  std::string(path),
+                  {}};
+  problem.kind.retryable = false;
+  return RenderProblem(problem);
+}
+
+HttpResponse AbandonedProblem(std::string_view path) {
+  return ProblemAt(
+      ApiCode::kInternal, path,
+      "the server is shutting down, and the outcome of this request is unknown. Retry with the same id");
+}
+
+}  // namespace paxledger

@@ -1,0 +1,192 @@
+#include "api/v1/exports/export_stream.h"
+
+#include <utility>
+
+#include "absl/strings/str_cat.h"
+
+namespace paxledger {
+
+namespace {
+
+constexpr size_t kPieceBytes = 128 << 10;
+constexpr int64_t kPieceUs = 500'000;  // a piece is sent after this time, however small it is
+
+}  // namespace
+
+audit::ExportedTransfer ExportedLine(const StatementLine& line, const LedgerKey& account,
+                                     std::string_view asset) {
+  const audit::AccountName own{account.ledger, account.id};
+  const audit::AccountName other{line.counterpart_ledger.empty() ? own.ledger : line.counterpart_ledger,
+                                 line.counterpart};
+  const bool debited = line.line.side == Side::kDebit;
+  audit::ExportedTransfer transfer;
+  transfer.id = line.transfer_id;
+  transfer.debit_account = debited ? own : other;
+  transfer.credit_account = debited ? other : own;
+  transfer.amount = line.line.amount;
+  transfer.asset = asset;
+  transfer.committed_at_us = line.line.key.committed_at.value;
+  transfer.effective_at_us = line.effective_at_us;
+  if (line.effective_on.has_value()) transfer.effective_day = line.effective_on->value;
+  transfer.code = line.code;
+  transfer.reference = line.reference;
+  return transfer;
+}
+
+Task<bool> ExportStream::TakeTurn() {
+  if (context_.exports.is_awaited()) slot_.reset();
+  if (slot_ != nullptr) co_return true;
+  Answer<Slots::Slot> turn(context_.queue);
+  context_.exports.Await(turn.Callback());
+  std::optional<Slots::Slot> slot = co_await turn;
+  if (slot.has_value()) slot_ = *std::move(slot);
+  co_return slot_ != nullptr;
+}
+
+Task<std::optional<std::string>> ExportStream::Next() {
+  if (state_ != State::kGoesOn) co_return std::nullopt;
+  const bool has_turn = co_await TakeTurn();
+  if (!has_turn) state_ = State::kBroken;
+  if (!has_turn) co_return std::nullopt;
+  std::string piece;
+  // The head goes at once.
+  const int64_t until_us = context_.clock.MonotonicMicros() + (std::exchange(begun_, true) ? kPieceUs : 0);
+  do {
+    if (context_.draining.load(std::memory_order_relaxed)) {
+      state_ = State::kBroken;
+      co_return std::nullopt;
+    }
+    absl::StatusOr<Step> step = co_await Continue(&piece);
+    if (!step.ok()) {
+      state_ = State::kBroken;
+    } else if (*step == Step::kLast) {
+      state_ = State::kWhole;
+    }
+  } while (state_ == State::kGoesOn && piece.size() < kPieceBytes &&
+           context_.clock.MonotonicMicros() < until_us);
+  // What was read may be told elsewhere; an empty line says that it goes on.
+  if (state_ == State::kGoesOn && piece.empty()) piece = "\n";
+  if (piece.empty() || state_ == State::kBroken) co_return std::nullopt;
+  co_return piece;
+}
+
+std::string JournalExport::Title() const {
+  std::string title = absl::StrCat("ledger ", books_.ledger());
+  if (request_.account.has_value()) absl::StrAppend(&title, ", account ", request_.account->key.id);
+  return title;
+}
+
+Task<absl::StatusOr<ExportStream::Step>> JournalExport::Continue(std::string* out) {
+  if (part_ == Part::kHead) {
+    writer_.Begin(Title(), books_.at().value, out);
+    NextPart();
+    co_return Step::kMore;
+  }
+  if (!account_.has_value()) {
+    absl::Status moved = co_await NextAccount();
+    if (!moved.ok()) co_return moved;
+    if (!account_.has_value()) NextPart();
+    if (part_ != Part::kEnd) co_return Step::kMore;
+    // Not every reader learns that a connection broke; a file without this line is a part.
+    out->append("; end of the export\n");
+    co_return Step::kLast;
+  }
+  absl::Status written = co_await WriteAccount(out);
+  if (!written.ok()) co_return written;
+  co_return Step::kMore;
+}
+
+void JournalExport::NextPart() {
+  part_ = static_cast<Part>(static_cast<uint8_t>(part_) + 1);
+  if (part_ == Part::kBalances && writer_.ChecksByDate()) part_ = Part::kEnd;
+  accounts_.clear();
+  next_account_ = 0;
+  more_accounts_ = true;
+  if (!request_.account.has_value()) return;
+  accounts_.push_back(*request_.account);
+  more_accounts_ = false;
+}
+
+Task<absl::Status> JournalExport::NextAccount() {
+  while (!account_.has_value()) {
+    if (next_account_ < accounts_.size()) {
+      const AccountRow& row = accounts_[next_account_++];
+      // Others were opened since; a page may hold nothing else.
+      if (row.account.opened_at <= books_.at()) account_ = row;
+      continue;
+    }
+    if (!more_accounts_) break;
+    std::string after = accounts_.empty() ? std::string() : accounts_.back().key.id;
+    absl::StatusOr<AccountPage> page = co_await books_.ReadAccounts(std::move(after));
+    if (!page.ok()) co_return page.status();
+    accounts_ = std::move(page->accounts);
+    next_account_ = 0;
+    more_accounts_ = page->has_more;
+  }
+  co_return absl::OkStatus();
+}
+
+Task<absl::Status> JournalExport::WriteAccount(std::string* out) {
+  switch (part_) {
+    case Part::kHead:
+    case Part::kEnd:
+      break;
+    case Part::kAccounts:
+      writer_.DeclareAccount({account_->key.ledger, account_->key.id}, account_->account.opened_at.value,
+                             out);
+      account_.reset();
+      break;
+    case Part::kTransfers: {
+      absl::Status written = co_await WriteTransfers(out);
+      if (!written.ok()) co_return written;
+      if (after_.has_value()) break;
+      if (writer_.ChecksByDate()) WriteBalance(sums_, out);
+      account_.reset();
+      break;
+    }
+    case Part::kBalances: {
+      absl::StatusOr<audit::PostedSums> sums = co_await books_.ReadSums(account_->key.id, books_.at());
+      if (!sums.ok()) co_return sums.status();
+      WriteBalance(*sums, out);
+      account_.reset();
+      break;
+    }
+  }
+  co_return absl::OkStatus();
+}
+
+void JournalExport::WriteBalance(const audit::PostedSums& sums, std::string* out) const {
+  writer_.AssertBalance({account_->key.ledger, account_->key.id}, account_->account.spec.asset, sums,
+                        books_.at().value, out);
+}
+
+Task<absl::Status> JournalExport::WriteTransfers(std::string* out) {
+  const std::string& asset = account_->account.spec.asset;
+  if (!after_.has_value()) sums_ = {};
+  if (!after_.has_value() && request_.from > LogTime{}) {
+    absl::StatusOr<audit::PostedSums> before =
+        co_await books_.ReadSums(account_->key.id, LogTime{request_.from.value - 1});
+    if (!before.ok()) co_return before.status();
+    sums_ = *before;
+    if (before->debits != before->credits) {
+      writer_.BringForward({account_->key.ledger, account_->key.id}, asset, *before, request_.from.value,
+                           out);
+    }
+  }
+  absl::StatusOr<StatementPage> page = co_await books_.ReadLines(account_->key.id, request_.from, after_);
+  if (!page.ok()) co_return page.status();
+  for (const StatementLine& line : page->lines) {
+    // Of a whole ledger, the account that is debited tells of it, unless that is in another ledger.
+    const bool told_elsewhere =
+        !request_.account.has_value() && line.line.side == Side::kCredit && line.counterpart_ledger.empty();
+    if (!told_elsewhere) writer_.AddTransfer(ExportedLine(line, account_->key, asset), out);
+  }
+  after_.reset();
+  if (page->lines.empty()) co_return absl::OkStatus();
+  const LedgerLine& last = page->lines.back().line;
+  sums_ = {last.debits_after, last.credits_after};
+  if (page->has_more) after_ = last.key;
+  co_return absl::OkStatus();
+}
+
+}  // namespace paxledger

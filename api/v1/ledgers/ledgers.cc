@@ -1,0 +1,558 @@
+// Ledgers: namespaces of accounts and transactions. `main` is there from the start. The others are entries of a book that no client
+// can name: accounts of the ledger `!ledgers`, so that opening one is idempotent, replicated and listed as accounts are. An entry's asset
+// says how the ledger is placed, or that it is a sandbox.
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "absl/strings/str_cat.h"
+#include "api/middleware/authentication/disclosure.h"
+#include "api/middleware/sandbox/sandbox.h"
+#include "api/v1/common/ask_service.h"
+#include "api/v1/common/handlers.h"
+#include "api/v1/common/query.h"
+#include "api/v1/ledgers/tzdata_guard.h"
+#include "api/v1/requests/body_fields.h"
+#include "api/v1/requests/ledger_fields.h"
+#include "api/v1/requests/same_request.h"
+#include "api/v1/responses/render.h"
+#include "api/v1/responses/render_extras.h"
+#include "base/json/json_document.h"
+#include "base/level.h"
+#include "base/text/fields.h"
+#include "txn/shard/limits.h"
+#include "txn/shard/placement.h"
+#include "txn/write/sandbox_names.h"
+
+namespace paxledger {
+
+namespace {
+
+constexpr std::string_view kTogether = "together";
+constexpr std::string_view kSpread = "spread";
+
+LedgerKey EntryOf(std::string_view ledger) { return {std::string(kBookOfLedgers), std::string(ledger)}; }
+
+/// As if the book had one.
+AccountRow EntryOfMain(const ApiContext& context) {
+  AccountRow row{EntryOf(kMainLedger), Account{}};
+  row.account.spec.asset = EntryAsset(context.service.main_placement());
+  return row;
+}
+
+void AppendLedger(std::string* out, std::string_view id, const Account& entry, uint32_t shards,
+                  const LedgerRules& rules = {}) {
+  const uint64_t generation = GenerationOf(entry);
+  const bool together = generation != 0 || PlacementOf(entry.spec) == LedgerPlacement::kTogether;
+  JsonFields to(out);
+  AddMetadata(to.Text("id", id), entry.spec.metadata);
+  to.Text("placement", together ? kTogether : kSpread).Number("shards", shards);
+  if (generation != 0) to.Flag("sandbox", true).Number("generation", generation);
+  AddTime(to, "created_at", entry.opened_at.value);
+  AddRules(to, rules);
+}
+
+struct ParsedLedger {
+  OpenAccountRequest entry;
+  std::optional<LedgerPlacement> placement;
+  bool sandbox = false;
+  RulesWish rules;
+  std::vector<FieldError> errors;
+};
+
+ParsedLedger ParseLedger(JsonValue value) {
+  ParsedLedger parsed;
+  const BodyPath top;
+  if (!value.is_object()) {
+    NotAnObject(top, &parsed.errors);
+    return parsed;
+  }
+  BodyFields fields(&top, &parsed.errors);
+  parsed.entry.key = EntryOf("");
+  for (auto at = value.begin(); at != value.end(); ++at) {
+    const std::string_view name = (*at).text();
+    ++at;
+    if (name == "id") {
+      fields.Id(name, *at, &parsed.entry.key.id);
+    } else if (name == "metadata") {
+      fields.Metadata(*at, &parsed.entry.spec.metadata);
+    } else if (name == "placement") {
+      if ((*at).kind() == JsonKind::kNull) continue;
+      const std::string_view wish = (*at).is_string() ? (*at).text() : std::string_view();
+      if (wish != kTogether && wish != kSpread) fields.Wrong(name, "must be together or spread");
+      parsed.placement = wish == kTogether ? LedgerPlacement::kTogether : LedgerPlacement::kSpread;
+    } else if (name == "sandbox") {
+      fields.Flag(name, *at, &parsed.sandbox);
+    } else if (name == "created_at" || name == "shards" || name == "generation") {
+      fields.Wrong(name, kReadOnlyField);
+    } else if (!ReadRulesField(fields, name, *at, &parsed.rules)) {
+      fields.Unknown(name);
+    }
+  }
+  return parsed;
+}
+
+/// Of a new ledger that was read without a fault.
+std::optional<HttpResponse> RefuseNew(const ApiContext& context, const Call& call,
+                                      const ParsedLedger& parsed) {
+  const std::string& id = parsed.entry.key.id;
+  const auto wrong = [&call](std::string pointer, std::string reason) {
+    return RenderFieldErrors(
+        {{ApiCode::kInvalidField, FieldPlace::kBody, std::move(pointer), std::move(reason)}}, call.path);
+  };
+  if (id.empty()) return wrong("/id", "is missing: choose a name for the ledger");
+  if (!call.permit.Covers(id)) return RefuseOtherLedgers(call.path);
+  if (!parsed.sandbox && IsForSandboxesOnly(call.permit))
+    return ProblemAt(ApiCode::kForbidden, call.path,
+                     R"(a test key can only create sandboxes: add "sandbox": true)");
+  if (id == kMainLedger && !parsed.sandbox)
+    return ProblemAt(ApiCode::kIdempotencyConflict, call.path,
+                     "the ledger main always exists. Use it, or choose another id");
+  if (!parsed.sandbox) return parsed.rules.any() ? RefuseBelowLevel5(context, call) : std::nullopt;
+  if (!id.starts_with(kSandboxPrefix) || id.size() > kSandboxIdBytesMax)
+    return wrong("/id", absl::StrCat("the id of a sandbox must begin with ", ToAbsl(kSandboxPrefix),
+                                     " and have at most ", kSandboxIdBytesMax, " characters"));
+  if (parsed.placement == LedgerPlacement::kSpread)
+    return wrong("/placement", "must be together for a sandbox");
+  return RefuseBelowLevel(kLevelOfAccess, context, call);
+}
+
+/// Gives the new entry its placement, or says why it cannot have the one that is wished for.
+Task<std::optional<HttpResponse>> Place(ApiContext& context, const Call& call,
+                                        std::optional<LedgerPlacement> wish, AccountSpec* entry) {
+  LedgerPlacement placement = wish.value_or(LedgerPlacement::kTogether);
+  if (placement == LedgerPlacement::kTogether) {
+    Answer<ClusterReport> answer(context.queue);
+    context.service.ReadCluster(answer.Callback());
+    std::optional<ClusterReport> cluster = co_await answer;
+    if (!cluster.has_value()) co_return AbandonedProblem(call.path);
+    if (cluster->directory.level < kLevelOfTogether) {
+      if (wish.has_value())
+        co_return ProblemAt(
+            ApiCode::kClusterChangeRefused, call.path,
+            "the placement \"together\" is not available until the cluster upgrade is finished. Run "
+            "ledgerctl cluster upgrade finish, or use \"placement\": \"spread\"");
+      placement = LedgerPlacement::kSpread;
+    }
+  }
+  entry->asset = EntryAsset(placement);
+  co_return std::nullopt;
+}
+
+/// Names the rules that a new ledger gets by `wish`, defaults included. From level 7 on the ledger's entry keeps it, as its `low_balance`.
+Amount FingerprintOf(const RulesWish& wish) {
+  LedgerRules rules;
+  rules.calendar.zone = wish.zone.value_or("") == "UTC" ? "" : wish.zone.value_or("");
+  rules.calendar.ends_minute = wish.ends_minute.value_or(0);
+  rules.search = wish.search.value_or(SearchRules{});
+  std::string bytes;
+  ByteWriter out(&bytes);
+  WriteLedgerRules(out, rules);
+  return Checksum64(bytes);
+}
+
+/// The ledger of `entry` has the metadata and the kind that are asked for. Who names no placement asks for that which it has.
+bool HasFieldsOf(const Account& entry, const ParsedLedger& parsed) {
+  AccountSpec asked = parsed.entry.spec;
+  asked.extras = entry.spec.extras;
+  if (!parsed.placement.has_value() && !parsed.sandbox && GenerationOf(entry) == 0)
+    asked.asset = entry.spec.asset;
+  return IsOpenedAsMeant(entry, asked);
+}
+
+/// Whether the ledger of `entry` was created with these rules, or its creation is still to be finished with them.
+Task<absl::StatusOr<bool>> WasCreatedWith(ApiContext& context, std::string ledger, Account entry,
+                                          RulesWish wish, Deadline deadline) {
+  if (const std::optional<Amount>& fingerprint = entry.spec.extras->low_balance)
+    co_return *fingerprint == FingerprintOf(wish);
+  // It is from before level 7.
+  if (!wish.any()) co_return true;
+  const absl::StatusOr<LedgerRules> rules =
+      co_await Ask(context, &LedgerService::ChangeRules, RulesRequest{ledger}, deadline);
+  if (!rules.ok()) co_return rules.status();
+  if (rules->version > 1)
+    co_return true;  // its first rules are gone, and the response shows those that it has
+  if (rules->version == 1)
+    co_return FingerprintOf({rules->calendar.zone, rules->calendar.ends_minute, rules->search}) ==
+        FingerprintOf(wish);
+  const absl::StatusOr<AccountPage> accounts = co_await Ask(context, &LedgerService::ListAccounts, ledger, "",
+                                                            "", size_t{1}, ReadMode::kSnapshot, deadline);
+  if (!accounts.ok()) co_return accounts.status();
+  const bool unused = accounts->accounts.empty();
+  co_return unused;
+}
+
+/// Of a ledger that exists already: why the request is not the one that created it.
+Task<std::optional<HttpResponse>> RefuseOther(ApiContext& context, const Call& call,
+                                              const ParsedLedger& parsed, const Account& entry) {
+  const auto conflict = [&call](std::string_view why) {
+    return ProblemAt(
+        ApiCode::kIdempotencyConflict, call.path,
+        absl::StrCat("a ledger with this id already exists", ToAbsl(why), "; this attempt had no effect"));
+  };
+  if (parsed.sandbox != (GenerationOf(entry) != 0)) co_return conflict(" with a different value of sandbox");
+  if (!HasFieldsOf(entry, parsed)) co_return conflict(" with different metadata or a different placement");
+  const absl::StatusOr<bool> same =
+      co_await WasCreatedWith(context, parsed.entry.key.id, entry, parsed.rules, call.deadline);
+  if (!same.ok()) co_return ReadProblem(same.status(), ApiCode::kLedgerNotFound, call.path);
+  if (!*same)
+    co_return conflict(
+        " and was created with a different time_zone, day_ends or search (use PATCH to change them)");
+  co_return std::nullopt;
+}
+
+RulesWish ParseRulesWish(JsonValue value, std::vector<FieldError>* errors) {
+  RulesWish wish;
+  const BodyPath top;
+  if (!value.is_object()) {
+    NotAnObject(top, errors);
+    return wish;
+  }
+  BodyFields fields(&top, errors);
+  for (auto at = value.begin(); at != value.end(); ++at) {
+    const std::string_view name = (*at).text();
+    ++at;
+    if (name == "id" || name == "metadata" || name == "placement" || name == "created_at" ||
+        name == "shards" || name == "sandbox" || name == "generation") {
+      fields.Wrong(name, "cannot be changed");
+    } else if (!ReadRulesField(fields, name, *at, &wish)) {
+      fields.Unknown(name);
+    }
+  }
+  return wish;
+}
+
+/// `days`: those that stay where the wish names only a part of them.
+RulesRequest RequestOf(std::string ledger, const RulesWish& wish, const Calendar& days) {
+  RulesRequest request{std::move(ledger), std::nullopt, wish.search};
+  if (wish.names_days())
+    request.calendar =
+        MakeCalendar(wish.zone.value_or(days.zone), wish.ends_minute.value_or(days.ends_minute));
+  return request;
+}
+
+/// The ledger as it is after `request`, which may name nothing.
+Task<HttpResponse> ShowLedger(ApiContext& context, const Call& call, RulesRequest request,
+                              std::optional<Account> entry) {
+  const std::string id = request.ledger;
+  if (!entry.has_value() && id == kMainLedger) entry = EntryOfMain(context).account;
+  if (!entry.has_value()) {
+    absl::StatusOr<AccountRead> read = co_await Ask(context, &LedgerService::ReadAccount, EntryOf(id),
+                                                    ReadMode::kStrong, LogTime{}, call.deadline);
+    if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kLedgerNotFound, call.path);
+    entry = std::move(read->account);
+  }
+  const bool changes = request.calendar.has_value() || request.search.has_value();
+  absl::StatusOr<LedgerRules> rules =
+      LedgerRules{call.dry_run && changes ? 1U : 0U, request.calendar.value_or(Calendar{}), std::nullopt,
+                  request.search.value_or(SearchRules{})};
+  if (!call.dry_run && !RefuseBelowLevel5(context, call).has_value())
+    rules = co_await Ask(context, &LedgerService::ChangeRules, std::move(request), call.deadline);
+  const bool exists = entry.has_value() && (id == kMainLedger || entry->opened_at != LogTime{});
+  if (call.dry_run && exists && !RefuseBelowLevel5(context, call).has_value()) {
+    absl::StatusOr<LedgerRules> kept =
+        co_await Ask(context, &LedgerService::ChangeRules, RulesRequest{id}, call.deadline);
+    if (!kept.ok()) co_return ReadProblem(kept.status(), ApiCode::kLedgerNotFound, call.path);
+    if (kept->version > 0) rules = std::move(kept);
+  }
+  HttpResponse response;
+  if (!entry.has_value()) co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
+  if (rules.ok()) {
+    AppendLedger(&response.body, id, *entry, context.service.shards(), *rules);
+  } else if (changes) {
+    response.status = 202;  // some shards may have them
+    response.AddHeader("Location", absl::StrCat("/v1/ledgers/", id));
+    JsonFields(&response.body).Text("id", id).Text("status", "in_doubt");
+  } else if (call.route == RouteId::kPostLedger) {
+    AppendLedger(&response.body, id, *entry, context.service.shards());
+  } else {
+    response = ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
+  }
+  co_return response;
+}
+
+/// The response of a dry run: the ledger with these rules and, of a sandbox, with so many more generations.
+Task<HttpResponse> ShowTried(ApiContext& context, const Call& call, LedgerRules rules, uint64_t generations) {
+  std::optional<Account> entry = EntryOfMain(context).account;
+  if (call.ledger != kMainLedger) {
+    absl::StatusOr<AccountRead> read =
+        co_await Ask(context, &LedgerService::ReadAccount, EntryOf(call.ledger), ReadMode::kStrong, LogTime{},
+                     call.deadline);
+    if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kLedgerNotFound, call.path);
+    entry = std::move(read->account);
+  }
+  if (!entry.has_value()) co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
+  entry->version += generations;
+  HttpResponse response;
+  AppendLedger(&response.body, call.ledger, *entry, context.service.shards(), rules);
+  MarkDryRun(&response.body);
+  co_return response;
+}
+
+/// `rules` as they would be after `request`.
+LedgerRules Changed(LedgerRules rules, const RulesRequest& request) {
+  if (request.calendar.has_value() || request.search.has_value()) ++rules.version;
+  rules.calendar = request.calendar.value_or(rules.calendar);
+  rules.search = request.search.value_or(rules.search);
+  return rules;
+}
+
+/// The first `wanted` ledgers behind `after` that the caller may know of.
+Task<absl::StatusOr<std::vector<AccountRow>>> ListKnown(ApiContext& context, const Call& call,
+                                                        std::string after, size_t wanted) {
+  std::vector<AccountRow> known;
+  const size_t at_once =
+      call.permit.covers_all() ? std::min(wanted, limits::kPageItemsMax) : limits::kPageItemsMax;
+  for (bool has_more = true; has_more && known.size() < wanted;) {
+    absl::StatusOr<AccountPage> page =
+        co_await Ask(context, &LedgerService::ListAccounts, std::string(kBookOfLedgers), "", after, at_once,
+                     ReadMode::kStrong, call.deadline);
+    if (!page.ok()) co_return page.status();
+    has_more = page->has_more && !page->accounts.empty();
+    for (AccountRow& row : page->accounts) {
+      after = row.key.id;
+      const bool is_hidden = IsForSandboxesOnly(call.permit) && GenerationOf(row.account) == 0;
+      if (known.size() < wanted && !is_hidden && call.permit.Covers(row.key.id))
+        known.push_back(std::move(row));
+    }
+  }
+  co_return known;
+}
+
+/// The generation that the body names; nullopt: whichever there is.
+std::optional<uint64_t> ParseGeneration(JsonValue value, std::vector<FieldError>* errors) {
+  const BodyPath top;
+  if (!value.is_object()) {
+    NotAnObject(top, errors);
+    return std::nullopt;
+  }
+  BodyFields fields(&top, errors);
+  std::optional<uint64_t> generation;
+  for (auto at = value.begin(); at != value.end(); ++at) {
+    const std::string_view name = (*at).text();
+    ++at;
+    if (name != "generation") {
+      fields.Unknown(name);
+      continue;
+    }
+    generation = (*at).is_number() ? ParseUint64((*at).raw()) : std::nullopt;
+    if (generation.value_or(0) == 0)
+      fields.Wrong(name, "must be the sandbox's generation, as returned by GET on the ledger");
+  }
+  return generation;
+}
+
+/// Gives the sandbox the books of the generation after that of `entry`, unless somebody else has.
+/// Errors: after kDeadlineExceeded it may have them
+Task<absl::Status> BeginNextBooks(ApiContext& context, std::string id, Account entry, Deadline deadline) {
+  const uint32_t shards = context.service.shards();
+  // The rules go ahead, so that nobody sees the new books without them.
+  RulesRequest of_now{SandboxName(id, entry.version, shards)};
+  const absl::StatusOr<LedgerRules> rules =
+      co_await Ask(context, &LedgerService::ChangeRules, std::move(of_now), deadline);
+  if (!rules.ok()) co_return absl::UnavailableError(rules.status().message());
+  if (rules->version != 0) {
+    RulesRequest of_next{SandboxName(id, entry.version + 1, shards), rules->calendar, rules->search};
+    // The calendar keeps the closed days as they were, and the new ledger has none.
+    if (rules->closed_through.has_value()) {
+      of_next.calendar =
+          MakeCalendar(rules->calendar.zone, rules->calendar.ends_minute).value_or(rules->calendar);
+    }
+    const absl::StatusOr<LedgerRules> set =
+        co_await Ask(context, &LedgerService::ChangeRules, std::move(of_next), deadline);
+    if (!set.ok()) co_return absl::UnavailableError(set.status().message());
+  }
+  // Any change gives the entry its next version, and nothing is ever paid from it.
+  ChangeAccountRequest change{EntryOf(id), entry.version, SettingsOf(entry)};
+  change.settings.frozen = entry.frozen == Frozen::kNone ? Frozen::kBoth : Frozen::kNone;
+  const absl::StatusOr<ChangeAccountResult> changed =
+      co_await Ask(context, &LedgerService::ChangeAccount, std::move(change), deadline);
+  if (!changed.ok()) co_return changed.status();
+  const bool is_past =
+      changed->status == ChangeStatus::kDone || changed->status == ChangeStatus::kOtherVersion;
+  co_return is_past ? absl::OkStatus() : absl::UnavailableError("the sandbox could not be updated");
+}
+
+}  // namespace
+
+Task<absl::StatusOr<bool>> KnowsLedger(ApiContext& context, std::string ledger, Deadline deadline) {
+  // A ledger is for ever, so what was found once need not be asked for again. But a sandbox may have been emptied elsewhere.
+  if (ledger == kMainLedger || context.ledgers.contains(ledger)) co_return true;
+  if (!IsId(ledger)) co_return false;
+  absl::StatusOr<AccountRead> read = co_await Ask(context, &LedgerService::ReadAccount, EntryOf(ledger),
+                                                  ReadMode::kStrong, LogTime{}, deadline);
+  if (!read.ok()) co_return read.status();
+  const std::optional<Account>& entry = read->account;
+  if (!entry.has_value()) co_return false;
+  if (GenerationOf(*entry) == 0) {
+    context.ledgers.insert(std::move(ledger));
+  } else {
+    NoteSandbox(context, ledger, GenerationOf(*entry));
+  }
+  co_return true;
+}
+
+Task<HttpResponse> PostLedger(ApiContext& context, Call call) {
+  std::optional<HttpResponse> malformed = ReadJson(context, call);
+  if (malformed.has_value()) co_return *std::move(malformed);
+  ParsedLedger parsed = ParseLedger(context.json.root());
+  if (!parsed.errors.empty()) co_return RenderFieldErrors(std::move(parsed.errors), call.path);
+  std::optional<HttpResponse> differs = SettleId(call, &parsed.entry.key.id);
+  if (differs.has_value()) co_return *std::move(differs);
+  const std::string id = parsed.entry.key.id;
+  std::optional<HttpResponse> refused = RefuseNew(context, call, parsed);
+  if (parsed.sandbox) {
+    parsed.entry.spec.asset = kSandboxEntry;
+  } else if (!refused.has_value()) {
+    refused = co_await Place(context, call, parsed.placement, &parsed.entry.spec);
+  }
+  if (!refused.has_value() && parsed.rules.zone.has_value()) {
+    Calendar in_zone;
+    in_zone.zone = *parsed.rules.zone;
+    refused = co_await RejectOldTzdata(context, call, nullptr, in_zone);
+  }
+  if (refused.has_value()) co_return *std::move(refused);
+  if (IsAtLevel(kLevelOfStrictOrder, context))
+    parsed.entry.spec.extras.Edit().low_balance = FingerprintOf(parsed.rules);
+  Task<std::optional<OpenAccountResult>> opening = call.dry_run
+                                                       ? TryToOpen(context, parsed.entry, call.deadline)
+                                                       : OpenOne(context, parsed.entry, call.deadline);
+  std::optional<OpenAccountResult> opened = co_await std::move(opening);
+  if (!opened.has_value()) co_return AbandonedProblem(call.path);
+  OpenAccountResult& result = *opened;
+  const std::string path = absl::StrCat("/v1/ledgers/", id);
+  if (absl::IsDeadlineExceeded(result.failure)) co_return RenderOpened(parsed.entry, result, path);
+  if (!result.failure.ok()) co_return ReadProblem(result.failure, ApiCode::kLedgerNotFound, call.path);
+  if (result.status != OpenStatus::kOpened)
+    refused = co_await RefuseOther(context, call, parsed, result.account);
+  if (refused.has_value()) co_return *std::move(refused);
+  // An emptied sandbox with default rules looks like one whose creation is unfinished.
+  const bool was_emptied = GenerationOf(result.account) > 1;
+  RulesRequest first = was_emptied ? RulesRequest{id} : RequestOf(id, parsed.rules, Calendar{});
+  first.only_first = true;  // sent again, it does not take later changes back
+  HttpResponse response = co_await ShowLedger(context, call, std::move(first), result.account);
+  if (response.status != 200) co_return response;
+  response.status = result.status == OpenStatus::kOpened ? 201 : 200;
+  response.AddHeader("Location", path);
+  if (result.status != OpenStatus::kOpened) response.AddHeader("Idempotent-Replayed", "true");
+  if (call.dry_run) response = RenderTried(std::move(response));
+  if (parsed.sandbox) MarkAsSandbox(&response);
+  co_return response;
+}
+
+Task<HttpResponse> GetLedgers(ApiContext& context, Call call) {
+  std::vector<FieldError> errors;
+  const size_t limit = ReadLimit(call, &errors);
+  std::optional<AccountCursor> cursor;
+  if (const std::string* text = call.Parameter("cursor")) {
+    cursor = DecodeCursor(*text);
+    if (!cursor.has_value() || cursor->ledger != kBookOfLedgers)
+      errors.push_back(WrongParameter("cursor", "must be the next_cursor of a page of this list"));
+  }
+  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  // `main` stands before the others, and is no entry of the book.
+  const bool with_main =
+      !cursor.has_value() && call.permit.Covers(kMainLedger) && !IsForSandboxesOnly(call.permit);
+  AccountCursor next = cursor.value_or(AccountCursor{std::string(kBookOfLedgers), "", ""});
+  const size_t room = with_main ? limit - 1 : limit;
+  absl::StatusOr<std::vector<AccountRow>> known = co_await ListKnown(context, call, next.after, room + 1);
+  if (!known.ok()) co_return ReadProblem(known.status(), ApiCode::kLedgerNotFound, call.path);
+  std::vector<AccountRow> entries = *std::move(known);
+  const bool has_more = entries.size() > room;
+  if (has_more) entries.pop_back();
+  if (!entries.empty()) next.after = entries.back().key.id;
+  if (with_main) entries.insert(entries.begin(), EntryOfMain(context));
+  const uint32_t shards = context.service.shards();
+  HttpResponse response;
+  {
+    JsonFields to(&response.body);
+    to.List("data", entries, [shards](const AccountRow& row, std::string* out) {
+      AppendLedger(out, row.key.id, row.account, shards);
+    });
+    to.Flag("has_more", has_more).TextOrNull("next_cursor", has_more ? EncodeCursor(next) : std::string());
+  }
+  co_return response;
+}
+
+Task<HttpResponse> GetLedger(ApiContext& context, Call call) {
+  HttpResponse response = co_await ShowLedger(context, call, {call.ledger}, std::nullopt);
+  co_return response;
+}
+
+Task<HttpResponse> PatchLedger(ApiContext& context, Call call) {
+  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
+  std::vector<FieldError> errors;
+  const RulesWish wish = ParseRulesWish(context.json.root(), &errors);
+  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  const absl::StatusOr<LedgerRules> rules =
+      co_await Ask(context, &LedgerService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
+  if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
+  RulesRequest request = RequestOf(call.ledger, wish, rules->calendar);
+  // It took the half of the calendar that it does not name from these rules.
+  if (wish.zone.has_value() != wish.ends_minute.has_value()) request.made_of = rules->version;
+  if (wish.names_days() && !request.calendar.has_value())
+    co_return ProblemAt(
+        ApiCode::kUnavailable, call.path,
+        "this node's tzdata does not include the ledger's time zone; this attempt had no effect");
+  if (request.calendar.has_value()) {
+    std::optional<HttpResponse> outdated =
+        co_await RejectOldTzdata(context, call, &*rules, *request.calendar);
+    if (outdated.has_value()) co_return *std::move(outdated);
+  }
+  Task<HttpResponse> shown = call.dry_run ? ShowTried(context, call, Changed(*rules, request), 0)
+                                          : ShowLedger(context, call, std::move(request), std::nullopt);
+  HttpResponse response = co_await std::move(shown);
+  co_return response;
+}
+
+Task<HttpResponse> EmptySandbox(ApiContext& context, Call call) {
+  if (call.body.empty()) call.body = "{}";
+  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
+  std::vector<FieldError> errors;
+  const std::optional<uint64_t> named = ParseGeneration(context.json.root(), &errors);
+  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  absl::StatusOr<AccountRead> read = co_await Ask(context, &LedgerService::ReadAccount, EntryOf(call.ledger),
+                                                  ReadMode::kStrong, LogTime{}, call.deadline);
+  if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kLedgerNotFound, call.path);
+  const Account entry = read->account.value_or(Account{});
+  const uint64_t generation = GenerationOf(entry);
+  if (generation == 0)
+    co_return ProblemAt(
+        ApiCode::kNotASandbox, call.path,
+        "this ledger is not a sandbox, and only a sandbox can be emptied; nothing was changed");
+  const uint64_t meant = named.value_or(generation);
+  if (meant > generation)
+    co_return ProblemAt(ApiCode::kPreconditionFailed, call.path,
+                        absl::StrCat("the sandbox is at generation ", generation, "; nothing was changed"));
+  if (meant == kSandboxGenerationMax)
+    co_return ProblemAt(ApiCode::kLimitReached, call.path,
+                        "this sandbox has been emptied the maximum number of times. Create a new sandbox");
+  if (call.dry_run) {
+    absl::StatusOr<LedgerRules> rules =
+        co_await Ask(context, &LedgerService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
+    if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
+    const bool empties = meant == generation;
+    if (empties) rules->closed_through.reset();
+    HttpResponse tried = co_await ShowTried(context, call, *std::move(rules), empties ? 1 : 0);
+    co_return tried;
+  }
+  absl::Status begun;
+  if (meant == generation) begun = co_await BeginNextBooks(context, call.ledger, entry, call.deadline);
+  if (absl::IsUnavailable(begun) || absl::IsResourceExhausted(begun))
+    co_return ReadProblem(begun, ApiCode::kLedgerNotFound, call.path);
+  HttpResponse response;
+  if (begun.ok()) response = co_await ShowLedger(context, call, {call.ledger}, std::nullopt);
+  if (begun.ok() && response.status == 200) {
+    if (meant < generation) response.AddHeader("Idempotent-Replayed", "true");
+    co_return response;
+  }
+  response = HttpResponse{};
+  response.status = 202;
+  response.AddHeader("Location", absl::StrCat("/v1/ledgers/", call.ledger));
+  JsonFields(&response.body).Text("id", call.ledger).Text("status", "in_doubt");
+  co_return response;
+}
+
+}  // namespace paxledger

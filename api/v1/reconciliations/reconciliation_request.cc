@@ -1,0 +1,211 @@
+// What the routes of reconciliations are asked.
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "absl/status/status.h"
+#include "absl/status/statusor.h"
+#include "api/http/wire/limits.h"
+#include "api/v1/common/query.h"
+#include "api/v1/reconciliations/reconciliation_job.h"
+#include "api/v1/requests/body_fields.h"
+#include "audit/reconcile/statement_lines.h"
+#include "base/digest.h"
+#include "base/text/fields.h"
+#include "cluster/limits.h"
+#include "files/cells/text.h"
+#include "files/rows/reader.h"
+#include "ledger/limits.h"
+
+namespace paxledger {
+namespace {
+
+constexpr uint64_t kDaysApartMax = 366;
+constexpr std::string_view kNoDelimiters = "\"\r\n";
+constexpr size_t kTemplateBytesMax = 1024;
+
+void ReadTime(BodyFields& fields, std::string_view name, JsonValue value, LogTime* out) {
+  if (value.kind() == JsonKind::kNull) return;
+  const std::optional<int64_t> micros = value.is_string() ? ParseTime(value.text()) : std::nullopt;
+  if (!micros.has_value() || *micros < 0)
+    return fields.Wrong(name, "must be a time in UTC such as \"2026-01-31T12:00:00Z\"");
+  *out = LogTime{*micros};
+}
+
+void ReadColumns(BodyFields& fields, JsonValue value, audit::StatementFormat* out) {
+  const BodyPath path{fields.path(), "columns", std::nullopt};
+  if (!value.is_object()) return NotAnObject(path, fields.errors());
+  BodyFields columns(&path, fields.errors());
+  for (auto at = value.begin(); at != value.end(); ++at) {
+    const std::string_view name = (*at).text();
+    ++at;
+    if (name == "reference") {
+      columns.Text(name, *at, kTemplateBytesMax, &out->reference);
+    } else if (name == "amount") {
+      columns.Text(name, *at, kTemplateBytesMax, &out->amount);
+    } else if (name == "debit") {
+      columns.Text(name, *at, kTemplateBytesMax, &out->debit);
+    } else if (name == "date") {
+      columns.Text(name, *at, kTemplateBytesMax, &out->date);
+    } else {
+      columns.Unknown(name);
+    }
+  }
+  if (out->amount.empty()) columns.Wrong("amount", "is missing");
+  if (out->date.empty()) columns.Wrong("date", "is missing");
+}
+
+void ReadPerspective(BodyFields& fields, JsonValue value, audit::Perspective* out) {
+  if (value.is_string() && value.text() == "same") {
+    *out = audit::Perspective::kSame;
+  } else if (value.is_string() && value.text() == "opposite") {
+    *out = audit::Perspective::kOpposite;
+  } else {
+    fields.Wrong("perspective", "must be \"same\" or \"opposite\"");
+  }
+}
+
+void ReadField(BodyFields& fields, std::string_view name, JsonValue value, ReconciliationRequest* out) {
+  if (name == "id") return fields.Id(name, value, &out->id);
+  if (name == "ledger") return fields.Id(name, value, &out->account.ledger);
+  if (name == "account") return fields.Id(name, value, &out->account.id);
+  if (name == "from") return ReadTime(fields, name, value, &out->from);
+  if (name == "until") return ReadTime(fields, name, value, &out->until);
+  if (name == "columns") return ReadColumns(fields, value, &out->format);
+  if (name == "date_format") return fields.Text(name, value, kTemplateBytesMax, &out->format.date_format);
+  if (name == "perspective") return ReadPerspective(fields, value, &out->format.perspective);
+  if (name == "csv") return fields.Text(name, value, limits::kBodyBytesMax, &out->csv);
+  if (name == "delimiter") {
+    if (!value.is_string() || value.text().size() != 1 ||
+        kNoDelimiters.find(value.text().front()) != std::string_view::npos)
+      return fields.Wrong(name, "must be a single character other than a quote or a line break");
+    out->format.delimiter = value.text().front();
+    return;
+  }
+  if (name == "days_apart_max") {
+    const std::optional<uint64_t> days = value.is_number() ? ParseUint64(value.raw()) : std::nullopt;
+    if (!days.has_value() || *days > kDaysApartMax)
+      return fields.Wrong(name, "must be a number of days, 0 to 366");
+    out->days_apart_max = *days;
+    return;
+  }
+  fields.Unknown(name);
+}
+
+/// By the first lines alone, since payments wait for this thread: the job says the rest.
+absl::Status CheckColumns(const ReconciliationRequest& request) {
+  constexpr size_t kHeadBytes = 4 << 10;
+  absl::Status strict = audit::CheckStatementFormat(request.csv, request.format);
+  if (strict.ok()) return strict;
+  const files::Spool head(files::Clipped(request.csv, kHeadBytes));
+  const absl::Status found =
+      files::Inspect("", head, audit::MappingOf(request.format), files::Purpose::kReconcile).status();
+  return ToStd(found.message()).starts_with("--") ? strict : absl::OkStatus();
+}
+
+void ReadNames(BodyFields& fields, std::string_view name, JsonValue value, std::vector<std::string>* out) {
+  if (!value.is_array()) return fields.Wrong(name, "must be a list of strings");
+  for (JsonValue one : value) fields.Text(name, one, limits::kTransactionIdBytesMax, &out->emplace_back());
+}
+
+audit::LineDecision ReadDecision(BodyFields fields, JsonValue value) {
+  audit::LineDecision decision;
+  for (auto at = value.begin(); value.is_object() && at != value.end(); ++at) {
+    const std::string_view name = (*at).text();
+    ++at;
+    if (name == "action" || name == "why") {
+      fields.Text(name, *at, limits::kRemarkBytesMax, name == "why" ? &decision.why : &decision.action);
+    } else if (name == "here" || name == "there") {
+      ReadNames(fields, name, *at, name == "here" ? &decision.here : &decision.there);
+    } else {
+      fields.Unknown(name);
+    }
+  }
+  if (!files::Listed(decision.action, "match explain reject reopen"))
+    fields.Wrong("action", "must be match, explain, reject or reopen");
+  if (decision.action == "explain" && files::Trim(decision.why).empty()) fields.Wrong("why", "is missing");
+  return decision;
+}
+
+}  // namespace
+
+ParsedReconciliation ParseReconciliation(JsonValue value) {
+  ParsedReconciliation parsed;
+  ReconciliationRequest& request = parsed.request;
+  const BodyPath top;
+  if (!value.is_object()) {
+    NotAnObject(top, &parsed.errors);
+    return parsed;
+  }
+  BodyFields fields(&top, &parsed.errors);
+  request.account.ledger = "main";
+  for (auto at = value.begin(); at != value.end(); ++at) {
+    const std::string_view name = (*at).text();
+    ++at;
+    ReadField(fields, name, *at, &request);
+  }
+  if (request.account.id.empty()) fields.Wrong("account", "is missing");
+  if (request.csv.empty()) fields.Wrong("csv", "is missing");
+  if (request.until > LogTime{} && request.from > request.until)
+    fields.Wrong("from", "must not be later than until");
+  if (!parsed.errors.empty()) return parsed;
+  const absl::Status readable = CheckColumns(request);
+  if (!readable.ok()) fields.Wrong("columns", ToStd(readable.message()));
+  return parsed;
+}
+
+ParsedReconciliation ParseStatement(Call& call) {
+  ParsedReconciliation parsed;
+  ReconciliationRequest& request = parsed.request;
+  const auto text = [&](std::string_view name, const char* otherwise) {
+    return call.Parameter(name) == nullptr ? otherwise : *call.Parameter(name);
+  };
+  const auto demand = [&](bool holds, std::string_view name, std::string_view reason) {
+    if (!holds) parsed.errors.push_back(WrongParameter(name, reason));
+  };
+  request.account = {text("ledger", "main"), text("account", "")};
+  demand(IsId(request.account.ledger), "ledger", "must be the id of a ledger");
+  demand(IsId(request.account.id), "account", "must be the id of an account");
+  request.from = ReadTimeParameter(call, "from", &parsed.errors).value_or(LogTime{});
+  request.until = ReadTimeParameter(call, "until", &parsed.errors).value_or(LogTime{});
+  demand(request.until == LogTime{} || request.from <= request.until, "from", "must not be later than until");
+  request.days_apart_max = ParseUint64(text("days_apart_max", "3")).value_or(UINT64_MAX);
+  demand(request.days_apart_max <= kDaysApartMax, "days_apart_max", "must be a number of days, 0 to 366");
+  demand(files::Listed(text("perspective", "same"), "same opposite"), "perspective",
+         "must be same or opposite");
+  if (text("perspective", "") == "opposite") request.format.perspective = audit::Perspective::kOpposite;
+  demand(files::Listed(text("alone", "false"), "true false"), "alone", "must be true or false");
+  if (text("alone", "") != "true") request.chain = audit::KeptReconciliations::Chain::kJoins;
+  const absl::StatusOr<files::Mapping> mapping = files::Mapping::Parse(text("mapping", ""));
+  demand(mapping.ok(), "mapping", ToStd(mapping.status().message()));
+  request.mapping = mapping.value_or(files::Mapping());
+  request.csv = std::move(call.body);
+  // SHA-256 of so long a body would keep payments waiting.
+  request.digest =
+      Sha256(files::Cat(request.account.ledger, " ", request.account.id, " ", request.from.value, " ",
+                        request.until.value, " ", request.days_apart_max, text("perspective", "same"),
+                        text("alone", "false"), Checksum64(request.csv), request.mapping->Text()));
+  return parsed;
+}
+
+std::vector<audit::LineDecision> ParseDecisions(JsonValue value, std::vector<FieldError>* errors) {
+  std::vector<audit::LineDecision> decisions;
+  const BodyPath top, list{&top, "decisions", std::nullopt};
+  BodyFields fields(&top, errors);
+  for (auto at = value.begin(); value.is_object() && at != value.end(); ++at) {
+    const std::string_view name = (*at).text();
+    if (name != "decisions") fields.Unknown(name);
+    for (JsonValue one : *++at) {
+      const BodyPath path{&list, "", decisions.size()};
+      if (errors->empty()) decisions.push_back(ReadDecision(BodyFields(&path, errors), one));
+    }
+  }
+  if (decisions.empty() && errors->empty())
+    fields.Wrong("decisions", "must be a list of one or more decisions");
+  return decisions;
+}
+
+}  // namespace paxledger

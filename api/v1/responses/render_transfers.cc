@@ -1,0 +1,203 @@
+#include "api/v1/responses/render.h"
+#include "api/v1/responses/render_extras.h"
+#include "base/check.h"
+
+namespace paxledger {
+
+namespace {
+
+std::string_view KindName(TransferKind kind) {
+  switch (kind) {
+    case TransferKind::kMove:
+      return "move";
+    case TransferKind::kHold:
+      return "hold";
+    case TransferKind::kPost:
+      return "post";
+    case TransferKind::kVoid:
+    case TransferKind::kCancel:
+      return "void";
+    case TransferKind::kPlan:
+      return "plan";
+    case TransferKind::kExpire:
+      return "expire";
+    case TransferKind::kReverse:
+      return "reverse";
+  }
+  return "";
+}
+
+const FollowUp* RowOf(const TransferRead& record, size_t n) {
+  return n < record.follow_ups.size() && record.follow_ups[n].has_value() ? &*record.follow_ups[n] : nullptr;
+}
+
+/// How a transfer stands: a hold that was committed is pending until it is resolved, and a plan planned.
+std::string_view StatusOf(const TransferRead& record, size_t n) {
+  const TransferKind kind = record.transaction.transfers[n].kind;
+  if (record.result.state != TransactionState::kCommitted ||
+      (kind != TransferKind::kHold && kind != TransferKind::kPlan))
+    return StatusName(record.result.state);
+  const FollowUp* follow_up = RowOf(record, n);
+  if (follow_up == nullptr) return kind == TransferKind::kHold ? "pending" : "planned";
+  switch (follow_up->status) {
+    case FollowUpStatus::kHeld:
+      return "pending";
+    case FollowUpStatus::kPosted:
+      return "posted";
+    case FollowUpStatus::kVoided:
+      return "voided";
+    case FollowUpStatus::kExpired:
+      return "expired";
+    case FollowUpStatus::kReversed:
+    case FollowUpStatus::kRefunded:
+      return "posted";
+    case FollowUpStatus::kPlanned:
+      return "planned";
+    case FollowUpStatus::kExecuted:
+      return "executed";
+    case FollowUpStatus::kLapsed:
+      return "lapsed";
+  }
+  return "";
+}
+
+/// Of all transfers together: pending while one is, else posted if one is; of holds that all came to nothing, expired only if all are.
+std::string_view StatusOf(const TransferRead& record) {
+  const size_t count = record.transaction.transfers.size();
+  if (count == 0) return StatusName(record.result.state);
+  const std::string_view first = StatusOf(record, 0);
+  std::string_view status = first;
+  for (size_t n = 0; n < count; ++n) {
+    const std::string_view one = StatusOf(record, n);
+    if (one == "pending") return one;
+    if (one != first && status != "posted") status = one == "posted" ? "posted" : "voided";
+  }
+  return status;
+}
+
+void AddOutcome(JsonFields& to, std::string_view status, std::string_view transaction_id,
+                std::string_view ledger, const TransactionResult& result) {
+  const bool refused = result.state == TransactionState::kRefused;
+  to.Text("status", status).TextOrNull("refusal", refused ? OutcomeCode(result.refusal) : std::string_view());
+  to.Text("transaction_id", transaction_id).TextIfAny("ledger", ledger);
+  AddTime(to, "committed_at", result.state == TransactionState::kCommitted ? result.committed_at.value : 0);
+  to.IdList("shards", result.shards);
+}
+
+/// `{"account":"alice","available":{"gte":"100"}}`.
+void AppendCondition(const Condition& condition, std::string* out) {
+  JsonFields to(out);
+  to.Text("account", condition.account);
+  JsonFields(to.Value(condition.figure == BalanceKind::kAvailable ? "available" : "balance"))
+      .Amount(condition.comparison == Comparison::kAtLeast ? "gte" : "lte", condition.amount);
+}
+
+/// What a transfer has to do with others. A plain one that nothing followed up has nothing here.
+void AddRelations(JsonFields& to, const Transfer& transfer, const FollowUp* follow_up) {
+  if (transfer.kind != TransferKind::kMove) to.Text("kind", KindName(transfer.kind));
+  if (FollowsUp(transfer.kind)) to.TextOrNull("follows", transfer.of);
+  if (follow_up == nullptr) return;
+  if (follow_up->status == FollowUpStatus::kReversed) to.TextOrNull("reversed_by", follow_up->last);
+  if (follow_up->status == FollowUpStatus::kReversed || follow_up->status == FollowUpStatus::kRefunded)
+    return AddRefunds(to, *follow_up);
+  if (transfer.kind == TransferKind::kPlan) {
+    const PlanTries& plan = follow_up->plan;
+    AddTime(to, "due_at", plan.due_at.value);
+    to.Number("tries", plan.tries)
+        .TextOrNull("last_refusal", plan.tries == 0 ? std::string_view() : OutcomeCode(plan.refusal));
+    to.TextOrNull("resolved_by", follow_up->last);
+    return;
+  }
+  AddTime(to, "expires_at", follow_up->expires_at.value);
+  to.Amount("posted_amount", follow_up->posted).Amount("remaining_amount", follow_up->remaining);
+  // The ids of expiries are the cluster's own, and begin as no client's may: nobody can ask for them.
+  const bool expired = follow_up->last.starts_with('!');
+  to.TextOrNull("resolved_by", expired ? std::string_view() : std::string_view(follow_up->last));
+}
+
+}  // namespace
+
+std::string_view StatusName(TransactionState state) {
+  switch (state) {
+    case TransactionState::kCommitted:
+      return "posted";
+    case TransactionState::kRefused:
+    case TransactionState::kConflict:  // of this body; the id keeps its own outcome
+      return "refused";
+    case TransactionState::kInDoubt:
+      return "in_doubt";
+    case TransactionState::kContended:
+    case TransactionState::kUnavailable:
+    case TransactionState::kOverloaded:
+      return "aborted";
+    case TransactionState::kCancelled:
+      return "cancelled";
+  }
+  return "";
+}
+
+void AppendTransfer(std::string* out, const TransferRead& record, size_t n, Scopes may) {
+  const std::vector<Transfer>& transfers = record.transaction.transfers;
+  Check(n < transfers.size(), "a transfer that is shown is one of its transaction");
+  const Transfer& transfer = transfers[n];
+  JsonFields to(out);
+  to.Text("id", transfer.id);
+  if (FollowsUp(transfer.kind) && !may.Has(Scope::kTransfersRead)) {
+    AddOutcome(to, StatusOf(record, n), record.transaction.id, record.transaction.ledger, record.result);
+    AddRelations(to, transfer, nullptr);
+    return;
+  }
+  // What the body leaves open is known of a transfer that is alone.
+  const bool found = transfers.size() == 1 && record.result.moved != 0;
+  to.Text("debit_account", transfer.debit_account).Text("credit_account", transfer.credit_account);
+  to.Amount("amount", found ? record.result.moved : transfer.amount).TextOrNull("asset", transfer.asset);
+  to.Flag("pending", transfer.kind == TransferKind::kHold);
+  to.Number("timeout_seconds", transfer.timeout_us / 1'000'000);
+  AddTime(to, "effective_at", transfer.effective_at_us);
+  to.TextOrNull("code", transfer.code).TextOrNull("reference", transfer.reference);
+  AddMetadata(to, transfer.metadata);
+  to.Text("amount_mode", transfer.amount_mode == AmountMode::kUpTo ? "up_to" : "exact");
+  to.List("conditions", transfer.conditions, AppendCondition);
+  to.TextOrNull("debit_ledger", transfer.debit_ledger).TextOrNull("credit_ledger", transfer.credit_ledger);
+  AddOutcome(to, StatusOf(record, n), record.transaction.id, record.transaction.ledger, record.result);
+  AddRelations(to, transfer, RowOf(record, n));
+  if (transfer.extras.any()) AddTransferExtras(to, *transfer.extras);
+  if (const std::string figures = n == record.result.transfer ? FiguresOf(record, may) : ""; !figures.empty())
+    to.Json("refusal_figures", figures);
+}
+
+bool IsVisibleIn(std::string_view ledger, std::string_view owner, const Transfer& transfer) {
+  return ledger == owner || transfer.debit_ledger == ledger || transfer.credit_ledger == ledger;
+}
+
+void ShowIn(std::string_view ledger, Transaction* transaction) {
+  if (transaction->ledger == ledger || transaction->ledger.empty()) return;
+  for (Transfer& transfer : transaction->transfers) {
+    for (std::string* side : {&transfer.debit_ledger, &transfer.credit_ledger}) {
+      if (side->empty()) *side = transaction->ledger;
+      if (*side == ledger) side->clear();
+    }
+    transfer.conditions.clear();
+    if (transfer.extras.any()) transfer.extras.Edit().personal = {};
+  }
+}
+
+void AppendOutcomeOf(std::string* out, std::string_view id, std::string_view transaction_id,
+                     const TransactionResult& result, std::string_view ledger) {
+  JsonFields to(out);
+  AddOutcome(to.Text("id", id), StatusName(result.state), transaction_id, ledger, result);
+}
+
+void AppendTransaction(std::string* out, std::string_view id, const TransferRead& record, Scopes may) {
+  const TransactionResult& result = record.result;
+  const std::vector<Transfer>& transfers = record.transaction.transfers;
+  const bool refused = result.state == TransactionState::kRefused && result.transfer < transfers.size();
+  JsonFields to(out);
+  AddOutcome(to.Text("id", id), StatusOf(record), id, record.transaction.ledger, result);
+  to.TextOrNull("refused_transfer", refused ? std::string_view(transfers[result.transfer].id) : "");
+  size_t next = 0;
+  to.List("transfers", transfers,
+          [&](const Transfer&, std::string* one) { AppendTransfer(one, record, next++, may); });
+}
+
+}  // namespace paxledger

@@ -1,0 +1,174 @@
+#include "cluster/rollout/release_plan.h"
+
+#include <algorithm>
+#include <functional>
+#include <set>
+#include <tuple>
+
+#include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
+#include "cluster/limits.h"
+#include "cluster/setting_words.h"
+#include "cluster/settings.h"
+
+namespace paxledger {
+namespace {
+
+constexpr uint64_t kStepSecondsMax = 86'400;
+constexpr uint64_t kShareMax = 50;  // the rest are the controls
+
+std::set<std::string> DataCentres(const Directory& directory) {
+  std::set<std::string> names;
+  for (const NodeEntry& node : directory.nodes) {
+    if (node.state == NodeState::kActive) names.insert(node.data_centre);
+  }
+  return names;
+}
+
+absl::Status CheckPlace(const SettingKey& key, const Directory& directory) {
+  if (!key.node.empty() && !key.data_centre.empty())
+    return absl::InvalidArgumentError("specify a node or a data centre, not both");
+  if (!key.node.empty() && directory.FindName(key.node) == nullptr)
+    return absl::InvalidArgumentError(absl::StrCat("the cluster has no node ", key.node));
+  const std::set<std::string> known = DataCentres(directory);
+  if (!key.data_centre.empty() && !known.contains(key.data_centre))
+    return absl::InvalidArgumentError(absl::StrCat("the cluster has no active data centre ", key.data_centre,
+                                                   "; the data centres are ", absl::StrJoin(known, ", ")));
+  return absl::OkStatus();
+}
+
+absl::Status NobodyRests(const Directory& directory, std::string_view but = {}) {
+  const NodeEntry* resting = RestingNode(directory);
+  if (resting == nullptr || resting->name == but) return absl::OkStatus();
+  return absl::FailedPreconditionError(
+      absl::StrCat(resting->name,
+                   " is cordoned, and only one node may be out of service at a time. Nothing was changed. "
+                   "Fix that node, then run `ledgerctl cluster set node.cordon=0 --node ",
+                   resting->name, "`"));
+}
+
+absl::StatusOr<SettingChange> PlanProgram(SettingChange change, const SettingWish& wish,
+                                          const Directory& directory) {
+  if (change.value.empty() || !change.key.ledger.empty() || !change.key.data_centre.empty())
+    return absl::InvalidArgumentError(
+        "node.program needs the name of the new program as its value, and cannot be restricted to a ledger "
+        "or a data centre");
+  if (absl::Status may = NobodyRests(directory); !may.ok()) return may;
+  const NodeEntry* next = NextToUpgrade(change.value, directory);
+  if (next == nullptr)
+    return absl::FailedPreconditionError(
+        absl::StrCat("all nodes have already been upgraded to ", change.value));
+  if (!change.key.node.empty() && change.key.node != next->name)
+    return absl::FailedPreconditionError(
+        absl::StrCat("the next node to upgrade is ", next->name, ", not ", change.key.node));
+  change.key.node = next->name;
+  if (!wish.at_once) change.steps = {{.node = next->name}};
+  return change;
+}
+
+absl::StatusOr<std::vector<ReleaseStep>> PlanSteps(const SettingWish& wish, const SettingSpec& spec,
+                                                   const Directory& directory) {
+  std::vector<ReleaseStep> steps;
+  const bool limited = !wish.key.node.empty() || !wish.key.data_centre.empty();
+  if (!wish.shares.empty() && (limited || !spec.of_requests))
+    return absl::InvalidArgumentError(
+        "shares can be used only for a setting that applies to requests, and not together with a node or a "
+        "data centre");
+  if (limited) {
+    steps.push_back({.data_centre = wish.key.data_centre, .node = wish.key.node});
+  } else if (!spec.of_requests) {
+    for (const std::string& name : DataCentres(directory)) steps.push_back({.data_centre = name});
+  } else {
+    const std::vector<uint64_t> shares = wish.shares.empty() ? std::vector<uint64_t>{1, 10, 50} : wish.shares;
+    if (shares.size() > limits::kReleaseStepsMax || shares.front() < 1 || shares.back() > kShareMax ||
+        std::ranges::adjacent_find(shares, std::greater_equal()) != shares.end())
+      return absl::InvalidArgumentError(
+          "shares must be up to 8 rising percentages from 1 to 50; after the last one, the value applies to "
+          "all accounts");
+    for (uint64_t share : shares) steps.push_back({.percent = static_cast<uint8_t>(share)});
+  }
+  return steps;
+}
+
+}  // namespace
+
+absl::StatusOr<SettingChange> PlanChange(const SettingWish& wish, const Directory& directory) {
+  if (wish.step_s < 1 || wish.step_s > kStepSecondsMax)
+    return absl::InvalidArgumentError("a rollout step must last from 1 second to 1 day");
+  if (wish.at_once && !wish.shares.empty())
+    return absl::InvalidArgumentError("shares cannot be combined with at_once");
+  SettingChange change{
+      .key = wish.key, .value = wish.value, .by = wish.by, .step_s = static_cast<uint32_t>(wish.step_s)};
+  change.key.name = std::string(StoredSettingName(wish.key.name));
+  // What is left of another release, or of a node that is gone, can always be taken out.
+  if (wish.at_once && wish.value.empty() && !directory.settings.ValueOf(change.key).empty()) return change;
+  if (absl::Status place = CheckPlace(wish.key, directory); !place.ok()) return place;
+  if (wish.key.name == kProgramOfNode) return PlanProgram(std::move(change), wish, directory);
+  const SettingSpec* spec = FindSetting(change.key.name);
+  if (spec == nullptr) {
+    const auto name = [](std::string* out, const SettingSpec& known) { out->append(known.name); };
+    return absl::InvalidArgumentError(
+        absl::StrCat("no such setting; the settings are ", absl::StrJoin(SettingSpecs(), ", ", name)));
+  }
+  if (!wish.value.empty()) {
+    const std::optional<int64_t> number = spec->Read(wish.value);
+    if (!number.has_value())
+      return absl::InvalidArgumentError(absl::StrCat(wish.key.name, " must be a whole number from ",
+                                                     spec->least, " to ", spec->most, " (", spec->unit, ")"));
+    change.value = absl::StrCat(*number);
+  }
+  if (!wish.key.ledger.empty() && !spec->of_requests)
+    return absl::InvalidArgumentError(
+        absl::StrCat(wish.key.name, " is set for whole nodes, not for a ledger"));
+  if (spec->id == Setting::kNodeRest) {
+    if (wish.key.node.empty())
+      return absl::InvalidArgumentError(
+          absl::StrCat(wish.key.name, " applies to one node: set `node`, or --node in ledgerctl"));
+    if (absl::Status may = NobodyRests(directory, wish.key.node); !may.ok() && change.value == "1")
+      return may;
+    return change;  // who rests has no payments to be judged by
+  }
+  if (wish.at_once) return change;
+  absl::StatusOr<std::vector<ReleaseStep>> steps = PlanSteps(wish, *spec, directory);
+  if (!steps.ok()) return steps.status();
+  change.steps = *std::move(steps);
+  return change;
+}
+
+const NodeEntry* NextToUpgrade(std::string_view program, const Directory& directory) {
+  const NodeEntry* next = nullptr;
+  for (const NodeEntry& node : directory.nodes) {
+    if (node.state != NodeState::kActive) continue;
+    if (directory.settings.ValueOf({.name = std::string(kProgramOfNode), .node = node.name}) == program)
+      continue;
+    if (next == nullptr || std::tie(node.data_centre, node.name) < std::tie(next->data_centre, next->name))
+      next = &node;
+  }
+  return next;
+}
+
+const NodeEntry* RestingNode(const Directory& directory) {
+  for (const auto& [key, text] : directory.settings.values) {
+    if (key.name != kRestOfNode || text != "1") continue;
+    if (const NodeEntry* node = directory.FindName(key.node)) return node;
+  }
+  return nullptr;
+}
+
+std::vector<SettingValue> ValuesInForce(const Directory& directory) {
+  std::vector<SettingValue> values = directory.settings.values;
+  if (const NodeEntry* resting = RestingNode(directory))
+    std::erase_if(values, [&](const SettingValue& value) {
+      return value.key.name == kRestOfNode && value.key.node != resting->name;
+    });
+  return values;
+}
+
+absl::Status CheckUndo(uint64_t version, const Directory& directory) {
+  const auto change = std::ranges::find(directory.settings.changes, version, &SettingChange::version);
+  const bool rests = change != directory.settings.changes.end() && change->key.name == kRestOfNode &&
+                     change->old_value == "1";
+  return rests ? NobodyRests(directory, change->key.node) : absl::OkStatus();
+}
+
+}  // namespace paxledger

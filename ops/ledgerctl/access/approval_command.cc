@@ -1,0 +1,202 @@
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "absl/strings/ascii.h"
+#include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
+#include "absl/strings/str_replace.h"
+#include "absl/strings/str_split.h"
+#include "absl/strings/strip.h"
+#include "base/json/json_fields.h"
+#include "base/text/decimal.h"
+#include "ops/ledgerctl/cli/commands.h"
+#include "ops/ledgerctl/cli/json_read.h"
+#include "ops/ledgerctl/cli/listing.h"
+#include "ops/ledgerctl/cli/table.h"
+#include "ops/ledgerctl/cli/terminal.h"
+
+namespace paxledger {
+namespace {
+
+constexpr std::string_view kName = "ledgerctl approval";
+constexpr char kHelp[] = R"(Review requests that need a second person's approval.
+
+Usage: ledgerctl approval COMMAND [flags]
+
+A request expires if nobody approves it within 24 hours. See docs/guides/approvals.md.
+)";
+constexpr char kExitCodes[] = R"(
+Exit codes:
+  0  success
+  1  the request was rejected or needs approval, or the approved request failed
+  2  the command line is wrong
+  3  the outcome is not known: run the same command again
+  4  no node could process the request
+)";
+
+std::string PathOf(const Arguments& arguments) {
+  return absl::StrCat(LedgerPath(arguments), "/approvals/", UrlEncode(arguments.positional()[1]));
+}
+
+std::string ActInWords(const boost::json::object& act) {
+  const std::string remark = JsonText(act, "remark");
+  return absl::StrCat(JsonText(act, "person"), " with ", JsonText(act, "caller"), " at ", JsonText(act, "at"),
+                      remark.empty() ? "" : ": ", remark);
+}
+
+/// The server states amounts in minor units, as in "it refunds 5000 of USD/2". This gives "it refunds 50.00 USD".
+std::string ReasonInWords(const boost::json::object& approval) {
+  std::string reason = JsonText(approval, "reason");
+  std::string asset;
+  for (const absl::string_view word : absl::StrSplit(reason, absl::ByAnyChar(" ,"))) {
+    if (IsAsset(ToStd(word))) asset = std::string(word);
+  }
+  if (asset.empty()) return reason;
+  absl::StrReplaceAll({{" of " + asset, ""}, {", in " + asset, ""}}, &reason);
+  std::vector<std::string> words = absl::StrSplit(reason, ' ');
+  for (std::string& word : words) {
+    const std::string digits(absl::StripSuffix(word, ","));
+    if (digits.empty() || !std::ranges::all_of(digits, absl::ascii_isdigit)) continue;
+    word = absl::StrCat(WithDecimalPoint(digits, AssetScale(asset).value_or(0)), " ",
+                        asset.substr(0, asset.find('/')), word.substr(digits.size()));
+  }
+  return absl::StrJoin(words, " ");
+}
+
+void PrintApproval(const boost::json::object& approval) {
+  Table table({"approval", JsonText(approval, "id")});
+  table.Add({"status", JsonText(approval, "status")});
+  table.Add({"requested by", ActInWords(JsonObject(approval, "asked"))});
+  table.Add({"request", absl::StrCat(JsonText(approval, "method"), " ", JsonText(approval, "path"))});
+  for (const auto& member : JsonObject(approval, "request"))
+    table.Add({std::string(member.key()), boost::json::serialize(member.value())});
+  table.Add({"reason", ReasonInWords(approval)});
+  table.Add({"digest", JsonText(approval, "digest")});
+  if (approval.contains("decided")) {
+    table.Add({"decided by", ActInWords(JsonObject(approval, "decided"))});
+  } else {
+    table.Add({"expires at", JsonText(approval, "expires_at")});
+  }
+  if (const boost::json::object& outcome = JsonObject(approval, "outcome"); !outcome.empty())
+    table.Add({"outcome", absl::StrCat(JsonInteger(outcome, "status"), " ", JsonText(outcome, "code"))});
+  WriteTable(table);
+}
+
+/// `print`: for people.
+ExitCode PrintAnswer(const Arguments& arguments, const ClientAnswer& answer,
+                     void (*print)(const boost::json::object&)) {
+  const absl::StatusOr<boost::json::object> object = ReadObject(answer);
+  if (!object.ok()) return ReportFailure(kName, object.status());
+  if (arguments.Given("json")) {
+    WriteJson(answer.body);
+  } else {
+    print(*object);
+  }
+  const bool has_failed = arguments.positional()[0] == "approve" && JsonText(*object, "status") == "failed";
+  return has_failed ? ExitCode::kRefused : ExitCode::kOk;
+}
+
+ExitCode Decide(const Arguments& arguments, Client& client) {
+  if (arguments.positional()[0] == "approve" && !arguments.Given("digest"))
+    return ReportUsage(
+        kName,
+        absl::InvalidArgumentError(
+            "--digest is needed: run `ledgerctl approval get ID` to review the request and see its digest"));
+  ClientRequest request{.method = HttpMethod::kPost,
+                        .target = absl::StrCat(PathOf(arguments), "/", arguments.positional()[0])};
+  JsonFields(&request.body)
+      .TextIfAny("digest", arguments.Get("digest"))
+      .TextIfAny("remark", arguments.Get("remark"));
+  return PrintAnswer(arguments, client.Call(std::move(request)), PrintApproval);
+}
+
+ExitCode List(const Arguments& arguments, Client& client) {
+  const std::string& status = arguments.Get("status");
+  const ListAddress list{LedgerPath(arguments) + "/approvals",
+                         status == "any" ? "" : "&status=" + UrlEncode(status)};
+  Table table({"id", "status", "requested at", "person", "request", "reason"});
+  return ShowList(kName, arguments, client, list, &table,
+                  [&](const boost::json::object& approval, const auto&) {
+                    const boost::json::object& asked = JsonObject(approval, "asked");
+                    table.Add({JsonText(approval, "id"), JsonText(approval, "status"), JsonText(asked, "at"),
+                               JsonText(asked, "person"),
+                               absl::StrCat(JsonText(approval, "method"), " ", JsonText(approval, "path")),
+                               ReasonInWords(approval)});
+                  });
+}
+
+void PrintRules(const boost::json::object& rules) {
+  const boost::json::object& amounts = JsonObject(rules, "amounts");
+  for (const auto& member : amounts) {
+    const std::string asset(member.key());
+    Say("refunds and limits in %s need approval at %s or more\n", asset, JsonMoney(amounts, asset, asset));
+  }
+  if (JsonTrue(rules, "periods")) {
+    Say("closing a period needs approval\n");
+  } else if (amounts.empty()) {
+    Say("nothing needs approval in ledger %s\n", JsonText(rules, "ledger"));
+  }
+}
+
+absl::StatusOr<std::string> RulesBody(const Words& wishes) {
+  if (wishes == Words{"none"}) return "{}";
+  boost::json::object amounts;
+  bool periods = false;
+  for (const std::string& wish : wishes) {
+    periods = periods || wish == "periods";
+    if (wish == "periods") continue;
+    const size_t equals = wish.find('=');
+    const std::string asset = wish.substr(0, equals);
+    if (equals == std::string::npos || !IsAsset(asset) || amounts.contains(asset))
+      return absl::InvalidArgumentError(absl::StrCat(
+          "'", wish,
+          "' must be 'periods' or ASSET=AMOUNT, such as USD/2=1000.00, and each asset may appear only once"));
+    const absl::StatusOr<Uint128> amount = InMinorUnits(wish.substr(equals + 1), asset);
+    if (!amount.ok()) return amount.status();
+    amounts[asset] = FormatDecimal(*amount, 0);
+  }
+  std::string body;
+  JsonFields(&body).Json("amounts", boost::json::serialize(amounts)).Flag("periods", periods);
+  return body;
+}
+
+ExitCode Rules(const Arguments& arguments, Client& client) {
+  const std::string path = LedgerPath(arguments) + "/four-eyes";
+  const Words wishes(arguments.positional().begin() + 1, arguments.positional().end());
+  if (wishes.empty()) return PrintAnswer(arguments, client.Call({.target = path}), PrintRules);
+  const absl::StatusOr<std::string> body = RulesBody(wishes);
+  if (!body.ok()) return ReportUsage(kName, body.status());
+  return PrintAnswer(arguments, client.Call({.method = HttpMethod::kPut, .target = path, .body = *body}),
+                     PrintRules);
+}
+
+ExitCode Show(const Arguments& arguments, Client& client) {
+  return PrintAnswer(arguments, client.Call({.target = PathOf(arguments)}), PrintApproval);
+}
+
+}  // namespace
+
+CliCommand ApprovalCommand() {
+  const std::vector<Flag> flags = WithConnectionFlags({
+      {"digest", "DIGEST", "", "the digest of the request, from `approval get`"},
+      {"remark", "TEXT", "", "the reason for your decision"},
+      {"status", "STATUS", "pending", "pending, approved, done, failed, declined, expired or any"},
+      {"max", "N", "100", "show at most this many; 0 shows all"},
+      kAllFlag,
+  });
+  return {kName,
+          kHelp,
+          flags,
+          kExitCodes,
+          {
+              {"list", "status max all", List, {kAllOrMax}},
+              {"get|show ID", "", Show},
+              {"approve ID", "digest remark", Decide},
+              {"decline ID", "digest remark", Decide},
+              {"rules [RULE...]", "", Rules},
+          }};
+}
+
+}  // namespace paxledger

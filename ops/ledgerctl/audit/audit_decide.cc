@@ -1,0 +1,129 @@
+#include <algorithm>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "absl/status/status.h"
+#include "absl/status/statusor.h"
+#include "base/json/json_fields.h"
+#include "files/cells/text.h"
+#include "ops/ledgerctl/audit/reconciliation_view.h"
+#include "ops/ledgerctl/cli/await_job.h"
+#include "ops/ledgerctl/cli/commands.h"
+#include "ops/ledgerctl/cli/pages.h"
+
+namespace paxledger {
+namespace {
+
+constexpr std::string_view kName = "ledgerctl audit decide";
+constexpr char kHelp[] = R"(Show or resolve the open items of a reconciliation.
+
+Usage: ledgerctl audit decide ID [COMMAND] [flags]
+
+ID is the id that `ledgerctl audit reconcile` printed. Without COMMAND, this only shows the reconciliation.
+The cluster stores each decision with the name of your key. It still applies when the statement is reconciled again.
+See docs/guides/reconciliation.md.
+
+Examples:
+  ledgerctl audit decide "$reconciliation"
+)";
+constexpr char kExitCodes[] = R"(
+Exit codes:
+  0  everything is matched or explained
+  1  the request was rejected
+  2  the command line is wrong
+  3  the outcome is not known
+  4  no node could process the request
+  5  some items are still open
+)";
+
+Words ListOf(const std::string& text) {
+  Words words;
+  for (std::string_view word : files::Split(text, ",")) words.emplace_back(files::Trim(word));
+  return words;
+}
+
+/// Theirs and ours.
+std::vector<std::pair<Words, Words>> Accepted(const Arguments& arguments, const boost::json::object& result) {
+  std::vector<std::pair<Words, Words>> accepted;
+  const Words named = ListOf(arguments.Get("lines"));
+  for (const boost::json::object& proposal : JsonObjects(result, "proposed")) {
+    Words theirs, ours;
+    for (const boost::json::object& line : JsonObjects(proposal, "there")) theirs.push_back(NameOfLine(line));
+    for (const boost::json::object& line : JsonObjects(proposal, "here"))
+      ours.push_back(JsonText(line, "transfer_id"));
+    if (arguments.Given("all") || std::ranges::find_first_of(theirs, named) != theirs.end())
+      accepted.emplace_back(theirs, ours);
+  }
+  return accepted;
+}
+
+absl::Status Decide(const Arguments& arguments, Client& client, const boost::json::object& result) {
+  const std::string& verb = arguments.positional()[1];
+  const auto groups =
+      verb == "accept"
+          ? Accepted(arguments, result)
+          : std::vector{std::pair(ListOf(arguments.Get("lines")), ListOf(arguments.Get("transfers")))};
+  if (groups.empty())
+    return arguments.Given("all")
+               ? absl::OkStatus()
+               : absl::NotFoundError("no proposed match contains any of the lines in --lines");
+  std::string body;
+  JsonFields(&body).List("decisions", groups, [&](const auto& lines, std::string* out) {
+    JsonFields(out)
+        .Text("action", verb == "accept" ? "match" : verb)
+        .TextList("there", lines.first)
+        .TextList("here", lines.second)
+        .TextIfAny("why", arguments.Get("why"));
+  });
+  return PostRecord(client, ReconciliationPath(arguments.positional()[0]) + "/decisions", std::move(body));
+}
+
+ExitCode Run(const Arguments& arguments) {
+  const Words& words = arguments.positional();
+  if (words.size() == 2 && words[1] == "explain" && arguments.Get("why").empty())
+    return ReportUsage(kName, files::Question("explain needs --why"));
+  const absl::Status max = CheckResultFlags(arguments);
+  const absl::StatusOr<std::unique_ptr<Client>> client = max.ok() ? Connect(arguments, 1) : max;
+  if (!client.ok()) return ReportUsage(kName, client.status());
+  const auto read = [&] {
+    return ReadObject(
+        (*client)->Call({.target = ReconciliationPath(words[0]), .server_deadline = absl::Seconds(25)}));
+  };
+  absl::StatusOr<boost::json::object> job = read();
+  if (job.ok() && !IsDone(*job))
+    job = files::Unreadable("the reconciliation has no result: its status is ", JsonText(*job, "status"));
+  if (job.ok() && words.size() == 2) {
+    const absl::Status decided = Decide(arguments, **client, JsonObject(*job, "result"));
+    if (!decided.ok()) return ReportFailure(kName, decided);
+    job = read();
+    if (!job.ok()) job = UnreadAfterWrite(job.status());
+  }
+  return job.ok() ? ShowReconciliation(kName, arguments, **client, *job) : ReportFailure(kName, job.status());
+}
+
+}  // namespace
+
+CliCommand AuditDecideCommand() {
+  const std::vector<Flag> flags = {
+      {"lines", "A,B", "", "statement lines, as the column `line` of the result shows them"},
+      {"transfers", "ID,ID", "", "the ids of transfers in the ledger"},
+      {"all", "", "", "accept every proposal"},
+      {"why", "TEXT", "", "the reason, stored with the decision"}};
+  return {kName,
+          kHelp,
+          WithConnectionFlags(WithResultFlags(flags)),
+          kExitCodes,
+          {
+              {"ID", "max csv html", Run},
+              {"ID accept", "lines all why max csv html", Run, {Excludes("lines", "all")}},
+              {"ID reject", "lines transfers why max csv html", Run},
+              {"ID match", "lines transfers why max csv html", Run},
+              {"ID explain", "lines transfers why max csv html", Run},
+              {"ID reopen", "lines transfers why max csv html", Run},
+          }};
+}
+
+}  // namespace paxledger

@@ -1,0 +1,156 @@
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "absl/status/status.h"
+#include "absl/status/statusor.h"
+#include "api/client/requests.h"
+#include "api/http/wire/message.h"
+#include "base/json/json_fields.h"
+#include "files/cells/text.h"
+#include "files/rows/reader.h"
+#include "ops/ledgerctl/audit/reconciliation_view.h"
+#include "ops/ledgerctl/cli/await_job.h"
+#include "ops/ledgerctl/cli/commands.h"
+#include "ops/ledgerctl/cli/terminal.h"
+#include "ops/ledgerctl/import/mappings.h"
+
+namespace paxledger {
+namespace {
+
+constexpr std::string_view kName = "ledgerctl audit reconcile";
+constexpr absl::Duration kUpload = absl::Seconds(60);
+constexpr char kHelp[] = R"(Reconcile a bank statement with an account.
+
+Usage: ledgerctl audit reconcile FILE --account ID [flags]
+
+FILE is CSV, TSV, XLSX, camt, MT940, OFX or BAI2. Lines are matched by end-to-end id and reference, one to one and one to many.
+A match by amount and day alone is only proposed: confirm it with `ledgerctl audit decide`.
+Open items are carried over to the next statement. Reconciling the same period again replaces the earlier attempt.
+
+Columns are detected by their names. To choose them yourself, give a TEMPLATE such as '{booking}-{number}'.
+An empty template means that there is no such column. See docs/guides/reconciliation.md.
+
+Examples:
+  ledgerctl audit reconcile march.csv --account bank --html march.html
+)";
+constexpr char kExitCodes[] = R"(
+Exit codes:
+  0  everything is matched or explained
+  1  the request was rejected, or the file could not be read
+  2  the command line is wrong, or the file is ambiguous and needs another flag
+  3  the outcome is not known
+  4  no node could process the request
+  5  items differ, are missing or are only proposed, or the balances do not add up
+)";
+
+std::vector<Flag> ReconcileFlags() {
+  return WithReadingFlags(
+      files::Purpose::kReconcile,
+      WithResultFlags(
+          {{"account", "ID", "", "the account to reconcile (required)"},
+           {"debit", "TEMPLATE", "", "the same as --amount-out"},
+           {"opposite", "", "",
+            "treat the statement's credits as debits, for an account that mirrors the bank's"},
+           {"days", "NUMBER", "3", "the most days that the dates of a match may differ by"},
+           {"from", "TIME", "", "the start of the period (default: that of the statement)"},
+           {"until", "TIME", "", "the end of the period (default: that of the statement)"},
+           {"alone", "", "", "carry no open items over from earlier statements, or to later ones"}}));
+}
+
+/// For a node of a release that takes no files as they are.
+std::string JsonBody(const Arguments& arguments, uint64_t days, const std::string& csv) {
+  std::string body;
+  {
+    JsonFields to(&body);
+    to.Text("ledger", arguments.Get("ledger")).Text("account", arguments.Get("account"));
+    for (const char* name : {"from", "until", "delimiter"}) to.TextIfAny(name, arguments.Get(name));
+    to.TextIfAny("date_format", arguments.Get("date-format"));
+    to.Text("perspective", arguments.Given("opposite") ? "opposite" : "same")
+        .Number("days_apart_max", days)
+        .Text("csv", csv);
+    JsonFields columns(to.Value("columns"));
+    for (const char* name : {"reference", "amount", "debit", "date"})
+      columns.TextIfAny(name, arguments.Get(name));
+  }
+  return body;
+}
+
+ClientAnswer Upload(const Arguments& arguments, Client& client, uint64_t days, const files::Mapping& mapping,
+                    const std::string& file) {
+  std::string target =
+      files::Cat("/v1/audit/statements?days_apart_max=", days, "&mapping=", UrlEncode(mapping.Text()),
+                 arguments.Given("opposite") ? "&perspective=opposite" : "",
+                 arguments.Given("alone") ? "&alone=true" : "");
+  for (const char* name : {"ledger", "account", "from", "until"}) {
+    if (!arguments.Get(name).empty()) target += files::Cat("&", name, "=", UrlEncode(arguments.Get(name)));
+  }
+  // 202 is the answer here, and nothing that has to be asked again.
+  ClientAnswer started = client.Call({.method = HttpMethod::kPost,
+                                      .target = target,
+                                      .body = file,
+                                      .repeat = Repeat::kNever,
+                                      .timeout = kUpload,
+                                      .server_deadline = kUpload,
+                                      .content_type = "application/octet-stream"});
+  if (ProblemCode(started.body) != "not_found") return started;
+  Complain("the node runs an older release: it reads only plain CSV, and also matches lines by amount\n");
+  return client.Call({.method = HttpMethod::kPost,
+                      .target = "/v1/audit/reconciliations",
+                      .body = JsonBody(arguments, days, file),
+                      .repeat = Repeat::kNever,
+                      .timeout = kUpload});
+}
+
+ExitCode Run(const Arguments& arguments) {
+  if (arguments.Get("account").empty()) return ReportUsage(kName, files::Question("--account is needed"));
+  const std::string& path = arguments.positional().front();
+  const absl::StatusOr<uint64_t> days = arguments.GetNumber("days", 0, 366);
+  absl::StatusOr<files::Mapping> mapping =
+      days.ok() ? ReadMapping(arguments, files::Purpose::kReconcile) : days.status();
+  absl::Status status = mapping.ok() ? CheckResultFlags(arguments) : mapping.status();
+  if (status.ok() && arguments.Given("debit")) status = mapping->Set("amount-out", arguments.Get("debit"));
+  const absl::StatusOr<files::Spool> file = status.ok() ? files::Spool::OfFile(path) : status;
+  if (!file.ok()) return ReportReading(kName, file.status());
+  if (file->size() > kStatementBytesMax)
+    return ReportFailure(
+        kName, files::Unreadable(path, ": more than ", kStatementBytesMax >> 20, " MiB: split the period"));
+  // A whole profile may not fit into a URL.
+  mapping = files::ResolveProfile(*file, *std::move(mapping), files::Purpose::kReconcile);
+  if (!mapping.ok())
+    return ReportReading(kName,
+                         {mapping.status().code(), files::Cat(path, ": ", mapping.status().message())});
+  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
+  if (!client.ok()) return ReportUsage(kName, client.status());
+  const ClientAnswer started = Upload(arguments, **client, *days, *mapping, file->Read(0, file->size()));
+  absl::StatusOr<boost::json::object> job = ReadObject(started);
+  if (!job.ok()) return ReportFailure(kName, job.status());
+  job = AwaitJob(**client, {ReconciliationPath(JsonText(*job, "id")), started.endpoint, "reconciling"});
+  if (!job.ok())
+    return ReportReading(kName, {job.status().code(), files::Cat(path, ": ", job.status().message())});
+  const files::Mapping used =
+      files::Mapping::Parse(JsonText(JsonObject(*job, "result"), "mapping")).value_or(files::Mapping());
+  std::string found;
+  for (const auto& [name, value] : used.values()) {
+    if (!mapping->Has(name) && value.starts_with('{') && value != "{" + name + "}")
+      found += files::Cat(" --", name, " '", value, "'");
+  }
+  if (!found.empty()) Complain("reading: detected the columns%s\n", found);
+  mapping->Propose(used);
+  status = SaveMapping(arguments, mapping->Text());
+  return status.ok() ? ShowReconciliation(kName, arguments, **client, *job) : ReportReading(kName, status);
+}
+
+}  // namespace
+
+CliCommand AuditReconcileCommand() {
+  return {kName,
+          kHelp,
+          ReconcileFlags(),
+          kExitCodes,
+          {{"FILE", kEveryFlag, Run, {Excludes("debit", "amount-out")}}}};
+}
+
+}  // namespace paxledger

@@ -1,0 +1,129 @@
+#include "ops/ledgerctl/audit/reconciliation_view.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+
+#include "absl/status/status.h"
+#include "base/text/decimal.h"
+#include "files/cells/text.h"
+#include "ledger/limits.h"
+#include "ops/ledgerctl/cli/terminal.h"
+#include "ops/ledgerctl/import/mappings.h"
+
+namespace paxledger {
+namespace {
+
+using Object = boost::json::object;
+
+void AddSide(const std::vector<Object>& lines, size_t i, uint32_t scale, std::vector<std::string>* row) {
+  if (i >= lines.size()) return row->resize(row->size() + 3);
+  std::string name;
+  for (const char* field : {"transfer_id", "reference", "text"})
+    name = name.empty() ? JsonText(lines[i], field) : name;
+  row->push_back(files::Clipped(name, limits::kTransactionIdBytesMax));
+  row->push_back(JsonText(lines[i], "date"));
+  row->push_back((JsonText(lines[i], "side") == "debit" ? "-" : "") +
+                 FormatDecimal(JsonAmount(lines[i], "amount"), scale));
+}
+
+/// Of a group, a pair, or a line alone.
+std::vector<Object> SideOf(const Object& entry, std::string_view side) {
+  if (entry.contains(side))
+    return entry.at(side).is_array() ? JsonObjects(entry, side)
+                                     : std::vector<Object>(1, JsonObject(entry, side));
+  return std::vector<Object>(entry.contains("transfer_id") == (side == "here") ? 1 : 0, entry);
+}
+
+/// Says how many rows there are.
+uint64_t AddRows(const Object& result, std::string_view kind, uint64_t max, Table* table) {
+  const uint32_t scale = AssetScale(JsonText(result, "asset")).value_or(0);
+  uint64_t rows = 0;
+  for (const Object& entry : JsonObjects(result, kind)) {
+    const std::vector<Object> theirs = SideOf(entry, "there"), ours = SideOf(entry, "here");
+    for (size_t i = 0; i < std::max(theirs.size(), ours.size()); ++i) {
+      if (++rows > max) continue;
+      std::vector<std::string> row = {std::string(i == 0 ? kind : "  and")};
+      AddSide(theirs, i, scale, &row);
+      AddSide(ours, i, scale, &row);
+      row.push_back(i < theirs.size() ? NameOfLine(theirs[i]) : "");
+      table->Add(std::move(row));
+    }
+  }
+  return rows;
+}
+
+void Print(const Object& result, uint64_t max) {
+  for (const char* told : {"reading", "skipped"}) {
+    for (const boost::json::value& line : JsonArray(result, told))
+      Complain("%s: %s\n", told, line.is_string() ? line.get_string().c_str() : "");
+  }
+  Table table({"result", "theirs", "date", "amount", "ours", "date", "amount", "line"});
+  uint64_t most = 0;
+  for (const char* kind : {"differing", "missing_here", "missing_there", "proposed"})
+    most = std::max(most, AddRows(result, kind, max, &table));
+  if (most > 0) {
+    WriteTable(table);
+    Say("%s\n", most > max ? "more lines are not shown: use --max 0 to show all" : "");
+  }
+  for (const boost::json::value& finding : JsonArray(result, "findings"))
+    Say("%s\n", finding.is_string() ? finding.get_string().c_str() : "");
+  const auto count = [&](const char* name) {
+    return Grouped(static_cast<uint64_t>(JsonInteger(JsonObject(result, "counts"), name)));
+  };
+  Say("%s to %s: %s matched, %s differing, %s missing from the ledger, %s missing from the statement\n",
+      JsonText(result, "first_day"), JsonText(result, "last_day"), count("matched"), count("differing"),
+      count("missing_here"), count("missing_there"));
+  if (count("proposed") != "0") Say("%s proposed (matched by amount and date only)\n", count("proposed"));
+  if (count("decided") != "0") Say("%s decided by a person\n", count("decided"));
+  if (result.contains("follows"))
+    Say("includes the open items of reconciliation %s\n", JsonText(result, "follows"));
+  if (result.contains("id"))
+    Say("%s %s\n", most > 0 ? "to resolve open items: ledgerctl audit decide" : "saved as",
+        JsonText(result, "id"));
+}
+
+}  // namespace
+
+std::vector<Flag> WithResultFlags(std::vector<Flag> own) {
+  own.push_back({"max", "LINES", "20", "show at most this many lines of each kind; 0 shows all"});
+  own.push_back({"csv", "FILE", "", "write the result to this file as CSV"});
+  own.push_back({"html", "FILE", "", "write the result to this file as HTML"});
+  return own;
+}
+
+absl::Status CheckResultFlags(const Arguments& arguments) {
+  const absl::StatusOr<uint64_t> max = arguments.GetNumber("max", 0, UINT32_MAX);
+  if (max.ok() && *max > 0 && arguments.Given("max") && arguments.Given("json"))
+    return absl::InvalidArgumentError("--max cannot be combined with --json, which always prints all lines");
+  return max.status();
+}
+
+std::string ReconciliationPath(std::string_view id) { return "/v1/audit/reconciliations/" + UrlEncode(id); }
+
+std::string NameOfLine(const Object& line) {
+  return line.contains("name") ? JsonText(line, "name") : files::Cat(JsonInteger(line, "line"));
+}
+
+ExitCode ShowReconciliation(std::string_view name, const Arguments& arguments, Client& client,
+                            const Object& job) {
+  const Object& result = JsonObject(job, "result");
+  const uint64_t max = arguments.GetNumber("max", 0, UINT32_MAX).value_or(0);
+  arguments.Given("json") ? WriteJson(boost::json::serialize(result))
+                          : Print(result, max == 0 ? UINT64_MAX : max);
+  for (const char* form : {"csv", "html"}) {
+    if (!arguments.Given(form)) continue;
+    ClientAnswer answer = client.Call({.target = ReconciliationPath(JsonText(job, "id")),
+                                       .accept = files::Cat("text/", form),
+                                       .server_deadline = absl::Seconds(30)});
+    absl::Status status = AnswerStatus(answer);
+    if (status.ok()) status = WriteSpool(arguments.Get(form), files::Spool(std::move(answer.body)));
+    if (!status.ok()) return ReportFailure(name, status);
+  }
+  const auto open = {"differing", "missing_here", "missing_there", "proposed", "findings"};
+  return std::ranges::all_of(open, [&](const char* kind) { return JsonArray(result, kind).empty(); })
+             ? ExitCode::kOk
+             : ExitCode::kDifference;
+}
+
+}  // namespace paxledger

@@ -1,0 +1,241 @@
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "absl/strings/str_cat.h"
+#include "absl/time/clock.h"
+#include "audit/report/text.h"
+#include "base/json/json_fields.h"
+#include "ops/backup/age.h"
+#include "ops/backup/archive.h"
+#include "ops/backup/cut.h"
+#include "ops/ledgerctl/cli/commands.h"
+#include "ops/ledgerctl/cli/json_read.h"
+#include "ops/ledgerctl/cli/table.h"
+#include "ops/ledgerctl/cli/terminal.h"
+#include "ops/ledgerctl/import/help_files.h"
+
+namespace paxledger {
+namespace {
+
+// --- key ------------------------------------------------------------------------------------------------------------
+
+constexpr std::string_view kKeyName = "ledgerctl backup key";
+constexpr char kKeyHelp[] = R"(Create the key pair that encrypts backups.
+
+Usage: ledgerctl backup key --out FILE [flags]
+
+This writes the private key to FILE, and prints the public key for `ledgerctl backup run --recipient`. Keys from `age-keygen` work too.
+Anyone with FILE can read the backup, and nobody can without it. Keep copies of it, away from the backup.
+
+Examples:
+  ledgerctl backup key --out new-backup.key
+)";
+constexpr char kKeyExitCodes[] = R"(
+Exit codes:
+  0  success
+  1  FILE already exists, or could not be written
+  2  the command line is wrong
+)";
+
+absl::Status WriteNew(const std::string& path, std::string_view text) {
+  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+  if (file < 0 && errno == EEXIST)
+    return absl::FailedPreconditionError(
+        absl::StrCat(path, " already exists and was not overwritten, because it may be the key of a backup"));
+  if (file < 0)
+    return absl::FailedPreconditionError(absl::StrCat("cannot write ", path, ": ", std::strerror(errno)));
+  const bool written =
+      ::write(file, text.data(), text.size()) == static_cast<ssize_t>(text.size()) && ::fsync(file) == 0;
+  const int error = errno;
+  ::close(file);
+  if (written) return absl::OkStatus();
+  ::unlink(path.c_str());
+  return absl::FailedPreconditionError(absl::StrCat("cannot write ", path, ": ", std::strerror(error)));
+}
+
+ExitCode MakeKey(const Arguments& arguments) {
+  const std::string& path = arguments.Get("out");
+  if (path.empty())
+    return ReportUsage(
+        kKeyName, absl::InvalidArgumentError("--out is required: give the file to write the private key to"));
+  const backup::Identity identity = backup::Identity::Make();
+  const std::string recipient = identity.recipient().text();
+  const std::string text =
+      absl::StrCat("# created: ", absl::FormatTime(absl::RFC3339_sec, absl::Now(), absl::UTCTimeZone()),
+                   "\n# public key: ", recipient, "\n", identity.text(), "\n");
+  if (absl::Status written = WriteNew(path, text); !written.ok()) return ReportFailure(kKeyName, written);
+  if (arguments.Given("json")) {
+    std::string out;
+    JsonFields(&out).Text("recipient", recipient).Text("file", path);
+    WriteJson(out);
+  } else {
+    Say("%s\n", recipient);
+  }
+  return ExitCode::kOk;
+}
+
+// --- status ---------------------------------------------------------------------------------------------------------
+
+constexpr std::string_view kStatusName = "ledgerctl backup status";
+constexpr char kStatusHelp[] = R"(Show how recent a backup is, and whether anything is missing.
+
+Usage: ledgerctl backup status --from URL [flags]
+
+This reports on every cluster that has a backup at URL. It needs no key and no cluster, and reads no ledger data.
+
+Examples:
+  ledgerctl backup status --from file:/mnt/backup
+)";
+constexpr char kStatusExitCodes[] = R"(
+Exit codes:
+  0  the backup is complete
+  1  the store rejected a request or is damaged
+  2  the command line is wrong
+  3  something is missing, or there is no backup
+  4  the store does not respond
+)";
+
+std::string AgeText(int64_t at_us) {
+  if (at_us == 0) return "-";
+  const int64_t seconds = (absl::ToUnixMicros(absl::Now()) - at_us) / 1'000'000;
+  if (seconds < 120) return absl::StrCat(seconds, " s ago");
+  if (seconds < 7200) return absl::StrCat(seconds / 60, " min ago");
+  if (seconds < 172'800) return absl::StrCat(seconds / 3600, " h ago");
+  return absl::StrCat(seconds / 86'400, " days ago");
+}
+
+uint64_t EntriesOf(const std::vector<backup::Mark>& marks) {
+  uint64_t entries = 0;
+  for (const backup::Mark& mark : marks) entries += mark.index.value;
+  return entries;
+}
+
+/// A cluster's books in the store, and how their last drill ended.
+struct Shelf {
+  backup::ArchiveView archive;
+  std::string drill_at;  // empty: there was none
+  std::string drill_verdict;
+};
+
+absl::StatusOr<Shelf> ReadShelf(backup::Store& store, const std::string& cluster) {
+  absl::StatusOr<backup::ArchiveView> archive = backup::ReadArchive(store, cluster);
+  if (!archive.ok()) return archive.status();
+  Shelf shelf{*std::move(archive), "", ""};
+  const absl::StatusOr<std::vector<backup::StoredObject>> drills = store.List(cluster + "/drills/");
+  if (!drills.ok()) return drills.status();
+  if (drills->empty()) return shelf;
+  const absl::StatusOr<std::string> record = store.Get(drills->back().name);
+  if (!record.ok()) return record.status();
+  const absl::StatusOr<boost::json::object> read = ParseJsonObject(*record);
+  if (!read.ok()) return absl::DataLossError(absl::StrCat(drills->back().name, " is damaged"));
+  const boost::json::object& drill = JsonObject(*read, "drill");
+  shelf.drill_at = JsonText(drill, "at");
+  shelf.drill_verdict = JsonText(drill, "verdict");
+  return shelf;
+}
+
+void AppendArchive(const Shelf& shelf, std::string* out) {
+  const backup::ArchiveView& archive = shelf.archive;
+  JsonFields to(out);
+  to.TextOrNull("last_drill_at", shelf.drill_at).TextOrNull("last_drill", shelf.drill_verdict);
+  to.Text("cluster_id", archive.cluster_id)
+      .Flag("whole", !archive.has_hole())
+      .Number("shards", archive.whole.size());
+  to.TextOrNull("complete_at", archive.complete_at_us() > 0 ? audit::TimeText(archive.complete_at_us()) : "");
+  const int64_t until_us = backup::RestorableUntil(archive);
+  to.TextOrNull("restorable_until", until_us > 0 ? audit::TimeText(until_us) : "");
+  to.Number("entries", EntriesOf(archive.whole))
+      .Number("entries_missing", EntriesOf(archive.newest) - EntriesOf(archive.whole));
+  to.Number("bytes", archive.bytes).Number("writers", archive.writers.size());
+}
+
+void Print(const Shelf& shelf) {
+  const backup::ArchiveView& archive = shelf.archive;
+  Say("cluster %s: %s entries in %d shards, %s MiB\n", archive.cluster_id, Grouped(EntriesOf(archive.whole)),
+      archive.whole.size(), Grouped(archive.bytes >> 20));
+  for (const std::string& writer : archive.damaged)
+    Say("  cannot tell what this backup writer stored: %s\n", writer);
+  if (shelf.drill_at.empty()) {
+    Say("  never verified: run `ledgerctl backup verify` to test a restore\n");
+  } else {
+    Say("  last verification: %s at %s\n", shelf.drill_verdict, shelf.drill_at);
+  }
+  if (const int64_t until_us = backup::RestorableUntil(archive); until_us > 0)
+    Say("  a point-in-time restore is possible up to %s\n", audit::TimeText(until_us));
+  if (!archive.has_hole()) {
+    const int64_t at_us = archive.complete_at_us();
+    if (at_us > 0)
+      Say("  the backup has no gaps, and last caught up with the cluster at %s (%s)\n",
+          audit::TimeText(at_us), AgeText(at_us));
+    if (at_us == 0) Say("  the first copy is not finished\n");
+    return;
+  }
+  for (size_t shard = 0; shard < archive.whole.size(); ++shard) {
+    const uint64_t whole = archive.whole[shard].index.value;
+    if (archive.newest[shard].index.value > whole)
+      Say("  MISSING: shard %d has a gap after entry %s\n", shard, Grouped(whole));
+  }
+  Say("  run `ledgerctl backup run` to copy the missing entries again\n");
+}
+
+ExitCode ShowStatus(const Arguments& arguments) {
+  if (!arguments.Given("from"))
+    return ReportUsage(kStatusName,
+                       absl::InvalidArgumentError("--from is required: give the location of the backup"));
+  const absl::StatusOr<std::unique_ptr<backup::Store>> store = backup::OpenStore(arguments.Get("from"));
+  if (!store.ok()) return ReportUsage(kStatusName, store.status());
+  const absl::StatusOr<std::vector<std::string>> clusters = backup::ListArchives(**store);
+  if (!clusters.ok()) return ReportFailure(kStatusName, clusters.status());
+  std::vector<Shelf> archives;
+  bool whole = !clusters->empty();
+  for (const std::string& cluster : *clusters) {
+    absl::StatusOr<Shelf> shelf = ReadShelf(**store, cluster);
+    if (!shelf.ok()) return ReportFailure(kStatusName, shelf.status());
+    whole = whole && !shelf->archive.has_hole();
+    archives.push_back(*std::move(shelf));
+  }
+  if (const std::string warning = (*store)->listing_warning(); !warning.empty() && !whole)
+    Complain("%s: %s\n", kStatusName, warning);
+  if (arguments.Given("json")) {
+    std::string out;
+    JsonFields(&out).List("clusters", archives, AppendArchive);
+    WriteJson(out);
+  } else {
+    if (archives.empty()) Say("there is no backup\n");
+    for (const Shelf& shelf : archives) Print(shelf);
+  }
+  return whole ? ExitCode::kOk : ExitCode::kUnfinished;
+}
+
+constexpr Flag kJsonFlag = {"json", "", "", "print JSON instead of text"};
+constexpr Flag kHelpFlag = {"help", "", "", "show the help of a command"};
+
+}  // namespace
+
+CliCommand BackupKeyCommand() {
+  return {kKeyName,
+          kKeyHelp,
+          {{"out", "FILE", "", "the file for the private key; it must not exist yet (required)"},
+           kJsonFlag,
+           kHelpFlag},
+          kKeyExitCodes,
+          {{"", kEveryFlag, MakeKey}}};
+}
+
+CliCommand BackupStatusCommand() {
+  return {kStatusName,
+          absl::StrCat(kStatusHelp, kBackupUrlHelp),
+          {{"from", "URL", "", "the location of the backup (required)", Flag::Content::kTextOrPath},
+           kJsonFlag,
+           kHelpFlag},
+          kStatusExitCodes,
+          {{"", kEveryFlag, ShowStatus}}};
+}
+
+}  // namespace paxledger

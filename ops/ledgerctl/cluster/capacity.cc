@@ -1,0 +1,71 @@
+#include "ops/ledgerctl/cluster/capacity.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "replication/core/limits.h"
+
+namespace paxledger {
+namespace {
+
+constexpr double kYearS = 31'557'600;
+constexpr double kTb = 1e12;
+constexpr double kGib = 1 << 30;
+constexpr double kCpuUsed = 0.6;
+constexpr double kDiskUsed = 0.7;
+constexpr double kFilterBytes = 2.5;  // of an id
+// Of `memory_mib`, which is three quarters of a machine that does nothing else (ops/ledgerd/memory_shares.h).
+constexpr double kAccountsShare = 0.75 * 3 / 8;
+constexpr double kFiltersShare = 0.75 / 8;
+constexpr double kMemoryGibMin = 2;
+constexpr uint64_t kShardsPerNode = 12;
+
+uint64_t Whole(double number) { return static_cast<uint64_t>(std::clamp(std::ceil(number), 1.0, 1e15)); }
+
+}  // namespace
+
+Capacity PlanCapacity(const Demand& demand, const UnitCosts& costs, const Offer& offer) {
+  const double batched = demand.batched_percent / 100;
+  const double kept = demand.transfers * demand.years * kYearS;
+  // A data centre does a third of the measured work, and its part of what a lost one did.
+  const double its_part = demand.data_centres / (demand.data_centres - 1) / 3;
+  const double transfer_us = its_part * std::lerp(costs.single_cpu_us, costs.batched_cpu_us, batched);
+  const double cpu_us =
+      demand.peak * (demand.transfers * transfer_us + demand.reads * its_part * costs.single_cpu_us);
+  const double node_us = offer.cores * kCpuUsed * 1e6;
+  const double disk_tb = (kept * costs.disk_bytes + demand.accounts * costs.account_bytes) / kDiskUsed / kTb;
+  const double memory_gib =
+      std::max(demand.accounts * costs.account_bytes / kAccountsShare, kept * kFilterBytes / kFiltersShare) /
+      kGib;
+  const auto [needed, bound_by] =
+      std::max<std::pair<double, std::string_view>>({{cpu_us / node_us, "CPU"},
+                                                     {disk_tb / offer.disk_tb, "disk"},
+                                                     {memory_gib / offer.memory_gib, "memory"}});
+
+  Capacity plan;
+  plan.bound_by = bound_by;
+  // One place in each data centre stays free, for the node that replaces another.
+  plan.clusters = Whole(needed / (std::floor(limits::kNodesMax / demand.data_centres) - 1));
+  plan.nodes_per_data_centre = Whole(needed / static_cast<double>(plan.clusters));
+  const auto per_data_centre = static_cast<double>(plan.clusters * plan.nodes_per_data_centre);
+  plan.nodes = Whole(per_data_centre * demand.data_centres);
+  plan.shards = kShardsPerNode * plan.nodes_per_data_centre;
+  plan.disk_tb_per_node = disk_tb / per_data_centre;
+  plan.memory_gib_per_node = std::max(memory_gib / per_data_centre, kMemoryGibMin);
+  plan.backup_tb = kept * costs.backup_bytes / kTb;
+  // An entry goes to each other replica, and each vote too: batches are mostly entries, single transfers mostly votes.
+  const double others = (demand.data_centres - 1) / 2;
+  plan.wire_bytes_per_second =
+      demand.transfers * others *
+      std::lerp(costs.single_wire_bytes * demand.data_centres / 3, costs.batched_wire_bytes, batched);
+  plan.ledger_transfers_max = demand.transfers / needed;
+  plan.ledger_accounts_max = demand.accounts / needed;
+  plan.price =
+      static_cast<double>(plan.nodes) * (offer.node_price + plan.disk_tb_per_node * offer.disk_tb_price) +
+      plan.backup_tb * offer.backup_tb_price +
+      plan.wire_bytes_per_second * kYearS / 12 / kTb * offer.wire_tb_price;
+  return plan;
+}
+
+}  // namespace paxledger

@@ -1,0 +1,142 @@
+#include <boost/json.hpp>
+#include <cmath>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "absl/strings/numbers.h"
+#include "absl/strings/str_cat.h"
+#include "ops/ledgerctl/cli/commands.h"
+#include "ops/ledgerctl/cli/terminal.h"
+#include "ops/ledgerctl/cluster/capacity.h"
+
+namespace paxledger {
+namespace {
+
+constexpr std::string_view kName = "ledgerctl capacity";
+constexpr char kHelp[] = R"(Estimate the nodes, disks, memory and cost for a load.
+
+Usage: ledgerctl capacity --transfers N [flags]
+
+The estimate is for the end of the period that --years sets. The command works offline.
+The default costs of a transfer were measured on a small machine. Measure your own with ops/bench/compare and ops/bench/growth.
+The default prices are placeholders: give your own, all in one currency. See docs/operating/sizing.md.
+
+Examples:
+  ledgerctl capacity --transfers 500 --years 7
+)";
+constexpr char kExitCodes[] = R"(
+Exit codes:
+  0  success
+  2  the command line is wrong
+)";
+
+struct Input {
+  std::string_view flag;
+  double* value;
+  double least;
+  double most;
+  std::string_view help;
+};
+
+std::vector<Input> InputsOf(Demand& demand, UnitCosts& costs, Offer& offer) {
+  return {
+      {"transfers", &demand.transfers, 0.001, 1e8, "average transfers per second"},
+      {"reads", &demand.reads, 0, 1e9, "average reads per second"},
+      {"peak", &demand.peak, 1, 1000, "the load of the busiest second, as a multiple of the average"},
+      {"batched", &demand.batched_percent, 0, 100, "the percentage of transfers that arrive in batches"},
+      {"accounts", &demand.accounts, 1, 1e12, "the number of accounts in all ledgers"},
+      {"years", &demand.years, 0.001, 100, "the years of history to store"},
+      {"data-centres", &demand.data_centres, 3, 7, "the number of data centres; each stores all data"},
+      {"cores", &offer.cores, 0.1, 4,
+       "the cores that a node keeps busy; few, because its shards share one thread"},
+      {"memory-gib", &offer.memory_gib, 2, 1e5, "the most memory of a node, in GiB"},
+      {"disk-tb", &offer.disk_tb, 0.01, 1e4, "the most disk space of a node, in TB"},
+      {"single-cpu-us", &costs.single_cpu_us, 1, 1e6,
+       "CPU microseconds for a single transfer, summed over three nodes"},
+      {"batched-cpu-us", &costs.batched_cpu_us, 1, 1e6, "CPU microseconds for a transfer in a batch"},
+      {"disk-bytes", &costs.disk_bytes, 1, 1e6,
+       "bytes per transfer on one node; references and metadata add to it"},
+      {"backup-bytes", &costs.backup_bytes, 0, 1e6, "bytes per transfer in the backup"},
+      {"account-bytes", &costs.account_bytes, 1, 1e6, "bytes of memory per account"},
+      {"node-price", &offer.node_price, 0, 1e9, "the monthly price of a node, without its disk"},
+      {"disk-price", &offer.disk_tb_price, 0, 1e9, "the monthly price of a TB of disk"},
+      {"backup-price", &offer.backup_tb_price, 0, 1e9, "the monthly price of a TB of backup"},
+      {"traffic-price", &offer.wire_tb_price, 0, 1e9, "the price of a TB of traffic between data centres"}};
+}
+
+std::string Rounded(double number) {
+  return number < 100 || number > 1e18 ? absl::StrFormat("%.2f", number)
+                                       : Grouped(static_cast<uint64_t>(std::llround(number)));
+}
+
+void Write(const Capacity& plan, const Arguments& arguments) {
+  if (arguments.Given("json")) {
+    return WriteJson(
+        boost::json::serialize(boost::json::object{{"clusters", plan.clusters},
+                                                   {"nodes_per_data_centre", plan.nodes_per_data_centre},
+                                                   {"nodes", plan.nodes},
+                                                   {"shards", plan.shards},
+                                                   {"bound_by", plan.bound_by},
+                                                   {"disk_tb_per_node", plan.disk_tb_per_node},
+                                                   {"memory_gib_per_node", plan.memory_gib_per_node},
+                                                   {"backup_tb", plan.backup_tb},
+                                                   {"traffic_bytes_per_second", plan.wire_bytes_per_second},
+                                                   {"ledger_transfers_max", plan.ledger_transfers_max},
+                                                   {"ledger_accounts_max", plan.ledger_accounts_max},
+                                                   {"price_per_month", plan.price}}));
+  }
+  Table table({"what", "needed"});
+  table.Add({"clusters", Grouped(plan.clusters)});
+  table.Add({"nodes per data centre and cluster", Grouped(plan.nodes_per_data_centre)});
+  table.Add({absl::StrCat("total nodes (", ToAbsl(plan.bound_by), " runs out first)"), Grouped(plan.nodes)});
+  table.Add({"shards per cluster", Grouped(plan.shards)});
+  table.Add({"disk per node, TB", Rounded(plan.disk_tb_per_node)});
+  table.Add({"memory per node, GiB", Rounded(plan.memory_gib_per_node)});
+  table.Add({"backup, TB", Rounded(plan.backup_tb)});
+  table.Add({"traffic between data centres, Mbit/s", Rounded(plan.wire_bytes_per_second * 8 / 1e6)});
+  table.Add({"price per month", Rounded(plan.price)});
+  WriteTable(table);
+  if (plan.nodes_per_data_centre > 1)
+    Say("\nDivide this load among several ledgers. A ledger with placement `together` must fit on one node, "
+        "which handles an average of %s transfers per second and %s accounts.\n",
+        Rounded(plan.ledger_transfers_max), Rounded(plan.ledger_accounts_max));
+}
+
+ExitCode Run(const Arguments& arguments) {
+  Demand demand;
+  UnitCosts costs;
+  Offer offer;
+  const auto wrong = [](const std::string& why) {
+    return ReportUsage(kName, absl::InvalidArgumentError(why));
+  };
+  for (const Input& input : InputsOf(demand, costs, offer)) {
+    if (absl::SimpleAtod(arguments.Get(input.flag), input.value) && *input.value >= input.least &&
+        *input.value <= input.most)
+      continue;
+    return wrong(absl::StrCat("--", ToAbsl(input.flag), " must be a number from ", input.least, " to ",
+                              input.most, ", without thousands separators"));
+  }
+  if (demand.data_centres != std::floor(demand.data_centres))
+    return wrong("--data-centres must be a whole number");
+  Write(PlanCapacity(demand, costs, offer), arguments);
+  return ExitCode::kOk;
+}
+
+}  // namespace
+
+CliCommand CapacityCommand() {
+  static std::set<std::string> defaults;  // the flags point to these
+  Demand demand;
+  UnitCosts costs;
+  Offer offer;
+  std::vector<Flag> flags;
+  for (const Input& input : InputsOf(demand, costs, offer))
+    flags.push_back(
+        {input.flag, "N", *defaults.insert(absl::StrFormat("%.0f", *input.value)).first, input.help});
+  flags.insert(flags.end(), {{"json", "", "", "print JSON instead of text"},
+                             {"help", "", "", "show the help of a command"}});
+  return {kName, kHelp, flags, kExitCodes, {{"", kEveryFlag, Run}}};
+}
+
+}  // namespace paxledger

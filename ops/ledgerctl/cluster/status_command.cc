@@ -1,0 +1,148 @@
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "absl/strings/str_cat.h"
+#include "absl/strings/str_format.h"
+#include "absl/strings/str_join.h"
+#include "absl/strings/str_replace.h"
+#include "base/bytes.h"
+#include "base/json/json_fields.h"
+#include "ops/ledgerctl/cli/commands.h"
+#include "ops/ledgerctl/cli/node_status.h"
+#include "ops/ledgerctl/cli/table.h"
+#include "ops/ledgerctl/cli/terminal.h"
+
+namespace paxledger {
+namespace {
+
+constexpr std::string_view kName = "ledgerctl status";
+constexpr char kHelp[] = R"(Show the health of each endpoint.
+
+Usage: ledgerctl status [flags]
+
+For each node you see whether it is ready, whether it has a quorum, how many peers it reaches and how many journal entries it lags.
+You also see its transactions without a known outcome (in doubt), its disk usage and its clock offset.
+See docs/operating/monitoring.md.
+
+Examples:
+  ledgerctl status
+)";
+constexpr char kExitCodes[] = R"(
+Exit codes:
+  0  all nodes are ready
+  2  the command line is wrong
+  3  some nodes are not ready
+  4  no node responds
+)";
+
+/// Whether `/readyz` says 200, per endpoint.
+std::vector<bool> ReadReady(Client& client) {
+  std::vector<bool> ready(client.endpoints());
+  size_t missing = client.endpoints();
+  for (size_t i = 0; i < client.endpoints(); ++i) {
+    client.Send({.target = "/readyz", .timeout = absl::Seconds(8), .only = i}, [&, i](ClientAnswer answer) {
+      ready[i] = answer.failure.ok() && answer.http_status == 200;
+      if (--missing == 0) client.Stop();
+    });
+  }
+  while (missing > 0) client.Run();
+  return ready;
+}
+
+/// Entries that another data centre has applied, or this one knows of, and this one has not applied.
+uint64_t Lag(const NodeStatus& node, const std::vector<NodeStatus>& all) {
+  uint64_t lag = 0;
+  for (const NodeStatus::Shard& shard : node.shards) {
+    if (!shard.hosted) continue;
+    uint64_t highest = shard.applied;
+    for (const NodeStatus& other : all) {
+      if (shard.shard < other.shards.size()) highest = std::max(highest, other.shards[shard.shard].applied);
+    }
+    lag += highest - shard.applied;
+  }
+  return lag;
+}
+
+std::string YesNo(const bool yes) { return yes ? "yes" : "NO"; }
+
+void PrintTable(const std::vector<NodeStatus>& nodes, const std::vector<bool>& ready) {
+  Table table({"data centre", "endpoint", "ready", "quorum", "peers reached", "applied", "lag", "in doubt",
+               "disk MiB", "clock offset", "disk"});
+  for (size_t i = 0; i < nodes.size(); ++i) {
+    const NodeStatus& node = nodes[i];
+    if (!node.failure.ok()) {
+      table.Add({"?", node.endpoint, YesNo(ready[i]), "?", "?", "?", "?", "?", "?", "?", "?"});
+      continue;
+    }
+    table.Add({node.data_centre, node.endpoint, YesNo(ready[i]), YesNo(node.has_quorum),
+               absl::StrCat(node.peers_up), Grouped(node.applied_total()), Grouped(Lag(node, nodes)),
+               Grouped(node.in_doubt_total()), Grouped((node.disk_bytes + (1 << 20) - 1) >> 20),
+               absl::StrFormat("%+.3f ms", static_cast<double>(node.clock_offset_us) / 1000),
+               absl::StrReplaceAll(node.disk_standing.empty() ? "?" : node.disk_standing, {{"_", " "}})});
+  }
+  WriteTable(table);
+  for (size_t i = 0; i < nodes.size(); ++i) {
+    const NodeStatus& node = nodes[i];
+    if (node.disk_waits_for.empty()) continue;
+    const std::string others = absl::StrJoin(node.disk_waits_for, ", ");
+    // One that is ready was answered; then a node was lost before all that was open could be decided.
+    Say("%s: its disk %s; %s until it gets a response from %s.%s\n", node.data_centre,
+        node.disk_standing == "set_back" ? "is an older copy" : "may be an older copy",
+        ready[i] ? "some payments cannot be confirmed" : "it does not vote on payments", others,
+        node.disk_standing == "set_back"
+            ? ""
+            : absl::StrCat(" If ", others,
+                           " is permanently lost, read docs/operating/failures.md, then run: ledgerctl "
+                           "cluster trust-disk ",
+                           node.data_centre));
+  }
+  for (const NodeStatus& node : nodes) {
+    if (node.failure.ok()) continue;
+    Say("%s: %s\n", node.endpoint, node.failure.message());
+  }
+}
+
+void PrintJson(const std::vector<NodeStatus>& nodes, const std::vector<bool>& ready) {
+  size_t next = 0;
+  std::string out;
+  JsonFields(&out).List("data_centres", nodes, [&](const NodeStatus& node, std::string* one) {
+    JsonFields to(one);
+    to.Text("endpoint", node.endpoint).Flag("ready", ready[next++]);
+    if (!node.failure.ok()) {
+      to.Text("failure", ToStd(node.failure.message()));
+      return;
+    }
+    to.Text("data_centre", node.data_centre)
+        .Flag("quorum", node.has_quorum)
+        .Number("peers_up", node.peers_up);
+    to.Number("applied", node.applied_total()).Number("lag", Lag(node, nodes));
+    to.Number("in_doubt", node.in_doubt_total()).Number("disk_bytes", node.disk_bytes);
+    to.Number("clock_offset_us", node.clock_offset_us).TextIfAny("disk_standing", node.disk_standing);
+  });
+  WriteJson(out);
+}
+
+ExitCode ShowStatus(const Arguments& arguments) {
+  absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
+  if (!client.ok()) return ReportUsage(kName, client.status());
+  const std::vector<bool> ready = ReadReady(**client);
+  const std::vector<NodeStatus> nodes = ReadNodeHealth(**client);
+  if (arguments.Given("json")) {
+    PrintJson(nodes, ready);
+  } else {
+    PrintTable(nodes, ready);
+  }
+  const auto answers = [](const NodeStatus& node) { return !absl::IsUnavailable(node.failure); };
+  if (std::none_of(nodes.begin(), nodes.end(), answers)) return ExitCode::kUnreachable;
+  const bool all_ready = std::find(ready.begin(), ready.end(), false) == ready.end();
+  return all_ready ? ExitCode::kOk : ExitCode::kUnfinished;
+}
+
+}  // namespace
+
+CliCommand StatusCommand() {
+  return {kName, kHelp, WithConnectionFlags({}), kExitCodes, {{"", kEveryFlag, ShowStatus}}};
+}
+
+}  // namespace paxledger

@@ -1,0 +1,347 @@
+#include <cstdint>
+#include <filesystem>
+#include <fstream>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "absl/status/status.h"
+#include "absl/status/statusor.h"
+#include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
+#include "base/json/json_fields.h"
+#include "base/text/decimal.h"
+#include "files/cells/text.h"
+#include "files/payments/posting.h"
+#include "files/rows/reader.h"
+#include "ops/ledgerctl/cli/commands.h"
+#include "ops/ledgerctl/cli/pages.h"
+#include "ops/ledgerctl/cli/terminal.h"
+#include "ops/ledgerctl/import/import_run.h"
+#include "ops/ledgerctl/import/mappings.h"
+#include "txn/shard/limits.h"
+
+namespace paxledger {
+namespace {
+
+constexpr std::string_view kName = "ledgerctl import";
+constexpr char kHelp[] =
+    R"(Book the payments in a spreadsheet, a bank statement or a payment provider's report.
+
+Usage: ledgerctl import FILE [flags]
+
+FILE is CSV, TSV, XLSX, camt.053, MT940, OFX or BAI2. Its encoding, delimiter, header, decimal mark and date order are detected.
+If the file is ambiguous, nothing is booked, and the message names the flag to add.
+Reports of providers such as Stripe, Adyen and PayPal are recognised by their header: see `ledgerctl mapping list`.
+Running an import again books nothing twice, and completes an import that was interrupted.
+
+A TEMPLATE is text with column names in braces, such as 'acct:{account_id}'. {3} is the third column, and {name|id} turns a value
+into a valid id. {row} is the number of the data row, and {{ is a literal brace. An empty template means that there is no such column.
+If you give no templates, the command proposes a mapping.
+
+Rows are booked in any order. With --ordered or --clients 1, rows that share an account are booked one after another,
+so each row has the same outcome as in a line-by-line import.
+
+In CSV files, PaxLedger writes a ' before text that a spreadsheet would treat as a formula. The import removes it again.
+See docs/guides/files.md and docs/reference/file-formats.md.
+
+Examples:
+  ledgerctl import march.csv --debit outside --credit bank --asset EUR/2 --amount '{amount}' --open-accounts none --dry-run
+  ledgerctl import orders.csv --id 'order-{id}' --debit 'c:{account}' --credit shop --amount '{amount}' --asset EUR/2 --rejects bad.csv
+)";
+constexpr char kExitCodes[] = R"(
+Exit codes:
+  0  every row was booked, was already booked, or is not a payment
+  1  the cluster rejected a request, or a file could not be read or written
+  2  the command line is wrong, or the file is ambiguous and needs another flag
+  3  the outcome of some rows is not known: run the command again
+  4  no node could process the request
+  5  rows were declined, rejected or left in doubt, or the file's balances do not add up
+)";
+
+std::vector<Flag> ImportFlags() {
+  return WithReadingFlags(
+      files::Purpose::kImport,
+      {
+          {"dry-run", "", "", "show what would happen, and change nothing"},
+          {"take-doubtful", "", "", "also book possible duplicates, and files whose balances do not add up"},
+          {"open-accounts", "LIMIT", "",
+           "first create all accounts with this limit rule, as in `account create --limit`"},
+          {"fund", "exact|AMOUNT", "",
+           "first give each paying account the sum of its rows (exact), or a fixed amount"},
+          {"fund-id", "TEMPLATE", "fund-{account}", "the ids of the funding transfers"},
+          {"funding-account", "ID", "world",
+           "the account that pays for the funding; it is created without a limit"},
+          {"accounts", "FILE", "", "a second file that lists more accounts to create and fund"},
+          {"accounts-delimiter", "CHAR", "", "the delimiter of --accounts (default: that of --delimiter)"},
+          {"account-id", "TEMPLATE", "", "the account id for a row of --accounts"},
+          {"account-fund", "TEMPLATE|AMOUNT", "", "the amount to give each account of --accounts"},
+          {"rejects", "FILE", "",
+           "write rows that were not booked here; fix them and import them with the same flags"},
+          {"report", "FILE", "", "write the outcome of each row to this file as CSV"},
+          {"ordered", "", "", "book each account's rows in order: by --date if given, else as in the file"},
+          {"clients", "N", "4", "the number of concurrent requests"},
+          {"batch", "N", "1000", "the number of rows in one request; 1 sends single transfers"},
+          {"give-up", "DURATION", "120s", "how long to retry a row before its outcome counts as unknown"},
+      });
+}
+
+ImportOptions ReadSetup(const Arguments& arguments, const files::Mapping& mapping) {
+  ImportOptions options;
+  options.asset = mapping.Get("asset");
+  options.scale = AssetScale(options.asset).value_or(0);
+  options.open_limit = arguments.Get("open-accounts");
+  options.fund = arguments.Get("fund");
+  options.fund_id = arguments.Get("fund-id");
+  options.funding_account = arguments.Get("funding-account");
+  options.account_id = arguments.Get("account-id");
+  options.account_fund = arguments.Get("account-fund");
+  return options;
+}
+
+/// What does not fit together.
+absl::Status CheckTogether(const Arguments& arguments, const ImportOptions& options) {
+  const std::string& limit = options.open_limit;
+  if (!limit.empty() && limit != "none" && limit != "debits_must_not_exceed_credits" &&
+      limit != "credits_must_not_exceed_debits") {
+    return absl::InvalidArgumentError(absl::StrCat("--open-accounts: '", limit, "' is not a limit rule"));
+  }
+  if (!options.fund.empty() && options.fund != "exact") {
+    const absl::StatusOr<Amount> fixed = ParseDecimal(options.fund, options.scale);
+    if (!fixed.ok()) return absl::InvalidArgumentError(absl::StrCat("--fund: ", fixed.status().message()));
+  }
+  if (options.fund_id.find("{account}") == std::string::npos) {
+    return absl::InvalidArgumentError("--fund-id must contain {account}");
+  }
+  const bool has_accounts = !arguments.Get("accounts").empty();
+  if (has_accounts == options.account_id.empty()) {
+    return absl::InvalidArgumentError("--accounts and --account-id must be used together");
+  }
+  if (!options.account_fund.empty() && (!has_accounts || !options.fund.empty())) {
+    return absl::InvalidArgumentError("--account-fund requires --accounts, and cannot be used with --fund");
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<BatchLimits> ReadLimits(const Arguments& arguments) {
+  const absl::StatusOr<uint64_t> clients = arguments.GetNumber("clients", 1, 1024);
+  if (!clients.ok()) return clients.status();
+  const absl::StatusOr<uint64_t> batch = arguments.GetNumber("batch", 1, limits::kBatchItemsMax);
+  if (!batch.ok()) return batch.status();
+  const absl::StatusOr<absl::Duration> give_up = arguments.GetDuration("give-up");
+  if (!give_up.ok()) return give_up.status();
+  return BatchLimits{.clients = *clients, .batch = *batch, .give_up = *give_up};
+}
+
+absl::StatusOr<files::File> Open(const std::string& path, files::Mapping mapping, files::Purpose purpose) {
+  const absl::StatusOr<files::Spool> bytes = files::Spool::OfFile(path);
+  if (!bytes.ok()) return bytes.status();
+  return files::Inspect(Shown(path), *bytes, std::move(mapping), purpose);
+}
+
+/// Each of its rows is good.
+absl::StatusOr<files::File> OpenAccounts(const Arguments& arguments, const files::Mapping& of_payments) {
+  files::Mapping mapping;
+  absl::Status status = arguments.Get("accounts-delimiter").empty()
+                            ? absl::OkStatus()
+                            : mapping.Set("delimiter", arguments.Get("accounts-delimiter"));
+  if (!status.ok()) return status;
+  mapping.Propose("credit", arguments.Get("account-id"));
+  mapping.Propose("amount", arguments.Get("account-fund").empty() ? "0" : arguments.Get("account-fund"));
+  for (const char* option : {"asset", "delimiter", "encoding", "decimal", "row-base"}) {
+    if (of_payments.Has(option)) mapping.Propose(option, of_payments.Get(option));
+  }
+  absl::StatusOr<files::File> file =
+      Open(arguments.Get("accounts"), std::move(mapping), files::Purpose::kAccounts);
+  if (!file.ok()) return file;
+  files::Read(*file, [&](const files::Row& row) {
+    std::string fault =
+        row.standing == files::Standing::kPayment ? files::FaultOfId(*file, row, files::kCredit) : row.why;
+    if (row.amount.sign() < 0) fault = file->Cite(row.record, files::kAmount) + " is negative";
+    if (row.standing != files::Standing::kSkipped && !fault.empty())
+      status = files::Question(file->name, ": ", fault);
+    return status.ok();
+  });
+  if (!status.ok()) return status;
+  return file;
+}
+
+absl::Status CheckComplete(const Arguments& arguments, const files::File& file) {
+  std::vector<std::string> lacking;
+  for (const std::string_view option : files::LackingOptions(file)) {
+    lacking.push_back(files::Cat("--", option));
+    if (option != "amount") continue;
+    lacking.back() += files::Cat(" '", file.mapping.Get("amount"), "'");
+    if (file.Has(files::kFee)) lacking.back() += files::Cat(" with --fee '", file.mapping.Get("fee"), "'");
+  }
+  if (!lacking.empty())
+    return files::Question(absl::StrJoin(lacking, ", "),
+                           " must be given; nothing was booked. The mapping above is a proposal: save it "
+                           "with --save-mapping NAME, then use it with --mapping NAME");
+  for (const char* output : {"rejects", "report"}) {
+    const std::string& path = arguments.Get(output);
+    std::error_code absent;
+    if (path.empty()) continue;
+    if (std::filesystem::equivalent(path, arguments.positional()[0], absent) &&
+        !(file.rejects && !arguments.Given("dry-run") && output == std::string_view("rejects")))
+      return files::Question("--", output, " would overwrite the file that you are importing");
+    if (!std::filesystem::is_other(path, absent) && !std::ofstream(path, std::ios::app))
+      return files::Unreadable("cannot write '", path, "'");
+  }
+  return AssetScale(file.given.Get("asset")).status();
+}
+
+/// The number of a row shifts with each download: then what is new is refused, and what is old is paid again.
+absl::Status CheckCountedIds(const ImportRun& run) {
+  if (!run.file.roles[files::kId].counts_rows()) return absl::OkStatus();
+  absl::Status found;
+  ImportResult unused;
+  const absl::Status tried =
+      run.Send(ImportRun::Effect::kTrial, &unused, [&](const files::Payment&, const RowOutcome& outcome) {
+        if (outcome.kind == RowOutcome::Kind::kUnknown)
+          found = absl::UnavailableError(outcome.why + "; nothing was booked");
+        if (outcome.code == "idempotency_conflict")
+          found =
+              files::Unreadable(run.file.name, ": ", outcome.why,
+                                "; nothing was booked. The row number {row} changes with each download: "
+                                "remove the rows that were already imported, and leave out --id from now on");
+        return found.ok();
+      });
+  if (!ToStd(tried.message()).starts_with("404 not_found")) return tried.ok() ? found : tried;
+  Complain(
+      "the cluster runs an older release, so the ids cannot be checked for conflicts before the import\n");
+  return absl::OkStatus();
+}
+
+/// The cluster keeps a report in clear, and why a row was left out may quote it.
+std::string WithoutQuotes(const std::string& report) {
+  boost::json::object kept = ParseJsonObject(report).value_or(boost::json::object());
+  std::vector<boost::json::object> rows = JsonObjects(kept, "not_posted");
+  for (boost::json::object& row : rows) row["why"] = JsonText(row, "code");
+  kept["not_posted"] = boost::json::array(rows.begin(), rows.end());
+  return boost::json::serialize(kept);
+}
+
+ExitCode Finish(const Arguments& arguments, const ImportRun& run, const ImportReport& report) {
+  using enum RowOutcome::Kind;
+  const bool dry = arguments.Given("dry-run");
+  const std::vector<std::string>& findings = run.list.balances().findings;
+  std::string json;
+  {
+    JsonFields to(&json);
+    report.AddTo(to);
+    to.TextIfAny("mapping_name", arguments.Get("mapping"))
+        .TextList("findings", findings)
+        .Flag("dry_run", dry);
+  }
+  report.TellRows();
+  if (arguments.Given("json")) {
+    WriteJson(json);
+  } else if (dry) {
+    Say("%s new, %s already there, %s skipped, %s declined, %s in doubt; each row was checked separately "
+        "against the current ledger\ndry run: nothing was booked\n",
+        Grouped(report.count(kAccepted)), Grouped(report.count(kAlreadyThere)),
+        Grouped(report.count(kSkipped)), Grouped(report.count(kRefused)), Grouped(report.count(kInDoubt)));
+  } else {
+    report.PrintTable();
+  }
+  if (const absl::Status written = report.Write(); !written.ok()) return ReportFailure(kName, written);
+  if (run.file.Has(files::kSubject)) json = WithoutQuotes(json);
+  const absl::Status kept =
+      dry ? absl::OkStatus() : PostRecord(run.client, run.ledger_path + "/imports", json);
+  if (!kept.ok())
+    Complain("%s: the report of this import could not be saved in the cluster: %s\n", kName, kept.message());
+  if (report.count(kUnknown) > 0) {
+    Complain("%s: the outcome of some rows is unknown. Run the command again; no row will be booked twice\n",
+             kName);
+    return ExitCode::kUnfinished;
+  }
+  const bool whole = report.count(kRefused) + report.count(kInDoubt) == 0 &&
+                     (findings.empty() || arguments.Given("take-doubtful"));
+  return whole ? ExitCode::kOk : ExitCode::kDifference;
+}
+
+ExitCode Execute(const Arguments& arguments, ImportRun& run, const files::File* accounts) {
+  using Doubts = files::PaymentList::Doubts;
+  const bool dry = arguments.Given("dry-run"), takes_all = arguments.Given("take-doubtful");
+  // Any answer will do: who may post need not be able to read.
+  absl::Status status = run.client.Call({.target = "/livez", .timeout = absl::Seconds(10)}).failure;
+  if (status.ok()) status = run.ReadCalendar();
+  if (status.ok()) status = run.Recall();
+  const absl::StatusOr<bool> overlaps = status.ok() ? run.OverlapsImportWithoutProfile() : status;
+  if (!overlaps.ok()) return ReportFailure(kName, overlaps.status());
+  if (*overlaps) return ReportUsage(kName, files::AskAboutImportWithoutProfile(run.file));
+  run.list.Settle(takes_all ? Doubts::kTake : Doubts::kLeave);
+  if (const absl::Status shown = Preview(run.file, run.list); !shown.ok()) return ReportReading(kName, shown);
+  // Without ids, a page that is there twice would be paid twice.
+  if (!run.list.balances().findings.empty() && !run.file.Has(files::kId) && !takes_all)
+    status = files::Unreadable(
+        "the file's balances do not add up; nothing was booked. Download the file again, or add "
+        "--take-doubtful");
+  ImportReport report(run.file, arguments.Get("rejects"), arguments.Get("report"));
+  if (status.ok()) status = CheckCountedIds(run);
+  if (status.ok() && !dry) status = run.SetUp(accounts, &report.result());
+  if (status.ok() && !dry) status = run.KeepMarks();
+  const auto count = [&](const files::Payment& payment, const RowOutcome& outcome) {
+    report.Add(payment, outcome);
+    return true;
+  };
+  if (status.ok())
+    status = run.Send(dry ? ImportRun::Effect::kTrial : ImportRun::Effect::kReal, &report.result(), count);
+  return status.ok() ? Finish(arguments, run, report) : ReportFailure(kName, status);
+}
+
+ExitCode Run(const Arguments& arguments) {
+  const absl::StatusOr<BatchLimits> limits = ReadLimits(arguments);
+  const absl::StatusOr<files::Mapping> mapping =
+      limits.ok() ? ReadMapping(arguments, files::Purpose::kImport) : limits.status();
+  const absl::StatusOr<files::File> file =
+      mapping.ok() ? Open(arguments.positional()[0], *mapping, files::Purpose::kImport) : mapping.status();
+  if (!file.ok()) return ReportReading(kName, file.status());
+  TellReading(*file);
+  const ImportOptions setup = ReadSetup(arguments, file->given);
+  absl::Status status = SaveMapping(arguments, file->mapping.Text());
+  if (status.ok()) status = CheckComplete(arguments, *file);
+  if (status.ok()) status = CheckTogether(arguments, setup);
+  if (!status.ok()) return ReportReading(kName, status);
+  absl::StatusOr<files::File> accounts;
+  if (!arguments.Get("accounts").empty()) {
+    accounts = OpenAccounts(arguments, *mapping);
+    if (!accounts.ok()) return ReportReading(kName, accounts.status());
+  }
+  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, limits->clients);
+  if (!client.ok()) return ReportUsage(kName, client.status());
+  files::PaymentList list(*file);
+  ImportRun run{.client = **client,
+                .ledger_path = LedgerPath(arguments),
+                .limits = *limits,
+                .setup = setup,
+                .names_funder = arguments.Given("funding-account"),
+                .file = *file,
+                .list = list};
+  if (arguments.Given("ordered") || limits->clients == 1) {
+    run.order = Import::Order::kPerAccount;
+    if (file->Has(files::kDate) || list.balances().newest_first)
+      run.sequence = files::PaymentList::Order::kOldestFirst;
+  }
+  return Execute(arguments, run, accounts.ok() ? &*accounts : nullptr);
+}
+
+}  // namespace
+
+CliCommand ImportCommand() {
+  return {
+      kName,
+      kHelp,
+      ImportFlags(),
+      kExitCodes,
+      {{"FILE",
+        kEveryFlag,
+        Run,
+        {Needs("fund-id", "fund account-fund"), Needs("funding-account", "fund account-fund open-accounts"),
+         Needs("accounts-delimiter", "accounts"), Needs("accounts", "open-accounts account-fund")}}}};
+}
+
+}  // namespace paxledger

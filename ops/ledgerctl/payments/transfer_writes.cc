@@ -1,0 +1,266 @@
+#include "ops/ledgerctl/payments/transfer_writes.h"
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <random>
+#include <set>
+#include <utility>
+
+#include "absl/strings/str_cat.h"
+#include "api/client/requests.h"
+#include "base/bytes.h"
+#include "base/text/decimal.h"
+#include "ops/ledgerctl/cli/change_words.h"
+#include "ops/ledgerctl/cli/connection.h"
+#include "ops/ledgerctl/cli/consistency.h"
+#include "ops/ledgerctl/cli/json_read.h"
+#include "ops/ledgerctl/cli/metadata_flag.h"
+
+namespace paxledger {
+namespace {
+
+constexpr absl::Duration kTimeout = absl::Seconds(30);
+
+absl::StatusOr<boost::json::object> Read(const Arguments& arguments, Client& client,
+                                         std::string_view collection, const std::string& id) {
+  return ReadObject(
+      client.Call({.target = absl::StrCat(LedgerPath(arguments), "/", ToAbsl(collection), "/", UrlEncode(id)),
+                   .timeout = kTimeout}));
+}
+
+absl::StatusOr<std::string> FindId(const Arguments& arguments, Client& client, const std::string& debit) {
+  if (!arguments.Get("id").empty()) return arguments.Get("id");
+  const absl::StatusOr<uint32_t> shards = ReadShardCount(client, arguments.Get("ledger"));
+  if (!shards.ok()) return shards.status();
+  std::random_device device;
+  TransferIds ids(arguments.Get("ledger"), *shards, (uint64_t{device()} << 32) | device());
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  return ids.Make(debit, std::chrono::duration_cast<std::chrono::milliseconds>(now).count());
+}
+
+ClientRequest PostTo(const Arguments& arguments, std::string path, std::string body) {
+  return {
+      .method = HttpMethod::kPost,
+      .target = absl::StrCat(LedgerPath(arguments), path, arguments.Given("dry-run") ? "?dry_run=true" : ""),
+      .body = std::move(body),
+      .timeout = kTimeout};
+}
+
+/// What the flags say of every new transfer.
+TransferFields WithNotes(const Arguments& arguments, TransferFields transfer) {
+  transfer.code = arguments.Get("code");
+  transfer.reference = arguments.Get("reference");
+  transfer.effective_date = arguments.Get("date");
+  transfer.concerns = arguments.Get("concerns");
+  transfer.subject = arguments.Get("subject");
+  transfer.personal = arguments.Get("personal");
+  return transfer;
+}
+
+/// --timeout and --notice.
+absl::Status AddExpiry(const Arguments& arguments, TransferFields* hold) {
+  for (const auto& [flag, seconds] :
+       {std::pair("timeout", &hold->timeout_seconds), std::pair("notice", &hold->notice_seconds)}) {
+    if (!arguments.Given(flag)) continue;
+    const absl::StatusOr<absl::Duration> duration = arguments.GetDuration(flag);
+    if (!duration.ok()) return duration.status();
+    *seconds = absl::ToInt64Seconds(absl::Ceil(*duration, absl::Seconds(1)));
+  }
+  return absl::OkStatus();
+}
+
+/// Why an asset could not be read; to a key that may write and not read, also what to do.
+absl::Status WithoutAsset(const absl::Status& unread) {
+  if (!absl::IsPermissionDenied(unread)) return unread;
+  return absl::PermissionDeniedError(
+      absl::StrCat(unread.message(), "; alternatively, pass the asset yourself, such as --asset USD/2"));
+}
+
+}  // namespace
+
+absl::StatusOr<std::string> ReadAssetOfAccount(const Arguments& arguments, Client& client,
+                                               const std::string& account) {
+  const absl::StatusOr<boost::json::object> read =
+      ReadObject(CallRead(client, {.target = absl::StrCat(LedgerPath(arguments), "/accounts/",
+                                                          UrlEncode(account), "?", kSnapshotParameter),
+                                   .timeout = kTimeout}));
+  if (absl::IsNotFound(read.status()))
+    return absl::NotFoundError(absl::StrCat(read.status().message(), " (looking up account ", account, ")"));
+  if (!read.ok()) return read.status();
+  return JsonText(*read, "asset");
+}
+
+absl::StatusOr<std::string> CheckedAsset(const Arguments& arguments, absl::StatusOr<std::string> read) {
+  const std::string& named = arguments.Get("asset");
+  if (absl::IsPermissionDenied(read.status()) && !named.empty()) return named;
+  if (!read.ok()) return WithoutAsset(read.status());
+  if (read->empty()) return named;
+  if (!named.empty() && named != *read)
+    return absl::InvalidArgumentError(
+        absl::StrCat("--asset is ", named, ", but the asset is ", *read, "; nothing was changed"));
+  return read;
+}
+
+absl::StatusOr<std::string> FindAsset(const Arguments& arguments, Client& client,
+                                      const std::string& account) {
+  if (!arguments.Get("asset").empty()) return arguments.Get("asset");
+  return CheckedAsset(arguments, ReadAssetOfAccount(arguments, client, account));
+}
+
+absl::StatusOr<TransferWrite> WritePayment(const Arguments& arguments, Client& client,
+                                           const std::string& verb) {
+  for (const char* needed : {"debit", "credit", "amount"}) {
+    if (arguments.Get(needed).empty()) {
+      return absl::InvalidArgumentError(
+          absl::StrCat("--", needed, " is needed", verb == "post" ? ", or the ID of a hold to capture" : ""));
+    }
+  }
+  const absl::StatusOr<std::string> metadata = MetadataToWrite(arguments);
+  if (!metadata.ok()) return metadata.status();
+  const std::string& debit = arguments.Get("debit");
+  const absl::StatusOr<std::string> asset = FindAsset(arguments, client, debit);
+  if (!asset.ok()) return asset.status();
+  const absl::StatusOr<Amount> amount = InMinorUnits(arguments.Get("amount"), *asset);
+  if (!amount.ok()) return amount.status();
+  TransferFields transfer = WithNotes(arguments, {.debit_account = debit,
+                                                  .credit_account = arguments.Get("credit"),
+                                                  .amount = *amount,
+                                                  .asset = *asset,
+                                                  .metadata = *metadata});
+  transfer.execute_on = arguments.Get("execute-on");
+  transfer.retry_until = arguments.Get("retry-until");
+  if (verb == "hold") transfer.kind = TransferKind::kHold;
+  if (arguments.Given("up-to")) transfer.amount_mode = AmountMode::kUpTo;
+  if (absl::Status expiry = AddExpiry(arguments, &transfer); !expiry.ok()) return expiry;
+  const absl::StatusOr<std::string> id = FindId(arguments, client, debit);
+  if (!id.ok()) return id.status();
+  transfer.id = *id;
+  std::string body;
+  AppendTransferJson(&body, transfer);
+  return TransferWrite{PostTo(arguments, "/transfers", std::move(body)), *id, *asset};
+}
+
+absl::StatusOr<TransferWrite> WriteTransaction(const Arguments& arguments, Client& client,
+                                               const std::vector<std::string>& moves) {
+  const absl::StatusOr<std::string> metadata = MetadataToWrite(arguments);
+  if (!metadata.ok()) return metadata.status();
+  std::vector<MoveWord> words;  // which the transfers point into
+  for (const std::string& move : moves) {
+    absl::StatusOr<MoveWord> word = ParseMove(move);
+    if (!word.ok()) return word.status();
+    words.push_back(*std::move(word));
+  }
+  std::map<std::string, std::string> assets;  // by debit account
+  std::vector<TransferFields> transfers;
+  for (const MoveWord& word : words) {
+    std::string& asset = assets[word.debit_account];
+    if (asset.empty()) {
+      absl::StatusOr<std::string> found = FindAsset(arguments, client, word.debit_account);
+      if (!found.ok()) return found.status();
+      asset = *std::move(found);
+    }
+    const absl::StatusOr<Amount> amount = InMinorUnits(word.amount, asset);
+    if (!amount.ok()) return amount.status();
+    transfers.push_back(WithNotes(arguments, {.debit_account = word.debit_account,
+                                              .credit_account = word.credit_account,
+                                              .amount = *amount,
+                                              .asset = asset,
+                                              .metadata = *metadata}));
+    if (arguments.Given("timeout")) transfers.back().kind = TransferKind::kHold;
+    if (absl::Status expiry = AddExpiry(arguments, &transfers.back()); !expiry.ok()) return expiry;
+  }
+  const absl::StatusOr<std::string> id = FindId(arguments, client, words.front().debit_account);
+  if (!id.ok()) return id.status();
+  std::string body;
+  AppendTransactionJson(&body, *id, transfers);
+  const std::string& asset = assets.begin()->second;
+  const bool one_asset = std::ranges::all_of(assets, [&](const auto& of) { return of.second == asset; });
+  return TransferWrite{PostTo(arguments, "/transactions", std::move(body)), *id, one_asset ? asset : ""};
+}
+
+absl::StatusOr<TransferWrite> WriteFollowUp(const Arguments& arguments, Client& client,
+                                            const std::string& verb, const std::string& of) {
+  const absl::StatusOr<std::string> metadata = MetadataToWrite(arguments);
+  if (!metadata.ok()) return metadata.status();
+  FollowUpFields follow_up{.keeps_rest = arguments.Given("keep-rest"),
+                           .code = arguments.Get("code"),
+                           .reference = arguments.Get("reference"),
+                           .rest = arguments.Given("rest"),
+                           .effective_date = arguments.Get("date"),
+                           .concerns = arguments.Get("concerns")};
+  TransferWrite write{
+      .request = {}, .id = arguments.Get("id"), .follows = of, .is_refund = verb == "reverse"};
+  if (arguments.Given("amount") || follow_up.rest) {
+    absl::StatusOr<boost::json::object> original = Read(arguments, client, "transfers", of);
+    if (absl::IsPermissionDenied(original.status()) && (arguments.Given("asset") || follow_up.rest))
+      original = boost::json::object();
+    if (!original.ok()) return WithoutAsset(original.status());
+    const absl::StatusOr<std::string> asset = CheckedAsset(arguments, JsonText(*original, "asset"));
+    if (!asset.ok()) return asset.status();
+    write.asset = *asset;
+    if (!follow_up.rest) {
+      const absl::StatusOr<Amount> amount = InMinorUnits(arguments.Get("amount"), write.asset);
+      if (!amount.ok()) return amount.status();
+      // Left out, it would mean all.
+      if (*amount == 0) return absl::InvalidArgumentError("--amount must be greater than 0");
+      follow_up.amount = *amount;
+    }
+    // Without an id the same again would be another part.
+    const absl::StatusOr<std::string> made = FindId(arguments, client, JsonText(*original, "debit_account"));
+    if (!made.ok()) return made.status();
+    write.id = *made;
+  }
+  follow_up.id = write.id;
+  std::string body;
+  AppendFollowUpJson(&body, follow_up);
+  write.request = PostTo(arguments, absl::StrCat("/transfers/", UrlEncode(of), "/", verb),
+                         WithMetadata(std::move(body), *metadata));
+  return write;
+}
+
+absl::StatusOr<TransferWrite> WriteTransactionRefund(const Arguments& arguments, Client& client,
+                                                     const std::string& of,
+                                                     const std::vector<std::string>& parts) {
+  const absl::StatusOr<std::string> metadata = MetadataToWrite(arguments);
+  if (!metadata.ok()) return metadata.status();
+  const absl::StatusOr<boost::json::object> original = Read(arguments, client, "transactions", of);
+  if (!original.ok()) return original.status();
+  std::map<std::string, std::string> assets;  // by transfer
+  std::set<std::string> all_assets;
+  std::string debit;
+  for (const boost::json::object& transfer : JsonObjects(*original, "transfers")) {
+    all_assets.insert(assets[JsonText(transfer, "id")] = JsonText(transfer, "asset"));
+    debit = JsonText(transfer, "debit_account");
+  }
+  boost::json::object amounts;
+  for (const std::string& part : parts) {
+    const size_t equals = part.find('=');
+    std::string transfer = part.substr(0, equals);
+    if (!assets.contains(transfer)) transfer = absl::StrCat(of, "~", transfer);
+    if (equals == std::string::npos || !assets.contains(transfer) || amounts.contains(transfer))
+      return absl::InvalidArgumentError(
+          absl::StrCat("'", part, "' must be TRANSFER=AMOUNT, such as 0=10.50, for a transfer of ", of,
+                       " that you have not already named"));
+    const absl::StatusOr<Amount> amount = InMinorUnits(part.substr(equals + 1), assets[transfer]);
+    if (!amount.ok()) return amount.status();
+    amounts[transfer] = FormatDecimal(*amount, 0);
+  }
+  const absl::StatusOr<std::string> id = FindId(arguments, client, debit);
+  if (!id.ok()) return id.status();
+  std::string body;
+  AppendFollowUpJson(&body, {.id = *id,
+                             .code = arguments.Get("code"),
+                             .reference = arguments.Get("reference"),
+                             .effective_date = arguments.Get("date"),
+                             .concerns = arguments.Get("concerns")});
+  if (!amounts.empty()) body.insert(body.size() - 1, ",\"transfers\":" + boost::json::serialize(amounts));
+  return TransferWrite{.request = PostTo(arguments, absl::StrCat("/transactions/", UrlEncode(of), "/reverse"),
+                                         WithMetadata(std::move(body), *metadata)),
+                       .id = *id,
+                       .asset = all_assets.size() == 1 ? *all_assets.begin() : "",
+                       .follows = of,
+                       .is_refund = true};
+}
+
+}  // namespace paxledger

@@ -1,0 +1,48 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "absl/status/statusor.h"
+#include "api/client.h"
+#include "ops/ledgerctl/cli/arguments.h"
+
+namespace paxledger {
+
+/// What `ledgerctl transfer` sends to change the books. Sent again as it is, it does nothing twice.
+struct TransferWrite {
+  ClientRequest request;
+  std::string id;         // to be shown where the outcome is not known; empty: the server makes it
+  std::string asset{};    // for the figures of a refusal; empty: there are several, or it was not looked for
+  std::string follows{};  // the id of what it captures, voids or refunds
+  bool is_refund = false;
+};
+
+// Each reads what it needs of the accounts: amounts are written as decimals of their asset.
+// Errors: kInvalidArgument  the command line is wrong; the message says what is needed
+//         others            a read failed
+
+/// `create` (or `post`) and `hold`: one transfer, of --debit, --credit and --amount.
+[[nodiscard]] absl::StatusOr<TransferWrite> WritePayment(const Arguments& arguments, Client& client,
+                                                         const std::string& verb);
+/// `transaction create DEBIT,CREDIT,AMOUNT...`. With --timeout its transfers are holds.
+[[nodiscard]] absl::StatusOr<TransferWrite> WriteTransaction(const Arguments& arguments, Client& client,
+                                                             const std::vector<std::string>& moves);
+/// A capture, void or refund. `verb` is the name of its route: `post`, `void` or `reverse`.
+[[nodiscard]] absl::StatusOr<TransferWrite> WriteFollowUp(const Arguments& arguments, Client& client,
+                                                          const std::string& verb, const std::string& of);
+/// `ledgerctl transaction refund ID TRANSFER=AMOUNT...`
+[[nodiscard]] absl::StatusOr<TransferWrite> WriteTransactionRefund(const Arguments& arguments, Client& client,
+                                                                   const std::string& of,
+                                                                   const std::vector<std::string>& parts);
+/// That of --asset, or else of the account.
+[[nodiscard]] absl::StatusOr<std::string> FindAsset(const Arguments& arguments, Client& client,
+                                                    const std::string& account);
+/// The read does not delay the account's payments.
+[[nodiscard]] absl::StatusOr<std::string> ReadAssetOfAccount(const Arguments& arguments, Client& client,
+                                                             const std::string& account);
+/// The asset that was `read`, which --asset must not contradict. For a key that may not read, it is that of --asset.
+[[nodiscard]] absl::StatusOr<std::string> CheckedAsset(const Arguments& arguments,
+                                                       absl::StatusOr<std::string> read);
+
+}  // namespace paxledger

@@ -1,0 +1,84 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "base/strong_id.h"
+#include "replication/driver/disk_watch.h"
+#include "replication/driver/peers.h"
+#include "replication/driver/replica_turn.h"
+#include "replication/driver/routing.h"
+#include "replication/driver/shard_replica.h"
+
+namespace paxledger {
+
+/// Brings commands to whoever can have them chosen soonest: says who that is, and keeps what waits until the turn ends.
+/// Threads: the node's strand.
+class CommandRouter {
+ public:
+  /// Borrows all.
+  CommandRouter(const ReplicaOptions& options, const ReplicaPorts& ports, ShardReplicas& shards, Peers& peers,
+                DiskWatch& disk, ReplicaTurn& turn);
+
+  /// `attempt` counts the caller's tries, from 0.
+  void Route(ShardId shard, PendingCommand command, uint32_t attempt);
+  /// Of another node, which knows the shard to be chosen up to `forwarded.chosen`.
+  void Take(ReplicaId from, ForwardedCommands& forwarded);
+  /// To one who may propose, where this replica may not.
+  void RouteElsewhere(ShardId shard, PendingCommand command, uint32_t attempt);
+  /// A command that was sent on for the last time: it is proposed where it comes to.
+  static void EndWay(PendingCommand& command) { command.hops = kHopsMax - 1; }
+
+  /// At the end of a turn: proposes what was gathered, and sends the rest.
+  void Propose();
+  void Send();
+  void Drop(ShardId shard) { proposals_[shard.value].clear(); }
+  bool idle() const;
+
+  /// Nodes to turn to for a shard, best first: see Replica::HostsOf.
+  std::vector<ReplicaId> HostsOf(ShardId shard) const;
+  /// Those of them that can be asked for entries and states now, and who left and still has the journal.
+  std::vector<ReplicaId> SourcesOf(ShardId shard) const;
+  /// One of them, the `turn`-th time; nullopt: nobody can be asked now.
+  std::optional<ReplicaId> SourceOf(ShardId shard, uint32_t turn) const;
+  /// Rule 14: members that are up, with the incarnation last heard from them.
+  std::vector<Owner> HeirsOf(const Configuration& members) const;
+  /// The round trip to the nearest majority of `members`, this replica among it.
+  int64_t MajorityRoundTrip(const Configuration& members) const;
+  /// How all peers look now. True: one was up and is no more.
+  bool UpdateHealth(int64_t now_us);
+  /// Hands a shard over whose owner should be another, if it is time for that.
+  void HandOverNext(int64_t now_us);
+  /// Every shard that is owned here, each to one of the living.
+  void HandOverAll();
+
+  Router& owners() { return owners_; }
+  /// See Replica::Spare.
+  void set_spared(ReplicaId node) { spared_ = node; }
+
+ private:
+  /// Of a forwarded command: to a host, to the owner, who is none any more, and to the next one. One that has so many is proposed
+  /// where it is, lest it go in a circle, and so is one that is to take the shard over.
+  static constexpr uint32_t kHopsMax = 4;
+
+  void RouteAnew(ShardReplica& shard);
+  std::optional<ReplicaId> ElsewhereWithRoom(ShardId shard, uint32_t attempt) const;
+  void Forward(ReplicaId to, ShardId shard, PendingCommand command);
+
+  const ReplicaOptions& options_;
+  const ReplicaPorts& ports_;
+  ShardReplicas& shards_;
+  Peers& peers_;
+  DiskWatch& disk_;
+  ReplicaTurn& turn_;
+  Router owners_;
+  ReplicaId spared_;
+  std::vector<std::vector<PendingCommand>> proposals_;  // of this turn, by shard
+  std::map<std::pair<ReplicaId, uint64_t>, ForwardedCommands>
+      forwards_;  // by peer, and shard with urgency and hops
+};
+
+}  // namespace paxledger

@@ -1,0 +1,93 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "absl/functional/any_invocable.h"
+#include "absl/status/status.h"
+#include "base/strong_id.h"
+#include "replication/core/ballot.h"
+#include "replication/driver/log_store.h"
+#include "replication/driver/peer_watch.h"
+#include "replication/driver/replica.h"
+#include "replication/rollback_guard/lineage.h"
+#include "replication/rollback_guard/machine_memory.h"
+
+namespace paxledger {
+
+/// The other nodes: which process of each was admitted last, when it was heard, how far the way to it is, and what its clock says.
+/// Threads: the node's strand.
+class Peers {
+ public:
+  struct Peer {
+    Incarnation incarnation;
+    int64_t heard_at_us = 0;  // 0: not since it was lost
+    PeerWatch watch;
+    PeerClock clock;
+    Levels levels;
+    int64_t seen_at_us = 0;            // heard, whether or not it was lost since
+    int64_t frame_age_us = INT64_MAX;  // so long ago, at most, the frame was sent that is being read
+    DiskWrite heard;                   // the highest of the process...
+    DiskWrite heard_before;            // ...and of the one before it
+    uint64_t heard_long_ago = 0;       // before any greeting that may still come began
+    uint64_t heard_next = 0;           // will be that soon
+    int64_t heard_next_at_us = 0;
+  };
+  static constexpr int kIncarnationRandomBits = 20;  // below the counter of processes
+  static constexpr int64_t kHeardWithinUs =
+      1'000'000;  // without a majority for so long, requests are refused
+
+  /// Borrows the ports.
+  Peers(const ReplicaOptions& options, const ReplicaPorts& ports);
+
+  /// Whom the processes before this one admitted.
+  /// Errors: kDataLoss  a row is damaged
+  absl::Status Recover();
+  /// All nodes that there are, and those of the own data centre. Says who is gone.
+  std::vector<ReplicaId> SetNodes(const std::vector<ReplicaId>& nodes, std::vector<ReplicaId> near);
+  const std::map<ReplicaId, Peer>& all() const { return peers_; }
+  /// Null: there is no such node.
+  const Peer* Find(ReplicaId peer) const;
+  bool IsNear(ReplicaId peer) const;
+
+  void OnUp(ReplicaId peer, Incarnation incarnation, int64_t now_us);
+  void OnDown(ReplicaId peer) { peers_[peer].heard_at_us = 0; }
+  void OnClock(ReplicaId peer, int64_t wall_us, int64_t now_us);
+  void OnRoundTrip(ReplicaId peer, int64_t took_us);
+  void OnWrite(ReplicaId peer, uint64_t number);
+  /// The highest write that was heard of a process of `peer` before `process`.
+  DiskWrite HeardBefore(ReplicaId peer, Incarnation process) const;
+  /// What was heard lately, now and then, so that the next process knows it.
+  void AddHeard(EngineBatch& batch);
+  /// Rules 1 and 18: who does not descend from the process that was seen last comes from another disk than it, or is older. `admitted` is
+  /// called on the strand once the answer is durable.
+  void Admit(ReplicaId peer, const Greeting& greeting, absl::AnyInvocable<void(Admission)> admitted);
+
+  /// This process stood still for so long itself: that silence was not the peers'.
+  void Excuse(int64_t stall_us, int64_t now_us);
+  bool HeardLately(ReplicaId replica) const;
+  /// See Replica::LevelOf.
+  std::optional<uint32_t> LevelOf(ReplicaId replica) const;
+  /// The median of all clocks minus the own one.
+  int64_t clock_offset_us() const { return clock_offset_us_; }
+
+ private:
+  void JudgeEarlier(ReplicaId peer, absl::AnyInvocable<void(Admission)> admitted);
+  void UpdateClockOffset();
+  /// Whom the processes before this one admitted under this number.
+  absl::Status Recover(ReplicaId peer);
+
+  const ReplicaPorts& ports_;
+  LogStore store_;
+  ReplicaId self_;
+  std::map<ReplicaId, Peer> peers_;
+  std::map<ReplicaId, uint64_t> admitted_;
+  std::map<ReplicaId, std::vector<Incarnation>> replaced_;  // admitted before it, the newest first
+  std::vector<ReplicaId> near_;                             // sorted; without this node
+  int64_t clock_offset_us_ = 0;
+  int64_t heard_written_at_us_ = 0;
+};
+
+}  // namespace paxledger

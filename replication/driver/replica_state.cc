@@ -1,0 +1,474 @@
+#include "replication/driver/replica_state.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/check.h"
+#include "base/mark.h"
+#include "base/metrics/turn_meter.h"
+#include "base/planted.h"
+#include "replication/core/limits.h"
+#include "replication/driver/guarded_clock.h"
+
+namespace paxledger {
+namespace {
+
+constexpr int64_t kCommitStartUs = 5'000;
+constexpr int64_t kBackloggedTickUs = 100'000;
+constexpr int64_t kFrozenTickUs = 10'000;
+constexpr int64_t kCatchUpTickUs = 50'000;
+constexpr int64_t kHealthEveryUs = limits::kHeartbeatUs / 2;
+
+ReplicaOptions Sorted(ReplicaOptions options) {
+  std::sort(options.members.begin(), options.members.end());
+  return options;
+}
+
+std::vector<ReplicaId> PeersOf(const ReplicaOptions& options) {
+  std::vector<ReplicaId> peers = options.members;
+  std::erase(peers, options.self);
+  return peers;
+}
+
+}  // namespace
+
+Replica::State::State(ReplicaOptions replica_options, ReplicaPorts replica_ports)
+    : options(Sorted(std::move(replica_options))),
+      ports(replica_ports),
+      commit_us(kCommitStartUs),
+      shards(options),
+      peers(options, ports),
+      trust(ports, peers, options.stop_note_us, TrustHost()),
+      disk(options.self, PeersOf(options), *ports.engine, *ports.transport, ports.metrics),
+      router(options, ports, shards, peers, disk, *this),
+      journal(ports, shards, writes, router, *this),
+      catch_up(options, ports, shards, writes, router, journal, *this),
+      store_(*ports.engine),
+      notes_(options.stop_note_us),
+      resumed_(ports, [this] { EndSetBack(); }) {
+  if (ports.metrics == nullptr) return;
+  entries_ = &ports.metrics->counter("paxledger_log_entries_total");
+  commands_ = &ports.metrics->counter("paxledger_log_commands_total");
+  // Shown as 0 from the start, so that an alarm on them has something to look at.
+  for (const char* name : {"paxledger_log_rows_damaged_total", "paxledger_log_rows_repaired_total",
+                           "paxledger_states_damaged_total"}) {
+    ports.metrics->counter(name);
+  }
+}
+
+absl::Status Replica::State::Submit(ShardId id, MachineId machine, std::string_view bytes, Urgency urgency,
+                                    uint32_t attempt) {
+  const ShardReplica& shard = shards[id];
+  if (!HasQuorum(shard))
+    return absl::UnavailableError("a majority of data centres has been unreachable for a second");
+  if (absl::Status may = disk.Begin(shard.members().members); !may.ok()) return may;
+  if (shard.hosted() && shard.log->queued_bytes() > limits::kShardQueueBytesMax) {
+    return absl::ResourceExhaustedError("the shard's write queue is full");
+  }
+  auto command = std::make_shared<const std::string>(EncodeCommand(machine, bytes));
+  router.Route(id, PendingCommand{std::move(command), urgency}, attempt);
+  FlushSoon();
+  return absl::OkStatus();
+}
+
+// --- events ---------------------------------------------------------------------------------------------------------
+
+Moment Replica::State::Now(const ShardReplica& shard) const {
+  Moment moment;
+  moment.now_us = ports.clock->MonotonicMicros();
+  moment.wall_us = ports.clock->WallMicros();
+  moment.stamp_max_us = moment.wall_us + peers.clock_offset_us() + limits::kClockSkewMaxUs;
+  // Only no-ops are proposed then. Without a stamp, their time is that of the entry before them plus one.
+  if (!ClockIsUsable()) moment.wall_us = 0;
+  moment.level = lineage.levels.min;
+  if (Bug("level.raised_by_clock") && moment.now_us > 5'000'000) moment.level = lineage.levels.max;
+  moment.round_trip_us = std::max(commit_us, router.MajorityRoundTrip(shard.log->configuration()));
+  return moment;
+}
+
+void Replica::State::Step(ShardReplica& shard, const ShardLogEvent& event) {
+  if (!shard.hosted() || resting_) return;
+  if (shard.frozen) {
+    // Messages may be lost, and time comes again; what is durable must be told.
+    if (const auto* persisted = std::get_if<event::Persisted>(&event)) shard.held_back.push_back(*persisted);
+    shard.wake_at_us = std::min(shard.wake_at_us, ports.clock->MonotonicMicros() + kFrozenTickUs);
+    return;
+  }
+  const bool had_forgotten = shard.log->forgotten().through != LogIndex{};
+  Effects effects = shard.log->Step(event, Now(shard));
+  Check(effects.fatal.empty(),
+        effects.fatal);  // rule 8: nothing that this process holds can be trusted any more
+  for (const RecordWrite& write : effects.persist) {
+    LogStore::Add(shard.id, write, writes.rows());
+    if (write.value != nullptr) writes.rows().Need(PeekEnvelope(*write.value).level);
+    rows_written_.push_back({shard.id, shard.life, event::Persisted{write.index, write.serial}});
+    if (write.record.accepted.replica() == options.self && shard.proposed_at_us == 0) {
+      shard.proposed_at_us = ports.clock->MonotonicMicros();
+    }
+  }
+  if (had_forgotten && shard.log->forgotten().through == LogIndex{})
+    DiskTrust::AddFloor(shard.id, {}, writes.rows());
+  for (OutgoingPaxos& out : effects.send) {
+    // Who does not know what a partial record is must not count it (docs/formats.md#levels).
+    if (out.message.partial && peers.LevelOf(out.to).value_or(1) < 2) continue;
+    ports.transport->Send(out.to, std::move(out.message));
+  }
+  for (ChosenEntry& entry : effects.apply) shard.Enqueue(std::move(entry), writes);
+  for (PendingCommand& command : effects.returned) {
+    // Rule 13: they go to the winner, however far they came; kept here they would make the two duel on. It is no circle, for
+    // each time the log went on.
+    command.hops = 0;
+    router.Route(shard.id, std::move(command), 0);
+  }
+  if (effects.fetch.has_value()) catch_up.Fetch(shard, *effects.fetch);
+  router.owners().SetOwner(shard.id, shard.log->owner().replica, shard.log->chosen());
+  // The least: a busy shard must not push the tick of a barrier, or of a retransmission, away for ever.
+  shard.wake_at_us = std::min(shard.wake_at_us, effects.wake_at_us);
+  if (!shard.log->voting() && !retired_) Retire([] {});
+  if (shard.members_since != shard.log->configuration().since) TellOfChange(shard);
+  FlushSoon();
+}
+
+// Where what waits for the disk has reached its bound, messages that must be written are as good as lost: the others carry
+// on, and what was chosen meanwhile is fetched.
+void Replica::State::Handle(ReplicaId from, PaxosMessage& message) {
+  if (!ready_ || disk.backlogged() || !shards.Has(message.shard)) return;
+  router.owners().NoteChosenAt(message.shard, from, message.chosen);
+  ShardReplica& shard = shards[message.shard];
+  Step(shard, event::Received{from, std::move(message)});
+}
+
+// One piece in a turn: who comes back asks for all its shards at once, and those who go on must not stand still for it.
+void Replica::State::Handle(ReplicaId from, FetchRequest& request) {
+  if (!ready_ || !shards.Has(request.shard)) return;
+  bool first = fetches_.empty();
+  LogIndex single = request.from == request.to ? request.from : LogIndex{};
+  fetches_.insert_or_assign(FetchName(from, request.shard, single), request);
+  if (first) ports.executor->Post([this] { AnswerNextFetch(); });
+}
+
+void Replica::State::AnswerNextFetch() {
+  auto next = fetches_.upper_bound(fetch_answered_);
+  if (next == fetches_.end()) next = fetches_.begin();
+  if (next == fetches_.end()) return;
+  fetch_answered_ = next->first;
+  FetchRequest request = next->second;
+  fetches_.erase(next);
+  AnswerFetch(std::get<ReplicaId>(fetch_answered_), request);
+  FlushSoon();
+  if (!fetches_.empty()) ports.executor->Post([this] { AnswerNextFetch(); });
+}
+
+void Replica::State::AnswerFetch(ReplicaId from, const FetchRequest& request) {
+  const ShardReplica& shard = shards[request.shard];
+  if (!shard.hosted()) return;
+  FetchAnswer answer;
+  answer.shard = request.shard;
+  answer.from = request.from;
+  size_t bytes = 0;
+  for (LogIndex i = request.from; i <= request.to && i <= shard.applied() && bytes < limits::kFetchBytesMax &&
+                                  answer.entries.size() < limits::kFetchEntriesMax;
+       i = Next(i)) {
+    absl::StatusOr<SharedBytes> value = journal.Read(request.shard, i);
+    if (!value.ok()) journal.Repair(shard, i, value.status());
+    if (!value.ok()) break;
+    bytes += (*value)->size();
+    answer.entries.push_back({i, *std::move(value)});
+  }
+  LogIndex known = shard.health.HasRows() ? shard.applied() : shard.log->chosen();
+  answer.lacks = answer.entries.empty() && request.from <= known;
+  // Nothing follows: that is an answer too, so that a learner knows when to ask again.
+  ports.transport->Send(from, std::move(answer));
+}
+
+void Replica::State::Handle(ReplicaId from, FetchAnswer& answer) {
+  if (!ready_ || disk.backlogged() || !shards.Has(answer.shard)) return;
+  ShardReplica& shard = shards[answer.shard];
+  size_t entries = answer.entries.size();
+  journal.Handle(answer);
+  catch_up.NoteFetched(shard, from, answer);
+  Step(shard, event::Learned{std::move(answer.entries)});
+  if (!shard.hosted()) return;
+  catch_up.NoteLevel(shard);
+  LearnOn(shard, entries);
+}
+
+void Replica::State::Handle(ReplicaId from, DiskNotice& notice) {
+  disk.Heard(from, notice, ports.clock->MonotonicMicros());
+  UpdateHealth();
+}
+
+void Replica::State::Handle(ReplicaId from, ForwardedCommands& forwarded) {
+  if (ready_ && ClockIsUsable() && !disk.backlogged() && shards.Has(forwarded.shard))
+    router.Take(from, forwarded);
+}
+
+void Replica::State::Handle(ReplicaId from, RowsRequest& request) {
+  if (ready_) catch_up.Handle(from, request);
+}
+
+void Replica::State::Handle(ReplicaId from, AppMessage& message) {
+  if (ready_ && app_handler) app_handler(from, std::move(message));
+}
+
+void Replica::State::OnPeerUp(ReplicaId peer, Incarnation incarnation) {
+  peers.OnUp(peer, incarnation, ports.clock->MonotonicMicros());
+  UpdateHealth();
+  if (!ready_) return;
+  disk.Tell(peer);
+  for (ShardReplica& shard : shards) Step(shard, event::PeerUp{peer});
+  SendNotices(peer);
+}
+
+void Replica::State::OnPeerDown(ReplicaId peer) {
+  peers.OnDown(peer);
+  UpdateHealth();
+}
+
+void Replica::State::OnPeerClock(ReplicaId peer, const ClockReading& clock) {
+  const int64_t now_us = ports.clock->MonotonicMicros();
+  ExcuseOwnStall(now_us);
+  resumed_.Hear(peer, clock);
+  if (ports.guard != nullptr) ports.guard->Hear(peer, clock);
+  peers.OnClock(peer, clock.wall_us, now_us);
+  UpdateHealth();
+}
+
+void Replica::State::AdmitPeer(ReplicaId peer, const Greeting& greeting,
+                               absl::AnyInvocable<void(Admission)> admitted) {
+  if (ports.guard != nullptr && peers.Find(peer) != nullptr) ports.guard->Hear(peer, greeting.clock);
+  resumed_.Greet(peer, greeting.clock, [this, peer, greeting, admitted = std::move(admitted)]() mutable {
+    peers.Admit(peer, greeting, std::move(admitted));
+  });
+}
+
+// What this process voted for is forgotten, so nothing that it says counts any more.
+void Replica::State::EndSetBack() {
+  resting_ = true;
+  trust.GiveUp();
+  if (set_back_handler) set_back_handler();
+}
+
+// Rule 18: what one shard noticed holds for the whole disk, and for every process that starts from it.
+void Replica::State::Retire(absl::AnyInvocable<void()> done) {
+  retired_ = true;
+  EngineBatch batch;
+  LogStore::AddNumber(kRetiredName, 1, batch);
+  ports.engine->Write(std::move(batch), Durability::kSync, std::move(done));
+  for (ShardReplica& shard : shards) Step(shard, event::Retired{});
+}
+
+// --- a turn's end ---------------------------------------------------------------------------------------------------
+
+void Replica::State::FlushSoon() {
+  flush_wanted_ = true;
+  if (flush_posted_ || flushing_) return;
+  flush_posted_ = true;
+  ports.executor->Post([this] {
+    flush_posted_ = false;
+    if (flush_wanted_) Flush();
+  });
+}
+
+void Replica::State::Flush() {
+  if (flushing_) return;
+  flushing_ = true;
+  router.Propose();
+  router.Send();
+  WriteGathered();
+  ports.transport->Flush();
+  flush_wanted_ = false;
+  ApplyGathered();
+  flushing_ = false;
+  // Applying may have answered reads or returned commands: their effects leave in a turn of their own.
+  if (flush_wanted_) FlushSoon();
+  ArmTimer();
+}
+
+void Replica::State::WriteGathered() {
+  if (writes.rows().empty() || resting_) return;
+  uint64_t number = writes.number();
+  peers.AddHeard(writes.rows());
+  const uint64_t write = trust.AddWrite(writes.rows());
+  EngineBatch batch = writes.Take();
+  auto rows = std::exchange(rows_written_, {});
+  Durability durability = Bug("replica.votes_unsynced") ? Durability::kLazy : Durability::kSync;
+  ports.engine->Write(std::move(batch), durability, [this, number, write, rows = std::move(rows)] {
+    trust.NoteDurable(write);  // before anything is said of it
+    writes.NoteDone(number);
+    NoteDurable();
+    for (const WrittenRow& row : rows) {
+      if (shards[row.shard].life == row.life) Step(shards[row.shard], row.event);
+    }
+    Flush();
+  });
+}
+
+void Replica::State::NoteDurable() {
+  for (ShardReplica& shard : shards) shard.NoteDurable(writes);
+  catch_up.ResumeFetches();
+}
+
+// Whoever reads a machine between two turns sees it at a whole entry.
+void Replica::State::ApplyGathered() {
+  TurnPart part("apply");
+  size_t bytes = 0;
+  const uint32_t first = apply_first_;
+  for (uint32_t i = 0; i < shards.size(); ++i) {
+    ShardReplica& shard = shards[ShardId{(first + i) % options.shards}];
+    if (!shard.hosted()) continue;
+    if (!shard.health.HasRows()) {
+      shard.LeaveInRows(writes);
+      continue;
+    }
+    LogIndex before = shard.applied();
+    const bool has_turn = bytes < limits::kAppliedBytesPerTurn;
+    catch_up.ApplyStored(shard, &bytes);
+    ApplyWaiting(shard, &bytes);
+    // The next turn begins behind the one that used this one up, so that each has its share.
+    if (has_turn && bytes >= limits::kAppliedBytesPerTurn) apply_first_ = shard.id.value + 1;
+    if (shard.applied() > before) RunBarrier(shard, shard.barrier->Chosen(LocalOf(shard)));
+  }
+  NoteDurable();  // the rows of some were written before they were known chosen
+}
+
+void Replica::State::ApplyWaiting(ShardReplica& shard, size_t* bytes) {
+  while (shard.HasNext(writes)) {
+    if (*bytes >= limits::kAppliedBytesPerTurn || Fault("replica.applies_the_rest_later")) return FlushSoon();
+    ChosenEntry entry = shard.TakeNext();
+    *bytes += entry.value->size();
+    Apply(shard, entry);
+  }
+}
+
+void Replica::State::Apply(ShardReplica& shard, const ChosenEntry& entry) {
+  size_t commands = shard.Apply(entry, writes);
+  if (shard.proposed_at_us != 0) {
+    int64_t took_us = ports.clock->MonotonicMicros() - shard.proposed_at_us;
+    shard.proposed_at_us = 0;
+    commit_us += (std::min<int64_t>(took_us, 1'000'000) - commit_us) / 8;
+  }
+  if (entries_ != nullptr && ready_) {
+    entries_->Add();
+    commands_->Add(commands);
+  }
+}
+
+void Replica::State::Resume(ShardReplica& shard) {
+  if (retired_) Step(shard, event::Retired{});
+  LearnOrNot(shard);
+  RunBarrier(shard, shard.barrier->Chosen(LocalOf(shard)));
+  Flush();
+}
+
+bool Replica::State::Idle() const {
+  return router.idle() && std::all_of(shards.begin(), shards.end(), [](const ShardReplica& shard) {
+           return !shard.hosted() || shard.idle();
+         });
+}
+
+// --- time and the peers' health -------------------------------------------------------------------------------------
+
+void Replica::State::UpdateHealth() {
+  int64_t now_us = ports.clock->MonotonicMicros();
+  if (ready_) {
+    disk.NoteStanding(trust.standing());
+    // What is owned here commits by the others' votes alone as long as both live; better that one of them owns it.
+    if (disk.Look(options.members, now_us)) router.HandOverAll();
+    FlushSoon();
+  }
+  ExcuseOwnStall(now_us);
+  if (router.UpdateHealth(now_us) && peer_lost_handler) peer_lost_handler();
+}
+
+// Where this process itself stood still, the silence was not the peers'.
+void Replica::State::ExcuseOwnStall(int64_t now_us) {
+  int64_t stall_us = now_us - std::exchange(health_at_us_, now_us) - kHealthEveryUs;
+  if (stall_us < kHealthEveryUs) return;
+  if (stall_us > Peers::kHeardWithinUs) LoseTouch();
+  peers.Excuse(stall_us, now_us);
+}
+
+void Replica::State::WatchHealth() {
+  if (ports.guard != nullptr) ports.guard->Tick(peers.all().size() + 1);
+  trust.Tick();
+  UpdateHealth();
+  if (HasQuorum()) {
+    in_touch_ = true;
+  } else {
+    LoseTouch();
+  }
+  router.HandOverNext(ports.clock->MonotonicMicros());
+  ports.executor->After(absl::Microseconds(kHealthEveryUs), [this] { WatchHealth(); });
+}
+
+void Replica::State::LoseTouch() {
+  if (std::exchange(in_touch_, false) && out_of_touch_handler) out_of_touch_handler();
+}
+
+bool Replica::State::ClockIsUsable() const { return ports.guard == nullptr || ports.guard->usable(); }
+
+bool Replica::State::HasQuorum(const ShardReplica& shard) const {
+  const Configuration& members = shard.members();
+  size_t heard = 0;
+  for (ReplicaId member : members.members) {
+    if (peers.HeardLately(member) && !disk.IsInDoubt(member)) ++heard;
+  }
+  return ready_ && ClockIsUsable() && heard >= (shard.hosted() ? members.majority() : 1);
+}
+
+bool Replica::State::HasQuorum() const {
+  return std::all_of(shards.begin(), shards.end(),
+                     [this](const ShardReplica& shard) { return HasQuorum(shard); });
+}
+
+void Replica::State::TickSoon() {
+  catch_up_at_us_ = 0;
+  if (ready_) ArmTimer();
+}
+
+void Replica::State::TickBehind(int64_t now_us) {
+  bool more = catch_up.Tick();
+  more = journal.Tick(now_us) || more;
+  catch_up_at_us_ = more ? now_us + kCatchUpTickUs : INT64_MAX;
+  FlushSoon();
+}
+
+void Replica::State::Wake() {
+  ports.executor->Cancel(std::exchange(timer_, 0));
+  armed_at_us_ = INT64_MAX;
+  if (!ready_) return;
+  UpdateHealth();
+  int64_t now_us = ports.clock->MonotonicMicros();
+  if (now_us >= notices_at_us_) SendNoticesToAll();
+  if (now_us >= catch_up_at_us_) TickBehind(now_us);
+  for (ShardReplica& shard : shards) {
+    if (!shard.hosted()) continue;
+    if (now_us >= shard.learn_at_us) Learn(shard, now_us);
+    if (shard.wake_at_us > now_us) continue;
+    bool backlogged = disk.backlogged();
+    shard.wake_at_us = backlogged ? now_us + kBackloggedTickUs : INT64_MAX;
+    if (!backlogged) Step(shard, event::Tick{});
+    if (shard.barrier->quiet()) continue;
+    RunBarrier(shard, shard.barrier->Tick(LocalOf(shard), std::max<int64_t>(60'000, 4 * commit_us)));
+    // Rule 11: an undecided index is completed by the reader only after at least two round trips.
+    std::optional<LogIndex> overdue =
+        shard.barrier->Overdue(now_us - std::max<int64_t>(20'000, 2 * Now(shard).round_trip_us));
+    if (overdue.has_value() && !backlogged) Step(shard, event::CompletionWanted{*overdue});
+  }
+  Flush();
+}
+
+void Replica::State::ArmTimer() {
+  int64_t wake_at_us = std::min(notices_at_us_, catch_up_at_us_);
+  for (const ShardReplica& shard : shards) {
+    wake_at_us = std::min({wake_at_us, shard.wake_at_us, shard.learn_at_us});
+  }
+  if (wake_at_us >= armed_at_us_) return;
+  armed_at_us_ = wake_at_us;
+  int64_t delay_us = std::max<int64_t>(1'000, wake_at_us - ports.clock->MonotonicMicros());
+  ports.executor->Cancel(timer_);
+  timer_ = ports.executor->After(absl::Microseconds(delay_us), [this] { Wake(); });
+}
+
+}  // namespace paxledger

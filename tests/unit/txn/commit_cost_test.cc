@@ -1,0 +1,111 @@
+// What a transfer between two shards costs until its client is answered: docs/costs.md says it, this test counts it.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <string>
+
+#include "absl/strings/str_cat.h"
+#include "tests/unit/txn/txn_shell_cluster.h"
+
+namespace paxledger {
+namespace {
+
+constexpr int64_t kOneWayUs = 20'000;
+constexpr int64_t kSyncUs = 700;
+// The simulated writer begins so much after it was asked, and takes along what the same turn writes.
+constexpr int64_t kGatherUs = 1;
+// One round: the proposal on its way, one sync, the vote on its way. The proposer's own sync ends long before.
+constexpr int64_t kRoundUs = kOneWayUs + kGatherUs + kSyncUs + kOneWayUs;
+// In each shard a proposal to each of two others, and from each of three replicas its vote to each of two.
+constexpr uint64_t kRoundMessages = 2 * (2 + 3 * 2);
+
+struct Cost {
+  int64_t took_us = 0;
+  uint64_t entries = 0;   // applied at the gateway when the answer came
+  size_t in_doubt = 0;    // there and then: reservations that no Finish has touched
+  uint64_t syncs = 0;     // of the disk that synced most
+  uint64_t messages = 0;  // between data centres, with those that leave at the moment of the answer
+};
+
+/// Three data centres that are all as far from each other, with disks that are all as fast.
+class TransferBetweenTwoShards : public testing::Test {
+ protected:
+  TransferBetweenTwoShards() {
+    cluster.FixTimes(absl::Microseconds(kOneWayUs), absl::Microseconds(kSyncUs));
+    for (uint32_t shard = 0; shard < ShellCluster::kShards; ++shard)
+      cluster.Fund(AccountOn(ShardId{shard}), 1'000'000);
+    cluster.RunFor(absl::Seconds(10));  // until each data centre owns its share of the shards
+  }
+
+  uint32_t OwnerOf(ShardId shard) { return cluster.node(1).replica().Status(shard).owner.replica.value; }
+
+  Cost Pay(uint32_t via, ShardId from, ShardId to) {
+    EXPECT_TRUE(cluster.RunUntil([&] { return cluster.Settled(); }));
+    cluster.RunFor(absl::Milliseconds(173));
+    const uint64_t entries = cluster.Metric(via, "paxledger_log_entries_total");
+    const uint64_t messages = cluster.network().messages();
+    uint64_t syncs[ShellCluster::kDataCentres + 1] = {};
+    for (uint32_t id = 1; id <= cluster.nodes(); ++id) syncs[id] = cluster.Syncs(id);
+    const int64_t began_us = cluster.now_us();
+    const TransactionResult result =
+        cluster.Pay(via, IdAt(from, absl::StrCat("pay-", ++paid_)), AccountOn(from), AccountOn(to), 1);
+    EXPECT_EQ(result.state, TransactionState::kCommitted);
+    Cost cost;
+    cost.took_us = cluster.now_us() - began_us;
+    cost.entries = cluster.Metric(via, "paxledger_log_entries_total") - entries;
+    cost.in_doubt = cluster.node(via).machine(from).in_doubt() + cluster.node(via).machine(to).in_doubt();
+    cluster.RunFor(absl::Microseconds(10));
+    cost.messages = cluster.network().messages() - messages;
+    for (uint32_t id = 1; id <= cluster.nodes(); ++id)
+      cost.syncs = std::max(cost.syncs, cluster.Syncs(id) - syncs[id]);
+    return cost;
+  }
+  /// Asserts that each of some transfers is answered after one round, and returns the cheapest: what nodes tell each other twice a
+  /// second falls into some.
+  Cost PayOften(uint32_t via, ShardId from, ShardId to) {
+    Cost least;
+    least.syncs = least.messages = UINT64_MAX;
+    for (int i = 0; i < 5; ++i) {
+      const Cost cost = Pay(via, from, to);
+      EXPECT_EQ(cost.took_us, kRoundUs);
+      EXPECT_EQ(cost.entries, 2u) << "a Prepare in each shard";
+      EXPECT_EQ(cost.in_doubt, 2u) << "Finish comes after the answer";
+      least.syncs = std::min(least.syncs, cost.syncs);
+      least.messages = std::min(least.messages, cost.messages);
+    }
+    return least;
+  }
+
+  ShellCluster cluster;
+
+ private:
+  int paid_ = 0;
+};
+
+TEST_F(TransferBetweenTwoShards, IsAnsweredAfterOneRoundOfConsensus) {
+  const ShardId alice{0};
+  const ShardId bob{3};
+  const uint32_t gateway = OwnerOf(alice);
+  ASSERT_EQ(OwnerOf(bob), gateway);
+  const Cost cost = PayOften(gateway, alice, bob);
+  EXPECT_EQ(cost.syncs, 1u) << "each replica writes both shards at once";
+  EXPECT_EQ(cost.messages, kRoundMessages);
+}
+
+// The way to the owner and that of its proposal back are the round: the gateway's own replica syncs it while the owner's vote is on its
+// way. So it costs a message to each owner, and one more for the Finish, which leaves after the answer.
+TEST_F(TransferBetweenTwoShards, TakesNoLongerWhereOthersOwnTheShards) {
+  for (uint32_t via = 1; via <= cluster.nodes(); ++via) {
+    for (uint32_t from = 0; from < ShellCluster::kShards; ++from) {
+      const ShardId alice{from};
+      const ShardId bob{(from + 1) % ShellCluster::kShards};
+      const uint64_t forwards = (OwnerOf(alice) != via ? 1u : 0u) + (OwnerOf(bob) != via ? 1u : 0u);
+      const Cost cost = PayOften(via, alice, bob);
+      EXPECT_EQ(cost.messages, kRoundMessages + 2 * forwards) << via << " " << from;
+      EXPECT_LE(cost.syncs, 2u) << "one for each shard, where their proposals come at different times";
+    }
+  }
+}
+
+}  // namespace
+}  // namespace paxledger

@@ -1,0 +1,61 @@
+#include "txn/shard/state/state_rows_check.h"
+
+#include "replication/store/engine.h"
+#include "txn/shard/state/state_rows.h"
+#include "txn/shard/tables/account_cache.h"
+#include "txn/shard/tables/follow_up_table.h"
+#include "txn/shard/tables/id_index.h"
+#include "txn/shard/tables/rules_table.h"
+#include "txn/shard/tables/try_table.h"
+
+namespace paxledger {
+
+void StateRowsCheck::Add(Table table, std::string_view key, std::string_view value) {
+  if (!status_.ok() || key.size() < kRowPrefixBytes) return;
+  if (table == Table::kState) {
+    status_ = AddState(key, value);
+  } else if (table == Table::kTables && key[kRowPrefixBytes - 1] == static_cast<char>(TableRow::kId) &&
+             head_.has_value()) {
+    ids_.Add(key.substr(kRowPrefixBytes));
+    status_ = IdIndex::AddRow(key.substr(kRowPrefixBytes), value, head_->applied, &digest_);
+  }
+}
+
+absl::Status StateRowsCheck::AddState(std::string_view key, std::string_view value) {
+  const std::string_view rest = key.substr(kRowPrefixBytes);
+  switch (static_cast<StateRow>(key[kRowPrefixBytes - 1])) {
+    case StateRow::kHead: {
+      absl::StatusOr<CheckpointHead> head = Checkpoints::ReadHead(shard_, value);
+      if (head.ok()) head_ = *head;
+      return head.status();
+    }
+    case StateRow::kAccount:
+      return AccountCache::AddRow(rest, value, &digest_);
+    case StateRow::kTry:
+      return TryTable::AddRow(value, &digest_);
+    case StateRow::kHold:
+    case StateRow::kFollowUp:
+      FollowUpTable::AddRow(rest, value, &digest_);
+      return absl::OkStatus();
+    case StateRow::kRules:
+      RulesTable::AddRow(rest, value, &digest_);
+      return absl::OkStatus();
+    case StateRow::kTree:
+    case StateRow::kPlanDue:
+    case StateRow::kPlanByAccount:
+    case StateRow::kIndexHead:
+    case StateRow::kIndex:
+      return absl::OkStatus();
+  }
+  return absl::OkStatus();  // of another machine
+}
+
+absl::Status StateRowsCheck::End() const {
+  if (!status_.ok()) return status_;
+  if (!head_.has_value()) return absl::DataLossError("the shard's state has no head row");
+  if (digest_.value() != head_->state)
+    return absl::DataLossError("the rows of the shard's state do not match the digest in its head row");
+  return absl::OkStatus();
+}
+
+}  // namespace paxledger

@@ -1,0 +1,288 @@
+#include "txn/shard/tables/account_cache.h"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+#include "base/bytes.h"
+#include "base/check.h"
+#include "base/planted.h"
+#include "ledger/encoding.h"
+#include "txn/shard/state/state_rows.h"
+
+namespace paxledger {
+namespace {
+
+constexpr uint8_t kAccountElement = 1;
+constexpr size_t kBytesBesides = 96;   // what the allocator, the table and the ring take for an account
+constexpr size_t kKeptAlways = 1'000;  // accounts of a shard, whatever the others have
+constexpr size_t kAhead = 3;           // accounts of a list that are on their way from memory
+// The ledger of clearing accounts is the empty one, which no client can name.
+constexpr std::string_view kClearingPrefix{"\0clearing:", 10};
+
+std::string ClearingKey(ShardId counterpart, std::string_view asset) {
+  std::string key(kClearingPrefix);
+  key.append(std::to_string(counterpart.value)).append(":").append(asset);
+  return key;
+}
+
+void WriteElement(std::string_view key, const Account& account, std::string* element) {
+  ByteWriter out(element);
+  out.U8(kAccountElement);
+  out.Bytes(key);
+  WriteAccount(out, account);
+}
+
+void PrefetchAccount(const CachedAccount* account) {
+  constexpr size_t kLineBytes = 64;
+  for (size_t at = 0; at < sizeof(CachedAccount); at += kLineBytes)
+    __builtin_prefetch(reinterpret_cast<const char*>(account) + at);
+}
+
+}  // namespace
+
+AccountCache::AccountCache(ShardId shard, size_t clean_max, Engine& engine, Books& books,
+                           MultisetDigest& digest, StateMemory* memory)
+    : shard_(shard),
+      clean_max_(clean_max),
+      engine_(engine),
+      books_(books),
+      digest_(digest),
+      memory_(memory) {}
+
+AccountCache::~AccountCache() {
+  if (memory_ == nullptr) return;
+  for (const CachedAccount* account : ring_) memory_->accounts.GiveBack(account->bytes);
+}
+
+CachedAccount* AccountCache::FindCached(std::string_view key) const {
+  auto found = accounts_.find(ToAbsl(key));
+  return found == accounts_.end() ? nullptr : found->second.get();
+}
+
+void AccountCache::Prefetch(std::span<const std::string> keys) const {
+  for (const std::string& key : keys) accounts_.prefetch(absl::string_view(key));
+  for (const std::string& key : keys) {
+    if (const CachedAccount* account = FindCached(key)) PrefetchAccount(account);
+  }
+}
+
+CachedAccount* AccountCache::Find(std::string_view key) {
+  absl::StatusOr<CachedAccount*> found = Load(key);
+  if (!found.ok()) StopOnDamage(found.status());
+  return *found;
+}
+
+absl::StatusOr<CachedAccount*> AccountCache::Load(std::string_view key) {
+  if (CachedAccount* cached = FindCached(key)) {
+    cached->recent = true;
+    return cached;
+  }
+  absl::StatusOr<std::optional<std::string>> row =
+      engine_.Get(Table::kState, StateRowKey(shard_, StateRow::kAccount, key));
+  if (!row.ok()) return row.status();
+  if (!row->has_value()) return nullptr;
+  absl::StatusOr<StoredAccount> stored = DecodeRow(**row);
+  if (!stored.ok()) return stored.status();
+  CachedAccount& loaded = Insert(key, *std::move(stored));
+  loaded.in_digest = true;
+  return &loaded;
+}
+
+absl::StatusOr<StoredAccount> AccountCache::DecodeRow(std::string_view value) {
+  ByteReader in(value);
+  StoredAccount stored;
+  stored.account = ReadAccount(in);
+  stored.chain = ReadPostingChain(in);
+  if (!in.AtEnd()) return absl::DataLossError("the row of an account is damaged");
+  return stored;
+}
+
+CachedAccount& AccountCache::Insert(std::string_view key, StoredAccount stored) {
+  auto owned = std::make_unique<CachedAccount>();
+  CachedAccount& inserted = *owned;
+  inserted.key = key;
+  inserted.account = std::move(stored.account);
+  inserted.chain = stored.chain;
+  inserted.book = &books_.Of(inserted.account.spec.asset);
+  inserted.bytes = static_cast<uint32_t>(kBytesBesides + sizeof(CachedAccount) + inserted.key.capacity() +
+                                         inserted.account.spec.metadata.capacity());
+  if (memory_ != nullptr) memory_->accounts.Take(inserted.bytes);
+  accounts_.emplace(inserted.key, std::move(owned));  // a view of the key in the account itself
+  ring_.push_back(&inserted);
+  return inserted;
+}
+
+CachedAccount& AccountCache::Create(std::string_view key, Account account) {
+  CachedAccount& created = Insert(key, StoredAccount{std::move(account), {}});
+  Touch(created);
+  return created;
+}
+
+CachedAccount& AccountCache::Clearing(AssetBook& book, ShardId counterpart, LogTime at) {
+  CachedAccount*& clearing = book.clearing[counterpart];
+  if (clearing == nullptr) {
+    Account account;
+    account.spec.asset = book.asset;
+    account.opened_at = at;
+    clearing = &Create(ClearingKey(counterpart, book.asset), std::move(account));
+    clearing->clearing = true;
+  }
+  return *clearing;
+}
+
+void AccountCache::Touch(CachedAccount& account) {
+  if (account.touched) return;
+  account.touched = true;
+  if (account.row_due && !Bug("txn.checkpoint_of_two_moments")) AddRowOf(account);
+  if (account.in_digest && !account.element_known) {
+    account.element = ElementOf(account);
+    account.element_known = true;
+  }
+  touched_.push_back({&account, account.account.totals});
+}
+
+Digest AccountCache::ElementOf(const CachedAccount& account) {
+  scratch_.clear();
+  WriteElement(account.key, account.account, &scratch_);
+  return digest_.Element(scratch_);
+}
+
+absl::Status AccountCache::AddRow(std::string_view key, std::string_view value, MultisetDigest* digest) {
+  absl::StatusOr<StoredAccount> stored = DecodeRow(value);
+  if (!stored.ok()) return stored.status();
+  std::string element;
+  WriteElement(key, stored->account, &element);
+  digest->Add(digest->Element(element));
+  return absl::OkStatus();
+}
+
+void AccountCache::EndEntry() {
+  for (size_t i = 0; i < touched_.size(); ++i) {
+    if (i + 2 * kAhead < touched_.size()) PrefetchAccount(touched_[i + 2 * kAhead].account);
+    if (i + kAhead < touched_.size()) __builtin_prefetch(touched_[i + kAhead].account->key.data());
+    const Touched& t = touched_[i];
+    CachedAccount& account = *t.account;
+    account.touched = false;
+    if (account.in_digest) digest_.Remove(account.element);
+    account.element = ElementOf(account);
+    account.element_known = true;
+    account.in_digest = true;
+    digest_.Add(account.element);
+    books_.Changed(*account.book, t.before, account.account.totals);
+    if (!account.dirty) {
+      account.dirty = true;
+      dirty_.push_back(&account);
+    }
+  }
+  touched_.clear();
+  Shrink();
+}
+
+// Whoever reads accounts makes room for them, of his own: a shard that rests keeps what it has, for its share is as good as another's.
+bool AccountCache::OverBound() const {
+  const size_t pinned = dirty_.size() + writing_.size();
+  if (memory_ == nullptr) return ring_.size() > clean_max_ + pinned;
+  return !memory_->accounts.HasRoom(0) && ring_.size() > pinned + kKeptAlways;
+}
+
+void AccountCache::Shrink() {
+  // The first look at an account takes away `recent`, the second evicts it. Bounded, since all may be pinned.
+  constexpr size_t kLooksMax = 1024;
+  size_t looks = std::min(2 * ring_.size(), kLooksMax);
+  while (looks-- > 0 && OverBound()) {
+    if (hand_ >= ring_.size()) hand_ = 0;
+    CachedAccount* account = ring_[hand_];
+    bool kept = account->dirty || account->writing || account->clearing || !account->reservations.empty();
+    if (kept || account->recent) {
+      account->recent = false;
+      ++hand_;
+      continue;
+    }
+    if (memory_ != nullptr) memory_->accounts.GiveBack(account->bytes);
+    ring_[hand_] = ring_.back();
+    ring_.pop_back();
+    accounts_.erase(accounts_.find(ToAbsl(account->key)));
+  }
+}
+
+void AccountCache::BeginRows(EngineBatch* rows) {
+  Check(writing_.empty(), "one checkpoint at a time");
+  Check(touched_.empty(), "a checkpoint lies between entries");
+  writing_.swap(dirty_);
+  for (CachedAccount* account : writing_) {
+    account->dirty = false;
+    account->writing = true;
+    account->row_due = true;
+  }
+  rows_ = rows;
+  rows_made_ = 0;
+}
+
+// Of thousands of accounts; so a part at a time, and that of an account which changes before.
+bool AccountCache::AddRows(size_t count) {
+  if (rows_ == nullptr) return true;
+  for (; rows_made_ < writing_.size() && count > 0; ++rows_made_) {
+    if (rows_made_ + 2 * kAhead < writing_.size()) PrefetchAccount(writing_[rows_made_ + 2 * kAhead]);
+    if (rows_made_ + kAhead < writing_.size()) __builtin_prefetch(writing_[rows_made_ + kAhead]->key.data());
+    if (!writing_[rows_made_]->row_due) continue;
+    AddRowOf(*writing_[rows_made_]);
+    --count;
+  }
+  if (rows_made_ < writing_.size()) return false;
+  rows_ = nullptr;
+  return true;
+}
+
+void AccountCache::AddRowOf(CachedAccount& account) {
+  account.row_due = false;
+  std::string value;
+  value.reserve(96 + account.account.spec.metadata.size());
+  ByteWriter out(&value);
+  WriteAccount(out, account.account);
+  WritePostingChain(out, account.chain);
+  rows_->Add(EngineBatch::Put{Table::kState, StateRowKey(shard_, StateRow::kAccount, account.key),
+                              std::move(value)});
+}
+
+void AccountCache::RowsWritten() {
+  Check(rows_ == nullptr, "all rows were made before they were written");
+  for (CachedAccount* account : writing_) account->writing = false;
+  writing_.clear();
+}
+
+absl::Status AccountCache::Recover() {
+  std::string begin = StateRowKey(shard_, StateRow::kAccount, kClearingPrefix);
+  std::unique_ptr<EngineCursor> rows = engine_.Scan(Table::kState, begin, PrefixEnd(begin));
+  for (; rows->valid(); rows->Next()) {
+    std::string_view key = rows->key().substr(kRowPrefixBytes);
+    std::string_view number = key.substr(kClearingPrefix.size());
+    uint32_t counterpart = 0;
+    auto parsed = std::from_chars(number.data(), number.data() + number.size(), counterpart);
+    absl::StatusOr<StoredAccount> stored = DecodeRow(rows->value());
+    if (!stored.ok()) return stored.status();
+    if (parsed.ec != std::errc{}) return absl::DataLossError("the key of a clearing account is damaged");
+    CachedAccount& loaded = Insert(key, *std::move(stored));
+    loaded.in_digest = true;
+    loaded.clearing = true;
+    loaded.book->clearing[ShardId{counterpart}] = &loaded;
+  }
+  return rows->status();
+}
+
+std::vector<CachedAccount*> AccountCache::NewerThanRows(std::string_view begin, std::string_view end) const {
+  std::vector<CachedAccount*> newer;
+  auto take = [&](const std::vector<CachedAccount*>& from) {
+    for (CachedAccount* account : from) {
+      if (account->key >= begin && (end.empty() || account->key < end)) newer.push_back(account);
+    }
+  };
+  take(dirty_);
+  take(writing_);
+  std::sort(newer.begin(), newer.end(),
+            [](const CachedAccount* a, const CachedAccount* b) { return a->key < b->key; });
+  newer.erase(std::unique(newer.begin(), newer.end()), newer.end());
+  return newer;
+}
+
+}  // namespace paxledger

@@ -1,0 +1,136 @@
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "absl/container/flat_hash_map.h"
+#include "absl/status/status.h"
+#include "absl/strings/string_view.h"
+#include "base/digest.h"
+#include "base/strong_id.h"
+#include "ledger/account.h"
+#include "ledger/checks.h"
+#include "replication/store/engine.h"
+#include "txn/shard/books.h"
+#include "txn/shard/state/entry_row.h"
+#include "txn/shard/state/state_memory.h"
+
+namespace paxledger {
+
+struct OpenTry;
+
+/// An account in memory.
+struct CachedAccount {
+  std::string key;  // ledger key
+  Account account;
+  PostingChain chain;  // none for a clearing account
+  AssetBook* book = nullptr;
+  std::vector<OpenTry*> reservations;  // tries that are Prepared here, oldest first
+  uint32_t exact = 0;                  // legs of these that need the account to stay as it is
+  OwnLegs own;                         // of the transaction that is being judged; zero between judgements
+  Digest element;                      // its part of the state digest, where `element_known`
+  bool element_known = false;
+  bool in_digest = false;  // false: opened by the entry that is being applied
+  bool touched = false;    // by the entry that is being applied
+  bool dirty = false;      // changed since the last checkpoint began
+  bool writing = false;    // in the checkpoint that is being written...
+  bool row_due = false;    // ...and its row was not made yet
+  bool clearing = false;
+  bool recent = true;  // for eviction: used since the hand passed
+  uint32_t bytes = 0;  // of memory, about
+};
+
+/// An account as its row holds it.
+struct StoredAccount {
+  Account account;
+  PostingChain chain;
+};
+
+/// The accounts of one shard: a cache over the rows in kState, bounded by bytes for all shards of the node. Pinned are those that are newer than
+/// their row, those with reservations and clearing accounts; of the others, the ones not used lately are
+/// forgotten.
+/// Owns:    the accounts; a pointer stays good while the account is pinned, others until `EndEntry`.
+/// Threads: the node's strand.
+/// Format:  docs/formats.md#shard-state, #state-digest
+class AccountCache {
+ public:
+  /// `clean_max`: how many that are not pinned are kept where there is no `memory`.
+  AccountCache(ShardId shard, size_t clean_max, Engine& engine, Books& books, MultisetDigest& digest,
+               StateMemory* memory = nullptr);
+  ~AccountCache();
+  AccountCache(const AccountCache&) = delete;
+  AccountCache& operator=(const AccountCache&) = delete;
+
+  /// nullptr: no such account. Reads its row where it is not in memory; a damaged one stops the process.
+  CachedAccount* Find(std::string_view key);
+  /// The same for a start, which a damaged row does not stop: a peer's state takes the place of this one.
+  /// Errors: kDataLoss  its row is damaged
+  absl::StatusOr<CachedAccount*> Load(std::string_view key);
+  /// nullptr: not in memory.
+  CachedAccount* FindCached(std::string_view key) const;
+  /// These will be asked for soon: has the processor fetch those that are in memory, side by side.
+  void Prefetch(std::span<const std::string> keys) const;
+  /// Opens an account that is not there, as part of the entry being applied.
+  CachedAccount& Create(std::string_view key, Account account);
+  /// The clearing account towards `counterpart` (transactions.md rule 16), opened at `at` where it is
+  /// missing.
+  CachedAccount& Clearing(AssetBook& book, ShardId counterpart, LogTime at);
+
+  /// Must come before every change of an account.
+  void Touch(CachedAccount& account);
+  /// Ends an entry: brings digest and books up to date with what it touched, and forgets accounts over the
+  /// bound.
+  void EndEntry();
+  /// Forgets accounts over the bound. Ends the life of pointers to accounts that are not pinned.
+  void Shrink();
+
+  /// Begins the rows of all accounts that changed since the last call, as they are now. `rows` takes them, bit by bit, until `AddRows` says
+  /// that they are all there. The accounts stay pinned until `RowsWritten`.
+  void BeginRows(EngineBatch* rows);
+  /// Makes `count` more; true: that was all.
+  bool AddRows(size_t count);
+  void RowsWritten();
+  /// Loads the clearing accounts.
+  [[nodiscard]] absl::Status Recover();
+
+  /// Accounts that are newer than their rows and whose key is in [begin, end), in order of key.
+  std::vector<CachedAccount*> NewerThanRows(std::string_view begin, std::string_view end) const;
+  /// kDataLoss: not the row of an account.
+  static absl::StatusOr<StoredAccount> DecodeRow(std::string_view value);
+  /// Adds what a row is of the state digest.
+  static absl::Status AddRow(std::string_view key, std::string_view value, MultisetDigest* digest);
+  size_t size() const { return accounts_.size(); }
+
+ private:
+  struct Touched {
+    CachedAccount* account;
+    Totals before;
+  };
+  bool OverBound() const;
+  CachedAccount& Insert(std::string_view key, StoredAccount stored);
+  Digest ElementOf(const CachedAccount& account);
+  void AddRowOf(CachedAccount& account);
+
+  ShardId shard_;
+  size_t clean_max_;
+  Engine& engine_;
+  Books& books_;
+  MultisetDigest& digest_;
+  StateMemory* memory_;
+  absl::flat_hash_map<absl::string_view, std::unique_ptr<CachedAccount>>
+      accounts_;                      // by `CachedAccount::key`
+  std::vector<CachedAccount*> ring_;  // all accounts, in the order in which the hand looks at them
+  size_t hand_ = 0;
+  std::vector<Touched> touched_;
+  std::vector<CachedAccount*> dirty_;
+  std::vector<CachedAccount*> writing_;
+  size_t rows_made_ = 0;         // of `writing_`, the first so many
+  EngineBatch* rows_ = nullptr;  // takes them; null: all are made
+  std::string scratch_;
+};
+
+}  // namespace paxledger

@@ -1,0 +1,13 @@
+#pragma once
+
+#include "ledger/account.h"
+#include "txn/shard/state/shard_state.h"
+
+namespace paxledger {
+
+/// The spending windows of `account` as a vote at `at` finds them. From level 7 on they are the day and the month of the ledger's calendar
+/// as it is now: a window that a change of calendar has cut across is counted again from the account's statement (corrections.md rule 12).
+/// A damaged row stops the process.
+SpendingWindows CurrentWindows(ShardState& state, const CachedAccount& account, LogTime at);
+
+}  // namespace paxledger

@@ -1,0 +1,51 @@
+#pragma once
+
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "absl/status/status.h"
+#include "base/digest.h"
+#include "base/strong_id.h"
+#include "ledger/rules.h"
+#include "replication/store/engine.h"
+#include "txn/shard/state/shard_values.h"
+
+namespace paxledger {
+
+/// The rules of those ledgers that have any, as one shard knows them (corrections.md rules 4 and 8). All are in memory.
+/// Owns:    its rows in kState, which a checkpoint writes. Borrows the digest.
+/// Threads: the node's strand.
+/// Format:  docs/formats.md#ledger-rules
+class RulesTable {
+ public:
+  using All = std::map<std::string, KeptRules, std::less<>>;
+
+  RulesTable(ShardId shard, uint32_t shards, MultisetDigest& digest)
+      : shard_(shard), shards_(shards), digest_(digest) {}
+
+  /// Of version 0 where there are none. Good until the next `Set`.
+  const KeptRules& Of(std::string_view ledger) const;
+  const All& all() const { return kept_; }
+  /// Takes them, unless they are older, skip a version where versions are given out, open a closed day, or close one that is not over at `at`.
+  void Set(std::string_view ledger, const LedgerRules& rules, LogTime at);
+
+  /// Adds the rows of all that changed since the last call.
+  void AppendRows(EngineBatch* batch);
+  /// Errors: kDataLoss  a row is damaged
+  [[nodiscard]] absl::Status Recover(Engine& engine);
+  /// Adds what a row is of the state digest.
+  static void AddRow(std::string_view ledger, std::string_view value, MultisetDigest* digest);
+
+ private:
+  ShardId shard_;
+  uint32_t shards_;
+  MultisetDigest& digest_;
+  All kept_;
+  const KeptRules none_{};
+  std::set<std::string> changed_;
+};
+
+}  // namespace paxledger

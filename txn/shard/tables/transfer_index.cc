@@ -1,0 +1,180 @@
+#include "txn/shard/tables/transfer_index.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "absl/status/status.h"
+#include "base/check.h"
+#include "ledger/limits.h"
+#include "txn/shard/command_view.h"
+#include "txn/shard/placement.h"
+#include "txn/shard/state/state_rows.h"
+#include "txn/shard/tables/line_key.h"
+
+namespace paxledger {
+namespace {
+
+constexpr uint8_t kVersion = 1;
+constexpr unsigned kLedgerFollows = 128;  // of the kind of a lookup
+
+/// What the keys of all transfers with this word begin with.
+std::string WordKey(ShardId shard, std::string_view ledger, LookupKind kind, std::string_view value) {
+  std::string key;
+  AppendBigEndian32(&key, shard.value);
+  key.push_back(static_cast<char>(TableRow::kLookup));
+  key.append(ledger).push_back('\0');
+  key.push_back(static_cast<char>(kind));
+  AppendBigEndian32(&key, static_cast<uint32_t>(value.size()));
+  key.append(value);
+  return key;
+}
+
+void AddWords(const TransferView& transfer, uint32_t number, std::string_view ledger,
+              std::vector<Lookup>* lookups) {
+  if (!transfer.code.empty())
+    lookups->push_back({LookupKind::kCode, std::string(transfer.code), number, std::string(ledger)});
+  if (!transfer.reference.empty())
+    lookups->push_back(
+        {LookupKind::kReference, std::string(transfer.reference), number, std::string(ledger)});
+}
+
+absl::StatusOr<LogIndex> MadeBy(std::string_view value) {
+  ByteReader in(value);
+  if (in.U8() != kVersion) in.Fail();
+  const LogIndex index{in.Varint()};
+  if (!in.AtEnd()) return absl::DataLossError("the row of a lookup is damaged");
+  return index;
+}
+
+}  // namespace
+
+std::vector<Lookup> LookupsOf(const TransactionView& body) {
+  std::vector<Lookup> lookups;
+  for (uint32_t i = 0; i < body.transfers.size(); ++i) {
+    const TransferView& transfer = body.transfers[i];
+    if (IsAboutPlan(transfer.kind))
+      continue;  // programs that know no plans would take them for money that moved
+    AddWords(transfer, i, {}, &lookups);
+  }
+  return lookups;
+}
+
+void AddStrictLookups(const TransactionView& body, ShardId shard, uint32_t shards,
+                      std::vector<Lookup>* lookups) {
+  std::vector<std::string_view> told;  // other ledgers: the shard of their first account has the event
+  for (uint32_t i = 0; i < body.transfers.size(); ++i) {
+    const TransferView& transfer = body.transfers[i];
+    const TransferKind kind = transfer.kind;
+    const bool posts_nothing =
+        kind == TransferKind::kHold || kind == TransferKind::kVoid || kind == TransferKind::kCancel;
+    if (!posts_nothing && transfer.debit_ledger.empty() && transfer.credit_ledger.empty()) continue;
+    if (kind == TransferKind::kCancel && ShardOfTransaction(body.ledger, body.id, shards) == shard)
+      AddWords(transfer, i, {}, lookups);
+    const std::string_view debit_ledger = DebitLedger(transfer, body.ledger);
+    for (const Side side : {Side::kDebit, Side::kCredit}) {
+      const std::string_view ledger =
+          side == Side::kDebit ? debit_ledger : CreditLedger(transfer, body.ledger);
+      const std::string_view account =
+          side == Side::kDebit ? transfer.debit_account : transfer.credit_account;
+      const bool here = ShardOfAccount(ledger, account, shards) == shard;
+      const bool foreign = ledger != body.ledger;
+      if (here && posts_nothing)
+        lookups->push_back(
+            {LookupKind::kAccount, std::string(account), i, foreign ? std::string(ledger) : ""});
+      if (!foreign || (side == Side::kCredit && ledger == debit_ledger)) continue;
+      if (here && kind != TransferKind::kPlan) AddWords(transfer, i, ledger, lookups);
+      if (std::ranges::find(told, ledger) != told.end()) continue;
+      told.push_back(ledger);
+      if (here) lookups->push_back({LookupKind::kEvent, {}, i, std::string(ledger)});
+    }
+  }
+}
+
+void WriteLookup(ByteWriter& out, const Lookup& lookup) {
+  out.U8(static_cast<uint8_t>(static_cast<unsigned>(lookup.kind) |
+                              (lookup.ledger.empty() ? 0 : kLedgerFollows)));
+  out.Bytes(lookup.value);
+  out.Varint(lookup.transfer);
+  if (!lookup.ledger.empty()) out.Bytes(lookup.ledger);
+}
+
+Lookup ReadLookup(ByteReader& in) {
+  Lookup lookup;
+  const unsigned head = in.U8();
+  lookup.kind = static_cast<LookupKind>(head & ~kLedgerFollows);
+  if (lookup.kind < LookupKind::kCode || lookup.kind > LookupKind::kEvent ||
+      lookup.kind == LookupKind::kOpenHolds)
+    in.Fail();
+  lookup.value = in.Bytes();
+  const uint64_t transfer = in.Varint();
+  if (transfer >= limits::kTransfersPerTransactionMax) in.Fail();
+  lookup.transfer = static_cast<uint32_t>(transfer);
+  if ((head & kLedgerFollows) != 0) lookup.ledger = ReadLedger(in);
+  return lookup;
+}
+
+void TransferIndex::Add(std::string_view transaction, const std::vector<Lookup>& lookups,
+                        LogTime committed_at, LogIndex index, VotePosition vote) {
+  if (lookups.empty()) return;
+  const LedgerKey key = SplitLedgerKey(transaction);
+  for (const Lookup& lookup : lookups) {
+    if (lookup.kind == LookupKind::kEvent) continue;
+    const bool foreign = !lookup.ledger.empty();
+    std::string row = WordKey(shard_, foreign ? lookup.ledger : key.ledger, lookup.kind, lookup.value);
+    // The transfers of a word are merged over shards, whose votes cannot be compared.
+    AppendLineKey(&row,
+                  {committed_at, key.id, lookup.transfer,
+                   lookup.kind == LookupKind::kAccount ? vote : VotePosition{}, foreign ? key.ledger : ""});
+    active_.emplace(std::move(row), index);
+  }
+}
+
+std::vector<LineKey> TransferIndex::Find(const Range& range, LogIndex as_of) const {
+  const std::string word = WordKey(shard_, range.ledger, range.kind, range.value);
+  std::string begin = word;
+  if (range.after.committed_at != LogTime{}) {
+    AppendLineKey(&begin, range.after);
+    begin.push_back('\0');
+  }
+  const std::string end = PrefixEnd(word);
+  // Rows that were ingested for a checkpoint that a crash prevented come again from the replay: the same ones.
+  std::map<std::string, LogIndex, std::less<>> found;
+  for (const Rows* rows : {&active_, &frozen_}) {
+    size_t taken = 0;
+    for (auto at = rows->lower_bound(begin); at != rows->end() && at->first < end && taken < range.limit;
+         ++at, ++taken)
+      found.insert(*at);
+  }
+  std::unique_ptr<EngineCursor> rows = engine_.Scan(Table::kTables, begin, end);
+  for (size_t taken = 0; rows->valid() && taken < range.limit; rows->Next()) {
+    absl::StatusOr<LogIndex> made_by = MadeBy(rows->value());
+    if (!made_by.ok()) StopOnDamage(made_by.status());
+    if (*made_by > as_of) continue;
+    found.emplace(rows->key(), *made_by);
+    ++taken;
+  }
+  if (!rows->status().ok()) StopOnDamage(rows->status());
+  std::vector<LineKey> places;
+  for (const auto& [key, index] : found) {
+    if (places.size() == range.limit) break;
+    std::optional<LineKey> place = ParseLineKey(std::string_view(key).substr(word.size()));
+    if (!place.has_value()) StopOnDamage(absl::DataLossError("the row of a lookup is damaged"));
+    places.push_back(*std::move(place));
+  }
+  return places;
+}
+
+void TransferIndex::Freeze(std::vector<EngineRow>* rows) {
+  Check(frozen_.empty(), "one checkpoint at a time");
+  frozen_.swap(active_);
+  for (const auto& [key, index] : frozen_) {
+    std::string value;
+    ByteWriter out(&value);
+    out.U8(kVersion);
+    out.Varint(index.value);
+    rows->push_back({key, std::move(value)});
+  }
+}
+
+}  // namespace paxledger

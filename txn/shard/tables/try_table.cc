@@ -1,0 +1,341 @@
+#include "txn/shard/tables/try_table.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "base/bytes.h"
+#include "base/check.h"
+#include "base/limits.h"
+#include "ledger/encoding.h"
+#include "ledger/limits.h"
+#include "txn/shard/command_view.h"
+#include "txn/shard/state/state_rows.h"
+
+namespace paxledger {
+namespace {
+
+constexpr uint8_t kVersion = 3;
+constexpr uint8_t kTryElement = 2;
+// Of a leg, above its side.
+constexpr uint8_t kLegHolds = 2;
+constexpr uint8_t kLegReleases = 4;
+constexpr uint8_t kLegIsExact = 8;
+constexpr uint8_t kLegIsAtMost = 16;
+constexpr uint8_t kLegCounts = 32;
+constexpr size_t kKeyBytesMax = limits::kLedgerBytesMax + 1 + limits::kTransactionIdBytesMax;
+
+std::string RowKey(ShardId shard, uint64_t sequence) {
+  std::string rest;
+  AppendBigEndian64(&rest, sequence);
+  return StateRowKey(shard, StateRow::kTry, rest);
+}
+
+void WriteBlocker(ByteWriter& out, const Blocker& blocker) {
+  std::string key;
+  AppendLedgerKey(&key, blocker.of.key.ledger, blocker.of.key.id);
+  out.Bytes(key);
+  out.Raw(blocker.of.digest.view());
+  out.Varint(blocker.of.attempt);
+  WriteParticipants(out, blocker.participants);
+  out.Varint(static_cast<uint64_t>(blocker.deadline_us));
+}
+
+std::string_view ReadLedgerKey(ByteReader& in) {
+  std::string_view key = in.Bytes();
+  if (key.size() > kKeyBytesMax || key.find('\0') == std::string_view::npos) in.Fail();
+  return key;
+}
+
+Blocker ReadBlocker(ByteReader& in) {
+  Blocker blocker;
+  std::string_view key = ReadLedgerKey(in);
+  if (in.ok()) blocker.of.key = SplitLedgerKey(key);
+  blocker.of.digest = Digest::FromRaw(in.Raw(32));
+  blocker.of.attempt = ReadAttempt(in);
+  ReadParticipants(in, &blocker.participants);
+  blocker.deadline_us = ReadTime(in);
+  return blocker;
+}
+
+std::string EncodeTry(const OpenTry& t) {
+  std::string value;
+  ByteWriter out(&value);
+  out.U8(kVersion);
+  out.Bytes(t.key);
+  out.Raw(t.digest.view());
+  out.Varint(t.attempt);
+  out.U8(static_cast<uint8_t>(t.kind));
+  out.Varint(static_cast<uint64_t>(t.at.value));
+  out.U8(static_cast<uint8_t>(t.refusal));
+  out.Varint(t.transfer);
+  WriteParticipants(out, t.participants);
+  out.Varint(static_cast<uint64_t>(t.deadline_us));
+  out.Varint(t.body_at.value);
+  out.Varint(t.body_command);
+  out.Varint(t.blockers.size());
+  for (const Blocker& blocker : t.blockers) WriteBlocker(out, blocker);
+  out.Varint(t.legs.size());
+  for (const ReservedLeg& leg : t.legs) {
+    out.Bytes(leg.account->key);
+    out.Varint(leg.counterpart.value);
+    out.Varint(leg.transfer);
+    out.U8(static_cast<uint8_t>(static_cast<unsigned>(leg.leg.side) | (leg.leg.held != 0 ? kLegHolds : 0u) |
+                                (leg.leg.released != 0 ? kLegReleases : 0u) | (leg.exact ? kLegIsExact : 0u) |
+                                (leg.leg.at_most ? kLegIsAtMost : 0u) |
+                                (leg.leg.counts_at != LogTime{} ? kLegCounts : 0u)));
+    WriteAmount(out, leg.leg.amount);
+    if (leg.leg.held != 0) WriteAmount(out, leg.leg.held);
+    if (leg.leg.released != 0) WriteAmount(out, leg.leg.released);
+    if (leg.leg.counts_at != LogTime{}) out.I64(leg.leg.counts_at.value);
+    if (leg.leg.side == Side::kDebit) out.Bytes(leg.credit_account);
+  }
+  if (t.amount == 0 && t.claims.empty() && t.lookups.empty() && !t.figures.any()) return value;
+  WriteAmount(out, t.amount);
+  out.Varint(t.claims.size());
+  for (const Claim& claim : t.claims) WriteClaim(out, claim);
+  out.Varint(t.lookups.size());
+  for (const Lookup& lookup : t.lookups) WriteLookup(out, lookup);
+  if (t.figures.any()) WriteRefusalFigures(out, *t.figures);
+  return value;
+}
+
+/// False: no transfer does this to an account.
+bool IsSound(const Leg& leg) {
+  const bool bounded = std::max({leg.amount, leg.held, leg.released}) <= kTransferAmountMax;
+  return bounded && (leg.released == 0 || (leg.held == 0 && leg.amount <= leg.released));
+}
+
+/// No `accounts`: the leg names none.
+void ReadLeg(ByteReader& in, AccountCache* accounts, OpenTry* t) {
+  ReservedLeg leg;
+  std::string_view account = in.Bytes();
+  uint64_t counterpart = in.Varint();
+  uint64_t transfer = in.Varint();
+  uint8_t flags = in.U8();
+  leg.leg.amount = ReadAmount(in);
+  if (flags & kLegHolds) leg.leg.held = ReadAmount(in);
+  if (flags & kLegReleases) leg.leg.released = ReadAmount(in);
+  if (flags & kLegCounts) leg.leg.counts_at = LogTime{in.I64()};
+  leg.leg.side = static_cast<Side>(flags & 1);
+  if (leg.leg.side == Side::kDebit) leg.credit_account = std::string(in.Bytes());
+  if (counterpart >= limits::kShardsMax || transfer >= limits::kTransfersPerTransactionMax ||
+      flags >= 2 * kLegCounts)
+    in.Fail();
+  if (!in.ok()) return;
+  leg.counterpart = ShardId{static_cast<uint32_t>(counterpart)};
+  leg.transfer = static_cast<uint32_t>(transfer);
+  leg.exact = (flags & kLegIsExact) != 0;
+  leg.leg.at_most = (flags & kLegIsAtMost) != 0;
+  if (!IsSound(leg.leg)) return in.Fail();
+  if (accounts != nullptr) {
+    absl::StatusOr<CachedAccount*> reserved = accounts->Load(account);
+    if (!reserved.ok() || *reserved == nullptr) return in.Fail();
+    leg.account = *reserved;
+  }
+  t->legs.push_back(std::move(leg));
+}
+
+absl::StatusOr<OpenTry> DecodeTry(std::string_view value, AccountCache* accounts) {
+  ByteReader in(value);
+  OpenTry t;
+  if (in.U8() != kVersion) in.Fail();
+  t.key = ReadLedgerKey(in);
+  t.digest = Digest::FromRaw(in.Raw(32));
+  t.attempt = ReadAttempt(in);
+  uint8_t kind = in.U8();
+  if (kind < static_cast<uint8_t>(VoteKind::kPrepared) || kind > static_cast<uint8_t>(VoteKind::kResolved))
+    in.Fail();
+  t.kind = static_cast<VoteKind>(kind);
+  t.at = LogTime{static_cast<int64_t>(in.Varint())};
+  std::optional<Outcome> refusal = OutcomeFromNumber(in.U8());
+  if (!refusal.has_value()) in.Fail();
+  t.refusal = refusal.value_or(Outcome::kCommitted);
+  t.transfer = static_cast<uint32_t>(in.Varint());
+  ReadParticipants(in, &t.participants);
+  t.deadline_us = static_cast<int64_t>(in.Varint());
+  t.body_at = LogIndex{in.Varint()};
+  t.body_command = static_cast<uint32_t>(in.Varint());
+  uint64_t blockers = in.Varint();
+  for (uint64_t i = 0; i < blockers && in.ok(); ++i) t.blockers.push_back(ReadBlocker(in));
+  uint64_t legs = in.Varint();
+  for (uint64_t i = 0; i < legs && in.ok(); ++i) ReadLeg(in, accounts, &t);
+  if (in.remaining() > 0) {
+    t.amount = ReadAmount(in);
+    uint64_t claims = in.Varint();
+    for (uint64_t i = 0; i < claims && in.ok(); ++i) t.claims.push_back(ReadClaim(in));
+    uint64_t lookups = in.Varint();
+    for (uint64_t i = 0; i < lookups && in.ok(); ++i) t.lookups.push_back(ReadLookup(in));
+    if (in.remaining() > 0) t.figures = Boxed(ReadRefusalFigures(in));
+  }
+  if (!in.AtEnd()) return absl::DataLossError("the row of an in-doubt transaction attempt is damaged");
+  return t;
+}
+
+Digest ElementOf(const MultisetDigest& digest, const OpenTry& opened) {
+  std::string bytes;
+  bytes.reserve(128);
+  ByteWriter out(&bytes);
+  out.U8(kTryElement);
+  out.Bytes(opened.key);
+  out.Raw(opened.digest.view());
+  out.Varint(opened.attempt);
+  out.U8(static_cast<uint8_t>(opened.kind));
+  out.Varint(static_cast<uint64_t>(opened.at.value));
+  out.U8(static_cast<uint8_t>(opened.refusal));
+  out.Varint(opened.transfer);
+  out.Varint(opened.body_at.value);
+  if (opened.amount != 0) WriteAmount(out, opened.amount);
+  if (opened.figures.any()) WriteRefusalFigures(out, *opened.figures);
+  return digest.Element(bytes);
+}
+
+}  // namespace
+
+Try OpenTry::OfTry() const { return Try{SplitLedgerKey(key), digest, attempt}; }
+
+Vote OpenTry::AsVote() const {
+  Vote vote;
+  vote.kind = kind;
+  vote.of = OfTry();
+  vote.at = at;
+  vote.amount = amount;
+  vote.refusal = refusal;
+  vote.transfer = transfer;
+  vote.figures = figures;
+  vote.blockers = blockers;
+  vote.made_by = made_by;
+  return vote;
+}
+
+InDoubt OpenTry::AsInDoubt() const { return InDoubt{AsVote(), participants, deadline_us, {}}; }
+
+const TryTable::OfId* TryTable::Find(std::string_view key) const {
+  auto found = by_id_.find(ToAbsl(key));
+  return found == by_id_.end() ? nullptr : &found->second;
+}
+
+OpenTry* TryTable::Find(std::string_view key, const Digest& digest) const {
+  const OfId* tries = Find(key);
+  if (tries == nullptr) return nullptr;
+  for (OpenTry* t : *tries) {
+    if (t->digest == digest) return t;
+  }
+  return nullptr;
+}
+
+OpenTry* TryTable::Claimant(std::string_view key) const {
+  auto found = claimants_.find(ToAbsl(key));
+  return found == claimants_.end() ? nullptr : found->second;
+}
+
+absl::Status TryTable::AddRow(std::string_view value, MultisetDigest* digest) {
+  absl::StatusOr<OpenTry> t = DecodeTry(value, nullptr);
+  if (!t.ok()) return t.status();
+  digest->Add(ElementOf(*digest, *t));
+  return absl::OkStatus();
+}
+
+OpenTry& TryTable::Enter(OpenTry opened) {
+  OpenTry& entered = tries_.emplace_back(std::move(opened));
+  entered.self = std::prev(tries_.end());
+  by_id_[entered.key].push_back(&entered);
+  for (const ReservedLeg& leg : entered.legs) {
+    std::vector<OpenTry*>& reservations = leg.account->reservations;
+    if (reservations.empty() || reservations.back() != &entered) reservations.push_back(&entered);
+    if (leg.exact) ++leg.account->exact;
+  }
+  for (const Claim& claim : entered.claims) {
+    const bool opens = claim.kind == TransferKind::kHold || claim.kind == TransferKind::kPlan;
+    if (!opens && entered.kind == VoteKind::kPrepared) claimants_[claim.key] = &entered;
+  }
+  return entered;
+}
+
+OpenTry& TryTable::Add(OpenTry opened) {
+  Check(Find(opened.key, opened.digest) == nullptr, "one try of an id and digest is open at a time");
+  opened.sequence = next_sequence_++;
+  opened.element = ElementOf(digest_, opened);
+  digest_.Add(opened.element);
+  return Enter(std::move(opened));
+}
+
+void TryTable::Remove(OpenTry& opened) {
+  digest_.Remove(opened.element);
+  for (const ReservedLeg& leg : opened.legs) {
+    std::vector<OpenTry*>& reservations = leg.account->reservations;
+    auto found = std::find(reservations.begin(), reservations.end(), &opened);
+    if (found != reservations.end()) reservations.erase(found);  // gone already: another leg of the same try
+    if (leg.exact) --leg.account->exact;
+  }
+  for (const Claim& claim : opened.claims) {
+    if (Claimant(claim.key) == &opened) claimants_.erase(claim.key);
+  }
+  auto of_id = by_id_.find(opened.key);
+  OfId& tries = of_id->second;
+  tries.erase(std::find(tries.begin(), tries.end(), &opened));
+  if (tries.empty()) by_id_.erase(of_id);
+  if (opened.persisted) removed_.push_back(opened.sequence);
+  tries_.erase(opened.self);
+}
+
+void TryTable::AppendRows(EngineBatch* batch) {
+  for (uint64_t sequence : removed_) batch->Add(EngineBatch::Delete{Table::kState, RowKey(shard_, sequence)});
+  removed_.clear();
+  // A try never changes, and the persisted ones are the oldest.
+  for (auto t = tries_.rbegin(); t != tries_.rend() && !t->persisted; ++t) {
+    batch->Add(EngineBatch::Put{Table::kState, RowKey(shard_, t->sequence), EncodeTry(*t)});
+    t->persisted = true;
+  }
+}
+
+absl::Status TryTable::Recover(Engine& engine, AccountCache& accounts, uint64_t next_sequence) {
+  std::string begin = StateRowKey(shard_, StateRow::kTry, {});
+  std::unique_ptr<EngineCursor> rows = engine.Scan(Table::kState, begin, PrefixEnd(begin));
+  for (; rows->valid(); rows->Next()) {
+    absl::StatusOr<OpenTry> t = DecodeTry(rows->value(), &accounts);
+    if (!t.ok()) return t.status();
+    if (rows->key().size() != kRowPrefixBytes + 8)
+      return absl::DataLossError("the key of an in-doubt transaction attempt is damaged");
+    t->sequence = ReadBigEndian64(rows->key().substr(kRowPrefixBytes));
+    t->persisted = true;
+    t->element = ElementOf(digest_, *t);
+    if (Find(t->key, t->digest) != nullptr)
+      return absl::DataLossError("an in-doubt transaction attempt is stored twice");
+    Enter(*std::move(t));
+  }
+  if (!rows->status().ok()) return rows->status();
+  next_sequence_ = next_sequence;
+  if (!tries_.empty() && tries_.back().sequence >= next_sequence) {
+    return absl::DataLossError("an in-doubt transaction attempt is newer than its checkpoint");
+  }
+  return CheckSums();
+}
+
+absl::Status TryTable::CheckSums() const {
+  const absl::Status differ =
+      absl::DataLossError("an account's in-doubt totals do not match its reservations");
+  std::map<std::string_view, std::pair<const Account*, Account>> sums;
+  for (const OpenTry& t : tries_) {
+    for (const ReservedLeg& leg : t.legs) {
+      auto& [account, reserved] = sums[leg.account->key];
+      account = &leg.account->account;
+      const bool is_debit = leg.leg.side == Side::kDebit;
+      const Amount left = is_debit ? account->debits_in_doubt - reserved.debits_in_doubt
+                                   : account->credits_in_doubt - reserved.credits_in_doubt;
+      if (leg.leg.released == 0 && leg.leg.amount + leg.leg.held > left) return differ;
+      Reserve(reserved, leg.leg);
+    }
+  }
+  for (const auto& [key, pair] : sums) {
+    const auto& [account, reserved] = pair;
+    bool same = account->debits_in_doubt == reserved.debits_in_doubt &&
+                account->credits_in_doubt == reserved.credits_in_doubt &&
+                account->debit_holds_in_doubt == reserved.debit_holds_in_doubt &&
+                account->credit_holds_in_doubt == reserved.credit_holds_in_doubt;
+    if (!same) return differ;
+  }
+  return absl::OkStatus();
+}
+
+}  // namespace paxledger
