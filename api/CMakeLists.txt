@@ -1,23 +1,20 @@
 # Parsing, admission and rendering. Pure: no sockets, no threads.
 paxledger_library(api_core
   GROUP
-    v1/common/access_note.cc v1/requests/access_wishes.cc middleware/authentication/admission.cc middleware/approvals/approval.cc
-    middleware/authentication/cors.cc middleware/authentication/disclosure.cc v1/common/kept_query.cc v1/common/query.cc
-    v1/common/refusal_sums.cc http/routing/router.cc http/routing/tokens.cc v1/responses/render.cc v1/responses/render_cluster.cc
-    v1/responses/render_extras.cc v1/responses/render_feeds.cc v1/responses/render_proofs.cc v1/responses/render_reports.cc
-    v1/responses/render_results.cc
+    v1/requests/access_wishes.cc v1/requests/approval_rules.cc middleware/authentication/admission.cc middleware/authentication/cors.cc
+    middleware/authentication/disclosure.cc v1/common/kept_query.cc v1/common/query.cc http/routing/router.cc http/routing/tokens.cc
+    v1/responses/render.cc v1/responses/render_cluster.cc v1/responses/render_extras.cc v1/responses/render_feeds.cc
+    v1/responses/render_proofs.cc v1/responses/render_reports.cc v1/responses/render_results.cc
   GROUP
     v1/responses/render_transfers.cc middleware/overload/classes.cc middleware/overload/control.cc middleware/overload/level.cc
     middleware/overload/queue_meter.cc middleware/rate_limits/quotas.cc middleware/overload/shares.cc v1/requests/account_change.cc
-    v1/requests/body_fields.cc v1/requests/cluster_wish.cc v1/requests/cursors.cc v1/requests/extras_fields.cc v1/requests/four_eyes.cc
-    v1/requests/ledger_fields.cc v1/requests/merge_patch.cc v1/requests/parse.cc v1/requests/parse_transactions.cc
-    v1/requests/same_request.cc middleware/sandbox/sandbox_outcome.cc v1/requests/transfer_fields.cc http/server/request_parser.cc
-    http/wire/problem.cc)
-target_link_libraries(api_core PUBLIC base_core ledger_core txn_core audit_proofs audit_signing services_auth PRIVATE absl::flat_hash_map)
+    v1/requests/body_fields.cc v1/requests/cluster_wish.cc v1/requests/cursors.cc v1/requests/extras_fields.cc v1/requests/ledger_fields.cc
+    v1/requests/merge_patch.cc v1/requests/parse.cc v1/requests/parse_transactions.cc v1/requests/same_request.cc
+    middleware/sandbox/sandbox_outcome.cc v1/requests/transfer_fields.cc http/server/request_parser.cc http/wire/problem.cc)
+target_link_libraries(api_core PUBLIC base_core ledger_core txn_core audit_proofs audit_signing services_state PRIVATE absl::flat_hash_map)
 
-# Schedules, records and messages of webhooks. Pure: the handlers send.
-paxledger_library(api_webhooks COLD
-  v1/webhooks/messages.cc v1/webhooks/wishes.cc)
+# Request bodies and responses of webhooks.
+paxledger_library(api_webhooks COLD v1/webhooks/wishes.cc)
 target_link_libraries(api_webhooks PUBLIC api_core services_webhooks)
 
 # The client library. Its headers include neither Asio nor Beast.
@@ -57,29 +54,26 @@ paxledger_library(api_handlers
     v1/common/batches.cc v1/approvals/four_eyes_rules.cc v1/common/handlers.cc v1/routes.cc v1/common/sealing.cc v1/transfers/transfers.cc
     middleware/overload/gate.cc middleware/pipeline.cc
   GROUP COLD
-    v1/responses/render_fleet.cc v1/responses/render_jobs.cc v1/access/access.cc v1/common/access_changes.cc
-    middleware/approvals/access_journal.cc v1/common/access_rows.cc v1/accounts/account_changes.cc v1/accounts/accounts.cc
-    middleware/approvals/approval_rows.cc v1/approvals/approvals.cc middleware/approvals/approved_requests.cc v1/audit/audit_journal.cc
-    v1/audit/audit_reports.cc v1/accounts/balance.cc v1/common/books_reader.cc v1/cluster/cluster.cc v1/site/console.cc v1/accounts/days.cc
-    v1/site/docs.cc v1/common/errands.cc v1/exports/export_statement.cc v1/exports/export_stream.cc v1/exports/exports.cc v1/events/feeds.cc
+    v1/responses/render_fleet.cc v1/responses/render_jobs.cc v1/access/access.cc v1/access/access_journal.cc
+    middleware/approvals/stored_calls.cc v1/accounts/account_changes.cc v1/accounts/accounts.cc v1/approvals/approvals.cc
+    middleware/approvals/approved_requests.cc v1/audit/audit_journal.cc v1/audit/audit_reports.cc v1/accounts/balance.cc
+    v1/common/books_reader.cc v1/cluster/cluster.cc v1/site/console.cc v1/accounts/days.cc v1/site/docs.cc v1/common/errands.cc
+    v1/exports/export_statement.cc v1/exports/export_stream.cc v1/exports/exports.cc v1/events/feeds.cc
   GROUP COLD
     v1/cluster/fleet.cc v1/transfers/follow_ups.cc v1/common/future_times.cc v1/imports/import_preview.cc v1/audit/jobs_anywhere.cc
     v1/ledgers/ledgers.cc v1/audit/neighbour_words.cc v1/periods/periods.cc v1/personal/personal.cc v1/audit/proofs.cc
-    v1/reconciliations/reconciliation_job.cc v1/reconciliations/reconciliation_page.cc v1/reconciliations/reconciliation_request.cc
-    v1/reconciliations/reconciliations.cc v1/common/recorded_requests.cc v1/reconciliations/render_reconciliation.cc v1/audit/reports.cc
+    v1/reconciliations/reconciliation_request.cc v1/reconciliations/reconciliations.cc v1/common/recorded_requests.cc v1/audit/reports.cc
   GROUP COLD
     middleware/sandbox/sandbox.cc middleware/sandbox/sandbox_outcomes.cc v1/search/search.cc v1/imports/shelves.cc
     middleware/approvals/supervision.cc v1/transfers/transfer_reads.cc v1/accounts/trial_balance_accounts.cc middleware/approvals/waiting.cc
-    v1/webhooks/webhook_duty.cc v1/webhooks/webhook_sender.cc v1/webhooks/webhooks.cc v1/cluster/saved_settings.cc
-    v1/ledgers/tzdata_guard.cc v1/site/site.cc)
+    v1/webhooks/webhooks.cc v1/site/site.cc v1/workers.cc)
 target_link_libraries(api_handlers
-  PUBLIC services_alerts api_core api_imports services_http_client services_tracing services_privacy api_webhooks audit_archive audit_desk
-  audit_exports audit_jobs audit_reconcile
-         base_log cluster_settings txn_shell
+  PUBLIC api_core api_imports api_webhooks audit_desk audit_exports services_alerts services_jobs services_privacy services_tracing
+  txn_shell
   PRIVATE api_embedded)
 
 # The HTTPS server, on Beast and Asio.
 paxledger_library(api_server
-  http/server/refusals.cc http/server/api_loop.cc http/server/connection_list.cc http/server/exchange.cc http/server/http_connection.cc
-  http/server/server.cc http/server/signing_secret_check.cc)
+  http/server/refusals.cc http/server/api_loop.cc http/server/background.cc http/server/connection_list.cc http/server/exchange.cc
+  http/server/http_connection.cc http/server/server.cc)
 target_link_libraries(api_server PUBLIC api_handlers PRIVATE base_log Boost::headers OpenSSL::SSL Threads::Threads)

@@ -15,8 +15,17 @@ paxledger_library(services_auth
     auth/client_authorities.cc auth/providers.cc auth/token_verifier.cc)
 target_link_libraries(services_auth PUBLIC base_core PRIVATE services_guard base_log OpenSSL::SSL Threads::Threads)
 
+# The services that keep their state in system tables, and the thread of all workers.
+paxledger_library(services_state COLD
+  access_log/access_log.cc access_log/access_note.cc access_log/refusal_sums.cc approvals/approval.cc approvals/approval_finisher.cc
+  approvals/approval_policy.cc approvals/approval_store.cc approvals/four_eyes.cc auth/access_refresher.cc auth/access_store.cc
+  auth/signing_secret_check.cc ledgers/calendars.cc ledgers/ledger_catalog.cc ledgers/tzdata_guard.cc runtime/event_id.cc
+  runtime/id_maker.cc runtime/worker_thread.cc settings/settings_saver.cc system_tables/system_rows.cc)
+target_link_libraries(services_state PUBLIC base_log cluster_settings services_auth txn_shell Threads::Threads)
+
 # The keys that encrypt personal data: their cipher, their files, and their replication.
-paxledger_library(services_privacy COLD privacy/cipher.cc privacy/custody.cc privacy/key_store.cc privacy/key_words.cc privacy/vault.cc)
+paxledger_library(services_privacy COLD privacy/cipher.cc privacy/custody.cc privacy/key_repair.cc privacy/key_store.cc privacy/key_words.cc
+  privacy/vault.cc)
 target_link_libraries(services_privacy PUBLIC txn_core base_log cluster_settings Threads::Threads PRIVATE OpenSSL::Crypto)
 
 # Spans for a trace collector, and request logs.
@@ -24,9 +33,15 @@ paxledger_library(services_tracing COLD tracing/collector_headers.cc tracing/req
   tracing/tracer.cc)
 target_link_libraries(services_tracing PUBLIC txn_core services_http_client PRIVATE base_log)
 
-# Schedules and records of webhooks.
-paxledger_library(services_webhooks COLD webhooks/pace.cc webhooks/records.cc webhooks/request_slots.cc webhooks/schedule.cc)
-target_link_libraries(services_webhooks PUBLIC services_http_client)
+# Delivery of webhooks.
+paxledger_library(services_webhooks COLD
+  webhooks/messages.cc webhooks/pace.cc webhooks/records.cc webhooks/request_slots.cc webhooks/schedule.cc webhooks/webhook_dispatcher.cc
+  webhooks/webhook_sender.cc)
+target_link_libraries(services_webhooks PUBLIC services_http_client services_state)
+
+# Reconciliation jobs and their result documents.
+paxledger_library(services_jobs COLD jobs/reconciliation_job.cc jobs/reconciliation_page.cc jobs/render_reconciliation.cc)
+target_link_libraries(services_jobs PUBLIC audit_archive audit_desk audit_jobs audit_reconcile)
 
 # The alert rules, and the node's metrics history.
 add_custom_command(

@@ -28,7 +28,7 @@ uint32_t LevelOf(const RouteSpec& route) {
 }  // namespace
 
 Task<HttpResponse> Handle(ApiContext& context, Call call) {
-  const std::shared_ptr<const FleetView> fleet = FleetOf(context);
+  const std::shared_ptr<const FleetView> fleet = context.node.fleet();
   if (!call.books_id.empty() && call.books_id != fleet->books)
     co_return ProblemAt(ApiCode::kUnavailable, call.path,
                         "the Books-Id header does not match this cluster's ledger data; this attempt had no "
@@ -49,8 +49,8 @@ Task<HttpResponse> Handle(ApiContext& context, Call call) {
       co_return *std::move(refused);
   }
   if (std::optional<HttpResponse> refused = RefuseDryRun(call)) co_return *std::move(refused);
-  if (!call.ledger.empty() && !context.ledgers.contains(call.ledger)) {
-    absl::StatusOr<bool> known = co_await KnowsLedger(context, call.ledger, call.deadline);
+  if (!call.ledger.empty() && !context.ledgers.IsCached(call.ledger)) {
+    absl::StatusOr<bool> known = co_await context.ledgers.Exists(call.ledger, call.deadline);
     if (!known.ok()) co_return ReadProblem(known.status(), ApiCode::kLedgerNotFound, call.path);
     if (!*known) co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
   }

@@ -20,7 +20,7 @@ OTHER_LIMITS = {
     "Token lifetime": ("api/v1/requests/access_wishes.cc", "kShortTokenSecondsMax"),
     "JWT size": ("services/auth/access_token.h", "kBytesMax"),
     "Pending approvals": ("api/middleware/approvals/supervision.cc", "kPendingOfPersonMax"),
-    "Approval thresholds": ("api/v1/requests/four_eyes.h", "kAssetsMax"),
+    "Approval thresholds": ("services/approvals/four_eyes.h", "kAssetsMax"),
     "Webhooks per ledger": ("services/webhooks/options.h", "of_ledger_max"),
     "Webhooks per cluster": ("services/webhooks/options.h", "of_cluster_max"),
     "Webhook ids": ("api/v1/webhooks/webhooks.cc", "kRowsMax"),

@@ -157,12 +157,12 @@ RejectedSpans ReadRejectedSpans(std::string_view response) {
   RejectedSpans rejected;
   JsonDocument document;
   if (!document.Parse(response).ok()) return rejected;
-  const std::optional<JsonValue> partial = FindMember(document.root(), "partialSuccess");
+  const std::optional<JsonValue> partial = JsonMember(document.root(), "partialSuccess");
   if (!partial.has_value()) return rejected;
   // A 64-bit integer may be a number or a string.
-  if (const std::optional<JsonValue> count = FindMember(*partial, "rejectedSpans"))
+  if (const std::optional<JsonValue> count = JsonMember(*partial, "rejectedSpans"))
     rejected.count = ParseUint64(count->text()).value_or(0);
-  if (const std::optional<JsonValue> message = FindMember(*partial, "errorMessage"))
+  if (const std::optional<JsonValue> message = JsonMember(*partial, "errorMessage"))
     rejected.message = message->text();
   return rejected;
 }

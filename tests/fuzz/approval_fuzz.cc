@@ -5,10 +5,10 @@
 #include <string>
 #include <string_view>
 
-#include "api/middleware/approvals/approval.h"
-#include "api/v1/requests/four_eyes.h"
 #include "base/check.h"
 #include "base/limits.h"
+#include "services/approvals/approval.h"
+#include "services/approvals/four_eyes.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace paxledger;

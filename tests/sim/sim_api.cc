@@ -45,8 +45,9 @@ class SimApi::State {
       : clock_(clock),
         authenticator_(OneKey()),
         jobs_(clock),
-        context_{service,         clock,         metrics, jobs_, draining_, std::move(data_centre),
-                 QueueOf(strand), IdMaker(seed), {}} {}
+        context_(
+            {service, clock, metrics, jobs_, authenticator_, refusals_, draining_, std::move(data_centre)},
+            QueueOf(strand), seed) {}
   ~State() {
     context_.queue->Close();
     tasks_.Abandon();
@@ -73,6 +74,7 @@ class SimApi::State {
   std::atomic<bool> draining_ = false;
   Authenticator authenticator_;
   audit::JobTable jobs_;  // has no thread, since nobody simulated starts a job
+  RefusalSums refusals_;
   ApiContext context_;
   TaskGroup tasks_;
 };

@@ -5,7 +5,6 @@
 #include <string>
 #include <string_view>
 
-#include "base/random.h"
 #include "base/strong_id.h"
 
 namespace paxledger {
@@ -23,18 +22,5 @@ struct AccountCursor {
 };
 std::string EncodeCursor(const AccountCursor& cursor);
 std::optional<AccountCursor> DecodeCursor(std::string_view text);
-
-/// Makes ids that no other server makes: UUIDs of version 7 (RFC 9562).
-/// Threads: one owner.
-class IdMaker {
- public:
-  explicit IdMaker(uint64_t seed) : random_(seed) {}
-  std::string Uuid7(int64_t wall_us);
-  /// 16 hexadecimal digits, for Request-Id.
-  std::string RequestId();
-
- private:
-  Random random_;
-};
 
 }  // namespace paxledger

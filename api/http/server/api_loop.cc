@@ -4,16 +4,11 @@
 #include <boost/asio/post.hpp>
 #include <chrono>
 #include <ctime>
-#include <random>
 #include <string>
 #include <utility>
 
 #include "api/http/server/http_connection.h"
-#include "api/http/server/signing_secret_check.h"
 #include "api/http/wire/limits.h"
-#include "api/v1/audit/jobs_anywhere.h"
-#include "base/log.h"
-#include "services/tracing/tracer.h"
 
 namespace paxledger {
 
@@ -25,14 +20,6 @@ namespace {
 
 constexpr auto kTick = std::chrono::milliseconds(50);
 constexpr auto kBeat = std::chrono::milliseconds(10);
-constexpr int64_t kKeyRepairsApartUs = 2'000'000;
-constexpr int64_t kKeyRepairUsMax = 30'000'000;
-constexpr absl::Duration kNewsDeadline = absl::Seconds(1);
-
-uint64_t RandomSeed() {
-  std::random_device device;
-  return (uint64_t{device()} << 32) | device();
-}
 
 int64_t MicrosSince(std::chrono::steady_clock::time_point then) {
   return std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::steady_clock::now() - then)
@@ -52,22 +39,10 @@ std::string HttpDate(int64_t wall_us) {
 
 }  // namespace
 
-ApiLoop::ApiLoop(const DoorParts& parts, size_t thread)
-    : http_metrics_(parts.metrics, thread),
+ApiLoop::ApiLoop(const DoorParts& parts, size_t thread, uint64_t seed)
+    : http_metrics_(parts.api.metrics, thread),
       queue_(std::make_shared<HandoverQueue>([this] { asio::post(io_, [this] { queue_->Run(); }); })),
-      shared_{ApiContext{parts.service,
-                         parts.clock,
-                         parts.metrics,
-                         parts.jobs,
-                         parts.draining,
-                         parts.options.data_centre,
-                         queue_,
-                         IdMaker(RandomSeed()),
-                         {}},
-              parts.authenticator,
-              parts.options,
-              http_metrics_,
-              parts.gate,
+      shared_{ApiContext(parts.api, queue_, seed), parts.options, http_metrics_, parts.gate,
               parts.client_authorities},
       tls_(parts.tls),
       room_(parts.room),
@@ -81,47 +56,14 @@ ApiLoop::ApiLoop(const DoorParts& parts, size_t thread)
   shared_.requests_in_flight_max = std::max<size_t>(1, options.requests_in_flight_max / options.threads);
   shared_.body_bytes_in_flight_max =
       std::max(options.body_bytes_in_flight_max / options.threads, limits::kBodyBytesMax);
-  shared_.date = HttpDate(parts.clock.WallMicros());
-  ApiContext& api = shared_.api;
-  api.reports = options.reports;
-  api.monitor = options.monitor;
-  api.vault = options.vault;
-  api.cluster_id = options.cluster_id;
-  api.origin = options.origin;
-  api.signing_key = options.signing_key.get();
-  api.aside = std::make_shared<WorkThread>();
-  api.authenticator = &parts.authenticator;
-  api.door_key = options.door_key;
-  api.outbound = options.outbound;
-  api.webhook_options = &options.webhooks;
-  api.refusals = &parts.refusals;
-  api.background = this;
+  shared_.date = HttpDate(parts.api.clock.WallMicros());
+  shared_.api.aside = std::make_unique<WorkThread>();
+  shared_.api.background = this;
 }
 
 void ApiLoop::Start() {
   Tick();
   thread_ = std::thread([this] { http_metrics_.turns.Run(io_); });
-}
-
-void ApiLoop::Lead() {
-  queue_->Post([this] {
-    leads_ = true;
-    if (shared_.api.vault != nullptr) repair_keys_at_us_ = 0;
-    // Without a cluster behind the service there is no book of access that they could follow.
-    if (shared_.api.service.fleet() != nullptr)
-      rounds_ = {{FollowAccess},     {SendWebhooks},          {FinishApprovals},
-                 {WriteRefusalSums}, {CompareSigningSecrets}, {SaveSettings}};
-  });
-  shared_.api.service.AnswerNeighbours(
-      [this, queue = queue_, vault = shared_.api.vault](std::string question,
-                                                        absl::AnyInvocable<void(std::string)> reply) {
-        if (vault != nullptr && IsAboutKeys(question)) return vault->Answer(question, std::move(reply));
-        queue->Post([this, question = std::move(question), reply = std::move(reply)]() mutable {
-          if (LogRequestsOfNeighbour(question)) return reply("");
-          if (question == kSigningSecretQuestion) return reply(DescribeSigningSecret(shared_.api));
-          tasks_.Spawn(AnswerNeighbour(shared_.api, std::move(question), std::move(reply)));
-        });
-      });
 }
 
 void ApiLoop::Adopt(tcp::socket socket) {
@@ -155,7 +97,7 @@ void ApiLoop::Stop() {
     FinishIfStopped();
   });
   if (thread_.joinable()) thread_.join();
-  shared_.api.errands = nullptr;
+  shared_.api.errands.Stop();
   queue_->Close();
 }
 
@@ -176,24 +118,6 @@ Task<void> ApiLoop::Serve(std::unique_ptr<HttpConnection> connection, int socket
   if (stopping_) asio::post(io_, [this] { FinishIfStopped(); });
 }
 
-Task<void> ApiLoop::RepairKeys() {
-  ApiContext& api = shared_.api;
-  repair_keys_at_us_ = INT64_MAX;
-  Custody custody(api.service, *api.vault, api.clock, queue_,
-                  Deadline{api.clock.MonotonicMicros() + kKeyRepairUsMax});
-  const absl::Status repaired = co_await custody.Repair(&destructions_read_to_);
-  if (!repaired.ok())
-    Log(LogLevel::kDebug, "keys", "a key repair round did not finish").With("why", ToStd(repaired.message()));
-  repair_keys_at_us_ = api.clock.MonotonicMicros() + kKeyRepairsApartUs;
-}
-
-Task<void> ApiLoop::Do(Round& round) {
-  round.due_us = INT64_MAX;
-  const int64_t pause_us = co_await round.duty(shared_.api);
-  const int64_t now_us = shared_.api.clock.MonotonicMicros();
-  round.due_us = now_us + std::min(pause_us, INT64_MAX - now_us);
-}
-
 void ApiLoop::Tick() {
   tick_.expires_after(kTick);
   tick_.async_wait([this](ErrorCode error) {
@@ -210,24 +134,10 @@ void ApiLoop::Tick() {
     shared_.date = HttpDate(shared_.api.clock.WallMicros());
     http_metrics_.connections.Set(static_cast<int64_t>(connections_.size()));
     connections_.Tick(now_us);
-    shared_.gate.Tick(*FleetOf(shared_.api));
+    shared_.gate.Tick(*shared_.api.node.fleet());
     if (!probing_) Probe();
-    if (leads_) LeadOnce(now_us);
     Tick();
   });
-}
-
-void ApiLoop::LeadOnce(int64_t now_us) {
-  if (!shared_.closing && now_us >= repair_keys_at_us_) tasks_.Spawn(RepairKeys());
-  for (Round& round : rounds_) {
-    if (now_us >= round.due_us) tasks_.Spawn(Do(round));
-  }
-  if (shared_.options.tracer == nullptr) return;
-  std::string news = shared_.options.tracer->Flush();
-  if (news.empty()) return;
-  shared_.api.service.AskNeighbours(std::move(news), std::nullopt,
-                                    DeadlineAfter(shared_.api.clock, kNewsDeadline),
-                                    [](const std::vector<NeighbourAnswer>&) {});
 }
 
 void ApiLoop::Probe() {

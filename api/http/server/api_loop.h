@@ -17,21 +17,14 @@
 #include "api/http/server/exchange.h"
 #include "api/http/server/refusals.h"
 #include "api/middleware/overload/background.h"
-#include "services/privacy/custody.h"
 
 namespace paxledger {
 
 /// What all threads of a door have in common. It outlives them.
 struct DoorParts {
   const ApiServerOptions& options;
-  LedgerService& service;
-  Clock& clock;
-  Metrics& metrics;
-  audit::JobTable& jobs;
-  Authenticator& authenticator;
-  RefusalSums& refusals;
+  const ApiDependencies& api;
   OverloadGate& gate;
-  const std::atomic<bool>& draining;
   boost::asio::ssl::context& tls;
   DoorRoom& room;
   const ClientAuthorities& client_authorities;
@@ -41,14 +34,12 @@ struct DoorParts {
 /// Threads: the server's caller, but for what says otherwise.
 class ApiLoop : private BackgroundPace {
  public:
-  ApiLoop(const DoorParts& parts, size_t thread);
+  ApiLoop(const DoorParts& parts, size_t thread, uint64_t seed);
 
   boost::asio::io_context& io() { return io_; }
   HttpMetrics& http_metrics() { return http_metrics_; }
 
   void Start();
-  /// From now on it does what one thread does for all: answers the doors of other nodes, sends spans, and does the duties.
-  void Lead();
   /// Takes a new client; on the loop's own thread.
   void Adopt(boost::asio::ip::tcp::socket socket);
   /// Of a client for whom there is no room; on the loop's own thread.
@@ -57,19 +48,11 @@ class ApiLoop : private BackgroundPace {
   void Stop();
 
  private:
-  struct Round {
-    Duty duty;
-    int64_t due_us = 0;  // INT64_MAX while it runs
-  };
-
   int64_t RestAfter(int64_t worked_us) override;
   void WakeAfter(int64_t rest_us, absl::AnyInvocable<void(bool)> wake) override;
 
   Task<void> Serve(std::unique_ptr<HttpConnection> connection, int socket);
-  Task<void> RepairKeys();
-  Task<void> Do(Round& round);
   void Tick();
-  void LeadOnce(int64_t now_us);
   /// Measures how long work waits for this thread and for the strand, for as long as the gate wants to know.
   void Probe();
   void NoteLateness(const boost::asio::steady_timer& timer);
@@ -92,10 +75,6 @@ class ApiLoop : private BackgroundPace {
   bool probing_ = false;
   int64_t cpu_us_ = 0;          // of this thread, at the last tick
   bool awaits_strand_ = false;  // a probe is on its way
-  bool leads_ = false;
-  std::vector<Round> rounds_;
-  int64_t repair_keys_at_us_ = INT64_MAX;
-  std::optional<SubjectId> destructions_read_to_;
   std::thread thread_;
 };
 

@@ -6,10 +6,10 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/middleware/authentication/cors.h"
-#include "api/v1/common/refusal_sums.h"
 #include "api/v1/common/routes.h"
 #include "base/log.h"
 #include "cluster/settings.h"
+#include "services/access_log/refusal_sums.h"
 #include "services/tracing/tracer.h"
 
 namespace paxledger {
@@ -42,7 +42,8 @@ void Exchange::NameRequest() {
 
 std::optional<HttpResponse> Exchange::Judge(const Call& call, uint64_t body_bytes) {
   route_ = call.spec;
-  std::optional<HttpResponse> refused = shared_.gate.Judge(call, body_bytes, *FleetOf(shared_.api), &pass_);
+  std::optional<HttpResponse> refused =
+      shared_.gate.Judge(call, body_bytes, *shared_.api.node.fleet(), &pass_);
   // Who runs into his quota is served as was agreed: nobody is to be paged for that.
   if (refused.has_value() && !pass_.over_quota) shared_.metrics.CountRefusal(*route_);
   return refused;
@@ -96,7 +97,7 @@ void Exchange::AddFields(const FleetView& fleet, HttpResponse* response) const {
 }
 
 void Exchange::Close(HttpResponse* response) {
-  const std::shared_ptr<const FleetView> fleet = FleetOf(shared_.api);
+  const std::shared_ptr<const FleetView> fleet = shared_.api.node.fleet();
   NameRequest();
   AddFields(*fleet, response);
   const int status = response->status;
@@ -111,8 +112,8 @@ void Exchange::Close(HttpResponse* response) {
       (route->scope == Scope::kClusterWrite || route->scope == Scope::kAccessWrite || status == 500);
   const bool logged = always || fleet->settings.Of(Setting::kLogRequests) != 0;
   if (!admitted && (denied || logged || trace_.has_value()))
-    pass_.caller = shared_.authenticator.NameOf(CredentialsOf(head_));
-  if (denied) shared_.api.refusals->Count(pass_.caller, pattern, status, shared_.api.clock.WallMicros());
+    pass_.caller = shared_.api.authenticator.NameOf(CredentialsOf(head_));
+  if (denied) shared_.api.refusals.Count(pass_.caller, pattern, status, shared_.api.clock.WallMicros());
   if (trace_.has_value())
     shared_.options.tracer->End(*trace_, {head_.method, pattern, request_id_, status, pass_.caller});
   if (!logged) return;

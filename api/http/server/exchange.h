@@ -20,7 +20,6 @@ namespace paxledger {
 /// Threads: that thread.
 struct ConnectionShared {
   ApiContext api;
-  const Authenticator& authenticator;
   const ApiServerOptions& options;
   HttpMetrics& metrics;
   OverloadGate& gate;

@@ -383,7 +383,7 @@ Task<bool> HttpConnection::ServeOne() {
   const uint64_t announced =
       parser_->is_done() ? 0 : parser_->content_length().value_or(uint64_t{limits::kBodyBytesMax});
   std::variant<Call, HttpResponse> admitted =
-      Admit(parser_->request(), Routes(), shared_.authenticator, shared_.api.clock);
+      Admit(parser_->request(), Routes(), shared_.api.authenticator, shared_.api.clock);
   std::optional<HttpResponse> refused;
   if (HttpResponse* problem = std::get_if<HttpResponse>(&admitted)) {
     refused = std::move(*problem);

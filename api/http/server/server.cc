@@ -13,14 +13,16 @@
 #include <boost/asio/steady_timer.hpp>
 #include <condition_variable>
 #include <mutex>
+#include <random>
 #include <string_view>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
 #include "api/http/server/api_loop.h"
-#include "api/v1/common/refusal_sums.h"
+#include "api/http/server/background.h"
 #include "base/check.h"
 #include "base/log.h"
+#include "services/access_log/refusal_sums.h"
 #include "services/auth/client_certificate.h"
 
 namespace paxledger {
@@ -35,6 +37,11 @@ constexpr auto kAcceptPause = std::chrono::milliseconds(100);  // where the mach
 constexpr int kAcceptedAtOnce = 32;    // while load is shed: a handshake costs as much as several payments
 constexpr int kTurnedAwayAtOnce = 64;  // where there is no descriptor for them
 constexpr int64_t kWarningsApartUs = 60'000'000;
+
+uint64_t RandomSeed() {
+  std::random_device device;
+  return (uint64_t{device()} << 32) | device();
+}
 
 int SelectHttp11(SSL*, const unsigned char** out, unsigned char* out_size, const unsigned char* in,
                  unsigned in_size, void*) {
@@ -142,9 +149,27 @@ class ApiServer::State {
       absl::Status asks = AskForClientCertificates(tls_.native_handle(), options_.client_ca_path);
       if (!asks.ok()) return asks;
     }
-    const DoorParts parts{options_,  service_, clock_,    metrics_, jobs_, authenticator_,
-                          refusals_, gate_,    draining_, tls_,     room_, client_authorities_};
-    for (size_t i = 0; i < options_.threads; ++i) loops_.push_back(std::make_unique<ApiLoop>(parts, i));
+    const ApiDependencies api{service_,
+                              clock_,
+                              metrics_,
+                              jobs_,
+                              authenticator_,
+                              refusals_,
+                              draining_,
+                              options_.data_centre,
+                              options_.cluster_id,
+                              options_.origin,
+                              options_.webhooks,
+                              options_.reports,
+                              options_.signing_key.get(),
+                              options_.monitor,
+                              options_.vault,
+                              options_.door_key,
+                              options_.outbound};
+    const DoorParts parts{options_, api, gate_, tls_, room_, client_authorities_};
+    for (size_t i = 0; i < options_.threads; ++i)
+      loops_.push_back(std::make_unique<ApiLoop>(parts, i, RandomSeed()));
+    background_.emplace(api, options_.tracer, RandomSeed());
     return TakePort();
   }
 
@@ -171,7 +196,7 @@ class ApiServer::State {
     Check(acceptor_.has_value(), "the server listens before it starts");
     Accept();
     for (auto& loop : loops_) loop->Start();
-    loops_.front()->Lead();
+    background_->Start();
     running_ = true;
   }
 
@@ -200,7 +225,7 @@ class ApiServer::State {
     draining_ = true;
     CloseAcceptor();
     jobs_.Stop();
-    service_.AnswerNeighbours(nullptr);
+    background_->Stop();
     for (auto& loop : loops_) loop->Stop();
   }
 
@@ -326,6 +351,7 @@ class ApiServer::State {
   asio::ssl::context tls_{asio::ssl::context::tls_server};
   std::atomic<bool> draining_{false};
   std::vector<std::unique_ptr<ApiLoop>> loops_;
+  std::optional<ApiBackground> background_;
   std::optional<tcp::acceptor> acceptor_;
   size_t next_loop_ = 0;
   int64_t accepted_ = 0;

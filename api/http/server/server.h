@@ -9,11 +9,11 @@
 #include "absl/status/status.h"
 #include "absl/time/time.h"
 #include "api/http/wire/limits.h"
-#include "api/v1/common/books_origin.h"
 #include "audit/proof/signing.h"
 #include "base/clock.h"
 #include "base/metrics/metrics.h"
 #include "services/auth/auth.h"
+#include "services/runtime/books_origin.h"
 #include "services/webhooks/options.h"
 #include "txn/context/ledger_service.h"
 

@@ -1,12 +1,15 @@
 #pragma once
 
-#include "api/middleware/approvals/approval.h"
 #include "api/v1/common/handlers.h"
+#include "services/approvals/approval.h"
 
 namespace paxledger {
 
-/// Whether it is about books of a sandbox that was emptied since, as `KnowsLedger` last found it.
+/// Whether it is about books of a sandbox that was emptied since, as `LedgerCatalog::Exists` last found it.
 bool IsOfEmptiedBooks(const ApiContext& context, const WaitingRequest& request);
+
+/// Whether a response says for good how an approved request ended.
+bool IsFinal(const HttpResponse& response);
 
 /// Carries out what is approved, and gives the answer that its asker would get. Where that is final and could be recorded, the approval is
 /// kDone or kFailed afterwards. Any number of nodes may do this at once, or again: the request has one effect.

@@ -6,12 +6,12 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/http/wire/limits.h"
-#include "api/middleware/approvals/access_journal.h"
-#include "api/middleware/approvals/approval_rows.h"
 #include "api/middleware/approvals/approved_requests.h"
+#include "api/middleware/approvals/stored_calls.h"
 #include "api/middleware/approvals/waiting.h"
 #include "api/middleware/sandbox/sandbox.h"
 #include "api/v1/common/handlers.h"
+#include "base/json/json_member.h"
 #include "ledger/limits.h"
 
 namespace paxledger {
@@ -81,35 +81,20 @@ Task<HttpResponse> AnswerBy(ApiContext& context, Approval approval, Call call) {
     response = RenderProblem({{ending.code, ending.status, ending.title}, ending.detail, call.path, {}});
   } else if (approval.status == ApprovalStatus::kDeclined) {
     const std::string& remark = approval.decided.remark;
-    response = approval.AsProblem(
-        ApiCode::kApprovalDecided,
+    response = ApprovalProblem(
+        approval, ApiCode::kApprovalDecided,
         absl::StrCat(approval.decided.person, " declined this request", remark.empty() ? "" : ": ", remark,
                      "; to request approval again, use a new id or Idempotency-Key"),
         call.path, now_us);
   } else {
-    response = approval.AsProblem(
-        ApiCode::kApprovalNeeded,
+    response = ApprovalProblem(
+        approval, ApiCode::kApprovalNeeded,
         absl::StrCat(
             "nothing was changed yet: another person must approve this request (ledgerctl approval get ",
             approval.id, " --ledger ", approval.ledger, "). Repeat the same request to get its outcome"),
         call.path, now_us);
   }
   co_return response;
-}
-
-Task<absl::StatusOr<size_t>> CountPending(ApiContext& context, const Approval& next, Deadline deadline) {
-  size_t pending = 0;
-  for (LedgerKey after{next.ledger, ""};;) {
-    const absl::StatusOr<ApprovalPage> page =
-        co_await ListApprovals(context, after, limits::kPageItemsDefault, deadline);
-    if (!page.ok()) co_return page.status();
-    for (const Approval& one : page->approvals) {
-      if (one.expires_us() <= next.asked.at_us) co_return pending;
-      if (one.status == ApprovalStatus::kPending && one.asked.person == next.asked.person) ++pending;
-      after.id = one.id;
-    }
-    if (!page->has_more) co_return pending;
-  }
 }
 
 Approval NewApproval(const Call& call, const WaitingRequest& request, const ApprovalJudgement& waiting,
@@ -127,9 +112,9 @@ Approval NewApproval(const Call& call, const WaitingRequest& request, const Appr
 
 Task<HttpResponse> LetWait(ApiContext& context, Call call, ApprovalJudgement waiting) {
   if (std::optional<HttpResponse> refused = RefuseToKeep(context, call)) co_return *std::move(refused);
-  WaitingRequest request = WaitingRequest::Of(call);
+  WaitingRequest request = WaitingRequestOf(call);
   // The rules outlast an emptying.
-  if (call.route != RouteId::kPutFourEyes) request.generation = KnownGeneration(context, call.ledger);
+  if (call.route != RouteId::kPutFourEyes) request.generation = context.ledgers.Generation(call.ledger);
   const Approval next = NewApproval(call, request, waiting, context.clock.WallMicros());
   // Once an approval may be stored, somebody can approve it, and the request then takes effect.
   bool may_be_stored = false;
@@ -138,14 +123,14 @@ Task<HttpResponse> LetWait(ApiContext& context, Call call, ApprovalJudgement wai
   };
   for (int i = 0; i < kTries; ++i) {
     const absl::StatusOr<LatestApproval> latest =
-        co_await FindLatestApproval(context, next.digest, call.deadline);
+        co_await context.approvals.FindLatest(next.digest, call.deadline);
     if (!latest.ok()) co_return failed(latest.status());
     const std::optional<Approval>& found = latest->approval;
     if (found.has_value() && !IsSpent(*found, waiting, next.asked.at_us)) {
       HttpResponse response = co_await AnswerBy(context, *found, std::move(call));
       co_return response;
     }
-    const absl::StatusOr<size_t> pending = co_await CountPending(context, next, call.deadline);
+    const absl::StatusOr<size_t> pending = co_await context.approvals.CountPending(next, call.deadline);
     if (!pending.ok()) co_return failed(pending.status());
     if (*pending >= kPendingOfPersonMax)
       co_return ProblemAt(
@@ -153,7 +138,8 @@ Task<HttpResponse> LetWait(ApiContext& context, Call call, ApprovalJudgement wai
           absl::StrCat(
               kPendingOfPersonMax,
               " requests from this person are already waiting for approval; this attempt had no effect"));
-    const absl::StatusOr<bool> begun = co_await BeginApproval(context, next, request, *latest, call.deadline);
+    const absl::StatusOr<bool> begun =
+        co_await context.approvals.Begin(next, request, *latest, call.deadline);
     if (!begun.ok()) co_return UnknownOutcome(call.path);
     may_be_stored = may_be_stored || *begun;
   }
@@ -202,11 +188,15 @@ bool IsSupervised(const Call& call) {
 
 Task<HttpResponse> Supervise(ApiContext& context, Call call) {
   Handler handler = call.spec->handler;
-  if (Supervises(context) && !IsHarmless(context, call)) {
+  if (context.access_log.is_enabled() && !IsHarmless(context, call)) {
     // A short personal text could be guessed from its digest, also after its subject is forgotten.
     const Digest body = call.body.empty() || HasPersonalData(context, call) ? Digest() : Sha256(call.body);
-    std::optional<HttpResponse> refused = co_await TakeNote(context, call, body);
-    if (refused.has_value()) co_return *std::move(refused);
+    const LoggedRequest logged = LoggedRequestOf(call, body);
+    Task<absl::Status> recording = call.spec->scope == Scope::kClusterWrite
+                                       ? context.access_log.RecordClusterCommand(logged, call.deadline)
+                                       : context.access_log.Record(logged, call.deadline);
+    const absl::Status recorded = co_await std::move(recording);
+    if (!recorded.ok()) co_return ReadProblem(recorded, ApiCode::kUnavailable, call.path);
     if (MayWait(call.route)) handler = UnderFourEyes;
   }
   HttpResponse response = co_await handler(context, std::move(call));

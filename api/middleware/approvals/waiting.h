@@ -10,17 +10,7 @@
 
 namespace paxledger {
 
-/// Whether a call waits for a second person.
-struct ApprovalJudgement {
-  std::vector<std::string> ledgers{};  // whose rules say so; empty: it does not. The first keeps the approval
-  std::string reason{};
-  std::optional<uint64_t>
-      version{};  // of the account or the rules that it was judged on: no other may be changed
-};
-
-/// By the rules as they are now. What its handler will refuse whatever happens meanwhile does not wait. A refund that does not is counted.
-/// Errors: kNotFound  what it is about is not there. It must not be done then: that may have come meanwhile
-///         and those of reads and of approval_rows.h
+/// Whether the call needs approval: see ApprovalPolicy. A malformed call does not, since its handler rejects it.
 Task<absl::StatusOr<ApprovalJudgement>> JudgeWaiting(ApiContext& context, const Call& call);
 HttpResponse JudgementProblem(const absl::Status& status, const Call& call);
 

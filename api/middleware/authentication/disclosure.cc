@@ -7,6 +7,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
+#include "services/auth/foreign_accounts.h"
 
 namespace paxledger {
 
@@ -57,15 +58,10 @@ HttpResponse RefuseOtherLedgers(std::string_view path) {
 }
 
 std::optional<HttpResponse> RefuseForeignAccounts(const Transaction& transaction, const Call& call) {
-  for (const Transfer& transfer : transaction.transfers) {
-    for (const std::string* ledger : {&transfer.debit_ledger, &transfer.credit_ledger}) {
-      if (!ledger->empty() && !call.permit.Covers(*ledger))
-        return ProblemAt(ApiCode::kLedgerNotFound, call.path,
-                         "a transfer has an account in a ledger that the API key cannot access; this attempt "
-                         "had no effect");
-    }
-  }
-  return std::nullopt;
+  if (CoversAccountsOf(call.permit, transaction)) return std::nullopt;
+  return ProblemAt(ApiCode::kLedgerNotFound, call.path,
+                   "a transfer has an account in a ledger that the API key cannot access; this attempt "
+                   "had no effect");
 }
 
 std::optional<HttpResponse> RefuseWithout(Scopes needed, const Permit& permit, std::string_view what,

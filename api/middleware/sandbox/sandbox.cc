@@ -19,10 +19,6 @@
 
 namespace paxledger {
 
-struct Sandboxes {
-  absl::flat_hash_map<std::string, uint64_t> generations;  // the latest that this thread has read
-};
-
 namespace {
 
 using Kind = SandboxOutcome::Kind;
@@ -92,9 +88,9 @@ class SandboxStream : public BodyStream {
     if (cut_) co_return std::nullopt;
     std::optional<std::string> piece = co_await stream_->Next();
     if (!piece.has_value()) co_return std::nullopt;
-    const Deadline deadline{context_.clock.MonotonicMicros() + limits::kRequestTimeoutDefaultUs};
-    const absl::StatusOr<bool> known = co_await KnowsLedger(context_, ledger_, deadline);
-    cut_ = !known.ok() || KnownGeneration(context_, ledger_) != generation_;
+    const Deadline deadline = context_.node.DefaultDeadline();
+    const absl::StatusOr<bool> known = co_await context_.ledgers.Exists(ledger_, deadline);
+    cut_ = !known.ok() || context_.ledgers.Generation(ledger_) != generation_;
     if (cut_) co_return std::nullopt;
     co_return Marked(*std::move(piece));
   }
@@ -180,32 +176,16 @@ Task<HttpResponse> HandleInBooks(ApiContext& context, Call call, uint64_t genera
   }
   if (route == RouteId::kListEvents && response.stream == nullptr && response.status == 200) {
     // It may have waited for events while the sandbox was emptied.
-    const Deadline deadline{context.clock.MonotonicMicros() + limits::kRequestTimeoutDefaultUs};
-    const absl::StatusOr<bool> known = co_await KnowsLedger(context, ledger, deadline);
+    const Deadline deadline = context.node.DefaultDeadline();
+    const absl::StatusOr<bool> known = co_await context.ledgers.Exists(ledger, deadline);
     if (!known.ok()) co_return ReadProblem(known.status(), ApiCode::kLedgerNotFound, path);
-    if (KnownGeneration(context, ledger) != generation) co_return Emptied(path);
+    if (context.ledgers.Generation(ledger) != generation) co_return Emptied(path);
   }
   co_await Linger(context, due_us);
   co_return response;
 }
 
 }  // namespace
-
-uint64_t KnownGeneration(const ApiContext& context, std::string_view ledger) {
-  if (context.sandboxes == nullptr) return 0;
-  const auto found = context.sandboxes->generations.find(ToAbsl(ledger));
-  return found == context.sandboxes->generations.end() ? 0 : found->second;
-}
-
-bool IsSandbox(const ApiContext& context, std::string_view ledger) {
-  return ledger.starts_with(kSandboxPrefix) && KnownGeneration(context, ledger) != 0;
-}
-
-void NoteSandbox(ApiContext& context, const std::string& ledger, uint64_t generation) {
-  if (context.sandboxes == nullptr) context.sandboxes = std::make_shared<Sandboxes>();
-  uint64_t& known = context.sandboxes->generations[ledger];
-  known = std::max(known, generation);
-}
 
 bool IsForSandboxesOnly(const Permit& permit) {
   return permit.principal != nullptr && permit.principal->sandboxes_only;
@@ -218,7 +198,7 @@ bool MayBeOfSandbox(const Call& call) {
 }
 
 Task<HttpResponse> InSandbox(ApiContext& context, Call call) {
-  const uint64_t generation = KnownGeneration(context, call.ledger);  // `Handle` has just read it
+  const uint64_t generation = context.ledgers.Generation(call.ledger);  // `Handle` has just read it
   if (generation != 0) {
     HttpResponse response = co_await HandleInBooks(context, std::move(call), generation);
     MarkAsSandbox(&response);

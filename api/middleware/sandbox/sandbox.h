@@ -12,11 +12,6 @@
 /// Ledgers that are a place to try (docs/sandbox.md).
 namespace paxledger {
 
-/// As `KnowsLedger` found it on this thread.
-bool IsSandbox(const ApiContext& context, std::string_view ledger);
-/// Likewise; 0: it is no sandbox.
-uint64_t KnownGeneration(const ApiContext& context, std::string_view ledger);
-void NoteSandbox(ApiContext& context, const std::string& ledger, uint64_t generation);
 /// Of a test key.
 bool IsForSandboxesOnly(const Permit& permit);
 void MarkAsSandbox(HttpResponse* response);

@@ -4,7 +4,7 @@
 
 #include "api/middleware/sandbox/sandbox.h"
 #include "api/middleware/sandbox/sandbox_outcome.h"
-#include "api/v1/common/ask_service.h"
+#include "api/v1/common/handlers.h"
 #include "api/v1/requests/same_request.h"
 #include "services/tracing/trace.h"
 #include "txn/shard/limits.h"
@@ -46,7 +46,7 @@ Task<std::optional<Executed>> ExecuteOrRepeat(ApiContext& context, std::vector<T
     const Transaction& asked = executed->transactions[i];
     const LedgerKey key{asked.ledger, asked.id};
     absl::StatusOr<TransferRead> read =
-        co_await Ask(context, &LedgerService::ReadTransaction, key, std::string(), terms.deadline);
+        co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), terms.deadline);
     if (absl::IsCancelled(read.status())) co_return std::nullopt;
     if (!read.ok()) {
       if (!absl::IsNotFound(read.status())) result.state = TransactionState::kUnavailable;
@@ -96,7 +96,7 @@ Task<std::optional<Executed>> ExecuteLost(ApiContext& context, std::vector<Trans
   for (Transaction& transaction : executed.transactions) {
     const LedgerKey key{transaction.ledger, transaction.id};
     const absl::StatusOr<TransferRead> read =
-        co_await Ask(context, &LedgerService::ReadTransaction, key, std::string(), terms.deadline);
+        co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), terms.deadline);
     if (absl::IsNotFound(read.status()) ||
         (read.ok() && read->result.state == TransactionState::kContended)) {
       executed.results.push_back(InDoubt(context, transaction));
@@ -133,7 +133,7 @@ Task<std::optional<Executed>> ExecuteHidden(ApiContext& context, std::vector<Tra
 Task<std::optional<Executed>> ExecuteAsAsked(ApiContext& context, const Call& call,
                                              std::vector<Transaction> transactions) {
   const Terms terms = TermsOf(call);
-  if (!IsSandbox(context, call.ledger)) return ExecuteAsMeant(context, std::move(transactions), terms);
+  if (!context.ledgers.IsSandbox(call.ledger)) return ExecuteAsMeant(context, std::move(transactions), terms);
   const SandboxOutcome wish = WishOf(call);
   if (wish.refusal.has_value()) return ExecuteRefused(context, std::move(transactions), wish, terms);
   if (wish.kind == Kind::kInDoubtAborted) return ExecuteLost(context, std::move(transactions), terms);

@@ -9,20 +9,51 @@
 #include "absl/strings/escaping.h"
 #include "absl/strings/str_cat.h"
 #include "api/middleware/authentication/disclosure.h"
-#include "api/v1/common/access_changes.h"
-#include "api/v1/common/access_note.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/query.h"
 #include "api/v1/requests/access_wishes.h"
 #include "api/v1/responses/render.h"
 #include "base/json/json_fields.h"
+#include "base/log.h"
+#include "base/text/clipped.h"
 #include "cluster/limits.h"
 #include "services/auth/keyring.h"
 
 namespace paxledger {
 namespace {
 
-using ListRead = absl::StatusOr<std::shared_ptr<const AccessList>>;
+using ListRead = absl::StatusOr<AccessStore::Head>;
+
+/// What a request comes to, given the access list.
+struct AccessDecision {
+  HttpResponse answer;
+  std::optional<std::variant<KeyRecord, TokenRefusal>> record{};  // to be written before the response is sent
+  std::string_view deed{};                                        // for the log
+};
+
+/// Calls `decide` again whenever another request was first.
+Task<HttpResponse> ChangeAccess(ApiContext& context, Call call,
+                                std::function<AccessDecision(const AccessList&)> decide) {
+  do {
+    ListRead head = co_await context.access.Read(call.deadline);
+    if (!head.ok()) co_return ReadProblem(head.status(), ApiCode::kKeyNotFound, call.path);
+    AccessDecision decision = decide(*head->list);
+    if (!decision.record.has_value()) co_return std::move(decision.answer);
+    const absl::StatusOr<bool> written =
+        co_await context.access.Append(*std::move(head), *decision.record, call.deadline);
+    if (!written.ok()) co_return UnknownOutcome(call.path);
+    if (!*written) continue;
+    const KeyRecord* key = std::get_if<KeyRecord>(&*decision.record);
+    Log(LogLevel::kInfo, "access", decision.deed)
+        .With("of", key != nullptr ? key->name : std::get<TokenRefusal>(*decision.record).value)
+        .With("key", call.permit.key_name)
+        .With("request_id", call.request_id);
+    co_return std::move(decision.answer);
+  } while (!call.deadline.Passed(context.clock.MonotonicMicros()));
+  co_return ProblemAt(
+      ApiCode::kContended, call.path,
+      "other requests changed keys at the same time; this attempt had no effect. Retry the same request");
+}
 
 void AddLedgers(JsonFields& to, const std::vector<std::string>& ledgers) {
   to.TextList("ledgers", ledgers.empty() ? std::vector<std::string>{"*"} : ledgers);
@@ -147,7 +178,7 @@ std::optional<HttpResponse> RefuseProof(const ApiContext& context, const Call& c
     return ProblemAt(ApiCode::kForbidden, call.path,
                      "only an admin of all ledgers can register a certificate");
   const Digest digest = proof.digest();
-  bool is_taken = context.authenticator->keyring().FileHas(digest);
+  bool is_taken = context.authenticator.keyring().FileHas(digest);
   for (const auto& [name, key] : list.keys) {
     for (const KeyProof& other : key.proofs) is_taken = is_taken || other.digest() == digest;
   }
@@ -173,7 +204,7 @@ AccessDecision DecideNewKey(const ApiContext& context, const Call& call, KeyReco
   key.made_at_us = key.proofs.front().made_at_us = there != nullptr ? there->made_at_us : now_us;
   key.made_by = there != nullptr ? there->made_by : Clipped(call.permit.key_name, limits::kRemarkBytesMax);
   if (there != nullptr && *there == key) return {RenderKey(key, now_us)};
-  if (there != nullptr || context.authenticator->keyring().FileHas(key.name))
+  if (there != nullptr || context.authenticator.keyring().FileHas(key.name))
     return {ProblemAt(ApiCode::kIdempotencyConflict, call.path,
                       "another key has or had this name, and names cannot be reused: choose a new name")};
   if (key.HasEnded(now_us)) return {WrongField(call, "/expires_at", "must be in the future")};
@@ -224,7 +255,7 @@ AccessDecision DecideRefusal(const ApiContext& context, const Call& call, const 
   const bool is_in_force = there != list.refusals.end() && there->second.InForce(now_us);
   if (is_in_force ? there->second == refusal : !refusal.InForce(now_us)) return {std::move(answer)};
   // A slip of the pen must not pass for a refusal.
-  if (!is_in_force && !context.authenticator->keyring().KnowsIssuer(refusal.issuer))
+  if (!is_in_force && !context.authenticator.keyring().KnowsIssuer(refusal.issuer))
     return {
         WrongField(call, "/issuer", "must be the iss value of an issuer in the node's configuration file")};
   const auto count = std::ranges::count_if(
@@ -245,24 +276,24 @@ std::string_view ProofName(const Principal& principal) {
 }  // namespace
 
 Task<HttpResponse> GetKeys(ApiContext& context, Call call) {
-  const ListRead list = co_await ReadAccessList(context, call.deadline);
+  const ListRead list = co_await context.access.Read(call.deadline);
   if (!list.ok()) co_return ReadProblem(list.status(), ApiCode::kKeyNotFound, call.path);
-  absl::StatusOr<std::map<std::string, LastUses>> uses = co_await ListLastUses(context, call.deadline);
+  absl::StatusOr<std::map<std::string, LastUses>> uses = co_await context.access.ListLastUses(call.deadline);
   if (!uses.ok()) co_return ReadProblem(uses.status(), ApiCode::kKeyNotFound, call.path);
   const int64_t now_us = context.clock.WallMicros();
   co_return RenderPage(
-      call, (*list)->keys, [&](const KeyRecord& key) { return Sees(call, key); },
+      call, list->list->keys, [&](const KeyRecord& key) { return Sees(call, key); },
       [&](const KeyRecord& key, std::string* out) {
-        AppendKey(out, key, (*uses)[RowOfUses(key.name)], now_us);
+        AppendKey(out, key, (*uses)[AccessStore::RowOfUses(key.name)], now_us);
       });
 }
 
 Task<HttpResponse> GetKey(ApiContext& context, Call call) {
-  const ListRead list = co_await ReadAccessList(context, call.deadline);
+  const ListRead list = co_await context.access.Read(call.deadline);
   if (!list.ok()) co_return ReadProblem(list.status(), ApiCode::kKeyNotFound, call.path);
-  const KeyRecord* key = FindKey(**list, call);
+  const KeyRecord* key = FindKey(*list->list, call);
   if (key == nullptr) co_return ProblemAt(ApiCode::kKeyNotFound, call.path);
-  const absl::StatusOr<LastUses> uses = co_await ReadLastUses(context, key->name, call.deadline);
+  const absl::StatusOr<LastUses> uses = co_await context.access.ReadLastUses(key->name, call.deadline);
   if (!uses.ok()) co_return ReadProblem(uses.status(), ApiCode::kKeyNotFound, call.path);
   co_return RenderKey(*key, context.clock.WallMicros(), *uses);
 }
@@ -294,11 +325,11 @@ Task<HttpResponse> RevokeKey(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> GetRefusedTokens(ApiContext& context, Call call) {
-  const ListRead list = co_await ReadAccessList(context, call.deadline);
+  const ListRead list = co_await context.access.Read(call.deadline);
   if (!list.ok()) co_return ReadProblem(list.status(), ApiCode::kNotFound, call.path);
   const int64_t now_us = context.clock.WallMicros();
   co_return RenderPage(
-      call, (*list)->refusals, [now_us](const TokenRefusal& refusal) { return refusal.InForce(now_us); },
+      call, list->list->refusals, [now_us](const TokenRefusal& refusal) { return refusal.InForce(now_us); },
       AppendRefusal);
 }
 
@@ -338,9 +369,7 @@ Task<HttpResponse> PostToken(ApiContext& context, Call call) {
   const int64_t wished_us = now_us + wish.seconds * 1'000'000;
   bearer.expires_us = bearer.expires_us == 0 ? wished_us : std::min(bearer.expires_us, wished_us);
   bearer.by_short_token = true;
-  const std::optional<std::string> token = context.authenticator == nullptr
-                                               ? std::nullopt
-                                               : context.authenticator->keyring().MakeShortToken(bearer);
+  const std::optional<std::string> token = context.authenticator.keyring().MakeShortToken(bearer);
   if (!token.has_value())
     co_return ProblemAt(ApiCode::kNoDoorKey, call.path,
                         "short-lived tokens need a signing secret: set signing_secret_file in the "

@@ -5,7 +5,6 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/middleware/authentication/disclosure.h"
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/sealing.h"
 #include "api/v1/requests/account_change.h"
@@ -102,8 +101,8 @@ Task<std::optional<HttpResponse>> SealPersonal(ApiContext& context, const Call& 
   Personal* personal = &*change->personal;
   if (!change->names_subject) {
     const absl::StatusOr<AccountRead> read =
-        co_await Ask(context, &LedgerService::ReadAccount, LedgerKey{call.ledger, call.id},
-                     ReadMode::kSnapshot, call.after, call.deadline);
+        co_await context.node.Ask(&LedgerService::ReadAccount, LedgerKey{call.ledger, call.id},
+                                  ReadMode::kSnapshot, call.after, call.deadline);
     if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
     const std::optional<Account>& account = read->account;
     if (!account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
@@ -121,8 +120,8 @@ Task<std::optional<HttpResponse>> SealPersonal(ApiContext& context, const Call& 
 /// One round of read, merge, write; nullopt: somebody else changed the account in between.
 Task<std::optional<HttpResponse>> TryChange(ApiContext& context, Call call, AccountChange change) {
   absl::StatusOr<AccountRead> read =
-      co_await Ask(context, &LedgerService::ReadAccount, LedgerKey{call.ledger, call.id}, ReadMode::kSnapshot,
-                   call.after, call.deadline);
+      co_await context.node.Ask(&LedgerService::ReadAccount, LedgerKey{call.ledger, call.id},
+                                ReadMode::kSnapshot, call.after, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
   Plan plan = PlanChange(call, *read, change);
   if (plan.answer.has_value()) co_return std::move(plan.answer);

@@ -8,7 +8,6 @@
 #include "absl/strings/str_cat.h"
 #include "api/http/wire/limits.h"
 #include "api/v1/accounts/days.h"
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/kept_query.h"
 #include "api/v1/common/query.h"
@@ -95,8 +94,8 @@ Task<std::optional<OpenAccountResult>> OpenOne(ApiContext& context, OpenAccountR
 
 Task<std::optional<OpenAccountResult>> TryToOpen(ApiContext& context, OpenAccountRequest request,
                                                  Deadline deadline) {
-  absl::StatusOr<AccountRead> read = co_await Ask(context, &LedgerService::ReadAccount, request.key,
-                                                  ReadMode::kSnapshot, LogTime{}, deadline);
+  absl::StatusOr<AccountRead> read = co_await context.node.Ask(&LedgerService::ReadAccount, request.key,
+                                                               ReadMode::kSnapshot, LogTime{}, deadline);
   if (absl::IsCancelled(read.status())) co_return std::nullopt;
   OpenAccountResult result;
   if (!read.ok()) {
@@ -134,8 +133,8 @@ Task<HttpResponse> OpenAccount(ApiContext& context, Call call) {
   if (result->failure.ok() && result->status == OpenStatus::kExists && !call.dry_run &&
       call.permit.scopes().Has(Scope::kAccountsRead)) {
     // The response shows balances, and the opener took them from a replica that may be behind.
-    const absl::StatusOr<AccountRead> read = co_await Ask(context, &LedgerService::ReadAccount, request.key,
-                                                          ReadMode::kSnapshot, LogTime{}, call.deadline);
+    const absl::StatusOr<AccountRead> read = co_await context.node.Ask(
+        &LedgerService::ReadAccount, request.key, ReadMode::kSnapshot, LogTime{}, call.deadline);
     if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kUnavailable, call.path);
     result->account = read->account.value_or(result->account);
   }
@@ -162,7 +161,7 @@ Task<HttpResponse> OpenAccounts(ApiContext& context, Call call) {
   if (refused.has_value()) co_return *std::move(refused);
 
   absl::StatusOr<std::vector<OpenAccountResult>> results =
-      co_await Ask(context, &LedgerService::OpenAccounts, batch.items, call.deadline);
+      co_await context.node.Ask(&LedgerService::OpenAccounts, batch.items, call.deadline);
   if (!results.ok()) co_return AbandonedProblem(call.path);
   for (size_t i = 0; i < results->size(); ++i) SettleOpening(batch.items[i].spec, &(*results)[i]);
   co_return RenderOpenedBatch(ids, *results, batch.invalid, call.path);
@@ -170,9 +169,8 @@ Task<HttpResponse> OpenAccounts(ApiContext& context, Call call) {
 
 Task<HttpResponse> GetAccount(ApiContext& context, Call call) {
   if (!IsId(call.id)) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
-  absl::StatusOr<AccountRead> read =
-      co_await Ask(context, &LedgerService::ReadAccount, LedgerKey{call.ledger, call.id}, call.mode,
-                   call.after, call.deadline);
+  absl::StatusOr<AccountRead> read = co_await context.node.Ask(
+      &LedgerService::ReadAccount, LedgerKey{call.ledger, call.id}, call.mode, call.after, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
   const AccountRead& found = *read;
   if (!found.account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
@@ -194,9 +192,8 @@ Task<HttpResponse> GetAccounts(ApiContext& context, Call call) {
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
   // A local list could be older than the token; a strong one is ordered after everything that was answered.
   ReadMode mode = call.after.value > 0 && call.mode == ReadMode::kLocal ? ReadMode::kSnapshot : call.mode;
-  absl::StatusOr<AccountPage> read =
-      co_await Ask(context, &LedgerService::ListAccounts, call.ledger, query.prefix, query.after, query.limit,
-                   mode, call.deadline);
+  absl::StatusOr<AccountPage> read = co_await context.node.Ask(
+      &LedgerService::ListAccounts, call.ledger, query.prefix, query.after, query.limit, mode, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
   const AccountPage& page = *read;
   AccountCursor next{call.ledger, query.prefix, ""};

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "api/v1/accounts/days.h"
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/future_times.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/kept_query.h"
@@ -40,9 +39,8 @@ Task<HttpResponse> GetPastBalance(ApiContext& context, Call call, LogTime at) {
   request.order = LineOrder::kNewestFirst;
   request.limit = 1;
   // Ordered after `at`, so that the shard's clock has passed it and no line will be added before.
-  absl::StatusOr<StatementPage> read =
-      co_await Ask(context, &LedgerService::ReadStatement, std::move(request), call.mode,
-                   std::max(call.after, at), call.deadline);
+  absl::StatusOr<StatementPage> read = co_await context.node.Ask(
+      &LedgerService::ReadStatement, std::move(request), call.mode, std::max(call.after, at), call.deadline);
   if (!read.ok()) co_return ProblemOfReadAt(read.status(), ApiCode::kAccountNotFound, call, AtInFuture());
   const StatementPage& page = *read;
   Amount debits = 0;
@@ -79,9 +77,8 @@ Task<HttpResponse> GetBalance(ApiContext& context, Call call) {
     HttpResponse past = co_await GetPastBalance(context, std::move(call), *at);
     co_return past;
   }
-  absl::StatusOr<AccountRead> read =
-      co_await Ask(context, &LedgerService::ReadAccount, LedgerKey{call.ledger, call.id}, call.mode,
-                   call.after, call.deadline);
+  absl::StatusOr<AccountRead> read = co_await context.node.Ask(
+      &LedgerService::ReadAccount, LedgerKey{call.ledger, call.id}, call.mode, call.after, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
   const AccountRead& found = *read;
   if (!found.account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
@@ -103,7 +100,7 @@ Task<HttpResponse> GetTrialBalance(ApiContext& context, Call call) {
   std::optional<HttpResponse> early = co_await AwaitTime(context, call, at, AtInFuture());
   if (early.has_value()) co_return *std::move(early);
   absl::StatusOr<TrialBalance> read =
-      co_await Ask(context, &LedgerService::ReadTrialBalance, call.ledger, at, call.deadline);
+      co_await context.node.Ask(&LedgerService::ReadTrialBalance, call.ledger, at, call.deadline);
   if (!read.ok()) co_return ProblemOfReadAt(read.status(), ApiCode::kLedgerNotFound, call, AtInFuture());
   HttpResponse response = RenderTrialBalance(call.ledger, *read);
   if (read->at.value > 0) response.AddHeader("Consistency-Token", EncodeConsistencyToken(read->at));

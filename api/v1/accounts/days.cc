@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "api/http/routing/tokens.h"
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/kept_query.h"
 #include "api/v1/common/query.h"
 #include "api/v1/responses/render.h"
@@ -153,7 +152,7 @@ Task<HttpResponse> GetBalancesOn(ApiContext& context, Call call) {
   if (request.of == DaysRequest::Of::kAccount && !IsId(call.id))
     co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
   const absl::StatusOr<DaysPage> page =
-      co_await Ask(context, &LedgerService::ReadDays, request, call.deadline);
+      co_await context.node.Ask(&LedgerService::ReadDays, request, call.deadline);
   if (!page.ok()) co_return DaysProblem(page.status(), call);
   HttpResponse response;
   if (request.of == DaysRequest::Of::kAccount) {
@@ -174,7 +173,7 @@ Task<HttpResponse> GetPostingsByDay(ApiContext& context, Call call) {
   const DayLinesRequest request = ReadDayLinesQuery(call, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   const absl::StatusOr<DayLinesPage> lines =
-      co_await Ask(context, &LedgerService::ReadDayLines, request, call.deadline);
+      co_await context.node.Ask(&LedgerService::ReadDayLines, request, call.deadline);
   if (!lines.ok()) co_return DaysProblem(lines.status(), call);
   HttpResponse response = RenderStatement(call.id, lines->page, CursorBehind(context, call, *lines));
   AddDay(&response, std::nullopt, lines->is_final);

@@ -11,7 +11,6 @@
 #include "absl/strings/str_cat.h"
 #include "api/http/routing/tokens.h"
 #include "api/v1/accounts/days.h"
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/future_times.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/kept_query.h"
@@ -121,12 +120,12 @@ Task<HttpResponse> GetTrialBalanceAccounts(ApiContext& context, Call call) {
   std::optional<HttpResponse> early = co_await AwaitTime(context, call, query.at, in_future);
   if (early.has_value()) co_return *std::move(early);
   const absl::StatusOr<TrialBalance> moment =
-      co_await Ask(context, &LedgerService::ReadMoment, call.ledger, query.at, call.deadline);
+      co_await context.node.Ask(&LedgerService::ReadMoment, call.ledger, query.at, call.deadline);
   if (!moment.ok()) co_return ProblemOfReadAt(moment.status(), ApiCode::kLedgerNotFound, call, in_future);
   const LogTime at = moment->at;
   absl::StatusOr<AccountPage> page =
-      co_await Ask(context, &LedgerService::ListAccounts, call.ledger, query.place.prefix, query.place.after,
-                   query.limit, ReadMode::kSnapshot, call.deadline);
+      co_await context.node.Ask(&LedgerService::ListAccounts, call.ledger, query.place.prefix,
+                                query.place.after, query.limit, ReadMode::kSnapshot, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kLedgerNotFound, call.path);
   if (!page->accounts.empty()) query.place.after = page->accounts.back().key.id;
   std::erase_if(page->accounts, [at](const AccountRow& row) { return row.account.opened_at > at; });

@@ -6,14 +6,12 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
-#include "api/middleware/approvals/approval_rows.h"
 #include "api/middleware/approvals/approved_requests.h"
+#include "api/middleware/approvals/stored_calls.h"
 #include "api/middleware/approvals/waiting.h"
-#include "api/v1/common/access_changes.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/kept_query.h"
 #include "api/v1/common/query.h"
-#include "api/v1/common/routes.h"
 #include "api/v1/requests/body_fields.h"
 #include "api/v1/responses/render.h"
 #include "base/json/json_fields.h"
@@ -68,8 +66,7 @@ HttpResponse Forbidden(const Call& call, std::string_view why) {
 
 std::optional<HttpResponse> RefuseAsker(const ApiContext& context, const Call& call,
                                         const WaitingRequest& request) {
-  const std::optional<Permit> now =
-      context.authenticator == nullptr ? std::nullopt : context.authenticator->Recall(request.reference);
+  const std::optional<Permit> now = context.authenticator.Recall(request.reference);
   const Principal* approver = call.permit.principal.get();
   const Principal* asker = now.has_value() ? now->principal.get() : nullptr;
   if (approver == nullptr || approver->person == request.asker.person ||
@@ -85,18 +82,19 @@ std::optional<HttpResponse> RefuseAsker(const ApiContext& context, const Call& c
 
 /// Makes the approval ready to be written as approved, and due; an answer says why it cannot be.
 Task<std::optional<HttpResponse>> Prepare(ApiContext& context, const Call& call, Approval* approval) {
-  const absl::StatusOr<WaitingRequest> request = co_await LoadRequest(context, *approval, call.deadline);
+  const absl::StatusOr<WaitingRequest> request =
+      co_await context.approvals.LoadRequest(*approval, call.deadline);
   if (!request.ok()) co_return ReadProblem(request.status(), ApiCode::kApprovalNotFound, call.path);
   const auto keys =
-      co_await ReadAccessList(context, call.deadline);  // so that a key that was just revoked is known to be
+      co_await context.access.Read(call.deadline);  // so that a key that was just revoked is known to be
   if (!keys.ok()) co_return ReadProblem(keys.status(), ApiCode::kApprovalNotFound, call.path);
   if (std::optional<HttpResponse> refused = RefuseAsker(context, call, *request)) co_return refused;
-  std::optional<Call> asked = request->ToCall(Routes());
+  std::optional<Call> asked = CallOf(*request);
   if (!asked.has_value())
     co_return ProblemAt(ApiCode::kUnavailable, call.path,
                         "this node does not support the type of request that is waiting for approval. Retry "
                         "at another endpoint");
-  const absl::StatusOr<bool> known = co_await KnowsLedger(context, request->ledger, call.deadline);
+  const absl::StatusOr<bool> known = co_await context.ledgers.Exists(request->ledger, call.deadline);
   if (!known.ok()) co_return ReadProblem(known.status(), ApiCode::kLedgerNotFound, call.path);
   asked->deadline = call.deadline;
   asked->dry_run = call.dry_run;
@@ -112,7 +110,7 @@ Task<std::optional<HttpResponse>> Prepare(ApiContext& context, const Call& call,
   approval->at_version = waiting->version;
   if (call.dry_run) co_return std::nullopt;
   DueApproval due{{approval->ledger, approval->id}, approval->version, context.clock.WallMicros()};
-  const absl::StatusOr<bool> added = co_await AddDue(context, std::move(due), call.deadline);
+  const absl::StatusOr<bool> added = co_await context.approvals.AddDue(std::move(due), call.deadline);
   if (!added.ok()) co_return ReadProblem(added.status(), ApiCode::kApprovalNotFound, call.path);
   if (!*added)
     co_return ProblemAt(ApiCode::kUnavailable, call.path,
@@ -127,12 +125,12 @@ Task<HttpResponse> AnswerDecided(ApiContext& context, const Call& call, Approval
   const ApprovalStatus status = approval.StatusAt(now_us);
   const bool says_same = (status == ApprovalStatus::kDeclined) == (call.route == RouteId::kDecline);
   if (status == ApprovalStatus::kExpired)
-    co_return approval.AsProblem(ApiCode::kApprovalDecided,
-                                 "the approval has expired: the original request must be sent again",
-                                 call.path, now_us);
+    co_return ApprovalProblem(approval, ApiCode::kApprovalDecided,
+                              "the approval has expired: the original request must be sent again", call.path,
+                              now_us);
   if (!says_same || !approval.decided.IsOfSameCaller(Approval::Act::Of(call.permit, now_us, "")))
-    co_return approval.AsProblem(
-        ApiCode::kApprovalDecided,
+    co_return ApprovalProblem(
+        approval, ApiCode::kApprovalDecided,
         absl::StrCat(approval.decided.person,
                      status == ApprovalStatus::kDeclined ? " already declined" : " already approved",
                      " this request"),
@@ -147,7 +145,7 @@ Task<HttpResponse> AnswerDecided(ApiContext& context, const Call& call, Approval
 /// nullopt: somebody else wrote the approval in between.
 Task<std::optional<HttpResponse>> TryToDecide(ApiContext& context, const Call& call, const Ruling& ruling) {
   const LedgerKey key{call.ledger, call.id};
-  absl::StatusOr<Approval> approval = co_await ReadApproval(context, key, call.deadline);
+  absl::StatusOr<Approval> approval = co_await context.approvals.Read(key, call.deadline);
   if (!approval.ok()) co_return ReadProblem(approval.status(), ApiCode::kApprovalNotFound, call.path);
   if (!ruling.digest.empty() && ruling.digest != approval->digest)
     co_return ProblemAt(
@@ -162,7 +160,7 @@ Task<std::optional<HttpResponse>> TryToDecide(ApiContext& context, const Call& c
     approval->status = approves ? ApprovalStatus::kApproved : ApprovalStatus::kDeclined;
     approval->decided = Approval::Act::Of(call.permit, now_us, ruling.remark);
     if (call.dry_run) co_return Show(context, *approval);
-    const absl::StatusOr<bool> written = co_await WriteApproval(context, &*approval, call.deadline);
+    const absl::StatusOr<bool> written = co_await context.approvals.Write(&*approval, call.deadline);
     if (!written.ok()) co_return InDoubtAt(approval->id, approval->Url());
     if (!*written) co_return std::nullopt;
   }
@@ -183,7 +181,7 @@ Task<HttpResponse> GetApprovals(ApiContext& context, Call call) {
     errors.push_back(
         WrongParameter("status", "must be pending, approved, done, failed, declined or expired"));
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
-  absl::StatusOr<ApprovalPage> page = co_await ListApprovals(context, after, limit, call.deadline);
+  absl::StatusOr<ApprovalPage> page = co_await context.approvals.List(after, limit, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kLedgerNotFound, call.path);
   std::vector<Approval>& approvals = page->approvals;
   const int64_t now_us = context.clock.WallMicros();
@@ -203,9 +201,10 @@ Task<HttpResponse> GetApprovals(ApiContext& context, Call call) {
 
 Task<HttpResponse> GetApproval(ApiContext& context, Call call) {
   const LedgerKey key{call.ledger, call.id};
-  const absl::StatusOr<Approval> approval = co_await ReadApproval(context, key, call.deadline);
+  const absl::StatusOr<Approval> approval = co_await context.approvals.Read(key, call.deadline);
   if (!approval.ok()) co_return ReadProblem(approval.status(), ApiCode::kApprovalNotFound, call.path);
-  const absl::StatusOr<WaitingRequest> request = co_await LoadRequest(context, *approval, call.deadline);
+  const absl::StatusOr<WaitingRequest> request =
+      co_await context.approvals.LoadRequest(*approval, call.deadline);
   if (!request.ok()) co_return ReadProblem(request.status(), ApiCode::kApprovalNotFound, call.path);
   co_return Show(context, *approval, &*request);
 }

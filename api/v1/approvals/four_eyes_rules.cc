@@ -4,14 +4,14 @@
 #include <utility>
 #include <vector>
 
-#include "api/middleware/approvals/approval_rows.h"
 #include "api/v1/common/handlers.h"
+#include "api/v1/requests/approval_rules.h"
 #include "api/v1/responses/render.h"
 
 namespace paxledger {
 
 Task<HttpResponse> GetFourEyes(ApiContext& context, Call call) {
-  const absl::StatusOr<KeptFourEyes> kept = co_await ReadFourEyes(context, call.ledger, call.deadline);
+  const absl::StatusOr<KeptFourEyes> kept = co_await context.approvals.ReadRules(call.ledger, call.deadline);
   if (!kept.ok()) co_return ReadProblem(kept.status(), ApiCode::kLedgerNotFound, call.path);
   HttpResponse response;
   response.body = EncodeFourEyes(kept->rules);
@@ -26,7 +26,7 @@ Task<HttpResponse> PutFourEyes(ApiContext& context, Call call) {
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   // Who comes second reads again: the first may have written the same.
   for (bool done = call.dry_run; !done;) {
-    absl::StatusOr<KeptFourEyes> kept = co_await ReadFourEyes(context, call.ledger, call.deadline);
+    absl::StatusOr<KeptFourEyes> kept = co_await context.approvals.ReadRules(call.ledger, call.deadline);
     if (!kept.ok()) co_return ReadProblem(kept.status(), ApiCode::kLedgerNotFound, call.path);
     if (kept->rules == wish) break;
     if (!call.if_match.has_value()) call.if_match.emplace(1U, kept->version);
@@ -35,7 +35,7 @@ Task<HttpResponse> PutFourEyes(ApiContext& context, Call call) {
                           "another request changed the approval policy in the meantime; this request changed "
                           "nothing. Read the policy again before you retry");
     kept->rules = wish;
-    const absl::StatusOr<bool> written = co_await WriteFourEyes(context, *kept, call.deadline);
+    const absl::StatusOr<bool> written = co_await context.approvals.WriteRules(*kept, call.deadline);
     if (!written.ok()) co_return InDoubtAt(call.ledger, call.path);
     done = *written;
   }

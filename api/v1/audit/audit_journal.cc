@@ -3,7 +3,6 @@
 #include <utility>
 #include <vector>
 
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/query.h"
 #include "base/text/fields.h"
@@ -28,7 +27,7 @@ Task<HttpResponse> GetAuditPage(ApiContext& context, Call call) {
   }
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   absl::StatusOr<std::string> page =
-      co_await Ask(context, &LedgerService::ReadAuditPage, std::move(request), call.deadline);
+      co_await context.node.Ask(&LedgerService::ReadAuditPage, std::move(request), call.deadline);
   if (!page.ok()) co_return ProblemAt(ApiCode::kUnavailable, call.path, std::string(page.status().message()));
   HttpResponse response;
   response.content_type = "application/octet-stream";

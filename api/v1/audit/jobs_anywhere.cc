@@ -10,7 +10,6 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
 #include "api/v1/audit/neighbour_words.h"
-#include "api/v1/common/access_changes.h"
 #include "api/v1/responses/render_jobs.h"
 #include "audit/jobs/jobs.h"
 #include "base/json/json_document.h"
@@ -166,10 +165,6 @@ Task<HttpResponse> JobAnywhere(ApiContext& context, Call call, Digest body, std:
 
 Task<void> AnswerNeighbour(ApiContext& context, std::string question,
                            absl::AnyInvocable<void(std::string)> reply) {
-  if (std::optional<std::string> said = AnswerAboutAccess(context, question)) {
-    reply(*std::move(said));
-    co_return;
-  }
   std::optional<NeighbourQuestion> asked = DecodeNeighbourQuestion(question);
   if (!asked.has_value()) {
     reply("");

@@ -25,7 +25,7 @@ Task<HttpResponse> ReportHere(ApiContext& context, Call call);
 /// `kept`: of a list, more items in the same form.
 Task<HttpResponse> JobAnywhere(ApiContext& context, Call call, Digest body = {}, std::string kept = "");
 
-/// Answers the door of another node with `JobHere`, or about the access list.
+/// Answers the door of another node with `JobHere`.
 /// Format:  docs/formats.md#neighbour-messages
 Task<void> AnswerNeighbour(ApiContext& context, std::string question,
                            absl::AnyInvocable<void(std::string)> reply);

@@ -4,7 +4,6 @@
 #include <vector>
 
 #include "absl/strings/str_split.h"
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/responses/render.h"
 #include "base/bytes.h"
@@ -41,7 +40,7 @@ Task<HttpResponse> GetAuditStatus(ApiContext& context, Call call) {
     }
     indexes = *std::move(parsed);
   }
-  absl::StatusOr<NodeReport> report = co_await Ask(context, &LedgerService::Report, std::move(indexes));
+  absl::StatusOr<NodeReport> report = co_await context.node.Ask(&LedgerService::Report, std::move(indexes));
   if (!report.ok()) co_return AbandonedProblem(call.path);
   co_return RenderAuditStatus(*report);
 }

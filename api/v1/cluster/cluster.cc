@@ -3,7 +3,6 @@
 #include <utility>
 #include <vector>
 
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/requests/cluster_wish.h"
 #include "api/v1/responses/render.h"
@@ -49,7 +48,7 @@ Task<HttpResponse> Change(ApiContext& context, Call call, ParsedWish wish) {
   if (request.empty()) request = call.idempotency_key;
   if (request.empty()) request = context.ids.Uuid7(context.clock.WallMicros());
   absl::StatusOr<DirectoryResult> result =
-      co_await Ask(context, &LedgerService::ChangeCluster, std::move(wish.command), call.deadline);
+      co_await context.node.Ask(&LedgerService::ChangeCluster, std::move(wish.command), call.deadline);
   if (absl::IsCancelled(result.status())) co_return AbandonedProblem(call.path);
   if (absl::IsFailedPrecondition(result.status()))
     co_return ProblemAt(ApiCode::kClusterChangeRefused, call.path, std::string(result.status().message()));
@@ -77,13 +76,13 @@ Authorship AuthorOf(ApiContext& context, const Call& call) {
 }  // namespace
 
 Task<HttpResponse> GetCluster(ApiContext& context, Call call) {
-  absl::StatusOr<ClusterReport> report = co_await Ask(context, &LedgerService::ReadCluster);
+  absl::StatusOr<ClusterReport> report = co_await context.node.Ask(&LedgerService::ReadCluster);
   if (!report.ok()) co_return AbandonedProblem(call.path);
   co_return RenderCluster(*report);
 }
 
 Task<HttpResponse> GetClusterNodes(ApiContext& context, Call call) {
-  absl::StatusOr<ClusterReport> report = co_await Ask(context, &LedgerService::ReadCluster);
+  absl::StatusOr<ClusterReport> report = co_await context.node.Ask(&LedgerService::ReadCluster);
   if (!report.ok()) co_return AbandonedProblem(call.path);
   co_return RenderClusterNodes(*report);
 }
@@ -99,7 +98,8 @@ Task<HttpResponse> ReplaceClusterNode(ApiContext& context, Call call) {
 Task<HttpResponse> TrustDisk(ApiContext& context, Call call) {
   if (!IsNodeName(call.id)) co_return ProblemAt(ApiCode::kNotFound, call.path);
   if (std::optional<HttpResponse> rejected = RejectFields(context, call)) co_return *std::move(rejected);
-  absl::StatusOr<DiskStanding> told = co_await Ask(context, &LedgerService::TrustDisk, std::string(call.id));
+  absl::StatusOr<DiskStanding> told =
+      co_await context.node.Ask(&LedgerService::TrustDisk, std::string(call.id));
   if (absl::IsCancelled(told.status())) co_return AbandonedProblem(call.path);
   if (!told.ok())
     co_return ProblemAt(ApiCode::kClusterChangeRefused, call.path, std::string(told.status().message()));
@@ -111,7 +111,7 @@ Task<HttpResponse> TrustDisk(ApiContext& context, Call call) {
 Task<HttpResponse> AcceptClock(ApiContext& context, Call call) {
   if (!IsNodeName(call.id)) co_return ProblemAt(ApiCode::kNotFound, call.path);
   if (std::optional<HttpResponse> rejected = RejectFields(context, call)) co_return *std::move(rejected);
-  const absl::StatusOr<int64_t> moved_us = co_await Ask(context, &LedgerService::AcceptClock, call.id);
+  const absl::StatusOr<int64_t> moved_us = co_await context.node.Ask(&LedgerService::AcceptClock, call.id);
   if (absl::IsCancelled(moved_us.status())) co_return AbandonedProblem(call.path);
   if (!moved_us.ok())
     co_return ProblemAt(ApiCode::kClusterChangeRefused, call.path, std::string(moved_us.status().message()));
@@ -147,12 +147,12 @@ Task<HttpResponse> PutSetting(ApiContext& context, Call call) {
   SettingWish setting{.key = {call.id}, .by = AuthorOf(context, call)};
   ParsedWish wish = ParseSettingWish(context.json.root(), &setting);
   if (!wish.errors.empty()) co_return RenderFieldErrors(std::move(wish.errors), call.path);
-  if (!setting.key.ledger.empty() && !context.ledgers.contains(setting.key.ledger)) {
-    absl::StatusOr<bool> known = co_await KnowsLedger(context, setting.key.ledger, call.deadline);
+  if (!setting.key.ledger.empty() && !context.ledgers.IsCached(setting.key.ledger)) {
+    absl::StatusOr<bool> known = co_await context.ledgers.Exists(setting.key.ledger, call.deadline);
     if (!known.ok()) co_return ReadProblem(known.status(), ApiCode::kLedgerNotFound, call.path);
     if (!*known) co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
   }
-  absl::StatusOr<SettingChange> change = PlanChange(setting, FleetOf(context)->directory);
+  absl::StatusOr<SettingChange> change = PlanChange(setting, context.node.fleet()->directory);
   if (!change.ok()) {
     const ApiCode code =
         absl::IsInvalidArgument(change.status()) ? ApiCode::kInvalidField : ApiCode::kClusterChangeRefused;
@@ -168,7 +168,7 @@ Task<HttpResponse> PostUndo(ApiContext& context, Call call) {
   if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
   const std::optional<uint64_t> version = ParseUint64(call.id);
   if (!version.has_value()) co_return ProblemAt(ApiCode::kNotFound, call.path);
-  if (const absl::Status may = CheckUndo(*version, FleetOf(context)->directory); !may.ok())
+  if (const absl::Status may = CheckUndo(*version, context.node.fleet()->directory); !may.ok())
     co_return ProblemAt(ApiCode::kClusterChangeRefused, call.path, std::string(may.message()));
   ParsedWish wish = ParseUndo(context.json.root(), {*version, AuthorOf(context, call)});
   HttpResponse response = co_await Change(context, std::move(call), std::move(wish));

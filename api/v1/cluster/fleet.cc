@@ -4,7 +4,6 @@
 #include <utility>
 #include <vector>
 
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/requests/cluster_wish.h"
 #include "api/v1/responses/render_fleet.h"
@@ -19,34 +18,34 @@ HttpResponse NoMonitor(const Call& call) {
 
 }  // namespace
 
-Task<HttpResponse> GetDoors(ApiContext& context, Call) { co_return RenderDoors(*FleetOf(context)); }
+Task<HttpResponse> GetDoors(ApiContext& context, Call) { co_return RenderDoors(*context.node.fleet()); }
 
-Task<HttpResponse> GetSettings(ApiContext& context, Call) { co_return RenderSettings(*FleetOf(context)); }
+Task<HttpResponse> GetSettings(ApiContext& context, Call) { co_return RenderSettings(*context.node.fleet()); }
 
-Task<HttpResponse> GetChanges(ApiContext& context, Call) { co_return RenderChanges(*FleetOf(context)); }
+Task<HttpResponse> GetChanges(ApiContext& context, Call) { co_return RenderChanges(*context.node.fleet()); }
 
-Task<HttpResponse> GetDrills(ApiContext& context, Call) { co_return RenderDrills(*FleetOf(context)); }
+Task<HttpResponse> GetDrills(ApiContext& context, Call) { co_return RenderDrills(*context.node.fleet()); }
 
 Task<HttpResponse> GetNodeStatus(ApiContext& context, Call call) {
   const absl::StatusOr<NodeReport> report =
-      co_await Ask(context, &LedgerService::Report, std::vector<LogIndex>());
+      co_await context.node.Ask(&LedgerService::Report, std::vector<LogIndex>());
   if (!report.ok()) co_return AbandonedProblem(call.path);
   co_return RenderNodeStatus(*report);
 }
 
 Task<HttpResponse> GetAlerts(ApiContext& context, Call call) {
   if (context.monitor == nullptr) co_return NoMonitor(call);
-  co_return RenderAlerts(*FleetOf(context), *context.monitor);
+  co_return RenderAlerts(*context.node.fleet(), *context.monitor);
 }
 
 Task<HttpResponse> GetFigures(ApiContext& context, Call call) {
   if (context.monitor == nullptr) co_return NoMonitor(call);
-  co_return RenderFigures(*FleetOf(context), *context.monitor);
+  co_return RenderFigures(*context.node.fleet(), *context.monitor);
 }
 
 Task<HttpResponse> GetBackups(ApiContext& context, Call call) {
   if (context.monitor == nullptr) co_return NoMonitor(call);
-  co_return RenderBackups(*FleetOf(context), *context.monitor);
+  co_return RenderBackups(*context.node.fleet(), *context.monitor);
 }
 
 Task<HttpResponse> PutBackup(ApiContext& context, Call call) {
@@ -67,9 +66,9 @@ Task<HttpResponse> PutBackup(ApiContext& context, Call call) {
 
 Task<HttpResponse> GetInDoubt(ApiContext& context, Call call) {
   absl::StatusOr<std::vector<DoubtfulTransaction>> doubtful =
-      co_await Ask(context, &LedgerService::ListDoubtful);
+      co_await context.node.Ask(&LedgerService::ListDoubtful);
   if (!doubtful.ok()) co_return AbandonedProblem(call.path);
-  co_return RenderDoubtful(*FleetOf(context), *doubtful);
+  co_return RenderDoubtful(*context.node.fleet(), *doubtful);
 }
 
 }  // namespace paxledger

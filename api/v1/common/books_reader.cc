@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "api/middleware/overload/background.h"
-#include "api/v1/common/ask_service.h"
 #include "txn/shard/limits.h"
 
 namespace paxledger {
@@ -16,9 +15,7 @@ constexpr int kAttemptsMax = 4;
 constexpr size_t kAccountsPerPage = 256;  // each with its metadata
 constexpr size_t kItemsBesidePayments = 64;
 
-Deadline NextDeadline(ApiContext& context) {
-  return Deadline{context.clock.MonotonicMicros() + limits::kRequestTimeoutDefaultUs};
-}
+Deadline NextDeadline(ApiContext& context) { return context.node.DefaultDeadline(); }
 
 bool MayTryAgain(const absl::Status& status) {
   return absl::IsUnavailable(status) || absl::IsDeadlineExceeded(status) || absl::IsResourceExhausted(status);
@@ -29,8 +26,8 @@ bool MayTryAgain(const absl::Status& status) {
 Task<absl::StatusOr<LogTime>> BooksReader::Close(ApiContext& context, std::string ledger, LogTime at,
                                                  Deadline deadline) {
   absl::StatusOr<TrialBalance> closed =
-      co_await Ask(context, &LedgerService::ReadMoment, std::move(ledger),
-                   at == LogTime{} ? std::nullopt : std::optional(at), deadline);
+      co_await context.node.Ask(&LedgerService::ReadMoment, std::move(ledger),
+                                at == LogTime{} ? std::nullopt : std::optional(at), deadline);
   if (!closed.ok()) co_return closed.status();
   co_return closed->at;
 }
@@ -52,9 +49,8 @@ Task<absl::StatusOr<AccountPage>> BooksReader::ReadAccounts(std::string after) {
   const bool rested = co_await GiveWay();
   const size_t limit = rested ? kItemsBesidePayments : kAccountsPerPage;
   for (int attempt = 1;; ++attempt) {
-    absl::StatusOr<AccountPage> page =
-        co_await Ask(context_, &LedgerService::ListAccounts, ledger_, "", after, limit, ReadMode::kSnapshot,
-                     NextDeadline(context_));
+    absl::StatusOr<AccountPage> page = co_await context_.node.Ask(
+        &LedgerService::ListAccounts, ledger_, "", after, limit, ReadMode::kSnapshot, NextDeadline(context_));
     if (page.ok() || attempt == kAttemptsMax || !MayTryAgain(page.status())) co_return page;
   }
 }
@@ -89,7 +85,7 @@ Task<absl::StatusOr<StatementPage>> BooksReader::Read(StatementRequest request) 
   ReadMode mode = ReadMode::kLocal;
   for (int attempt = 1;; ++attempt) {
     absl::StatusOr<StatementPage> page =
-        co_await Ask(context_, &LedgerService::ReadStatement, request, mode, at_, NextDeadline(context_));
+        co_await context_.node.Ask(&LedgerService::ReadStatement, request, mode, at_, NextDeadline(context_));
     // A replica may have passed the moment and still hold something in doubt that was begun before it.
     const bool whole = page.ok() && page->closed_until >= request.until;
     if (whole || (!page.ok() && !MayTryAgain(page.status()))) co_return page;

@@ -14,9 +14,8 @@ namespace {
 enum class Effect : uint8_t { kReads, kWrites };
 
 Task<HttpResponse> Run(ApiContext& context, std::string path, Errand errand, Effect effect) {
-  if (context.errands == nullptr) context.errands = std::make_shared<audit::JobTable>(context.clock);
   Answer<absl::StatusOr<HttpResponse>> answer(context.queue);
-  const absl::StatusOr<audit::BegunJob> begun = context.errands->StartOrFind(
+  const absl::StatusOr<audit::BegunJob> begun = context.errands.StartOrFind(
       audit::JobKind::kReconciliation, context.ids.Uuid7(context.clock.WallMicros()), Digest(),
       [&service = context.service, &clock = context.clock, errand = std::move(errand),
        done = answer.Callback()](audit::JobRun& run) mutable {

@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "api/v1/common/ask_service.h"
 #include "replication/core/limits.h"
 
 namespace paxledger {
@@ -10,7 +9,8 @@ namespace paxledger {
 Task<std::optional<HttpResponse>> AwaitTime(ApiContext& context, const Call& call, std::optional<LogTime> at,
                                             FieldError error) {
   if (!at.has_value() || at->value <= context.clock.WallMicros()) co_return std::nullopt;
-  const absl::StatusOr<bool> reached = co_await Ask(context, &LedgerService::AwaitTime, *at, call.deadline);
+  const absl::StatusOr<bool> reached =
+      co_await context.node.Ask(&LedgerService::AwaitTime, *at, call.deadline);
   if (!reached.ok()) co_return ReadProblem(reached.status(), ApiCode::kNotFound, call.path);
   if (!*reached) co_return RenderFieldErrors({std::move(error)}, call.path);
   co_return std::nullopt;

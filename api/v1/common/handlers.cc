@@ -6,17 +6,12 @@
 #include "absl/strings/str_cat.h"
 #include "api/v1/requests/cluster_wish.h"
 #include "base/bytes.h"
+#include "base/json/json_fields.h"
 #include "base/level.h"
 #include "base/text/fields.h"
 #include "cluster/settings.h"
 
 namespace paxledger {
-
-std::shared_ptr<const FleetView> FleetOf(const ApiContext& context) {
-  static const auto none = std::make_shared<const FleetView>();
-  std::shared_ptr<const FleetView> fleet = context.service.fleet();
-  return fleet == nullptr ? none : fleet;
-}
 
 bool IsAtLevel(uint32_t level, const ApiContext& context) {
   const std::shared_ptr<const FleetView> fleet = context.service.fleet();
@@ -138,6 +133,14 @@ HttpResponse UnknownOutcome(std::string_view path, std::string_view advice) {
                   {}};
   problem.kind.retryable = false;
   return RenderProblem(problem);
+}
+
+HttpResponse InDoubtAt(std::string_view id, std::string_view location) {
+  HttpResponse response;
+  response.status = 202;
+  response.AddHeader("Location", location);
+  JsonFields(&response.body).Text("id", id).Text("status", "in_doubt");
+  return response;
 }
 
 HttpResponse AbandonedProblem(std::string_view path) {

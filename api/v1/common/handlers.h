@@ -1,87 +1,17 @@
 #pragma once
 
-#include <atomic>
-#include <memory>
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 
-#include "absl/container/flat_hash_set.h"
-#include "api/http/routing/tokens.h"
-#include "api/http/wire/limits.h"
-#include "api/http/wire/message.h"
+#include "absl/status/status.h"
 #include "api/middleware/authentication/admission.h"
-#include "api/middleware/overload/intake.h"
-#include "api/middleware/rate_limits/slots.h"
-#include "api/v1/common/books_origin.h"
+#include "api/v1/common/context.h"
 #include "api/v1/requests/parse.h"
-#include "audit/jobs/jobs.h"
-#include "audit/jobs/limits.h"
-#include "audit/proof/signing.h"
-#include "base/async/task.h"
-#include "base/async/work_thread.h"
-#include "base/clock.h"
-#include "base/json/json_document.h"
-#include "base/metrics/metrics.h"
-#include "services/runtime/handover.h"
-#include "txn/context/ledger_service.h"
 
 namespace paxledger {
-
-namespace audit {
-class ReportDesk;
-}
-class BackgroundPace;
-class DoorKey;
-class Monitor;
-class Outbound;
-class RefusalSums;
-class Vault;
-struct AccessWatch;
-struct Approvals;
-struct Sandboxes;
-struct Webhooks;
-struct WebhookOptions;
-
-/// What the handlers of one thread work with.
-/// Threads: the thread that serves `queue`.
-struct ApiContext {
-  LedgerService& service;
-  Clock& clock;
-  Metrics& metrics;
-  audit::JobTable& jobs;  // of all threads
-  const std::atomic<bool>& draining;
-  std::string data_centre;
-  std::shared_ptr<HandoverQueue> queue;
-  IdMaker ids;
-  JsonDocument json;  // of the body that is being parsed; no handler keeps it over a wait
-  Slots event_streams{limits::kEventStreamsMax};
-  Slots exports{limits::kExportsMax};
-  Intake intake = {};
-  absl::flat_hash_set<std::string> ledgers = {"main"};  // that are known to exist
-  audit::ReportDesk* reports = nullptr;                 // null: this server makes none
-  std::string cluster_id = {};
-  BooksOrigin origin = {};
-  const audit::SigningKey* signing_key = nullptr;      // the data centre's; nullptr: it has none
-  std::shared_ptr<WorkThread> aside = nullptr;         // reads long batches; null: this thread does
-  Monitor* monitor = nullptr;                          // null: this server has none
-  std::shared_ptr<audit::JobTable> errands = nullptr;  // see errands.h; the first one makes it
-  Vault* vault = nullptr;                              // null: this node keeps no keys of persons
-  Authenticator* authenticator = nullptr;              // of all threads
-  const DoorKey* door_key = nullptr;                   // null: this node signs no webhooks and no tokens
-  Outbound* outbound = nullptr;                        // null: it calls nobody
-  const WebhookOptions* webhook_options = nullptr;
-  RefusalSums* refusals = nullptr;       // of all threads
-  BackgroundPace* background = nullptr;  // null: exports give way to nobody
-  // What a part keeps on this thread; each makes its own when it first needs it.
-  std::shared_ptr<AccessWatch> access = nullptr;
-  std::shared_ptr<Approvals> approvals = nullptr;
-  std::shared_ptr<Sandboxes> sandboxes = nullptr;
-  std::shared_ptr<Webhooks> webhooks = nullptr;
-  std::optional<uint64_t> saved_settings =
-      std::nullopt;  // the directory version that SaveSettings has handled
-};
 
 /// Does what the call asks for: parses, awaits once, maps. An answer for every call, whatever the body holds.
 Task<HttpResponse> Handle(ApiContext& context, Call call);
@@ -93,14 +23,6 @@ Task<HttpResponse> InSandbox(ApiContext& context, Call call);
 bool MayBeOfSandbox(const Call& call);
 /// False: `Supervise` would only call the handler.
 bool IsSupervised(const Call& call);
-
-// What one thread of a door does by itself, round after round. Each gives the microseconds until its next.
-using Duty = Task<int64_t> (*)(ApiContext& context);
-Task<int64_t> FollowAccess(ApiContext& context);
-Task<int64_t> SendWebhooks(ApiContext& context);
-Task<int64_t> SaveSettings(ApiContext& context);
-Task<int64_t> FinishApprovals(ApiContext& context);
-Task<int64_t> WriteRefusalSums(ApiContext& context);
 
 // By resource.
 Task<HttpResponse> OpenAccount(ApiContext& context, Call call);
@@ -199,8 +121,6 @@ Task<HttpResponse> ReplayWebhook(ApiContext& context, Call call);
 Task<HttpResponse> GetDeadLetters(ApiContext& context, Call call);
 Task<HttpResponse> EmptySandbox(ApiContext& context, Call call);
 Task<HttpResponse> GetDocs(ApiContext& context, Call call);
-/// Errors: as a read of an account.
-Task<absl::StatusOr<bool>> KnowsLedger(ApiContext& context, std::string ledger, Deadline deadline);
 Task<HttpResponse> GetMetrics(ApiContext& context, Call call);
 Task<HttpResponse> GetFrontPage(ApiContext& context, Call call);
 Task<HttpResponse> GetOpenApi(ApiContext& context, Call call);
@@ -208,8 +128,6 @@ Task<HttpResponse> GetLive(ApiContext& context, Call call);
 
 // What handlers have in common.
 
-/// As the service has it; where there is no cluster behind that, one of no nodes and default settings.
-std::shared_ptr<const FleetView> FleetOf(const ApiContext& context);
 /// Of a request that only level 5 can hold (corrections.md); nullopt: the cluster is there.
 std::optional<HttpResponse> RefuseBelowLevel5(const ApiContext& context, const Call& call);
 std::optional<HttpResponse> RefuseBelowLevel(uint32_t level, const ApiContext& context, const Call& call);
@@ -257,6 +175,8 @@ std::optional<std::string> TransactionOfTransfer(std::string_view transfer_id);
 HttpResponse ReadProblem(const absl::Status& status, ApiCode not_found, std::string_view path);
 /// For a write that may have taken effect: a 503 that is not `retryable`. `advice` says how to find out.
 HttpResponse UnknownOutcome(std::string_view path, std::string_view advice = "Send the same request again");
+/// A 202 for a write whose outcome is unknown. The client finds out at `location`.
+HttpResponse InDoubtAt(std::string_view id, std::string_view location);
 /// Of a call whose answer will not come, since the server stops.
 HttpResponse AbandonedProblem(std::string_view path);
 

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "api/v1/common/ask_service.h"
 #include "api/v1/requests/same_request.h"
 #include "txn/shard/limits.h"
 

@@ -7,7 +7,6 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_split.h"
 #include "api/v1/accounts/days.h"
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/kept_query.h"
 #include "api/v1/common/query.h"
@@ -162,8 +161,8 @@ Task<HttpResponse> GetPostings(ApiContext& context, Call call) {
   }
   StatementQuery query = ReadStatementQuery(call);
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
-  absl::StatusOr<StatementPage> page = co_await Ask(context, &LedgerService::ReadStatement, query.request,
-                                                    call.mode, call.after, call.deadline);
+  absl::StatusOr<StatementPage> page = co_await context.node.Ask(&LedgerService::ReadStatement, query.request,
+                                                                 call.mode, call.after, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kAccountNotFound, call.path);
   HttpResponse response = RenderStatement(query.request, *page);
   if (page->closed_until.value > 0)

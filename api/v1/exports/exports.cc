@@ -5,7 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/books_reader.h"
 #include "api/v1/common/future_times.h"
 #include "api/v1/common/handlers.h"
@@ -120,7 +119,7 @@ Task<HttpResponse> GetExport(ApiContext& context, Call call) {
   if (!query.account.empty()) {
     const LedgerKey key{call.ledger, query.account};
     absl::StatusOr<AccountRead> read =
-        co_await Ask(context, &LedgerService::ReadAccount, key, ReadMode::kSnapshot, *at, call.deadline);
+        co_await context.node.Ask(&LedgerService::ReadAccount, key, ReadMode::kSnapshot, *at, call.deadline);
     if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
     if (!read->account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
     account = AccountRow{key, *read->account};

@@ -11,7 +11,6 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "api/client/imported_transfers.h"
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/errands.h"
 #include "api/v1/common/query.h"
 #include "api/v1/responses/render.h"
@@ -255,10 +254,10 @@ Task<HttpResponse> PostImportPreview(ApiContext& context, Call call) {
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   if (IsAtLevel(kLevelOfCorrections, context)) {
     // The upload may have taken long.
-    const Deadline deadline{context.clock.MonotonicMicros() + limits::kRequestTimeoutDefaultUs};
+    const Deadline deadline = context.node.DefaultDeadline();
     RulesRequest read{call.ledger};
     const absl::StatusOr<LedgerRules> rules =
-        co_await Ask(context, &LedgerService::ChangeRules, std::move(read), deadline);
+        co_await context.node.Ask(&LedgerService::ChangeRules, std::move(read), deadline);
     if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
     const Calendar& calendar = rules->calendar;
     if ((!calendar.zone.empty() && calendar.zone != "UTC") || calendar.ends_minute != 0)

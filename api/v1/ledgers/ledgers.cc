@@ -1,6 +1,4 @@
-// Ledgers: namespaces of accounts and transactions. `main` is there from the start. The others are entries of a book that no client
-// can name: accounts of the ledger `!ledgers`, so that opening one is idempotent, replicated and listed as accounts are. An entry's asset
-// says how the ledger is placed, or that it is a sandbox.
+// Ledgers: namespaces of accounts and transactions.
 #include <algorithm>
 #include <optional>
 #include <string>
@@ -10,10 +8,8 @@
 #include "absl/strings/str_cat.h"
 #include "api/middleware/authentication/disclosure.h"
 #include "api/middleware/sandbox/sandbox.h"
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/query.h"
-#include "api/v1/ledgers/tzdata_guard.h"
 #include "api/v1/requests/body_fields.h"
 #include "api/v1/requests/ledger_fields.h"
 #include "api/v1/requests/same_request.h"
@@ -33,11 +29,9 @@ namespace {
 constexpr std::string_view kTogether = "together";
 constexpr std::string_view kSpread = "spread";
 
-LedgerKey EntryOf(std::string_view ledger) { return {std::string(kBookOfLedgers), std::string(ledger)}; }
-
 /// As if the book had one.
 AccountRow EntryOfMain(const ApiContext& context) {
-  AccountRow row{EntryOf(kMainLedger), Account{}};
+  AccountRow row{LedgerCatalog::EntryOf(kMainLedger), Account{}};
   row.account.spec.asset = EntryAsset(context.service.main_placement());
   return row;
 }
@@ -70,7 +64,7 @@ ParsedLedger ParseLedger(JsonValue value) {
     return parsed;
   }
   BodyFields fields(&top, &parsed.errors);
-  parsed.entry.key = EntryOf("");
+  parsed.entry.key = LedgerCatalog::EntryOf("");
   for (auto at = value.begin(); at != value.end(); ++at) {
     const std::string_view name = (*at).text();
     ++at;
@@ -170,15 +164,15 @@ Task<absl::StatusOr<bool>> WasCreatedWith(ApiContext& context, std::string ledge
   // It is from before level 7.
   if (!wish.any()) co_return true;
   const absl::StatusOr<LedgerRules> rules =
-      co_await Ask(context, &LedgerService::ChangeRules, RulesRequest{ledger}, deadline);
+      co_await context.node.Ask(&LedgerService::ChangeRules, RulesRequest{ledger}, deadline);
   if (!rules.ok()) co_return rules.status();
   if (rules->version > 1)
     co_return true;  // its first rules are gone, and the response shows those that it has
   if (rules->version == 1)
     co_return FingerprintOf({rules->calendar.zone, rules->calendar.ends_minute, rules->search}) ==
         FingerprintOf(wish);
-  const absl::StatusOr<AccountPage> accounts = co_await Ask(context, &LedgerService::ListAccounts, ledger, "",
-                                                            "", size_t{1}, ReadMode::kSnapshot, deadline);
+  const absl::StatusOr<AccountPage> accounts = co_await context.node.Ask(
+      &LedgerService::ListAccounts, ledger, "", "", size_t{1}, ReadMode::kSnapshot, deadline);
   if (!accounts.ok()) co_return accounts.status();
   const bool unused = accounts->accounts.empty();
   co_return unused;
@@ -239,21 +233,20 @@ Task<HttpResponse> ShowLedger(ApiContext& context, const Call& call, RulesReques
   const std::string id = request.ledger;
   if (!entry.has_value() && id == kMainLedger) entry = EntryOfMain(context).account;
   if (!entry.has_value()) {
-    absl::StatusOr<AccountRead> read = co_await Ask(context, &LedgerService::ReadAccount, EntryOf(id),
-                                                    ReadMode::kStrong, LogTime{}, call.deadline);
+    absl::StatusOr<std::optional<Account>> read = co_await context.ledgers.ReadEntry(id, call.deadline);
     if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kLedgerNotFound, call.path);
-    entry = std::move(read->account);
+    entry = *std::move(read);
   }
   const bool changes = request.calendar.has_value() || request.search.has_value();
   absl::StatusOr<LedgerRules> rules =
       LedgerRules{call.dry_run && changes ? 1U : 0U, request.calendar.value_or(Calendar{}), std::nullopt,
                   request.search.value_or(SearchRules{})};
   if (!call.dry_run && !RefuseBelowLevel5(context, call).has_value())
-    rules = co_await Ask(context, &LedgerService::ChangeRules, std::move(request), call.deadline);
+    rules = co_await context.node.Ask(&LedgerService::ChangeRules, std::move(request), call.deadline);
   const bool exists = entry.has_value() && (id == kMainLedger || entry->opened_at != LogTime{});
   if (call.dry_run && exists && !RefuseBelowLevel5(context, call).has_value()) {
     absl::StatusOr<LedgerRules> kept =
-        co_await Ask(context, &LedgerService::ChangeRules, RulesRequest{id}, call.deadline);
+        co_await context.node.Ask(&LedgerService::ChangeRules, RulesRequest{id}, call.deadline);
     if (!kept.ok()) co_return ReadProblem(kept.status(), ApiCode::kLedgerNotFound, call.path);
     if (kept->version > 0) rules = std::move(kept);
   }
@@ -277,11 +270,10 @@ Task<HttpResponse> ShowLedger(ApiContext& context, const Call& call, RulesReques
 Task<HttpResponse> ShowTried(ApiContext& context, const Call& call, LedgerRules rules, uint64_t generations) {
   std::optional<Account> entry = EntryOfMain(context).account;
   if (call.ledger != kMainLedger) {
-    absl::StatusOr<AccountRead> read =
-        co_await Ask(context, &LedgerService::ReadAccount, EntryOf(call.ledger), ReadMode::kStrong, LogTime{},
-                     call.deadline);
+    absl::StatusOr<std::optional<Account>> read =
+        co_await context.ledgers.ReadEntry(call.ledger, call.deadline);
     if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kLedgerNotFound, call.path);
-    entry = std::move(read->account);
+    entry = *std::move(read);
   }
   if (!entry.has_value()) co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
   entry->version += generations;
@@ -307,8 +299,8 @@ Task<absl::StatusOr<std::vector<AccountRow>>> ListKnown(ApiContext& context, con
       call.permit.covers_all() ? std::min(wanted, limits::kPageItemsMax) : limits::kPageItemsMax;
   for (bool has_more = true; has_more && known.size() < wanted;) {
     absl::StatusOr<AccountPage> page =
-        co_await Ask(context, &LedgerService::ListAccounts, std::string(kBookOfLedgers), "", after, at_once,
-                     ReadMode::kStrong, call.deadline);
+        co_await context.node.Ask(&LedgerService::ListAccounts, std::string(kBookOfLedgers), "", after,
+                                  at_once, ReadMode::kStrong, call.deadline);
     if (!page.ok()) co_return page.status();
     has_more = page->has_more && !page->accounts.empty();
     for (AccountRow& row : page->accounts) {
@@ -344,55 +336,21 @@ std::optional<uint64_t> ParseGeneration(JsonValue value, std::vector<FieldError>
   return generation;
 }
 
-/// Gives the sandbox the books of the generation after that of `entry`, unless somebody else has.
-/// Errors: after kDeadlineExceeded it may have them
-Task<absl::Status> BeginNextBooks(ApiContext& context, std::string id, Account entry, Deadline deadline) {
-  const uint32_t shards = context.service.shards();
-  // The rules go ahead, so that nobody sees the new books without them.
-  RulesRequest of_now{SandboxName(id, entry.version, shards)};
-  const absl::StatusOr<LedgerRules> rules =
-      co_await Ask(context, &LedgerService::ChangeRules, std::move(of_now), deadline);
-  if (!rules.ok()) co_return absl::UnavailableError(rules.status().message());
-  if (rules->version != 0) {
-    RulesRequest of_next{SandboxName(id, entry.version + 1, shards), rules->calendar, rules->search};
-    // The calendar keeps the closed days as they were, and the new ledger has none.
-    if (rules->closed_through.has_value()) {
-      of_next.calendar =
-          MakeCalendar(rules->calendar.zone, rules->calendar.ends_minute).value_or(rules->calendar);
-    }
-    const absl::StatusOr<LedgerRules> set =
-        co_await Ask(context, &LedgerService::ChangeRules, std::move(of_next), deadline);
-    if (!set.ok()) co_return absl::UnavailableError(set.status().message());
-  }
-  // Any change gives the entry its next version, and nothing is ever paid from it.
-  ChangeAccountRequest change{EntryOf(id), entry.version, SettingsOf(entry)};
-  change.settings.frozen = entry.frozen == Frozen::kNone ? Frozen::kBoth : Frozen::kNone;
-  const absl::StatusOr<ChangeAccountResult> changed =
-      co_await Ask(context, &LedgerService::ChangeAccount, std::move(change), deadline);
-  if (!changed.ok()) co_return changed.status();
-  const bool is_past =
-      changed->status == ChangeStatus::kDone || changed->status == ChangeStatus::kOtherVersion;
-  co_return is_past ? absl::OkStatus() : absl::UnavailableError("the sandbox could not be updated");
+/// See TzdataGuard.
+Task<std::optional<HttpResponse>> RejectOldTzdata(ApiContext& context, const Call& call,
+                                                  const LedgerRules* current, const Calendar& next) {
+  const TzdataGuard::Mode mode = call.dry_run ? TzdataGuard::Mode::kDryRun : TzdataGuard::Mode::kRecord;
+  const absl::StatusOr<std::string> objection =
+      co_await context.tzdata.FindObjection(current, next, mode, call.deadline);
+  if (!objection.ok()) co_return ReadProblem(objection.status(), ApiCode::kLedgerNotFound, call.path);
+  if (objection->empty()) co_return std::nullopt;
+  co_return ProblemAt(
+      ApiCode::kUnavailable, call.path,
+      *objection +
+          "; this attempt had no effect. Retry at another endpoint, or update tzdata and restart this node");
 }
 
 }  // namespace
-
-Task<absl::StatusOr<bool>> KnowsLedger(ApiContext& context, std::string ledger, Deadline deadline) {
-  // A ledger is for ever, so what was found once need not be asked for again. But a sandbox may have been emptied elsewhere.
-  if (ledger == kMainLedger || context.ledgers.contains(ledger)) co_return true;
-  if (!IsId(ledger)) co_return false;
-  absl::StatusOr<AccountRead> read = co_await Ask(context, &LedgerService::ReadAccount, EntryOf(ledger),
-                                                  ReadMode::kStrong, LogTime{}, deadline);
-  if (!read.ok()) co_return read.status();
-  const std::optional<Account>& entry = read->account;
-  if (!entry.has_value()) co_return false;
-  if (GenerationOf(*entry) == 0) {
-    context.ledgers.insert(std::move(ledger));
-  } else {
-    NoteSandbox(context, ledger, GenerationOf(*entry));
-  }
-  co_return true;
-}
 
 Task<HttpResponse> PostLedger(ApiContext& context, Call call) {
   std::optional<HttpResponse> malformed = ReadJson(context, call);
@@ -487,7 +445,7 @@ Task<HttpResponse> PatchLedger(ApiContext& context, Call call) {
   const RulesWish wish = ParseRulesWish(context.json.root(), &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   const absl::StatusOr<LedgerRules> rules =
-      co_await Ask(context, &LedgerService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
+      co_await context.node.Ask(&LedgerService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
   if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
   RulesRequest request = RequestOf(call.ledger, wish, rules->calendar);
   // It took the half of the calendar that it does not name from these rules.
@@ -513,10 +471,10 @@ Task<HttpResponse> EmptySandbox(ApiContext& context, Call call) {
   std::vector<FieldError> errors;
   const std::optional<uint64_t> named = ParseGeneration(context.json.root(), &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
-  absl::StatusOr<AccountRead> read = co_await Ask(context, &LedgerService::ReadAccount, EntryOf(call.ledger),
-                                                  ReadMode::kStrong, LogTime{}, call.deadline);
+  absl::StatusOr<std::optional<Account>> read =
+      co_await context.ledgers.ReadEntry(call.ledger, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kLedgerNotFound, call.path);
-  const Account entry = read->account.value_or(Account{});
+  const Account entry = read->value_or(Account{});
   const uint64_t generation = GenerationOf(entry);
   if (generation == 0)
     co_return ProblemAt(
@@ -531,7 +489,7 @@ Task<HttpResponse> EmptySandbox(ApiContext& context, Call call) {
                         "this sandbox has been emptied the maximum number of times. Create a new sandbox");
   if (call.dry_run) {
     absl::StatusOr<LedgerRules> rules =
-        co_await Ask(context, &LedgerService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
+        co_await context.node.Ask(&LedgerService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
     if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
     const bool empties = meant == generation;
     if (empties) rules->closed_through.reset();
@@ -539,7 +497,7 @@ Task<HttpResponse> EmptySandbox(ApiContext& context, Call call) {
     co_return tried;
   }
   absl::Status begun;
-  if (meant == generation) begun = co_await BeginNextBooks(context, call.ledger, entry, call.deadline);
+  if (meant == generation) begun = co_await context.ledgers.EmptySandbox(call.ledger, entry, call.deadline);
   if (absl::IsUnavailable(begun) || absl::IsResourceExhausted(begun))
     co_return ReadProblem(begun, ApiCode::kLedgerNotFound, call.path);
   HttpResponse response;

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/kept_query.h"
 #include "api/v1/common/query.h"
@@ -130,8 +129,8 @@ class ReportStream : public BodyStream {
       if (!piece_.empty()) co_return std::exchange(piece_, {});
       DaysRequest request = PeriodReport::RequestOf(period_);
       request.after = page_.next;
-      absl::StatusOr<DaysPage> page = co_await Ask(context_, &LedgerService::ReadDays, request,
-                                                   Deadline{context_.clock.MonotonicMicros() + kPageUs});
+      absl::StatusOr<DaysPage> page = co_await context_.node.Ask(
+          &LedgerService::ReadDays, request, Deadline{context_.clock.MonotonicMicros() + kPageUs});
       over_ = !page.ok();
       if (page.ok()) page_ = *std::move(page);
     }
@@ -156,7 +155,7 @@ Task<HttpResponse> SendReport(ApiContext& context, Call call, ClosedPeriod perio
     co_return ProblemAt(ApiCode::kOverloaded, call.path,
                         "too many reports and exports are in progress. Retry later");
   absl::StatusOr<DaysPage> first =
-      co_await Ask(context, &LedgerService::ReadDays, PeriodReport::RequestOf(period), call.deadline);
+      co_await context.node.Ask(&LedgerService::ReadDays, PeriodReport::RequestOf(period), call.deadline);
   if (!first.ok()) co_return ReadProblem(first.status(), ApiCode::kPeriodNotFound, call.path);
   HttpResponse response;
   response.stream =
@@ -173,7 +172,7 @@ Task<HttpResponse> PostPeriod(ApiContext& context, Call call) {
   if (!through.has_value()) co_return RenderFieldErrors(std::move(errors), call.path);
   const CloseRequest request{call.ledger, *through, call.dry_run};
   const absl::StatusOr<CloseResult> result =
-      co_await Ask(context, &LedgerService::ClosePeriod, request, call.deadline);
+      co_await context.node.Ask(&LedgerService::ClosePeriod, request, call.deadline);
   if (!result.ok()) co_return ReadProblem(result.status(), ApiCode::kLedgerNotFound, call.path);
   co_return RenderClosed(context, call, request.through, *result);
 }
@@ -186,7 +185,7 @@ Task<HttpResponse> GetPeriods(ApiContext& context, Call call) {
     errors.push_back(WrongCursor());
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   const absl::StatusOr<PeriodsPage> page =
-      co_await Ask(context, &LedgerService::ListPeriods, request, call.deadline);
+      co_await context.node.Ask(&LedgerService::ListPeriods, request, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kLedgerNotFound, call.path);
   std::vector<std::string> items;
   if (const std::optional<Date> closing = page->closing) AppendClosing(call, *closing, &items.emplace_back());
@@ -211,8 +210,8 @@ Task<HttpResponse> GetPeriod(ApiContext& context, Call call) {
     co_return ProblemAt(ApiCode::kPeriodNotFound, call.path,
                         "a period is identified by its last day, such as 2026-03-31");
   const Date through = *named;
-  const absl::StatusOr<PeriodsPage> page =
-      co_await Ask(context, &LedgerService::ListPeriods, PeriodsRequest{call.ledger, through}, call.deadline);
+  const absl::StatusOr<PeriodsPage> page = co_await context.node.Ask(
+      &LedgerService::ListPeriods, PeriodsRequest{call.ledger, through}, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kLedgerNotFound, call.path);
   HttpResponse response;
   if (page->closing == through) {

@@ -5,7 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/responses/render.h"
 #include "base/json/json_fields.h"
@@ -22,8 +21,8 @@ namespace {
 Task<absl::StatusOr<Personal>> OfAccount(ApiContext& context, const Call& call) {
   if (!IsId(call.id)) co_return absl::NotFoundError("");
   const LedgerKey key{call.ledger, call.id};
-  const absl::StatusOr<AccountRead> read =
-      co_await Ask(context, &LedgerService::ReadAccount, key, ReadMode::kSnapshot, call.after, call.deadline);
+  const absl::StatusOr<AccountRead> read = co_await context.node.Ask(
+      &LedgerService::ReadAccount, key, ReadMode::kSnapshot, call.after, call.deadline);
   if (!read.ok()) co_return read.status();
   const std::optional<Account>& account = read->account;
   if (!account.has_value()) co_return absl::NotFoundError("");
@@ -36,7 +35,7 @@ Task<absl::StatusOr<Personal>> OfTransfer(ApiContext& context, const Call& call)
   const LedgerKey key{call.ledger, *id};
   const std::string no_token;
   const absl::StatusOr<TransferRead> read =
-      co_await Ask(context, &LedgerService::ReadTransaction, key, no_token, call.deadline);
+      co_await context.node.Ask(&LedgerService::ReadTransaction, key, no_token, call.deadline);
   if (!read.ok()) co_return read.status();
   const std::vector<Transfer>& transfers = read->transaction.transfers;
   for (size_t n = 0; n < transfers.size(); ++n) {

@@ -1,4 +1,6 @@
 // What the routes of reconciliations are asked.
+#include "api/v1/reconciliations/reconciliation_request.h"
+
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -10,7 +12,6 @@
 #include "absl/status/statusor.h"
 #include "api/http/wire/limits.h"
 #include "api/v1/common/query.h"
-#include "api/v1/reconciliations/reconciliation_job.h"
 #include "api/v1/requests/body_fields.h"
 #include "audit/reconcile/statement_lines.h"
 #include "base/digest.h"

@@ -7,10 +7,9 @@
 #include "absl/strings/str_cat.h"
 #include "api/http/wire/limits.h"
 #include "api/v1/audit/jobs_anywhere.h"
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/errands.h"
 #include "api/v1/common/handlers.h"
-#include "api/v1/reconciliations/reconciliation_job.h"
+#include "api/v1/reconciliations/reconciliation_request.h"
 #include "api/v1/responses/render_jobs.h"
 #include "base/digest.h"
 #include "base/json/canonical_json.h"
@@ -71,8 +70,8 @@ Task<HttpResponse> Begin(ApiContext& context, Call call, ParsedReconciliation pa
   const std::string id = request.id;
   const std::string path = absl::StrCat(kPath, "/", id);
 
-  absl::StatusOr<AccountRead> read = co_await Ask(context, &LedgerService::ReadAccount, request.account,
-                                                  ReadMode::kSnapshot, call.after, call.deadline);
+  absl::StatusOr<AccountRead> read = co_await context.node.Ask(
+      &LedgerService::ReadAccount, request.account, ReadMode::kSnapshot, call.after, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
   if (!read->account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
   request.asset = read->account->spec.asset;

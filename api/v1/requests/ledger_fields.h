@@ -7,12 +7,9 @@
 
 #include "api/v1/requests/body_fields.h"
 #include "ledger/rules.h"
+#include "services/ledgers/calendars.h"
 
 namespace paxledger {
-
-/// The days of a zone of the IANA's database, by this machine's copy of it, from 1970 to 2100. A day that ends at noon or later does so
-/// on its own date, another on the next. nullopt: there is no such zone.
-std::optional<Calendar> MakeCalendar(const std::string& zone, uint32_t ends_minute);
 
 /// What a request wishes of a ledger's rules; what it does not name stays.
 struct RulesWish {

@@ -80,17 +80,6 @@ void AddMetadata(JsonFields& to, std::string_view metadata) {
   to.Json("metadata", metadata.empty() ? "{}" : metadata);
 }
 
-void AddTime(JsonFields& to, std::string_view name, int64_t micros) {
-  std::string* out = to.Value(name);
-  if (micros == 0) {
-    out->append("null");
-    return;
-  }
-  out->push_back('"');
-  AppendTime(out, micros);
-  out->push_back('"');
-}
-
 void AppendBalances(std::string* out, const Account& account) {
   const Totals& totals = account.totals;
   const bool credit_side = account.spec.normal_side == Side::kCredit;

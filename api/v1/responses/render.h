@@ -12,6 +12,7 @@
 #include "audit/proof/proof.h"
 #include "audit/proof/signing.h"
 #include "base/json/json_fields.h"
+#include "base/json/json_time.h"
 #include "cluster/cluster_report.h"
 #include "cluster/directory_command.h"
 #include "ledger/account.h"
@@ -28,10 +29,8 @@ namespace paxledger {
 
 /// As it was written.
 void AddMetadata(JsonFields& to, std::string_view metadata);
-/// "2026-01-31T12:00:00.000000Z", or null at 0.
 /// Left out where there are none.
 void AddTrustedDisks(JsonFields& to, const std::vector<TrustedDisk>& disks);
-void AddTime(JsonFields& to, std::string_view name, int64_t micros);
 void AddTotals(JsonFields& to, const Totals& totals);
 
 /// `{"id":…}`: the schema Account of openapi.yaml.

@@ -6,7 +6,7 @@
 
 #include "api/middleware/authentication/disclosure.h"
 #include "api/v1/accounts/days.h"
-#include "api/v1/common/ask_service.h"
+#include "api/v1/common/handlers.h"
 #include "api/v1/common/kept_query.h"
 #include "api/v1/common/query.h"
 #include "api/v1/responses/render.h"
@@ -48,7 +48,7 @@ Task<HttpResponse> Search(ApiContext& context, Call call) {
   std::vector<FieldError> errors;
   const SearchRequest request = ReadSearchQuery(call, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
-  absl::StatusOr<SearchPage> page = co_await Ask(context, &LedgerService::Search, request, call.deadline);
+  absl::StatusOr<SearchPage> page = co_await context.node.Ask(&LedgerService::Search, request, call.deadline);
   if (!page.ok()) co_return SearchProblem(page.status(), call);
   for (ListedTransfer& listed : page->transfers) {
     NameAssets(listed.of.result, &listed.of.transaction);
@@ -85,7 +85,7 @@ Task<HttpResponse> GetHolds(ApiContext& context, Call call) {
     errors.push_back(WrongCursor());
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   const absl::StatusOr<HoldsPage> page =
-      co_await Ask(context, &LedgerService::ReadHolds, request, call.deadline);
+      co_await context.node.Ask(&LedgerService::ReadHolds, request, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kAccountNotFound, call.path);
   const std::optional<Account>& account = page->account.account;
   if (!account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);

@@ -18,7 +18,7 @@ Task<HttpResponse> GetMetrics(ApiContext& context, Call) {
 Task<HttpResponse> GetFrontPage(ApiContext& context, Call call) {
   const bool wants_page = Accepts(call.accept, "text/html");
   if (wants_page) {
-    if (std::optional<HttpResponse> page = ConsolePage(*FleetOf(context))) co_return *std::move(page);
+    if (std::optional<HttpResponse> page = ConsolePage(*context.node.fleet())) co_return *std::move(page);
   }
   HttpResponse response;
   response.AddHeader("Vary", "Accept");
@@ -52,7 +52,7 @@ Task<HttpResponse> GetReady(ApiContext& context, Call call) {
   if (context.draining.load(std::memory_order_relaxed)) {
     co_return ProblemAt(ApiCode::kUnavailable, call.path, "this node is shutting down. Use another endpoint");
   }
-  const std::shared_ptr<const FleetView> fleet = FleetOf(context);
+  const std::shared_ptr<const FleetView> fleet = context.node.fleet();
   if (fleet->self.state != NodeState::kActive)
     co_return ProblemAt(ApiCode::kUnavailable, call.path, "this node is drained. Use another endpoint");
   if (fleet->settings.Of(Setting::kNodeRest) != 0)

@@ -5,7 +5,6 @@
 #include "absl/strings/str_cat.h"
 #include "api/middleware/authentication/disclosure.h"
 #include "api/middleware/sandbox/sandbox.h"
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/recorded_requests.h"
 #include "api/v1/requests/parse.h"
@@ -84,7 +83,7 @@ HttpResponse FollowUpProblem(const absl::Status& status, const Call& call) {
 Task<std::optional<HttpResponse>> RefuseForeignOriginal(ApiContext& context, const Call& call) {
   const LedgerKey key{call.ledger, TransactionOfTransfer(call.id).value_or("")};
   const absl::StatusOr<TransferRead> read =
-      co_await Ask(context, &LedgerService::ReadTransaction, key, std::string(), call.deadline);
+      co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kTransferNotFound, call.path);
   if (read->result.state == TransactionState::kCancelled)
     co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
@@ -99,7 +98,7 @@ Task<std::optional<HttpResponse>> RefuseForeignOriginal(ApiContext& context, con
 Task<std::string> LastCapture(ApiContext& context, std::string ledger, std::string hold, Deadline deadline) {
   const LedgerKey key{ledger, TransactionOfTransfer(hold).value_or("")};
   const absl::StatusOr<TransferRead> read =
-      co_await Ask(context, &LedgerService::ReadTransaction, key, std::string(), deadline);
+      co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), deadline);
   LedgerKey last{ledger, ""};
   for (size_t i = 0; read.ok() && i < read->follow_ups.size(); ++i) {
     const std::optional<FollowUp>& row = read->follow_ups[i];
@@ -112,7 +111,7 @@ Task<std::string> LastCapture(ApiContext& context, std::string ledger, std::stri
     return !one.transfers.empty() && one.transfers.front().kind == TransferKind::kPost;
   };
   const absl::StatusOr<TransferRead> ended_by =
-      co_await Ask(context, &LedgerService::ReadTransaction, last, std::string(), deadline);
+      co_await context.node.Ask(&LedgerService::ReadTransaction, last, std::string(), deadline);
   if (ended_by.ok() && captures(ended_by->transaction)) co_return last.id;
   // The rest was voided, or has expired.
   SearchRequest follow_ups;
@@ -120,7 +119,7 @@ Task<std::string> LastCapture(ApiContext& context, std::string ledger, std::stri
   follow_ups.filters.follows = hold;
   follow_ups.limit = 2;
   const absl::StatusOr<SearchPage> found =
-      co_await Ask(context, &LedgerService::Search, follow_ups, deadline);
+      co_await context.node.Ask(&LedgerService::Search, follow_ups, deadline);
   for (size_t i = 0; found.ok() && i < found->transfers.size(); ++i) {
     if (captures(found->transfers[i].of.transaction)) co_return found->transfers[i].of.transaction.id;
   }

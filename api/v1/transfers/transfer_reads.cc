@@ -6,7 +6,6 @@
 #include <variant>
 
 #include "api/v1/accounts/days.h"
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/kept_query.h"
 #include "api/v1/common/query.h"
@@ -22,8 +21,8 @@ namespace {
 Task<std::variant<TransferRead, HttpResponse>> ReadRecord(ApiContext& context, Call call, std::string id) {
   const std::string* token = call.Parameter("recovery");
   absl::StatusOr<TransferRead> read =
-      co_await Ask(context, &LedgerService::ReadTransaction, LedgerKey{call.ledger, std::move(id)},
-                   token == nullptr ? std::string() : *token, call.deadline);
+      co_await context.node.Ask(&LedgerService::ReadTransaction, LedgerKey{call.ledger, std::move(id)},
+                                token == nullptr ? std::string() : *token, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kTransferNotFound, call.path);
   TransferRead& found = *read;
   // With the token of a 202 whose id went to another body.
@@ -46,10 +45,10 @@ Task<absl::StatusOr<TransferRead>> CancelOrTry(ApiContext& context, const Call& 
   const LedgerKey key{call.ledger, call.id};
   absl::StatusOr<TransferRead> read;
   if (!call.dry_run) {
-    read = co_await Ask(context, &LedgerService::CancelTransaction, key, call.deadline);
+    read = co_await context.node.Ask(&LedgerService::CancelTransaction, key, call.deadline);
     co_return read;
   }
-  read = co_await Ask(context, &LedgerService::ReadTransaction, key, std::string(), call.deadline);
+  read = co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), call.deadline);
   if (read.ok() && read->result.state == TransactionState::kInDoubt)
     co_return absl::UnavailableError("the outcome for this id is not known yet");
   if (read.ok() ? read->result.state != TransactionState::kContended : !absl::IsNotFound(read.status()))
@@ -127,7 +126,7 @@ Task<HttpResponse> GetTransfers(ApiContext& context, Call call) {
   TransfersQuery query = ReadTransfersQuery(call);
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
   absl::StatusOr<TransferPage> page =
-      co_await Ask(context, &LedgerService::ListTransfers, query.request, call.deadline);
+      co_await context.node.Ask(&LedgerService::ListTransfers, query.request, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kAccountNotFound, call.path);
   for (ListedTransfer& listed : page->transfers) {
     NameAssets(listed.of.result, &listed.of.transaction);

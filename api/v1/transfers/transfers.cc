@@ -91,7 +91,7 @@ Task<HttpResponse> PostWhole(ApiContext& context, Call call, PostedWhole whole) 
   if (!refused.has_value() && HasExtras(transactions.front()))
     refused = co_await AdmitExtras(context, call, &transactions);
   if (refused.has_value()) co_return *std::move(refused);
-  LimitTime(*FleetOf(context), transactions.front().transfers.front().debit_account, call);
+  LimitTime(*context.node.fleet(), transactions.front().transfers.front().debit_account, call);
   std::optional<Executed> executed = co_await ExecuteCall(context, call, std::move(transactions));
   if (!executed.has_value()) co_return AbandonedProblem(call.path);
   Check(executed->results.size() == 1, "every transaction has one result");
@@ -157,7 +157,7 @@ Task<HttpResponse> PostTransfers(ApiContext& context, Call call) {
     if (refused.has_value()) co_return *std::move(refused);
   }
 
-  LimitTime(*FleetOf(context), batch.items.front().transfers.front().debit_account, call);
+  LimitTime(*context.node.fleet(), batch.items.front().transfers.front().debit_account, call);
   const std::vector<size_t> places = PlacesOf(batch);
   std::optional<Executed> executed = co_await ExecuteCall(context, call, std::move(batch.items));
   if (!executed.has_value()) co_return AbandonedProblem(call.path);

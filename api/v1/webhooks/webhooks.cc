@@ -5,18 +5,17 @@
 #include <variant>
 
 #include "api/middleware/authentication/disclosure.h"
-#include "api/v1/common/ask_service.h"
 #include "api/v1/common/future_times.h"
+#include "api/v1/common/handlers.h"
 #include "api/v1/common/query.h"
 #include "api/v1/responses/render.h"
-#include "api/v1/webhooks/messages.h"
-#include "api/v1/webhooks/webhook_rows.h"
 #include "api/v1/webhooks/wishes.h"
 #include "base/digest.h"
 #include "base/json/json_fields.h"
 #include "base/level.h"
 #include "base/text/fields.h"
 #include "cluster/settings.h"
+#include "services/webhooks/messages.h"
 
 namespace paxledger {
 namespace {
@@ -27,10 +26,7 @@ constexpr size_t kRowsMax = 1000;  // they cannot be removed, and every node rea
 constexpr int kRoundsMax = 8;
 constexpr size_t kDeadLetterIdDigits = 32;
 
-struct Hook {
-  AccessRow row;
-  Subscription subscription;
-};
+using Hook = SystemRow<Subscription>;
 template <class Value>
 using OrProblem = std::variant<Value, HttpResponse>;
 
@@ -66,21 +62,20 @@ std::optional<HttpResponse> RefuseUrl(const ApiContext& context, const Call& cal
 }
 
 Task<OrProblem<Hook>> ReadHook(ApiContext& context, const Call& call) {
-  absl::StatusOr<AccessRow> row =
-      co_await ReadAccessRow(context, HookRowId(call.ledger, call.id), call.deadline);
+  absl::StatusOr<Hook> row =
+      co_await context.webhooks.subscriptions.Get(HookRowId(call.ledger, call.id), call.deadline);
   if (!row.ok()) co_return ReadProblem(row.status(), ApiCode::kWebhookNotFound, call.path);
-  std::optional<Subscription> subscription = DecodeSubscription(row->json);
-  if (!subscription.has_value()) co_return ProblemAt(ApiCode::kWebhookNotFound, call.path);
-  co_return Hook{*std::move(row), *std::move(subscription)};
+  if (!row->value.has_value()) co_return ProblemAt(ApiCode::kWebhookNotFound, call.path);
+  co_return *std::move(row);
 }
 
 Task<absl::StatusOr<WebhookView>> ViewOf(ApiContext& context, Subscription subscription, Deadline deadline) {
-  const absl::StatusOr<AccessRow> row =
-      co_await ReadAccessRow(context, LeaseRowId(HookRowId(subscription.ledger, subscription.id)), deadline);
+  const absl::StatusOr<SystemRow<Lease>> row = co_await context.webhooks.leases.Get(
+      LeaseRowId(HookRowId(subscription.ledger, subscription.id)), deadline);
   if (!row.ok()) co_return row.status();
-  Lease lease = WithReplay(subscription, LeaseOf(subscription, DecodeLease(row->json)));
+  Lease lease = WithReplay(subscription, LeaseOf(subscription, row->value));
   WebhookView view{std::move(subscription), std::move(lease)};
-  const std::shared_ptr<const FleetView> fleet = FleetOf(context);
+  const std::shared_ptr<const FleetView> fleet = context.node.fleet();
   const NodeEntry* sender = fleet->directory.Find(ReplicaId{static_cast<uint16_t>(view.lease.node)});
   if (view.subscription.has_ended()) co_return view;
   if (sender != nullptr) view.sender = sender->name;
@@ -109,9 +104,10 @@ Task<HttpResponse> Show(ApiContext& context, const Call& call, Subscription subs
 }
 
 /// A dry run writes nothing and always succeeds.
-Task<absl::StatusOr<bool>> Write(ApiContext& context, const Call& call, AccessRow row) {
+template <class T>
+Task<absl::StatusOr<bool>> Write(SystemTable<T>& table, const Call& call, const SystemRow<T>& row) {
   if (call.dry_run) co_return true;
-  absl::StatusOr<bool> written = co_await WriteAccessRow(context, std::move(row), call.deadline);
+  absl::StatusOr<bool> written = co_await table.Put(row.id, row.version, *row.value, call.deadline);
   co_return written;
 }
 
@@ -123,14 +119,13 @@ Task<HttpResponse> Change(ApiContext& context, const Call& call, Edit edit, Secr
     OrProblem<Hook> read = co_await ReadHook(context, call);
     if (auto* problem = std::get_if<HttpResponse>(&read)) co_return std::move(*problem);
     Hook& hook = std::get<Hook>(read);
-    if (hook.subscription.has_ended() && call.route != RouteId::kEndWebhook)
+    if (hook.value->has_ended() && call.route != RouteId::kEndWebhook)
       co_return ProblemAt(ApiCode::kPreconditionFailed, call.path, "the webhook has ended. Create it again");
-    if (std::optional<HttpResponse> refused = edit(hook.subscription)) co_return *std::move(refused);
-    hook.row.json = EncodeRow(hook.subscription);
-    const absl::StatusOr<bool> written = co_await Write(context, call, hook.row);
+    if (std::optional<HttpResponse> refused = edit(*hook.value)) co_return *std::move(refused);
+    const absl::StatusOr<bool> written = co_await Write(context.webhooks.subscriptions, call, hook);
     if (!written.ok()) co_return WriteProblem(written.status(), call.path);
     if (!*written) continue;
-    HttpResponse response = co_await Show(context, call, std::move(hook.subscription), secret);
+    HttpResponse response = co_await Show(context, call, *std::move(hook.value), secret);
     co_return response;
   }
   co_return Contended(call.path);
@@ -144,12 +139,12 @@ bool IsSameWish(const Subscription& a, const Subscription& b) {
 }
 
 std::optional<HttpResponse> RefuseOneMore(const ApiContext& context, const Call& call,
-                                          const std::vector<AccessRow>& rows, const AccessRow& its) {
-  const WebhookOptions options = WebhookOptionsOf(context);
+                                          const std::vector<Hook>& rows, const Hook& its) {
+  const WebhookOptions& options = context.webhook_options;
   size_t of_cluster = 0;
   size_t of_ledger = 0;
-  for (const AccessRow& row : rows) {
-    const std::optional<Subscription> one = DecodeSubscription(row.json);
+  for (const Hook& row : rows) {
+    const std::optional<Subscription>& one = row.value;
     if (!one.has_value() || one->has_ended()) continue;
     ++of_cluster;
     if (one->ledger == call.ledger) ++of_ledger;
@@ -167,13 +162,12 @@ std::optional<HttpResponse> RefuseOneMore(const ApiContext& context, const Call&
 
 /// nullopt: somebody else was first.
 Task<std::optional<HttpResponse>> Create(ApiContext& context, const Call& call, Subscription made) {
-  const absl::StatusOr<std::vector<AccessRow>> rows =
-      co_await ListAllRows(context, std::string(kHookRows), call.deadline);
+  const absl::StatusOr<std::vector<Hook>> rows =
+      co_await context.webhooks.subscriptions.ListAll(std::string(kHookRows), call.deadline);
   if (!rows.ok()) co_return ReadProblem(rows.status(), ApiCode::kWebhookNotFound, call.path);
-  AccessRow row{HookRowId(made.ledger, made.id)};
-  if (const auto found = std::ranges::find(*rows, row.id, &AccessRow::id); found != rows->end()) row = *found;
-  if (std::optional<Subscription> there = DecodeSubscription(row.json);
-      there.has_value() && !there->has_ended()) {
+  Hook row{HookRowId(made.ledger, made.id)};
+  if (const auto found = std::ranges::find(*rows, row.id, &Hook::id); found != rows->end()) row = *found;
+  if (std::optional<Subscription> there = row.value; there.has_value() && !there->has_ended()) {
     if (!IsSameWish(*there, made))
       co_return ProblemAt(ApiCode::kIdempotencyConflict, call.path,
                           "a webhook with this id already exists with different fields");
@@ -186,14 +180,14 @@ Task<std::optional<HttpResponse>> Create(ApiContext& context, const Call& call, 
   if (*made.cross_ledger && !IsAtLevel(kLevelOfStrictOrder, context))
     co_return RefuseBelowLevel(kLevelOfStrictOrder, context, call);
   // The ledger's shards have closed their past up to here: what is committed from now on is later, whatever their clocks say.
-  const absl::StatusOr<TrialBalance> moment =
-      co_await Ask(context, &LedgerService::ReadMoment, call.ledger, std::optional<LogTime>(), call.deadline);
+  const absl::StatusOr<TrialBalance> moment = co_await context.node.Ask(
+      &LedgerService::ReadMoment, call.ledger, std::optional<LogTime>(), call.deadline);
   if (!moment.ok()) co_return ReadProblem(moment.status(), ApiCode::kWebhookNotFound, call.path);
   made.start_us = moment->at.value;
   made.created_us = context.clock.WallMicros();
   made.restores = static_cast<uint32_t>(context.origin.cuts.size());
-  row.json = EncodeRow(made);
-  const absl::StatusOr<bool> written = co_await Write(context, call, std::move(row));
+  row.value = made;
+  const absl::StatusOr<bool> written = co_await Write(context.webhooks.subscriptions, call, row);
   if (!written.ok()) co_return WriteProblem(written.status(), call.path);
   if (!*written) co_return std::nullopt;
   const std::string location = absl::StrCat("/v1/ledgers/", made.ledger, "/webhooks/", made.id);
@@ -243,7 +237,7 @@ Task<std::optional<HttpResponse>> RefuseTrimmed(ApiContext& context, const Call&
   EventsRequest request{call.ledger, EventsRequest::Start::kPositions, {}, 1, call.deadline,
                         {types, ""}, EventSpan{before, before}};
   const absl::StatusOr<EventsPage> page =
-      co_await Ask(context, &LedgerService::ReadEvents, std::move(request));
+      co_await context.node.Ask(&LedgerService::ReadEvents, std::move(request));
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kWebhookNotFound, call.path);
   if (page->gone_until == LogTime{}) co_return std::nullopt;
   std::string detail = "events are only retained from ";
@@ -255,14 +249,14 @@ Task<std::optional<HttpResponse>> RefuseTrimmed(ApiContext& context, const Call&
 /// Marks them for the sender. nullopt: done.
 Task<std::optional<HttpResponse>> Revive(ApiContext& context, const Call& call, Subscription subscription,
                                          std::vector<std::string> ids) {
-  std::vector<AccessRow> rows;
+  std::vector<SystemRow<DeadLetter>> rows;
   int64_t earliest_us = INT64_MAX;
   for (const std::string& id : ids) {
-    absl::StatusOr<AccessRow> row = AccessRow();
+    absl::StatusOr<SystemRow<DeadLetter>> row = SystemRow<DeadLetter>();
     if (id.size() == kDeadLetterIdDigits)
-      row = co_await ReadAccessRow(context, DeadRowsOf(subscription) + id, call.deadline);
+      row = co_await context.webhooks.dead_letters.Get(DeadRowsOf(subscription) + id, call.deadline);
     if (!row.ok()) co_return ReadProblem(row.status(), ApiCode::kWebhookNotFound, call.path);
-    std::optional<DeadLetter> letter = DecodeDeadLetter(row->json);
+    std::optional<DeadLetter>& letter = row->value;
     if (!letter.has_value())
       co_return RenderFieldErrors({FieldError{ApiCode::kInvalidField, FieldPlace::kBody, "/dead_letters",
                                               id + " is not a dead letter of this webhook"}},
@@ -270,7 +264,6 @@ Task<std::optional<HttpResponse>> Revive(ApiContext& context, const Call& call, 
     if (letter->status != DeadLetter::Status::kDead) continue;
     earliest_us = std::min(earliest_us, letter->key.at_us);
     letter->status = DeadLetter::Status::kReplaying;
-    row->json = EncodeRow(*letter);
     rows.push_back(*std::move(row));
   }
   if (rows.empty()) co_return std::nullopt;
@@ -278,7 +271,7 @@ Task<std::optional<HttpResponse>> Revive(ApiContext& context, const Call& call, 
       co_await RefuseTrimmed(context, call, subscription.types, earliest_us);
   if (trimmed.has_value()) co_return trimmed;
   for (size_t i = 0; i < rows.size(); ++i) {
-    const absl::StatusOr<bool> written = co_await Write(context, call, std::move(rows[i]));
+    const absl::StatusOr<bool> written = co_await Write(context.webhooks.dead_letters, call, rows[i]);
     if (!written.ok()) co_return WriteProblem(written.status(), call.path);
     if (!*written) co_return i == 0 ? Contended(call.path) : UnknownOutcome(call.path);
   }
@@ -286,7 +279,8 @@ Task<std::optional<HttpResponse>> Revive(ApiContext& context, const Call& call, 
 }
 
 /// Of the rows with this prefix, as `limit` and `cursor` ask for it. A cursor is the rest of a row's id.
-Task<OrProblem<AccessRowPage>> ReadPage(ApiContext& context, const Call& call, std::string prefix) {
+template <class T>
+Task<OrProblem<SystemPage<T>>> ReadPage(SystemTable<T>& table, const Call& call, std::string prefix) {
   std::vector<FieldError> errors;
   const size_t limit = ReadLimit(call, &errors);
   const std::string* cursor = call.Parameter("cursor");
@@ -294,14 +288,14 @@ Task<OrProblem<AccessRowPage>> ReadPage(ApiContext& context, const Call& call, s
   if (cursor != nullptr && !IsId(after))
     errors.push_back(WrongParameter("cursor", "must be the next_cursor of this list"));
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
-  absl::StatusOr<AccessRowPage> page =
-      co_await ListAccessRows(context, std::move(prefix), std::move(after), limit, call.deadline);
+  absl::StatusOr<SystemPage<T>> page =
+      co_await table.List(std::move(prefix), std::move(after), limit, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kWebhookNotFound, call.path);
   co_return *std::move(page);
 }
 
-template <class Item, class Append>
-HttpResponse RenderPage(const AccessRowPage& page, const std::vector<Item>& items, Append append) {
+template <class T, class Item, class Append>
+HttpResponse RenderPage(const SystemPage<T>& page, const std::vector<Item>& items, Append append) {
   const std::string last = page.has_more ? page.rows.back().id : "";
   HttpResponse response;
   JsonFields(&response.body)
@@ -314,23 +308,23 @@ HttpResponse RenderPage(const AccessRowPage& page, const std::vector<Item>& item
 }  // namespace
 
 Task<HttpResponse> GetWebhooks(ApiContext& context, Call call) {
-  OrProblem<AccessRowPage> page = co_await ReadPage(context, call, HookRowsOf(call.ledger));
+  OrProblem<SystemPage<Subscription>> page =
+      co_await ReadPage(context.webhooks.subscriptions, call, HookRowsOf(call.ledger));
   if (auto* problem = std::get_if<HttpResponse>(&page)) co_return std::move(*problem);
   std::vector<WebhookView> views;
-  for (const AccessRow& row : std::get<AccessRowPage>(page).rows) {
-    std::optional<Subscription> subscription = DecodeSubscription(row.json);
-    if (!subscription.has_value()) continue;
-    absl::StatusOr<WebhookView> view = co_await ViewOf(context, *std::move(subscription), call.deadline);
+  for (const Hook& row : std::get<SystemPage<Subscription>>(page).rows) {
+    if (!row.value.has_value()) continue;
+    absl::StatusOr<WebhookView> view = co_await ViewOf(context, *row.value, call.deadline);
     if (!view.ok()) co_return ReadProblem(view.status(), ApiCode::kWebhookNotFound, call.path);
     views.push_back(*std::move(view));
   }
-  co_return RenderPage(std::get<AccessRowPage>(page), views, AppendWebhook);
+  co_return RenderPage(std::get<SystemPage<Subscription>>(page), views, AppendWebhook);
 }
 
 Task<HttpResponse> GetWebhook(ApiContext& context, Call call) {
   OrProblem<Hook> hook = co_await ReadHook(context, call);
   if (auto* problem = std::get_if<HttpResponse>(&hook)) co_return std::move(*problem);
-  HttpResponse response = co_await Show(context, call, std::get<Hook>(hook).subscription, Secret::kHidden);
+  HttpResponse response = co_await Show(context, call, *std::get<Hook>(hook).value, Secret::kHidden);
   co_return response;
 }
 
@@ -383,11 +377,11 @@ Task<HttpResponse> ReplayWebhook(ApiContext& context, Call call) {
   if (early.has_value()) co_return *std::move(early);
   OrProblem<Hook> hook = co_await ReadHook(context, call);
   if (auto* problem = std::get_if<HttpResponse>(&hook)) co_return std::move(*problem);
-  const Subscription& before = std::get<Hook>(hook).subscription;
-  const absl::StatusOr<AccessRow> lease =
-      co_await ReadAccessRow(context, LeaseRowId(std::get<Hook>(hook).row.id), call.deadline);
+  const Subscription& before = *std::get<Hook>(hook).value;
+  const absl::StatusOr<SystemRow<Lease>> lease =
+      co_await context.webhooks.leases.Get(LeaseRowId(std::get<Hook>(hook).id), call.deadline);
   if (!lease.ok()) co_return ReadProblem(lease.status(), ApiCode::kWebhookNotFound, call.path);
-  const uint32_t begun = LeaseOf(before, DecodeLease(lease->json)).replays;
+  const uint32_t begun = LeaseOf(before, lease->value).replays;
   const int64_t from_us = wish.from_us.value_or(0);
   std::optional<HttpResponse> refused;
   if (from_us != 0) {
@@ -416,14 +410,14 @@ Task<HttpResponse> GetDeadLetters(ApiContext& context, Call call) {
   if (std::optional<HttpResponse> refused = RefuseNonReader(call)) co_return *std::move(refused);
   OrProblem<Hook> hook = co_await ReadHook(context, call);
   if (auto* problem = std::get_if<HttpResponse>(&hook)) co_return std::move(*problem);
-  OrProblem<AccessRowPage> page =
-      co_await ReadPage(context, call, DeadRowsOf(std::get<Hook>(hook).subscription));
+  OrProblem<SystemPage<DeadLetter>> page =
+      co_await ReadPage(context.webhooks.dead_letters, call, DeadRowsOf(*std::get<Hook>(hook).value));
   if (auto* problem = std::get_if<HttpResponse>(&page)) co_return std::move(*problem);
   std::vector<DeadLetter> letters;
-  for (const AccessRow& row : std::get<AccessRowPage>(page).rows) {
-    if (std::optional<DeadLetter> letter = DecodeDeadLetter(row.json)) letters.push_back(*std::move(letter));
+  for (const SystemRow<DeadLetter>& row : std::get<SystemPage<DeadLetter>>(page).rows) {
+    if (row.value.has_value()) letters.push_back(*row.value);
   }
-  co_return RenderPage(std::get<AccessRowPage>(page), letters,
+  co_return RenderPage(std::get<SystemPage<DeadLetter>>(page), letters,
                        [&context](const DeadLetter& letter, std::string* out) {
                          AppendDeadLetter(letter, out, context.origin.cuts);
                        });

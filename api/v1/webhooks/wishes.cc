@@ -6,7 +6,7 @@
 #include "api/v1/requests/body_fields.h"
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_extras.h"
-#include "api/v1/webhooks/messages.h"
+#include "api/v1/responses/render_feeds.h"
 #include "base/text/fields.h"
 
 namespace paxledger {
@@ -194,6 +194,17 @@ void AppendDeadLetter(const DeadLetter& letter, std::string* out, std::span<cons
   to.TextOrNull("transaction_id", letter.transaction).Text("status", NameOf(letter.status));
   to.TextOrNull("trouble", letter.trouble);
   AddTime(to, "given_up_at", letter.given_up_us);
+}
+
+OwedEvent Owed(const Subscription& subscription, const CommittedEvent& event,
+               std::span<const BooksCut> restores) {
+  const EventsForm form{
+      {subscription.types, subscription.account}, Scopes::OfBits(subscription.may), restores};
+  std::string json;
+  AppendEvent(event, subscription.ledger, form, &json);
+  Schedule::Event order{KeyOf(event), OrderedAccounts(subscription, event), json.size()};
+  return {std::move(order), std::move(json), std::string(TypeOf(event, subscription.ledger, form.filter)),
+          event.transaction.id};
 }
 
 }  // namespace paxledger

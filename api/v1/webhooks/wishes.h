@@ -10,6 +10,7 @@
 #include "api/http/wire/problem.h"
 #include "base/json/json_document.h"
 #include "cluster/directory.h"
+#include "services/webhooks/messages.h"
 #include "services/webhooks/records.h"
 
 /// The bodies of requests about webhooks, and the answers. What is read is of no use where something was added to `errors`.
@@ -37,5 +38,9 @@ struct WebhookView {
 };
 void AppendWebhook(const WebhookView& view, std::string* out);
 void AppendDeadLetter(const DeadLetter& letter, std::string* out, std::span<const BooksCut> restores = {});
+
+/// The event as its receiver gets it.
+OwedEvent Owed(const Subscription& subscription, const CommittedEvent& event,
+               std::span<const BooksCut> restores = {});
 
 }  // namespace paxledger

@@ -250,7 +250,7 @@ TEST_F(AccessTest, AShortTokenIsTakenByEachDoorAndHasNoMoreThanItWasGiven) {
     EXPECT_EQ(Status(damaged), 401) << i;
   }
   const DoorKey another = DoorKey::Of("the door key of some other cluster");
-  other_.context().authenticator->set_door_key(&another);
+  other_.context().authenticator.set_door_key(&another);
   EXPECT_EQ(Status(token, other_), 401);
 }
 

@@ -13,13 +13,13 @@
 #include <utility>
 #include <vector>
 
-#include "api/v1/common/access_rows.h"
 #include "base/level.h"
 #include "base/log.h"
 #include "base/text/fields.h"
 #include "cluster/settings.h"
 #include "services/auth/door_key.h"
 #include "services/auth/token_verifier.h"
+#include "services/system_tables/system_rows.h"
 #include "tests/integration/fake_ledger_service.h"
 #include "tests/unit/api/handler_door.h"
 #include "tests/unit/services/test_tokens.h"
@@ -147,10 +147,10 @@ class AccessWorld : public testing::Test {
   }
 
   void Equip(HandlerDoor& door) {
-    door.context().authenticator->set_tokens(&verifier_);
-    door.context().authenticator->set_door_key(&door_key_);
+    door.context().authenticator.set_tokens(&verifier_);
+    door.context().authenticator.set_door_key(&door_key_);
   }
-  Authenticator& authenticator() { return *door_.context().authenticator; }
+  Authenticator& authenticator() { return door_.context().authenticator; }
   void SetFileKeys(std::vector<ApiKey> keys) {
     keys.push_back({"door", Sha256("door-key"), {"*"}});
     EXPECT_TRUE(authenticator().Replace(keys).ok());

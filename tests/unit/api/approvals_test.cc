@@ -10,12 +10,15 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
-#include "api/middleware/approvals/approval.h"
-#include "api/v1/common/refusal_sums.h"
-#include "api/v1/requests/four_eyes.h"
+#include "api/middleware/approvals/stored_calls.h"
+#include "api/v1/requests/approval_rules.h"
+#include "base/json/json_member.h"
 #include "base/level.h"
 #include "base/limits.h"
 #include "base/log.h"
+#include "services/access_log/refusal_sums.h"
+#include "services/approvals/approval.h"
+#include "services/approvals/four_eyes.h"
 #include "tests/unit/api/handler_door.h"
 #include "tests/unit/api/nodes_behind_doors.h"
 #include "txn/ledger_names.h"
@@ -92,7 +95,8 @@ TEST(FourEyes, TheLargestRecordsFitTheirRows) {
   call.ledger = std::string(64, 'l');
   call.id = call.request_id = std::string(2000, '\xFF');
   call.query = {{"account", call.id}};
-  EXPECT_LE(NoteOf(call, Sha256(""), {"id", call.ledger, 1}).json.size(), limits::kMetadataBytesMax);
+  EXPECT_LE(NoteOf(LoggedRequestOf(call, Sha256("")), {"id", call.ledger, 1}).json.size(),
+            limits::kMetadataBytesMax);
 
   Approval approval;
   approval.ledger = approval.id = approval.digest = approval.document = call.ledger;
@@ -100,7 +104,7 @@ TEST(FourEyes, TheLargestRecordsFitTheirRows) {
   approval.path = std::string(200, 'p');
   approval.asked = Approval::Act::Of(call.permit, 1, "");
   approval.decided = Approval::Act::Of(call.permit, 1, quotes);
-  approval.ending = Approval::Ending::Of(RenderProblem({{"code", 422, quotes}, quotes, "/", {}}));
+  approval.ending = EndingOf(RenderProblem({{"code", 422, quotes}, quotes, "/", {}}));
   approval.at_version = UINT64_MAX;
   EXPECT_LE(approval.Encode().size(), limits::kMetadataBytesMax);
   EXPECT_EQ(Approval::Decode(approval.Encode()).value_or(Approval{}).Encode(), approval.Encode());
@@ -146,7 +150,6 @@ class World {
       names_[id] = std::make_unique<LedgerNames>(cluster.node(id), LedgerPlacement::kSpread);
       doors[id] = std::make_unique<HandlerDoor>(*names_[id], *clocks[id], Keys());
       doors[id]->context().ids = IdMaker(id);
-      doors[id]->context().refusals = &refusals;
     }
     cluster.RunFor(absl::Milliseconds(300));
     EXPECT_EQ(
@@ -201,8 +204,9 @@ class World {
     return cluster.RunUntil(serve, time);
   }
   /// One round at each of these doors, at once.
-  void Do(Duty duty, const std::vector<uint32_t>& via) {
-    for (const uint32_t id : via) duties_.Spawn(Round(duty, doors[id]->context()));
+  template <class Pick>
+  void Do(Pick worker, const std::vector<uint32_t>& via) {
+    for (const uint32_t id : via) duties_.Spawn(Round(worker(doors[id]->workers())));
     EXPECT_TRUE(RunUntil([&] { return duties_.running() == 0; }));
   }
   void Kill(uint32_t id) {
@@ -211,18 +215,20 @@ class World {
   }
 
   NodesBehindDoors cluster;
-  RefusalSums refusals;
   std::map<uint32_t, std::unique_ptr<DoorClock>> clocks;
   std::map<uint32_t, std::unique_ptr<HandlerDoor>> doors;
   std::string if_match;
 
  private:
-  static Task<void> Round(Duty duty, ApiContext& context) {
-    const int64_t next_us = co_await duty(context);
+  static Task<void> Round(Worker& worker) {
+    const int64_t next_us = co_await worker.RunOnce();
     EXPECT_GT(next_us, 0);
   }
   TaskGroup duties_;
 };
+
+Worker& FinishApprovals(ApiWorkers& workers) { return workers.approvals; }
+Worker& WriteRefusalSums(ApiWorkers& workers) { return workers.access_log; }
 
 TEST(FourEyes, ARefundWaitsForAnotherPersonAndIsDoneOnce) {
   World world;
@@ -359,7 +365,7 @@ TEST(FourEyes, WhatIsDeclinedExpiredOrRefusedChangesNothing) {
 
   std::vector<ApiKey> keys = World::Keys();
   keys.front().scopes = {"reader"};
-  ASSERT_TRUE(world.doors[1]->context().authenticator->Replace(keys).ok());
+  ASSERT_TRUE(world.doors[1]->context().authenticator.Replace(keys).ok());
   EXPECT_THAT(world.Approve("bob", anew).body, HasSubstr("no longer has the permissions"));
   EXPECT_EQ(world.cluster.Balance(1, "shop"), 4999);
 }
@@ -453,7 +459,8 @@ TEST(AccessJournal, ListsByCallerAndSumsWhatWasRefused) {
   world.Ask("bob", "PATCH", "/accounts/shop", R"({"frozen":"both","subject":"s","personal":{"name":"Ada"}})",
             2);
   for (int i = 0; i < 3; ++i)
-    world.refusals.Count("bob", "/v1/cluster", 403, world.clocks[1]->WallMicros() - kMinuteUs);
+    world.doors[1]->context().refusals.Count("bob", "/v1/cluster", 403,
+                                             world.clocks[1]->WallMicros() - kMinuteUs);
   world.Do(WriteRefusalSums, {1});
 
   std::vector<std::string> pages;

@@ -11,6 +11,7 @@
 
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/routes.h"
+#include "api/v1/workers.h"
 #include "base/async/task.h"
 #include "base/clock.h"
 #include "base/digest.h"
@@ -23,11 +24,8 @@ class HandlerDoor {
  public:
   /// `keys`: that are known beside the one that may do everything.
   HandlerDoor(LedgerService& service, Clock& clock, std::vector<ApiKey> keys = {})
-      : clock_(clock), jobs_(clock), service_(service) {
-    keys.push_back(ApiKey{"door", Sha256(kKey), {"*"}});
-    authenticator_ = *Authenticator::Create(keys);
+      : clock_(clock), jobs_(clock), service_(service), authenticator_(AuthenticatorOf(std::move(keys))) {
     authenticator_.set_clock(&clock);
-    context_.authenticator = &authenticator_;
   }
   ~HandlerDoor() {
     jobs_.Stop();
@@ -78,7 +76,7 @@ class HandlerDoor {
     return *std::move(piece);
   }
 
-  /// One round of `FollowAccess`. Before the first the door takes the keys of its file alone.
+  /// One round of `AccessRefresher`. Before the first the door takes the keys of its file alone.
   void Follow() {
     bool done = false;
     tasks_.Spawn(FollowOnce(&done));
@@ -86,18 +84,24 @@ class HandlerDoor {
   }
 
   ApiContext& context() { return context_; }
+  /// They take the context as it is at the first call.
+  ApiWorkers& workers() { return workers_.has_value() ? *workers_ : workers_.emplace(context_); }
   /// Before what they borrow is gone.
   void StopJobs() { jobs_.Stop(); }
 
  private:
   static constexpr char kKey[] = "door-key";
 
+  static Authenticator AuthenticatorOf(std::vector<ApiKey> keys) {
+    keys.push_back(ApiKey{"door", Sha256(kKey), {"*"}});
+    return *Authenticator::Create(keys);
+  }
   Task<void> Serve(Call call, Awaited answer) {
     HttpResponse response = co_await Handle(context_, std::move(call));
     *answer = std::move(response);
   }
   Task<void> FollowOnce(bool* done) {
-    const int64_t pause_us = co_await FollowAccess(context_);
+    const int64_t pause_us = co_await workers().access.RunOnce();
     *done = pause_us > 0;
   }
   static Task<void> ReadPiece(BodyStream& stream, std::optional<std::optional<std::string>>* out) {
@@ -120,7 +124,10 @@ class HandlerDoor {
   std::counting_semaphore<> woken_{0};
   Authenticator authenticator_;
   std::shared_ptr<HandoverQueue> queue_ = std::make_shared<HandoverQueue>([this] { woken_.release(); });
-  ApiContext context_{service_, clock_, metrics_, jobs_, draining_, "dc1", queue_, IdMaker(1), {}};
+  RefusalSums refusals_;
+  ApiContext context_{
+      {service_, clock_, metrics_, jobs_, authenticator_, refusals_, draining_, "dc1"}, queue_, 1};
+  std::optional<ApiWorkers> workers_;
   TaskGroup tasks_;
 };
 

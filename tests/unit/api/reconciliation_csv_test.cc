@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "api/v1/reconciliations/reconciliation_job.h"
 #include "audit/reconcile/external_statement.h"
+#include "services/jobs/reconciliation_job.h"
 
 namespace paxledger {
 namespace {

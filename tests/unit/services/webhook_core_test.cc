@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "absl/strings/escaping.h"
-#include "api/v1/webhooks/messages.h"
 #include "api/v1/webhooks/wishes.h"
 #include "base/limits.h"
 #include "base/random.h"
+#include "services/webhooks/messages.h"
 #include "services/webhooks/records.h"
 #include "services/webhooks/request_slots.h"
 #include "services/webhooks/schedule.h"

@@ -101,7 +101,7 @@ class World {
       context.ids = IdMaker(id);
       context.door_key = &door_key_;
       context.outbound = &receiver;
-      context.webhook_options = &options_;
+      context.webhook_options = options_;
     }
     cluster.RunFor(absl::Milliseconds(300));
     Ask("PUT", "/v1/cluster/level", absl::StrCat(R"({"level":)", kLevelOfAccess, "}"));
@@ -186,8 +186,8 @@ class World {
   int64_t tick_us = 50'000;
 
  private:
-  static Task<void> Round(ApiContext& context) {
-    const int64_t next_us = co_await SendWebhooks(context);
+  static Task<void> Round(Worker& worker) {
+    const int64_t next_us = co_await worker.RunOnce();
     EXPECT_GT(next_us, 0);
   }
   void Serve() {
@@ -196,7 +196,7 @@ class World {
     if (ticks) tick_at_us_ = cluster.now_us() + tick_us;
     for (auto& [id, door] : doors_) {
       door->context().queue->Run();
-      if (ticks) rounds_.Spawn(Round(door->context()));
+      if (ticks) rounds_.Spawn(Round(door->workers().webhooks));
     }
   }
 

@@ -1,0 +1,57 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "absl/status/statusor.h"
+#include "services/approvals/approval_store.h"
+#include "services/auth/access_store.h"
+#include "services/ledgers/ledger_catalog.h"
+
+namespace paxledger {
+
+/// Whether a call waits for a second person.
+struct ApprovalJudgement {
+  std::vector<std::string> ledgers{};  // whose rules say so; empty: it does not. The first keeps the approval
+  std::string reason{};
+  std::optional<uint64_t>
+      version{};  // of the account or the rules that it was judged on: no other may be changed
+};
+
+/// Decides whether a request needs approval, by the rules as they are now. A request that will be rejected anyway does not.
+/// Errors:  kNotFound  its subject does not exist. The request must not run then, because the subject may appear meanwhile
+///          those of `ApprovalStore`
+/// Threads: that of the client.
+class ApprovalPolicy {
+ public:
+  using Result = Task<absl::StatusOr<ApprovalJudgement>>;
+  struct Requester {
+    Permit permit;
+    Deadline deadline;
+    bool dry_run = false;
+  };
+  /// The settings that a request would give an account. nullopt: the request will be rejected.
+  using NewSettings = std::function<std::optional<AccountSettings>(const Account&)>;
+
+  ApprovalPolicy(NodeClient& node, ApprovalStore& store, AccessStore& keys, const LedgerCatalog& ledgers)
+      : node_(node), store_(store), keys_(keys), ledgers_(ledgers) {}
+
+  /// `payment` is the refunded transaction. A refund that needs no approval is counted, unless it is a dry run.
+  Result OfRefund(FollowUpRequest request, std::string payment, Requester by);
+  Result OfLimits(LedgerKey account, NewSettings change, LogTime after, Deadline deadline);
+  Result OfRules(FourEyes rules, Deadline deadline);
+  Result OfPeriodClose(std::string ledger, Deadline deadline);
+  Result OfNewKey(KeyRecord key, Requester by);
+  Result OfKeyRotation(std::string name, Requester by);
+
+ private:
+  NodeClient& node_;
+  ApprovalStore& store_;
+  AccessStore& keys_;
+  const LedgerCatalog& ledgers_;
+};
+
+}  // namespace paxledger

@@ -1,0 +1,76 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "absl/status/statusor.h"
+#include "audit/jobs/jobs.h"
+#include "audit/jobs/kept_reconciliations.h"
+#include "audit/reconcile/external_statement.h"
+#include "audit/reconcile/reconcile.h"
+#include "files/cells/mapping.h"
+#include "ledger/account.h"
+#include "txn/context/ledger_service.h"
+
+namespace paxledger {
+
+struct ReconciliationRequest {
+  std::string id;  // of the job; empty: one is made
+  LedgerKey account;
+  std::string asset;  // the account's
+  LogTime from;       // 0: the day of the statement's earliest line
+  LogTime until;      // 0: the day of its latest
+  uint64_t days_apart_max = 3;
+  audit::StatementFormat format;
+  std::string csv;                          // or a file of any other format
+  std::optional<files::Mapping> mapping{};  // in the place of `format`, but for its perspective
+  audit::KeptReconciliations::Chain chain = audit::KeptReconciliations::Chain::kAlone;
+  // Kept with the result:
+  std::string who{};
+  Digest digest{};
+  int64_t created_at_us = 0;
+};
+
+/// A statement and the books beside each other.
+struct ReconciledBooks {
+  ReconciliationRequest request;
+  int64_t first_day = 0;  // the period, since 1970-01-01
+  int64_t last_day = 0;
+  audit::ExternalStatement there;
+  std::vector<audit::MoneyLine> here;
+  std::vector<std::string> transfer_ids;  // of `here`
+  audit::Reconciliation result;
+  audit::Worksheet
+      sheet{};  // the rest; its lines are those above, and its groups those that `result` has not
+
+  /// Nothing is open, proposed or off.
+  bool explained() const;
+};
+ReconciledBooks BooksOf(std::string id, audit::Worksheet sheet);
+
+/// The job: reads the account's lines of the period and of some days around, by their business dates, adds what the statement before left open,
+/// matches, and keeps the result where the request has an id. A transfer without a reference is known by its id.
+/// Threads: the job's.
+/// Errors: those of audit::ReadStatementLines and of the archive
+///         kFailedPrecondition  the period has more than kReconciliationRowsMax lines here
+absl::StatusOr<ReconciledBooks> ReconcileBooks(LedgerService& service, Clock& clock,
+                                               ReconciliationRequest request, audit::JobRun& run);
+
+/// As JSON, as CSV and as a page.
+audit::Documents RenderReconciliation(const ReconciledBooks& books);
+
+/// A row of CSV and page. The rows of a group have its number, and one side each.
+struct ResultRow {
+  std::string_view result, rule;
+  std::optional<size_t> there{}, here{};
+  const audit::LineGroup* group = nullptr;
+  size_t number = 0;
+};
+/// What needs a person first.
+std::vector<ResultRow> RowsOf(const ReconciledBooks& books);
+std::string ReconciliationPage(const ReconciledBooks& books);
+
+}  // namespace paxledger
