@@ -155,6 +155,7 @@ paths:
   /v1/ledgers:
     get:
       operationId: listLedgers
+      x-route: {handler: GetLedgers, scope: "ledgers:read", priority: bulk}
       summary: List ledgers
       description: Requires the scope `ledgers:read`. Returns the ledgers that you have access to. `main` comes first, and the others are sorted by id.
       tags: [ledgers]
@@ -172,6 +173,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: createLedger
+      x-route: {handler: PostLedger, id: kPostLedger, scope: "ledgers:write", priority: bulk}
       summary: Create a ledger
       description: |
         Requires the scope `ledgers:write`. A ledger is a permanent namespace for accounts and transactions. If the id exists, nothing changes: you get 200
@@ -186,11 +188,12 @@ paths:
         content:
           application/json:
             schema:
+              x-struct: NewLedgerBody
+              x-rejected: {is read-only: [created_at, shards, generation], "is read-only: POST a period to close it": [closed_through]}
               type: object
-              required: [id]
               additionalProperties: false
               properties:
-                id: {$ref: "#/components/schemas/Id"}
+                id: {description: Required unless the `Idempotency-Key` header gives it, $ref: "#/components/schemas/Id"}
                 metadata: {$ref: "#/components/schemas/Metadata"}
                 placement:
                   description: |
@@ -214,6 +217,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     get:
       operationId: readLedger
+      x-route: {handler: GetLedger, scope: "ledgers:read", priority: read}
       summary: Get a ledger
       description: Requires the scope `ledgers:read`, `access:write`, or any scope that writes to a ledger.
       tags: [ledgers]
@@ -228,6 +232,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     patch:
       operationId: changeLedger
+      x-route: {handler: PatchLedger, scope: "ledgers:write", priority: bulk, level: 5}
       summary: Update a ledger's calendar and search rules
       description: |
         Requires the scope `ledgers:write`. Omitted fields keep their values. The request returns when every shard has the change. After a 202, repeat it.
@@ -254,6 +259,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     post:
       operationId: openAccount
+      x-route: {handler: OpenAccount, scope: "accounts:open", priority: payment, posts: true}
       summary: Create an account
       description: Requires the scope `accounts:open`. Repeating the request returns 200. The same id with different fields returns 409.
       tags: [accounts]
@@ -278,6 +284,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     get:
       operationId: listAccounts
+      x-route: {handler: GetAccounts, scope: "accounts:read", priority: bulk}
       summary: List accounts
       description: |
         Requires the scope `accounts:read`. Accounts are sorted by id. The cursor remembers the filter. With `metadata.NAME` or `subject`, the request is a
@@ -310,6 +317,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     post:
       operationId: openAccounts
+      x-route: {handler: OpenAccounts, scope: "accounts:open", priority: bulk, posts: true, batch: true}
       summary: Create accounts in a batch
       description: |
         Requires the scope `accounts:open`. Accepts up to 8,192 accounts and returns one result for each, in request order. A rejected or malformed item
@@ -357,6 +365,7 @@ paths:
       - $ref: "#/components/parameters/account"
     get:
       operationId: readAccount
+      x-route: {handler: GetAccount, scope: "accounts:read", priority: read}
       summary: Get an account and its balances
       description: Requires the scope `accounts:read`.
       tags: [accounts]
@@ -370,6 +379,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     patch:
       operationId: changeAccount
+      x-route: {handler: PatchAccount, scope: "accounts:correct", priority: payment}
       summary: Update, freeze or close an account
       description: |
         Requires the scope `accounts:correct`. The body is a merge patch (RFC 7396): omitted fields keep their values, `metadata` is merged field by field,
@@ -424,6 +434,7 @@ paths:
       - $ref: "#/components/parameters/account"
     get:
       operationId: readBalance
+      x-route: {handler: GetBalance, scope: "accounts:read", priority: read}
       summary: Get a current or historical balance
       description: |
         Requires the scope `accounts:read`. With `at`, returns the posted totals at that time. No later transfer can change them. Historical pending amounts
@@ -475,6 +486,7 @@ paths:
       - $ref: "#/components/parameters/account"
     get:
       operationId: listPostings
+      x-route: {handler: GetPostings, scope: "accounts:read", priority: bulk}
       summary: Get an account statement
       description: |
         Requires the scope `accounts:read`. Lines are sorted by `committed_at`, then by order of execution. `order` sets the direction. `from` and `until`
@@ -522,6 +534,7 @@ paths:
       - $ref: "#/components/parameters/account"
     get:
       operationId: listHolds
+      x-route: {handler: GetHolds, scope: "accounts:read", priority: bulk, level: 5}
       summary: List an account's open holds
       description: |
         Requires the scopes `accounts:read` and `transfers:read`. Each page shows the holds and the balances at one instant. Different pages show different
@@ -546,6 +559,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     get:
       operationId: listEvents
+      x-route: {handler: GetEvents, scope: "events:read", priority: read}
       summary: List or stream events
       description: |
         Requires the scope `events:read`. The feed contains every committed transaction once. Events of one shard are in journal order. Events of different
@@ -619,6 +633,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     get:
       operationId: readTrialBalance
+      x-route: {handler: GetTrialBalance, id: kTrialBalance, scope: "accounts:read", priority: background}
       summary: Get the trial balance
       description: |
         Requires the scope `accounts:read`. Sums all accounts of the ledger in one snapshot across all shards. The snapshot is taken at `at`. By default, it
@@ -647,6 +662,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     get:
       operationId: listTrialBalanceAccounts
+      x-route: {handler: GetTrialBalanceAccounts, id: kTrialBalanceAccounts, scope: "accounts:read", priority: background}
       summary: List the accounts of a trial balance
       description: |
         Requires the scope `accounts:read`. Returns the rows that make up the trial balance at the same `at`, sorted by id. The cursor remembers the time
@@ -681,6 +697,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     get:
       operationId: listPeriods
+      x-route: {handler: GetPeriods, scope: "ledgers:read", priority: bulk, level: 5}
       summary: List closed periods, newest first
       description: Requires the scope `ledgers:read`.
       tags: [periods]
@@ -699,6 +716,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: closePeriod
+      x-route: {handler: PostPeriod, scope: "periods:close", priority: bulk, level: 5}
       summary: Close a period
       description: |
         Requires the scope `periods:close`. Permanently closes all days up to and including `through`. Transfers dated on those days are then declined with
@@ -724,11 +742,12 @@ paths:
         content:
           application/json:
             schema:
+              x-struct: ClosePeriodBody
               type: object
               required: [through]
               additionalProperties: false
               properties:
-                through: {description: The last day of the period, $ref: "#/components/schemas/Date"}
+                through: {x-if-missing: specify the last day of the period, description: The last day of the period, $ref: "#/components/schemas/Date"}
             example: {through: "2026-03-31"}
       responses:
         "201": {$ref: "#/components/responses/Period"}
@@ -742,6 +761,7 @@ paths:
       - $ref: "#/components/parameters/period"
     get:
       operationId: readPeriod
+      x-route: {handler: GetPeriod, scope: "ledgers:read", priority: bulk, level: 5}
       summary: Get a period and its signature
       description: Requires the scope `ledgers:read`. Returns 404 `period_not_found` if no period ends on that day.
       tags: [periods]
@@ -757,6 +777,7 @@ paths:
       - $ref: "#/components/parameters/period"
     get:
       operationId: readPeriodReport
+      x-route: {handler: GetPeriod, id: kPeriodReport, scope: "accounts:read", priority: background, level: 5}
       summary: Get the report of a closed period
       description: Requires the scope `accounts:read`. Every data centre always returns the same bytes. Their SHA-256 is the period's `report_sha256`.
       tags: [periods]
@@ -777,6 +798,7 @@ paths:
       - $ref: "#/components/parameters/account"
     get:
       operationId: readAccountPersonal
+      x-route: {handler: GetPersonal, id: kAccountPersonal, scope: "personal:read", priority: bulk, level: 5}
       summary: Get an account's personal data
       description: |
         Requires the scope `personal:read`. Returns the data decrypted. All other responses, events and exports contain it only in encrypted form.
@@ -798,6 +820,7 @@ paths:
       - $ref: "#/components/parameters/transfer"
     get:
       operationId: readTransferPersonal
+      x-route: {handler: GetPersonal, id: kTransferPersonal, scope: "personal:read", priority: bulk, level: 5}
       summary: Get a transfer's personal data
       description: |
         Requires the scope `personal:read`. Returns the data decrypted. All other responses, events and exports contain it only in encrypted form.
@@ -819,6 +842,7 @@ paths:
       - $ref: "#/components/parameters/subjectOfPath"
     get:
       operationId: readSubjectKey
+      x-route: {handler: GetSubjectKey, scope: "personal:read", priority: bulk, level: 5}
       summary: Get the status of a data subject's key
       description: Requires the scope `personal:read`. Returns 404 `subject_not_found` if the subject has never had a key.
       tags: [personal]
@@ -830,6 +854,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     delete:
       operationId: forgetSubject
+      x-route: {handler: DeleteSubjectKey, scope: "personal:forget", priority: bulk, level: 5}
       summary: Erase a subject's personal data
       description: |
         Requires the scope `personal:forget`. Permanently destroys the subject's encryption key, so that nobody can decrypt the data. Amounts, digests and
@@ -849,6 +874,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     get:
       operationId: exportBooks
+      x-route: {handler: GetExport, id: kExport, scope: "audit:read", priority: background}
       summary: Export a ledger or an account
       description: |
         Requires the scope `audit:read`. The export is streamed and can have any size. It is a snapshot at `until`, or by default at a time that includes
@@ -897,6 +923,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     get:
       operationId: listTransfers
+      x-route: {handler: GetTransfers, scope: "transfers:read", priority: bulk}
       summary: List or search transfers
       description: |
         Requires the scope `transfers:read`. Results must match all filters. To read everything that is committed, use `/events`.
@@ -969,6 +996,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: postTransfer
+      x-route: {handler: PostTransfer, scope: "transfers:post", priority: payment, posts: true}
       summary: Create a transfer, hold or scheduled transfer
       description: |
         Requires the scope `transfers:post`.
@@ -1035,6 +1063,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     post:
       operationId: postTransfers
+      x-route: {handler: PostTransfers, scope: "transfers:post", priority: bulk, posts: true, batch: true}
       summary: Create independent transfers in a batch
       description: |
         Requires the scope `transfers:post`. Accepts up to 8,192 transfers and returns one result for each, in request order. **The transfers take effect in
@@ -1093,6 +1122,7 @@ paths:
       - $ref: "#/components/parameters/transfer"
     get:
       operationId: readTransfer
+      x-route: {handler: GetTransfer, scope: "transfers:read", priority: read}
       summary: Get a transfer
       description: |
         Requires the scope `transfers:read`. A hold is `pending` until it becomes `posted`, `voided` or `expired`. `resolved_by` names the transfer that
@@ -1120,6 +1150,7 @@ paths:
         schema: {$ref: "#/components/schemas/Id"}
     post:
       operationId: cancelTransfer
+      x-route: {handler: CancelId, scope: "transfers:post", priority: payment, level: 7, posts: true}
       summary: Cancel a transfer whose outcome is unknown
       description: |
         Requires the scope `transfers:post` or `transfers:correct`. **Check the `status` of the response.** `cancelled` means that nothing was booked under
@@ -1149,6 +1180,7 @@ paths:
       - $ref: "#/components/parameters/transfer"
     post: &captureHold
       operationId: captureHold
+      x-route: {handler: PostFollowUp, id: kPostHold, scope: "transfers:post", priority: follow_up, posts: true}
       summary: Capture a hold
       description: |
         Requires the scope `transfers:post`. Moves the held money and returns the capture, which is a new transfer. Without a body, it captures everything
@@ -1199,6 +1231,7 @@ paths:
       - $ref: "#/components/parameters/transfer"
     post:
       operationId: voidHold
+      x-route: {handler: PostFollowUp, scope: "transfers:post", priority: follow_up, posts: true}
       summary: Void a hold or scheduled transfer
       description: |
         Requires the scope `transfers:post`. Makes the held money available again, even if an account is frozen. Repeating the void returns 200. If the hold
@@ -1237,6 +1270,7 @@ paths:
       - $ref: "#/components/parameters/transfer"
     post: &refundTransfer
       operationId: refundTransfer
+      x-route: {handler: PostFollowUp, id: kReverseTransfer, scope: "transfers:correct", priority: payment, posts: true}
       summary: Refund a transfer
       description: |
         Requires the scope `transfers:correct`. By default, moves the whole amount from the credit account back to the debit account. The usual rules for
@@ -1284,6 +1318,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     post:
       operationId: postTransaction
+      x-route: {handler: PostTransaction, scope: "transfers:post", priority: payment, posts: true}
       summary: Create an atomic transaction
       description: |
         Requires the scope `transfers:post`. Books up to 1,000 transfers, either all or none. They are applied in order, and account limits are checked
@@ -1335,6 +1370,7 @@ paths:
         schema: {$ref: "#/components/schemas/Id"}
     get:
       operationId: readTransaction
+      x-route: {handler: GetTransaction, scope: "transfers:read", priority: read}
       summary: Get a transaction
       description: |
         Requires the scope `transfers:read`. The `status` is `pending` while any of its transfers is pending. If the transaction ends without posting
@@ -1360,6 +1396,7 @@ paths:
         schema: {$ref: "#/components/schemas/Id"}
     post:
       operationId: cancelTransaction
+      x-route: {handler: CancelId, scope: "transfers:post", priority: payment, level: 7, posts: true}
       summary: Cancel a transaction whose outcome is unknown
       description: |
         Requires the scope `transfers:post` or `transfers:correct`. **Check the `status` of the response.** `cancelled` means that nothing was booked under
@@ -1389,6 +1426,7 @@ paths:
       - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Id"}}
     post: &refundTransaction
       operationId: refundTransaction
+      x-route: {handler: PostFollowUp, id: kReverseTransaction, scope: "transfers:correct", priority: payment, level: 5, posts: true}
       summary: Refund a transaction
       description: |
         Requires the scope `transfers:correct`. You must send an `id` or `Idempotency-Key`. All legs are refunded atomically, in reverse order. **A leg that
@@ -1418,6 +1456,7 @@ paths:
   /v1/audit/reconciliations:
     get:
       operationId: listReconciliations
+      x-route: {handler: GetReconciliations, scope: "audit:read", priority: background}
       summary: List reconciliations
       description: |
         Requires the scope `audit:read`. Returns the newest 100 finished reconciliations and the jobs that the nodes have in memory. The list covers all
@@ -1439,6 +1478,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: reconcile
+      x-route: {handler: PostReconciliation, id: kPostReconciliation, scope: "audit:run", priority: background}
       summary: Reconcile an account against a CSV statement
       description: |
         Requires the scope `audit:run`. Starts a job on the node that receives the request. Poll the `Location` in any data centre until the status is
@@ -1478,6 +1518,7 @@ paths:
         schema: {$ref: "#/components/schemas/Id"}
     get:
       operationId: readReconciliation
+      x-route: {handler: GetReconciliation, scope: "audit:read", priority: background}
       summary: Get a reconciliation
       description: |
         Requires the scope `audit:read`. Returns the job, with its result once it is done. With `Accept: text/csv` or `text/html`, returns the result in
@@ -1501,6 +1542,7 @@ paths:
       - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Id"}}
     post:
       operationId: decide
+      x-route: {handler: PostDecisions, id: kPostDecisions, scope: "audit:run", priority: background}
       summary: Resolve open lines of a reconciliation
       description: |
         Requires the scope `audit:run`. The decisions are stored atomically. If one does not apply, for example because it was already made, you get 400 and
@@ -1523,6 +1565,7 @@ paths:
   /v1/audit/statements:
     post:
       operationId: reconcileFile
+      x-route: {handler: PostStatement, id: kPostStatement, scope: "audit:run", priority: background}
       summary: Reconcile a bank statement file
       description: |
         Requires the scope `audit:run`. Works like `POST /v1/audit/reconciliations`, but the body is the file: CSV, TSV, XLSX, camt.052, camt.053, camt.054,
@@ -1560,6 +1603,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     post:
       operationId: tryTransfers
+      x-route: {handler: PostTransfers, scope: "transfers:post", priority: bulk, posts: true, batch: true}
       summary: Dry-run a batch of transfers
       description: |
         Requires the scope `transfers:write`, or both `transfers:post` and `accounts:read`. Evaluates each of up to 8,192 transfers on its own, as `dry_run`
@@ -1606,6 +1650,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     get:
       operationId: listImports
+      x-route: {handler: GetShelf, scope: "transfers:read", priority: bulk}
       summary: List import reports, newest first
       description: Requires the scope `transfers:read`.
       tags: [operations]
@@ -1623,6 +1668,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: keepImport
+      x-route: {handler: PostToShelf, id: kPostImport, scope: "transfers:post", priority: bulk}
       summary: Store an import report
       description: Requires the scope `transfers:post`. The record can be up to 2 MiB. If it equals the newest record, it is not stored again.
       tags: [operations]
@@ -1647,6 +1693,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     post:
       operationId: previewImport
+      x-route: {handler: PostImportPreview, scope: "transfers:read", priority: bulk}
       summary: Preview a file import
       description: |
         Requires the scope `transfers:read`. The body is the file: CSV, TSV, XLSX, camt, MT940, OFX or BAI2. It can have up to 8 MiB and 20,000 rows, and
@@ -1681,6 +1728,7 @@ paths:
       - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Id"}}
     get:
       operationId: listImportMarks
+      x-route: {handler: GetShelf, scope: "transfers:read", priority: bulk}
       summary: List the import marks of a source
       description: |
         Requires the scope `transfers:read`. Marks are fingerprints of imported rows. Returns the records that overlap the given days, newest first.
@@ -1701,6 +1749,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: keepImportMark
+      x-route: {handler: PostToShelf, id: kPostImportMarks, scope: "transfers:post", priority: bulk}
       summary: Store import marks for a source
       description: Requires the scope `transfers:post`. The record can be up to 2 MiB. If it equals the newest record, it is not stored again.
       tags: [operations]
@@ -1723,6 +1772,7 @@ paths:
   /v1/mappings:
     get:
       operationId: listMappings
+      x-route: {handler: GetShelf, scope: "ledgers:read", priority: bulk}
       summary: List shared mappings, newest first
       description: Requires the scope `ledgers:read`. If several mappings have the same name, the newest one applies.
       tags: [operations]
@@ -1740,6 +1790,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: keepMapping
+      x-route: {handler: PostToShelf, id: kPostMapping, scope: "ledgers:write", priority: bulk}
       summary: Store a shared mapping
       description: Requires the scope `ledgers:write`. The record can be up to 2 MiB. If it equals the newest record, it is not stored again.
       tags: [operations]
@@ -1760,6 +1811,7 @@ paths:
   /v1/audit/status:
     get:
       operationId: readAuditStatus
+      x-route: {handler: GetAuditStatus, id: kAuditStatus, scope: "audit:read", priority: vital}
       summary: Get the audit status of each shard
       description: |
         Requires the scope `audit:read`. Shows this data centre's replicas. At the same index, all replicas of a shard must have equal hashes and digests.
@@ -1782,6 +1834,7 @@ paths:
   /v1/audit/reports:
     get:
       operationId: listAuditReports
+      x-route: {handler: GetAuditReports, scope: "audit:read", priority: background}
       summary: List audit reports
       description: Requires the scope `audit:read`. The list covers all data centres, newest first. Each node keeps its newest 100 reports.
       tags: [operations]
@@ -1801,6 +1854,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: runAudit
+      x-route: {handler: PostAuditReport, id: kPostAuditReport, scope: "audit:run", priority: background}
       summary: Start an audit
       description: |
         Requires the scope `audit:run`. Starts a job that reads all journals and writes a report. Poll the `Location` for progress. Returns 503 if the node
@@ -1831,6 +1885,7 @@ paths:
         schema: {type: string}
     get:
       operationId: readAuditReport
+      x-route: {handler: GetAuditReport, scope: "audit:read", priority: background}
       summary: Get an audit report or job
       description: |
         Requires the scope `audit:read`. `Accept` selects the format of the report: JSON (`docs/audit-report.schema.json`), CSV or HTML. A report's id is
@@ -1864,6 +1919,7 @@ paths:
       - $ref: "#/components/parameters/Shard"
     get:
       operationId: readAuditJournal
+      x-route: {handler: GetAuditPage, id: kAuditJournal, scope: "audit:read", priority: vital}
       summary: Read a shard's raw journal
       description: |
         Requires the scope `audit:read`. Returns a binary page (`docs/internals/formats.md#audit-pages`). It contains journal entries as they are hashed,
@@ -1885,6 +1941,7 @@ paths:
       - $ref: "#/components/parameters/Shard"
     get:
       operationId: readAuditAccounts
+      x-route: {handler: GetAuditPage, id: kAuditAccounts, scope: "audit:read", priority: background}
       summary: Read a shard's raw accounts
       description: |
         Requires the scope `audit:read`. Returns a binary page (`docs/internals/formats.md#audit-pages`). It contains the shard's accounts of all ledgers,
@@ -1903,6 +1960,7 @@ paths:
   /v1/audit/tree-heads:
     get:
       operationId: readTreeHeads
+      x-route: {handler: GetTreeHeads, id: kTreeHeads, scope: "audit:read", priority: background}
       summary: Get the signed tree heads
       description: |
         Requires the scope `audit:read`. Each shard has a Merkle tree (RFC 9162) of the transfers that debit its accounts. If you save a tree head, you can
@@ -1925,6 +1983,7 @@ paths:
   /v1/audit/tree-heads/consistency:
     get:
       operationId: readTreeConsistency
+      x-route: {handler: GetTreeConsistency, id: kTreeConsistency, scope: "audit:read", priority: background}
       summary: Get a consistency proof
       description: |
         Requires the scope `audit:read`. Proves that the tree has only grown: the tree of size `to` starts with the same transfers as the tree of size
@@ -1960,6 +2019,7 @@ paths:
       - $ref: "#/components/parameters/transfer"
     get:
       operationId: readTransferProof
+      x-route: {handler: GetTransferProof, id: kTransferProof, scope: "audit:read", priority: background}
       summary: Get an inclusion proof for a transfer
       description: |
         Requires the scope `audit:read`. A proof is available as soon as the transfer is acknowledged. `ledgerctl proof verify` checks it offline. A hold
@@ -1979,6 +2039,7 @@ paths:
   /v1/cluster:
     get:
       operationId: readCluster
+      x-route: {handler: GetCluster, id: kCluster, scope: "cluster:read", priority: vital}
       summary: Get the cluster status
       description: Requires the scope `cluster:read`. Returns the cluster as the responding node sees it.
       tags: [operations]
@@ -1994,6 +2055,7 @@ paths:
   /v1/cluster/nodes:
     get:
       operationId: listNodes
+      x-route: {handler: GetClusterNodes, id: kClusterNodes, scope: "cluster:read", priority: vital}
       summary: List nodes
       description: Requires the scope `cluster:read`. Removed nodes are not listed.
       tags: [operations]
@@ -2009,6 +2071,7 @@ paths:
   /v1/cluster/nodes/{id}:
     put:
       operationId: putNode
+      x-route: {handler: PutClusterNode, id: kPutClusterNode, scope: "cluster:write", priority: vital}
       summary: Add or update a node
       description: |
         Requires the scope `cluster:write`.
@@ -2033,6 +2096,7 @@ paths:
   /v1/cluster/nodes/{id}/replace:
     post:
       operationId: replaceNode
+      x-route: {handler: ReplaceClusterNode, id: kReplaceClusterNode, scope: "cluster:write", priority: vital}
       summary: Replace a node that lost its disk
       description: |
         Requires the scope `cluster:write`. Gives the node a new number, under which it copies its data from the other nodes. The old number is never
@@ -2051,6 +2115,7 @@ paths:
   /v1/cluster/nodes/{id}/trust-disk:
     post:
       operationId: trustDisk
+      x-route: {handler: TrustDisk, scope: "cluster:write", priority: vital}
       summary: Declare that a node's disk is current
       description: |
         Requires the scope `cluster:write`. Use this if a node's machine has restarted while another node is permanently lost. The cluster then cannot tell
@@ -2075,6 +2140,7 @@ paths:
   /v1/cluster/nodes/{id}/accept-clock:
     post:
       operationId: acceptClock
+      x-route: {handler: AcceptClock, scope: "cluster:write", priority: vital}
       summary: Accept a step of a node's clock
       description: |
         Requires the scope `cluster:write`. A node does not follow a forward clock step of more than 500 ms unless another node confirms the new time. Use
@@ -2101,6 +2167,7 @@ paths:
   /v1/cluster/format-level:
     put: &setFormatLevel
       operationId: setFormatLevel
+      x-route: {handler: PutClusterLevel, id: kPutClusterLevel, scope: "cluster:write", priority: vital}
       summary: Finish an upgrade
       description: |
         Requires the scope `cluster:write`. Raises the format level, which determines what nodes store and send. **Afterwards, no node can be rolled back to
@@ -2119,6 +2186,7 @@ paths:
   /v1/cluster/shards/{id}:
     put:
       operationId: putShard
+      x-route: {handler: PutClusterShard, id: kPutClusterShard, scope: "cluster:write", priority: vital}
       summary: Pin or unpin a shard
       description: |
         Requires the scope `cluster:write`. A pin selects the node that holds the shard within its data centre. It applies while that node is active.
@@ -2138,6 +2206,7 @@ paths:
   /v1/endpoints:
     get: &listEndpoints
       operationId: listEndpoints
+      x-route: {handler: GetDoors, id: kDoors, scope: "doors:read", priority: vital}
       summary: List API endpoints
       description: |
         Requires the scope `doors:read`, which every caller has. Every response has a `Doors-Version` header. Fetch this list again when that number
@@ -2158,6 +2227,7 @@ paths:
   /v1/cluster/settings:
     get:
       operationId: listSettings
+      x-route: {handler: GetSettings, id: kSettings, scope: "cluster:read", priority: vital}
       summary: List cluster settings
       description: Requires the scope `cluster:read`. `values` contains the values that were set explicitly. It excludes a rollout in progress.
       tags: [operations]
@@ -2173,6 +2243,7 @@ paths:
   /v1/cluster/settings/{id}:
     put:
       operationId: putSetting
+      x-route: {handler: PutSetting, scope: "cluster:write", priority: vital}
       summary: Change a setting
       description: |
         Requires the scope `cluster:write`. The value is rolled out in steps, and is rolled back if payments get slower or fail more often. Only one rollout
@@ -2192,6 +2263,7 @@ paths:
   /v1/cluster/changes:
     get:
       operationId: listChanges
+      x-route: {handler: GetChanges, id: kChanges, scope: "cluster:read", priority: vital}
       summary: List setting changes
       description: Requires the scope `cluster:read`. Returns the last 100 changes, newest first, each with its author and outcome.
       tags: [operations]
@@ -2207,6 +2279,7 @@ paths:
   /v1/cluster/changes/{id}/rollback:
     post: &rollBackChange
       operationId: rollBackChange
+      x-route: {handler: PostUndo, id: kUndoChange, scope: "cluster:write", priority: vital}
       summary: Roll back a setting change
       description: |
         Requires the scope `cluster:write`. Restores the previous value immediately, and records that as a new change. Returns 409 if the setting has
@@ -2226,6 +2299,7 @@ paths:
   /v1/cluster/status:
     get:
       operationId: readNodeStatus
+      x-route: {handler: GetNodeStatus, id: kNodeStatus, scope: "cluster:read", priority: vital}
       summary: Get the health of this node
       description: Requires the scope `cluster:read`. Unlike the audit status, the response contains no amounts and no accounts.
       tags: [operations]
@@ -2241,6 +2315,7 @@ paths:
   /v1/alerts:
     get:
       operationId: listAlerts
+      x-route: {handler: GetAlerts, id: kAlerts, scope: "metrics:read", priority: vital}
       summary: List this node's active alerts
       description: Requires the scope `metrics:read`. `docs/operating/runbook.md` says what to do about each alert.
       tags: [operations]
@@ -2256,6 +2331,7 @@ paths:
   /v1/metrics/history:
     get: &getMetricsHistory
       operationId: getMetricsHistory
+      x-route: {handler: GetFigures, id: kFigures, scope: "metrics:read", priority: vital}
       summary: Get this node's metrics history
       description: |
         Requires the scope `metrics:read`. Returns one entry per minute for up to a day, oldest first. The history is lost when the node restarts.
@@ -2272,6 +2348,7 @@ paths:
   /v1/audit/in-doubt:
     get:
       operationId: listInDoubt
+      x-route: {handler: GetInDoubt, id: kInDoubt, scope: "audit:read", priority: vital}
       summary: List overdue transactions
       description: |
         Requires the scope `audit:read`. Returns transactions that have reserved money on this node's shards and still have no outcome after their timeout.
@@ -2289,6 +2366,7 @@ paths:
   /v1/drills:
     get:
       operationId: listDrills
+      x-route: {handler: GetDrills, id: kDrills, scope: "cluster:read", priority: vital}
       summary: List chaos drills
       description: Requires the scope `cluster:read`. Returns the last 32 drills, newest first.
       tags: [operations]
@@ -2303,6 +2381,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: postDrill
+      x-route: {handler: PostDrill, scope: "cluster:write", priority: vital}
       summary: Record the result of a chaos drill
       description: Requires the scope `cluster:write`.
       tags: [operations]
@@ -2318,6 +2397,7 @@ paths:
   /v1/backups:
     get:
       operationId: listBackups
+      x-route: {handler: GetBackups, id: kBackups, scope: "cluster:read", priority: vital}
       summary: List the status of backup writers
       description: Requires the scope `cluster:read`. Returns what backup writers have reported to this node since it started, for at most 16 writers.
       tags: [operations]
@@ -2333,6 +2413,7 @@ paths:
   /v1/backups/{id}:
     put:
       operationId: putBackup
+      x-route: {handler: PutBackup, scope: "audit:run", priority: vital}
       summary: Report the age of a backup to this node
       description: Requires the scope `audit:run`.
       tags: [operations]
@@ -2355,6 +2436,7 @@ paths:
   /v1/access/self:
     get:
       operationId: readSelf
+      x-route: {handler: GetSelf, scope: "doors:read", priority: vital}
       summary: Get your identity and permissions
       description: Requires the scope `doors:read`, which every caller has.
       tags: [access]
@@ -2371,6 +2453,7 @@ paths:
   /v1/access/tokens:
     post:
       operationId: makeShortToken
+      x-route: {handler: PostToken, id: kPostToken, scope: "doors:read", priority: vital, level: 6}
       summary: Create a short-lived token
       description: |
         Requires the scope `doors:read`, which every caller has. Exchanges an API key or JWT for a token that lasts some minutes and works in every data
@@ -2395,6 +2478,7 @@ paths:
   /v1/access/keys:
     get:
       operationId: listKeys
+      x-route: {handler: GetKeys, scope: "access:write", priority: vital, level: 6}
       summary: List API keys
       description: |
         Requires the scope `access:write`. Returns keys sorted by name, including revoked ones. You see a key only if you have access to all of its ledgers.
@@ -2415,6 +2499,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: makeKey
+      x-route: {handler: PostKey, id: kPostKey, scope: "access:write", priority: vital, level: 6}
       summary: Create an API key
       description: |
         Requires the scope `access:write` and every permission that you give the key. To name a certificate, you need access to all ledgers (403). You
@@ -2440,6 +2525,7 @@ paths:
       - $ref: "#/components/parameters/keyName"
     get:
       operationId: readKey
+      x-route: {handler: GetKey, scope: "access:write", priority: vital, level: 6}
       summary: Get an API key
       description: Requires the scope `access:write`. A key that covers ledgers you have no access to returns 404 `key_not_found`.
       tags: [access]
@@ -2449,6 +2535,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     delete:
       operationId: revokeKey
+      x-route: {handler: RevokeKey, scope: "access:write", priority: vital, level: 6}
       summary: Revoke an API key
       description: |
         Requires the scope `access:write`. Revocation is permanent. Nodes reject the key and its tokens within 2 s, or within 10 s if they are cut off from
@@ -2463,6 +2550,7 @@ paths:
       - $ref: "#/components/parameters/keyName"
     post:
       operationId: rotateKey
+      x-route: {handler: RotateKey, scope: "access:write", priority: vital, level: 6}
       summary: Rotate an API key
       description: |
         Requires the scope `access:write` and every permission that the key has (403). Gives the key a new secret or certificate. The previous one stays
@@ -2483,6 +2571,7 @@ paths:
   /v1/access/blocked-tokens:
     get: &listBlockedTokens
       operationId: listBlockedTokens
+      x-route: {handler: GetRefusedTokens, id: kListRefusedTokens, scope: "access:write", priority: vital, level: 6}
       summary: List JWT blocks
       description: Requires the scope `access:write` on all ledgers.
       tags: [access]
@@ -2501,6 +2590,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post: &blockTokens
       operationId: blockTokens
+      x-route: {handler: PostRefusedTokens, id: kRefuseTokens, scope: "access:write", priority: vital, level: 6}
       summary: Block JWTs by subject, client or token id
       description: |
         Requires the scope `access:write` on all ledgers. A block takes effect as quickly as a key revocation. To change `until`, send the same claim again.
@@ -2527,6 +2617,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     get:
       operationId: listWebhooks
+      x-route: {handler: GetWebhooks, scope: "webhooks:write", priority: bulk, level: 6}
       summary: List webhooks
       description: Requires the scope `webhooks:write`. Includes webhooks that have ended. The order is unspecified.
       tags: [webhooks]
@@ -2544,6 +2635,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: createWebhook
+      x-route: {handler: PostWebhook, id: kPostWebhook, scope: "webhooks:write", priority: bulk, level: 6}
       summary: Create a webhook
       description: |
         Requires the scopes `webhooks:write` and `events:read`. Every event committed after the response is delivered at least once, in order for each
@@ -2572,6 +2664,7 @@ paths:
       - $ref: "#/components/parameters/webhook"
     get:
       operationId: readWebhook
+      x-route: {handler: GetWebhook, scope: "webhooks:write", priority: bulk, level: 6}
       summary: Get a webhook and its delivery status
       description: Requires the scope `webhooks:write`. `delivery` can be a few seconds out of date.
       tags: [webhooks]
@@ -2581,6 +2674,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     patch:
       operationId: changeWebhook
+      x-route: {handler: ChangeWebhook, scope: "webhooks:write", priority: bulk, level: 6}
       summary: Update, pause or resume a webhook
       description: |
         Requires the scopes `webhooks:write` and `events:read`. Events that are waiting for a retry are retried immediately. Pausing does not discard
@@ -2600,6 +2694,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     delete:
       operationId: endWebhook
+      x-route: {handler: ChangeWebhook, scope: "webhooks:write", priority: bulk, level: 6}
       summary: Delete a webhook
       description: Requires the scope `webhooks:write`. The webhook ends, and its undelivered events are not sent. You can reuse its id.
       tags: [webhooks]
@@ -2615,6 +2710,7 @@ paths:
       - $ref: "#/components/parameters/webhook"
     post:
       operationId: rotateWebhookSecret
+      x-route: {handler: ChangeWebhook, id: kRotateWebhook, scope: "webhooks:write", priority: bulk, level: 6}
       summary: Rotate a webhook's secret
       description: |
         Requires the scopes `webhooks:write` and `events:read`. The response contains the new `secret`. For `overlap_seconds`, messages are signed with both
@@ -2627,6 +2723,7 @@ paths:
         content:
           application/json:
             schema:
+              x-struct: SecretRotationBody
               type: object
               additionalProperties: false
               properties:
@@ -2642,6 +2739,7 @@ paths:
       - $ref: "#/components/parameters/webhook"
     post:
       operationId: replayWebhook
+      x-route: {handler: ReplayWebhook, scope: "webhooks:write", priority: bulk, level: 6}
       summary: Replay webhook events
       description: |
         Requires the scopes `webhooks:write` and `events:read`. Send either `from` or `dead_letters`. With `from`, all events at or after that time are sent
@@ -2655,11 +2753,12 @@ paths:
         content:
           application/json:
             schema:
+              x-struct: ReplayBody
               type: object
               additionalProperties: false
               properties:
-                from: {type: string, format: date-time}
-                dead_letters: {description: The ids of the dead letters to retry, type: array, minItems: 1, maxItems: 100, items: {type: string}}
+                from: {x-read: ReadTime, type: string, format: date-time}
+                dead_letters: {x-read: ReadIds, description: The ids of the dead letters to retry, type: array, minItems: 1, maxItems: 100, items: {type: string}}
             example: {from: "2026-03-31T10:00:00Z"}
       responses:
         "200": {$ref: "#/components/responses/Webhook"}
@@ -2671,6 +2770,7 @@ paths:
       - $ref: "#/components/parameters/webhook"
     get:
       operationId: listDeadLetters
+      x-route: {handler: GetDeadLetters, scope: "webhooks:write", priority: bulk, level: 6}
       summary: List a webhook's dead letters
       description: |
         Requires the scopes `webhooks:write` and `events:read`. A dead letter is an event that the webhook has stopped retrying. The list is oldest first,
@@ -2693,6 +2793,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     get: &getApprovalRules
       operationId: getApprovalRules
+      x-route: {handler: GetFourEyes, id: kReadFourEyes, scope: "ledgers:read", priority: bulk, level: 6}
       summary: Get the approval rules
       description: Requires the scope `ledgers:read`.
       tags: [approvals]
@@ -2704,6 +2805,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     put: &setApprovalRules
       operationId: setApprovalRules
+      x-route: {handler: PutFourEyes, id: kPutFourEyes, scope: "ledgers:write", priority: bulk, level: 6}
       summary: Set the approval rules
       description: |
         Requires the scope `ledgers:write`. Replaces the rules that say which requests need a second person's approval. `{}` removes them. Once rules exist,
@@ -2728,6 +2830,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     get:
       operationId: listApprovals
+      x-route: {handler: GetApprovals, scope: "approvals:write", priority: bulk, level: 6}
       summary: List approvals, newest first
       description: Requires the scope `approvals:write`. With `status`, a page can be short even if more results follow. The items omit `request`.
       tags: [approvals]
@@ -2752,6 +2855,7 @@ paths:
       - $ref: "#/components/parameters/approval"
     get:
       operationId: getApproval
+      x-route: {handler: GetApproval, id: kReadApproval, scope: "approvals:write", priority: bulk, level: 6}
       summary: Get an approval and its request
       description: Requires the scope `approvals:write`.
       tags: [approvals]
@@ -2767,6 +2871,7 @@ paths:
       - $ref: "#/components/parameters/approval"
     post:
       operationId: approve
+      x-route: {handler: DecideApproval, scope: "approvals:write", priority: bulk, level: 6}
       summary: Approve a request
       description: |
         Requires the scope `approvals:write` on every ledger whose rules demand the approval. The cluster then carries out the request once.
@@ -2785,11 +2890,12 @@ paths:
         content:
           application/json:
             schema:
+              x-struct: ApproveBody
               type: object
               required: [digest]
               additionalProperties: false
               properties:
-                digest: {description: The `digest` of the approval that you reviewed, $ref: "#/components/schemas/Hash"}
+                digest: {x-read: ReadId, x-if-missing: "read the approval, review its request, and send its digest", description: The `digest` of the approval that you reviewed, $ref: "#/components/schemas/Hash"}
                 remark: {description: Free text of up to 255 bytes, type: [string, "null"], maxLength: 255}
             example: {digest: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08}
       responses:
@@ -2803,6 +2909,7 @@ paths:
       - $ref: "#/components/parameters/approval"
     post:
       operationId: decline
+      x-route: {handler: DecideApproval, scope: "approvals:write", priority: bulk, level: 6}
       summary: Decline a request that awaits approval
       description: Requires the scope `approvals:write`. Requesters can decline their own requests. 202 and 409 mean the same as for `approve`.
       tags: [approvals]
@@ -2813,10 +2920,11 @@ paths:
         content:
           application/json:
             schema:
+              x-struct: DeclineBody
               type: object
               additionalProperties: false
               properties:
-                digest: {$ref: "#/components/schemas/Hash"}
+                digest: {x-read: ReadId, $ref: "#/components/schemas/Hash"}
                 remark: {description: "Free text of up to 255 bytes, which the requester sees", type: [string, "null"], maxLength: 255}
             example: {remark: the customer was refunded by cheque}
       responses:
@@ -2827,6 +2935,7 @@ paths:
   /v1/access/journal:
     get:
       operationId: listAccessJournal
+      x-route: {handler: GetAccessJournal, id: kAccessJournal, scope: "audit:read", priority: background, level: 6}
       summary: Read the access journal
       description: |
         Requires the scope `audit:read` on all ledgers. Shows who requested what and who was denied access, newest first. An entry records that a request
@@ -2860,6 +2969,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     post:
       operationId: emptySandbox
+      x-route: {handler: EmptySandbox, scope: "ledgers:write", priority: bulk, level: 6}
       summary: Empty a sandbox
       description: |
         Requires the scope `ledgers:write`. After the response, the sandbox has no accounts or transfers in any data centre. You can reuse ids, and old
@@ -2876,6 +2986,7 @@ paths:
         content:
           application/json:
             schema:
+              x-struct: EmptySandboxBody
               type: object
               additionalProperties: false
               properties:
@@ -2910,6 +3021,7 @@ paths:
   /livez:
     get:
       operationId: live
+      x-route: {handler: GetLive, priority: vital}
       summary: Check liveness
       description: Succeeds if the process responds. A supervisor can use it to decide on a restart.
       tags: [operations]
@@ -2921,6 +3033,7 @@ paths:
   /readyz:
     get:
       operationId: ready
+      x-route: {handler: GetReady, priority: vital}
       summary: Check readiness
       description: Tells a load balancer whether to send requests to this node. If the node is not ready, a 503 gives the reason.
       tags: [operations]
@@ -2932,6 +3045,7 @@ paths:
   /metrics:
     get:
       operationId: metrics
+      x-route: {handler: GetMetrics, scope: "metrics:read", priority: vital}
       summary: Get Prometheus metrics
       description: Requires the scope `metrics:read`. `docs/reference/metrics.md` describes each metric.
       tags: [operations]
@@ -2946,6 +3060,7 @@ paths:
   /openapi.json:
     get:
       operationId: contract
+      x-route: {handler: GetOpenApi, id: kOpenApi, priority: background}
       summary: Get the OpenAPI document
       description: Returns this document as JSON, for code generators and proxies.
       tags: [operations]
@@ -2961,6 +3076,7 @@ paths:
   /docs:
     get:
       operationId: reference
+      x-route: {handler: GetDocs, id: kDocs, priority: background}
       summary: Get the API reference
       description: Returns this document as one self-contained HTML page without scripts.
       tags: [operations]
@@ -2979,6 +3095,7 @@ paths:
   /:
     get:
       operationId: frontPage
+      x-route: {handler: GetFrontPage, priority: vital}
       summary: Get the console or a welcome page
       description: |
         Returns the web console if `Accept` includes `text/html`. Otherwise returns plain text with the data centre's name and links to more information.
@@ -3005,6 +3122,7 @@ paths:
         schema: {type: string}
     get:
       operationId: consoleAsset
+      x-route: {handler: GetConsoleAsset, priority: vital}
       summary: Get a console file
       description: |
         The name changes whenever the content does, so you can cache the file indefinitely. It is compressed if `Accept-Encoding` includes `gzip`.
@@ -3817,6 +3935,7 @@ components:
              request: {body: {id: refund-1}}}
   schemas:
     Id:
+      x-read: ReadId
       type: string
       pattern: "^[A-Za-z0-9._:@-]{1,64}$"
     Asset:
@@ -3846,10 +3965,12 @@ components:
       type: string
       pattern: "^-?(0|[1-9][0-9]{0,38})$"
     Metadata:
+      x-read: ReadMetadata
       description: Your own JSON object of up to 4 KiB. It is stored as you sent it
       type: object
       additionalProperties: true
     Date:
+      x-read: ReadDay
       description: A business day
       type: string
       format: date
@@ -3861,14 +3982,16 @@ components:
         - {type: "null"}
     Final: {description: "In a read by business day, true if the days are closed, so that the result can never change", type: boolean}
     SearchedTo: {description: "If a search has more pages, it has examined everything newer than this time", type: [string, "null"], format: date-time}
-    TimeZone: {description: An IANA time zone name, type: string, examples: [Europe/Berlin, UTC]}
+    TimeZone: {x-read: ReadTimeZone, description: An IANA time zone name, type: string, examples: [Europe/Berlin, UTC]}
     DayEnds:
+      x-read: ReadDayEnds
       description: |
         The cut-off: the local time at which a business day ends. A time of 12:00 or later falls on the day's own date, and an earlier time on the next
         date. 00:00 is midnight
       type: string
       pattern: "^([01][0-9]|2[0-3]):[0-5][0-9]$"
     SearchRules:
+      x-read: ReadSearchRules
       description: The fields by which you can search transfers and accounts. An update replaces the whole object. Null disables these searches
       type: [object, "null"]
       additionalProperties: false
@@ -3878,6 +4001,10 @@ components:
         amount: {type: boolean}
         refused: {description: "Makes declined transfers searchable, stores their details, and emits events for them", type: boolean}
     LedgerChange:
+      x-struct: LedgerChangeBody
+      x-rejected:
+        cannot be changed: [id, metadata, placement, created_at, shards, sandbox, generation]
+        "is read-only: POST a period to close it": [closed_through]
       type: object
       additionalProperties: false
       properties:
@@ -5553,8 +5680,9 @@ components:
         unpin: {description: The node whose pin to remove. An empty string removes all pins of the shard, type: string}
         if_version: {type: integer}
         request: {$ref: "#/components/schemas/Id"}
-    Rights: {type: array, description: Scopes and roles. `*` grants all, minItems: 1, maxItems: 32, items: {type: string}}
+    Rights: {x-read: ReadScopeNames, type: array, description: Scopes and roles. `*` grants all, minItems: 1, maxItems: 32, items: {type: string}}
     LedgerPatterns:
+      x-read: ReadLedgerPatterns
       type: array
       description: Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers
       minItems: 1
@@ -5574,6 +5702,7 @@ components:
         rate: {type: [integer, "null"]}
         burst: {type: [integer, "null"]}
     ShortTokenWish:
+      x-struct: ShortTokenBody
       type: object
       additionalProperties: false
       description: "`scopes` and `ledgers` default to those of the caller"
@@ -5592,6 +5721,7 @@ components:
         scopes: {$ref: "#/components/schemas/Rights"}
         ledgers: {$ref: "#/components/schemas/LedgerPatterns"}
     NewKey:
+      x-struct: NewKeyBody
       type: object
       additionalProperties: false
       description: |
@@ -5599,26 +5729,27 @@ components:
       required: [name, scopes]
       properties:
         name: {$ref: "#/components/schemas/Id"}
-        person: {type: string, minLength: 1, maxLength: 255, description: "The key's owner, which approvals use to tell people apart. Defaults to the key's name"}
+        person: {x-read: ReadLine, type: string, minLength: 1, maxLength: 255, description: "The key's owner, which approvals use to tell people apart. Defaults to the key's name"}
         scopes: {$ref: "#/components/schemas/Rights"}
         ledgers: {$ref: "#/components/schemas/LedgerPatterns"}
         test: {type: boolean, description: Restricts the key to sandboxes. A secret that starts with `pxl_test_` works only for a test key. Defaults to false}
-        expires_at: {type: [string, "null"], format: date-time}
+        expires_at: {x-read: ReadExpiry, type: [string, "null"], format: date-time}
         rate: {type: integer, minimum: 1, maximum: 1000000000, description: "The rate limit, in requests or batch items per second"}
         burst: {type: integer, minimum: 1, maximum: 1000000000, description: The number of items allowed at once. Requires `rate`}
-        sha256: {type: string, pattern: "^[0-9a-f]{64}$", description: The SHA-256 of the secret}
-        certificate_sha256: {type: string, pattern: "^[0-9a-f]{64}$", description: The SHA-256 of a client certificate in DER format}
-        certificate_name: {type: string, minLength: 1, maxLength: 255, description: "A subject alternative name of a certificate from the client CA, without a prefix such as `DNS:`"}
+        sha256: {x-read: ReadKeyProof, x-member: proof, type: string, pattern: "^[0-9a-f]{64}$", description: The SHA-256 of the secret}
+        certificate_sha256: {x-read: ReadKeyProof, x-member: proof, type: string, pattern: "^[0-9a-f]{64}$", description: The SHA-256 of a client certificate in DER format}
+        certificate_name: {x-read: ReadKeyProof, x-member: proof, type: string, minLength: 1, maxLength: 255, description: "A subject alternative name of a certificate from the client CA, without a prefix such as `DNS:`"}
     KeyRotation:
+      x-struct: KeyRotationBody
       type: object
       additionalProperties: false
       description: Send exactly one of `sha256`, `certificate_sha256` and `certificate_name`. If you omit `expires_at`, the key's expiry is unchanged.
       properties:
-        sha256: {type: string, pattern: "^[0-9a-f]{64}$"}
-        certificate_sha256: {type: string, pattern: "^[0-9a-f]{64}$"}
-        certificate_name: {type: string, minLength: 1, maxLength: 255}
+        sha256: {x-read: ReadKeyProof, x-member: proof, type: string, pattern: "^[0-9a-f]{64}$"}
+        certificate_sha256: {x-read: ReadKeyProof, x-member: proof, type: string, pattern: "^[0-9a-f]{64}$"}
+        certificate_name: {x-read: ReadKeyProof, x-member: proof, type: string, minLength: 1, maxLength: 255}
         overlap_seconds: {type: integer, minimum: 0, maximum: 2592000, description: How long the previous credential stays valid. Defaults to 86400}
-        expires_at: {type: [string, "null"], format: date-time}
+        expires_at: {x-read: ReadExpiry, type: [string, "null"], format: date-time}
     Key:
       type: object
       required: [name, person, status, scopes, ledgers, test, expires_at, rate, burst, made_at, made_by, revoked_at, proofs]
@@ -5654,14 +5785,15 @@ components:
         has_more: {type: boolean}
         next_cursor: {type: [string, "null"]}
     RefusedTokens:
+      x-struct: TokenBlockBody
       type: object
       additionalProperties: false
       required: [issuer, claim, value]
       properties:
-        issuer: {type: string, minLength: 1, maxLength: 255, description: The `iss` value of an issuer in the node's configuration file}
+        issuer: {x-read: ReadLine, type: string, minLength: 1, maxLength: 255, description: The `iss` value of an issuer in the node's configuration file}
         claim: {type: string, enum: [sub, client_id, jti]}
-        value: {type: string, minLength: 1, maxLength: 255}
-        until: {type: [string, "null"], format: date-time, description: When the block ends. Null means never}
+        value: {x-read: ReadLine, type: string, minLength: 1, maxLength: 255}
+        until: {x-read: ReadExpiry, type: [string, "null"], format: date-time, description: When the block ends. Null means never}
     RefusedTokensPage:
       type: object
       required: [data, has_more, next_cursor]
@@ -5669,11 +5801,12 @@ components:
         data: {type: array, items: {$ref: "#/components/schemas/RefusedTokens"}}
         has_more: {type: boolean}
         next_cursor: {type: [string, "null"]}
-    WebhookUrl: {description: "An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the journal, so do not put a secret in it", type: string, maxLength: 1024}
-    UnorderedAccounts: {description: "Accounts whose events can be delivered out of order, such as a fee account", type: array, maxItems: 16, items: {$ref: "#/components/schemas/Id"}}
+    WebhookUrl: {x-read: ReadWebhookUrl, description: "An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the journal, so do not put a secret in it", type: string, maxLength: 1024}
+    UnorderedAccounts: {x-read: ReadIds, description: "Accounts whose events can be delivered out of order, such as a fee account", type: array, maxItems: 16, items: {$ref: "#/components/schemas/Id"}}
     MaxEvents: {description: The maximum number of events in one message. Defaults to 1, type: integer, minimum: 1, maximum: 256}
     HoldFor: {description: Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600, type: integer, minimum: 0, maximum: 259200}
     NewWebhook:
+      x-struct: NewWebhookBody
       type: object
       required: [id, url]
       additionalProperties: false
@@ -5682,11 +5815,13 @@ components:
         url: {$ref: "#/components/schemas/WebhookUrl"}
         types: {description: The event types to deliver. Defaults to all, type: array, minItems: 1, items: {$ref: "#/components/schemas/EventType"}}
         account: {description: Includes only events that involve this account, $ref: "#/components/schemas/Id"}
-        cross_ledger: {description: "`false` leaves out transactions that other ledgers own. True by default", type: boolean}
+        cross_ledger: {description: "`false` leaves out transactions that other ledgers own. True by default", type: [boolean, "null"]}
         unordered: {$ref: "#/components/schemas/UnorderedAccounts"}
         max_events: {$ref: "#/components/schemas/MaxEvents"}
         hold_for_seconds: {$ref: "#/components/schemas/HoldFor"}
     WebhookChange:
+      x-struct: WebhookChangeBody
+      x-rejected: {"cannot be changed: create a new webhook": [id, types, account, cross_ledger]}
       type: object
       additionalProperties: false
       properties:

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares api/openapi.yaml with the code, and checks that it hangs together.
 
-Every route of api/v1/routes.cc is documented with its method, parameters and scope, and nothing else is. Every code of
+The routes are generated from the document, so they need no comparison. Every code of
 api/http/wire/problem.cc and ledger/outcome.cc, every header that is read or sent and every limit of the door stands there with an example or its
 value. Every $ref leads somewhere, every component is used, and nothing is written in a way that generators of types get wrong.
 """
@@ -15,29 +15,12 @@ import yaml
 
 ROOT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..")
 METHODS = {"get", "put", "post", "delete", "patch", "head", "options", "trace"}
-NO_SCOPE = ""
-NO_DOOR = ("client", "outbound", "identity", "traces", "webhooks")  # rooms of api/ that send requests, and answer none
 NOT_MET = {"kConnectionsUsual"}  # of the limits of HTTPS, by any client
 
 
 def read(path):
     with open(os.path.join(ROOT, path), encoding="utf-8") as file:
         return file.read()
-
-
-def scope_names():
-    return {"kNone": NO_SCOPE, **dict(re.findall(r'\{(k\w+), "(\w+:\w+)"', read("services/auth/scopes.cc")))}
-
-
-def routes():
-    """(method, path) -> (scope, set of query parameters)."""
-    table = re.sub(r'"\s*\n\s*"', "", read("api/v1/routes.cc"))  # a long text stands in pieces
-    scopes = scope_names()
-    pattern = r'\{RouteId::\w+,\s*"(\w+)",\s*"([^"]+)",\s*Scope::(\w+),\s*\w+(?:,\s*"([^"]*)"(?:,[^"}]+,\s*"(/[^"]+)")?)?'
-    return {
-        (method.lower(), name): (scopes[scope], set(query.split()))
-        for method, path, scope, query, alias in re.findall(pattern, table) for name in (path, alias) if name
-    }
 
 
 def resolve(document, ref):
@@ -73,8 +56,8 @@ def objects(node, path=()):
 
 
 def door_sources():
-    paths = [os.path.relpath(path, ROOT) for ending in ("cc", "h") for path in glob.glob(os.path.join(ROOT, "api", "*", f"*.{ending}"))]
-    return re.sub(r"(?m)(^| )//.*", "", "\n".join(read(path) for path in sorted(paths) if path.split("/")[1] not in NO_DOOR))
+    paths = [path for ending in ("cc", "h") for path in glob.glob(f"api/*/**/*.{ending}", root_dir=ROOT, recursive=True)]
+    return re.sub(r"(?m)(^| )//.*", "", "\n".join(read(path) for path in sorted(paths) if not path.startswith("api/client/")))
 
 
 def problems():
@@ -169,7 +152,7 @@ def check_for_generators(document):
             yield f"{where}: generators take this for an object that is always empty; say `additionalProperties`"
 
 
-def check_operation(document, key, shared, operation, scope, query):
+def check_operation(document, key, shared, operation):
     method, path = key
     where = f"{method.upper()} {path}"
     for member in ("operationId", "summary", "tags", "responses"):
@@ -178,19 +161,15 @@ def check_operation(document, key, shared, operation, scope, query):
     parameters = [
         resolve(document, p["$ref"]) if "$ref" in p else p for p in shared + operation.get("parameters", [])
     ]
-    documented = {p["name"] for p in parameters if p["in"] == "query"}
-    if documented != query:
-        yield f"{where}: query parameters {sorted(documented)}, the code knows {sorted(query)}"
     in_path = {p["name"] for p in parameters if p["in"] == "path"}
     if in_path != set(re.findall(r"\{(\w+)\}", path)):
         yield f"{where}: path parameters {sorted(in_path)}"
     if any(p["in"] == "path" and p.get("required") is not True for p in parameters):
         yield f"{where}: path parameters are required"
-    if scope == NO_SCOPE and operation.get("security") != []:
-        yield f"{where}: asks no key, so it needs `security: []`"
-    if scope != NO_SCOPE and "security" in operation:
+    scope = operation["x-route"].get("scope")
+    if scope and "security" in operation:
         yield f"{where}: asks a key"
-    if scope != NO_SCOPE and scope not in operation.get("description", ""):
+    if scope and scope not in operation.get("description", ""):
         yield f"{where}: the description does not name the scope {scope}"
     if ("requestBody" in operation) != (method in ("post", "put", "patch")):
         yield f"{where}: a POST, PUT or PATCH has a body, a GET has none"
@@ -206,22 +185,11 @@ def check_operation(document, key, shared, operation, scope, query):
 def check(document):
     if not str(document.get("openapi", "")).startswith("3.1."):
         yield "openapi must be 3.1.x"
-    known = routes()
-    if len(known) != len(re.findall(r'"/[^"]*"', read("api/v1/routes.cc"))):
-        yield "this check cannot read all of api/v1/routes.cc"
-    documented = set()
     ids = []
     for path, item in document["paths"].items():
         for method in METHODS & item.keys():
-            documented.add((method, path))
             ids.append(item[method].get("operationId"))
-            if (method, path) in known:
-                scope, query = known[(method, path)]
-                yield from check_operation(document, (method, path), item.get("parameters", []), item[method], scope, query)
-    for method, path in sorted(documented - known.keys()):
-        yield f"{method.upper()} {path} is documented, but there is no such route"
-    for method, path in sorted(known.keys() - documented):
-        yield f"{method.upper()} {path} is not documented"
+            yield from check_operation(document, (method, path), item.get("parameters", []), item[method])
     for twice in {i for i in ids if ids.count(i) > 1}:
         yield f"operationId {twice} is given twice"
     used = set(references(document))

@@ -5,7 +5,6 @@
 #include "api/middleware/authentication/disclosure.h"
 #include "api/v1/common/future_times.h"
 #include "api/v1/common/handlers.h"
-#include "base/level.h"
 #include "cluster/settings.h"
 
 namespace paxledger {
@@ -16,13 +15,6 @@ bool ChangesBooks(const Call& call) {
   constexpr Scopes kOfReadersAndOperators{Scope::kDoorsRead, Scope::kAuditRun, Scope::kClusterWrite,
                                           Scope::kAccessWrite};
   return call.spec->method != "GET" && !kOfReadersAndOperators.Has(call.spec->scope);
-}
-
-/// The format level that the route needs.
-uint32_t LevelOf(const RouteSpec& route) {
-  if (route.Is(kOfLevel7)) return kLevelOfStrictOrder;
-  if (route.Is(kOfLevel6)) return kLevelOfAccess;
-  return route.Is(kOfLevel5) ? kLevelOfCorrections : 1;
 }
 
 }  // namespace
@@ -44,7 +36,7 @@ Task<HttpResponse> Handle(ApiContext& context, Call call) {
     co_return ProblemAt(ApiCode::kForbidden, call.path,
                         "this cluster is a read-only restore drill; this attempt had no effect. Send the "
                         "request to the real cluster");
-  if (const uint32_t level = LevelOf(*call.spec); level > 1) {
+  if (const uint32_t level = call.spec->level; level > 1) {
     if (std::optional<HttpResponse> refused = RefuseBelowLevel(level, context, call))
       co_return *std::move(refused);
   }

@@ -9,24 +9,28 @@ Facts = dict[str, list[str]]  # the generated cells of a table, by item
 JSON_TYPES = {"string": "string", "bool": "boolean", "uint32": "integer", "uint64": "integer", "int64": "integer"}
 DECLINE = "[Decline](#declines): final if `recorded`"
 
+# Limits that a schema of the OpenAPI document declares: label -> schema, field or "" for the schema itself, keyword.
+SCHEMA_LIMITS = {
+    "Scopes": ("Rights", "", "maxItems"),
+    "Ledger patterns": ("LedgerPatterns", "", "maxItems"),
+    "Key overlap": ("KeyRotation", "overlap_seconds", "maximum"),
+    "Token lifetime": ("ShortTokenWish", "seconds", "maximum"),
+    "Events per message": ("MaxEvents", "", "maximum"),
+    "Unordered accounts": ("UnorderedAccounts", "", "maxItems"),
+}
+
 # Limits that users meet and that `x-limits` of the OpenAPI document does not list: label -> file, constant.
 OTHER_LIMITS = {
     "Events retained": ("txn/shard/limits.h", "kEventsKeptMin"),
     "API keys": ("services/auth/access_list.h", "kKeysMax"),
     "JWT blocks": ("services/auth/access_list.h", "kTokenRefusalsMax"),
-    "Scopes": ("api/v1/requests/access_wishes.cc", "kScopesMax"),
-    "Ledger patterns": ("api/v1/requests/access_wishes.cc", "kLedgersMax"),
-    "Key overlap": ("api/v1/requests/access_wishes.cc", "kOverlapSecondsMax"),
-    "Token lifetime": ("api/v1/requests/access_wishes.cc", "kShortTokenSecondsMax"),
     "JWT size": ("services/auth/access_token.h", "kBytesMax"),
     "Pending approvals": ("api/middleware/approvals/supervision.cc", "kPendingOfPersonMax"),
     "Approval thresholds": ("services/approvals/four_eyes.h", "kAssetsMax"),
     "Webhooks per ledger": ("services/webhooks/options.h", "of_ledger_max"),
     "Webhooks per cluster": ("services/webhooks/options.h", "of_cluster_max"),
     "Webhook ids": ("api/v1/webhooks/webhooks.cc", "kRowsMax"),
-    "Webhook URL": ("api/v1/webhooks/wishes.cc", "kUrlBytesMax"),
-    "Events per message": ("api/v1/webhooks/wishes.cc", "kEventsOfMessageMax"),
-    "Unordered accounts": ("api/v1/webhooks/wishes.cc", "kUnorderedMax"),
+    "Webhook URL": ("api/v1/requests/field_readers.cc", "kUrlBytesMax"),
     "File rows": ("files/cells/bounds.h", "kRowsMax"),
     "Field size": ("files/cells/bounds.h", "kFieldBytesMax"),
     "Preview rows": ("api/v1/imports/import_preview.cc", "kRowsMax"),
@@ -163,6 +167,10 @@ class Source:
         document = (self._root / "api/openapi.yaml").read_text(encoding="utf-8")
         [(section,)] = find_each("\nx-limits:", r"\nx-limits:\n((?: .*\n)+)", document)
         facts = {name: [with_unit(name, int(value))] for name, value in find_each("value:", r"(\w+):\s+\{?value: (\d+)", section)}
+        for label, (schema, field, keyword) in SCHEMA_LIMITS.items():
+            [(text,)] = find_each(f"\n    {schema}:", rf"\n    {schema}:(.*\n(?:     .*\n)*)", document)
+            value = re.findall(rf"(?s){field}.*?{keyword}: (\d+)", text)[0]
+            facts[label] = [with_unit(field, int(value))]
         return facts | {label: [with_unit(name, evaluate(name, self._code(path)))] for label, (path, name) in OTHER_LIMITS.items()}
 
     def _code(self, path: str) -> str:

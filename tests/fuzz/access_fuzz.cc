@@ -8,6 +8,7 @@
 
 #include "absl/strings/escaping.h"
 #include "api/v1/requests/access_wishes.h"
+#include "api/v1/requests/bodies.gen.h"
 #include "base/bytes.h"
 #include "base/check.h"
 #include "base/limits.h"
@@ -32,9 +33,12 @@ void ReadBody(JsonValue body) {
   if (errors.empty())
     Store({1, Rotated({.name = "k", .proofs = {{ProofKind::kCertificateName, "a"}}}, rotation, 1)});
   errors.clear();
-  const TokenRefusal refusal = ParseTokenRefusal(body, &errors);
-  if (errors.empty()) Store({1, refusal});
-  ParseShortTokenWish(body, &errors);
+  TokenBlockBody block;
+  ParseBody(body, &errors, &block);
+  if (errors.empty())
+    Store({1, TokenRefusal{*block.issuer, *block.claim, *block.value, block.until.value_or(0)}});
+  ShortTokenBody token;
+  ParseBody(body, &errors, &token);
 }
 
 void ReadAll(std::string_view input) {

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "api/v1/requests/bodies.gen.h"
 #include "api/v1/webhooks/wishes.h"
 #include "base/check.h"
 #include "base/limits.h"
@@ -24,7 +25,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
                             EncodeRow(made).size() <= limits::kMetadataBytesMax),
         "what may be asked for can be stored");
   ReadWebhookChange(body.root(), &made, &errors);
-  ReadOverlapSeconds(body.root(), &errors);
-  ReadReplay(body.root(), &errors);
+  SecretRotationBody rotation;
+  ParseBody(body.root(), &errors, &rotation);
+  ReplayBody replay;
+  ParseBody(body.root(), &errors, &replay);
   return 0;
 }

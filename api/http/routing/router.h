@@ -7,125 +7,13 @@
 #include <utility>
 #include <vector>
 
+#include "api/http/routing/route_id.gen.h"
 #include "api/http/wire/message.h"
 #include "base/async/task.h"
+#include "base/priority.h"
 #include "services/auth/auth.h"
 
 namespace paxledger {
-
-enum class RouteId : uint8_t {
-  kListLedgers,
-  kPostLedger,
-  kReadLedger,
-  kListAccounts,
-  kOpenAccount,
-  kOpenAccounts,
-  kReadAccount,
-  kChangeAccount,
-  kReadBalance,
-  kListPostings,
-  kListTransfers,
-  kTrialBalance,
-  kTrialBalanceAccounts,
-  kPostTransfer,
-  kPostTransfers,
-  kPostHold,
-  kVoidHold,
-  kReverseTransfer,
-  kPostTransaction,
-  kReadTransfer,
-  kReadTransaction,
-  kListEvents,
-  kAuditStatus,
-  kAuditJournal,
-  kAuditAccounts,
-  kPostAuditReport,
-  kListAuditReports,
-  kReadAuditReport,
-  kTreeHeads,
-  kTreeConsistency,
-  kTransferProof,
-  kCluster,
-  kClusterNodes,
-  kPutClusterNode,
-  kReplaceClusterNode,
-  kTrustDisk,
-  kAcceptClock,
-  kPutClusterLevel,
-  kPutClusterShard,
-  kLive,
-  kReady,
-  kMetrics,
-  kOpenApi,
-  kFrontPage,
-  kExport,
-  kPostReconciliation,
-  kListReconciliations,
-  kReadReconciliation,
-  kDoors,
-  kSettings,
-  kPutSetting,
-  kChanges,
-  kUndoChange,
-  kAlerts,
-  kFigures,
-  kInDoubt,
-  kDrills,
-  kPostDrill,
-  kBackups,
-  kPutBackup,
-  kTryTransfers,
-  kPostStatement,
-  kPostDecisions,
-  kListImports,
-  kPostImport,
-  kPreviewImport,
-  kListImportMarks,
-  kPostImportMarks,
-  kListMappings,
-  kPostMapping,
-  kChangeLedger,
-  kReverseTransaction,
-  kClosePeriod,
-  kListPeriods,
-  kReadPeriod,
-  kPeriodReport,
-  kListHolds,
-  kAccountPersonal,
-  kTransferPersonal,
-  kReadSubjectKey,
-  kForgetSubject,
-  kListKeys,
-  kPostKey,
-  kReadKey,
-  kRotateKey,
-  kRevokeKey,
-  kListRefusedTokens,
-  kRefuseTokens,
-  kReadSelf,
-  kPostToken,
-  kAccessJournal,
-  kReadFourEyes,
-  kPutFourEyes,
-  kListApprovals,
-  kReadApproval,
-  kApprove,
-  kDecline,
-  kListWebhooks,
-  kPostWebhook,
-  kReadWebhook,
-  kChangeWebhook,
-  kEndWebhook,
-  kRotateWebhook,
-  kReplayWebhook,
-  kListDeadLetters,
-  kEmptySandbox,
-  kCancelTransfer,
-  kCancelTransaction,
-  kNodeStatus,
-  kDocs,
-  kConsoleAsset,
-};
 
 struct ApiContext;
 struct Call;
@@ -137,12 +25,9 @@ enum RouteTrait : uint8_t {
   kBatch = 2,        // of many independent items, each with an answer of its own
   kMayLackBody = 4,  // the path says it all: a body may add to it
   kTakesFile = 8,    // its body is a file of any type
-  kOfLevel5 = 16,    // refused until the cluster's upgrade to that level is finished
-  kOfLevel6 = 32,
-  kOfLevel7 = 64,
 };
 
-/// One call: who may make it, what it knows, and what does it. Admission, limits and the check of the contract follow from here.
+/// One call: who may make it, what it knows, and what does it. It is generated from api/openapi.yaml.
 // NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the fields are in the order of the route table
 struct RouteSpec {
   RouteId id;
@@ -154,6 +39,8 @@ struct RouteSpec {
   int traits = 0;
   /// A second path, with the standard name. `pattern` remains the route's identity: approvals, cursors and the access journal store it.
   std::string_view alias = {};
+  WorkClass priority = WorkClass::kBulk;
+  uint32_t level = 1;  // the format level that the cluster needs for it
 
   bool Is(RouteTrait trait) const { return (traits & trait) != 0; }
   bool Knows(std::string_view parameter) const;

@@ -8,7 +8,6 @@
 #include "api/v1/requests/access_wishes.h"
 #include "api/v1/requests/account_change.h"
 #include "api/v1/requests/approval_rules.h"
-#include "base/json/json_member.h"
 #include "base/text/fields.h"
 
 namespace paxledger {
@@ -50,15 +49,6 @@ ApprovalPolicy::Result JudgeLimits(ApprovalPolicy& policy, const Call& call, Jso
   return policy.OfLimits({call.ledger, call.id}, apply, call.after, call.deadline);
 }
 
-/// nullopt: the body is malformed, or has other fields.
-std::optional<Date> ReadPeriodEnd(JsonValue body) {
-  if (!body.is_object()) return std::nullopt;
-  for (auto at = body.begin(); at != body.end(); ++at, ++at) {
-    if ((*at).text() != "through") return std::nullopt;
-  }
-  return ParseDate(JsonMemberText(body, "through"));
-}
-
 }  // namespace
 
 ApprovalPolicy::Result JudgeWaiting(ApiContext& context, const Call& call) {
@@ -73,7 +63,9 @@ ApprovalPolicy::Result JudgeWaiting(ApiContext& context, const Call& call) {
   if (call.body.empty() && !call.spec->Is(kMayLackBody)) return NeedsNoApproval();
   std::vector<FieldError> errors;
   if (call.route == kClosePeriod) {
-    if (ReadPeriodEnd(body).has_value()) return policy.OfPeriodClose(call.ledger, call.deadline);
+    ClosePeriodBody period;
+    ParseBody(body, &errors, &period);
+    if (errors.empty()) return policy.OfPeriodClose(call.ledger, call.deadline);
   } else if (call.route == kPutFourEyes) {
     FourEyes rules = ParseFourEyes(body, call.ledger, &errors);
     if (errors.empty()) return policy.OfRules(std::move(rules), call.deadline);

@@ -1,45 +1,15 @@
 #include "api/middleware/overload/classes.h"
 
-#include <algorithm>
-#include <iterator>
-
 namespace paxledger {
-namespace {
-
-using enum RouteId;
-
-// The journal's pages are what backups are made of; the console is where an overload is looked at.
-constexpr RouteId kVitalRoutes[] = {kLive,      kReady,   kAuditStatus, kAuditJournal,
-                                    kPutBackup, kInDoubt, kFrontPage,   kConsoleAsset};
-constexpr Scope kVitalScopes[] = {Scope::kClusterRead, Scope::kClusterWrite, Scope::kMetricsRead,
-                                  Scope::kDoorsRead, Scope::kAccessWrite};
-constexpr RouteId kReads[] = {kReadAccount,     kReadBalance, kReadTransfer,
-                              kReadTransaction, kListEvents,  kReadLedger};
-constexpr RouteId kReports[] = {kTrialBalance, kTrialBalanceAccounts, kPeriodReport};
-constexpr Scope kBackgroundScopes[] = {Scope::kAuditRead, Scope::kAuditRun, Scope::kNone};
-
-template <class T, size_t N>
-bool IsAmong(T one, const T (&all)[N]) {
-  return std::ranges::find(all, one) != std::end(all);
-}
-
-}  // namespace
-
 WorkClass ClassOf(const Call& call) {
-  const RouteSpec& route = *call.spec;
-  if (route.Is(kBatch)) return WorkClass::kBulk;
-  if (route.id == kPostHold || route.id == kVoidHold) return WorkClass::kFollowUp;
-  if (route.Is(kPosts)) return WorkClass::kPayment;
-  if (IsAmong(route.id, kReads))
-    return call.Parameter("recovery") != nullptr ? WorkClass::kFollowUp : WorkClass::kRead;
-  if (IsAmong(route.id, kVitalRoutes) || IsAmong(route.scope, kVitalScopes)) return WorkClass::kVital;
-  if (IsAmong(route.id, kReports) || IsAmong(route.scope, kBackgroundScopes)) return WorkClass::kBackground;
-  // To freeze an account may be as urgent as to pay from it.
-  return route.id == kChangeAccount ? WorkClass::kPayment : WorkClass::kBulk;
+  // A read with a recovery token ends a payment that was admitted before.
+  const bool recovers = call.spec->priority == WorkClass::kRead && call.Parameter("recovery") != nullptr;
+  return recovers ? WorkClass::kFollowUp : call.spec->priority;
 }
 
 bool IsTimed(const Call& call) {
-  return ClassOf(call) <= WorkClass::kRead && call.route != kListEvents && call.sandbox_outcome.empty();
+  return ClassOf(call) <= WorkClass::kRead && call.route != RouteId::kListEvents &&
+         call.sandbox_outcome.empty();
 }
 
 uint64_t CountItems(std::string_view body) {

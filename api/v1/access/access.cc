@@ -334,9 +334,9 @@ Task<HttpResponse> GetRefusedTokens(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> PostRefusedTokens(ApiContext& context, Call call) {
-  TokenRefusal refusal;
-  std::optional<HttpResponse> refused = ReadWish(context, call, ParseTokenRefusal, &refusal);
-  if (refused.has_value()) co_return *std::move(refused);
+  TokenBlockBody body;
+  if (std::optional<HttpResponse> invalid = ReadBody(context, call, &body)) co_return *std::move(invalid);
+  const TokenRefusal refusal{*body.issuer, *body.claim, *body.value, body.until.value_or(0)};
   const auto decide = [&](const AccessList& list) { return DecideRefusal(context, call, refusal, list); };
   HttpResponse response = co_await ChangeAccess(context, call, decide);
   co_return response;
@@ -357,16 +357,16 @@ Task<HttpResponse> GetSelf(ApiContext&, Call call) {
 }
 
 Task<HttpResponse> PostToken(ApiContext& context, Call call) {
-  if (call.body.empty()) call.body = "{}";
-  ShortTokenWish wish;
-  std::optional<HttpResponse> refused = ReadWish(context, call, ParseShortTokenWish, &wish);
+  constexpr uint64_t kDefaultSeconds = 300;
+  ShortTokenBody body;
+  std::optional<HttpResponse> refused = ReadBody(context, call, &body);
   Principal bearer = *call.permit.principal;
-  bearer.scopes = wish.scopes.value_or(bearer.scopes);
-  bearer.ledgers = wish.ledgers.value_or(bearer.ledgers);
+  if (body.scopes.has_value()) bearer.scopes = KnownRights(*body.scopes);
+  bearer.ledgers = body.ledgers.value_or(bearer.ledgers);
   if (!refused.has_value()) refused = RefuseToGive(bearer.scopes, bearer.ledgers, bearer.quota, call);
   if (refused.has_value()) co_return *std::move(refused);
   const int64_t now_us = context.clock.WallMicros();
-  const int64_t wished_us = now_us + wish.seconds * 1'000'000;
+  const int64_t wished_us = now_us + static_cast<int64_t>(body.seconds.value_or(kDefaultSeconds)) * 1'000'000;
   bearer.expires_us = bearer.expires_us == 0 ? wished_us : std::min(bearer.expires_us, wished_us);
   bearer.by_short_token = true;
   const std::optional<std::string> token = context.authenticator.keyring().MakeShortToken(bearer);

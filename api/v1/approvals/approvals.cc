@@ -28,28 +28,12 @@ struct Ruling {
   std::string remark;
 };
 
-Ruling ParseRuling(JsonValue value, RouteId route, std::vector<FieldError>* errors) {
-  Ruling ruling;
-  const BodyPath top;
-  if (!value.is_object()) {
-    NotAnObject(top, errors);
-    return ruling;
-  }
-  BodyFields fields(&top, errors);
-  for (auto at = value.begin(); at != value.end(); ++at) {
-    const std::string_view name = (*at).text();
-    ++at;
-    if (name == "digest") {
-      fields.Id(name, *at, &ruling.digest);
-    } else if (name == "remark") {
-      fields.Text(name, *at, limits::kRemarkBytesMax, &ruling.remark);
-    } else {
-      fields.Unknown(name);
-    }
-  }
-  if (errors->empty() && route == RouteId::kApprove && ruling.digest.empty())
-    fields.Wrong("digest", "is missing: read the approval, review its request, and send its digest");
-  return ruling;
+template <class Body>
+std::optional<HttpResponse> ReadRuling(ApiContext& context, const Call& call, Ruling* ruling) {
+  Body body;
+  std::optional<HttpResponse> invalid = ReadBody(context, call, &body);
+  *ruling = {body.digest.value_or(""), body.remark.value_or("")};
+  return invalid;
 }
 
 HttpResponse Show(const ApiContext& context, const Approval& approval,
@@ -211,10 +195,9 @@ Task<HttpResponse> GetApproval(ApiContext& context, Call call) {
 
 Task<HttpResponse> DecideApproval(ApiContext& context, Call call) {
   if (call.body.empty()) call.body = "{}";
-  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
-  std::vector<FieldError> errors;
-  const Ruling ruling = ParseRuling(context.json.root(), call.route, &errors);
-  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  Ruling ruling;
+  const auto read = call.route == RouteId::kApprove ? ReadRuling<ApproveBody> : ReadRuling<DeclineBody>;
+  if (std::optional<HttpResponse> invalid = read(context, call, &ruling)) co_return *std::move(invalid);
   for (int i = 0; i < kTries; ++i) {
     std::optional<HttpResponse> response = co_await TryToDecide(context, call, ruling);
     if (!response.has_value()) continue;

@@ -9,6 +9,8 @@
 #include "absl/status/status.h"
 #include "api/middleware/authentication/admission.h"
 #include "api/v1/common/context.h"
+#include "api/v1/common/handlers.gen.h"
+#include "api/v1/requests/bodies.gen.h"
 #include "api/v1/requests/parse.h"
 
 namespace paxledger {
@@ -23,108 +25,6 @@ Task<HttpResponse> InSandbox(ApiContext& context, Call call);
 bool MayBeOfSandbox(const Call& call);
 /// False: `Supervise` would only call the handler.
 bool IsSupervised(const Call& call);
-
-// By resource.
-Task<HttpResponse> OpenAccount(ApiContext& context, Call call);
-Task<HttpResponse> OpenAccounts(ApiContext& context, Call call);
-Task<HttpResponse> GetAccount(ApiContext& context, Call call);
-Task<HttpResponse> PatchAccount(ApiContext& context, Call call);
-Task<HttpResponse> GetBalance(ApiContext& context, Call call);
-Task<HttpResponse> GetTrialBalance(ApiContext& context, Call call);
-Task<HttpResponse> GetTrialBalanceAccounts(ApiContext& context, Call call);
-Task<HttpResponse> GetAccounts(ApiContext& context, Call call);
-Task<HttpResponse> PostTransfer(ApiContext& context, Call call);
-Task<HttpResponse> PostTransfers(ApiContext& context, Call call);
-Task<HttpResponse> PostTransaction(ApiContext& context, Call call);
-/// Posts or voids a hold, or reverses a transfer.
-Task<HttpResponse> PostFollowUp(ApiContext& context, Call call);
-Task<HttpResponse> GetTransfer(ApiContext& context, Call call);
-Task<HttpResponse> GetTransfers(ApiContext& context, Call call);
-Task<HttpResponse> GetTransaction(ApiContext& context, Call call);
-Task<HttpResponse> CancelId(ApiContext& context, Call call);
-Task<HttpResponse> GetPostings(ApiContext& context, Call call);
-Task<HttpResponse> GetEvents(ApiContext& context, Call call);
-Task<HttpResponse> GetExport(ApiContext& context, Call call);
-Task<HttpResponse> PostReconciliation(ApiContext& context, Call call);
-Task<HttpResponse> GetReconciliations(ApiContext& context, Call call);
-Task<HttpResponse> GetReconciliation(ApiContext& context, Call call);
-Task<HttpResponse> PostStatement(ApiContext& context, Call call);
-Task<HttpResponse> PostDecisions(ApiContext& context, Call call);
-/// Of imports, their marks, or mappings.
-Task<HttpResponse> GetShelf(ApiContext& context, Call call);
-Task<HttpResponse> PostToShelf(ApiContext& context, Call call);
-Task<HttpResponse> GetAuditStatus(ApiContext& context, Call call);
-Task<HttpResponse> PostAuditReport(ApiContext& context, Call call);
-Task<HttpResponse> GetAuditReports(ApiContext& context, Call call);
-/// Of a report, or of the job that makes one.
-Task<HttpResponse> GetAuditReport(ApiContext& context, Call call);
-/// Of a shard's journal, or of its accounts.
-Task<HttpResponse> GetAuditPage(ApiContext& context, Call call);
-Task<HttpResponse> GetTreeHeads(ApiContext& context, Call call);
-Task<HttpResponse> GetTreeConsistency(ApiContext& context, Call call);
-Task<HttpResponse> GetTransferProof(ApiContext& context, Call call);
-Task<HttpResponse> GetCluster(ApiContext& context, Call call);
-Task<HttpResponse> GetClusterNodes(ApiContext& context, Call call);
-Task<HttpResponse> PutClusterNode(ApiContext& context, Call call);
-Task<HttpResponse> ReplaceClusterNode(ApiContext& context, Call call);
-Task<HttpResponse> TrustDisk(ApiContext& context, Call call);
-Task<HttpResponse> AcceptClock(ApiContext& context, Call call);
-Task<HttpResponse> PutClusterLevel(ApiContext& context, Call call);
-Task<HttpResponse> PutClusterShard(ApiContext& context, Call call);
-Task<HttpResponse> GetDoors(ApiContext& context, Call call);
-Task<HttpResponse> GetSettings(ApiContext& context, Call call);
-Task<HttpResponse> PutSetting(ApiContext& context, Call call);
-Task<HttpResponse> GetChanges(ApiContext& context, Call call);
-Task<HttpResponse> PostUndo(ApiContext& context, Call call);
-Task<HttpResponse> GetNodeStatus(ApiContext& context, Call call);
-Task<HttpResponse> GetAlerts(ApiContext& context, Call call);
-Task<HttpResponse> GetFigures(ApiContext& context, Call call);
-Task<HttpResponse> GetInDoubt(ApiContext& context, Call call);
-Task<HttpResponse> GetDrills(ApiContext& context, Call call);
-Task<HttpResponse> PostDrill(ApiContext& context, Call call);
-Task<HttpResponse> GetBackups(ApiContext& context, Call call);
-Task<HttpResponse> PutBackup(ApiContext& context, Call call);
-Task<HttpResponse> GetReady(ApiContext& context, Call call);
-Task<HttpResponse> PostLedger(ApiContext& context, Call call);
-Task<HttpResponse> GetLedgers(ApiContext& context, Call call);
-Task<HttpResponse> GetLedger(ApiContext& context, Call call);
-Task<HttpResponse> PatchLedger(ApiContext& context, Call call);
-Task<HttpResponse> PostPeriod(ApiContext& context, Call call);
-Task<HttpResponse> GetPeriods(ApiContext& context, Call call);
-/// Of a period, or of its report.
-Task<HttpResponse> GetPeriod(ApiContext& context, Call call);
-Task<HttpResponse> GetHolds(ApiContext& context, Call call);
-/// Of an account or a transfer.
-Task<HttpResponse> GetPersonal(ApiContext& context, Call call);
-Task<HttpResponse> GetSubjectKey(ApiContext& context, Call call);
-Task<HttpResponse> DeleteSubjectKey(ApiContext& context, Call call);
-Task<HttpResponse> GetKeys(ApiContext& context, Call call);
-Task<HttpResponse> PostKey(ApiContext& context, Call call);
-Task<HttpResponse> GetKey(ApiContext& context, Call call);
-Task<HttpResponse> RotateKey(ApiContext& context, Call call);
-Task<HttpResponse> RevokeKey(ApiContext& context, Call call);
-Task<HttpResponse> GetRefusedTokens(ApiContext& context, Call call);
-Task<HttpResponse> PostRefusedTokens(ApiContext& context, Call call);
-Task<HttpResponse> GetSelf(ApiContext& context, Call call);
-Task<HttpResponse> PostToken(ApiContext& context, Call call);
-Task<HttpResponse> GetAccessJournal(ApiContext& context, Call call);
-Task<HttpResponse> GetFourEyes(ApiContext& context, Call call);
-Task<HttpResponse> PutFourEyes(ApiContext& context, Call call);
-Task<HttpResponse> GetApprovals(ApiContext& context, Call call);
-Task<HttpResponse> GetApproval(ApiContext& context, Call call);
-Task<HttpResponse> DecideApproval(ApiContext& context, Call call);
-Task<HttpResponse> GetWebhooks(ApiContext& context, Call call);
-Task<HttpResponse> PostWebhook(ApiContext& context, Call call);
-Task<HttpResponse> GetWebhook(ApiContext& context, Call call);
-Task<HttpResponse> ChangeWebhook(ApiContext& context, Call call);
-Task<HttpResponse> ReplayWebhook(ApiContext& context, Call call);
-Task<HttpResponse> GetDeadLetters(ApiContext& context, Call call);
-Task<HttpResponse> EmptySandbox(ApiContext& context, Call call);
-Task<HttpResponse> GetDocs(ApiContext& context, Call call);
-Task<HttpResponse> GetMetrics(ApiContext& context, Call call);
-Task<HttpResponse> GetFrontPage(ApiContext& context, Call call);
-Task<HttpResponse> GetOpenApi(ApiContext& context, Call call);
-Task<HttpResponse> GetLive(ApiContext& context, Call call);
 
 // What handlers have in common.
 
@@ -157,6 +57,17 @@ Task<std::optional<ReadBatch<OpenAccountRequest>>> ReadAccounts(ApiContext& cont
 
 /// Parses the body into `context.json`; an answer says why it cannot.
 std::optional<HttpResponse> ReadJson(ApiContext& context, const Call& call);
+/// Parses the body into a struct that is generated from its schema. Returns the problem if there is one.
+template <class Body>
+std::optional<HttpResponse> ReadBody(ApiContext& context, const Call& call, Body* body) {
+  const bool is_omitted = call.body.empty() && call.spec->Is(kMayLackBody);
+  if (is_omitted) return std::nullopt;
+  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) return malformed;
+  std::vector<FieldError> errors;
+  ParseBody(context.json.root(), &errors, body);
+  if (errors.empty()) return std::nullopt;
+  return RenderFieldErrors(std::move(errors), call.path);
+}
 /// For a request that takes no fields: returns the problem unless the body is empty or `{}`.
 std::optional<HttpResponse> RejectFields(ApiContext& context, const Call& call);
 /// Of the id that a body has and the Idempotency-Key: either will do, two must be the same. It stays empty where there is none.

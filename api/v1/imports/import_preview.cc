@@ -12,6 +12,7 @@
 #include "absl/status/statusor.h"
 #include "api/client/imported_transfers.h"
 #include "api/v1/common/errands.h"
+#include "api/v1/common/handlers.h"
 #include "api/v1/common/query.h"
 #include "api/v1/responses/render.h"
 #include "base/json/json_fields.h"

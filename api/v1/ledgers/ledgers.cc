@@ -11,13 +11,13 @@
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/query.h"
 #include "api/v1/requests/body_fields.h"
-#include "api/v1/requests/ledger_fields.h"
 #include "api/v1/requests/same_request.h"
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_extras.h"
 #include "base/json/json_document.h"
 #include "base/level.h"
 #include "base/text/fields.h"
+#include "services/ledgers/calendars.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 #include "txn/write/sandbox_names.h"
@@ -48,43 +48,30 @@ void AppendLedger(std::string* out, std::string_view id, const Account& entry, u
   AddRules(to, rules);
 }
 
+/// What a request wishes of a ledger's rules; what it does not name stays.
+struct RulesWish {
+  std::optional<std::string> zone;
+  std::optional<uint32_t> ends_minute;
+  std::optional<SearchRules> search;
+
+  bool names_days() const { return zone.has_value() || ends_minute.has_value(); }
+  bool any() const { return names_days() || search.has_value(); }
+};
 struct ParsedLedger {
   OpenAccountRequest entry;
   std::optional<LedgerPlacement> placement;
   bool sandbox = false;
   RulesWish rules;
-  std::vector<FieldError> errors;
 };
 
-ParsedLedger ParseLedger(JsonValue value) {
-  ParsedLedger parsed;
-  const BodyPath top;
-  if (!value.is_object()) {
-    NotAnObject(top, &parsed.errors);
-    return parsed;
-  }
-  BodyFields fields(&top, &parsed.errors);
-  parsed.entry.key = LedgerCatalog::EntryOf("");
-  for (auto at = value.begin(); at != value.end(); ++at) {
-    const std::string_view name = (*at).text();
-    ++at;
-    if (name == "id") {
-      fields.Id(name, *at, &parsed.entry.key.id);
-    } else if (name == "metadata") {
-      fields.Metadata(*at, &parsed.entry.spec.metadata);
-    } else if (name == "placement") {
-      if ((*at).kind() == JsonKind::kNull) continue;
-      const std::string_view wish = (*at).is_string() ? (*at).text() : std::string_view();
-      if (wish != kTogether && wish != kSpread) fields.Wrong(name, "must be together or spread");
-      parsed.placement = wish == kTogether ? LedgerPlacement::kTogether : LedgerPlacement::kSpread;
-    } else if (name == "sandbox") {
-      fields.Flag(name, *at, &parsed.sandbox);
-    } else if (name == "created_at" || name == "shards" || name == "generation") {
-      fields.Wrong(name, kReadOnlyField);
-    } else if (!ReadRulesField(fields, name, *at, &parsed.rules)) {
-      fields.Unknown(name);
-    }
-  }
+ParsedLedger LedgerOf(const NewLedgerBody& body) {
+  ParsedLedger parsed{{LedgerCatalog::EntryOf(body.id.value_or("")), {}},
+                      std::nullopt,
+                      body.sandbox.value_or(false),
+                      {body.time_zone, body.day_ends, body.search}};
+  parsed.entry.spec.metadata = body.metadata.value_or("");
+  if (body.placement.has_value())
+    parsed.placement = body.placement == kTogether ? LedgerPlacement::kTogether : LedgerPlacement::kSpread;
   return parsed;
 }
 
@@ -197,27 +184,6 @@ Task<std::optional<HttpResponse>> RefuseOther(ApiContext& context, const Call& c
   co_return std::nullopt;
 }
 
-RulesWish ParseRulesWish(JsonValue value, std::vector<FieldError>* errors) {
-  RulesWish wish;
-  const BodyPath top;
-  if (!value.is_object()) {
-    NotAnObject(top, errors);
-    return wish;
-  }
-  BodyFields fields(&top, errors);
-  for (auto at = value.begin(); at != value.end(); ++at) {
-    const std::string_view name = (*at).text();
-    ++at;
-    if (name == "id" || name == "metadata" || name == "placement" || name == "created_at" ||
-        name == "shards" || name == "sandbox" || name == "generation") {
-      fields.Wrong(name, "cannot be changed");
-    } else if (!ReadRulesField(fields, name, *at, &wish)) {
-      fields.Unknown(name);
-    }
-  }
-  return wish;
-}
-
 /// `days`: those that stay where the wish names only a part of them.
 RulesRequest RequestOf(std::string ledger, const RulesWish& wish, const Calendar& days) {
   RulesRequest request{std::move(ledger), std::nullopt, wish.search};
@@ -313,29 +279,6 @@ Task<absl::StatusOr<std::vector<AccountRow>>> ListKnown(ApiContext& context, con
   co_return known;
 }
 
-/// The generation that the body names; nullopt: whichever there is.
-std::optional<uint64_t> ParseGeneration(JsonValue value, std::vector<FieldError>* errors) {
-  const BodyPath top;
-  if (!value.is_object()) {
-    NotAnObject(top, errors);
-    return std::nullopt;
-  }
-  BodyFields fields(&top, errors);
-  std::optional<uint64_t> generation;
-  for (auto at = value.begin(); at != value.end(); ++at) {
-    const std::string_view name = (*at).text();
-    ++at;
-    if (name != "generation") {
-      fields.Unknown(name);
-      continue;
-    }
-    generation = (*at).is_number() ? ParseUint64((*at).raw()) : std::nullopt;
-    if (generation.value_or(0) == 0)
-      fields.Wrong(name, "must be the sandbox's generation, as returned by GET on the ledger");
-  }
-  return generation;
-}
-
 /// See TzdataGuard.
 Task<std::optional<HttpResponse>> RejectOldTzdata(ApiContext& context, const Call& call,
                                                   const LedgerRules* current, const Calendar& next) {
@@ -353,10 +296,9 @@ Task<std::optional<HttpResponse>> RejectOldTzdata(ApiContext& context, const Cal
 }  // namespace
 
 Task<HttpResponse> PostLedger(ApiContext& context, Call call) {
-  std::optional<HttpResponse> malformed = ReadJson(context, call);
-  if (malformed.has_value()) co_return *std::move(malformed);
-  ParsedLedger parsed = ParseLedger(context.json.root());
-  if (!parsed.errors.empty()) co_return RenderFieldErrors(std::move(parsed.errors), call.path);
+  NewLedgerBody body;
+  if (std::optional<HttpResponse> invalid = ReadBody(context, call, &body)) co_return *std::move(invalid);
+  ParsedLedger parsed = LedgerOf(body);
   std::optional<HttpResponse> differs = SettleId(call, &parsed.entry.key.id);
   if (differs.has_value()) co_return *std::move(differs);
   const std::string id = parsed.entry.key.id;
@@ -440,10 +382,9 @@ Task<HttpResponse> GetLedger(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> PatchLedger(ApiContext& context, Call call) {
-  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
-  std::vector<FieldError> errors;
-  const RulesWish wish = ParseRulesWish(context.json.root(), &errors);
-  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  LedgerChangeBody body;
+  if (std::optional<HttpResponse> invalid = ReadBody(context, call, &body)) co_return *std::move(invalid);
+  const RulesWish wish{body.time_zone, body.day_ends, body.search};
   const absl::StatusOr<LedgerRules> rules =
       co_await context.node.Ask(&LedgerService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
   if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
@@ -466,11 +407,8 @@ Task<HttpResponse> PatchLedger(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> EmptySandbox(ApiContext& context, Call call) {
-  if (call.body.empty()) call.body = "{}";
-  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
-  std::vector<FieldError> errors;
-  const std::optional<uint64_t> named = ParseGeneration(context.json.root(), &errors);
-  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  EmptySandboxBody body;
+  if (std::optional<HttpResponse> invalid = ReadBody(context, call, &body)) co_return *std::move(invalid);
   absl::StatusOr<std::optional<Account>> read =
       co_await context.ledgers.ReadEntry(call.ledger, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kLedgerNotFound, call.path);
@@ -480,7 +418,7 @@ Task<HttpResponse> EmptySandbox(ApiContext& context, Call call) {
     co_return ProblemAt(
         ApiCode::kNotASandbox, call.path,
         "this ledger is not a sandbox, and only a sandbox can be emptied; nothing was changed");
-  const uint64_t meant = named.value_or(generation);
+  const uint64_t meant = body.generation.value_or(generation);
   if (meant > generation)
     co_return ProblemAt(ApiCode::kPreconditionFailed, call.path,
                         absl::StrCat("the sandbox is at generation ", generation, "; nothing was changed"));

@@ -49,28 +49,6 @@ HttpResponse RenderPeriod(const ApiContext& context, const ClosedPeriod& period)
   return response;
 }
 
-std::optional<Date> ParsePeriod(JsonValue value, std::vector<FieldError>* errors) {
-  const BodyPath top;
-  std::optional<Date> through;
-  if (!value.is_object()) {
-    NotAnObject(top, errors);
-    return through;
-  }
-  BodyFields fields(&top, errors);
-  for (auto at = value.begin(); at != value.end(); ++at) {
-    const std::string_view name = (*at).text();
-    ++at;
-    if (name == "through") {
-      ReadDateField(fields, name, *at, &through);
-    } else {
-      fields.Unknown(name);
-    }
-  }
-  if (errors->empty() && !through.has_value())
-    fields.Wrong("through", "is missing: specify the last day of the period");
-  return errors->empty() ? through : std::nullopt;
-}
-
 HttpResponse RenderClosed(const ApiContext& context, const Call& call, Date through,
                           const CloseResult& result) {
   HttpResponse response;
@@ -166,10 +144,9 @@ Task<HttpResponse> SendReport(ApiContext& context, Call call, ClosedPeriod perio
 }  // namespace
 
 Task<HttpResponse> PostPeriod(ApiContext& context, Call call) {
-  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
-  std::vector<FieldError> errors;
-  const std::optional<Date> through = ParsePeriod(context.json.root(), &errors);
-  if (!through.has_value()) co_return RenderFieldErrors(std::move(errors), call.path);
+  ClosePeriodBody body;
+  if (std::optional<HttpResponse> invalid = ReadBody(context, call, &body)) co_return *std::move(invalid);
+  const std::optional<Date>& through = body.through;
   const CloseRequest request{call.ledger, *through, call.dry_run};
   const absl::StatusOr<CloseResult> result =
       co_await context.node.Ask(&LedgerService::ClosePeriod, request, call.deadline);

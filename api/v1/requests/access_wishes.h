@@ -24,13 +24,4 @@ Rotation ParseRotation(JsonValue body, std::vector<FieldError>* errors);
 /// With the newest proof again only the ends change, and that of the overlap only to an earlier one.
 KeyRecord Rotated(KeyRecord key, const Rotation& rotation, int64_t now_us);
 
-TokenRefusal ParseTokenRefusal(JsonValue body, std::vector<FieldError>* errors);
-
-struct ShortTokenWish {
-  int64_t seconds = 300;
-  std::optional<Scopes> scopes{};
-  std::optional<std::vector<std::string>> ledgers{};
-};
-ShortTokenWish ParseShortTokenWish(JsonValue body, std::vector<FieldError>* errors);
-
 }  // namespace paxledger

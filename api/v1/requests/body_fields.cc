@@ -1,5 +1,7 @@
 #include "api/v1/requests/body_fields.h"
 
+#include <algorithm>
+
 #include "absl/strings/str_cat.h"
 #include "api/http/wire/limits.h"
 #include "base/limits.h"
@@ -14,6 +16,18 @@ std::optional<Amount> AmountOf(JsonValue value) {
   if (value.is_string()) return ParseAmount(value.text());
   if (value.is_number()) return ParseJsonIntegerAmount(value.raw());
   return std::nullopt;
+}
+
+bool IsOneOf(std::initializer_list<std::string_view> allowed, JsonValue value) {
+  return value.is_string() && std::ranges::count(allowed, value.text()) > 0;
+}
+
+/// "a, b or c".
+std::string Alternatives(std::initializer_list<std::string_view> names) {
+  std::string text;
+  for (const std::string_view& name : names)
+    text.append(text.empty() ? "" : &name + 1 == names.end() ? " or " : ", ").append(name);
+  return text;
 }
 
 }  // namespace
@@ -76,6 +90,31 @@ void BodyFields::Flag(std::string_view name, JsonValue value, bool* out) {
   if (value.kind() != JsonKind::kTrue && value.kind() != JsonKind::kFalse)
     return Wrong(name, "must be true or false");
   *out = value.kind() == JsonKind::kTrue;
+}
+
+void BodyFields::Integer(std::string_view name, JsonValue value, uint64_t least, uint64_t most,
+                         uint64_t* out) {
+  const std::optional<uint64_t> number = ParseUint64(value.raw());
+  if (!number.has_value() || *number < least || *number > most)
+    return Wrong(name, most == UINT64_MAX ? absl::StrCat("must be an integer of at least ", least)
+                                          : absl::StrCat("must be an integer from ", least, " to ", most));
+  *out = *number;
+}
+
+void BodyFields::Choice(std::string_view name, JsonValue value,
+                        std::initializer_list<std::string_view> allowed, std::string* out) {
+  if (!IsOneOf(allowed, value)) return Wrong(name, "must be " + Alternatives(allowed));
+  *out = value.text();
+}
+
+void BodyFields::Choices(std::string_view name, JsonValue value,
+                         std::initializer_list<std::string_view> allowed, std::vector<std::string>* out) {
+  bool known = value.is_array();
+  for (const JsonValue one : value) {
+    known = known && IsOneOf(allowed, one);
+    if (known) out->emplace_back(one.text());
+  }
+  if (!known || out->empty()) Wrong(name, "must be a list of one or more of " + Alternatives(allowed));
 }
 
 void BodyFields::Text(std::string_view name, JsonValue value, size_t characters_max, std::string* out) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -26,8 +27,14 @@ class BodyFields {
  public:
   /// Both must outlive it.
   BodyFields(const BodyPath* path, std::vector<FieldError>* errors) : path_(path), errors_(errors) {}
+  /// For the members of the body itself.
+  explicit BodyFields(std::vector<FieldError>* errors) : BodyFields(nullptr, errors) {}
 
   void Wrong(std::string_view name, std::string_view reason) { Add(ApiCode::kInvalidField, name, reason); }
+  /// Reported only if nothing else is wrong, since a misspelt name would otherwise give two errors.
+  void Missing(std::string_view name, std::string_view reason = "is missing") {
+    if (errors_->empty()) Wrong(name, reason);
+  }
   void Unknown(std::string_view name) { Add(ApiCode::kUnknownField, name, "is not a field of this request"); }
 
   void Id(std::string_view name, JsonValue value, std::string* out);
@@ -36,6 +43,12 @@ class BodyFields {
   void PositiveAmount(std::string_view name, JsonValue value, Amount* out);
   void AmountOrZero(std::string_view name, JsonValue value, Amount* out);
   void Flag(std::string_view name, JsonValue value, bool* out);
+  void Integer(std::string_view name, JsonValue value, uint64_t least, uint64_t most, uint64_t* out);
+  void Choice(std::string_view name, JsonValue value, std::initializer_list<std::string_view> allowed,
+              std::string* out);
+  /// One or more.
+  void Choices(std::string_view name, JsonValue value, std::initializer_list<std::string_view> allowed,
+               std::vector<std::string>* out);
   /// null is as good as none.
   void Text(std::string_view name, JsonValue value, size_t characters_max, std::string* out);
   /// The object as it was written; empty: null, or one without members.

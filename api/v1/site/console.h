@@ -28,6 +28,4 @@ std::span<const ConsoleAsset> ConsoleAssets();
 /// The console's page, which may call the doors of `fleet` and nobody else; nullopt: this program has none.
 std::optional<HttpResponse> ConsolePage(const FleetView& fleet);
 
-Task<HttpResponse> GetConsoleAsset(ApiContext& context, Call call);
-
 }  // namespace paxledger

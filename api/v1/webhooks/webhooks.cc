@@ -23,6 +23,7 @@ namespace {
 constexpr int64_t kSecondUs = 1'000'000;
 constexpr int64_t kShownAgainUs = 600 * kSecondUs;  // a secret, to a request whose answer was lost
 constexpr size_t kRowsMax = 1000;  // they cannot be removed, and every node reads them each second
+constexpr uint64_t kOverlapDefaultS = 86'400;
 constexpr int kRoundsMax = 8;
 constexpr size_t kDeadLetterIdDigits = 32;
 
@@ -211,13 +212,9 @@ std::optional<HttpResponse> Patch(ApiContext& context, const Call& call, Subscri
 
 std::optional<HttpResponse> Rotate(ApiContext& context, const Call& call, Subscription* subscription) {
   if (std::optional<HttpResponse> refused = RefuseWithoutKey(context, call)) return refused;
-  uint32_t overlap_s = kOverlapDefaultS;
-  if (!call.body.empty()) {
-    if (std::optional<HttpResponse> malformed = ReadJson(context, call)) return malformed;
-    std::vector<FieldError> errors;
-    overlap_s = ReadOverlapSeconds(context.json.root(), &errors);
-    if (!errors.empty()) return RenderFieldErrors(std::move(errors), call.path);
-  }
+  SecretRotationBody body;
+  if (std::optional<HttpResponse> invalid = ReadBody(context, call, &body)) return invalid;
+  const auto overlap_s = static_cast<int64_t>(body.overlap_seconds.value_or(kOverlapDefaultS));
   const std::string rotation = call.idempotency_key.empty() ? "" : HashedRowId("", call.idempotency_key);
   if (!rotation.empty() && rotation == subscription->rotation) return std::nullopt;
   subscription->rotation = rotation;
@@ -366,14 +363,17 @@ Task<HttpResponse> ChangeWebhook(ApiContext& context, Call call) {
 
 Task<HttpResponse> ReplayWebhook(ApiContext& context, Call call) {
   if (std::optional<HttpResponse> refused = RefuseNonReader(call)) co_return *std::move(refused);
-  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
-  std::vector<FieldError> errors;
-  ReplayWish wish = ReadReplay(context.json.root(), &errors);
-  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  ReplayBody body;
+  if (std::optional<HttpResponse> invalid = ReadBody(context, call, &body)) co_return *std::move(invalid);
+  std::vector<std::string> dead_letters = body.dead_letters.value_or(std::vector<std::string>());
+  if (body.from.has_value() != dead_letters.empty())
+    co_return RenderFieldErrors({{ApiCode::kInvalidField, FieldPlace::kBody, "/from",
+                                  "specify either from or dead_letters, but not both"}},
+                                call.path);
   const FieldError in_future{ApiCode::kInvalidField, FieldPlace::kBody, "/from",
                              "must not be later than now"};
   std::optional<HttpResponse> early =
-      co_await AwaitTime(context, call, LogTime{wish.from_us.value_or(0)}, in_future);
+      co_await AwaitTime(context, call, LogTime{body.from.value_or(0)}, in_future);
   if (early.has_value()) co_return *std::move(early);
   OrProblem<Hook> hook = co_await ReadHook(context, call);
   if (auto* problem = std::get_if<HttpResponse>(&hook)) co_return std::move(*problem);
@@ -382,12 +382,12 @@ Task<HttpResponse> ReplayWebhook(ApiContext& context, Call call) {
       co_await context.webhooks.leases.Get(LeaseRowId(std::get<Hook>(hook).id), call.deadline);
   if (!lease.ok()) co_return ReadProblem(lease.status(), ApiCode::kWebhookNotFound, call.path);
   const uint32_t begun = LeaseOf(before, lease->value).replays;
-  const int64_t from_us = wish.from_us.value_or(0);
+  const int64_t from_us = body.from.value_or(0);
   std::optional<HttpResponse> refused;
   if (from_us != 0) {
     refused = co_await RefuseTrimmed(context, call, before.types, from_us);
   } else if (!before.has_ended()) {
-    refused = co_await Revive(context, call, before, std::move(wish.dead_letters));
+    refused = co_await Revive(context, call, before, std::move(dead_letters));
   }
   if (refused.has_value()) co_return *std::move(refused);
   Edit edit = [begun, from_us](Subscription& subscription) -> std::optional<HttpResponse> {

@@ -21,15 +21,6 @@ Subscription ReadNewWebhook(JsonValue body, std::vector<FieldError>* errors);
 /// Leaves alone what the body does not name.
 void ReadWebhookChange(JsonValue body, Subscription* subscription, std::vector<FieldError>* errors);
 
-inline constexpr uint32_t kOverlapDefaultS = 86'400;
-uint32_t ReadOverlapSeconds(JsonValue body, std::vector<FieldError>* errors);
-
-struct ReplayWish {
-  std::optional<int64_t> from_us;
-  std::vector<std::string> dead_letters;
-};
-ReplayWish ReadReplay(JsonValue body, std::vector<FieldError>* errors);
-
 struct WebhookView {
   Subscription subscription;
   Lease lease;
