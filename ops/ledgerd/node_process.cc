@@ -523,10 +523,16 @@ void NodeProcess::Parts::Measure() {
 
 void NodeProcess::Parts::Open() {
   metrics_.gauge(absl::StrCat("paxledger_build_info{release=\"", kRelease, "\"}")).Set(1);
-  executor_.Post([this] { Measure(); });
   secrets_ = std::make_unique<SecretFileCheck>(setup_.config);
   secrets_->Start(metrics_);
   WatchCertificates();
+  // The monitor derives metrics from those above, so it comes after them and before the first request.
+  std::promise<void> measured;
+  executor_.Post([&] {
+    Measure();
+    measured.set_value();
+  });
+  measured.get_future().wait();
   api_->Start();
   service_.Tell("READY=1");
   if (service_.watchdog() > absl::ZeroDuration()) executor_.Post([this] { TellWatchdog(); });

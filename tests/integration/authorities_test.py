@@ -178,8 +178,7 @@ class Authorities(unittest.TestCase):
 
         def days_left():
             return self.cluster.metric("dc1", "paxledger_certificate_left_seconds") / DAY
-        until(lambda: "\npaxledger_certificate_left_seconds " in self.cluster.call("dc1", "GET", "/metrics")[1], 20, "the alert has its input")
-        self.assertLess(days_left(), 14)
+        self.assertAlmostEqual(days_left(), 3, delta=0.1)
         renewed = Certificate("root", key=root.key)
         self.write("peers-ca.pem", root.pem, renewed.pem)
         until(lambda: self.expiry("peers_ca") == renewed.expires and days_left() > 14, 20, "the renewed CA replaces the old one")
