@@ -122,6 +122,12 @@ class Node : public LedgerService {
   std::shared_ptr<const FleetView> fleet() const override { return cluster_.fleet().view(); }
   void Ready(Done<absl::Status> done) override;
   uint32_t shards() const override { return node_.shards(); }
+  // A node takes stored names as they are. LedgerNames knows the names that clients use.
+  LedgerPlacement main_placement() const override { return LedgerPlacement::kSpread; }
+  ShardId ShardOf(const LedgerKey& account) const override {
+    return ShardOfAccount(account.ledger, account.id, shards());
+  }
+  Transaction AsRecorded(Transaction transaction) const override { return transaction; }
 
  private:
   /// Has the strand begin `task`, and hands its result over.

@@ -19,7 +19,7 @@
 #include "base/digest.h"
 #include "ledger/checks.h"
 #include "ledger/settings.h"
-#include "txn/context/ledger_service.h"
+#include "tests/integration/stub_ledger_service.h"
 
 namespace paxledger {
 
@@ -56,7 +56,7 @@ inline absl::StatusOr<std::string> EmptyAuditPage(const AuditPageRequest& reques
 
 /// Answers from a thread of its own, as a node's strand does. Holds answers back while told to. There are the account "alice", the
 /// transaction "pay-1" of two transfers, the hold "hold-1", and "back-1", which was reversed.
-class FakeService : public LedgerService {
+class FakeService : public StubLedgerService {
  public:
   FakeService() : thread_([this] { Run(); }) {}
   ~FakeService() override {

@@ -83,13 +83,11 @@ class LedgerService {
                                 DoneOr<TrialBalance> done) = 0;
   /// The same when only the time of the snapshot is needed: everything of the ledger up to then is posted, and nothing will be added.
   virtual void ReadMoment(std::string ledger, std::optional<LogTime> at, Deadline deadline,
-                          DoneOr<TrialBalance> done) {
-    ReadTrialBalance(std::move(ledger), at, deadline, std::move(done));
-  }
+                          DoneOr<TrialBalance> done) = 0;
   /// Whether `at` has come (transactions.md rule 19). Waits for a time that is at most the allowed skew ahead of this node's clock. A later
   /// time has come only if a shard has reached it.
   /// Errors: kDeadlineExceeded, kUnavailable
-  virtual void AwaitTime(LogTime /*at*/, Deadline /*deadline*/, DoneOr<bool> done) { done(false); }
+  virtual void AwaitTime(LogTime at, Deadline deadline, DoneOr<bool> done) = 0;
   /// A page as docs/formats.md#audit-pages has it: about limits::kAuditPageBytesMax at most, and fewer entries than were asked for
   /// where the journal ends. The accounts of a page are of one index.
   /// Errors: kDataLoss    a row is damaged here
@@ -109,40 +107,24 @@ class LedgerService {
   // From level 5 on. All are strong. Errors: kDeadlineExceeded, kUnavailable
   //   kFailedPrecondition  an index is being built: nothing happened
   /// The rules as they are, or once all shards have the change. After an error a change may be in force: the same again completes it.
-  virtual void ChangeRules(RulesRequest /*request*/, Deadline /*deadline*/, DoneOr<LedgerRules> done) {
-    done(LedgerRules{});
-  }
+  virtual void ChangeRules(RulesRequest request, Deadline deadline, DoneOr<LedgerRules> done) = 0;
   /// After an error nothing happened.
-  virtual void ClosePeriod(CloseRequest /*request*/, Deadline /*deadline*/, DoneOr<CloseResult> done) {
-    done(Lacking());
-  }
-  virtual void ListPeriods(PeriodsRequest /*request*/, Deadline /*deadline*/, DoneOr<PeriodsPage> done) {
-    done(Lacking());
-  }
+  virtual void ClosePeriod(CloseRequest request, Deadline deadline, DoneOr<CloseResult> done) = 0;
+  virtual void ListPeriods(PeriodsRequest request, Deadline deadline, DoneOr<PeriodsPage> done) = 0;
   /// Errors: kNotFound  there is no such account
-  virtual void ReadDays(DaysRequest /*request*/, Deadline /*deadline*/, DoneOr<DaysPage> done) {
-    done(Lacking());
-  }
+  virtual void ReadDays(DaysRequest request, Deadline deadline, DoneOr<DaysPage> done) = 0;
   /// Errors: kNotFound  there is no such account
-  virtual void ReadDayLines(DayLinesRequest /*request*/, Deadline /*deadline*/, DoneOr<DayLinesPage> done) {
-    done(Lacking());
-  }
+  virtual void ReadDayLines(DayLinesRequest request, Deadline deadline, DoneOr<DayLinesPage> done) = 0;
   /// Errors: kInvalidArgument  the ledger's rules do not have what is asked for; the message says what to set
   ///         kOutOfRange       the place is of an index that was made anew since
-  virtual void Search(SearchRequest /*request*/, Deadline /*deadline*/, DoneOr<SearchPage> done) {
-    done(Lacking());
-  }
+  virtual void Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> done) = 0;
   /// The keys of holds and of their accounts have the names that the books have of ledgers: see `ClientsName`.
-  virtual void ReadHolds(HoldsRequest /*request*/, Deadline /*deadline*/, DoneOr<HoldsPage> done) {
-    done(Lacking());
-  }
+  virtual void ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) = 0;
 
   /// From level 7 on. Ends the id for good, unless it has an outcome, and answers as `ReadTransaction` does then: kCancelled, that outcome, or
   /// kInDoubt where it is not known in time.
   /// Errors: kUnavailable, kDeadlineExceeded  the id may or may not be cancelled
-  virtual void CancelTransaction(LedgerKey /*key*/, Deadline /*deadline*/, DoneOr<TransferRead> done) {
-    done(Lacking());
-  }
+  virtual void CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) = 0;
 
   /// `indexes`: per shard, an index whose digests are wanted; may be empty.
   virtual void Report(std::vector<LogIndex> indexes, Done<NodeReport> done) = 0;
@@ -158,32 +140,25 @@ class LedgerService {
   virtual void TrustDisk(std::string node, DoneOr<DiskStanding> done) = 0;
   /// Makes `node`, which must be this one, follow the clock of its machine (rule 19). Returns the microseconds by which its time moved.
   /// Errors: kFailedPrecondition  `node` is another node
-  virtual void AcceptClock(std::string /*node*/, DoneOr<int64_t> done) { done(Lacking()); }
+  virtual void AcceptClock(std::string node, DoneOr<int64_t> done) = 0;
   /// Asks the doors of all other nodes, or of `only` one, what they alone know. Waits a second at most for those that are silent.
-  virtual void AskNeighbours(std::string /*question*/, std::optional<ReplicaId> /*only*/,
-                             Deadline /*deadline*/, Done<std::vector<NeighbourAnswer>> done) {
-    done({});
-  }
+  virtual void AskNeighbours(std::string question, std::optional<ReplicaId> only, Deadline deadline,
+                             Done<std::vector<NeighbourAnswer>> done) = 0;
   /// From now on the handler, which runs on the node's strand, answers what others ask. An empty one: nobody does.
-  virtual void AnswerNeighbours(NeighbourHandler /*handler*/) {}
+  virtual void AnswerNeighbours(NeighbourHandler handler) = 0;
   /// Of the shards that are hosted here, oldest first; limits::kPageItemsMax at most.
-  virtual void ListDoubtful(Done<std::vector<DoubtfulTransaction>> done) { done({}); }
+  virtual void ListDoubtful(Done<std::vector<DoubtfulTransaction>> done) = 0;
   /// As of now, without a wait. Null: there is no cluster behind this service.
-  virtual std::shared_ptr<const FleetView> fleet() const { return nullptr; }
+  virtual std::shared_ptr<const FleetView> fleet() const = 0;
   /// A quorum answers and every shard has caught up with what it knew when it started.
   virtual void Ready(Done<absl::Status> done) = 0;
   virtual uint32_t shards() const = 0;
 
   // What follows from names alone. A ledger that was never asked for here may be taken for one that is spread.
-  virtual LedgerPlacement main_placement() const { return LedgerPlacement::kSpread; }
-  virtual ShardId ShardOf(const LedgerKey& account) const {
-    return ShardOfAccount(account.ledger, account.id, shards());
-  }
+  virtual LedgerPlacement main_placement() const = 0;
+  virtual ShardId ShardOf(const LedgerKey& account) const = 0;
   /// A transaction that was read here, as its digest is taken.
-  virtual Transaction AsRecorded(Transaction transaction) const { return transaction; }
-
- private:
-  static absl::Status Lacking() { return absl::UnimplementedError("this service does not do that"); }
+  virtual Transaction AsRecorded(Transaction transaction) const = 0;
 };
 
 }  // namespace paxledger

@@ -1,0 +1,48 @@
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "txn/context/ledger_service.h"
+
+namespace paxledger {
+
+/// The base class for fakes. It has default responses for the methods that most tests do not call.
+class StubLedgerService : public LedgerService {
+ public:
+  void ReadMoment(std::string ledger, std::optional<LogTime> at, Deadline deadline,
+                  DoneOr<TrialBalance> done) override {
+    ReadTrialBalance(std::move(ledger), at, deadline, std::move(done));
+  }
+  void AwaitTime(LogTime, Deadline, DoneOr<bool> done) override { done(false); }
+  void ChangeRules(RulesRequest, Deadline, DoneOr<LedgerRules> done) override { done(LedgerRules{}); }
+  void ClosePeriod(CloseRequest, Deadline, DoneOr<CloseResult> done) override { done(Unimplemented()); }
+  void ListPeriods(PeriodsRequest, Deadline, DoneOr<PeriodsPage> done) override { done(Unimplemented()); }
+  void ReadDays(DaysRequest, Deadline, DoneOr<DaysPage> done) override { done(Unimplemented()); }
+  void ReadDayLines(DayLinesRequest, Deadline, DoneOr<DayLinesPage> done) override { done(Unimplemented()); }
+  void Search(SearchRequest, Deadline, DoneOr<SearchPage> done) override { done(Unimplemented()); }
+  void ReadHolds(HoldsRequest, Deadline, DoneOr<HoldsPage> done) override { done(Unimplemented()); }
+  void CancelTransaction(LedgerKey, Deadline, DoneOr<TransferRead> done) override { done(Unimplemented()); }
+  void AcceptClock(std::string, DoneOr<int64_t> done) override { done(Unimplemented()); }
+  void AskNeighbours(std::string, std::optional<ReplicaId>, Deadline,
+                     Done<std::vector<NeighbourAnswer>> done) override {
+    done({});
+  }
+  void AnswerNeighbours(NeighbourHandler) override {}
+  void ListDoubtful(Done<std::vector<DoubtfulTransaction>> done) override { done({}); }
+  std::shared_ptr<const FleetView> fleet() const override { return nullptr; }
+  LedgerPlacement main_placement() const override { return LedgerPlacement::kSpread; }
+  ShardId ShardOf(const LedgerKey& account) const override {
+    return ShardOfAccount(account.ledger, account.id, shards());
+  }
+  Transaction AsRecorded(Transaction transaction) const override { return transaction; }
+
+ private:
+  static absl::Status Unimplemented() { return absl::UnimplementedError("this service does not do that"); }
+};
+
+}  // namespace paxledger
