@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 #include <mutex>
+#include <type_traits>
 #include <utility>
 
 #include "txn/write/sandbox_names.h"
@@ -16,11 +17,18 @@ constexpr int64_t kEntryPatienceUs = 2'000'000;
 // What the cluster keeps for itself has one name.
 bool IsOwn(std::string_view ledger) { return ledger.empty() || ledger.front() == '!'; }
 
-void ToClients(std::string* ledger) { ledger->resize(ClientsName(*ledger).size()); }
-
-void ToClients(StatementLine* line) {
-  ToClients(&line->counterpart_ledger);
-  ToClients(&line->ledger);
+/// The field of a request that names its ledger.
+template <class Request>
+auto& LedgerField(Request& request) {
+  if constexpr (requires { request.ledger; }) {
+    return request.ledger;
+  } else if constexpr (requires { request.key; }) {
+    return request.key.ledger;
+  } else if constexpr (requires { request.account; }) {
+    return request.account.ledger;
+  } else {
+    return request.debit_account.ledger;
+  }
 }
 
 }  // namespace
@@ -50,6 +58,14 @@ class LedgerNames::View {
       }
     }
   }
+  template <class Request>
+  void ToBooks(Request* request) {
+    ToBooks(&LedgerField(*request));
+  }
+  template <class Request>
+  void ToBooks(std::vector<Request>* requests) {
+    for (Request& request : *requests) ToBooks(&request);
+  }
   /// 0: it is no sandbox, or not known.
   uint64_t GenerationOf(const std::string& ledger) {
     const Books* books = Find(ledger);
@@ -66,6 +82,14 @@ class LedgerNames::View {
       AddUnknown(transfer.debit_ledger, unknown);
       AddUnknown(transfer.credit_ledger, unknown);
     }
+  }
+  template <class Request>
+  void AddUnknown(const Request& request, std::vector<std::string>* unknown) {
+    AddUnknown(LedgerField(request), unknown);
+  }
+  template <class Request>
+  void AddUnknown(const std::vector<Request>& requests, std::vector<std::string>* unknown) {
+    for (const Request& request : requests) AddUnknown(request, unknown);
   }
 
  private:
@@ -120,48 +144,99 @@ void LedgerNames::LookUp(std::vector<std::string> unknown, Deadline deadline,
   }
 }
 
-void LedgerNames::Name(std::string ledger, Deadline deadline,
-                       absl::AnyInvocable<void(absl::StatusOr<std::string>)> then) {
-  std::vector<std::string> unknown;
-  View(*this).AddUnknown(ledger, &unknown);
-  LookUp(std::move(unknown), deadline,
-         [this, ledger = std::move(ledger), then = std::move(then)](absl::Status known) mutable {
-           if (!known.ok()) return then(std::move(known));
-           View(*this).ToBooks(&ledger);
-           then(std::move(ledger));
-         });
-}
+/// Puts the clients' ledger names into a result. A result without an overload is passed on unchanged.
+struct LedgerNames::ToClientNames {
+  LedgerNames& names;
 
-void LedgerNames::ToClients(Transaction* transaction) {
-  auto give_back = [this](std::string* ledger) {
+  void operator()(std::string& ledger) const { ledger.resize(ClientsName(ledger).size()); }
+  /// Also learns of ledgers that stay together.
+  void operator()(Transaction& transaction) const {
+    Learning(&transaction.ledger);
+    for (Transfer& transfer : transaction.transfers) {
+      Learning(&transfer.debit_ledger);
+      Learning(&transfer.credit_ledger);
+    }
+  }
+  void operator()(TransferRead& read) const {
+    TellStaged(UnstageRefusal(&read.transaction), &read.result);
+    Each(read.transaction);
+  }
+  void operator()(CommittedEvent& event) const {
+    const std::optional<Outcome> staged = UnstageRefusal(&event.transaction);
+    if (staged.has_value()) TellStaged(staged, &event.notice.Edit().decision);
+    Each(event.transaction);
+  }
+  void operator()(FollowUpResult& result) const { Each(result.transaction); }
+  void operator()(AccountRow& row) const { Each(row.key.ledger); }
+  void operator()(AccountPage& page) const { Each(page.accounts); }
+  void operator()(StatementLine& line) const { Each(line.counterpart_ledger, line.ledger); }
+  void operator()(StatementPage& page) const { Each(page.lines); }
+  void operator()(DayLinesPage& lines) const { Each(lines.page); }
+  void operator()(ListedTransfer& listed) const { Each(listed.of); }
+  void operator()(TransferPage& page) const { Each(page.transfers); }
+  void operator()(SearchPage& page) const { Each(page.transfers, page.accounts); }
+  void operator()(EventsPage& page) const { Each(page.events); }
+  void operator()(ClosedPeriod& period) const { Each(period.ledger); }
+  void operator()(CloseResult& result) const { Each(result.period); }
+  void operator()(PeriodsPage& page) const { Each(page.periods); }
+  template <class Item>
+  void operator()(std::vector<Item>& items) const {
+    for (Item& item : items) Each(item);
+  }
+
+  template <class... Parts>
+  void Each(Parts&... parts) const {
+    ((*this)(parts), ...);
+  }
+  void Learning(std::string* ledger) const {
     if (ledger->starts_with(kOutOfReach)) ledger->erase(0, kOutOfReach.size());
     const std::string_view clients = ClientsName(*ledger);
     if (clients.size() == ledger->size()) return;
     std::vector<std::string> unknown;
     // Only its entry says which books a sandbox has.
-    if (!clients.starts_with(kSandboxPrefix)) View(*this).AddUnknown(std::string(clients), &unknown);
+    if (!clients.starts_with(kSandboxPrefix)) View(names).AddUnknown(std::string(clients), &unknown);
     if (!unknown.empty()) {
-      const std::unique_lock<std::shared_mutex> lock(mutex_);
-      names_.try_emplace(unknown.front(), Books{*ledger});
+      const std::unique_lock<std::shared_mutex> lock(names.mutex_);
+      names.names_.try_emplace(unknown.front(), Books{*ledger});
     }
     ledger->resize(clients.size());
-  };
-  give_back(&transaction->ledger);
-  for (Transfer& transfer : transaction->transfers) {
-    give_back(&transfer.debit_ledger);
-    give_back(&transfer.credit_ledger);
+  }
+};
+
+template <class Result>
+DoneOr<Result> LedgerNames::WithClientNames(DoneOr<Result> done) {
+  if constexpr (std::is_invocable_v<ToClientNames, Result&>) {
+    return [this, done = std::move(done)](absl::StatusOr<Result> result) mutable {
+      if (result.ok()) ToClientNames{*this}(*result);
+      done(std::move(result));
+    };
+  } else {
+    return done;
   }
 }
 
-void LedgerNames::ToClients(Transaction* transaction, TransactionResult* result) {
-  TellStaged(UnstageRefusal(transaction), result);
-  ToClients(transaction);
+template <class Request, class Then>
+void LedgerNames::Resolve(Request request, Deadline deadline, Then then) {
+  std::vector<std::string> unknown;
+  View(*this).AddUnknown(request, &unknown);
+  LookUp(std::move(unknown), deadline,
+         [this, request = std::move(request), then = std::move(then)](const absl::Status& known) mutable {
+           if (known.ok()) View(*this).ToBooks(&request);
+           then(known, std::move(request));
+         });
 }
 
-void LedgerNames::ToClients(CommittedEvent* event) {
-  const std::optional<Outcome> staged = UnstageRefusal(&event->transaction);
-  if (staged.has_value()) TellStaged(staged, &event->notice.Edit().decision);
-  ToClients(&event->transaction);
+template <class Method, class Result, class Request, class... Rest>
+void LedgerNames::Forward(Method method, LookupError error, Deadline deadline, DoneOr<Result> done,
+                          Request request, Rest... rest) {
+  Resolve(std::move(request), deadline,
+          [this, method, error, deadline, done = std::move(done), ... rest = std::move(rest)](
+              const absl::Status& known, Request stored) mutable {
+            if (!known.ok())
+              return done(error == LookupError::kAsItIs ? known : absl::UnavailableError(known.message()));
+            (books_.*method)(std::move(stored), std::move(rest)..., deadline,
+                             WithClientNames<Result>(std::move(done)));
+          });
 }
 
 ShardId LedgerNames::ShardOf(const LedgerKey& account) const {
@@ -179,137 +254,75 @@ Transaction LedgerNames::AsRecorded(Transaction transaction) const {
 
 void LedgerNames::OpenAccounts(std::vector<OpenAccountRequest> requests, Deadline deadline,
                                Done<std::vector<OpenAccountResult>> done) {
-  std::vector<std::string> unknown;
-  std::vector<std::string> created;
-  {
-    View view(*this);
-    for (const OpenAccountRequest& request : requests) view.AddUnknown(request.key.ledger, &unknown);
-  }
-  for (const OpenAccountRequest& request : requests) {
-    if (request.key.ledger == kBookOfLedgers) created.push_back(request.key.id);
-  }
-  LookUp(std::move(unknown), deadline,
-         [this, requests = std::move(requests), created = std::move(created), deadline,
-          done = std::move(done)](absl::Status known) mutable {
-           if (!known.ok()) {
-             std::vector<OpenAccountResult> failed(requests.size());
-             for (OpenAccountResult& result : failed)
-               result.failure = absl::UnavailableError(known.message());
-             return done(std::move(failed));
-           }
-           {
-             View view(*this);
-             for (OpenAccountRequest& request : requests) view.ToBooks(&request.key.ledger);
-           }
-           if (created.empty()) return books_.OpenAccounts(std::move(requests), deadline, std::move(done));
-           books_.OpenAccounts(std::move(requests), deadline,
-                               [this, created = std::move(created),
-                                done = std::move(done)](std::vector<OpenAccountResult> results) mutable {
-                                 for (size_t i = 0; i < created.size() && i < results.size(); ++i) {
-                                   if (results[i].failure.ok()) Learn(created[i], results[i].account);
-                                 }
-                                 done(std::move(results));
-                               });
-         });
+  Resolve(std::move(requests), deadline,
+          [this, deadline, done = std::move(done)](const absl::Status& known,
+                                                   std::vector<OpenAccountRequest> stored) mutable {
+            if (!known.ok()) {
+              std::vector<OpenAccountResult> failed(stored.size());
+              for (OpenAccountResult& result : failed)
+                result.failure = absl::UnavailableError(known.message());
+              return done(std::move(failed));
+            }
+            std::vector<std::string> created;
+            for (const OpenAccountRequest& request : stored) {
+              if (request.key.ledger == kBookOfLedgers) created.push_back(request.key.id);
+            }
+            if (created.empty()) return books_.OpenAccounts(std::move(stored), deadline, std::move(done));
+            books_.OpenAccounts(std::move(stored), deadline,
+                                [this, created = std::move(created),
+                                 done = std::move(done)](std::vector<OpenAccountResult> results) mutable {
+                                  for (size_t i = 0; i < created.size() && i < results.size(); ++i) {
+                                    if (results[i].failure.ok()) Learn(created[i], results[i].account);
+                                  }
+                                  done(std::move(results));
+                                });
+          });
 }
 
 void LedgerNames::Execute(std::vector<Transaction> transactions, LogTime after, Deadline deadline,
                           Done<std::vector<TransactionResult>> done) {
-  std::vector<std::string> unknown;
-  {
-    View view(*this);
-    for (const Transaction& transaction : transactions) view.AddUnknown(transaction, &unknown);
-  }
-  LookUp(std::move(unknown), deadline,
-         [this, transactions = std::move(transactions), after, deadline,
-          done = std::move(done)](absl::Status known) mutable {
-           if (!known.ok()) {
-             std::vector<TransactionResult> failed(transactions.size());
-             for (TransactionResult& result : failed) {
-               result.state = TransactionState::kUnavailable;
-               result.reason = std::string(known.message());
-             }
-             return done(std::move(failed));
-           }
-           {
-             View view(*this);
-             for (Transaction& transaction : transactions) view.ToBooks(&transaction);
-           }
-           books_.Execute(std::move(transactions), after, deadline, std::move(done));
-         });
+  Resolve(std::move(transactions), deadline,
+          [this, after, deadline, done = std::move(done)](const absl::Status& known,
+                                                          std::vector<Transaction> stored) mutable {
+            if (known.ok()) return books_.Execute(std::move(stored), after, deadline, std::move(done));
+            std::vector<TransactionResult> failed(stored.size());
+            for (TransactionResult& result : failed) {
+              result.state = TransactionState::kUnavailable;
+              result.reason = std::string(known.message());
+            }
+            done(std::move(failed));
+          });
 }
 
 void LedgerNames::ChangeAccount(ChangeAccountRequest request, Deadline deadline,
                                 DoneOr<ChangeAccountResult> done) {
-  std::string ledger = request.key.ledger;
-  Name(std::move(ledger), deadline,
-       [this, request = std::move(request), deadline,
-        done = std::move(done)](absl::StatusOr<std::string> name) mutable {
-         if (!name.ok()) return done(absl::UnavailableError(name.status().message()));
-         request.key.ledger = *std::move(name);
-         books_.ChangeAccount(std::move(request), deadline, std::move(done));
-       });
+  Forward(&LedgerService::ChangeAccount, LookupError::kUnavailable, deadline, std::move(done),
+          std::move(request));
 }
 
 void LedgerNames::ExecuteFollowUp(FollowUpRequest request, LogTime after, Deadline deadline,
                                   DoneOr<FollowUpResult> done) {
-  std::string ledger = request.ledger;
-  Name(std::move(ledger), deadline,
-       [this, request = std::move(request), after, deadline,
-        done = std::move(done)](absl::StatusOr<std::string> name) mutable {
-         if (!name.ok()) return done(absl::UnavailableError(name.status().message()));
-         request.ledger = *std::move(name);
-         books_.ExecuteFollowUp(
-             std::move(request), after, deadline,
-             [this, done = std::move(done)](absl::StatusOr<FollowUpResult> result) mutable {
-               if (result.ok()) ToClients(&result->transaction);
-               done(std::move(result));
-             });
-       });
+  Forward(&LedgerService::ExecuteFollowUp, LookupError::kUnavailable, deadline, std::move(done),
+          std::move(request), after);
 }
 
 void LedgerNames::CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) {
-  Named(&LedgerService::CancelTransaction, std::move(key), deadline, std::move(done),
-        [this](TransferRead& read) { ToClients(&read.transaction, &read.result); });
+  Forward(&LedgerService::CancelTransaction, LookupError::kUnavailable, deadline, std::move(done),
+          std::move(key));
 }
 
 void LedgerNames::TryOut(Transaction transaction, Deadline deadline, DoneOr<TransactionResult> done) {
-  std::vector<std::string> unknown;
-  View(*this).AddUnknown(transaction, &unknown);
-  LookUp(std::move(unknown), deadline,
-         [this, transaction = std::move(transaction), deadline,
-          done = std::move(done)](absl::Status known) mutable {
-           if (!known.ok()) return done(std::move(known));
-           View(*this).ToBooks(&transaction);
-           books_.TryOut(std::move(transaction), deadline, std::move(done));
-         });
+  Forward(&LedgerService::TryOut, LookupError::kAsItIs, deadline, std::move(done), std::move(transaction));
 }
 
 void LedgerNames::TryOutFollowUp(FollowUpRequest request, Deadline deadline, DoneOr<FollowUpResult> done) {
-  std::string ledger = request.ledger;
-  Name(std::move(ledger), deadline,
-       [this, request = std::move(request), deadline,
-        done = std::move(done)](absl::StatusOr<std::string> name) mutable {
-         if (!name.ok()) return done(name.status());
-         request.ledger = *std::move(name);
-         books_.TryOutFollowUp(std::move(request), deadline,
-                               [this, done = std::move(done)](absl::StatusOr<FollowUpResult> result) mutable {
-                                 if (result.ok()) ToClients(&result->transaction);
-                                 done(std::move(result));
-                               });
-       });
+  Forward(&LedgerService::TryOutFollowUp, LookupError::kAsItIs, deadline, std::move(done),
+          std::move(request));
 }
 
 void LedgerNames::TryOutChange(ChangeAccountRequest request, Deadline deadline,
                                DoneOr<ChangeAccountResult> done) {
-  std::string ledger = request.key.ledger;
-  Name(std::move(ledger), deadline,
-       [this, request = std::move(request), deadline,
-        done = std::move(done)](absl::StatusOr<std::string> name) mutable {
-         if (!name.ok()) return done(name.status());
-         request.key.ledger = *std::move(name);
-         books_.TryOutChange(std::move(request), deadline, std::move(done));
-       });
+  Forward(&LedgerService::TryOutChange, LookupError::kAsItIs, deadline, std::move(done), std::move(request));
 }
 
 // --- reads ----------------------------------------------------------------------------------------------------------
@@ -325,131 +338,59 @@ void LedgerNames::ReadAccount(LedgerKey key, ReadMode mode, LogTime after, Deadl
           done(std::move(read));
         });
   }
-  Name(std::move(key.ledger), deadline,
-       [this, id = std::move(key.id), mode, after, deadline,
-        done = std::move(done)](absl::StatusOr<std::string> name) mutable {
-         if (!name.ok()) return done(name.status());
-         books_.ReadAccount({*std::move(name), std::move(id)}, mode, after, deadline, std::move(done));
-       });
+  Forward(&LedgerService::ReadAccount, LookupError::kAsItIs, deadline, std::move(done), std::move(key), mode,
+          after);
 }
 
 void LedgerNames::ReadTransaction(LedgerKey key, std::string recovery_token, Deadline deadline,
                                   DoneOr<TransferRead> done) {
-  Name(std::move(key.ledger), deadline,
-       [this, id = std::move(key.id), token = std::move(recovery_token), deadline,
-        done = std::move(done)](absl::StatusOr<std::string> name) mutable {
-         if (!name.ok()) return done(name.status());
-         books_.ReadTransaction({*std::move(name), std::move(id)}, std::move(token), deadline,
-                                [this, done = std::move(done)](absl::StatusOr<TransferRead> read) mutable {
-                                  if (read.ok()) ToClients(&read->transaction, &read->result);
-                                  done(std::move(read));
-                                });
-       });
+  Forward(&LedgerService::ReadTransaction, LookupError::kAsItIs, deadline, std::move(done), std::move(key),
+          std::move(recovery_token));
 }
 
 void LedgerNames::ListAccounts(std::string ledger, std::string prefix, std::string after, size_t limit,
                                ReadMode mode, Deadline deadline, DoneOr<AccountPage> done) {
-  Name(std::move(ledger), deadline,
-       [this, prefix = std::move(prefix), after = std::move(after), limit, mode, deadline,
-        done = std::move(done)](absl::StatusOr<std::string> name) mutable {
-         if (!name.ok()) return done(name.status());
-         books_.ListAccounts(*std::move(name), std::move(prefix), std::move(after), limit, mode, deadline,
-                             [done = std::move(done)](absl::StatusOr<AccountPage> page) mutable {
-                               if (page.ok()) {
-                                 for (AccountRow& row : page->accounts) paxledger::ToClients(&row.key.ledger);
-                               }
-                               done(std::move(page));
-                             });
-       });
+  Forward(&LedgerService::ListAccounts, LookupError::kAsItIs, deadline, std::move(done), std::move(ledger),
+          std::move(prefix), std::move(after), limit, mode);
 }
 
 void LedgerNames::ReadStatement(StatementRequest request, ReadMode mode, LogTime after, Deadline deadline,
                                 DoneOr<StatementPage> done) {
-  std::string ledger = request.account.ledger;
-  Name(std::move(ledger), deadline,
-       [this, request = std::move(request), mode, after, deadline,
-        done = std::move(done)](absl::StatusOr<std::string> name) mutable {
-         if (!name.ok()) return done(name.status());
-         request.account.ledger = *std::move(name);
-         books_.ReadStatement(std::move(request), mode, after, deadline,
-                              [done = std::move(done)](absl::StatusOr<StatementPage> page) mutable {
-                                if (page.ok()) {
-                                  for (StatementLine& line : page->lines) paxledger::ToClients(&line);
-                                }
-                                done(std::move(page));
-                              });
-       });
+  Forward(&LedgerService::ReadStatement, LookupError::kAsItIs, deadline, std::move(done), std::move(request),
+          mode, after);
 }
 
 void LedgerNames::ListTransfers(TransferListRequest request, Deadline deadline, DoneOr<TransferPage> done) {
-  std::string ledger = request.ledger;
-  Name(std::move(ledger), deadline,
-       [this, request = std::move(request), deadline,
-        done = std::move(done)](absl::StatusOr<std::string> name) mutable {
-         if (!name.ok()) return done(name.status());
-         request.ledger = *std::move(name);
-         books_.ListTransfers(std::move(request), deadline,
-                              [this, done = std::move(done)](absl::StatusOr<TransferPage> page) mutable {
-                                if (page.ok()) {
-                                  for (ListedTransfer& listed : page->transfers)
-                                    ToClients(&listed.of.transaction, &listed.of.result);
-                                }
-                                done(std::move(page));
-                              });
-       });
+  Forward(&LedgerService::ListTransfers, LookupError::kAsItIs, deadline, std::move(done), std::move(request));
 }
 
 void LedgerNames::ReadTrialBalance(std::string ledger, std::optional<LogTime> at, Deadline deadline,
                                    DoneOr<TrialBalance> done) {
-  Name(std::move(ledger), deadline,
-       [this, at, deadline, done = std::move(done)](absl::StatusOr<std::string> name) mutable {
-         if (!name.ok()) return done(name.status());
-         books_.ReadTrialBalance(*std::move(name), at, deadline, std::move(done));
-       });
+  Forward(&LedgerService::ReadTrialBalance, LookupError::kAsItIs, deadline, std::move(done),
+          std::move(ledger), at);
 }
 
 void LedgerNames::ReadMoment(std::string ledger, std::optional<LogTime> at, Deadline deadline,
                              DoneOr<TrialBalance> done) {
-  Name(std::move(ledger), deadline,
-       [this, at, deadline, done = std::move(done)](absl::StatusOr<std::string> name) mutable {
-         if (!name.ok()) return done(name.status());
-         books_.ReadMoment(*std::move(name), at, deadline, std::move(done));
-       });
-}
-
-void LedgerNames::AwaitTime(LogTime at, Deadline deadline, DoneOr<bool> done) {
-  books_.AwaitTime(at, deadline, std::move(done));
+  Forward(&LedgerService::ReadMoment, LookupError::kAsItIs, deadline, std::move(done), std::move(ledger), at);
 }
 
 void LedgerNames::ReadTree(TreeRequest request, Deadline deadline, DoneOr<TreeRead> done) {
-  std::string ledger = request.debit_account.ledger;
-  Name(std::move(ledger), deadline,
-       [this, request = std::move(request), deadline,
-        done = std::move(done)](absl::StatusOr<std::string> name) mutable {
-         if (!name.ok()) return done(name.status());
-         request.debit_account.ledger = *std::move(name);
-         books_.ReadTree(std::move(request), deadline, std::move(done));
-       });
+  Forward(&LedgerService::ReadTree, LookupError::kAsItIs, deadline, std::move(done), std::move(request));
 }
 
 void LedgerNames::ReadEvents(EventsRequest request, DoneOr<EventsPage> done) {
   std::string ledger = request.ledger;
   const Deadline deadline = request.wait;
-  Name(
-      std::move(ledger), deadline,
-      [this, request = std::move(request), done = std::move(done)](absl::StatusOr<std::string> name) mutable {
-        if (!name.ok()) return done(absl::UnavailableError(name.status().message()));
-        if (View(*this).GenerationOf(request.ledger) != 0)
-          done = UnlessEmptied(request, *name, std::move(done));
-        request.ledger = *std::move(name);
-        books_.ReadEvents(std::move(request),
-                          [this, done = std::move(done)](absl::StatusOr<EventsPage> page) mutable {
-                            if (page.ok()) {
-                              for (CommittedEvent& event : page->events) ToClients(&event);
-                            }
-                            done(std::move(page));
-                          });
-      });
+  Resolve(std::move(ledger), deadline,
+          [this, request = std::move(request), done = std::move(done)](const absl::Status& known,
+                                                                       std::string name) mutable {
+            if (!known.ok()) return done(absl::UnavailableError(known.message()));
+            if (View(*this).GenerationOf(request.ledger) != 0)
+              done = UnlessEmptied(request, name, std::move(done));
+            request.ledger = std::move(name);
+            books_.ReadEvents(std::move(request), WithClientNames<EventsPage>(std::move(done)));
+          });
 }
 
 // Whoever follows events on his own, as a webhook does, would else go on past those of the new books.
@@ -475,86 +416,37 @@ DoneOr<EventsPage> LedgerNames::UnlessEmptied(EventsRequest request, std::string
 
 // --- rules, days and search -----------------------------------------------------------------------------------------
 
-template <class Request, class Answer, class GiveBack>
-void LedgerNames::Named(void (LedgerService::*function)(Request, Deadline, DoneOr<Answer>), Request request,
-                        Deadline deadline, DoneOr<Answer> done, GiveBack give_back) {
-  std::string ledger = request.ledger;
-  Name(std::move(ledger), deadline,
-       [this, function, request = std::move(request), deadline, done = std::move(done),
-        give_back](absl::StatusOr<std::string> name) mutable {
-         if (!name.ok()) return done(absl::UnavailableError(name.status().message()));
-         request.ledger = *std::move(name);
-         (books_.*function)(std::move(request), deadline,
-                            [done = std::move(done), give_back](absl::StatusOr<Answer> answer) mutable {
-                              if (answer.ok()) give_back(*answer);
-                              done(std::move(answer));
-                            });
-       });
-}
-
 void LedgerNames::ChangeRules(RulesRequest request, Deadline deadline, DoneOr<LedgerRules> done) {
-  Named(&LedgerService::ChangeRules, std::move(request), deadline, std::move(done), [](LedgerRules&) {});
+  Forward(&LedgerService::ChangeRules, LookupError::kUnavailable, deadline, std::move(done),
+          std::move(request));
 }
 
 void LedgerNames::ClosePeriod(CloseRequest request, Deadline deadline, DoneOr<CloseResult> done) {
-  Named(&LedgerService::ClosePeriod, std::move(request), deadline, std::move(done),
-        [](CloseResult& result) { paxledger::ToClients(&result.period.ledger); });
+  Forward(&LedgerService::ClosePeriod, LookupError::kUnavailable, deadline, std::move(done),
+          std::move(request));
 }
 
 void LedgerNames::ListPeriods(PeriodsRequest request, Deadline deadline, DoneOr<PeriodsPage> done) {
-  Named(&LedgerService::ListPeriods, std::move(request), deadline, std::move(done), [](PeriodsPage& page) {
-    for (ClosedPeriod& period : page.periods) paxledger::ToClients(&period.ledger);
-  });
+  Forward(&LedgerService::ListPeriods, LookupError::kUnavailable, deadline, std::move(done),
+          std::move(request));
 }
 
 void LedgerNames::ReadDays(DaysRequest request, Deadline deadline, DoneOr<DaysPage> done) {
-  Named(&LedgerService::ReadDays, std::move(request), deadline, std::move(done), [](DaysPage&) {});
+  Forward(&LedgerService::ReadDays, LookupError::kUnavailable, deadline, std::move(done), std::move(request));
 }
 
 void LedgerNames::ReadDayLines(DayLinesRequest request, Deadline deadline, DoneOr<DayLinesPage> done) {
-  Named(&LedgerService::ReadDayLines, std::move(request), deadline, std::move(done), [](DayLinesPage& lines) {
-    for (StatementLine& line : lines.page.lines) paxledger::ToClients(&line);
-  });
+  Forward(&LedgerService::ReadDayLines, LookupError::kUnavailable, deadline, std::move(done),
+          std::move(request));
 }
 
 void LedgerNames::Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> done) {
-  Named(&LedgerService::Search, std::move(request), deadline, std::move(done), [this](SearchPage& page) {
-    for (ListedTransfer& listed : page.transfers) ToClients(&listed.of.transaction, &listed.of.result);
-    for (AccountRow& row : page.accounts) paxledger::ToClients(&row.key.ledger);
-  });
+  Forward(&LedgerService::Search, LookupError::kUnavailable, deadline, std::move(done), std::move(request));
 }
 
 void LedgerNames::ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) {
-  Named(&LedgerService::ReadHolds, std::move(request), deadline, std::move(done), [](HoldsPage&) {});
+  Forward(&LedgerService::ReadHolds, LookupError::kUnavailable, deadline, std::move(done),
+          std::move(request));
 }
-
-// --- what names no ledger -------------------------------------------------------------------------------------------
-
-void LedgerNames::ReadAuditPage(AuditPageRequest request, Deadline deadline, DoneOr<std::string> done) {
-  books_.ReadAuditPage(std::move(request), deadline, std::move(done));
-}
-void LedgerNames::Report(std::vector<LogIndex> indexes, Done<NodeReport> done) {
-  books_.Report(std::move(indexes), std::move(done));
-}
-void LedgerNames::CompareReplicas(Deadline deadline, Done<std::vector<ShardComparison>> done) {
-  books_.CompareReplicas(deadline, std::move(done));
-}
-void LedgerNames::ReadCluster(Done<ClusterReport> done) { books_.ReadCluster(std::move(done)); }
-void LedgerNames::ChangeCluster(DirectoryCommand command, Deadline deadline, DoneOr<DirectoryResult> done) {
-  books_.ChangeCluster(std::move(command), deadline, std::move(done));
-}
-void LedgerNames::AcceptClock(std::string node, DoneOr<int64_t> done) {
-  books_.AcceptClock(std::move(node), std::move(done));
-}
-
-void LedgerNames::TrustDisk(std::string node, DoneOr<DiskStanding> done) {
-  books_.TrustDisk(std::move(node), std::move(done));
-}
-void LedgerNames::AskNeighbours(std::string question, std::optional<ReplicaId> only, Deadline deadline,
-                                Done<std::vector<NeighbourAnswer>> done) {
-  books_.AskNeighbours(std::move(question), only, deadline, std::move(done));
-}
-void LedgerNames::AnswerNeighbours(NeighbourHandler handler) { books_.AnswerNeighbours(std::move(handler)); }
-void LedgerNames::Ready(Done<absl::Status> done) { books_.Ready(std::move(done)); }
 
 }  // namespace paxledger

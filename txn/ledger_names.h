@@ -4,6 +4,7 @@
 #include <shared_mutex>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
@@ -48,10 +49,8 @@ class LedgerNames : public LedgerService {
   void ListTransfers(TransferListRequest request, Deadline deadline, DoneOr<TransferPage> done) override;
   void ReadTrialBalance(std::string ledger, std::optional<LogTime> at, Deadline deadline,
                         DoneOr<TrialBalance> done) override;
-  void ReadAuditPage(AuditPageRequest request, Deadline deadline, DoneOr<std::string> done) override;
   void ReadMoment(std::string ledger, std::optional<LogTime> at, Deadline deadline,
                   DoneOr<TrialBalance> done) override;
-  void AwaitTime(LogTime at, Deadline deadline, DoneOr<bool> done) override;
   void ReadTree(TreeRequest request, Deadline deadline, DoneOr<TreeRead> done) override;
   void ReadEvents(EventsRequest request, DoneOr<EventsPage> done) override;
   void ChangeRules(RulesRequest request, Deadline deadline, DoneOr<LedgerRules> done) override;
@@ -62,27 +61,50 @@ class LedgerNames : public LedgerService {
   void Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> done) override;
   void ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) override;
   void CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) override;
-  void Report(std::vector<LogIndex> indexes, Done<NodeReport> done) override;
-  void CompareReplicas(Deadline deadline, Done<std::vector<ShardComparison>> done) override;
-  void ReadCluster(Done<ClusterReport> done) override;
-  void ChangeCluster(DirectoryCommand command, Deadline deadline, DoneOr<DirectoryResult> done) override;
-  void TrustDisk(std::string node, DoneOr<DiskStanding> done) override;
-  void AcceptClock(std::string node, DoneOr<int64_t> done) override;
-  void AskNeighbours(std::string question, std::optional<ReplicaId> only, Deadline deadline,
-                     Done<std::vector<NeighbourAnswer>> done) override;
-  void AnswerNeighbours(NeighbourHandler handler) override;
-  void ListDoubtful(Done<std::vector<DoubtfulTransaction>> done) override {
-    books_.ListDoubtful(std::move(done));
-  }
-  std::shared_ptr<const FleetView> fleet() const override { return books_.fleet(); }
-  void Ready(Done<absl::Status> done) override;
-  uint32_t shards() const override { return books_.shards(); }
   LedgerPlacement main_placement() const override { return main_; }
   ShardId ShardOf(const LedgerKey& account) const override;
   Transaction AsRecorded(Transaction transaction) const override;
 
+  // These name no ledger.
+  void AwaitTime(LogTime at, Deadline deadline, DoneOr<bool> done) override {
+    books_.AwaitTime(at, deadline, std::move(done));
+  }
+  void ReadAuditPage(AuditPageRequest request, Deadline deadline, DoneOr<std::string> done) override {
+    books_.ReadAuditPage(std::move(request), deadline, std::move(done));
+  }
+  void Report(std::vector<LogIndex> indexes, Done<NodeReport> done) override {
+    books_.Report(std::move(indexes), std::move(done));
+  }
+  void CompareReplicas(Deadline deadline, Done<std::vector<ShardComparison>> done) override {
+    books_.CompareReplicas(deadline, std::move(done));
+  }
+  void ReadCluster(Done<ClusterReport> done) override { books_.ReadCluster(std::move(done)); }
+  void ChangeCluster(DirectoryCommand command, Deadline deadline, DoneOr<DirectoryResult> done) override {
+    books_.ChangeCluster(std::move(command), deadline, std::move(done));
+  }
+  void TrustDisk(std::string node, DoneOr<DiskStanding> done) override {
+    books_.TrustDisk(std::move(node), std::move(done));
+  }
+  void AcceptClock(std::string node, DoneOr<int64_t> done) override {
+    books_.AcceptClock(std::move(node), std::move(done));
+  }
+  void AskNeighbours(std::string question, std::optional<ReplicaId> only, Deadline deadline,
+                     Done<std::vector<NeighbourAnswer>> done) override {
+    books_.AskNeighbours(std::move(question), only, deadline, std::move(done));
+  }
+  void AnswerNeighbours(NeighbourHandler handler) override { books_.AnswerNeighbours(std::move(handler)); }
+  void Ready(Done<absl::Status> done) override { books_.Ready(std::move(done)); }
+  void ListDoubtful(Done<std::vector<DoubtfulTransaction>> done) override {
+    books_.ListDoubtful(std::move(done));
+  }
+  std::shared_ptr<const FleetView> fleet() const override { return books_.fleet(); }
+  uint32_t shards() const override { return books_.shards(); }
+
  private:
   class View;
+  struct ToClientNames;
+  /// What a caller gets if the lookup of a ledger fails: that error itself, or kUnavailable, which promises that nothing happened.
+  enum class LookupError : uint8_t { kAsItIs, kUnavailable };
   struct Books {
     std::string name;
     uint64_t generation = 0;  // of a sandbox; 0: it is none
@@ -91,18 +113,16 @@ class LedgerNames : public LedgerService {
   /// Calls `then` when all `unknown` ledgers were looked up; at once where there is none.
   void LookUp(std::vector<std::string> unknown, Deadline deadline,
               absl::AnyInvocable<void(absl::Status)> then);
-  /// Likewise with one name, which becomes the books'.
-  void Name(std::string ledger, Deadline deadline,
-            absl::AnyInvocable<void(absl::StatusOr<std::string>)> then);
-  /// Asks the books with their name of the request's ledger; `give_back` gives the answer the clients' names.
-  template <class Request, class Answer, class GiveBack>
-  void Named(void (LedgerService::*function)(Request, Deadline, DoneOr<Answer>), Request request,
-             Deadline deadline, DoneOr<Answer> done, GiveBack give_back);
+  /// Replaces each ledger name in `request` with its stored name, and calls `then(status of the lookups, request)`.
+  template <class Request, class Then>
+  void Resolve(Request request, Deadline deadline, Then then);
+  /// Resolves `request`, calls `method(request, rest..., deadline, done)` of the node, and puts the clients' names into the result.
+  template <class Method, class Result, class Request, class... Rest>
+  void Forward(Method method, LookupError error, Deadline deadline, DoneOr<Result> done, Request request,
+               Rest... rest);
+  template <class Result>
+  DoneOr<Result> WithClientNames(DoneOr<Result> done);
   void Learn(std::string_view ledger, const Account& entry);
-  /// Gives back the clients' names, and learns of ledgers that stay together. `result`: its outcome, which may be a staged one.
-  void ToClients(Transaction* transaction, TransactionResult* result);
-  void ToClients(Transaction* transaction);
-  void ToClients(CommittedEvent* event);
   /// Of a sandbox: hands a page that was read of the books `name` to `done` if they are still its books, and else reads again.
   DoneOr<EventsPage> UnlessEmptied(EventsRequest request, std::string name, DoneOr<EventsPage> done);
 
