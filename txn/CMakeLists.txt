@@ -17,7 +17,19 @@ target_link_libraries(txn_core PUBLIC ledger_core replication_core cluster_direc
 paxledger_protobuf(txn_proto txn/context/node.proto)
 target_link_libraries(txn_proto PUBLIC service_proto)
 
-paxledger_library(txn_messages COLD context/node_messages.cc context/node_values.cc)
+set(node_calls ${PROJECT_BINARY_DIR}/gen/txn/context/node.rpc.h ${PROJECT_BINARY_DIR}/gen/txn/context/node.codec.inc)
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/gen/txn/context)
+add_custom_command(
+  OUTPUT ${node_calls}
+  COMMAND ${Python3_EXECUTABLE} context/node_calls_to_cc.py context/node.proto ${node_calls}
+  DEPENDS context/node_calls_to_cc.py context/node.proto
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
+  VERBATIM)
+
+# node_messages.cc is alone in its group: a unity file would move the include of the generated codecs out of their struct.
+paxledger_library(txn_messages COLD context/node_messages.cc GROUP COLD context/node_values.cc)
+target_sources(txn_messages PRIVATE ${node_calls})
+target_include_directories(txn_messages PUBLIC ${PROJECT_BINARY_DIR}/gen)
 target_link_libraries(txn_messages PUBLIC txn_core base_service PRIVATE txn_proto)
 
 # Coroutines that run transactions and reads over the shards of a node.

@@ -54,9 +54,9 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       days_(node_, {reader_, statement_reader_, rules_, indexer_}),
       closer_(node_, rules_, days_, opener_),
       neighbours_(node_, cluster_.registrar()),
-      host_(node_, {opener_, changer_, reader_, transaction_reader_, statement_reader_, event_reader_,
-                    follow_ups_, dry_run_, lister_, trial_balancer_, journal_reader_, digest_watch_,
-                    tree_reader_, rules_, days_, searcher_}) {
+      host_({node_, opener_, changer_, reader_, transaction_reader_, statement_reader_, event_reader_,
+             follow_ups_, dry_run_, lister_, trial_balancer_, journal_reader_, digest_watch_, tree_reader_,
+             rules_, days_, searcher_}) {
   node_.board().set_relay(&host_);
   node_.set_answerer(&host_);
   node_.replica().set_app_handler(

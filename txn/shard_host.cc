@@ -22,12 +22,12 @@ size_t SlotsOf(MethodPolicy::Rank rank) {
 
 }  // namespace
 
-ShardHost::ShardHost(NodeContext& node, Answerers answerers)
-    : node_(node),
-      answerers_(answerers),
-      questions_(node.counter("paxledger_host_questions_total")),
-      refused_(node.counter("paxledger_host_refused_total")),
-      watches_(node.ports().metrics->gauge("paxledger_host_watches")) {}
+ShardHost::ShardHost(NodeParts parts)
+    : node_(parts.node),
+      parts_(parts),
+      questions_(node_.counter("paxledger_host_questions_total")),
+      refused_(node_.counter("paxledger_host_refused_total")),
+      watches_(node_.ports().metrics->gauge("paxledger_host_watches")) {}
 
 // --- watches --------------------------------------------------------------------------------------------------------
 
@@ -160,120 +160,139 @@ Task<void> ShardHost::Serve(ReplicaId from, Question question) {
   node_.mail().Send(from, Answer{question.call, std::move(answer)});
 }
 
+// --- handlers -------------------------------------------------------------------------------------------------------
+
 namespace {
 
-/// An answer as one of all kinds.
-template <class Kind>
-Task<absl::StatusOr<AnswerBody>> Any(Task<absl::StatusOr<Kind>> answering) {
-  absl::StatusOr<Kind> answer = co_await std::move(answering);
-  if (!answer.ok()) co_return answer.status();
-  co_return AnswerBody(*std::move(answer));
-}
-template <class Kind>
-Task<absl::StatusOr<AnswerBody>> Any(absl::StatusOr<Kind> answer) {
-  if (!answer.ok()) co_return answer.status();
-  co_return AnswerBody(*std::move(answer));
-}
+// Each call has one overload of Handle. It returns a StatusOr of the call's response, or a Task of that.
 
-/// One function for each kind of question.
-template <class... Functions>
-struct ByKind : Functions... {
-  using Functions::operator()...;
-};
-
-}  // namespace
-
-Task<absl::StatusOr<AnswerBody>> ShardHost::AnswerHere(QuestionBody question, Deadline until) {
-  Answerers& to = answerers_;
-  return std::visit(
-      ByKind{
-          [&](VotesQuestion& q) { return Any(ReadVotes(std::move(q), until)); },
-          [&](AssetsQuestion& q) { return Any(ReadAssets(std::move(q), until)); },
-          [&](OpenQuestion& q) { return Any(Open(std::move(q), until)); },
-          [&](AccountQuestion& q) {
-            return Any(to.reader.ReadAccount(std::move(q.key), q.mode, q.after, until));
-          },
-          [&](TransactionQuestion& q) {
-            return Any(to.transaction_reader.Read(std::move(q.key), std::move(q.recovery_token), until));
-          },
-          [&](ListQuestion& q) { return Any(to.reader.ListHere(std::move(q), until)); },
-          [&](StatementQuestion& q) {
-            return Any(to.statement_reader.Read(std::move(q.request), q.mode, q.after, until));
-          },
-          [&](OutboxQuestion& q) { return Any(to.event_reader.ReadHere(std::move(q), until)); },
-          [&](ChangeAccountRequest& q) { return Any(to.changer.Change(std::move(q), until)); },
-          [&](FollowUpsQuestion& q) { return Any(to.follow_ups.ReadHere(std::move(q), until)); },
-          [&](TryOutQuestion& q) { return Any(to.dry_run.VoteHere(std::move(q), until)); },
-          [&](LookupQuestion& q) { return Any(to.lister.FindHere(std::move(q), until)); },
-          [&](TrialBalanceQuestion& q) { return Any(to.trial_balancer.SumHere(std::move(q), until)); },
-          [&](AuditPageRequest& q) { return Any(to.journal_reader.ReadHere(std::move(q), until)); },
-          [&](DigestsQuestion& q) { return Any(absl::StatusOr<DigestsAnswer>(to.digest_watch.Say(q))); },
-          [&](PostedQuestion& q) { return Any(ReadPosted(q)); },
-          [&](TreeRequest& q) { return Any(to.tree_reader.ReadHere(std::move(q), until)); },
-          [&](RulesQuestion& q) { return Any(to.rules.AnswerHere(std::move(q), until)); },
-          [&](DaysQuestion& q) { return Any(to.days.SumHere(std::move(q), until)); },
-          [&](DayLinesRequest& q) { return Any(to.days.LinesHere(std::move(q), until)); },
-          [&](SearchQuestion& q) { return Any(to.searcher.FindHere(std::move(q), until)); },
-          [&](HoldsRequest& q) { return Any(to.statement_reader.HoldsHere(std::move(q), until)); },
-      },
-      question);
-}
-
-VotesAnswer ShardHost::VotesNow(const VotesQuestion& question) {
+VotesAnswer VotesNow(NodeContext& node, const VotesQuestion& question) {
   VotesAnswer answer;
-  for (const Try& of : question.tries) answer.votes.push_back(node_.machine(question.shard).FindVote(of));
+  for (const Try& of : question.tries) answer.votes.push_back(node.machine(question.shard).FindVote(of));
   return answer;
 }
 
-Task<absl::StatusOr<VotesAnswer>> ShardHost::ReadVotes(VotesQuestion question, Deadline deadline) {
+Task<absl::StatusOr<VotesAnswer>> Handle(NodeParts& to, VotesQuestion question, Deadline deadline) {
   if (question.freshness == Freshness::kBarrier) {
-    absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(question.shard, deadline);
+    absl::StatusOr<LogIndex> barrier = co_await to.node.replica().ReadBarrier(question.shard, deadline);
     if (!barrier.ok()) co_return barrier.status();
   }
-  if (!node_.Hosts(question.shard)) co_return NotHosted();
-  VotesAnswer votes = VotesNow(question);
+  if (!to.node.Hosts(question.shard)) co_return NotHosted();
+  VotesAnswer votes = VotesNow(to.node, question);
   bool all_known = std::all_of(votes.votes.begin(), votes.votes.end(),
                                [](const std::optional<Vote>& vote) { return vote.has_value(); });
   // Rule 10: a vote that is missing while the clock stands there will be later than `raise_to`.
-  if (all_known || node_.machine(question.shard).clock() >= question.raise_to) co_return votes;
-  absl::Status raised = co_await node_.RaiseClock(question.shard, question.raise_to, deadline);
+  if (all_known || to.node.machine(question.shard).clock() >= question.raise_to) co_return votes;
+  absl::Status raised = co_await to.node.RaiseClock(question.shard, question.raise_to, deadline);
   if (!raised.ok()) co_return raised;
-  if (!node_.Hosts(question.shard)) co_return NotHosted();
-  co_return VotesNow(question);
+  if (!to.node.Hosts(question.shard)) co_return NotHosted();
+  co_return VotesNow(to.node, question);
 }
 
-AssetsAnswer ShardHost::AssetsNow(const AssetsQuestion& question) {
+AssetsAnswer AssetsNow(NodeContext& node, const AssetsQuestion& question) {
   AssetsAnswer answer;
   for (const LedgerKey& key : question.accounts) {
-    const std::string* asset = AssetOf(node_, key);
+    const std::string* asset = AssetOf(node, key);
     answer.assets.push_back(asset == nullptr ? std::string() : *asset);
   }
   return answer;
 }
 
-Task<absl::StatusOr<AssetsAnswer>> ShardHost::ReadAssets(AssetsQuestion question, Deadline deadline) {
-  AssetsAnswer assets = AssetsNow(question);
+Task<absl::StatusOr<AssetsAnswer>> Handle(NodeParts& to, AssetsQuestion question, Deadline deadline) {
+  AssetsAnswer assets = AssetsNow(to.node, question);
   bool all_known = std::none_of(assets.assets.begin(), assets.assets.end(),
                                 [](const std::string& asset) { return asset.empty(); });
   if (all_known || question.freshness == Freshness::kApplied) co_return assets;
-  absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(question.shard, deadline);
+  absl::StatusOr<LogIndex> barrier = co_await to.node.replica().ReadBarrier(question.shard, deadline);
   if (!barrier.ok()) co_return barrier.status();
-  co_return AssetsNow(question);
+  co_return AssetsNow(to.node, question);
 }
 
-Task<absl::StatusOr<std::vector<OpenAccountResult>>> ShardHost::Open(OpenQuestion question,
-                                                                     Deadline deadline) {
-  Completion<std::vector<OpenAccountResult>> done(*node_.ports().executor);
-  answerers_.opener.Open(std::move(question.requests), deadline,
-                         [done](std::vector<OpenAccountResult> results) { done.Set(std::move(results)); });
+Task<absl::StatusOr<std::vector<OpenAccountResult>>> Handle(NodeParts& to, OpenQuestion question,
+                                                            Deadline deadline) {
+  Completion<std::vector<OpenAccountResult>> done(*to.node.ports().executor);
+  to.opener.Open(std::move(question.requests), deadline,
+                 [done](std::vector<OpenAccountResult> results) { done.Set(std::move(results)); });
   std::vector<OpenAccountResult> results = co_await done;
   co_return results;
 }
 
-absl::StatusOr<PostedAnswer> ShardHost::ReadPosted(const PostedQuestion& question) {
-  absl::StatusOr<std::string> row = node_.machine(question.shard).ReadEntryRow(question.index);
+absl::StatusOr<PostedAnswer> Handle(NodeParts& to, PostedQuestion question, Deadline) {
+  absl::StatusOr<std::string> row = to.node.machine(question.shard).ReadEntryRow(question.index);
   if (!row.ok()) return row.status();
   return PostedAnswer{*std::move(row)};
+}
+
+auto Handle(NodeParts& to, AccountQuestion q, Deadline until) {
+  return to.reader.ReadAccount(std::move(q.key), q.mode, q.after, until);
+}
+auto Handle(NodeParts& to, TransactionQuestion q, Deadline until) {
+  return to.transaction_reader.Read(std::move(q.key), std::move(q.recovery_token), until);
+}
+auto Handle(NodeParts& to, StatementQuestion q, Deadline until) {
+  return to.statement_reader.Read(std::move(q.request), q.mode, q.after, until);
+}
+auto Handle(NodeParts& to, const DigestsQuestion& q, Deadline) {
+  return absl::StatusOr<DigestsAnswer>(to.digest_watch.Say(q));
+}
+auto Handle(NodeParts& to, ListQuestion q, Deadline until) { return to.reader.ListHere(std::move(q), until); }
+auto Handle(NodeParts& to, OutboxQuestion q, Deadline until) {
+  return to.event_reader.ReadHere(std::move(q), until);
+}
+auto Handle(NodeParts& to, ChangeAccountRequest q, Deadline until) {
+  return to.changer.Change(std::move(q), until);
+}
+auto Handle(NodeParts& to, FollowUpsQuestion q, Deadline until) {
+  return to.follow_ups.ReadHere(std::move(q), until);
+}
+auto Handle(NodeParts& to, TryOutQuestion q, Deadline until) {
+  return to.dry_run.VoteHere(std::move(q), until);
+}
+auto Handle(NodeParts& to, LookupQuestion q, Deadline until) {
+  return to.lister.FindHere(std::move(q), until);
+}
+auto Handle(NodeParts& to, TrialBalanceQuestion q, Deadline until) {
+  return to.trial_balancer.SumHere(std::move(q), until);
+}
+auto Handle(NodeParts& to, AuditPageRequest q, Deadline until) {
+  return to.journal_reader.ReadHere(std::move(q), until);
+}
+auto Handle(NodeParts& to, TreeRequest q, Deadline until) {
+  return to.tree_reader.ReadHere(std::move(q), until);
+}
+auto Handle(NodeParts& to, RulesQuestion q, Deadline until) {
+  return to.rules.AnswerHere(std::move(q), until);
+}
+auto Handle(NodeParts& to, DaysQuestion q, Deadline until) { return to.days.SumHere(std::move(q), until); }
+auto Handle(NodeParts& to, DayLinesRequest q, Deadline until) {
+  return to.days.LinesHere(std::move(q), until);
+}
+auto Handle(NodeParts& to, SearchQuestion q, Deadline until) {
+  return to.searcher.FindHere(std::move(q), until);
+}
+auto Handle(NodeParts& to, HoldsRequest q, Deadline until) {
+  return to.statement_reader.HoldsHere(std::move(q), until);
+}
+
+/// The response of a handler as an AnswerBody.
+template <class Response>
+Task<absl::StatusOr<AnswerBody>> Any(Task<absl::StatusOr<Response>> answering) {
+  absl::StatusOr<Response> answer = co_await std::move(answering);
+  if (!answer.ok()) co_return answer.status();
+  co_return AnswerBody(*std::move(answer));
+}
+template <class Response>
+Task<absl::StatusOr<AnswerBody>> Any(absl::StatusOr<Response> answer) {
+  if (!answer.ok()) co_return answer.status();
+  co_return AnswerBody(*std::move(answer));
+}
+
+}  // namespace
+
+Task<absl::StatusOr<AnswerBody>> ShardHost::AnswerHere(QuestionBody question, Deadline until) {
+  return std::visit(
+      [&]<class Request>(Request& q) { return Any<AnswerTo<Request>>(Handle(parts_, std::move(q), until)); },
+      question);
 }
 
 }  // namespace paxledger

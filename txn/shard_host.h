@@ -31,32 +31,34 @@
 
 namespace paxledger {
 
+/// The parts of a node that the handlers of calls use.
+struct NodeParts {
+  NodeContext& node;
+  AccountOpener& opener;
+  AccountChanger& changer;
+  Reader& reader;
+  TransactionReader& transaction_reader;
+  StatementReader& statement_reader;
+  EventReader& event_reader;
+  FollowUps& follow_ups;
+  DryRun& dry_run;
+  TransferLister& lister;
+  TrialBalancer& trial_balancer;
+  JournalReader& journal_reader;
+  DigestWatch& digest_watch;
+  TreeReader& tree_reader;
+  RulesKeeper& rules;
+  DayBooks& days;
+  Searcher& searcher;
+};
+
 /// Answers the gateways of other nodes for the shards that are hosted here (ADR 0008): the other end of `RemoteShards`.
 /// Questions are answered by the code that answers this node's own clients. What is too much is refused, and asked elsewhere.
 /// Owns:    the watches of other nodes, which end, at the latest, limits::kVoteWatchUs after they began.
 /// Threads: the node's strand.
 class ShardHost : public VoteRelay, public ShardAnswerer {
  public:
-  /// Who answers this node's own clients.
-  struct Answerers {
-    AccountOpener& opener;
-    AccountChanger& changer;
-    Reader& reader;
-    TransactionReader& transaction_reader;
-    StatementReader& statement_reader;
-    EventReader& event_reader;
-    FollowUps& follow_ups;
-    DryRun& dry_run;
-    TransferLister& lister;
-    TrialBalancer& trial_balancer;
-    JournalReader& journal_reader;
-    DigestWatch& digest_watch;
-    TreeReader& tree_reader;
-    RulesKeeper& rules;
-    DayBooks& days;
-    Searcher& searcher;
-  };
-  ShardHost(NodeContext& node, Answerers answerers);
+  explicit ShardHost(NodeParts parts);
   ShardHost(const ShardHost&) = delete;
   ShardHost& operator=(const ShardHost&) = delete;
 
@@ -94,15 +96,9 @@ class ShardHost : public VoteRelay, public ShardAnswerer {
   /// Errors: kResourceExhausted  its rank has no room; kDeadlineExceeded  nobody waits for the answer any more
   absl::Status Admit(ReplicaId from, const Question& question);
   Task<void> Serve(ReplicaId from, Question question);
-  Task<absl::StatusOr<VotesAnswer>> ReadVotes(VotesQuestion question, Deadline deadline);
-  Task<absl::StatusOr<AssetsAnswer>> ReadAssets(AssetsQuestion question, Deadline deadline);
-  Task<absl::StatusOr<std::vector<OpenAccountResult>>> Open(OpenQuestion question, Deadline deadline);
-  absl::StatusOr<PostedAnswer> ReadPosted(const PostedQuestion& question);
-  VotesAnswer VotesNow(const VotesQuestion& question);
-  AssetsAnswer AssetsNow(const AssetsQuestion& question);
 
   NodeContext& node_;
-  Answerers answerers_;
+  NodeParts parts_;
   absl::flat_hash_map<Digest, std::vector<Watcher>> watchers_;
   absl::flat_hash_map<WatchName, Digest> names_;
   std::map<ReplicaId, size_t> watches_of_;

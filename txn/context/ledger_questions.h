@@ -7,7 +7,7 @@
 
 #include "txn/context/ledger_requests.h"
 
-/// What one shard is asked for the requests of ledger_requests.h; part of node_messages.h.
+/// What one shard is asked for the requests of ledger_requests.h; part of node_calls.h.
 namespace paxledger {
 
 /// The rules behind a barrier; with `set` once they have its version or a later one.

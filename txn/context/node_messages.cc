@@ -49,6 +49,21 @@ bool IsToken(const std::string& text) {
 
 bool IsPageSize(size_t items) { return items > 0 && items <= limits::kPageItemsMax; }
 
+bool IsSearchHitId(const std::string& id) {
+  return IsPrintable(id, limits::kTransactionIdBytesMax + 1 + limits::kLedgerBytesMax);
+}
+
+bool NamesBothLedgers(const FollowUp& hold) {
+  return hold.debit_account.find('\0') != std::string::npos &&
+         hold.credit_account.find('\0') != std::string::npos;
+}
+
+// A caller that asks for the next page must get further.
+bool MakesProgress(const OutboxPage& page) {
+  return page.from <= page.next && (!page.has_more || page.from < page.next);
+}
+bool MakesProgress(const HoldsPage& page) { return !page.has_more || !page.holds.empty(); }
+
 std::string ReasonOf(const absl::Status& status) {
   return std::string(ToStd(status.message()).substr(0, kReasonBytesMax));
 }
@@ -195,34 +210,6 @@ bool FromWire(const std::string& from, Value* to, Value (*read)(ByteReader&)) {
 
 // --- messages: each is described once, for both directions ----------------------------------------------------------
 
-// The kinds of questions, each with its answer.
-#define KINDS(EACH)                                        \
-  EACH(votes, VotesQuestion, VotesAnswer)                  \
-  EACH(assets, AssetsQuestion, AssetsAnswer)               \
-  EACH(open, OpenQuestion, std::vector<OpenAccountResult>) \
-  EACH(account, AccountQuestion, AccountRead)              \
-  EACH(transaction, TransactionQuestion, TransferRead)     \
-  EACH(list, ListQuestion, AccountPage)                    \
-  EACH(statement, StatementQuestion, StatementPage)        \
-  EACH(outbox, OutboxQuestion, OutboxPage)                 \
-  EACH(change, ChangeAccountRequest, ChangeAccountResult)  \
-  EACH(follow_ups, FollowUpsQuestion, FollowUpsAnswer)     \
-  EACH(try_out, TryOutQuestion, TryOutAnswer)              \
-  EACH(lookup, LookupQuestion, LookupAnswer)               \
-  EACH(trial_balance, TrialBalanceQuestion, TrialBalance)  \
-  EACH(audit_page, AuditPageRequest, AuditPage)            \
-  EACH(digests, DigestsQuestion, DigestsAnswer)            \
-  EACH(posted, PostedQuestion, PostedAnswer)               \
-  EACH(tree, TreeRequest, TreeRead)                        \
-  EACH(rules, RulesQuestion, KeptRules)                    \
-  EACH(days, DaysQuestion, DaysAnswer)                     \
-  EACH(day_lines, DayLinesRequest, DayLinesAnswer)         \
-  EACH(search, SearchQuestion, SearchAnswer)               \
-  EACH(holds, HoldsRequest, HoldsPage)
-#define ASKED(name, question, answer) KIND(name, question)
-#define SAID(name, question, answer) KIND(name, answer)
-#define IS_THERE(name, question, answer) || w.has_##name()
-
 /// Writes `m` into `w`, or reads it from there: false where it breaks a bound.
 template <bool kWrites>
 struct Messages {
@@ -230,6 +217,9 @@ struct Messages {
   using Wire = wire_message::Wire<kWrites, Message>;
   template <class Value>
   using Of = wire_message::Of<kWrites, Value>;
+
+// Generated: Body, HasBody, and Both for each message of node.proto that is not marked `custom`.
+#include "txn/context/node.codec.inc"
 
   static bool Both(Wire<wire::Vote>& w, Of<std::optional<Vote>>& m) {
     if constexpr (kWrites) {
@@ -247,29 +237,6 @@ struct Messages {
            vote.of.attempt > 0 && vote.transfer <= limits::kTransfersPerTransactionMax;
   }
 
-  static bool Both(Wire<wire::VotesQuestion>& w, Of<VotesQuestion>& m) {
-    return FIELD(shard, m.shard) && LIST(tries, m.tries, limits::kTriesAskedMax) &&
-           FIELD(freshness, m.freshness) && FIELD(raise_to, m.raise_to);
-  }
-  static bool Both(Wire<wire::VotesAnswer>& w, Of<VotesAnswer>& m) {
-    return MESSAGES(votes, m.votes, limits::kTriesAskedMax);
-  }
-
-  static bool Both(Wire<wire::AssetsQuestion>& w, Of<AssetsQuestion>& m) {
-    return FIELD(shard, m.shard) && LIST(accounts, m.accounts, limits::kTransfersPerTransactionMax) &&
-           FIELD(freshness, m.freshness);
-  }
-  static bool Both(Wire<wire::AssetsAnswer>& w, Of<AssetsAnswer>& m) {
-    return LIST(assets, m.assets, limits::kTransfersPerTransactionMax) &&
-           std::all_of(m.assets.begin(), m.assets.end(), IsPartOfId);
-  }
-
-  static bool Both(Wire<wire::OpenRequest>& w, Of<OpenAccountRequest>& m) {
-    return FIELD(key, m.key) && FIELD(spec, m.spec);
-  }
-  static bool Both(Wire<wire::OpenQuestion>& w, Of<OpenQuestion>& m) {
-    return MESSAGES(requests, m.requests, limits::kBatchItemsMax);
-  }
   static bool Both(Wire<wire::OpenResult>& w, Of<OpenAccountResult>& m) {
     if constexpr (kWrites) {
       w.set_failure(static_cast<uint32_t>(m.failure.code()));
@@ -279,21 +246,7 @@ struct Messages {
     }
     return !m.failure.ok() || (FIELD(status, m.status) && FIELD(account, m.account));
   }
-  static bool Both(Wire<wire::OpenAnswer>& w, Of<std::vector<OpenAccountResult>>& m) {
-    return MESSAGES(results, m, limits::kBatchItemsMax);
-  }
 
-  static bool Both(Wire<wire::AccountQuestion>& w, Of<AccountQuestion>& m) {
-    return FIELD(key, m.key) && FIELD(mode, m.mode) && FIELD(after, m.after);
-  }
-  static bool Both(Wire<wire::AccountAnswer>& w, Of<AccountRead>& m) {
-    return FIELD(account, m.account) && FIELD(at, m.at) && FIELD(staleness_us, m.staleness_us);
-  }
-
-  static bool Both(Wire<wire::TransactionQuestion>& w, Of<TransactionQuestion>& m) {
-    return FIELD(key, m.key) && FIELD(recovery_token, m.recovery_token) &&
-           m.recovery_token.size() <= kTokenBytesMax;
-  }
   static bool Both(Wire<wire::TransactionAnswer>& w, Of<TransferRead>& m) {
     Of<TransactionResult>& result = m.result;
     const bool no_body = kWrites ? m.transaction.transfers.empty() : w.body().empty();
@@ -306,20 +259,6 @@ struct Messages {
            (result.assets.empty() || result.assets.size() == m.transaction.transfers.size()) &&
            std::all_of(result.assets.begin(), result.assets.end(), IsPartOfId) &&
            IsToken(result.recovery_token);
-  }
-
-  static bool Both(Wire<wire::ListQuestion>& w, Of<ListQuestion>& m) {
-    return LIST(shards, m.shards, limits::kShardsMax) && FIELD(ledger, m.ledger) && FIELD(prefix, m.prefix) &&
-           FIELD(after, m.after) && FIELD(limit, m.limit) && FIELD(mode, m.mode) && !m.ledger.empty() &&
-           IsPartOfLedger(m.ledger) && IsPartOfId(m.prefix) && IsPartOfId(m.after) &&
-           m.limit <= limits::kPageItemsMax;
-  }
-  static bool Both(Wire<wire::AccountRow>& w, Of<AccountRow>& m) {
-    return FIELD(key, m.key) && FIELD(account, m.account);
-  }
-  static bool Both(Wire<wire::ListAnswer>& w, Of<AccountPage>& m) {
-    return MESSAGES(rows, m.accounts, limits::kPageItemsMax) && FIELD(has_more, m.has_more) &&
-           FIELD(staleness_us, m.staleness_us);
   }
 
   static bool Both(Wire<wire::StatementQuestion>& w, Of<StatementQuestion>& m) {
@@ -353,50 +292,11 @@ struct Messages {
     }
   }
 
-  static bool Both(Wire<wire::OutboxPosition>& w, Of<QueuePosition>& m) {
-    return FIELD(batch, m.batch) && FIELD(item, m.item);
-  }
-  static bool Both(Wire<wire::OutboxQuestion>& w, Of<OutboxQuestion>& m) {
-    return FIELD(shard, m.shard) && FIELD(ledger, m.ledger) && FIELD(start, m.start) &&
-           MESSAGE(from, m.from) && FIELD(limit, m.limit) && FIELD(types, m.filter.types) &&
-           FIELD(account, m.filter.account) && FIELD(step, m.step) && FIELD(after, m.after) &&
-           FIELD(until, m.until) && FIELD(cross_ledger, m.filter.cross_ledger) &&
-           FIELD(if_ahead, m.if_ahead) && IsPartOfId(m.filter.account) && !m.ledger.empty() &&
-           IsPartOfLedger(m.ledger) && IsPageSize(m.limit);
-  }
   static bool Both(Wire<wire::OutboxEvent>& w, Of<CommittedEvent>& m) {
     return MESSAGE(at, m.at) && FIELD(committed_at, m.committed_at) && FIELD(notice, m.notice) &&
            FIELD(moved, m.moved) && FIELD(ordered_at, m.ordered_at) &&
            (m.notice->type > EventType::kRefused || FIELD(body, m.transaction));
   }
-  static bool Both(Wire<wire::OutboxAnswer>& w, Of<OutboxPage>& m) {
-    return MESSAGES(events, m.events, limits::kPageItemsMax) && MESSAGE(from, m.from) &&
-           MESSAGE(next, m.next) && FIELD(has_more, m.has_more) && FIELD(until, m.until) &&
-           FIELD(gone_until, m.gone_until) && FIELD(passed, m.passed) && FIELD(cut, m.cut) &&
-           // Who asks again must come further.
-           m.from <= m.next && (!m.has_more || m.from < m.next);
-  }
-
-  static bool Both(Wire<wire::ChangeAccountQuestion>& w, Of<ChangeAccountRequest>& m) {
-    return FIELD(key, m.key) && FIELD(version, m.version) && FIELD(settings, m.settings) &&
-           FIELD(base, m.base);
-  }
-  static bool Both(Wire<wire::ChangeAccountAnswer>& w, Of<ChangeAccountResult>& m) {
-    return FIELD(status, m.status) && FIELD(refusal, m.refusal) && FIELD(account, m.account) &&
-           FIELD(open_plan, m.open_plan);
-  }
-
-  static bool Both(Wire<wire::FollowUpsQuestion>& w, Of<FollowUpsQuestion>& m) {
-    return FIELD(shard, m.shard) && LIST(transfers, m.transfers, limits::kTransfersPerTransactionMax);
-  }
-  static bool Both(Wire<wire::FollowUpsAnswer>& w, Of<FollowUpsAnswer>& m) {
-    return LIST(follow_ups, m.follow_ups, limits::kTransfersPerTransactionMax);
-  }
-
-  static bool Both(Wire<wire::TryOutQuestion>& w, Of<TryOutQuestion>& m) {
-    return FIELD(shard, m.shard) && FIELD(command, m.command) && m.command.size() <= limits::kCommandBytesMax;
-  }
-  static bool Both(Wire<wire::TryOutAnswer>& w, Of<TryOutAnswer>& m) { return MESSAGE(vote, m.vote); }
 
   static bool Both(Wire<wire::LookupQuestion>& w, Of<LookupQuestion>& m) {
     Of<TransferIndex::Range>& range = m.range;
@@ -411,27 +311,6 @@ struct Messages {
     return LIST(places, m.places, limits::kPageItemsMax + 1, ReadPlace);
   }
 
-  static bool Both(Wire<wire::TrialBalanceQuestion>& w, Of<TrialBalanceQuestion>& m) {
-    return FIELD(shard, m.shard) && FIELD(ledger, m.ledger) && FIELD(at, m.at) && FIELD(reached, m.reached) &&
-           FIELD(wants_last_change, m.wants_last_change) && IsPartOfLedger(m.ledger);
-  }
-  static bool Both(Wire<wire::TrialBalanceAnswer>& w, Of<TrialBalance>& m) {
-    return FIELD(at, m.at) && LIST(assets, m.assets, kAssetsMax);
-  }
-
-  static bool Both(Wire<wire::AuditPageQuestion>& w, Of<AuditPageRequest>& m) {
-    return FIELD(shard, m.shard) && FIELD(part, m.part) && FIELD(from, m.from) && FIELD(after, m.after) &&
-           FIELD(limit, m.limit) && IsPageSize(m.limit) &&
-           m.after.size() <= limits::kLedgerBytesMax + 1 + limits::kIdBytesMax;
-  }
-  static bool Both(Wire<wire::AuditPageAnswer>& w, Of<AuditPage>& m) { return FIELD(page, m.bytes); }
-
-  static bool Both(Wire<wire::DigestPoint>& w, Of<DigestsQuestion::Point>& m) {
-    return FIELD(shard, m.shard) && FIELD(index, m.index);
-  }
-  static bool Both(Wire<wire::DigestsQuestion>& w, Of<DigestsQuestion>& m) {
-    return MESSAGES(points, m.points, limits::kShardsMax);
-  }
   static bool Both(Wire<wire::ShardDigests>& w, Of<ShardDigests>& m) {
     const bool known = FIELD(applied, m.applied) && FIELD(clock, m.clock) && FIELD(copied, m.copied);
     if constexpr (!kWrites) {
@@ -439,43 +318,6 @@ struct Messages {
     }
     return known && (!m.at.has_value() || (FIELD(index, m.at->index) && FIELD(journal, m.at->journal) &&
                                            FIELD(state, m.at->state)));
-  }
-  static bool Both(Wire<wire::DigestsAnswer>& w, Of<DigestsAnswer>& m) {
-    return MESSAGES(said, m.said, limits::kShardsMax);
-  }
-
-  static bool Both(Wire<wire::PostedQuestion>& w, Of<PostedQuestion>& m) {
-    return FIELD(shard, m.shard) && FIELD(index, m.index);
-  }
-  static bool Both(Wire<wire::PostedAnswer>& w, Of<PostedAnswer>& m) { return FIELD(row, m.row); }
-
-  static bool Both(Wire<wire::TreeQuestion>& w, Of<TreeRequest>& m) { return FIELD(request, m); }
-  static bool Both(Wire<wire::TreeAnswer>& w, Of<TreeRead>& m) { return FIELD(read, m); }
-
-  static bool Both(Wire<wire::RulesQuestion>& w, Of<RulesQuestion>& m) {
-    return FIELD(shard, m.shard) && FIELD(ledger, m.ledger) && FIELD(set, m.set) && IsLedger(m.ledger);
-  }
-  static bool Both(Wire<wire::RulesAnswer>& w, Of<KeptRules>& m) {
-    return FIELD(rules, m.rules) && FIELD(gate_at, m.gate_at);
-  }
-
-  static bool Both(Wire<wire::DaysQuestion>& w, Of<DaysQuestion>& m) {
-    return FIELD(shard, m.shard) && FIELD(ledger, m.ledger) && FIELD(from, m.from) &&
-           FIELD(through, m.through) && FIELD(cut, m.cut) &&
-           LIST(accounts, m.accounts, limits::kPageItemsMax) && IsLedger(m.ledger) &&
-           std::ranges::all_of(m.accounts, IsPartOfId);
-  }
-  static bool Both(Wire<wire::PostedSums>& w, Of<PostedSums>& m) {
-    return FIELD(debits, m.debits) && FIELD(credits, m.credits);
-  }
-  static bool Both(Wire<wire::DatedAccount>& w, Of<DatedAccount>& m) {
-    return FIELD(id, m.id) && FIELD(asset, m.asset) && FIELD(normal_side, m.normal_side) &&
-           MESSAGE(before, m.before) && MESSAGE(through, m.through) && IsPartOfId(m.id) &&
-           IsPartOfId(m.asset);
-  }
-  static bool Both(Wire<wire::DaysAnswer>& w, Of<DaysAnswer>& m) {
-    return FIELD(edition, m.edition) && FIELD(cut, m.cut) &&
-           MESSAGES(accounts, m.accounts, limits::kPageItemsMax) && LIST(assets, m.assets, kAssetsMax);
   }
 
   static bool Both(Wire<wire::DayLinesQuestion>& w, Of<DayLinesRequest>& m) {
@@ -488,57 +330,13 @@ struct Messages {
             (FIELD(line, m.after->key) && FIELD(date, m.after->date) && MESSAGE(totals, m.after->totals))) &&
            IsLedger(m.ledger) && IsPartOfId(m.account) && IsPageSize(m.limit);
   }
-  static bool Both(Wire<wire::DayLinesAnswer>& w, Of<DayLinesAnswer>& m) {
-    return FIELD(edition, m.edition) && MESSAGE(page, m.page);
-  }
 
-  static bool Both(Wire<wire::WordRange>& w, Of<WordRange>& m) {
-    return FIELD(first, m.first) && FIELD(end, m.end);
-  }
-  static bool Both(Wire<wire::SearchQuestion>& w, Of<SearchQuestion>& m) {
-    return FIELD(shard, m.shard) && FIELD(ledger, m.ledger) && FIELD(collection, m.collection) &&
-           MESSAGES(ranges, m.ranges, limits::kSearchFiltersMax) && FIELD(below, m.below) &&
-           FIELD(limit, m.limit) && IsLedger(m.ledger) && IsPageSize(m.limit);
-  }
-  static bool Both(Wire<wire::SearchHit>& w, Of<SearchHit>& m) {
-    return FIELD(number, m.number) && FIELD(id, m.id) && FIELD(part, m.part) && FIELD(at, m.at) &&
-           IsPrintable(m.id, limits::kTransactionIdBytesMax + 1 + limits::kLedgerBytesMax);
-  }
-  static bool Both(Wire<wire::SearchAnswer>& w, Of<SearchAnswer>& m) {
-    return FIELD(edition, m.edition) && MESSAGES(hits, m.hits, limits::kPageItemsMax) &&
-           FIELD(below, m.below) && FIELD(searched_to, m.searched_to);
-  }
-
-  static bool Both(Wire<wire::HoldsQuestion>& w, Of<HoldsRequest>& m) {
-    return FIELD(ledger, m.ledger) && FIELD(account, m.account) && FIELD(after_ledger, m.after.ledger) &&
-           FIELD(after, m.after.id) && FIELD(limit, m.limit) && FIELD(mode, m.mode) && IsLedger(m.ledger) &&
-           IsPartOfId(m.account) && IsPageSize(m.limit);
-  }
-  static bool Both(Wire<wire::OpenHold>& w, Of<OpenHold>& m) {
-    return FIELD(key, m.key) && FIELD(hold, m.hold) && m.hold.debit_account.find('\0') != std::string::npos &&
-           m.hold.credit_account.find('\0') != std::string::npos;
-  }
-  static bool Both(Wire<wire::HoldsAnswer>& w, Of<HoldsPage>& m) {
-    return MESSAGE(account, m.account) && MESSAGES(holds, m.holds, limits::kPageItemsMax) &&
-           FIELD(has_more, m.has_more) && (!m.has_more || !m.holds.empty());
-  }
-
-  static bool Body(Wire<wire::Question>& w, Of<QuestionBody>& body) {
-    int kinds = 0;
-    KINDS(ASKED)
-    return kWrites || kinds == 1;
-  }
   static bool Both(Wire<wire::Question>& w, Of<Question>& m) {
     return FIELD(call, m.call) && FIELD(within_us, m.within_us) && FIELD(sent_us, m.sent_us) &&
            m.sent_us >= 0 && Body(w, m.body) && m.within_us >= 0 &&
            m.within_us <= limits::kRequestTimeoutMaxUs;
   }
 
-  static bool Body(Wire<wire::Answer>& w, Of<AnswerBody>& body) {
-    int kinds = 0;
-    KINDS(SAID)
-    return kWrites || kinds == 1;
-  }
   static bool Both(Wire<wire::Answer>& w, Of<Answer>& m) {
     FIELD(call, m.call);
     if constexpr (kWrites) {
@@ -549,16 +347,8 @@ struct Messages {
     } else {
       if (w.failure() == 0) return Body(w, m.body.emplace());
       m.body = StatusFrom(w.failure(), w.reason());
-      return !(false KINDS(IS_THERE));
+      return !HasBody(w);
     }
-  }
-
-  static bool Both(Wire<wire::WatchTry>& w, Of<WatchTry>& m) {
-    return FIELD(watch, m.watch) && FIELD(shard, m.shard) && FIELD(of, m.of);
-  }
-  static bool Both(Wire<wire::EndWatch>& w, Of<EndWatch>& m) { return FIELD(watch, m.watch); }
-  static bool Both(Wire<wire::ToldVote>& w, Of<ToldVote>& m) {
-    return FIELD(watch, m.watch) && FIELD(why, m.why) && MESSAGE(vote, m.vote);
   }
 
   static bool Both(Wire<wire::Item>& w, Of<NodeMessage>& body) {
@@ -575,7 +365,7 @@ struct Messages {
 }  // namespace
 
 const MethodPolicy& PolicyOf(const QuestionBody& question) {
-  // The kinds stand in the message in the order of the variant.
+  // The variant is generated in the order of these fields.
   static const std::vector<MethodPolicy> policies = [] {
     std::vector<MethodPolicy> all;
     const google::protobuf::Descriptor& kinds = *wire::Question::descriptor();

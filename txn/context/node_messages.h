@@ -5,7 +5,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <type_traits>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -15,14 +14,10 @@
 #include "base/async/task.h"
 #include "base/clock.h"
 #include "base/service_policy.h"
-#include "txn/context/audit_requests.h"
-#include "txn/context/event_requests.h"
-#include "txn/context/ledger_questions.h"
-#include "txn/context/read_requests.h"
-#include "txn/context/write_requests.h"
+#include "txn/context/node.rpc.h"
+#include "txn/context/node_calls.h"
 #include "txn/shard/command.h"
 #include "txn/shard/limits.h"
-#include "txn/shard/tables/transfer_index.h"
 
 namespace paxledger {
 
@@ -51,188 +46,9 @@ struct ToldVote {
   std::optional<Vote> vote;  // of `of` only the attempt; nullopt: nothing is known
 };
 
-/// Whether a host learns first what was chosen before the question came (a read barrier).
-enum class Freshness : uint8_t { kApplied = 0, kBarrier = 1 };
-
-/// What the shard knows of tries, after its clock was raised to `raise_to` where a vote is missing (transactions.md rule 10).
-struct VotesQuestion {
-  ShardId shard;
-  std::vector<Try> tries;
-  Freshness freshness = Freshness::kBarrier;
-  LogTime raise_to;  // 0: its clock stays
-};
-struct VotesAnswer {
-  std::vector<std::optional<Vote>> votes;  // one for each try, of whose `of` only the attempt is told
-};
-
-/// The assets of accounts; a barrier only where one is not known.
-struct AssetsQuestion {
-  ShardId shard;
-  std::vector<LedgerKey> accounts;
-  Freshness freshness = Freshness::kBarrier;
-};
-struct AssetsAnswer {
-  std::vector<std::string> assets;  // empty: no such account
-};
-
-// Whole requests, answered as LedgerService answers them. All keys of one live on shards that the host hosts.
-struct OpenQuestion {
-  std::vector<OpenAccountRequest> requests;
-};
-struct AccountQuestion {
-  LedgerKey key;
-  ReadMode mode = ReadMode::kStrong;
-  LogTime after;
-};
-struct TransactionQuestion {
-  LedgerKey key;
-  std::string recovery_token;
-};
-struct ListQuestion {
-  std::vector<ShardId> shards;
-  std::string ledger;
-  std::string prefix;
-  std::string after;
-  uint32_t limit = 0;
-  ReadMode mode = ReadMode::kStrong;
-};
-
-struct StatementQuestion {
-  StatementRequest request;
-  ReadMode mode = ReadMode::kStrong;
-  LogTime after;
-};
-/// What the outbox of one shard holds of a ledger.
-struct OutboxQuestion {
-  enum class Step : uint8_t {
-    kFeed = 0,
-    kLook = 1,  // how far a span above `after` should go; `from` may be none
-    kTake = 2,  // the events of the span, once the shard's clock is at `until`
-  };
-  /// What a shard does that has not reached an `until` which is ahead of its wall clock (transactions.md rule 19).
-  enum class IfAhead : uint8_t {
-    kReject = 0,
-    kRaise = 1,  // another shard of the ledger has reached it
-    kSkip = 2,   // the shard keeps its time: it will get no event of the ledger up to `until`
-  };
-  ShardId shard;
-  std::string ledger;
-  EventsRequest::Start start = EventsRequest::Start::kPositions;
-  QueuePosition from;  // kPositions
-  uint32_t limit = 0;  // events to look at, of whatever ledger
-  EventFilter filter{};
-  Step step = Step::kFeed;
-  LogTime after{};
-  LogTime until{};
-  IfAhead if_ahead = IfAhead::kReject;
-};
-struct OutboxPage {
-  std::vector<CommittedEvent> events;  // shard and participants are the asker's to add
-  QueuePosition from;                  // where it began
-  QueuePosition next;                  // where to go on
-  bool has_more = false;
-  /// kLook: the time of the latest event that may be wanted; 0: none. kTake: no event up to here will be added.
-  LogTime until{};
-  LogTime gone_until{};  // kLook: see EventsPage
-  uint32_t passed = 0;
-  bool cut = false;  // kLook: it did not look at all
-};
-
-/// What became of transfers whose debit accounts live on the shard.
-struct FollowUpsQuestion {
-  ShardId shard;
-  std::vector<LedgerKey> transfers;
-};
-struct FollowUpsAnswer {
-  std::vector<std::optional<FollowUp>> follow_ups;  // one for each
-};
-
-/// See ShardMachine::TryOut.
-struct TryOutQuestion {
-  ShardId shard;
-  std::string command;  // encoded
-};
-struct TryOutAnswer {
-  std::optional<Vote> vote;  // of `of` only the attempt
-};
-
-/// Transfers of transactions whose home is the shard, or open holds whose debit accounts live there.
-struct LookupQuestion {
-  ShardId shard;
-  TransferIndex::Range range;
-};
-struct LookupAnswer {
-  std::vector<LineKey> places;  // see ShardMachine::FindTransfers
-};
-
-/// The accounts of a ledger on one shard at `at`; no ledger: only by when the shard is closed.
-struct TrialBalanceQuestion {
-  ShardId shard{};
-  std::string ledger{};
-  LogTime at{};
-  bool reached = false;  // see SnapshotTime
-  bool wants_last_change =
-      false;  // no sums, only the latest time at which an account of the ledger was opened or posted to
-};
-
-/// See LedgerService::ReadAuditPage; the question is its request.
-struct AuditPage {
-  std::string bytes;
-};
-
-/// The digests of shards, each at one index; of shards that are not hosted there nothing is said.
-struct DigestsQuestion {
-  struct Point {
-    ShardId shard;
-    LogIndex index;
-  };
-  std::vector<Point> points;
-};
-struct ShardDigests {
-  LogIndex applied;  // 0: the shard is not hosted there, or its state is being replaced
-  LogTime clock;
-  std::optional<DigestsAtIndex> at;  // nullopt: not known any more, or not yet
-  bool copied = false;               // see StateHealth::copied
-};
-struct DigestsAnswer {
-  std::vector<ShardDigests> said;  // one for each point
-};
-
-/// What an entry posted to the accounts of its shard, as the host has it.
-struct PostedQuestion {
-  ShardId shard;
-  LogIndex index;
-};
-struct PostedAnswer {
-  std::string row;  // docs/formats.md#statement-rows; empty: it posted nothing
-};
-
-using QuestionBody =
-    std::variant<VotesQuestion, AssetsQuestion, OpenQuestion, AccountQuestion, TransactionQuestion,
-                 ListQuestion, StatementQuestion, OutboxQuestion, ChangeAccountRequest, FollowUpsQuestion,
-                 TryOutQuestion, LookupQuestion, TrialBalanceQuestion, AuditPageRequest, DigestsQuestion,
-                 PostedQuestion, TreeRequest, RulesQuestion, DaysQuestion, DayLinesRequest, SearchQuestion,
-                 HoldsRequest>;
-/// In the order of the questions.
-using AnswerBody =
-    std::variant<VotesAnswer, AssetsAnswer, std::vector<OpenAccountResult>, AccountRead, TransferRead,
-                 AccountPage, StatementPage, OutboxPage, ChangeAccountResult, FollowUpsAnswer, TryOutAnswer,
-                 LookupAnswer, TrialBalance, AuditPage, DigestsAnswer, PostedAnswer, TreeRead, KeptRules,
-                 DaysAnswer, DayLinesAnswer, SearchAnswer, HoldsPage>;
-
-/// What answers a question of this kind.
+/// The response type of a request type. NodeCall, QuestionBody and AnswerBody are generated from node.proto.
 template <class Kind>
-struct AnswerKind {
-  template <size_t... I>
-  static constexpr size_t Find(std::index_sequence<I...>) {
-    return ((std::is_same_v<Kind, std::variant_alternative_t<I, QuestionBody>> ? I : 0) + ...);
-  }
-  static constexpr size_t kIndex = Find(std::make_index_sequence<std::variant_size_v<QuestionBody>>());
-  static_assert(std::is_same_v<Kind, std::variant_alternative_t<kIndex, QuestionBody>>);
-  using Type = std::variant_alternative_t<kIndex, AnswerBody>;
-};
-template <class Kind>
-using AnswerTo = AnswerKind<Kind>::Type;
+using AnswerTo = NodeCall<Kind>::Response;
 
 /// Awaits `body`, which answers a question of this kind.
 template <class Kind>

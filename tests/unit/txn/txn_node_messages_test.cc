@@ -339,6 +339,114 @@ TEST(NodeMessages, TheirBytesStayAsTheyAre) {
   EXPECT_EQ(Sha256(frame).hex(), "52a13d4e32a89b06fe1892d8dfa41cd63e1c0c65885d922fb0c0d36e62e4f233");
 }
 
+/// Decoding the frame and encoding it again must give the same bytes.
+std::string DigestAfterRoundTrip(const std::string& frame) {
+  std::string again;
+  for (const NodeMessage& message : DecodeNodeMessages(frame).value_or(std::vector<NodeMessage>()))
+    AppendNodeMessage(message, &again);
+  EXPECT_TRUE(again == frame);
+  return Sha256(frame).hex();
+}
+
+// The digests in the next two tests come from the hand-written codecs that the generated ones replaced.
+TEST(NodeMessages, TheBytesOfTheOtherRequestsStayAsTheyAre) {
+  std::string frame;
+  const auto ask = [&](auto body) { AppendNodeMessage(Question{5, 1'000, std::move(body), 77}, &frame); };
+  const LedgerKey key{"main", "alice"};
+  const ShardId shard{2};
+  OutboxQuestion outbox{shard, "main", EventsRequest::Start::kPositions, {LogIndex{7}, 1}, 50};
+  outbox.filter.types = 3;
+  outbox.filter.account = "bob";
+  outbox.filter.cross_ledger = true;
+  outbox.step = OutboxQuestion::Step::kLook;
+  outbox.after = LogTime{4};
+  outbox.until = LogTime{5};
+  outbox.if_ahead = OutboxQuestion::IfAhead::kSkip;
+  ChangeAccountRequest change;
+  change.key = key;
+  change.version = 3;
+  LookupQuestion lookup;
+  lookup.shard = shard;
+  lookup.range.ledger = "main";
+  lookup.range.kind = LookupKind::kCode;
+  lookup.range.value = "fee";
+  lookup.range.limit = 9;
+  ask(outbox);
+  ask(change);
+  ask(lookup);
+  ask(AssetsQuestion{shard, {key}, Freshness::kBarrier});
+  ask(AccountQuestion{key, ReadMode::kSnapshot, LogTime{4}});
+  ask(TransactionQuestion{key, "token"});
+  ask(ListQuestion{{shard}, "main", "a", "ab", 7, ReadMode::kLocal});
+  ask(FollowUpsQuestion{shard, {key}});
+  ask(TryOutQuestion{shard, "command"});
+  ask(TrialBalanceQuestion{shard, "main", LogTime{4}, true, true});
+  ask(AuditPageRequest{AuditPageRequest::Part::kAccounts, shard, LogIndex{3}, "after", 7});
+  ask(PostedQuestion{shard, LogIndex{3}});
+  ask(TreeRequest{shard, 3, 4, {}, {}});
+  ask(RulesQuestion{shard, "main", LedgerRules{}});
+  ask(DaysQuestion{shard, "main", Date{3}, Date{4}, LogTime{5}, {"alice"}});
+  ask(DayLinesRequest{"main", "alice", Date{3}, Date{4}, LogTime{5}, std::nullopt, 6});
+  ask(SearchQuestion{shard, "main", Collection::kPlans, {{"a", "b"}}, 5, 6});
+  ask(HoldsRequest{"main", "alice", {"shop", "hold-1"}, 6, ReadMode::kLocal});
+  AppendNodeMessage(EndWatch{3}, &frame);
+  EXPECT_EQ(DigestAfterRoundTrip(frame), "3f2ea7ae257c8bf3562c7bb458a57aa7df9ba91cf1d5ad2807acd07b5930e44f");
+}
+
+TEST(NodeMessages, TheBytesOfTheOtherResponsesStayAsTheyAre) {
+  std::string frame;
+  const auto say = [&](auto body) { AppendNodeMessage(Answer{5, AnswerBody(std::move(body))}, &frame); };
+  const AssetBalances sums{"USD/2", 3, 70, 70, 20, 20};
+  StatementPage statement;
+  statement.spec = SomeAccount().spec;
+  statement.closed_until = LogTime{4};
+  ChangeAccountResult changed;
+  changed.account = SomeAccount();
+  changed.open_plan = LedgerKey{"main", "plan-1"};
+  say(changed);
+  say(statement);
+  say(VotesAnswer{{VoteOf(VoteKind::kPrepared), std::nullopt}});
+  say(AssetsAnswer{{"USD/2", ""}});
+  say(AccountPage{{{{"main", "alice"}, SomeAccount()}}, true, 6});
+  say(OutboxPage{{}, {LogIndex{7}, 1}, {LogIndex{8}, 2}, true, LogTime{3}, LogTime{4}, 5, true});
+  say(FollowUpsAnswer{{std::nullopt}});
+  say(TryOutAnswer{VoteOf(VoteKind::kPrepared)});
+  say(LookupAnswer{{LineKey{LogTime{3}, "pay-1", 1}}});
+  say(TrialBalance{LogTime{3}, {sums}});
+  say(AuditPage{"page"});
+  say(PostedAnswer{"row"});
+  say(TreeRead{});
+  say(KeptRules{LedgerRules{}, LogTime{3}});
+  say(DaysAnswer{2, LogTime{3}, {{"alice", "USD/2", Side::kCredit, {4, 5}, {6, 7}}}, {sums}});
+  say(DayLinesAnswer{2, statement});
+  say(SearchAnswer{2, {{3, "pay-1", 4, LogTime{5}}}, 6, LogTime{7}});
+  say(HoldsPage{{SomeAccount(), LogTime{5}, 6}, {}, false});
+  EXPECT_EQ(DigestAfterRoundTrip(frame), "2da7679156bbb3f00901faa783dc49f7e02c488e58854521c0edd467c26271c5");
+}
+
+TEST(NodeMessages, EachKindOfBoundInTheProtoIsChecked) {
+  const auto accepted = [](NodeMessage message) {
+    std::string frame;
+    AppendNodeMessage(message, &frame);
+    return DecodeNodeMessages(frame).ok();
+  };
+  const auto list = [](std::string ledger, uint32_t limit) {
+    return Question{5, 1, ListQuestion{{}, std::move(ledger), "", "", limit, ReadMode::kStrong}};
+  };
+  EXPECT_TRUE(accepted(list("main", limits::kPageItemsMax)));
+  EXPECT_FALSE(accepted(list("main", limits::kPageItemsMax + 1)));
+  EXPECT_FALSE(accepted(list("", 1)));
+  for (const size_t more : {0u, 1u}) {
+    EXPECT_EQ(
+        accepted(Question{5, 1, VotesQuestion{{}, std::vector(limits::kTriesAskedMax + more, kTry), {}, {}}}),
+        more == 0);
+    EXPECT_EQ(accepted(Question{5, 1, TransactionQuestion{kTry.key, std::string((8 << 10) + more, 'a')}}),
+              more == 0);
+  }
+  EXPECT_FALSE(accepted(Answer{5, AnswerBody(AssetsAnswer{{"USD/2", "US D"}})}));
+  EXPECT_FALSE(accepted(Answer{5, AnswerBody(HoldsPage{{}, {}, true})}));
+}
+
 TEST(NodeMessages, WhatBreaksABoundIsRefused) {
   auto refused = [](auto change) {
     std::string frame;
