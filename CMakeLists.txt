@@ -14,10 +14,8 @@ set(PAXLEDGER_COLD_OPTIONS "" CACHE STRING "Compiler options that trade speed fo
 find_package(absl REQUIRED CONFIG)
 find_package(OpenSSL 3.0 REQUIRED)
 find_package(Protobuf 3.21 REQUIRED)
-find_package(RocksDB REQUIRED CONFIG)
 find_package(Threads REQUIRED)
 find_package(Boost 1.81 REQUIRED CONFIG COMPONENTS url json)
-find_package(CURL REQUIRED)
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 
 # Failed checks name their file: from the root of the checkout, so that no program holds a path of the machine that built it.
@@ -40,15 +38,17 @@ set(common_headers
   <absl/strings/str_split.h> <absl/time/time.h>)
 paxledger_precompile(precompiled_headers HEADERS ${common_headers})
 
-foreach(folder base files ledger replication cluster txn audit services api)
-  add_subdirectory(${folder})
-endforeach()
+add_subdirectory(base)
+add_subdirectory(clients/cpp/src)
 include(ops/cmake/client_library.cmake)
 
 # A project that includes this one for the client library needs no more than that.
 if(PROJECT_IS_TOP_LEVEL)
-  add_subdirectory(ops)
-  add_subdirectory(ops/package)
+  find_package(RocksDB REQUIRED CONFIG)
+  find_package(CURL REQUIRED)
+  foreach(folder files ledger replication cluster txn audit services api ops ops/package)
+    add_subdirectory(${folder})
+  endforeach()
   # ops/up does not install GoogleTest.
   find_package(GTest 1.12 QUIET CONFIG)
   if(TARGET GTest::gmock)

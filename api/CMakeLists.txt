@@ -28,16 +28,6 @@ target_link_libraries(api_core PUBLIC base_core ledger_core txn_core audit_proof
 paxledger_library(api_webhooks COLD v1/webhooks/wishes.cc)
 target_link_libraries(api_webhooks PUBLIC api_core services_webhooks)
 
-# The client library. Its headers include neither Asio nor Beast.
-paxledger_library(api_client client/client.cc client/door_list.cc client/outcome.cc client/requests.cc)
-target_link_libraries(api_client
-  PUBLIC base_core ledger_core api_core
-  PRIVATE txn_core Boost::headers Boost::url Boost::json OpenSSL::SSL Threads::Threads)
-
-# Turns a row of a file into a transfer, for ledgerctl and for the server's preview.
-paxledger_library(api_imports client/imported_transfers.cc)
-target_link_libraries(api_imports PUBLIC api_client files_core)
-
 # Files that the server embeds: the contract (/openapi.json), its reference pages (/docs), and the console (/).
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 add_custom_command(
@@ -80,8 +70,7 @@ paxledger_library(api_handlers
     v1/webhooks/webhooks.cc v1/site/site.cc v1/workers.cc)
 target_sources(api_handlers PRIVATE ${gen}/v1/routes.gen.cc)
 target_link_libraries(api_handlers
-  PUBLIC api_core api_imports api_webhooks audit_desk audit_exports services_alerts services_jobs services_privacy services_tracing
-  txn_shell
+  PUBLIC api_core api_webhooks audit_desk audit_exports files_core services_alerts services_jobs services_privacy services_tracing txn_shell
   PRIVATE api_embedded)
 
 # The HTTPS server, on Beast and Asio.

@@ -9,6 +9,7 @@ namespace paxledger::limits {
 // Cluster
 inline constexpr size_t kShardsMax = 1024;
 inline constexpr size_t kNodeNameBytesMax = 32;  // of a node or a data centre
+inline constexpr size_t kDoorsMax = 1024;        // that a client has ever heard of
 
 // One turn of the strand, or of an API thread, before it lets others run: heartbeats, votes and single payments wait no longer than
 // that, whatever somebody else has sent.
@@ -23,5 +24,6 @@ inline constexpr size_t kReferenceCharactersMax = 256;                     // a 
 inline constexpr size_t kReferenceBytesMax = 4 * kReferenceCharactersMax;  // ...in UTF-8
 inline constexpr size_t kJsonDepthMax = 32;
 inline constexpr size_t kJsonNodesMax = 2 << 20;  // values and member names in one body
+inline constexpr int64_t kRequestTimeoutMinUs = 50'000;
 
 }  // namespace paxledger::limits

@@ -11,6 +11,5 @@ inline constexpr size_t kReleaseStepsMax = 8;
 inline constexpr size_t kRemarkBytesMax = 255;  // of a reason, a verdict, a name or a value
 inline constexpr size_t kDrillsKept = 32;
 inline constexpr size_t kBackupWritersMax = 16;
-inline constexpr size_t kDoorsMax = 1024;  // that a client has ever heard of
 
 }  // namespace paxledger::limits

@@ -1,5 +1,5 @@
 paxledger_program(ledger-bench event_log.cc load.cc main.cc)
-target_link_libraries(ledger-bench PRIVATE tools_core txn_core)
+target_link_libraries(ledger-bench PRIVATE cli_core cli_batches txn_core)
 
 # The baseline of ops/rejoin-bench.
 paxledger_program(bulk-write bulk_write.cc)

@@ -9,11 +9,12 @@
 
 #include "absl/status/status.h"
 #include "absl/time/time.h"
-#include "api/client.h"
-#include "api/client/requests.h"
 #include "base/random.h"
+#include "clients/cpp/client.h"
+#include "clients/cpp/src/requests.h"
 #include "ops/bench/event_log.h"
 #include "ops/bench/histogram.h"
+#include "ops/ledgerctl/cli/transfer_ids.h"
 
 namespace paxledger {
 

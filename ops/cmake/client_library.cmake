@@ -1,17 +1,11 @@
-# `paxledger::client`, for programs outside: all of api/client.h in one archive, so that nothing else of ours need be installed or named.
-set(client_parts api_client api_core services_guard services_auth audit_proofs audit_signing base_core base_log cluster_directory
-  ledger_core
-  replication_core replication_models txn_core)
-add_library(paxledger_client STATIC)
-foreach(part ${client_parts})
-  target_sources(paxledger_client PRIVATE $<TARGET_OBJECTS:${part}>)
-endforeach()
+# `paxledger::client`, for programs outside: the client and base/ in one archive, so that they need no other library of ours.
+add_library(paxledger_client STATIC $<TARGET_OBJECTS:client_core> $<TARGET_OBJECTS:base_core>)
 set_target_properties(paxledger_client PROPERTIES OUTPUT_NAME paxledger EXPORT_NAME client LINKER_LANGUAGE CXX)
 # What debuggers read names the folder of the build.
 add_custom_command(TARGET paxledger_client POST_BUILD COMMAND ${CMAKE_STRIP} --strip-debug $<TARGET_FILE:paxledger_client> VERBATIM)
 target_compile_features(paxledger_client INTERFACE cxx_std_20)
 target_include_directories(paxledger_client INTERFACE
-  $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}> $<INSTALL_INTERFACE:include/paxledger>)
+  $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}> $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/clients/cpp/include> $<INSTALL_INTERFACE:include/paxledger>)
 target_link_libraries(paxledger_client INTERFACE
   absl::any_invocable absl::flat_hash_map absl::span absl::status absl::statusor absl::str_format absl::strings absl::time
   Boost::headers Boost::json Boost::url OpenSSL::SSL OpenSSL::Crypto Threads::Threads xxhash)

@@ -15,15 +15,15 @@ paxledger_program(ledgerd
     certificate_watch.cc clock_alarm.cc descriptors.cc disk_end.cc door_aids.cc join.cc key_watch.cc node_process.cc run_command.cc
     master_key_rotation.cc secret_files.cc service_notify.cc signal_watch.cc
   GROUP
-    ${PROJECT_SOURCE_DIR}/ops/ledgerctl/cli/arguments.cc setup/init_command.cc main.cc restore_command.cc restored_genesis.cc try_command.cc
+    setup/init_command.cc main.cc restore_command.cc restored_genesis.cc try_command.cc
   GROUP COLD
     setup/certificate_authority.cc setup/new_cluster.cc setup/new_file.cc setup/setup_command.cc setup/setup_deploy.cc
-    setup/setup_folder.cc)
+    setup/setup_folder.cc repeat_request.cc)
 target_sources(ledgerd PRIVATE config_help.cc ${CMAKE_CURRENT_BINARY_DIR}/server_steps.cc)
 # The linker keeps the first copy of an inline function, so fully optimised libraries come before those with COLD groups.
 target_link_libraries(ledgerd PRIVATE
   base_core base_io base_log ledger_core replication_core replication_store replication_driver replication_codec replication_net txn_core
-  api_core api_server api_client audit_core audit_reconcile audit_text files_core txn_shell
-  backup_builder backup_stores cluster_core cluster_proto OpenSSL::Crypto)
+  api_core api_server audit_core audit_reconcile audit_text files_core txn_shell
+  backup_builder backup_stores cluster_core cluster_proto Boost::url OpenSSL::SSL)
 target_include_directories(ledgerd PRIVATE ${PROJECT_BINARY_DIR}/gen)
 paxledger_use_jemalloc(ledgerd)

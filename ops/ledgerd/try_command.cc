@@ -7,22 +7,21 @@
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
-#include <memory>
 #include <thread>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
 #include "absl/strings/substitute.h"
 #include "absl/time/clock.h"
-#include "api/client.h"
 #include "audit/proof/signing.h"
 #include "base/bytes.h"
 #include "base/digest.h"
 #include "base/durable_file.h"
 #include "base/level.h"
 #include "base/random.h"
+#include "base/text/arguments.h"
 #include "cluster/genesis.h"
-#include "ops/ledgerctl/cli/arguments.h"
+#include "ops/ledgerd/repeat_request.h"
 #include "ops/ledgerd/run_command.h"
 #include "ops/ledgerd/setup/certificate_authority.h"
 #include "ops/ledgerd/setup/shell_word.h"
@@ -124,25 +123,19 @@ absl::StatusOr<std::string> Prepare(const fs::path& folder, uint64_t port) {
 }
 
 /// Asks the node for the sandbox until it has one. A node that ends meanwhile says why itself.
-absl::Status MakeSandbox(const ClientOptions& options, const std::stop_token& stop) {
-  absl::Status last;
-  for (const absl::Time until = absl::Now() + kStartPatience; absl::Now() < until;) {
-    if (stop.stop_requested()) return absl::CancelledError("");
-    // A new one each time, since a client shuns a door for a while that was closed.
-    absl::StatusOr<std::unique_ptr<Client>> client = Client::Create(options);
-    if (!client.ok()) return client.status();
-    const ClientAnswer answer =
-        (*client)->Call({.method = HttpMethod::kPost,
-                         .target = "/v1/ledgers",
-                         .body = absl::StrCat(R"({"id":")", kLedger, R"(","sandbox":true})"),
-                         .timeout = absl::Seconds(2),
-                         .only = 0});
-    if (answer.http_status == 200 || answer.http_status == 201) return absl::OkStatus();
-    last = answer.failure.ok() ? absl::UnavailableError(answer.body) : answer.failure;
-    (*client)->After(absl::Milliseconds(20), [&client] { (*client)->Stop(); });
-    (*client)->Run();
-  }
-  return last;
+absl::Status MakeSandbox(const std::string& endpoint, const fs::path& folder, const std::string& key,
+                         const std::stop_token& stop) {
+  const absl::Time until = absl::Now() + kStartPatience;
+  const absl::Status made =
+      RepeatUntilSuccess({.endpoint = endpoint,
+                          .ca_file = folder / "ca.pem",
+                          .api_key = key,
+                          .path = "/v1/ledgers",
+                          .body = absl::StrCat(R"({"id":")", kLedger, R"(","sandbox":true})"),
+                          .timeout = absl::Seconds(2),
+                          .pause = absl::Milliseconds(20)},
+                         [&] { return stop.stop_requested() || absl::Now() >= until; });
+  return !made.ok() && stop.stop_requested() ? absl::CancelledError("") : made;
 }
 
 NodeExit Refuse(NodeExit code, const absl::Status& why) {
@@ -169,8 +162,7 @@ NodeExit RunTry(const std::vector<std::string>& words) {
     return Refuse(absl::IsInvalidArgument(key.status()) ? NodeExit::kConfiguration : NodeExit::kMachine,
                   key.status());
 
-  ClientOptions options{{absl::StrCat("https://127.0.0.1:", *port)}, folder / "ca.pem", *key};
-  options.discover = false;
+  const std::string endpoint = absl::StrCat("https://127.0.0.1:", *port);
   std::atomic<bool> failed = false;
   // Signals are the node's to hear, and a thread takes over what its maker blocks.
   sigset_t all;
@@ -178,10 +170,9 @@ NodeExit RunTry(const std::vector<std::string>& words) {
   sigfillset(&all);
   pthread_sigmask(SIG_BLOCK, &all, &before);
   const std::jthread greeter([&](const std::stop_token& stop) {
-    const absl::Status made = MakeSandbox(options, stop);
+    const absl::Status made = MakeSandbox(endpoint, folder, *key, stop);
     if (made.ok()) {
-      std::fputs(absl::Substitute(kHowToCall, options.endpoints.front(), ShellWord(folder), kLedger).c_str(),
-                 stdout);
+      std::fputs(absl::Substitute(kHowToCall, endpoint, ShellWord(folder), kLedger).c_str(), stdout);
       std::fflush(stdout);
     } else if (!absl::IsCancelled(made)) {
       failed = true;

@@ -64,7 +64,7 @@ endforeach()
 install(FILES paxledger.sysusers DESTINATION lib/sysusers.d RENAME paxledger.conf COMPONENT server)
 
 install(TARGETS paxledger_client EXPORT paxledger ARCHIVE COMPONENT client)
-install(FILES ${PROJECT_SOURCE_DIR}/api/client.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/paxledger/api COMPONENT client)
+install(FILES ${PROJECT_SOURCE_DIR}/clients/cpp/client.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/paxledger/api COMPONENT client)
 install(EXPORT paxledger NAMESPACE paxledger:: FILE paxledger-targets.cmake DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/paxledger COMPONENT
   client)
 configure_package_config_file(paxledger-config.cmake.in ${PROJECT_BINARY_DIR}/paxledger-config.cmake

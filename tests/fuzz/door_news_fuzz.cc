@@ -3,8 +3,8 @@
 #include <cstdint>
 #include <string_view>
 
-#include "api/client/door_list.h"
 #include "base/check.h"
+#include "clients/cpp/src/door_list.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace paxledger;

@@ -3,7 +3,8 @@ paxledger_test(engine_test integration SOURCES
   LIBS base_io replication_store RocksDB::rocksdb-shared)
 
 paxledger_test(network_test integration SOURCES outbound_test.cc peer_addresses_test.cc peer_guard_test.cc tls_transport_test.cc
-  LIBS services_http_client base_io replication_net OpenSSL::SSL)
+  repeat_request_test.cc ${PROJECT_SOURCE_DIR}/ops/ledgerd/repeat_request.cc
+  LIBS services_http_client base_io replication_net Boost::url OpenSSL::SSL)
 
 paxledger_test(server_test integration SOURCES
   api_server_test.cc api_writes_test.cc client_failover_test.cc client_outcome_test.cc client_trouble_test.cc crowded_door_test.cc
@@ -18,10 +19,10 @@ paxledger_test(sim_test full SOURCES sim_test.cc ${PROJECT_SOURCE_DIR}/tests/uni
 
 # Counts allocations with its own operator new, which a sanitizer would have to share. The optimiser removes some of them.
 paxledger_test(load_cost_test simulator OPTIMISED SOURCES load_cost_test.cc
-  LIBS tools_core txn_shell_cluster)
+  LIBS ledgerctl_commands txn_shell_cluster)
 
 paxledger_test_tool(tamper tamper.cc LIBS replication_driver txn_core RocksDB::rocksdb-shared)
-paxledger_test_tool(client_example ${PROJECT_SOURCE_DIR}/clients/cpp/pay.cc LIBS api_client Boost::json absl::str_format)
+paxledger_test_tool(client_example ${PROJECT_SOURCE_DIR}/clients/cpp/pay.cc LIBS client_core Boost::json absl::str_format)
 
 # Libraries that tests preload into ledgerd for a wrong clock or a failing disk. The tests look for them beside the programs.
 add_library(paxledger_clock_shim MODULE clock_shim.c)

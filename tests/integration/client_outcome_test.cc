@@ -12,8 +12,8 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/client.h"
-#include "api/client/hedging.h"
-#include "api/client/requests.h"
+#include "clients/cpp/src/hedging.h"
+#include "clients/cpp/src/requests.h"
 #include "tests/integration/scripted_server.h"
 #include "tests/integration/test_certificates.h"
 

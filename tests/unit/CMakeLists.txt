@@ -28,7 +28,7 @@ paxledger_test(cluster_test unit SOURCES
   cluster/cluster_directory_test.cc cluster/cluster_documents_test.cc cluster/cluster_guest_test.cc cluster/cluster_mover_test.cc
   clients/door_list_test.cc ops/key_watch_test.cc base/log_test.cc services/monitor_test.cc base/service_policy_test.cc
   cluster/settings_test.cc sim/sim_checkers_test.cc sim/sim_ports_test.cc
-  LIBS api_client cluster_core cluster_proto replication_net_proto txn_shell_cluster)
+  LIBS client_core cluster_core cluster_proto replication_net_proto txn_shell_cluster)
 
 paxledger_test(txn_core_test unit SOURCES
   ledger/calendar_test.cc txn/shard/corrections_core_test.cc txn/shard/follow_up_core_test.cc txn/shard/id_filter_test.cc
@@ -70,7 +70,7 @@ paxledger_test(api_test unit SOURCES
   LIBS services_guard api_handlers base_io txn_shell_cluster OpenSSL::SSL)
 
 paxledger_test(tools_test unit SOURCES ops/client_tools_test.cc ops/written_text_test.cc
-  LIBS audit_documents audit_exports tools_core)
+  LIBS audit_documents audit_exports ledgerctl_commands)
 
 paxledger_test_tool(report_sample audit/report_sample.cc LIBS audit_documents)
 paxledger_add_test(ReportPage browser FULL NEEDS report_sample

@@ -3,6 +3,8 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "base/limits.h"
+
 /// Limits of the HTTPS API. Those that clients meet are also in api/openapi.yaml.
 namespace paxledger::limits {
 
@@ -26,6 +28,5 @@ inline constexpr size_t kConnectionsUsual = 1000;  // an operator is warned wher
 inline constexpr size_t kRequestsInFlightMax = 2048;
 inline constexpr size_t kBodyBytesInFlightMax =
     256 << 20;  // announced by requests that are being read or answered
-inline constexpr int64_t kRequestTimeoutMinUs = 50'000;
 
 }  // namespace paxledger::limits

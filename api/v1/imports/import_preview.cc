@@ -10,7 +10,6 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
-#include "api/client/imported_transfers.h"
 #include "api/v1/common/errands.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/query.h"
@@ -21,6 +20,7 @@
 #include "base/text/csv.h"
 #include "base/text/decimal.h"
 #include "files/cells/text.h"
+#include "files/payments/imported_transfers.h"
 #include "files/payments/posting.h"
 #include "files/profiles/profile.h"
 #include "files/rows/reader.h"

@@ -6,6 +6,7 @@
 #include "ledger/account.h"
 #include "ops/ledgerctl/accounts/account_views.h"
 #include "ops/ledgerctl/accounts/postings_command.h"
+#include "ops/ledgerctl/cli/account_asset.h"
 #include "ops/ledgerctl/cli/change_words.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/consistency.h"
@@ -16,7 +17,6 @@
 #include "ops/ledgerctl/cli/personal.h"
 #include "ops/ledgerctl/cli/table.h"
 #include "ops/ledgerctl/cli/terminal.h"
-#include "ops/ledgerctl/payments/transfer_writes.h"
 
 namespace paxledger {
 namespace {

@@ -3,7 +3,7 @@
 #include <boost/json.hpp>
 #include <string>
 
-#include "ops/ledgerctl/cli/arguments.h"
+#include "base/text/arguments.h"
 #include "ops/ledgerctl/cli/connection.h"
 
 namespace paxledger {

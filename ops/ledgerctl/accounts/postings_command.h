@@ -1,7 +1,7 @@
 #pragma once
 
-#include "api/client.h"
-#include "ops/ledgerctl/cli/arguments.h"
+#include "base/text/arguments.h"
+#include "clients/cpp/client.h"
 #include "ops/ledgerctl/cli/connection.h"
 
 namespace paxledger {

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "api/client.h"
 #include "audit/fold/auditor.h"
+#include "clients/cpp/client.h"
 
 namespace paxledger {
 

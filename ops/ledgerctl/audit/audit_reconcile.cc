@@ -6,9 +6,9 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
-#include "api/client/requests.h"
 #include "api/http/wire/message.h"
 #include "base/json/json_fields.h"
+#include "clients/cpp/src/requests.h"
 #include "files/cells/text.h"
 #include "files/rows/reader.h"
 #include "ops/ledgerctl/audit/reconciliation_view.h"

@@ -8,10 +8,10 @@
 #include "absl/strings/str_cat.h"
 #include "base/json/json_fields.h"
 #include "ops/ledgerctl/backup/backup_books.h"
+#include "ops/ledgerctl/backup/help_backup.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/table.h"
 #include "ops/ledgerctl/cli/terminal.h"
-#include "ops/ledgerctl/import/help_files.h"
 #include "services/auth/access_list.h"
 
 namespace paxledger {

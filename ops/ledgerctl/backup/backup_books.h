@@ -6,12 +6,12 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
+#include "base/text/arguments.h"
 #include "ops/backup/archive.h"
 #include "ops/backup/built_books.h"
 #include "ops/backup/cut.h"
 #include "ops/backup/journal_feed.h"
 #include "ops/backup/stores/store.h"
-#include "ops/ledgerctl/cli/arguments.h"
 #include "ops/ledgerctl/cli/connection.h"
 
 namespace paxledger {

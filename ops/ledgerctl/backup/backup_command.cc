@@ -14,11 +14,11 @@
 #include "ops/backup/age.h"
 #include "ops/backup/archive.h"
 #include "ops/backup/cut.h"
+#include "ops/ledgerctl/backup/help_backup.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/table.h"
 #include "ops/ledgerctl/cli/terminal.h"
-#include "ops/ledgerctl/import/help_files.h"
 
 namespace paxledger {
 namespace {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "api/client.h"
+#include "clients/cpp/client.h"
 #include "ops/backup/copier.h"
 
 namespace paxledger {

@@ -10,10 +10,10 @@
 #include "base/json/json_fields.h"
 #include "ops/backup/ledger_export.h"
 #include "ops/ledgerctl/backup/backup_books.h"
+#include "ops/ledgerctl/backup/help_backup.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/table.h"
 #include "ops/ledgerctl/cli/terminal.h"
-#include "ops/ledgerctl/import/help_files.h"
 
 namespace paxledger {
 namespace {

@@ -8,9 +8,10 @@
 
 #include "absl/strings/escaping.h"
 #include "absl/strings/str_cat.h"
-#include "api/client/requests.h"
 #include "base/json/json_fields.h"
+#include "clients/cpp/src/requests.h"
 #include "ops/ledgerctl/backup/backup_books.h"
+#include "ops/ledgerctl/backup/help_backup.h"
 #include "ops/ledgerctl/backup/id_list.h"
 #include "ops/ledgerctl/backup/recorded_request.h"
 #include "ops/ledgerctl/cli/commands.h"
@@ -18,7 +19,6 @@
 #include "ops/ledgerctl/cli/progress.h"
 #include "ops/ledgerctl/cli/read_file.h"
 #include "ops/ledgerctl/cli/terminal.h"
-#include "ops/ledgerctl/import/help_files.h"
 
 namespace paxledger {
 namespace {

@@ -20,12 +20,12 @@
 #include "ops/backup/copier.h"
 #include "ops/ledgerctl/backup/backup_door.h"
 #include "ops/ledgerctl/backup/backup_writer.h"
+#include "ops/ledgerctl/backup/help_backup.h"
 #include "ops/ledgerctl/backup/metrics_door.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/read_file.h"
 #include "ops/ledgerctl/cli/table.h"
 #include "ops/ledgerctl/cli/terminal.h"
-#include "ops/ledgerctl/import/help_files.h"
 
 namespace paxledger {
 namespace {

@@ -8,10 +8,10 @@
 #include "ops/backup/salvage.h"
 #include "ops/ledgerctl/backup/backup_books.h"
 #include "ops/ledgerctl/backup/backup_writer.h"
+#include "ops/ledgerctl/backup/help_backup.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/read_file.h"
 #include "ops/ledgerctl/cli/terminal.h"
-#include "ops/ledgerctl/import/help_files.h"
 
 namespace paxledger {
 namespace {

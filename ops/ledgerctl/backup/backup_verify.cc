@@ -20,12 +20,12 @@
 #include "base/merkle.h"
 #include "base/text/hex.h"
 #include "ops/ledgerctl/backup/backup_books.h"
+#include "ops/ledgerctl/backup/help_backup.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/progress.h"
 #include "ops/ledgerctl/cli/table.h"
 #include "ops/ledgerctl/cli/terminal.h"
-#include "ops/ledgerctl/import/help_files.h"
 
 namespace paxledger {
 namespace {

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "api/client.h"
+#include "clients/cpp/client.h"
 #include "ledger/account.h"
 #include "ledger/transfer.h"
 

@@ -6,7 +6,7 @@
 
 #include "absl/status/statusor.h"
 #include "absl/time/time.h"
-#include "api/client.h"
+#include "clients/cpp/client.h"
 
 namespace paxledger {
 

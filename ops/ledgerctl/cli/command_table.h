@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "api/client.h"
-#include "ops/ledgerctl/cli/arguments.h"
+#include "base/text/arguments.h"
+#include "clients/cpp/client.h"
 #include "ops/ledgerctl/cli/connection.h"
 
 /// How a command declares its subcommands, and how a command line is checked against that declaration before anything is sent.

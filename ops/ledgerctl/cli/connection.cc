@@ -8,9 +8,9 @@
 #include "absl/strings/ascii.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_split.h"
-#include "api/client/requests.h"
 #include "base/bytes.h"
 #include "base/limits.h"
+#include "clients/cpp/src/requests.h"
 #include "ops/ledgerctl/cli/read_file.h"
 #include "ops/ledgerctl/cli/terminal.h"
 

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "api/client.h"
-#include "ops/ledgerctl/cli/arguments.h"
+#include "base/text/arguments.h"
+#include "clients/cpp/client.h"
 
 namespace paxledger {
 

@@ -2,8 +2,8 @@
 
 #include <string>
 
-#include "api/client.h"
-#include "ops/ledgerctl/cli/arguments.h"
+#include "base/text/arguments.h"
+#include "clients/cpp/client.h"
 
 /// The consistency of account reads.
 namespace paxledger {

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "absl/status/statusor.h"
-#include "ops/ledgerctl/cli/arguments.h"
+#include "base/text/arguments.h"
 
 /// Flags as parameters of a query.
 namespace paxledger {

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "api/client.h"
 #include "base/bytes.h"
 #include "base/strong_id.h"
+#include "clients/cpp/client.h"
 
 /// Reads members of answers. What is absent or of another type reads as empty or zero: answers may grow, and
 /// the callers print what is there.

@@ -7,7 +7,7 @@
 
 #include "absl/functional/function_ref.h"
 #include "absl/status/statusor.h"
-#include "ops/ledgerctl/cli/arguments.h"
+#include "base/text/arguments.h"
 #include "ops/ledgerctl/cli/command_table.h"
 #include "ops/ledgerctl/cli/connection.h"
 #include "ops/ledgerctl/cli/json_read.h"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "ops/ledgerctl/cli/arguments.h"
+#include "base/text/arguments.h"
 
 namespace paxledger {
 

@@ -10,8 +10,8 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
-#include "api/client.h"
 #include "audit/report/report.h"
+#include "clients/cpp/client.h"
 #include "cluster/directory.h"
 #include "ledger/account.h"
 

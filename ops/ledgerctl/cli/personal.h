@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "absl/status/status.h"
-#include "ops/ledgerctl/cli/arguments.h"
+#include "base/text/arguments.h"
 #include "ops/ledgerctl/cli/connection.h"
 
 /// What belongs to a person, of accounts and of transfers.

@@ -11,7 +11,7 @@
 #include "absl/strings/str_format.h"
 #include "absl/strings/string_view.h"
 #include "base/bytes.h"
-#include "ops/ledgerctl/cli/arguments.h"
+#include "base/text/arguments.h"
 #include "ops/ledgerctl/cli/table.h"
 
 /// All that the tools write goes through here, so that nothing that others wrote (references, ids, error texts) moves the cursor or forges

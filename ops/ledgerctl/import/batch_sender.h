@@ -9,8 +9,8 @@
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
 #include "absl/time/time.h"
-#include "api/client.h"
-#include "api/client/requests.h"
+#include "clients/cpp/client.h"
+#include "clients/cpp/src/requests.h"
 #include "ops/ledgerctl/import/row_order.h"
 
 namespace paxledger {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "absl/status/status.h"
-#include "api/client.h"
+#include "clients/cpp/client.h"
 #include "ops/ledgerctl/import/batch_sender.h"
 #include "ops/ledgerctl/import/import_plan.h"
 

@@ -5,9 +5,9 @@
 #include <utility>
 #include <vector>
 
-#include "api/client/imported_transfers.h"
 #include "api/http/wire/limits.h"
 #include "files/cells/text.h"
+#include "files/payments/imported_transfers.h"
 #include "ops/ledgerctl/cli/progress.h"
 
 namespace paxledger {

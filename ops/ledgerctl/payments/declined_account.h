@@ -3,7 +3,7 @@
 #include <boost/json.hpp>
 #include <string>
 
-#include "api/client.h"
+#include "clients/cpp/client.h"
 #include "ops/ledgerctl/payments/transfer_writes.h"
 
 namespace paxledger {

@@ -3,8 +3,8 @@
 
 #include "absl/functional/function_ref.h"
 #include "absl/strings/str_cat.h"
-#include "api/client/requests.h"
 #include "base/text/decimal.h"
+#include "clients/cpp/src/requests.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/consistency.h"
 #include "ops/ledgerctl/cli/filters.h"

@@ -8,14 +8,16 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "api/client/requests.h"
 #include "base/bytes.h"
 #include "base/text/decimal.h"
+#include "clients/cpp/src/requests.h"
+#include "ops/ledgerctl/cli/account_asset.h"
 #include "ops/ledgerctl/cli/change_words.h"
 #include "ops/ledgerctl/cli/connection.h"
 #include "ops/ledgerctl/cli/consistency.h"
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/metadata_flag.h"
+#include "ops/ledgerctl/cli/transfer_ids.h"
 
 namespace paxledger {
 namespace {
@@ -70,37 +72,7 @@ absl::Status AddExpiry(const Arguments& arguments, TransferFields* hold) {
   return absl::OkStatus();
 }
 
-/// Why an asset could not be read; to a key that may write and not read, also what to do.
-absl::Status WithoutAsset(const absl::Status& unread) {
-  if (!absl::IsPermissionDenied(unread)) return unread;
-  return absl::PermissionDeniedError(
-      absl::StrCat(unread.message(), "; alternatively, pass the asset yourself, such as --asset USD/2"));
-}
-
 }  // namespace
-
-absl::StatusOr<std::string> ReadAssetOfAccount(const Arguments& arguments, Client& client,
-                                               const std::string& account) {
-  const absl::StatusOr<boost::json::object> read =
-      ReadObject(CallRead(client, {.target = absl::StrCat(LedgerPath(arguments), "/accounts/",
-                                                          UrlEncode(account), "?", kSnapshotParameter),
-                                   .timeout = kTimeout}));
-  if (absl::IsNotFound(read.status()))
-    return absl::NotFoundError(absl::StrCat(read.status().message(), " (looking up account ", account, ")"));
-  if (!read.ok()) return read.status();
-  return JsonText(*read, "asset");
-}
-
-absl::StatusOr<std::string> CheckedAsset(const Arguments& arguments, absl::StatusOr<std::string> read) {
-  const std::string& named = arguments.Get("asset");
-  if (absl::IsPermissionDenied(read.status()) && !named.empty()) return named;
-  if (!read.ok()) return WithoutAsset(read.status());
-  if (read->empty()) return named;
-  if (!named.empty() && named != *read)
-    return absl::InvalidArgumentError(
-        absl::StrCat("--asset is ", named, ", but the asset is ", *read, "; nothing was changed"));
-  return read;
-}
 
 absl::StatusOr<std::string> FindAsset(const Arguments& arguments, Client& client,
                                       const std::string& account) {
@@ -130,8 +102,8 @@ absl::StatusOr<TransferWrite> WritePayment(const Arguments& arguments, Client& c
                                                   .metadata = *metadata});
   transfer.execute_on = arguments.Get("execute-on");
   transfer.retry_until = arguments.Get("retry-until");
-  if (verb == "hold") transfer.kind = TransferKind::kHold;
-  if (arguments.Given("up-to")) transfer.amount_mode = AmountMode::kUpTo;
+  if (verb == "hold") transfer.pending = true;
+  if (arguments.Given("up-to")) transfer.up_to = true;
   if (absl::Status expiry = AddExpiry(arguments, &transfer); !expiry.ok()) return expiry;
   const absl::StatusOr<std::string> id = FindId(arguments, client, debit);
   if (!id.ok()) return id.status();
@@ -167,7 +139,7 @@ absl::StatusOr<TransferWrite> WriteTransaction(const Arguments& arguments, Clien
                                               .amount = *amount,
                                               .asset = asset,
                                               .metadata = *metadata}));
-    if (arguments.Given("timeout")) transfers.back().kind = TransferKind::kHold;
+    if (arguments.Given("timeout")) transfers.back().pending = true;
     if (absl::Status expiry = AddExpiry(arguments, &transfers.back()); !expiry.ok()) return expiry;
   }
   const absl::StatusOr<std::string> id = FindId(arguments, client, words.front().debit_account);

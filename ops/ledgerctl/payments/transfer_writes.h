@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "api/client.h"
-#include "ops/ledgerctl/cli/arguments.h"
+#include "base/text/arguments.h"
+#include "clients/cpp/client.h"
 
 namespace paxledger {
 
@@ -38,11 +38,5 @@ struct TransferWrite {
 /// That of --asset, or else of the account.
 [[nodiscard]] absl::StatusOr<std::string> FindAsset(const Arguments& arguments, Client& client,
                                                     const std::string& account);
-/// The read does not delay the account's payments.
-[[nodiscard]] absl::StatusOr<std::string> ReadAssetOfAccount(const Arguments& arguments, Client& client,
-                                                             const std::string& account);
-/// The asset that was `read`, which --asset must not contradict. For a key that may not read, it is that of --asset.
-[[nodiscard]] absl::StatusOr<std::string> CheckedAsset(const Arguments& arguments,
-                                                       absl::StatusOr<std::string> read);
 
 }  // namespace paxledger

@@ -7,8 +7,8 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_split.h"
 #include "base/limits.h"
+#include "base/text/arguments.h"
 #include "cluster/genesis.h"
-#include "ops/ledgerctl/cli/arguments.h"
 #include "ops/ledgerd/setup/new_cluster.h"
 #include "ops/ledgerd/setup/new_file.h"
 

@@ -10,7 +10,6 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
-#include <memory>
 #include <span>
 #include <utility>
 
@@ -19,8 +18,8 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
 #include "absl/time/clock.h"
-#include "api/client.h"
 #include "cluster/node_config.h"
+#include "ops/ledgerd/repeat_request.h"
 #include "ops/ledgerd/setup/certificate_authority.h"
 #include "ops/ledgerd/setup/shell_word.h"
 
@@ -180,24 +179,16 @@ absl::Status RunInTurn(const std::string& step, const SetupFolder& folder, std::
 }
 
 absl::Status AwaitReady(const NodeSpec& spec, const std::string& ca_file, absl::Time deadline) {
-  ClientOptions options{{EndpointOf(spec)}, ca_file, ""};
-  options.discover = false;
-  while (true) {
-    // A client avoids an endpoint for a while after a failure, so each attempt has its own.
-    const absl::StatusOr<std::unique_ptr<Client>> client = Client::Create(options);
-    if (!client.ok()) return absl::FailedPreconditionError(client.status().message());
-    const ClientAnswer answer =
-        (*client)->Call({.target = "/readyz", .timeout = absl::Seconds(3), .only = 0});
-    if (answer.http_status == 200) {
-      std::printf("%s: ready at %s\n", spec.name.c_str(), EndpointOf(spec).c_str());
-      return absl::OkStatus();
-    }
-    if (absl::Now() >= deadline)
-      return absl::UnavailableError(absl::StrCat(
-          spec.name, " is not ready: ", answer.body.empty() ? answer.failure.message() : answer.body));
-    (*client)->After(absl::Milliseconds(200), [&client] { (*client)->Stop(); });
-    (*client)->Run();
-  }
+  const absl::Status ready = RepeatUntilSuccess({.endpoint = EndpointOf(spec),
+                                                 .ca_file = ca_file,
+                                                 .path = "/readyz",
+                                                 .timeout = absl::Seconds(3),
+                                                 .pause = absl::Milliseconds(200)},
+                                                [&] { return absl::Now() >= deadline; });
+  if (absl::IsInvalidArgument(ready)) return absl::FailedPreconditionError(ready.message());
+  if (!ready.ok()) return absl::UnavailableError(absl::StrCat(spec.name, " is not ready: ", ready.message()));
+  std::printf("%s: ready at %s\n", spec.name.c_str(), EndpointOf(spec).c_str());
+  return absl::OkStatus();
 }
 
 }  // namespace

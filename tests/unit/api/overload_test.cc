@@ -11,11 +11,11 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
-#include "api/client/shedding.h"
 #include "api/middleware/overload/classes.h"
 #include "api/middleware/overload/gate.h"
 #include "api/v1/common/routes.h"
 #include "base/random.h"
+#include "clients/cpp/src/shedding.h"
 
 namespace paxledger {
 namespace {

@@ -1,10 +1,10 @@
-#include "api/client/door_list.h"
+#include "clients/cpp/src/door_list.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "api/client/door.h"
-#include "api/client/hedging.h"
+#include "clients/cpp/src/door.h"
+#include "clients/cpp/src/hedging.h"
 
 namespace paxledger {
 namespace {

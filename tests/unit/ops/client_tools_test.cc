@@ -7,20 +7,21 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_replace.h"
-#include "api/client/door.h"
-#include "api/client/requests.h"
 #include "base/random.h"
 #include "base/retry_budget.h"
+#include "base/text/arguments.h"
 #include "base/text/column_template.h"
 #include "base/text/csv.h"
 #include "base/text/decimal.h"
+#include "clients/cpp/src/door.h"
+#include "clients/cpp/src/requests.h"
 #include "ops/bench/histogram.h"
 #include "ops/ledgerctl/audit/audit_quick.h"
-#include "ops/ledgerctl/cli/arguments.h"
 #include "ops/ledgerctl/cli/change_words.h"
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/refusal_words.h"
 #include "ops/ledgerctl/cli/table.h"
+#include "ops/ledgerctl/cli/transfer_ids.h"
 #include "ops/ledgerctl/cluster/cluster_view.h"
 #include "ops/ledgerctl/import/import_plan.h"
 #include "ops/ledgerctl/import/row_order.h"
@@ -536,11 +537,7 @@ TEST(Requests, WriteJsonAsTheContractHasIt) {
 TEST(Requests, WriteHoldsTransactionsAndWhatFollowsUp) {
   std::string out;
   const std::vector<TransferFields> transfers = {
-      {.debit_account = "a",
-       .credit_account = "b",
-       .amount = 5,
-       .kind = TransferKind::kHold,
-       .timeout_seconds = 60},
+      {.debit_account = "a", .credit_account = "b", .amount = 5, .pending = true, .timeout_seconds = 60},
       {.debit_account = "b", .credit_account = "c", .amount = 4, .code = "fee"}};
   AppendTransactionJson(&out, "t", transfers);
   EXPECT_EQ(out,

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """What ledgerctl and ledger-bench write goes through ops/ledgerctl/cli/terminal.cc, where the text of others is shown and does nothing."""
+import glob
 import os
 import re
 import unittest
@@ -22,7 +23,7 @@ class ToolsOutput(unittest.TestCase):
     def test_goes_one_way(self) -> None:
         found = []
         for folder in ("ops/ledgerctl", "ops/bench"):
-            for name in sorted(os.listdir(os.path.join(ROOT, folder))):
+            for name in sorted(glob.glob("**", root_dir=os.path.join(ROOT, folder), recursive=True)):
                 path = f"{folder}/{name}"
                 if path in APART or not name.endswith((".cc", ".h")):
                     continue

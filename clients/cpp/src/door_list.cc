@@ -1,11 +1,11 @@
-#include "api/client/door_list.h"
+#include "clients/cpp/src/door_list.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "base/json/json_document.h"
+#include "base/limits.h"
 #include "base/text/fields.h"
-#include "cluster/limits.h"
 
 namespace paxledger {
 namespace {

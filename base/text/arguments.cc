@@ -1,4 +1,4 @@
-#include "ops/ledgerctl/cli/arguments.h"
+#include "base/text/arguments.h"
 
 #include <algorithm>
 

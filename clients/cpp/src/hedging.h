@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "absl/strings/str_split.h"
-#include "api/client/call.h"
+#include "clients/cpp/src/call.h"
 
 namespace paxledger {
 

@@ -12,7 +12,7 @@
 
 #include "absl/strings/str_cat.h"
 
-/// Part of client.cc, as connection.h: what keeps a client from a door, in words that say what to do.
+/// Part of connection.h: what keeps a client from a door, in words that say what to do.
 namespace paxledger {
 
 /// Whether waiting may help.

@@ -22,12 +22,12 @@
 #include "absl/status/statusor.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
-#include "api/client/trouble.h"
 #include "base/check.h"
+#include "base/https/trouble.h"
 #include "base/priority.h"
 #include "base/text/fields.h"
 
-/// Part of client.cc, which alone includes it: Asio and Beast are compiled there once.
+/// A connection to a node's API, for the C++ client and for ledgerd's own commands. Each includes it once: Asio and Beast compile slowly.
 namespace paxledger {
 
 struct ClientCall;
@@ -76,6 +76,17 @@ inline absl::StatusOr<ClientEndpointAddress> ParseEndpoint(const std::string& ur
   return address;
 }
 
+/// Makes `tls` accept only TLS 1.2 or later, and only servers whose certificate is signed by a CA in `ca_file`.
+/// Errors: kInvalidArgument  the file cannot be read
+inline absl::Status TrustOnly(const std::string& ca_file, boost::asio::ssl::context& tls) {
+  boost::system::error_code error;
+  tls.load_verify_file(ca_file, error);
+  if (error) return absl::InvalidArgumentError(absl::StrCat("CA file '", ca_file, "': ", error.message()));
+  tls.set_verify_mode(boost::asio::ssl::verify_peer, error);
+  SSL_CTX_set_min_proto_version(tls.native_handle(), TLS1_2_VERSION);
+  return absl::OkStatus();
+}
+
 /// Where an SSL object keeps the address that it was made for.
 inline int SessionSlot() {
   static const int slot = SSL_get_ex_new_index(0, nullptr, nullptr, nullptr, nullptr);
@@ -109,7 +120,6 @@ class ClientConnection : public std::enable_shared_from_this<ClientConnection> {
   ClientConnection(boost::asio::io_context& io, boost::asio::ssl::context& tls,
                    ClientEndpointAddress& address, Owner& owner, size_t endpoint_index)
       : endpoint(endpoint_index), address_(address), owner_(owner), resolver_(io), stream_(io, tls) {}
-  ~ClientConnection();
 
   void Open();
   /// Only when ready and idle.

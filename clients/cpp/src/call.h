@@ -6,10 +6,10 @@
 #include <string_view>
 
 #include "absl/strings/str_cat.h"
-#include "api/client.h"
-#include "api/client/outcome.h"
-#include "api/http/wire/limits.h"
 #include "base/bytes.h"
+#include "base/limits.h"
+#include "clients/cpp/client.h"
+#include "clients/cpp/src/outcome.h"
 
 /// Part of client.cc, as connection.h: one call, and its words on the wire.
 namespace paxledger {

@@ -1,4 +1,4 @@
-#include "api/client/imported_transfers.h"
+#include "files/payments/imported_transfers.h"
 
 #include <utility>
 

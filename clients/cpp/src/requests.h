@@ -7,38 +7,14 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "api/client.h"
-#include "base/random.h"
-#include "ledger/account.h"
-#include "ledger/transfer.h"
+#include "base/amount.h"
+#include "base/json/transfer_json.h"
+#include "clients/cpp/client.h"
 
 /// The bodies of openapi.yaml from the client's side: cheap to write (appended to a string), and their answers
 /// read.
 namespace paxledger {
 
-struct TransferFields {
-  std::string_view id = {};  // empty: none, as within a transaction
-  std::string_view debit_account;
-  std::string_view credit_account;
-  Amount amount = 0;
-  std::string_view asset = {};              // empty: the accounts' own
-  TransferKind kind = TransferKind::kMove;  // or kHold
-  int64_t timeout_seconds = 0;              // of a hold; 0: never
-  AmountMode amount_mode = AmountMode::kExact;
-  std::string_view code = {};
-  std::string_view reference = {};
-  int64_t effective_at_us = 0;           // 0: none
-  std::string_view metadata = {};        // a JSON object
-  std::string_view effective_date = {};  // this and the next three: as "2026-03-31"
-  std::string_view concerns = {};
-  std::string_view execute_on = {};  // makes it a plan
-  std::string_view retry_until = {};
-  int64_t notice_seconds = 0;  // of a hold; 0: none
-  std::string_view subject = {};
-  std::string_view personal = {};  // a JSON object
-};
-/// Appends a JSON object.
-void AppendTransferJson(std::string* out, const TransferFields& transfer);
 /// Of several transfers, all or nothing.
 void AppendTransactionJson(std::string* out, std::string_view id, std::span<const TransferFields> transfers);
 
@@ -102,26 +78,5 @@ struct ItemResult {
 std::string DescribeProblem(int http_status, std::string_view body);
 /// The `code` of a problem document; empty where there is none.
 std::string ProblemCode(std::string_view body);
-
-/// Makes transaction ids whose home is the debit account's shard, so that the home is no further participant:
-/// a ULID (48 bits of milliseconds, then 80 random ones that count up within the millisecond; 26 characters)
-/// as stem.
-/// Threads: one owner.
-class TransferIds {
- public:
-  TransferIds(std::string ledger, uint32_t shards, uint64_t seed)
-      : ledger_(std::move(ledger)), shards_(shards), random_(seed) {}
-  std::string Make(std::string_view debit_account, int64_t unix_ms);
-  /// The stem alone: an id whose home is wherever it hashes to.
-  std::string Stem(int64_t unix_ms);
-
- private:
-  std::string ledger_;
-  uint32_t shards_;
-  Random random_;
-  int64_t last_ms_ = 0;
-  uint64_t high_ = 0;  // the upper 16 of the 80 bits
-  uint64_t low_ = 0;
-};
 
 }  // namespace paxledger

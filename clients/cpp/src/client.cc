@@ -1,4 +1,4 @@
-#include "api/client.h"
+#include "clients/cpp/client.h"
 
 #include <algorithm>
 #include <boost/asio/post.hpp>
@@ -11,9 +11,9 @@
 #include "absl/strings/match.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
-#include "api/client/pool.h"
-#include "api/client/requests.h"
 #include "base/bytes.h"
+#include "clients/cpp/src/pool.h"
+#include "clients/cpp/src/requests.h"
 
 namespace paxledger {
 namespace {
@@ -62,17 +62,9 @@ bool IsFault(const ClientCall& call, const ClientAnswer& answer) {
 
 }  // namespace
 
-ClientConnection::~ClientConnection() = default;
-
 absl::Status Client::Pool::Start() {
-  boost::system::error_code error;
-  tls_.load_verify_file(options_.ca_file, error);
-  if (error) {
-    return absl::InvalidArgumentError(absl::StrCat("CA file '", options_.ca_file, "': ", error.message()));
-  }
-  tls_.set_verify_mode(boost::asio::ssl::verify_peer, error);
+  if (absl::Status trusted = TrustOnly(options_.ca_file, tls_); !trusted.ok()) return trusted;
   SSL_CTX* context = tls_.native_handle();
-  SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION);
   SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_CLIENT | SSL_SESS_CACHE_NO_INTERNAL_STORE);
   SSL_CTX_sess_set_new_cb(context, &KeepSession);
   for (const std::string& url : options_.endpoints) {

@@ -1,4 +1,4 @@
-#include "api/client/requests.h"
+#include "clients/cpp/src/requests.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -10,8 +10,6 @@
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
 #include "base/json/json_fields.h"
-#include "base/text/fields.h"
-#include "txn/shard/placement.h"
 
 namespace paxledger {
 namespace json = boost::json;
@@ -79,28 +77,6 @@ absl::StatusOr<ItemResult> ReadItem(const json::value& value) {
 }
 
 }  // namespace
-
-void AppendTransferJson(std::string* out, const TransferFields& transfer) {
-  JsonFields to(out);
-  to.TextIfAny("id", transfer.id).TextIfAny("debit_account", transfer.debit_account);
-  to.TextIfAny("credit_account", transfer.credit_account).Amount("amount", transfer.amount);
-  to.TextIfAny("asset", transfer.asset);
-  if (transfer.kind == TransferKind::kHold) to.Flag("pending", true);
-  if (transfer.timeout_seconds > 0) to.Number("timeout_seconds", transfer.timeout_seconds);
-  if (transfer.amount_mode == AmountMode::kUpTo) to.Text("amount_mode", "up_to");
-  to.TextIfAny("code", transfer.code).TextIfAny("reference", transfer.reference);
-  if (transfer.effective_at_us != 0) {
-    std::string time;
-    AppendTime(&time, transfer.effective_at_us);
-    to.Text("effective_at", time);
-  }
-  if (!transfer.metadata.empty()) to.Json("metadata", transfer.metadata);
-  to.TextIfAny("effective_date", transfer.effective_date).TextIfAny("concerns", transfer.concerns);
-  to.TextIfAny("execute_on", transfer.execute_on).TextIfAny("retry_until", transfer.retry_until);
-  if (transfer.notice_seconds > 0) to.Number("notice_seconds", transfer.notice_seconds);
-  to.TextIfAny("subject", transfer.subject);
-  if (!transfer.personal.empty()) to.Json("personal", transfer.personal);
-}
 
 void AppendTransactionJson(std::string* out, std::string_view id, std::span<const TransferFields> transfers) {
   const auto append = [](const TransferFields& one, std::string* to) { AppendTransferJson(to, one); };
@@ -202,27 +178,6 @@ std::string DescribeProblem(int http_status, std::string_view body) {
       absl::StrCat("HTTP ", http_status, " ", ToAbsl(TextOf(problem, "code")), ": ", ToAbsl(detail));
   const std::string_view reason = FirstReason(problem);
   if (!reason.empty()) absl::StrAppend(&text, " (", ToAbsl(reason), ")");
-  return text;
-}
-
-std::string TransferIds::Make(std::string_view debit_account, int64_t unix_ms) {
-  return PlacedTransactionId(Stem(unix_ms), ShardOfAccount(ledger_, debit_account, shards_));
-}
-
-std::string TransferIds::Stem(int64_t unix_ms) {
-  static constexpr char kDigits[] = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";  // Crockford's base 32
-  if (unix_ms > last_ms_) {
-    last_ms_ = unix_ms;
-    high_ = random_.Next() & 0xFFFF;
-    low_ = random_.Next();
-  } else if (++low_ == 0) {
-    high_ = (high_ + 1) & 0xFFFF;
-  }
-  std::string text(26, '0');
-  auto time = static_cast<uint64_t>(last_ms_);
-  for (size_t i = 10; i-- > 0; time >>= 5) text[i] = kDigits[time & 31];
-  Uint128 entropy = (Uint128{high_} << 64) | low_;
-  for (size_t i = 26; i-- > 10; entropy >>= 5) text[i] = kDigits[static_cast<size_t>(entropy & 31)];
   return text;
 }
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "api/client/requests.h"
+#include "base/json/transfer_json.h"
 #include "files/payments/posting.h"
 
 /// The transfers that a row of a file becomes.

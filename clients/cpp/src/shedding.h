@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "absl/strings/str_split.h"
-#include "api/client.h"
 #include "base/priority.h"
+#include "clients/cpp/client.h"
 
 namespace paxledger {
 

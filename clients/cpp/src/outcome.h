@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "api/client.h"
+#include "clients/cpp/client.h"
 
 /// What a response proves about a write. Pure functions.
 /// Source: docs/transactions.md

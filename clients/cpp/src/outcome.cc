@@ -1,4 +1,4 @@
-#include "api/client/outcome.h"
+#include "clients/cpp/src/outcome.h"
 
 #include <boost/json.hpp>
 #include <vector>
@@ -6,8 +6,8 @@
 #include "absl/strings/ascii.h"
 #include "absl/strings/match.h"
 #include "absl/strings/str_split.h"
-#include "api/client/requests.h"
 #include "base/bytes.h"
+#include "clients/cpp/src/requests.h"
 
 namespace paxledger {
 namespace json = boost::json;

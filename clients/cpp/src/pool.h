@@ -10,15 +10,15 @@
 #include <utility>
 #include <vector>
 
-#include "api/client.h"
-#include "api/client/call.h"
-#include "api/client/connection.h"
-#include "api/client/door.h"
-#include "api/client/door_list.h"
-#include "api/client/hedging.h"
-#include "api/client/shedding.h"
+#include "base/https/connection.h"
 #include "base/random.h"
 #include "base/retry_budget.h"
+#include "clients/cpp/client.h"
+#include "clients/cpp/src/call.h"
+#include "clients/cpp/src/door.h"
+#include "clients/cpp/src/door_list.h"
+#include "clients/cpp/src/hedging.h"
+#include "clients/cpp/src/shedding.h"
 
 /// Part of client.cc, as connection.h: the state of a client.
 namespace paxledger {
