@@ -17,8 +17,8 @@ from typing import Any
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
-sys.path.insert(0, os.path.join(ROOT, "tests", "integration"))
-from cluster import Cluster, free_ports, until  # type: ignore[attr-defined]  # noqa: E402  (its folder had to be known first)
+sys.path.insert(0, os.path.join(ROOT, "ops", "harness"))
+from local_cluster import Cluster, free_ports, until  # type: ignore  # noqa: E402  (its folder had to be known first)
 
 WARM_UP_S = 2
 TICKS_PER_S = os.sysconf("SC_CLK_TCK")

@@ -66,7 +66,7 @@ _CONTRACT = ContractCheck(_validate)  # Shared by all clusters of a run, because
 
 @contextlib.contextmanager
 def deploy(options: Options) -> Iterator[Deployment]:
-    cluster.BIN = options.programs
+    cluster.local_cluster.BIN = options.programs
     with cluster.Cluster(shards=SHARDS, extra_config={"webhooks": {"loopback_for_tests": True}}) as nodes, contextlib.closing(Receiver()) as receiver:
         nodes.start()
         nodes.wait_ready()

@@ -2,7 +2,7 @@
 import threading
 import time
 
-from cluster import until
+from local_cluster import until
 
 
 class Payers:

@@ -1,5 +1,5 @@
 """Finds the node that owns the shard under load, so that a test which kills a node shows a takeover. Killing any other node shows none."""
-from cluster import until
+from local_cluster import until
 
 
 def shards_seen_by(cluster, name):

@@ -6,7 +6,7 @@ import ssl
 import threading
 import time
 
-from cluster import KEY
+from local_cluster import KEY
 
 BODY = b'{"id":"slow","debit_account":"bank","credit_account":"alice-0","amount":"1"}'.ljust(200)
 HEAD = (f"POST /v1/ledgers/main/transfers HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer {KEY}\r\n"
