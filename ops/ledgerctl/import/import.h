@@ -3,7 +3,6 @@
 #include <cstdint>
 #include <map>
 #include <string>
-#include <vector>
 
 #include "absl/status/status.h"
 #include "clients/cpp/client.h"
@@ -29,16 +28,10 @@ struct ImportResult {
   uint64_t refused_total() const;
 };
 
-/// Opens the accounts, funds them, and posts the rows, in this order.
+/// Opens the accounts and funds them, in this order.
 /// Owns:  nothing; borrows client, options and plan.
 class Import {
  public:
-  struct Reject {
-    uint64_t row = 0;
-    std::string id;
-    std::string code;
-  };
-
   Import(Client& client, std::string ledger_path, const ImportOptions& options, const ImportPlan& plan,
          BatchLimits limits)
       : client_(client), path_(std::move(ledger_path)), options_(options), plan_(plan), limits_(limits) {}
@@ -49,15 +42,11 @@ class Import {
   [[nodiscard]] absl::Status Fund();
   /// `ordered`: rows on one account one after another.
   enum class Order : uint8_t { kFree, kPerAccount };
-  [[nodiscard]] absl::Status PostRows(Order order);
 
   const ImportResult& result() const { return result_; }
-  /// Of refused and failed rows, by row.
-  std::vector<Reject> rejects() const;
 
  private:
   absl::Status RunSetup(std::string what, BatchWork work);
-  void CountRow(uint32_t row, const ItemResult& item);
 
   Client& client_;
   const std::string path_;
@@ -65,7 +54,6 @@ class Import {
   const ImportPlan& plan_;
   const BatchLimits limits_;
   ImportResult result_;
-  std::vector<Reject> rejects_;
 };
 
 }  // namespace paxledger

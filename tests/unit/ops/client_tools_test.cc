@@ -275,73 +275,11 @@ TEST(RowOrder, AnyRunEndsAsTheListLineByLine) {
   }
 }
 
-ImportOptions Orders() {
-  ImportOptions options;
-  options.delimiter = ';';
-  options.id = "ord-{order_id}";
-  options.debit = "acct:{account_id}";
-  options.credit = "ext:{bank}:{to}";
-  options.amount = "{amount}";
-  options.asset = "CZK/2";
-  options.scale = 2;
-  options.funding_account = "world";
-  return options;
-}
-
-constexpr std::string_view kOrders =
-    "\"order_id\";\"account_id\";\"bank\";\"to\";\"amount\"\n"
-    "1;7;\"YZ\";\"12\";10.50\n2;8;\"YZ\";\"12\";1\n3;7;\"QR\";\"5\";0.25\n";
-
-TEST(PlanImport, FundsEachSourceWithTheSumOfItsRows) {
-  ImportOptions options = Orders();
-  options.fund = "exact";
-  const auto plan = PlanImport(options, kOrders, std::nullopt);
-  ASSERT_TRUE(plan.ok()) << plan.status();
-  EXPECT_THAT(plan->accounts, ElementsAre("acct:7", "ext:YZ:12", "acct:8", "ext:QR:5"));
-  ASSERT_THAT(plan->rows, SizeIs(3));
-  EXPECT_EQ(plan->rows[2].id, "ord-3");
-  EXPECT_EQ(plan->rows[2].number, 3U);
-  ASSERT_THAT(plan->fundings, SizeIs(2));
-  EXPECT_EQ(plan->fundings[0].id, "fund-acct:7");
-  EXPECT_TRUE(plan->fundings[0].amount == 1075);
-  EXPECT_TRUE(plan->fundings[1].amount == 100);
-}
-
-TEST(PlanImport, FundsAccountsOfASecondFile) {
-  ImportOptions options = Orders();
-  options.accounts_delimiter = ',';
-  options.account_id = "acct:{nr}";
-  options.account_fund = "{start}";
-  const auto plan = PlanImport(options, kOrders, "nr,start\r\n7,5000.00\r\n9,0\r\n10,1.5\r\n");
-  ASSERT_TRUE(plan.ok()) << plan.status();
-  EXPECT_THAT(plan->accounts, SizeIs(6));
-  ASSERT_THAT(plan->fundings, SizeIs(2));
-  EXPECT_EQ(plan->fundings[1].id, "fund-acct:10");
-  EXPECT_TRUE(plan->fundings[1].amount == 150);
-}
-
-TEST(PlanImport, SetsRowsAsideThatCannotBeSent) {
-  const auto plan = PlanImport(
-      Orders(),
-      "order_id;account_id;bank;to;amount\n1;7;A;1;1.005\n2;7;A B;1;1\n3;7;A;1\n4;7;A;1;0\n5;7;A;1;1\n",
-      std::nullopt);
-  ASSERT_TRUE(plan.ok()) << plan.status();
-  ASSERT_THAT(plan->rows, SizeIs(1));
-  EXPECT_EQ(plan->rows[0].number, 5U);
-  std::vector<std::string> codes;
-  for (const auto& bad : plan->bad_rows) codes.push_back(bad.code);
-  EXPECT_THAT(codes, ElementsAre("invalid_amount", "invalid_id", "malformed_row", "invalid_amount"));
-}
-
-TEST(PlanImport, KeepsFundingIdsWithinTheLimit) {
-  ImportOptions options = Orders();
-  options.debit = std::string(60, 'a') + "{account_id}";
-  options.fund = "1";
-  const auto plan = PlanImport(options, kOrders, std::nullopt);
-  ASSERT_TRUE(plan.ok()) << plan.status();
-  ASSERT_THAT(plan->fundings, SizeIs(2));
-  EXPECT_EQ(plan->fundings[0].id.size(), 37U);
-  EXPECT_NE(plan->fundings[0].id, plan->fundings[1].id);
+TEST(FundingId, StaysWithinTheLimit) {
+  EXPECT_EQ(FundingId({}, "acct:7"), "fund-acct:7");
+  const std::string stem(60, 'a');
+  EXPECT_EQ(FundingId({}, stem + "7").size(), 37U);
+  EXPECT_NE(FundingId({}, stem + "7"), FundingId({}, stem + "8"));
 }
 
 TEST(Arguments, ReadValuesSwitchesAndDefaults) {

@@ -14,7 +14,6 @@
 #include "base/text/csv.h"
 #include "ops/ledgerctl/cli/table.h"
 #include "ops/ledgerctl/cli/terminal.h"
-#include "ops/ledgerctl/import/import_plan.h"
 
 namespace paxledger {
 namespace {
@@ -110,16 +109,12 @@ TEST(CsvFile, OfOurOwnFilesIsImportedAsItWas) {
   AppendCsvField(&rejects, "@pay-7");
   rejects += ",insufficient_funds\r\n";
   EXPECT_THAT(rejects, HasSubstr("7,'@pay-7,"));
-  ImportOptions options;
-  options.id = "{id}";
-  options.debit = "a";
-  options.credit = "b";
-  options.amount = "1";
-  options.scale = 2;
-  const absl::StatusOr<ImportPlan> plan = PlanImport(options, rejects, std::nullopt);
-  ASSERT_TRUE(plan.ok()) << plan.status();
-  ASSERT_EQ(plan->rows.size(), 1u);
-  EXPECT_EQ(plan->rows[0].id, "@pay-7");
+  CsvReader reader(rejects, ',');
+  std::vector<std::string> fields;
+  ASSERT_TRUE(reader.Next(&fields));
+  ASSERT_TRUE(reader.Next(&fields));
+  EXPECT_THAT(fields, ::testing::ElementsAre("7", "@pay-7", "insufficient_funds"));
+  EXPECT_FALSE(reader.Next(&fields));
 }
 
 TEST(AuditCsv, HasTextsAsTextsAndAmountsAsNumbers) {
