@@ -23,9 +23,16 @@ MAY_INCLUDE = {
     "audit": {"base", "files", "ledger", "replication", "cluster", "txn"},
     "services": {"base", "files", "ledger", "replication", "cluster", "txn", "audit"},
     "api": {"base", "files", "ledger", "replication", "cluster", "txn", "audit", "services"},
-    "ops": {"base", "files", "ledger", "replication", "cluster", "txn", "audit", "services", "api"},
+    "clients": {"base"},
+    "ops": {"base", "files", "ledger", "replication", "cluster", "txn", "audit", "services", "api", "clients"},
 }
 MAY_INCLUDE["tests"] = set(MAY_INCLUDE)
+# Programs outside the repository include the client by another name than its path.
+PUBLIC_HEADERS = {"api/client.h": "clients/cpp/include/api/client.h"}
+# The parts of ops/ that ledgerd is made of, and what they may not include.
+SERVER, NOT_IN_SERVER = ("ops/ledgerd/", "ops/backup/"), ("clients/", "ops/ledgerctl/", "ops/bench/")
+# A command group of ledgerctl may include itself, cli/ and these. Reconciliations read files with the flags of an import.
+COMMAND_GROUP_MAY_INCLUDE = {"audit": {"import"}}
 
 # Rooms of a folder, in their order: each may include itself and those before it. What lies in the folder itself is its last room.
 ROOMS = {
@@ -35,10 +42,9 @@ ROOMS = {
     "services": ("runtime", "http_client", "system_tables", "auth", "tracing", "alerts", "privacy", "ledgers", "access_log", "approvals",
                  "webhooks", "settings", "jobs"),
     # A subfolder belongs to the longest name that its path begins with. So "v1" stands for the folders of the resources.
-    "api": ("http/wire", "v1/requests", "client", "http/routing", "middleware/authentication", "middleware/rate_limits", "middleware/overload",
+    "api": ("http/wire", "v1/requests", "http/routing", "middleware/authentication", "middleware/rate_limits", "middleware/overload",
             "v1/responses", "v1/common", "middleware/sandbox", "middleware/approvals", "v1", "middleware", "http/server"),
 }
-ROOM_OF = {"api/client.h": "client"}  # programs of others include it by this name
 
 # What judges the rest shares no code with it, so that a mistake there is not made again here.
 SECOND_OPINION = re.compile(r"audit/(fold/|proof/|reconcile/|report/report\.)")
@@ -91,7 +97,8 @@ class Tree:
             for folder, folders, files in os.walk(os.path.join(root, top)):
                 folders[:] = sorted(f for f in folders if f not in ("__pycache__", "node_modules"))
                 for name in sorted(files):
-                    if name.endswith(CODE + (".proto", ".cmake", ".py", ".txt", ".md", ".trace")):
+                    is_script = top == "ops" and "." not in name
+                    if is_script or name.endswith(CODE + (".proto", ".cmake", ".py", ".txt", ".md", ".trace")):
                         path = os.path.join(folder, name)
                         with open(path, encoding="utf-8", errors="replace") as file:
                             self.text[os.path.relpath(path, root)] = file.read()
@@ -151,7 +158,7 @@ def check_includes(tree):
     for path, text in tree.files():
         top = path.split("/")[0]
         for match in re.finditer(r'^#include "([^"]+)"', text, re.M):
-            target = match.group(1)
+            target = PUBLIC_HEADERS.get(match.group(1), match.group(1))
             line = line_of(text, match.start())
             to = target.split("/")[0]
             if to not in MAY_INCLUDE:
@@ -162,6 +169,19 @@ def check_includes(tree):
                 tree.report(path, line, "include", "replication/core/ is pure: only base/ and itself")
             if SECOND_OPINION.match(path) and to not in ("base", "files") and not SECOND_OPINION.match(target):
                 tree.report(path, line, "include", "this part of audit is a second opinion: only base/ and its like")
+            if path.startswith(SERVER) and target.startswith(NOT_IN_SERVER):
+                tree.report(path, line, "include", "the server includes neither the client nor the command-line tools: share code through base/")
+            group, other = (re.match(r"ops/ledgerctl/(\w+)/", file) for file in (path, target))
+            if group and other and other[1] not in {group[1], "cli", *COMMAND_GROUP_MAY_INCLUDE.get(group[1], ())}:
+                tree.report(path, line, "include", f"{group[0]} may not include {other[0]}: move shared code to ops/ledgerctl/cli/")
+
+
+def check_imports(tree):
+    """Python in ops/ imports nothing from tests/. It would have to name that folder: as a package, or on its search path."""
+    for path, text in tree.files(("",), tops={"ops"}):
+        if path.endswith(".py") or re.match(r"#!.*python", text):
+            for match in re.finditer(r"""^ *(?:from|import) tests\b|\bsys\.path\b.*["'/]tests["'/]""", text, re.M):
+                tree.report(path, line_of(text, match.start()), "import", "ops/ may not import from tests/: move the module to ops/harness/")
 
 
 def check_rooms(tree):
@@ -170,13 +190,13 @@ def check_rooms(tree):
         top = path.split("/")[0]
 
         def room(file, rooms=ROOMS[top]):
-            names = [name for name in rooms if file.startswith(f"{top}/{name}/") or ROOM_OF.get(file) == name]
+            names = [name for name in rooms if file.startswith(f"{top}/{name}/")]
             return rooms.index(max(names, key=len)) if names else len(rooms)
 
         if path.count("/") > 1 and room(path) == len(ROOMS[top]):
             tree.report(path, 1, "room", f"{top}/ has no such room: " + ", ".join(ROOMS[top]))
         for match in re.finditer(rf'^#include "({top}/[^"]+)"', text, re.M):
-            if room(match.group(1)) > room(path):
+            if match.group(1) not in PUBLIC_HEADERS and room(match.group(1)) > room(path):
                 order = " <- ".join((*ROOMS[top], f"{top}/ itself"))
                 tree.report(path, line_of(text, match.start()), "room", f"{match.group(1)} stands after this file: {order}")
 
@@ -307,7 +327,7 @@ def check_dead_files(tree):
     includes = {}
     for path, text in tree.files(CODE):
         for target in re.findall(r'^#include "([^"]+)"', text, re.M):
-            includes.setdefault(target, set()).add(path)
+            includes.setdefault(PUBLIC_HEADERS.get(target, target), set()).add(path)
     for path, text in tree.files(CODE + (".proto",)):
         name = os.path.basename(path)
         if path.endswith(".h"):
@@ -380,7 +400,7 @@ def check_readmes(tree):
             tree.report(f"{top}/README.md", 1, "readme", "each folder has a README of a few lines")
 
 
-CHECKS = (check_includes, check_rooms, check_core, check_hash_order, check_words, check_sizes, check_co_await, check_dead_files,
+CHECKS = (check_includes, check_imports, check_rooms, check_core, check_hash_order, check_words, check_sizes, check_co_await, check_dead_files,
           check_one_definition, check_marks, check_formats, check_rules, check_guards, check_readmes, check_folder_sizes)
 
 

@@ -85,6 +85,35 @@ class Tidy(unittest.TestCase):
         upwards = {"api/v1/keys/keys.h": "#pragma once\n", "api/http/wire/message.h": '#pragma once\n#include "api/v1/keys/keys.h"\n'}
         self.assertEqual(self.rules({**tree, **upwards}), ["room"])
 
+    def including(self, path, header):
+        """The rules that are broken when the source `path` includes `header`."""
+        readmes = {f"{top}/README.md": "" for top in ("api", "clients", "ops", "services")}
+        return self.rules({**readmes, "tests/CMakeLists.txt": path, path: f'#include "{header}"\n'})
+
+    def test_the_client_includes_only_base(self):
+        for header in ("base/clock.h", "clients/cpp/client.h", "api/client.h"):
+            self.assertEqual(self.including("clients/cpp/src/client.cc", header), [], header)
+        for header in ("ledger/apply.h", "txn/machine.h", "replication/core/slot.h", "services/auth/keys.h", "api/http/wire/limits.h"):
+            self.assertEqual(self.including("clients/cpp/src/client.cc", header), ["include"], header)
+
+    def test_the_server_includes_neither_client_nor_cli(self):
+        for header in ("clients/cpp/client.h", "api/client.h", "ops/ledgerctl/cli/table.h"):
+            for path in ("api/v1/keys/keys.cc", "services/auth/keys.cc", "ops/ledgerd/setup/deploy.cc", "ops/backup/copier.cc"):
+                self.assertEqual(self.including(path, header), ["include"], (path, header))
+            self.assertEqual(self.including("ops/bench/main.cc", header), [], header)
+
+    def test_command_groups_share_code_through_cli(self):
+        self.assertEqual(self.including("ops/ledgerctl/accounts/list.cc", "ops/ledgerctl/cli/table.h"), [])
+        self.assertEqual(self.including("ops/ledgerctl/accounts/list.cc", "ops/ledgerctl/payments/writes.h"), ["include"])
+        self.assertEqual(self.including("ops/ledgerctl/cli/table.cc", "ops/ledgerctl/payments/writes.h"), ["include"])
+
+    def test_ops_imports_nothing_from_tests(self):
+        for line in ('sys.path.insert(0, os.path.join(ROOT, "tests", "integration"))', 'sys.path.append(f"{ROOT}/tests/integration")',
+                     "from tests.integration import cluster"):
+            self.assertEqual(self.rules({"ops/drills/lab.py": line}), ["import"], line)
+            self.assertEqual(self.rules({"ops/drill": "#!/usr/bin/env python3\n" + line}), ["import"], line)
+        self.assertEqual(self.rules({"ops/drills/lab.py": 'sys.path.insert(0, os.path.join(ROOT, "ops", "harness"))'}), [])
+
     def test_a_folder_has_few_files(self):
         self.assertEqual(self.rules({f"base/more/{n}.md": "" for n in range(45)}), [])
         self.assertEqual(self.rules({f"base/more/{n}.md": "" for n in range(46)}), ["size"])
