@@ -57,7 +57,7 @@ def objects(node, path=()):
 
 def door_sources():
     paths = [path for ending in ("cc", "h") for path in glob.glob(f"api/*/**/*.{ending}", root_dir=ROOT, recursive=True)]
-    return re.sub(r"(?m)(^| )//.*", "", "\n".join(read(path) for path in sorted(paths) if not path.startswith("api/client/")))
+    return re.sub(r"(?m)(^| )//.*", "", "\n".join(read(path) for path in sorted(paths)))
 
 
 def problems():
