@@ -6,7 +6,7 @@ usage: generate.py OPENAPI.YAML FOLDER
 import pathlib
 import sys
 
-import yaml
+import yaml  # type: ignore[import]
 from bodies import body_files
 from document import Document
 from routes import route_files
