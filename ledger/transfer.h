@@ -67,6 +67,16 @@ struct TransferExtras {
   friend bool operator==(const TransferExtras&, const TransferExtras&) = default;
 };
 
+/// Calls `visit(name, member)` for each extra that is one field of a request. The API parses, compares and shows these through this
+/// function, and `backup resend` sends them. An `int64_t` is a duration: microseconds here, and seconds in the API.
+void ForEachRequestField(const auto& visit) {
+  visit("effective_date", &TransferExtras::effective_on);
+  visit("concerns", &TransferExtras::concerns);
+  visit("execute_on", &TransferExtras::execute_on);
+  visit("retry_until", &TransferExtras::retry_until);
+  visit("notice_seconds", &TransferExtras::notice_us);
+}
+
 /// One movement of money as the client asked for it.
 struct Transfer {
   std::string id;             // of a transaction of one: the transaction's; else "{transaction}~{n}"

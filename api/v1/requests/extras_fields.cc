@@ -36,12 +36,14 @@ void ReadSpending(BodyFields& fields, JsonValue value, ExtrasChange* out) {
   }
 }
 
-void ReadNotice(BodyFields& fields, JsonValue value, Transfer* out) {
-  constexpr uint64_t kMax = limits::kHoldTimeoutMaxUs / 1'000'000;
-  const uint64_t seconds = value.is_number() ? ParseUint64(value.raw()).value_or(0) : 0;
-  if (seconds == 0 || seconds > kMax)
-    return fields.Wrong("notice_seconds", absl::StrCat("must be an integer from 1 to ", kMax));
-  out->extras.Edit().notice_us = static_cast<int64_t>(seconds) * 1'000'000;
+void ReadExtra(BodyFields& fields, std::string_view name, JsonValue value, std::optional<Date>* out) {
+  ReadDateField(fields, name, value, out);
+}
+
+void ReadExtra(BodyFields& fields, std::string_view name, JsonValue value, int64_t* out_us) {
+  uint64_t seconds = 0;
+  fields.Integer(name, value, 1, limits::kHoldTimeoutMaxUs / 1'000'000, &seconds);
+  *out_us = static_cast<int64_t>(seconds) * 1'000'000;
 }
 
 }  // namespace
@@ -94,20 +96,13 @@ void CheckPersonal(BodyFields& fields, const Personal& personal) {
 }
 
 bool ReadTransferExtra(BodyFields& fields, std::string_view name, JsonValue value, Transfer* out) {
-  if (name == "effective_date") {
-    ReadDateField(fields, name, value, &out->extras.Edit().effective_on);
-  } else if (name == "concerns") {
-    ReadDateField(fields, name, value, &out->extras.Edit().concerns);
-  } else if (name == "execute_on") {
-    ReadDateField(fields, name, value, &out->extras.Edit().execute_on);
-  } else if (name == "retry_until") {
-    ReadDateField(fields, name, value, &out->extras.Edit().retry_until);
-  } else if (name == "notice_seconds") {
-    ReadNotice(fields, value, out);
-  } else {
-    return ReadPersonalField(fields, name, value, &out->extras.Edit().personal);
-  }
-  return true;
+  bool known = false;
+  ForEachRequestField([&](std::string_view field, auto member) {
+    if (field != name) return;
+    known = true;
+    ReadExtra(fields, name, value, &(out->extras.Edit().*member));
+  });
+  return known || ReadPersonalField(fields, name, value, &out->extras.Edit().personal);
 }
 
 bool ExtrasChange::any() const {

@@ -89,11 +89,8 @@ std::vector<std::string> DifferencesOf(const TransferRead& record, size_t n, con
   const TransferExtras& before = *recorded.extras;
   const TransferExtras& now = *asked.extras;
   if (recorded.amount == asked.amount) differences.Check("amount", before.paid, now.paid);
-  differences.Check("effective_date", before.effective_on, now.effective_on);
-  differences.Check("concerns", before.concerns, now.concerns);
-  differences.Check("execute_on", before.execute_on, now.execute_on);
-  differences.Check("retry_until", before.retry_until, now.retry_until);
-  differences.Check("notice_seconds", before.notice_us, now.notice_us);
+  ForEachRequestField(
+      [&](const char* name, auto member) { differences.Check(name, before.*member, now.*member); });
   differences.Check("id", before.plan, now.plan);
   differences.Check("subject", before.personal.subject, now.personal.subject);
   differences.Check("personal", before.personal.sealed, now.personal.sealed);

@@ -7,6 +7,7 @@
 #include "absl/strings/str_cat.h"
 #include "api/v1/responses/render.h"
 #include "base/text/fields.h"
+#include "ledger/request_fields.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -38,12 +39,8 @@ void AddDate(JsonFields& to, std::string_view name, std::optional<Date> date) {
 }
 
 void AddTransferExtras(JsonFields& to, const TransferExtras& extras) {
-  AddDate(to, "effective_date", extras.effective_on);
-  AddDate(to, "concerns", extras.concerns);
-  AddDate(to, "execute_on", extras.execute_on);
-  AddDate(to, "retry_until", extras.retry_until);
+  AddRequestFields(to, extras);
   to.TextIfAny("plan", extras.plan);
-  if (extras.notice_us != 0) to.Number("notice_seconds", extras.notice_us / 1'000'000);
   AddPersonal(to, extras.personal);
 }
 

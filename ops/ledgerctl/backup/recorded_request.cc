@@ -8,6 +8,7 @@
 #include "absl/strings/str_cat.h"
 #include "audit/report/text.h"
 #include "base/json/json_fields.h"
+#include "ledger/request_fields.h"
 #include "ops/ledgerctl/cli/connection.h"
 
 namespace paxledger {
@@ -18,11 +19,7 @@ void AddNotes(const Transfer& transfer, JsonFields& to) {
   if (!transfer.metadata.empty()) to.Json("metadata", transfer.metadata);
   if (transfer.effective_at_us != 0) to.Text("effective_at", audit::TimeText(transfer.effective_at_us));
   const TransferExtras& extras = *transfer.extras;
-  for (const auto& [name, date] :
-       {std::pair("effective_date", extras.effective_on), std::pair("concerns", extras.concerns),
-        std::pair("execute_on", extras.execute_on), std::pair("retry_until", extras.retry_until)}) {
-    if (date.has_value()) to.Text(name, DateText(*date));
-  }
+  AddRequestFields(to, extras);
   to.TextIfAny("subject", extras.personal.subject);
 }
 
@@ -39,7 +36,6 @@ void AddTransfer(const Transfer& transfer, JsonFields& to) {
   to.Amount("amount", transfer.amount).TextIfAny("asset", transfer.asset);
   if (transfer.kind == TransferKind::kHold)
     to.Flag("pending", true).Number("timeout_seconds", transfer.timeout_us / 1'000'000);
-  if (transfer.extras->notice_us != 0) to.Number("notice_seconds", transfer.extras->notice_us / 1'000'000);
   if (transfer.amount_mode == AmountMode::kUpTo) to.Text("amount_mode", "up_to");
   if (!transfer.conditions.empty()) to.List("conditions", transfer.conditions, AppendCondition);
   AddNotes(transfer, to);
