@@ -21,6 +21,7 @@ constexpr int64_t kEndingUs = int64_t{14} * 86'400'000'000;
 
 Task<int64_t> AccessRefresher::RunOnce() {
   const int64_t began_us = node_.clock().MonotonicMicros();
+  if (!read_at_us_.has_value()) read_at_us_ = began_us;
   // A node that starts does not know the level yet.
   if (node_.has_cluster() && node_.fleet()->directory.nodes.empty()) co_return kRoundUs / 20;
   if (!node_.ClusterIsAt(kLevelOfAccess)) {
@@ -74,7 +75,7 @@ void AccessRefresher::SetGauges() {
     return end_us - now_us <= kEndingUs;
   }));
   metrics_.gauge("paxledger_access_unread_seconds")
-      .Set((node_.clock().MonotonicMicros() - read_at_us_) / 1'000'000);
+      .Set((node_.clock().MonotonicMicros() - *read_at_us_) / 1'000'000);
 }
 
 }  // namespace paxledger

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -34,7 +35,7 @@ class AccessRefresher : public Worker {
   Keyring& keyring_;
   const BooksOrigin& origin_;
   Metrics& metrics_;
-  int64_t read_at_us_ = node_.clock().MonotonicMicros();  // when the last successful read began
+  std::optional<int64_t> read_at_us_;  // when the last successful read began, or else the first round
 };
 
 }  // namespace paxledger

@@ -127,8 +127,8 @@ Task<void> AccessStore::RecordUses(Deadline deadline) {
       return true;
     };
     const absl::Status recorded = co_await uses_.Update(RowOfUses(use->key), advance, deadline);
-    if (absl::IsCancelled(recorded)) co_return;
-    if (recorded.ok()) use->noted_hour_us = hour_us;
+    if (!recorded.ok()) co_return;
+    use->noted_hour_us = hour_us;
   }
 }
 

@@ -9,6 +9,7 @@ namespace paxledger {
 Task<int64_t> KeyRepair::RunOnce() {
   constexpr int64_t kRoundsApartUs = 2'000'000;
   constexpr int64_t kRoundUsMax = 30'000'000;
+  if (draining_) co_return kRoundsApartUs;
   Custody custody(node_.service(), vault_, node_.clock(), node_.queue(),
                   Deadline{node_.clock().MonotonicMicros() + kRoundUsMax});
   const absl::Status repaired = co_await custody.Repair(&erasures_read_to_);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <optional>
 
@@ -12,12 +13,14 @@ namespace paxledger {
 /// Copies the keys and erasures that this node has missed from the other nodes.
 class KeyRepair : public Worker {
  public:
-  KeyRepair(NodeClient& node, Vault& vault) : node_(node), vault_(vault) {}
+  KeyRepair(NodeClient& node, Vault& vault, const std::atomic<bool>& draining)
+      : node_(node), vault_(vault), draining_(draining) {}
   Task<int64_t> RunOnce() override;
 
  private:
   NodeClient& node_;
   Vault& vault_;
+  const std::atomic<bool>& draining_;
   std::optional<SubjectId> erasures_read_to_;
 };
 

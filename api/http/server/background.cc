@@ -9,7 +9,7 @@ namespace paxledger {
 
 ApiBackground::ApiBackground(const ApiDependencies& shared, Tracer* tracer, uint64_t seed)
     : thread_(shared.clock), context_(shared, thread_.queue(), seed) {
-  if (shared.vault != nullptr) key_repair_.emplace(context_.node, *shared.vault);
+  if (shared.vault != nullptr) key_repair_.emplace(context_.node, *shared.vault, shared.draining);
   if (tracer != nullptr) trace_flusher_.emplace(context_.node, *tracer);
 }
 
