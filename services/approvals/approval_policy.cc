@@ -8,6 +8,7 @@
 
 #include "absl/status/status.h"
 #include "absl/strings/str_cat.h"
+#include "base/text/decimal.h"
 #include "ledger/encoding.h"
 #include "services/auth/foreign_accounts.h"
 #include "txn/write/follow_up_bodies.h"

@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/json/json_document.h"
 #include "base/json/json_fields.h"
 #include "base/text/fields.h"
 
