@@ -1,4 +1,4 @@
-// Short tokens and the bodies under /v1/access, which clients send, and the rows that keep keys: nobody gets in, and what is read can be stored.
+// Short tokens and request bodies, which clients send, and the rows that keep keys: nobody gets in, and what is read can be stored.
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -24,6 +24,16 @@ void Store(const AccessChange& change) {
   Check(DecodeAccessChange(row) == change, "a record is read as it was written");
 }
 
+template <class... Bodies>
+void ParseEach(JsonValue json) {
+  const auto parse = [json](auto body) {
+    std::vector<FieldError> errors;
+    ParseBody(json, &errors, &body);
+    Check(errors.size() <= limits::kFieldErrorsMax, "a problem names few fields");
+  };
+  (parse(Bodies()), ...);
+}
+
 void ReadBody(JsonValue body) {
   std::vector<FieldError> errors;
   const KeyRecord key = ParseNewKey(body, &errors);
@@ -37,8 +47,8 @@ void ReadBody(JsonValue body) {
   ParseBody(body, &errors, &block);
   if (errors.empty())
     Store({1, TokenRefusal{*block.issuer, *block.claim, *block.value, block.until.value_or(0)}});
-  ShortTokenBody token;
-  ParseBody(body, &errors, &token);
+  ParseEach<ShortTokenBody, ApproveBody, DeclineBody, NewLedgerBody, LedgerChangeBody, EmptySandboxBody,
+            ClosePeriodBody>(body);
 }
 
 void ReadAll(std::string_view input) {
