@@ -8,10 +8,10 @@
 #include "base/bytes.h"
 #include "base/digest.h"
 #include "base/json/json_fields.h"
+#include "base/json/json_time.h"
 #include "ledger/encoding.h"
 #include "services/runtime/event_id.h"
 #include "txn/shard/placement.h"
-#include "base/json/json_time.h"
 
 namespace paxledger {
 namespace {

@@ -209,7 +209,7 @@ class Fleet(unittest.TestCase):
         self.assertEqual([backup["writer"] for backup in self.read("/v1/backups")], ["vault"])
         self.assertEqual(self.read("/v1/audit/in-doubt"), [])
         bounds = {f"paxledger_{name}": int(most or 1) for name, most in
-                  re.findall(r'\{"(\w+)",[^}]*"(?:,\s+(\d+))?\}', Path(ROOT, "base", "metric_catalog.cc").read_text())}
+                  re.findall(r'\{"(\w+)",[^}]*"(?:,\s+(\d+))?\}', Path(ROOT, "base/metrics/metric_catalog.cc").read_text())}
         named = {name for folder in ("api", "cluster", "ops", "replication", "services", "txn")
                  for source in Path(ROOT, folder).rglob("*")
                  if source.suffix in (".cc", ".h") for name in re.findall(r'"(paxledger_\w+)["{]', source.read_text())}
