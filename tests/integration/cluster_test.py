@@ -216,8 +216,10 @@ class LosesADataCentre(unittest.TestCase):
                 self.assertEqual(cluster.balance(takeover.owner, f"to:{account}"), cluster.balance(takeover.survivors[0], f"to:{account}"))
 
     def committed(self, cluster):
-        """Asks no account: a strong read waits for what is in doubt on it, and the import could be over by then."""
-        return cluster.metric("dc1", "paxledger_transactions_total")
+        """Asks no account: a strong read waits for what is in doubt on it, and the import could be over by then.
+
+        It counts at all nodes, because the client may send most of the rows to any one of them."""
+        return sum(cluster.metric(name, "paxledger_transactions_total") for name in cluster.names)
 
 
 class LosesADataCentreOfPrimaries(LosesADataCentre):
