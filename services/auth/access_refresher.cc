@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <memory>
 #include <optional>
+#include <variant>
 #include <vector>
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "base/level.h"
 #include "base/text/fields.h"
+#include "services/runtime/peer_call.h"
 
 namespace paxledger {
 
@@ -16,6 +18,8 @@ namespace {
 
 constexpr int64_t kRoundUs = 1'000'000;
 constexpr int64_t kEndingUs = int64_t{14} * 86'400'000'000;
+constexpr PeerCall<std::monostate, uint64_t> kLastChangeCall{
+    [](const std::monostate&) { return std::string(AccessRefresher::kQuestion); }, ParseUint64};
 
 }  // namespace
 
@@ -52,17 +56,15 @@ Task<void> AccessRefresher::ConfirmWithPeers() {
   const std::shared_ptr<const AccessList> list = keyring_.list();
   if (list == nullptr) co_return;
   const int64_t asked_at_us = node_.clock().MonotonicMicros();
-  const absl::StatusOr<std::vector<NeighbourAnswer>> replies =
-      co_await node_.Ask(&LedgerService::AskNeighbours, std::string(kQuestion), std::optional<ReplicaId>(),
-                         Deadline{asked_at_us + kRoundUs});
+  const absl::StatusOr<PeerReplies<uint64_t>> replies = co_await CallPeers(
+      node_, kLastChangeCall, std::monostate(), std::nullopt, Deadline{asked_at_us + kRoundUs});
   if (!replies.ok()) co_return;
   const std::shared_ptr<const FleetView> fleet = node_.fleet();
   std::vector<HeardAccess> heard{{fleet->self.data_centre, list->complete_through}};
   for (const NodeEntry& node : fleet->directory.nodes) {
     if (node.state != NodeState::kGone) heard.push_back({node.data_centre, std::nullopt});
   }
-  for (const NeighbourAnswer& reply : *replies)
-    heard.push_back({reply.data_centre, ParseUint64(reply.said.value_or(""))});
+  for (const PeerReply<uint64_t>& reply : *replies) heard.push_back({reply.data_centre, reply.response});
   if (DoorsConfirm(list->complete_through, heard)) keyring_.Confirm(asked_at_us);
 }
 

@@ -2,28 +2,35 @@
 
 #include <memory>
 #include <optional>
+#include <variant>
 
 #include "absl/status/statusor.h"
 #include "absl/strings/str_join.h"
 #include "base/log.h"
 
 namespace paxledger {
+namespace {
+
+constexpr PeerCall<std::monostate, std::string> kFingerprintCall{
+    [](const std::monostate&) { return std::string(SigningSecretCheck::kQuestion); },
+    [](std::string_view bytes) { return bytes.empty() ? std::nullopt : std::optional<std::string>(bytes); }};
+
+}  // namespace
 
 Task<int64_t> SigningSecretCheck::RunOnce() {
   constexpr int64_t kCompareEveryUs = 5'000'000;
   const Deadline deadline{node_.clock().MonotonicMicros() + kCompareEveryUs};
-  const absl::StatusOr<std::vector<NeighbourAnswer>> replies = co_await node_.Ask(
-      &LedgerService::AskNeighbours, std::string(kQuestion), std::optional<ReplicaId>(), deadline);
+  const absl::StatusOr<PeerReplies<std::string>> replies =
+      co_await CallPeers(node_, kFingerprintCall, std::monostate(), std::nullopt, deadline);
   if (replies.ok()) ReportMismatches(*replies);
   co_return kCompareEveryUs;
 }
 
-void SigningSecretCheck::ReportMismatches(const std::vector<NeighbourAnswer>& replies) {
+void SigningSecretCheck::ReportMismatches(const PeerReplies<std::string>& replies) {
   const std::shared_ptr<const FleetView> fleet = node_.fleet();
   std::vector<std::string> different;
-  for (const NeighbourAnswer& reply : replies) {
-    const std::string theirs = reply.said.value_or("");
-    if (theirs.empty() || theirs == reply_) continue;
+  for (const PeerReply<std::string>& reply : replies) {
+    if (reply.response.value_or(reply_) == reply_) continue;
     for (const NodeEntry& node : fleet->directory.nodes) {
       if (node.number == reply.node) different.push_back(node.name);
     }

@@ -3,11 +3,10 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "base/metrics/metrics.h"
 #include "services/auth/door_key.h"
-#include "services/runtime/node_client.h"
+#include "services/runtime/peer_call.h"
 #include "services/runtime/worker.h"
 
 namespace paxledger {
@@ -29,7 +28,7 @@ class SigningSecretCheck : public Worker {
   const std::string& Reply() const { return reply_; }
 
  private:
-  void ReportMismatches(const std::vector<NeighbourAnswer>& replies);
+  void ReportMismatches(const PeerReplies<std::string>& replies);
 
   NodeClient& node_;
   Metrics& metrics_;

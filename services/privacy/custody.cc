@@ -56,9 +56,7 @@ bool LacksKey(const Subject& subject) {
   return !subject.forgotten && !subject.key_id.empty() && subject.key() == nullptr;
 }
 
-std::optional<KeyAnswer> AnswerOf(const NeighbourAnswer& node) {
-  return node.said.has_value() ? DecodeKeyAnswer(*node.said) : std::nullopt;
-}
+constexpr PeerCall<KeyQuestion, KeyAnswer> kKeysCall{EncodeKeyQuestion, DecodeKeyAnswer};
 
 template <class T>
 std::span<T> Part(std::span<T> all, size_t from, size_t count) {
@@ -98,10 +96,9 @@ Task<absl::Status> Custody::Keep(KeyEntries entries) {
 
 Task<absl::StatusOr<std::vector<Custody::Said>>> Custody::Ask(std::vector<KeyQuestion> questions,
                                                               std::optional<ReplicaId> only) {
-  const auto ask = [&](size_t i, auto done) {
-    service_.AskNeighbours(EncodeKeyQuestion(questions[i]), only, deadline_, std::move(done));
-  };
-  absl::StatusOr<std::vector<Said>> said = co_await Gather<Said>(queue_, questions.size(), ask);
+  NodeClient node(service_, clock_, queue_);
+  absl::StatusOr<std::vector<Said>> said =
+      co_await CallPeersWithEach(node, kKeysCall, std::move(questions), only, deadline_);
   co_return said;
 }
 
@@ -166,7 +163,8 @@ Task<absl::Status> Custody::Fetch(std::span<Subject> subjects) {
     if (!rounds.ok()) co_return rounds.status();
     // They come into the store with the next repair.
     for (const Said& said : *rounds) {
-      for (const NeighbourAnswer& node : said) Learn(AnswerOf(node).value_or(KeyAnswer{}).entries, subjects);
+      for (const PeerReply<KeyAnswer>& node : said)
+        Learn(node.response.value_or(KeyAnswer{}).entries, subjects);
     }
   }
   if (std::ranges::any_of(subjects, LacksKey))
@@ -214,9 +212,9 @@ bool Custody::InMostDataCentres(const Said& said) const {
   const std::shared_ptr<const FleetView> fleet = service_.fleet();
   std::set<std::string> all = {fleet == nullptr ? "" : fleet->self.data_centre};
   std::set<std::string> holding = all;
-  for (const NeighbourAnswer& node : said) {
+  for (const PeerReply<KeyAnswer>& node : said) {
     all.insert(node.data_centre);
-    if (AnswerOf(node).has_value()) holding.insert(node.data_centre);
+    if (node.response.has_value()) holding.insert(node.data_centre);
   }
   return 2 * holding.size() > all.size();
 }
@@ -266,9 +264,9 @@ Task<absl::StatusOr<std::vector<std::string>>> Custody::Destroy(SubjectId subjec
   if (!rounds.ok()) co_return rounds.status();
   const std::shared_ptr<const FleetView> fleet = service_.fleet();
   if (!kept.ok()) waiting.push_back(fleet == nullptr ? "" : fleet->self.name);
-  for (const NeighbourAnswer& node : rounds->front()) {
+  for (const PeerReply<KeyAnswer>& node : rounds->front()) {
     const NodeEntry* entry = fleet == nullptr ? nullptr : fleet->directory.Find(node.node);
-    if (!AnswerOf(node).has_value()) waiting.push_back(entry == nullptr ? node.data_centre : entry->name);
+    if (!node.response.has_value()) waiting.push_back(entry == nullptr ? node.data_centre : entry->name);
   }
   std::ranges::sort(waiting);
   if (!waiting.empty()) co_return waiting;
@@ -297,8 +295,8 @@ Task<absl::Status> Custody::Repair(std::optional<SubjectId>* after) {
   const absl::StatusOr<std::vector<Said>> rounds = co_await Ask(std::move(questions), std::nullopt);
   if (!rounds.ok()) co_return rounds.status();
   std::set<std::pair<Bucket, uint64_t>> pulled;  // most nodes have the same
-  for (const NeighbourAnswer& node : rounds->front()) {
-    const BucketDigests there = AnswerOf(node).value_or(KeyAnswer{}).digests;
+  for (const PeerReply<KeyAnswer>& node : rounds->front()) {
+    const BucketDigests there = node.response.value_or(KeyAnswer{}).digests;
     std::vector<Bucket> buckets = BucketsThatDiffer(*here, there);
     std::erase_if(buckets, [&](Bucket bucket) {
       return there[bucket] == 0 || !pulled.emplace(bucket, there[bucket]).second;
@@ -317,7 +315,7 @@ Task<absl::Status> Custody::Pull(ReplicaId node, std::vector<Bucket> buckets) {
       const absl::StatusOr<std::vector<Said>> rounds = co_await Ask(questions, node);
       if (!rounds.ok()) co_return rounds.status();
       std::optional<KeyAnswer> answer =
-          rounds->front().empty() ? std::nullopt : AnswerOf(rounds->front().front());
+          rounds->front().empty() ? std::nullopt : rounds->front().front().response;
       if (!answer.has_value()) co_return absl::UnavailableError("the node stopped responding");
       if (answer->entries.empty()) break;
       questions.front().entries = {{answer->entries.back().subject}};

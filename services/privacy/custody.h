@@ -14,6 +14,7 @@
 #include "base/clock.h"
 #include "services/privacy/vault.h"
 #include "services/runtime/handover.h"
+#include "services/runtime/peer_call.h"
 #include "txn/context/ledger_service.h"
 
 namespace paxledger {
@@ -60,7 +61,7 @@ class Custody {
   Task<absl::Status> Repair(std::optional<SubjectId>* after);
 
  private:
-  using Said = std::vector<NeighbourAnswer>;
+  using Said = PeerReplies<KeyAnswer>;
 
   Task<absl::Status> LookUpSome(std::span<Subject> subjects);
   Task<absl::Status> ProvideSome(std::span<Subject*> subjects);

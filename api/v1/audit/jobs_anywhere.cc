@@ -14,21 +14,12 @@
 #include "audit/jobs/jobs.h"
 #include "base/json/json_document.h"
 #include "base/json/json_string.h"
+#include "services/runtime/peer_call.h"
 
 namespace paxledger {
 namespace {
 
-using Said = std::vector<NeighbourAnswer>;
-
-/// nullopt: the server stops.
-Task<std::optional<Said>> Ask(ApiContext& context, const NeighbourQuestion& question,
-                              std::optional<ReplicaId> only) {
-  Answer<Said> answer(context.queue);
-  context.service.AskNeighbours(EncodeNeighbourQuestion(question), only, question.call.deadline,
-                                answer.Callback());
-  std::optional<Said> said = co_await answer;
-  co_return said;
-}
+constexpr PeerCall<NeighbourQuestion, NeighbourPiece> kJobCall{EncodeNeighbourQuestion, DecodeNeighbourPiece};
 
 /// What of a long body is missing yet, from the node that sent its beginning.
 Task<HttpResponse> ReadRest(ApiContext& context, NeighbourQuestion question, ReplicaId node,
@@ -36,10 +27,10 @@ Task<HttpResponse> ReadRest(ApiContext& context, NeighbourQuestion question, Rep
   HttpResponse response = std::move(first.response);
   while (response.body.size() < first.total) {
     question.offset = response.body.size();
-    const std::optional<Said> said = co_await Ask(context, question, node);
-    if (!said.has_value()) co_return AbandonedProblem(question.call.path);
-    std::optional<NeighbourPiece> piece;
-    if (!said->empty() && said->front().said.has_value()) piece = DecodeNeighbourPiece(*said->front().said);
+    auto replies = co_await CallPeers(context.node, kJobCall, question, node, question.call.deadline);
+    if (!replies.ok()) co_return AbandonedProblem(question.call.path);
+    const std::optional<NeighbourPiece> piece =
+        replies->empty() ? std::nullopt : std::move(replies->front().response);
     if (!piece.has_value() || piece->total != first.total || piece->response.body.empty()) {
       co_return ProblemAt(ApiCode::kUnavailable, question.call.path,
                           "the node that has the result stopped responding. Retry later");
@@ -137,15 +128,14 @@ Task<HttpResponse> JobAnywhere(ApiContext& context, Call call, Digest body, std:
   const bool lists = IsList(call.route);
   if (here.status != (lists ? 200 : 404)) co_return here;
   const NeighbourQuestion question{std::move(call), body};
-  const std::optional<Said> said = co_await Ask(context, question, std::nullopt);
-  if (!said.has_value()) co_return AbandonedProblem(question.call.path);
+  auto replies = co_await CallPeers(context.node, kJobCall, question, std::nullopt, question.call.deadline);
+  if (!replies.ok()) co_return AbandonedProblem(question.call.path);
   std::vector<Item> items;
   if (lists) ReadItems(context.json, kept, &items);
   if (lists) ReadItems(context.json, here.body, &items);
   std::vector<std::string> silent;
-  for (const NeighbourAnswer& one : *said) {
-    std::optional<NeighbourPiece> piece;
-    if (one.said.has_value()) piece = DecodeNeighbourPiece(*one.said);
+  for (PeerReply<NeighbourPiece>& one : *replies) {
+    std::optional<NeighbourPiece>& piece = one.response;
     if (!piece.has_value()) {
       silent.push_back(one.data_centre);
       continue;
