@@ -5,11 +5,13 @@ import os
 import unittest
 
 from books import MAIN, PATHS, Books, missing
-from business import day, when_indexed
+from business import NOW, day, when_indexed
 from cluster import Cluster, until
 from releases import needs_release, roll_there_and_back, unpack
 
 BANK = "/v1/ledgers/bank"
+# What an account has spent today is reset at midnight, so the zone is one where that is hours away.
+ZONE = "Europe/Berlin" if 6 <= NOW.hour < 18 else "Asia/Tokyo"
 COMMANDS = [("account", "get", "alice"), ("account", "list"), ("account", "statement", "shop"), ("transfer", "get", "hold-1"),
             ("transfer", "list", "--reference", "order 1"), ("transaction", "get", "both"), ("ledger", "balance"), ("ledger", "list"),
             ("webhook", "list"), ("period", "list", "--ledger", "bank")]
@@ -45,7 +47,7 @@ class PreviousRelease(Books, unittest.TestCase):
 
     def book_bank(self):
         """A second ledger that uses what levels 5 and 6 brought."""
-        self.ask(201, "POST", "/v1/ledgers", {"id": "bank", "time_zone": "Europe/Berlin", "search": {"metadata": ["order"], "reference": True}})
+        self.ask(201, "POST", "/v1/ledgers", {"id": "bank", "time_zone": ZONE, "search": {"metadata": ["order"], "reference": True}})
         self.ask(201, "POST", BANK + "/accounts", {"id": "vault", "asset": "USD/2", "subject": "17", "personal": {"name": "A. Person"},
                                                    "spending": {"day": "10000"}})
         self.ask(201, "POST", BANK + "/accounts", {"id": "fees", "asset": "USD/2"})
