@@ -1,6 +1,7 @@
 #include "txn/write/dry_run.h"
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -32,6 +33,17 @@ bool WasSent(const std::vector<ShardVote>& votes, ShardId home) {
   });
 }
 
+/// The shards on this node that lack the debit account of a transfer without an asset. It may have been opened a moment ago.
+std::vector<ShardId> HostedWithoutAsset(NodeContext& node, const Transaction& body) {
+  std::set<ShardId> shards;
+  for (const Transfer& transfer : body.transfers) {
+    const LedgerKey debit = DebitKey(body, transfer);
+    const ShardId shard = ShardOfAccount(debit.ledger, debit.id, node.shards());
+    if (transfer.asset.empty() && node.Hosts(shard) && AssetOf(node, debit) == nullptr) shards.insert(shard);
+  }
+  return {shards.begin(), shards.end()};
+}
+
 }  // namespace
 
 Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, Deadline deadline,
@@ -45,6 +57,10 @@ Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, Dea
   TransactionResult result;
   for (uint32_t round = 0; round < kRoundsMax && !deadline.Passed(node_.now_us());) {
     co_await node_.remote().LearnAssets(UnknownAssets(node_, prepare.body), Freshness::kBarrier, deadline);
+    // A shard cannot judge a transfer whose asset it does not know, and would name a later one.
+    const absl::Status caught_up =
+        co_await node_.BarrierAll(HostedWithoutAsset(node_, prepare.body), deadline);
+    if (!caught_up.ok()) co_return caught_up;
     prepare.assets = UnnamedAssets(node_, prepare.body);
     absl::StatusOr<std::vector<ShardVote>> votes = co_await AskAll(prepare, deadline);
     if (!votes.ok()) co_return votes.status();

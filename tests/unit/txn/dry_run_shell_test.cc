@@ -154,5 +154,21 @@ TEST_P(DryRuns, OfATransactionCountsTheAttemptThatWouldBeMade) {
   EXPECT_TRUE(cluster.TryOut(3, payment)->replayed);
 }
 
+TEST_P(DryRuns, NamesTheFirstDeclinedTransferOfAnAccountThatThisNodeHasNotSeenYet) {
+  const std::string fresh = AccountOn(ShardId{0}, 1);
+  const uint32_t behind = cluster.HostIn(3, ShardId{0});
+  cluster.Isolate(behind);
+  cluster.Open(fresh);
+  cluster.network().HealAll();
+  Transaction both = Payment("both", fresh, kBob, 5);
+  both.transfers.push_back(Payment("both~1", fresh, kAlice, 5).transfers.front());
+  both.transfers.front().id = "both~0";
+  ASSERT_EQ(cluster.node(behind).machine(ShardId{0}).FindAccount({"main", fresh}), nullptr);
+  const absl::StatusOr<TransactionResult> tried = cluster.TryOut(behind, both);
+  ASSERT_TRUE(tried.ok()) << tried.status();
+  EXPECT_EQ(tried->refusal, Outcome::kInsufficientFunds);
+  EXPECT_EQ(tried->transfer, 0U);
+}
+
 }  // namespace
 }  // namespace paxledger
