@@ -11,15 +11,18 @@ add_custom_command(
 paxledger_library(api_core
   GROUP
     v1/requests/access_wishes.cc v1/requests/approval_rules.cc middleware/authentication/admission.cc middleware/authentication/cors.cc
-    middleware/authentication/disclosure.cc v1/common/kept_query.cc v1/common/query.cc http/routing/router.cc http/routing/tokens.cc
+    v1/common/kept_query.cc v1/common/query.cc http/routing/router.cc http/routing/tokens.cc
     v1/responses/render.cc v1/responses/render_cluster.cc v1/responses/render_extras.cc v1/responses/render_feeds.cc
     v1/responses/render_proofs.cc v1/responses/render_reports.cc v1/responses/render_results.cc
   GROUP
     v1/responses/render_transfers.cc middleware/overload/classes.cc middleware/overload/control.cc middleware/overload/level.cc
     middleware/overload/queue_meter.cc middleware/rate_limits/quotas.cc middleware/overload/shares.cc v1/requests/account_change.cc
     v1/requests/body_fields.cc v1/requests/cluster_wish.cc v1/requests/cursors.cc v1/requests/extras_fields.cc v1/requests/field_readers.cc
+    v1/requests/follow_up_fields.cc v1/responses/render_orders.cc
     v1/requests/merge_patch.cc v1/requests/parse.cc v1/requests/parse_transactions.cc v1/requests/same_request.cc
-    middleware/sandbox/sandbox_outcome.cc v1/requests/transfer_fields.cc http/server/request_parser.cc http/wire/problem.cc)
+    middleware/sandbox/sandbox_outcome.cc v1/requests/transfer_fields.cc http/server/request_parser.cc http/wire/problem.cc
+  GROUP PLANTED
+    middleware/authentication/disclosure.cc)
 target_sources(api_core PRIVATE ${generated_headers} ${gen}/v1/requests/bodies.gen.cc)
 target_include_directories(api_core PUBLIC ${PROJECT_BINARY_DIR}/gen)
 target_link_libraries(api_core PUBLIC base_core ledger_core txn_core audit_proofs audit_signing services_state PRIVATE absl::flat_hash_map)
@@ -53,6 +56,7 @@ target_link_libraries(api_embedded PRIVATE base_core)
 paxledger_library(api_handlers
   GROUP # what every payment runs through
     v1/common/batches.cc v1/approvals/four_eyes_rules.cc v1/common/handlers.cc v1/common/sealing.cc v1/transfers/transfers.cc
+    v1/transfers/outcomes.cc v1/transfers/hold_batches.cc
     middleware/overload/gate.cc middleware/pipeline.cc
   GROUP COLD
     v1/responses/render_fleet.cc v1/responses/render_jobs.cc v1/access/access.cc v1/access/access_journal.cc
@@ -67,7 +71,7 @@ paxledger_library(api_handlers
   GROUP COLD
     middleware/sandbox/sandbox.cc middleware/sandbox/sandbox_outcomes.cc v1/search/search.cc v1/imports/shelves.cc
     middleware/approvals/supervision.cc v1/transfers/transfer_reads.cc v1/accounts/trial_balance_accounts.cc middleware/approvals/waiting.cc
-    v1/webhooks/webhooks.cc v1/site/site.cc v1/workers.cc)
+    v1/webhooks/webhooks.cc v1/site/site.cc v1/workers.cc v1/transfers/transfer_lists.cc)
 target_sources(api_handlers PRIVATE ${gen}/v1/routes.gen.cc)
 target_link_libraries(api_handlers
   PUBLIC api_core api_webhooks audit_desk audit_exports files_core services_alerts services_jobs services_privacy services_tracing txn_shell

@@ -73,7 +73,10 @@ tags:
   - name: operations
     description: Cluster administration, monitoring and audits
 x-limits:
-  id_bytes_max: {value: 64, description: Length of an id (400)}
+  id_bytes_max: {value: 64, description: Length of other ids such as that of a ledger (400)}
+  long_id_bytes_max: {value: 128, description: Length of the id of an account or a transaction (400)}
+  sources_max: {value: 16, description: Sources of one leg (400)}
+  related_max: {value: 10000, description: Captures and refunds that one request can read with an order (400)}
   metadata_bytes_max: {value: 4096, description: Size of `metadata` (400)}
   personal_bytes_max: {value: 2048, description: Size of `personal` before encryption (400)}
   code_characters_max: {value: 64, description: Characters in a transfer's `code` (400)}
@@ -294,7 +297,7 @@ paths:
         - name: prefix
           in: query
           description: Returns only accounts whose id starts with this prefix
-          schema: {$ref: "#/components/schemas/Id"}
+          schema: {$ref: "#/components/schemas/LongId"}
         - $ref: "#/components/parameters/metadata"
         - $ref: "#/components/parameters/subject"
         - $ref: "#/components/parameters/limit"
@@ -466,7 +469,7 @@ paths:
                 type: object
                 required: [account, asset, at, balances]
                 properties:
-                  account: {$ref: "#/components/schemas/Id"}
+                  account: {$ref: "#/components/schemas/LongId"}
                   asset: {$ref: "#/components/schemas/Asset"}
                   "on": {$ref: "#/components/schemas/Date"}
                   final: {$ref: "#/components/schemas/Final"}
@@ -592,7 +595,7 @@ paths:
         - name: account
           in: query
           description: Includes only events that involve this account
-          schema: {$ref: "#/components/schemas/Id"}
+          schema: {$ref: "#/components/schemas/LongId"}
         - name: cross_ledger
           in: query
           description: |
@@ -677,7 +680,7 @@ paths:
         - name: prefix
           in: query
           description: Returns only accounts whose id starts with this prefix
-          schema: {$ref: "#/components/schemas/Id"}
+          schema: {$ref: "#/components/schemas/LongId"}
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/cursor"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
@@ -895,7 +898,7 @@ paths:
         - name: account
           in: query
           description: Exports only this account's transfers and balance
-          schema: {$ref: "#/components/schemas/Id"}
+          schema: {$ref: "#/components/schemas/LongId"}
         - name: from
           in: query
           description: Exports only transfers committed at or after this time
@@ -945,11 +948,16 @@ paths:
         not, a 400 says what to set. You get 503 `index_building` while an index is being built, and 410 `cursor_expired` if the ledger's rules have changed
         since the first page.
       tags: [transfers]
-      parameters:
+      parameters: &transfer-filters
+        - name: related
+          in: query
+          description: |
+            Adds the captures, voids, adjustments and refunds of each result at the end of its page, so a page can be longer than `limit`. Each is listed once
+          schema: {type: boolean, default: false}
         - name: account
           in: query
           description: Matches the debit or the credit account. An unknown account returns 404
-          schema: {$ref: "#/components/schemas/Id"}
+          schema: {$ref: "#/components/schemas/LongId"}
         - name: status
           in: query
           schema: {type: string, enum: [pending, posted, voided, expired, refused, planned, executed, lapsed]}
@@ -1011,13 +1019,13 @@ paths:
         capture or void it, or until it expires after `timeout_seconds`.
 
         `amount_mode: up_to` moves as much as the limits of both accounts allow. The `amount` in the response says how much. If nothing can be moved, the
-        transfer is declined with `insufficient_funds` or `spending_limit_exceeded`.
+        transfer is declined with `insufficient_funds` or `spending_limit_exceeded`. With `pending`, it is a partial authorisation.
 
         `execute_on` creates a scheduled transfer. It neither reserves money nor checks the balance. The cluster makes the payment when that day begins. If
         the payment is declined, the cluster retries every hour until the end of that day, or of `retry_until`. A day that has ended returns 422
         `day_is_over`.
       tags: [transfers]
-      parameters:
+      parameters: &write-parameters
         - $ref: "#/components/parameters/dry_run"
         - $ref: "#/components/parameters/Idempotency-Key"
         - $ref: "#/components/parameters/Consistency-Token"
@@ -1100,8 +1108,8 @@ paths:
                       - {$ref: "#/components/schemas/MalformedItem"}
             example: {transfers: [{id: pay-1, debit_account: alice, credit_account: bob, amount: "1050"}]}
       responses:
-        "200":
-          description: A result for each transfer
+        "200": &batch-results
+          description: A result for each item
           headers:
             <<: *common-headers
             Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
@@ -1147,7 +1155,7 @@ paths:
         in: path
         required: true
         description: The id of the request whose outcome you do not know
-        schema: {$ref: "#/components/schemas/Id"}
+        schema: {$ref: "#/components/schemas/LongId"}
     post:
       operationId: cancelTransfer
       x-route: {handler: CancelId, scope: "transfers:post", priority: payment, level: 7, posts: true}
@@ -1264,6 +1272,73 @@ paths:
         "202": {$ref: "#/components/responses/TransferInDoubt"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/transfers/{id}/adjust:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/transfer"
+    post:
+      operationId: adjustHold
+      x-route: {handler: PostFollowUp, scope: "transfers:post", priority: payment, level: 8, posts: true}
+      summary: Change the amount or timeout of a hold
+      description: |
+        Requires the scope `transfers:post`. You must send an `id` or `Idempotency-Key`. An increase is checked like a new hold of the difference. If it is
+        declined, the hold stays as it was. The response is the adjustment, which is a new transfer that moves no money.
+      tags: [transfers]
+      parameters: *write-parameters
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/HoldAdjustment"}
+            example: {id: hotel-7-longer, amount: "12000", timeout_seconds: 86400}
+      responses:
+        "201": {$ref: "#/components/responses/Transfer"}
+        "200": {$ref: "#/components/responses/Transfer"}
+        "202": {$ref: "#/components/responses/TransferInDoubt"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/holds/batch:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    post:
+      operationId: resolveHolds
+      x-route: {handler: PostHolds, scope: "transfers:post", priority: bulk, level: 8, posts: true, batch: true}
+      summary: Capture or void many holds
+      description: |
+        Requires the scope `transfers:post`. Accepts up to 8,192 items and returns one result for each, in request order. Each item has the effect of its own
+        request to `capture` or `void`. **The items take effect in any order.** An item that is malformed, or whose hold does not exist, gets the status
+        `invalid` and does not affect the others.
+      tags: [transfers]
+      parameters:
+        - $ref: "#/components/parameters/Consistency-Token"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+        - $ref: "#/components/parameters/Prefer"
+        - $ref: "#/components/parameters/Sandbox-Outcome"
+        - $ref: "#/components/parameters/Books-Id"
+        - $ref: "#/components/parameters/Request-Id"
+        - $ref: "#/components/parameters/traceparent"
+        - $ref: "#/components/parameters/tracestate"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [holds]
+              additionalProperties: false
+              properties:
+                holds:
+                  type: array
+                  maxItems: 8192
+                  items:
+                    anyOf:
+                      - {$ref: "#/components/schemas/HoldItem"}
+                      - {$ref: "#/components/schemas/MalformedItem"}
+            example: {holds: [{id: ride-1, capture: tap-1, amount: "180"}, {id: ride-2, void: tap-2}]}
+      responses:
+        "200": *batch-results
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transfers/{id}/refund:
     parameters:
       - $ref: "#/components/parameters/ledger"
@@ -1280,6 +1355,9 @@ paths:
         For a partial refund, send `amount`. You can make any number of them, up to the amount paid (422 `refund_exceeds_payment`). To refund the remainder,
         send `rest`. Both require an `id` or `Idempotency-Key`, which distinguishes a retry from a second refund of the same amount. After a partial refund,
         a full refund returns 409 `already_reversed`.
+
+        With `pending`, the refund is a hold that reserves its part of the payment. Capture it when the bank confirms it, or void it to make that part
+        refundable again. To undo a refund, refund the refund: the payment is then refundable again.
 
         A refund cannot be dated before its payment in any ledger involved (422 `dated_before_payment`). If you give no date and the payment is dated in the
         future, the refund gets the payment's date.
@@ -1316,6 +1394,25 @@ paths:
   /v1/ledgers/{ledger}/transactions:
     parameters:
       - $ref: "#/components/parameters/ledger"
+    get:
+      operationId: listTransactions
+      x-route: {handler: GetTransfers, scope: "transfers:read", priority: bulk}
+      summary: List or search transactions
+      description: |
+        Requires the scope `transfers:read`. Takes the filters of `GET /transfers`, and returns each transaction that has a matching transfer once, with its
+        totals. `limit` counts the matching transfers, so a page can be shorter. A transaction that another ledger owns has no totals, and shows only the
+        legs that touch this ledger.
+      tags: [transfers]
+      parameters: *transfer-filters
+      responses:
+        "200":
+          description: A page of results
+          headers: *common-headers
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/TransactionPage"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: postTransaction
       x-route: {handler: PostTransaction, scope: "transfers:post", priority: payment, posts: true}
@@ -1324,6 +1421,9 @@ paths:
         Requires the scope `transfers:post`. Books up to 1,000 transfers, either all or none. They are applied in order, and account limits are checked
         after each one. Their ids are `{transaction}~{n}`, counting from 0. If there is only one transfer, it has the transaction's id. The body can be up
         to 256 KiB.
+
+        Legs inherit the transaction's `reference`, `code`, `metadata`, date and `timeout_seconds` unless they set their own. With `pending` on the
+        transaction, the legs are held as one: they are captured, adjusted, voided and expire together, and each account needs only its net outflow.
 
         * 201: the transaction was booked.
         * 200: an earlier request with the same id and body booked it.
@@ -1367,7 +1467,7 @@ paths:
       - name: id
         in: path
         required: true
-        schema: {$ref: "#/components/schemas/Id"}
+        schema: {$ref: "#/components/schemas/LongId"}
     get:
       operationId: readTransaction
       x-route: {handler: GetTransaction, scope: "transfers:read", priority: read}
@@ -1393,7 +1493,7 @@ paths:
         in: path
         required: true
         description: The id of the request whose outcome you do not know
-        schema: {$ref: "#/components/schemas/Id"}
+        schema: {$ref: "#/components/schemas/LongId"}
     post:
       operationId: cancelTransaction
       x-route: {handler: CancelId, scope: "transfers:post", priority: payment, level: 7, posts: true}
@@ -1420,17 +1520,98 @@ paths:
         "202": {$ref: "#/components/responses/InDoubt"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/transactions/{id}/capture:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/LongId"}}
+    post: &captureTransaction
+      operationId: captureTransaction
+      x-route: {handler: PostFollowUp, scope: "transfers:post", priority: follow_up, level: 8, posts: true}
+      summary: Capture a transaction
+      description: |
+        Requires the scope `transfers:post`. Captures the holds of a transaction, all or none, and returns the capture, which is a new transaction. Without a
+        body, it captures everything that is held. `amount` is a part of the transaction's total, and scales every leg so that accounts that money only passes
+        through stay at zero. `transfers` gives amounts by leg instead. The rest is released unless `final` is false.
+
+        If a leg was held on its own and has expired, the capture is declined with `pending_expired` unless it leaves that leg out.
+      tags: [transfers]
+      parameters: *write-parameters
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/TransactionCapture"}
+            example: {id: order-77-shipped, amount: "700"}
+      responses:
+        "201": {$ref: "#/components/responses/Transaction"}
+        "200": {$ref: "#/components/responses/Transaction"}
+        "202": {$ref: "#/components/responses/TransactionInDoubt"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/transactions/{id}/void:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/LongId"}}
+    post:
+      operationId: voidTransaction
+      x-route: {handler: PostFollowUp, scope: "transfers:post", priority: follow_up, level: 8, posts: true}
+      summary: Void a transaction
+      description: |
+        Requires the scope `transfers:post`. Releases everything that the transaction still holds. Repeating the void returns 200.
+      tags: [transfers]
+      parameters: *write-parameters
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/FollowUp"}
+            example: {id: order-77-cancelled}
+      responses:
+        "201": {$ref: "#/components/responses/Transaction"}
+        "200": {$ref: "#/components/responses/Transaction"}
+        "202": {$ref: "#/components/responses/TransactionInDoubt"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/transactions/{id}/adjust:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/LongId"}}
+    post:
+      operationId: adjustTransaction
+      x-route: {handler: PostFollowUp, scope: "transfers:post", priority: payment, level: 8, posts: true}
+      summary: Change the amount or timeout of a held transaction
+      description: |
+        Requires the scope `transfers:post`. You must send an `id` or `Idempotency-Key`. `amount` is the new held total, and scales every leg. A leg that is
+        scaled to 0 is released. An increase is checked like a new hold of the difference. If it is declined, the transaction stays as it was.
+      tags: [transfers]
+      parameters: *write-parameters
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/HoldAdjustment"}
+            example: {id: order-77-more, amount: "1200", expected_amount: "1050"}
+      responses:
+        "201": {$ref: "#/components/responses/Transaction"}
+        "200": {$ref: "#/components/responses/Transaction"}
+        "202": {$ref: "#/components/responses/TransactionInDoubt"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transactions/{id}/refund:
     parameters:
       - $ref: "#/components/parameters/ledger"
-      - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Id"}}
+      - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/LongId"}}
     post: &refundTransaction
       operationId: refundTransaction
       x-route: {handler: PostFollowUp, id: kReverseTransaction, scope: "transfers:correct", priority: payment, level: 5, posts: true}
       summary: Refund a transaction
       description: |
         Requires the scope `transfers:correct`. You must send an `id` or `Idempotency-Key`. All legs are refunded atomically, in reverse order. **A leg that
-        you leave out of `transfers` is refunded in full.** If such a leg was already partly refunded, the whole request is declined.
+        you leave out of `transfers` is refunded in full**, unless `others` is `none`. If such a leg was already partly refunded, the whole request is
+        declined, unless you send `rest`.
+
+        `amount` is a part of the transaction's total, and scales what is left of every leg. A transaction that was held is refunded over all of its captures,
+        oldest first.
 
         If the ledger has approval rules, you may get 409 `approval_needed`. Nothing has changed yet, and the `Location` identifies the approval.
       tags: [transfers]
@@ -1573,7 +1754,7 @@ paths:
       tags: [operations]
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
-        - {name: account, in: query, required: true, schema: {$ref: "#/components/schemas/Id"}}
+        - {name: account, in: query, required: true, schema: {$ref: "#/components/schemas/LongId"}}
         - {name: ledger, in: query, description: Defaults to `main`, schema: {$ref: "#/components/schemas/Id"}}
         - {name: from, in: query, schema: {type: string, format: date-time}}
         - {name: until, in: query, schema: {type: string, format: date-time}}
@@ -3149,10 +3330,15 @@ paths:
       - $ref: "#/components/parameters/ledger"
       - $ref: "#/components/parameters/transfer"
     post: {<<: *refundTransfer, operationId: reverseTransfer, x-alias-of: refundTransfer}
+  /v1/ledgers/{ledger}/transactions/{id}/post:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/LongId"}}
+    post: {<<: *captureTransaction, operationId: postHeldTransaction, x-alias-of: captureTransaction}
   /v1/ledgers/{ledger}/transactions/{id}/reverse:
     parameters:
       - $ref: "#/components/parameters/ledger"
-      - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Id"}}
+      - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/LongId"}}
     post: {<<: *refundTransaction, operationId: reverseTransaction, x-alias-of: refundTransaction}
   /v1/cluster/level:
     put: {<<: *setFormatLevel, operationId: putClusterLevel, x-alias-of: setFormatLevel}
@@ -3205,9 +3391,9 @@ components:
         See `docs/guides/tokens.md`.
 
         The scopes are `ledgers:read`, `ledgers:write`, `accounts:read`, `accounts:open`, `accounts:correct`, `transfers:read`, `transfers:post`,
-        `transfers:correct`, `events:read`, `audit:read`, `audit:run`, `cluster:read`, `cluster:write`, `metrics:read`, `periods:close`, `personal:read`,
-        `personal:forget`, `approvals:write`, `access:write` and `webhooks:write`. `accounts:write` includes `accounts:open` and `accounts:correct`.
-        `transfers:write` includes `transfers:post` and `transfers:correct`. Every caller has `doors:read`.
+        `transfers:correct`, `transfers:force`, `events:read`, `audit:read`, `audit:run`, `cluster:read`, `cluster:write`, `metrics:read`, `periods:close`,
+        `personal:read`, `personal:forget`, `approvals:write`, `access:write` and `webhooks:write`. `accounts:write` includes `accounts:open` and
+        `accounts:correct`. `transfers:write` includes `transfers:post` and `transfers:correct`. Every caller has `doors:read`.
 
         A role is a set of scopes. The roles are `reader`, `payer`, `opener`, `corrector`, `auditor`, `operator` and `admin`. See `docs/guides/access.md`.
 
@@ -3234,13 +3420,13 @@ components:
       name: id
       in: path
       required: true
-      schema: {$ref: "#/components/schemas/Id"}
+      schema: {$ref: "#/components/schemas/LongId"}
     transfer:
       name: id
       in: path
       required: true
       description: The transfer's id. A leg of a multi-leg transaction has the id `{transaction}~{n}`
-      schema: {type: string, pattern: "^[A-Za-z0-9._:@-]{1,64}(~[0-9]+)?$"}
+      schema: {type: string, pattern: "^[A-Za-z0-9._:@-]{1,128}(~[0-9]+)?$"}
     period:
       name: id
       in: path
@@ -3252,7 +3438,7 @@ components:
       in: path
       required: true
       description: The data subject's id
-      schema: {$ref: "#/components/schemas/Id"}
+      schema: {$ref: "#/components/schemas/LongId"}
     subject:
       name: subject
       in: query
@@ -3317,7 +3503,7 @@ components:
       name: Idempotency-Key
       in: header
       description: Supplies the id if the body has none. If you send both, they must be equal. It does not apply to batches
-      schema: {$ref: "#/components/schemas/Id"}
+      schema: {$ref: "#/components/schemas/LongId"}
       example: pay-1
     Consistency-Token:
       name: Consistency-Token
@@ -3731,6 +3917,10 @@ components:
               description: Only a sandbox can be emptied
               value: {type: "urn:paxledger:problem:not_a_sandbox", title: This ledger is not a sandbox, status: 409,
                       detail: This ledger is not a sandbox, instance: /v1/ledgers/main/empty, code: not_a_sandbox, retryable: false, errors: []}
+            sources_on_several_shards:
+              description: A transaction with `sources` needs a ledger whose placement is `together`
+              value: {type: "urn:paxledger:problem:sources_on_several_shards", title: The accounts are not all on one shard, status: 422,
+                      detail: The accounts are not all on one shard, instance: /v1/ledgers/main/transactions, code: sources_on_several_shards, retryable: false, errors: []}
             same_account:
               value: {type: "urn:paxledger:problem:same_account", title: The debit account and the credit account are the same, status: 422,
                       detail: The debit account and the credit account are the same, instance: /v1/ledgers/main/transfers, code: same_account, retryable: false, errors: []}
@@ -3797,6 +3987,14 @@ components:
             dated_before_payment:
               value: {type: "urn:paxledger:problem:dated_before_payment", title: The refund is dated before its payment, status: 422,
                       detail: The refund is dated before its payment, instance: /v1/ledgers/main/transfers/pay-1/refund, code: dated_before_payment, retryable: false, errors: []}
+            held_as_one:
+              description: Send the request to the transaction instead
+              value: {type: "urn:paxledger:problem:held_as_one", title: The hold is one leg of a transaction that is held as one, status: 409,
+                      detail: The hold is one leg of a transaction that is held as one, instance: /v1/ledgers/main/transfers/order-77~1/capture, code: held_as_one, retryable: false, errors: []}
+            unexpected_amount:
+              description: Another request changed the hold first
+              value: {type: "urn:paxledger:problem:unexpected_amount", title: The amount on hold is not the expected amount, status: 422,
+                      detail: The amount on hold is not the expected amount, instance: /v1/ledgers/main/transfers/hotel-7/adjust, code: unexpected_amount, retryable: false, errors: []}
     Health:
       description: The check passed
       headers: *common-headers
@@ -3938,10 +4136,15 @@ components:
       x-read: ReadId
       type: string
       pattern: "^[A-Za-z0-9._:@-]{1,64}$"
-    Asset:
-      description: A currency or other asset as `CODE/scale`. The scale is the number of decimal places
+    LongId:
+      description: The id of an account or a transaction
+      x-read: ReadLongId
       type: string
-      pattern: "^[A-Z][A-Z0-9]{0,15}/([0-9]|[12][0-9]|30)$"
+      pattern: "^[A-Za-z0-9._:@-]{1,128}$"
+    Asset:
+      description: A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters
+      type: string
+      pattern: "^[A-Za-z0-9][A-Za-z0-9._]{0,15}/([0-9]|[12][0-9]|30)$"
       examples: [USD/2, JPY/0, BTC/8]
     Amount:
       description: A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero
@@ -4081,7 +4284,7 @@ components:
             type: object
             required: [account, asset, normal_side, opening, debits, credits, closing]
             properties:
-              account: {$ref: "#/components/schemas/Id"}
+              account: {$ref: "#/components/schemas/LongId"}
               asset: {$ref: "#/components/schemas/Asset"}
               normal_side: {type: string, enum: [debit, credit]}
               opening: {$ref: "#/components/schemas/SignedTotal"}
@@ -4129,7 +4332,7 @@ components:
       required: [asset]
       additionalProperties: false
       properties:
-        id: {$ref: "#/components/schemas/Id"}
+        id: {$ref: "#/components/schemas/LongId"}
         asset: {$ref: "#/components/schemas/Asset"}
         normal_side: {description: The side that increases the balance. Defaults to `credit`, type: string, enum: [debit, credit]}
         limit:
@@ -4173,7 +4376,7 @@ components:
       type: object
       required: [id, asset, normal_side, limit, overdraft, metadata, frozen, status, balances, version, created_at]
       properties:
-        id: {$ref: "#/components/schemas/Id"}
+        id: {$ref: "#/components/schemas/LongId"}
         asset: {$ref: "#/components/schemas/Asset"}
         normal_side: {type: string, enum: [debit, credit]}
         limit: {type: string, enum: [none, debits_must_not_exceed_credits, credits_must_not_exceed_debits]}
@@ -4203,7 +4406,7 @@ components:
       required: [id, version]
       additionalProperties: false
       properties:
-        id: {$ref: "#/components/schemas/Id"}
+        id: {$ref: "#/components/schemas/LongId"}
         asset: {$ref: "#/components/schemas/Asset"}
         normal_side: {type: string, enum: [debit, credit]}
         limit: {type: string, enum: [none, debits_must_not_exceed_credits, credits_must_not_exceed_debits]}
@@ -4246,7 +4449,7 @@ components:
       type: object
       required: [account, asset, at, balances, data, has_more, next_cursor]
       properties:
-        account: {$ref: "#/components/schemas/Id"}
+        account: {$ref: "#/components/schemas/LongId"}
         asset: {$ref: "#/components/schemas/Asset"}
         at: {type: [string, "null"], format: date-time}
         balances: {$ref: "#/components/schemas/Balances"}
@@ -4259,7 +4462,7 @@ components:
               id: {type: string}
               ledger: {description: Present if another ledger owns the hold, $ref: "#/components/schemas/Id"}
               side: {type: string, enum: [debit, credit]}
-              counterpart: {$ref: "#/components/schemas/Id"}
+              counterpart: {$ref: "#/components/schemas/LongId"}
               counterpart_ledger: {description: Present if that account is in another ledger, $ref: "#/components/schemas/Id"}
               amount: {$ref: "#/components/schemas/Total"}
               remaining_amount: {$ref: "#/components/schemas/Total"}
@@ -4294,7 +4497,7 @@ components:
       properties:
         id: {$ref: "#/components/schemas/Id"}
         ledger: {description: Defaults to `main`, $ref: "#/components/schemas/Id"}
-        account: {$ref: "#/components/schemas/Id"}
+        account: {$ref: "#/components/schemas/LongId"}
         from: {type: string, format: date-time, description: The start of the period. Defaults to the day of the earliest line}
         until: {type: string, format: date-time, description: The end of the period. Defaults to the day of the latest line}
         days_apart_max: {description: "The date tolerance for matching, in days. Defaults to 3", type: integer, minimum: 0, maximum: 366}
@@ -4327,7 +4530,7 @@ components:
       required: [ledger, account, asset, first_day, last_day, counts, differing, missing_here, missing_there, matched]
       properties:
         ledger: {$ref: "#/components/schemas/Id"}
-        account: {$ref: "#/components/schemas/Id"}
+        account: {$ref: "#/components/schemas/LongId"}
         asset: {$ref: "#/components/schemas/Asset"}
         first_day: {type: string, format: date}
         last_day: {type: string, format: date}
@@ -4549,7 +4752,7 @@ components:
             type: object
             required: [account, asset, normal_side, debits_posted, credits_posted, balance]
             properties:
-              account: {$ref: "#/components/schemas/Id"}
+              account: {$ref: "#/components/schemas/LongId"}
               asset: {$ref: "#/components/schemas/Asset"}
               normal_side: {type: string, enum: [debit, credit]}
               debits_posted: {$ref: "#/components/schemas/Total"}
@@ -4562,6 +4765,14 @@ components:
       required: [data, has_more, next_cursor]
       properties:
         data: {type: array, items: {$ref: "#/components/schemas/Transfer"}}
+        has_more: {type: boolean}
+        next_cursor: {type: [string, "null"]}
+        searched_to: {$ref: "#/components/schemas/SearchedTo"}
+    TransactionPage:
+      type: object
+      required: [data, has_more, next_cursor]
+      properties:
+        data: {type: array, items: {$ref: "#/components/schemas/Transaction"}}
         has_more: {type: boolean}
         next_cursor: {type: [string, "null"]}
         searched_to: {$ref: "#/components/schemas/SearchedTo"}
@@ -4582,11 +4793,11 @@ components:
                  debits_posted, credits_posted, balance]
       properties:
         transfer_id: {type: string}
-        transaction_id: {$ref: "#/components/schemas/Id"}
+        transaction_id: {$ref: "#/components/schemas/LongId"}
         ledger: {description: The ledger that owns these ids, type: string}
         side: {type: string, enum: [debit, credit]}
         amount: {$ref: "#/components/schemas/Total"}
-        counterpart: {description: The transfer's other account, $ref: "#/components/schemas/Id"}
+        counterpart: {description: The transfer's other account, $ref: "#/components/schemas/LongId"}
         counterpart_ledger: {description: Present if that account is in another ledger, $ref: "#/components/schemas/Id"}
         committed_at: {type: string, format: date-time}
         effective_at: {type: [string, "null"], format: date-time}
@@ -4594,6 +4805,7 @@ components:
         date: {description: "The line's business day, in a statement by business day", $ref: "#/components/schemas/Date"}
         code: {type: [string, "null"]}
         reference: {type: [string, "null"]}
+        original: {$ref: "#/components/schemas/Original"}
         debits_posted: {$ref: "#/components/schemas/Total"}
         credits_posted: {$ref: "#/components/schemas/Total"}
         balance: {$ref: "#/components/schemas/SignedTotal"}
@@ -4601,7 +4813,7 @@ components:
       type: object
       required: [account, asset, closed_until, data, has_more, next_cursor]
       properties:
-        account: {$ref: "#/components/schemas/Id"}
+        account: {$ref: "#/components/schemas/LongId"}
         asset: {$ref: "#/components/schemas/Asset"}
         closed_until: {description: No line will ever be added at or before this time, type: [string, "null"], format: date-time}
         final: {$ref: "#/components/schemas/Final"}
@@ -4619,11 +4831,12 @@ components:
         transaction: {$ref: "#/components/schemas/Transaction"}
     EventType:
       description: |
-        `payment` is an immediate transfer or a capture. `hold_released` is a void or an expiry. The `plan` types concern scheduled transfers. `refused` is
+        `payment` is an immediate transfer or a capture. `refund` includes the capture of a pending refund. `hold_released` is a void or an expiry.
+        The `plan` types concern scheduled transfers. `refused` is
         a decline, and is emitted only if its details are stored (see `RefusalFigures`). A transaction has the type of its first transfer that matches your
         filter.
       type: string
-      enum: [payment, hold, hold_released, refund, plan, plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed]
+      enum: [payment, hold, hold_released, refund, plan, plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed, hold_adjusted]
     TypedEvent:
       description: |
         The fields depend on `type`.
@@ -4641,15 +4854,15 @@ components:
         shard: {description: The shard that emitted the event, type: integer}
         at: {type: string, format: date-time}
         transaction: {$ref: "#/components/schemas/Transaction"}
-        account: {$ref: "#/components/schemas/Id"}
+        account: {$ref: "#/components/schemas/LongId"}
         account_ledger: {description: Present if that account is in another ledger, $ref: "#/components/schemas/Id"}
         asset: {type: [string, "null"]}
         threshold: {$ref: "#/components/schemas/Total"}
         balance: {$ref: "#/components/schemas/SignedTotal"}
         transaction_id: {type: string}
         transfer_id: {type: string}
-        debit_account: {$ref: "#/components/schemas/Id"}
-        credit_account: {$ref: "#/components/schemas/Id"}
+        debit_account: {$ref: "#/components/schemas/LongId"}
+        credit_account: {$ref: "#/components/schemas/LongId"}
         debit_ledger: {description: Present if that account is in another ledger, $ref: "#/components/schemas/Id"}
         credit_ledger: {description: Present if that account is in another ledger, $ref: "#/components/schemas/Id"}
         amount: {$ref: "#/components/schemas/Total"}
@@ -4672,24 +4885,27 @@ components:
       allOf:
         - {$ref: "#/components/schemas/TransferFields"}
         - type: object
+          required: [debit_account]
           properties:
             id:
               description: The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one
-              $ref: "#/components/schemas/Id"
+              $ref: "#/components/schemas/LongId"
+            debit_account: {$ref: "#/components/schemas/LongId"}
             amount_mode:
-              description: "`up_to` moves as much of `amount` as both accounts allow, and cannot be combined with `pending`. Defaults to `exact`"
+              description: "`up_to` moves or holds as much of `amount` as both accounts allow. Defaults to `exact`"
               type: string
               enum: [exact, up_to]
+            min_balance: {description: "With `up_to`, the debit account keeps at least this much available, whatever its limit", $ref: "#/components/schemas/AmountOrZero"}
             execute_on: {description: "Schedules the transfer for this business day. Cannot be combined with `pending`, `up_to`, conditions or an effective date", $ref: "#/components/schemas/DateOrNull"}
             retry_until: {description: "The last day on which a scheduled transfer is tried, up to 366 days after `execute_on`", $ref: "#/components/schemas/DateOrNull"}
       unevaluatedProperties: false
     TransferFields:
       type: object
-      required: [debit_account, credit_account, amount]
+      required: [credit_account, amount]
       properties:
-        debit_account: {$ref: "#/components/schemas/Id"}
-        credit_account: {$ref: "#/components/schemas/Id"}
+        credit_account: {$ref: "#/components/schemas/LongId"}
         amount: {$ref: "#/components/schemas/Amount"}
+        force: {$ref: "#/components/schemas/Force"}
         asset:
           description: Must match the asset of both accounts. Defaults to their asset
           oneOf:
@@ -4716,13 +4932,34 @@ components:
           items: {$ref: "#/components/schemas/Condition"}
         debit_ledger: {description: "The debit account's ledger, if it is not the ledger in the path", type: [string, "null"]}
         credit_ledger: {description: "The credit account's ledger, if it is not the ledger in the path", type: [string, "null"]}
+    Force:
+      description: |
+        Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`, and may need approval.
+        Not supported in a batch
+      type: boolean
+    Source:
+      type: object
+      required: [account]
+      additionalProperties: false
+      properties:
+        account: {$ref: "#/components/schemas/LongId"}
+        max: {description: The most to take from this account, $ref: "#/components/schemas/AmountOrZero"}
+    Original:
+      description: The payment or hold that began a chain of captures, voids, adjustments and refunds
+      type: object
+      required: [id, reference, code, metadata]
+      properties:
+        id: {type: string}
+        reference: {type: [string, "null"]}
+        code: {type: [string, "null"]}
+        metadata: {$ref: "#/components/schemas/Metadata"}
     Condition:
       description: Bounds on an account's `available`, `balance` or both. The account must be in the ledger in the path
       type: object
       required: [account]
       additionalProperties: false
       properties:
-        account: {$ref: "#/components/schemas/Id"}
+        account: {$ref: "#/components/schemas/LongId"}
         available: {$ref: "#/components/schemas/Bounds"}
         balance: {$ref: "#/components/schemas/Bounds"}
       examples:
@@ -4741,7 +4978,14 @@ components:
       properties:
         id:
           description: The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one
-          $ref: "#/components/schemas/Id"
+          $ref: "#/components/schemas/LongId"
+        reference: {type: [string, "null"], maxLength: 256}
+        code: {type: [string, "null"], maxLength: 64}
+        metadata: {$ref: "#/components/schemas/Metadata"}
+        effective_at: {type: [string, "null"], format: date-time}
+        effective_date: {$ref: "#/components/schemas/DateOrNull"}
+        pending: {description: Holds all legs as one, type: boolean}
+        timeout_seconds: {description: Seconds until its holds expire, type: integer, minimum: 0, maximum: 316224000}
         transfers:
           type: array
           minItems: 1
@@ -4751,6 +4995,15 @@ components:
               - {$ref: "#/components/schemas/TransferFields"}
               - type: object
                 properties:
+                  debit_account: {description: Required unless the leg has `sources`, $ref: "#/components/schemas/LongId"}
+                  sources:
+                    description: |
+                      Accounts to draw from in order, each up to what it has available. The response has one leg for each source that pays. All accounts of
+                      the transaction must be on one shard
+                    type: array
+                    minItems: 1
+                    maxItems: 16
+                    items: {$ref: "#/components/schemas/Source"}
                   amount_mode: {description: Only single transfers support `up_to`, type: string, const: exact}
             unevaluatedProperties: false
     FollowUpFields:
@@ -4758,7 +5011,7 @@ components:
       properties:
         id:
           description: The id of the new transfer. If you supply no id, the server generates one
-          $ref: "#/components/schemas/Id"
+          $ref: "#/components/schemas/LongId"
         code: {type: [string, "null"], maxLength: 64}
         reference: {type: [string, "null"], maxLength: 256}
         metadata: {$ref: "#/components/schemas/Metadata"}
@@ -4772,36 +5025,78 @@ components:
         effective_at: {type: [string, "null"], format: date-time}
         effective_date: {description: The business day for accounting purposes. Cannot be combined with `effective_at`, $ref: "#/components/schemas/DateOrNull"}
         concerns: {description: "For a correction, the day that it corrects. That day can be closed", $ref: "#/components/schemas/DateOrNull"}
+    RefundFields:
+      type: object
+      properties:
+        amount: {description: The amount of a partial refund. Requires an id, $ref: "#/components/schemas/Amount"}
+        rest: {description: "If true, refunds everything that is not yet refunded. Requires an id, and cannot be combined with `amount`. Defaults to false", type: boolean}
+        pending: {description: Makes the refund a hold. Requires an id, type: boolean}
+        timeout_seconds: {description: Seconds until a pending refund expires, type: integer, minimum: 0, maximum: 316224000}
+        force: {$ref: "#/components/schemas/Force"}
+    CaptureFields:
+      type: object
+      properties:
+        amount: {description: The amount to capture. Defaults to everything that is held, $ref: "#/components/schemas/Amount"}
+        final:
+          description: True (the default) releases the rest of the hold. False keeps it on hold, and requires `amount` and an id
+          type: boolean
+        over_capture: {description: Lets the amount exceed the hold. The excess is checked like a new payment, type: boolean}
+        force: {$ref: "#/components/schemas/Force"}
+    LegAmounts:
+      type: object
+      properties:
+        transfers:
+          description: The amount for each transfer id. 0 skips that leg. Cannot be combined with `amount`
+          type: object
+          additionalProperties: {$ref: "#/components/schemas/AmountOrZero"}
+        others: {description: "What the legs that `transfers` does not list get. Defaults to `all`", type: string, enum: [all, none]}
     Reversal:
       allOf:
         - {$ref: "#/components/schemas/FollowUpFields"}
         - {$ref: "#/components/schemas/FollowUpDates"}
-        - type: object
-          properties:
-            amount: {description: The amount of a partial refund. Requires an id, $ref: "#/components/schemas/Amount"}
-            rest: {description: "If true, refunds everything that is not yet refunded. Requires an id, and cannot be combined with `amount`. Defaults to false", type: boolean}
+        - {$ref: "#/components/schemas/RefundFields"}
       unevaluatedProperties: false
     TransactionReversal:
       allOf:
         - {$ref: "#/components/schemas/FollowUpFields"}
         - {$ref: "#/components/schemas/FollowUpDates"}
-        - type: object
-          properties:
-            transfers:
-              description: The amount to refund for each transfer id. 0 skips that leg. A leg that is not listed is refunded in full
-              type: object
-              additionalProperties: {$ref: "#/components/schemas/AmountOrZero"}
+        - {$ref: "#/components/schemas/RefundFields"}
+        - {$ref: "#/components/schemas/LegAmounts"}
       unevaluatedProperties: false
     HoldPosting:
       allOf:
         - {$ref: "#/components/schemas/FollowUpFields"}
         - {$ref: "#/components/schemas/FollowUpDates"}
+        - {$ref: "#/components/schemas/CaptureFields"}
+      unevaluatedProperties: false
+    TransactionCapture:
+      allOf:
+        - {$ref: "#/components/schemas/FollowUpFields"}
+        - {$ref: "#/components/schemas/FollowUpDates"}
+        - {$ref: "#/components/schemas/CaptureFields"}
+        - {$ref: "#/components/schemas/LegAmounts"}
+      unevaluatedProperties: false
+    HoldAdjustment:
+      allOf:
+        - {$ref: "#/components/schemas/FollowUpFields"}
         - type: object
           properties:
-            amount: {description: The amount to capture. Defaults to everything that is held, $ref: "#/components/schemas/Amount"}
-            final:
-              description: True (the default) releases the rest of the hold. False keeps it on hold, and requires `amount` and an id
-              type: boolean
+            amount: {description: The amount to hold from now on. It does not include what was already captured, $ref: "#/components/schemas/Amount"}
+            timeout_seconds: {description: "Seconds from now until the hold expires, or 0 for never", type: integer, minimum: 0, maximum: 316224000}
+            expected_amount: {description: Declines the request with `unexpected_amount` unless this much is held, $ref: "#/components/schemas/AmountOrZero"}
+      unevaluatedProperties: false
+    HoldItem:
+      allOf:
+        - {$ref: "#/components/schemas/FollowUpFields"}
+        - {$ref: "#/components/schemas/FollowUpDates"}
+        - {$ref: "#/components/schemas/CaptureFields"}
+        - type: object
+          required: [id]
+          properties:
+            id: {$ref: "#/components/schemas/LongId"}
+            capture: {description: The id of the hold to capture, type: string}
+            post: {description: Another name for `capture`, type: string}
+            void: {description: The id of the hold to void. The item then takes no amount or date, type: string}
       unevaluatedProperties: false
     TransferStatus:
       type: string
@@ -4817,8 +5112,8 @@ components:
       required: [id, status, refusal, transaction_id, committed_at, shards]
       properties:
         id: {type: string}
-        debit_account: {$ref: "#/components/schemas/Id"}
-        credit_account: {$ref: "#/components/schemas/Id"}
+        debit_account: {$ref: "#/components/schemas/LongId"}
+        credit_account: {$ref: "#/components/schemas/LongId"}
         amount:
           description: The amount. If the request did not fix it (`up_to`, or a full capture), this is the amount moved. 0 for a transfer that moves nothing
           $ref: "#/components/schemas/Total"
@@ -4846,8 +5141,14 @@ components:
         kind:
           description: Absent for an ordinary payment. `post` is a capture, `reverse` is a refund, and `plan` is a scheduled transfer
           type: string
-          enum: [hold, post, void, expire, reverse, plan]
-        follows: {description: "The transfer that this one captured, voided or refunded", type: string}
+          enum: [hold, post, void, expire, reverse, plan, adjust]
+        follows: {description: "The transfer that this one captured, voided, adjusted or refunded. A hold that has it is a pending refund", type: string}
+        original: {$ref: "#/components/schemas/Original"}
+        held_as_one: {description: "True for a leg of a transaction that is held as one, and for what captures, voids or adjusts such a leg", type: boolean}
+        force: {type: boolean}
+        over_capture: {type: boolean}
+        min_balance: {$ref: "#/components/schemas/Total"}
+        expected_amount: {$ref: "#/components/schemas/Total"}
         expires_at: {description: When the hold expires. Present when you read a hold, type: [string, "null"], format: date-time}
         posted_amount: {description: The amount captured so far. Present when you read a hold, $ref: "#/components/schemas/Total"}
         remaining_amount: {description: The amount still held. Present when you read a hold, $ref: "#/components/schemas/Total"}
@@ -4886,8 +5187,43 @@ components:
         shards: {type: array, items: {type: integer}}
         refused_transfer: {description: The id of the transfer that broke the rule, type: [string, "null"]}
         transfers: {type: array, items: {$ref: "#/components/schemas/Transfer"}}
+        reference: {description: Present if all legs have the same. Events omit this and the next five fields, type: string}
+        code: {description: Present if all legs have the same, type: string}
+        metadata: {description: Present if all legs have the same, $ref: "#/components/schemas/Metadata"}
+        follows: {description: The transaction that this one captured or otherwise changed as a whole, type: string}
+        totals:
+          description: One entry for each asset. Present when you read or list a transaction that moves or holds money
+          type: array
+          items: {$ref: "#/components/schemas/TransactionTotals"}
+        related:
+          description: |
+            Its captures, voids, adjustments and refunds, oldest first. Present when you read one transaction, unless it has more than 10,000 or the ledger's
+            index is being built
+          type: array
+          items: {$ref: "#/components/schemas/RelatedTransaction"}
         refusal_figures: {$ref: "#/components/schemas/RefusalFigures"}
         dry_run: {$ref: "#/components/schemas/DryRun"}
+    TransactionTotals:
+      description: Each figure is the sum of what the net payers pay. Money that only passes through an account counts once
+      type: object
+      required: [asset, total, held, captured, refunded, refundable]
+      properties:
+        asset: {$ref: "#/components/schemas/Asset"}
+        total: {description: As it was created, $ref: "#/components/schemas/Sum"}
+        held: {$ref: "#/components/schemas/Sum"}
+        captured: {description: Includes legs that were never held, $ref: "#/components/schemas/Sum"}
+        refunded: {description: What the net payers have got back. Includes pending refunds, $ref: "#/components/schemas/Sum"}
+        refundable: {$ref: "#/components/schemas/Sum"}
+    RelatedTransaction:
+      type: object
+      required: [id, kind, status, committed_at]
+      properties:
+        id: {type: string}
+        kind: {description: "`post` is a capture, `reverse` is a refund, and `move` is the payment of a scheduled transfer", type: string, enum: [post, void, adjust, reverse, move]}
+        status: {$ref: "#/components/schemas/TransferStatus"}
+        committed_at: {type: string, format: date-time}
+        amount: {description: "Its total in the first asset, or the new total of an adjustment", $ref: "#/components/schemas/Sum"}
+        asset: {type: string}
     Refusal:
       description: |
         The reason for a decline. It is the first rule, in the order listed, that the first failing transfer breaks. The exceptions are:
@@ -4921,6 +5257,8 @@ components:
         - spending_limit_exceeded
         - day_is_over
         - dated_before_payment
+        - held_as_one
+        - unexpected_amount
     RefusalOrNull:
       oneOf:
         - {$ref: "#/components/schemas/Refusal"}
@@ -4933,7 +5271,7 @@ components:
       type: object
       properties:
         refused_at: {type: string, format: date-time}
-        account: {description: The account that caused the decline, $ref: "#/components/schemas/Id"}
+        account: {description: The account that caused the decline, $ref: "#/components/schemas/LongId"}
         account_ledger: {description: Present if that account is in another ledger, $ref: "#/components/schemas/Id"}
         rule: {type: string, enum: [payment, day, month, overdraft]}
         limit: {$ref: "#/components/schemas/Total"}
@@ -4943,6 +5281,7 @@ components:
         refunded: {$ref: "#/components/schemas/Total"}
         refundable: {$ref: "#/components/schemas/Total"}
         posted_by: {description: "Only in the problem document of `not_posted`: the latest capture of the hold, which can be refunded", type: string}
+        held: {description: "Only in a problem document: the amount on hold, if a capture or adjustment did not fit it", $ref: "#/components/schemas/Total"}
         closed_through: {$ref: "#/components/schemas/Date"}
         first_open: {$ref: "#/components/schemas/Date"}
     MalformedItem:
@@ -4969,7 +5308,7 @@ components:
             been booked
           type: string
           enum: [posted, pending, planned, refused, invalid, in_doubt, aborted]
-        amount: {description: "The amount moved, if the request used `up_to`", $ref: "#/components/schemas/Total"}
+        amount: {description: "The amount moved or held, if the request did not fix it", $ref: "#/components/schemas/Total"}
         code: {$ref: "#/components/schemas/Code"}
         replayed: {description: True if this is the recorded outcome of an earlier request, type: boolean}
         retryable: {description: True if this attempt had no effect and you can send the item again, type: boolean}
@@ -5025,6 +5364,7 @@ components:
         - quota_exceeded
         - door_busy
         - not_a_sandbox
+        - sources_on_several_shards
         - same_account
         - debit_account_not_found
         - credit_account_not_found
@@ -5047,6 +5387,8 @@ components:
         - spending_limit_exceeded
         - day_is_over
         - dated_before_payment
+        - held_as_one
+        - unexpected_amount
     FieldError:
       description: An error in one field. `pointer`, `parameter` or `header` identifies the field
       type: object
@@ -5346,12 +5688,12 @@ components:
             committed_at, transaction_digest]
           properties:
             ledger: {$ref: "#/components/schemas/Id"}
-            transaction_id: {$ref: "#/components/schemas/Id"}
+            transaction_id: {$ref: "#/components/schemas/LongId"}
             number: {description: The transfer's position in its transaction, type: integer}
             debit_ledger: {$ref: "#/components/schemas/Id"}
-            debit_account: {$ref: "#/components/schemas/Id"}
+            debit_account: {$ref: "#/components/schemas/LongId"}
             credit_ledger: {$ref: "#/components/schemas/Id"}
-            credit_account: {$ref: "#/components/schemas/Id"}
+            credit_account: {$ref: "#/components/schemas/LongId"}
             asset: {$ref: "#/components/schemas/Asset"}
             amount: {$ref: "#/components/schemas/Total"}
             committed_at: {type: string, format: date-time}
@@ -5802,7 +6144,7 @@ components:
         has_more: {type: boolean}
         next_cursor: {type: [string, "null"]}
     WebhookUrl: {x-read: ReadWebhookUrl, description: "An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the journal, so do not put a secret in it", type: string, maxLength: 1024}
-    UnorderedAccounts: {x-read: ReadIds, description: "Accounts whose events can be delivered out of order, such as a fee account", type: array, maxItems: 16, items: {$ref: "#/components/schemas/Id"}}
+    UnorderedAccounts: {x-read: ReadIds, description: "Accounts whose events can be delivered out of order, such as a fee account", type: array, maxItems: 16, items: {$ref: "#/components/schemas/LongId"}}
     MaxEvents: {description: The maximum number of events in one message. Defaults to 1, type: integer, minimum: 1, maximum: 256}
     HoldFor: {description: Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600, type: integer, minimum: 0, maximum: 259200}
     NewWebhook:
@@ -5814,7 +6156,7 @@ components:
         id: {$ref: "#/components/schemas/Id"}
         url: {$ref: "#/components/schemas/WebhookUrl"}
         types: {description: The event types to deliver. Defaults to all, type: array, minItems: 1, items: {$ref: "#/components/schemas/EventType"}}
-        account: {description: Includes only events that involve this account, $ref: "#/components/schemas/Id"}
+        account: {description: Includes only events that involve this account, $ref: "#/components/schemas/LongId"}
         cross_ledger: {description: "`false` leaves out transactions that other ledgers own. True by default", type: [boolean, "null"]}
         unordered: {$ref: "#/components/schemas/UnorderedAccounts"}
         max_events: {$ref: "#/components/schemas/MaxEvents"}

@@ -18,6 +18,7 @@ inline constexpr int64_t kPostedPerTurnUs = 2'000;  // what other threads and th
 // HTTPS
 inline constexpr size_t kPersonalBytesMax = 2 << 10;  // before it is encrypted
 inline constexpr size_t kIdBytesMax = 64;
+inline constexpr size_t kLongIdBytesMax = 128;  // of an account or a transaction
 inline constexpr size_t kMetadataBytesMax = 4 << 10;
 inline constexpr size_t kCodeCharactersMax = 64;                           // a transfer's `code`
 inline constexpr size_t kReferenceCharactersMax = 256;                     // a transfer's `reference`...

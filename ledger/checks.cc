@@ -156,6 +156,12 @@ Amount RoomFor(const Account& account, Side side, Amount wanted) {
   return all <= earned ? most : earned.low - gone.low;  // modulo 2^128, as the difference is below `most`
 }
 
+Amount AvailableToDebit(const Account& account) {
+  const Totals& totals = account.totals;
+  return totals.credits_posted -
+         std::min(totals.credits_posted, totals.debits_posted + totals.debits_pending);
+}
+
 bool HoldsOf(const Account& account, const OwnLegs& own, BalanceKind figure, Comparison comparison,
              Amount amount) {
   const Side normal = account.spec.normal_side;
@@ -205,6 +211,9 @@ Outcome JudgeSettings(const Account& account, const AccountSettings& settings) {
   const bool empty = totals.debits_posted == totals.credits_posted && totals.debits_pending == 0 &&
                      totals.credits_pending == 0;
   if (settings.closed && !empty) return Outcome::kAccountNotEmpty;
+  // An account that a forced transfer took beyond its limit can still be changed, unless the limit gets stricter.
+  if (settings.limit == account.spec.limit && settings.overdraft >= account.spec.overdraft)
+    return Outcome::kCommitted;
   Account changed = account;
   changed.spec.limit = settings.limit;
   changed.spec.overdraft = settings.overdraft;
@@ -242,10 +251,10 @@ TransferJudgement JudgeTransfer(const LocalTransfer& t) {
       *in_doubt = true;
     }
   };
-  if (debit != nullptr) {
+  if (debit != nullptr && !t.skips_limits) {
     judge(JudgeLimit(*debit, t.debit.own, Side::kDebit), Outcome::kInsufficientFunds, &result.debit_in_doubt);
   }
-  if (credit != nullptr) {
+  if (credit != nullptr && !t.skips_limits) {
     judge(JudgeLimit(*credit, t.credit.own, Side::kCredit), Outcome::kCreditLimitExceeded,
           &result.credit_in_doubt);
   }

@@ -40,6 +40,8 @@ bool IsFrozen(const Account& account, Side side);
 /// The functions below need exact values: nothing may be in doubt on the account (rule 6).
 /// The most of `wanted` that `account` bears on `side`.
 Amount RoomFor(const Account& account, Side side, Amount wanted);
+/// Posted credits less posted and pending debits, or 0 if that is negative.
+Amount AvailableToDebit(const Account& account);
 /// `own`: of the transaction's earlier transfers.
 bool HoldsOf(const Account& account, const OwnLegs& own, BalanceKind figure, Comparison comparison,
              Amount amount);
@@ -68,6 +70,7 @@ struct LocalTransfer {
   LocalSide credit;
   std::string_view asset;                    // empty: not known to this shard
   Judgement conditions = Judgement::kHolds;  // of those on accounts that are here
+  bool skips_limits = false;  // it is forced, or the limits are checked on its transaction's nets
 };
 
 struct TransferJudgement {

@@ -14,6 +14,7 @@ namespace {
 
 constexpr uint8_t kAccountVersion = 1;
 constexpr uint8_t kTransactionVersion = 1;
+constexpr uint8_t kDerivedVersion = 2;
 
 // Which of a transfer's optional fields follow. A field that is there is not empty.
 constexpr uint8_t kHasId = 1;
@@ -24,7 +25,7 @@ constexpr uint8_t kHasReference = 16;
 constexpr uint8_t kHasMetadata = 32;
 constexpr uint8_t kIsSpecial = 64;  // a byte of flags below follows, which is not 0
 constexpr uint8_t kHasExtras = 128;
-// The lowest three bits are the kind.
+// The lowest three bits are the kind. From level 8 on, a zero byte before the flags adds 8 to it.
 constexpr uint8_t kKindBits = 7;
 constexpr uint8_t kIsUpTo = 8;
 constexpr uint8_t kKeepsRest = 16;
@@ -87,12 +88,13 @@ void ReadAccountRest(ByteReader& in, Account* account) {
 
 uint8_t SpecialFlags(const Transfer& t) {
   return static_cast<uint8_t>(
-      static_cast<unsigned>(t.kind) | (t.amount_mode == AmountMode::kUpTo ? kIsUpTo : 0u) |
+      (static_cast<unsigned>(t.kind) & kKindBits) | (t.amount_mode == AmountMode::kUpTo ? kIsUpTo : 0u) |
       (t.keeps_rest ? kKeepsRest : 0u) | (t.debit_ledger.empty() ? 0u : kHasDebitLedger) |
       (t.credit_ledger.empty() ? 0u : kHasCreditLedger) | (t.conditions.empty() ? 0u : kHasConditions));
 }
 
 void WriteSpecialFields(ByteWriter& out, const Transfer& t, unsigned special) {
+  if (t.kind == TransferKind::kAdjust) out.U8(0);
   out.U8(static_cast<uint8_t>(special));
   if (t.kind == TransferKind::kHold) out.Varint(static_cast<uint64_t>(t.timeout_us));
   if (FollowsUp(t.kind)) out.Bytes(t.of);
@@ -125,8 +127,12 @@ void ReadConditions(ByteReader& in, std::vector<ConditionView>* conditions) {
 
 void ReadSpecialFields(ByteReader& in, TransferView* t) {
   uint8_t special = in.U8();
-  if (special == 0) return in.Fail();
   t->kind = static_cast<TransferKind>(special & kKindBits);
+  if (special == 0) {
+    special = in.U8();
+    if ((special & kKindBits) != 0) return in.Fail();
+    t->kind = TransferKind::kAdjust;
+  }
   t->amount_mode = (special & kIsUpTo) != 0 ? AmountMode::kUpTo : AmountMode::kExact;
   t->keeps_rest = (special & kKeepsRest) != 0;
   if (t->kind == TransferKind::kHold) {
@@ -140,12 +146,28 @@ void ReadSpecialFields(ByteReader& in, TransferView* t) {
   if (special & kHasConditions) ReadConditions(in, &t->conditions);
 }
 
+bool AreOrderExtrasSound(const TransferView& t) {
+  using enum TransferKind;
+  const TransferExtras& extras = *t.extras;
+  const bool up_to = t.amount_mode == AmountMode::kUpTo;
+  if (extras.force && (up_to || IsAboutPlan(t.kind))) return false;
+  if (extras.over_capture && t.kind != kPost) return false;
+  if (extras.as_one && (up_to || (t.kind != kHold && !ChangesHold(t.kind)))) return false;
+  if (extras.min_balance.has_value() && !up_to) return false;
+  if ((extras.expected.has_value() || extras.new_timeout_us.has_value()) && t.kind != kAdjust) return false;
+  if (extras.payment.empty()) return true;
+  if (t.kind == kAdjust) return t.amount == 0;
+  return !up_to && !extras.over_capture && (t.kind == kHold || ResolvesHold(t.kind) || IsPart(t));
+}
+
 bool AreExtrasSound(const TransferView& t, bool alone) {
+  if (!AreOrderExtrasSound(t)) return false;
   const TransferExtras& extras = *t.extras;
   const bool plans = t.kind == TransferKind::kPlan;
   if (extras.paid != 0 && t.kind != TransferKind::kReverse) return false;
   if (extras.effective_on.has_value() && t.effective_at_us != 0) return false;
-  if (extras.notice_us != 0 && (t.kind != TransferKind::kHold || extras.notice_us >= t.timeout_us))
+  if (extras.notice_us != 0 && !extras.new_timeout_us.has_value() &&
+      (t.kind != TransferKind::kHold || extras.notice_us >= t.timeout_us))
     return false;
   if (extras.execute_on.has_value() != plans) return false;
   if (extras.retry_until.has_value()) {
@@ -162,8 +184,8 @@ bool AreExtrasSound(const TransferView& t, bool alone) {
 bool IsSound(const TransferView& t, bool alone) {
   if (t.amount > kTransferAmountMax) return false;
   if ((t.extras.any() || t.kind == TransferKind::kPlan) && !AreExtrasSound(t, alone)) return false;
-  if (FollowsUp(t.kind) && ((!alone && !IsPart(t)) || !t.conditions.empty())) return false;
-  if (t.amount_mode == AmountMode::kUpTo && (!alone || t.kind != TransferKind::kMove)) return false;
+  if (FollowsUp(t.kind) && !t.conditions.empty()) return false;
+  if (t.amount_mode == AmountMode::kUpTo && (!alone || t.kind > TransferKind::kHold)) return false;
   if (t.keeps_rest && (t.kind != TransferKind::kPost || t.amount == 0)) return false;
   switch (t.kind) {
     case TransferKind::kMove:
@@ -173,7 +195,9 @@ bool IsSound(const TransferView& t, bool alone) {
     case TransferKind::kReverse:
       return t.amount != 0 || (alone && IsPart(t));
     case TransferKind::kPost:
-      return true;
+      return t.amount != 0 || alone;
+    case TransferKind::kAdjust:
+      return t.amount != 0 || t.extras->new_timeout_us.has_value();
     case TransferKind::kVoid:
     case TransferKind::kExpire:
     case TransferKind::kCancel:
@@ -182,16 +206,77 @@ bool IsSound(const TransferView& t, bool alone) {
   return false;
 }
 
-/// Refunds stand beside nothing else, and name each payment once.
-bool GoTogether(const std::vector<TransferView>& transfers) {
+/// The transfers are all new, all refunds, or all changes of holds. They name each earlier transfer once, and are all held as one or none is.
+bool GoTogether(const TransactionView& body) {
+  const std::vector<TransferView>& transfers = body.transfers;
+  if (transfers.empty()) return false;
+  const TransferView& first = transfers.front();
+  if (first.extras->as_one && !body.derived.any() &&
+      (first.kind != TransferKind::kHold || transfers.size() == 1))
+    return false;
   if (transfers.size() == 1) return true;
-  std::vector<std::string_view> refunded;
+  std::vector<std::string_view> followed;
   for (const TransferView& transfer : transfers) {
-    if (IsPart(transfer)) refunded.push_back(transfer.of);
+    if (transfer.extras->as_one != first.extras->as_one ||
+        ChangesHold(transfer.kind) != ChangesHold(first.kind))
+      return false;
+    if (FollowedId(transfer).empty()) continue;
+    if (!IsPart(transfer) &&
+        !(body.derived.any() && (ChangesHold(transfer.kind) || IsPendingRefund(transfer))))
+      return false;
+    followed.push_back(FollowedId(transfer));
   }
-  std::ranges::sort(refunded);
-  return refunded.empty() ||
-         (refunded.size() == transfers.size() && std::ranges::adjacent_find(refunded) == refunded.end());
+  std::ranges::sort(followed);
+  return followed.empty() ||
+         (followed.size() == transfers.size() && std::ranges::adjacent_find(followed) == followed.end());
+}
+
+ShardId ReadShard(ByteReader& in) {
+  const uint64_t shard = in.Varint();
+  if (shard >= limits::kShardsMax) in.Fail();
+  return ShardId{static_cast<uint32_t>(shard)};
+}
+
+void WriteGuards(ByteWriter& out, const Derivation& derived) {
+  WriteAmount(out, derived.total);
+  WriteAmount(out, derived.left);
+  out.Varint(derived.guards.size());
+  for (const Guard& guard : derived.guards) {
+    out.U8(static_cast<uint8_t>(guard.of));
+    out.Varint(guard.shard.value);
+    out.Bytes(guard.id);
+    out.U8(guard.status);
+    WriteAmount(out, guard.left);
+    WriteAmount(out, guard.used);
+  }
+}
+
+Derivation ReadDerivation(ByteReader& in) {
+  Derivation derived;
+  const uint8_t action = in.U8();
+  if (action > static_cast<uint8_t>(TransferKind::kAdjust)) in.Fail();
+  if (in.ok()) derived.action = static_cast<TransferKind>(action);
+  if (derived.action != TransferKind::kMove) derived.order = ReadTransactionId(in);
+  derived.request = ReadBounded(in, limits::kTransactionBytesMax);
+  for (uint64_t count = in.Varint(); count > 0 && in.ok(); --count) {
+    const ShardId shard = ReadShard(in);
+    if (!derived.shards.empty() && shard <= derived.shards.back()) in.Fail();
+    derived.shards.push_back(shard);
+  }
+  derived.total = ReadAmount(in);
+  derived.left = ReadAmount(in);
+  for (uint64_t count = in.Varint(); count > 0 && in.ok(); --count) {
+    Guard& guard = derived.guards.emplace_back();
+    const uint8_t of = in.U8();
+    if (of > static_cast<uint8_t>(Guard::Of::kAccount)) in.Fail();
+    guard.of = of == 0 ? Guard::Of::kTransfer : Guard::Of::kAccount;
+    guard.shard = ReadShard(in);
+    guard.id = ReadPrintable(in, limits::kTransferIdBytesMax);
+    guard.status = in.U8();
+    guard.left = ReadAmount(in);
+    guard.used = ReadAmount(in);
+  }
+  return derived;
 }
 
 uint8_t SpecFlags(const AccountSpec& spec) {
@@ -229,7 +314,7 @@ void WriteTransfer(ByteWriter& out, const Transaction& transaction, size_t index
                    (t.effective_at_us == 0 ? 0u : kHasEffectiveAt) | (t.code.empty() ? 0u : kHasCode) |
                    (t.reference.empty() ? 0u : kHasReference) | (t.metadata.empty() ? 0u : kHasMetadata);
   const uint8_t special = SpecialFlags(t);
-  if (special != 0) flags |= kIsSpecial;
+  if (special != 0 || t.kind == TransferKind::kAdjust) flags |= kIsSpecial;
   if (t.extras.any()) flags |= kHasExtras;
   out.U8(static_cast<uint8_t>(flags));
   out.Bytes(t.debit_account);
@@ -277,7 +362,7 @@ std::string DerivedTransferId(std::string_view transaction_id, size_t index, siz
 }
 
 Transaction TransactionView::Own() const {
-  Transaction owned{std::string(ledger), std::string(id), {}};
+  Transaction owned{std::string(ledger), std::string(id), {}, derived};
   owned.transfers.reserve(transfers.size());
   for (const TransferView& t : transfers) {
     Transfer& transfer = owned.transfers.emplace_back();
@@ -329,7 +414,7 @@ Amount ReadAmount(ByteReader& in) {
   return amount;
 }
 
-std::string_view ReadId(ByteReader& in) { return ReadPrintable(in, limits::kIdBytesMax); }
+std::string_view ReadId(ByteReader& in) { return ReadPrintable(in, limits::kLongIdBytesMax); }
 std::string_view ReadLedger(ByteReader& in) { return ReadPrintable(in, limits::kLedgerBytesMax); }
 std::string_view ReadTransactionId(ByteReader& in) {
   return ReadPrintable(in, limits::kTransactionIdBytesMax);
@@ -403,20 +488,39 @@ Account ReadAccount(ByteReader& in) {
   return account;
 }
 
-void WriteTransaction(ByteWriter& out, const Transaction& transaction) {
-  out.U8(kTransactionVersion);
+void WriteDerivedHead(ByteWriter& out, const Transaction& transaction) {
+  const Derivation& derived = *transaction.derived;
+  out.U8(kDerivedVersion);
   out.Bytes(transaction.ledger);
   out.Bytes(transaction.id);
+  out.U8(static_cast<uint8_t>(derived.action));
+  if (derived.action != TransferKind::kMove) out.Bytes(derived.order);
+  out.Bytes(derived.request);
+  out.Varint(derived.shards.size());
+  for (ShardId shard : derived.shards) out.Varint(shard.value);
+}
+
+void WriteTransaction(ByteWriter& out, const Transaction& transaction) {
+  if (transaction.derived.any()) {
+    WriteDerivedHead(out, transaction);
+    WriteGuards(out, *transaction.derived);
+  } else {
+    out.U8(kTransactionVersion);
+    out.Bytes(transaction.ledger);
+    out.Bytes(transaction.id);
+  }
   out.Varint(transaction.transfers.size());
   for (size_t i = 0; i < transaction.transfers.size(); ++i) WriteTransfer(out, transaction, i);
 }
 
 void ReadTransaction(ByteReader& in, TransactionView* view) {
   view->transfers.clear();
-  if (in.U8() != kTransactionVersion) in.Fail();
+  const uint8_t version = in.U8();
+  if (version != kTransactionVersion && version != kDerivedVersion) in.Fail();
   size_t before = in.remaining();
   view->ledger = ReadLedger(in);
   view->id = ReadTransactionId(in);
+  view->derived = version == kDerivedVersion ? Boxed(ReadDerivation(in)) : Boxed<Derivation>();
   uint64_t count = in.Varint();
   // Bounded by what is there as well, so that a lie about the count allocates nothing.
   if (count == 0 || count > limits::kTransfersPerTransactionMax ||
@@ -431,7 +535,7 @@ void ReadTransaction(ByteReader& in, TransactionView* view) {
     view->transfers.push_back(ReadTransfer(in, count > 1 ? std::string_view(derived) : view->id));
     if (!IsSound(view->transfers.back(), count == 1)) in.Fail();
   }
-  if (before - in.remaining() > limits::kTransactionBytesMax || !GoTogether(view->transfers)) in.Fail();
+  if (before - in.remaining() > limits::kTransactionBytesMax || !GoTogether(*view)) in.Fail();
 }
 
 void AppendLedgerKey(std::string* out, std::string_view ledger, std::string_view id) {

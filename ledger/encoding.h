@@ -54,6 +54,7 @@ struct TransactionView {
   std::string_view ledger;
   std::string_view id;
   std::vector<TransferView> transfers;
+  Boxed<Derivation> derived{};
 
   Transaction Own() const;
 };
@@ -84,6 +85,8 @@ AccountSpec ReadAccountSpec(ByteReader& in);
 void WriteAccount(ByteWriter& out, const Account& account);
 Account ReadAccount(ByteReader& in);
 void WriteTransaction(ByteWriter& out, const Transaction& transaction);
+/// The beginning of a derived transaction's encoding, which is all that its digest covers.
+void WriteDerivedHead(ByteWriter& out, const Transaction& transaction);
 /// Reuses the room of `view`.
 void ReadTransaction(ByteReader& in, TransactionView* view);
 

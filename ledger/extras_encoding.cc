@@ -16,6 +16,14 @@ constexpr uint64_t kHasFirstDate = 2;  // and the next three bits
 constexpr uint64_t kHasPlan = 32;
 constexpr uint64_t kHasNotice = 64;
 constexpr uint64_t kHasPersonal = 128;
+// From level 8 on.
+constexpr uint64_t kIsForced = 1 << 8;
+constexpr uint64_t kMayExceedHold = 1 << 9;
+constexpr uint64_t kIsHeldAsOne = 1 << 10;
+constexpr uint64_t kHasMinBalance = 1 << 11;
+constexpr uint64_t kHasExpected = 1 << 12;
+constexpr uint64_t kHasNewTimeout = 1 << 13;
+constexpr uint64_t kHasPayment = 1 << 14;
 constexpr std::array kDates = {&TransferExtras::effective_on, &TransferExtras::concerns,
                                &TransferExtras::execute_on, &TransferExtras::retry_until};
 // Of an account four amounts come first.
@@ -45,12 +53,48 @@ Personal ReadPersonal(ByteReader& in) {
   return personal;
 }
 
+uint64_t OrderFlags(const TransferExtras& extras) {
+  return (extras.force ? kIsForced : 0) | (extras.over_capture ? kMayExceedHold : 0) |
+         (extras.as_one ? kIsHeldAsOne : 0) | (extras.min_balance.has_value() ? kHasMinBalance : 0) |
+         (extras.expected.has_value() ? kHasExpected : 0) |
+         (extras.new_timeout_us.has_value() ? kHasNewTimeout : 0) |
+         (extras.payment.empty() ? 0 : kHasPayment);
+}
+
+void WriteOrderFields(ByteWriter& out, const TransferExtras& extras) {
+  if (extras.min_balance.has_value()) WriteAmount(out, *extras.min_balance);
+  if (extras.expected.has_value()) WriteAmount(out, *extras.expected);
+  if (extras.new_timeout_us.has_value()) out.Varint(static_cast<uint64_t>(*extras.new_timeout_us));
+  if (extras.payment.empty()) return;
+  out.Bytes(extras.payment);
+  WriteAmount(out, extras.payment_amount);
+}
+
+void ReadOrderFields(ByteReader& in, uint64_t has, TransferExtras* extras) {
+  extras->force = (has & kIsForced) != 0;
+  extras->over_capture = (has & kMayExceedHold) != 0;
+  extras->as_one = (has & kIsHeldAsOne) != 0;
+  if (has & kHasMinBalance) extras->min_balance = ReadBoundedAmount(in);
+  if (has & kHasExpected) extras->expected = ReadBoundedAmount(in);
+  if (has & kHasNewTimeout) {
+    const uint64_t timeout_us = in.Varint();
+    if (timeout_us > static_cast<uint64_t>(limits::kHoldTimeoutMaxUs)) in.Fail();
+    extras->new_timeout_us = static_cast<int64_t>(timeout_us);
+  }
+  if ((has & kHasPayment) == 0) return;
+  extras->payment = ReadTransactionId(in);
+  extras->payment_amount = ReadBoundedAmount(in);
+  if (extras->payment_amount == 0) in.Fail();
+}
+
 }  // namespace
+
+bool HasOrderFields(const TransferExtras& extras) { return OrderFlags(extras) != 0; }
 
 void WriteTransferExtras(ByteWriter& out, const TransferExtras& extras) {
   uint64_t has = (extras.paid != 0 ? kHasPaid : 0) | (extras.plan.empty() ? 0 : kHasPlan) |
                  (extras.notice_us != 0 ? kHasNotice : 0) |
-                 (extras.personal.subject.empty() ? 0 : kHasPersonal);
+                 (extras.personal.subject.empty() ? 0 : kHasPersonal) | OrderFlags(extras);
   for (size_t i = 0; i < kDates.size(); ++i) has |= (extras.*kDates[i]).has_value() ? kHasFirstDate << i : 0;
   out.Varint(has);
   if (has & kHasPaid) WriteAmount(out, extras.paid);
@@ -63,12 +107,13 @@ void WriteTransferExtras(ByteWriter& out, const TransferExtras& extras) {
   }
   if (has & kHasNotice) out.Varint(static_cast<uint64_t>(extras.notice_us));
   if (has & kHasPersonal) WritePersonal(out, extras.personal);
+  WriteOrderFields(out, extras);
 }
 
 TransferExtras ReadTransferExtras(ByteReader& in) {
   TransferExtras extras;
   const uint64_t has = in.Varint();
-  if (has == 0 || has >= 2 * kHasPersonal) in.Fail();
+  if (has == 0 || has >= 2 * kHasPayment) in.Fail();
   if (has & kHasPaid) {
     extras.paid = ReadBoundedAmount(in);
     if (extras.paid == 0) in.Fail();
@@ -88,6 +133,7 @@ TransferExtras ReadTransferExtras(ByteReader& in) {
     extras.notice_us = static_cast<int64_t>(notice_us);
   }
   if (has & kHasPersonal) extras.personal = ReadPersonal(in);
+  ReadOrderFields(in, has, &extras);
   return extras;
 }
 

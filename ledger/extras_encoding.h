@@ -9,6 +9,9 @@
 /// Format:  docs/formats.md#canonical-encoding
 namespace paxledger {
 
+/// Whether any field is set that needs level 8.
+bool HasOrderFields(const TransferExtras& extras);
+
 void WriteTransferExtras(ByteWriter& out, const TransferExtras& extras);
 TransferExtras ReadTransferExtras(ByteReader& in);
 void WriteAccountExtras(ByteWriter& out, const AccountExtras& extras);

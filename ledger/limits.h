@@ -12,11 +12,11 @@ inline constexpr size_t kConditionsPerTransferMax = 16;
 inline constexpr int64_t kHoldTimeoutMaxUs = int64_t{10} * 366 * 86'400 * 1'000'000;
 inline constexpr size_t kLedgerBytesMax =
     64 + 5;  // of the name that the books have of a ledger: see TogetherName
-inline constexpr size_t kTransferIdBytesMax = 72;     // "{transaction}~{n}"
-inline constexpr size_t kTransactionIdBytesMax = 80;  // with those that the cluster makes of a transfer's
-inline constexpr size_t kSearchedMembersMax = 8;      // of metadata, in one ledger
-inline constexpr int32_t kPlanDaysMax = 366;          // from `execute_on` to `retry_until`
-inline constexpr uint32_t kPlanTriesMax = 1 << 24;    // one an hour
-inline constexpr size_t kSealedBytesMax = 4 << 10;    // encrypted personal data in the journal
+inline constexpr size_t kTransferIdBytesMax = 136;     // "{transaction}~{n}"
+inline constexpr size_t kTransactionIdBytesMax = 144;  // with those that the cluster makes of a transfer's
+inline constexpr size_t kSearchedMembersMax = 8;       // of metadata, in one ledger
+inline constexpr int32_t kPlanDaysMax = 366;           // from `execute_on` to `retry_until`
+inline constexpr uint32_t kPlanTriesMax = 1 << 24;     // one an hour
+inline constexpr size_t kSealedBytesMax = 4 << 10;     // encrypted personal data in the journal
 
 }  // namespace paxledger::limits

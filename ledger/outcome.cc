@@ -52,13 +52,17 @@ std::string_view OutcomeCode(Outcome outcome) {
       return "day_is_over";
     case Outcome::kDatedBeforePayment:
       return "dated_before_payment";
+    case Outcome::kHeldAsOne:
+      return "held_as_one";
+    case Outcome::kUnexpectedAmount:
+      return "unexpected_amount";
   }
   Check(false, "an outcome is one of the enumerated");
   return {};
 }
 
 std::optional<Outcome> OutcomeFromNumber(uint8_t number) {
-  if (number > static_cast<uint8_t>(Outcome::kDatedBeforePayment)) return std::nullopt;
+  if (number > static_cast<uint8_t>(Outcome::kUnexpectedAmount)) return std::nullopt;
   return static_cast<Outcome>(number);
 }
 

@@ -33,6 +33,8 @@ enum class Outcome : uint8_t {
   kSpendingLimitExceeded = 20,
   kDayIsOver = 21,
   kDatedBeforePayment = 22,
+  kHeldAsOne = 23,
+  kUnexpectedAmount = 24,
 };
 
 /// The stable name for clients: "insufficient_funds".

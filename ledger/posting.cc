@@ -29,8 +29,13 @@ void Take(Amount& sum, Amount amount) {
   sum -= amount;
 }
 
-Amount Spent(const Leg& leg) { return leg.released == 0 ? leg.amount + leg.held : 0; }
-Amount Freed(const Leg& leg) { return leg.released == 0 ? 0 : leg.released - leg.amount; }
+/// The part of the amount that was pending before.
+Amount FromHold(const Leg& leg) { return std::min(leg.amount, leg.released); }
+Amount Spent(const Leg& leg) { return leg.amount - FromHold(leg) + leg.held; }
+Amount Freed(const Leg& leg) { return leg.released - FromHold(leg); }
+
+/// What `leg` does to the totals of its own account.
+Leg OnTotals(const Leg& leg) { return leg.netted ? Leg{leg.side, leg.amount, 0, leg.covered} : leg; }
 
 /// What was voted on in an earlier window is nothing to this one (corrections.md rule 11).
 void InItsWindows(Account& account, const Leg& leg, void (*change)(SpendingWindow&, const Leg&)) {
@@ -43,23 +48,21 @@ void InItsWindows(Account& account, const Leg& leg, void (*change)(SpendingWindo
 
 }  // namespace
 
+Amount AddedInDoubt(const Leg& leg) { return Spent(OnTotals(leg)); }
+
 void Reserve(Account& account, Leg leg) {
   InItsWindows(account, leg, [](SpendingWindow& window, const Leg& counted) {
     window.in_doubt += Spent(counted);
     window.freed += Freed(counted);
   });
+  leg = OnTotals(leg);
   HoldsInDoubt& holds = HoldsOf(account, leg.side);
-  if (leg.released != 0) {
-    Check(leg.held == 0 && leg.amount <= leg.released, "a hold is posted at most in full");
-    holds.posted += leg.amount;
-    holds.freed += leg.released - leg.amount;
-    return;
-  }
-  Amount& sum = InDoubt(account, leg.side);
-  Amount added = leg.amount + leg.held;
-  sum += added;
-  Check(sum >= added, "reservations were judged not to overflow");
+  holds.posted += FromHold(leg);
+  holds.freed += Freed(leg);
   holds.held += leg.held;
+  Amount& sum = InDoubt(account, leg.side);
+  sum += Spent(leg);
+  Check(sum >= Spent(leg), "reservations were judged not to overflow");
 }
 
 void Release(Account& account, Leg leg) {
@@ -67,14 +70,12 @@ void Release(Account& account, Leg leg) {
     Take(window.in_doubt, Spent(counted));
     Take(window.freed, Freed(counted));
   });
+  leg = OnTotals(leg);
   HoldsInDoubt& holds = HoldsOf(account, leg.side);
-  if (leg.released != 0) {
-    Take(holds.posted, leg.amount);
-    Take(holds.freed, leg.released - leg.amount);
-    return;
-  }
-  Take(InDoubt(account, leg.side), leg.amount + leg.held);
+  Take(holds.posted, FromHold(leg));
+  Take(holds.freed, Freed(leg));
   Take(holds.held, leg.held);
+  Take(InDoubt(account, leg.side), Spent(leg));
 }
 
 void Post(Account& account, Leg leg) {
@@ -82,6 +83,7 @@ void Post(Account& account, Leg leg) {
   InItsWindows(account, leg, [](SpendingWindow& window, const Leg& counted) {
     window.spent = window.spent - std::min(window.spent, Freed(counted)) + Spent(counted);
   });
+  leg = OnTotals(leg);
   Amount& pending = Pending(account, leg.side);
   Check(pending >= leg.released, "what is released was held");
   pending = pending - leg.released + leg.held;

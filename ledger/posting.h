@@ -15,14 +15,21 @@ struct Leg {
   bool at_most = false;  // in doubt: what is posted may turn out to be less (transactions.md rule 15)
   /// Where it counts against limits on spending: when it was voted on, or the hold that it releases. 0: it does not.
   LogTime counts_at{};
+  /// Of a leg that is held as one with others (orders.md rule 1). The account's pending total has only the net of those legs, so it falls
+  /// by `covered`, which is at most `amount`. `held` and `released` count only for clearing accounts and spending limits.
+  bool netted = false;
+  Amount covered = 0;
   friend bool operator==(const Leg&, const Leg&) = default;
 };
 
-/// `leg` once it is decided that `amount` is moved.
+/// `leg` once it is decided that `amount` is moved or held.
 inline Leg Decided(Leg leg, Amount amount) {
-  if (std::exchange(leg.at_most, false)) leg.amount = amount;
+  if (std::exchange(leg.at_most, false)) (leg.held != 0 ? leg.held : leg.amount) = amount;
   return leg;
 }
+
+/// How much `leg` adds to the account's amount in doubt.
+Amount AddedInDoubt(const Leg& leg);
 
 /// Counts `leg` among the reservations in doubt (transactions.md rule 6).
 void Reserve(Account& account, Leg leg);

@@ -18,9 +18,22 @@ inline void AddRequestFields(JsonFields& to, const TransferExtras& extras) {
     void Add(std::string_view name, int64_t duration_us) const {
       if (duration_us != 0) to.Number(name, duration_us / 1'000'000);
     }
+    void Add(std::string_view name, const bool& flag) const {
+      if (flag) to.Flag(name, true);
+    }
+    void Add(std::string_view name, std::optional<Amount> amount) const {
+      if (amount.has_value()) to.Amount(name, *amount);
+    }
     JsonFields& to;
   };
   ForEachRequestField([&](std::string_view name, auto member) { Writer{to}.Add(name, extras.*member); });
 }
+
+/// Adds the texts, dates and extras of a transfer, as a request has them. Personal text is left out.
+void AddRequestNotes(JsonFields& to, const Transfer& transfer);
+/// Adds all fields of the request for a new transfer, except its id and its personal text. An empty debit account is left out.
+void AddTransferRequest(JsonFields& to, const Transfer& transfer);
+/// `{"account":"alice","available":{"gte":"100"}}`.
+void AppendCondition(const Condition& condition, std::string* out);
 
 }  // namespace paxledger

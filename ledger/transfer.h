@@ -3,9 +3,11 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/boxed.h"
+#include "base/strong_id.h"
 #include "ledger/account.h"
 #include "ledger/calendar.h"
 
@@ -22,8 +24,9 @@ enum class TransferKind : uint8_t {
       5,  // moves the amount of a posted transfer back, once (rule 13), or a part of it (`TransferExtras::paid`)
   kPlan = 6,    // moves nothing: the cluster posts a kMove on its day (corrections.md rule 6)
   kCancel = 7,  // gives a plan up
+  kAdjust = 8,  // gives an open hold a new amount, a new timeout, or both (orders.md rule 2)
 };
-/// It is about an earlier transfer (`Transfer::of`), and alone in its transaction, but for refunds beside others.
+/// It is about an earlier transfer (`Transfer::of`). It is alone in its transaction, unless it is a refund or the transaction is derived.
 inline constexpr bool FollowsUp(TransferKind kind) {
   return kind >= TransferKind::kPost && kind != TransferKind::kPlan;
 }
@@ -33,6 +36,9 @@ inline constexpr bool IsAboutPlan(TransferKind kind) {
 /// It resolves a hold, whole or in part.
 inline constexpr bool ResolvesHold(TransferKind kind) {
   return kind == TransferKind::kPost || kind == TransferKind::kVoid || kind == TransferKind::kExpire;
+}
+inline constexpr bool ChangesHold(TransferKind kind) {
+  return ResolvesHold(kind) || kind == TransferKind::kAdjust;
 }
 
 enum class AmountMode : uint8_t {
@@ -64,6 +70,17 @@ struct TransferExtras {
   uint32_t plan_try = 0;             // ...and in which hour since that was due, from 1
   int64_t notice_us = 0;             // of a kHold: so long before it expires an event says so
   Personal personal;
+  // From level 8 on (orders.md).
+  bool force = false;         // balance and spending limits do not apply
+  bool over_capture = false;  // of a kPost: the amount may exceed the hold
+  bool as_one = false;        // of a leg that is held as one with the others, and of what changes such a hold
+  std::optional<Amount> min_balance;      // of kUpTo: what the debit account keeps
+  std::optional<Amount> expected;         // of a kAdjust: what must be held before it
+  std::optional<int64_t> new_timeout_us;  // of a kAdjust: from its commit; 0: never
+  /// The payment whose refundable amount this changes. A kHold is then a pending refund, and reserves its amount. What resolves that hold
+  /// gives back what it does not capture. A kReverse undoes a refund, and gives back its amount.
+  std::string payment;
+  Amount payment_amount = 0;  // what that payment moved
   friend bool operator==(const TransferExtras&, const TransferExtras&) = default;
 };
 
@@ -75,6 +92,8 @@ void ForEachRequestField(const auto& visit) {
   visit("execute_on", &TransferExtras::execute_on);
   visit("retry_until", &TransferExtras::retry_until);
   visit("notice_seconds", &TransferExtras::notice_us);
+  visit("force", &TransferExtras::force);
+  visit("min_balance", &TransferExtras::min_balance);
 }
 
 /// One movement of money as the client asked for it.
@@ -89,10 +108,11 @@ struct Transfer {
   std::string reference;
   std::string metadata;  // a JSON object as the client wrote it, or empty
   TransferKind kind = TransferKind::kMove;
-  AmountMode amount_mode = AmountMode::kExact;  // kUpTo: only of a kMove that is alone in its transaction
-  bool keeps_rest = false;                      // of a kPost: what it does not post stays held
-  int64_t timeout_us = 0;                       // of a kHold: until it expires; 0: never
-  std::string of{};                             // the id of the transfer that this one follows up
+  AmountMode amount_mode =
+      AmountMode::kExact;   // kUpTo: only of a kMove or kHold that is alone in its transaction
+  bool keeps_rest = false;  // of a kPost: what it does not post stays held
+  int64_t timeout_us = 0;   // of a kHold: until it expires; 0: never
+  std::string of{};         // the id of the transfer that this one follows up
   std::string debit_ledger{};
   std::string credit_ledger{};
   std::vector<Condition> conditions{};
@@ -100,17 +120,62 @@ struct Transfer {
   friend bool operator==(const Transfer&, const Transfer&) = default;
 };
 
+/// State that the transfers of a derived transaction were computed from. The shard that has it votes only while it is unchanged.
+struct Guard {
+  enum class Of : uint8_t {
+    kTransfer =
+        0,  // `left` and `used` are `remaining` and `posted` of its follow-up row; `status` is 0 if it has none
+    kAccount = 1,  // `left` is what the account has available, or `used` if that is less
+  };
+  Of of = Of::kTransfer;
+  ShardId shard;
+  std::string id;  // in the transaction's ledger
+  uint8_t status = 0;
+  Amount left = 0;
+  Amount used = 0;
+  friend bool operator==(const Guard&, const Guard&) = default;
+};
+
+/// The request behind a transaction whose transfers depend on state (orders.md rule 4). The digest covers only the first four fields, so
+/// that a retry is a replay, and each attempt may have other transfers.
+struct Derivation {
+  TransferKind action = TransferKind::kMove;  // kMove: it draws from sources
+  std::string order;                          // the transaction that it acts on; empty for kMove
+  std::string request;                        // the API request's body without its id, in a fixed spelling
+  std::vector<ShardId> shards;                // of all accounts that any attempt may touch, ascending
+  std::vector<Guard> guards{};
+  Amount total = 0;  // that the order held or paid, in its first asset
+  Amount left = 0;   // of that, what was still held or refundable
+  friend bool operator==(const Derivation&, const Derivation&) = default;
+};
+
 /// A list of transfers that commits as a whole. Its canonical encoding is hashed into the idempotency digest.
 struct Transaction {
   std::string ledger;
   std::string id;
   std::vector<Transfer> transfers;
+  Boxed<Derivation> derived{};
   friend bool operator==(const Transaction&, const Transaction&) = default;
 };
 
 /// Of a `Transfer` or a view of one: it gives back a part of a payment, or what is left of it.
 inline bool IsPart(const auto& transfer) {
   return transfer.kind == TransferKind::kReverse && transfer.extras->paid != 0;
+}
+
+inline bool IsPendingRefund(const auto& transfer) {
+  return transfer.kind == TransferKind::kHold && !transfer.extras->payment.empty();
+}
+
+/// The id of the transfer that it captures, voids, adjusts or refunds; empty: there is none.
+inline std::string_view FollowedId(const auto& transfer) {
+  if (IsPendingRefund(transfer)) return transfer.extras->payment;
+  return transfer.of;
+}
+
+/// The transaction's part of a transfer's id or ledger key.
+inline std::string_view TransactionPart(std::string_view transfer) {
+  return transfer.substr(0, transfer.find('~'));
 }
 
 /// The day that it names, if any (corrections.md rule 5).

@@ -3,7 +3,7 @@ paxledger_library(txn_core
   GROUP PLANTED
     shard/tables/account_cache.cc shard/applier.cc shard/body_judge.cc shard/bounds_judge.cc shard/state/checkpoint.cc shard/command.cc
     shard/command_view.cc shard/follow_up_judge.cc shard/tables/id_index.cc shard/tables/line_key.cc shard/placement.cc shard/plan_judge.cc
-    shard/tables/rules_table.cc shard/tally.cc
+    shard/order_judge.cc shard/tables/rules_table.cc shard/tally.cc
   GROUP
     compare/digest_verdict.cc shard/tables/account_list.cc shard/applier_notices.cc shard/audit_pages.cc shard/books.cc
     shard/tables/closed_period.cc shard/tables/current_windows.cc shard/state/entry_row.cc shard/tables/fence_table.cc
@@ -45,5 +45,8 @@ paxledger_library(txn_shell
   GROUP COLD
     node_fleet.cc read/event_reader.cc read/journal_reader.cc read/moments.cc read/statement_reader.cc read/transfer_lister.cc
     read/tree_reader.cc read/trial_balance.cc shard_host.cc write/account_opener.cc write/body_reader.cc write/dry_run.cc write/fences.cc
-    write/follow_up_bodies.cc write/follow_ups.cc write/open_plans.cc write/rules_keeper.cc write/settler.cc write/transaction_reader.cc)
+    write/follow_up_bodies.cc write/follow_ups.cc write/open_plans.cc write/rules_keeper.cc write/settler.cc write/transaction_reader.cc
+  GROUP PLANTED
+    orders/bulk_reader.cc orders/hold_batch.cc orders/order_bodies.cc orders/order_reader.cc orders/order_state.cc orders/order_writer.cc
+    orders/originals.cc orders/source_bodies.cc)
 target_link_libraries(txn_shell PUBLIC txn_core txn_messages replication_driver cluster_shell PRIVATE icuuc)

@@ -58,6 +58,7 @@ class LedgerNames::View {
       }
     }
   }
+  void ToBooks(SourcedRequest* request) { ToBooks(&request->transaction); }
   template <class Request>
   void ToBooks(Request* request) {
     ToBooks(&LedgerField(*request));
@@ -82,6 +83,9 @@ class LedgerNames::View {
       AddUnknown(transfer.debit_ledger, unknown);
       AddUnknown(transfer.credit_ledger, unknown);
     }
+  }
+  void AddUnknown(const SourcedRequest& request, std::vector<std::string>* unknown) {
+    AddUnknown(request.transaction, unknown);
   }
   template <class Request>
   void AddUnknown(const Request& request, std::vector<std::string>* unknown) {
@@ -167,6 +171,12 @@ struct LedgerNames::ToClientNames {
     Each(event.transaction);
   }
   void operator()(FollowUpResult& result) const { Each(result.transaction); }
+  void operator()(HoldBatchResult& batch) const {
+    for (absl::StatusOr<FollowUpResult>& item : batch.items) {
+      if (item.ok()) Each(*item);
+    }
+  }
+  void operator()(RelatedPage& page) const { Each(page.transactions); }
   void operator()(AccountRow& row) const { Each(row.key.ledger); }
   void operator()(AccountPage& page) const { Each(page.accounts); }
   void operator()(StatementLine& line) const { Each(line.counterpart_ledger, line.ledger); }
@@ -412,6 +422,29 @@ DoneOr<EventsPage> LedgerNames::UnlessEmptied(EventsRequest request, std::string
                   ReadEvents(std::move(request), std::move(done));
                 });
   };
+}
+
+// --- orders ---------------------------------------------------------------------------------------------------------
+
+void LedgerNames::ReadOrder(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) {
+  Forward(&LedgerService::ReadOrder, LookupError::kAsItIs, deadline, std::move(done), std::move(key));
+}
+
+void LedgerNames::ReadRelated(RelatedRequest request, Deadline deadline, DoneOr<RelatedPage> done) {
+  Forward(&LedgerService::ReadRelated, LookupError::kUnavailable, deadline, std::move(done),
+          std::move(request));
+}
+
+void LedgerNames::ResolveHolds(HoldBatchRequest request, LogTime after, Deadline deadline,
+                               DoneOr<HoldBatchResult> done) {
+  Forward(&LedgerService::ResolveHolds, LookupError::kUnavailable, deadline, std::move(done),
+          std::move(request), after);
+}
+
+void LedgerNames::DrawFromSources(SourcedRequest request, LogTime after, Deadline deadline,
+                                  DoneOr<FollowUpResult> done) {
+  Forward(&LedgerService::DrawFromSources, LookupError::kUnavailable, deadline, std::move(done),
+          std::move(request), after);
 }
 
 // --- rules, days and search -----------------------------------------------------------------------------------------

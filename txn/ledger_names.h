@@ -61,6 +61,12 @@ class LedgerNames : public LedgerService {
   void Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> done) override;
   void ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) override;
   void CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) override;
+  void ReadOrder(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) override;
+  void ReadRelated(RelatedRequest request, Deadline deadline, DoneOr<RelatedPage> done) override;
+  void ResolveHolds(HoldBatchRequest request, LogTime after, Deadline deadline,
+                    DoneOr<HoldBatchResult> done) override;
+  void DrawFromSources(SourcedRequest request, LogTime after, Deadline deadline,
+                       DoneOr<FollowUpResult> done) override;
   LedgerPlacement main_placement() const override { return main_; }
   ShardId ShardOf(const LedgerKey& account) const override;
   Transaction AsRecorded(Transaction transaction) const override;

@@ -51,6 +51,12 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       indexer_(node_),
       lookup_backfill_(node_),
       searcher_(node_, {settler_, follow_ups_, reader_, rules_, indexer_}),
+      bulk_reader_(node_, transaction_reader_),
+      originals_(bulk_reader_),
+      order_reader_(node_, follow_ups_, searcher_),
+      order_writer_(node_,
+                    {coordinator_, dry_run_, transaction_reader_, follow_ups_, reader_, order_reader_}),
+      hold_batch_(node_, bulk_reader_, coordinator_, follow_ups_),
       days_(node_, {reader_, statement_reader_, rules_, indexer_}),
       closer_(node_, rules_, days_, opener_),
       neighbours_(node_, cluster_.registrar()),
@@ -88,6 +94,7 @@ void Node::Start() {
   cluster_.Start();
   node_.tasks().Spawn(settler_.Sweep());
   node_.tasks().Spawn(follow_ups_.Sweep([this](ShardId shard) {
+    order_writer_.Expire(shard, settler_.StaggerMicros(shard));
     planner_.Look(shard);
     indexer_.Look(shard);
     lookup_backfill_.Look(shard);
@@ -256,7 +263,8 @@ Task<absl::StatusOr<ChangeAccountResult>> Node::Change(ChangeAccountRequest requ
 
 void Node::ExecuteFollowUp(FollowUpRequest request, LogTime after, Deadline deadline,
                            DoneOr<FollowUpResult> done) {
-  RunWrite(follow_ups_.Execute(std::move(request), after, deadline), std::move(done));
+  RunWrite(originals_.With(order_writer_.Run(std::move(request), Effect::kReal, after, deadline), deadline),
+           std::move(done));
 }
 
 void Node::TryOut(Transaction transaction, Deadline deadline, DoneOr<TransactionResult> done) {
@@ -264,7 +272,8 @@ void Node::TryOut(Transaction transaction, Deadline deadline, DoneOr<Transaction
 }
 
 void Node::TryOutFollowUp(FollowUpRequest request, Deadline deadline, DoneOr<FollowUpResult> done) {
-  Run(follow_ups_.TryOut(std::move(request), deadline), std::move(done));
+  Run(originals_.With(order_writer_.Run(std::move(request), Effect::kDryRun, LogTime{}, deadline), deadline),
+      std::move(done));
 }
 
 void Node::TryOutChange(ChangeAccountRequest request, Deadline deadline, DoneOr<ChangeAccountResult> done) {
@@ -278,7 +287,9 @@ void Node::ReadAccount(LedgerKey key, ReadMode mode, LogTime after, Deadline dea
 
 void Node::ReadTransaction(LedgerKey key, std::string recovery_token, Deadline deadline,
                            DoneOr<TransferRead> done) {
-  Run(follow_ups_.ReadTransaction(std::move(key), std::move(recovery_token), deadline), std::move(done));
+  Run(originals_.With(follow_ups_.ReadTransaction(std::move(key), std::move(recovery_token), deadline),
+                      deadline),
+      std::move(done));
 }
 
 void Node::ListAccounts(std::string ledger, std::string prefix, std::string after, size_t limit,
@@ -289,11 +300,12 @@ void Node::ListAccounts(std::string ledger, std::string prefix, std::string afte
 
 void Node::ReadStatement(StatementRequest request, ReadMode mode, LogTime after, Deadline deadline,
                          DoneOr<StatementPage> done) {
-  Run(statement_reader_.Read(std::move(request), mode, after, deadline), std::move(done));
+  Run(originals_.With(statement_reader_.Read(std::move(request), mode, after, deadline), deadline),
+      std::move(done));
 }
 
 void Node::ListTransfers(TransferListRequest request, Deadline deadline, DoneOr<TransferPage> done) {
-  Run(lister_.List(std::move(request), deadline), std::move(done));
+  Run(originals_.With(lister_.List(std::move(request), deadline), deadline), std::move(done));
 }
 
 void Node::ReadTrialBalance(std::string ledger, std::optional<LogTime> at, Deadline deadline,
@@ -320,7 +332,17 @@ void Node::ReadTree(TreeRequest request, Deadline deadline, DoneOr<TreeRead> don
 }
 
 void Node::ReadEvents(EventsRequest request, DoneOr<EventsPage> done) {
-  Run(event_reader_.Read(std::move(request)), std::move(done));
+  Run(ReadEventsWithOriginals(std::move(request)), std::move(done));
+}
+
+Task<absl::StatusOr<EventsPage>> Node::ReadEventsWithOriginals(EventsRequest request) {
+  absl::StatusOr<EventsPage> page = co_await event_reader_.Read(std::move(request));
+  if (!page.ok()) co_return page;
+  // The request has no deadline, only a time until which to wait for the first event.
+  const absl::Status added =
+      co_await originals_.Add(&*page, Deadline{node_.now_us() + limits::kRequestTimeoutDefaultUs});
+  if (!added.ok()) co_return absl::UnavailableError(added.message());
+  co_return page;
 }
 
 void Node::ChangeRules(RulesRequest request, Deadline deadline, DoneOr<LedgerRules> done) {
@@ -340,11 +362,11 @@ void Node::ReadDays(DaysRequest request, Deadline deadline, DoneOr<DaysPage> don
 }
 
 void Node::ReadDayLines(DayLinesRequest request, Deadline deadline, DoneOr<DayLinesPage> done) {
-  Run(days_.ReadLines(std::move(request), deadline), std::move(done));
+  Run(originals_.With(days_.ReadLines(std::move(request), deadline), deadline), std::move(done));
 }
 
 void Node::Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> done) {
-  Run(searcher_.Search(std::move(request), deadline), std::move(done));
+  Run(originals_.With(searcher_.Search(std::move(request), deadline), deadline), std::move(done));
 }
 
 void Node::ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) {
@@ -353,7 +375,25 @@ void Node::ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> 
 }
 
 void Node::CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) {
-  RunWrite(follow_ups_.Cancel(std::move(key), deadline), std::move(done));
+  RunWrite(originals_.With(follow_ups_.Cancel(std::move(key), deadline), deadline), std::move(done));
+}
+
+void Node::ReadOrder(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) {
+  Run(originals_.With(order_reader_.ReadWithTotals(std::move(key), deadline), deadline), std::move(done));
+}
+
+void Node::ReadRelated(RelatedRequest request, Deadline deadline, DoneOr<RelatedPage> done) {
+  Run(originals_.With(order_reader_.ReadRelated(std::move(request), deadline), deadline), std::move(done));
+}
+
+void Node::ResolveHolds(HoldBatchRequest request, LogTime after, Deadline deadline,
+                        DoneOr<HoldBatchResult> done) {
+  RunWrite(hold_batch_.Run(std::move(request), after, deadline), std::move(done));
+}
+
+void Node::DrawFromSources(SourcedRequest request, LogTime after, Deadline deadline,
+                           DoneOr<FollowUpResult> done) {
+  RunWrite(order_writer_.Draw(std::move(request), after, deadline), std::move(done));
 }
 
 void Node::AskNeighbours(std::string question, std::optional<ReplicaId> only, Deadline deadline,

@@ -20,6 +20,10 @@
 #include "txn/index/lookup_backfill.h"
 #include "txn/index/searcher.h"
 #include "txn/node_cluster.h"
+#include "txn/orders/hold_batch.h"
+#include "txn/orders/order_reader.h"
+#include "txn/orders/order_writer.h"
+#include "txn/orders/originals.h"
 #include "txn/read/event_reader.h"
 #include "txn/read/journal_reader.h"
 #include "txn/read/reader.h"
@@ -109,6 +113,12 @@ class Node : public LedgerService {
   void Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> done) override;
   void ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) override;
   void CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) override;
+  void ReadOrder(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) override;
+  void ReadRelated(RelatedRequest request, Deadline deadline, DoneOr<RelatedPage> done) override;
+  void ResolveHolds(HoldBatchRequest request, LogTime after, Deadline deadline,
+                    DoneOr<HoldBatchResult> done) override;
+  void DrawFromSources(SourcedRequest request, LogTime after, Deadline deadline,
+                       DoneOr<FollowUpResult> done) override;
   void Report(std::vector<LogIndex> indexes, Done<NodeReport> done) override;
   void CompareReplicas(Deadline deadline, Done<std::vector<ShardComparison>> done) override;
   void ReadCluster(Done<ClusterReport> done) override;
@@ -142,6 +152,7 @@ class Node : public LedgerService {
   void ExecuteNow(std::vector<Transaction> transactions, LogTime after, Deadline deadline,
                   Done<std::vector<TransactionResult>> done);
   Task<absl::StatusOr<ChangeAccountResult>> Change(ChangeAccountRequest request, Deadline deadline);
+  Task<absl::StatusOr<EventsPage>> ReadEventsWithOriginals(EventsRequest request);
   void CatchUpAll();
   void StartCatchUp(ShardId shard);
   Task<void> CatchUp(ShardId shard, uint64_t round);
@@ -180,6 +191,11 @@ class Node : public LedgerService {
   Indexer indexer_;
   LookupBackfill lookup_backfill_;
   Searcher searcher_;
+  BulkReader bulk_reader_;
+  Originals originals_;
+  OrderReader order_reader_;
+  OrderWriter order_writer_;
+  HoldBatch hold_batch_;
   DayBooks days_;
   PeriodCloser closer_;
   Neighbours neighbours_;

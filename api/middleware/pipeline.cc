@@ -1,10 +1,13 @@
 // The checks between a request's admission and its handler, in their order.
+#include <algorithm>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
 #include "api/middleware/authentication/disclosure.h"
 #include "api/v1/common/future_times.h"
 #include "api/v1/common/handlers.h"
+#include "base/level.h"
+#include "base/limits.h"
 #include "cluster/settings.h"
 
 namespace paxledger {
@@ -15,6 +18,18 @@ bool ChangesBooks(const Call& call) {
   constexpr Scopes kOfReadersAndOperators{Scope::kDoorsRead, Scope::kAuditRun, Scope::kClusterWrite,
                                           Scope::kAccessWrite};
   return call.spec->method != "GET" && !kOfReadersAndOperators.Has(call.spec->scope);
+}
+
+/// Nodes of older releases cannot read such an id.
+bool HasLongId(const Call& call) {
+  const auto is_long = [](std::string_view id) {
+    return id.size() > limits::kIdBytesMax && TransactionPart(id).size() > limits::kIdBytesMax;
+  };
+  return is_long(call.id) || is_long(call.idempotency_key) ||
+         std::ranges::any_of(call.query, [&](const QueryParameter& one) {
+           return (one.name == "account" || one.name == "prefix" || one.name == "follows") &&
+                  is_long(one.value);
+         });
 }
 
 }  // namespace
@@ -36,7 +51,7 @@ Task<HttpResponse> Handle(ApiContext& context, Call call) {
     co_return ProblemAt(ApiCode::kForbidden, call.path,
                         "this cluster is a read-only restore drill; this attempt had no effect. Send the "
                         "request to the real cluster");
-  if (const uint32_t level = call.spec->level; level > 1) {
+  if (const uint32_t level = HasLongId(call) ? kLevelOfOrders : call.spec->level; level > 1) {
     if (std::optional<HttpResponse> refused = RefuseBelowLevel(level, context, call))
       co_return *std::move(refused);
   }

@@ -14,6 +14,7 @@ namespace paxledger::audit {
 namespace {
 
 // Of the schema: Max34Text, ...
+constexpr size_t kNameMax = 70;
 constexpr size_t kAccountIdMax = 34;
 constexpr size_t kReferenceMax = 35;
 constexpr size_t kRemittanceMax = 140;
@@ -60,7 +61,7 @@ void AppendAccount(std::string_view name, std::string_view id, std::string* out)
   absl::StrAppend(out, "<", ToAbsl(name), "><Id><Othr>");
   Element("Id", Shortened(id, kAccountIdMax), out);
   out->append("</Othr></Id>");
-  Element("Nm", id, out);
+  Element("Nm", Shortened(id, kNameMax), out);
   absl::StrAppend(out, "</", ToAbsl(name), ">");
 }
 
@@ -122,7 +123,7 @@ void Camt053Writer::Begin(std::string* out) const {
   Element(iban ? "IBAN" : "Id", Shortened(head_.account, kAccountIdMax), out);
   out->append(iban ? "" : "</Othr>").append("</Id>");
   Element("Ccy", Code(head_.asset), out);
-  Element("Nm", head_.account, out);
+  Element("Nm", Shortened(head_.account, kNameMax), out);
   out->append("</Acct>\n");
   AppendBalance("OPBD", head_.opening, head_.from_us, out);
   AppendBalance("CLBD", head_.closing, head_.until_us, out);
@@ -151,18 +152,20 @@ void Camt053Writer::AddEntry(const ExportedTransfer& transfer, std::string* out)
   out->append("<BkTxCd><Prtry>");
   Element("Cd", transfer.code.empty() ? "transfer" : Shortened(transfer.code, kReferenceMax), out);
   out->append("</Prtry></BkTxCd><NtryDtls><TxDtls>");
-  if (!transfer.reference.empty()) {
+  const std::string_view reference =
+      transfer.reference.empty() ? transfer.original_reference : transfer.reference;
+  if (!reference.empty()) {
     out->append("<Refs>");
-    Element("EndToEndId", Shortened(transfer.reference, kReferenceMax), out);
+    Element("EndToEndId", Shortened(reference, kReferenceMax), out);
     out->append("</Refs>");
   }
   out->append("<RltdPties>");
   AppendAccount(debited ? "CdtrAcct" : "DbtrAcct",
                 debited ? transfer.credit_account.id : transfer.debit_account.id, out);
   out->append("</RltdPties>");
-  if (transfer.reference.size() > kReferenceMax) {
+  if (reference.size() > kReferenceMax) {
     out->append("<RmtInf>");
-    for (std::string_view rest = transfer.reference; !rest.empty();) {
+    for (std::string_view rest = reference; !rest.empty();) {
       const std::string_view piece = Head(rest, kRemittanceMax);
       Element("Ustrd", piece, out);
       rest.remove_prefix(piece.size());

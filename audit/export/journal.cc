@@ -64,6 +64,8 @@ void JournalWriter::AddTransfer(const ExportedTransfer& transfer, std::string* o
                     JournalText(format_, transfer.code), "\n");
   }
   if (!transfer.reference.empty()) AppendTag("reference", transfer.reference, out);
+  if (!transfer.original_id.empty()) AppendTag("original", transfer.original_id, out);
+  if (!transfer.original_reference.empty()) AppendTag("original_reference", transfer.original_reference, out);
   AppendTag("committed", TimeText(transfer.committed_at_us), out);
   if (transfer.effective_at_us != 0) AppendTag("effective", TimeText(transfer.effective_at_us), out);
   if (transfer.effective_day.has_value()) AppendTag("effective", DateOfDay(*transfer.effective_day), out);

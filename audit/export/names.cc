@@ -7,6 +7,7 @@
 #include "absl/time/time.h"
 #include "base/bytes.h"
 #include "base/text/characters.h"
+#include "base/text/decimal.h"
 
 namespace paxledger::audit {
 
@@ -43,6 +44,14 @@ void AppendPart(std::string_view part, std::string* out) {
   }
 }
 
+/// In capitals, and with a hexadecimal mask of the letters that were small, so that no two codes share a name.
+std::string BeancountToken(std::string_view code) {
+  uint32_t small = 0;
+  for (size_t i = 0; i < code.size(); ++i) small |= IsLower(code[i]) ? 1U << i : 0;
+  return absl::AsciiStrToUpper(
+      absl::StrCat(IsDigit(code.front()) ? "X-" : "", ToAbsl(code), "-", absl::Hex(small)));
+}
+
 std::string BeancountAccount(AccountName account) {
   std::string out = "Liabilities:";
   AppendPart(account.ledger, &out);
@@ -70,10 +79,11 @@ std::string JournalCommodity(JournalFormat format, std::string_view asset) {
   const std::string_view code = asset.substr(0, asset.find('/'));
   if (format == JournalFormat::kBeancount) {
     const bool taken = code.size() == 1 || code == "TRUE" || code == "FALSE" || code == "NULL";
-    return absl::StrCat(ToAbsl(code), taken ? ".X" : "");
+    return HasPlainCode(code) ? absl::StrCat(ToAbsl(code), taken ? ".X" : "") : BeancountToken(code);
   }
-  if (std::all_of(code.begin(), code.end(), IsLetter)) return std::string(code);
-  return absl::StrCat("\"", ToAbsl(code), "\"");
+  if (HasPlainCode(code) && std::ranges::all_of(code, IsLetter)) return std::string(code);
+  const bool is_time_unit = code == "h" || code == "m" || code == "s";  // ledger converts between them
+  return absl::StrCat("\"", ToAbsl(code), is_time_unit ? "-" : "", "\"");
 }
 
 std::string JournalText(JournalFormat format, std::string_view text) {

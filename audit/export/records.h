@@ -27,6 +27,9 @@ struct ExportedTransfer {
   std::string_view reference;
   std::optional<int32_t>
       effective_day{};  // since 1970-01-01: the business day that it names, in the place of a time
+  // Of a capture or refund: the payment that began its chain.
+  std::string_view original_id{};
+  std::string_view original_reference{};
 };
 
 /// What was posted to an account up to some time.

@@ -46,6 +46,17 @@ bool KeepsLimit(const Settings& settings, const Totals& totals) {
   return spent <= settings.overdraft || spent - settings.overdraft <= earned;
 }
 
+/// Only that must keep the limit, since a forced transfer may have taken the account beyond it.
+bool TakesRoom(const Settings& settings, const Totals& before, const Totals& after) {
+  const bool debits = settings.limit == LimitRule::kDebitsMustNotExceedCredits;
+  const auto spent = [debits](const Totals& t) {
+    return debits ? t.debits_posted + t.debits_pending : t.credits_posted + t.credits_pending;
+  };
+  const Amount earned =
+      debits ? after.credits_posted - before.credits_posted : after.debits_posted - before.debits_posted;
+  return spent(after) > spent(before) && spent(after) - spent(before) > earned;
+}
+
 }  // namespace
 
 uint32_t AssetNames::NumberOf(std::string_view name) {
@@ -85,6 +96,8 @@ FoldedAccount* ShardBooks::Change(const Place& place, std::string_view key, uint
                   absl::StrCat(account == nullptr ? 0 : account->version), absl::StrCat(version));
     return nullptr;
   }
+  const bool stricter =
+      settings.limit != account->settings.limit || settings.overdraft < account->settings.overdraft;
   account->settings = settings;
   ++account->version;
   const Totals& totals = account->totals;
@@ -93,7 +106,7 @@ FoldedAccount* ShardBooks::Change(const Place& place, std::string_view key, uint
   if (settings.closed && !empty)
     findings_.Add(Check::kLimitsHold, place, key, "an account was closed although it was not empty", "",
                   TotalsText(totals));
-  CheckLimit(place, key, {}, *account);
+  if (stricter) CheckLimit(place, key, {}, *account);
   return account;
 }
 
@@ -128,24 +141,34 @@ FoldedAccount* ShardBooks::Post(const Place& place, const Posting& posting) {
     return nullptr;
   }
   const Moved& moved = posting.moved;
+  const Totals before = account->totals;
   Amount& pending = Pending(account->totals, posting.side);
-  if (pending < moved.released) {
+  if (pending < moved.released && !posting.netted) {
     findings_.Add(Check::kHoldsResolvedOnce, place, posting.transaction,
                   absl::StrCat("more was released on account ", NameOfKey(posting.account), " than is held"),
                   AmountText(pending), AmountText(moved.released));
   }
-  pending += moved.held - moved.released;
+  if (!posting.netted) pending += moved.held - moved.released;
   Posted(account->totals, posting.side) += moved.posted;
   Count(account->asset, posting.side, moved);
-  const bool moves = posting.kind != TransferKind::kVoid && posting.kind != TransferKind::kExpire &&
-                     posting.kind != TransferKind::kPlan && posting.kind != TransferKind::kCancel;
+  const bool moves = moved.posted != 0 || moved.held != 0;
   if (moves && (IsFrozen(account->settings, posting.side) || account->settings.closed)) {
     findings_.Add(
         Check::kLimitsHold, place, posting.transaction,
         absl::StrCat("money moved on account ", NameOfKey(posting.account), ", which is frozen or closed"));
   }
-  CheckLimit(place, posting.account, posting.transaction, *account);
+  if (!posting.forced && !posting.netted && TakesRoom(account->settings, before, account->totals))
+    CheckLimit(place, posting.account, posting.transaction, *account);
   return account;
+}
+
+void ShardBooks::PostNet(const Place& place, std::string_view key, std::string_view transaction,
+                         const NetPosting& posting) {
+  FoldedAccount& account = *Find(key);
+  account.totals.debits_pending += posting.debits_pending;
+  account.totals.credits_pending += posting.credits_pending;
+  if (!posting.forced && TakesRoom(account.settings, posting.before, account.totals))
+    CheckLimit(place, key, transaction, account);
 }
 
 void ShardBooks::PostClearing(const Place& place, ShardId counterpart, uint32_t asset, Side side,

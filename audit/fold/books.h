@@ -66,11 +66,21 @@ class ShardBooks {
     std::string_view account;
     std::string_view transaction;  // ledger key
     Side side = Side::kDebit;
-    TransferKind kind = TransferKind::kMove;
     Moved moved;
+    bool forced = false;
+    bool netted = false;  // `PostNet` changes the pending total and checks the limit
   };
   /// The account, or nullptr where there is none.
   FoldedAccount* Post(const Place& place, const Posting& posting);
+  /// What legs that are held as one do to an account together.
+  struct NetPosting {
+    Totals before;              // any of them was posted
+    Amount debits_pending = 0;  // the changes, modulo 2^128
+    Amount credits_pending = 0;
+    bool forced = false;
+  };
+  void PostNet(const Place& place, std::string_view key, std::string_view transaction,
+               const NetPosting& posting);
   /// The other half of the double entry, where the other account is on `counterpart`.
   void PostClearing(const Place& place, ShardId counterpart, uint32_t asset, Side side, const Moved& moved);
   void EndEntry(const Place& place);

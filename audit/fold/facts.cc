@@ -10,7 +10,25 @@ namespace {
 
 constexpr int64_t kHourUs = int64_t{3600} * 1'000'000;
 
+LargeTransfer Named(const FlowBook::Movement& m) {
+  return {std::string(ClientsName(m.ledger)),
+          std::string(m.id),
+          std::string(m.debit_account),
+          std::string(m.credit_account),
+          "",
+          m.amount,
+          m.committed_at_us,
+          std::string(m.reference)};
+}
+
 }  // namespace
+
+void FlowBook::AddForced(const Movement& m) {
+  if (IsOfSandbox(m.ledger)) return;
+  ++forced_total_;
+  forced_.emplace_back(m.asset, Named(m));
+  if (forced_.size() > kForcedKept) forced_.pop_front();
+}
 
 void FlowBook::Add(const Movement& m) {
   if (IsOfSandbox(m.ledger)) return;
@@ -22,9 +40,7 @@ void FlowBook::Add(const Movement& m) {
   if (largest.size() == kLargestOfAsset && largest.back().amount >= m.amount) return;
   auto place = std::find_if(largest.begin(), largest.end(),
                             [&](const LargeTransfer& known) { return known.amount < m.amount; });
-  largest.insert(place, LargeTransfer{std::string(ClientsName(m.ledger)), std::string(m.id),
-                                      std::string(m.debit_account), std::string(m.credit_account), "",
-                                      m.amount, m.committed_at_us, std::string(m.reference)});
+  largest.insert(place, Named(m));
   if (largest.size() > kLargestOfAsset) largest.pop_back();
 }
 
@@ -37,6 +53,9 @@ void FlowBook::Report(const AssetNames& assets, AuditReport* report) const {
       report->largest.push_back(std::move(transfer));
     }
   }
+  report->forced_total = forced_total_;
+  for (auto at = forced_.rbegin(); at != forced_.rend(); ++at)
+    report->forced.emplace_back(at->second).asset = assets.Name(at->first);
 }
 
 }  // namespace paxledger::audit

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <string_view>
 #include <utility>
@@ -16,6 +17,7 @@ namespace paxledger::audit {
 class FlowBook {
  public:
   static constexpr size_t kLargestOfAsset = 10;
+  static constexpr size_t kForcedKept = 1000;
 
   struct Movement {
     uint32_t asset = 0;
@@ -28,12 +30,15 @@ class FlowBook {
     std::string_view reference;
   };
   void Add(const Movement& movement);
+  void AddForced(const Movement& movement);
   void Report(const AssetNames& assets, AuditReport* report) const;
   void Write(ByteWriter& out) const;
   void Read(ByteReader& in);
   /// Of the largest transfers that `Write` wrote, and `Read` has read.
   void WriteReferences(ByteWriter& out) const;
   void ReadReferences(ByteReader& in);
+  void WriteForced(ByteWriter& out) const;
+  void ReadForced(ByteReader& in, size_t assets);
   /// What the sums have above 128 bits. Nothing is written if no sum is that large.
   void WriteCarries(ByteWriter& out) const;
   void ReadCarries(ByteReader& in);
@@ -43,8 +48,10 @@ class FlowBook {
     uint64_t transfers = 0;
     WideAmount amount;
   };
-  std::map<std::pair<uint32_t, int64_t>, Flow> flows_;  // by asset and hour
-  std::vector<std::vector<LargeTransfer>> largest_;     // by asset, largest first
+  std::map<std::pair<uint32_t, int64_t>, Flow> flows_;     // by asset and hour
+  std::vector<std::vector<LargeTransfer>> largest_;        // by asset, largest first
+  std::deque<std::pair<uint32_t, LargeTransfer>> forced_;  // the newest, each with its asset
+  uint64_t forced_total_ = 0;
 };
 
 }  // namespace paxledger::audit

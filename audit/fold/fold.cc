@@ -211,6 +211,7 @@ void Fold::Execute(Shard& shard, const Command& command) {
   const BodyTransfer& first = command.body.transfers.front();
   if ((first.up_to || first.TakesRest()) && claim->first_posting < claim->postings_end)
     effect.decided = row_.postings[claim->first_posting].amount;
+  if (first.up_to && first.kind == TransferKind::kHold) effect.decided = claim->held;
   if (!Concerns(command.body, {shard.shard})) {
     findings_.Add(
         Check::kOutcomesAgree, place_, effect.key,

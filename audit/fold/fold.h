@@ -132,6 +132,8 @@ class Fold {
   void ReportInFlight(const std::vector<int64_t>& clocks, AuditReport* report);
 
   void Post(Shard& shard, const Effect& effect);
+  /// Posts legs that are held as one. Their accounts have only the net pending, and their limits hold for the whole.
+  void PostAsOne(Shard& shard, const Effect& effect, size_t* claimed);
   void PostTransfer(Shard& shard, const Effect& effect, uint32_t number, size_t* claimed);
   Moved Carry(Shard& shard, const Effect& effect, uint32_t number, const OpenHolds::Here& here);
   /// One side of a transfer, as it was posted.
@@ -150,6 +152,9 @@ class Fold {
   void CountInPeriod(const Effect& effect, const Leg& leg);
   /// In the shard of the account that is credited, which the payment debited. `moved` is what the transfer itself did.
   void FollowPayment(const Effect& effect, const BodyTransfer& transfer, const Movement& moved);
+  /// Follows what a transfer does to the refundable amount of payments, on the side `here` of it.
+  void FollowRefunds(const Effect& effect, const BodyTransfer& transfer, Side here, const Movement& accounts,
+                     const Moved& moved);
   /// In the shard of the debit account.
   void FollowPlan(const Effect& effect, const BodyTransfer& transfer, const Movement& wished);
   void CheckClaim(const Effect& effect, uint32_t number, Side side, const Moved& moved,

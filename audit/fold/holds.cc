@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "absl/strings/str_cat.h"
 
@@ -20,16 +21,45 @@ constexpr std::array<Age, 4> kAges = {Age{kHourUs, "under an hour"}, Age{24 * kH
 }  // namespace
 
 Moved OpenHolds::Open(const Place& place, const Here& here, std::string_view key,
-                      const BodyTransfer& transfer) {
-  Hold hold{here.asset, transfer.amount, place.at_us, 0, here.voted_at_us, here.debit};
-  if (here.debit && transfer.timeout_us != 0) hold.expires_at_us = here.voted_at_us + transfer.timeout_us;
-  if (!open_.emplace(key, hold).second)
+                      const BodyTransfer& transfer, Amount amount) {
+  Hold hold{here.asset, amount, place.at_us, 0, here.voted_at_us, here.debit};
+  if (here.debit && transfer.timeout_us != 0)
+    hold.expires_at_us = (transfer.as_one ? here.committed_at_us : here.voted_at_us) + transfer.timeout_us;
+  if (transfer.as_one) {
+    hold.debit_account = KeyOf(transfer.debit_ledger, transfer.debit_account);
+    hold.credit_account = KeyOf(transfer.credit_ledger, transfer.credit_account);
+  }
+  if (!open_.emplace(key, std::move(hold)).second)
     findings_.Add(Check::kIdsUnique, place, key, absl::StrCat("hold ", NameOfKey(key), " was created twice"));
-  return Moved{0, transfer.amount, 0};
+  return Moved{0, amount, 0};
 }
 
-Moved OpenHolds::Resolve(const Place& place, const Here& here, std::string_view key,
-                         const BodyTransfer& transfer, Amount decided) {
+void OpenHolds::CheckChange(const Place& place, const Here& here, std::string_view key,
+                            const BodyTransfer& transfer, const Hold& hold) {
+  const bool in_time = hold.expires_at_us == 0 || here.voted_at_us < hold.expires_at_us;
+  const bool expires = transfer.kind == TransferKind::kExpire;
+  if (hold.debit && in_time == expires) {
+    findings_.Add(
+        Check::kHoldsResolvedOnce, place, here.transaction,
+        absl::StrCat("hold ", NameOfKey(key), expires ? " expired too early" : " was resolved too late"),
+        absl::StrCat(hold.expires_at_us), absl::StrCat(here.voted_at_us));
+  }
+  if (transfer.as_one == hold.debit_account.empty()) {
+    findings_.Add(Check::kHoldsResolvedOnce, place, here.transaction,
+                  absl::StrCat("hold ", NameOfKey(key),
+                               transfer.as_one ? " was held alone, but changed as one with others"
+                                               : " was held as one with others, but changed alone"));
+  }
+  if (transfer.expected.value_or(hold.remaining) != hold.remaining) {
+    findings_.Add(
+        Check::kHoldsResolvedOnce, place, here.transaction,
+        absl::StrCat("hold ", NameOfKey(key), " was adjusted although it did not have the expected amount"),
+        AmountText(transfer.expected.value_or(0)), AmountText(hold.remaining));
+  }
+}
+
+Moved OpenHolds::Change(const Place& place, const Here& here, std::string_view key,
+                        const BodyTransfer& transfer, Amount decided) {
   const bool posts = transfer.kind == TransferKind::kPost;
   auto found = open_.find(key);
   if (found == open_.end()) {
@@ -39,26 +69,39 @@ Moved OpenHolds::Resolve(const Place& place, const Here& here, std::string_view 
     return Moved{posts ? std::max(decided, transfer.amount) : 0, 0, 0};
   }
   Hold& hold = found->second;
-  Moved moved;
-  if (posts) moved.posted = transfer.amount == 0 ? hold.remaining : transfer.amount;
-  moved.released = transfer.keeps_rest ? moved.posted : hold.remaining;
-  const bool in_time = hold.expires_at_us == 0 || here.voted_at_us < hold.expires_at_us;
-  const bool expires = transfer.kind == TransferKind::kExpire;
-  if (hold.debit && in_time == expires) {
-    findings_.Add(
-        Check::kHoldsResolvedOnce, place, here.transaction,
-        absl::StrCat("hold ", NameOfKey(key), expires ? " expired too early" : " was resolved too late"),
-        absl::StrCat(hold.expires_at_us), absl::StrCat(here.voted_at_us));
-  }
-  if (moved.posted > hold.remaining || (decided != 0 && decided != moved.posted)) {
+  CheckChange(place, here, key, transfer, hold);
+  const Amount asked = transfer.amount == 0 ? hold.remaining : transfer.amount;
+  const Amount covered = std::min(asked, hold.remaining);
+  Moved moved{posts ? asked : 0, 0, transfer.keeps_rest ? covered : hold.remaining};
+  if (transfer.kind == TransferKind::kAdjust) moved = {0, asked - covered, hold.remaining - covered};
+  if ((moved.posted > hold.remaining && !transfer.over_capture) ||
+      (decided != 0 && decided != moved.posted)) {
     findings_.Add(Check::kHoldsResolvedOnce, place, here.transaction,
                   absl::StrCat("the amount captured from hold ", NameOfKey(key),
                                " is more than was held, or is not the amount that was decided"),
                   AmountText(hold.remaining), AmountText(decided == 0 ? moved.posted : decided));
   }
-  hold.remaining -= std::min(hold.remaining, moved.released);
+  if (hold.debit && transfer.new_timeout_us.has_value())
+    hold.expires_at_us = *transfer.new_timeout_us == 0 ? 0 : here.committed_at_us + *transfer.new_timeout_us;
+  hold.remaining += moved.held - moved.released;
   if (hold.remaining == 0) open_.erase(found);
   return moved;
+}
+
+Amount OpenHolds::Flow::Net(Side side) const {
+  const WideAmount& own = side == Side::kDebit ? debits : credits;
+  const WideAmount& other = side == Side::kDebit ? credits : debits;
+  return own > other ? (own - other).low : 0;
+}
+
+OpenHolds::Flows OpenHolds::FlowsOf(std::string_view transaction) const {
+  const std::string prefix = std::string(transaction) + '~';
+  Flows flows;
+  for (auto at = open_.lower_bound(prefix); at != open_.end() && at->first.starts_with(prefix); ++at) {
+    flows[at->second.debit_account].debits.Add(at->second.remaining);
+    flows[at->second.credit_account].credits.Add(at->second.remaining);
+  }
+  return flows;
 }
 
 int64_t OpenHolds::VotedAt(std::string_view key) const {

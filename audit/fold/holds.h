@@ -12,7 +12,7 @@
 
 namespace paxledger::audit {
 
-/// The open holds of one shard: each is posted, voided or expires while something is held, in time, and at most in full.
+/// The open holds of one shard: each is captured, adjusted, voided or expires while something is held, and in time.
 class OpenHolds {
  public:
   explicit OpenHolds(Findings& findings) : findings_(findings) {}
@@ -23,11 +23,22 @@ class OpenHolds {
     int64_t voted_at_us = 0;  // when it was judged here
     std::string_view transaction;
     uint32_t asset = 0;
+    int64_t committed_at_us = 0;
   };
-  Moved Open(const Place& place, const Here& here, std::string_view key, const BodyTransfer& transfer);
+  Moved Open(const Place& place, const Here& here, std::string_view key, const BodyTransfer& transfer,
+             Amount amount);
   /// `key`: of the hold. `decided`: what all participants agreed to post; 0: the body says it.
-  Moved Resolve(const Place& place, const Here& here, std::string_view key, const BodyTransfer& transfer,
-                Amount decided);
+  Moved Change(const Place& place, const Here& here, std::string_view key, const BodyTransfer& transfer,
+               Amount decided);
+  /// What the open legs of a transaction that is held as one take from an account and give to it.
+  struct Flow {
+    WideAmount debits;
+    WideAmount credits;
+    /// By how much that side exceeds the other.
+    Amount Net(Side side) const;
+  };
+  using Flows = std::map<std::string, Flow>;  // by the account's key
+  Flows FlowsOf(std::string_view transaction) const;
   /// When this shard voted on the hold; 0: not known.
   int64_t VotedAt(std::string_view key) const;
   /// Adds the holds whose debit accounts are here, by age.
@@ -43,7 +54,12 @@ class OpenHolds {
     int64_t expires_at_us = 0;  // where its debit account is here; 0: never
     int64_t voted_at_us = 0;
     bool debit = false;
+    std::string debit_account{};  // keys; empty unless it is held as one with others
+    std::string credit_account{};
   };
+  void CheckChange(const Place& place, const Here& here, std::string_view key, const BodyTransfer& transfer,
+                   const Hold& hold);
+
   Findings& findings_;
   std::map<std::string, Hold, std::less<>> open_;
 };

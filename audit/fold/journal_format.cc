@@ -13,6 +13,7 @@ constexpr uint8_t kCommandVersion = 1;
 constexpr uint8_t kCommandWithSender = 2;
 constexpr uint8_t kCommandWithDecline = 3;
 constexpr uint8_t kBodyVersion = 1;
+constexpr uint8_t kDerivedBodyVersion = 2;
 constexpr uint8_t kAccountVersion = 1;
 constexpr uint8_t kRowVersion = 2;
 constexpr uint8_t kMachineOfNothing = 0;
@@ -71,8 +72,9 @@ void ReadConditions(ByteReader& in, BodyTransfer* t) {
 }
 
 void ReadSpecial(ByteReader& in, BodyTransfer* t) {
-  const unsigned special = in.U8();
-  t->kind = static_cast<TransferKind>(special & 7);
+  unsigned special = in.U8();
+  t->kind = special == 0 ? TransferKind::kAdjust : static_cast<TransferKind>(special & 7);
+  if (special == 0) special = in.U8();
   t->up_to = (special & 8) != 0;
   t->keeps_rest = (special & 16) != 0;
   if (t->kind == TransferKind::kHold) t->timeout_us = ReadTime(in);
@@ -84,7 +86,7 @@ void ReadSpecial(ByteReader& in, BodyTransfer* t) {
 
 void ReadTransferExtras(ByteReader& in, BodyTransfer* t) {
   const uint64_t has = in.Varint();
-  if (has == 0 || has > 255) in.Fail();
+  if (has == 0 || has >= 1 << 15) in.Fail();
   if (has & 1) t->paid = ReadAmount(in);
   if (has & 2) t->effective_on = ReadDay(in);
   if (has & 4) ReadDay(in);  // that it concerns
@@ -97,6 +99,36 @@ void ReadTransferExtras(ByteReader& in, BodyTransfer* t) {
   }
   if (has & 64) in.Varint();  // the notice of a hold
   if (has & 128) SkipPersonal(in);
+  t->force = (has & 1 << 8) != 0;
+  t->over_capture = (has & 1 << 9) != 0;
+  t->as_one = (has & 1 << 10) != 0;
+  if (has & 1 << 11) ReadAmount(in);  // the minimum balance
+  if (has & 1 << 12) t->expected = ReadAmount(in);
+  if (has & 1 << 13) t->new_timeout_us = ReadTime(in);
+  if (has & 1 << 14) {
+    t->payment = in.Bytes();
+    t->payment_amount = ReadAmount(in);
+  }
+}
+
+/// What the digest of a derived transaction covers, after its ledger and id.
+void SkipRequest(ByteReader& in) {
+  if (in.U8() != 0) in.Bytes();  // the action, and the transaction that it acts on
+  in.Bytes();
+  for (uint64_t shards = in.Varint(); shards > 0 && in.ok(); --shards) in.Varint();
+}
+
+void SkipGuards(ByteReader& in) {
+  ReadAmount(in);
+  ReadAmount(in);
+  for (uint64_t guards = in.Varint(); guards > 0 && in.ok(); --guards) {
+    in.U8();
+    in.Varint();
+    in.Bytes();
+    in.U8();
+    ReadAmount(in);
+    ReadAmount(in);
+  }
 }
 
 void ReadTransfer(ByteReader& in, Body* body) {
@@ -436,9 +468,16 @@ bool ReadBody(std::string_view bytes, Body* body) {
   ByteReader in(bytes);
   body->bytes = bytes;
   body->transfers.clear();
-  if (in.U8() != kBodyVersion) in.Fail();
+  const uint8_t version = in.U8();
+  if (version != kBodyVersion && version != kDerivedBodyVersion) in.Fail();
   body->ledger = in.Bytes();
   body->id = in.Bytes();
+  body->digested = bytes;
+  if (version == kDerivedBodyVersion) {
+    SkipRequest(in);
+    body->digested.remove_suffix(in.remaining());
+    SkipGuards(in);
+  }
   const uint64_t count = in.Varint();
   if (count == 0 || count > kTransfersMax) in.Fail();
   for (uint64_t i = 0; i < count && in.ok(); ++i) ReadTransfer(in, body);
@@ -494,6 +533,11 @@ bool ReadEntryRow(LogIndex index, std::string_view bytes, EntryRow* row) {
   const uint64_t changes = in.Varint();
   for (uint64_t i = 0; i < changes && in.ok(); ++i) row->changes.push_back(in.Varint());
   in.Varint();  // the size of the tree of transfers, which has proofs of its own
+  while (in.ok() && in.remaining() > 0) {
+    const uint64_t number = in.Varint();
+    if (number >= row->transactions.size()) return false;
+    row->transactions[number].held = ReadAmount(in);
+  }
   return in.AtEnd();
 }
 

@@ -115,6 +115,7 @@ enum class TransferKind : uint8_t {
   kReverse = 5,
   kPlan = 6,
   kCancel = 7,
+  kAdjust = 8,
 };
 
 struct BodyTransfer {
@@ -138,6 +139,13 @@ struct BodyTransfer {
   std::string_view plan;  // that it carries out...
   uint64_t plan_try = 0;  // ...and in which hour since that was due, from 1
   std::string_view reference{};
+  bool force = false;
+  bool over_capture = false;
+  bool as_one = false;                      // it is held as one with other legs, or changes such a hold
+  std::optional<Amount> expected{};         // kAdjust
+  std::optional<int64_t> new_timeout_us{};  // kAdjust
+  std::string_view payment{};  // of a pending refund, of what resolves one, and of what undoes a refund
+  Amount payment_amount = 0;
 
   /// It gives back what is left of a payment, and does not say how much that is.
   bool TakesRest() const { return kind == TransferKind::kReverse && amount == 0; }
@@ -145,7 +153,9 @@ struct BodyTransfer {
 };
 
 struct Body {
-  std::string_view bytes;  // whose SHA-256 is the digest
+  std::string_view bytes;
+  std::string_view
+      digested;  // whose SHA-256 is the digest: all of them, or the head of a derived transaction
   std::string_view ledger;
   std::string_view id;
   std::vector<BodyTransfer> transfers;
@@ -243,6 +253,7 @@ struct RowTransaction {
   uint64_t command = 0;
   size_t first_posting = 0;
   size_t postings_end = 0;
+  Amount held = 0;  // by a hold with `up_to`
 };
 
 struct EntryRow {

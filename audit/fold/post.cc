@@ -1,5 +1,6 @@
 // What a transaction that takes effect does to the accounts of a shard.
 #include <algorithm>
+#include <map>
 #include <string>
 
 #include "absl/strings/str_cat.h"
@@ -23,7 +24,7 @@ std::string LineText(uint64_t transfer, Side side, Amount amount) {
 }  // namespace
 
 void Fold::Post(Shard& shard, const Effect& effect) {
-  if (Sha256(effect.body.bytes) != effect.digest) {
+  if (Sha256(effect.body.digested) != effect.digest) {
     findings_.Add(Check::kJournalWhole, place_, effect.key,
                   absl::StrCat("the body of transaction ", NameOfKey(effect.key),
                                " in the journal does not match its digest"));
@@ -46,13 +47,41 @@ void Fold::Post(Shard& shard, const Effect& effect) {
                      shard.shard.value, " voted on it after its period lock"));
   }
   size_t claimed = effect.claim == nullptr ? 0 : effect.claim->first_posting;
-  for (uint32_t i = 0; i < effect.body.transfers.size(); ++i) PostTransfer(shard, effect, i, &claimed);
+  if (effect.body.transfers.front().as_one) {
+    PostAsOne(shard, effect, &claimed);
+  } else {
+    for (uint32_t i = 0; i < effect.body.transfers.size(); ++i) PostTransfer(shard, effect, i, &claimed);
+  }
   if (effect.claim != nullptr && claimed != effect.claim->postings_end) {
     findings_.Add(
         Check::kTransactionsBalance, place_, effect.key,
         absl::StrCat("the replica posted more lines than transaction ", NameOfKey(effect.key), " has"),
         absl::StrCat(claimed - effect.claim->first_posting),
         absl::StrCat(effect.claim->postings_end - effect.claim->first_posting));
+  }
+}
+
+void Fold::PostAsOne(Shard& shard, const Effect& effect, size_t* claimed) {
+  const Body& body = effect.body;
+  const std::string_view first = body.transfers.front().of;
+  const std::string order = first.empty() ? effect.key : KeyOf(body.ledger, first.substr(0, first.find('~')));
+  std::map<std::string, ShardBooks::NetPosting> accounts;
+  for (const BodyTransfer& transfer : body.transfers) {
+    for (const std::string& key : {KeyOf(transfer.debit_ledger, transfer.debit_account),
+                                   KeyOf(transfer.credit_ledger, transfer.credit_account)}) {
+      const FoldedAccount* account = shard.books.Find(key);
+      if (account == nullptr) continue;
+      accounts[key].before = account->totals;
+      accounts[key].forced = accounts[key].forced || transfer.force;
+    }
+  }
+  OpenHolds::Flows before = shard.holds.FlowsOf(order);
+  for (uint32_t i = 0; i < body.transfers.size(); ++i) PostTransfer(shard, effect, i, claimed);
+  OpenHolds::Flows after = shard.holds.FlowsOf(order);
+  for (auto& [key, posting] : accounts) {
+    posting.debits_pending = after[key].Net(Side::kDebit) - before[key].Net(Side::kDebit);
+    posting.credits_pending = after[key].Net(Side::kCredit) - before[key].Net(Side::kCredit);
+    shard.books.PostNet(place_, key, effect.key, posting);
   }
 }
 
@@ -67,12 +96,14 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
   const bool credit_here = credit_shard == shard.shard;
   if (!debit_here && !credit_here) return;
   const FoldedAccount* known = shard.books.Find(debit_here ? debit : credit);
-  const OpenHolds::Here here{debit_here, effect.voted_at_us, effect.key, known == nullptr ? 0 : known->asset};
+  const OpenHolds::Here here{debit_here, effect.voted_at_us, effect.key, known == nullptr ? 0 : known->asset,
+                             effect.committed_at_us};
   const bool may_free = !transfer.of.empty() && !shard.spending.empty();
   const int64_t held_at_us = may_free ? shard.holds.VotedAt(KeyOf(effect.body.ledger, transfer.of)) : 0;
   const Moved moved = Carry(shard, effect, number, here);
   auto post = [&](Side side, const std::string& key, ShardId other) {
-    FoldedAccount* account = shard.books.Post(place_, {key, effect.key, side, transfer.kind, moved});
+    FoldedAccount* account =
+        shard.books.Post(place_, {key, effect.key, side, moved, transfer.force, transfer.as_one});
     if (account == nullptr) return;
     if (!transfer.asset.empty() && assets_.Name(account->asset) != transfer.asset) {
       findings_.Add(
@@ -90,17 +121,36 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
   };
   if (debit_here) post(Side::kDebit, debit, credit_shard);
   if (credit_here) post(Side::kCredit, credit, debit_shard);
-  if (credit_here && transfer.kind == TransferKind::kReverse)
-    FollowPayment(effect, transfer, {debit, credit, moved.posted});
+  if (credit_here) FollowRefunds(effect, transfer, Side::kCredit, {debit, credit, 0}, moved);
+  if (debit_here) FollowRefunds(effect, transfer, Side::kDebit, {debit, credit, 0}, moved);
   if (!debit_here || effect.body.ledger == kNotesLedger) return;
   FollowPlan(effect, transfer, {debit, credit, transfer.amount});
   ++transfers_;
   ++shard.transfers;
+  const FlowBook::Movement flow{
+      here.asset,     moved.posted + moved.held, effect.committed_at_us,  effect.body.ledger,
+      effect.body.id, transfer.debit_account,    transfer.credit_account, transfer.reference};
+  if (transfer.force && flow.amount != 0) flows_.AddForced(flow);
   if (moved.posted == 0) return;
-  if (transfer.kind != TransferKind::kReverse)
+  if (transfer.kind != TransferKind::kReverse || transfer.payment.empty())
     reversals_.Posted(place_, TransferKey(effect.body, number), {debit, credit, moved.posted});
-  flows_.Add({here.asset, moved.posted, effect.committed_at_us, effect.body.ledger, effect.body.id,
-              transfer.debit_account, transfer.credit_account, transfer.reference});
+  flows_.Add(flow);
+}
+
+// A payment is followed in the shard of the account that it debited.
+void Fold::FollowRefunds(const Effect& effect, const BodyTransfer& transfer, Side here,
+                         const Movement& accounts, const Moved& moved) {
+  const bool reverses = transfer.kind == TransferKind::kReverse;
+  if (reverses && here == Side::kCredit)
+    FollowPayment(effect, transfer, {accounts.debit, accounts.credit, moved.posted});
+  if (transfer.payment.empty() || (here == Side::kDebit) != reverses) return;
+  const std::string key = KeyOf(effect.body.ledger, transfer.payment);
+  const Movement payment{reverses ? accounts.debit : accounts.credit,
+                         reverses ? accounts.credit : accounts.debit, transfer.payment_amount};
+  if (transfer.kind == TransferKind::kHold)
+    return reversals_.Refunded(place_, effect.key, key, {payment, moved.held});
+  const Amount restored = reverses ? moved.posted : moved.released - std::min(moved.released, moved.posted);
+  if (restored != 0) reversals_.Restored(place_, effect.key, key, {payment, restored});
 }
 
 void Fold::FollowPayment(const Effect& effect, const BodyTransfer& transfer, const Movement& moved) {
@@ -108,7 +158,10 @@ void Fold::FollowPayment(const Effect& effect, const BodyTransfer& transfer, con
   if (transfer.paid == 0)
     return reversals_.Reversed(place_, effect.key, payment, {moved.credit, moved.debit, moved.amount});
   reversals_.Refunded(place_, effect.key, payment,
-                      {{moved.credit, moved.debit, transfer.paid}, moved.amount, transfer.TakesRest()});
+                      {{moved.credit, moved.debit, transfer.paid},
+                       moved.amount,
+                       transfer.TakesRest(),
+                       !transfer.payment.empty()});
 }
 
 void Fold::FollowPlan(const Effect& effect, const BodyTransfer& transfer, const Movement& wished) {
@@ -128,10 +181,12 @@ void Fold::CountSpending(Shard& shard, const Effect& effect, const Leg& leg) {
   const Moved& moved = leg.moved;
   if (moved.released > moved.posted)
     shard.spending.Free(leg.key, leg.held_at_us, moved.released - moved.posted);
-  // A post was counted as its hold, and refunds neither count nor give room.
-  if (leg.transfer.kind != TransferKind::kMove && leg.transfer.kind != TransferKind::kHold) return;
-  const Spending::Payment payment{leg.key, effect.key, effect.digest, moved.posted + moved.held,
-                                  effect.voted_at_us};
+  // A capture was counted as its hold, but for what it takes beyond that. Refunds neither count nor give room.
+  const Amount taken = moved.posted + moved.held;
+  if (taken <= moved.released || leg.transfer.kind == TransferKind::kReverse || !leg.transfer.payment.empty())
+    return;
+  const Spending::Payment payment{
+      leg.key, effect.key, effect.digest, taken - moved.released, effect.voted_at_us, leg.transfer.force};
   if (shard.spending.Spend(place_, payment, limits, shard.rules.DaysOf(leg.Ledger())))
     shard.spending.Forget(leg.key, std::min(shard.OldestVote(), effect.voted_at_us));
 }
@@ -147,22 +202,23 @@ void Fold::CountInPeriod(const Effect& effect, const Leg& leg) {
 Moved Fold::Carry(Shard& shard, const Effect& effect, uint32_t number, const OpenHolds::Here& here) {
   const BodyTransfer& transfer = effect.body.transfers[number];
   const std::string of = KeyOf(effect.body.ledger, transfer.of);
+  if (transfer.up_to && (effect.decided == 0 || effect.decided > transfer.amount)) {
+    findings_.Add(
+        Check::kTransactionsBalance, place_, effect.key,
+        absl::StrCat("transaction ", NameOfKey(effect.key), " moved either nothing or more than its maximum"),
+        absl::StrCat("up to ", AmountText(transfer.amount)), AmountText(effect.decided));
+  }
+  const Amount amount = transfer.up_to ? effect.decided : transfer.amount;
   switch (transfer.kind) {
     case TransferKind::kMove:
-      if (!transfer.up_to) return Moved{transfer.amount, 0, 0};
-      if (effect.decided == 0 || effect.decided > transfer.amount) {
-        findings_.Add(Check::kTransactionsBalance, place_, effect.key,
-                      absl::StrCat("transaction ", NameOfKey(effect.key),
-                                   " moved either nothing or more than its maximum"),
-                      absl::StrCat("up to ", AmountText(transfer.amount)), AmountText(effect.decided));
-      }
-      return Moved{effect.decided, 0, 0};
+      return Moved{amount, 0, 0};
     case TransferKind::kHold:
-      return shard.holds.Open(place_, here, TransferKey(effect.body, number), transfer);
+      return shard.holds.Open(place_, here, TransferKey(effect.body, number), transfer, amount);
+    case TransferKind::kAdjust:
     case TransferKind::kPost:
     case TransferKind::kVoid:
     case TransferKind::kExpire:
-      return shard.holds.Resolve(place_, here, of, transfer, effect.decided);
+      return shard.holds.Change(place_, here, of, transfer, effect.decided);
     case TransferKind::kReverse:
       return Moved{transfer.TakesRest() ? effect.decided : transfer.amount, 0, 0};
     case TransferKind::kPlan:

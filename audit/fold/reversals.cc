@@ -68,12 +68,13 @@ uint64_t Reversals::PartsOf(std::string_view transfer) {
 
 void Reversals::Refunded(const Place& place, std::string_view by, std::string_view transfer,
                          const Part& part) {
-  if (ids_.Find(ReversedKey(transfer)).has_value()) return ReportBoth(place, by, transfer);
   const uint64_t head = HeadOf(part.payment);
   const uint64_t parts = PartsOf(transfer);
+  if (parts == 0 && ids_.Find(ReversedKey(transfer)).has_value()) return ReportBoth(place, by, transfer);
   const std::optional<IdFate> last = parts == 0 ? std::nullopt : ids_.Find(PartKey(transfer, parts));
   if (!last.has_value()) {
-    CompareWithPosted(place, by, transfer, head);
+    if (!part.undoes || ids_.Find(PostedKey(transfer)).has_value())
+      CompareWithPosted(place, by, transfer, head);
   } else if (last->body != head) {
     ReportOther(place, by, transfer);
   }
@@ -92,6 +93,22 @@ void Reversals::Refunded(const Place& place, std::string_view by, std::string_vi
                                NameOfKey(transfer)),
                   AmountText(left), AmountText(part.amount));
   }
+}
+
+void Reversals::Restored(const Place& place, std::string_view by, std::string_view transfer,
+                         const Part& part) {
+  const uint64_t parts = PartsOf(transfer);
+  const std::optional<IdFate> last = ids_.Find(parts == 0 ? ReversedKey(transfer) : PartKey(transfer, parts));
+  const Amount refunded = !last.has_value() ? 0 : parts == 0 ? part.payment.amount : last->figure;
+  if (!last.has_value() || part.amount > refunded) {
+    return findings_.Add(
+        Check::kHoldsResolvedOnce, place, by,
+        absl::StrCat("more of transfer ", NameOfKey(transfer), " became refundable again than was refunded"),
+        absl::StrCat(AmountText(refunded), " at most"), AmountText(part.amount));
+  }
+  if (last->body != HeadOf(part.payment)) ReportOther(place, by, transfer);
+  ids_.Put(PartKey(transfer, parts + 1),
+           {IdFate::Kind::kRefunded, last->body, place.at_us, refunded - part.amount});
 }
 
 void Reversals::ReportBoth(const Place& place, std::string_view by, std::string_view transfer) {

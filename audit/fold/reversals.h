@@ -26,8 +26,12 @@ class Reversals {
     Movement payment;  // as the part says that it was
     Amount amount = 0;
     bool rest = false;  // it was to be all that is left
+    bool undoes =
+        false;  // the transfer is a refund, which checkpoints before version 5 do not know as posted
   };
   void Refunded(const Place& place, std::string_view by, std::string_view transfer, const Part& part);
+  /// The part becomes refundable again: a pending refund is released, or a refund is undone.
+  void Restored(const Place& place, std::string_view by, std::string_view transfer, const Part& part);
   /// What was taken back and should have been posted long since. `clocks`: of the shards.
   void FindUnposted(const std::vector<int64_t>& clocks);
   void Write(ByteWriter& out) const;

@@ -11,7 +11,8 @@
 namespace paxledger::audit {
 namespace {
 
-constexpr uint8_t kVersion = 4;
+constexpr uint8_t kVersion = 5;
+constexpr uint8_t kVersionBeforeOrders = 4;      // is still read
 constexpr uint8_t kVersionBeforeReferences = 3;  // is still read
 constexpr uint8_t kVersionBeforeRules = 2;       // is still read
 
@@ -232,8 +233,11 @@ void OpenHolds::Write(ByteWriter& out) const {
     out.U128(hold.remaining);
     out.I64(hold.opened_at_us);
     out.I64(hold.expires_at_us);
-    out.U8(hold.debit ? 1 : 0);
+    out.U8((hold.debit ? 1 : 0) | (hold.debit_account.empty() ? 0 : 2));
     out.I64(hold.voted_at_us);
+    if (hold.debit_account.empty()) continue;
+    out.Bytes(hold.debit_account);
+    out.Bytes(hold.credit_account);
   }
 }
 
@@ -244,8 +248,12 @@ void OpenHolds::Read(ByteReader& in, uint8_t version) {
     hold.remaining = in.U128();
     hold.opened_at_us = in.I64();
     hold.expires_at_us = in.I64();
-    hold.debit = in.U8() != 0;
+    const unsigned flags = in.U8();
+    hold.debit = (flags & 1) != 0;
     if (version > kVersionBeforeRules) hold.voted_at_us = in.I64();
+    if ((flags & 2) == 0) continue;
+    hold.debit_account = in.Bytes();
+    hold.credit_account = in.Bytes();
   }
 }
 
@@ -348,6 +356,32 @@ void FlowBook::Read(ByteReader& in) {
       transfer.amount = in.U128();
       transfer.committed_at_us = in.I64();
     }
+  }
+}
+
+void FlowBook::WriteForced(ByteWriter& out) const {
+  out.Varint(forced_total_);
+  for (const auto& [asset, transfer] : forced_) {
+    out.Varint(asset);
+    for (const std::string* text : {&transfer.ledger, &transfer.id, &transfer.debit_account,
+                                    &transfer.credit_account, &transfer.reference})
+      out.Bytes(*text);
+    out.U128(transfer.amount);
+    out.I64(transfer.committed_at_us);
+  }
+}
+
+void FlowBook::ReadForced(ByteReader& in, size_t assets) {
+  forced_total_ = in.Varint();
+  while (forced_.size() < std::min<uint64_t>(forced_total_, kForcedKept) && in.ok()) {
+    auto& [asset, transfer] = forced_.emplace_back();
+    asset = static_cast<uint32_t>(in.Varint());
+    if (asset >= assets) in.Fail();
+    for (std::string* text : {&transfer.ledger, &transfer.id, &transfer.debit_account,
+                              &transfer.credit_account, &transfer.reference})
+      *text = in.Bytes();
+    transfer.amount = in.U128();
+    transfer.committed_at_us = in.I64();
   }
 }
 
@@ -494,6 +528,7 @@ std::string Fold::Save() const {
   flows_.Write(out);
   periods_.Write(out);
   flows_.WriteReferences(out);
+  flows_.WriteForced(out);
   flows_.WriteCarries(out);
   return bytes;
 }
@@ -526,6 +561,7 @@ bool Fold::Load(std::string_view saved) {
   if (version > kVersionBeforeRules) periods_.Read(in);
   if (version > kVersionBeforeReferences) {
     flows_.ReadReferences(in);
+    if (version > kVersionBeforeOrders) flows_.ReadForced(in, assets_.size());
     flows_.ReadCarries(in);
   }
   return in.AtEnd();

@@ -85,7 +85,7 @@ bool Spending::Spend(const Place& place, const Payment& payment, const Threshold
 
 void Spending::Judge(const Place& place, const Payment& payment, std::string_view of,
                      std::optional<Amount> limit, Amount spent) {
-  if (!limit.has_value() || spent <= *limit) return;
+  if (!limit.has_value() || spent <= *limit || payment.forced) return;
   Finding finding;
   finding.check = Check::kLimitsHold;
   finding.shard = place.shard;

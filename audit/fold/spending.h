@@ -31,13 +31,14 @@ class Spending {
   void ChangeCalendar(const Place& place, std::string_view ledger, const BusinessDays& before,
                       const BusinessDays& now);
 
-  /// A move or a new hold, on the side that lowers the balance.
+  /// A move, a new hold, or the increase of a hold or capture, on the side that lowers the balance.
   struct Payment {
     std::string_view account;
     std::string_view transaction;
     Digest digest;
     Amount amount = 0;
     int64_t voted_at_us = 0;
+    bool forced = false;  // it counts, but may exceed the limits
   };
   /// True: it began a window, so that older ones may be done with.
   [[nodiscard]] bool Spend(const Place& place, const Payment& payment, const Thresholds& limits,

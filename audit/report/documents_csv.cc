@@ -55,6 +55,20 @@ class Row {
   std::array<std::string, kFields> fields_;
 };
 
+void AppendTransfers(std::string_view record, const std::vector<LargeTransfer>& transfers, std::string* out) {
+  for (const LargeTransfer& transfer : transfers) {
+    Row(record)
+        .Set(kName, transfer.reference)
+        .Set(kLedger, transfer.ledger)
+        .Set(kId, transfer.id)
+        .Set(kAsset, transfer.asset)
+        .Set(kTime, TimeText(transfer.committed_at_us))
+        .Set(kAmount, Plain(transfer.amount))
+        .Set(kText, absl::StrCat(transfer.debit_account, " to ", transfer.credit_account))
+        .AppendTo(out);
+  }
+}
+
 void AppendChecked(const AuditReport& report, std::string* out) {
   Row("verdict")
       .Set(kName, std::string(VerdictName(report.verdict)))
@@ -149,17 +163,8 @@ void AppendTransfers(const AuditReport& report, std::string* out) {
         .Set(kText, absl::StrCat("for ", one.age_us, " us"))
         .AppendTo(out);
   }
-  for (const LargeTransfer& transfer : report.largest) {
-    Row("largest")
-        .Set(kName, transfer.reference)
-        .Set(kLedger, transfer.ledger)
-        .Set(kId, transfer.id)
-        .Set(kAsset, transfer.asset)
-        .Set(kTime, TimeText(transfer.committed_at_us))
-        .Set(kAmount, Plain(transfer.amount))
-        .Set(kText, absl::StrCat(transfer.debit_account, " to ", transfer.credit_account))
-        .AppendTo(out);
-  }
+  AppendTransfers("largest", report.largest, out);
+  AppendTransfers("forced", report.forced, out);
 }
 
 }  // namespace

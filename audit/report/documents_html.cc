@@ -280,20 +280,22 @@ void AppendHolds(const AuditReport& report, std::string* out) {
   out->append("</section>\n");
 }
 
-void AppendLargest(const AuditReport& report, std::string* out) {
-  if (report.largest.empty()) return;
-  Section("Largest movements", "", out);
-  HtmlTable table("Largest movements",
+/// `total`: how many there are, including those that the report does not keep.
+void AppendTransfers(const char* title, const char* text, const std::vector<LargeTransfer>& transfers,
+                     size_t total, std::string* out) {
+  if (transfers.empty()) return;
+  Section(title, text, out);
+  HtmlTable table(title,
                   {{"transfer and reference"}, {"debited"}, {"credited"}, {"amount", true}, {"booked, UTC"}});
-  for (size_t i = 0; i < std::min(report.largest.size(), kRowsMax); ++i) {
-    const LargeTransfer& transfer = report.largest[i];
+  for (size_t i = 0; i < std::min(transfers.size(), kRowsMax); ++i) {
+    const LargeTransfer& transfer = transfers[i];
     table.Add({Code(transfer.ledger + "/" + transfer.id) + "<br><bdi>" + Html(transfer.reference) + "</bdi>",
                Code(transfer.debit_account), Code(transfer.credit_account),
                Money(transfer.amount, transfer.asset) + " " + Html(Currency(transfer.asset)),
                Moment(transfer.committed_at_us)});
   }
   table.AppendTo(out);
-  More(report.largest.size(), out);
+  More(total, out);
   out->append("</section>\n");
 }
 
@@ -414,7 +416,10 @@ std::string ReportHtml(const AuditReport& report, std::string_view id, const Sig
   AppendDataCentres(report, &out);
   AppendTrustedDisks(report, &out);
   AppendHolds(report, &out);
-  AppendLargest(report, &out);
+  AppendTransfers("Largest movements", "", report.largest, report.largest.size(), &out);
+  AppendTransfers("Forced transfers",
+                  "These skipped the balance and spending limits of their accounts. The newest comes first.",
+                  report.forced, report.forced_total, &out);
   AppendShards(report, &out);
   if (signer == nullptr) {
     AppendLackOfSignature(report, &out);

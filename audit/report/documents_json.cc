@@ -132,6 +132,8 @@ std::string ReportJson(const AuditReport& report) {
     fields.List("in_flight", report.in_flight, write);
     fields.List("holds", report.holds, write);
     fields.List("largest", report.largest, write);
+    if (report.forced_total != 0)
+      fields.Number("forced_total", report.forced_total).List("forced", report.forced, write);
   }
   return out;
 }

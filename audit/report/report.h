@@ -134,6 +134,8 @@ struct AuditReport {
   std::vector<InFlight> in_flight;
   std::vector<HoldFacts> holds;
   std::vector<LargeTransfer> largest;  // by asset, largest first
+  uint64_t forced_total = 0;           // transfers that skipped the limits
+  std::vector<LargeTransfer> forced;   // the newest of them, newest first
   uint64_t access_notes = 0;           // of the access journal; no other figure counts them
   std::string ordered_by{};            // the name of a key, or of a token's bearer; empty: no node was asked
 };

@@ -1,5 +1,7 @@
 #include "base/text/decimal.h"
 
+#include <algorithm>
+
 #include "absl/status/status.h"
 #include "absl/strings/ascii.h"
 #include "absl/strings/numbers.h"
@@ -17,14 +19,20 @@ bool IsUpper(char c) { return c >= 'A' && c <= 'Z'; }
 
 }  // namespace
 
+bool HasPlainCode(std::string_view asset) {
+  const std::string_view code = asset.substr(0, asset.find('/'));
+  return !code.empty() && IsUpper(code.front()) &&
+         std::ranges::all_of(code, [](char c) { return IsUpper(c) || IsDigit(c); });
+}
+
 bool IsAsset(std::string_view text) {
   constexpr size_t kCodeMax = 16;
   constexpr int kScaleMax = 30;
   const size_t slash = text.find('/');
   if (slash == std::string_view::npos || slash == 0 || slash > kCodeMax) return false;
-  if (!IsUpper(text.front())) return false;
+  if (text.front() == '.' || text.front() == '_') return false;
   for (char c : text.substr(0, slash)) {
-    if (!IsUpper(c) && !IsDigit(c)) return false;
+    if (!IsUpper(c) && !IsDigit(c) && (c < 'a' || c > 'z') && c != '.' && c != '_') return false;
   }
   const std::string_view scale = text.substr(slash + 1);
   if (scale.empty() || scale.size() > 2 || (scale.size() == 2 && scale.front() == '0')) return false;

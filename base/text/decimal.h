@@ -10,8 +10,10 @@
 namespace paxledger {
 
 /// `CODE/scale`: a capital letter and up to 15 capitals or digits, and how many digits follow the decimal
-/// point, 0..30.
+/// `CODE/scale`. The code has 1 to 16 letters, digits, `.` and `_`, and begins with a letter or digit. The scale is 0 to 30.
 bool IsAsset(std::string_view text);
+/// The asset's code is a capital letter followed by capitals and digits, as all codes are before format level 8.
+bool HasPlainCode(std::string_view asset);
 
 /// Any value of a total, 0..2^128-1.
 void AppendAmount(std::string* out, Uint128 amount);

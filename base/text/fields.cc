@@ -115,8 +115,10 @@ bool TakeOffset(std::string_view* text, int64_t* seconds) {
 
 }  // namespace
 
-bool IsId(std::string_view text) {
-  if (text.empty() || text.size() > limits::kIdBytesMax) return false;
+bool IsId(std::string_view text) { return text.size() <= limits::kIdBytesMax && IsLongId(text); }
+
+bool IsLongId(std::string_view text) {
+  if (text.empty() || text.size() > limits::kLongIdBytesMax) return false;
   for (char c : text) {
     if (!kIdBytes[static_cast<uint8_t>(c)]) return false;
   }

@@ -12,6 +12,8 @@ namespace paxledger {
 
 /// `[A-Za-z0-9._:@-]{1,64}`.
 bool IsId(std::string_view text);
+/// The id of an account or a transaction: the same characters, and up to 128 of them.
+bool IsLongId(std::string_view text);
 
 /// A decimal without sign, fraction, exponent or leading zero, 0..2^127-1; nullopt: anything else.
 std::optional<Amount> ParseAmount(std::string_view digits);

@@ -2,74 +2,19 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <map>
-#include <set>
 #include <utility>
 
 #include "absl/status/status.h"
 #include "absl/strings/str_cat.h"
 #include "base/text/decimal.h"
-#include "ledger/encoding.h"
+#include "services/approvals/request_shares.h"
 #include "services/auth/foreign_accounts.h"
-#include "txn/write/follow_up_bodies.h"
 
 namespace paxledger {
 
 namespace {
 
 using Judged = absl::StatusOr<ApprovalJudgement>;
-
-/// Of one asset, what a transaction moved that concerns one ledger, and what of it is to be given back.
-struct Share {
-  Amount paid = 0;
-  Amount refunded = 0;
-};
-using Shares = std::map<std::pair<std::string, std::string>, Share>;  // by ledger and asset
-
-void AddUpTo(Amount amount, Amount* sum) { *sum = std::min(*sum + amount, kTransferAmountMax); }
-
-Amount RefundOf(const Transaction& refund, const std::string& transfer, Amount paid,
-                const std::optional<FollowUp>& before) {
-  const auto asked = std::ranges::find(refund.transfers, transfer, &Transfer::of);
-  if (asked == refund.transfers.end()) return 0;
-  if (!before.has_value()) return asked->amount == 0 ? paid : asked->amount;
-  if (before->status == FollowUpStatus::kReversed) return 0;
-  // The rest can only shrink until it is taken.
-  return asked->amount != 0                            ? asked->amount
-         : before->status == FollowUpStatus::kRefunded ? before->remaining
-                                                       : paid;
-}
-
-std::set<std::string> LedgersOf(const Transaction& payment, const Transfer& transfer) {
-  return {payment.ledger, DebitKey(payment, transfer).ledger, CreditKey(payment, transfer).ledger};
-}
-
-Task<absl::StatusOr<Shares>> SharesOf(NodeClient& node, const TransferRead& original,
-                                      const Transaction& refund, Deadline deadline) {
-  Shares shares;
-  const Transaction& payment = original.transaction;
-  for (size_t i = 0; i < payment.transfers.size(); ++i) {
-    const Transfer& transfer = payment.transfers[i];
-    const LedgerKey debit = DebitKey(payment, transfer);
-    std::string asset = i < original.result.assets.size() ? original.result.assets[i] : transfer.asset;
-    if (asset.empty()) {
-      const absl::StatusOr<AccountRead> read =
-          co_await node.Ask(&LedgerService::ReadAccount, debit, ReadMode::kSnapshot, LogTime{}, deadline);
-      if (!read.ok()) co_return read.status();
-      asset = read->account.value_or(Account{}).spec.asset;
-    }
-    const Amount paid = original.result.moved != 0 ? original.result.moved : transfer.amount;
-    const Amount refunded = RefundOf(refund, DerivedTransferId(payment.id, i, payment.transfers.size()), paid,
-                                     i < original.follow_ups.size() ? original.follow_ups[i] : std::nullopt);
-    const std::set<std::string> ledgers = LedgersOf(payment, transfer);
-    for (const std::string& ledger : ledgers) {
-      Share& share = shares[{ledger, asset}];
-      AddUpTo(paid, &share.paid);
-      AddUpTo(refunded, &share.refunded);
-    }
-  }
-  co_return shares;
-}
 
 /// Then the request can only be answered as it was, or as a conflict.
 Task<absl::StatusOr<bool>> IsDecided(NodeClient& node, LedgerKey key, Deadline deadline) {
@@ -85,7 +30,7 @@ Task<absl::StatusOr<bool>> IsDecided(NodeClient& node, LedgerKey key, Deadline d
 struct Refund {
   const FollowUpRequest& request;
   std::string payment;  // the transaction
-  Shares shares;
+  RequestShares shares;
   uint64_t generation = 0;  // of a sandbox
   bool dry_run = false;     // a small refund is not counted
 };
@@ -94,15 +39,15 @@ Task<Judged> JudgeShares(ApprovalStore& store, const Refund& refund, Deadline de
   const FollowUpRequest& request = refund.request;
   ApprovalJudgement waiting;
   for (const auto& [of, share] : refund.shares) {
-    if (share.refunded == 0) continue;
+    if (share.asked == 0) continue;
     const absl::StatusOr<KeptFourEyes> kept = co_await store.ReadRules(of.first, deadline);
     if (!kept.ok()) co_return kept.status();
     const std::optional<Amount> from = kept->rules.From(of.second);
-    if (!from.has_value() || std::max(share.paid, share.refunded) < *from) continue;
+    if (!from.has_value() || std::max(share.paid, share.asked) < *from) continue;
     std::string amount;
-    AppendAmount(&amount, share.refunded);
+    AppendAmount(&amount, share.asked);
     SmallRefund part{absl::StrCat(request.ledger, " ", refund.payment, " ", of.first, " ", of.second),
-                     absl::StrCat(request.id, " ", request.of, " ", amount), share.refunded, *from};
+                     absl::StrCat(request.id, " ", request.of, " ", amount), share.asked, *from};
     if (refund.generation != 0) absl::StrAppend(&part.payment, " ", refund.generation);
     const bool is_large = part.amount >= part.from;
     absl::StatusOr<bool> counted = false;
@@ -119,10 +64,27 @@ Task<Judged> JudgeShares(ApprovalStore& store, const Refund& refund, Deadline de
   co_return waiting;
 }
 
+/// Each forced request stands alone, because it follows no payment whose parts could be added up.
+Task<Judged> JudgeForced(ApprovalStore& store, std::string ledger, RequestShares shares, Deadline deadline) {
+  ApprovalJudgement waiting;
+  for (const auto& [of, share] : shares) {
+    const absl::StatusOr<KeptFourEyes> kept = co_await store.ReadRules(of.first, deadline);
+    if (!kept.ok()) co_return kept.status();
+    const std::optional<Amount> from = kept->rules.From(of.second);
+    if (!from.has_value() || share.asked < *from) continue;
+    waiting.ledgers.insert(of.first == ledger ? waiting.ledgers.begin() : waiting.ledgers.end(), of.first);
+    if (waiting.reason.empty())
+      waiting.reason = absl::StrCat("it forces ", WideAmount(share.asked).Text(), " of ", of.second,
+                                    " past the limits of its accounts");
+  }
+  co_return waiting;
+}
+
 /// The holder of a key that can approve, or can make requests under another name, is a second person.
 ApprovalJudgement JudgeKey(const KeyRecord& key, const std::vector<FourEyes>& all, const Permit& permit) {
   constexpr Scopes kOfFourEyes{Scope::kApprovalsWrite, Scope::kTransfersCorrect, Scope::kAccountsCorrect,
-                               Scope::kPeriodsClose,   Scope::kLedgersWrite,     Scope::kAccessWrite};
+                               Scope::kPeriodsClose,   Scope::kLedgersWrite,     Scope::kAccessWrite,
+                               Scope::kTransfersForce};
   if (!KnownRights(key.scopes).HasAny(kOfFourEyes)) return {};
   ApprovalJudgement waiting;
   waiting.reason = absl::StrCat("the new secret lets its holder request or approve as ", key.person);
@@ -137,14 +99,13 @@ ApprovalJudgement JudgeKey(const KeyRecord& key, const std::vector<FourEyes>& al
 
 }  // namespace
 
-Task<Judged> ApprovalPolicy::OfRefund(FollowUpRequest request, std::string payment, Requester by) {
+Task<Judged> ApprovalPolicy::OfFollowUp(FollowUpRequest request, std::string payment, Requester by) {
   const Deadline deadline = by.deadline;
   const absl::StatusOr<bool> any_rules = co_await store_.HasRules(deadline);
   if (!any_rules.ok()) co_return any_rules.status();
   if (!*any_rules) co_return ApprovalJudgement{};
   const LedgerKey key{request.ledger, std::move(payment)};
-  const absl::StatusOr<TransferRead> original =
-      co_await node_.Ask(&LedgerService::ReadTransaction, key, "", deadline);
+  const absl::StatusOr<TransferRead> original = co_await node_.Ask(&LedgerService::ReadOrder, key, deadline);
   if (!original.ok()) co_return original.status();
   if (original->result.state == TransactionState::kRefused) co_return ApprovalJudgement{};
   if (original->result.state == TransactionState::kContended ||
@@ -154,18 +115,36 @@ Task<Judged> ApprovalPolicy::OfRefund(FollowUpRequest request, std::string payme
     co_return absl::UnavailableError("the outcome of the transfer is not known yet");
   // Its handler refuses it. Judged, it would tell of the rules of others, and count against them.
   if (!CoversAccountsOf(by.permit, original->transaction)) co_return ApprovalJudgement{};
-  const absl::StatusOr<FollowUpBody> body =
-      ComposeFollowUp(request, *original, RefundDating{}, node_.service().shards());
-  // Other refusals depend on the calendar.
-  if (!body.ok() || body->decline.reason == Outcome::kNotPosted) co_return ApprovalJudgement{};
   const LedgerKey own{request.ledger, request.id};
   const absl::StatusOr<bool> decided = co_await IsDecided(node_, own, deadline);
   if (!decided.ok()) co_return decided.status();
   if (*decided) co_return ApprovalJudgement{};
-  absl::StatusOr<Shares> shares = co_await SharesOf(node_, *original, body->transaction, deadline);
+  absl::StatusOr<RequestShares> shares = co_await SharesOfFollowUp(node_, request, *original, deadline);
   if (!shares.ok()) co_return shares.status();
-  const Refund refund{request, key.id, *std::move(shares), ledgers_.Generation(request.ledger), by.dry_run};
-  Judged judged = co_await JudgeShares(store_, refund, deadline);
+  // Refunds of an order and of its captures are added up.
+  const bool is_capture =
+      !original->originals.empty() && original->transaction.transfers.front().kind == TransferKind::kPost;
+  const Refund refund{request,
+                      is_capture ? std::string(TransactionPart(original->originals.front().id)) : key.id,
+                      *std::move(shares), ledgers_.Generation(request.ledger), by.dry_run};
+  Task<Judged> judging = request.kind == TransferKind::kReverse
+                             ? JudgeShares(store_, refund, deadline)
+                             : JudgeForced(store_, request.ledger, refund.shares, deadline);
+  Judged judged = co_await std::move(judging);
+  co_return judged;
+}
+
+Task<Judged> ApprovalPolicy::OfForce(Transaction transaction, Requester by) {
+  const absl::StatusOr<bool> any_rules = co_await store_.HasRules(by.deadline);
+  if (!any_rules.ok()) co_return any_rules.status();
+  if (!*any_rules || !CoversAccountsOf(by.permit, transaction)) co_return ApprovalJudgement{};
+  const LedgerKey own{transaction.ledger, transaction.id};
+  const absl::StatusOr<bool> decided = co_await IsDecided(node_, own, by.deadline);
+  if (!decided.ok()) co_return decided.status();
+  if (*decided) co_return ApprovalJudgement{};
+  absl::StatusOr<RequestShares> shares = co_await SharesOfForce(node_, transaction, by.deadline);
+  if (!shares.ok()) co_return shares.status();
+  Judged judged = co_await JudgeForced(store_, transaction.ledger, *std::move(shares), by.deadline);
   co_return judged;
 }
 

@@ -39,8 +39,11 @@ class ApprovalPolicy {
   ApprovalPolicy(NodeClient& node, ApprovalStore& store, AccessStore& keys, const LedgerCatalog& ledgers)
       : node_(node), store_(store), keys_(keys), ledgers_(ledgers) {}
 
-  /// `payment` is the refunded transaction. A refund that needs no approval is counted, unless it is a dry run.
-  Result OfRefund(FollowUpRequest request, std::string payment, Requester by);
+  /// Of a refund or a forced capture. `payment` is the transaction that it follows. A refund that needs no approval is counted, unless it is
+  /// a dry run.
+  Result OfFollowUp(FollowUpRequest request, std::string payment, Requester by);
+  /// Of a new transaction with forced transfers.
+  Result OfForce(Transaction transaction, Requester by);
   Result OfLimits(LedgerKey account, NewSettings change, LogTime after, Deadline deadline);
   Result OfRules(FourEyes rules, Deadline deadline);
   Result OfPeriodClose(std::string ledger, Deadline deadline);

@@ -39,6 +39,7 @@ constexpr NamedScope kScopes[] = {
     {kPersonalForget, "personal:forget"},
     {kPersonalRead, "personal:read"},
     {kTransfersCorrect, "transfers:correct"},
+    {kTransfersForce, "transfers:force"},
     {kTransfersPost, "transfers:post"},
     {kTransfersRead, "transfers:read"},
     {kTransfersWrite, "transfers:write", {kTransfersPost, kTransfersCorrect}},

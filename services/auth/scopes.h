@@ -37,6 +37,7 @@ enum class Scope : uint8_t {
   kApprovalsWrite = 21,
   kAccessWrite = 22,
   kWebhooksWrite = 23,
+  kTransfersForce = 24,
   kAllLedgers = 31,  // has no name and is not given: see Permit::scopes
 };
 

@@ -79,6 +79,7 @@ absl::Status ReadBooks(LedgerService& service, Clock& clock, const Wanted& wante
       if (day > wanted.last_day || day < (at.value > wanted.since_us ? wanted.since_day : wanted.first_day))
         continue;
       const audit::Flow flow = line.line.side == Side::kDebit ? audit::Flow::kDebit : audit::Flow::kCredit;
+      if (line.reference.empty()) line.reference = line.original->reference;
       sheet->here.push_back({line.reference.empty() ? line.transfer_id : std::move(line.reference), flow,
                              line.line.amount, day, line.transfer_id});
     }

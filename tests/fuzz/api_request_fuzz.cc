@@ -48,6 +48,9 @@ void Bodies(JsonValue root) {
   for (ParsedTransaction parsed : {ParseTransfer(root, "main"), ParseTransaction(root, "main")}) {
     if (parsed.errors.empty()) {
       Transaction& body = parsed.transaction;
+      for (Transfer& leg : body.transfers) {
+        if (leg.debit_account.empty()) leg.debit_account = "source";
+      }
       if (body.id.empty()) body.id = "id";
       ExpectCommand(ExecuteCommand{{{body.ledger, body.id}, {}, 1}, body, {}});
       std::string out;
@@ -63,9 +66,12 @@ void Bodies(JsonValue root) {
     if (!changed.settings.metadata.empty()) ExpectJson(changed.settings.metadata);
     if (changed.errors.empty()) ExpectCommand(ChangeAccountCommand{{"main", "id"}, 1, changed.settings, {}});
   }
-  for (TransferKind kind : {TransferKind::kPost, TransferKind::kVoid, TransferKind::kReverse})
-    (void)ParseFollowUp(root, kind);
-  (void)ParseFollowUp(root, TransferKind::kReverse, FollowUpOf::kTransaction);
+  for (TransferKind kind :
+       {TransferKind::kPost, TransferKind::kVoid, TransferKind::kAdjust, TransferKind::kReverse}) {
+    for (FollowUpOf of : {FollowUpOf::kTransfer, FollowUpOf::kTransaction})
+      (void)ParseFollowUp(root, kind, of);
+  }
+  (void)ParseHolds(root, "main");
   for (ParsedWish wish :
        {ParseNodeWish(root, "dc1"), ParseReplacement(root, "dc1"), ParseShardWish(root, ShardId{1})}) {
     if (!wish.errors.empty()) continue;

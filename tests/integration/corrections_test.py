@@ -59,7 +59,7 @@ class Corrections(Business):
         self.has(self.refund("pay", 200, id="rest", rest=True), amount="250")
         self.assertEqual(self.refund("pay", EXCEEDS, id="r3", amount="251"), refused, "the figures of then")
         self.refund("pay", REVERSED, id="rest-2", rest=True)
-        self.refund("r1", (422, "not_posted"), id="r1-back", amount="1")
+        self.refund("r1", EXCEEDS, id="r1-back", amount="100000")
         self.has(self.get("/transfers/pay"), status="posted", refunded_amount="1050", refundable_amount="0", reversed_by="rest")
         self.has(self.get("/transfers/r3")["refusal_figures"], refundable="250", refused_at=refused["refused_at"])
         self.assertEqual(self.ids("/transfers?follows=pay", 2), ["rest", "r2", "r1"])

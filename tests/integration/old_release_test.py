@@ -157,7 +157,7 @@ class OldRelease(Books, unittest.TestCase):
                 self.assertEqual((status, answer.get("code")), (409, "upgrade_unfinished"), (path, answer))
             self.cluster.ledgerctl("cluster", "upgrade", "finish")
             for name in self.cluster.names:
-                until(lambda: self.cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 7, 10, f"{name} has heard of it")
+                until(lambda: self.cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 8, 10, f"{name} has heard of it")
                 self.old_books_answer_new_questions(name)
             # The one corrected result: a refund is not dated before its payment.
             self.assertEqual(missing(answered, self.old_requests("told-new-")), ["/1/1/effective_at: None is 2099-01-01T00:00:00.000000Z"])

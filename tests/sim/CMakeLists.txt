@@ -33,8 +33,10 @@ paxledger_library(sim_world
 target_link_libraries(sim_world PUBLIC audit_core backup_core txn_shell api_handlers replication_codec sim_build_facts)
 
 paxledger_library(sim_scenes
-  batch_equivalence.cc clock_scene.cc closing_scene.cc overload_scene.cc overtaken_read_scene.cc release_scene.cc two_clusters_scene.cc)
-target_link_libraries(sim_scenes PUBLIC txn_shell_cluster)
+  batch_equivalence.cc clock_scene.cc closing_scene.cc overload_scene.cc overtaken_read_scene.cc release_scene.cc two_clusters_scene.cc
+  GROUP
+    orders/order_clients.cc orders/order_history.cc orders/order_scene.cc)
+target_link_libraries(sim_scenes PUBLIC sim_world txn_shell_cluster)
 
 paxledger_program(ledger-sim main.cc)
 target_link_libraries(ledger-sim PRIVATE sim_world sim_core sim_scenes)
@@ -87,6 +89,7 @@ paxledger_simulation(Simulator.BothFormsOfABatchAreTheSame --equivalence 100)
 foreach(scene overload releases two-clusters clocks overtaken-read abandoned-closing)
   paxledger_simulation(Simulator.Scene.${scene} --scene ${scene} --seeds 1..3)
 endforeach()
+paxledger_simulation(Simulator.Scene.orders --scene orders --seeds 1..100)
 paxledger_add_test(Simulator.FreshSeeds simulator FULL NEEDS ledger-sim COMMAND ledger-sim --fresh 100)
 
 # Seeds that once failed.

@@ -19,6 +19,8 @@ void PlayClocks(uint64_t seed);
 void PlayOvertakenRead(uint64_t seed);
 /// The node that closes a period dies, and nobody asks again.
 void PlayAbandonedClosing(uint64_t seed);
+/// Captures, voids, adjustments, expiries and refunds of one order race from different data centres, while nodes die and are cut off.
+void PlayOrders(uint64_t seed);
 
 /// False: there is no such scene.
 inline bool PlayScene(std::string_view name, uint64_t seed) {
@@ -26,6 +28,7 @@ inline bool PlayScene(std::string_view name, uint64_t seed) {
                                                                  {"releases", PlayReleases},
                                                                  {"two-clusters", PlayTwoClusters},
                                                                  {"clocks", PlayClocks},
+                                                                 {"orders", PlayOrders},
                                                                  {"overtaken-read", PlayOvertakenRead},
                                                                  {"abandoned-closing", PlayAbandonedClosing}};
   const auto scene = scenes.find(name);

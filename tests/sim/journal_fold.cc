@@ -329,6 +329,9 @@ Moved JournalFold::Carry(ShardId shard, BodyNo number, size_t i, const Moment& v
       moved.posted = transfer.amount == 0 ? decided : transfer.amount;
       if (transfer.extras->paid == 0) holds_.Reverse(body.id, transfer.of);
       break;
+    case TransferKind::kAdjust:
+      fail_(absl::StrCat("transaction ", body.id, " adjusts a hold, which only the scene `orders` does"));
+      break;
     case TransferKind::kPlan:
     case TransferKind::kCancel:
       return moved_[{number, i}];

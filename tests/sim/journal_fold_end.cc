@@ -151,6 +151,8 @@ bool JournalFold::RefusalHolds(TryNo number, const Decision& decision) const {
     case Outcome::kAssetMismatch:
     case Outcome::kAmountOverflow:
     case Outcome::kAccountNotEmpty:
+    case Outcome::kHeldAsOne:
+    case Outcome::kUnexpectedAmount:
       break;  // the clients give no reason for these, or they stand in no log
   }
   return false;

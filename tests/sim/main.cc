@@ -42,8 +42,9 @@ constexpr char kUsage[] =
     "  --verbose            every event on stderr\n"
     "ledger-sim --equivalence N [--seed FIRST]  N histories of batches, in convoys and each transaction "
     "alone\n"
-    "ledger-sim --scene overload|releases|two-clusters|clocks|overtaken-read|abandoned-closing --seeds A..B  "
-    "see fleet_scenes.h\n"
+    "ledger-sim --scene overload|releases|two-clusters|clocks|overtaken-read|abandoned-closing|orders "
+    "--seeds "
+    "A..B  see fleet_scenes.h\n"
     "ledger-sim --revision  prints the git revision it was built from\n"
     "ledger-sim-bugs: likewise, with --bug NAME (tests/sim/planted_bugs.txt)\n"
     "exit code: 0 all held, 1 a seed failed or a mark was missed, 2 wrong usage\n";

@@ -16,11 +16,13 @@ namespace paxledger::sim {
 namespace {
 
 constexpr char kKey[] = "simulated-key";
+constexpr char kPayersKey[] = "simulated-payer";
 
-Authenticator OneKey() {
+Authenticator SimulatedKeys() {
   absl::StatusOr<Authenticator> authenticator =
-      Authenticator::Create({ApiKey{"client", Sha256(kKey), {"*"}}});
-  Check(authenticator.ok(), "a key of all scopes is valid");
+      Authenticator::Create({ApiKey{"client", Sha256(kKey), {"*"}},
+                             ApiKey{"payer", Sha256(kPayersKey), {"transfers:write", "transfers:read"}}});
+  Check(authenticator.ok(), "the keys are valid");
   return *std::move(authenticator);
 }
 
@@ -43,7 +45,7 @@ class SimApi::State {
   State(LedgerService& service, Clock& clock, Metrics& metrics, SimExecutor& strand, std::string data_centre,
         uint64_t seed)
       : clock_(clock),
-        authenticator_(OneKey()),
+        authenticator_(SimulatedKeys()),
         jobs_(clock),
         context_(
             {service, clock, metrics, jobs_, authenticator_, refusals_, draining_, std::move(data_centre)},
@@ -89,5 +91,6 @@ void SimApi::Serve(HttpRequest request, absl::AnyInvocable<void(HttpResponse)> d
 }
 
 std::string SimApi::Authorization() { return std::string("Bearer ") + kKey; }
+std::string SimApi::PayersAuthorization() { return std::string("Bearer ") + kPayersKey; }
 
 }  // namespace paxledger::sim

@@ -28,6 +28,8 @@ class SimApi {
 
   /// What clients send as Authorization.
   static std::string Authorization();
+  /// Of a key that may read and write transfers, but not force them.
+  static std::string PayersAuthorization();
 
  private:
   class State;

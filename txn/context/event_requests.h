@@ -10,6 +10,7 @@
 #include "ledger/account.h"
 #include "ledger/transfer.h"
 #include "replication/store/fifo_queue.h"
+#include "txn/context/write_requests.h"
 #include "txn/shard/notice.h"
 
 /// Reads of the event feed.
@@ -55,6 +56,7 @@ struct CommittedEvent {
   std::vector<ShardId> participants;
   Boxed<Notice> notice{};  // where it is no committed transaction; of a refused one there is the body
   LogTime ordered_at{};    // in a span: see OutboxEvent
+  std::vector<Original> originals{};  // as in TransferRead
 };
 
 struct EventsPage {

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -128,6 +129,7 @@ struct SearchFilters {
   std::optional<Date> until;
   std::string follows;  // a transfer's id: its parts, refunds, and the payment of a plan
   std::string subject;
+  std::string follows_legs_of{};  // as `follows`, for all transfers of a transaction that has several
 };
 
 /// Where a search goes on.
@@ -151,6 +153,17 @@ struct SearchPage {
   bool has_more = false;
   SearchPlace next;
   LogTime searched_to;  // where there is more: all that is newer was looked at
+};
+
+/// Asks for all that followed these transactions up, and what followed that.
+struct RelatedRequest {
+  std::string ledger;
+  std::vector<std::string> transactions;
+  std::optional<SearchRequest> query{};  // that found them
+};
+struct RelatedPage {
+  std::vector<TransferRead> transactions;  // in the order of their commits; without expiries
+  std::set<std::string> matches{};         // the ids of their transfers that the query finds itself
 };
 
 struct HoldsRequest {

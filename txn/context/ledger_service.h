@@ -126,6 +126,24 @@ class LedgerService {
   /// Errors: kUnavailable, kDeadlineExceeded  the id may or may not be cancelled
   virtual void CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) = 0;
 
+  // Orders (orders.md). A service that has none gives no totals, and fails with kUnimplemented for the rest.
+  /// `ReadTransaction` with the totals. They are left out while an index that they need is being built.
+  virtual void ReadOrder(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) {
+    ReadTransaction(std::move(key), {}, deadline, std::move(done));
+  }
+  /// Errors: as `Search`; kInvalidArgument  there are more than limits::kRelatedMax
+  virtual void ReadRelated(RelatedRequest, Deadline, DoneOr<RelatedPage> done) { done(NoOrders()); }
+  /// Independent items, as if sent at the same moment. After an error nothing happened.
+  virtual void ResolveHolds(HoldBatchRequest, LogTime, Deadline, DoneOr<HoldBatchResult> done) {
+    done(NoOrders());
+  }
+  /// Errors: kFailedPrecondition  the accounts are on several shards
+  ///         kInvalidArgument     the result would be too large
+  ///         kUnavailable         nothing happened
+  virtual void DrawFromSources(SourcedRequest, LogTime, Deadline, DoneOr<FollowUpResult> done) {
+    done(NoOrders());
+  }
+
   /// `indexes`: per shard, an index whose digests are wanted; may be empty.
   virtual void Report(std::vector<LogIndex> indexes, Done<NodeReport> done) = 0;
   /// By shard, how the states of all its members compare now, wherever they are; who does not answer was compared at index 0.
@@ -159,6 +177,9 @@ class LedgerService {
   virtual ShardId ShardOf(const LedgerKey& account) const = 0;
   /// A transaction that was read here, as its digest is taken.
   virtual Transaction AsRecorded(Transaction transaction) const = 0;
+
+ private:
+  static absl::Status NoOrders() { return absl::UnimplementedError("this service has no orders"); }
 };
 
 }  // namespace paxledger

@@ -7,6 +7,7 @@
 
 #include "base/async/join.h"
 #include "base/mark.h"
+#include "txn/shard/command_view.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
@@ -25,18 +26,6 @@ uint32_t OwnCheckpointSpan(uint32_t usual, ShardId shard, ReplicaId self) {
   constexpr uint32_t kGoldenStep = 317;  // of 512: neighbours lie far apart
   const uint32_t lot = (shard.value * 3 + self.value) * kGoldenStep % (kParts / 2);
   return usual - usual / kParts * (kParts / 4) + usual / kParts * lot;
-}
-
-std::optional<RecordedBody> BodyOf(TxnCommand command, const Try& of, int64_t stamp_us) {
-  if (auto* execute = std::get_if<ExecuteCommand>(&command)) {
-    if (execute->of.digest != of.digest) return std::nullopt;
-    return RecordedBody{std::move(execute->body), stamp_us + limits::kRequestTimeoutMaxUs};
-  }
-  if (auto* prepare = std::get_if<PrepareCommand>(&command)) {
-    if (prepare->of.digest != of.digest) return std::nullopt;
-    return RecordedBody{std::move(prepare->body), prepare->deadline_us};
-  }
-  return std::nullopt;
 }
 
 NodeOptions WithBooks(NodeOptions options) {
@@ -220,14 +209,21 @@ absl::StatusOr<RecordedBody> ReadBody(NodeContext& node, ShardId shard, const Tr
   if (!value.ok()) return value.status();
   absl::StatusOr<Envelope> entry = DecodeEnvelope(**value);
   if (!entry.ok()) return absl::DataLossError("a journal entry cannot be decoded");
+  std::optional<RecordedBody>
+      earlier;  // of another attempt, whose transfers may differ if the transaction is derived
   for (const Command& command : entry->commands) {
-    if (command.machine != MachineId::kTxn) continue;
-    absl::StatusOr<TxnCommand> decoded = DecodeTxnCommand(command.bytes);
-    if (!decoded.ok()) continue;
-    int64_t stamp_us = std::min(entry->stamp_us, node.wall_us());
-    std::optional<RecordedBody> body = BodyOf(*std::move(decoded), record.of, stamp_us);
-    if (body.has_value()) return *std::move(body);
+    CommandView view;
+    if (command.machine != MachineId::kTxn || !view.Decode(command.bytes) ||
+        view.kind > CommandKind::kPrepare || view.digest != record.of.digest)
+      continue;
+    const int64_t stamp_us = std::min(entry->stamp_us, node.wall_us());
+    RecordedBody body{view.body.Own(), view.kind == CommandKind::kPrepare
+                                           ? view.deadline_us
+                                           : stamp_us + limits::kRequestTimeoutMaxUs};
+    if (!view.body.derived.any() || view.attempt == record.of.attempt) return body;
+    earlier = std::move(body);
   }
+  if (earlier.has_value()) return *std::move(earlier);
   return absl::DataLossError("the journal entry does not contain the transaction that the index refers to");
 }
 

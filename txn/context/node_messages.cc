@@ -36,7 +36,7 @@ bool IsPrintable(const std::string& text, size_t bytes_max) {
   return text.size() <= bytes_max &&
          std::all_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) > ' '; });
 }
-bool IsPartOfId(const std::string& text) { return IsPrintable(text, limits::kIdBytesMax); }
+bool IsPartOfId(const std::string& text) { return IsPrintable(text, limits::kLongIdBytesMax); }
 bool IsLedger(const std::string& text) { return !text.empty() && IsPrintable(text, limits::kLedgerBytesMax); }
 bool IsPartOfLedger(const std::string& text) { return IsPrintable(text, limits::kLedgerBytesMax); }
 
@@ -231,7 +231,7 @@ struct Messages {
     Of<Vote>& vote = *m;
     return FIELD(kind, vote.kind) && FIELD(attempt, vote.of.attempt) && FIELD(at, vote.at) &&
            FIELD(refusal, vote.refusal) && FIELD(transfer, vote.transfer) && FIELD(amount, vote.amount) &&
-           FIELD(made_by, vote.made_by) && FIELD(figures, vote.figures) &&
+           FIELD(made_by, vote.made_by) && FIELD(figures, vote.figures) && FIELD(expansion, vote.expansion) &&
            LIST(blockers, vote.blockers, limits::kBlockersNamedMax) &&
            (vote.kind == VoteKind::kFinished ? FIELD(finished, vote.finished) : w.finished().empty()) &&
            vote.of.attempt > 0 && vote.transfer <= limits::kTransfersPerTransactionMax;
@@ -276,7 +276,8 @@ struct Messages {
   static bool Both(Wire<wire::StatementAnswer>& w, Of<StatementPage>& m) {
     return FIELD(spec, m.spec) && LIST(lines, m.lines, limits::kPageItemsMax) &&
            FIELD(has_more, m.has_more) && FIELD(closed_until, m.closed_until) &&
-           FIELD(staleness_us, m.staleness_us) && (!m.has_more || !m.lines.empty()) && Ledgers(w, m.lines);
+           FIELD(staleness_us, m.staleness_us) && (!m.has_more || !m.lines.empty()) && Ledgers(w, m.lines) &&
+           Follows(w, m.lines);
   }
 
   /// Beside the lines, since releases before level 7 take no more bytes in one.
@@ -289,6 +290,18 @@ struct Messages {
       if (static_cast<size_t>(w.ledgers_size()) != lines.size()) return false;
       for (size_t i = 0; i < lines.size(); ++i) lines[i].ledger = w.ledgers(static_cast<int>(i));
       return std::ranges::all_of(w.ledgers(), IsPartOfLedger);
+    }
+  }
+
+  static bool Follows(Wire<wire::StatementAnswer>& w, Of<std::vector<StatementLine>>& lines) {
+    if constexpr (kWrites) {
+      for (const StatementLine& line : lines) w.add_follows(line.follows);
+      return true;
+    } else {
+      if (w.follows().empty()) return true;
+      if (static_cast<size_t>(w.follows_size()) != lines.size()) return false;
+      for (size_t i = 0; i < lines.size(); ++i) lines[i].follows = w.follows(static_cast<int>(i));
+      return std::ranges::all_of(w.follows(), IsSearchHitId);
     }
   }
 

@@ -53,7 +53,9 @@ struct StatementLine {
   std::string reference;
   std::optional<Date> effective_on{};
   std::optional<Date> date{};  // in a statement by business day
-  std::string ledger{};  // that owns `transfer_id`; empty: a host of a release before level 7 did not say
+  std::string ledger{};   // that owns `transfer_id`; empty: a host of a release before level 7 did not say
+  std::string follows{};  // see FollowedId
+  Boxed<Original> original{};
 };
 
 /// Nothing will ever be inserted before a line that was served.

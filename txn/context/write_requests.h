@@ -7,7 +7,9 @@
 #include <vector>
 
 #include "absl/status/status.h"
+#include "absl/status/statusor.h"
 #include "base/strong_id.h"
+#include "base/wide_amount.h"
 #include "ledger/account.h"
 #include "ledger/outcome.h"
 #include "ledger/refusal.h"
@@ -76,18 +78,39 @@ struct TransactionResult {
   bool unrecorded = false;  // of a refusal: it is not stored under the id, as that of a dry run is not
 };
 
+/// The payment or hold that began a chain of captures, voids and refunds.
+struct Original {
+  std::string id;  // empty: there is none
+  std::string reference;
+  std::string code;
+  std::string metadata;
+  friend bool operator==(const Original&, const Original&) = default;
+};
+
+/// The totals of a transaction in one asset (orders.md rule 3).
+struct OrderTotals {
+  std::string asset;
+  WideAmount total;
+  WideAmount held;
+  WideAmount captured;
+  WideAmount refunded;
+  WideAmount refundable;
+};
+
 struct TransferRead {
   Transaction transaction;
   TransactionResult result;
   /// Of a committed transaction: what became of each of its transfers, as many as it has; nullopt: nothing, or not a hold.
   std::vector<std::optional<FollowUp>> follow_ups;
+  std::vector<Original> originals{};  // one for each transfer, or none if no transfer follows another
+  std::vector<OrderTotals> totals{};  // only from LedgerService::ReadOrder
 };
 
-/// Posts or voids a hold, voids a plan, or reverses a posted transfer (transactions.md rules 12 and 13).
+/// Posts, voids or adjusts a hold, voids a plan, or reverses a posted transfer (transactions.md rules 12 and 13).
 struct FollowUpRequest {
   std::string ledger;
   std::string of;                           // a transfer's id: "{transaction}", or "{transaction}~{n}"
-  TransferKind kind = TransferKind::kPost;  // kPost, kVoid, kReverse
+  TransferKind kind = TransferKind::kPost;  // kPost, kVoid, kReverse, kAdjust
   std::string
       id;  // of the new transaction; empty: one is made of `stem`, and doing the same again is a replay
   std::string stem;         // unique, where `id` is empty
@@ -97,18 +120,31 @@ struct FollowUpRequest {
   std::string reference;
   std::string metadata;
   bool rest = false;  // kReverse: what the parts before have left
-  /// kReverse: `of` is a transaction, and all its transfers are refunded as one. Those that `amounts` names by so much; by 0: not at all.
+  /// `of` is a transaction, and all its transfers are followed up as one. Those that `amounts` names by so much; by 0: not at all.
+  /// `amount` is then a part of its total.
   bool of_transaction = false;
+  bool only_named = false;  // the transfers that `amounts` does not name are left alone
+  bool force = false;
+  bool over_capture = false;
+  bool pending = false;  // kReverse: the refund is a hold
   std::map<std::string, Amount> amounts{};
   int64_t effective_at_us = 0;  // kPost, kReverse
   std::optional<Date> effective_on{};
   std::optional<Date> concerns{};
   /// Whether two texts of metadata mean the same; null: only equal bytes do.
   bool (*same_metadata)(std::string_view, std::string_view) = nullptr;
+  std::optional<int64_t> timeout_us{};  // of a pending refund, or the new one of a kAdjust
+  std::optional<Amount> expected{};     // kAdjust
 
   /// It needs an id of its own: done again it would be another one.
   bool refunds_in_part() const {
-    return kind == TransferKind::kReverse && (amount != 0 || rest || of_transaction);
+    return kind == TransferKind::kReverse && (amount != 0 || rest || of_transaction || pending);
+  }
+  /// It needs an id for the same reason, or because it can follow an equal request.
+  bool needs_id() const { return refunds_in_part() || keeps_rest || kind == TransferKind::kAdjust; }
+  /// Only a derived transaction can carry it out.
+  bool needs_derivation() const {
+    return of_transaction && (kind != TransferKind::kReverse || amount != 0 || rest || only_named || pending);
   }
 };
 
@@ -118,6 +154,32 @@ struct FollowUpResult {
   TransactionResult result;
   std::optional<FollowUp>
       original{};  // of one part: how what it follows up stands now, where that could be read
+  std::vector<Original> originals{};  // as in TransferRead, where they could be read
+};
+
+/// Captures and voids of single holds, each with an id.
+struct HoldBatchRequest {
+  std::string ledger;
+  std::vector<FollowUpRequest> items;
+  bool own_ledger_only = false;  // an item whose hold has an account in another ledger gets kPermissionDenied
+};
+
+struct HoldBatchResult {
+  std::vector<absl::StatusOr<FollowUpResult>> items;  // errors as of LedgerService::ExecuteFollowUp
+};
+
+/// An account that a transfer draws from.
+struct FundingSource {
+  std::string account;  // in the transaction's ledger
+  Amount most = kTransferAmountMax;
+};
+
+/// A transaction in which some transfers have sources in place of a debit account.
+struct SourcedRequest {
+  Transaction transaction;
+  std::vector<std::vector<FundingSource>>
+      sources;  // one list for each transfer; empty: it names its debit account
+  bool dry_run = false;
 };
 
 }  // namespace paxledger

@@ -326,6 +326,8 @@ bool IndexStep::AddTransaction(Lane& lane, const Waiting& from, Finish finish) {
   const auto record =
       std::ranges::find(records, command_.digest, [](const TransactionRecord& one) { return one.of.digest; });
   if (record == records.end() || record->conflict || record->body_at != place.index) return false;
+  // Each attempt of a derived transaction has its own transfers, and one entry may hold several attempts.
+  if (command_.body.derived.any() && command_.attempt != record->of.attempt) return false;
   const std::optional<Decision>& decision = record->decision;
   const auto wait = [&] {
     waiting_.insert_or_assign({command_.digest, &lane}, from);

@@ -54,9 +54,19 @@ Task<absl::Status> Into(Task<absl::StatusOr<T>> reading, T* value) {
 }  // namespace
 
 Task<absl::StatusOr<SearchPage>> Searcher::Search(SearchRequest request, Deadline deadline) {
+  SearchPage page;
+  absl::StatusOr<std::vector<SearchHit>> hits = co_await FindHits(request, deadline, &page);
+  if (!hits.ok()) co_return hits.status();
+  const absl::Status read = co_await ReadHits(&request, *std::move(hits), deadline, &page);
+  if (!read.ok()) co_return read;
+  co_return page;
+}
+
+Task<absl::StatusOr<std::vector<SearchHit>>> Searcher::FindHits(SearchRequest request, Deadline deadline,
+                                                                SearchPage* found) {
   const absl::StatusOr<LedgerRules> rules = co_await parts_.rules.Read(request.ledger, deadline);
   if (!rules.ok()) co_return rules.status();
-  SearchPage page;
+  SearchPage& page = *found;
   page.next.edition = EditionOf(IndexKind::kWords, *rules, node_.level());
   const std::vector<ShardId> shards = ShardsOfLedger(request.ledger, node_.shards());
   std::vector<uint64_t>& below = request.place.below;
@@ -80,10 +90,7 @@ Task<absl::StatusOr<SearchPage>> Searcher::Search(SearchRequest request, Deadlin
     failure = co_await parts_.rules.Mend(request.ledger, *rules, deadline);
     co_return failure;
   }
-  std::vector<SearchHit> hits = Merge(std::move(answers), request.limit, &page);
-  failure = co_await ReadHits(&request, std::move(hits), deadline, &page);
-  if (!failure.ok()) co_return failure;
-  co_return page;
+  co_return Merge(std::move(answers), request.limit, &page);
 }
 
 Task<absl::Status> Searcher::ReadHits(const SearchRequest* request, std::vector<SearchHit> hits,
@@ -121,6 +128,39 @@ Task<absl::Status> Searcher::ReadHits(const SearchRequest* request, std::vector<
       listed.result.figures.Edit().at = hit.at;
   }
   co_return absl::OkStatus();
+}
+
+Task<absl::StatusOr<std::set<std::string>>> Searcher::Matching(SearchRequest request,
+                                                               const std::vector<TransferRead>* reads,
+                                                               Deadline deadline) {
+  std::set<std::string> ids;
+  if (request.collection != Collection::kTransfers || reads->empty()) co_return ids;
+  absl::StatusOr<LedgerRules> rules = co_await parts_.rules.Read(request.ledger, deadline);
+  if (!rules.ok()) co_return rules.status();
+  rules->search.amount = true;  // the filters of a plain list need no index
+  const absl::StatusOr<std::vector<WordRange>> ranges =
+      RangesOf(request.filters, request.collection, rules->search, node_.level());
+  if (!ranges.ok()) co_return ranges.status();
+  for (const TransferRead& read : *reads) {
+    std::string bytes;
+    ByteWriter out(&bytes);
+    WriteTransaction(out, read.transaction);
+    ByteReader in(bytes);
+    TransactionView body;
+    ReadTransaction(in, &body);
+    for (size_t i = 0; i < body.transfers.size(); ++i) {
+      const std::vector<std::string> words = WordsOf(body.transfers[i], request.ledger, read.result.moved,
+                                                     read.result.committed_at, *rules, node_.level());
+      const auto has = [&words](const WordRange& range) {
+        const auto word = std::ranges::lower_bound(words, range.first);
+        return word != words.end() && *word < range.end;
+      };
+      if (std::ranges::all_of(*ranges, has) &&
+          request.status.value_or(ListedStatus(read, i)) == ListedStatus(read, i))
+        ids.insert(read.transaction.transfers[i].id);
+    }
+  }
+  co_return ids;
 }
 
 Task<absl::StatusOr<SearchAnswer>> Searcher::FindHere(SearchQuestion question, Deadline deadline) {

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <set>
+#include <string>
 #include <vector>
 
 #include "absl/status/statusor.h"
@@ -28,6 +30,13 @@ class Searcher {
 
   /// See LedgerService::Search.
   Task<absl::StatusOr<SearchPage>> Search(SearchRequest request, Deadline deadline);
+  /// The same without reading what it finds. Sets where `page` goes on.
+  Task<absl::StatusOr<std::vector<SearchHit>>> FindHits(SearchRequest request, Deadline deadline,
+                                                        SearchPage* page);
+  /// The ids of the transfers of `reads`, which are committed, that `request` finds on one of its pages.
+  Task<absl::StatusOr<std::set<std::string>>> Matching(SearchRequest request,
+                                                       const std::vector<TransferRead>* reads,
+                                                       Deadline deadline);
   /// Of a shard that is hosted here.
   Task<absl::StatusOr<SearchAnswer>> FindHere(SearchQuestion question, Deadline deadline);
 

@@ -100,8 +100,8 @@ absl::Status CheckRules(const SearchFilters& filters, Collection collection, con
       return NotSearched("that metadata key",
                          R"("metadata": [the new key and all keys that are already indexed])");
   }
-  const bool always_found =
-      collection == Collection::kPlans || !filters.follows.empty() || !filters.subject.empty();
+  const bool always_found = collection == Collection::kPlans || !filters.follows.empty() ||
+                            !filters.follows_legs_of.empty() || !filters.subject.empty();
   return always_found || search.any() ? absl::OkStatus() : NotSearched("business days", R"("amount": true)");
 }
 
@@ -112,6 +112,7 @@ TransferView AsForeign(TransferView transfer, std::string_view owner) {
   transfer.credit_ledger = CreditLedger(transfer, owner);
   transfer.of = {};
   transfer.extras.Edit().plan.clear();
+  transfer.extras.Edit().payment.clear();
   transfer.extras.Edit().personal = {};
   return transfer;
 }
@@ -129,8 +130,9 @@ LedgerKey KeyOfDocument(std::string_view ledger, std::string_view id) {
 bool IsSought(const TransferView& transfer, const SearchRules& search, uint32_t level) {
   if (transfer.kind == TransferKind::kExpire) return false;  // nobody can ask for one by its id
   if (transfer.kind == TransferKind::kCancel && level < kLevelOfStrictOrder) return false;
-  return search.any() || FollowsUp(transfer.kind) || transfer.kind == TransferKind::kPlan ||
-         !transfer.extras->plan.empty() || !transfer.extras->personal.subject.empty();
+  return search.any() || FollowsUp(transfer.kind) || IsPendingRefund(transfer) ||
+         transfer.kind == TransferKind::kPlan || !transfer.extras->plan.empty() ||
+         !transfer.extras->personal.subject.empty();
 }
 
 std::vector<std::string> WordsOf(const TransferView& transfer, std::string_view ledger, Amount moved,
@@ -141,7 +143,8 @@ std::vector<std::string> WordsOf(const TransferView& transfer, std::string_view 
   if (CreditLedger(transfer, ledger) == ledger) words.push_back(Plain(kAccount, transfer.credit_account));
   if (!transfer.code.empty()) words.push_back(Hashed(kCode, "", transfer.code));
   if (!transfer.reference.empty()) words.push_back(Hashed(kReference, "", transfer.reference));
-  if (FollowsUp(transfer.kind)) words.push_back(Plain(kFollows, transfer.of));
+  if (FollowsUp(transfer.kind) || IsPendingRefund(transfer))
+    words.push_back(Plain(kFollows, FollowedId(transfer)));
   if (!extras.plan.empty()) words.push_back(Plain(kFollows, extras.plan));
   const std::optional<Date> named =
       extras.execute_on.has_value() ? extras.execute_on : NamedDate(transfer, rules.calendar);
@@ -167,6 +170,10 @@ absl::StatusOr<std::vector<WordRange>> RangesOf(const SearchFilters& filters, Co
   if (absl::Status may = CheckRules(filters, collection, search); !may.ok()) return may;
   std::vector<WordRange> ranges;
   if (!filters.follows.empty()) ranges.push_back(Exactly(Plain(kFollows, filters.follows)));
+  if (!filters.follows_legs_of.empty()) {
+    const std::string prefix = Plain(kFollows, filters.follows_legs_of) + '~';
+    ranges.push_back({prefix, prefix + '\xFF'});
+  }
   if (!filters.subject.empty()) ranges.push_back(Exactly(Plain(kSubject, filters.subject)));
   for (const auto& [name, value] : filters.metadata) ranges.push_back(Exactly(Hashed(kMember, name, value)));
   if (!filters.reference.empty()) ranges.push_back(Exactly(Hashed(kReference, "", filters.reference)));

@@ -102,7 +102,7 @@ bool IsWanted(const OutboxEvent& event, const TransactionView& body, const Event
   const bool foreign = body.ledger != event.ledger;
   if (foreign && !filter.cross_ledger) return false;
   const auto typed = [&](const TransferView& transfer) {
-    return filter.types == 0 ? !IsAboutPlan(transfer.kind) : filter.Has(EventTypeOf(transfer.kind));
+    return filter.types == 0 ? !IsAboutPlan(transfer.kind) : filter.Has(EventTypeOfTransfer(transfer));
   };
   const auto touches = [&](const TransferView& transfer) {
     const bool any = filter.account.empty();

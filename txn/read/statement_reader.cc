@@ -122,6 +122,7 @@ Task<absl::Status> StatementReader::ReadBodies(ShardId shard, const LedgerKey* a
     out.effective_on = transfer.extras->effective_on;
     out.code = std::string(transfer.code);
     out.reference = std::string(transfer.reference);
+    out.follows = std::string(transfer.of);
     out.line = std::move(line);
     if (bodies.entries_read() < entries + kEntriesPerTurn) continue;
     entries = bodies.entries_read();

@@ -46,6 +46,24 @@ Vote PlainVote(VoteKind kind, std::string_view key, const Digest& digest, uint32
   return vote;
 }
 
+bool HasNettedLegInDoubt(const CachedAccount& account) {
+  return std::ranges::any_of(account.reservations, [&](const OpenTry* open) {
+    return std::ranges::any_of(
+        open->legs, [&](const ReservedLeg& leg) { return leg.account == &account && leg.leg.netted; });
+  });
+}
+
+/// The claim of a hold or an adjustment, with what only the decision says.
+Claim Decided(Claim claim, const Decision& decision) {
+  if (claim.kind == TransferKind::kHold && decision.amount != 0) claim.held = decision.amount;
+  const int64_t timeout_us = claim.terms->timeout_us.value_or(0);
+  if (timeout_us == 0) return claim;
+  claim.expires_at = LogTime{decision.committed_at.value + timeout_us};
+  if (claim.terms->notice_us != 0)
+    claim.notice_at = LogTime{claim.expires_at.value - std::min(claim.terms->notice_us, timeout_us)};
+  return claim;
+}
+
 }  // namespace
 
 void Applier::Apply(const CommandView& command, LogIndex index, LogTime at) {
@@ -204,13 +222,17 @@ ChangeResult Applier::JudgeChange(CachedAccount& cached, const CommandView& comm
     with_metadata.extras = command.settings.extras;
   // Rule 14: exact, but for what no transfer is judged by.
   if (command.settings == with_metadata) return {ChangeStatus::kDone, {}, {}};
-  const bool in_doubt = AnythingInDoubt(account) || cached.exact > 0;
+  const bool in_doubt = AnythingInDoubt(account) || cached.exact > 0 || HasNettedLegInDoubt(cached);
   if (in_doubt && !Bug("txn.gate_ignored")) {
     Verdict blocked;
     blocked.blocked_on = {&cached};
     return {ChangeStatus::kInDoubt, {}, Blockers(blocked)};
   }
-  const Outcome refusal = JudgeSettings(account, command.settings);
+  // Holds that only pass through the account are in none of its totals.
+  const bool passed_through =
+      command.settings.closed && !state_.follow_ups.HoldsOn(cached.key, "", 1).empty();
+  const Outcome refusal =
+      passed_through ? Outcome::kAccountNotEmpty : JudgeSettings(account, command.settings);
   return {refusal == Outcome::kCommitted ? ChangeStatus::kDone : ChangeStatus::kRefused, refusal, {}};
 }
 
@@ -340,6 +362,7 @@ void Applier::CastVote(const CommandView& command, OpenTry opened) {
   if (verdict.kind == VoteKind::kPrepared && state_.strict())
     AddStrictLookups(command.body, state_.shard, state_.shards, &opened.lookups);
   opened.claims = std::move(verdict.claims);
+  opened.expansion = verdict.expansion;
   bool execute = command.kind == CommandKind::kExecute;
   if (execute && verdict.kind != VoteKind::kBlocked) {
     // The only participant knows all votes at once.
@@ -406,8 +429,10 @@ std::vector<Blocker> Applier::Blockers(const Verdict& verdict) const {
 void Applier::PostLegs(const OpenTry& t, const Decision& decision) {
   std::string_view id = std::string_view(t.key).substr(t.key.find('\0') + 1);
   // Also where nothing is posted: the journal does not say that an Execute was committed.
-  if (!t.legs.empty())
-    state_.statements.Begin({std::string(id), decision.committed_at, t.body_at, t.body_command});
+  if (!t.legs.empty()) {
+    const Amount held = t.legs.front().leg.at_most && t.legs.front().leg.held != 0 ? decision.amount : 0;
+    state_.statements.Begin({std::string(id), decision.committed_at, t.body_at, t.body_command, held});
+  }
   std::vector<const CachedAccount*> watched;
   for (const ReservedLeg& reserved : t.legs) {
     const Account& account = reserved.account->account;
@@ -432,7 +457,11 @@ void Applier::PostLegs(const OpenTry& t, const Decision& decision) {
     leg.side = leg.side == Side::kDebit ? Side::kCredit : Side::kDebit;
     if (!Bug("txn.clearing_forgotten")) PostToClearing(clearing.account, leg);
   }
-  for (const Claim& claim : t.claims) ApplyClaim(claim, id);
+  for (const Claim& claim : t.claims) {
+    const std::string transfer =
+        claim.terms->numbered ? DerivedTransferId(id, claim.transfer, 2) : std::string();
+    ApplyClaim(claim, transfer.empty() ? id : transfer, decision);
+  }
   state_.lookups.Add(t.key, t.lookups, decision.committed_at, index_,
                      OrderingVote(state_.strict_since, decision.committed_at, {t.body_at, t.body_command}));
   for (const Lookup& lookup : t.lookups) {
@@ -445,7 +474,9 @@ void Applier::PostLegs(const OpenTry& t, const Decision& decision) {
   if (!watched.empty()) NoteLowBalances(watched, id);
 }
 
-void Applier::ApplyClaim(const Claim& claim, std::string_view id) {
+void Applier::ApplyClaim(const Claim& claim, std::string_view id, const Decision& decision) {
+  if (claim.kind == TransferKind::kHold || claim.kind == TransferKind::kAdjust)
+    return state_.follow_ups.Apply(Decided(claim, decision), id, at_);
   if (claim.kind == TransferKind::kExpire && state_.strict()) {
     // Clients cannot read an expiry, so the hold goes on naming its last capture.
     const FollowUp* hold = state_.follow_ups.Find(claim.key);
@@ -542,6 +573,7 @@ std::optional<Vote> Applier::TryOut(const CommandView& prepare, LogTime now) {
   Vote vote = PlainVote(verdict.kind, key, prepare.digest, prepare.attempt);
   vote.at = at;
   vote.amount = verdict.amount;
+  vote.expansion = verdict.expansion;
   vote.refusal = verdict.refusal;
   vote.transfer = verdict.transfer;
   vote.figures = verdict.figures;

@@ -76,7 +76,7 @@ class Applier {
   /// Books the legs of a committed try, whose reservations are released, and carries out its claims.
   void PostLegs(const OpenTry& t, const Decision& decision);
   /// Carries out a claim of a committed try of the transaction `id`.
-  void ApplyClaim(const Claim& claim, std::string_view id);
+  void ApplyClaim(const Claim& claim, std::string_view id, const Decision& decision);
   /// Tells of the balances that fell below their thresholds; `watched`: those that were not below before.
   void NoteLowBalances(std::span<const CachedAccount* const> watched, std::string_view by);
   /// A try of a plan counts as refused, whoever refused it (corrections.md rule 7).

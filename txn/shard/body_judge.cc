@@ -33,8 +33,12 @@ bool BodyJudge::Locate(const CommandView& command) {
   if (!takes_part(state_.shard)) return false;
   bool home_votes = takes_part(ShardOfTransaction(command.ledger, command.id, state_.shards));
   if (!home_votes && !Bug("txn.home_not_participant")) return false;
+  for (const Guard& guard : command.body.derived->guards) {
+    if (!takes_part(guard.shard)) return false;
+  }
   located_.clear();
   conditions_.clear();
+  guarded_.clear();
   for (const TransferView& transfer : command.body.transfers) {
     for (const ConditionView& condition : transfer.conditions) {
       conditions_.push_back({located_.size(), &condition, LocateSide(command.ledger, condition.account)});
@@ -65,11 +69,20 @@ Verdict BodyJudge::Judge(const CommandView& command, LogTime at) {
   at_ = at;
   Verdict verdict;
   const TransferView& first = command.body.transfers.front();
+  if (command.expansion != 0 && !JudgeGuards(command, &verdict)) return verdict;
+  verdict.expansion = command.expansion;
   if (command.decline.any()) {
     Refuse(command, command.decline.transfer, command.decline.reason, &verdict);
-  } else if (ResolvesHold(first.kind)) {
-    JudgeResolution(command, &verdict);
-    if (verdict.kind != VoteKind::kRefused) JudgeDate(command, 0, &verdict);
+    const Derivation& derived = *command.body.derived;
+    if (derived.action == TransferKind::kReverse && derived.total != 0 &&
+        (verdict.refusal == Outcome::kAlreadyReversed || verdict.refusal == Outcome::kRefundExceedsPayment))
+      verdict.figures =
+          Boxed(RefusalFigures{at, std::nullopt, Bound::kRefund, derived.total, derived.left, {}, {}});
+    // The balance of the last source is not why several sources fall short.
+    if (command.body.derived.any() && verdict.figures->bound == Bound::kOverdraft)
+      verdict.figures = Boxed(RefusalFigures{at, std::nullopt, Bound::kNone, 0, 0, {}, {}});
+  } else if (ChangesHold(first.kind)) {
+    JudgeHoldChanges(command, &verdict);
   } else if (first.kind == TransferKind::kPlan) {
     JudgePlan(command, &verdict);
   } else if (first.kind == TransferKind::kCancel) {
@@ -77,8 +90,12 @@ Verdict BodyJudge::Judge(const CommandView& command, LogTime at) {
   } else if (first.extras->plan.empty() || ClaimPlan(command, &verdict)) {
     JudgeTransfers(command, &verdict);
   }
+  if (verdict.kind != VoteKind::kRefused && first.extras->as_one) JudgeNets(command, &verdict);
   if (verdict.kind == VoteKind::kPrepared && state_.strict()) JudgeLowBalances(command, &verdict);
   if (verdict.kind != VoteKind::kPrepared && first.extras->plan.empty()) verdict.claims.clear();
+  if (command.body.derived.any() && command.body.transfers.size() > 1) {
+    for (Claim& claim : verdict.claims) claim.terms.Edit().numbered = true;
+  }
   return verdict;
 }
 
@@ -94,8 +111,10 @@ void BodyJudge::JudgeTransfers(const CommandView& command, Verdict* verdict) {
     const TransferView& transfer = command.body.transfers[i];
     // What takes the amount that is there is judged as if it were nothing, and then given what fits.
     std::optional<Amount> amount = transfer.amount_mode == AmountMode::kUpTo ? 0 : transfer.amount;
-    if (IsPart(transfer)) amount = ClaimPart(command, i, verdict);
-    if (amount.has_value()) JudgeOne(command, i, *amount, verdict);
+    if (IsPart(transfer) || IsPendingRefund(transfer)) amount = ClaimPart(command, i, verdict);
+    if (!amount.has_value()) continue;
+    if (IsPart(transfer)) ClaimRestored(command, i, *amount, verdict);
+    JudgeOne(command, i, *amount, verdict);
   }
   ForgetOwnLegs();
   if (verdict->kind == VoteKind::kPrepared && first.amount_mode == AmountMode::kUpTo)
@@ -112,6 +131,7 @@ LocalTransfer BodyJudge::Localize(const CommandView& command, size_t i) const {
   local.same_account = transfer.debit_account == transfer.credit_account &&
                        DebitLedger(transfer, command.ledger) == CreditLedger(transfer, command.ledger);
   local.asset = transfer.asset;
+  local.skips_limits = transfer.extras->force || transfer.extras->as_one;
   // Where both accounts are here they are compared; else what the gateway read stands for the account
   // elsewhere.
   bool both_here = Here(at.debit) && Here(at.credit);
@@ -131,13 +151,20 @@ void BodyJudge::JudgeOne(const CommandView& command, size_t i, Amount amount, Ve
   if (Bug("txn.earlier_transfers_not_counted")) ForgetOwnLegs();
   LocalTransfer local = Localize(command, i);
   local.conditions = JudgeConditions(i, verdict);
-  bool holds = command.body.transfers[i].kind == TransferKind::kHold;
+  const TransferView& transfer = command.body.transfers[i];
+  const bool holds = transfer.kind == TransferKind::kHold || transfer.kind == TransferKind::kAdjust;
   (holds ? local.debit.own.held_debits : local.debit.own.debits).Add(amount);
   (holds ? local.credit.own.held_credits : local.credit.own.credits).Add(amount);
   TransferJudgement judged = JudgeTransfer(local);
   // A true refusal, whatever becomes of an earlier transfer that is in doubt.
   if (judged.judgement == Judgement::kFails) return Refuse(command, i, judged.refusal, verdict);
-  if (!JudgeDate(command, i, verdict) || !JudgeSpendingOf(command, i, amount, verdict)) return;
+  if (!JudgeDate(command, i, verdict)) return;
+  if (transfer.extras->force) {
+    JudgeForced(transfer, at.debit.account, local.debit.own, Side::kDebit, verdict);
+    JudgeForced(transfer, at.credit.account, local.credit.own, Side::kCredit, verdict);
+  } else if (!JudgeSpendingOf(command, i, amount, verdict)) {
+    return;
+  }
   if (at.debit.account != nullptr) at.debit.account->own = local.debit.own;
   if (at.credit.account != nullptr) at.credit.account->own = local.credit.own;
   if (judged.judgement == Judgement::kHolds) return;
@@ -169,6 +196,7 @@ void BodyJudge::FindRoom(const CommandView& command, Verdict* verdict) {
   verdict->amount = 0;
   Amount room = transfer.amount;
   Amount allowed = transfer.amount;
+  bool at_minimum = false;
   for (Side side : {Side::kDebit, Side::kCredit}) {
     CachedAccount* account = at.On(side).account;
     if (account == nullptr) continue;
@@ -177,6 +205,11 @@ void BodyJudge::FindRoom(const CommandView& command, Verdict* verdict) {
       continue;
     }
     room = std::min(room, RoomFor(account->account, side, transfer.amount));
+    if (side == Side::kDebit && transfer.extras->min_balance.has_value()) {
+      const Amount available = AvailableToDebit(account->account);
+      at_minimum = available <= *transfer.extras->min_balance;
+      room = at_minimum ? 0 : std::min(room, available - *transfer.extras->min_balance);
+    }
     if (Spends(transfer, account, side))
       allowed = SpendingRoom(account->account.spec.extras->spending, CurrentWindows(state_, *account, at_),
                              allowed);
@@ -184,6 +217,12 @@ void BodyJudge::FindRoom(const CommandView& command, Verdict* verdict) {
   }
   bool accounts = at.debit.account != nullptr || at.credit.account != nullptr;
   if (verdict->kind != VoteKind::kPrepared || !accounts) return;
+  if (at_minimum) {
+    Refuse(command, 0, Outcome::kInsufficientFunds, verdict);
+    if (verdict->figures.any())
+      verdict->figures = Boxed(RefusalFigures{at_, Side::kDebit, Bound::kNone, 0, 0, {}, {}});
+    return;
+  }
   if (room == 0) {
     // The code is the same for both accounts, but the details name the one that is at its limit.
     const CachedAccount* debit = at.debit.account;
@@ -205,16 +244,28 @@ void BodyJudge::ForgetOwnLegs() {
 
 // --- what they do ---------------------------------------------------------------------------------------------------
 
-LogTime BodyJudge::Count(const TransferView& transfer, const SideAt& side, Side of, const Verdict& verdict,
+Leg BodyJudge::LegOf(const CommandView& command, size_t i, const Verdict& verdict) {
+  const TransferView& transfer = command.body.transfers[i];
+  if (IsAboutPlan(transfer.kind)) return {};
+  const bool up_to = transfer.amount_mode == AmountMode::kUpTo;
+  Leg leg{Side::kDebit, up_to || transfer.amount == 0 ? verdict.amount : transfer.amount, 0, 0, up_to};
+  if (transfer.kind == TransferKind::kHold) std::swap(leg.amount, leg.held);
+  if (ChangesHold(transfer.kind)) leg = verdict.changes[i];
+  leg.netted = transfer.extras->as_one;
+  return leg;
+}
+
+LogTime BodyJudge::Count(const TransferView& transfer, const SideAt& side, Side of, const Leg& leg,
                          LogTime at) {
   if (side.account == nullptr) return {};
-  if (ResolvesHold(transfer.kind))
-    return SpendingSide(side.account->account) == of ? verdict.hold_counted_at : LogTime{};
+  // What a hold gives up goes back to the window in which it was counted.
+  if (ChangesHold(transfer.kind) && leg.amount + leg.held <= leg.released)
+    return SpendingSide(side.account->account) == of ? leg.counts_at : LogTime{};
   const bool spends = Spends(transfer, side.account, of);
   // A refund is not spending. But a recount goes by the account's totals, so one that is due must come before the refund is in them.
-  const bool pays_refund = state_.strict() && transfer.kind == TransferKind::kReverse &&
-                           side.account->account.spec.extras->spending.any() &&
-                           SpendingSide(side.account->account) == of;
+  const bool pays_refund =
+      state_.strict() && (transfer.kind == TransferKind::kReverse || IsPendingRefund(transfer)) &&
+      side.account->account.spec.extras->spending.any() && SpendingSide(side.account->account) == of;
   if (!spends && !pays_refund) return {};
   state_.accounts.Touch(*side.account);
   side.account->account.windows.Edit() = CurrentWindows(state_, *side.account, at);
@@ -231,17 +282,15 @@ void BodyJudge::Reserve(const CommandView& command, const Verdict& verdict, LogT
     const TransferAt& located = located_[i];
     const TransferView& transfer = command.body.transfers[i];
     const bool up_to = transfer.amount_mode == AmountMode::kUpTo;
-    Leg leg{Side::kDebit, up_to || transfer.amount == 0 ? verdict.amount : transfer.amount, 0, 0, up_to};
-    if (transfer.kind == TransferKind::kHold) std::swap(leg.amount, leg.held);
-    if (ResolvesHold(transfer.kind)) leg = {Side::kDebit, verdict.amount, 0, verdict.released, false};
-    if (IsAboutPlan(transfer.kind)) leg = {};
-    const LogTime debit_counts_at = leg.counts_at = Count(transfer, located.debit, Side::kDebit, verdict, at);
+    Leg leg = LegOf(command, i, verdict);
+    const LogTime credit_counts_at = Count(transfer, located.credit, Side::kCredit, leg, at);
+    const LogTime debit_counts_at = leg.counts_at = Count(transfer, located.debit, Side::kDebit, leg, at);
     reserve(located.debit, located.credit.shard, i, leg, up_to);
     if (located.debit.account != nullptr)
       AppendLedgerKey(&opened->legs.back().credit_account, CreditLedger(transfer, command.ledger),
                       transfer.credit_account);
     leg.side = Side::kCredit;
-    leg.counts_at = Count(transfer, located.credit, Side::kCredit, verdict, at);
+    leg.counts_at = credit_counts_at;
     reserve(located.credit, located.debit.shard, i, leg, up_to);
     if (transfer.kind == TransferKind::kHold &&
         (located.debit.account != nullptr || located.credit.account != nullptr))
@@ -251,6 +300,8 @@ void BodyJudge::Reserve(const CommandView& command, const Verdict& verdict, LogT
   for (const ConditionAt& condition : conditions_) {
     reserve(condition.side, state_.shard, condition.transfer, Leg{}, true);
   }
+  for (CachedAccount* account : guarded_) reserve({state_.shard, account}, state_.shard, 0, Leg{}, true);
+  if (!verdict.nets.empty()) ReserveNets(verdict, opened);
 }
 
 Claim BodyJudge::ClaimOfOwn(const CommandView& command, size_t i) const {
@@ -270,7 +321,15 @@ Claim BodyJudge::ClaimOfHold(const CommandView& command, size_t i, LogTime at) c
   Claim claim = ClaimOfOwn(command, i);
   // The debit account's shard alone says when it is over (rule 12).
   const bool arbiter = Here(Bug("txn.expires_by_credit_shard") ? located_[i].credit : located_[i].debit);
+  const TransferExtras& extras = *transfer.extras;
+  if (extras.as_one || !extras.payment.empty())
+    claim.terms = Boxed(Claim::Terms{extras.as_one, extras.payment, extras.payment_amount, {}, 0, false});
   if (!arbiter || transfer.timeout_us == 0) return claim;
+  if (extras.as_one) {  // all legs expire at one time, which only the commit can give them
+    claim.terms.Edit().timeout_us = transfer.timeout_us;
+    claim.terms.Edit().notice_us = extras.notice_us;
+    return claim;
+  }
   claim.expires_at = LogTime{at.value + transfer.timeout_us};
   if (transfer.extras->notice_us != 0)
     claim.notice_at = LogTime{claim.expires_at.value - transfer.extras->notice_us};

@@ -25,9 +25,18 @@ struct Verdict {
   // kBlocked: what is in doubt on these accounts is in the way, and these tries.
   std::vector<CachedAccount*> blocked_on;
   std::vector<const OpenTry*> blocked_by;
-  Amount amount = 0;              // kPrepared: see Vote
-  Amount released = 0;            // kPrepared, of what resolves a hold: how much of it
-  LogTime hold_counted_at;        // likewise: see FollowUp::counted_at
+  Amount amount = 0;      // kPrepared: see Vote
+  Uint128 expansion = 0;  // see Vote
+  /// kPrepared, of transfers that change holds: what each does to its accounts. `counts_at` is the hold's FollowUp::counted_at.
+  std::vector<Leg> changes;
+  /// kPrepared, of legs that are held as one: how the pending total of one side of an account changes.
+  struct NetChange {
+    CachedAccount* account = nullptr;
+    Side side = Side::kDebit;
+    Amount held = 0;
+    Amount released = 0;
+  };
+  std::vector<NetChange> nets;
   std::vector<Claim> claims;      // of what is followed up, and of a plan; see OpenTry
   Boxed<RefusalFigures> figures;  // kRefused
 
@@ -86,19 +95,37 @@ class BodyJudge {
   /// Of a transfer that is alone and takes what is there.
   void FindRoom(const CommandView& command, Verdict* verdict);
   void ForgetOwnLegs();
-  LogTime Count(const TransferView& transfer, const SideAt& side, Side of, const Verdict& verdict,
-                LogTime at);
+  /// What transfer `i` does to its debit account.
+  static Leg LegOf(const CommandView& command, size_t i, const Verdict& verdict);
+  /// Returns Leg::counts_at for one side of the transfer.
+  LogTime Count(const TransferView& transfer, const SideAt& side, Side of, const Leg& leg, LogTime at);
   /// Of a hold or a plan.
   Claim ClaimOfOwn(const CommandView& command, size_t i) const;
   Claim ClaimOfHold(const CommandView& command, size_t i, LogTime at) const;
 
   // follow_up_judge.cc
-  void JudgeResolution(const CommandView& command, Verdict* verdict);
+  void JudgeHoldChanges(const CommandView& command, Verdict* verdict);
+  void JudgeHoldChange(const CommandView& command, size_t i, Verdict* verdict);
+  /// The hold that transfer `i` may change; nullopt: `verdict` says why not, or no account of it is here.
+  std::optional<FollowUp> FindOpenHold(const CommandView& command, size_t i, Verdict* verdict);
+  /// Claims the payment that transfer `i` makes `amount` refundable again of.
+  void ClaimRestored(const CommandView& command, size_t i, Amount amount, Verdict* verdict);
   void JudgeReversal(const CommandView& command, Verdict* verdict);
   /// What the part moves; nullopt: `verdict` says why there is no more to judge.
   std::optional<Amount> ClaimPart(const CommandView& command, size_t i, Verdict* verdict);
   /// True: the transfer of that key is in doubt here, or something that follows it up.
   bool BlockByClaimantOrOwn(const std::string& key, Verdict* verdict) const;
+
+  // order_judge.cc
+  /// False: the state is not the one that the derived body was computed from, or may not stay so.
+  bool JudgeGuards(const CommandView& command, Verdict* verdict);
+  /// Checks the balance limits of legs that are held as one, on each account's net.
+  void JudgeNets(const CommandView& command, Verdict* verdict);
+  struct AccountFlow;
+  std::vector<AccountFlow> FlowsOf(const CommandView& command, const Verdict& verdict);
+  void JudgeNet(const CommandView& command, const AccountFlow& flow, Side side, Verdict* verdict);
+  /// Gives `opened`, which has its netted legs, the changes of the pending totals.
+  void ReserveNets(const Verdict& verdict, OpenTry* opened) const;
 
   // plan_judge.cc
   void JudgePlan(const CommandView& command, Verdict* verdict);
@@ -109,6 +136,9 @@ class BodyJudge {
   void Refuse(const CommandView& command, size_t i, Outcome refusal, Verdict* verdict) const;
   bool JudgeDate(const CommandView& command, size_t i, Verdict* verdict) const;
   bool JudgeSpendingOf(const CommandView& command, size_t i, Amount amount, Verdict* verdict) const;
+  /// Blocks a forced transfer that may break a limit on which a try in doubt relies. `own` includes the transfer.
+  void JudgeForced(const TransferView& transfer, CachedAccount* account, const OwnLegs& own, Side side,
+                   Verdict* verdict) const;
   /// Blocks a body that would be prepared, if its order with what is in doubt decides whether a balance falls below its threshold.
   void JudgeLowBalances(const CommandView& command, Verdict* verdict);
   /// The transfer counts against limits that the account has.
@@ -121,6 +151,7 @@ class BodyJudge {
   std::string account_;  // scratch for the key of an account
   std::vector<TransferAt> located_;
   std::vector<ConditionAt> conditions_;
+  std::vector<CachedAccount*> guarded_;  // by the body that was judged last
 };
 
 }  // namespace paxledger

@@ -75,13 +75,11 @@ void BodyJudge::JudgeLowBalances(const CommandView& command, Verdict* verdict) {
   for (size_t i = 0; i < located_.size(); ++i) {
     const TransferView& transfer = command.body.transfers[i];
     if (transfer.kind == TransferKind::kHold || IsAboutPlan(transfer.kind)) continue;
-    const bool as_asked =
-        transfer.amount != 0 && transfer.amount_mode != AmountMode::kUpTo && !ResolvesHold(transfer.kind);
+    const Amount amount = LegOf(command, i, *verdict).amount;
     for (const Side side : {Side::kDebit, Side::kCredit}) {
       CachedAccount* account = located_[i].On(side).account;
       if (account == nullptr || !account->account.spec.extras->low_balance.has_value()) continue;
-      (side == Side::kDebit ? account->own.debits : account->own.credits)
-          .Add(as_asked ? transfer.amount : verdict->amount);
+      (side == Side::kDebit ? account->own.debits : account->own.credits).Add(amount);
       watched.push_back(account);
     }
   }
@@ -94,8 +92,22 @@ void BodyJudge::JudgeLowBalances(const CommandView& command, Verdict* verdict) {
 bool BodyJudge::Spends(const TransferView& transfer, const CachedAccount* account, Side side) {
   if (account == nullptr || !account->account.spec.extras->spending.any()) return false;
   if (Bug("limit.by_effective_date") && transfer.extras->effective_on.has_value()) return false;
-  return SpendingSide(account->account) == side &&
-         (transfer.kind == TransferKind::kMove || transfer.kind == TransferKind::kHold);
+  // Of a capture or an adjustment, only the increase is asked about.
+  const bool pays = transfer.kind <= TransferKind::kPost || transfer.kind == TransferKind::kAdjust;
+  return SpendingSide(account->account) == side && pays && transfer.extras->payment.empty();
+}
+
+void BodyJudge::JudgeForced(const TransferView& transfer, CachedAccount* account, const OwnLegs& own,
+                            Side side, Verdict* verdict) const {
+  if (account == nullptr) return;
+  const Account& now = account->account;
+  if (JudgeLimit(now, own, side) != Judgement::kHolds &&
+      (side == Side::kDebit ? now.debits_in_doubt : now.credits_in_doubt) != 0 &&
+      !Bug("order.force_ignores_doubt"))
+    verdict->BlockOn(account);
+  if (!Spends(transfer, account, side)) return;
+  const SpendingWindows windows = CurrentWindows(state_, *account, at_);
+  if (windows.day.in_doubt != 0 || windows.month.in_doubt != 0) verdict->BlockOn(account);
 }
 
 bool BodyJudge::JudgeSpendingOf(const CommandView& command, size_t i, Amount amount, Verdict* verdict) const {

@@ -174,7 +174,11 @@ Digest TransactionDigest(const Transaction& transaction) {
   std::string bytes;
   bytes.reserve(160);
   ByteWriter out(&bytes);
-  WriteTransaction(out, transaction);
+  if (transaction.derived.any()) {
+    WriteDerivedHead(out, transaction);
+  } else {
+    WriteTransaction(out, transaction);
+  }
   return Sha256(bytes);
 }
 
@@ -226,9 +230,13 @@ Decision Decide(const std::vector<ShardVote>& votes) {
         Check(false, "a decision is made from recorded votes");
     }
   }
-  if (all_prepared) return Decision{DecisionKind::kCommitted, Outcome::kCommitted, 0, latest, least};
+  // Two coordinators may have sent different transfers under one try of a derived transaction. It has an outcome only if all saw the same.
+  const bool agree = Bug("order.two_expansions") || std::ranges::all_of(votes, [&](const ShardVote& one) {
+                       return one.vote.expansion == votes.front().vote.expansion;
+                     });
+  if (all_prepared && agree) return Decision{DecisionKind::kCommitted, Outcome::kCommitted, 0, latest, least};
   if (conflict) return Decision{DecisionKind::kConflict, Outcome::kCommitted, 0, {}, 0};
-  if (any_refused) return refused;
+  if (any_refused && agree) return refused;
   return Decision{DecisionKind::kAborted, Outcome::kCommitted, 0, {}, 0};
 }
 

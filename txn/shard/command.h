@@ -172,6 +172,8 @@ struct Vote {
   /// The gateway whose Prepare or Execute brought it about; 0: not known, as of what was finished before.
   ReplicaId made_by{};
   Boxed<RefusalFigures> figures{};  // kRefused
+  /// Of a derived transaction whose guards held: a hash of the transfers that were voted on (orders.md rule 4). Otherwise 0.
+  Uint128 expansion = 0;
 };
 
 struct ShardVote {

@@ -1,5 +1,8 @@
 #include "txn/shard/command_view.h"
 
+#include <cstring>
+#include <string>
+
 #include "base/check.h"
 #include "base/limits.h"
 #include "base/planted.h"
@@ -56,8 +59,21 @@ void ReadAssets(ByteReader& in, std::vector<std::string_view>* assets) {
   }
 }
 
-void ReadBody(ByteReader& in, CommandView* view) {
+Uint128 ExpansionHash(std::string_view body, Decline decline) {
+  std::string head;
+  ByteWriter out(&head);
+  out.U8(static_cast<uint8_t>(decline.reason));
+  out.Varint(decline.transfer);
+  Uint128 hash = 0;
+  std::memcpy(&hash, Sha256(head, body).view().data(), sizeof(hash));
+  return hash | 1;  // 0 means none
+}
+
+/// The body ends `command`.
+void ReadBody(ByteReader& in, std::string_view command, CommandView* view) {
+  const std::string_view body = command.substr(command.size() - in.remaining());
   ReadTransaction(in, &view->body);
+  view->expansion = view->body.derived.any() ? ExpansionHash(body, view->decline) : 0;
   view->ledger = view->body.ledger;
   view->id = view->body.id;
   if (view->decline.any() && view->decline.transfer >= view->body.transfers.size()) in.Fail();
@@ -210,7 +226,7 @@ bool CommandView::Decode(std::string_view bytes) {
     case CommandKind::kExecute:
       ReadTry(in, this);
       not_before_us = ReadTime(in) + 1;
-      ReadBody(in, this);
+      ReadBody(in, bytes, this);
       break;
     case CommandKind::kPrepare:
       ReadTry(in, this);
@@ -219,7 +235,7 @@ bool CommandView::Decode(std::string_view bytes) {
       ReadParticipants(in, &participants);
       assets.clear();
       ReadAssets(in, &assets);
-      ReadBody(in, this);
+      ReadBody(in, bytes, this);
       if (!assets.empty() && assets.size() != body.transfers.size()) in.Fail();
       break;
     case CommandKind::kResolve:

@@ -41,6 +41,7 @@ struct CommandView {
   std::vector<std::string_view> assets;           // kPrepare; none, or one per transfer
   ReplicaId gateway;                              // kExecute, kPrepare; 0: not said
   Decline decline;                                // kExecute, kPrepare
+  Uint128 expansion = 0;                          // kExecute, kPrepare: see Vote
   Decision decision;                              // kFinish
   AccountSpec spec;                               // kOpenAccount
   uint64_t version = 0;                           // kChangeAccount

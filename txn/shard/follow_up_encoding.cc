@@ -9,6 +9,12 @@ namespace paxledger {
 namespace {
 
 constexpr uint8_t kClaimHasTimes = 128;
+constexpr uint8_t kHasTerms = 64;  // of a claim's kind and of a row's status; from level 8 on
+constexpr unsigned kTermAsOne = 1;
+constexpr unsigned kTermPayment = 2;
+constexpr unsigned kTermTimeout = 4;
+constexpr unsigned kTermRestores = 8;
+constexpr unsigned kTermNumbered = 16;
 constexpr unsigned kDaysFollow = 128;  // of the outcome of the last try; from level 7 on
 
 bool HasTimes(const auto& of) {
@@ -41,10 +47,42 @@ void ReadTimes(ByteReader& in, auto* of) {
     in.Fail();
 }
 
+void WriteTerms(ByteWriter& out, const Claim::Terms& terms) {
+  out.U8(static_cast<uint8_t>((terms.as_one ? kTermAsOne : 0) | (terms.payment.empty() ? 0 : kTermPayment) |
+                              (terms.timeout_us.has_value() ? kTermTimeout : 0) |
+                              (terms.restores ? kTermRestores : 0) | (terms.numbered ? kTermNumbered : 0)));
+  if (!terms.payment.empty()) {
+    out.Bytes(terms.payment);
+    WriteAmount(out, terms.payment_amount);
+  }
+  if (!terms.timeout_us.has_value()) return;
+  out.Varint(static_cast<uint64_t>(*terms.timeout_us));
+  out.Varint(static_cast<uint64_t>(terms.notice_us));
+}
+
+/// `allowed`: the flags that may be set.
+Claim::Terms ReadTerms(ByteReader& in, unsigned allowed) {
+  Claim::Terms terms;
+  const unsigned flags = in.U8();
+  if (flags == 0 || (flags & ~allowed) != 0) in.Fail();
+  terms.as_one = (flags & kTermAsOne) != 0;
+  terms.restores = (flags & kTermRestores) != 0;
+  terms.numbered = (flags & kTermNumbered) != 0;
+  if ((flags & kTermPayment) != 0) {
+    terms.payment = ReadTransactionId(in);
+    terms.payment_amount = ReadAmount(in);
+  }
+  if ((flags & kTermTimeout) == 0) return terms;
+  terms.timeout_us = ReadTime(in);
+  terms.notice_us = ReadTime(in);
+  return terms;
+}
+
 }  // namespace
 
 void WriteFollowUp(ByteWriter& out, const FollowUp& follow_up) {
-  out.U8(static_cast<uint8_t>(follow_up.status));
+  const bool has_terms = follow_up.as_one || !follow_up.payment.empty();
+  out.U8(static_cast<uint8_t>(static_cast<unsigned>(follow_up.status) | (has_terms ? kHasTerms : 0u)));
   WriteAmount(out, follow_up.held);
   WriteAmount(out, follow_up.remaining);
   WriteAmount(out, follow_up.posted);
@@ -52,12 +90,15 @@ void WriteFollowUp(ByteWriter& out, const FollowUp& follow_up) {
   out.Bytes(follow_up.debit_account);
   out.Bytes(follow_up.credit_account);
   out.Bytes(follow_up.last);
+  if (has_terms)
+    WriteTerms(out, {follow_up.as_one, follow_up.payment, follow_up.payment_amount, {}, 0, false});
   if (HasTimes(follow_up)) WriteTimes(out, follow_up);
 }
 
 FollowUp ReadFollowUp(ByteReader& in) {
   FollowUp follow_up;
-  const uint8_t status = in.U8();
+  const uint8_t head = in.U8();
+  const int status = head & ~kHasTerms;
   if (status >= static_cast<uint8_t>(FollowUpStatus::kHeld) &&
       status <= static_cast<uint8_t>(FollowUpStatus::kLapsed)) {
     follow_up.status = static_cast<FollowUpStatus>(status);
@@ -71,12 +112,19 @@ FollowUp ReadFollowUp(ByteReader& in) {
   follow_up.debit_account = in.Bytes();
   follow_up.credit_account = in.Bytes();
   follow_up.last = in.Bytes();
+  if (head & kHasTerms) {
+    Claim::Terms terms = ReadTerms(in, kTermAsOne | kTermPayment);
+    follow_up.as_one = terms.as_one;
+    follow_up.payment = std::move(terms.payment);
+    follow_up.payment_amount = terms.payment_amount;
+  }
   if (in.remaining() > 0) ReadTimes(in, &follow_up);
   return follow_up;
 }
 
 void WriteClaim(ByteWriter& out, const Claim& claim) {
-  out.U8(static_cast<uint8_t>(static_cast<unsigned>(claim.kind) | (HasTimes(claim) ? kClaimHasTimes : 0u)));
+  out.U8(static_cast<uint8_t>(static_cast<unsigned>(claim.kind) | (HasTimes(claim) ? kClaimHasTimes : 0u) |
+                              (claim.terms.any() ? kHasTerms : 0u)));
   out.Varint(claim.transfer);
   out.Bytes(claim.key);
   WriteAmount(out, claim.held);
@@ -84,14 +132,15 @@ void WriteClaim(ByteWriter& out, const Claim& claim) {
   out.Varint(static_cast<uint64_t>(claim.expires_at.value));
   out.Bytes(claim.debit_account);
   out.Bytes(claim.credit_account);
+  if (claim.terms.any()) WriteTerms(out, *claim.terms);
   if (HasTimes(claim)) WriteTimes(out, claim);
 }
 
 Claim ReadClaim(ByteReader& in) {
   Claim claim;
   const uint8_t head = in.U8();
-  const int kind = head & ~kClaimHasTimes;
-  if (head == 0 || kind > static_cast<int>(TransferKind::kCancel)) in.Fail();
+  const int kind = head & ~(kClaimHasTimes | kHasTerms);
+  if (head == 0 || kind > static_cast<int>(TransferKind::kAdjust)) in.Fail();
   if (in.ok()) claim.kind = static_cast<TransferKind>(kind);
   claim.transfer = static_cast<uint32_t>(in.Varint());
   claim.key = in.Bytes();
@@ -100,6 +149,7 @@ Claim ReadClaim(ByteReader& in) {
   claim.expires_at = LogTime{ReadTime(in)};
   claim.debit_account = in.Bytes();
   claim.credit_account = in.Bytes();
+  if (head & kHasTerms) claim.terms = Boxed(ReadTerms(in, 2 * kTermNumbered - 1));
   if (head & kClaimHasTimes) ReadTimes(in, &claim);
   return claim;
 }

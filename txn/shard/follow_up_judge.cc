@@ -1,5 +1,6 @@
 // Transfers that follow up an earlier one: a hold is posted, voided or expires, a posted transfer is reversed, whole or in parts
 // (transactions.md rules 12 and 13; corrections.md rule 2).
+#include <algorithm>
 #include <optional>
 #include <string>
 
@@ -28,10 +29,35 @@ Outcome RefusalOf(const TransferView& transfer, const FollowUp& hold, LogTime at
     case FollowUpStatus::kLapsed:
       return Outcome::kNotPending;
   }
+  const TransferExtras& extras = *transfer.extras;
+  if (extras.payment != hold.payment) return Outcome::kNotPending;
   const bool over = hold.expires_at != LogTime{} && at >= hold.expires_at;
   if (over && transfer.kind != TransferKind::kExpire) return Outcome::kPendingExpired;
-  if (transfer.amount > hold.remaining) return Outcome::kAmountExceedsPending;
+  if (extras.as_one != hold.as_one && !Bug("order.leg_captured_alone")) return Outcome::kHeldAsOne;
+  if (extras.expected.value_or(hold.remaining) != hold.remaining) return Outcome::kUnexpectedAmount;
+  const bool may_exceed = extras.over_capture || transfer.kind == TransferKind::kAdjust;
+  if (transfer.amount > hold.remaining && !may_exceed) return Outcome::kAmountExceedsPending;
   return Outcome::kCommitted;
+}
+
+/// What a transfer that RefusalOf accepts does to each account of the hold.
+Leg ChangeOf(const TransferView& transfer, const FollowUp& hold) {
+  const Amount asked = transfer.amount == 0 ? hold.remaining : transfer.amount;
+  const Amount covered = std::min(asked, hold.remaining);
+  Leg change{Side::kDebit, 0, 0, hold.remaining, false, hold.counted_at};
+  if (transfer.kind == TransferKind::kPost) change.amount = asked;
+  if (transfer.keeps_rest) change.released = covered;
+  if (transfer.kind == TransferKind::kAdjust) {
+    change.held = asked - covered;
+    change.released = hold.remaining - covered;
+  }
+  return change;
+}
+
+bool RestoresRefundable(const OpenTry* open, std::string_view payment) {
+  return open != nullptr && std::ranges::any_of(open->claims, [payment](const Claim& claim) {
+           return claim.terms->restores && claim.key == payment;
+         });
 }
 
 void TellRefundable(Amount paid, Amount left, LogTime at, Verdict* verdict) {
@@ -40,12 +66,61 @@ void TellRefundable(Amount paid, Amount left, LogTime at, Verdict* verdict) {
 
 }  // namespace
 
-void BodyJudge::JudgeResolution(const CommandView& command, Verdict* verdict) {
-  const TransferView& transfer = command.body.transfers.front();
-  const TransferAt& at = located_.front();
+void BodyJudge::JudgeHoldChanges(const CommandView& command, Verdict* verdict) {
+  verdict->changes.resize(located_.size());
+  for (size_t i = 0; i < located_.size() && verdict->kind != VoteKind::kRefused; ++i) {
+    JudgeHoldChange(command, i, verdict);
+    if (verdict->kind != VoteKind::kRefused) JudgeDate(command, i, verdict);
+  }
+  ForgetOwnLegs();
+}
+
+std::optional<FollowUp> BodyJudge::FindOpenHold(const CommandView& command, size_t i, Verdict* verdict) {
+  const TransferView& transfer = command.body.transfers[i];
+  const std::string key = KeyOf(command.ledger, transfer.of);
+  const auto blocked = [verdict](const OpenTry* by) {
+    verdict->Block(by);
+    return std::nullopt;
+  };
+  // One resolution in doubt blocks the next, here and on the credit account's shard.
+  const OpenTry* other = state_.tries.Claimant(key);
+  if (other != nullptr && !Bug("txn.hold_resolved_twice")) return blocked(other);
+  const FollowUp* hold = state_.follow_ups.Find(key);
+  if (hold == nullptr) {
+    // It may be in doubt itself.
+    if (const TryTable::OfId* tries = state_.tries.Find(TransactionPart(key))) {
+      for (const OpenTry* t : *tries) verdict->Block(t);
+      return std::nullopt;
+    }
+  }
+  const bool arbiter = located_[i].debit.account != nullptr;
+  if (!arbiter && (hold == nullptr || RefusalOf(transfer, *hold, LogTime{}) != Outcome::kCommitted)) {
+    // Only the arbiter refuses. It cannot have said yes, since whoever resolved the hold here had its vote.
+    Mark("txn.hold_not_here");
+    return blocked(nullptr);
+  }
+  const std::string debit = KeyOf(DebitLedger(transfer, command.ledger), transfer.debit_account);
+  const bool known = hold != nullptr && hold->debit_account == debit;
+  const Outcome refusal =
+      known ? RefusalOf(transfer, *hold, arbiter ? at_ : LogTime{}) : Outcome::kNotPending;
+  if (refusal != Outcome::kCommitted) {
+    Refuse(command, i, refusal, verdict);
+    return std::nullopt;
+  }
+  if (arbiter && transfer.kind == TransferKind::kExpire &&
+      (hold->expires_at == LogTime{} || at_ < hold->expires_at)) {
+    Mark("txn.expiry_too_early");
+    return blocked(nullptr);  // not yet, which is no refusal
+  }
+  return *hold;
+}
+
+void BodyJudge::JudgeHoldChange(const CommandView& command, size_t i, Verdict* verdict) {
+  const TransferView& transfer = command.body.transfers[i];
+  const TransferAt& at = located_[i];
   if (at.debit.account == nullptr && at.credit.account == nullptr) {
-    // The home of the id; or the accounts are not those of a hold.
-    if (Here(at.debit)) Refuse(command, 0, Outcome::kNotPending, verdict);
+    // The home of the id, or a shard of other legs; or the accounts are not those of a hold.
+    if (Here(at.debit)) Refuse(command, i, Outcome::kNotPending, verdict);
     return;
   }
   const bool posts = transfer.kind == TransferKind::kPost;
@@ -53,44 +128,47 @@ void BodyJudge::JudgeResolution(const CommandView& command, Verdict* verdict) {
     CachedAccount* account = at.On(side).account;
     if (account == nullptr) continue;
     if (posts && IsFrozen(account->account, side))
-      return Refuse(command, 0, Outcome::kAccountFrozen, verdict);
+      return Refuse(command, i, Outcome::kAccountFrozen, verdict);
     if (Kept(*account)) verdict->BlockOn(account);
   }
-  const std::string key = KeyOf(command.ledger, transfer.of);
-  // One resolution in doubt blocks the next, here and on the credit account's shard.
-  const OpenTry* other = state_.tries.Claimant(key);
-  if (other != nullptr && !Bug("txn.hold_resolved_twice")) return verdict->Block(other);
-  const FollowUp* hold = state_.follow_ups.Find(key);
-  if (hold == nullptr) {
-    // It may be in doubt itself.
-    const std::string transaction = key.substr(0, key.find('~'));
-    if (const TryTable::OfId* tries = state_.tries.Find(transaction)) {
-      for (const OpenTry* t : *tries) verdict->Block(t);
-      return;
-    }
-  }
+  const std::optional<FollowUp> hold = FindOpenHold(command, i, verdict);
+  if (!hold.has_value()) return;
   const bool arbiter = at.debit.account != nullptr;
-  if (!arbiter && (hold == nullptr || RefusalOf(transfer, *hold, LogTime{}) != Outcome::kCommitted)) {
-    // Only the arbiter refuses. It cannot have said yes, since whoever resolved the hold here had its vote.
-    Mark("txn.hold_not_here");
-    return verdict->Block(nullptr);
-  }
-  const std::string debit = KeyOf(DebitLedger(transfer, command.ledger), transfer.debit_account);
-  const bool known = hold != nullptr && hold->debit_account == debit;
-  if (!known) return Refuse(command, 0, Outcome::kNotPending, verdict);
-  const Outcome refusal = arbiter ? RefusalOf(transfer, *hold, at_) : Outcome::kCommitted;
-  if (refusal != Outcome::kCommitted) return Refuse(command, 0, refusal, verdict);
-  if (arbiter && transfer.kind == TransferKind::kExpire &&
-      (hold->expires_at == LogTime{} || at_ < hold->expires_at)) {
-    Mark("txn.expiry_too_early");
-    return verdict->Block(nullptr);  // not yet, which is no refusal
-  }
-  if (posts) verdict->amount = transfer.amount == 0 ? hold->remaining : transfer.amount;
-  verdict->released = transfer.keeps_rest ? verdict->amount : hold->remaining;
-  verdict->hold_counted_at = hold->counted_at;
-  const bool forgets = Bug("txn.rest_not_reduced_at_credit") && !arbiter && transfer.keeps_rest;
-  verdict->claims.push_back(
-      {transfer.kind, 0, key, forgets ? 0 : verdict->released, verdict->amount, {}, {}, {}});
+  const Leg change = verdict->changes[i] = ChangeOf(transfer, *hold);
+  if (located_.size() == 1) verdict->amount = change.amount;
+  Claim claim{transfer.kind,
+              static_cast<uint32_t>(i),
+              KeyOf(command.ledger, transfer.of),
+              change.released,
+              change.amount,
+              {},
+              {},
+              {}};
+  if (Bug("txn.rest_not_reduced_at_credit") && !arbiter && transfer.keeps_rest) claim.held = 0;
+  if (transfer.kind == TransferKind::kAdjust) claim.held = hold->remaining + change.held - change.released;
+  if (arbiter && transfer.extras->new_timeout_us.has_value())
+    claim.terms =
+        Boxed(Claim::Terms{false, {}, 0, transfer.extras->new_timeout_us, transfer.extras->notice_us, false});
+  verdict->claims.push_back(std::move(claim));
+  // An increase is checked like a new payment or hold.
+  const Amount after = change.amount + change.held;
+  if (after > change.released) return JudgeOne(command, i, after - change.released, verdict);
+  ClaimRestored(command, i, change.released - after, verdict);
+}
+
+void BodyJudge::ClaimRestored(const CommandView& command, size_t i, Amount amount, Verdict* verdict) {
+  const TransferExtras& extras = *command.body.transfers[i].extras;
+  if (extras.payment.empty() || amount == 0 || (!Here(located_[i].debit) && !Here(located_[i].credit)))
+    return;
+  const std::string key = KeyOf(command.ledger, extras.payment);
+  if (const OpenTry* other = state_.tries.Claimant(key)) return verdict->Block(other);
+  const FollowUp* row = state_.follow_ups.Find(key);
+  if (row != nullptr && row->status != FollowUpStatus::kReversed && row->status != FollowUpStatus::kRefunded)
+    return verdict->Block(nullptr);  // no coordinator names a hold or a plan here
+  Claim claim{
+      TransferKind::kReverse, static_cast<uint32_t>(i), key, extras.payment_amount, amount, {}, {}, {}};
+  claim.terms.Edit().restores = true;
+  verdict->claims.push_back(std::move(claim));
 }
 
 // The shard of the account that the original debited decides, and that is the one credited now.
@@ -121,15 +199,19 @@ std::optional<Amount> BodyJudge::ClaimPart(const CommandView& command, size_t i,
   const TransferView& transfer = command.body.transfers[i];
   const TransferAt& at = located_[i];
   if (!Here(at.debit) && !Here(at.credit)) return transfer.amount;
-  const std::string key = KeyOf(command.ledger, transfer.of);
-  const Amount paid = transfer.extras->paid;
+  const std::string key = KeyOf(command.ledger, FollowedId(transfer));
+  const Amount paid = IsPart(transfer) ? transfer.extras->paid : transfer.extras->payment_amount;
   const FollowUp* row = state_.follow_ups.Find(key);
   // A whole reversal has left nothing, and no part agrees with another payment.
   Amount left = row == nullptr ? paid : (row->held == paid ? row->remaining : 0);
-  if (Bug("refund.sum_not_kept") || (Bug("refund.rest_of_whole") && transfer.amount == 0)) left = paid;
+  if (Bug("refund.sum_not_kept") || Bug("order.refund_beyond_rest") ||
+      (Bug("refund.rest_of_whole") && transfer.amount == 0))
+    left = paid;
   if (left == 0 || transfer.amount > left) {
-    // Whatever is in doubt: the sum never falls.
-    if (Here(at.credit)) {
+    // What else is in doubt can only lower what is left.
+    if (const OpenTry* other = state_.tries.Claimant(key); RestoresRefundable(other, key)) {
+      verdict->Block(other);
+    } else if (Here(at.credit)) {
       Refuse(command, i, left == 0 ? Outcome::kAlreadyReversed : Outcome::kRefundExceedsPayment, verdict);
       TellRefundable(paid, left, at_, verdict);
     } else {
@@ -140,7 +222,8 @@ std::optional<Amount> BodyJudge::ClaimPart(const CommandView& command, size_t i,
   if (!Bug("refund.not_claimed") && BlockByClaimantOrOwn(key, verdict)) return std::nullopt;
   if (transfer.amount == 0) verdict->amount = left;
   const Amount amount = transfer.amount == 0 ? left : transfer.amount;
-  verdict->claims.push_back({transfer.kind, static_cast<uint32_t>(i), key, paid, amount, {}, {}, {}});
+  verdict->claims.push_back(
+      {TransferKind::kReverse, static_cast<uint32_t>(i), key, paid, amount, {}, {}, {}});
   return amount;
 }
 

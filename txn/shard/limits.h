@@ -36,6 +36,8 @@ inline constexpr size_t kNeighbourQuestionBytesMax = 8 << 10;
 // HTTPS
 inline constexpr size_t kBatchItemsMax = 8192;
 inline constexpr size_t kPageItemsMax = 1000;
+inline constexpr size_t kRelatedMax = 10'000;           // transactions that follow up those of one request
+inline constexpr size_t kSourcesMax = 16;               // of one transfer
 inline constexpr size_t kEventsPageBytesMax = 1 << 20;  // about; one more event may stand above it
 inline constexpr size_t kAuditPageBytesMax = 1 << 20;   // about; one more entry may stand above it
 inline constexpr int64_t kRequestTimeoutDefaultUs = 5'000'000;

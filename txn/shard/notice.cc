@@ -30,6 +30,8 @@ EventType EventTypeOf(TransferKind kind) {
       return EventType::kPlan;
     case TransferKind::kCancel:
       return EventType::kPlanVoided;
+    case TransferKind::kAdjust:
+      return EventType::kHoldAdjusted;
   }
   return EventType::kPayment;
 }
@@ -48,7 +50,8 @@ void WriteNotice(ByteWriter& out, const Notice& notice) {
 
 Notice ReadNotice(ByteReader& in) {
   const uint8_t type = in.U8();
-  if (type < static_cast<uint8_t>(EventType::kRefused) || type > static_cast<uint8_t>(kLastEventType)) {
+  if (type < static_cast<uint8_t>(EventType::kRefused) ||
+      type > static_cast<uint8_t>(EventType::kPeriodClosed)) {
     in.Fail();
     return {};
   }

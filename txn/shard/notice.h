@@ -23,11 +23,17 @@ enum class EventType : uint8_t {
   kHoldExpiring = 8,
   kPlanLapsed = 9,
   kPeriodClosed = 10,
+  kHoldAdjusted = 11,  // a committed transaction, as the first six are
 };
-inline constexpr EventType kLastEventType = EventType::kPeriodClosed;
+inline constexpr EventType kLastEventType = EventType::kHoldAdjusted;
 
 /// The event of a committed transfer.
 EventType EventTypeOf(TransferKind kind);
+/// The same of a `Transfer` or a view of one. The capture of a pending refund is a refund.
+EventType EventTypeOfTransfer(const auto& transfer) {
+  const bool refunds = transfer.kind == TransferKind::kPost && !transfer.extras->payment.empty();
+  return refunds ? EventType::kRefund : EventTypeOf(transfer.kind);
+}
 
 /// An event that is no committed transaction. Fields that its type does not have are empty.
 /// Format:  docs/formats.md#outbox

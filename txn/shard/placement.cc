@@ -133,6 +133,8 @@ std::vector<ShardId> Participants(const Transaction& transaction, uint32_t shard
       participants.push_back(ShardOfAccount(transaction.ledger, condition.account, shards));
     }
   }
+  participants.insert(participants.end(), transaction.derived->shards.begin(),
+                      transaction.derived->shards.end());
   std::sort(participants.begin(), participants.end());
   participants.erase(std::unique(participants.begin(), participants.end()), participants.end());
   return participants;

@@ -91,6 +91,7 @@ void Tally::Record(size_t seat, const Vote& vote) {
   kept.refusal = vote.refusal;
   kept.transfer = vote.transfer;
   kept.figures = vote.figures;
+  kept.expansion = vote.expansion;
   kept.blockers = vote.blockers;
   // The home that bound the id to another digest holds nothing of this one (rule 1), and may not even record
   // it: nobody waits for it.

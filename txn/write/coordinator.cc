@@ -95,6 +95,7 @@ struct Coordinator::Run {
   Transaction body;
   std::vector<std::string> assets;
   Decline decline;
+  std::shared_ptr<const Expander> expand;
   LogTime after;
   int64_t deadline_us = 0;  // monotonic
   int64_t wall_deadline_us = 0;
@@ -171,6 +172,16 @@ Task<TransactionResult> Coordinator::ExecuteOne(Transaction transaction, Decline
   co_return std::move(results.front());
 }
 
+Task<TransactionResult> Coordinator::ExecuteDerived(Expansion first, Expander expand, Deadline deadline) {
+  const Completion<std::vector<TransactionResult>> done(*node_.ports().executor);
+  const auto answer = [done](std::vector<TransactionResult> results) { done.Set(std::move(results)); };
+  Start({std::make_shared<Batch>(Batch{{TransactionResult{}}, {0}, 1, answer}), 0},
+        std::move(first.transaction), first.after, deadline, 0, first.decline,
+        std::make_shared<const Expander>(std::move(expand)));
+  std::vector<TransactionResult> results = co_await done;
+  co_return std::move(results.front());
+}
+
 // One from each in turn, so that a short batch is not held up by a long one.
 void Coordinator::StartNext() {
   TurnPart part("begin");
@@ -231,7 +242,7 @@ void Coordinator::GiveUpWaiting() {
 }
 
 void Coordinator::Start(Caller caller, Transaction body, LogTime after, Deadline deadline, size_t weight,
-                        Decline decline) {
+                        Decline decline, std::shared_ptr<const Expander> expand) {
   const auto& [batch, item] = caller;
   Digest digest = TransactionDigest(body);
   convoys_.Release(digest);
@@ -246,8 +257,8 @@ void Coordinator::Start(Caller caller, Transaction body, LogTime after, Deadline
   const bool in_company = batch->results.size() > 1 && node_.options().convoys;
   std::vector<ShardId> participants = Participants(body, node_.shards());
   const int64_t deadline_us = std::min(deadline.monotonic_us, now_us + limits::kRequestTimeoutMaxUs);
-  TransactionOrder order{std::move(caller), std::move(body), digest, std::move(participants), after, now_us,
-                         deadline_us,       weight,          decline};
+  TransactionOrder order{std::move(caller), std::move(body), digest,  std::move(participants), after, now_us,
+                         deadline_us,       weight,          decline, std::move(expand)};
   pace_.Begin(weight);
   ++in_flight_;
   if (!in_company || !convoys_.Take(order)) RunAlone(std::move(order), std::nullopt);
@@ -259,6 +270,7 @@ void Coordinator::RunAlone(TransactionOrder order, std::optional<Sending> sent) 
   run->body = std::move(order.body);
   run->after = order.after;
   run->decline = order.decline;
+  run->expand = std::move(order.expand);
   run->began_us = order.began_us;
   run->deadline_us = order.deadline_us;
   run->wall_deadline_us = node_.WallOf(run->deadline_us);
@@ -547,11 +559,25 @@ Task<bool> Coordinator::GiveWay(Run& run) {
     // An attempt that the shards here would block again, as they stand now, is not worth its entries.
     blockers = BlockersHere(run);
   } while (!blockers.empty());
+  if (run.expand != nullptr) {
+    co_await ExpandAgain(run);
+  }
   // An account whose asset was not known may have been opened meanwhile.
   if (!run.alone()) {
     co_await FillAssets(run);
   }
   co_return true;
+}
+
+Task<void> Coordinator::ExpandAgain(Run& run) {
+  absl::StatusOr<Expansion> next = co_await (*run.expand)();
+  // The old body is safe to send again, since its guards block it if the state has changed.
+  if (!next.ok()) co_return;
+  if (next->transaction != run.body) Mark("order.expanded_again");
+  run.body = std::move(next->transaction);
+  run.decline = next->decline;
+  run.after = std::max(run.after, next->after);
+  run.assets.clear();
 }
 
 Task<bool> Coordinator::BackOff(Run& run) {

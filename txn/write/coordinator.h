@@ -38,6 +38,8 @@ class Coordinator : private Convoys::Owner {
   /// The same for one transaction, which the shards are to refuse if `decline` says so and its id has no outcome yet.
   Task<TransactionResult> ExecuteOne(Transaction transaction, Decline decline, LogTime after,
                                      Deadline deadline);
+  /// The same for a derived transaction. Each attempt after one that was aborted gets its body from `expand`.
+  Task<TransactionResult> ExecuteDerived(Expansion first, Expander expand, Deadline deadline);
 
   /// Transactions that were not begun, not answered, or not seen finished everywhere.
   size_t in_flight() const { return in_flight_ + waiting_transactions_; }
@@ -52,7 +54,7 @@ class Coordinator : private Convoys::Owner {
 
   /// `weight`: in `pace_`; 0 of what does not wait for its turn.
   void Start(Caller caller, Transaction body, LogTime after, Deadline deadline, size_t weight,
-             Decline decline = {});
+             Decline decline = {}, std::shared_ptr<const Expander> expand = nullptr);
   /// `sent`: its first attempt, by a convoy.
   void RunAlone(TransactionOrder order, std::optional<Sending> sent);
   void StartNext();
@@ -65,6 +67,7 @@ class Coordinator : private Convoys::Owner {
   Task<Collected> Collect(Run& run);
   Task<void> FillAssets(Run& run);
   Task<bool> GiveWay(Run& run);
+  Task<void> ExpandAgain(Run& run);
   /// False: the deadline comes before.
   Task<bool> BackOff(Run& run);
   /// What would block the next attempt on the shards that are hosted here.

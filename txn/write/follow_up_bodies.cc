@@ -6,11 +6,57 @@
 #include <utility>
 #include <vector>
 
+#include "absl/strings/cord.h"
 #include "ledger/encoding.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
 namespace {
+
+constexpr absl::string_view kFieldPayload = "field";
+
+/// What a capture, void or adjustment takes from its hold.
+void FollowHold(const FollowUpRequest& request, const Transfer& hold, Transfer* next) {
+  TransferExtras extras = *next->extras;
+  extras.over_capture = request.over_capture && next->kind == TransferKind::kPost;
+  extras.as_one = hold.extras->as_one && request.of_transaction;
+  if (hold.kind == TransferKind::kHold) {
+    extras.payment = hold.extras->payment;
+    extras.payment_amount = hold.extras->payment_amount;
+  }
+  if (next->kind == TransferKind::kAdjust) {
+    extras.expected = request.expected;
+    extras.new_timeout_us = request.timeout_us;
+    if (request.timeout_us.value_or(0) != 0) extras.notice_us = hold.extras->notice_us;
+  }
+  if (extras != *next->extras) next->extras = Boxed(std::move(extras));
+}
+
+/// A refund, or the capture of a pending one.
+bool IsRefund(const Transfer& transfer) {
+  return transfer.kind == TransferKind::kReverse
+             ? transfer.extras->payment.empty()
+             : transfer.kind == TransferKind::kPost && !transfer.extras->payment.empty();
+}
+
+/// Makes `next`, which reverses `refund`, give the amount back to the payment.
+void Undo(const Transfer& refund, Amount paid, Transfer* next) {
+  TransferExtras& extras = next->extras.Edit();
+  const bool captured = refund.kind == TransferKind::kPost;
+  extras.paid = paid;
+  extras.payment = captured ? refund.extras->payment : refund.of;
+  extras.payment_amount = captured         ? refund.extras->payment_amount
+                          : IsPart(refund) ? refund.extras->paid
+                                           : refund.amount;
+}
+
+void HoldRefund(const FollowUpRequest& request, Transfer* refund) {
+  TransferExtras& extras = refund->extras.Edit();
+  refund->kind = TransferKind::kHold;
+  refund->timeout_us = request.timeout_us.value_or(0);
+  extras.payment = std::exchange(refund->of, {});
+  extras.payment_amount = std::exchange(extras.paid, 0);
+}
 
 Transfer Follow(const FollowUpRequest& request, const TransferRead& original, size_t number) {
   const Transfer& of = original.transaction.transfers[number];
@@ -30,10 +76,14 @@ Transfer Follow(const FollowUpRequest& request, const TransferRead& original, si
   next.effective_at_us = request.effective_at_us;
   if (request.effective_on.has_value()) next.extras.Edit().effective_on = request.effective_on;
   if (request.concerns.has_value()) next.extras.Edit().concerns = request.concerns;
-  if (request.kind != TransferKind::kReverse) return next;
+  if (request.force) next.extras.Edit().force = true;
+  if (request.kind != TransferKind::kReverse) {
+    FollowHold(request, of, &next);
+    return next;
+  }
   std::swap(next.debit_account, next.credit_account);
   std::swap(next.debit_ledger, next.credit_ledger);
-  const Amount paid = original.result.moved != 0 ? original.result.moved : of.amount;
+  const Amount paid = AmountOf(original, number);
   if (request.refunds_in_part()) next.extras.Edit().paid = paid;
   if (request.amount == 0 && !request.rest) next.amount = paid;
   // Of a transfer that moved nothing. It is declined, and recorded as a refund of the rest, since every other one names an amount.
@@ -78,7 +128,8 @@ LogTime DatedFrom(const Transaction& original, const Transfer& payment, const Re
 Outcome Never(const Transfer& next, const TransferRead& original, size_t number, const RefundDating& dating) {
   const bool reverses = next.kind == TransferKind::kReverse;
   const Transfer& of = original.transaction.transfers[number];
-  const bool fits = reverses ? of.kind == TransferKind::kMove || of.kind == TransferKind::kPost
+  const bool fits = reverses ? of.kind == TransferKind::kMove || of.kind == TransferKind::kPost ||
+                                   (IsRefund(of) && dating.undoes_refunds)
                              : of.kind == TransferKind::kHold || next.kind == TransferKind::kCancel;
   if (!fits || original.result.state != TransactionState::kCommitted)
     return reverses ? Outcome::kNotPosted : Outcome::kNotPending;
@@ -103,9 +154,9 @@ absl::StatusOr<std::vector<size_t>> Followed(const FollowUpRequest& request, con
       numbers.push_back(i);
   }
   if (named != request.amounts.size())
-    return absl::InvalidArgumentError("lists a transfer that is not part of the transaction");
+    return InvalidField("transfers", "lists a transfer that is not part of the transaction");
   if (!numbers.empty()) return numbers;
-  return named > 0 ? absl::InvalidArgumentError("leaves nothing to refund")
+  return named > 0 ? InvalidField("transfers", "leaves nothing to refund")
                    : absl::NotFoundError("the transaction has no such transfer");
 }
 
@@ -137,23 +188,61 @@ absl::StatusOr<FollowUpBody> ComposeFollowUp(const FollowUpRequest& request, con
     const LedgerKey debit = DebitKey(original.transaction, original.transaction.transfers[numbers->front()]);
     transaction.id = PlacedTransactionId(request.stem, ShardOfAccount(debit.ledger, debit.id, shards));
   }
-  for (uint32_t i = 0; i < numbers->size(); ++i) {
-    Transfer& next = transaction.transfers.emplace_back(Follow(request, original, (*numbers)[i]));
-    next.id = DerivedTransferId(transaction.id, i, numbers->size());
-    const Outcome never = Never(next, original, (*numbers)[i], dating);
-    if (!body.decline.any() && never != Outcome::kCommitted) body.decline = {never, i};
-    if (request.kind != TransferKind::kReverse || NamesDate(request)) continue;
-    const Transfer& payment = original.transaction.transfers[(*numbers)[i]];
-    body.payment_dates.push_back(DateOf(payment));
-    if (!dating.now.has_value()) continue;
-    const LogTime from = DatedFrom(original.transaction, payment, dating);
-    if (from > *dating.now) {
-      SetDate(DateOf(payment), &next);
-    } else {
-      body.after = std::max(body.after, from);
-    }
+  for (const size_t number : *numbers) {
+    if (absl::Status fits = CheckFields(request, original.transaction.transfers[number]); !fits.ok())
+      return fits;
+    AppendFollowUp(request, original, number, dating, &body);
+    transaction.transfers.back().id =
+        DerivedTransferId(transaction.id, transaction.transfers.size() - 1, numbers->size());
   }
   return body;
+}
+
+absl::Status CheckFields(const FollowUpRequest& request, const Transfer& original) {
+  if (request.pending && (IsRefund(original) || IsPendingRefund(original)))
+    return InvalidField("pending", "cannot be used to reverse a refund");
+  if (!IsPendingRefund(original)) return absl::OkStatus();
+  if (request.over_capture)
+    return InvalidField("over_capture", "cannot be used for a pending refund: send another refund");
+  if (request.kind == TransferKind::kAdjust && request.amount != 0)
+    return InvalidField("amount", "cannot be changed for a pending refund: void it, and send another refund");
+  return absl::OkStatus();
+}
+
+void AppendFollowUp(const FollowUpRequest& request, const TransferRead& original, size_t number,
+                    const RefundDating& dating, FollowUpBody* body) {
+  const auto position = static_cast<uint32_t>(body->transaction.transfers.size());
+  const Transfer& payment = original.transaction.transfers[number];
+  Transfer& next = body->transaction.transfers.emplace_back(Follow(request, original, number));
+  const Outcome never = Never(next, original, number, dating);
+  if (!body->decline.any() && never != Outcome::kCommitted) body->decline = {never, position};
+  body->after = std::max(body->after, original.result.committed_at);
+  if (request.kind != TransferKind::kReverse) return;
+  if (never != Outcome::kNotPosted && IsRefund(payment)) Undo(payment, AmountOf(original, number), &next);
+  if (never != Outcome::kNotPosted && request.pending) HoldRefund(request, &next);
+  if (NamesDate(request)) return;
+  body->payment_dates.push_back(DateOf(payment));
+  if (!dating.now.has_value()) return;
+  const LogTime from = DatedFrom(original.transaction, payment, dating);
+  if (from > *dating.now) {
+    SetDate(DateOf(payment), &next);
+  } else {
+    body->after = std::max(body->after, from);
+  }
+}
+
+Amount AmountOf(const TransferRead& read, size_t number) {
+  return read.result.moved != 0 ? read.result.moved : read.transaction.transfers[number].amount;
+}
+
+absl::Status InvalidField(std::string_view field, std::string_view reason) {
+  absl::Status invalid = absl::InvalidArgumentError(ToAbsl(reason));
+  invalid.SetPayload(kFieldPayload, absl::Cord(ToAbsl(field)));
+  return invalid;
+}
+
+std::string FieldOf(const absl::Status& invalid) {
+  return std::string(invalid.GetPayload(kFieldPayload).value_or(absl::Cord()));
 }
 
 bool AdoptDates(const Transaction& recorded, FollowUpBody* body) {

@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "absl/status/statusor.h"
@@ -33,6 +34,7 @@ struct RefundDating {
   /// That of UTC where there is none.
   const Calendar& Of(const std::string& ledger) const;
   std::optional<LogTime> now;  // nullopt: a refund that names no date gets none, as before level 7
+  bool undoes_refunds = true;  // false: a refund cannot be reversed, as before level 8
 };
 /// The ledgers whose calendars `ComposeFollowUp` needs.
 std::set<std::string> DatingLedgers(const FollowUpRequest& request, const Transaction& original);
@@ -40,9 +42,23 @@ std::set<std::string> DatingLedgers(const FollowUpRequest& request, const Transa
 /// Of the request and of what can never change, so the same on every node (corrections.md rules 2 and 3), but for the date that a refund
 /// takes from its payment. `original` is decided.
 /// Errors: kNotFound         the transaction has no such transfer
-///         kInvalidArgument  nothing of it is to be refunded
+///         kInvalidArgument  nothing of it is to be refunded, or a field does not fit the transfer
 absl::StatusOr<FollowUpBody> ComposeFollowUp(const FollowUpRequest& request, const TransferRead& original,
                                              const RefundDating& dating, uint32_t shards);
+
+/// Errors: kInvalidArgument  a field of the request cannot be used for that transfer
+absl::Status CheckFields(const FollowUpRequest& request, const Transfer& original);
+
+/// Appends what `request` makes of transfer `number` of `original`, without an id. `request.of` is not used.
+void AppendFollowUp(const FollowUpRequest& request, const TransferRead& original, size_t number,
+                    const RefundDating& dating, FollowUpBody* body);
+
+/// What transfer `number` of a committed transaction moved, or held at first.
+Amount AmountOf(const TransferRead& read, size_t number);
+
+/// An error about one field of a request, which `FieldOf` names again: "amount".
+absl::Status InvalidField(std::string_view field, std::string_view reason);
+std::string FieldOf(const absl::Status& invalid);
 
 /// Gives the body the dates of `recorded` if the same request could have got those at another time. False: nothing changed.
 bool AdoptDates(const Transaction& recorded, FollowUpBody* body);

@@ -39,13 +39,6 @@ bool SameWords(const FollowUpRequest& request, const Transfer& before, const Tra
          before.extras == asked.extras && same_metadata;
 }
 
-/// What is declined for this reason can never be booked, under any id.
-bool IsLasting(Outcome reason) {
-  return reason == Outcome::kAlreadyResolved || reason == Outcome::kAlreadyReversed ||
-         reason == Outcome::kNotPending || reason == Outcome::kNotPosted ||
-         reason == Outcome::kPendingExpired;
-}
-
 /// The transaction that ends a hold whose time is over: the same whoever makes it, under an id that no client can name.
 Transaction ExpiryOf(const LedgerKey& hold, const FollowUp& follow_up, ShardId arbiter) {
   const LedgerKey debit = SplitLedgerKey(follow_up.debit_account);
@@ -59,6 +52,10 @@ Transaction ExpiryOf(const LedgerKey& hold, const FollowUp& follow_up, ShardId a
   expiry.credit_account = credit.id;
   if (debit.ledger != hold.ledger) expiry.debit_ledger = debit.ledger;
   if (credit.ledger != hold.ledger) expiry.credit_ledger = credit.ledger;
+  if (!follow_up.payment.empty()) {
+    expiry.extras.Edit().payment = follow_up.payment;
+    expiry.extras.Edit().payment_amount = follow_up.payment_amount;
+  }
   return transaction;
 }
 
@@ -76,59 +73,98 @@ FollowUps::FollowUps(NodeContext& node, Settler& settler, Coordinator& coordinat
 
 // --- for clients ----------------------------------------------------------------------------------------------------
 
-Task<absl::StatusOr<FollowUpBody>> FollowUps::Compose(FollowUpRequest request, Deadline deadline) {
-  const LedgerKey key{request.ledger, request.of.substr(0, request.of.find('~'))};
-  absl::StatusOr<TransferRead> original = co_await reader_.Read(key, {}, deadline);
-  if (!original.ok()) co_return original.status();
-  if (original->result.state == TransactionState::kInDoubt)
-    co_return absl::UnavailableError("the outcome of the transfer is not known yet");
+bool IsLasting(Outcome reason) {
+  return reason == Outcome::kAlreadyResolved || reason == Outcome::kAlreadyReversed ||
+         reason == Outcome::kNotPending || reason == Outcome::kNotPosted ||
+         reason == Outcome::kPendingExpired || reason == Outcome::kHeldAsOne;
+}
+
+absl::Status CheckDecided(const TransferRead& original) {
+  if (original.result.state == TransactionState::kInDoubt)
+    return absl::UnavailableError("the outcome of the transfer is not known yet");
   // Its id is free for another attempt, so no refusal could stand.
-  if (original->result.state == TransactionState::kContended)
-    co_return absl::NotFoundError("the transfer was aborted and had no effect");
-  if (original->result.state == TransactionState::kCancelled)
-    co_return absl::NotFoundError("the id was cancelled, so no transfer is booked under it");
+  if (original.result.state == TransactionState::kContended)
+    return absl::NotFoundError("the transfer was aborted and had no effect");
+  if (original.result.state == TransactionState::kCancelled)
+    return absl::NotFoundError("the id was cancelled, so no transfer is booked under it");
+  return absl::OkStatus();
+}
+
+absl::Status CheckSize(const Transaction& follow_up) {
+  if (follow_up.transfers.size() > limits::kTransfersPerTransactionMax)
+    return InvalidField("transfers",
+                        absl::StrCat("the request would book more than ", limits::kTransfersPerTransactionMax,
+                                     " transfers: split it"));
+  std::string bytes;
+  ByteWriter out(&bytes);
+  WriteTransaction(out, follow_up);
+  if (bytes.size() <= limits::kTransactionBytesMax) return absl::OkStatus();
+  return InvalidField("transfers",
+                      "the request is too large for one transaction, because each leg repeats the reference "
+                      "and metadata: shorten them");
+}
+
+Task<absl::StatusOr<RefundDating>> FollowUps::ReadDating(FollowUpRequest request, Transaction original,
+                                                         LogTime committed_at, Deadline deadline) {
   RefundDating dating;
-  for (const std::string& ledger : DatingLedgers(request, original->transaction)) {
+  for (const std::string& ledger : DatingLedgers(request, original)) {
     const ShardId shard = ShardOfRules(ledger, node_.shards());
     absl::StatusOr<KeptRules> kept = co_await AskShard(node_, shard, RulesQuestion{shard, ledger}, deadline);
     if (!kept.ok()) co_return kept.status();
     dating.calendars[ledger] = std::move(kept->rules.calendar);
   }
   // A node of an older release would take the dated body for another request.
-  if (node_.strict()) dating.now = std::max(LogTime{node_.wall_us()}, original->result.committed_at);
-  absl::StatusOr<FollowUpBody> body = ComposeFollowUp(request, *original, dating, node_.shards());
-  if (!body.ok() || !request.of_transaction) co_return body;
-  // Each of its transfers repeats the texts of the request.
-  std::string bytes;
-  ByteWriter out(&bytes);
-  WriteTransaction(out, body->transaction);
-  if (bytes.size() > limits::kTransactionBytesMax)
-    co_return absl::InvalidArgumentError(
-        "the refund is too large for one transaction, because each leg repeats the reference and metadata: "
-        "shorten them");
+  if (node_.strict()) dating.now = std::max(LogTime{node_.wall_us()}, committed_at);
+  dating.undoes_refunds = node_.level() >= kLevelOfOrders;
+  co_return dating;
+}
+
+Task<absl::StatusOr<FollowUpBody>> FollowUps::Compose(FollowUpRequest request, Deadline deadline) {
+  const LedgerKey key{request.ledger, std::string(TransactionPart(request.of))};
+  absl::StatusOr<TransferRead> original = co_await reader_.Read(key, {}, deadline);
+  if (!original.ok()) co_return original.status();
+  if (const absl::Status decided = CheckDecided(*original); !decided.ok()) co_return decided;
+  const absl::StatusOr<RefundDating> dating =
+      co_await ReadDating(request, original->transaction, original->result.committed_at, deadline);
+  if (!dating.ok()) co_return dating.status();
+  absl::StatusOr<FollowUpBody> body = ComposeFollowUp(request, *original, *dating, node_.shards());
+  if (!body.ok()) co_return body;
+  absl::Status sound = request.of_transaction ? CheckSize(body->transaction) : absl::OkStatus();
+  const Transfer& first = body->transaction.transfers.front();
+  if (first.kind == TransferKind::kReverse && !IsPart(first) && !body->decline.any() &&
+      dating->undoes_refunds)
+    sound = co_await MakePartIfRestored(&*body, deadline);
+  if (!sound.ok()) co_return sound;
   co_return body;
+}
+
+Task<absl::Status> FollowUps::MakePartIfRestored(FollowUpBody* body, Deadline deadline) {
+  const absl::StatusOr<std::optional<FollowUp>> read = co_await ReadFollowed(body->transaction, deadline);
+  if (!read.ok()) co_return absl::UnavailableError(read.status().message());
+  const FollowUp row = read->value_or(FollowUp{});
+  if (row.held == 0) co_return absl::OkStatus();
+  // A retry must have the form of the first request, whatever happened to the payment since.
+  const absl::StatusOr<TransferRead> own =
+      co_await reader_.Read({body->transaction.ledger, body->transaction.id}, {}, deadline);
+  if (!own.ok() && !absl::IsNotFound(own.status())) co_return absl::UnavailableError(own.status().message());
+  const bool recorded = own.ok() && !own->transaction.transfers.empty();
+  Transfer& refund = body->transaction.transfers.front();
+  if (recorded ? IsPart(own->transaction.transfers.front()) : row.posted == 0)
+    refund.extras.Edit().paid = refund.amount;
+  co_return absl::OkStatus();
 }
 
 Task<absl::StatusOr<std::optional<FollowUp>>> FollowUps::ReadFollowed(Transaction transaction,
                                                                       Deadline deadline) {
   const Transfer& transfer = transaction.transfers.front();
-  const LedgerKey debit = transfer.kind == TransferKind::kReverse ? CreditKey(transaction, transfer)
-                                                                  : DebitKey(transaction, transfer);
+  const bool refunds = transfer.kind == TransferKind::kReverse || IsPendingRefund(transfer);
+  const LedgerKey debit = refunds ? CreditKey(transaction, transfer) : DebitKey(transaction, transfer);
   const ShardId shard = ShardOfAccount(debit.ledger, debit.id, node_.shards());
-  FollowUpsQuestion question{shard, {{transaction.ledger, transfer.of}}};
+  FollowUpsQuestion question{shard, {{transaction.ledger, std::string(FollowedId(transfer))}}};
   absl::StatusOr<FollowUpsAnswer> answer = co_await AskShard(node_, shard, std::move(question), deadline);
   if (!answer.ok()) co_return answer.status();
   if (answer->follow_ups.empty()) co_return std::nullopt;
   co_return std::move(answer->follow_ups.front());
-}
-
-Task<absl::StatusOr<FollowUpResult>> FollowUps::Execute(FollowUpRequest request, LogTime after,
-                                                        Deadline deadline) {
-  return Run(std::move(request), Effect::kReal, after, deadline);
-}
-
-Task<absl::StatusOr<FollowUpResult>> FollowUps::TryOut(FollowUpRequest request, Deadline deadline) {
-  return Run(std::move(request), Effect::kDryRun, LogTime{}, deadline);
 }
 
 Task<absl::StatusOr<FollowUpResult>> FollowUps::Run(FollowUpRequest request, Effect effect, LogTime after,
@@ -226,10 +262,11 @@ Task<absl::StatusOr<std::optional<FollowUpResult>>> FollowUps::FindSame(FollowUp
   const absl::StatusOr<std::optional<FollowUp>> read = co_await ReadFollowed(body.transaction, deadline);
   if (!read.ok()) co_return absl::UnavailableError(read.status().message());
   const std::optional<FollowUp>& followed = *read;
-  if (!followed.has_value() || followed->last.empty()) co_return std::nullopt;
+  if (!followed.has_value() || followed->last.empty() || followed->last != TransactionPart(followed->last))
+    co_return std::nullopt;
   absl::StatusOr<TransferRead> last = co_await reader_.Read({request.ledger, followed->last}, {}, deadline);
   if (!last.ok()) co_return absl::UnavailableError(last.status().message());
-  if (last->transaction.transfers.empty()) co_return std::nullopt;
+  if (last->transaction.transfers.empty() || last->transaction.derived.any()) co_return std::nullopt;
   AdoptDates(last->transaction, &body);
   const Transfer& asked = body.transaction.transfers.front();
   if (!SameWords(request, last->transaction.transfers.front(), asked) ||
@@ -289,14 +326,17 @@ Task<absl::Status> FollowUps::NameRefunds(TransferRead* read, Deadline deadline)
   if (payments.size() < 2) co_return absl::OkStatus();
   std::set<std::string> transactions;
   for (const std::optional<FollowUp>& row : read->follow_ups) {
-    if (row.has_value() && row->status == FollowUpStatus::kReversed) transactions.insert(row->last);
+    if (row.has_value() && row->status == FollowUpStatus::kReversed &&
+        row->last == TransactionPart(row->last))
+      transactions.insert(row->last);
   }
   std::map<std::pair<std::string, std::string>, std::string> refunds;  // by transaction and payment
   for (const std::string& id : transactions) {
     const absl::StatusOr<TransferRead> refund =
         co_await reader_.Read({read->transaction.ledger, id}, {}, deadline);
     if (!refund.ok()) co_return absl::UnavailableError(refund.status().message());
-    for (const Transfer& one : refund->transaction.transfers) refunds[{id, one.of}] = one.id;
+    for (const Transfer& one : refund->transaction.transfers)
+      refunds[{id, std::string(FollowedId(one))}] = one.id;
   }
   for (size_t i = 0; i < payments.size(); ++i) {
     std::optional<FollowUp>& row = read->follow_ups[i];
@@ -344,7 +384,7 @@ void FollowUps::Stop() { stop_.Set(); }
 void FollowUps::Expire(ShardId shard) {
   const LogTime until{node_.wall_us() - settler_.StaggerMicros(shard)};
   for (const auto& [hold, follow_up] : node_.machine(shard).ExpiredHolds(until, kExpiredPerSweep)) {
-    if (!expiring_.insert(hold).second) continue;
+    if (follow_up.as_one || !expiring_.insert(hold).second) continue;  // OrderWriter ends those held as one
     Mark("txn.hold_expired");
     std::vector<Transaction> expiry;
     expiry.push_back(ExpiryOf(hold, follow_up, shard));

@@ -20,6 +20,8 @@
 
 namespace paxledger {
 
+enum class Effect : uint8_t { kReal, kDryRun };
+
 /// Follow-ups of transfers (transactions.md rules 12 and 13): posts and voids holds and reverses transfers for clients, each as a
 /// transaction of its own; lets holds expire, whoever opened them; and says what became of a transfer.
 /// Threads: the node's strand.
@@ -28,10 +30,12 @@ class FollowUps {
   FollowUps(NodeContext& node, Settler& settler, Coordinator& coordinator, TransactionReader& reader,
             DryRun& dry_run);
 
-  /// See LedgerService::ExecuteFollowUp.
-  Task<absl::StatusOr<FollowUpResult>> Execute(FollowUpRequest request, LogTime after, Deadline deadline);
-  /// See LedgerService::TryOutFollowUp.
-  Task<absl::StatusOr<FollowUpResult>> TryOut(FollowUpRequest request, Deadline deadline);
+  /// See LedgerService::ExecuteFollowUp and TryOutFollowUp. The request needs no derivation.
+  Task<absl::StatusOr<FollowUpResult>> Run(FollowUpRequest request, Effect effect, LogTime after,
+                                           Deadline deadline);
+  /// What a refund of `original` is dated by.
+  Task<absl::StatusOr<RefundDating>> ReadDating(FollowUpRequest request, Transaction original,
+                                                LogTime committed_at, Deadline deadline);
   /// See LedgerService::ReadTransaction.
   Task<absl::StatusOr<TransferRead>> ReadTransaction(LedgerKey key, std::string recovery_token,
                                                      Deadline deadline);
@@ -47,9 +51,8 @@ class FollowUps {
   void Stop();
 
  private:
-  enum class Effect : uint8_t { kReal, kDryRun };
-  Task<absl::StatusOr<FollowUpResult>> Run(FollowUpRequest request, Effect effect, LogTime after,
-                                           Deadline deadline);
+  /// A full refund of a payment whose earlier refunds were all given back must be a part, which the shards of both accounts count.
+  Task<absl::Status> MakePartIfRestored(FollowUpBody* body, Deadline deadline);
   Task<absl::StatusOr<FollowUpBody>> Compose(FollowUpRequest request, Deadline deadline);
   Task<absl::StatusOr<TransactionResult>> Send(FollowUpBody body, Effect effect, LogTime after,
                                                Deadline deadline);
@@ -77,5 +80,13 @@ class FollowUps {
   Wakeup stop_;
   Counter& expired_;
 };
+
+/// Errors: kUnavailable  the outcome of the original is not known yet
+///         kNotFound     nothing is booked or declined under its id
+absl::Status CheckDecided(const TransferRead& original);
+/// Whether what is declined for this reason can never be booked, under any id.
+bool IsLasting(Outcome reason);
+/// Errors: kInvalidArgument  the transaction is too large
+absl::Status CheckSize(const Transaction& follow_up);
 
 }  // namespace paxledger

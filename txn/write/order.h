@@ -2,11 +2,14 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <utility>
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
+#include "absl/status/statusor.h"
+#include "base/async/task.h"
 #include "base/digest.h"
 #include "ledger/transfer.h"
 #include "txn/context/write_requests.h"
@@ -36,6 +39,15 @@ struct AnswerPlace {
   size_t item = 0;
 };
 
+/// The body of one attempt.
+struct Expansion {
+  Transaction transaction;
+  Decline decline;  // where what was asked for cannot be done
+  LogTime after;    // it is to be committed later than this
+};
+/// Computes a derived transaction from the current state (orders.md rule 4).
+using Expander = std::function<Task<absl::StatusOr<Expansion>>()>;
+
 /// A transaction that a gateway has taken on.
 /// Units:   times are of the monotonic clock.
 struct TransactionOrder {
@@ -48,6 +60,7 @@ struct TransactionOrder {
   int64_t deadline_us = 0;
   size_t weight = 0;  // in the pace of batches; 0: it did not wait for its turn
   Decline decline{};
+  std::shared_ptr<const Expander> expand{};  // null: every attempt has the same body
 };
 
 /// When the commands of an attempt were handed over, and for how long that is enough.

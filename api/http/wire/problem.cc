@@ -114,6 +114,8 @@ ProblemKind KindOf(ApiCode code) {  // tidy:allow(size) one switch, so that the 
       return {"door_busy", 503, "This node is busy; retry at another endpoint", true};
     case ApiCode::kNotASandbox:
       return {"not_a_sandbox", 409, "This ledger is not a sandbox", false};
+    case ApiCode::kSourcesSpread:
+      return {"sources_on_several_shards", 422, "The accounts are not all on one shard", false};
   }
   return {"internal", 500, "Internal server error", false};
 }
@@ -169,6 +171,10 @@ ProblemKind KindOf(Outcome refusal) {
       return refused("The date of the scheduled transfer has passed");
     case Outcome::kDatedBeforePayment:
       return refused("The refund is dated before its payment");
+    case Outcome::kHeldAsOne:
+      return {OutcomeCode(refusal), 409, "The hold is one leg of a transaction that is held as one", false};
+    case Outcome::kUnexpectedAmount:
+      return refused("The amount on hold is not the expected amount");
   }
   Check(false, "a problem is never made of a committed outcome");
   return {};

@@ -55,6 +55,7 @@ enum class ApiCode : uint8_t {
   kQuotaExceeded,
   kDoorBusy,
   kNotASandbox,
+  kSourcesSpread,
 };
 
 /// How an error reads on the wire.

@@ -20,9 +20,7 @@ std::string MemberOfBody(ApiContext& context, const Call& call, std::string_view
 /// So that the call has one effect, however often it is done.
 void Fix(ApiContext& context, const Approval& approval, Call* call) {
   PinVersion(approval.at_version, call);
-  const bool refunds =
-      call->route == RouteId::kReverseTransfer || call->route == RouteId::kReverseTransaction;
-  if (refunds && call->idempotency_key.empty() && MemberOfBody(context, *call, "id").empty())
+  if (call->spec->Is(kPosts) && call->idempotency_key.empty() && MemberOfBody(context, *call, "id").empty())
     call->idempotency_key = "approval-" + approval.id;
 }
 

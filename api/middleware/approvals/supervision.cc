@@ -26,12 +26,38 @@ bool BodyNames(ApiContext& context, const Call& call, std::initializer_list<std:
       names, [&](std::string_view name) { return JsonMember(context.json.root(), name).has_value(); });
 }
 
-bool HasPersonalData(ApiContext& context, const Call& call) {
-  return call.route == RouteId::kChangeAccount && BodyNames(context, call, {"personal"});
+/// Routes that are supervised only for a request with `force`.
+bool MayForce(RouteId route) {
+  using enum RouteId;
+  return route == kPostTransfer || route == kPostTransaction || route == kPostHold ||
+         route == kCaptureTransaction;
 }
 
-/// Of the metadata of an account alone there is nothing to note, and nothing waits.
+/// Whether `holds` is true of the member `name` of the body or of one of its legs.
+bool AnyLegHas(ApiContext& context, const Call& call, std::string_view name, bool (*holds)(JsonValue)) {
+  if (!context.json.Parse(call.body).ok()) return false;
+  const auto has = [&](JsonValue object) {
+    const std::optional<JsonValue> member = JsonMember(object, name);
+    return member.has_value() && holds(*member);
+  };
+  if (has(context.json.root())) return true;
+  const std::optional<JsonValue> legs = JsonMember(context.json.root(), "transfers");
+  if (!legs.has_value() || !legs->is_array()) return false;
+  for (const JsonValue leg : *legs) {
+    if (has(leg)) return true;
+  }
+  return false;
+}
+
+bool HasPersonalData(ApiContext& context, const Call& call) {
+  return (call.route == RouteId::kChangeAccount || MayForce(call.route)) &&
+         AnyLegHas(context, call, "personal", [](JsonValue) { return true; });
+}
+
+/// Nothing is noted and nothing waits for a payment without `force`, or for a change of only the metadata of an account.
 bool IsHarmless(ApiContext& context, const Call& call) {
+  if (MayForce(call.route))
+    return !AnyLegHas(context, call, "force", [](JsonValue flag) { return flag.kind() == JsonKind::kTrue; });
   return call.route == RouteId::kChangeAccount &&
          !BodyNames(context, call, {"limit", "overdraft", "spending", "frozen", "status"});
 }
@@ -149,7 +175,8 @@ Task<HttpResponse> LetWait(ApiContext& context, Call call, ApprovalJudgement wai
 bool MayWait(RouteId route) {
   using enum RouteId;
   return route == kReverseTransfer || route == kReverseTransaction || route == kChangeAccount ||
-         route == kClosePeriod || route == kPutFourEyes || route == kPostKey || route == kRotateKey;
+         route == kClosePeriod || route == kPutFourEyes || route == kPostKey || route == kRotateKey ||
+         MayForce(route);
 }
 
 Task<HttpResponse> UnderFourEyes(ApiContext& context, Call call) {
@@ -178,6 +205,9 @@ bool IsSupervised(const Call& call) {
   using enum RouteId;
   const RouteSpec& spec = *call.spec;
   if (call.dry_run) return false;
+  // Most payments are not parsed twice. The name can also be spelled with escapes.
+  if (MayForce(call.route))
+    return call.body.find("force") != std::string::npos || call.body.find("\\u00") != std::string::npos;
   if (spec.method == "GET")
     return call.route == kExport || call.route == kAccountPersonal || call.route == kTransferPersonal;
   constexpr Scopes kAdministers{Scope::kClusterWrite,   Scope::kAccessWrite,   Scope::kLedgersWrite,

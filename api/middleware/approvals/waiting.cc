@@ -18,18 +18,28 @@ ApprovalPolicy::Result NeedsNoApproval() { co_return ApprovalJudgement{}; }
 
 ApprovalPolicy::Requester RequesterOf(const Call& call) { return {call.permit, call.deadline, call.dry_run}; }
 
-ApprovalPolicy::Result JudgeRefund(ApprovalPolicy& policy, const Call& call, JsonValue body) {
-  const bool whole = call.route == RouteId::kReverseTransaction;
-  ParsedFollowUp parsed =
-      ParseFollowUp(body, TransferKind::kReverse, whole ? FollowUpOf::kTransaction : FollowUpOf::kTransfer);
+bool MayNotForce(const Call& call) { return !call.permit.scopes().Has(Scope::kTransfersForce); }
+
+ApprovalPolicy::Result JudgeFollowUp(ApprovalPolicy& policy, const Call& call, FollowUpRoute route,
+                                     JsonValue body) {
+  ParsedFollowUp parsed = ParseFollowUp(body, route.kind, route.of);
   FollowUpRequest& request = parsed.request;
   std::optional<std::string> payment = TransactionOfTransfer(call.id);
   if (!parsed.errors.empty() || SettleId(call, &request.id).has_value() ||
-      (request.refunds_in_part() && request.id.empty()) || !payment.has_value())
+      (request.needs_id() && request.id.empty()) || !payment.has_value())
     return NeedsNoApproval();
+  if (request.force ? MayNotForce(call) : route.kind != TransferKind::kReverse) return NeedsNoApproval();
   request.ledger = call.ledger;
   request.of = call.id;
-  return policy.OfRefund(std::move(request), *std::move(payment), RequesterOf(call));
+  return policy.OfFollowUp(std::move(request), *std::move(payment), RequesterOf(call));
+}
+
+ApprovalPolicy::Result JudgePayment(ApprovalPolicy& policy, const Call& call, JsonValue body) {
+  ParsedTransaction parsed = call.route == RouteId::kPostTransfer ? ParseTransfer(body, call.ledger)
+                                                                  : ParseTransaction(body, call.ledger);
+  if (!parsed.errors.empty() || SettleId(call, &parsed.transaction.id).has_value() || MayNotForce(call))
+    return NeedsNoApproval();
+  return policy.OfForce(std::move(parsed.transaction), RequesterOf(call));
 }
 
 ApprovalPolicy::Result JudgeLimits(ApprovalPolicy& policy, const Call& call, JsonValue body) {
@@ -38,7 +48,7 @@ ApprovalPolicy::Result JudgeLimits(ApprovalPolicy& policy, const Call& call, Jso
   const bool names_limit = change.limit.has_value() || change.overdraft.has_value() ||
                            change.extras.payment.has_value() || change.extras.day.has_value() ||
                            change.extras.month.has_value();
-  if (!parsed.errors.empty() || !names_limit || !IsId(call.id)) return NeedsNoApproval();
+  if (!parsed.errors.empty() || !names_limit || !IsLongId(call.id)) return NeedsNoApproval();
   const auto apply = [change,
                       if_match = call.if_match](const Account& account) -> std::optional<AccountSettings> {
     ChangedSettings changed = ChangeSettings(SettingsOf(account), change);
@@ -57,8 +67,9 @@ ApprovalPolicy::Result JudgeWaiting(ApiContext& context, const Call& call) {
   if (!context.json.Parse(call.body.empty() ? std::string_view("{}") : call.body).ok())
     return NeedsNoApproval();
   const JsonValue body = context.json.root();
-  if (call.route == kReverseTransfer || call.route == kReverseTransaction)
-    return JudgeRefund(policy, call, body);
+  if (const std::optional<FollowUpRoute> route = FollowUpRouteOf(call.route))
+    return JudgeFollowUp(policy, call, *route, body);
+  if (call.route == kPostTransfer || call.route == kPostTransaction) return JudgePayment(policy, call, body);
   if (call.route == kChangeAccount) return JudgeLimits(policy, call, body);
   if (call.body.empty() && !call.spec->Is(kMayLackBody)) return NeedsNoApproval();
   std::vector<FieldError> errors;
@@ -80,9 +91,11 @@ ApprovalPolicy::Result JudgeWaiting(ApiContext& context, const Call& call) {
 }
 
 HttpResponse JudgementProblem(const absl::Status& status, const Call& call) {
-  const ApiCode not_found = call.route == RouteId::kChangeAccount ? ApiCode::kAccountNotFound
-                            : call.route == RouteId::kRotateKey   ? ApiCode::kKeyNotFound
-                                                                  : ApiCode::kTransferNotFound;
+  const bool names_accounts = call.route == RouteId::kChangeAccount || call.route == RouteId::kPostTransfer ||
+                              call.route == RouteId::kPostTransaction;
+  const ApiCode not_found = names_accounts                      ? ApiCode::kAccountNotFound
+                            : call.route == RouteId::kRotateKey ? ApiCode::kKeyNotFound
+                                                                : ApiCode::kTransferNotFound;
   return ReadProblem(status, not_found, call.path);
 }
 

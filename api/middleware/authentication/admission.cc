@@ -206,9 +206,11 @@ void ReadIdempotencyKey(const HttpRequest& head, Call* call, std::vector<FieldEr
     return;
   }
   if (key.size() >= 2 && key.front() == '"' && key.back() == '"') key = key.substr(1, key.size() - 2);
-  if (!IsId(key)) {
-    errors->push_back(
-        Wrong(FieldPlace::kHeader, "Idempotency-Key", "must be 1 to 64 of A-Z a-z 0-9 . _ : @ -"));
+  constexpr Scopes kOfLongIds{Scope::kTransfersPost, Scope::kTransfersCorrect, Scope::kAccountsOpen};
+  const size_t most = kOfLongIds.Has(call->spec->scope) ? limits::kLongIdBytesMax : limits::kIdBytesMax;
+  if (!IsLongId(key) || key.size() > most) {
+    errors->push_back(Wrong(FieldPlace::kHeader, "Idempotency-Key",
+                            absl::StrCat("must be 1 to ", most, " of A-Z a-z 0-9 . _ : @ -")));
     return;
   }
   call->idempotency_key = key;

@@ -7,6 +7,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
+#include "base/planted.h"
 #include "services/auth/foreign_accounts.h"
 
 namespace paxledger {
@@ -25,6 +26,10 @@ Scopes ToldByDryRun(RouteId route, Scopes has) {
     case RouteId::kVoidHold:
     case RouteId::kReverseTransfer:
     case RouteId::kReverseTransaction:
+    case RouteId::kAdjustHold:
+    case RouteId::kCaptureTransaction:
+    case RouteId::kVoidTransaction:
+    case RouteId::kAdjustTransaction:
       return {Scope::kAccountsRead, Scope::kTransfersRead};
     default:
       return {};
@@ -83,6 +88,12 @@ std::optional<HttpResponse> RefuseDryRun(const AccountChange& change, const Call
   const bool asks = change.limit.has_value() || change.overdraft.has_value() || change.closed.value_or(false);
   if (!call.dry_run || !asks) return std::nullopt;
   return RefuseWithout({Scope::kAccountsRead}, call.permit, "a dry run of this change", call.path);
+}
+
+std::optional<HttpResponse> RefuseForce(const Call& call) {
+  if (call.permit.scopes().Has(Scope::kTransfersForce) || Bug("order.force_without_scope"))
+    return std::nullopt;
+  return RefuseScope(Scope::kTransfersForce, call.path);
 }
 
 std::optional<HttpResponse> RefuseConditions(const Transaction& transaction, const Call& call) {

@@ -30,6 +30,9 @@ std::optional<HttpResponse> RefuseDryRun(const Call& call);
 /// Of one that closes an account, which must be empty, or bounds its balance.
 std::optional<HttpResponse> RefuseDryRun(const AccountChange& change, const Call& call);
 
+/// Of a request that skips limits.
+std::optional<HttpResponse> RefuseForce(const Call& call);
+
 /// Of a transaction whose conditions ask for balances.
 std::optional<HttpResponse> RefuseConditions(const Transaction& transaction, const Call& call);
 

@@ -29,8 +29,9 @@ constexpr int64_t kLateSliceUs = 250'000;
 /// Of a list of what is in the books, rather than of something that an emptying leaves.
 bool HasCursorOfBooks(RouteId route) {
   return route == RouteId::kListAccounts || route == RouteId::kListPostings ||
-         route == RouteId::kListTransfers || route == RouteId::kTrialBalanceAccounts ||
-         route == RouteId::kListEvents || route == RouteId::kListPeriods || route == RouteId::kListHolds;
+         route == RouteId::kListTransfers || route == RouteId::kListTransactions ||
+         route == RouteId::kTrialBalanceAccounts || route == RouteId::kListEvents ||
+         route == RouteId::kListPeriods || route == RouteId::kListHolds;
 }
 
 /// Stands before each such cursor.
@@ -192,6 +193,14 @@ bool IsForSandboxesOnly(const Permit& permit) {
 }
 
 void MarkAsSandbox(HttpResponse* response) { response->AddHeader("Sandbox", "true"); }
+
+std::optional<HttpResponse> RefuseStagedOutcome(const Call& call) {
+  const SandboxOutcome wish = ParseSandboxOutcome(call.sandbox_outcome).value_or(SandboxOutcome{});
+  if (!wish.refusal.has_value() && wish.kind != Kind::kInDoubtAborted) return std::nullopt;
+  return WrongOutcome(call,
+                      "is not supported for a transaction with sources, which supports unavailable, "
+                      "overloaded, late and in_doubt");
+}
 
 bool MayBeOfSandbox(const Call& call) {
   return !call.sandbox_outcome.empty() || call.ledger.starts_with(kSandboxPrefix);

@@ -153,7 +153,7 @@ Task<std::optional<HttpResponse>> TryChange(ApiContext& context, Call call, Acco
 }  // namespace
 
 Task<HttpResponse> PatchAccount(ApiContext& context, Call call) {
-  if (!IsId(call.id)) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
+  if (!IsLongId(call.id)) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
   std::optional<HttpResponse> malformed = ReadJson(context, call);
   if (malformed.has_value()) co_return *std::move(malformed);
   ParsedAccountChange parsed = ParseAccountChange(context.json.root());

@@ -15,6 +15,9 @@
 #include "api/v1/requests/parse.h"
 #include "api/v1/requests/same_request.h"
 #include "api/v1/responses/render.h"
+#include "base/level.h"
+#include "base/limits.h"
+#include "base/text/decimal.h"
 #include "base/text/fields.h"
 
 namespace paxledger {
@@ -33,7 +36,8 @@ ListQuery ReadListQuery(const Call& call) {
   ListQuery query;
   const std::string* prefix = call.Parameter("prefix");
   if (prefix != nullptr && !prefix->empty()) {
-    if (!IsId(*prefix)) query.errors.push_back(WrongParameter("prefix", "must be the beginning of an id"));
+    if (!IsLongId(*prefix))
+      query.errors.push_back(WrongParameter("prefix", "must be the beginning of an id"));
     query.prefix = *prefix;
   }
   query.limit = ReadLimit(call, &query.errors);
@@ -65,9 +69,14 @@ std::vector<std::string> MayKnow(const Call& call, const AccountSpec& asked, con
   return DifferencesOf(there.account, asked);
 }
 
-/// Readies what came with level 5 for the journal; an answer says why it cannot go there.
+/// Checks the format level that the accounts need, and encrypts their personal data. Returns the problem if there is one.
 Task<std::optional<HttpResponse>> AdmitExtras(ApiContext& context, const Call& call,
                                               std::span<OpenAccountRequest> accounts) {
+  const auto has_new_name = [](const OpenAccountRequest& account) {
+    return account.key.id.size() > limits::kIdBytesMax || !HasPlainCode(account.spec.asset);
+  };
+  if (std::ranges::any_of(accounts, has_new_name) && !IsAtLevel(kLevelOfOrders, context))
+    co_return RefuseBelowLevel(kLevelOfOrders, context, call);
   if (std::ranges::none_of(accounts,
                            [](const OpenAccountRequest& account) { return account.spec.extras.any(); }))
     co_return std::nullopt;
@@ -168,7 +177,7 @@ Task<HttpResponse> OpenAccounts(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> GetAccount(ApiContext& context, Call call) {
-  if (!IsId(call.id)) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
+  if (!IsLongId(call.id)) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
   absl::StatusOr<AccountRead> read = co_await context.node.Ask(
       &LedgerService::ReadAccount, LedgerKey{call.ledger, call.id}, call.mode, call.after, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);

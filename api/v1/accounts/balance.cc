@@ -72,7 +72,7 @@ Task<HttpResponse> GetBalance(ApiContext& context, Call call) {
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   std::optional<HttpResponse> early = co_await AwaitTime(context, call, at, AtInFuture());
   if (early.has_value()) co_return *std::move(early);
-  if (!IsId(call.id)) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
+  if (!IsLongId(call.id)) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
   if (at.has_value()) {
     HttpResponse past = co_await GetPastBalance(context, std::move(call), *at);
     co_return past;

@@ -54,7 +54,7 @@ DaysRequest ReadDaysQuery(Call& call, std::vector<FieldError>* errors) {
     request.of = DaysRequest::Of::kAccounts;
     request.limit = ReadLimit(call, errors);
     if (const std::string* prefix = call.Parameter("prefix")) request.account = *prefix;
-    if (!request.account.empty() && !IsId(request.account))
+    if (!request.account.empty() && !IsLongId(request.account))
       errors->push_back(WrongParameter("prefix", "must be the beginning of an id"));
   }
   return request;
@@ -149,7 +149,7 @@ Task<HttpResponse> GetBalancesOn(ApiContext& context, Call call) {
   std::vector<FieldError> errors;
   const DaysRequest request = ReadDaysQuery(call, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
-  if (request.of == DaysRequest::Of::kAccount && !IsId(call.id))
+  if (request.of == DaysRequest::Of::kAccount && !IsLongId(call.id))
     co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
   const absl::StatusOr<DaysPage> page =
       co_await context.node.Ask(&LedgerService::ReadDays, request, call.deadline);

@@ -58,7 +58,7 @@ MomentQuery ReadMomentQuery(const Call& call) {
   query.at = ReadTimeParameter(call, "at", &query.errors);
   query.limit = ReadLimit(call, &query.errors);
   if (const std::string* prefix = call.Parameter("prefix")) query.place.prefix = *prefix;
-  if (!query.place.prefix.empty() && !IsId(query.place.prefix))
+  if (!query.place.prefix.empty() && !IsLongId(query.place.prefix))
     query.errors.push_back(WrongParameter("prefix", "must be the beginning of an id"));
   if (const std::string* cursor = call.Parameter("cursor")) TakeCursor(call, *cursor, &query);
   return query;

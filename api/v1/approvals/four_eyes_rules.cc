@@ -7,6 +7,8 @@
 #include "api/v1/common/handlers.h"
 #include "api/v1/requests/approval_rules.h"
 #include "api/v1/responses/render.h"
+#include "base/level.h"
+#include "base/text/decimal.h"
 
 namespace paxledger {
 
@@ -24,6 +26,11 @@ Task<HttpResponse> PutFourEyes(ApiContext& context, Call call) {
   std::vector<FieldError> errors;
   const FourEyes wish = ParseFourEyes(context.json.root(), call.ledger, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  const bool has_new_asset =
+      std::ranges::any_of(wish.amounts, [](const auto& rule) { return !HasPlainCode(rule.first); });
+  if (std::optional<HttpResponse> refused =
+          RefuseBelowLevel(has_new_asset ? kLevelOfOrders : 1, context, call))
+    co_return *std::move(refused);
   // Who comes second reads again: the first may have written the same.
   for (bool done = call.dry_run; !done;) {
     absl::StatusOr<KeptFourEyes> kept = co_await context.approvals.ReadRules(call.ledger, call.deadline);

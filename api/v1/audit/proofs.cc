@@ -55,7 +55,7 @@ std::optional<audit::ProvenTransfer> Proven(const LedgerService& service, Transf
   for (uint32_t i = 0; i < read.transaction.transfers.size(); ++i) {
     const Transfer& transfer = read.transaction.transfers[i];
     const bool moves = transfer.kind != TransferKind::kHold && transfer.kind != TransferKind::kVoid &&
-                       !IsAboutPlan(transfer.kind);
+                       transfer.kind != TransferKind::kAdjust && !IsAboutPlan(transfer.kind);
     if (transfer.id != id || !moves) continue;
     const LedgerKey debit = DebitKey(read.transaction, transfer);
     const LedgerKey credit = CreditKey(read.transaction, transfer);

@@ -46,6 +46,11 @@ Task<std::optional<ReadBatch<Transaction>>> ReadTransfers(ApiContext& context, s
   return Read<Transaction>(context, std::move(body), std::move(ledger), &ParseTransfers);
 }
 
+Task<std::optional<ReadBatch<FollowUpRequest>>> ReadHoldItems(ApiContext& context, std::string body,
+                                                              std::string ledger) {
+  return Read<FollowUpRequest>(context, std::move(body), std::move(ledger), &ParseHolds);
+}
+
 Task<std::optional<ReadBatch<OpenAccountRequest>>> ReadAccounts(ApiContext& context, std::string body,
                                                                 std::string ledger) {
   return Read<OpenAccountRequest>(context, std::move(body), std::move(ledger), &ParseAccounts);

@@ -8,8 +8,10 @@
 #include "base/bytes.h"
 #include "base/json/json_fields.h"
 #include "base/level.h"
+#include "base/limits.h"
 #include "base/text/fields.h"
 #include "cluster/settings.h"
+#include "ledger/extras_encoding.h"
 
 namespace paxledger {
 
@@ -88,13 +90,53 @@ void AddStaleness(ReadMode mode, int64_t staleness_us, HttpResponse* response) {
     response->AddHeader("Staleness-Ms", absl::StrCat((staleness_us + 999) / 1000));
 }
 
-std::optional<std::string> TransactionOfTransfer(std::string_view transfer_id) {
-  const size_t tilde = transfer_id.find('~');
-  const std::string_view transaction = transfer_id.substr(0, tilde);
-  if (!IsId(transaction)) return std::nullopt;
-  const bool numbered = tilde != std::string_view::npos;
-  if (numbered && !ParseUint64(transfer_id.substr(tilde + 1)).has_value()) return std::nullopt;
-  return std::string(transaction);
+std::optional<FollowUpRoute> FollowUpRouteOf(RouteId route) {
+  using enum RouteId;
+  switch (route) {
+    case kPostHold:
+      return FollowUpRoute{TransferKind::kPost, FollowUpOf::kTransfer};
+    case kVoidHold:
+      return FollowUpRoute{TransferKind::kVoid, FollowUpOf::kTransfer};
+    case kAdjustHold:
+      return FollowUpRoute{TransferKind::kAdjust, FollowUpOf::kTransfer};
+    case kReverseTransfer:
+      return FollowUpRoute{TransferKind::kReverse, FollowUpOf::kTransfer};
+    case kCaptureTransaction:
+      return FollowUpRoute{TransferKind::kPost, FollowUpOf::kTransaction};
+    case kVoidTransaction:
+      return FollowUpRoute{TransferKind::kVoid, FollowUpOf::kTransaction};
+    case kAdjustTransaction:
+      return FollowUpRoute{TransferKind::kAdjust, FollowUpOf::kTransaction};
+    case kReverseTransaction:
+      return FollowUpRoute{TransferKind::kReverse, FollowUpOf::kTransaction};
+    default:
+      return std::nullopt;
+  }
+}
+
+uint32_t LevelOf(const Transaction& transaction) {
+  uint32_t level = transaction.id.size() > limits::kIdBytesMax ? kLevelOfOrders : 1;
+  const auto is_long = [](const Condition& condition) {
+    return condition.account.size() > limits::kIdBytesMax;
+  };
+  for (const Transfer& transfer : transaction.transfers) {
+    if (std::max(transfer.debit_account.size(), transfer.credit_account.size()) > limits::kIdBytesMax ||
+        (transfer.kind == TransferKind::kHold && transfer.amount_mode == AmountMode::kUpTo) ||
+        std::ranges::any_of(transfer.conditions, is_long))
+      return kLevelOfOrders;
+    if (transfer.extras.any())
+      level = std::max(level, HasOrderFields(*transfer.extras) ? kLevelOfOrders : kLevelOfCorrections);
+  }
+  return level;
+}
+
+uint32_t LevelOf(const FollowUpRequest& request) {
+  if (request.needs_derivation() || request.force || request.over_capture || request.pending ||
+      request.kind == TransferKind::kAdjust || request.id.size() > limits::kIdBytesMax)
+    return kLevelOfOrders;
+  const bool is_dated =
+      request.effective_at_us != 0 || request.effective_on.has_value() || request.concerns.has_value();
+  return is_dated || request.refunds_in_part() ? kLevelOfCorrections : 1;
 }
 
 HttpResponse ReadProblem(const absl::Status& status, ApiCode not_found, std::string_view path) {

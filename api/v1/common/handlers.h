@@ -52,6 +52,8 @@ struct ReadBatch {
 /// A long body is read on `context.aside`, and others are served here meanwhile. nullopt: the server stops.
 Task<std::optional<ReadBatch<Transaction>>> ReadTransfers(ApiContext& context, std::string body,
                                                           std::string ledger);
+Task<std::optional<ReadBatch<FollowUpRequest>>> ReadHoldItems(ApiContext& context, std::string body,
+                                                              std::string ledger);
 Task<std::optional<ReadBatch<OpenAccountRequest>>> ReadAccounts(ApiContext& context, std::string body,
                                                                 std::string ledger);
 
@@ -79,8 +81,16 @@ void NameAssets(const TransactionResult& result, Transaction* transaction);
 /// Adds the token of the latest commit among the results.
 void AddToken(std::span<const TransactionResult> results, HttpResponse* response);
 void AddStaleness(ReadMode mode, int64_t staleness_us, HttpResponse* response);
-/// "{transaction}" or "{transaction}~{n}": the transaction's id; nullopt: no transfer is called so.
-std::optional<std::string> TransactionOfTransfer(std::string_view transfer_id);
+
+struct FollowUpRoute {
+  TransferKind kind;
+  FollowUpOf of;
+};
+/// nullopt: the route is no capture, void, adjustment or refund.
+std::optional<FollowUpRoute> FollowUpRouteOf(RouteId route);
+/// The format level that the cluster needs for it.
+uint32_t LevelOf(const Transaction& transaction);
+uint32_t LevelOf(const FollowUpRequest& request);
 
 /// Of a failed read: nothing happened, so it may be tried again.
 HttpResponse ReadProblem(const absl::Status& status, ApiCode not_found, std::string_view path);

@@ -70,7 +70,7 @@ std::string ReadText(const Call& call, std::string_view name, size_t characters_
 
 SearchFilters ReadFilters(const Call& call, std::vector<FieldError>* errors) {
   SearchFilters filters;
-  filters.account = ReadText(call, "account", limits::kIdBytesMax, errors);
+  filters.account = ReadText(call, "account", limits::kLongIdBytesMax, errors);
   filters.subject = ReadText(call, "subject", limits::kIdBytesMax, errors);
   filters.follows = ReadText(call, "follows", limits::kTransferIdBytesMax, errors);
   filters.code = ReadText(call, "code", limits::kCodeCharactersMax, errors);
@@ -79,8 +79,8 @@ SearchFilters ReadFilters(const Call& call, std::vector<FieldError>* errors) {
   std::string followed = filters.follows;
   std::erase(followed, '~');
   for (const auto& [name, id] : {std::pair("account", filters.account), std::pair("subject", filters.subject),
-                                 std::pair("follows", followed.substr(0, limits::kIdBytesMax))}) {
-    if (!id.empty() && !IsId(id)) errors->push_back(WrongParameter(name, "must be an id"));
+                                 std::pair("follows", followed.substr(0, limits::kLongIdBytesMax))}) {
+    if (!id.empty() && !IsLongId(id)) errors->push_back(WrongParameter(name, "must be an id"));
   }
   for (const QueryParameter& parameter : call.query) {
     if (parameter.name.starts_with(kMember))

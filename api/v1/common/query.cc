@@ -115,10 +115,10 @@ TransfersQuery ReadTransfersQuery(const Call& call) {
     }
     *out = *given;
   };
-  text("account", limits::kIdBytesMax, &request.account);
+  text("account", limits::kLongIdBytesMax, &request.account);
   text("code", limits::kCodeCharactersMax, &request.code);
   text("reference", limits::kReferenceCharactersMax, &request.reference);
-  if (!request.account.empty() && !IsId(request.account))
+  if (!request.account.empty() && !IsLongId(request.account))
     query.errors.push_back(WrongParameter("account", "must be the id of an account"));
   if (const std::string* status = call.Parameter("status")) {
     request.status = StatusNamed(*status);

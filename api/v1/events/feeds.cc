@@ -64,7 +64,7 @@ EventFilter ReadEventFilter(const Call& call, std::vector<FieldError>* errors) {
   EventFilter filter;
   if (const std::string* account = call.Parameter("account")) {
     filter.account = *account;
-    if (!IsId(*account)) errors->push_back(WrongParameter("account", "must be the id of an account"));
+    if (!IsLongId(*account)) errors->push_back(WrongParameter("account", "must be the id of an account"));
   }
   const std::string* types = call.Parameter("types");
   if (types == nullptr) return filter;
@@ -154,7 +154,7 @@ class EventStream : public BodyStream {
 }  // namespace
 
 Task<HttpResponse> GetPostings(ApiContext& context, Call call) {
-  if (!IsId(call.id)) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
+  if (!IsLongId(call.id)) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
   if (NamesDates(call) || HasKeptCursor(call)) {
     HttpResponse by_day = co_await GetPostingsByDay(context, std::move(call));
     co_return by_day;

@@ -30,6 +30,8 @@ audit::ExportedTransfer ExportedLine(const StatementLine& line, const LedgerKey&
   if (line.effective_on.has_value()) transfer.effective_day = line.effective_on->value;
   transfer.code = line.code;
   transfer.reference = line.reference;
+  transfer.original_id = line.original->id;
+  transfer.original_reference = line.original->reference;
   return transfer;
 }
 

@@ -51,7 +51,7 @@ ExportQuery ReadExportQuery(const Call& call) {
     query.errors.push_back(WrongParameter("from", "is later than the end of the export"));
   if (const std::string* account = call.Parameter("account")) {
     query.account = *account;
-    if (!IsId(query.account))
+    if (!IsLongId(query.account))
       query.errors.push_back(WrongParameter("account", "must be the id of an account"));
   }
   return query;

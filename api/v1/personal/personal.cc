@@ -19,7 +19,7 @@ namespace paxledger {
 namespace {
 
 Task<absl::StatusOr<Personal>> OfAccount(ApiContext& context, const Call& call) {
-  if (!IsId(call.id)) co_return absl::NotFoundError("");
+  if (!IsLongId(call.id)) co_return absl::NotFoundError("");
   const LedgerKey key{call.ledger, call.id};
   const absl::StatusOr<AccountRead> read = co_await context.node.Ask(
       &LedgerService::ReadAccount, key, ReadMode::kSnapshot, call.after, call.deadline);

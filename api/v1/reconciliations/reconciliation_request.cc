@@ -72,7 +72,7 @@ void ReadPerspective(BodyFields& fields, JsonValue value, audit::Perspective* ou
 void ReadField(BodyFields& fields, std::string_view name, JsonValue value, ReconciliationRequest* out) {
   if (name == "id") return fields.Id(name, value, &out->id);
   if (name == "ledger") return fields.Id(name, value, &out->account.ledger);
-  if (name == "account") return fields.Id(name, value, &out->account.id);
+  if (name == "account") return fields.LongId(name, value, &out->account.id);
   if (name == "from") return ReadTime(fields, name, value, &out->from);
   if (name == "until") return ReadTime(fields, name, value, &out->until);
   if (name == "columns") return ReadColumns(fields, value, &out->format);
@@ -169,7 +169,7 @@ ParsedReconciliation ParseStatement(Call& call) {
   };
   request.account = {text("ledger", "main"), text("account", "")};
   demand(IsId(request.account.ledger), "ledger", "must be the id of a ledger");
-  demand(IsId(request.account.id), "account", "must be the id of an account");
+  demand(IsLongId(request.account.id), "account", "must be the id of an account");
   request.from = ReadTimeParameter(call, "from", &parsed.errors).value_or(LogTime{});
   request.until = ReadTimeParameter(call, "until", &parsed.errors).value_or(LogTime{});
   demand(request.until == LogTime{} || request.from <= request.until, "from", "must not be later than until");

@@ -64,6 +64,12 @@ void BodyFields::Id(std::string_view name, JsonValue value, std::string* out) {
   *out = value.text();
 }
 
+void BodyFields::LongId(std::string_view name, JsonValue value, std::string* out) {
+  if (!value.is_string() || !IsLongId(value.text()))
+    return Wrong(name, "must be 1 to 128 characters from A-Z a-z 0-9 . _ : @ -");
+  *out = value.text();
+}
+
 void BodyFields::Asset(std::string_view name, JsonValue value, std::string* out) {
   if (!value.is_string() || !IsAsset(value.text())) return Wrong(name, "must be an asset such as \"USD/2\"");
   *out = value.text();

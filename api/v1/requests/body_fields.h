@@ -38,6 +38,8 @@ class BodyFields {
   void Unknown(std::string_view name) { Add(ApiCode::kUnknownField, name, "is not a field of this request"); }
 
   void Id(std::string_view name, JsonValue value, std::string* out);
+  /// Of an account or a transaction.
+  void LongId(std::string_view name, JsonValue value, std::string* out);
   void Asset(std::string_view name, JsonValue value, std::string* out);
   /// More than 0.
   void PositiveAmount(std::string_view name, JsonValue value, Amount* out);

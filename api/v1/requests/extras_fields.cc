@@ -46,6 +46,14 @@ void ReadExtra(BodyFields& fields, std::string_view name, JsonValue value, int64
   *out_us = static_cast<int64_t>(seconds) * 1'000'000;
 }
 
+void ReadExtra(BodyFields& fields, std::string_view name, JsonValue value, bool* out) {
+  fields.Flag(name, value, out);
+}
+
+void ReadExtra(BodyFields& fields, std::string_view name, JsonValue value, std::optional<Amount>* out) {
+  if (!IsNull(value)) fields.AmountOrZero(name, value, &out->emplace(0));
+}
+
 }  // namespace
 
 std::optional<Date> ParseDate(std::string_view text) {

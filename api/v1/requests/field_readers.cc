@@ -44,6 +44,10 @@ void ReadNames(BodyFields& fields, JsonValue value, std::vector<std::string>* ou
 
 }  // namespace
 
+void ReadLongId(BodyFields& fields, std::string_view name, JsonValue value, std::optional<std::string>* out) {
+  fields.LongId(name, value, &out->emplace());
+}
+
 void ReadId(BodyFields& fields, std::string_view name, JsonValue value, std::optional<std::string>* out) {
   fields.Id(name, value, &out->emplace());
 }
@@ -64,7 +68,7 @@ void ReadIds(BodyFields& fields, std::string_view name, JsonValue value, size_t 
   std::vector<std::string>& ids = out->emplace();
   bool fits = value.is_array();
   for (const JsonValue one : value) {
-    fits = fits && one.is_string() && IsId(one.text()) && ids.size() < most;
+    fits = fits && one.is_string() && IsLongId(one.text()) && ids.size() < most;
     if (fits) ids.emplace_back(one.text());
   }
   if (!fits) fields.Wrong(name, absl::StrCat("must be a list of up to ", most, " ids"));

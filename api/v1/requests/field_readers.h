@@ -17,6 +17,7 @@ namespace paxledger {
 /// After an error, `out` is of no use.
 
 void ReadId(BodyFields& fields, std::string_view name, JsonValue value, std::optional<std::string>* out);
+void ReadLongId(BodyFields& fields, std::string_view name, JsonValue value, std::optional<std::string>* out);
 /// Empty for null or `{}`.
 void ReadMetadata(BodyFields& fields, std::string_view name, JsonValue value,
                   std::optional<std::string>* out);

@@ -5,6 +5,7 @@
 #include "absl/strings/str_cat.h"
 #include "api/v1/requests/body_fields.h"
 #include "api/v1/requests/extras_fields.h"
+#include "api/v1/requests/follow_up_fields.h"
 #include "api/v1/requests/transfer_fields.h"
 #include "base/limits.h"
 #include "ledger/limits.h"
@@ -29,7 +30,7 @@ void NormalSide(BodyFields& fields, JsonValue value, Side* out) {
 
 void AccountField(BodyFields& fields, std::string_view name, JsonValue value, OpenAccountRequest* out) {
   AccountSpec& spec = out->spec;
-  if (name == "id") return fields.Id(name, value, &out->key.id);
+  if (name == "id") return fields.LongId(name, value, &out->key.id);
   if (name == "asset") return fields.Asset(name, value, &spec.asset);
   if (name == "normal_side") return NormalSide(fields, value, &spec.normal_side);
   if (name == "limit") return ReadLimitRule(fields, value, &spec.limit);
@@ -75,7 +76,7 @@ std::optional<std::string> IdOf(JsonValue item) {
   for (auto at = item.begin(); at != item.end(); ++at) {
     const bool is_id = (*at).text() == "id";
     ++at;
-    if (is_id && (*at).is_string() && (*at).raw().size() <= 4 * limits::kIdBytesMax)
+    if (is_id && (*at).is_string() && (*at).raw().size() <= 2 * limits::kLongIdBytesMax)
       return std::string((*at).text());
   }
   return std::nullopt;
@@ -150,7 +151,10 @@ ParsedBatch<Transaction> ParseTransfers(JsonValue root, std::string_view ledger)
       [ledger](JsonValue value, const BodyPath& path, Transaction* out, std::vector<FieldError>* errors) {
         out->ledger = ledger;
         Transfer& transfer = out->transfers.emplace_back();
-        ReadTransfer(value, path, ledger, TransferPlace::kAlone, &transfer, errors);
+        ReadTransfer(value, path, ledger, &transfer, errors);
+        if (transfer.extras->force)
+          BodyFields(&path, errors)
+              .Wrong("force", "is not supported in a batch: send the transfer on its own");
         out->id = transfer.id;
         // A transaction must fit in one entry.
         if (value.raw().size() > limits::kTransactionBytesMax) {
@@ -158,6 +162,15 @@ ParsedBatch<Transaction> ParseTransfers(JsonValue root, std::string_view ledger)
               FieldError{ApiCode::kInvalidField, FieldPlace::kBody, path.Pointer(),
                          absl::StrCat("must have at most ", limits::kTransactionBytesMax, " bytes")});
         }
+      });
+}
+
+ParsedBatch<FollowUpRequest> ParseHolds(JsonValue root, std::string_view ledger) {
+  return ReadBatch<FollowUpRequest>(
+      root, "holds",
+      [ledger](JsonValue value, const BodyPath& path, FollowUpRequest* out, std::vector<FieldError>* errors) {
+        out->ledger = ledger;
+        ReadHoldItem(value, path, out, errors);
       });
 }
 

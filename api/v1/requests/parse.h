@@ -22,6 +22,7 @@ struct ParsedAccount {
 struct ParsedTransaction {
   Transaction transaction;
   std::vector<FieldError> errors;
+  std::vector<std::vector<FundingSource>> sources{};  // as in SourcedRequest; empty if no leg has any
 };
 enum class FollowUpOf : uint8_t { kTransfer, kTransaction };
 struct ParsedFollowUp {
@@ -29,12 +30,15 @@ struct ParsedFollowUp {
   std::vector<FieldError> errors;
 };
 
+/// "{transaction}" or "{transaction}~{n}": the transaction's id; nullopt: no transfer is called so.
+std::optional<std::string> TransactionOfTransfer(std::string_view transfer_id);
+
 ParsedAccount ParseAccount(JsonValue value, std::string_view ledger);
 /// One transfer, which is a transaction of its own.
 ParsedTransaction ParseTransfer(JsonValue value, std::string_view ledger);
 /// `{"id":…,"transfers":[…]}`. The transfers have no ids yet.
 ParsedTransaction ParseTransaction(JsonValue value, std::string_view ledger);
-/// Of a transfer that posts or voids a hold, or reverses a transfer.
+/// Of a capture, void, adjustment or refund.
 ParsedFollowUp ParseFollowUp(JsonValue value, TransferKind kind, FollowUpOf of = FollowUpOf::kTransfer);
 
 /// An item of a batch that is malformed; the others are not touched by it.
@@ -55,5 +59,7 @@ struct ParsedBatch {
 ParsedBatch<OpenAccountRequest> ParseAccounts(JsonValue root, std::string_view ledger);
 /// Ids may be missing.
 ParsedBatch<Transaction> ParseTransfers(JsonValue root, std::string_view ledger);
+/// `{"holds":[…]}`. Each item has its id and its hold.
+ParsedBatch<FollowUpRequest> ParseHolds(JsonValue root, std::string_view ledger);
 
 }  // namespace paxledger

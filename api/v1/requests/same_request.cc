@@ -1,6 +1,7 @@
 #include "api/v1/requests/same_request.h"
 
 #include <algorithm>
+#include <set>
 #include <string_view>
 #include <tuple>
 #include <utility>
@@ -11,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/json/canonical_json.h"
 #include "base/json/json_document.h"
+#include "base/json/json_member.h"
 #include "ledger/settings.h"
 
 namespace paxledger {
@@ -88,13 +90,40 @@ std::vector<std::string> DifferencesOf(const TransferRead& record, size_t n, con
   differences.Note("metadata", SameMetadata(recorded.metadata, asked.metadata));
   const TransferExtras& before = *recorded.extras;
   const TransferExtras& now = *asked.extras;
-  if (recorded.amount == asked.amount) differences.Check("amount", before.paid, now.paid);
+  // Before level 8, the reversal of a refund was declined under a body without the amounts of its payment.
+  const bool was_declined =
+      record.result.refusal == Outcome::kNotPosted && before.payment.empty() && !now.payment.empty();
+  if (recorded.amount == asked.amount && !was_declined) differences.Check("amount", before.paid, now.paid);
+  differences.Check("over_capture", before.over_capture, now.over_capture);
+  differences.Check("expected_amount", before.expected, now.expected);
+  differences.Check("timeout_seconds", before.new_timeout_us, now.new_timeout_us);
   ForEachRequestField(
       [&](const char* name, auto member) { differences.Check(name, before.*member, now.*member); });
   differences.Check("id", before.plan, now.plan);
   differences.Check("subject", before.personal.subject, now.personal.subject);
   differences.Check("personal", before.personal.sealed, now.personal.sealed);
   return differences.Take();
+}
+
+/// Never empty: the digests differ, and the requests are in a fixed spelling.
+std::vector<std::string> DifferencesOf(const Derivation& recorded, const Derivation& asked) {
+  JsonDocument before;
+  JsonDocument now;
+  if (recorded.action != asked.action || recorded.order != asked.order ||
+      !before.Parse(recorded.request).ok() || !now.Parse(asked.request).ok())
+    return {""};
+  std::set<std::string> pointers;
+  for (const auto& [one, other] :
+       {std::pair(before.root(), now.root()), std::pair(now.root(), before.root())}) {
+    for (auto at = one.begin(); at != one.end(); ++at) {
+      const std::string_view name = (*at).text();
+      const std::optional<JsonValue> same = JsonMember(other, name);
+      if (const JsonValue value = *++at; !same.has_value() || same->raw() != value.raw())
+        pointers.insert(absl::StrCat("/", ToAbsl(name)));
+    }
+  }
+  if (pointers.empty()) return {""};
+  return {pointers.begin(), pointers.end()};
 }
 
 // --- accounts -------------------------------------------------------------------------------------------------------
@@ -140,14 +169,19 @@ bool IsOpenedInSomeOrder(const Account& account, AccountSpec asked) {
 }  // namespace
 
 std::vector<std::string> DifferencesOf(const TransferRead& recorded, const Transaction& asked) {
+  if (recorded.transaction.derived.any() || asked.derived.any())
+    return DifferencesOf(*recorded.transaction.derived, *asked.derived);
   const std::vector<Transfer>& before = recorded.transaction.transfers;
   const std::vector<Transfer>& now = asked.transfers;
   if (before.size() != now.size()) return {now.size() > 1 || before.size() > 1 ? "/transfers" : ""};
   std::vector<std::string> all;
+  if (!now.empty() && before.front().kind == now.front().kind &&
+      before.front().extras->as_one != now.front().extras->as_one)
+    all.emplace_back("/pending");
   for (size_t i = 0; i < now.size(); ++i) {
     const bool holds = before[i].kind == TransferKind::kHold || now[i].kind == TransferKind::kHold;
     const std::string at = now.size() > 1 ? absl::StrCat("/transfers/", i) : std::string();
-    if (before[i].of != now[i].of || (before[i].kind != now[i].kind && !holds)) return {""};
+    if (FollowedId(before[i]) != FollowedId(now[i]) || (before[i].kind != now[i].kind && !holds)) return {""};
     if (before[i].kind != now[i].kind) all.push_back(absl::StrCat(at, "/pending"));
     std::vector<std::string> some = DifferencesOf(recorded, i, now[i], at);
     std::move(some.begin(), some.end(), std::back_inserter(all));

@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "base/text/fields.h"
 #include "ledger/limits.h"
+#include "txn/shard/limits.h"
 
 namespace paxledger {
 
@@ -21,17 +22,8 @@ constexpr auto kReadOnly =
                                      "resolved_by",     "posted_amount",   "remaining_amount",
                                      "dry_run",         "refunded_amount", "refundable_amount",
                                      "refusal_figures", "personal_sealed", "plan",
-                                     "due_at",          "tries",           "last_refusal"});
-
-void TimeoutSeconds(BodyFields& fields, JsonValue value, int64_t* out_us) {
-  constexpr uint64_t kMax = limits::kHoldTimeoutMaxUs / 1'000'000;
-  const std::optional<uint64_t> seconds = value.is_number() ? ParseUint64(value.raw()) : std::nullopt;
-  if (!seconds.has_value() || *seconds > kMax) {
-    return fields.Wrong("timeout_seconds",
-                        absl::StrCat("must be an integer from 0 (never expires) to ", kMax));
-  }
-  *out_us = static_cast<int64_t>(*seconds) * 1'000'000;
-}
+                                     "due_at",          "tries",           "last_refusal",
+                                     "original",        "held_as_one"});
 
 void ReadAmountMode(BodyFields& fields, JsonValue value, AmountMode* out) {
   if (value.is_string() && value.text() == "exact") {
@@ -88,7 +80,7 @@ void ReadCondition(JsonValue value, const BodyPath& path, std::vector<FieldError
     ++at;
     if (name == "account") {
       names_account = true;
-      fields.Id(name, *at, &account);
+      fields.LongId(name, *at, &account);
     } else if (name == "available") {
       available = *at;
     } else if (name == "balance") {
@@ -121,27 +113,58 @@ void Conditions(BodyFields& fields, JsonValue value, std::vector<Condition>* out
 
 // --- the transfer ---------------------------------------------------------------------------------------------------
 
+enum class TransferPlace : uint8_t { kAlone, kInTransaction };
+
 struct Seen {
   bool debit_account = false;
   bool credit_account = false;
   bool amount = false;
-  bool pending = false;
+  bool timeout = false;
+  bool sources = false;
+  std::optional<bool> pending;
 };
 
-void TransferId(BodyFields& fields, JsonValue value, TransferPlace place, std::string* out) {
-  if (place == TransferPlace::kAlone) return fields.Id("id", value, out);
-  fields.Wrong("id", "is generated from the transaction's id, as {transaction}~{n}: leave it out");
+void ReadSource(JsonValue value, const BodyPath& path, std::vector<FieldError>* errors, FundingSource* out) {
+  if (!value.is_object()) return NotAnObject(path, errors);
+  BodyFields fields(&path, errors);
+  for (auto at = value.begin(); at != value.end(); ++at) {
+    const std::string_view name = (*at).text();
+    ++at;
+    if (name == "account") {
+      fields.LongId(name, *at, &out->account);
+    } else if (name == "max") {
+      fields.AmountOrZero(name, *at, &out->most);
+    } else {
+      fields.Unknown(name);
+    }
+  }
+  if (out->account.empty()) fields.Missing("account");
+}
+
+void ReadSources(BodyFields& fields, JsonValue value, std::vector<FundingSource>* out) {
+  if (out == nullptr)
+    return fields.Wrong("sources",
+                        "is only for the legs of a transaction: send the transfer to /transactions");
+  const std::string rule = absl::StrCat("must be an array of 1 to ", limits::kSourcesMax,
+                                        R"( objects such as {"account":"promo"})");
+  if (!value.is_array() || value.begin() == value.end()) return fields.Wrong("sources", rule);
+  const BodyPath array{fields.path(), "sources", std::nullopt};
+  for (JsonValue item : value) {
+    if (out->size() == limits::kSourcesMax) return fields.Wrong("sources", rule);
+    const BodyPath path{&array, {}, out->size()};
+    ReadSource(item, path, fields.errors(), &out->emplace_back());
+  }
 }
 
 void ReadField(BodyFields& fields, std::string_view name, JsonValue value, std::string_view ledger,
                Transfer* out, Seen* seen) {
   if (name == "debit_account") {
     seen->debit_account = true;
-    return fields.Id(name, value, &out->debit_account);
+    return fields.LongId(name, value, &out->debit_account);
   }
   if (name == "credit_account") {
     seen->credit_account = true;
-    return fields.Id(name, value, &out->credit_account);
+    return fields.LongId(name, value, &out->credit_account);
   }
   if (name == "amount") {
     seen->amount = true;
@@ -155,8 +178,11 @@ void ReadField(BodyFields& fields, std::string_view name, JsonValue value, std::
   if (name == "reference") return fields.Text(name, value, limits::kReferenceCharactersMax, &out->reference);
   if (name == "metadata") return fields.Metadata(value, &out->metadata);
   if (name == "effective_at") return ReadEffectiveAt(fields, value, &out->effective_at_us);
-  if (name == "pending") return fields.Flag(name, value, &seen->pending);
-  if (name == "timeout_seconds") return TimeoutSeconds(fields, value, &out->timeout_us);
+  if (name == "pending") return fields.Flag(name, value, &seen->pending.emplace());
+  if (name == "timeout_seconds") {
+    seen->timeout = true;
+    return ReadTimeoutSeconds(fields, value, &out->timeout_us);
+  }
   if (name == "amount_mode") return ReadAmountMode(fields, value, &out->amount_mode);
   if (name == "conditions") return Conditions(fields, value, &out->conditions);
   if (name == "debit_ledger") return AccountLedger(fields, name, value, ledger, &out->debit_ledger);
@@ -192,6 +218,10 @@ void CheckExtras(BodyFields& fields, Transfer* transfer, TransferPlace place) {
   if (extras.notice_us != 0 &&
       (transfer->kind != TransferKind::kHold || extras.notice_us >= transfer->timeout_us))
     fields.Wrong("notice_seconds", "is for holds, and must be below their timeout_seconds");
+  const bool up_to = transfer->amount_mode == AmountMode::kUpTo;
+  if (extras.min_balance.has_value() && !up_to) fields.Wrong("min_balance", "needs amount_mode: up_to");
+  if (extras.force && (up_to || extras.execute_on.has_value()))
+    fields.Wrong("force", "cannot be combined with amount_mode: up_to or with execute_on");
   if (extras.execute_on.has_value()) {
     CheckPlan(fields, *transfer, place);
     transfer->kind = TransferKind::kPlan;
@@ -205,40 +235,99 @@ void CheckTogether(BodyFields& fields, const Transfer& transfer, TransferPlace p
   const bool holds = transfer.kind == TransferKind::kHold;
   if (transfer.timeout_us > 0 && !holds)
     fields.Wrong("timeout_seconds", "is for holds: set pending to true, or leave it out");
-  if (transfer.amount_mode != AmountMode::kUpTo) return;
-  if (place == TransferPlace::kInTransaction) {
+  if (transfer.amount_mode == AmountMode::kUpTo && place == TransferPlace::kInTransaction)
     fields.Wrong(
         "amount_mode",
         "up_to is only for single transfers: send the transfer on its own, or specify the exact amount");
-  } else if (holds) {
-    fields.Wrong("amount_mode",
-                 "up_to cannot be used for a hold: specify the exact amount, or leave pending out to move "
-                 "the money immediately");
-  }
 }
 
-}  // namespace
-
-void ReadTransfer(JsonValue value, const BodyPath& path, std::string_view ledger, TransferPlace place,
-                  Transfer* out, std::vector<FieldError>* errors) {
-  if (!value.is_object()) return NotAnObject(path, errors);
-  BodyFields fields(&path, errors);
+/// `sources` is null for a transfer that is alone.
+Seen ReadFields(BodyFields& fields, JsonValue value, std::string_view ledger, Transfer* out,
+                std::vector<FundingSource>* sources) {
   Seen seen;
   for (auto at = value.begin(); at != value.end(); ++at) {
     const std::string_view name = (*at).text();
     ++at;
-    if (name == "id") {
-      TransferId(fields, *at, place, &out->id);
+    if (name == "id" && sources == nullptr) {
+      fields.LongId(name, *at, &out->id);
+    } else if (name == "id") {
+      fields.Wrong(name, "is generated from the transaction's id, as {transaction}~{n}: leave it out");
+    } else if (name == "sources") {
+      seen.sources = true;
+      ReadSources(fields, *at, sources);
     } else {
       ReadField(fields, name, *at, ledger, out, &seen);
     }
   }
-  if (!seen.debit_account) fields.Wrong("debit_account", "is missing");
+  if (!seen.debit_account && !seen.sources) fields.Wrong("debit_account", "is missing");
   if (!seen.credit_account) fields.Wrong("credit_account", "is missing");
   if (!seen.amount) fields.Wrong("amount", "is missing");
-  if (seen.pending) out->kind = TransferKind::kHold;
-  CheckTogether(fields, *out, place);
-  if (out->extras.any()) CheckExtras(fields, out, place);
+  if (seen.pending.value_or(false)) out->kind = TransferKind::kHold;
+  return seen;
+}
+
+void Inherit(BodyFields& fields, const Transfer& shared, const Seen& seen, Transfer* leg) {
+  for (std::string Transfer::* text : {&Transfer::code, &Transfer::reference, &Transfer::metadata}) {
+    if ((leg->*text).empty()) leg->*text = shared.*text;
+  }
+  if (leg->effective_at_us == 0 && !leg->extras->effective_on.has_value()) {
+    leg->effective_at_us = shared.effective_at_us;
+    if (shared.extras->effective_on.has_value())
+      leg->extras.Edit().effective_on = shared.extras->effective_on;
+  }
+  if (shared.kind == TransferKind::kHold) {
+    if (!seen.pending.value_or(true))
+      fields.Wrong("pending", "cannot be false, because the transaction is held as one");
+    if (seen.timeout && leg->timeout_us != shared.timeout_us)
+      fields.Wrong("timeout_seconds",
+                   "differs from that of the transaction, whose legs expire together: leave it out");
+    leg->kind = TransferKind::kHold;
+  }
+  if (leg->kind == TransferKind::kHold && !seen.timeout) leg->timeout_us = shared.timeout_us;
+}
+
+}  // namespace
+
+void ReadTimeoutSeconds(BodyFields& fields, JsonValue value, int64_t* out_us) {
+  constexpr uint64_t kMax = limits::kHoldTimeoutMaxUs / 1'000'000;
+  const std::optional<uint64_t> seconds = value.is_number() ? ParseUint64(value.raw()) : std::nullopt;
+  if (!seconds.has_value() || *seconds > kMax) {
+    return fields.Wrong("timeout_seconds",
+                        absl::StrCat("must be an integer from 0 (never expires) to ", kMax));
+  }
+  *out_us = static_cast<int64_t>(*seconds) * 1'000'000;
+}
+
+bool ReadSharedField(BodyFields& fields, std::string_view name, JsonValue value, Transfer* out) {
+  constexpr auto kShared = std::to_array<std::string_view>(
+      {"reference", "code", "metadata", "effective_date", "effective_at", "pending", "timeout_seconds"});
+  if (std::ranges::count(kShared, name) == 0) return false;
+  Seen seen;
+  ReadField(fields, name, value, "", out, &seen);
+  if (seen.pending.value_or(false)) out->kind = TransferKind::kHold;
+  return true;
+}
+
+void ReadTransfer(JsonValue value, const BodyPath& path, std::string_view ledger, Transfer* out,
+                  std::vector<FieldError>* errors) {
+  if (!value.is_object()) return NotAnObject(path, errors);
+  BodyFields fields(&path, errors);
+  ReadFields(fields, value, ledger, out, nullptr);
+  CheckTogether(fields, *out, TransferPlace::kAlone);
+  if (out->extras.any()) CheckExtras(fields, out, TransferPlace::kAlone);
+}
+
+void ReadLeg(JsonValue value, const BodyPath& path, std::string_view ledger, const Transfer& shared,
+             LegOutput out, std::vector<FieldError>* errors) {
+  if (!value.is_object()) return NotAnObject(path, errors);
+  BodyFields fields(&path, errors);
+  Transfer& leg = *out.transfer;
+  const Seen seen = ReadFields(fields, value, ledger, &leg, out.sources);
+  Inherit(fields, shared, seen, &leg);
+  if (seen.sources && (seen.debit_account || !leg.debit_ledger.empty() || leg.extras->force))
+    fields.Wrong("sources", "cannot be combined with debit_account, debit_ledger or force");
+  CheckTogether(fields, leg, TransferPlace::kInTransaction);
+  if (leg.extras.any()) CheckExtras(fields, &leg, TransferPlace::kInTransaction);
 }
 
 }  // namespace paxledger

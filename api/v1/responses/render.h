@@ -52,11 +52,17 @@ void MarkDryRun(std::string* object);
 /// How a transaction ended, on the wire: "posted", "refused", "in_doubt", "aborted".
 std::string_view StatusName(TransactionState state);
 
+/// Of all transfers together: pending while one is, else posted if one is; of holds that all came to nothing, expired only if all are.
+std::string_view TransactionStatus(const TransferRead& record);
+std::string_view KindName(TransferKind kind);
+
 /// Transfer `n` of the transaction as a record with its outcome, and with what became of it since, where that was read. `may`: what the
 /// reader's key allows. Who may not read transfers is not told by a follow-up what it followed up, but for the id, which he named.
 void AppendTransfer(std::string* out, const TransferRead& record, size_t n, Scopes may = Scopes::All());
 /// Of a transfer of `owner` that is shown in `ledger`: it has an account there, or that is the owner.
 bool IsVisibleIn(std::string_view ledger, std::string_view owner, const Transfer& transfer);
+/// Removes the transfers that are not visible in `ledger`.
+void KeepVisible(std::string_view ledger, TransferRead* record);
 /// Readies a transaction for a list or the events of `ledger`, which need not own it. Its transfers then name other ledgers relative to that
 /// one, so that a reader who knows only one ledger books them rightly, and lose what means something only to the owner.
 void ShowIn(std::string_view ledger, Transaction* transaction);
@@ -102,9 +108,6 @@ HttpResponse RenderTrialBalance(std::string_view ledger, const TrialBalance& bal
 /// The posted totals of the accounts are those at `at`.
 HttpResponse RenderTrialBalanceAccounts(std::string_view ledger, LogTime at, const AccountPage& page,
                                         std::string_view next_cursor);
-
-/// A page of transfers, with the cursor behind it.
-HttpResponse RenderTransfers(const TransferListRequest& request, const TransferPage& page);
 
 /// A page of `request`'s statement, with the cursor behind it.
 HttpResponse RenderStatement(const StatementRequest& request, const StatementPage& page);

@@ -15,8 +15,8 @@ namespace {
 
 // By EventType and by Bound.
 constexpr std::array<std::string_view, static_cast<size_t>(kLastEventType) + 1> kEventTypes = {
-    "payment", "hold",        "hold_released", "refund",      "plan",         "plan_voided",
-    "refused", "balance_low", "hold_expiring", "plan_lapsed", "period_closed"};
+    "payment", "hold",        "hold_released", "refund",      "plan",          "plan_voided",
+    "refused", "balance_low", "hold_expiring", "plan_lapsed", "period_closed", "hold_adjusted"};
 constexpr std::array<std::string_view, 5> kRules = {"", "overdraft", "payment", "day", "month"};
 
 void AddPersonal(JsonFields& to, const Personal& personal) {
@@ -40,8 +40,20 @@ void AddDate(JsonFields& to, std::string_view name, std::optional<Date> date) {
 
 void AddTransferExtras(JsonFields& to, const TransferExtras& extras) {
   AddRequestFields(to, extras);
+  if (extras.over_capture) to.Flag("over_capture", true);
+  if (extras.as_one) to.Flag("held_as_one", true);
+  if (extras.expected.has_value()) to.Amount("expected_amount", *extras.expected);
   to.TextIfAny("plan", extras.plan);
   AddPersonal(to, extras.personal);
+}
+
+void AddOriginal(JsonFields& to, const Original& original) {
+  if (original.id.empty()) return;
+  JsonFields fields(to.Value("original"));
+  fields.Text("id", original.id)
+      .TextOrNull("reference", original.reference)
+      .TextOrNull("code", original.code);
+  AddMetadata(fields, original.metadata);
 }
 
 void AddAccountExtras(JsonFields& to, const AccountExtras& extras, const SpendingWindows& windows,
@@ -103,7 +115,7 @@ std::string FiguresOf(const TransferRead& record, Scopes may) {
       const bool debit = figures.side == Side::kDebit;
       is_foreign = !(debit ? transfer.debit_ledger : transfer.credit_ledger).empty();
       // The accounts of a follow-up are those of a transfer, which its sender need not know.
-      if (!FollowsUp(transfer.kind) || may.Has(Scope::kTransfersRead))
+      if (FollowedId(transfer).empty() || may.Has(Scope::kTransfersRead))
         to.Text("account", debit ? transfer.debit_account : transfer.credit_account)
             .TextIfAny("account_ledger", debit ? transfer.debit_ledger : transfer.credit_ledger);
     }

@@ -15,6 +15,8 @@ namespace paxledger {
 
 void AddDate(JsonFields& to, std::string_view name, std::optional<Date> date);
 void AddTransferExtras(JsonFields& to, const TransferExtras& extras);
+/// Adds nothing for a transfer that follows no other.
+void AddOriginal(JsonFields& to, const Original& original);
 /// `now`: for what was spent; 0: that is left out.
 void AddAccountExtras(JsonFields& to, const AccountExtras& extras, const SpendingWindows& windows,
                       LogTime now);

@@ -22,6 +22,7 @@ void AppendLine(std::string* out, const StatementLine& line, Side normal_side) {
   AddDate(to, "effective_date", line.effective_on);
   AddDate(to, "date", line.date);
   to.TextOrNull("code", line.code).TextOrNull("reference", line.reference);
+  AddOriginal(to, *line.original);
   AddPostedTotals(to, normal_side, posting.debits_after, posting.credits_after);
 }
 
@@ -47,7 +48,7 @@ std::string_view TypeOf(const CommittedEvent& event, std::string_view ledger, co
     const bool touches = filter.account.empty() ? IsVisibleIn(ledger, event.transaction.ledger, transfer)
                                                 : is_asked(DebitKey(event.transaction, transfer)) ||
                                                       is_asked(CreditKey(event.transaction, transfer));
-    if (filter.Has(EventTypeOf(transfer.kind)) && touches) return NameOf(EventTypeOf(transfer.kind));
+    if (filter.Has(EventTypeOfTransfer(transfer)) && touches) return NameOf(EventTypeOfTransfer(transfer));
   }
   return "";
 }
@@ -61,8 +62,8 @@ void AppendEvent(const CommittedEvent& event, std::string_view ledger, const Eve
   if (event.transaction.transfers.empty()) return AddNotice(to, *event.notice, ledger);
   TransferRead record;
   record.transaction = event.transaction;
-  std::erase_if(record.transaction.transfers,
-                [&](const Transfer& one) { return !IsVisibleIn(ledger, event.transaction.ledger, one); });
+  record.originals = event.originals;
+  KeepVisible(ledger, &record);
   ShowIn(ledger, &record.transaction);
   TransactionResult& result = record.result;
   result.state = event.notice.any() ? TransactionState::kRefused : TransactionState::kCommitted;
@@ -83,20 +84,6 @@ HttpResponse RenderTrialBalance(std::string_view ledger, const TrialBalance& bal
     JsonFields to(&response.body);
     AddTime(to.Text("ledger", ledger), "at", balance.at.value);
     to.List("data", balance.assets, AppendAsset);
-  }
-  return response;
-}
-
-HttpResponse RenderTransfers(const TransferListRequest& request, const TransferPage& page) {
-  HttpResponse response;
-  TransferListRequest next = request;
-  next.after = page.next;
-  {
-    JsonFields to(&response.body);
-    to.List("data", page.transfers,
-            [](const auto& listed, std::string* out) { AppendTransfer(out, listed.of, listed.transfer); });
-    to.Flag("has_more", page.has_more)
-        .TextOrNull("next_cursor", page.has_more ? EncodeTransfersCursor(next) : std::string());
   }
   return response;
 }

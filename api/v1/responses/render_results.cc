@@ -3,6 +3,7 @@
 #include "api/v1/requests/same_request.h"
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_extras.h"
+#include "api/v1/responses/render_orders.h"
 #include "base/bytes.h"
 #include "base/check.h"
 
@@ -162,6 +163,28 @@ HttpResponse RenderDone(const TransactionResult& result, std::string record, std
   return response;
 }
 
+/// The client did not write the transfers of this transaction, so the decline names the leg of the order, or the account.
+void NameWhatWasAsked(const TransferRead& record, Problem* problem) {
+  const TransactionResult& result = record.result;
+  const Transfer& declined = record.transaction.transfers[result.transfer];
+  const Boxed<Derivation>& derived = record.transaction.derived;
+  const TransferKind action = derived.any() ? derived->action : TransferKind::kReverse;
+  const char* verb = action == TransferKind::kPost     ? "capture"
+                     : action == TransferKind::kVoid   ? "void"
+                     : action == TransferKind::kAdjust ? "adjustment"
+                                                       : "refund";
+  FieldError& error = problem->errors.back();
+  error.name = "/transfers";
+  if (action != TransferKind::kMove) error.transfer_id = FollowedId(declined);
+  const std::string what =
+      action == TransferKind::kMove
+          ? absl::StrCat("transfer from ", declined.debit_account, " to ", declined.credit_account)
+          : absl::StrCat(verb, " of ", error.transfer_id);
+  problem->detail =
+      absl::StrCat("the ", what, " was declined: ", result.reason.empty() ? error.reason : result.reason,
+                   "; nothing was booked");
+}
+
 }  // namespace
 
 HttpResponse RenderPosted(const TransferRead& record, std::string_view path, Scopes may) {
@@ -198,15 +221,8 @@ HttpResponse RenderPostedTransaction(const TransferRead& record, std::string_vie
                                 .reason = std::string(kind->title),
                                 .refusal = result.refusal,
                                 .transfer_id = id});
-      // Of a refund the client knows the payment, and wrote no array.
-      if (const Transfer& refund = transfers[result.transfer]; refund.kind == TransferKind::kReverse) {
-        problem.detail =
-            absl::StrCat("the refund of ", refund.of,
-                         " was declined: ", result.reason.empty() ? std::string(kind->title) : result.reason,
-                         "; nothing was booked");
-        problem.errors.back().name = "/transfers";
-        problem.errors.back().transfer_id = refund.of;
-      }
+      if (record.transaction.derived.any() || !FollowedId(transfers[result.transfer]).empty())
+        NameWhatWasAsked(record, &problem);
     }
     HttpResponse response = RenderProblem(problem);
     if (result.replayed) AddReplayed(&response);
@@ -214,6 +230,7 @@ HttpResponse RenderPostedTransaction(const TransferRead& record, std::string_vie
   }
   std::string body;
   AppendTransaction(&body, record.transaction.id, record, may);
+  AddOrderFields(&body, record);
   return RenderDone(result, std::move(body), path);
 }
 

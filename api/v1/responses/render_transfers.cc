@@ -1,31 +1,11 @@
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_extras.h"
 #include "base/check.h"
+#include "ledger/request_fields.h"
 
 namespace paxledger {
 
 namespace {
-
-std::string_view KindName(TransferKind kind) {
-  switch (kind) {
-    case TransferKind::kMove:
-      return "move";
-    case TransferKind::kHold:
-      return "hold";
-    case TransferKind::kPost:
-      return "post";
-    case TransferKind::kVoid:
-    case TransferKind::kCancel:
-      return "void";
-    case TransferKind::kPlan:
-      return "plan";
-    case TransferKind::kExpire:
-      return "expire";
-    case TransferKind::kReverse:
-      return "reverse";
-  }
-  return "";
-}
 
 const FollowUp* RowOf(const TransferRead& record, size_t n) {
   return n < record.follow_ups.size() && record.follow_ups[n].has_value() ? &*record.follow_ups[n] : nullptr;
@@ -61,20 +41,6 @@ std::string_view StatusOf(const TransferRead& record, size_t n) {
   return "";
 }
 
-/// Of all transfers together: pending while one is, else posted if one is; of holds that all came to nothing, expired only if all are.
-std::string_view StatusOf(const TransferRead& record) {
-  const size_t count = record.transaction.transfers.size();
-  if (count == 0) return StatusName(record.result.state);
-  const std::string_view first = StatusOf(record, 0);
-  std::string_view status = first;
-  for (size_t n = 0; n < count; ++n) {
-    const std::string_view one = StatusOf(record, n);
-    if (one == "pending") return one;
-    if (one != first && status != "posted") status = one == "posted" ? "posted" : "voided";
-  }
-  return status;
-}
-
 void AddOutcome(JsonFields& to, std::string_view status, std::string_view transaction_id,
                 std::string_view ledger, const TransactionResult& result) {
   const bool refused = result.state == TransactionState::kRefused;
@@ -84,18 +50,10 @@ void AddOutcome(JsonFields& to, std::string_view status, std::string_view transa
   to.IdList("shards", result.shards);
 }
 
-/// `{"account":"alice","available":{"gte":"100"}}`.
-void AppendCondition(const Condition& condition, std::string* out) {
-  JsonFields to(out);
-  to.Text("account", condition.account);
-  JsonFields(to.Value(condition.figure == BalanceKind::kAvailable ? "available" : "balance"))
-      .Amount(condition.comparison == Comparison::kAtLeast ? "gte" : "lte", condition.amount);
-}
-
 /// What a transfer has to do with others. A plain one that nothing followed up has nothing here.
 void AddRelations(JsonFields& to, const Transfer& transfer, const FollowUp* follow_up) {
   if (transfer.kind != TransferKind::kMove) to.Text("kind", KindName(transfer.kind));
-  if (FollowsUp(transfer.kind)) to.TextOrNull("follows", transfer.of);
+  if (FollowsUp(transfer.kind) || IsPendingRefund(transfer)) to.TextOrNull("follows", FollowedId(transfer));
   if (follow_up == nullptr) return;
   if (follow_up->status == FollowUpStatus::kReversed) to.TextOrNull("reversed_by", follow_up->last);
   if (follow_up->status == FollowUpStatus::kReversed || follow_up->status == FollowUpStatus::kRefunded)
@@ -117,6 +75,29 @@ void AddRelations(JsonFields& to, const Transfer& transfer, const FollowUp* foll
 
 }  // namespace
 
+std::string_view KindName(TransferKind kind) {
+  switch (kind) {
+    case TransferKind::kMove:
+      return "move";
+    case TransferKind::kHold:
+      return "hold";
+    case TransferKind::kPost:
+      return "post";
+    case TransferKind::kVoid:
+    case TransferKind::kCancel:
+      return "void";
+    case TransferKind::kPlan:
+      return "plan";
+    case TransferKind::kExpire:
+      return "expire";
+    case TransferKind::kReverse:
+      return "reverse";
+    case TransferKind::kAdjust:
+      return "adjust";
+  }
+  return "";
+}
+
 std::string_view StatusName(TransactionState state) {
   switch (state) {
     case TransactionState::kCommitted:
@@ -136,13 +117,26 @@ std::string_view StatusName(TransactionState state) {
   return "";
 }
 
+std::string_view TransactionStatus(const TransferRead& record) {
+  const size_t count = record.transaction.transfers.size();
+  if (count == 0) return StatusName(record.result.state);
+  const std::string_view first = StatusOf(record, 0);
+  std::string_view status = first;
+  for (size_t n = 0; n < count; ++n) {
+    const std::string_view one = StatusOf(record, n);
+    if (one == "pending") return one;
+    if (one != first && status != "posted") status = one == "posted" ? "posted" : "voided";
+  }
+  return status;
+}
+
 void AppendTransfer(std::string* out, const TransferRead& record, size_t n, Scopes may) {
   const std::vector<Transfer>& transfers = record.transaction.transfers;
   Check(n < transfers.size(), "a transfer that is shown is one of its transaction");
   const Transfer& transfer = transfers[n];
   JsonFields to(out);
   to.Text("id", transfer.id);
-  if (FollowsUp(transfer.kind) && !may.Has(Scope::kTransfersRead)) {
+  if ((FollowsUp(transfer.kind) || IsPendingRefund(transfer)) && !may.Has(Scope::kTransfersRead)) {
     AddOutcome(to, StatusOf(record, n), record.transaction.id, record.transaction.ledger, record.result);
     AddRelations(to, transfer, nullptr);
     return;
@@ -152,7 +146,7 @@ void AppendTransfer(std::string* out, const TransferRead& record, size_t n, Scop
   to.Text("debit_account", transfer.debit_account).Text("credit_account", transfer.credit_account);
   to.Amount("amount", found ? record.result.moved : transfer.amount).TextOrNull("asset", transfer.asset);
   to.Flag("pending", transfer.kind == TransferKind::kHold);
-  to.Number("timeout_seconds", transfer.timeout_us / 1'000'000);
+  to.Number("timeout_seconds", transfer.extras->new_timeout_us.value_or(transfer.timeout_us) / 1'000'000);
   AddTime(to, "effective_at", transfer.effective_at_us);
   to.TextOrNull("code", transfer.code).TextOrNull("reference", transfer.reference);
   AddMetadata(to, transfer.metadata);
@@ -161,6 +155,7 @@ void AppendTransfer(std::string* out, const TransferRead& record, size_t n, Scop
   to.TextOrNull("debit_ledger", transfer.debit_ledger).TextOrNull("credit_ledger", transfer.credit_ledger);
   AddOutcome(to, StatusOf(record, n), record.transaction.id, record.transaction.ledger, record.result);
   AddRelations(to, transfer, RowOf(record, n));
+  if (n < record.originals.size()) AddOriginal(to, record.originals[n]);
   if (transfer.extras.any()) AddTransferExtras(to, *transfer.extras);
   if (const std::string figures = n == record.result.transfer ? FiguresOf(record, may) : ""; !figures.empty())
     to.Json("refusal_figures", figures);
@@ -168,6 +163,19 @@ void AppendTransfer(std::string* out, const TransferRead& record, size_t n, Scop
 
 bool IsVisibleIn(std::string_view ledger, std::string_view owner, const Transfer& transfer) {
   return ledger == owner || transfer.debit_ledger == ledger || transfer.credit_ledger == ledger;
+}
+
+void KeepVisible(std::string_view ledger, TransferRead* record) {
+  std::vector<Transfer>& transfers = record->transaction.transfers;
+  for (size_t n = transfers.size(); n-- > 0;) {
+    if (IsVisibleIn(ledger, record->transaction.ledger, transfers[n])) continue;
+    const auto erase = [n](auto& items) {
+      if (n < items.size()) items.erase(items.begin() + static_cast<std::ptrdiff_t>(n));
+    };
+    erase(transfers);
+    erase(record->originals);
+    erase(record->follow_ups);
+  }
 }
 
 void ShowIn(std::string_view ledger, Transaction* transaction) {
@@ -193,7 +201,7 @@ void AppendTransaction(std::string* out, std::string_view id, const TransferRead
   const std::vector<Transfer>& transfers = record.transaction.transfers;
   const bool refused = result.state == TransactionState::kRefused && result.transfer < transfers.size();
   JsonFields to(out);
-  AddOutcome(to.Text("id", id), StatusOf(record), id, record.transaction.ledger, result);
+  AddOutcome(to.Text("id", id), TransactionStatus(record), id, record.transaction.ledger, result);
   to.TextOrNull("refused_transfer", refused ? std::string_view(transfers[result.transfer].id) : "");
   size_t next = 0;
   to.List("transfers", transfers,

@@ -1,4 +1,4 @@
-// Transfers and accounts by the filters of search, and the open holds of an account.
+// Accounts by the filters of search, and the open holds of an account.
 #include <optional>
 #include <string>
 #include <utility>
@@ -18,15 +18,6 @@
 namespace paxledger {
 namespace {
 
-HttpResponse SearchProblem(const absl::Status& status, const Call& call) {
-  if (absl::IsInvalidArgument(status))
-    return ProblemAt(ApiCode::kInvalidField, call.path, std::string(status.message()));
-  if (absl::IsOutOfRange(status))
-    return ProblemAt(ApiCode::kCursorExpired, call.path,
-                     "the ledger's settings have changed since the first page. Start again without a cursor");
-  return ReadProblem(status, ApiCode::kLedgerNotFound, call.path);
-}
-
 void AppendHold(const Call& call, const OpenHold& open, std::string* out) {
   const FollowUp& hold = open.hold;
   const LedgerKey debit = SplitLedgerKey(hold.debit_account);
@@ -43,6 +34,15 @@ void AppendHold(const Call& call, const OpenHold& open, std::string* out) {
 
 }  // namespace
 
+HttpResponse SearchProblem(const absl::Status& status, const Call& call) {
+  if (absl::IsInvalidArgument(status))
+    return ProblemAt(ApiCode::kInvalidField, call.path, std::string(status.message()));
+  if (absl::IsOutOfRange(status))
+    return ProblemAt(ApiCode::kCursorExpired, call.path,
+                     "the ledger's settings have changed since the first page. Start again without a cursor");
+  return ReadProblem(status, ApiCode::kLedgerNotFound, call.path);
+}
+
 Task<HttpResponse> Search(ApiContext& context, Call call) {
   if (std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call)) co_return *std::move(refused);
   std::vector<FieldError> errors;
@@ -50,21 +50,11 @@ Task<HttpResponse> Search(ApiContext& context, Call call) {
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   absl::StatusOr<SearchPage> page = co_await context.node.Ask(&LedgerService::Search, request, call.deadline);
   if (!page.ok()) co_return SearchProblem(page.status(), call);
-  for (ListedTransfer& listed : page->transfers) {
-    NameAssets(listed.of.result, &listed.of.transaction);
-    ShowIn(call.ledger, &listed.of.transaction);
-  }
   HttpResponse response;
   {
     JsonFields to(&response.body);
-    if (request.collection == Collection::kAccounts) {
-      to.List("data", page->accounts,
-              [](const AccountRow& row, std::string* out) { AppendAccount(out, row.key.id, row.account); });
-    } else {
-      to.List("data", page->transfers, [&](const ListedTransfer& listed, std::string* out) {
-        AppendTransfer(out, listed.of, listed.transfer, call.permit.scopes());
-      });
-    }
+    to.List("data", page->accounts,
+            [](const AccountRow& row, std::string* out) { AppendAccount(out, row.key.id, row.account); });
     to.Flag("has_more", page->has_more)
         .TextOrNull("next_cursor", page->has_more ? SearchCursor(call, page->next) : std::string());
     AddTime(to, "searched_to", page->has_more ? page->searched_to.value : 0);
@@ -76,7 +66,7 @@ Task<HttpResponse> GetHolds(ApiContext& context, Call call) {
   if (std::optional<HttpResponse> refused =
           RefuseWithout({Scope::kTransfersRead}, call.permit, "a list of holds", call.path))
     co_return *std::move(refused);
-  if (!IsId(call.id)) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
+  if (!IsLongId(call.id)) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
   std::vector<FieldError> errors;
   HoldsRequest request{call.ledger, call.id, {}, ReadLimit(call, &errors)};
   request.mode = call.mode == ReadMode::kStrong ? ReadMode::kStrong : ReadMode::kSnapshot;

@@ -5,12 +5,11 @@
 #include <utility>
 #include <variant>
 
-#include "api/v1/accounts/days.h"
 #include "api/v1/common/handlers.h"
-#include "api/v1/common/kept_query.h"
-#include "api/v1/common/query.h"
 #include "api/v1/requests/body_fields.h"
 #include "api/v1/responses/render.h"
+#include "api/v1/responses/render_orders.h"
+#include "base/level.h"
 #include "base/text/fields.h"
 
 namespace paxledger {
@@ -20,9 +19,14 @@ namespace {
 /// The transaction and its outcome, or the answer that says why it is not shown.
 Task<std::variant<TransferRead, HttpResponse>> ReadRecord(ApiContext& context, Call call, std::string id) {
   const std::string* token = call.Parameter("recovery");
-  absl::StatusOr<TransferRead> read =
-      co_await context.node.Ask(&LedgerService::ReadTransaction, LedgerKey{call.ledger, std::move(id)},
-                                token == nullptr ? std::string() : *token, call.deadline);
+  const LedgerKey key{call.ledger, std::move(id)};
+  absl::StatusOr<TransferRead> read;
+  if (call.route == RouteId::kReadTransaction && token == nullptr) {
+    read = co_await context.node.Ask(&LedgerService::ReadOrder, key, call.deadline);
+  } else {
+    read = co_await context.node.Ask(&LedgerService::ReadTransaction, key,
+                                     token == nullptr ? std::string() : *token, call.deadline);
+  }
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kTransferNotFound, call.path);
   TransferRead& found = *read;
   // With the token of a 202 whose id went to another body.
@@ -30,6 +34,18 @@ Task<std::variant<TransferRead, HttpResponse>> ReadRecord(ApiContext& context, C
     co_return ProblemAt(ApiCode::kIdempotencyConflict, call.path);
   NameAssets(found.result, &found.transaction);
   co_return std::move(found);
+}
+
+Task<absl::StatusOr<RelatedPage>> ReadRelatedOf(ApiContext& context, const Call& call,
+                                                const TransferRead& read) {
+  const auto is_followed = [](const std::optional<FollowUp>& row) {
+    return row.has_value() && !row->last.empty();
+  };
+  if (std::ranges::none_of(read.follow_ups, is_followed)) co_return RelatedPage{};
+  const RelatedRequest request{call.ledger, {call.id}};
+  absl::StatusOr<RelatedPage> page =
+      co_await context.node.Ask(&LedgerService::ReadRelated, request, call.deadline);
+  co_return page;
 }
 
 /// The transfer of that name within the transaction; nullopt: it has none.
@@ -118,37 +134,30 @@ Task<HttpResponse> GetTransfer(ApiContext& context, Call call) {
   co_return response;
 }
 
-Task<HttpResponse> GetTransfers(ApiContext& context, Call call) {
-  if (IsSearch(call)) {
-    HttpResponse response = co_await Search(context, std::move(call));
-    co_return response;
-  }
-  TransfersQuery query = ReadTransfersQuery(call);
-  if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
-  absl::StatusOr<TransferPage> page =
-      co_await context.node.Ask(&LedgerService::ListTransfers, query.request, call.deadline);
-  if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kAccountNotFound, call.path);
-  for (ListedTransfer& listed : page->transfers) {
-    NameAssets(listed.of.result, &listed.of.transaction);
-    ShowIn(call.ledger, &listed.of.transaction);
-  }
-  co_return RenderTransfers(query.request, *page);
-}
-
 Task<HttpResponse> GetTransaction(ApiContext& context, Call call) {
-  if (!IsId(call.id)) co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
+  if (!IsLongId(call.id)) co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
   std::variant<TransferRead, HttpResponse> read = co_await ReadRecord(context, call, call.id);
   if (HttpResponse* problem = std::get_if<HttpResponse>(&read)) co_return std::move(*problem);
   const TransferRead& found = std::get<TransferRead>(read);
   HttpResponse response;
   AppendTransaction(&response.body, call.id, found, call.permit.scopes());
+  AddOrderFields(&response.body, found);
+  if (!found.totals.empty() && IsAtLevel(kLevelOfCorrections, context)) {
+    const absl::StatusOr<RelatedPage> related = co_await ReadRelatedOf(context, call, found);
+    // The transaction stays readable while its ledger's index is built, and with more follow-ups than a response can list.
+    const bool is_left_out =
+        absl::IsFailedPrecondition(related.status()) || absl::IsInvalidArgument(related.status());
+    if (!related.ok() && !is_left_out)
+      co_return ReadProblem(related.status(), ApiCode::kUnavailable, call.path);
+    if (related.ok()) AddRelated(&response.body, related->transactions);
+  }
   KeepToOutcome(context, call, &response.body);
   AddToken({&found.result, 1}, &response);
   co_return response;
 }
 
 Task<HttpResponse> CancelId(ApiContext& context, Call call) {
-  if (!IsId(call.id)) {
+  if (!IsLongId(call.id)) {
     co_return ProblemAt(
         ApiCode::kTransferNotFound, call.path,
         "this is not a valid request id. To cancel a leg of a transaction, use the transaction's id");

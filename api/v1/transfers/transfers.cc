@@ -13,19 +13,23 @@
 #include "api/v1/requests/parse.h"
 #include "api/v1/requests/same_request.h"
 #include "api/v1/responses/render.h"
-#include "api/v1/responses/render_extras.h"
+#include "api/v1/transfers/outcomes.h"
 #include "base/bytes.h"
+#include "base/level.h"
 #include "ledger/encoding.h"
 #include "ledger/limits.h"
+#include "services/tracing/trace.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
 
 namespace {
 
-/// A new id whose home is the first debit account's shard, so that it adds no participant (ADR 0007).
+/// A new id whose home is the shard of one of its accounts, so that it adds no participant (ADR 0007).
 std::string MakeId(ApiContext& context, const Transaction& transaction) {
-  const ShardId home = context.service.ShardOf(DebitKey(transaction, transaction.transfers.front()));
+  const Transfer& first = transaction.transfers.front();
+  const ShardId home = context.service.ShardOf(first.debit_account.empty() ? CreditKey(transaction, first)
+                                                                           : DebitKey(transaction, first));
   return PlacedTransactionId(context.ids.Uuid7(context.clock.WallMicros()), home);
 }
 
@@ -38,6 +42,9 @@ void GiveId(std::string id, Transaction* transaction) {
 
 std::optional<HttpResponse> RefuseBeyondRights(const Transaction& transaction, const Call& call) {
   if (std::optional<HttpResponse> refused = RefuseForeignAccounts(transaction, call)) return refused;
+  const bool forces = std::ranges::any_of(transaction.transfers,
+                                          [](const Transfer& transfer) { return transfer.extras->force; });
+  if (std::optional<HttpResponse> refused = forces ? RefuseForce(call) : std::nullopt) return refused;
   return RefuseConditions(transaction, call);
 }
 
@@ -50,77 +57,104 @@ struct PostedWhole {
 
 /// The body as a transaction with an id, or the answer that says why not.
 std::optional<HttpResponse> ReadWhole(ApiContext& context, const Call& call, const PostedWhole& whole,
-                                      Transaction* out) {
+                                      ParsedTransaction* out) {
   if (call.body.size() > limits::kTransactionBytesMax) {
     return ProblemAt(ApiCode::kBodyTooLarge, call.path,
                      absl::StrCat("a transaction can have at most ", limits::kTransactionBytesMax, " bytes"));
   }
   if (std::optional<HttpResponse> malformed = ReadJson(context, call)) return malformed;
-  ParsedTransaction parsed = whole.parse(context.json.root(), call.ledger);
-  if (!parsed.errors.empty()) return RenderFieldErrors(std::move(parsed.errors), call.path);
-  *out = std::move(parsed.transaction);
-  std::string id = std::move(out->id);
+  *out = whole.parse(context.json.root(), call.ledger);
+  if (!out->errors.empty()) return RenderFieldErrors(std::move(out->errors), call.path);
+  Transaction& transaction = out->transaction;
+  std::string id = std::move(transaction.id);
   if (std::optional<HttpResponse> differs = SettleId(call, &id)) return differs;
-  GiveId(id.empty() ? MakeId(context, *out) : std::move(id), out);
-  return RefuseBeyondRights(*out, call);
+  GiveId(id.empty() ? MakeId(context, transaction) : std::move(id), &transaction);
+  return RefuseBeyondRights(transaction, call);
 }
 
-bool HasExtras(const Transaction& transaction) {
-  return std::ranges::any_of(transaction.transfers,
-                             [](const Transfer& transfer) { return transfer.extras.any(); });
-}
-
-/// Readies what came with level 5 for the journal; an answer says why it cannot go there.
-Task<std::optional<HttpResponse>> AdmitExtras(ApiContext& context, const Call& call,
-                                              std::vector<Transaction>* transactions) {
-  std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call);
+/// Checks the format level, and encrypts personal data. Returns the problem if there is one.
+Task<std::optional<HttpResponse>> AdmitAtLevel(ApiContext& context, const Call& call, uint32_t level,
+                                               std::vector<Transaction>* transactions) {
+  std::optional<HttpResponse> refused = RefuseBelowLevel(level, context, call);
   if (!refused.has_value()) refused = co_await SealTransactions(context, call, *transactions);
-  if (refused.has_value() || transactions->size() > 1) co_return refused;
+  co_return refused;
+}
+
+/// A transaction can grow beyond the size of its request.
+std::optional<HttpResponse> RefuseGrown(const Transaction& transaction, const Call& call) {
+  if (transaction.transfers.size() == 1) return std::nullopt;
   std::string bytes;
   ByteWriter out(&bytes);
-  WriteTransaction(out, transactions->front());
-  if (bytes.size() <= limits::kTransactionBytesMax) co_return std::nullopt;
-  co_return ProblemAt(ApiCode::kBodyTooLarge, call.path,
-                      absl::StrCat("a transaction can have at most ", limits::kTransactionBytesMax,
-                                   " bytes after its personal data is encrypted"));
+  WriteTransaction(out, transaction);
+  if (bytes.size() <= limits::kTransactionBytesMax) return std::nullopt;
+  return ProblemAt(
+      ApiCode::kBodyTooLarge, call.path,
+      absl::StrCat("a transaction can have at most ", limits::kTransactionBytesMax,
+                   " bytes after its legs inherit its fields and its personal data is encrypted"));
 }
 
-Task<HttpResponse> PostWhole(ApiContext& context, Call call, PostedWhole whole) {
-  std::vector<Transaction> transactions(1);
-  std::optional<HttpResponse> refused = ReadWhole(context, call, whole, &transactions.front());
-  if (!refused.has_value() && HasExtras(transactions.front()))
-    refused = co_await AdmitExtras(context, call, &transactions);
-  if (refused.has_value()) co_return *std::move(refused);
-  LimitTime(*context.node.fleet(), transactions.front().transfers.front().debit_account, call);
-  std::optional<Executed> executed = co_await ExecuteCall(context, call, std::move(transactions));
-  if (!executed.has_value()) co_return AbandonedProblem(call.path);
-  Check(executed->results.size() == 1, "every transaction has one result");
-  TransferRead record{std::move(executed->transactions.front()), std::move(executed->results.front()), {}};
+HttpResponse RenderWhole(const Call& call, const PostedWhole& whole, Executed executed) {
+  Check(executed.results.size() == 1, "every transaction has one result");
+  TransferRead record{std::move(executed.transactions.front()), std::move(executed.results.front()), {}};
   NameAssets(record.result, &record.transaction);
   std::string path = call.path;
   if (!call.dry_run)
     path = absl::StrCat("/v1/ledgers/", call.ledger, "/", ToAbsl(whole.resource), "/", record.transaction.id);
   if (record.result.state == TransactionState::kConflict)
-    co_return RenderConflict(ApiCode::kIdempotencyConflict, MayKnow(call, executed->differs_at.front()),
-                             path);
+    return RenderConflict(ApiCode::kIdempotencyConflict, MayKnow(call, executed.differs_at.front()), path);
   HttpResponse response = whole.render(record, path, call.permit.scopes());
-  if (call.dry_run) co_return RenderTried(std::move(response));
+  if (call.dry_run) return RenderTried(std::move(response));
   AddToken({&record.result, 1}, &response);
-  co_return response;
+  return response;
 }
 
-/// Where the items that were parsed stand in the request, among those that could not be.
-std::vector<size_t> PlacesOf(const ParsedBatch<Transaction>& batch) {
-  std::vector<size_t> places;
-  auto bad = batch.invalid.begin();
-  for (size_t place = 0; places.size() < batch.items.size(); ++place) {
-    if (bad != batch.invalid.end() && bad->index == place) {
-      ++bad;
-    } else {
-      places.push_back(place);
-    }
+Task<HttpResponse> PostFromSources(ApiContext& context, Call call, PostedWhole whole,
+                                   ParsedTransaction parsed) {
+  std::optional<HttpResponse> refused = RefuseBelowLevel(kLevelOfOrders, context, call);
+  if (!refused.has_value()) refused = RefuseStagedOutcome(call);
+  if (refused.has_value()) co_return *std::move(refused);
+  NoteHandover(call.trace);
+  SourcedRequest request{std::move(parsed.transaction), std::move(parsed.sources), call.dry_run};
+  absl::StatusOr<FollowUpResult> done = co_await context.node.Ask(
+      &LedgerService::DrawFromSources, std::move(request), call.after, call.deadline);
+  if (absl::IsFailedPrecondition(done.status())) {
+    co_return ProblemAt(ApiCode::kSourcesSpread, call.path,
+                        "a transaction with sources needs all of its accounts on one shard; this attempt had "
+                        "no effect. Use a ledger whose "
+                        "placement is together, and no account of another ledger");
   }
-  return places;
+  if (!done.ok()) co_return ExpansionProblem(done.status(), call);
+  const Derivation& derived = *done->transaction.derived;
+  if (derived.total != 0 && done->result.refusal == Outcome::kInsufficientFunds &&
+      call.permit.scopes().Has(Scope::kAccountsRead))
+    done->result.reason = absl::StrCat("its sources can pay only ", WideAmount(derived.left).Text(), " of ",
+                                       WideAmount(derived.total).Text());
+  Executed executed{{std::move(done->transaction)}, {std::move(done->result)}, {}};
+  std::optional<Executed> settled = co_await SettleConflicts(context, std::move(executed), TermsOf(call));
+  if (!settled.has_value()) co_return AbandonedProblem(call.path);
+  HideOutcome(context, call, settled->transactions.front(), &settled->results.front());
+  NoteTries(call.trace, settled->transactions.front().id, settled->results.front());
+  co_return RenderWhole(call, whole, *std::move(settled));
+}
+
+Task<HttpResponse> PostWhole(ApiContext& context, Call call, PostedWhole whole) {
+  ParsedTransaction parsed;
+  std::optional<HttpResponse> refused = ReadWhole(context, call, whole, &parsed);
+  if (refused.has_value()) co_return *std::move(refused);
+  LimitTime(*context.node.fleet(), parsed.transaction.transfers.front().debit_account, call);
+  if (!parsed.sources.empty()) {
+    HttpResponse response = co_await PostFromSources(context, std::move(call), whole, std::move(parsed));
+    co_return response;
+  }
+  std::vector<Transaction> transactions;
+  transactions.push_back(std::move(parsed.transaction));
+  if (const uint32_t level = LevelOf(transactions.front()); level > 1)
+    refused = co_await AdmitAtLevel(context, call, level, &transactions);
+  if (!refused.has_value()) refused = RefuseGrown(transactions.front(), call);
+  if (refused.has_value()) co_return *std::move(refused);
+  std::optional<Executed> executed = co_await ExecuteCall(context, call, std::move(transactions));
+  if (!executed.has_value()) co_return AbandonedProblem(call.path);
+  co_return RenderWhole(call, whole, *std::move(executed));
 }
 
 }  // namespace
@@ -145,33 +179,24 @@ Task<HttpResponse> PostTransfers(ApiContext& context, Call call) {
   if (!batch.errors.empty()) co_return RenderFieldErrors(std::move(batch.errors), call.path);
   std::vector<PostedItem> items;
   items.reserve(batch.items.size());
+  uint32_t level = 1;
   for (Transaction& transaction : batch.items) {
+    level = std::max(level, LevelOf(transaction));
     if (std::optional<HttpResponse> refused = RefuseBeyondRights(transaction, call))
       co_return *std::move(refused);
     if (transaction.id.empty()) GiveId(MakeId(context, transaction), &transaction);
     items.push_back({transaction.id, transaction.transfers.front().kind});
   }
   if (items.empty()) co_return RenderPostedBatch(items, {}, batch.invalid, call.path);
-  if (std::ranges::any_of(batch.items, HasExtras)) {
-    std::optional<HttpResponse> refused = co_await AdmitExtras(context, call, &batch.items);
+  if (level > 1) {
+    std::optional<HttpResponse> refused = co_await AdmitAtLevel(context, call, level, &batch.items);
     if (refused.has_value()) co_return *std::move(refused);
   }
 
   LimitTime(*context.node.fleet(), batch.items.front().transfers.front().debit_account, call);
-  const std::vector<size_t> places = PlacesOf(batch);
   std::optional<Executed> executed = co_await ExecuteCall(context, call, std::move(batch.items));
   if (!executed.has_value()) co_return AbandonedProblem(call.path);
-  for (size_t i = 0; i < items.size(); ++i) {
-    if (executed->results[i].figures.any())
-      items[i].figures =
-          FiguresOf({executed->transactions[i], executed->results[i], {}}, call.permit.scopes());
-    items[i].differs_at = MayKnow(call, std::move(executed->differs_at[i]));
-    for (std::string& pointer : items[i].differs_at)
-      pointer = absl::StrCat("/transfers/", places[i], pointer);
-  }
-  HttpResponse response = RenderPostedBatch(items, executed->results, batch.invalid, call.path);
-  if (!call.dry_run) AddToken(executed->results, &response);
-  co_return response;
+  co_return RenderExecutedBatch(call, "transfers", std::move(items), batch.invalid, *std::move(executed));
 }
 
 }  // namespace paxledger

@@ -135,8 +135,12 @@ Task<HttpResponse> Change(ApiContext& context, const Call& call, Edit edit, Secr
 /// `b` is asked for. Where it leaves `cross_ledger` out, the default may have been another when `a` was made.
 bool IsSameWish(const Subscription& a, const Subscription& b) {
   if (b.cross_ledger.has_value() && *b.cross_ledger != a.cross_ledger.value_or(false)) return false;
-  return a.url == b.url && a.types == b.types && a.account == b.account && a.unordered == b.unordered &&
-         a.max_events == b.max_events && a.hold_for_s == b.hold_for_s;
+  // A webhook for all types that was created before `hold_adjusted` existed does not have that one.
+  const auto has_all = [](const Subscription& one) {
+    return (~one.types & ((1U << static_cast<int>(EventType::kHoldAdjusted)) - 1)) == 0;
+  };
+  return a.url == b.url && (a.types == b.types || (has_all(a) && has_all(b))) && a.account == b.account &&
+         a.unordered == b.unordered && a.max_events == b.max_events && a.hold_for_s == b.hold_for_s;
 }
 
 std::optional<HttpResponse> RefuseOneMore(const ApiContext& context, const Call& call,

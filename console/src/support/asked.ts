@@ -12,7 +12,7 @@ export function refundedBy({ path }: Approval): { ledger: string; id: string; wh
 
 /** The door's reason, with amounts as people write them where it names their asset. */
 export function reasonText({ reason }: Approval): string {
-  const asset = /\b[A-Z][A-Z0-9]*\/\d+\b/.exec(reason)?.[0];
+  const asset = /\b[A-Za-z0-9][\w.]*\/\d+\b/.exec(reason)?.[0];
   const worded = asset ? reason.replace(` of ${asset}`, "").replace(`, in ${asset}`, "").replace(/(?<=\s)\d+(?=[\s,]|$)/g, (minor) => amountText(minor, asset)) : reason;
   return `${worded.charAt(0).toUpperCase()}${worded.slice(1)}.`;
 }

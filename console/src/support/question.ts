@@ -10,7 +10,7 @@ export interface Question {
 }
 
 export function isId(text: string): boolean {
-  return /^[\w.:@-]{1,64}$/.test(text);
+  return /^[\w.:@-]{1,128}$/.test(text);
 }
 
 export function isPaymentId(text: string): boolean {

@@ -47,6 +47,7 @@ const SENTENCES: Record<Problem["code"], string> = {
   quota_exceeded: "You have exceeded a rate limit.",
   door_busy: "The server is temporarily overloaded.",
   not_a_sandbox: "This action is available only in a sandbox.",
+  sources_on_several_shards: "A payment from several sources needs all its accounts on one shard.",
   same_account: "The debit and credit accounts must be different.",
   debit_account_not_found: "The debit account does not exist.",
   credit_account_not_found: "The credit account does not exist.",
@@ -69,6 +70,8 @@ const SENTENCES: Record<Problem["code"], string> = {
   spending_limit_exceeded: "The payment would exceed the account's spending limit.",
   day_is_over: "The scheduled date has passed.",
   dated_before_payment: "A refund cannot be dated before its payment.",
+  held_as_one: "This hold is one leg of a transaction. Capture or void the whole transaction.",
+  unexpected_amount: "The amount on hold has changed.",
 };
 
 // Only the door's own words say what is wrong with these.

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "audit/report/text.h"
+#include "base/json/json_document.h"
 #include "base/json/json_fields.h"
 #include "ledger/request_fields.h"
 #include "ops/ledgerctl/cli/connection.h"
@@ -14,36 +14,9 @@
 namespace paxledger {
 namespace {
 
-void AddNotes(const Transfer& transfer, JsonFields& to) {
-  to.TextIfAny("code", transfer.code).TextIfAny("reference", transfer.reference);
-  if (!transfer.metadata.empty()) to.Json("metadata", transfer.metadata);
-  if (transfer.effective_at_us != 0) to.Text("effective_at", audit::TimeText(transfer.effective_at_us));
-  const TransferExtras& extras = *transfer.extras;
-  AddRequestFields(to, extras);
-  to.TextIfAny("subject", extras.personal.subject);
-}
-
-void AppendCondition(const Condition& condition, std::string* out) {
-  JsonFields to(out);
-  to.Text("account", condition.account);
-  JsonFields(to.Value(condition.figure == BalanceKind::kAvailable ? "available" : "balance"))
-      .Amount(condition.comparison == Comparison::kAtLeast ? "gte" : "lte", condition.amount);
-}
-
-void AddTransfer(const Transfer& transfer, JsonFields& to) {
-  to.Text("debit_account", transfer.debit_account).Text("credit_account", transfer.credit_account);
-  to.TextIfAny("debit_ledger", transfer.debit_ledger).TextIfAny("credit_ledger", transfer.credit_ledger);
-  to.Amount("amount", transfer.amount).TextIfAny("asset", transfer.asset);
-  if (transfer.kind == TransferKind::kHold)
-    to.Flag("pending", true).Number("timeout_seconds", transfer.timeout_us / 1'000'000);
-  if (transfer.amount_mode == AmountMode::kUpTo) to.Text("amount_mode", "up_to");
-  if (!transfer.conditions.empty()) to.List("conditions", transfer.conditions, AppendCondition);
-  AddNotes(transfer, to);
-}
-
 /// Each transfer of the original is named: one that is not would be refunded in full.
 void AddRefunds(const Transaction& refunds, const std::vector<std::string>& original, JsonFields& to) {
-  AddNotes(refunds.transfers.front(), to);
+  AddRequestNotes(to, refunds.transfers.front());
   JsonFields amounts(to.Value("transfers"));
   for (const std::string& id : original) {
     const auto refund = std::ranges::find(refunds.transfers, id, &Transfer::of);
@@ -51,33 +24,64 @@ void AddRefunds(const Transaction& refunds, const std::vector<std::string>& orig
   }
 }
 
+std::string_view ActionOf(TransferKind kind) {
+  if (kind == TransferKind::kPost) return "/post";
+  if (kind == TransferKind::kAdjust) return "/adjust";
+  return kind == TransferKind::kReverse ? "/reverse" : "/void";
+}
+
+/// The stored request is sent, so that the client's own retry is a replay. The new cluster computes the transfers again.
+std::string AddDerived(const Derivation& derived, JsonFields& to) {
+  JsonDocument request;
+  if (request.Parse(derived.request).ok()) {
+    const JsonValue body = request.root();
+    for (auto at = body.begin(); at != body.end(); ++at) {
+      const std::string_view name = (*at).text();
+      to.Json(name, (*++at).raw());
+    }
+  }
+  if (derived.action == TransferKind::kMove) return "transactions";
+  return absl::StrCat("transactions/", UrlEncode(derived.order), ToAbsl(ActionOf(derived.action)));
+}
+
+std::string AddFollowUp(const Transfer& transfer, JsonFields& to) {
+  const TransferExtras& extras = *transfer.extras;
+  Transfer notes = transfer;
+  notes.extras.Edit().notice_us = 0;  // an adjustment takes it from its hold
+  AddRequestNotes(to, notes);
+  if (transfer.amount != 0 && (transfer.kind != TransferKind::kReverse || IsPart(transfer)))
+    to.Amount("amount", transfer.amount);
+  if (transfer.amount == 0 && IsPart(transfer)) to.Flag("rest", true);
+  if (transfer.keeps_rest) to.Flag("final", false);
+  if (extras.over_capture) to.Flag("over_capture", true);
+  if (extras.expected.has_value()) to.Amount("expected_amount", *extras.expected);
+  if (extras.new_timeout_us.has_value()) to.Number("timeout_seconds", *extras.new_timeout_us / 1'000'000);
+  if (IsPendingRefund(transfer))
+    to.Flag("pending", true).Number("timeout_seconds", transfer.timeout_us / 1'000'000);
+  return absl::StrCat("transfers/", UrlEncode(FollowedId(transfer)),
+                      ToAbsl(ActionOf(IsPendingRefund(transfer) ? TransferKind::kReverse : transfer.kind)));
+}
+
 /// Returns the end of the path.
 std::string AddTransaction(const Transaction& transaction, const std::vector<std::string>& original,
                            JsonFields& to) {
   const Transfer& first = transaction.transfers.front();
+  if (transaction.derived.any()) return AddDerived(*transaction.derived, to);
   if (const std::string refunded = RefundedAsOne(transaction); !refunded.empty()) {
     AddRefunds(transaction, original, to);
     return absl::StrCat("transactions/", UrlEncode(refunded), "/reverse");
   }
-  if (transaction.transfers.size() > 1) {
-    to.List("transfers", transaction.transfers, [](const Transfer& transfer, std::string* out) {
-      JsonFields one(out);
-      AddTransfer(transfer, one);
-    });
-    return "transactions";
-  }
-  if (!FollowsUp(first.kind)) {
-    AddTransfer(first, to);
+  if (!FollowedId(first).empty()) return AddFollowUp(first, to);
+  if (transaction.transfers.size() == 1) {
+    AddTransferRequest(to, first);
     return "transfers";
   }
-  AddNotes(first, to);
-  const bool posts = first.kind == TransferKind::kPost;
-  if (posts && first.amount != 0) to.Amount("amount", first.amount).Flag("final", !first.keeps_rest);
-  if (IsPart(first)) first.amount == 0 ? to.Flag("rest", true) : to.Amount("amount", first.amount);
-  return absl::StrCat("transfers/", UrlEncode(first.of),
-                      posts                                  ? "/post"
-                      : first.kind == TransferKind::kReverse ? "/reverse"
-                                                             : "/void");
+  if (first.extras->as_one) to.Flag("pending", true).Number("timeout_seconds", first.timeout_us / 1'000'000);
+  to.List("transfers", transaction.transfers, [](const Transfer& transfer, std::string* out) {
+    JsonFields one(out);
+    AddTransferRequest(one, transfer);
+  });
+  return "transactions";
 }
 
 void AddExtras(const AccountExtras& extras, JsonFields& to) {
@@ -96,7 +100,9 @@ void AddExtras(const AccountExtras& extras, JsonFields& to) {
 
 std::string RefundedAsOne(const Transaction& transaction) {
   const Transfer& first = transaction.transfers.front();
-  return transaction.transfers.size() > 1 && IsPart(first) ? first.of.substr(0, first.of.find('~')) : "";
+  return transaction.transfers.size() > 1 && IsPart(first) && !transaction.derived.any()
+             ? first.of.substr(0, first.of.find('~'))
+             : "";
 }
 
 ClientRequest RequestOf(const Transaction& transaction, const std::vector<std::string>& original) {

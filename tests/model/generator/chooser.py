@@ -16,7 +16,9 @@ T = TypeVar("T")
 FEATURES = {"holds": 0.6, "expiry": 0.2, "refunds": 0.6, "transactions": 0.5, "batches": 0.4, "up_to": 0.4, "conditions": 0.3, "scheduled": 0.4,
             "limits": 0.7, "spending": 0.4, "low_balance": 0.3, "freezing": 0.3, "closing": 0.3, "calendars": 0.5, "calendar_changes": 0.35,
             "dates": 0.6, "periods": 0.35, "cross_ledger": 0.45, "personal": 0.35, "search": 0.6, "texts": 0.6, "huge": 0.12, "cancel": 0.3,
-            "repeats": 0.6, "dry_runs": 0.4, "mistakes": 0.5, "webhooks": 0.25, "sandbox": 0.12, "no_ids": 0.4}
+            "repeats": 0.6, "dry_runs": 0.4, "mistakes": 0.5, "webhooks": 0.25, "sandbox": 0.12, "no_ids": 0.4, "orders": 0.5, "force": 0.3,
+            "sources": 0.25, "long_names": 0.15}
+_NEW_FEATURES = {"cancel", "orders", "force", "sources", "long_names"}  # An old release lacks them.
 
 AMOUNT_MAX = 2**127 - 1
 # Every end of a day falls on a quarter of an hour, and none falls into a change of daylight saving time.
@@ -37,12 +39,16 @@ class Chooser:
         self.random = random.Random(seed)
         self.world = world
         self.old_release = old_release
-        self.features = {name for name, share in FEATURES.items() if self.chance(share)} - ({"cancel"} if old_release else set())
+        self.features = {name for name, share in FEATURES.items() if self.chance(share)} - (_NEW_FEATURES if old_release else set())
+        if "huge" in self.features:  # The model does not know when the sums of an order overflow.
+            self.features -= {"orders", "sources"}
         self.steps: list[Request] = []
         self._generated_ids = generated_ids
         self._labels = 0
         # Huge amounts get an asset of their own: the clearing accounts between shards are shared by all ledgers of the cluster.
         self.assets = ["H{run}/0" if "huge" in self.features else self.pick(("USD/2", "JPY/0", "BTC/8")), "EUR/2"]
+        if self.uses("long_names") and "huge" not in self.features:
+            self.assets[0] = "3crv.e_X/6"
         sandbox = "sandbox-" * ("sandbox" in self.features)
         self.ledger_names = [sandbox + "east{run}", "west{run}", "north{run}"][:self.pick((2, 2, 3)) if "cross_ledger" in self.features else 1]
 
@@ -66,6 +72,7 @@ class Chooser:
         foreign = [name for other in self.world.ledgers.values() for name in other.transactions if "@" not in name]
         while True:
             name = self.pick(foreign) if foreign and self.chance(0.3) else f"{self.pick('kmtx')}{self.random.randrange(100)}"
+            name = name.ljust(self.pick((65, 128)), "f") if self.uses("long_names", 0.3) else name
             if name not in also_taken and (name not in ledger.transactions or self.uses("mistakes", 0.03)):
                 return name
 
@@ -120,6 +127,9 @@ class Chooser:
         if self.uses("texts", 0.4):
             fields["metadata"] = self.metadata()
         return fields
+
+    def force(self) -> Json:
+        return {"force": True} if self.uses("force", 0.3) else {}
 
     def subject(self) -> str:
         return self.pick(("11", "12", "13"))

@@ -2,7 +2,7 @@
 import dataclasses
 from collections.abc import Callable, Iterator
 
-from generator import administration, combinations, follow_ups, payments
+from generator import administration, combinations, follow_ups, orders, payments
 from generator.chooser import Chooser
 from protocol import CHECK, Json, Request
 from reference.state import World
@@ -25,7 +25,7 @@ def _repeat(choose: Chooser) -> Iterator[Request]:
     if step.route == "POST /*/transfers":
         changes += [{"pending": body.get("pending", False), "code": body.get("code")}, {"credit_ledger": body.get("credit_ledger", step.parts[0])},
                     {"reference": "other"}, {"amount": min(int(body["amount"]), 2**53)}, choose.personal() if "id" in body else {}]
-    elif step.route.startswith("POST /*/trans") and step.parts[-1] in ("post", "void", "reverse"):
+    elif step.route.startswith("POST /*/trans") and step.parts[-1] in ("post", "void", "adjust", "reverse"):
         changes += [{"reference": body.get("reference")}, {"code": "other"}]
     elif step.route == "POST /*/accounts":
         changes += [{"normal_side": "credit"}, {"low_balance": "3"}, choose.personal()]
@@ -45,6 +45,14 @@ ACTIONS: list[tuple[Action, float, set[str]]] = [
     (follow_ups.void, 1, {"scheduled"}),
     (follow_ups.refund, 6, {"refunds"}),
     (follow_ups.refund_transaction, 3, {"refunds", "transactions"}),
+    (follow_ups.adjust, 3, {"holds", "orders"}),
+    (orders.order, 5, {"orders"}),
+    (orders.capture, 2, {"orders"}),
+    (orders.void, 1, {"orders"}),
+    (orders.adjust, 1.5, {"orders"}),
+    (orders.refund, 3, {"orders"}),
+    (orders.resolve_holds, 1.5, {"holds", "orders"}),
+    (orders.draw, 4, {"sources"}),
     (administration.create_ledger, 2, {"cross_ledger"}),
     (administration.create_ledger_again, 0.4, {"repeats"}),
     (administration.change_calendar, 2, {"calendar_changes"}),

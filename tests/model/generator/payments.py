@@ -10,7 +10,7 @@ from reference.business_days import DAY
 from reference.state import AccountKey, Ledger
 
 
-def _account(choose: Chooser, ledger: Ledger, other: AccountKey | None) -> AccountKey:
+def some_account(choose: Chooser, ledger: Ledger, other: AccountKey | None) -> AccountKey:
     name = choose.pick(choose.ledger_names) if choose.uses("cross_ledger", 0.35) else ledger.id
     existing = choose.world.ledgers[name].accounts.values() if name in choose.world.ledgers else ()
     keys = [account.key for account in existing if account.key != other]
@@ -23,8 +23,8 @@ def between(ledger: Ledger, debit: AccountKey, credit: AccountKey, amount: int) 
 
 
 def _basic(choose: Chooser, ledger: Ledger) -> Json:
-    debit = _account(choose, ledger, None)
-    credit = _account(choose, ledger, debit)
+    debit = some_account(choose, ledger, None)
+    credit = some_account(choose, ledger, debit)
     accounts = choose.world.account(debit), choose.world.account(credit)
     if accounts[0] and rules.room(accounts[0].settings, accounts[0].totals, "debit") == 0 and choose.chance(0.6):
         debit, credit = credit, debit
@@ -56,7 +56,9 @@ def _leg(choose: Chooser, ledger: Ledger, hold_share: float = 0.3, may_expire: b
 
 def _single(choose: Chooser, ledger: Ledger) -> Json:
     fields = _leg(choose, ledger)
-    return fields | ({"amount_mode": "up_to"} if "pending" not in fields and choose.uses("up_to", 0.3) else {})
+    if ("pending" in fields and not choose.uses("orders")) or not choose.uses("up_to", 0.3):
+        return fields
+    return fields | {"amount_mode": "up_to"} | ({"min_balance": choose.pick(("0", "5"))} if choose.uses("orders", 0.4) else {})
 
 
 def scheduled_fields(choose: Chooser, ledger: Ledger, offsets: tuple[int, ...]) -> Json:
@@ -73,7 +75,8 @@ def _post(choose: Chooser, ledger: Ledger, collection: str, body: Json) -> Reque
 
 def transfer(choose: Chooser) -> Iterator[Request]:
     ledger = choose.ledger()
-    yield _post(choose, ledger, "transfers", _single(choose, ledger))
+    fields = _single(choose, ledger)
+    yield _post(choose, ledger, "transfers", fields | ({} if "amount_mode" in fields else choose.force()))
 
 
 def schedule(choose: Chooser) -> Iterator[Request]:
@@ -84,7 +87,7 @@ def schedule(choose: Chooser) -> Iterator[Request]:
 def transaction(choose: Chooser) -> Iterator[Request]:
     ledger = choose.ledger()
     hold_share = choose.pick((0, 0, 0.4, 1))
-    legs = [_leg(choose, ledger, hold_share) for _ in range(choose.pick((1, 2, 2, 3, 4)))]
+    legs = [_leg(choose, ledger, hold_share) | choose.force() for _ in range(choose.pick((1, 2, 2, 3, 4)))]
     if choose.chance(0.3):
         legs = _funded_payment(choose, ledger) + legs[2:]
     yield _post(choose, ledger, "transactions", {"transfers": legs})
@@ -92,12 +95,12 @@ def transaction(choose: Chooser) -> Iterator[Request]:
 
 def _funded_payment(choose: Chooser, ledger: Ledger) -> list[Json]:
     """Two transfers, of which the second may need the money of the first."""
-    middle = _account(choose, ledger, None)
+    middle = some_account(choose, ledger, None)
     account = choose.world.account(middle)
     funds = choose.pick((10, 40))
     left = (rules.room(account.settings, account.totals, "debit") or 0) if account else 0
-    return [between(ledger, _account(choose, ledger, middle), middle, funds),
-            between(ledger, middle, _account(choose, ledger, middle), min(left + funds, 2**127 - 1))]
+    return [between(ledger, some_account(choose, ledger, middle), middle, funds),
+            between(ledger, middle, some_account(choose, ledger, middle), min(max(1, left + funds), 2**127 - 1))]
 
 
 def batch(choose: Chooser) -> Iterator[Request]:

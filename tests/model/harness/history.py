@@ -47,7 +47,7 @@ def run_history(deployment: Deployment, seed: int, script: Script, views: Iterab
 
 def _run(deployment: Deployment, seed: int, script: Script, views: Iterable[str], effort: int) -> Result:
     with contextlib.closing(deployment.new_client(seed)) as client:
-        session = Session(deployment, client, World(wall_clock()), seed, effort)
+        session = Session(deployment, client, World(wall_clock(), has_orders=not deployment.options.old_release), seed, effort)
         result = Result(seed, [], session.differences, session.world, client.run)
         try:
             with contextlib.suppress(Stop, Diverged):

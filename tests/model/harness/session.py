@@ -111,7 +111,7 @@ class Session:
         target = with_query(path, query | {"limit": limit})
         for _ in range(_PAGES_MAX):
             page = self.get(what, target)
-            if len(page["data"]) > limit:
+            if len(page["data"]) > limit and "related" not in query:
                 self.report(f"{what}: page exceeds its limit", f"GET {target}: {len(page['data'])} items")
             yield page
             if not page["has_more"]:

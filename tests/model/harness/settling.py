@@ -24,6 +24,8 @@ def _await(session: Session, transfer: Transfer, what: str, status: str, or_decl
 
 def await_expiries(session: Session) -> None:
     for hold in [transfer for transfer in session.world.transfers() if background.expires_soon(transfer)]:
+        if hold.status != "pending":
+            continue  # It expired together with another leg.
         _await(session, hold, "hold past its timeout", "posted" if hold.captured else "expired")
         background.expire(session.world, hold)
 

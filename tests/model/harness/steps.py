@@ -4,7 +4,7 @@ import re
 
 from harness.session import Diverged, Session
 from harness.settling import await_expiries, await_scheduled_transfers
-from protocol import Request, Response, parse_time
+from protocol import Json, Request, Response, parse_time
 from reference import background, routes
 from reference.outcome import Observed
 
@@ -35,7 +35,7 @@ def _resolves_expiring_hold(session: Session, request: Request) -> bool:
     if request.route not in ("POST /*/transfers/*/post", "POST /*/transfers/*/void") or request.parts[0] not in session.world.ledgers:
         return False
     hold = session.world.ledgers[request.parts[0]].transfer(request.parts[2])
-    return hold is not None and background.expires_soon(hold)
+    return hold is not None and not hold.as_one and not hold.payment and "over_capture" not in (request.body or {}) and background.expires_soon(hold)
 
 
 def _send(session: Session, request: Request) -> Response:
@@ -56,13 +56,25 @@ def _commit_times(session: Session, request: Request, response: Response) -> dic
     if request.parts[2:] != ["batch"]:
         return {}
     member = "created_at" if request.parts[1] == "accounts" else "committed_at"
+    collection = request.path.removesuffix("batch").replace("/holds/", "/transfers/")
     new = [item["id"] for item in response.body.get("data", [])
            if item["status"] in ("opened", "posted", "pending", "planned") and not item.get("replayed")]
-    return {name: parse_time(session.get("item of a batch", request.path.removesuffix("batch") + name)[member]) for name in new}
+    return {name: parse_time(session.get("item of a batch", collection + name)[member]) for name in new}
+
+
+def _stored(session: Session, request: Request, response: Response) -> Json:
+    """The rounding of a scaled transaction is the server's choice, and a problem document does not show it."""
+    body = request.body or {}
+    if request.parts[1:2] != ["transactions"] or len(request.parts) != 4 or "id" not in body:
+        return {}
+    if response.body.get("recorded") and not request.dry_run:
+        return session.get("declined transaction", f"/{request.parts[0]}/transactions/{body['id']}")
+    return response.body if response.status < 300 else {}
 
 
 def _compare(session: Session, request: Request, response: Response) -> None:
-    seen = Observed(response.sent_at, response.received_at, response.status, response.code, response.body, _commit_times(session, request, response))
+    seen = Observed(response.sent_at, response.received_at, response.status, response.code, response.body, _commit_times(session, request, response),
+                    _stored(session, request, response))
     expected = routes.apply(session.world, request, seen)
     what = request.route + " (dry run)" * request.dry_run
     if expected.verdict != response.verdict:

@@ -92,24 +92,29 @@ def change_account(world: World, ledger: Ledger, request: Request, seen: Observe
         account.settings, account.version = new, changed.version
         personal.note_key(ledger, text, "active")
         if set(new.spending) - set(old.spending):
-            recount_spending(account)
+            recount_spending(world, account)
     return Expected(200, account_document(changed) | {"dry_run": request.dry_run or None}, replayed=None)
 
 
 def _broken_rule(world: World, account: Account, new: Settings) -> str | None:
     totals = account.totals
     for side, code in ("debit", "insufficient_funds"), ("credit", "credit_limit_exceeded"):
-        if (rules.room(new, totals, side) or 0) < 0:
+        is_stricter = new.limit != account.settings.limit or new.overdraft < account.settings.overdraft
+        if is_stricter and (rules.room(new, totals, side) or 0) < 0:
             return code
     if new.status == "closed" and account.settings.status == "open":
-        scheduled = any(transfer.status == "planned" and account.key in (transfer.debit, transfer.credit) for transfer in world.transfers())
+        scheduled = any(transfer.status in ("planned", "pending") and account.key in (transfer.debit, transfer.credit)
+                        for transfer in world.transfers())
         if totals.debits != totals.credits or totals.debits_pending or totals.credits_pending or scheduled:
             return "account_not_empty"
     return None
 
 
-def recount_spending(account: Account) -> None:
+def recount_spending(world: World, account: Account) -> None:
     """A window that is counted from the account's totals may include the refunds that it paid, and holds that are released later."""
     side, totals = account.spending_side, account.totals
-    refunds = sum(posting.transfer.amount for posting in account.postings if posting.transfer.kind == "reverse" and posting.side == side)
-    account.spent_margin += refunds + (totals.debits_pending if side == "debit" else totals.credits_pending)
+    refunds = sum(posting.transfer.amount for posting in account.postings
+                  if (posting.transfer.kind == "reverse" or posting.transfer.payment) and posting.side == side)
+    gross = sum(hold.remaining for hold in world.transfers() if hold.as_one and (side, account.key) in hold.sides)
+    account.spent_deficit += gross
+    account.spent_margin += refunds + gross + (totals.debits_pending if side == "debit" else totals.credits_pending)

@@ -10,12 +10,13 @@ SHORT_TIMEOUT_SECONDS = 5  # A hold with a longer timeout must outlast the histo
 
 
 def expires_soon(transfer: Transfer) -> bool:
-    return transfer.status == "pending" and 0 < transfer.fields.get("timeout_seconds", 0) <= SHORT_TIMEOUT_SECONDS
+    return transfer.status == "pending" and 0 < transfer.timeout_seconds <= SHORT_TIMEOUT_SECONDS
 
 
 def expire(world: World, hold: Transfer) -> None:
-    expiry = Transfer(hold.ledger, "expire", hold.debit, hold.credit, 0, {}, hold)
-    booking.commit(world, Transaction(hold.ledger, None, "expiry", [expiry]), None)
+    legs = [leg for leg in hold.transaction.transfers if leg.status == "pending"] if hold.as_one else [hold]
+    expiries = [Transfer(leg.ledger, "expire", leg.debit, leg.credit, 0, {}, leg, as_one=leg.as_one, payment=leg.payment) for leg in legs]
+    booking.commit(world, Transaction(hold.ledger, None, "expiry", expiries), None)
 
 
 def phase(plan: Transfer, calendar: Calendar, now: int) -> str:

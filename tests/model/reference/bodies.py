@@ -4,7 +4,7 @@ from typing import Any
 from protocol import Json, format_time, parse_time
 
 _DEFAULTS: Json = {"pending": False, "timeout_seconds": 0, "amount_mode": "exact", "conditions": [], "metadata": {}, "personal": {},
-                   "final": True, "rest": False}
+                   "final": True, "rest": False, "force": False, "over_capture": False, "others": "all"}
 
 
 def normal_form(body: Json, ledger: str) -> Json:

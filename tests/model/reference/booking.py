@@ -1,7 +1,7 @@
 """Stores the outcome of a transaction in the world."""
 from patterns import ANYTHING
 from protocol import Json
-from reference import rules
+from reference import flows, rules
 from reference.state import Account, Decline, Notice, Posting, Transaction, Transfer, World
 
 FIRST_STATUS = {"hold": "pending", "plan": "planned"}
@@ -31,25 +31,40 @@ def commit(world: World, transaction: Transaction, committed_at: int | None) -> 
     transaction.committed_at = committed_at
     store(world, transaction)
     balances_before: dict[Account, int] = {}
+    for key, side, amount in list(flows.pending_changes(transaction.transfers)):
+        rules.add_pending(world.ledgers[key[0]].accounts[key[1]].totals, side, amount)
     for transfer in transaction.transfers:
         for side, key in transfer.sides:
             account = world.account(key)
             assert account is not None
             balances_before.setdefault(account, account.balance(account.totals.debits, account.totals.credits))
             rules.add_to_totals(account, account.totals, transfer, side)
+            account.may_exceed_limit |= transfer.as_one or "force" in transfer.fields
+            if transfer.kind == "adjust" and account.spent_margin:  # Its hold may be older than the window, and then gives nothing back.
+                account.spent_margin += max(0, flows.hold_change(transfer))
             if transfer.kind in ("move", "post", "reverse"):
                 account.postings.append(Posting(transfer, side, account.settings))
         transfer.status = FIRST_STATUS.get(transfer.kind, "posted")
-        transfer.remaining = transfer.amount if transfer.kind == "hold" else 0
+        transfer.remaining = transfer.held = transfer.amount if transfer.kind == "hold" else 0
         if transfer.follows:
             _update_target(transfer, transfer.follows)
     for account, before in balances_before.items():
         _notice_low_balance(world, transaction, account, before)
 
 
+def _change_refunded(payment: Transfer, by: Transfer, amount: int) -> None:
+    if amount:
+        payment.refunded += amount
+        payment.last_refund = by
+        payment.shows_sums |= by.counts_parts or amount < 0
+
+
 def _update_target(transfer: Transfer, target: Transfer) -> None:
-    if transfer.kind == "reverse":
+    if transfer.is_refund:
         target.refunds.append(transfer)
+        _change_refunded(target, transfer, transfer.amount)
+        if transfer.kind == "reverse" and transfer.payment:
+            _change_refunded(transfer.payment, transfer, -transfer.amount)
         return
     target.expired = transfer.kind == "expire"
     if not target.expired:
@@ -57,10 +72,16 @@ def _update_target(transfer: Transfer, target: Transfer) -> None:
     if target.kind == "plan":
         target.status = "voided" if transfer.kind == "void" else "executed"
         return
-    target.remaining -= rules.released(transfer)
+    change = flows.hold_change(transfer)
+    target.remaining += change
     if transfer.kind == "post":
         target.captured += transfer.amount
-        target.last_capture = transfer
+        target.captures.append(transfer)
+    if transfer.kind == "adjust":
+        target.held = target.captured + target.remaining
+        target.timed_by = transfer if "timeout_seconds" in transfer.fields else target.timed_by
+    elif transfer.payment:
+        _change_refunded(transfer.payment, transfer, change + transfer.amount)
     if target.remaining == 0:
         target.status = "posted" if target.captured else "voided" if transfer.kind == "void" else "expired"
 

@@ -1,12 +1,12 @@
 """Patterns for the documents of the API."""
 from patterns import ANYTHING, PRESENT, Matcher, SinceLevel7, amount_between, exactly, one_of
 from protocol import SECOND, Json, format_time, parse_time
-from reference import rules
+from reference import flows, rules
 from reference.booking import FIRST_STATUS
 from reference.business_days import Date
 from reference.state import DEBIT_LIMIT, NO_SEARCH, Account, Ledger, Period, Transaction, Transfer, World
 
-_COPIED = ("effective_at", "effective_date", "concerns", "code", "reference", "notice_seconds", "execute_on", "retry_until")
+_COPIED = ("effective_at", "effective_date", "concerns", "code", "reference", "notice_seconds", "execute_on", "retry_until", "force", "min_balance")
 
 
 def ledger_document(ledger: Ledger) -> Json:
@@ -38,7 +38,7 @@ def balances(account: Account) -> Json:
         "available": str(account.available(totals)), "overdraft_used": None, "overdraft_left": None}
     if settings.overdraft:
         side, beyond = ("debit", totals.debits - totals.credits) if settings.limit == DEBIT_LIMIT else ("credit", totals.credits - totals.debits)
-        left = min(settings.overdraft, rules.room(settings, totals, side) or 0)
+        left = max(0, min(settings.overdraft, rules.room(settings, totals, side) or 0))
         document |= {"overdraft_used": str(max(0, beyond)), "overdraft_left": str(left)}
     return document
 
@@ -56,7 +56,7 @@ def account_document(account: Account) -> Json:
 
 def spent(account: Account) -> Json:
     """The member that an account has when it is read alone."""
-    amount = amount_between(account.totals.spent, account.totals.spent + account.spent_margin)
+    amount = amount_between(account.totals.spent - account.spent_deficit, account.totals.spent + account.spent_margin)
     windows = {rule: amount for rule in ("day", "month") if rule in account.settings.spending}
     return {"spent": windows} if windows else {}
 
@@ -85,6 +85,10 @@ def transfer_as_booked(world: World, transfer: Transfer, shown_in: str) -> Json:
         "amount_mode": fields.get("amount_mode", "exact"), "conditions": _conditions(fields) if own else [],
         "follows": follows.id if follows and transfer.kind != "move" else None, "plan": follows.id if follows and transfer.kind == "move" else None,
         "subject": fields.get("subject") if own else None, "personal_sealed": PRESENT if own and "personal" in fields else None}
+    document["original"] = original(transfer)
+    if transaction.decline and transaction.is_derived:  # The server chooses the transfers that stand for a declined request.
+        return {name: document[name] for name in ("id", "status", "refusal", "transaction_id", "ledger", "committed_at")}
+    document["held_as_one"] = transfer.as_one or None
     if transaction.decline and transfer.inherits_date:
         document |= {name: one_of(document[name], None) for name in ("effective_at", "effective_date")}
     if transaction.decline and transaction.decline.code in ("not_posted", "not_pending"):
@@ -97,6 +101,12 @@ def transfer_as_booked(world: World, transfer: Transfer, shown_in: str) -> Json:
     elif "amount" in fields:
         document["amount"] = str(fields["amount"])
     return document
+
+
+def original(transfer: Transfer) -> SinceLevel7 | None:
+    first = transfer.original
+    return first and SinceLevel7({"id": first.id, "reference": first.fields.get("reference"), "code": first.fields.get("code"),
+                                  "metadata": exactly(first.fields.get("metadata", {}))})
 
 
 def _conditions(fields: Json) -> Matcher:
@@ -115,8 +125,9 @@ def refund_sums(payment: Transfer) -> Json:
 
 def expires_at(hold: Transfer) -> Matcher | None:
     """The timeout counts from the vote of the debit account's shard, which is not later than the commit."""
-    timeout = hold.fields.get("timeout_seconds", 0) * SECOND
-    earliest, latest = hold.transaction.sent_at - rules.CLOCK_SKEW + timeout, (hold.transaction.committed_at or 0) + timeout
+    timeout, timed = hold.timeout_seconds * SECOND, (hold.timed_by or hold).transaction
+    latest = (timed.committed_at or 0) + timeout
+    earliest = latest if hold.as_one or hold.timed_by else timed.sent_at - rules.CLOCK_SKEW + timeout
     return Matcher(f"by {format_time(latest)}", lambda at: at is not None and earliest <= parse_time(at) <= latest) if timeout else None
 
 
@@ -125,7 +136,7 @@ def transfer_now(world: World, transfer: Transfer, shown_in: str) -> Json:
     document = transfer_as_booked(world, transfer, shown_in) | {"status": transfer.status}
     if decline := transfer.transaction.decline:
         details = decline_details(transfer.transaction) if transfer.transaction.transfers[decline.leg] is transfer else {}
-        details = {name: value for name, value in details.items() if name != "posted_by"}  # Only the problem document has it.
+        details = {name: value for name, value in details.items() if name not in ("posted_by", "held")}  # Only the problem document has these.
         return document | ({"refusal_figures": details} if any(details.values()) and transfer.transaction.keeps_details else {})
     document["resolved_by"] = transfer.resolved_by.id if transfer.resolved_by else None
     if transfer.kind == "hold":
@@ -134,8 +145,8 @@ def transfer_now(world: World, transfer: Transfer, shown_in: str) -> Json:
         document["last_refusal"] = transfer.last_decline
     if transfer.status == "planned":
         document["due_at"] = format_time(world.calendar(transfer.debit[0]).start_of(Date.fromisoformat(transfer.fields["execute_on"])))
-    document["reversed_by"] = transfer.refunds[-1].id if transfer.refunds and transfer.refundable == 0 else None
-    if any(refund.is_partial_refund for refund in transfer.refunds):
+    document["reversed_by"] = transfer.last_refund.id if transfer.last_refund and transfer.refundable == 0 else None
+    if transfer.shows_sums:
         document |= refund_sums(transfer)
     return document
 
@@ -152,3 +163,31 @@ def transaction_now(world: World, transaction: Transaction) -> Json:
     if not transaction.transfers:
         return {"id": transaction.id, "status": "cancelled"}
     return transaction_document(transaction, [transfer_now(world, transfer, transaction.ledger) for transfer in transaction.transfers])
+
+
+def payments_of(leg: Transfer) -> list[Transfer]:
+    """What moved money for a leg: the leg itself, or its captures."""
+    if leg.status == "refused":
+        return []
+    return [leg] if leg.kind in ("move", "post", "reverse") else leg.captures
+
+
+def totals(world: World, transaction: Transaction) -> list[Json] | None:
+    legs = transaction.transfers
+    if transaction.decline or not any(leg.kind in ("move", "post", "reverse", "hold") for leg in legs):
+        return None
+    figures = {"total": {leg: leg.amount * (leg.kind != "adjust") for leg in legs}, "held": {leg: leg.remaining for leg in legs}}
+    for name, attribute in ("captured", "amount"), ("refunded", "refunded"), ("refundable", "refundable"):
+        figures[name] = {leg: sum(getattr(payment, attribute) for payment in payments_of(leg)) for leg in legs}
+    return [{"asset": asset} | {name: str(flows.total(world, amounts, asset)) for name, amounts in figures.items()}
+            | {"refunded": str(flows.returned_to_payers(world, figures["captured"], figures["refunded"], asset))}
+            for asset in dict.fromkeys(flows.asset_of(world, leg) for leg in legs)]
+
+
+def followers(world: World, roots: list[Transfer]) -> list[Transfer]:
+    """The booked transfers that follow these up, directly or through others. Clients cannot read an expiry."""
+    reached = list(roots)
+    for transfer in world.transfers():
+        if transfer.follows in reached and transfer not in reached and transfer.status != "refused" and transfer.kind != "expire":
+            reached.append(transfer)
+    return reached[len(roots):]

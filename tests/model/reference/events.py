@@ -9,8 +9,8 @@ from reference.background import SHORT_TIMEOUT_SECONDS, transfer_notice
 from reference.state import AccountKey, Notice, Transaction, Transfer, World
 
 TYPES = ("payment", "hold", "hold_released", "refund", "plan", "plan_voided", "refused", "balance_low", "hold_expiring", "plan_lapsed",
-         "period_closed")
-_UNTYPED = TYPES[:4]
+         "period_closed", "hold_adjusted")
+_UNTYPED = (*TYPES[:4], "hold_adjusted")
 
 
 @dataclasses.dataclass(frozen=True)
@@ -37,8 +37,8 @@ def type_of(transfer: Transfer) -> str:
         return "refused"
     if transfer.kind == "void" and transfer.follows and transfer.follows.kind == "plan":
         return "plan_voided"
-    return {"move": "payment", "post": "payment", "void": "hold_released", "expire": "hold_released", "reverse": "refund"}.get(
-        transfer.kind, transfer.kind)
+    return {"move": "payment", "post": "refund" if transfer.payment else "payment", "void": "hold_released", "expire": "hold_released",
+            "reverse": "refund", "adjust": "hold_adjusted"}.get(transfer.kind, transfer.kind)
 
 
 def events(world: World, selection: Selection) -> list[Event]:

@@ -1,4 +1,4 @@
-"""Captures, voids and refunds."""
+"""Captures, voids, adjustments and refunds of single transfers, and refunds of plain transactions."""
 from protocol import Json, Request, parse_time
 from reference.bodies import normal_form
 from reference.outcome import Expected, Observed, problem
@@ -6,14 +6,28 @@ from reference.state import Ledger, Transaction, Transfer, World
 from reference.writes import Write
 
 
+def follow_up_fields(kind: str, body: Json, ledger: str) -> Json:
+    """A timeout of 0 is no default in an adjustment."""
+    return normal_form(body, ledger) | ({"timeout_seconds": 0} if kind == "adjust" and body.get("timeout_seconds") == 0 else {})
+
+
+def has_wrong_field(kind: str, target: Transfer, fields: Json) -> bool:
+    is_pending_refund = target.kind == "hold" and target.payment is not None
+    if "pending" in fields:
+        return is_pending_refund or target.can_be_undone
+    return is_pending_refund and ("over_capture" in fields or (kind == "adjust" and "amount" in fields))
+
+
 def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) -> Expected:
     _, _, target_id, kind = request.parts
-    fields = normal_form(request.body or {}, ledger.id)
+    fields = follow_up_fields(kind, request.body or {}, ledger.id)
     content = (kind, target_id, fields)
     write = Write(world, ledger, request, seen)
     target = ledger.transfer(target_id)
     if target is None and seen.status == 404:  # Under an id that is in use, the 409 is true as well.
         return problem(404, "transfer_not_found")
+    if target and has_wrong_field(kind, target, fields):
+        return problem(400, "invalid_field")
 
     def build() -> Transaction | Expected:
         if target is None:
@@ -21,7 +35,7 @@ def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) ->
         earlier = _took_effect(target, kind)
         if write.id is None and earlier and content in _spellings(earlier):
             return write.respond(earlier.transaction, replayed=True)
-        return Transaction(ledger.id, write.id, content, [_new_follow_up(world, kind, target, fields)])
+        return Transaction(ledger.id, write.id, content, [new_follow_up(world, kind, target, fields)])
 
     stored = ledger.transactions.get(write.id or "")
     if stored and stored.transfers and not stored.decline and "amount" in fields and content in _spellings(stored.transfers[0]):
@@ -32,7 +46,9 @@ def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) ->
 def _spellings(booked: Transfer) -> list[object]:
     """The requests that mean the same. A capture of all that is held may name that amount or leave it out."""
     hold = booked.follows
-    if booked.kind != "post" or hold is None or hold.resolved_by is not booked or hold.captured != hold.amount:
+    if booked.transaction.is_derived:
+        return []
+    if booked.kind != "post" or hold is None or hold.resolved_by is not booked or booked.amount != hold.held - (hold.captured - booked.amount):
         return [booked.transaction.content]
     kind, target_id, fields = booked.transaction.content
     others = {name: value for name, value in fields.items() if name != "amount"}
@@ -42,16 +58,24 @@ def _spellings(booked: Transfer) -> list[object]:
 def _took_effect(target: Transfer, kind: str) -> Transfer | None:
     """The request that a request without an id may repeat."""
     if kind == "reverse":
-        return target.refunds[-1] if target.refunds else None
+        return target.last_refund if target.last_refund and target.last_refund.follows is target else None
     return target.resolved_by if target.status != "pending" and not target.expired else None
 
 
-def _new_follow_up(world: World, kind: str, target: Transfer, fields: Json) -> Transfer:
+def new_follow_up(world: World, kind: str, target: Transfer, fields: Json) -> Transfer:
     if kind != "reverse":
-        return Transfer(target.ledger, kind, target.debit, target.credit, fields.get("amount", target.remaining) if kind == "post" else 0,
-                        fields, target)
+        return Transfer(target.ledger, kind, target.debit, target.credit, fields.get("amount", target.remaining if kind == "post" else 0),
+                        fields, target, payment=target.payment if target.kind == "hold" else None)
     amount = target.refundable if "rest" in fields else fields.get("amount", target.amount)
     refund = Transfer(target.ledger, kind, target.credit, target.debit, amount, fields, target)
+    is_posted = target.status != "refused" and (target.kind in ("move", "post") or (target.can_be_undone and world.has_orders))
+    if is_posted and target.can_be_undone:
+        refund.payment = target.payment or target.follows
+    elif is_posted and "pending" in fields:
+        refund.kind, refund.payment = "hold", target
+    elif not is_posted:
+        refund.fields = fields = {name: value for name, value in fields.items() if name != "timeout_seconds"}
+    refund.counts_parts = refund.is_partial_refund or refund.payment is not None or (target.shows_sums and not target.refunded)
     if not refund.is_dated:
         refund.fields = fields | _future_date(world, target)
         refund.inherits_date = refund.is_dated
@@ -84,7 +108,7 @@ def refund_transaction(world: World, ledger: Ledger, request: Request, seen: Obs
         if target is None or not target.transfers:
             return problem(404, "transfer_not_found")
         # A leg that is left out goes back as one part of its full amount.
-        refunds = [_new_follow_up(world, "reverse", leg, fields | {"amount": amounts.get(leg.id, leg.amount)})
+        refunds = [new_follow_up(world, "reverse", leg, fields | {"amount": amounts.get(leg.id, leg.amount)})
                    for leg in reversed(target.transfers) if amounts.get(leg.id) != 0]
         return Transaction(ledger.id, write.id, content, refunds)
 

@@ -38,7 +38,7 @@ def change_ledger(world: World, ledger: Ledger, request: Request, seen: Observed
     calendar = changed_calendar(ledger, patch)
     if calendar != ledger.calendar:
         for account in ledger.accounts.values():
-            recount_spending(account)
+            recount_spending(world, account)
     ledger.calendar, ledger.search = calendar, _search_settings(patch.get("search", ledger.search))
     return Expected(200, ledger_document(ledger), replayed=None)
 

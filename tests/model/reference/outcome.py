@@ -14,6 +14,7 @@ class Observed:
     code: str | None
     body: Json
     commit_times: dict[str, int] = dataclasses.field(default_factory=dict)  # Of the items of a batch, by id.
+    stored: Json = dataclasses.field(default_factory=dict)  # The transaction under the request's id, if the server computed its transfers.
 
 
 @dataclasses.dataclass

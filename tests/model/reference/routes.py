@@ -2,7 +2,7 @@
 from collections.abc import Callable
 
 from protocol import Request
-from reference import accounts, background, follow_ups, ledgers, personal, transfers
+from reference import accounts, background, follow_ups, ledgers, orders, personal, transfers
 from reference.outcome import Expected, Observed, problem
 from reference.state import Ledger, World
 
@@ -16,15 +16,16 @@ ROUTES: dict[str, Callable[[World, Ledger, Request, Observed], Expected]] = {
     "PATCH /*/accounts/*": accounts.change_account,
     "DELETE /*/subjects/*/key": personal.erase,
     "POST /*/transfers": transfers.post,
-    "POST /*/transactions": transfers.post,
+    "POST /*/transactions": orders.post,
     "POST /*/transfers/batch": transfers.post_batch,
     "POST /*/transfers/*/cancel": transfers.cancel,
     "POST /*/transactions/*/cancel": transfers.cancel,
     "POST /*/transfers/*/post": follow_ups.follow_up,
     "POST /*/transfers/*/void": follow_ups.follow_up,
     "POST /*/transfers/*/reverse": follow_ups.follow_up,
-    "POST /*/transactions/*/reverse": follow_ups.refund_transaction,
-}
+    "POST /*/transfers/*/adjust": follow_ups.follow_up,
+    "POST /*/holds/batch": orders.resolve_holds,
+} | {f"POST /*/transactions/*/{verb}": orders.follow_up for verb in ("post", "void", "adjust", "reverse")}
 
 
 def apply(world: World, request: Request, seen: Observed) -> Expected:
@@ -49,6 +50,12 @@ def is_specified(world: World, request: Request) -> bool:
     if request.route == "POST /*/transfers/*/cancel":
         stored = ledger.transactions.get(request.parts[2])
         return stored is None or len(stored.transfers) < 2
+    if request.route.endswith("/adjust"):  # Whether the notice of the hold comes before the adjustment is a race.
+        stored = ledger.transactions.get(request.parts[2].partition("~")[0])
+        if stored and any("notice_seconds" in leg.fields for leg in stored.transfers):
+            return False
+    if request.route.startswith("POST /*/transactions/*/") and request.dry_run:  # A declined dry run does not show its rounding.
+        return "amount" not in (request.body or {})
     if request.route == "POST /*/empty":
         return not ledger.webhooks  # What a webhook had not read yet is lost.
     return True

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from patterns import Matcher, amount_between
 from protocol import SECOND, Json, format_time
+from reference import flows
 from reference.business_days import DAY, Date
 from reference.state import CREDIT_LIMIT, DEBIT_LIMIT, Account, AccountKey, Decline, Settings, Totals, Transfer, World
 
@@ -16,7 +17,7 @@ CLOCK_SKEW = SECOND  # How far a shard's time may be from the wall clock.
 ORDER = ["same_account", "debit_account_not_found", "credit_account_not_found", "asset_mismatch", "account_closed", "account_frozen",
          "not_pending", "pending_expired", "amount_exceeds_pending", "condition_failed", "insufficient_funds", "credit_limit_exceeded",
          "amount_overflow", "account_not_empty", "already_resolved", "already_reversed", "not_posted", "refund_exceeds_payment",
-         "period_closed", "spending_limit_exceeded", "day_is_over", "dated_before_payment"]
+         "period_closed", "spending_limit_exceeded", "day_is_over", "dated_before_payment", "held_as_one", "unexpected_amount"]
 _NEVER_BLOCKED = ORDER[:ORDER.index("pending_expired")]
 
 
@@ -42,25 +43,31 @@ def _room_below_overflow(totals: Totals, side: str) -> int:
     return TOTAL_MAX - (totals.debits + totals.debits_pending if side == "debit" else totals.credits + totals.credits_pending)
 
 
-def released(transfer: Transfer) -> int:
-    """How much of its hold a capture, void or expiry ends."""
-    hold = transfer.follows
-    if hold is None or hold.kind != "hold":
-        return 0
-    return transfer.amount if transfer.fields.get("final") is False else hold.remaining
+def _posted(transfer: Transfer) -> int:
+    return transfer.amount if transfer.kind in ("move", "post", "reverse") else 0
+
+
+def add_pending(totals: Totals, side: str, amount: int) -> None:
+    if side == "debit":
+        totals.debits_pending += amount
+    else:
+        totals.credits_pending += amount
 
 
 def add_to_totals(account: Account, totals: Totals, transfer: Transfer, side: str) -> None:
-    posted = transfer.amount if transfer.kind in ("move", "post", "reverse") else 0
-    pending = transfer.amount if transfer.kind == "hold" else -released(transfer)
+    """For legs that are held as one, `flows.pending_changes` has the rest."""
+    posted, pending = _posted(transfer), flows.hold_change(transfer)
     if side == "debit":
         totals.debits += posted
-        totals.debits_pending += pending
     else:
         totals.credits += posted
-        totals.credits_pending += pending
-    if side == account.spending_side and transfer.kind != "reverse":
+    add_pending(totals, side, 0 if transfer.as_one else pending)
+    if side == account.spending_side and transfer.kind != "reverse" and not transfer.payment:
         totals.spent += posted + pending
+
+
+def available_to_debit(totals: Totals) -> int:
+    return max(0, totals.credits - totals.debits - totals.debits_pending)
 
 
 def _at_fault(transfer: Transfer, key: AccountKey) -> Json:
@@ -85,7 +92,7 @@ class Trial:
         `seen` is the server's result. It counts only where the rules allow several outcomes.
         """
         for leg, transfer in enumerate(transfers):
-            if wrong_target := _wrong_target(transfer) or self._early_refund(transfer):
+            if wrong_target := self.wrong_at_once(transfer):
                 return [dataclasses.replace(wrong_target, leg=leg)]
         self._before = {key: dataclasses.replace(totals) for key, totals in self._totals.items()}
         asked = transfers[0].amount
@@ -96,9 +103,12 @@ class Trial:
             for side, key in transfer.sides:
                 if account := self.world.account(key):
                     add_to_totals(account, self._totals_of(account), transfer, side)
+        broken += self._nets(transfers)
         if not broken:
             return []
         transfers[0].amount, self._totals = asked, self._before
+        if transfers[0].as_one or transfers[0].transaction.is_derived:  # Nets are checked last on each shard, so any rule may be named.
+            return [dataclasses.replace(rule, certain=False) for rule in broken]
         broken.sort(key=lambda rule: (rule.leg, ORDER.index(rule.code)))
         if transfers[0].fields.get("amount_mode") == "up_to" and broken[0].code == "insufficient_funds" and seen.get("code") == "period_closed":
             return [rule for rule in broken if rule.code == "period_closed"] or broken  # A shard looks for room last.
@@ -107,6 +117,21 @@ class Trial:
             if named := [dataclasses.replace(rule, certain=False) for rule in broken if _was_seen(rule, transfers[rule.leg], seen)]:
                 return named
         return [rule for rule in broken if rule.leg == broken[0].leg]
+
+    def wrong_at_once(self, transfer: Transfer) -> Decline | None:
+        """What is checked before any account."""
+        return _wrong_target(self.world, transfer) or self._early_refund(transfer)
+
+    def _nets(self, transfers: list[Transfer]) -> Iterator[Decline]:
+        changes = [(account, side, amount) for key, side, amount in flows.pending_changes(transfers) if (account := self.world.account(key))]
+        for account, side, amount in changes:
+            add_pending(self._totals_of(account), side, amount)
+        for account, side, _ in () if "force" in transfers[0].fields else changes:
+            before = room(account.settings, self._before.get(account.key, account.totals), side)
+            if before is not None and (room(account.settings, self._totals_of(account), side) or 0) < min(0, before):
+                legs = [n for n, transfer in enumerate(transfers) if (side, account.key) in transfer.sides]
+                legs += [n for n, transfer in enumerate(transfers) if account.key in (transfer.debit, transfer.credit)]
+                yield Decline("insufficient_funds" if side == "debit" else "credit_limit_exceeded", _at_fault(transfers[0], account.key), legs[0])
 
     def _left(self, least: int, most: int, amount: int) -> Matcher:
         """A decline says what would have fitted at best, which is more while something is in doubt."""
@@ -136,8 +161,11 @@ class Trial:
         if len({account.asset for account in accounts.values()} | ({transfer.fields.get("asset")} - {None})) > 1:
             yield Decline("asset_mismatch")
         yield from self._account_states(transfer, accounts)
-        if transfer.kind in ("post", "void"):
+        if transfer.kind in ("post", "void", "adjust"):
             yield from self._resolution(transfer)
+            if (more := _increase(transfer)) > 0:
+                yield from self._limits(transfer, accounts, more)
+                yield from self._spending(transfer, accounts, more)
         elif transfer.kind == "plan":
             if Date.fromisoformat(transfer.fields["execute_on"]) < self.world.today(transfer.debit[0]):
                 yield Decline("day_is_over")
@@ -145,15 +173,16 @@ class Trial:
             yield from self._conditions(transfer)
             if transfer.fields.get("amount_mode") == "up_to":
                 yield from self._reduce_to_what_fits(transfer, accounts, seen)
-            yield from self._limits(transfer, accounts)
-            yield from self._refund(transfer) if transfer.kind == "reverse" else self._spending(transfer, accounts)
+            yield from self._limits(transfer, accounts, transfer.amount)
+            yield from self._refund(transfer) if transfer.is_refund else self._spending(transfer, accounts, transfer.amount)
         yield from self._periods(transfer)
 
     def _account_states(self, transfer: Transfer, accounts: dict[str, Account]) -> Iterator[Decline]:
         for side, account in accounts.items():
-            if account.settings.status == "closed" and transfer.kind not in ("post", "void"):
+            if account.settings.status == "closed" and transfer.kind not in ("post", "void", "adjust"):
                 yield Decline("account_closed", _at_fault(transfer, account.key))
-            if account.settings.frozen in (side + "s", "both") and transfer.kind not in ("void", "plan"):
+            moves = _increase(transfer) > 0 if transfer.kind == "adjust" else transfer.kind not in ("void", "plan")
+            if account.settings.frozen in (side + "s", "both") and moves:
                 yield Decline("account_frozen", _at_fault(transfer, account.key))
 
     def _resolution(self, transfer: Transfer) -> Iterator[Decline]:
@@ -166,13 +195,18 @@ class Trial:
                 yield Decline("pending_expired", certain=False)
             yield Decline("already_resolved")
         elif target.kind == "hold":
-            if timeout := target.fields.get("timeout_seconds", 0) * SECOND:
-                if self._received_at + CLOCK_SKEW >= target.transaction.sent_at + timeout:
-                    late = self._sent_at - CLOCK_SKEW > (target.transaction.committed_at or 0) + timeout
+            if timeout := target.timeout_seconds * SECOND:
+                timed = (target.timed_by or target).transaction
+                if self._received_at + CLOCK_SKEW >= timed.sent_at + timeout:
+                    late = self._sent_at - CLOCK_SKEW > (timed.committed_at or 0) + timeout
                     yield Decline("pending_expired", certain=late and not target.captured)
                     if target.captured:
                         yield Decline("already_resolved", certain=late)
-            if transfer.amount > target.remaining:
+            if transfer.as_one != target.as_one:
+                yield Decline("held_as_one")
+            elif int(transfer.fields.get("expected_amount", target.remaining)) != target.remaining:
+                yield Decline("unexpected_amount")
+            elif transfer.kind == "post" and transfer.amount > target.remaining and "over_capture" not in transfer.fields:
                 yield Decline("amount_exceeds_pending")
 
     def _conditions(self, transfer: Transfer) -> Iterator[Decline]:
@@ -191,6 +225,8 @@ class Trial:
     def _reduce_to_what_fits(self, transfer: Transfer, accounts: dict[str, Account], seen: Json) -> Iterator[Decline]:
         rooms = [room(account.settings, self._totals_of(account), side) for side, account in accounts.items()]
         rooms += [_room_below_overflow(self._totals_of(account), side) for side, account in accounts.items()]
+        if "min_balance" in transfer.fields and "debit" in accounts:
+            rooms.append(available_to_debit(self._totals_of(accounts["debit"])) - int(transfer.fields["min_balance"]))
         transfer.amount = max(0, min([transfer.amount] + [left for left in rooms if left is not None]))
         if transfer.amount == 0:
             yield Decline("insufficient_funds")
@@ -201,14 +237,14 @@ class Trial:
         # If the spending limits leave nothing, one unit is asked for, and they decline it.
         transfer.amount = max(1, least, min(most, int(seen.get("amount", 0))))
 
-    def _limits(self, transfer: Transfer, accounts: dict[str, Account]) -> Iterator[Decline]:
+    def _limits(self, transfer: Transfer, accounts: dict[str, Account], amount: int) -> Iterator[Decline]:
         for side, account in accounts.items():
             totals = self._totals_of(account)
             left = room(account.settings, totals, side)
-            if left is not None and transfer.amount > left:
-                details = {"rule": "overdraft", "limit": str(account.settings.overdraft), "left": self._left(left, left, transfer.amount)}
+            if left is not None and amount > left and not transfer.as_one and "force" not in transfer.fields:
+                details = {"rule": "overdraft", "limit": str(account.settings.overdraft), "left": self._left(left, left, amount)}
                 yield Decline("insufficient_funds" if side == "debit" else "credit_limit_exceeded", _at_fault(transfer, account.key) | details)
-            if transfer.amount > _room_below_overflow(totals, side):
+            if amount > _room_below_overflow(totals, side):
                 yield Decline("amount_overflow")
 
     def _allowances(self, account: Account, side: str) -> Iterator[Allowance]:
@@ -219,31 +255,31 @@ class Trial:
                 left = max(0, limit - (spent - self._before.get(account.key, account.totals).spent))
                 yield Allowance(rule, limit, left, left)
             else:
-                yield Allowance(rule, limit, max(0, limit - spent - account.spent_margin), max(0, limit - spent))
+                yield Allowance(rule, limit, max(0, limit - spent - account.spent_margin), max(0, limit - max(0, spent - account.spent_deficit)))
 
-    def _spending(self, transfer: Transfer, accounts: dict[str, Account]) -> Iterator[Decline]:
+    def _spending(self, transfer: Transfer, accounts: dict[str, Account], amount: int) -> Iterator[Decline]:
         for side, account in accounts.items():
             for rule, limit, least, most in self._allowances(account, side):
-                if transfer.amount <= least:
+                if amount <= least or "force" in transfer.fields:
                     continue
                 details = _at_fault(transfer, account.key) | {"rule": rule, "limit": str(limit)}
                 if rule != "payment":
                     resets_at = self.world.calendar(account.key[0]).window(rule, self.world.now)[1]
-                    details |= {"left": self._left(least, most, transfer.amount), "resets_at": format_time(resets_at)}
-                yield Decline("spending_limit_exceeded", details, certain=transfer.amount > most)
+                    details |= {"left": self._left(least, most, amount), "resets_at": format_time(resets_at)}
+                yield Decline("spending_limit_exceeded", details, certain=amount > most)
 
     def _refund(self, refund: Transfer) -> Iterator[Decline]:
         payment = refund.follows
         assert payment is not None
         left = payment.refundable
         details = {"paid": str(payment.amount), "refunded": str(payment.amount - left), "refundable": str(left)}
-        if left == 0 or (payment.refunds and not refund.is_partial_refund):
-            yield Decline("already_reversed", details if any(part.is_partial_refund for part in (refund, *payment.refunds)) else {})
+        if left == 0 or (payment.refunded and not refund.counts_parts):
+            yield Decline("already_reversed", details if refund.counts_parts or payment.shows_sums else {})
         elif refund.amount > left:
             yield Decline("refund_exceeds_payment", details)
 
     def _early_refund(self, refund: Transfer) -> Decline | None:
-        payment = refund.follows if refund.kind == "reverse" and refund.is_dated else None
+        payment = refund.follows if refund.is_refund and refund.is_dated else None
         early = payment is not None and any(self.world.day_of(refund, name) < self.world.day_of(payment, name) for name in refund.ledgers)
         return Decline("dated_before_payment") if early else None
 
@@ -254,21 +290,31 @@ class Trial:
                 yield Decline("period_closed", {"closed_through": str(periods[-1].through), "first_open": str(periods[-1].through + DAY)})
 
 
+def _increase(transfer: Transfer) -> int:
+    """What an adjustment, or a capture with `over_capture`, takes beyond its open hold."""
+    hold = transfer.follows
+    may_exceed = transfer.kind == "adjust" or "over_capture" in transfer.fields
+    if hold is None or hold.status != "pending" or not may_exceed or transfer.as_one != hold.as_one:
+        return 0
+    return 0 if int(transfer.fields.get("expected_amount", hold.remaining)) != hold.remaining else transfer.amount - hold.remaining
+
+
 def _was_seen(rule: Decline, transfer: Transfer, seen: Json) -> bool:
     error = (seen.get("errors") or [{}])[0]
     if transfer.follows:
         return rule.code == seen.get("code") and error.get("transfer_id") in (None, transfer.follows.id)
-    return rule.code == seen.get("code") and error.get("pointer") in (None, f"/transfers/{rule.leg}")
+    return rule.code == seen.get("code") and error.get("pointer") in (None, "/transfers", f"/transfers/{rule.leg}")
 
 
-def _wrong_target(transfer: Transfer) -> Decline | None:
+def _wrong_target(world: World, transfer: Transfer) -> Decline | None:
     """Whether there is anything to capture, void or refund is checked before all other rules."""
     target = transfer.follows
     if target is None or transfer.kind == "move":
         return None
-    kinds = {"post": ("hold",), "void": ("hold", "plan"), "reverse": ("move", "post")}[transfer.kind]
-    if target.kind in kinds and target.status != "refused":
+    kinds = ("move", "post") if transfer.is_refund else ("hold", "plan") if transfer.kind == "void" else ("hold",)
+    undoes = transfer.is_refund and target.can_be_undone and world.has_orders
+    if (target.kind in kinds or undoes) and target.status != "refused":
         return None
-    if transfer.kind != "reverse":
+    if not transfer.is_refund:
         return Decline("not_pending")
     return Decline("not_posted", {"posted_by": target.last_capture.id if target.last_capture else None})

@@ -74,6 +74,8 @@ def open_filters(transfer: Transfer) -> tuple[str, ...]:
     decline = transfer.transaction.decline
     if decline is None:
         return ()
+    if transfer.transaction.is_derived:
+        return (*AMOUNT_FILTERS, *DAY_FILTERS)
     return (AMOUNT_FILTERS * ("amount" not in transfer.fields) + DAY_FILTERS * transfer.inherits_date
             + (*AMOUNT_FILTERS, "account") * (decline.code in ("not_posted", "not_pending")))
 

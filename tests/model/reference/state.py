@@ -48,6 +48,8 @@ class Account:
     version: int = 1
     totals: Totals = dataclasses.field(default_factory=Totals)
     spent_margin: int = 0  # How much more than `totals.spent` a recounted window may hold (docs/corrections.md, rule 12).
+    spent_deficit: int = 0  # How much less: a recount sees only the net of legs that are held as one.
+    may_exceed_limit: bool = False  # A statement line may, after a forced transfer or within a transaction that is held as one.
     postings: "list[Posting]" = dataclasses.field(default_factory=list)
 
     def balance(self, debits: int, credits: int) -> int:
@@ -73,7 +75,7 @@ class Decline:
 @dataclasses.dataclass(eq=False)
 class Transfer:
     ledger: str  # The ledger that owns the id.
-    kind: str  # move, hold, post, void, expire, reverse or plan
+    kind: str  # move, hold, post, void, expire, reverse, plan or adjust
     debit: AccountKey
     credit: AccountKey
     amount: int
@@ -82,13 +84,43 @@ class Transfer:
     transaction: "Transaction" = dataclasses.field(init=False, repr=False)
     status: str = "posted"
     resolved_by: "Transfer | None" = None
-    last_capture: "Transfer | None" = None
+    captures: "list[Transfer]" = dataclasses.field(default_factory=list)
     captured: int = 0
     expired: bool = False  # A hold that was captured in part stays `posted` when the rest expires.
     remaining: int = 0
     refunds: "list[Transfer]" = dataclasses.field(default_factory=list)
     last_decline: str | None = None  # Of a scheduled transfer.
     inherits_date: bool = False  # Of a refund whose date in `fields` is that of its payment.
+    as_one: bool = False  # Of a leg that is held as one with others, and of what changes it.
+    payment: "Transfer | None" = None  # What a pending refund or an undone refund belongs to; also of what resolves the pending refund.
+    refunded: int = 0
+    last_refund: "Transfer | None" = None  # The last transfer that changed `refunded`.
+    counts_parts: bool = False  # Of a refund that makes its payment show the refunded amount.
+    shows_sums: bool = False  # Of that payment.
+    timed_by: "Transfer | None" = None  # The adjustment that gave a hold its timeout.
+    held: int = 0  # Of a hold: captured and remaining, as of its last adjustment.
+
+    @property
+    def last_capture(self) -> "Transfer | None":
+        return self.captures[-1] if self.captures else None
+
+    @property
+    def timeout_seconds(self) -> int:
+        return int((self.timed_by or self).fields.get("timeout_seconds", 0))
+
+    @property
+    def is_refund(self) -> bool:
+        """A refund or a pending refund; also the refund of a refund."""
+        return self.kind == "reverse" or (self.kind == "hold" and self.payment is not None)
+
+    @property
+    def can_be_undone(self) -> bool:
+        return (self.kind, self.payment is None) in (("reverse", True), ("post", False))
+
+    @property
+    def original(self) -> "Transfer | None":
+        earlier = None if self.kind == "move" else self.follows
+        return earlier and (earlier.original or earlier)
 
     @property
     def id(self) -> str | None:
@@ -105,11 +137,11 @@ class Transfer:
 
     @property
     def refundable(self) -> int:
-        return self.amount - sum(refund.amount for refund in self.refunds)
+        return self.amount - self.refunded
 
     @property
     def is_partial_refund(self) -> bool:
-        return self.kind == "reverse" and ("amount" in self.fields or "rest" in self.fields)
+        return self.is_refund and ("amount" in self.fields or "rest" in self.fields or "pending" in self.fields)
 
     @property
     def is_dated(self) -> bool:
@@ -129,6 +161,7 @@ class Transaction:
     committed_at: int | None = None
     sent_at: int = 0
     step: int = 0  # Transactions of one step ran concurrently.
+    is_derived: bool = False  # The server computed its transfers from the state.
 
     def __post_init__(self) -> None:
         for transfer in self.transfers:
@@ -199,6 +232,7 @@ class Ledger:
 @dataclasses.dataclass
 class World:
     now: int  # When the history began. No business day begins or ends while it runs.
+    has_orders: bool = True  # False for a release before format level 8.
     step: int = 0
     ledgers: dict[str, Ledger] = dataclasses.field(default_factory=dict)
     journal: list[Transaction] = dataclasses.field(default_factory=list)

@@ -11,23 +11,39 @@ from reference.state import Decline, Ledger, Transaction, Transfer, World
 from reference.writes import Write, choose_decline, is_same, note_keys
 
 
-def _new_transfer(ledger: Ledger, fields: Json) -> Transfer:
+def new_transfer(ledger: Ledger, fields: Json) -> Transfer:
     kind = "plan" if "execute_on" in fields else "hold" if "pending" in fields else "move"
     return Transfer(ledger.id, kind, (fields.get("debit_ledger", ledger.id), fields["debit_account"]),
-                    (fields.get("credit_ledger", ledger.id), fields["credit_account"]), fields["amount"], fields)
+                    (fields.get("credit_ledger", ledger.id), fields["credit_account"]), fields["amount"], fields, as_one="as_one" in fields)
+
+
+def legs_of(body: Json, ledger: str) -> list[Json]:
+    """In normal form, with what they inherit from their transaction."""
+    if "transfers" not in body:
+        return [normal_form(body, ledger)]
+    shared = normal_form({name: value for name, value in body.items() if name != "transfers"}, ledger)
+    legs = []
+    for given in body["transfers"]:
+        own = normal_form(given, ledger)
+        leg = {name: value for name, value in shared.items()
+               if not (name.startswith("effective_") and own.keys() & {"effective_at", "effective_date"})} | own
+        if "pending" not in leg or given.get("timeout_seconds") == 0:
+            leg.pop("timeout_seconds", None)
+        legs.append(leg | ({"as_one": True} if "pending" in shared and len(body["transfers"]) > 1 else {}))
+    return legs
 
 
 def post(world: World, ledger: Ledger, request: Request, seen: Observed) -> Expected:
     """A single transfer is a transaction with one leg."""
     body = request.body or {}
-    legs = [normal_form(leg, ledger.id) for leg in body.get("transfers", [body])]
+    legs = legs_of(body, ledger.id)
     for leg in () if request.dry_run else legs:
         personal.note_key(ledger, leg, "unknown")
 
     def build() -> Transaction | Expected:
         if any(personal.names_erased_subject(ledger, leg) for leg in legs):
             return problem(410, "subject_forgotten")
-        return Transaction(ledger.id, body.get("id"), legs, [_new_transfer(ledger, leg) for leg in legs])
+        return Transaction(ledger.id, body.get("id"), legs, [new_transfer(ledger, leg) for leg in legs])
 
     return Write(world, ledger, request, seen).run(legs, build)
 
@@ -62,7 +78,7 @@ def _serial_order(world: World, ledger: Ledger, items: dict[str, Json], results:
         agrees = True
         for name in order:
             result = results.get(name, {})
-            transaction = Transaction(ledger.id, name, [items[name]], [_new_transfer(ledger, items[name])], sent_at=seen.sent_at)
+            transaction = Transaction(ledger.id, name, [items[name]], [new_transfer(ledger, items[name])], sent_at=seen.sent_at)
             broken = trial.run(transaction.transfers, result)
             outcomes.append((transaction, broken))
             if broken:

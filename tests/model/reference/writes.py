@@ -6,10 +6,10 @@ from patterns import ANYTHING, SinceLevel7
 from protocol import Json, Request, parse_time
 from reference import booking, documents, personal
 from reference.outcome import Expected, Observed, problem
-from reference.rules import Trial
+from reference.rules import ORDER, Trial
 from reference.state import Decline, Ledger, Transaction, World
 
-CONFLICTS = ("already_resolved", "already_reversed")  # Declines whose status is 409.
+CONFLICTS = ("already_resolved", "already_reversed", "held_as_one")  # Declines whose status is 409.
 
 
 @dataclasses.dataclass
@@ -24,14 +24,15 @@ class Write:
         return (self.request.body or {}).get("id")
 
     def run(self, content: object, build: Callable[[], Transaction | Expected]) -> Expected:
-        """`build` returns the transaction to decide, or the response if there is none. It is not called if the id is in use."""
+        """`build` returns the transaction, perhaps with its decline, or the response if there is none. It is not called if the id is in use."""
         if stored := self.ledger.transactions.get(self.id or ""):
             return self.respond(stored, replayed=True) if is_same(self.ledger, stored, content) else problem(409, "idempotency_conflict")
         transaction = build()
         if isinstance(transaction, Expected):
             return transaction
         transaction.content, transaction.sent_at = content, self.seen.sent_at
-        broken = Trial(self.world, self.seen.sent_at, self.seen.received_at).run(transaction.transfers, self.seen.body)
+        trial = Trial(self.world, self.seen.sent_at, self.seen.received_at)
+        broken = [transaction.decline] if transaction.decline else trial.run(transaction.transfers, self.seen.body)
         if broken:
             return self._decline(transaction, broken)
         transaction.id = self.id or self.seen.body.get("id")
@@ -42,6 +43,9 @@ class Write:
         return self.respond(transaction, replayed=False)
 
     def _decline(self, transaction: Transaction, broken: list[Decline]) -> Expected:
+        named = self.seen.stored.get("refused_transfer") or (self.seen.body.get("errors") or [{}])[0].get("transfer_id", "")
+        if not broken[0].certain and (transaction.is_derived or transaction.transfers[0].as_one):
+            broken = [rule for rule in broken if str(rule.leg) == (named.partition("~")[2] or "0") and rule.code == self.seen.code] or broken
         decline = choose_decline(broken, self.seen.code, self.seen.body)
         booking.mark_declined(self.world, transaction, decline)
         if not self.request.dry_run:
@@ -51,7 +55,8 @@ class Write:
         # The model cannot predict these exactly, but every later response must repeat them.
         decline.details = decline.details | {name: self.seen.body[name] for name in ("refused_at", "left") if name in self.seen.body}
         # What exceeds the rest of a payment may be declined at once (docs/corrections.md, rule 2), and so may a repeat without an id.
-        may_come_first = "refundable" in decline.details or (self.id is None and decline.code in CONFLICTS) or not decline.certain
+        may_come_first = "refundable" in decline.details or ORDER.index(decline.code) >= ORDER.index("held_as_one")
+        may_come_first = may_come_first or (self.id is None and decline.code in CONFLICTS) or not decline.certain
         if decline.code != broken[0].code and not may_come_first:
             expected.first_rule = broken[0].code
         return expected
@@ -64,7 +69,7 @@ class Write:
             if self.id is None and transaction.transfers[0].follows and code not in (*CONFLICTS, "not_pending", "not_posted", "pending_expired"):
                 recorded = None  # An earlier attempt had another id, and may still be booked.
             body = documents.decline_details(transaction) | {"code": code, "retryable": False, "recorded": recorded}
-            if self.request.route == "POST /*/transactions" and len(transaction.transfers) > 1:
+            if self.request.route == "POST /*/transactions" and len(transaction.transfers) > 1 and not transaction.is_derived:
                 body["errors"] = [{"pointer": f"/transfers/{transaction.decline.leg}", "code": code}]
             return Expected(409 if code in CONFLICTS else 422, body, replayed)
         shown = [documents.transfer_as_booked(self.world, transfer, self.ledger.id) for transfer in transaction.transfers]

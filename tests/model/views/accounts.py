@@ -28,7 +28,7 @@ def _hold_item(account: Account, hold: Transfer) -> Item:
     ledger = account.key[0]
     side, other = ("debit", hold.credit) if hold.debit == account.key else ("credit", hold.debit)
     return Item({"id": hold.id, "ledger": one_of(None, ledger) if hold.ledger == ledger else hold.ledger, "side": side, "counterpart": other[1],
-                 "counterpart_ledger": None if other[0] == ledger else other[0], "amount": str(hold.amount),
+                 "counterpart_ledger": None if other[0] == ledger else other[0], "amount": str(hold.held),
                  "remaining_amount": str(hold.remaining), "expires_at": documents.expires_at(hold)}, "hold")
 
 

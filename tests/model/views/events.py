@@ -12,7 +12,7 @@ def check_events(session: Session, ledger: Ledger) -> None:
     random = session.random
     selections = [Selection(ledger.id, TYPES), Selection(ledger.id)]
     for account in [None, *session.sample(list(ledger.accounts), 2)]:
-        types = random.choice((None, TYPES, tuple(random.sample(TYPES, 5)), tuple(random.sample(TYPES[:4], 2))))
+        types = random.choice((None, TYPES, tuple(random.sample(TYPES[:len(TYPES) - session.old_release], 5)), tuple(random.sample(TYPES[:4], 2))))
         selections.append(Selection(ledger.id, types, account, cross_ledger=session.old_release or random.random() < 0.6))
     for selection in dict.fromkeys(selections):
         path = f"/{ledger.id}/events"

@@ -5,6 +5,7 @@ import urllib.parse
 from xml.etree import ElementTree
 
 from harness.session import Session
+from patterns import SinceLevel7
 from protocol import Json, format_time, parse_time, to_datetime, with_query
 from reference.state import Account, AccountKey, Ledger, Posting, Transfer
 from views.matching import Item, compare_items
@@ -48,7 +49,9 @@ def _account_name(key: AccountKey) -> str:
 
 def _entry(transfer: Transfer, asset: str) -> Json:
     fields = transfer.fields
-    return {"id": transfer.id, "code": fields.get("code", ""), "reference": fields.get("reference"),
+    return {"original": SinceLevel7(transfer.original.id) if transfer.original else None,
+            "original_reference": SinceLevel7(transfer.original.fields.get("reference")) if transfer.original else None,
+            "id": transfer.id, "code": fields.get("code", ""), "reference": fields.get("reference"),
             "committed": format_time(transfer.transaction.committed_at), "effective": fields.get("effective_at") or fields.get("effective_date"),
             "postings": [[_account_name(transfer.debit), _decimal(transfer.amount, asset)],
                          [_account_name(transfer.credit), _decimal(-transfer.amount, asset)]]}
@@ -85,7 +88,7 @@ def _parse_journal(text: str) -> tuple[list[Json], list[list[str]], list[list[st
             balances.append([name(found[1] or found[3]), found[2] or found[4]])
         elif found := re.fullmatch(r'[\d-]{10} (?:\((\S+)\) ?(.*)|\* "(.*)"|(brought forward))', line):
             entries.append({"id": found[1], "code": urllib.parse.unquote(found[2] or found[3] or found[4] or ""), "postings": []})
-        elif found := re.fullmatch(r' +(?:; (\w+): (.*)|(transfer|reference|committed|effective): "(.*)")', line):
+        elif found := re.fullmatch(r' +(?:; (\w+): (.*)|(transfer|reference|committed|effective|original\w*): "(.*)")', line):
             entries[-1]["id" if found[3] == "transfer" else found[1] or found[3]] = urllib.parse.unquote(found[2] or found[4] or "")
         elif found := re.fullmatch(r" +(\S+:\S+)  (\S+) \S+", line):
             entries[-1]["postings"].append([name(found[1]), found[2]])

@@ -30,6 +30,9 @@ def check_transfer_lists(session: Session, ledger: Ledger) -> None:
     for query in queries:
         if query not in forbidden:
             _check_query(session, ledger, query, transfers, patterns)
+    of_booked = [query for query in queries if query not in forbidden and query.get("status") != "refused"]
+    for query in () if session.old_release else session.sample(of_booked, 3):
+        _check_orders(session, ledger, query, [transfer for transfer in transfers if search.matches(session.world, ledger.id, transfer, query)])
 
 
 def _distinct(queries: list[Json]) -> list[Json]:
@@ -91,6 +94,23 @@ def _check_query(session: Session, ledger: Ledger, query: Json, transfers: list[
                   lambda document: f"decline {document['refusal']}" if document["refusal"] else document.get("kind", "move"))
     if len(session.differences) == before and not _is_in_order(query, found, matching):
         session.report(f"{what}: order", f"{context}: {[(document['id'], document['committed_at']) for document in found]}")
+
+
+def _check_orders(session: Session, ledger: Ledger, query: Json, matching: list[Transfer]) -> None:
+    """The same query for transactions, or with what is related to its results. Nothing may be listed twice."""
+    collection, related = session.random.choice((("transfers", True), ("transactions", True), ("transactions", False)))
+    whole = collection == "transactions"
+    own = [leg for transfer in matching if transfer.ledger == ledger.id for leg in (transfer.transaction.transfers if whole else [transfer])]
+    listed = matching + (documents.followers(session.world, own) if related else [])
+    expected: dict[tuple[str, str | None], Json] = {(transfer.ledger, transfer.id): {"original": documents.original(transfer)} for transfer in listed}
+    if whole:
+        expected = {(transfer.ledger, transfer.transaction.id):
+                    {"totals": documents.totals(session.world, transfer.transaction) if transfer.ledger == ledger.id else None}
+                    for transfer in listed}
+    path, query = f"/{ledger.id}/{collection}", query | ({"related": "true"} if related else {})
+    items = [Item(pattern | {"ledger": owner, "id": name}, "item") for (owner, name), pattern in expected.items()]
+    compare_items(session, "related" if related else collection, f"GET {with_query(path, query)}", items, session.items(collection, path, query),
+                  lambda document: f"{document['ledger']} {document['id']}", lambda _: "item")
 
 
 def _is_in_order(query: Json, found: list[Json], matching: list[Transfer]) -> bool:

@@ -24,13 +24,13 @@ def _has_outcome(ledger: Ledger, request: Request) -> bool:
             return all(item["id"] in ledger.accounts for item in body.get("accounts", [body]))
         case ["periods"]:
             return any(str(period.through) == body["through"] for period in ledger.periods)
-        case ["transfers", "batch"]:
-            return all(item["id"] in ledger.transactions for item in body["transfers"])
+        case ["transfers" | "holds" as items, "batch"]:
+            return all(item["id"] in ledger.transactions for item in body[items])
         case ["transfers" | "transactions", name, "cancel"]:
             return name in ledger.transactions
         case ["transfers", name, _] if "id" not in body:
             target = ledger.transfer(name)
-            return target is not None and bool(target.refunds or (target.resolved_by and target.status != "pending"))
+            return target is not None and bool(target.refunded or (target.resolved_by and target.status != "pending"))
         case ["transfers" | "transactions", *_]:
             return body.get("id") in ledger.transactions
     return False

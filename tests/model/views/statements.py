@@ -53,12 +53,13 @@ def _lines(account: Account, postings: list[Posting]) -> list[Json]:
                       "side": posting.side, "amount": str(transfer.amount), "counterpart": other[1],
                       "counterpart_ledger": None if other[0] == account.key[0] else other[0], "committed_at": format_time(posting.committed_at)}
                      | {name: transfer.fields.get(name) for name in ("effective_at", "effective_date", "code", "reference")}
+                     | {"original": documents.original(transfer)}
                      | documents.posted_totals(account, sums["debit"], sums["credit"]))
     return lines
 
 
 def _check_limit(session: Session, account: Account, postings: list[Posting]) -> None:
-    for posting, line in zip(postings, _lines(account, postings)):
+    for posting, line in () if account.may_exceed_limit else zip(postings, _lines(account, postings)):
         totals = Totals(int(line["debits_posted"]), int(line["credits_posted"]))
         if (rules.room(posting.settings, totals, posting.side) or 0) < 0:
             session.report("line beyond the account's limit", f"GET {_path(account)}: {line['transfer_id']} shows a balance of {line['balance']}")

@@ -1,7 +1,17 @@
 """Transfers and transactions, read by id."""
 from harness.session import Session
+from patterns import Matcher
+from protocol import Json
 from reference import documents
-from reference.state import Ledger
+from reference.state import Ledger, Transaction
+
+
+def _whole(session: Session, transaction: Transaction) -> Json:
+    totals = documents.totals(session.world, transaction)
+    if session.old_release or totals is None:
+        return {}
+    related = sorted({str(transfer.transaction.id) for transfer in documents.followers(session.world, transaction.transfers)})
+    return {"totals": totals, "related": Matcher(str(related), lambda found: sorted(one["id"] for one in found or ()) == related)}
 
 
 def check_transfers(session: Session, ledger: Ledger) -> None:
@@ -9,7 +19,7 @@ def check_transfers(session: Session, ledger: Ledger) -> None:
     for name, transaction in ledger.transactions.items():
         what = f"decline {transaction.decline.code}" if transaction.decline else "booked" if transaction.transfers else "cancelled"
         if len(transaction.transfers) > 1 or session.random.random() < 0.2:
-            session.check(what, f"/{ledger.id}/transactions/{name}", documents.transaction_now(world, transaction))
+            session.check(what, f"/{ledger.id}/transactions/{name}", documents.transaction_now(world, transaction) | _whole(session, transaction))
         elif not transaction.transfers:
             session.check(what, f"/{ledger.id}/transfers/{name}", {"id": name, "status": "cancelled"})
         for transfer in session.sample(transaction.transfers, 1):

@@ -99,6 +99,7 @@ TEST(AuditFold, KeepsReferencesInACheckpointAndReadsOneWithout) {
 
   // Version 3 is the same without the references at its end; the version stands behind the cluster's id.
   std::string older = saved;
+  older.pop_back();  // the count of forced transfers
   for (const audit::LargeTransfer& transfer : first.largest)
     older.resize(older.size() - 1 - transfer.reference.size());
   older[1 + first.cluster_id.size()] = 3;

@@ -88,6 +88,11 @@ std::string EncodeEntryRow(LogIndex index, const EntryRow& row) {
   out.Varint(row.changes.size());
   for (uint32_t command : row.changes) out.Varint(command);
   out.Varint(row.transfers);
+  for (uint32_t n = 0; n < row.transactions.size(); ++n) {
+    if (row.transactions[n].held == 0) continue;
+    out.Varint(n);
+    WriteAmount(out, row.transactions[n].held);
+  }
   return bytes;
 }
 
@@ -113,6 +118,13 @@ absl::StatusOr<EntryRow> DecodeEntryRow(LogIndex index, std::string_view bytes) 
   uint64_t changes = in.Varint();
   for (uint64_t i = 0; i < changes && in.ok(); ++i) row.changes.push_back(static_cast<uint32_t>(in.Varint()));
   row.transfers = in.Varint();
+  for (uint64_t least = 0; in.ok() && in.remaining() > 0;) {
+    const uint64_t n = in.Varint();
+    const Amount held = ReadAmount(in);
+    if (n < least || n >= row.transactions.size() || held == 0) in.Fail();
+    if (in.ok()) row.transactions[n].held = held;
+    least = n + 1;
+  }
   if (!in.AtEnd()) return absl::DataLossError("the row of what an entry did is damaged");
   return row;
 }

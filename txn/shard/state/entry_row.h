@@ -19,6 +19,7 @@ struct PostedTransaction {
   LogTime committed_at;
   LogIndex body_at;
   uint32_t command = 0;
+  Amount held = 0;  // by a hold with `up_to`, whose body does not say it
   friend bool operator==(const PostedTransaction&, const PostedTransaction&) = default;
 };
 

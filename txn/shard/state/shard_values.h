@@ -78,6 +78,10 @@ struct FollowUp {
   LogTime counted_at{};  // of a hold, where an account here had limits on spending: when it was voted on
   LogTime notice_at{};   // of a hold, on its debit account's shard: when an event says that it will expire
   PlanTries plan{};
+  // Of a hold, as in TransferExtras.
+  bool as_one = false;
+  std::string payment{};
+  Amount payment_amount = 0;
   friend bool operator==(const FollowUp&, const FollowUp&) = default;
 };
 

@@ -50,7 +50,24 @@ FollowUp Opened(const Claim& claim, LogTime at) {
   // One whose time passed while the hold was in doubt is told by this entry.
   if (claim.notice_at != LogTime{}) opened.notice_at = std::max(claim.notice_at, at);
   opened.plan = claim.plan;
+  opened.as_one = claim.terms->as_one;
+  opened.payment = claim.terms->payment;
+  opened.payment_amount = claim.terms->payment_amount;
   return opened;
+}
+
+void Adjust(const Claim& claim, LogTime at, FollowUp* hold) {
+  hold->remaining = claim.held;
+  hold->held = hold->posted + hold->remaining;
+  if (!claim.terms->timeout_us.has_value()) return;
+  hold->expires_at = claim.expires_at;
+  hold->notice_at = claim.notice_at == LogTime{} ? LogTime{} : std::max(claim.notice_at, at);
+}
+
+void Restore(const Claim& claim, FollowUp* payment) {
+  // A full refund leaves a row without amounts on one shard, and none on the other.
+  if (payment->held == 0) payment->held = payment->posted = claim.held;
+  payment->posted -= std::min(payment->posted, claim.posted);
 }
 
 /// The entries of `FollowUpTable::foreign_` that a hold has: none unless it crosses ledgers.
@@ -113,8 +130,12 @@ void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
       break;
     case TransferKind::kReverse:
       Check(found == nullptr || claim.held != 0, "a transfer is reversed once");
-      if (found == nullptr) now.held = claim.held;
-      now.posted += claim.posted;
+      if (claim.terms->restores) {
+        Restore(claim, &now);
+      } else {
+        if (found == nullptr) now.held = claim.held;
+        now.posted += claim.posted;
+      }
       now.remaining = now.held - std::min(now.held, now.posted);
       now.status = now.remaining == 0 ? FollowUpStatus::kReversed : FollowUpStatus::kRefunded;
       break;
@@ -131,6 +152,11 @@ void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
       now.remaining -= claim.held;
       now.posted += claim.posted;
       if (now.remaining == 0) now.status = EndedBy(claim, now.posted);
+      break;
+    case TransferKind::kAdjust:
+      Check(found != nullptr && found->status == FollowUpStatus::kHeld,
+            "a hold is adjusted while it is open");
+      Adjust(claim, at, &now);
       break;
   }
   Put(claim.key, found == nullptr ? nullptr : &before, std::move(now));
@@ -169,10 +195,9 @@ void FollowUpTable::Put(std::string_view key, const FollowUp* before, FollowUp n
       const auto opened = open_.emplace(name, std::move(now)).first;
       return Enter(opened->first, opened->second);
     }
-    open->second.remaining = now.remaining;
-    open->second.posted = now.posted;
-    open->second.last = std::move(now.last);
-    return;
+    Leave(open->first, open->second);
+    open->second = std::move(now);
+    return Enter(open->first, open->second);
   }
   if (open != open_.end()) {
     Leave(open->first, open->second);
@@ -268,6 +293,14 @@ std::vector<std::string> FollowUpTable::HoldsOn(std::string_view account, std::s
        at != by_account_.end() && at->first == account && holds.size() < limit; ++at)
     holds.emplace_back(at->second);
   return holds;
+}
+
+std::vector<const FollowUp*> FollowUpTable::OpenLegs(std::string_view transaction) const {
+  const std::string prefix = std::string(transaction) + '~';
+  std::vector<const FollowUp*> legs;
+  for (auto at = open_.lower_bound(prefix); at != open_.end() && at->first.starts_with(prefix); ++at)
+    legs.push_back(&at->second);
+  return legs;
 }
 
 Digest FollowUpTable::ElementOf(std::string_view key, const FollowUp& follow_up) const {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -31,7 +32,7 @@ struct Claim {
   uint32_t transfer = 0;  // its number in the body
   std::string key;        // ledger key of the hold, or of the transfer that is followed up
   Amount held =
-      0;  // kHold, kPlan: how much; kPost, kVoid, kExpire: what of it is released; a part: what was paid...
+      0;  // kHold, kPlan, kAdjust: how much; kPost, kVoid, kExpire: what of it is released; a part: what was paid...
   Amount posted = 0;   // ...and what of that is posted, or given back
   LogTime expires_at;  // kHold, on its debit account's shard
   std::string debit_account;
@@ -39,6 +40,20 @@ struct Claim {
   LogTime counted_at{};  // kHold: as in FollowUp
   LogTime notice_at{};
   PlanTries plan{};  // kPlan; of a kMove that carries one out, in `tries` which try it is
+  /// What level 8 added (orders.md).
+  struct Terms {
+    bool as_one = false;  // kHold: these three as in FollowUp
+    std::string payment;
+    Amount payment_amount = 0;
+    std::optional<int64_t>
+        timeout_us;  // kHold, kAdjust, on the debit account's shard: counts from the commit; 0: never
+    int64_t notice_us = 0;
+    bool restores = false;  // kReverse: `posted` becomes refundable again
+    bool numbered =
+        false;  // of a derived body with several transfers: the row names the transfer, and not its transaction
+    friend bool operator==(const Terms&, const Terms&) = default;
+  };
+  Boxed<Terms> terms{};
   friend bool operator==(const Claim&, const Claim&) = default;
 };
 
@@ -80,6 +95,9 @@ class FollowUpTable {
   LogTime NextNotice(LogTime now) const;
   /// Open holds on either side of an account, by ledger key above `after`.
   std::vector<std::string> HoldsOn(std::string_view account, std::string_view after, size_t limit) const;
+
+  /// The open holds of the transaction that has this ledger key and several transfers. Good until the next change.
+  std::vector<const FollowUp*> OpenLegs(std::string_view transaction) const;
 
   /// Open holds that expire at `now` or before, the earliest first.
   std::vector<std::string> ExpiredHolds(LogTime now, size_t limit) const;

@@ -66,8 +66,8 @@ void AddStrictLookups(const TransactionView& body, ShardId shard, uint32_t shard
   for (uint32_t i = 0; i < body.transfers.size(); ++i) {
     const TransferView& transfer = body.transfers[i];
     const TransferKind kind = transfer.kind;
-    const bool posts_nothing =
-        kind == TransferKind::kHold || kind == TransferKind::kVoid || kind == TransferKind::kCancel;
+    const bool posts_nothing = kind == TransferKind::kHold || kind == TransferKind::kVoid ||
+                               kind == TransferKind::kCancel || kind == TransferKind::kAdjust;
     if (!posts_nothing && transfer.debit_ledger.empty() && transfer.credit_ledger.empty()) continue;
     if (kind == TransferKind::kCancel && ShardOfTransaction(body.ledger, body.id, shards) == shard)
       AddWords(transfer, i, {}, lookups);

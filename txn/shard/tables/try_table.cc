@@ -23,6 +23,8 @@ constexpr uint8_t kLegReleases = 4;
 constexpr uint8_t kLegIsExact = 8;
 constexpr uint8_t kLegIsAtMost = 16;
 constexpr uint8_t kLegCounts = 32;
+constexpr uint8_t kLegIsNetted = 64;
+constexpr unsigned kExpansionFollows = 128;  // of the kind of the vote
 constexpr size_t kKeyBytesMax = limits::kLedgerBytesMax + 1 + limits::kTransactionIdBytesMax;
 
 std::string RowKey(ShardId shard, uint64_t sequence) {
@@ -65,7 +67,8 @@ std::string EncodeTry(const OpenTry& t) {
   out.Bytes(t.key);
   out.Raw(t.digest.view());
   out.Varint(t.attempt);
-  out.U8(static_cast<uint8_t>(t.kind));
+  out.U8(static_cast<uint8_t>(static_cast<unsigned>(t.kind) | (t.expansion != 0 ? kExpansionFollows : 0)));
+  if (t.expansion != 0) WriteAmount(out, t.expansion);
   out.Varint(static_cast<uint64_t>(t.at.value));
   out.U8(static_cast<uint8_t>(t.refusal));
   out.Varint(t.transfer);
@@ -82,12 +85,13 @@ std::string EncodeTry(const OpenTry& t) {
     out.Varint(leg.transfer);
     out.U8(static_cast<uint8_t>(static_cast<unsigned>(leg.leg.side) | (leg.leg.held != 0 ? kLegHolds : 0u) |
                                 (leg.leg.released != 0 ? kLegReleases : 0u) | (leg.exact ? kLegIsExact : 0u) |
-                                (leg.leg.at_most ? kLegIsAtMost : 0u) |
+                                (leg.leg.at_most ? kLegIsAtMost : 0u) | (leg.leg.netted ? kLegIsNetted : 0u) |
                                 (leg.leg.counts_at != LogTime{} ? kLegCounts : 0u)));
     WriteAmount(out, leg.leg.amount);
     if (leg.leg.held != 0) WriteAmount(out, leg.leg.held);
     if (leg.leg.released != 0) WriteAmount(out, leg.leg.released);
     if (leg.leg.counts_at != LogTime{}) out.I64(leg.leg.counts_at.value);
+    if (leg.leg.netted) WriteAmount(out, leg.leg.covered);
     if (leg.leg.side == Side::kDebit) out.Bytes(leg.credit_account);
   }
   if (t.amount == 0 && t.claims.empty() && t.lookups.empty() && !t.figures.any()) return value;
@@ -103,7 +107,7 @@ std::string EncodeTry(const OpenTry& t) {
 /// False: no transfer does this to an account.
 bool IsSound(const Leg& leg) {
   const bool bounded = std::max({leg.amount, leg.held, leg.released}) <= kTransferAmountMax;
-  return bounded && (leg.released == 0 || (leg.held == 0 && leg.amount <= leg.released));
+  return bounded && (leg.released == 0 || leg.held == 0) && leg.covered <= leg.amount;
 }
 
 /// No `accounts`: the leg names none.
@@ -117,10 +121,12 @@ void ReadLeg(ByteReader& in, AccountCache* accounts, OpenTry* t) {
   if (flags & kLegHolds) leg.leg.held = ReadAmount(in);
   if (flags & kLegReleases) leg.leg.released = ReadAmount(in);
   if (flags & kLegCounts) leg.leg.counts_at = LogTime{in.I64()};
+  leg.leg.netted = (flags & kLegIsNetted) != 0;
+  if (leg.leg.netted) leg.leg.covered = ReadAmount(in);
   leg.leg.side = static_cast<Side>(flags & 1);
   if (leg.leg.side == Side::kDebit) leg.credit_account = std::string(in.Bytes());
   if (counterpart >= limits::kShardsMax || transfer >= limits::kTransfersPerTransactionMax ||
-      flags >= 2 * kLegCounts)
+      flags >= 2 * kLegIsNetted)
     in.Fail();
   if (!in.ok()) return;
   leg.counterpart = ShardId{static_cast<uint32_t>(counterpart)};
@@ -143,10 +149,12 @@ absl::StatusOr<OpenTry> DecodeTry(std::string_view value, AccountCache* accounts
   t.key = ReadLedgerKey(in);
   t.digest = Digest::FromRaw(in.Raw(32));
   t.attempt = ReadAttempt(in);
-  uint8_t kind = in.U8();
+  const unsigned head = in.U8();
+  const unsigned kind = head & ~kExpansionFollows;
+  if ((head & kExpansionFollows) != 0) t.expansion = ReadAmount(in);
   if (kind < static_cast<uint8_t>(VoteKind::kPrepared) || kind > static_cast<uint8_t>(VoteKind::kResolved))
     in.Fail();
-  t.kind = static_cast<VoteKind>(kind);
+  if (in.ok()) t.kind = static_cast<VoteKind>(kind);
   t.at = LogTime{static_cast<int64_t>(in.Varint())};
   std::optional<Outcome> refusal = OutcomeFromNumber(in.U8());
   if (!refusal.has_value()) in.Fail();
@@ -187,6 +195,7 @@ Digest ElementOf(const MultisetDigest& digest, const OpenTry& opened) {
   out.Varint(opened.body_at.value);
   if (opened.amount != 0) WriteAmount(out, opened.amount);
   if (opened.figures.any()) WriteRefusalFigures(out, *opened.figures);
+  if (opened.expansion != 0) WriteAmount(out, opened.expansion);
   return digest.Element(bytes);
 }
 
@@ -200,6 +209,7 @@ Vote OpenTry::AsVote() const {
   vote.of = OfTry();
   vote.at = at;
   vote.amount = amount;
+  vote.expansion = expansion;
   vote.refusal = refusal;
   vote.transfer = transfer;
   vote.figures = figures;
@@ -313,8 +323,7 @@ absl::Status TryTable::Recover(Engine& engine, AccountCache& accounts, uint64_t 
 }
 
 absl::Status TryTable::CheckSums() const {
-  const absl::Status differ =
-      absl::DataLossError("an account's in-doubt totals do not match its reservations");
+  absl::Status differ = absl::DataLossError("an account's in-doubt totals do not match its reservations");
   std::map<std::string_view, std::pair<const Account*, Account>> sums;
   for (const OpenTry& t : tries_) {
     for (const ReservedLeg& leg : t.legs) {
@@ -323,7 +332,7 @@ absl::Status TryTable::CheckSums() const {
       const bool is_debit = leg.leg.side == Side::kDebit;
       const Amount left = is_debit ? account->debits_in_doubt - reserved.debits_in_doubt
                                    : account->credits_in_doubt - reserved.credits_in_doubt;
-      if (leg.leg.released == 0 && leg.leg.amount + leg.leg.held > left) return differ;
+      if (AddedInDoubt(leg.leg) > left) return differ;
       Reserve(reserved, leg.leg);
     }
   }

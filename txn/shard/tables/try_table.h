@@ -40,6 +40,7 @@ struct OpenTry {
   VoteKind kind = VoteKind::kBlocked;  // the vote, in its parts
   LogTime at;
   Amount amount = 0;
+  Uint128 expansion = 0;
   Outcome refusal = Outcome::kCommitted;
   uint32_t transfer = 0;
   Boxed<RefusalFigures> figures;

@@ -1,0 +1,74 @@
+#include "api/v1/responses/render_orders.h"
+
+#include <algorithm>
+
+#include "api/v1/responses/render.h"
+#include "ledger/scaling.h"
+#include "txn/shard/placement.h"
+
+namespace paxledger {
+namespace {
+
+/// Empty unless all legs have the same.
+std::string_view SharedText(const std::vector<Transfer>& legs, std::string Transfer::* text) {
+  const bool shared = !legs.empty() && std::ranges::all_of(legs, [&](const Transfer& leg) {
+    return leg.*text == legs.front().*text;
+  });
+  return shared ? legs.front().*text : std::string_view();
+}
+
+void AppendOrderTotals(const OrderTotals& totals, std::string* out) {
+  JsonFields to(out);
+  to.Text("asset", totals.asset)
+      .Text("total", totals.total.Text())
+      .Text("held", totals.held.Text())
+      .Text("captured", totals.captured.Text());
+  to.Text("refunded", totals.refunded.Text()).Text("refundable", totals.refundable.Text());
+}
+
+void AppendSummary(const TransferRead& read, std::string* out) {
+  const Transaction& transaction = read.transaction;
+  const Transfer& first = transaction.transfers.front();
+  TransferKind kind = IsPendingRefund(first) ? TransferKind::kReverse : first.kind;
+  if (transaction.derived.any()) kind = transaction.derived->action;
+  JsonFields to(out);
+  to.Text("id", transaction.id).Text("kind", KindName(kind)).Text("status", TransactionStatus(read));
+  AddTime(to, "committed_at", read.result.committed_at.value);
+  std::vector<FlowLeg> legs;
+  for (size_t i = 0; i < transaction.transfers.size(); ++i) {
+    const Transfer& leg = transaction.transfers[i];
+    const bool has_asset = !leg.asset.empty() || i >= read.result.assets.size();
+    legs.push_back({DebitKey(transaction, leg), CreditKey(transaction, leg),
+                    has_asset ? leg.asset : read.result.assets[i],
+                    read.result.moved != 0 ? read.result.moved : leg.amount});
+  }
+  // A refund has the legs in reverse order.
+  const std::string& asset = kind == TransferKind::kReverse ? legs.back().asset : legs.front().asset;
+  if (const WideAmount total = TotalOf(legs, asset); total != WideAmount{})
+    to.Text("amount", total.Text()).Text("asset", asset);
+}
+
+}  // namespace
+
+void AddOrderFields(std::string* object, const TransferRead& record) {
+  const std::vector<Transfer>& legs = record.transaction.transfers;
+  std::string fields;
+  {
+    JsonFields to(&fields);
+    to.TextIfAny("reference", SharedText(legs, &Transfer::reference))
+        .TextIfAny("code", SharedText(legs, &Transfer::code));
+    if (const std::string_view metadata = SharedText(legs, &Transfer::metadata); !metadata.empty())
+      AddMetadata(to, metadata);
+    to.TextIfAny("follows", record.transaction.derived->order);
+    if (!record.totals.empty()) to.List("totals", record.totals, AppendOrderTotals);
+  }
+  AddMembers(object, fields);
+}
+
+void AddRelated(std::string* object, const std::vector<TransferRead>& related) {
+  std::string fields;
+  JsonFields(&fields).List("related", related, AppendSummary);
+  AddMembers(object, fields);
+}
+
+}  // namespace paxledger

@@ -1,0 +1,115 @@
+// Captures and voids of many holds in one request.
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "absl/strings/str_cat.h"
+#include "api/v1/transfers/outcomes.h"
+#include "base/json/canonical_json.h"
+#include "services/tracing/trace.h"
+#include "txn/write/follow_up_bodies.h"
+
+namespace paxledger {
+namespace {
+
+using HoldOutcomes = std::vector<absl::StatusOr<FollowUpResult>>;
+
+/// Each item has its own error, also if the whole request failed.
+Task<HoldOutcomes> SendHolds(ApiContext& context, const Call& call, HoldBatchRequest request) {
+  const size_t count = request.items.size();
+  const int64_t began_us = context.clock.MonotonicMicros();
+  context.intake.Begin(count);
+  absl::StatusOr<HoldBatchResult> batch =
+      co_await context.node.Ask(&LedgerService::ResolveHolds, std::move(request), call.after, call.deadline);
+  HoldOutcomes outcomes = batch.ok() ? std::move(batch->items) : HoldOutcomes(count, batch.status());
+  const auto in_doubt = std::ranges::count_if(
+      outcomes, [](const auto& one) { return one.ok() && one->result.state == TransactionState::kInDoubt; });
+  context.intake.End(count, count - static_cast<size_t>(in_doubt), began_us, context.clock.MonotonicMicros());
+  co_return outcomes;
+}
+
+/// For a key that is limited to some ledgers, holds across ledgers are checked one by one, and sent afterwards.
+Task<HoldOutcomes> ResolvePermitted(ApiContext& context, const Call& call,
+                                    const std::vector<FollowUpRequest>& items) {
+  HoldBatchRequest own{call.ledger, items, !call.permit.covers_all()};
+  HoldOutcomes outcomes = co_await SendHolds(context, call, std::move(own));
+  HoldBatchRequest across{call.ledger, {}};
+  std::vector<size_t> numbers;
+  for (size_t i = 0; i < items.size(); ++i) {
+    if (!absl::IsPermissionDenied(outcomes[i].status())) continue;
+    const std::optional<HttpResponse> refused = co_await RefuseForeignOriginal(context, call, items[i].of);
+    if (refused.has_value()) {
+      outcomes[i] = refused->status == 404 ? absl::NotFoundError("")
+                                           : absl::UnavailableError("the hold could not be read");
+    } else {
+      across.items.push_back(items[i]);
+      numbers.push_back(i);
+    }
+  }
+  if (numbers.empty()) co_return outcomes;
+  HoldOutcomes later = co_await SendHolds(context, call, std::move(across));
+  for (size_t k = 0; k < numbers.size(); ++k) outcomes[numbers[k]] = std::move(later[k]);
+  co_return outcomes;
+}
+
+InvalidItem RejectedItem(size_t place, const FollowUpRequest& item, const absl::Status& status) {
+  const std::string pointer = absl::StrCat("/holds/", place);
+  if (absl::IsNotFound(status))
+    return {place,
+            item.id,
+            {{ApiCode::kTransferNotFound, FieldPlace::kBody, pointer,
+              absl::StrCat("there is no transfer ", item.of)}}};
+  return {place,
+          item.id,
+          {{ApiCode::kInvalidField, FieldPlace::kBody, absl::StrCat(pointer, "/", FieldOf(status)),
+            std::string(status.message())}}};
+}
+
+FollowUpResult NotSent(const absl::Status& status) {
+  FollowUpResult unsent;
+  unsent.result.state =
+      absl::IsResourceExhausted(status) ? TransactionState::kOverloaded : TransactionState::kUnavailable;
+  unsent.result.reason =
+      absl::IsDeadlineExceeded(status) ? "the request timed out" : std::string(status.message());
+  return unsent;
+}
+
+}  // namespace
+
+Task<HttpResponse> PostHolds(ApiContext& context, Call call) {
+  std::optional<ReadBatch<FollowUpRequest>> read =
+      co_await ReadHoldItems(context, std::move(call.body), call.ledger);
+  if (!read.has_value()) co_return AbandonedProblem(call.path);
+  if (!read->malformed.ok())
+    co_return ProblemAt(ApiCode::kMalformedRequest, call.path, std::string(read->malformed.message()));
+  ParsedBatch<FollowUpRequest>& batch = read->batch;
+  if (!batch.errors.empty()) co_return RenderFieldErrors(std::move(batch.errors), call.path);
+  if (batch.items.empty()) co_return RenderPostedBatch({}, {}, batch.invalid, call.path);
+  for (FollowUpRequest& item : batch.items) item.same_metadata = &SameMetadata;
+  NoteHandover(call.trace);
+  HoldOutcomes outcomes = co_await ResolvePermitted(context, call, batch.items);
+  const std::vector<size_t> places = PlacesOf(batch.items.size(), batch.invalid);
+  std::vector<PostedItem> items;
+  Executed executed;
+  for (size_t i = 0; i < outcomes.size(); ++i) {
+    const absl::Status& status = outcomes[i].status();
+    if (absl::IsCancelled(status)) co_return AbandonedProblem(call.path);
+    if (absl::IsNotFound(status) || absl::IsInvalidArgument(status)) {
+      batch.invalid.push_back(RejectedItem(places[i], batch.items[i], status));
+      continue;
+    }
+    FollowUpResult outcome = status.ok() ? *std::move(outcomes[i]) : NotSent(status);
+    if (!call.permit.scopes().Has(Scope::kTransfersRead)) outcome.result.moved = 0;
+    items.push_back({batch.items[i].id, batch.items[i].kind});
+    executed.transactions.push_back(std::move(outcome.transaction));
+    executed.results.push_back(std::move(outcome.result));
+  }
+  std::ranges::sort(batch.invalid, {}, &InvalidItem::index);
+  std::optional<Executed> settled = co_await SettleConflicts(context, std::move(executed), TermsOf(call));
+  if (!settled.has_value()) co_return AbandonedProblem(call.path);
+  NoteBatch(call.trace, settled->results);
+  co_return RenderExecutedBatch(call, "holds", std::move(items), batch.invalid, *std::move(settled));
+}
+
+}  // namespace paxledger

@@ -1,0 +1,67 @@
+#include "api/v1/transfers/outcomes.h"
+
+#include <utility>
+
+#include "absl/strings/str_cat.h"
+#include "api/middleware/authentication/disclosure.h"
+#include "api/v1/responses/render_extras.h"
+#include "txn/write/follow_up_bodies.h"
+
+namespace paxledger {
+
+std::vector<size_t> PlacesOf(size_t count, const std::vector<InvalidItem>& invalid) {
+  std::vector<size_t> places;
+  auto bad = invalid.begin();
+  for (size_t place = 0; places.size() < count; ++place) {
+    if (bad != invalid.end() && bad->index == place) {
+      ++bad;
+    } else {
+      places.push_back(place);
+    }
+  }
+  return places;
+}
+
+HttpResponse RenderExecutedBatch(const Call& call, std::string_view array, std::vector<PostedItem> items,
+                                 const std::vector<InvalidItem>& invalid, Executed executed) {
+  const std::vector<size_t> places = PlacesOf(items.size(), invalid);
+  for (size_t i = 0; i < items.size(); ++i) {
+    if (executed.results[i].figures.any())
+      items[i].figures = FiguresOf({executed.transactions[i], executed.results[i], {}}, call.permit.scopes());
+    items[i].differs_at = MayKnow(call, std::move(executed.differs_at[i]));
+    for (std::string& pointer : items[i].differs_at)
+      pointer = absl::StrCat("/", ToAbsl(array), "/", places[i], pointer);
+  }
+  HttpResponse response = RenderPostedBatch(items, executed.results, invalid, call.path);
+  if (!call.dry_run) AddToken(executed.results, &response);
+  return response;
+}
+
+HttpResponse ExpansionProblem(const absl::Status& status, const Call& call) {
+  if (absl::IsUnavailable(status))
+    return ProblemAt(ApiCode::kUnavailable, call.path,
+                     absl::StrCat(status.message(), "; this attempt had no effect. Retry the same request"));
+  if (!absl::IsInvalidArgument(status)) return ReadProblem(status, ApiCode::kTransferNotFound, call.path);
+  const std::string field = FieldOf(status);
+  return RenderFieldErrors(
+      {FieldError{ApiCode::kInvalidField, FieldPlace::kBody, field.empty() ? "/transfers" : "/" + field,
+                  std::string(status.message())}},
+      call.path);
+}
+
+Task<std::optional<HttpResponse>> RefuseForeignOriginal(ApiContext& context, const Call& call,
+                                                        std::string original) {
+  const LedgerKey key{call.ledger, TransactionOfTransfer(original).value_or("")};
+  const absl::StatusOr<TransferRead> read =
+      co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), call.deadline);
+  if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kTransferNotFound, call.path);
+  if (read->result.state == TransactionState::kCancelled)
+    co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
+  if (read->transaction.transfers.empty())
+    co_return ProblemAt(ApiCode::kUnavailable, call.path,
+                        "the outcome of the original transfer is still unknown; this attempt had no effect. "
+                        "Retry the same request");
+  co_return RefuseForeignAccounts(read->transaction, call);
+}
+
+}  // namespace paxledger

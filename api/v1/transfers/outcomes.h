@@ -1,0 +1,27 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "api/v1/common/recorded_requests.h"
+#include "api/v1/responses/render.h"
+
+/// What the handlers that write transfers share.
+namespace paxledger {
+
+/// The response to a batch. `items` and `executed` are of the items that are not `invalid`. `array` is the name of the request's array.
+HttpResponse RenderExecutedBatch(const Call& call, std::string_view array, std::vector<PostedItem> items,
+                                 const std::vector<InvalidItem>& invalid, Executed executed);
+/// The position in the request of each of the `count` items that are not `invalid`.
+std::vector<size_t> PlacesOf(size_t count, const std::vector<InvalidItem>& invalid);
+
+/// For a request whose transfers could not be computed from the ledger's state. Nothing was sent.
+HttpResponse ExpansionProblem(const absl::Status& status, const Call& call);
+
+/// A follow-up moves money in the ledgers of the transfer `original`. Returns the problem if the caller may not.
+Task<std::optional<HttpResponse>> RefuseForeignOriginal(ApiContext& context, const Call& call,
+                                                        std::string original);
+
+}  // namespace paxledger

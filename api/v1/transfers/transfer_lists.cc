@@ -1,0 +1,201 @@
+// Lists and searches of transfers and of transactions.
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "absl/strings/escaping.h"
+#include "absl/strings/str_cat.h"
+#include "api/v1/accounts/days.h"
+#include "api/v1/common/kept_query.h"
+#include "api/v1/common/query.h"
+#include "api/v1/requests/cursors.h"
+#include "api/v1/responses/render.h"
+#include "api/v1/responses/render_orders.h"
+#include "services/runtime/gather.h"
+#include "txn/shard/limits.h"
+
+namespace paxledger {
+namespace {
+
+/// What a cursor keeps besides the place in the list of transfers. It stands before that, separated by a dot.
+struct ListForm {
+  bool related = false;
+  std::string
+      last;  // "{ledger} {id}" of the last transaction of the page before, whose other legs may follow
+
+  std::string Wrap(const std::string& cursor) const {
+    if (cursor.empty() || (!related && last.empty())) return cursor;
+    return absl::StrCat(absl::WebSafeBase64Escape((related ? "1" : "0") + last), ".", cursor);
+  }
+};
+
+/// Takes those parts out of the call's query.
+ListForm TakeListForm(Call& call, std::vector<FieldError>* errors) {
+  const std::optional<bool> related = ReadFlagParameter(call, "related", errors);
+  std::erase_if(call.query, [](const QueryParameter& one) { return one.name == "related"; });
+  const auto cursor = std::ranges::find(call.query, "cursor", &QueryParameter::name);
+  const size_t dot = cursor == call.query.end() ? std::string::npos : cursor->value.find('.');
+  if (dot == std::string::npos) return {related.value_or(false), ""};
+  std::string kept;
+  if (!absl::WebSafeBase64Unescape(cursor->value.substr(0, dot), &kept) || kept.empty()) {
+    errors->push_back(WrongCursor());
+    return {};
+  }
+  cursor->value.erase(0, dot + 1);
+  return {related.value_or(kept.front() == '1'), kept.substr(1)};
+}
+
+struct FoundPage {
+  std::vector<ListedTransfer> transfers;
+  std::string next_cursor;             // empty: there is no more
+  SearchRequest query;                 // with the filters
+  std::optional<LogTime> searched_to;  // of a search
+};
+using FoundOrProblem = std::variant<FoundPage, HttpResponse>;
+
+Task<FoundOrProblem> SearchTransfers(ApiContext& context, Call& call) {
+  if (std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call)) co_return *std::move(refused);
+  std::vector<FieldError> errors;
+  const SearchRequest request = ReadSearchQuery(call, &errors);
+  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  absl::StatusOr<SearchPage> page = co_await context.node.Ask(&LedgerService::Search, request, call.deadline);
+  if (!page.ok()) co_return SearchProblem(page.status(), call);
+  co_return FoundPage{std::move(page->transfers), page->has_more ? SearchCursor(call, page->next) : "",
+                      request, page->has_more ? page->searched_to : LogTime{}};
+}
+
+Task<FoundOrProblem> ListByFilters(ApiContext& context, Call& call) {
+  TransfersQuery query = ReadTransfersQuery(call);
+  if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
+  TransferListRequest& request = query.request;
+  absl::StatusOr<TransferPage> page =
+      co_await context.node.Ask(&LedgerService::ListTransfers, request, call.deadline);
+  if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kAccountNotFound, call.path);
+  request.after = page->next;
+  FoundPage found{
+      std::move(page->transfers), page->has_more ? EncodeTransfersCursor(request) : "", {}, std::nullopt};
+  found.query.filters.account = request.account;
+  found.query.filters.code = request.code;
+  found.query.filters.reference = request.reference;
+  found.query.status = request.status;
+  co_return found;
+}
+
+/// Keeps one entry for each transaction. The legs of a transaction are next to each other in every list.
+void KeepTransactions(ListForm* form, std::vector<ListedTransfer>* transfers) {
+  std::vector<ListedTransfer> kept;
+  for (ListedTransfer& listed : *transfers) {
+    std::string name = absl::StrCat(listed.of.transaction.ledger, " ", listed.of.transaction.id);
+    if (name != form->last) kept.push_back(std::move(listed));
+    form->last = std::move(name);
+  }
+  *transfers = std::move(kept);
+}
+
+/// Appends what follows up the page's entries. What the query finds itself is left to its own place, together with what follows it.
+Task<absl::Status> AppendRelated(ApiContext& context, const Call& call, FoundPage* page) {
+  const bool whole = call.route == RouteId::kListTransactions;
+  std::set<std::string, std::less<>> reached;
+  const auto reach = [&](const ListedTransfer& listed) {
+    for (size_t n = 0; n < listed.of.transaction.transfers.size(); ++n) {
+      if (whole || n == listed.transfer) reached.insert(listed.of.transaction.transfers[n].id);
+    }
+  };
+  std::set<std::string> ids;
+  for (const ListedTransfer& listed : page->transfers) {
+    if (listed.of.transaction.ledger != call.ledger || listed.of.result.state != TransactionState::kCommitted)
+      continue;
+    ids.insert(listed.of.transaction.id);
+    reach(listed);
+  }
+  if (ids.empty()) co_return absl::OkStatus();
+  const RelatedRequest request{call.ledger, {ids.begin(), ids.end()}, page->query};
+  const absl::StatusOr<RelatedPage> related =
+      co_await context.node.Ask(&LedgerService::ReadRelated, request, call.deadline);
+  if (!related.ok()) co_return related.status();
+  const auto matches = [&](const Transfer& one) { return related->matches.contains(one.id); };
+  for (const TransferRead& read : related->transactions) {
+    const std::vector<Transfer>& transfers = read.transaction.transfers;
+    if (whole && std::ranges::any_of(transfers, matches)) continue;
+    for (size_t n = 0; n < transfers.size(); ++n) {
+      const Transfer& one = transfers[n];
+      const bool follows = reached.contains(FollowedId(one)) || reached.contains(one.extras->plan);
+      if (follows && !matches(one) && !reached.contains(one.id)) reach(page->transfers.emplace_back(read, n));
+    }
+  }
+  co_return absl::OkStatus();
+}
+
+/// Reads the ledger's own transactions again, with their totals.
+Task<absl::Status> ReadTotals(ApiContext& context, const Call& call, std::vector<ListedTransfer>* entries) {
+  std::vector<TransferRead*> own;
+  for (ListedTransfer& listed : *entries) {
+    if (listed.of.transaction.ledger == call.ledger && listed.of.result.state == TransactionState::kCommitted)
+      own.push_back(&listed.of);
+  }
+  for (size_t first = 0; first < own.size(); first += limits::kBegunPerTurn) {
+    const auto ask = [&](size_t i, auto done) {
+      context.service.ReadOrder({call.ledger, own[first + i]->transaction.id}, call.deadline,
+                                std::move(done));
+    };
+    auto reads = co_await Gather<absl::StatusOr<TransferRead>>(
+        context.queue, std::min(limits::kBegunPerTurn, own.size() - first), ask);
+    if (!reads.ok()) co_return reads.status();
+    for (size_t i = 0; i < reads->size(); ++i) {
+      if (!(*reads)[i].ok()) co_return (*reads)[i].status();
+      *own[first + i] = *std::move((*reads)[i]);
+    }
+  }
+  co_return absl::OkStatus();
+}
+
+void AppendEntry(const Call& call, ListedTransfer& listed, std::string* out) {
+  TransferRead& read = listed.of;
+  NameAssets(read.result, &read.transaction);
+  const bool whole = call.route == RouteId::kListTransactions;
+  if (whole) KeepVisible(call.ledger, &read);
+  ShowIn(call.ledger, &read.transaction);
+  if (!whole) return AppendTransfer(out, read, listed.transfer, call.permit.scopes());
+  AppendTransaction(out, read.transaction.id, read, call.permit.scopes());
+  AddOrderFields(out, read);
+}
+
+HttpResponse RenderFound(const Call& call, const ListForm& form, FoundPage page) {
+  HttpResponse response;
+  {
+    JsonFields to(&response.body);
+    size_t next = 0;
+    to.List("data", page.transfers,
+            [&](const ListedTransfer&, std::string* out) { AppendEntry(call, page.transfers[next++], out); });
+    to.Flag("has_more", !page.next_cursor.empty()).TextOrNull("next_cursor", form.Wrap(page.next_cursor));
+    if (page.searched_to.has_value()) AddTime(to, "searched_to", page.searched_to->value);
+  }
+  return response;
+}
+
+}  // namespace
+
+Task<HttpResponse> GetTransfers(ApiContext& context, Call call) {
+  std::vector<FieldError> errors;
+  ListForm form = TakeListForm(call, &errors);
+  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  if (std::optional<HttpResponse> refused = form.related ? RefuseBelowLevel5(context, call) : std::nullopt)
+    co_return *std::move(refused);
+  Task<FoundOrProblem> finding =
+      IsSearch(call) ? SearchTransfers(context, call) : ListByFilters(context, call);
+  FoundOrProblem found = co_await std::move(finding);
+  if (HttpResponse* problem = std::get_if<HttpResponse>(&found)) co_return std::move(*problem);
+  FoundPage& page = std::get<FoundPage>(found);
+  const bool whole = call.route == RouteId::kListTransactions;
+  if (whole) KeepTransactions(&form, &page.transfers);
+  absl::Status read;
+  if (form.related) read = co_await AppendRelated(context, call, &page);
+  if (whole && read.ok()) read = co_await ReadTotals(context, call, &page.transfers);
+  co_return read.ok() ? RenderFound(call, form, std::move(page)) : SearchProblem(read, call);
+}
+
+}  // namespace paxledger

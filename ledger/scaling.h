@@ -1,0 +1,30 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/wide_amount.h"
+#include "ledger/account.h"
+
+/// The total of a transaction, and parts of it (orders.md rule 3).
+namespace paxledger {
+
+struct FlowLeg {
+  LedgerKey debit;
+  LedgerKey credit;
+  std::string asset;
+  Amount amount = 0;
+};
+
+/// What the net payers pay in `asset`. Money that only passes through an account counts once.
+WideAmount TotalOf(const std::vector<FlowLeg>& legs, std::string_view asset);
+
+/// The amount of each leg, scaled by `part / whole`. Each leg, each account's net and each asset's total is its exact share, rounded up or
+/// down. The result depends only on the arguments.
+/// Returns nullopt if `whole` is 0, or if a total or a result exceeds kTransferAmountMax.
+/// Time: quadratic in the number of legs at worst.
+std::optional<std::vector<Amount>> ScaleLegs(const std::vector<FlowLeg>& legs, Amount part, Amount whole);
+
+}  // namespace paxledger

@@ -1,0 +1,119 @@
+"""Actions on whole transactions: orders that are held as one, their captures and refunds, sources, and batches of holds."""
+from collections.abc import Iterator
+
+from generator import follow_ups
+from generator.chooser import Chooser
+from generator.payments import between, some_account
+from protocol import Json, Request
+from reference import flows, rules
+from reference.documents import payments_of
+from reference.state import Ledger, Transaction
+
+
+def _shared(choose: Chooser, ledger: Ledger, hold_share: float) -> Json:
+    fields = {"id": choose.new_id(ledger)} | choose.texts() | {name: value for name, value in choose.dates(ledger).items() if name != "concerns"}
+    if choose.chance(hold_share):
+        fields |= {"pending": True, "timeout_seconds": 1 if choose.uses("expiry", 0.2) else choose.pick((0, 86400))}
+    return fields
+
+
+def order(choose: Chooser) -> Iterator[Request]:
+    """Money that passes through accounts and is split on its way. Most orders are acted on at once."""
+    ledger = choose.ledger()
+    payer = some_account(choose, ledger, None)
+    received = {some_account(choose, ledger, payer): choose.pick((7, 20, 101, 256))}
+    legs = [between(ledger, payer, account, amount) for account, amount in received.items()]
+    for _ in range(choose.pick((0, 1, 2, 3, 4))):
+        debit = choose.pick(list(received)) if choose.chance(0.85) else some_account(choose, ledger, None)
+        credit, had = some_account(choose, ledger, debit), received.get(debit, 9)
+        amount = max(1, choose.pick((had, had // 3, had // 7, had + 1)))
+        received |= {debit: max(0, had - amount), credit: received.get(credit, 0) + amount}
+        legs.append(between(ledger, debit, credit, amount) | (choose.texts() | choose.dates(ledger) if choose.chance(0.2) else {}))
+    if choose.chance(0.2):
+        choose.random.shuffle(legs)
+    force, body = choose.force(), _shared(choose, ledger, 0.75)
+    yield Request("POST", f"/{ledger.id}/transactions", body | {"transfers": [leg | force for leg in legs]})
+    for action in (choose.pick((capture, capture, adjust)), capture, refund, refund)[:choose.pick((0, 2, 4))]:
+        if body["id"] in ledger.transactions and ledger.transactions[body["id"]].transfers and not ledger.transactions[body["id"]].decline:
+            yield from action(choose, ledger.transactions[body["id"]])
+
+
+def _some_order(choose: Chooser, *kinds: str) -> Transaction | None:
+    target = follow_ups.some_target(choose, lambda transfer: transfer.kind in kinds)
+    return target.transaction if target and "@" not in (target.transaction.id or "@") else None
+
+
+def _request(choose: Chooser, target: Transaction, verb: str, body: Json) -> Request:
+    body |= {"id": choose.new_id(choose.world.ledgers[target.ledger])} | (choose.texts() if choose.chance(0.3) else {})
+    return Request("POST", f"/{target.ledger}/transactions/{target.id}/{verb}", body)
+
+
+def _total(choose: Chooser, amounts: flows.Amounts) -> int:
+    return flows.total(choose.world, amounts, flows.asset_of(choose.world, next(iter(amounts))))
+
+
+def _how_much(choose: Chooser, left: flows.Amounts) -> Json:
+    if choose.chance(0.5):
+        return {"amount": follow_ups.some_part(choose, _total(choose, left))}
+    named = {leg.id: choose.pick(("0", follow_ups.some_part(choose, amount))) for leg, amount in left.items() if choose.chance(0.4)}
+    return {"transfers": named} | choose.pick(({}, {"others": "none"})) if named and choose.chance(0.5) else {}
+
+
+def capture(choose: Chooser, target: Transaction | None = None) -> Iterator[Request]:
+    if target := target or _some_order(choose, "hold"):
+        body = _how_much(choose, {leg: leg.remaining for leg in target.transfers})
+        if body:
+            body |= choose.pick(({}, {"final": False}, {"final": False}, {"over_capture": True} | choose.force()))
+        if "over_capture" in body and "amount" in body:
+            body["amount"] = str(int(body["amount"]) * choose.pick((1, 3)))
+        yield _request(choose, target, "post", body | choose.dates(choose.world.ledgers[target.ledger]))
+
+
+def void(choose: Chooser) -> Iterator[Request]:
+    if target := _some_order(choose, "hold"):
+        yield _request(choose, target, "void", {})
+
+
+def adjust(choose: Chooser, target: Transaction | None = None) -> Iterator[Request]:
+    if target := target or _some_order(choose, "hold"):
+        yield _request(choose, target, "adjust", follow_ups.adjustment(choose, _total(choose, {leg: leg.remaining for leg in target.transfers})))
+
+
+def refund(choose: Chooser, target: Transaction | None = None) -> Iterator[Request]:
+    if target := target or _some_order(choose, "move", "hold", "post", "reverse"):
+        body = _how_much(choose, {leg: sum(payment.refundable for payment in payments_of(leg)) for leg in target.transfers})
+        body |= {"rest": True} if "amount" not in body and choose.chance(0.5) else {}
+        dates = follow_ups.refund_dates(choose, target.transfers[0]) if choose.chance(0.3) else {}
+        yield _request(choose, target, "reverse", body | dates | follow_ups.pending_refund(choose) | choose.force())
+
+
+def draw(choose: Chooser) -> Iterator[Request]:
+    ledger = choose.ledger()
+    names = list(ledger.accounts)
+    if len(names) < 3:
+        return
+    legs = []
+    for _ in range(choose.pick((1, 1, 2))):
+        credit, *accounts = choose.random.sample(names, choose.pick((2, 3, 3)))
+        sources = [{"account": name} | ({"max": choose.pick(("0", "3", "10"))} if choose.chance(0.3) else {}) for name in accounts]
+        sources += [{"account": "nobody"}] if choose.uses("mistakes", 0.1) else []
+        available = sum(rules.available_to_debit(ledger.accounts[name].totals) for name in accounts)
+        legs.append({"sources": sources, "credit_account": credit, "amount": follow_ups.some_part(choose, available)})
+    if choose.chance(0.3):
+        debit, credit = choose.random.sample(names, 2)
+        legs.insert(choose.pick((0, 1)), between(ledger, (ledger.id, debit), (ledger.id, credit), 5))
+    yield Request("POST", f"/{ledger.id}/transactions", _shared(choose, ledger, 0.3) | {"transfers": legs})
+
+
+def resolve_holds(choose: Chooser) -> Iterator[Request]:
+    ledger = choose.ledger()
+    holds = [transfer for transfer in choose.world.transfers() if transfer.ledger == ledger.id and "@" not in (transfer.id or "@")
+             and (transfer.kind == "hold" or choose.uses("mistakes", 0.1)) and not transfer.payment]
+    items: list[Json] = []
+    for hold in choose.random.sample(holds, min(len(holds), 4)):
+        part = {"capture": hold.id, "amount": follow_ups.some_part(choose, hold.remaining)}
+        action: Json = choose.pick(({"void": hold.id}, {"capture": hold.id}, part, part | {"final": False}))
+        items.append({"id": choose.new_id(ledger, [item["id"] for item in items])} | action | choose.texts())
+    items += [{"id": choose.new_id(ledger, [item["id"] for item in items]), "void": "nothing"}] if choose.uses("mistakes", 0.3) else []
+    if items:
+        yield Request("POST", f"/{ledger.id}/holds/batch", {"holds": items})

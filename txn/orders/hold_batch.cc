@@ -1,0 +1,79 @@
+#include "txn/orders/hold_batch.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "base/async/join.h"
+#include "txn/shard/limits.h"
+
+namespace paxledger {
+namespace {
+
+absl::StatusOr<FollowUpBody> ComposeItem(const FollowUpRequest& item,
+                                         const absl::StatusOr<TransferRead>& hold, uint32_t shards) {
+  if (!hold.ok()) return hold.status();
+  if (absl::Status decided = CheckDecided(*hold); !decided.ok()) return decided;
+  return ComposeFollowUp(item, *hold, RefundDating{}, shards);
+}
+
+bool CrossesLedgers(const Transaction& transaction) {
+  return std::ranges::any_of(transaction.transfers, [](const Transfer& leg) {
+    return !leg.debit_ledger.empty() || !leg.credit_ledger.empty();
+  });
+}
+
+}  // namespace
+
+Task<absl::StatusOr<HoldBatchResult>> HoldBatch::Run(HoldBatchRequest request, LogTime after,
+                                                     Deadline deadline) {
+  std::vector<LedgerKey> keys;
+  for (FollowUpRequest& item : request.items) {
+    item.ledger = request.ledger;
+    keys.push_back({request.ledger, std::string(TransactionPart(item.of))});
+  }
+  const BulkReader::Reads holds = co_await reader_.Read(keys, deadline);
+  HoldBatchResult batch;
+  batch.items.resize(keys.size());
+  std::vector<Transaction> transactions;
+  std::vector<size_t> sent;
+  std::vector<size_t> declined;  // a batch cannot carry a decline
+  for (size_t i = 0; i < keys.size(); ++i) {
+    if ((i + 1) % limits::kBegunPerTurn == 0) co_await LetOthersRun(*node_.ports().executor);
+    absl::StatusOr<FollowUpBody> body = ComposeItem(request.items[i], holds.at(keys[i]), node_.shards());
+    if (body.ok() && request.own_ledger_only && CrossesLedgers(holds.at(keys[i])->transaction))
+      body = absl::PermissionDeniedError("the hold has an account in another ledger");
+    if (!body.ok()) {
+      batch.items[i] = body.status();
+    } else if (body->decline.any()) {
+      declined.push_back(i);
+    } else {
+      after = std::max(after, body->after);
+      sent.push_back(i);
+      transactions.push_back(std::move(body->transaction));
+    }
+  }
+  const Completion<std::vector<TransactionResult>> done(*node_.ports().executor);
+  coordinator_.Execute(transactions, after, deadline,
+                       [done](std::vector<TransactionResult> results) { done.Set(std::move(results)); });
+  std::vector<TransactionResult> results = co_await done;
+  for (size_t k = 0; k < sent.size(); ++k)
+    batch.items[sent[k]] = FollowUpResult{std::move(transactions[k]), std::move(results[k])};
+  for (size_t first = 0; first < declined.size(); first += limits::kBegunPerTurn) {
+    JoinAll all(node_.tasks(), *node_.ports().executor);
+    for (size_t k = first; k < std::min(declined.size(), first + limits::kBegunPerTurn); ++k)
+      all.Spawn(RunAlone(request.items[declined[k]], deadline, &batch.items[declined[k]]));
+    const absl::Status ended = co_await all.Done();
+    (void)ended;  // each item has its own status
+  }
+  co_return batch;
+}
+
+Task<absl::Status> HoldBatch::RunAlone(FollowUpRequest item, Deadline deadline,
+                                       absl::StatusOr<FollowUpResult>* result) {
+  *result = co_await follow_ups_.Run(std::move(item), Effect::kReal, LogTime{}, deadline);
+  co_return absl::OkStatus();
+}
+
+}  // namespace paxledger

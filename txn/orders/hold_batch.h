@@ -1,0 +1,31 @@
+#pragma once
+
+#include "absl/status/statusor.h"
+#include "base/async/task.h"
+#include "txn/orders/bulk_reader.h"
+#include "txn/write/coordinator.h"
+#include "txn/write/follow_ups.h"
+
+namespace paxledger {
+
+/// Captures and voids many holds as one batch. Each item is the same transaction that a request of its own would be.
+/// Threads: the node's strand.
+class HoldBatch {
+ public:
+  HoldBatch(NodeContext& node, BulkReader& reader, Coordinator& coordinator, FollowUps& follow_ups)
+      : node_(node), reader_(reader), coordinator_(coordinator), follow_ups_(follow_ups) {}
+
+  /// See LedgerService::ResolveHolds.
+  Task<absl::StatusOr<HoldBatchResult>> Run(HoldBatchRequest request, LogTime after, Deadline deadline);
+
+ private:
+  Task<absl::Status> RunAlone(FollowUpRequest item, Deadline deadline,
+                              absl::StatusOr<FollowUpResult>* result);
+
+  NodeContext& node_;
+  BulkReader& reader_;
+  Coordinator& coordinator_;
+  FollowUps& follow_ups_;
+};
+
+}  // namespace paxledger

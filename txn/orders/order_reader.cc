@@ -1,0 +1,157 @@
+#include "txn/orders/order_reader.h"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "absl/strings/str_cat.h"
+#include "base/async/join.h"
+#include "base/mark.h"
+#include "txn/shard/limits.h"
+
+namespace paxledger {
+namespace {
+
+void SortByCommit(std::vector<TransferRead>* reads) {
+  std::ranges::sort(*reads, {}, [](const TransferRead& read) {
+    return std::tie(read.result.committed_at, read.transaction.id);
+  });
+}
+
+/// The transactions that last followed up the holds of which something was captured.
+std::vector<std::string> LastOfCaptured(const TransferRead& order) {
+  std::set<std::string> ids;
+  for (size_t i = 0; i < order.transaction.transfers.size(); ++i) {
+    const FollowUp* row = RowOfTransfer(order, i);
+    const bool captured =
+        row != nullptr && order.transaction.transfers[i].kind == TransferKind::kHold && row->posted != 0;
+    if (captured && !row->last.starts_with('!')) ids.emplace(TransactionPart(row->last));
+  }
+  return {ids.begin(), ids.end()};
+}
+
+absl::Status TooManyRelated() {
+  return absl::InvalidArgumentError(
+      absl::StrCat("more than ", limits::kRelatedMax, " transactions follow up those of this request"));
+}
+
+}  // namespace
+
+Task<absl::StatusOr<OrderState>> OrderReader::ReadHolds(LedgerKey key, Deadline deadline) {
+  absl::StatusOr<TransferRead> order = co_await follow_ups_.ReadTransaction(std::move(key), {}, deadline);
+  if (!order.ok()) co_return order.status();
+  co_return OrderState{*std::move(order), {}};
+}
+
+Task<absl::StatusOr<OrderState>> OrderReader::ReadWithCaptures(LedgerKey key, Deadline deadline) {
+  while (!deadline.Passed(node_.now_us())) {
+    absl::StatusOr<OrderState> state = co_await ReadHolds(key, deadline);
+    if (!state.ok() || HasAllCaptures(*state)) co_return state;
+    absl::StatusOr<std::vector<TransferRead>> captures =
+        co_await ReadAll(key.ledger, LastOfCaptured(state->order), deadline);
+    if (!captures.ok()) co_return captures.status();
+    state->captures = *std::move(captures);
+    if (HasAllCaptures(*state)) co_return state;
+    Mark("order.captures_searched");
+    absl::StatusOr<std::vector<std::string>> ids = co_await FindFollowers(&state->order, deadline);
+    if (!ids.ok()) co_return ids.status();
+    captures = co_await ReadAll(key.ledger, *std::move(ids), deadline);
+    if (!captures.ok()) co_return captures.status();
+    state->captures = *std::move(captures);
+    if (HasAllCaptures(*state)) co_return state;  // else a capture came between the reads
+  }
+  co_return absl::UnavailableError("the transaction kept changing while it was read");
+}
+
+Task<absl::StatusOr<TransferRead>> OrderReader::ReadWithTotals(LedgerKey key, Deadline deadline) {
+  absl::StatusOr<OrderState> state = co_await ReadWithCaptures(key, deadline);
+  if (state.ok()) {
+    state->order.totals = TotalsOf(*state);
+  } else if (absl::IsFailedPrecondition(state.status())) {
+    state = co_await ReadHolds(std::move(key), deadline);
+  }
+  if (!state.ok()) co_return state.status();
+  co_return std::move(state->order);
+}
+
+Task<absl::StatusOr<RelatedPage>> OrderReader::ReadRelated(RelatedRequest request, Deadline deadline) {
+  std::set<std::string> found;
+  RelatedPage page;
+  absl::StatusOr<std::vector<TransferRead>> followed =
+      co_await ReadAll(request.ledger, request.transactions, deadline);
+  while (followed.ok() && !followed->empty()) {
+    std::vector<std::string> next;
+    for (const TransferRead& read : *followed) {
+      const absl::StatusOr<std::vector<std::string>> ids = co_await FindFollowers(&read, deadline);
+      if (!ids.ok()) co_return ids.status();
+      for (const std::string& id : *ids) {
+        if (found.insert(id).second) next.push_back(id);
+      }
+      if (found.size() > limits::kRelatedMax) co_return TooManyRelated();
+    }
+    followed = co_await ReadAll(request.ledger, std::move(next), deadline);
+    if (followed.ok()) page.transactions.insert(page.transactions.end(), followed->begin(), followed->end());
+  }
+  if (!followed.ok()) co_return followed.status();
+  SortByCommit(&page.transactions);
+  if (!request.query.has_value()) co_return page;
+  request.query->ledger = request.ledger;
+  absl::StatusOr<std::set<std::string>> matches =
+      co_await searcher_.Matching(*request.query, &page.transactions, deadline);
+  if (!matches.ok()) co_return matches.status();
+  page.matches = *std::move(matches);
+  co_return page;
+}
+
+Task<absl::StatusOr<std::vector<std::string>>> OrderReader::FindFollowers(const TransferRead* read,
+                                                                          Deadline deadline) {
+  std::set<std::string> ids;
+  SearchRequest request;
+  request.ledger = read->transaction.ledger;
+  (read->transaction.transfers.size() > 1 ? request.filters.follows_legs_of : request.filters.follows) =
+      read->transaction.id;
+  request.limit = limits::kPageItemsMax;
+  const auto followed = [](const std::optional<FollowUp>& row) {
+    return row.has_value() && !row->last.empty();
+  };
+  for (bool more = std::ranges::any_of(read->follow_ups, followed); more;) {
+    SearchPage page;
+    const absl::StatusOr<std::vector<SearchHit>> hits = co_await searcher_.FindHits(request, deadline, &page);
+    if (absl::IsOutOfRange(hits.status())) co_return absl::UnavailableError(hits.status().message());
+    if (!hits.ok()) co_return hits.status();
+    for (const SearchHit& hit : *hits) ids.insert(hit.id);
+    if (ids.size() > limits::kRelatedMax) co_return TooManyRelated();
+    more = page.has_more;
+    request.place = std::move(page.next);
+  }
+  co_return std::vector<std::string>(ids.begin(), ids.end());
+}
+
+Task<absl::StatusOr<std::vector<TransferRead>>> OrderReader::ReadAll(std::string ledger,
+                                                                     std::vector<std::string> ids,
+                                                                     Deadline deadline) {
+  std::vector<TransferRead> reads(ids.size());
+  for (size_t first = 0; first < ids.size(); first += limits::kBegunPerTurn) {
+    JoinAll all(node_.tasks(), *node_.ports().executor);
+    for (size_t i = first; i < std::min(ids.size(), first + limits::kBegunPerTurn); ++i)
+      all.Spawn(ReadInto({ledger, ids[i]}, deadline, &reads[i]));
+    const absl::Status failure = co_await all.Done();
+    if (!failure.ok()) co_return failure;
+  }
+  // Each of them is known to be decided.
+  if (std::ranges::any_of(
+          reads, [](const TransferRead& read) { return read.result.state == TransactionState::kInDoubt; }))
+    co_return absl::UnavailableError("the outcome of a related transaction could not be read");
+  SortByCommit(&reads);
+  co_return reads;
+}
+
+Task<absl::Status> OrderReader::ReadInto(LedgerKey key, Deadline deadline, TransferRead* read) {
+  absl::StatusOr<TransferRead> one = co_await follow_ups_.ReadTransaction(std::move(key), {}, deadline);
+  if (!one.ok()) co_return one.status();
+  *read = *std::move(one);
+  co_return absl::OkStatus();
+}
+
+}  // namespace paxledger

@@ -1,0 +1,45 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "absl/status/statusor.h"
+#include "base/async/task.h"
+#include "txn/index/searcher.h"
+#include "txn/orders/order_state.h"
+#include "txn/write/follow_ups.h"
+
+namespace paxledger {
+
+/// Reads a transaction together with what followed it up.
+/// Errors:  kNotFound, kUnavailable, kDeadlineExceeded
+///          kFailedPrecondition  the word index is needed, and is being built
+/// Threads: the node's strand.
+class OrderReader {
+ public:
+  OrderReader(NodeContext& node, FollowUps& follow_ups, Searcher& searcher)
+      : node_(node), follow_ups_(follow_ups), searcher_(searcher) {}
+
+  /// Without its captures.
+  Task<absl::StatusOr<OrderState>> ReadHolds(LedgerKey key, Deadline deadline);
+  /// The word index is needed only if the last follow-up of some hold is not its only capture.
+  Task<absl::StatusOr<OrderState>> ReadWithCaptures(LedgerKey key, Deadline deadline);
+  /// See LedgerService::ReadOrder.
+  Task<absl::StatusOr<TransferRead>> ReadWithTotals(LedgerKey key, Deadline deadline);
+  /// See LedgerService::ReadRelated.
+  Task<absl::StatusOr<RelatedPage>> ReadRelated(RelatedRequest request, Deadline deadline);
+
+ private:
+  /// The ids of the committed transactions that follow up a transfer of `read`.
+  Task<absl::StatusOr<std::vector<std::string>>> FindFollowers(const TransferRead* read, Deadline deadline);
+  /// In the order of their commits.
+  Task<absl::StatusOr<std::vector<TransferRead>>> ReadAll(std::string ledger, std::vector<std::string> ids,
+                                                          Deadline deadline);
+  Task<absl::Status> ReadInto(LedgerKey key, Deadline deadline, TransferRead* read);
+
+  NodeContext& node_;
+  FollowUps& follow_ups_;
+  Searcher& searcher_;
+};
+
+}  // namespace paxledger

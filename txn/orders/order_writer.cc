@@ -1,0 +1,256 @@
+#include "txn/orders/order_writer.h"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "base/mark.h"
+#include "ledger/checks.h"
+#include "txn/orders/order_bodies.h"
+#include "txn/orders/source_bodies.h"
+#include "txn/shard/placement.h"
+
+namespace paxledger {
+namespace {
+
+constexpr size_t kHoldsLookedAt = 64;  // of one shard in one sweep, as FollowUps does
+constexpr int64_t kOrderExpiryUs = 5'000'000;
+constexpr absl::Duration kDryRunPause = absl::Milliseconds(20);
+
+bool HasOutcome(const TransactionResult& result) {
+  return result.state == TransactionState::kCommitted || result.state == TransactionState::kRefused;
+}
+
+bool HasHolds(const TransferRead& read) {
+  return read.result.state == TransactionState::kCommitted &&
+         std::ranges::any_of(read.transaction.transfers,
+                             [](const Transfer& leg) { return leg.kind == TransferKind::kHold; });
+}
+
+/// Nothing was sent when a read fails.
+absl::Status BeforeSending(const absl::Status& status) {
+  return absl::IsDeadlineExceeded(status) ? absl::UnavailableError("the request timed out") : status;
+}
+
+}  // namespace
+
+Task<absl::StatusOr<FollowUpResult>> OrderWriter::Run(FollowUpRequest request, Effect effect, LogTime after,
+                                                      Deadline deadline) {
+  bool derives = request.needs_derivation();
+  if (!derives && request.of_transaction && node_.level() >= kLevelOfOrders) {
+    const absl::StatusOr<TransferRead> order =
+        co_await parts_.transactions.Read({request.ledger, request.of}, {}, deadline);
+    if (!order.ok()) co_return order.status();
+    if (const absl::Status decided = CheckDecided(*order); !decided.ok()) co_return decided;
+    derives = HasHolds(*order);
+  }
+  absl::StatusOr<FollowUpResult> done;
+  if (derives) done = co_await FollowUpOrder(request, effect, after, deadline);
+  // Before level 8 the refund of a transaction with holds was declined, and the id may have that outcome.
+  const bool may_be_older =
+      done.ok() && done->result.state == TransactionState::kConflict && !request.needs_derivation();
+  if (!derives || may_be_older)
+    done = co_await parts_.follow_ups.Run(std::move(request), effect, after, deadline);
+  co_return done;
+}
+
+Task<absl::StatusOr<FollowUpResult>> OrderWriter::FollowUpOrder(FollowUpRequest request, Effect effect,
+                                                                LogTime after, Deadline deadline) {
+  const bool has_id = !request.id.empty();
+  absl::StatusOr<std::optional<FollowUpResult>> equal = std::nullopt;
+  if (!has_id) {
+    equal = co_await FindLastEqual(request, deadline);
+    if (!equal.ok()) co_return equal.status();
+    if (std::optional<FollowUpResult>& replay = *equal) co_return *std::move(replay);
+    request.id = request.stem;
+  }
+  const Expander expand = [this, request, after, deadline] {
+    return ExpandFollowUp(request, after, deadline);
+  };
+  absl::StatusOr<FollowUpResult> done = co_await Send(expand, effect, deadline);
+  const bool refused = done.ok() && done->result.state == TransactionState::kRefused;
+  if (has_id && absl::IsInvalidArgument(done.status())) {
+    equal = co_await FindEqual(request, request.id, deadline);  // it may have been valid in an earlier state
+  } else if (!has_id && refused) {
+    equal = co_await FindLastEqual(request, deadline);  // an earlier attempt may have won meanwhile
+    done->result.unrecorded = done->result.unrecorded || !IsLasting(done->result.refusal);
+  }
+  if (!equal.ok()) co_return equal.status();
+  if (std::optional<FollowUpResult>& replay = *equal) co_return *std::move(replay);
+  co_return done;
+}
+
+Task<absl::StatusOr<Expansion>> OrderWriter::ExpandFollowUp(FollowUpRequest request, LogTime after,
+                                                            Deadline deadline) {
+  const LedgerKey key{request.ledger, request.of};
+  Task<absl::StatusOr<OrderState>> reading = request.kind == TransferKind::kReverse
+                                                 ? parts_.orders.ReadWithCaptures(key, deadline)
+                                                 : parts_.orders.ReadHolds(key, deadline);
+  const absl::StatusOr<OrderState> state = co_await std::move(reading);
+  if (!state.ok()) co_return BeforeSending(state.status());
+  if (const absl::Status decided = CheckDecided(state->order); !decided.ok()) co_return decided;
+  if (state->order.transaction.transfers.empty())
+    co_return absl::NotFoundError("the transaction has no transfers");
+  const std::vector<FlowLeg> flow =
+      FlowOf(state->order, std::vector<Amount>(state->order.transaction.transfers.size()));
+  if (state->order.result.state == TransactionState::kCommitted &&
+      std::ranges::any_of(flow, &std::string::empty, &FlowLeg::asset))
+    co_return absl::UnavailableError("the assets of the transaction could not be read");
+  Transaction payments = state->order.transaction;
+  LogTime committed_at = state->order.result.committed_at;
+  for (const TransferRead& capture : state->captures) {
+    payments.transfers.insert(payments.transfers.end(), capture.transaction.transfers.begin(),
+                              capture.transaction.transfers.end());
+    committed_at = std::max(committed_at, capture.result.committed_at);
+  }
+  const absl::StatusOr<RefundDating> dating =
+      co_await parts_.follow_ups.ReadDating(request, std::move(payments), committed_at, deadline);
+  if (!dating.ok()) co_return BeforeSending(dating.status());
+  absl::StatusOr<Expansion> expansion = ExpandOrder(request, *state, *dating, node_.shards());
+  if (!expansion.ok()) co_return expansion;
+  if (const absl::Status fits = CheckSize(expansion->transaction); !fits.ok()) co_return fits;
+  expansion->after = std::max(expansion->after, after);
+  co_return expansion;
+}
+
+Task<absl::StatusOr<std::optional<FollowUpResult>>> OrderWriter::FindEqual(FollowUpRequest request,
+                                                                           std::string id,
+                                                                           Deadline deadline) {
+  absl::StatusOr<TransferRead> read =
+      co_await parts_.transactions.Read({request.ledger, std::move(id)}, {}, deadline);
+  if (absl::IsNotFound(read.status())) co_return std::nullopt;
+  if (!read.ok()) co_return absl::UnavailableError(read.status().message());
+  const Derivation& derived = *read->transaction.derived;
+  if (!HasOutcome(read->result) || derived.action != request.kind || derived.order != request.of ||
+      derived.request != RequestText(request))
+    co_return std::nullopt;
+  read->result.replayed = true;
+  co_return FollowUpResult{std::move(read->transaction), std::move(read->result)};
+}
+
+Task<absl::StatusOr<std::optional<FollowUpResult>>> OrderWriter::FindLastEqual(FollowUpRequest request,
+                                                                               Deadline deadline) {
+  const absl::StatusOr<OrderState> state =
+      co_await parts_.orders.ReadHolds({request.ledger, request.of}, deadline);
+  if (!state.ok()) co_return BeforeSending(state.status());
+  std::set<std::string> ids;
+  for (const std::optional<FollowUp>& row : state->order.follow_ups) {
+    if (row.has_value() && !row->last.empty() && !row->last.starts_with('!'))
+      ids.insert(std::string(TransactionPart(row->last)));
+  }
+  for (const std::string& id : ids) {
+    absl::StatusOr<std::optional<FollowUpResult>> equal = co_await FindEqual(request, id, deadline);
+    if (!equal.ok() || equal->has_value()) co_return equal;
+  }
+  co_return std::nullopt;
+}
+
+Task<absl::StatusOr<FollowUpResult>> OrderWriter::Draw(SourcedRequest request, LogTime after,
+                                                       Deadline deadline) {
+  const Transaction& transaction = request.transaction;
+  std::set<ShardId> shards;
+  const auto add = [&](const LedgerKey& account) {
+    shards.insert(ShardOfAccount(account.ledger, account.id, node_.shards()));
+  };
+  for (size_t i = 0; i < transaction.transfers.size(); ++i) {
+    const Transfer& leg = transaction.transfers[i];
+    add(CreditKey(transaction, leg));
+    if (request.sources[i].empty()) add(DebitKey(transaction, leg));
+    for (const FundingSource& source : request.sources[i]) add({transaction.ledger, source.account});
+  }
+  if (shards.size() > 1) co_return absl::FailedPreconditionError("the accounts are on several shards");
+  const Effect effect = request.dry_run ? Effect::kDryRun : Effect::kReal;
+  const Expander expand = [this, request, shard = *shards.begin(), after, deadline] {
+    return ExpandDraw(request, shard, after, deadline);
+  };
+  absl::StatusOr<FollowUpResult> done = co_await Send(expand, effect, deadline);
+  co_return done;
+}
+
+Task<absl::StatusOr<Expansion>> OrderWriter::ExpandDraw(SourcedRequest request, ShardId shard, LogTime after,
+                                                        Deadline deadline) {
+  SourceBalances balances;
+  for (const std::vector<FundingSource>& sources : request.sources) {
+    for (const FundingSource& source : sources) balances.try_emplace(source.account);
+  }
+  for (auto& [account, available] : balances) {
+    const LedgerKey key{request.transaction.ledger, account};
+    const absl::StatusOr<AccountRead> read =
+        co_await parts_.accounts.ReadAccount(key, ReadMode::kSnapshot, LogTime{}, deadline);
+    if (!read.ok()) co_return BeforeSending(read.status());
+    if (const std::optional<Account>& found = read->account) available = AvailableToDebit(*found);
+  }
+  Expansion expansion = ExpandSources(request, balances, shard);
+  if (const absl::Status fits = CheckSize(expansion.transaction); !fits.ok()) co_return fits;
+  expansion.after = after;
+  co_return expansion;
+}
+
+Task<absl::StatusOr<FollowUpResult>> OrderWriter::Send(Expander expand, Effect effect, Deadline deadline) {
+  for (;;) {
+    absl::StatusOr<Expansion> expansion = co_await expand();
+    if (!expansion.ok()) co_return expansion.status();
+    FollowUpResult sent{expansion->transaction, {}};
+    if (effect == Effect::kReal) {
+      sent.result = co_await parts_.coordinator.ExecuteDerived(*std::move(expansion), expand, deadline);
+    } else {
+      absl::StatusOr<TransactionResult> tried =
+          co_await parts_.dry_run.Run(sent.transaction, deadline, expansion->decline);
+      if (!tried.ok()) co_return tried.status();
+      sent.result = *std::move(tried);
+      if (sent.result.state == TransactionState::kContended && !deadline.Passed(node_.now_us())) {
+        co_await SleepFor(*node_.ports().executor, kDryRunPause);
+        continue;
+      }
+      if (!sent.result.replayed) co_return sent;
+    }
+    FollowUpResult recorded = co_await AsRecorded(std::move(sent), deadline);
+    co_return recorded;
+  }
+}
+
+Task<FollowUpResult> OrderWriter::AsRecorded(FollowUpResult sent, Deadline deadline) {
+  if (HasOutcome(sent.result)) {
+    absl::StatusOr<TransferRead> read =
+        co_await parts_.transactions.Read({sent.transaction.ledger, sent.transaction.id}, {}, deadline);
+    if (read.ok() && read->result.state == sent.result.state && !read->transaction.transfers.empty()) {
+      sent.transaction = std::move(read->transaction);
+      sent.result.assets = std::move(read->result.assets);
+      co_return sent;
+    }
+    // The amounts are part of the outcome.
+    sent.result.state = TransactionState::kInDoubt;
+  }
+  if (sent.result.state == TransactionState::kInDoubt) {
+    sent.transaction.transfers.clear();
+    sent.result.assets.clear();
+  }
+  co_return sent;
+}
+
+void OrderWriter::Expire(ShardId shard, int64_t delay_us) {
+  for (const auto& [hold, row] :
+       node_.machine(shard).ExpiredHolds(LogTime{node_.wall_us() - delay_us}, kHoldsLookedAt)) {
+    LedgerKey order{hold.ledger, std::string(TransactionPart(hold.id))};
+    if (row.as_one && expiring_.insert(order).second) node_.tasks().Spawn(ExpireOrder(std::move(order)));
+  }
+}
+
+Task<void> OrderWriter::ExpireOrder(LedgerKey order) {
+  Mark("order.expired");
+  FollowUpRequest request;
+  request.ledger = order.ledger;
+  request.of = order.id;
+  request.of_transaction = true;
+  request.kind = TransferKind::kExpire;
+  request.id = "!" + order.id;  // no client can name it, and every node sends the same request
+  const Deadline deadline{node_.now_us() + kOrderExpiryUs};
+  const Expander expand = [this, request, deadline] { return ExpandFollowUp(request, LogTime{}, deadline); };
+  const absl::StatusOr<FollowUpResult> done = co_await Send(expand, Effect::kReal, deadline);
+  if (done.ok() && done->result.state == TransactionState::kCommitted && !done->result.replayed)
+    expired_.Add(done->transaction.transfers.size());
+  expiring_.erase(order);
+}
+
+}  // namespace paxledger

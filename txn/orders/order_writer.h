@@ -1,0 +1,63 @@
+#pragma once
+
+#include <optional>
+
+#include "absl/container/flat_hash_set.h"
+#include "absl/status/statusor.h"
+#include "base/async/task.h"
+#include "txn/orders/order_reader.h"
+#include "txn/read/reader.h"
+#include "txn/write/coordinator.h"
+#include "txn/write/dry_run.h"
+#include "txn/write/follow_ups.h"
+
+namespace paxledger {
+
+/// Runs derived transactions (orders.md rule 4): it reads the state, computes the transfers, and does so again if the state changes before
+/// the votes.
+/// Threads: the node's strand.
+class OrderWriter {
+ public:
+  struct Parts {
+    Coordinator& coordinator;
+    DryRun& dry_run;
+    TransactionReader& transactions;
+    FollowUps& follow_ups;
+    Reader& accounts;
+    OrderReader& orders;
+  };
+  OrderWriter(NodeContext& node, Parts parts)
+      : node_(node), parts_(parts), expired_(node.counter("paxledger_holds_expired_total")) {}
+
+  /// See LedgerService::ExecuteFollowUp and TryOutFollowUp. Passes a request that needs no derivation on to FollowUps.
+  Task<absl::StatusOr<FollowUpResult>> Run(FollowUpRequest request, Effect effect, LogTime after,
+                                           Deadline deadline);
+  /// See LedgerService::DrawFromSources.
+  Task<absl::StatusOr<FollowUpResult>> Draw(SourcedRequest request, LogTime after, Deadline deadline);
+  /// Ends the transactions that are held as one, have a debit account on the shard, and expired at least `delay_us` ago.
+  void Expire(ShardId shard, int64_t delay_us);
+
+ private:
+  Task<absl::StatusOr<FollowUpResult>> FollowUpOrder(FollowUpRequest request, Effect effect, LogTime after,
+                                                     Deadline deadline);
+  Task<absl::StatusOr<Expansion>> ExpandFollowUp(FollowUpRequest request, LogTime after, Deadline deadline);
+  Task<absl::StatusOr<Expansion>> ExpandDraw(SourcedRequest request, ShardId shard, LogTime after,
+                                             Deadline deadline);
+  /// The outcome of an equal request under the id `id`, if there is one.
+  Task<absl::StatusOr<std::optional<FollowUpResult>>> FindEqual(FollowUpRequest request, std::string id,
+                                                                Deadline deadline);
+  /// For a request without an id: the same of the transaction that last followed the order up.
+  Task<absl::StatusOr<std::optional<FollowUpResult>>> FindLastEqual(FollowUpRequest request,
+                                                                    Deadline deadline);
+  Task<absl::StatusOr<FollowUpResult>> Send(Expander expand, Effect effect, Deadline deadline);
+  /// Replaces the transfers of `sent` with those that its outcome is about.
+  Task<FollowUpResult> AsRecorded(FollowUpResult sent, Deadline deadline);
+  Task<void> ExpireOrder(LedgerKey order);
+
+  NodeContext& node_;
+  Parts parts_;
+  absl::flat_hash_set<LedgerKey> expiring_;  // being ended by this node
+  Counter& expired_;
+};
+
+}  // namespace paxledger

@@ -1,0 +1,89 @@
+#include "txn/orders/originals.h"
+
+#include <optional>
+#include <string>
+
+#include "base/text/fields.h"
+
+namespace paxledger {
+namespace {
+
+// Each request names an earlier transfer, but a declined one can name any, so a chain of declines has no natural bound.
+constexpr int kChainMax = 8;
+
+const Transfer* FindTransfer(const Transaction& transaction, const std::string& id) {
+  const size_t tilde = id.find('~');
+  const std::optional<uint64_t> number = tilde == std::string::npos ? 0 : ParseUint64(id.substr(tilde + 1));
+  return number.has_value() && *number < transaction.transfers.size() ? &transaction.transfers[*number]
+                                                                      : nullptr;
+}
+
+}  // namespace
+
+void Originals::Collect(const Transaction& transaction, std::vector<Original>& originals,
+                        std::vector<Wanted>* wanted) {
+  for (size_t i = 0; i < transaction.transfers.size(); ++i) {
+    const std::string_view followed = FollowedId(transaction.transfers[i]);
+    if (followed.empty()) continue;
+    originals.resize(transaction.transfers.size());
+    wanted->push_back({{transaction.ledger, std::string(followed)}, &originals[i]});
+  }
+}
+
+void Originals::Collect(TransferRead& read, std::vector<Wanted>* wanted) {
+  Collect(read.transaction, read.originals, wanted);
+}
+
+void Originals::Collect(FollowUpResult& result, std::vector<Wanted>* wanted) {
+  Collect(result.transaction, result.originals, wanted);
+}
+
+void Originals::Collect(ListedTransfer& listed, std::vector<Wanted>* wanted) { Collect(listed.of, wanted); }
+
+void Originals::Collect(TransferPage& page, std::vector<Wanted>* wanted) {
+  for (ListedTransfer& listed : page.transfers) Collect(listed, wanted);
+}
+
+void Originals::Collect(SearchPage& page, std::vector<Wanted>* wanted) {
+  for (ListedTransfer& listed : page.transfers) Collect(listed, wanted);
+}
+
+void Originals::Collect(RelatedPage& page, std::vector<Wanted>* wanted) {
+  for (TransferRead& read : page.transactions) Collect(read, wanted);
+}
+
+void Originals::Collect(EventsPage& page, std::vector<Wanted>* wanted) {
+  for (CommittedEvent& event : page.events) Collect(event.transaction, event.originals, wanted);
+}
+
+void Originals::Collect(StatementPage& page, std::vector<Wanted>* wanted) {
+  for (StatementLine& line : page.lines) {
+    if (!line.follows.empty()) wanted->push_back({{line.ledger, line.follows}, &line.original.Edit()});
+  }
+}
+
+Task<absl::Status> Originals::Find(std::vector<Wanted> wanted, Deadline deadline) {
+  for (int step = 0; step < kChainMax && !wanted.empty(); ++step) {
+    std::vector<LedgerKey> keys;
+    keys.reserve(wanted.size());
+    for (const Wanted& one : wanted)
+      keys.push_back({one.followed.ledger, std::string(TransactionPart(one.followed.id))});
+    const BulkReader::Reads reads = co_await reader_.Read(keys, deadline);
+    std::vector<Wanted> further;
+    for (size_t i = 0; i < wanted.size(); ++i) {
+      const absl::StatusOr<TransferRead>& read = reads.at(keys[i]);
+      if (!read.ok() && !absl::IsNotFound(read.status())) co_return read.status();
+      const Transfer* transfer = read.ok() ? FindTransfer(read->transaction, wanted[i].followed.id) : nullptr;
+      if (transfer == nullptr) continue;
+      if (FollowedId(*transfer).empty()) {
+        *wanted[i].original = {transfer->id, transfer->reference, transfer->code, transfer->metadata};
+      } else {
+        further.push_back({{keys[i].ledger, std::string(FollowedId(*transfer))}, wanted[i].original});
+      }
+    }
+    wanted = std::move(further);
+  }
+  co_return absl::OkStatus();
+}
+
+}  // namespace paxledger

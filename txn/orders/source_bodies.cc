@@ -1,0 +1,119 @@
+#include "txn/orders/source_bodies.h"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "ledger/request_fields.h"
+#include "txn/orders/order_bodies.h"
+#include "txn/shard/placement.h"
+#include "txn/write/sandbox_names.h"
+
+namespace paxledger {
+namespace {
+
+void AppendSource(const FundingSource& source, std::string* out) {
+  JsonFields to(out);
+  to.Text("account", source.account);
+  if (source.most != kTransferAmountMax) to.Amount("max", source.most);
+}
+
+void AppendRequest(const SourcedRequest& request, std::string* text) {
+  const Transfer& first = request.transaction.transfers.front();
+  JsonFields whole(text);
+  if (first.extras->as_one)
+    whole.Flag("pending", true).Number("timeout_seconds", first.timeout_us / 1'000'000);
+  size_t next = 0;
+  whole.List("transfers", request.transaction.transfers, [&](Transfer leg, std::string* out) {
+    leg.metadata = CanonicalMetadata(leg.metadata);
+    if (leg.extras->as_one) leg.kind = TransferKind::kMove;
+    for (std::string* ledger : {&leg.debit_ledger, &leg.credit_ledger}) {
+      if (ledger->starts_with(kOutOfReach)) ledger->erase(0, kOutOfReach.size());
+      ledger->resize(ClientsName(*ledger).size());
+    }
+    JsonFields to(out);
+    AddTransferRequest(to, leg);
+    if (const std::vector<FundingSource>& sources = request.sources[next++]; !sources.empty())
+      to.List("sources", sources, AppendSource);
+  });
+}
+
+/// The guards ask only for as much as the request could draw, so that other payments from a full account do not restart it.
+std::vector<Guard> GuardsOf(const SourcedRequest& request, const SourceBalances& balances, ShardId shard) {
+  std::map<std::string, Amount> wanted;
+  const auto want = [&](const std::string& account, Amount amount) {
+    wanted[account] = std::min(wanted[account] + amount, kTransferAmountMax);
+  };
+  for (size_t i = 0; i < request.sources.size(); ++i) {
+    const Transfer& leg = request.transaction.transfers[i];
+    if (request.sources[i].empty() && leg.debit_ledger.empty()) want(leg.debit_account, leg.amount);
+    for (const FundingSource& source : request.sources[i])
+      want(source.account, std::min(source.most, leg.amount));
+  }
+  std::vector<Guard> guards;
+  for (const auto& [account, available] : balances) {
+    guards.push_back({Guard::Of::kAccount, shard, account, available.has_value() ? uint8_t{1} : uint8_t{0},
+                      std::min(available.value_or(0), wanted[account]), wanted[account]});
+  }
+  return guards;
+}
+
+/// Appends the transfers that pay `leg`, and takes their amounts from `left`.
+void Draw(const Transfer& leg, const std::vector<FundingSource>& sources, SourceBalances* left,
+          Expansion* expansion) {
+  std::vector<Transfer>& transfers = expansion->transaction.transfers;
+  const size_t first = transfers.size();
+  const auto append = [&](const FundingSource& source, Amount amount) {
+    Transfer& part = transfers.emplace_back(leg);
+    part.debit_account = source.account;
+    part.amount = amount;
+    if (transfers.size() > first + 1)
+      part.conditions.clear();  // they are about the state before the transfer
+  };
+  const auto decline = [&](const FundingSource& source, Outcome reason) {
+    transfers.resize(first);
+    append(source, leg.amount);
+    if (!expansion->decline.any()) expansion->decline = {reason, static_cast<uint32_t>(first)};
+  };
+  Amount owed = leg.amount;
+  for (const FundingSource& source : sources) {
+    std::optional<Amount>& available = left->at(source.account);
+    if (!available.has_value()) return decline(source, Outcome::kDebitAccountNotFound);
+    const Amount amount = std::min({owed, source.most, *available});
+    if (amount != 0) append(source, amount);
+    *available -= amount;
+    owed -= amount;
+  }
+  if (owed == 0) return;
+  if (!expansion->decline.any()) {
+    expansion->transaction.derived.Edit().total = leg.amount;
+    expansion->transaction.derived.Edit().left = leg.amount - owed;
+  }
+  decline(sources.back(), Outcome::kInsufficientFunds);
+}
+
+}  // namespace
+
+Expansion ExpandSources(const SourcedRequest& request, const SourceBalances& balances, ShardId shard) {
+  const Transaction& asked = request.transaction;
+  Derivation derived{TransferKind::kMove, {}, {}, {shard}, GuardsOf(request, balances, shard)};
+  AppendRequest(request, &derived.request);
+  Expansion expansion{{asked.ledger, asked.id, {}, Boxed(std::move(derived))}, {}, {}};
+  SourceBalances left = balances;
+  for (size_t i = 0; i < asked.transfers.size(); ++i) {
+    const Transfer& leg = asked.transfers[i];
+    if (!request.sources[i].empty()) {
+      Draw(leg, request.sources[i], &left, &expansion);
+      continue;
+    }
+    expansion.transaction.transfers.push_back(leg);
+    const auto source = leg.debit_ledger.empty() ? left.find(leg.debit_account) : left.end();
+    if (source == left.end()) continue;
+    if (std::optional<Amount>& available = source->second) *available -= std::min(*available, leg.amount);
+  }
+  NumberTransfers(asked.transfers.front().extras->as_one ? HeldAs::kOne : HeldAs::kTheyAre,
+                  &expansion.transaction);
+  return expansion;
+}
+
+}  // namespace paxledger
