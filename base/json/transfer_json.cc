@@ -25,6 +25,14 @@ void AppendTransferJson(std::string* out, const TransferFields& transfer) {
   if (transfer.notice_seconds > 0) to.Number("notice_seconds", transfer.notice_seconds);
   to.TextIfAny("subject", transfer.subject);
   if (!transfer.personal.empty()) to.Json("personal", transfer.personal);
+  if (transfer.force) to.Flag("force", true);
+  if (transfer.min_balance.has_value()) to.Amount("min_balance", *transfer.min_balance);
+  if (transfer.sources.empty()) return;
+  to.List("sources", transfer.sources, [](const SourceFields& source, std::string* text) {
+    JsonFields one(text);
+    one.Text("account", source.account);
+    if (source.max.has_value()) one.Amount("max", *source.max);
+  });
 }
 
 }  // namespace paxledger

@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -8,6 +10,11 @@
 
 /// The request body of a transfer (api/openapi.yaml). The command-line tools send it, and the server shows it in an import preview.
 namespace paxledger {
+
+struct SourceFields {
+  std::string_view account;
+  std::optional<Amount> max = {};
+};
 
 struct TransferFields {
   std::string_view id = {};  // empty: none, as within a transaction
@@ -28,7 +35,10 @@ struct TransferFields {
   std::string_view retry_until = {};
   int64_t notice_seconds = 0;  // of a hold; 0: none
   std::string_view subject = {};
-  std::string_view personal = {};  // a JSON object
+  std::string_view personal = {};              // a JSON object
+  bool force = false;                          // skips balance and spending limits
+  std::optional<Amount> min_balance = {};      // with `up_to`: what stays available
+  std::span<const SourceFields> sources = {};  // in a transaction, in place of `debit_account`
 };
 /// Appends a JSON object.
 void AppendTransferJson(std::string* out, const TransferFields& transfer);

@@ -25,7 +25,8 @@ paxledger_library(ledgerctl_commands
     cluster/cluster_view.cc cluster/doctor_checks.cc cluster/doctor_command.cc cluster/help_cluster.cc cluster/settings_command.cc
     cluster/status_command.cc import/help_files.cc import/import_command.cc import/import_report.cc import/import_run.cc
     import/import_setup.cc import/mapping_command.cc import/mappings.cc payments/declined_account.cc payments/events_command.cc
-    payments/help_payments.cc payments/transfer_command.cc payments/transfer_writes.cc payments/webhook_command.cc commands.cc dispatch.cc
+    payments/help_payments.cc payments/help_transactions.cc payments/payment_calls.cc payments/payment_lists.cc payments/transaction_command.cc
+    payments/transfer_command.cc payments/transfer_writes.cc payments/webhook_command.cc commands.cc dispatch.cc
     help_pages.cc)
 target_link_libraries(ledgerctl_commands PUBLIC
   cli_core cli_batches files_core audit_core audit_documents audit_proofs audit_scratch audit_signing audit_text backup_builder backup_stores

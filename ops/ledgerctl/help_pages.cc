@@ -63,8 +63,8 @@ std::string FlagSections(const HelpPage& page) {
 HelpPages::HelpPages(const std::vector<CliCommand>& commands) {
   pages_.push_back({kProgramTopic});
   for (const CliCommand& command : commands) pages_.push_back({{command.name, command.help}, &command});
-  for (const auto topics :
-       {AccountTopics(), PaymentTopics(), AccessTopics(), AuditTopics(), ClusterTopics()}) {
+  for (const auto topics : {AccountTopics(), PaymentTopics(), TransactionTopics(), AccessTopics(),
+                            AuditTopics(), ClusterTopics()}) {
     for (const HelpTopic& topic : topics) pages_.push_back({topic});
   }
   for (const CliCommand& command : commands) {

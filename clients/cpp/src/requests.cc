@@ -83,6 +83,15 @@ void AppendTransactionJson(std::string* out, std::string_view id, std::span<cons
   JsonFields(out).List("transfers", transfers, append).TextIfAny("id", id);
 }
 
+void AppendHeldTransactionJson(std::string* out, std::string_view id,
+                               std::span<const TransferFields> transfers, int64_t timeout_seconds) {
+  JsonFields to(out);
+  to.List("transfers", transfers,
+          [](const TransferFields& one, std::string* text) { AppendTransferJson(text, one); });
+  to.TextIfAny("id", id).Flag("pending", true);
+  if (timeout_seconds > 0) to.Number("timeout_seconds", timeout_seconds);
+}
+
 void AppendFollowUpJson(std::string* out, const FollowUpFields& follow_up) {
   JsonFields to(out);
   if (follow_up.keeps_rest) to.Flag("final", false);
@@ -91,6 +100,15 @@ void AppendFollowUpJson(std::string* out, const FollowUpFields& follow_up) {
   to.TextIfAny("code", follow_up.code).TextIfAny("reference", follow_up.reference);
   if (follow_up.rest) to.Flag("rest", true);
   to.TextIfAny("effective_date", follow_up.effective_date).TextIfAny("concerns", follow_up.concerns);
+  if (follow_up.force) to.Flag("force", true);
+  if (follow_up.over_capture) to.Flag("over_capture", true);
+  if (follow_up.pending) to.Flag("pending", true);
+  if (follow_up.timeout_seconds.has_value()) to.Number("timeout_seconds", *follow_up.timeout_seconds);
+  if (follow_up.expected_amount.has_value()) to.Amount("expected_amount", *follow_up.expected_amount);
+  if (follow_up.only_named) to.Text("others", "none");
+  if (follow_up.legs.empty()) return;
+  JsonFields amounts(to.Value("transfers"));
+  for (const LegAmount& leg : follow_up.legs) amounts.Amount(leg.transfer_id, leg.amount);
 }
 
 ClientRequest CancelRequest(std::string_view ledger, CancelTarget target, std::string_view id) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -17,8 +18,16 @@ namespace paxledger {
 
 /// Of several transfers, all or nothing.
 void AppendTransactionJson(std::string* out, std::string_view id, std::span<const TransferFields> transfers);
+/// The same, but the legs are held as one. `timeout_seconds`: 0 is never.
+void AppendHeldTransactionJson(std::string* out, std::string_view id,
+                               std::span<const TransferFields> transfers, int64_t timeout_seconds);
 
-/// What posts or voids a hold, or reverses a transfer; the path says which of these.
+struct LegAmount {
+  std::string transfer_id;
+  Amount amount = 0;
+};
+
+/// The body of a capture, void, adjustment or refund, of a transfer or a transaction. The path says which.
 struct FollowUpFields {
   std::string_view id = {};  // empty: the server makes one, and the same again is a replay
   Amount amount = 0;         // of a post or a refund; 0: all
@@ -28,6 +37,13 @@ struct FollowUpFields {
   bool rest = false;  // of a refund: what earlier ones have left
   std::string_view effective_date = {};
   std::string_view concerns = {};
+  bool force = false;
+  bool over_capture = false;
+  bool pending = false;                         // of a refund
+  std::optional<int64_t> timeout_seconds = {};  // of an adjustment or a pending refund; 0: never
+  std::optional<Amount> expected_amount = {};   // of an adjustment
+  std::span<const LegAmount> legs = {};         // of a transaction, in place of `amount`
+  bool only_named = false;                      // skips the legs that `legs` does not name
 };
 void AppendFollowUpJson(std::string* out, const FollowUpFields& follow_up);
 

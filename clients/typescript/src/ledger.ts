@@ -64,6 +64,30 @@ export class Ledger {
     return await this.#write(`/transfers/${segment(hold)}/void`, followUp, Work.followUp, options);
   }
 
+  /** Changes the amount of a hold, its timeout, or both. */
+  async adjustHold(hold: string, adjustment: Sent<"HoldAdjustment">, options?: CallOptions): Promise<Written<Transfer>> {
+    return await this.#write(`/transfers/${segment(hold)}/adjust`, adjustment, Work.payment, options);
+  }
+
+  /** Captures the holds of a transaction, all or none: everything, an `amount` of its total, or amounts by leg. */
+  async captureTransaction(id: string, capture: Sent<"TransactionCapture"> = {}, options?: CallOptions): Promise<Written<Transaction>> {
+    return await this.#write(`/transactions/${segment(id)}/capture`, capture, Work.followUp, options);
+  }
+
+  async voidTransaction(id: string, followUp: Sent<"FollowUp"> = {}, options?: CallOptions): Promise<Written<Transaction>> {
+    return await this.#write(`/transactions/${segment(id)}/void`, followUp, Work.followUp, options);
+  }
+
+  /** Changes the held total of a transaction, its timeout, or both. */
+  async adjustTransaction(id: string, adjustment: Sent<"HoldAdjustment">, options?: CallOptions): Promise<Written<Transaction>> {
+    return await this.#write(`/transactions/${segment(id)}/adjust`, adjustment, Work.payment, options);
+  }
+
+  /** Refunds a transaction: everything, an `amount` of its total, or amounts by leg. */
+  async refundTransaction(id: string, refund: Sent<"TransactionReversal"> = {}, options?: CallOptions): Promise<Written<Transaction>> {
+    return await this.#write(`/transactions/${segment(id)}/reverse`, refund, Work.payment, options);
+  }
+
   /** A refund: of all, or of an `amount`. */
   async reverseTransfer(transfer: string, reversal: Sent<"Reversal"> = {}, options?: CallOptions): Promise<Written<Transfer>> {
     return await this.#write(`/transfers/${segment(transfer)}/reverse`, reversal, Work.payment, options);
@@ -74,37 +98,13 @@ export class Ledger {
    * timeout. An `in_doubt` item may be booked: send it again under its `id`. An item is `aborted` or `invalid` only if no attempt of this
    * call can have booked it. Throws only if the call booked nothing.
    */
-  async postTransfers(transfers: readonly NewTransfer[], options: CallOptions = {}): Promise<Item[]> {
-    const deadline = performance.now() + (options.timeoutMs ?? this.#calls.timeoutMs);
-    const all = transfers.map((transfer) => {
-      const id = transfer.id ?? makeId();
-      const result: Item = { id, status: "aborted" };
-      return { transfer: { ...transfer, id }, result };
-    });
-    let open = all;
-    for (let attempts = 1; open.length > 0; ++attempts) {
-      try {
-        const { body } = await this.#calls.run<{ data: Item[] }>({
-          ...options,
-          method: "POST",
-          path: `${this.#path}/transfers/batch`,
-          body: { transfers: open.map(({ transfer }) => transfer) },
-          repeats: true,
-          timeoutMs: deadline - performance.now(),
-        });
-        open.forEach((item, i) => {
-          item.result = nextResult(item.result, body.data[i]);
-        });
-      } catch (error) {
-        if (error instanceof OutcomeUnknownError) for (const item of open) item.result = nextResult(item.result, undefined);
-        else if (attempts === 1 || !(error instanceof NotDoneError || error instanceof ProblemError)) throw error;
-        break;
-      }
-      // An item with `errors` was invalid, and would be so again.
-      open = open.filter(({ result }) => (result.status === "in_doubt" || result.status === "aborted") && result.errors === undefined);
-      if (open.length > 0 && !(await this.#calls.pause(attempts, 0, deadline, options.signal))) break;
-    }
-    return all.map(({ result }) => result);
+  postTransfers(transfers: readonly NewTransfer[], options: CallOptions = {}): Promise<Item[]> {
+    return this.#batch("transfers", transfers, options);
+  }
+
+  /** Captures or voids up to 8,192 holds, in any order. The results are like those of `postTransfers`. */
+  resolveHolds(holds: readonly Sent<"HoldItem">[], options: CallOptions = {}): Promise<Item[]> {
+    return this.#batch("holds", holds, options);
   }
 
   /**
@@ -132,13 +132,17 @@ export class Ledger {
     return this.#read("transactions", id, {}, options);
   }
 
-  /** Of all pages; so do the next two. */
+  /** Of all pages; so do the next three. */
   accounts(query: Query<"listAccounts"> = {}, options?: CallOptions): AsyncGenerator<Account> {
     return this.#pages("/accounts", query, options);
   }
 
   transfers(query: Query<"listTransfers"> & Record<`metadata.${string}`, string>, options?: CallOptions): AsyncGenerator<Transfer> {
     return this.#pages("/transfers", query, options);
+  }
+
+  transactions(query: Query<"listTransactions"> & Record<`metadata.${string}`, string>, options?: CallOptions): AsyncGenerator<Transaction> {
+    return this.#pages("/transactions", query, options);
   }
 
   /** An account's statement. */
@@ -179,6 +183,39 @@ export class Ledger {
       priority: { work, mark: id },
     });
     return { ...body, replayed: headers["idempotent-replayed"] === "true", consistencyToken: headers["consistency-token"] as string | undefined };
+  }
+
+  async #batch(kind: "transfers" | "holds", items: readonly { id?: string }[], options: CallOptions): Promise<Item[]> {
+    const deadline = performance.now() + (options.timeoutMs ?? this.#calls.timeoutMs);
+    const all = items.map((fields) => {
+      const id = fields.id ?? makeId();
+      const result: Item = { id, status: "aborted" };
+      return { sent: { ...fields, id }, result };
+    });
+    let open = all;
+    for (let attempts = 1; open.length > 0; ++attempts) {
+      try {
+        const { body } = await this.#calls.run<{ data: Item[] }>({
+          ...options,
+          method: "POST",
+          path: `${this.#path}/${kind}/batch`,
+          body: { [kind]: open.map(({ sent }) => sent) },
+          repeats: true,
+          timeoutMs: deadline - performance.now(),
+        });
+        open.forEach((item, i) => {
+          item.result = nextResult(item.result, body.data[i]);
+        });
+      } catch (error) {
+        if (error instanceof OutcomeUnknownError) for (const item of open) item.result = nextResult(item.result, undefined);
+        else if (attempts === 1 || !(error instanceof NotDoneError || error instanceof ProblemError)) throw error;
+        break;
+      }
+      // An item with `errors` was invalid, and would be so again.
+      open = open.filter(({ result }) => (result.status === "in_doubt" || result.status === "aborted") && result.errors === undefined);
+      if (open.length > 0 && !(await this.#calls.pause(attempts, 0, deadline, options.signal))) break;
+    }
+    return all.map(({ result }) => result);
   }
 
   async #cancel<T>(kind: string, id: string, options: CallOptions | undefined): Promise<T> {

@@ -56,6 +56,25 @@ test("payments, holds and refunds", async () => {
   await assert.rejects(ledger.readAccount("no/such?one"), ProblemError);
 });
 
+test("an order is held, adjusted, captured and refunded as one", async () => {
+  const ledger = await books("orders");
+  await ledger.openAccount({ id: "fees", asset: "USD/2" });
+  const legs = [{ ...IN, amount: 1000n }, { debit_account: "alice", credit_account: "fees", amount: 100n }];
+  await ledger.postTransaction({ id: "order", reference: "cart-1", pending: true, transfers: legs });
+  await ledger.adjustTransaction("order", { amount: 2000n, expected_amount: 1000n });
+  await ledger.captureTransaction("order", { amount: 500n, final: false });
+  await ledger.voidTransaction("order");
+  await ledger.refundTransaction("order", { amount: 100n });
+  const [order, ...related] = await all(ledger.transactions({ reference: "cart-1", related: true }));
+  assert.deepEqual(order?.totals, [{ asset: "USD/2", total: "1000", held: "0", captured: "500", refunded: "100", refundable: "400" }]);
+  assert.equal(related.length, 4);
+  for (const id of ["first", "second"]) await ledger.postTransfer({ id, ...OUT, amount: 10n, pending: true });
+  await ledger.adjustHold("first", { amount: 30n });
+  const results = await ledger.resolveHolds([{ id: "a", capture: "first" }, { id: "b", void: "second" }]);
+  assert.deepEqual(results.map(({ status }) => status), ["posted", "posted"]);
+  assert.equal((await ledger.readAccount("alice")).balances.available, "330");
+});
+
 test("a cancelled id books nothing, and a request that came first is returned", async () => {
   const ledger = await books("cancellations");
   await ledger.postTransfer({ id: "first", ...IN, amount: 3n });

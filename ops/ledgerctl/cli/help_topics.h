@@ -24,6 +24,7 @@ struct HelpTopic {
 std::span<const HelpTopic> AccountTopics();
 /// Transfers and transactions.
 std::span<const HelpTopic> PaymentTopics();
+std::span<const HelpTopic> TransactionTopics();
 /// Keys, approvals, personal data and webhooks.
 std::span<const HelpTopic> AccessTopics();
 /// Audits, periods and mappings.

@@ -27,8 +27,11 @@ std::string QualifiedIds::Counterpart() const { return Account("counterpart", "c
 
 std::string QualifiedIds::Kind() const {
   const std::string kind = JsonText(item_, "kind");
-  const std::map<std::string, std::string> words = {
-      {"post", "capture"}, {"reverse", "refund"}, {"expire", "expiry"}, {"plan", "scheduled"}};
+  const std::map<std::string, std::string> words = {{"post", "capture"},
+                                                    {"reverse", "refund"},
+                                                    {"expire", "expiry"},
+                                                    {"plan", "scheduled"},
+                                                    {"adjust", "adjustment"}};
   const auto word = words.find(kind);
   const std::string follows = Id("follows");
   return absl::StrCat(word == words.end() ? kind : word->second, follows.empty() ? "" : " of ", follows);

@@ -20,6 +20,7 @@ std::string FiguresInWords(const boost::json::object& figures, std::string_view 
                         money("refundable"), " is left to refund");
   if (!text("posted_by").empty())
     return absl::StrCat("refund a capture instead of the hold; the latest capture is ", text("posted_by"));
+  if (!text("held").empty()) return absl::StrCat(money("held"), " is held");
   const std::string account = text("account");
   const std::string rule = text("rule");
   if (rule.empty()) return account.empty() ? "" : absl::StrCat("the account at fault is ", account);

@@ -23,7 +23,7 @@ Usage: ledgerctl events [flags]
 
 Each committed transaction is printed once, on one line, in order within its shard. An id of another ledger is shown as LEDGER/ID.
 The last line has a cursor. To continue from it, pass it to --cursor with the same --types and --account.
-The types are payment, hold, hold_released, refund, balance_low, hold_expiring, period_closed and `refused` (a decline),
+The types are payment, hold, hold_adjusted, hold_released, refund, balance_low, hold_expiring, period_closed and `refused` (a decline),
 and for scheduled transfers `plan`, `plan_voided` and `plan_lapsed` (expired). See docs/guides/events.md.
 
 Examples:

@@ -16,7 +16,8 @@ Examples:
   ledgerctl transfer create --debit alice --credit shop --amount 10.50 --id pay-1 --metadata order=17
   ledgerctl transfer create --debit alice --credit landlord --amount 900.00 --id rent-5 --execute-on 2030-05-01
 )"},
-    {"ledgerctl transfer hold", R"(Reserve money until it is captured or voided, or the hold expires.
+    {"ledgerctl transfer hold",
+     R"(Reserve money until it is captured or voided, or the hold expires.
 
 Usage: ledgerctl transfer hold --debit ID --credit ID --amount DECIMAL [flags]
 
@@ -24,7 +25,23 @@ Without --id, every run is a new hold. See docs/guides/card-payments.md.
 
 Examples:
   ledgerctl transfer hold --debit alice --credit hotel --amount 200.00 --id auth-1 --timeout 7d
-)"},
+)",
+     {{{"up-to", "hold as much as the limits of both accounts allow, up to --amount"}}}},
+    {"ledgerctl transfer adjust",
+     R"(Change the amount or the timeout of a hold.
+
+Usage: ledgerctl transfer adjust ID [flags]
+
+An increase is checked like a new hold. If it is declined, the hold stays as it was.
+Give --id, so that a retry cannot undo a later adjustment. See docs/guides/card-payments.md.
+
+Examples:
+  ledgerctl transfer adjust auth-1 --amount 260.00 --timeout 3d --id auth-1-longer
+)",
+     {{{"amount", "the amount to hold from now on"},
+       {"timeout", "expire the hold after this time from now, such as 3d"},
+       {"asset", "the asset of the amounts, such as USD/2; needed only if your key cannot read the hold"},
+       {"id", "the id of the adjustment itself (default: a generated id)"}}}},
     {"ledgerctl transfer capture",
      R"(Capture a hold, in full or in part.
 
@@ -115,50 +132,6 @@ Examples:
        {"reference", "only transfers with exactly this reference"},
        {"metadata", "only transfers with these metadata values"},
        {"subject", "only the transfers of this person"}}}},
-    {"ledgerctl transaction create",
-     R"(Book several transfers atomically.
-
-Usage: ledgerctl transaction create DEBIT,CREDIT,AMOUNT... [flags]
-
-Each argument is one transfer. Either all are booked or none is. Flags such as --reference and --metadata apply to every transfer.
-Without --id, every run is a new transaction, so running it twice pays twice.
-Also accepted: `transfer transaction`. See docs/guides/payments.md.
-
-Examples:
-  ledgerctl transaction create alice,seller,95.00 alice,fees,5.00 --id sale-1
-)",
-     {{{"timeout", "make every transfer a hold that expires after this time, such as 7d"}}}},
-    {"ledgerctl transaction get", R"(Show a transaction, its outcome and its transfers.
-
-Usage: ledgerctl transaction get ID [flags]
-
-Examples:
-  ledgerctl transaction get sale-1
-)"},
-    {"ledgerctl transaction refund",
-     R"(Refund the transfers of a transaction atomically.
-
-Usage: ledgerctl transaction refund ID [TRANSFER=AMOUNT...] [flags]
-
-TRANSFER is the id of a transfer, or its position counted from 0.
-A transfer that you do not name is refunded IN FULL. To skip a transfer, give it the amount 0.
-Without --id, every run is a new refund. Also accepted: `transaction reverse`. See docs/guides/refunds.md.
-
-Examples:
-  ledgerctl transaction refund sale-1 --id refund-1
-  ledgerctl transaction refund sale-1 0=20.00 1=0 --id refund-2
-)",
-     {{{"id", "the id of the refund itself (default: a generated id)"}}}},
-    {"ledgerctl transaction cancel", R"(Make sure that a transaction with an unknown outcome is never booked.
-
-Usage: ledgerctl transaction cancel ID [flags]
-
-This cannot undo a transaction that arrived first. In that case it shows the transaction, and exits with 1 unless it was declined.
-See docs/reference/ledgerctl.md.
-
-Examples:
-  ledgerctl transaction cancel sale-1
-)"},
 };
 
 }  // namespace

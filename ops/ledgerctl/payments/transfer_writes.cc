@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <map>
+#include <optional>
 #include <random>
 #include <set>
 #include <utility>
@@ -57,6 +58,7 @@ TransferFields WithNotes(const Arguments& arguments, TransferFields transfer) {
   transfer.concerns = arguments.Get("concerns");
   transfer.subject = arguments.Get("subject");
   transfer.personal = arguments.Get("personal");
+  transfer.force = arguments.Given("force");
   return transfer;
 }
 
@@ -72,7 +74,85 @@ absl::Status AddExpiry(const Arguments& arguments, TransferFields* hold) {
   return absl::OkStatus();
 }
 
+/// Sets `out` if the flag is given.
+absl::Status ReadAmountFlag(const Arguments& arguments, const char* flag, const std::string& asset,
+                            std::optional<Amount>* out) {
+  if (!arguments.Given(flag)) return absl::OkStatus();
+  const absl::StatusOr<Amount> amount = InMinorUnits(arguments.Get(flag), asset);
+  if (amount.ok()) *out = *amount;
+  return amount.status();
+}
+
+/// The accounts of a DEBIT such as `promo=5.00+cash`, which they point into. Empty: it is one account.
+absl::StatusOr<std::vector<SourceFields>> SourcesOf(std::string_view debit, const std::string& asset) {
+  std::vector<SourceFields> sources;
+  if (debit.find_first_of("+=") == std::string_view::npos) return sources;
+  for (size_t begin = 0; begin <= debit.size();) {
+    const std::string_view part = debit.substr(begin, debit.find('+', begin) - begin);
+    begin += part.size() + 1;
+    const size_t equals = part.find('=');
+    SourceFields& source = sources.emplace_back(SourceFields{part.substr(0, equals)});
+    if (equals == std::string_view::npos) continue;
+    const absl::StatusOr<Amount> most = InMinorUnits(std::string(part.substr(equals + 1)), asset);
+    if (!most.ok()) return most.status();
+    source.max = *most;
+  }
+  return sources;
+}
+
+/// What the flags say of a capture, void, adjustment or refund. Their amounts are in `asset`.
+absl::StatusOr<FollowUpFields> FollowUpOfFlags(const Arguments& arguments, const std::string& asset) {
+  FollowUpFields follow_up{.keeps_rest = arguments.Given("keep-rest"),
+                           .code = arguments.Get("code"),
+                           .reference = arguments.Get("reference"),
+                           .rest = arguments.Given("rest"),
+                           .effective_date = arguments.Get("date"),
+                           .concerns = arguments.Get("concerns"),
+                           .force = arguments.Given("force"),
+                           .over_capture = arguments.Given("over-capture"),
+                           .pending = arguments.Given("pending")};
+  std::optional<Amount> amount;
+  TransferFields expiry{};
+  absl::Status status = ReadAmountFlag(arguments, "amount", asset, &amount);
+  status.Update(ReadAmountFlag(arguments, "expected-amount", asset, &follow_up.expected_amount));
+  status.Update(AddExpiry(arguments, &expiry));
+  if (!status.ok()) return status;
+  // Left out, it would mean all.
+  if (amount == Amount{0}) return absl::InvalidArgumentError("--amount must be greater than 0");
+  follow_up.amount = amount.value_or(0);
+  if (arguments.Given("timeout")) follow_up.timeout_seconds = expiry.timeout_seconds;
+  if (arguments.positional()[0] == "adjust" && !amount.has_value() && !arguments.Given("timeout"))
+    return absl::InvalidArgumentError("--amount or --timeout is needed");
+  return follow_up;
+}
+
+/// Reads words of the form TRANSFER=AMOUNT. `assets`: those of the transfers of the transaction `of`.
+absl::StatusOr<std::vector<LegAmount>> LegAmountsOf(const std::vector<std::string>& parts,
+                                                    const std::string& of,
+                                                    std::map<std::string, std::string> assets) {
+  std::vector<LegAmount> legs;
+  for (const std::string& part : parts) {
+    const size_t equals = part.find('=');
+    auto leg = assets.find(part.substr(0, equals));
+    if (leg == assets.end()) leg = assets.find(absl::StrCat(of, "~", part.substr(0, equals)));
+    if (equals == std::string::npos || leg == assets.end())
+      return absl::InvalidArgumentError(
+          absl::StrCat("'", part, "' must be TRANSFER=AMOUNT, such as 0=10.50, for a transfer of ", of,
+                       " that you have not already named"));
+    const absl::StatusOr<Amount> amount = InMinorUnits(part.substr(equals + 1), leg->second);
+    if (!amount.ok()) return amount.status();
+    legs.push_back({leg->first, *amount});
+    assets.erase(leg);
+  }
+  return legs;
+}
+
 }  // namespace
+
+std::string FollowUpRouteName(const std::string& subcommand) {
+  if (subcommand == "capture") return "post";
+  return subcommand == "refund" ? "reverse" : subcommand;
+}
 
 absl::StatusOr<std::string> FindAsset(const Arguments& arguments, Client& client,
                                       const std::string& account) {
@@ -104,6 +184,9 @@ absl::StatusOr<TransferWrite> WritePayment(const Arguments& arguments, Client& c
   transfer.retry_until = arguments.Get("retry-until");
   if (verb == "hold") transfer.pending = true;
   if (arguments.Given("up-to")) transfer.up_to = true;
+  if (absl::Status floor = ReadAmountFlag(arguments, "min-balance", *asset, &transfer.min_balance);
+      !floor.ok())
+    return floor;
   if (absl::Status expiry = AddExpiry(arguments, &transfer); !expiry.ok()) return expiry;
   const absl::StatusOr<std::string> id = FindId(arguments, client, debit);
   if (!id.ok()) return id.status();
@@ -114,6 +197,7 @@ absl::StatusOr<TransferWrite> WritePayment(const Arguments& arguments, Client& c
 }
 
 absl::StatusOr<TransferWrite> WriteTransaction(const Arguments& arguments, Client& client,
+                                               const std::string& verb,
                                                const std::vector<std::string>& moves) {
   const absl::StatusOr<std::string> metadata = MetadataToWrite(arguments);
   if (!metadata.ok()) return metadata.status();
@@ -125,10 +209,14 @@ absl::StatusOr<TransferWrite> WriteTransaction(const Arguments& arguments, Clien
   }
   std::map<std::string, std::string> assets;  // by debit account
   std::vector<TransferFields> transfers;
+  std::vector<std::vector<SourceFields>> sources;  // of each transfer
+  const auto first_debit = [](const MoveWord& word) {
+    return word.debit_account.substr(0, word.debit_account.find_first_of("+="));
+  };
   for (const MoveWord& word : words) {
-    std::string& asset = assets[word.debit_account];
+    std::string& asset = assets[first_debit(word)];
     if (asset.empty()) {
-      absl::StatusOr<std::string> found = FindAsset(arguments, client, word.debit_account);
+      absl::StatusOr<std::string> found = FindAsset(arguments, client, first_debit(word));
       if (!found.ok()) return found.status();
       asset = *std::move(found);
     }
@@ -139,13 +227,21 @@ absl::StatusOr<TransferWrite> WriteTransaction(const Arguments& arguments, Clien
                                               .amount = *amount,
                                               .asset = asset,
                                               .metadata = *metadata}));
+    absl::StatusOr<std::vector<SourceFields>> drawn = SourcesOf(word.debit_account, asset);
+    if (!drawn.ok()) return drawn.status();
+    if (!drawn->empty()) transfers.back().debit_account = {};
+    transfers.back().sources = sources.emplace_back(*std::move(drawn));
     if (arguments.Given("timeout")) transfers.back().pending = true;
     if (absl::Status expiry = AddExpiry(arguments, &transfers.back()); !expiry.ok()) return expiry;
   }
-  const absl::StatusOr<std::string> id = FindId(arguments, client, words.front().debit_account);
+  const absl::StatusOr<std::string> id = FindId(arguments, client, first_debit(words.front()));
   if (!id.ok()) return id.status();
   std::string body;
-  AppendTransactionJson(&body, *id, transfers);
+  if (verb == "hold") {
+    AppendHeldTransactionJson(&body, *id, transfers, transfers.front().timeout_seconds);
+  } else {
+    AppendTransactionJson(&body, *id, transfers);
+  }
   const std::string& asset = assets.begin()->second;
   const bool one_asset = std::ranges::all_of(assets, [&](const auto& of) { return of.second == asset; });
   return TransferWrite{PostTo(arguments, "/transactions", std::move(body)), *id, one_asset ? asset : ""};
@@ -155,84 +251,69 @@ absl::StatusOr<TransferWrite> WriteFollowUp(const Arguments& arguments, Client& 
                                             const std::string& verb, const std::string& of) {
   const absl::StatusOr<std::string> metadata = MetadataToWrite(arguments);
   if (!metadata.ok()) return metadata.status();
-  FollowUpFields follow_up{.keeps_rest = arguments.Given("keep-rest"),
-                           .code = arguments.Get("code"),
-                           .reference = arguments.Get("reference"),
-                           .rest = arguments.Given("rest"),
-                           .effective_date = arguments.Get("date"),
-                           .concerns = arguments.Get("concerns")};
   TransferWrite write{
       .request = {}, .id = arguments.Get("id"), .follows = of, .is_refund = verb == "reverse"};
-  if (arguments.Given("amount") || follow_up.rest) {
+  const bool has_amounts = arguments.Given("amount") || arguments.Given("expected-amount");
+  if (has_amounts || verb == "adjust" || arguments.Given("rest") || arguments.Given("pending")) {
     absl::StatusOr<boost::json::object> original = Read(arguments, client, "transfers", of);
-    if (absl::IsPermissionDenied(original.status()) && (arguments.Given("asset") || follow_up.rest))
+    if (absl::IsPermissionDenied(original.status()) && (arguments.Given("asset") || !has_amounts))
       original = boost::json::object();
     if (!original.ok()) return WithoutAsset(original.status());
     const absl::StatusOr<std::string> asset = CheckedAsset(arguments, JsonText(*original, "asset"));
     if (!asset.ok()) return asset.status();
     write.asset = *asset;
-    if (!follow_up.rest) {
-      const absl::StatusOr<Amount> amount = InMinorUnits(arguments.Get("amount"), write.asset);
-      if (!amount.ok()) return amount.status();
-      // Left out, it would mean all.
-      if (*amount == 0) return absl::InvalidArgumentError("--amount must be greater than 0");
-      follow_up.amount = *amount;
-    }
     // Without an id the same again would be another part.
     const absl::StatusOr<std::string> made = FindId(arguments, client, JsonText(*original, "debit_account"));
     if (!made.ok()) return made.status();
     write.id = *made;
   }
-  follow_up.id = write.id;
+  absl::StatusOr<FollowUpFields> follow_up = FollowUpOfFlags(arguments, write.asset);
+  if (!follow_up.ok()) return follow_up.status();
+  follow_up->id = write.id;
   std::string body;
-  AppendFollowUpJson(&body, follow_up);
+  AppendFollowUpJson(&body, *follow_up);
   write.request = PostTo(arguments, absl::StrCat("/transfers/", UrlEncode(of), "/", verb),
                          WithMetadata(std::move(body), *metadata));
   return write;
 }
 
-absl::StatusOr<TransferWrite> WriteTransactionRefund(const Arguments& arguments, Client& client,
-                                                     const std::string& of,
-                                                     const std::vector<std::string>& parts) {
+absl::StatusOr<TransferWrite> WriteTransactionFollowUp(const Arguments& arguments, Client& client,
+                                                       const std::string& verb, const std::string& of,
+                                                       const std::vector<std::string>& parts) {
   const absl::StatusOr<std::string> metadata = MetadataToWrite(arguments);
   if (!metadata.ok()) return metadata.status();
-  const absl::StatusOr<boost::json::object> original = Read(arguments, client, "transactions", of);
-  if (!original.ok()) return original.status();
+  TransferWrite write{
+      .request = {}, .id = arguments.Get("id"), .follows = of, .is_refund = verb == "reverse"};
   std::map<std::string, std::string> assets;  // by transfer
-  std::set<std::string> all_assets;
-  std::string debit;
-  for (const boost::json::object& transfer : JsonObjects(*original, "transfers")) {
-    all_assets.insert(assets[JsonText(transfer, "id")] = JsonText(transfer, "asset"));
-    debit = JsonText(transfer, "debit_account");
+  std::string first_asset;
+  // A full capture or a void needs no id of ours, and no read: the server recognises its retry.
+  if (write.is_refund || verb == "adjust" || arguments.Given("amount") || !parts.empty()) {
+    const absl::StatusOr<boost::json::object> original = Read(arguments, client, "transactions", of);
+    if (!original.ok()) return original.status();
+    std::set<std::string> all_assets;
+    std::string debit;
+    for (const boost::json::object& transfer : JsonObjects(*original, "transfers")) {
+      if (assets.empty()) first_asset = JsonText(transfer, "asset");
+      all_assets.insert(assets[JsonText(transfer, "id")] = JsonText(transfer, "asset"));
+      debit = JsonText(transfer, "debit_account");
+    }
+    if (all_assets.size() == 1) write.asset = first_asset;
+    const absl::StatusOr<std::string> id = FindId(arguments, client, debit);
+    if (!id.ok()) return id.status();
+    write.id = *id;
   }
-  boost::json::object amounts;
-  for (const std::string& part : parts) {
-    const size_t equals = part.find('=');
-    std::string transfer = part.substr(0, equals);
-    if (!assets.contains(transfer)) transfer = absl::StrCat(of, "~", transfer);
-    if (equals == std::string::npos || !assets.contains(transfer) || amounts.contains(transfer))
-      return absl::InvalidArgumentError(
-          absl::StrCat("'", part, "' must be TRANSFER=AMOUNT, such as 0=10.50, for a transfer of ", of,
-                       " that you have not already named"));
-    const absl::StatusOr<Amount> amount = InMinorUnits(part.substr(equals + 1), assets[transfer]);
-    if (!amount.ok()) return amount.status();
-    amounts[transfer] = FormatDecimal(*amount, 0);
-  }
-  const absl::StatusOr<std::string> id = FindId(arguments, client, debit);
-  if (!id.ok()) return id.status();
+  const absl::StatusOr<std::vector<LegAmount>> legs = LegAmountsOf(parts, of, std::move(assets));
+  if (!legs.ok()) return legs.status();
+  absl::StatusOr<FollowUpFields> follow_up = FollowUpOfFlags(arguments, first_asset);
+  if (!follow_up.ok()) return follow_up.status();
+  follow_up->id = write.id;
+  follow_up->legs = *legs;
+  follow_up->only_named = arguments.Given("only-named");
   std::string body;
-  AppendFollowUpJson(&body, {.id = *id,
-                             .code = arguments.Get("code"),
-                             .reference = arguments.Get("reference"),
-                             .effective_date = arguments.Get("date"),
-                             .concerns = arguments.Get("concerns")});
-  if (!amounts.empty()) body.insert(body.size() - 1, ",\"transfers\":" + boost::json::serialize(amounts));
-  return TransferWrite{.request = PostTo(arguments, absl::StrCat("/transactions/", UrlEncode(of), "/reverse"),
-                                         WithMetadata(std::move(body), *metadata)),
-                       .id = *id,
-                       .asset = all_assets.size() == 1 ? *all_assets.begin() : "",
-                       .follows = of,
-                       .is_refund = true};
+  AppendFollowUpJson(&body, *follow_up);
+  write.request = PostTo(arguments, absl::StrCat("/transactions/", UrlEncode(of), "/", verb),
+                         WithMetadata(std::move(body), *metadata));
+  return write;
 }
 
 }  // namespace paxledger

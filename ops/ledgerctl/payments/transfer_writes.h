@@ -25,16 +25,20 @@ struct TransferWrite {
 /// `create` (or `post`) and `hold`: one transfer, of --debit, --credit and --amount.
 [[nodiscard]] absl::StatusOr<TransferWrite> WritePayment(const Arguments& arguments, Client& client,
                                                          const std::string& verb);
-/// `transaction create DEBIT,CREDIT,AMOUNT...`. With --timeout its transfers are holds.
+/// `transaction create DEBIT,CREDIT,AMOUNT...`, whose transfers are separate holds with --timeout; or `transaction hold`.
 [[nodiscard]] absl::StatusOr<TransferWrite> WriteTransaction(const Arguments& arguments, Client& client,
+                                                             const std::string& verb,
                                                              const std::vector<std::string>& moves);
-/// A capture, void or refund. `verb` is the name of its route: `post`, `void` or `reverse`.
+/// The last part of the route of a subcommand: `post` for capture, `reverse` for refund, `void` or `adjust`.
+std::string FollowUpRouteName(const std::string& subcommand);
+/// A capture, void, adjustment or refund. `verb` is the name of its route.
 [[nodiscard]] absl::StatusOr<TransferWrite> WriteFollowUp(const Arguments& arguments, Client& client,
                                                           const std::string& verb, const std::string& of);
-/// `ledgerctl transaction refund ID TRANSFER=AMOUNT...`
-[[nodiscard]] absl::StatusOr<TransferWrite> WriteTransactionRefund(const Arguments& arguments, Client& client,
-                                                                   const std::string& of,
-                                                                   const std::vector<std::string>& parts);
+/// The same of a transaction. `parts` are words of the form TRANSFER=AMOUNT.
+[[nodiscard]] absl::StatusOr<TransferWrite> WriteTransactionFollowUp(const Arguments& arguments,
+                                                                     Client& client, const std::string& verb,
+                                                                     const std::string& of,
+                                                                     const std::vector<std::string>& parts);
 /// That of --asset, or else of the account.
 [[nodiscard]] absl::StatusOr<std::string> FindAsset(const Arguments& arguments, Client& client,
                                                     const std::string& account);

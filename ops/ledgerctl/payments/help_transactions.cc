@@ -1,0 +1,123 @@
+#include "ops/ledgerctl/cli/help_topics.h"
+
+namespace paxledger {
+namespace {
+
+constexpr HelpTopic kTransactionTopics[] = {
+    {"ledgerctl transaction create",
+     R"(Book several transfers atomically.
+
+Usage: ledgerctl transaction create DEBIT,CREDIT,AMOUNT... [flags]
+
+Each argument is one transfer. Either all are booked or none is. Flags such as --reference and --metadata apply to every transfer.
+DEBIT can list sources: `promo=5.00+cash` takes up to 5.00 from promo, and the rest from cash.
+Without --id, every run is a new transaction, so running it twice pays twice.
+Also accepted: `transfer transaction`. See docs/guides/payments.md.
+
+Examples:
+  ledgerctl transaction create alice,seller,95.00 alice,fees,5.00 --id sale-1
+)",
+     {{{"timeout", "make every transfer a separate hold that expires after this time, such as 7d"}}}},
+    {"ledgerctl transaction hold", R"(Hold several transfers as one.
+
+Usage: ledgerctl transaction hold DEBIT,CREDIT,AMOUNT... [flags]
+
+The legs are captured, adjusted, voided and expire together. Each account needs only its net outflow.
+Without --id, every run is a new hold. See docs/guides/orders.md.
+
+Examples:
+  ledgerctl transaction hold alice,seller,100.00 seller,fees,5.00 --id order-1 --timeout 7d
+)"},
+    {"ledgerctl transaction capture",
+     R"(Capture the holds of a transaction, in full or in part.
+
+Usage: ledgerctl transaction capture ID [TRANSFER=AMOUNT...] [flags]
+
+--amount scales every leg. TRANSFER is the id of a leg, or its position counted from 0.
+A leg that you do not name is captured in full, unless you add --only-named. The rest is released, unless you add --keep-rest.
+With amounts, give --id as well, so that a retry cannot capture a second part. See docs/guides/orders.md.
+
+Examples:
+  ledgerctl transaction capture order-1
+  ledgerctl transaction capture order-1 --amount 40.00 --keep-rest --id shipment-1
+)",
+     {{{"id", "the id of the capture itself (default: a generated id)"}}}},
+    {"ledgerctl transaction void",
+     R"(Release everything that a transaction holds.
+
+Usage: ledgerctl transaction void ID [flags]
+
+Examples:
+  ledgerctl transaction void order-1
+)",
+     {{{"id", "the id of the void itself (default: a generated id)"}}}},
+    {"ledgerctl transaction adjust",
+     R"(Change the total or the timeout of a held transaction.
+
+Usage: ledgerctl transaction adjust ID [flags]
+
+An increase is checked like a new hold. If it is declined, the transaction stays as it was.
+Give --id, so that a retry cannot undo a later adjustment. See docs/guides/orders.md.
+
+Examples:
+  ledgerctl transaction adjust order-1 --amount 120.00 --id order-1-more
+)",
+     {{{"amount", "the total to hold from now on; it scales every leg"},
+       {"timeout", "expire the legs after this time from now, such as 3d"},
+       {"id", "the id of the adjustment itself (default: a generated id)"}}}},
+    {"ledgerctl transaction list",
+     R"(Search for transactions.
+
+Usage: ledgerctl transaction list [flags]
+
+It lists each transaction that has a matching transfer. The filters are those of `ledgerctl transfer list`.
+
+Examples:
+  ledgerctl transaction list --reference order-1 --related
+)",
+     {{{"amount", "only transfers of exactly this amount"},
+       {"asset", "the asset of the amounts to search for, such as USD/2"},
+       {"code", "only transfers with this code"},
+       {"reference", "only transfers with exactly this reference"},
+       {"metadata", "only transfers with these metadata values"},
+       {"subject", "only the transfers of this person"}}}},
+    {"ledgerctl transaction get",
+     R"(Show a transaction, its transfers and totals, and its captures and refunds.
+
+Usage: ledgerctl transaction get ID [flags]
+
+Examples:
+  ledgerctl transaction get sale-1
+)"},
+    {"ledgerctl transaction refund",
+     R"(Refund the transfers of a transaction atomically.
+
+Usage: ledgerctl transaction refund ID [TRANSFER=AMOUNT...] [flags]
+
+--amount scales what is left of every leg. TRANSFER is the id of a transfer, or its position counted from 0.
+A transfer that you do not name is refunded IN FULL, unless you add --only-named.
+Without --id, every run is a new refund. Also accepted: `transaction reverse`. See docs/guides/refunds.md.
+
+Examples:
+  ledgerctl transaction refund sale-1 --id refund-1
+  ledgerctl transaction refund sale-1 --amount 25.00 --id refund-3
+  ledgerctl transaction refund sale-1 0=20.00 1=0 --id refund-2
+)",
+     {{{"id", "the id of the refund itself (default: a generated id)"}}}},
+    {"ledgerctl transaction cancel", R"(Make sure that a transaction with an unknown outcome is never booked.
+
+Usage: ledgerctl transaction cancel ID [flags]
+
+This cannot undo a transaction that arrived first. In that case it shows the transaction, and exits with 1 unless it was declined.
+See docs/reference/ledgerctl.md.
+
+Examples:
+  ledgerctl transaction cancel sale-1
+)"},
+};
+
+}  // namespace
+
+std::span<const HelpTopic> TransactionTopics() { return kTransactionTopics; }
+
+}  // namespace paxledger
