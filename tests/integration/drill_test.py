@@ -46,6 +46,11 @@ class LosesADataCentreUnderLoad(unittest.TestCase):
     def test_kill(self):
         self.assert_promises(self.drill("kill"))
 
+    def test_no_order_ends_half_captured(self):
+        done = subprocess.run([sys.executable, os.path.join(ROOT, "ops", "drill"), "orders", "--kills", "1"],
+                              env={**os.environ, "PAXLEDGER_BIN": BIN}, capture_output=True, text=True, timeout=300, check=False)
+        self.assertEqual((done.returncode, done.stdout.count(", 0 problems")), (0, 2), done.stdout + done.stderr)
+
     def test_freeze(self):
         self.assert_promises(self.drill("freeze", "--saturate"))
 
