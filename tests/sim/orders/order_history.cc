@@ -98,12 +98,12 @@ int64_t BuyersAmount(const OrderStep& step) {
 }
 
 void CheckOrder(const std::vector<const OrderStep*>& steps, const std::string& order) {
-  std::vector<const OrderStep*> booked;
-  std::ranges::copy_if(steps, std::back_inserter(booked),
-                       [](const OrderStep* step) { return IsBooked(*step); });
-  std::ranges::stable_sort(booked, {}, CommitTime);
+  std::multimap<std::string, const OrderStep*> booked;
+  for (const OrderStep* step : steps) {
+    if (IsBooked(*step)) booked.emplace(CommitTime(step), step);
+  }
   OrderSums sums;
-  for (const OrderStep* step : booked) {
+  for (const auto& [at, step] : booked) {
     Check(step->kind != StepKind::kForbidden || step->request.may_force,
           "a key without the scope forces nothing");
     Check(step->kind != StepKind::kForbidden, "no leg is captured alone");
