@@ -64,6 +64,17 @@ Task<Judged> JudgeShares(ApprovalStore& store, const Refund& refund, Deadline de
   co_return waiting;
 }
 
+/// Makes the refund of a capture count as a part of what the whole order pays.
+void RaiseToOrder(const TransferRead& order, RequestShares* shares) {
+  for (auto& [of, share] : *shares) {
+    const auto totals = std::ranges::find(order.totals, of.second, &OrderTotals::asset);
+    const WideAmount most(kTransferAmountMax);
+    share.paid =
+        std::max(share.paid,
+                 (totals == order.totals.end() ? most : std::min(totals->held + totals->captured, most)).low);
+  }
+}
+
 /// Each forced request stands alone, because it follows no payment whose parts could be added up.
 Task<Judged> JudgeForced(ApprovalStore& store, std::string ledger, RequestShares shares, Deadline deadline) {
   ApprovalJudgement waiting;
@@ -124,9 +135,14 @@ Task<Judged> ApprovalPolicy::OfFollowUp(FollowUpRequest request, std::string pay
   // Refunds of an order and of its captures are added up.
   const bool is_capture =
       !original->originals.empty() && original->transaction.transfers.front().kind == TransferKind::kPost;
-  const Refund refund{request,
-                      is_capture ? std::string(TransactionPart(original->originals.front().id)) : key.id,
-                      *std::move(shares), ledgers_.Generation(request.ledger), by.dry_run};
+  const LedgerKey order{key.ledger,
+                        is_capture ? std::string(TransactionPart(original->originals.front().id)) : key.id};
+  if (is_capture) {
+    const absl::StatusOr<TransferRead> whole = co_await node_.Ask(&LedgerService::ReadOrder, order, deadline);
+    if (!whole.ok()) co_return whole.status();
+    RaiseToOrder(*whole, &*shares);
+  }
+  const Refund refund{request, order.id, *std::move(shares), ledgers_.Generation(request.ledger), by.dry_run};
   Task<Judged> judging = request.kind == TransferKind::kReverse
                              ? JudgeShares(store_, refund, deadline)
                              : JudgeForced(store_, request.ledger, refund.shares, deadline);

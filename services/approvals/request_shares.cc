@@ -96,7 +96,7 @@ Task<absl::StatusOr<RequestShares>> SharesOfFollowUp(NodeClient& node, const Fol
                                                      const TransferRead& original, Deadline deadline) {
   const Transaction& payment = original.transaction;
   const bool has_holds = std::ranges::count(payment.transfers, TransferKind::kHold, &Transfer::kind) > 0;
-  if (request.needs_derivation() || (request.of_transaction && has_holds)) {
+  if (request.needs_derivation() || (request.of_transaction && IsHeldOrCaptured(original))) {
     if (has_holds && original.totals.empty())
       co_return absl::FailedPreconditionError("the captures of the transaction cannot be read yet");
     co_return SharesOfOrder(request, original);

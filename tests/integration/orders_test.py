@@ -63,6 +63,24 @@ class Orders(Business):
         self.ctl("transaction refund order --rest")
         self.assertEqual([self.balance(account) for account in ("alice", "shop", "fees")], [100000, 0, 0])
 
+    def test_legs_that_were_held_in_any_order_are_refunded(self):
+        self.begin()
+        for order, refunded in (("first", "first"), ("second", "second-capture")):
+            self.ctl(f"transaction hold shop,fees,9.00 alice,shop,9.00 --id {order}")
+            self.ctl(f"transaction capture {order} --id {order}-capture")
+            self.ctl(f"transaction refund {refunded}")
+            self.assertEqual(self.balance("alice"), 100000)
+        self.assertEqual(self.ids("/transactions?follows=first"), ["first-capture"])
+
+    def test_increases_do_not_get_past_the_limit_for_one_payment(self):
+        self.begin()
+        self.open("card", limit="none", spending={"payment": "1500"})
+        self.ctl("transaction hold card,shop,6.00 card,fees,4.00 --id tab")
+        over_limit = (422, "spending_limit_exceeded")
+        self.ask(over_limit, "POST", "/transactions/tab/adjust", {"id": "more", "amount": "1501"})
+        self.ask(over_limit, "POST", "/transactions/tab/capture", {"id": "tip", "amount": "1501", "over_capture": True})
+        self.ask(201, "POST", "/transactions/tab/adjust", {"id": "most", "amount": "1500"})
+
     def test_force_needs_its_scope_and_is_named_in_the_audit_report(self):
         self.begin()
         forced = {"id": "chargeback", "debit_account": "shop", "credit_account": "alice", "amount": "500", "force": True}
@@ -82,11 +100,16 @@ class Orders(Business):
             self.cluster.wait_ready(name)
         self.ctl(f"transaction hold {SALE} --id order")
         self.ctl("transaction capture order --id capture")
-        self.ctl("approval rules USD/2=50.00")
+        self.ctl(f"transaction hold {SALE} --id shipped")
+        for part in "ab":
+            self.ctl(f"transaction capture shipped --amount 40.00 --keep-rest --id {part}")
+        self.ctl("approval rules USD/2=41.00")
         waits = (409, "approval_needed")
+        self.ask(201, "POST", "/transactions/a/refund", {"id": "of-a"})
+        self.assertIn("it refunds 4000 ", self.ask(waits, "POST", "/transactions/b/refund", {"id": "of-b"})["approval"]["reason"])
         self.ask(201, "POST", "/transactions/order/refund", {"id": "small", "amount": "3000"})
         refund = self.ask(waits, "POST", "/transactions/capture/refund", {"id": "split", "amount": "3000"})["approval"]
-        self.pay("little", 4999, "fees", "world", force=True)
+        self.pay("little", 4099, "fees", "world", force=True)
         force = self.pay("much", 5000, "fees", "world", waits, force=True)["approval"]
         self.assertEqual(self.get("/transactions/order")["totals"], totals(10000, 0, 10000, 3000))
         self.pay("top-up", 20000, "world", "fees")

@@ -1,6 +1,7 @@
 #include "txn/orders/order_bodies.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <set>
 #include <utility>
@@ -21,6 +22,28 @@ Amount SumOf(const std::vector<LegPayment>& payments, Amount LegPayment::* figur
   Amount sum = 0;
   for (const LegPayment& payment : payments) sum += payment.*figure;
   return sum;
+}
+
+/// The legs in the order of their refunds, so that an account has the money back before it passes it on. That is the reverse order, unless
+/// they were held as one: such legs need not have been listed in the order of the flow.
+std::vector<size_t> RefundSequence(const Transaction& order) {
+  const std::vector<Transfer>& legs = order.transfers;
+  std::map<LedgerKey, size_t> awaited;                 // by account: refunds that it has yet to receive
+  std::vector<std::pair<size_t, const size_t*>> left;  // each leg, and what the payer of its refund awaits
+  for (size_t i = legs.size(); i-- > 0;) {
+    ++awaited[DebitKey(order, legs[i])];
+    left.emplace_back(i, &awaited[CreditKey(order, legs[i])]);
+  }
+  std::vector<size_t> sequence;
+  while (!left.empty()) {
+    auto next = std::ranges::find_if(
+        left, [&](const auto& leg) { return !legs.front().extras->as_one || *leg.second == 0; });
+    if (next == left.end()) next = left.begin();  // a cycle
+    --awaited[DebitKey(order, legs[next->first])];
+    sequence.push_back(next->first);
+    left.erase(next);
+  }
+  return sequence;
 }
 
 class OrderExpander {
@@ -61,13 +84,16 @@ class OrderExpander {
 
  private:
   absl::Status CheckRequest() const {
-    size_t named = 0;
+    std::set<std::string_view> ids;
     for (const Transfer& leg : legs_) {
-      named += request_.amounts.count(leg.id);
+      ids.insert(leg.id);
       if (absl::Status fits = CheckFields(request_, leg); !fits.ok()) return fits;
     }
-    if (named == request_.amounts.size()) return absl::OkStatus();
-    return InvalidField("transfers", "lists a transfer that is not part of the transaction");
+    for (const auto& [id, amount] : request_.amounts) {
+      if (!ids.contains(id))
+        return InvalidField("transfers", "lists " + id + ", which is not a leg of the transaction");
+    }
+    return absl::OkStatus();
   }
 
   void AddGuard(const TransferRead& read, size_t number) {
@@ -202,8 +228,7 @@ class OrderExpander {
       return Declined(Outcome::kRefundExceedsPayment, *any->read, any->number);
     const absl::StatusOr<std::vector<Amount>> asked = Asked(left, request_.rest ? left : paid);
     if (!asked.ok()) return asked.status();
-    // The last leg goes first, so that an account has the money back before it passes it on.
-    for (size_t i = legs_.size(); i-- > 0;) RefundLeg(i, payments[i], (*asked)[i]);
+    for (const size_t i : RefundSequence(order_.transaction)) RefundLeg(i, payments[i], (*asked)[i]);
     return body_.transaction.transfers.empty() ? InvalidField("transfers", "leaves nothing to refund")
                                                : absl::OkStatus();
   }

@@ -43,6 +43,14 @@ WideAmount ReturnedToPayers(const std::vector<FlowLeg>& paid, const std::vector<
 
 }  // namespace
 
+bool IsHeldOrCaptured(const TransferRead& read) {
+  const auto counts = [](const Transfer& leg) {
+    return leg.kind == TransferKind::kHold || leg.extras->as_one;
+  };
+  return read.result.state == TransactionState::kCommitted &&
+         std::ranges::any_of(read.transaction.transfers, counts);
+}
+
 const FollowUp* RowOfTransfer(const TransferRead& read, size_t number) {
   if (number >= read.follow_ups.size()) return nullptr;
   const std::optional<FollowUp>& row = read.follow_ups[number];

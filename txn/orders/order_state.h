@@ -39,4 +39,7 @@ std::vector<FlowLeg> FlowOf(const TransferRead& order, const std::vector<Amount>
 /// By asset, in the order of the legs. Empty unless the order is committed and moves or holds money.
 std::vector<OrderTotals> TotalsOf(const OrderState& state);
 
+/// It has holds, or it acts on legs that are held as one. Every request on it as a whole is derived.
+bool IsHeldOrCaptured(const TransferRead& read);
+
 }  // namespace paxledger

@@ -22,12 +22,6 @@ bool HasOutcome(const TransactionResult& result) {
   return result.state == TransactionState::kCommitted || result.state == TransactionState::kRefused;
 }
 
-bool HasHolds(const TransferRead& read) {
-  return read.result.state == TransactionState::kCommitted &&
-         std::ranges::any_of(read.transaction.transfers,
-                             [](const Transfer& leg) { return leg.kind == TransferKind::kHold; });
-}
-
 /// Nothing was sent when a read fails.
 absl::Status BeforeSending(const absl::Status& status) {
   return absl::IsDeadlineExceeded(status) ? absl::UnavailableError("the request timed out") : status;
@@ -43,7 +37,7 @@ Task<absl::StatusOr<FollowUpResult>> OrderWriter::Run(FollowUpRequest request, E
         co_await parts_.transactions.Read({request.ledger, request.of}, {}, deadline);
     if (!order.ok()) co_return order.status();
     if (const absl::Status decided = CheckDecided(*order); !decided.ok()) co_return decided;
-    derives = HasHolds(*order);
+    derives = IsHeldOrCaptured(*order);
   }
   absl::StatusOr<FollowUpResult> done;
   if (derives) done = co_await FollowUpOrder(request, effect, after, deadline);

@@ -136,6 +136,8 @@ class BodyJudge {
   void Refuse(const CommandView& command, size_t i, Outcome refusal, Verdict* verdict) const;
   bool JudgeDate(const CommandView& command, size_t i, Verdict* verdict) const;
   bool JudgeSpendingOf(const CommandView& command, size_t i, Amount amount, Verdict* verdict) const;
+  /// Of the amounts that a body captures or adjusts on this side of the account: how much their holds have already.
+  WideAmount StillCovered(const CommandView& command, const CachedAccount& account, Side side) const;
   /// Blocks a forced transfer that may break a limit on which a try in doubt relies. `own` includes the transfer.
   void JudgeForced(const TransferView& transfer, CachedAccount* account, const OwnLegs& own, Side side,
                    Verdict* verdict) const;

@@ -110,6 +110,18 @@ void BodyJudge::JudgeForced(const TransferView& transfer, CachedAccount* account
   if (windows.day.in_doubt != 0 || windows.month.in_doubt != 0) verdict->BlockOn(account);
 }
 
+WideAmount BodyJudge::StillCovered(const CommandView& command, const CachedAccount& account,
+                                   Side side) const {
+  WideAmount covered;
+  for (size_t i = 0; i < located_.size(); ++i) {
+    const TransferView& transfer = command.body.transfers[i];
+    if (located_[i].On(side).account != &account || transfer.kind == TransferKind::kVoid) continue;
+    if (const FollowUp* hold = state_.follow_ups.Find(KeyOf(command.ledger, transfer.of)))
+      covered.Add(transfer.amount == 0 ? hold->remaining : std::min(transfer.amount, hold->remaining));
+  }
+  return covered;
+}
+
 bool BodyJudge::JudgeSpendingOf(const CommandView& command, size_t i, Amount amount, Verdict* verdict) const {
   for (Side side : {Side::kDebit, Side::kCredit}) {
     CachedAccount* account = located_[i].On(side).account;
@@ -117,6 +129,15 @@ bool BodyJudge::JudgeSpendingOf(const CommandView& command, size_t i, Amount amo
     SpendingJudgement judged =
         JudgeSpending(account->account.spec.extras->spending, CurrentWindows(state_, *account, at_),
                       Spent(account->own, side), amount);
+    const std::optional<Amount>& cap = account->account.spec.extras->spending.payment;
+    if (cap.has_value() && ChangesHold(command.body.transfers[i].kind)) {
+      // The limit for one payment also covers what was held before the increase.
+      SpendingLimits alone;
+      alone.payment = cap;
+      const SpendingJudgement whole =
+          JudgeSpending(alone, {}, Spent(account->own, side) + StillCovered(command, *account, side), amount);
+      if (whole.judgement == Judgement::kFails) judged = whole;
+    }
     if (judged.judgement == Judgement::kInDoubt) verdict->BlockOn(account);
     if (judged.judgement != Judgement::kFails) continue;
     Refuse(command, i, Outcome::kSpendingLimitExceeded, verdict);

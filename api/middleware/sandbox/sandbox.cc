@@ -135,10 +135,11 @@ std::optional<HttpResponse> AnswerAtOnce(const Call& call, const SandboxOutcome&
                     route == RouteId::kPostTransfers;
   const bool follows_up = call.spec->handler == PostFollowUp && wish == SandboxOutcome{Kind::kInDoubt};
   if (!call.dry_run && (pays || follows_up)) return std::nullopt;
-  return WrongOutcome(call,
-                      "is not supported for this request. Every request supports unavailable, overloaded and "
-                      "late. Except in a dry run, a capture, void or refund also supports in_doubt, and new "
-                      "transfers, transactions and batches support all outcomes");
+  return WrongOutcome(
+      call,
+      "is not supported for this request. Every request supports unavailable, overloaded and "
+      "late. Except in a dry run, a single capture, void or refund also supports in_doubt, and new "
+      "transfers, transactions and batches of transfers support all outcomes");
 }
 
 Task<void> Linger(ApiContext& context, int64_t until_us) {

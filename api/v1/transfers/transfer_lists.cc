@@ -15,6 +15,7 @@
 #include "api/v1/requests/cursors.h"
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_orders.h"
+#include "base/text/fields.h"
 #include "services/runtime/gather.h"
 #include "txn/shard/limits.h"
 
@@ -60,8 +61,17 @@ using FoundOrProblem = std::variant<FoundPage, HttpResponse>;
 Task<FoundOrProblem> SearchTransfers(ApiContext& context, Call& call) {
   if (std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call)) co_return *std::move(refused);
   std::vector<FieldError> errors;
-  const SearchRequest request = ReadSearchQuery(call, &errors);
+  SearchRequest request = ReadSearchQuery(call, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  if (call.route == RouteId::kListTransactions && IsLongId(request.filters.follows)) {
+    const LedgerKey key{call.ledger, request.filters.follows};
+    const absl::StatusOr<TransferRead> followed =
+        co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), call.deadline);
+    if (!followed.ok() && !absl::IsNotFound(followed.status()))
+      co_return SearchProblem(followed.status(), call);
+    if (followed.ok() && followed->transaction.transfers.size() > 1)
+      std::swap(request.filters.follows, request.filters.follows_legs_of);
+  }
   absl::StatusOr<SearchPage> page = co_await context.node.Ask(&LedgerService::Search, request, call.deadline);
   if (!page.ok()) co_return SearchProblem(page.status(), call);
   co_return FoundPage{std::move(page->transfers), page->has_more ? SearchCursor(call, page->next) : "",

@@ -19,9 +19,10 @@ constexpr std::string_view kName = "ledgerctl account statement";
 void AddLine(const boost::json::object& line, const QualifiedIds& ids, std::string_view asset, Table* table) {
   const bool debit = JsonText(line, "side") == "debit";
   const std::string amount = JsonMoney(line, "amount", asset);
-  std::vector<std::string> row({JsonText(line, "committed_at"), ids.Id("transfer_id"), ids.Counterpart(),
-                                debit ? amount : "", debit ? "" : amount, JsonMoney(line, "balance", asset),
-                                JsonText(line, "code"), JsonText(line, "reference")});
+  std::vector<std::string> row(
+      {JsonText(line, "committed_at"), ids.Id("transfer_id"), ids.Counterpart(), debit ? amount : "",
+       debit ? "" : amount, JsonMoney(line, "balance", asset), JsonText(line, "code"),
+       JsonText(JsonText(line, "reference").empty() ? JsonObject(line, "original") : line, "reference")});
   if (line.contains("date")) row.insert(row.begin(), JsonText(line, "date"));
   table->Add(std::move(row));
 }

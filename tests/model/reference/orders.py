@@ -94,7 +94,12 @@ class _Expansion:
         if self.fields.get("amount", 0) > self._total(left):
             return Decline("refund_exceeds_payment", details)
         refunds = []
-        for leg, amount in reversed(self._asked(left, left if "rest" in self.fields else paid).items()):
+        asked = self._asked(left, left if "rest" in self.fields else paid)
+        while asked:
+            # Of legs that were held as one, an account passes money back only when it has received all of its own.
+            ready = [leg for leg in asked if not leg.as_one or all(other.debit != leg.credit for other in asked)]
+            leg = (ready or list(asked))[-1]
+            amount = asked.pop(leg)
             for payment in payments[leg] or [leg]:
                 part = amount if payment is (payments[leg] or [leg])[-1] else min(amount, payment.refundable)
                 refunds += [self.follow("reverse", payment, part)] if part else []
@@ -111,7 +116,8 @@ def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) ->
     _, _, order_id, kind = request.parts
     fields = follow_ups.follow_up_fields(kind, request.body or {}, ledger.id)
     order = ledger.transactions.get(order_id)
-    has_holds = order is not None and any(leg.kind == "hold" and leg.status != "refused" for leg in order.transfers) and world.has_orders
+    has_holds = order is not None and world.has_orders and any((leg.kind == "hold" or leg.as_one) and leg.status != "refused"
+                                                               for leg in order.transfers)
     if kind == "reverse" and not has_holds and fields.keys().isdisjoint(("amount", "rest", "others", "pending")):
         return follow_ups.refund_transaction(world, ledger, request, seen)
     if order is None or not order.transfers:

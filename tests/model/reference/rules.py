@@ -82,6 +82,7 @@ class Trial:
         self._sent_at, self._received_at = sent_at, received_at
         self._totals: dict[AccountKey, Totals] = {}
         self._before: dict[AccountKey, Totals] = {}  # The totals when the running transaction began.
+        self._running: list[Transfer] = []
         # A transaction over several shards is finished after its response, so it may still be in doubt at the next request.
         self._may_be_in_doubt = any(len(transfer.ledgers) > 1 or world.ledgers[transfer.ledger].created_with["placement"] == "spread"
                                     for transfer in world.transfers())
@@ -95,6 +96,7 @@ class Trial:
             if wrong_target := self.wrong_at_once(transfer):
                 return [dataclasses.replace(wrong_target, leg=leg)]
         self._before = {key: dataclasses.replace(totals) for key, totals in self._totals.items()}
+        self._running = transfers
         asked = transfers[0].amount
         broken: list[Decline] = []
         for leg, transfer in enumerate(transfers):
@@ -252,7 +254,9 @@ class Trial:
         spent = self._totals_of(account).spent
         for rule, limit in account.settings.spending.items() if side == account.spending_side else ():
             if rule == "payment":
-                left = max(0, limit - (spent - self._before.get(account.key, account.totals).spent))
+                covered = sum(min(one.amount or one.follows.remaining, one.follows.remaining) for one in self._running
+                              if one.kind in ("post", "adjust") and one.follows and (side, account.key) in one.sides)
+                left = max(0, limit - covered - (spent - self._before.get(account.key, account.totals).spent))
                 yield Allowance(rule, limit, left, left)
             else:
                 yield Allowance(rule, limit, max(0, limit - spent - account.spent_margin), max(0, limit - max(0, spent - account.spent_deficit)))
