@@ -15,6 +15,11 @@ namespace {
 constexpr size_t kNameBytesMax = 384;
 constexpr size_t kQueryBytesMax = 200;
 
+size_t TargetBytesMax(std::string_view target) {
+  const bool is_printable = std::ranges::all_of(target, [](char c) { return c >= ' ' && c <= '~'; });
+  return is_printable ? limits::kTransferIdBytesMax : limits::kIdBytesMax;
+}
+
 void AddHead(JsonFields& to, std::string_view kind, int64_t at_us, std::string_view node) {
   std::string at;
   AppendTime(&at, at_us);
@@ -33,7 +38,7 @@ AccessNote NoteOf(const LoggedRequest& request, const Noting& noting) {
         .Text("method", request.method)
         .Text("route", request.route)
         .TextIfAny("ledger", request.ledger)
-        .TextIfAny("target", Clipped(request.target, limits::kTransferIdBytesMax))
+        .TextIfAny("target", Clipped(request.target, TargetBytesMax(request.target)))
         .TextIfAny("query", Clipped(request.query, kQueryBytesMax))
         .TextIfAny("request_id", Clipped(request.request_id, limits::kIdBytesMax))
         .TextIfAny("body_sha256", request.body.none() ? "" : request.body.hex());

@@ -96,7 +96,7 @@ CliCommand TransferCommand() {
           {"refund|reverse ID",
            absl::StrCat("amount rest pending timeout force asset", kWriteFlags),
            Resolve,
-           {Excludes("rest", "amount pending"), Needs("asset", "amount rest"), Needs("timeout", "pending")}},
+           {Excludes("amount pending", "rest"), Needs("asset", "amount rest"), Needs("timeout", "pending")}},
           {"cancel ID", "",
            +[](const Arguments& arguments, Client& client) {
              return CancelPayment(kTransferName, arguments, client);

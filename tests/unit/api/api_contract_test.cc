@@ -120,7 +120,7 @@ TEST(ParseTransfer, RefusesWrongTypesAndLengths) {
   const std::string big(limits::kMetadataBytesMax, 'm');
   for (const std::string& field :
        {std::string("\"id\":5"), std::string("\"id\":\"\""),
-        std::string("\"id\":\"") + std::string(65, 'i') + "\"", std::string("\"asset\":\"usd\""),
+        std::string("\"id\":\"") + std::string(129, 'i') + "\"", std::string("\"asset\":\"usd\""),
         std::string("\"asset\":1"), std::string("\"pending\":\"false\""), std::string("\"pending\":0"),
         std::string("\"timeout_seconds\":\"0\""), std::string("\"timeout_seconds\":-1"),
         std::string("\"timeout_seconds\":0.5"), "\"code\":\"" + long_code + "\"", std::string("\"code\":{}"),
@@ -267,12 +267,13 @@ TEST(Problems, OfEveryRefusalHaveItsOwnCode) {
     std::optional<Outcome> outcome = OutcomeFromNumber(static_cast<uint8_t>(number));
     if (!outcome.has_value()) continue;
     ++refusals;
-    const bool conflicts = *outcome == Outcome::kAlreadyResolved || *outcome == Outcome::kAlreadyReversed;
+    const bool conflicts = *outcome == Outcome::kAlreadyResolved || *outcome == Outcome::kAlreadyReversed ||
+                           *outcome == Outcome::kHeldAsOne;
     EXPECT_EQ(KindOf(*outcome).status, conflicts ? 409 : 422);
     EXPECT_EQ(KindOf(*outcome).code, OutcomeCode(*outcome));
     EXPECT_FALSE(KindOf(*outcome).retryable);
   }
-  EXPECT_EQ(refusals, 22);
+  EXPECT_EQ(refusals, 24);
 }
 
 struct PostedCase {

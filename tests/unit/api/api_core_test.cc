@@ -109,10 +109,11 @@ TEST(Ids, HaveACharsetAndALength) {
 }
 
 TEST(Assets, AreCodeAndScale) {
-  for (const char* right : {"USD/2", "JPY/0", "BTC/8", "X1/30", "ABCDEFGHIJKLMNOP/10"})
+  for (const char* right : {"USD/2", "JPY/0", "BTC/8", "X1/30", "ABCDEFGHIJKLMNOP/10", "stETH/18", "1INCH/18",
+                            "USDC.e/6", "a_b/0"})
     EXPECT_TRUE(IsAsset(right)) << right;
-  for (const char* wrong : {"", "USD", "USD/", "/2", "usd/2", "USD/02", "USD/31", "USD/-1", "USD/2.0",
-                            "1SD/2", "US D/2", "ABCDEFGHIJKLMNOPQ/2", "USD/2/2", "USD/100"}) {
+  for (const char* wrong : {"", "USD", "USD/", "/2", ".USD/2", "USD/02", "USD/31", "USD/-1", "USD/2.0",
+                            "U-D/2", "US D/2", "ABCDEFGHIJKLMNOPQ/2", "USD/2/2", "USD/100"}) {
     EXPECT_FALSE(IsAsset(wrong)) << wrong;
   }
 }
@@ -322,7 +323,7 @@ TEST(Routes, BothNamesLeadToTheSameRoute) {
       EXPECT_EQ(match.id, route.pattern.find("{id}") == std::string_view::npos ? "" : "7") << path;
     }
   }
-  EXPECT_EQ(aliases, 11);
+  EXPECT_EQ(aliases, 12);
   EXPECT_EQ(MatchRoute(Routes(), "POST", "/v1/endpoints").allow, "GET, HEAD");
 }
 

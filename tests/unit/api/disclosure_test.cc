@@ -60,7 +60,12 @@ std::vector<Row> WithFleet(std::vector<Row> rows) {
     rows.push_back({route, {Scope::kTransfersRead}, ""});
   for (RouteId route : {kForgetSubject, kListPeriods, kAccountPersonal, kReadSubjectKey})
     rows.push_back({route, {}, ""});
-  rows.insert(rows.end(), {{kReverseTransaction, {}, R"({"id":"r"})", "hold-1"},
+  for (RouteId route : {kCaptureTransaction, kVoidTransaction}) rows.push_back({route, {}, "{}", "hold-1"});
+  for (RouteId route : {kAdjustHold, kAdjustTransaction})
+    rows.push_back({route, {}, R"({"id":"a","amount":"5"})", "hold-1"});
+  rows.insert(rows.end(), {{kResolveHolds, {}, R"({"holds":[{"id":"c","capture":"hold-1"}]})"},
+                           {kListTransactions, {Scope::kTransfersRead}, ""},
+                           {kReverseTransaction, {}, R"({"id":"r"})", "hold-1"},
                            {kChangeLedger, {}, R"({"search":null})"},
                            {kClosePeriod, {}, R"({"through":"2026-03-31"})"},
                            {kReadPeriod, {}, "", "2026-03-31"},
@@ -263,12 +268,13 @@ std::vector<Doorway> DoorwaysOfLedgers() {
        kOne,
        {kListAccounts, kReadAccount, kReadBalance, kListPostings, kListTransfers, kTrialBalance,
         kTrialBalanceAccounts, kReadTransfer, kReadTransaction, kListEvents, kListImports, kListImportMarks,
-        kPreviewImport, kPeriodReport, kListHolds}},
+        kPreviewImport, kPeriodReport, kListHolds, kListTransactions}},
       {"reader auditor operator", kOne, {kListPeriods, kReadPeriod, kReadFourEyes}},
       {"payer",
        kOne,
        {kPostTransfer, kPostTransfers, kPostHold, kVoidHold, kPostTransaction, kTryTransfers, kPostImport,
-        kPostImportMarks}},
+        kPostImportMarks, kAdjustHold, kResolveHolds, kCaptureTransaction, kVoidTransaction,
+        kAdjustTransaction}},
       {"payer corrector", kOne, {kCancelTransfer, kCancelTransaction}},
       {"opener", kOne, {kOpenAccount, kOpenAccounts}},
       {"corrector",

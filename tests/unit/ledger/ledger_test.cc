@@ -37,7 +37,9 @@ TEST(Outcome, NamesAndNumbersAreThoseOfTheContract) {
   EXPECT_EQ(OutcomeFromNumber(11), Outcome::kInsufficientFunds);
   EXPECT_EQ(OutcomeFromNumber(17), Outcome::kNotPosted);
   EXPECT_EQ(OutcomeFromNumber(22), Outcome::kDatedBeforePayment);
-  EXPECT_EQ(OutcomeFromNumber(23), std::nullopt);
+  EXPECT_EQ(OutcomeFromNumber(23), Outcome::kHeldAsOne);
+  EXPECT_EQ(OutcomeFromNumber(24), Outcome::kUnexpectedAmount);
+  EXPECT_EQ(OutcomeFromNumber(25), std::nullopt);
 }
 
 TEST(AmountEncoding, IsShortAndHasOneFormPerValue) {
@@ -126,7 +128,7 @@ TEST(TransactionEncoding, RefusesWhatBreaksABound) {
   EXPECT_TRUE(accepted(body));
   body.transfers.resize(1001, sound.transfers[0]);
   EXPECT_FALSE(accepted(body));
-  for (std::string id : {std::string(), std::string(65, 'x'), std::string("a\0b", 3), std::string("a b")}) {
+  for (std::string id : {std::string(), std::string(129, 'x'), std::string("a\0b", 3), std::string("a b")}) {
     body = sound;
     body.transfers[0].debit_account = id;
     EXPECT_FALSE(accepted(body)) << id;
