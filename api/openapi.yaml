@@ -5117,7 +5117,7 @@ components:
         amount:
           description: The amount. If the request did not fix it (`up_to`, or a full capture), this is the amount moved. 0 for a transfer that moves nothing
           $ref: "#/components/schemas/Total"
-        asset: {description: "The asset in the request, or else that of the accounts", type: [string, "null"]}
+        asset: {description: "The asset in the request, or else that of the accounts. Null if the node could not read them in time", type: [string, "null"]}
         pending: {type: boolean}
         timeout_seconds: {type: integer}
         effective_at: {type: [string, "null"], format: date-time}

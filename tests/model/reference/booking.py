@@ -69,6 +69,8 @@ def _update_target(transfer: Transfer, target: Transfer) -> None:
     target.expired = transfer.kind == "expire"
     if not target.expired:
         target.resolved_by = transfer
+    elif not target.captured:
+        target.resolved_by = None  # An adjustment did not resolve it.
     if target.kind == "plan":
         target.status = "voided" if transfer.kind == "void" else "executed"
         return

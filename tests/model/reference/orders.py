@@ -126,6 +126,9 @@ def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) ->
     expansion = _Expansion(world, order, kind, fields, seen.stored.get("transfers", []))
     try:
         result = expansion.run()
+        skips_all = all(fields.get("transfers", {}).get(leg.id) in (0, "0") for leg in order.transfers)
+        if skips_all and seen.status == 400 and write.id in ledger.transactions:  # Under an id that is in use, the 409 is true as well.
+            raise _Invalid
     except _Invalid:
         stored = ledger.transactions.get(write.id or "")
         return write.respond(stored, replayed=True) if stored and stored.content == content else problem(400, "invalid_field")
@@ -134,7 +137,8 @@ def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) ->
         if isinstance(result, list):
             return Transaction(ledger.id, write.id, content, result, is_derived=True)
         target = ledger.transfer(expansion.shown[0]["follows"]) if expansion.shown else None
-        stand_in = expansion.follow(kind, target or order.transfers[0], fields.get("amount", 0))
+        payments = [payment for leg in order.transfers for payment in payments_of(leg) if kind == "reverse"]
+        stand_in = expansion.follow(kind, target or (payments or order.transfers)[0], fields.get("amount", 0))
         # What is wrong with the transfer that stands for the request comes first.
         first = rules.Trial(world, seen.sent_at, seen.received_at).wrong_at_once(stand_in)
         may_differ = request.dry_run and seen.code in ("dated_before_payment", "not_posted")

@@ -137,7 +137,7 @@ class Trial:
 
     def _left(self, least: int, most: int, amount: int) -> Matcher:
         """A decline says what would have fitted at best, which is more while something is in doubt."""
-        return amount_between(max(0, least), max(most, amount - 1) if self._may_be_in_doubt else most)
+        return amount_between(max(0, least), max(0, most, amount - 1 if self._may_be_in_doubt else 0))
 
     def _totals_of(self, account: Account) -> Totals:
         if account.key not in self._totals:
@@ -231,7 +231,8 @@ class Trial:
             rooms.append(available_to_debit(self._totals_of(accounts["debit"])) - int(transfer.fields["min_balance"]))
         transfer.amount = max(0, min([transfer.amount] + [left for left in rooms if left is not None]))
         if transfer.amount == 0:
-            yield Decline("insufficient_funds")
+            # If an account is beyond its limit, the decline may name that limit instead.
+            yield Decline("insufficient_funds", certain=all(left is None or left >= 0 for left in rooms[:len(accounts)]))
             return
         allowances = [allowance for side, account in accounts.items() for allowance in self._allowances(account, side)]
         least = min([transfer.amount] + [allowance.least for allowance in allowances])

@@ -45,7 +45,10 @@ class Write:
     def _decline(self, transaction: Transaction, broken: list[Decline]) -> Expected:
         named = self.seen.stored.get("refused_transfer") or (self.seen.body.get("errors") or [{}])[0].get("transfer_id", "")
         if not broken[0].certain and (transaction.is_derived or transaction.transfers[0].as_one):
-            broken = [rule for rule in broken if str(rule.leg) == (named.partition("~")[2] or "0") and rule.code == self.seen.code] or broken
+            # A problem document names the transfer that was to be captured or refunded, and a stored decline names its own.
+            legs = [n for n, transfer in enumerate(transaction.transfers) if transfer.follows and transfer.follows.id == named]
+            leg = legs[0] if legs else int(named.partition("~")[2] or 0)
+            broken = [rule for rule in broken if rule.leg == leg and rule.code == self.seen.code] or broken
         decline = choose_decline(broken, self.seen.code, self.seen.body)
         booking.mark_declined(self.world, transaction, decline)
         if not self.request.dry_run:
