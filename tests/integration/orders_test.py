@@ -106,7 +106,8 @@ class Orders(Business):
         self.ctl("approval rules USD/2=41.00")
         waits = (409, "approval_needed")
         self.ask(201, "POST", "/transactions/a/refund", {"id": "of-a"})
-        self.assertIn("it refunds 4000 ", self.ask(waits, "POST", "/transactions/b/refund", {"id": "of-b"})["approval"]["reason"])
+        self.ask(waits, "POST", "/transactions/b/refund", {"id": "of-b"})
+        self.assertIn("it refunds 40.00 USD", self.ctl("approval list"))
         self.ask(201, "POST", "/transactions/order/refund", {"id": "small", "amount": "3000"})
         refund = self.ask(waits, "POST", "/transactions/capture/refund", {"id": "split", "amount": "3000"})["approval"]
         self.pay("little", 4099, "fees", "world", force=True)

@@ -224,7 +224,7 @@ class OrderExpander {
     derived_.left = Capped(Total(left));
     if (request_.amount == 0 && std::ranges::all_of(left, [](Amount amount) { return amount == 0; }))
       return Declined(Outcome::kAlreadyReversed, *any->read, any->number);
-    if (WideAmount(request_.amount) > Total(left) && !Bug("order.refund_beyond_rest"))
+    if (WideAmount(request_.amount) > Total(left) && (derived_.left == 0 || !Bug("order.refund_beyond_rest")))
       return Declined(Outcome::kRefundExceedsPayment, *any->read, any->number);
     const absl::StatusOr<std::vector<Amount>> asked = Asked(left, request_.rest ? left : paid);
     if (!asked.ok()) return asked.status();

@@ -102,8 +102,7 @@ void BodyJudge::JudgeForced(const TransferView& transfer, CachedAccount* account
   if (account == nullptr) return;
   const Account& now = account->account;
   if (JudgeLimit(now, own, side) != Judgement::kHolds &&
-      (side == Side::kDebit ? now.debits_in_doubt : now.credits_in_doubt) != 0 &&
-      !Bug("order.force_ignores_doubt"))
+      (side == Side::kDebit ? now.debits_in_doubt : now.credits_in_doubt) != 0)
     verdict->BlockOn(account);
   if (!Spends(transfer, account, side)) return;
   const SpendingWindows windows = CurrentWindows(state_, *account, at_);

@@ -93,6 +93,20 @@ TEST_F(FollowUpOnAShard, AVoidInDoubtMayFreeMoneyAndAHoldInDoubtIsNotEarned) {
       << "what would only be held can pay for nothing, however it ends";
 }
 
+TEST_F(FollowUpOnAShard, AForcedTransferDoesNotTakeWhatAnUndecidedOneWasPromised) {
+  const auto forced = [&](const std::string& id) {
+    Transaction transaction = Homed(id, rich, poor, 50);
+    transaction.transfers.front().extras.Edit().force = true;
+    return Execute(transaction);
+  };
+  const Transaction out = Homed("out", rich, far, 100);
+  ASSERT_EQ(shard.Say(Prepare(out, kShards)).kind, VoteKind::kPrepared);
+  EXPECT_EQ(shard.Say(forced("early")).kind, VoteKind::kBlocked);
+  shard.Say(Finish(out, DecisionKind::kCommitted, LogTime{20'000}));
+  EXPECT_EQ(shard.Say(forced("late")).finished.kind, DecisionKind::kCommitted);
+  EXPECT_EQ(shard.Say(Execute(Homed("plain", rich, poor, 1))).finished.refusal, Outcome::kInsufficientFunds);
+}
+
 TEST_F(FollowUpOnAShard, AChangeWaitsForWhatIsInDoubtBehindAGate) {
   const Transaction out = Homed("out", rich, far, 10);
   ASSERT_EQ(shard.Say(Prepare(out, kShards), 30'000).kind, VoteKind::kPrepared);
