@@ -11,7 +11,7 @@ from cluster import BIN, ROOT
 CLIENTS = os.path.join(ROOT, "clients")
 PACKAGE = os.path.join(CLIENTS, "typescript")
 QUICKTYPE = os.path.join(ROOT, "tests", "npm", "generator", "node_modules", ".bin", "quicktype")
-FOLDER = os.path.join(os.path.dirname(BIN), "clients")
+FOLDER = os.path.join(os.path.dirname(BIN), "client-examples")
 TSC = [os.path.join(PACKAGE, "node_modules", ".bin", "tsc"), "--strict", "--target", "es2022", "--module", "nodenext", "--skipLibCheck",
        "--types", "node", "--typeRoots", os.path.join(PACKAGE, "node_modules", "@types")]
 
