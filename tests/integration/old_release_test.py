@@ -102,7 +102,7 @@ class OldRelease(Books, unittest.TestCase):
         self.cluster.ledgerctl("cluster", "upgrade", "finish")
         self.assertIn("Nothing is left to do", self.cluster.ledgerctl("cluster", "upgrade", "status").stdout)
         self.pay("dc1", "at-the-new-level")
-        until(lambda: self.format_of("dc2") == "paxledger-data 10", 10, "dc2 has heard of it")
+        until(lambda: self.format_of("dc2") == "paxledger-data 11", 10, "dc2 has heard of it")
         self.assertEqual(self.cluster.stop("dc2")[0], 0)
         before = self.files_of("dc2")
         self.cluster.releases["dc2"] = old
@@ -159,8 +159,10 @@ class OldRelease(Books, unittest.TestCase):
             for name in self.cluster.names:
                 until(lambda: self.cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 8, 10, f"{name} has heard of it")
                 self.old_books_answer_new_questions(name)
+            told = self.old_requests("told-new-")
+            self.assertEqual((answered.pop(3)[0], told.pop(3)[0]), (422, 201), "a refund can now be undone")
             # The one corrected result: a refund is not dated before its payment.
-            self.assertEqual(missing(answered, self.old_requests("told-new-")), ["/1/1/effective_at: None is 2099-01-01T00:00:00.000000Z"])
+            self.assertEqual(missing(answered, told), ["/1/1/effective_at: None is 2099-01-01T00:00:00.000000Z"])
             for method, path, body in NEW_REQUESTS:
                 status, answer = self.cluster.call("dc2", method, MAIN + path, body) if body else when_indexed(self.cluster, "dc2", MAIN + path)
                 self.assertLess(status, 300, (path, answer))

@@ -320,6 +320,7 @@ class Rights(unittest.TestCase):
                 ("readTrialBalance", "accounts:read", "/trial-balance"), ("listTrialBalanceAccounts", "accounts:read", "/trial-balance/accounts"),
                 ("readPeriodReport", "accounts:read", "/periods/2020-01-31/report"),
                 *(("listEvents", "events:read", "/events?start=oldest" + types) for types in ("", "&types=refused,payment")),
+                ("listTransactions", "transfers:read", "/transactions?account=alice&related=true"),
                 *(("listTransfers", "transfers:read", "/transfers?" + query)
                   for query in ("account=alice", "reference=mark-transfer", "status=refused", "account=alice&status=refused")),
                 *(("readTransfer", "transfers:read", "/transfers/" + one) for one in ("paid", "too-much", "too-much-abroad")),
@@ -376,6 +377,12 @@ class Rights(unittest.TestCase):
                 ("postTransaction", post, lambda: ("/transactions", {"transfers": [pay(), pay(amount=TOO_MUCH)]}), 422),
                 ("postHold", post, lambda: (f"/transfers/{self.payment(pending=True)}/post", {}), 201),
                 ("voidHold", post, lambda: (f"/transfers/{self.payment(pending=True)}/void", {}), 201),
+                ("postTransfer", post + " transfers:force", lambda: ("/transfers", pay(force=True)), 201),
+                ("adjustHold", post, lambda: (f"/transfers/{self.payment(pending=True)}/adjust", {"id": self.new(), "amount": "6"}), 201),
+                ("resolveHolds", post, lambda: ("/holds/batch", {"holds": [{"id": self.new(), "capture": self.payment(pending=True)}]}), 200),
+                ("postHeldTransaction", post, lambda: (f"/transactions/{self.payment(pending=True)}/post", {}), 201),
+                ("voidTransaction", post, lambda: (f"/transactions/{self.payment(pending=True)}/void", {}), 201),
+                ("adjustTransaction", post, lambda: (f"/transactions/{self.payment(pending=True)}/adjust", {"id": self.new(), "amount": "6"}), 201),
                 *(("cancelTransfer", post + "|" + correct, lambda one=one: (f"/transfers/{one or self.new()}/cancel", {}), 200)
                   for one in (None, "paid", "too-much", "too-much-abroad")),
                 *(("cancelTransaction", post + "|" + correct, lambda one=one: (f"/transactions/{one or self.new()}/cancel", {}), 200)
