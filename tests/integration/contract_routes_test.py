@@ -15,7 +15,7 @@ LEDGER = "/v1/ledgers/main"
 MOVE = {"debit_account": "bank", "credit_account": "till", "amount": "20"}
 HOOK = {"id": "feed", "url": "http://127.0.0.1:9/events", "account": "unused"}
 # These write nothing or are batches, so the contract promises no dry run.
-WITHOUT_DRY_RUN = {"openAccounts", "postTransfers", "tryTransfers", "previewImport"}
+WITHOUT_DRY_RUN = {"openAccounts", "postTransfers", "resolveHolds", "tryTransfers", "previewImport"}
 
 
 def operations():
@@ -80,6 +80,10 @@ class ContractRoutes(unittest.TestCase):
             "postTransaction": ({}, {"transfers": [MOVE, MOVE]}),
             "captureHold": ({"id": "held"}, {}),
             "voidHold": ({"id": "held"}, {}),
+            "adjustHold": ({"id": "held"}, {"id": "longer", "timeout_seconds": 60}),
+            "captureTransaction": ({"id": "held"}, {}),
+            "voidTransaction": ({"id": "held"}, {}),
+            "adjustTransaction": ({"id": "held"}, {"id": "longer", "timeout_seconds": 60}),
             "cancelTransfer": ({"id": "never-sent"}, {}),
             "cancelTransaction": ({"id": "never-sent"}, {}),
             "refundTransfer": ({"id": "paid"}, {}),

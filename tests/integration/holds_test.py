@@ -81,7 +81,9 @@ class Holds(unittest.TestCase):
         self.assertEqual(self.ask(409, "POST", "/transfers/buy/reverse", {"id": "refund-2"})["code"], "already_reversed")
         self.assertEqual(self.ask(200, "GET", "/transfers/buy")["reversed_by"], "refund")
         self.assertEqual(self.balances("buyer"), (100, 100))
-        self.assertEqual(self.ask(422, "POST", "/transfers/refund/reverse")["code"], "not_posted")
+        self.ask(201, "POST", "/transfers/refund/reverse", {"id": "undone"})
+        self.assertEqual(self.balances("buyer"), (40, 40))
+        self.assertEqual(self.ask(422, "POST", "/transfers/undone/reverse")["code"], "not_posted")
 
     def test_a_transaction_is_done_as_a_whole(self):
         self.payer("whole", 100)
