@@ -149,6 +149,13 @@ class FiveDataCentres(unittest.TestCase):
             cluster.kill("dc4")
             cluster.forget("dc4")
             cluster.start("dc4")
+
+            def serves():  # A signal ends a node at once while it starts.
+                try:
+                    return cluster.call("dc4", "GET", "/livez")[0] == 200
+                except OSError:
+                    return False
+            until(serves, 20, "dc4 has started")
             until(lambda: "in doubt" in cluster.ledgerctl("status", check=False).stdout, 20, "dc5 cannot answer it")
             self.assertEqual(cluster.stop("dc4")[0], 0)
             cluster.start("dc4", entry="rejoin --keep-data")
