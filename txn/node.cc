@@ -25,6 +25,18 @@ Task<void> Deliver(Task<T> task, Done<T> done) {
   done(std::move(result));
 }
 
+/// A success without its originals would differ from its replay. The client asks again instead.
+Task<absl::StatusOr<FollowUpResult>> CompleteOrUnknown(Originals& originals,
+                                                       Task<absl::StatusOr<FollowUpResult>> write,
+                                                       Deadline deadline) {
+  absl::StatusOr<FollowUpResult> done = co_await std::move(write);
+  if (!done.ok()) co_return done;
+  const absl::Status added = co_await originals.Add(&*done, deadline);
+  if (!added.ok() && done->result.state == TransactionState::kCommitted)
+    done->result.state = TransactionState::kInDoubt;
+  co_return done;
+}
+
 }  // namespace
 
 Node::Node(NodeOptions options, ReplicaPorts ports)
@@ -263,7 +275,8 @@ Task<absl::StatusOr<ChangeAccountResult>> Node::Change(ChangeAccountRequest requ
 
 void Node::ExecuteFollowUp(FollowUpRequest request, LogTime after, Deadline deadline,
                            DoneOr<FollowUpResult> done) {
-  RunWrite(originals_.With(order_writer_.Run(std::move(request), Effect::kReal, after, deadline), deadline),
+  RunWrite(CompleteOrUnknown(originals_,
+                             order_writer_.Run(std::move(request), Effect::kReal, after, deadline), deadline),
            std::move(done));
 }
 
