@@ -227,7 +227,8 @@ class Kubernetes(unittest.TestCase):
         with self.kubelet.lock:
             self.pods("b")[-1].kill()
             self.sh("kubectl delete pod paxledger-zone-b-0 --wait=false")
-        until(lambda: "in doubt" in self.cluster.ledgerctl("status", check=False).stdout, PATIENCE, "zone b cannot verify its disk")
+        until(lambda: "dc2: its disk may be an older copy" in self.cluster.ledgerctl("status", check=False).stdout, PATIENCE,
+              "zone b cannot verify its disk")
         rejoin, delete = blocks("Rejoin with the existing data")
         for count in (3, 4):
             self.sh(rejoin.rstrip() + " --set zones.e.state=stopped\n" + delete)

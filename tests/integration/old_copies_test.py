@@ -156,7 +156,7 @@ class FiveDataCentres(unittest.TestCase):
                 except OSError:
                     return False
             until(serves, 20, "dc4 has started")
-            until(lambda: "in doubt" in cluster.ledgerctl("status", check=False).stdout, 20, "dc5 cannot answer it")
+            until(lambda: "dc4: its disk may be an older copy" in cluster.ledgerctl("status", check=False).stdout, 20, "dc5 cannot answer it")
             self.assertEqual(cluster.stop("dc4")[0], 0)
             cluster.start("dc4", entry="rejoin --keep-data")
             cluster.wait_ready("dc4")
