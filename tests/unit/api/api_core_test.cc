@@ -16,6 +16,7 @@
 #include "base/limits.h"
 #include "base/text/fields.h"
 #include "services/auth/auth.h"
+#include "services/runtime/id_maker.h"
 
 namespace paxledger {
 namespace {

@@ -128,7 +128,8 @@ TEST(TransactionEncoding, RefusesWhatBreaksABound) {
   EXPECT_TRUE(accepted(body));
   body.transfers.resize(1001, sound.transfers[0]);
   EXPECT_FALSE(accepted(body));
-  for (std::string id : {std::string(), std::string(129, 'x'), std::string("a\0b", 3), std::string("a b")}) {
+  for (const std::string& id :
+       {std::string(), std::string(129, 'x'), std::string("a\0b", 3), std::string("a b")}) {
     body = sound;
     body.transfers[0].debit_account = id;
     EXPECT_FALSE(accepted(body)) << id;
