@@ -144,8 +144,11 @@ HttpConnection::HttpConnection(asio::ip::tcp::socket socket, asio::ssl::context&
   ErrorCode ignored;
   stream_.next_layer().set_option(asio::ip::tcp::no_delay(true), ignored);
   // A stream of events waits for hours, and heartbeats to a machine that is gone would pile up for a quarter of one.
-  (void)setsockopt(stream_.next_layer().native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT, &kUnansweredMs,
-                   sizeof(kUnansweredMs));
+  // The kernel applies this time to a client that stops reading too, so it must be longer than the write deadline.
+  const int unanswered_ms = static_cast<int>(std::clamp<int64_t>(
+      absl::ToInt64Milliseconds(2 * shared_.options.write_deadline), kUnansweredMs, INT32_MAX));
+  (void)setsockopt(stream_.next_layer().native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT, &unanswered_ms,
+                   sizeof(unanswered_ms));
 }
 
 void HttpConnection::Enter(Phase phase, absl::Duration deadline) {
