@@ -18,7 +18,7 @@ paxledger_library(api_core
     v1/responses/render_transfers.cc middleware/overload/classes.cc middleware/overload/control.cc middleware/overload/level.cc
     middleware/overload/queue_meter.cc middleware/rate_limits/quotas.cc middleware/overload/shares.cc v1/requests/account_change.cc
     v1/requests/body_fields.cc v1/requests/cluster_wish.cc v1/requests/cursors.cc v1/requests/extras_fields.cc v1/requests/field_readers.cc
-    v1/requests/follow_up_fields.cc v1/responses/render_orders.cc
+    v1/requests/chart_body.cc v1/requests/follow_up_fields.cc v1/responses/render_charts.cc v1/responses/render_orders.cc
     v1/requests/merge_patch.cc v1/requests/parse.cc v1/requests/parse_transactions.cc v1/requests/same_request.cc
     middleware/sandbox/sandbox_outcome.cc v1/requests/transfer_fields.cc http/server/request_parser.cc http/wire/problem.cc
   GROUP PLANTED
@@ -71,7 +71,10 @@ paxledger_library(api_handlers
   GROUP COLD
     middleware/sandbox/sandbox.cc middleware/sandbox/sandbox_outcomes.cc v1/search/search.cc v1/imports/shelves.cc
     middleware/approvals/supervision.cc v1/transfers/transfer_reads.cc v1/accounts/trial_balance_accounts.cc middleware/approvals/waiting.cc
-    v1/webhooks/webhooks.cc v1/site/site.cc v1/workers.cc v1/transfers/transfer_lists.cc)
+    v1/webhooks/webhooks.cc v1/site/site.cc v1/workers.cc v1/transfers/transfer_lists.cc
+  GROUP COLD
+    v1/accounts/group_balances.cc v1/charts/charts.cc v1/exports/day_journal.cc v1/reports/financial_report.cc
+    v1/reports/report_documents.cc v1/reports/reports.cc)
 target_sources(api_handlers PRIVATE ${gen}/v1/routes.gen.cc)
 target_link_libraries(api_handlers
   PUBLIC api_core api_webhooks audit_desk audit_exports files_core services_alerts services_jobs services_privacy services_tracing txn_shell

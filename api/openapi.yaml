@@ -60,6 +60,8 @@ tags:
     description: Accounts, balances and statements
   - name: transfers
     description: Payments, holds, refunds and multi-leg transactions
+  - name: charts
+    description: The chart of accounts, sums over groups of accounts, and financial reports
   - name: periods
     description: Accounting periods, which you can close permanently
   - name: personal
@@ -88,6 +90,8 @@ x-limits:
   transfers_per_transaction_max: {value: 1000, description: Transfers in one transaction (400)}
   transaction_bytes_max: {value: 262144, description: Size of one transaction (413)}
   batch_items_max: {value: 8192, description: Items in one batch (400)}
+  chart_classes_max: {value: 1000, description: Classes in a chart of accounts (400)}
+  chart_bytes_max: {value: 262144, description: Size of a chart's patterns and names (400)}
   searched_members_max: {value: 8, description: Searchable metadata fields per ledger (400)}
   search_filters_max: {value: 32, description: Filters in one search. Each word of a reference counts as one (400)}
   page_items_max: {value: 1000, description: Largest value of `limit` (400)}
@@ -98,7 +102,7 @@ x-limits:
   event_streams_max: {value: 64, description: Open event streams per API thread (429)}
   exports_max: {value: 4, description: Concurrent exports per API thread (429)}
   reconciliation_rows_max: {value: 200000, description: Lines on each side of a reconciliation}
-  header_bytes_max: {value: 16384, description: Size of the request line and headers (431)}
+  header_bytes_max: {value: 65536, description: Size of the request line and headers (431)}
   body_bytes_max: {value: 8388608, description: Size of a request body (413)}
   statement_bytes_max: {value: 67108864, description: Size of an uploaded bank statement (413)}
   json_depth_max: {value: 32, description: Nesting depth of JSON objects and arrays (400)}
@@ -648,6 +652,10 @@ paths:
           description: The time of the snapshot. It must not be in the future
           schema: {type: string, format: date-time}
         - $ref: "#/components/parameters/on"
+        - name: prefix
+          in: query
+          description: Sums only the accounts whose id starts with this prefix. Debits and credits can then differ
+          schema: {$ref: "#/components/schemas/LongId"}
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       responses:
         "200":
@@ -693,6 +701,194 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/TrialBalanceAccounts"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/chart:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    get:
+      operationId: readChart
+      x-route: {handler: GetChart, scope: "ledgers:read", priority: bulk, level: 9}
+      summary: Get the chart of accounts
+      description: Requires the scope `ledgers:read`. Returns 404 `chart_not_found` if the ledger has no chart, or not that version.
+      tags: [charts]
+      parameters:
+        - name: version
+          in: query
+          description: An earlier version. The default is the current one
+          schema: {type: integer, minimum: 1}
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200": {$ref: "#/components/responses/Chart"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    put:
+      operationId: setChart
+      x-route: {handler: PutChart, scope: "ledgers:write", priority: bulk, level: 9}
+      summary: Set the chart of accounts
+      description: |
+        Requires the scope `ledgers:write`. Stores a new version, which classifies all accounts, past and future. If the chart is the same as the current
+        one, you get 200 and no new version. `If-Match: "0"` requires that the ledger has no chart yet. A 202 means that the outcome is unknown: repeat the
+        request.
+
+        A dry run lists the accounts that would have no class, so it also requires `accounts:read`.
+      tags: [charts]
+      parameters:
+        - $ref: "#/components/parameters/If-Match"
+        - $ref: "#/components/parameters/dry_run"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/NewChart"}
+            example:
+              classes:
+                - {match: "bank:*", type: asset, name: Bank accounts}
+                - {match: "user:*:cash", type: liability, open_on_first_credit: {asset: EUR/2, limit: debits_must_not_exceed_credits}}
+                - {match: fees, type: revenue}
+      responses:
+        "200": {$ref: "#/components/responses/Chart"}
+        "202": {$ref: "#/components/responses/InDoubt"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/balances:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    get:
+      operationId: readBalances
+      x-route: {handler: GetGroupBalances, scope: "accounts:read", priority: bulk, level: 9}
+      summary: Sum a group of accounts
+      description: |
+        Requires the scope `accounts:read`. Returns totals for each asset, from one snapshot across all shards. The response's `at` is the time of that
+        snapshot. By default, it includes everything that was acknowledged before the request.
+
+        The sum of a class of the chart, or of the whole ledger, takes the same time for any number of accounts, now or `on` a business day. Other patterns,
+        `group_by=N` and `at` read each account. After a change of chart, a sum by business day returns 503 `index_building` until it is ready.
+
+        Pending totals are known only for the present. They are omitted with `at`, with `on`, and on later pages.
+      tags: [charts]
+      parameters:
+        - name: match
+          in: query
+          description: Sums only the accounts that match this pattern
+          schema: {$ref: "#/components/schemas/AccountPattern"}
+        - name: group_by
+          in: query
+          description: A number N returns a row for each distinct first N segments of the id. `class` returns a row for each class
+          schema: {type: string, pattern: "^(class|[1-9][0-9]{0,2})$"}
+          example: "2"
+        - name: unclassified
+          in: query
+          description: Sums only the accounts that have no class
+          schema: {type: boolean}
+        - name: account
+          in: query
+          description: Returns each of these accounts instead of sums. Repeat the parameter for up to 1,000 accounts
+          explode: true
+          schema: {type: array, maxItems: 1000, items: {$ref: "#/components/schemas/LongId"}}
+        - name: at
+          in: query
+          description: The time of the snapshot. It must not be in the future
+          schema: {type: string, format: date-time}
+        - $ref: "#/components/parameters/on"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200":
+          description: The sums, or the accounts
+          headers:
+            <<: *common-headers
+            Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/GroupBalances"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/uncleared-accounts:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    get:
+      operationId: listUnclearedAccounts
+      x-route: {handler: GetUnclearedAccounts, scope: "accounts:read", priority: bulk, level: 9}
+      summary: List the accounts that have not cleared
+      description: |
+        Requires the scope `accounts:read`. Lists the accounts of classes with `clears_within_hours` whose posted balance is not zero, sorted by id. A page
+        can be short or empty even if `has_more` is true.
+      tags: [charts]
+      parameters:
+        - name: overdue
+          in: query
+          description: Lists only the accounts whose time is up
+          schema: {type: boolean}
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200":
+          description: A page of results
+          headers: *common-headers
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/UnclearedAccounts"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/reports/balance-sheet:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    get:
+      operationId: readBalanceSheet
+      x-route: {handler: GetFinancialReport, scope: "accounts:read", priority: bulk, level: 9}
+      summary: Get the balance sheet
+      description: |
+        Requires the scope `accounts:read`. Shows the posted balances at the end of a business day, by the classes of the current chart. The default is today.
+        `assets` equals `liabilities` + `equity` + `unclassified` + `other_ledgers`. Returns 404 `chart_not_found` if the ledger has no classes.
+      tags: [charts]
+      parameters:
+        - {name: "on", in: query, description: A business day, schema: {$ref: "#/components/schemas/Date"}}
+        - $ref: "#/components/parameters/reportFormat"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200":
+          description: The report
+          headers:
+            <<: *common-headers
+            Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/BalanceSheet"}
+            text/csv: {schema: {type: string}}
+            text/html: {schema: {type: string}}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/reports/income-statement:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    get:
+      operationId: readIncomeStatement
+      x-route: {handler: GetFinancialReport, scope: "accounts:read", priority: bulk, level: 9}
+      summary: Get the income statement
+      description: |
+        Requires the scope `accounts:read`. Shows the revenue and the expenses that were posted on a range of business days, by the classes of the current
+        chart. The default range is from the beginning through today. Returns 404 `chart_not_found` if the ledger has no classes.
+      tags: [charts]
+      parameters:
+        - $ref: "#/components/parameters/from_date"
+        - $ref: "#/components/parameters/until_date"
+        - $ref: "#/components/parameters/reportFormat"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200":
+          description: The report
+          headers:
+            <<: *common-headers
+            Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/IncomeStatement"}
+            text/csv: {schema: {type: string}}
+            text/html: {schema: {type: string}}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/periods:
@@ -888,6 +1084,9 @@ paths:
         to check. Entries are grouped by account, not by time. Debits are positive, so customer balances are negative. Accounts are named `{ledger}:{id}`,
         or `Liabilities:{Ledger}:{Id}` for beancount. With `from`, earlier balances are brought forward. See `docs/guides/exports.md`.
 
+        With `from_date` or `until_date`, transfers are selected and dated by business day, as in the reports. These two cannot be combined with `from`. If
+        the ledger has a chart of accounts, each account's name starts with its type, such as `assets:`.
+
         `camt.053` is an ISO 20022 statement (camt.053.001.08) for one account. The asset must have a three-letter code.
       tags: [operations]
       parameters:
@@ -907,6 +1106,8 @@ paths:
           in: query
           description: Exports only transfers committed at or before this time, which must not be in the future
           schema: {type: string, format: date-time}
+        - $ref: "#/components/parameters/from_date"
+        - $ref: "#/components/parameters/until_date"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       responses:
         "200":
@@ -2019,7 +2220,7 @@ paths:
       summary: List audit reports
       description: Requires the scope `audit:read`. The list covers all data centres, newest first. Each node keeps its newest 100 reports.
       tags: [operations]
-      responses:
+      responses: &audit-reports
         "200":
           description: The reports
           headers: *common-headers
@@ -2045,7 +2246,7 @@ paths:
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
       requestBody: {content: {application/json: {schema: {description: An empty object, type: object, additionalProperties: false}}}}
-      responses:
+      responses: &audit-started
         "202":
           description: The job was accepted
           headers:
@@ -2073,7 +2274,7 @@ paths:
         the SHA-256 of its JSON. If the data centre that created it has a signing key, `Report-Signature` contains the signature of the id in hexadecimal.
         `docs/guides/proofs.md` defines the signed bytes. You get 503 if no reachable node has the report but an unreachable node might.
       tags: [operations]
-      responses:
+      responses: &audit-report
         "200":
           description: The report or the job
           headers:
@@ -2095,6 +2296,39 @@ paths:
             text/html: {schema: {type: string}}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/audit/reports:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    get:
+      operationId: listLedgerAuditReports
+      x-route: {handler: GetAuditReports, scope: "audit:read", priority: background, level: 9}
+      summary: List a ledger's audit reports
+      description: Requires the scope `audit:read`. Works like `GET /v1/audit/reports`, for the reports that were requested for this ledger.
+      tags: [operations]
+      responses: *audit-reports
+    post:
+      operationId: runLedgerAudit
+      x-route: {handler: PostAuditReport, scope: "audit:run", priority: background, level: 9}
+      summary: Start an audit of one ledger
+      description: |
+        Requires the scope `audit:run`. Works like `POST /v1/audit/reports`, but the report shows no account, amount or finding of another ledger. A key
+        that is limited to this ledger can use it. Sandboxes have no audit reports (404).
+      tags: [operations]
+      parameters:
+        - $ref: "#/components/parameters/Idempotency-Key"
+      requestBody: {content: {application/json: {schema: {description: An empty object, type: object, additionalProperties: false}}}}
+      responses: *audit-started
+  /v1/ledgers/{ledger}/audit/reports/{id}:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - {name: id, in: path, required: true, description: "The id of a report, or of the job that creates it", schema: {type: string}}
+    get:
+      operationId: readLedgerAuditReport
+      x-route: {handler: GetAuditReport, scope: "audit:read", priority: background, level: 9}
+      summary: Get a ledger's audit report or job
+      description: Requires the scope `audit:read`. Works like `GET /v1/audit/reports/{id}`.
+      tags: [operations]
+      responses: *audit-report
   /v1/audit/journal/{id}:
     parameters:
       - $ref: "#/components/parameters/Shard"
@@ -2134,6 +2368,24 @@ paths:
           description: "The ledger key of the last account on the previous page: the ledger, a zero byte, and the id"
           schema: {type: string}
         - $ref: "#/components/parameters/limit"
+      responses:
+        "200": {$ref: "#/components/responses/AuditPage"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/audit/class-sums/{id}:
+    parameters:
+      - $ref: "#/components/parameters/Shard"
+    get:
+      operationId: readAuditClassSums
+      x-route: {handler: GetAuditPage, id: kAuditClassSums, scope: "audit:read", priority: background, level: 9}
+      summary: Read a shard's raw class sums
+      description: |
+        Requires the scope `audit:read`. Returns a binary page (`docs/internals/formats.md#audit-pages`). It contains this data centre's sums for each class
+        of a ledger's chart, as of the journal index given in the page. The auditor compares them with its own.
+      tags: [operations]
+      parameters:
+        - {name: ledger, in: query, required: true, description: "The ledger's name, as the journal has it", schema: {type: string}, example: main}
+        - {name: by_day, in: query, description: Returns checksums of the sums by business day instead, schema: {type: boolean}}
       responses:
         "200": {$ref: "#/components/responses/AuditPage"}
         4XX: {$ref: "#/components/responses/Problem"}
@@ -3464,6 +3716,11 @@ components:
       in: query
       description: The last business day to include
       schema: {$ref: "#/components/schemas/Date"}
+    reportFormat:
+      name: format
+      in: query
+      description: The format of the report. Without this parameter, `Accept` selects it
+      schema: {type: string, enum: [json, csv, html]}
     Shard:
       name: id
       in: path
@@ -3516,7 +3773,7 @@ components:
     If-Match:
       name: If-Match
       in: header
-      description: The `ETag` that the account must still have
+      description: The `ETag` that the account or the chart must still have
       schema: {type: string}
       example: '"7"'
     Request-Timeout-Ms:
@@ -3595,7 +3852,7 @@ components:
       schema: {type: string}
       example: /v1/ledgers/main/transfers/pay-1
     ETag:
-      description: The account's version. It changes with the account's settings, but not with its balance
+      description: The version of the account or the chart. An account's version changes with its settings, but not with its balance
       schema: {type: string}
       example: '"7"'
     Staleness-Ms:
@@ -3853,6 +4110,16 @@ components:
               description: The ledger's `search` or calendar has changed. Retry later
               value: {type: "urn:paxledger:problem:index_building", title: An index is being built, status: 503,
                       detail: An index is being built, instance: /v1/ledgers/main/transfers, code: index_building, retryable: true, errors: []}
+            chart_not_found:
+              description: Set a chart with `PUT .../chart` first, or ask for a version that exists
+              value: {type: "urn:paxledger:problem:chart_not_found", title: The ledger has no such chart of accounts, status: 404,
+                      detail: The ledger has no such chart of accounts, instance: /v1/ledgers/main/chart, code: chart_not_found, retryable: false,
+                      errors: []}
+            account_without_class:
+              description: The chart is `strict`. Correct the id, or add a class that matches it
+              value: {type: "urn:paxledger:problem:account_without_class", title: The account has no class in the ledger's strict chart, status: 422,
+                      detail: The account has no class in the ledger's strict chart, instance: /v1/ledgers/main/accounts, code: account_without_class,
+                      retryable: false, errors: []}
             period_not_found:
               description: List the ledger's periods to find their last days
               value: {type: "urn:paxledger:problem:period_not_found", title: No period ends on that day, status: 404,
@@ -4120,6 +4387,15 @@ components:
         application/json:
           schema: {$ref: "#/components/schemas/FourEyes"}
           example: {ledger: main, amounts: {USD/2: "100000"}, periods: true}
+    Chart:
+      description: The chart of accounts
+      headers:
+        <<: *common-headers
+        ETag: {$ref: "#/components/headers/ETag"}
+      content:
+        application/json:
+          schema: {$ref: "#/components/schemas/Chart"}
+          example: {ledger: main, version: 1, created_at: "2026-03-31T12:00:00.000000Z", strict: false, classes: [{match: fees, type: revenue}]}
     Approval:
       description: The approval
       headers: *common-headers
@@ -4478,7 +4754,7 @@ components:
       type: object
       required: [id, status, progress, created_at, ended_at, failure]
       properties:
-        id: {$ref: "#/components/schemas/Id"}
+        id: {description: "The id of the job. For an audit of one ledger, `~` and the ledger's id are appended", type: string}
         status: {type: string, enum: [waiting, running, done, failed]}
         progress:
           type: object
@@ -4760,6 +5036,183 @@ components:
               balance: {$ref: "#/components/schemas/SignedTotal"}
         has_more: {type: boolean}
         next_cursor: {type: [string, "null"]}
+    AccountPattern:
+      description: |
+        Segments that are separated by `:`. `*` matches one whole segment, and a final `**` any number of them, also none. `user:1` never matches `user:10`
+      type: string
+      pattern: "^[A-Za-z0-9._:@*-]{1,128}$"
+      examples: ["user:*:cash"]
+    AccountType: {type: string, enum: [asset, liability, equity, revenue, expense]}
+    AccountClass:
+      description: The accounts whose ids match a pattern
+      type: object
+      additionalProperties: false
+      required: [match, type]
+      properties:
+        match: {$ref: "#/components/schemas/AccountPattern"}
+        type: {$ref: "#/components/schemas/AccountType"}
+        name: {description: The label in reports, type: string, maxLength: 100}
+        open_on_first_credit:
+          description: A booked credit to an account that does not exist opens it with these settings. A declined transfer opens nothing
+          type: [object, "null"]
+          additionalProperties: false
+          required: [asset]
+          properties:
+            asset: {$ref: "#/components/schemas/Asset"}
+            normal_side: {description: "The default is debit for assets and expenses, and otherwise credit", type: string, enum: [debit, credit]}
+            limit: {type: string, enum: [none, debits_must_not_exceed_credits, credits_must_not_exceed_debits]}
+            overdraft: {$ref: "#/components/schemas/AmountOrZero"}
+        clears_within_hours:
+          description: The time within which each account should return to zero. See `GET .../uncleared-accounts`
+          type: [integer, "null"]
+          minimum: 0
+          maximum: 87840
+    NewChart:
+      description: You can send back a chart that you have read. Its `version` and `created_at` are ignored
+      type: object
+      additionalProperties: false
+      required: [classes]
+      properties:
+        strict: {description: Whether to reject new accounts that have no class. The default is false, type: boolean}
+        classes: {description: No two classes may match the same id, type: array, maxItems: 1000, items: {$ref: "#/components/schemas/AccountClass"}}
+        ledger: {$ref: "#/components/schemas/Id"}
+        version: {description: Ignored}
+        created_at: {description: Ignored}
+    Chart:
+      type: object
+      required: [ledger, version, created_at, strict, classes]
+      properties:
+        dry_run: {$ref: "#/components/schemas/DryRun"}
+        ledger: {$ref: "#/components/schemas/Id"}
+        version: {description: Counts from 1, type: integer}
+        created_at: {type: [string, "null"], format: date-time}
+        strict: {type: boolean}
+        classes: {type: array, items: {$ref: "#/components/schemas/AccountClass"}}
+        accounts_without_class: {description: "In a dry run, up to 1,000 accounts that would have no class", type: array, items: {type: string}}
+        more_accounts_without_class: {description: "In a dry run, whether that list is incomplete", type: boolean}
+    GroupSum:
+      type: object
+      required: [asset, accounts, debits_posted, credits_posted, debit_balances, credit_balances]
+      properties:
+        group: {description: "With `group_by`, the first segments or the class's pattern. Null stands for no class", type: [string, "null"]}
+        type: {$ref: "#/components/schemas/AccountType"}
+        name: {description: The name of the class, type: string}
+        asset: {$ref: "#/components/schemas/Asset"}
+        accounts: {description: The number of accounts, type: integer}
+        debits_posted: {$ref: "#/components/schemas/Sum"}
+        credits_posted: {$ref: "#/components/schemas/Sum"}
+        debits_pending: {$ref: "#/components/schemas/Sum"}
+        credits_pending: {$ref: "#/components/schemas/Sum"}
+        debit_balances: {description: "Posted debits minus credits, over the accounts that have more debits", $ref: "#/components/schemas/Sum"}
+        credit_balances: {description: "Posted credits minus debits, over the accounts that have more credits", $ref: "#/components/schemas/Sum"}
+    NamedBalance:
+      type: object
+      required: [account, asset, normal_side, balances]
+      properties:
+        account: {$ref: "#/components/schemas/LongId"}
+        asset: {$ref: "#/components/schemas/Asset"}
+        normal_side: {type: string, enum: [debit, credit]}
+        balances:
+          description: With `at` or `on`, only the posted totals and the balance
+          anyOf:
+            - {$ref: "#/components/schemas/Balances"}
+            - type: object
+              required: [debits_posted, credits_posted, balance]
+              properties:
+                debits_posted: {$ref: "#/components/schemas/Total"}
+                credits_posted: {$ref: "#/components/schemas/Total"}
+                balance: {$ref: "#/components/schemas/SignedTotal"}
+    GroupBalances:
+      type: object
+      required: [ledger, at, data, has_more, next_cursor]
+      properties:
+        ledger: {$ref: "#/components/schemas/Id"}
+        at: {description: The time of the snapshot, type: [string, "null"], format: date-time}
+        "on": {$ref: "#/components/schemas/Date"}
+        final: {$ref: "#/components/schemas/Final"}
+        data: {type: array, items: {anyOf: [{$ref: "#/components/schemas/GroupSum"}, {$ref: "#/components/schemas/NamedBalance"}]}}
+        not_found: {description: "With `account`, the ids of the accounts that did not exist", type: array, items: {type: string}}
+        has_more: {type: boolean}
+        next_cursor: {type: [string, "null"]}
+    UnclearedAccounts:
+      type: object
+      required: [data, has_more, next_cursor]
+      properties:
+        data:
+          type: array
+          items:
+            type: object
+            required: [account, match, asset, balance, since, age_seconds, overdue]
+            properties:
+              account: {$ref: "#/components/schemas/LongId"}
+              match: {$ref: "#/components/schemas/AccountPattern"}
+              asset: {$ref: "#/components/schemas/Asset"}
+              balance: {description: On the normal side of the class's type, $ref: "#/components/schemas/SignedTotal"}
+              since: {description: The commit time at which the balance last left zero, type: string, format: date-time}
+              age_seconds: {type: integer}
+              overdue: {type: boolean}
+        has_more: {type: boolean}
+        next_cursor: {type: [string, "null"]}
+    SignedSum:
+      description: The exact sum over many accounts, in integer minor units. It can be negative
+      type: string
+      pattern: "^-?(0|[1-9][0-9]{0,57})$"
+    ReportClasses:
+      description: The classes that have transfers on the report's days, by type and then in the order of the chart
+      type: array
+      items:
+        type: object
+        required: [type, match, amount]
+        properties:
+          type: {$ref: "#/components/schemas/AccountType"}
+          match: {$ref: "#/components/schemas/AccountPattern"}
+          name: {type: string}
+          amount: {description: On the normal side of the type, $ref: "#/components/schemas/SignedSum"}
+    BalanceSheet:
+      type: object
+      required: [ledger, "on", at, final, chart_version, data]
+      properties:
+        ledger: {$ref: "#/components/schemas/Id"}
+        "on": {$ref: "#/components/schemas/Date"}
+        at: {description: The report includes what was committed by this time, type: [string, "null"], format: date-time}
+        final: {description: True if the days are closed. Only a change of chart can then change the report, type: boolean}
+        chart_version: {type: integer}
+        data:
+          type: array
+          items:
+            type: object
+            required: [asset, assets, liabilities, equity, retained_earnings, unclassified, other_ledgers, classes]
+            properties:
+              asset: {$ref: "#/components/schemas/Asset"}
+              assets: {$ref: "#/components/schemas/SignedSum"}
+              liabilities: {$ref: "#/components/schemas/SignedSum"}
+              equity: {description: Includes `retained_earnings`, $ref: "#/components/schemas/SignedSum"}
+              retained_earnings: {description: All revenue minus all expenses, $ref: "#/components/schemas/SignedSum"}
+              unclassified: {description: Credits minus debits of the accounts without a class, $ref: "#/components/schemas/SignedSum"}
+              other_ledgers: {description: "What this ledger's accounts paid to other ledgers, net", $ref: "#/components/schemas/SignedSum"}
+              classes: {$ref: "#/components/schemas/ReportClasses"}
+    IncomeStatement:
+      type: object
+      required: [ledger, from_date, until_date, at, final, chart_version, data]
+      properties:
+        ledger: {$ref: "#/components/schemas/Id"}
+        from_date: {$ref: "#/components/schemas/DateOrNull"}
+        until_date: {$ref: "#/components/schemas/Date"}
+        at: {description: The report includes what was committed by this time, type: [string, "null"], format: date-time}
+        final: {description: True if the days are closed. Only a change of chart can then change the report, type: boolean}
+        chart_version: {type: integer}
+        data:
+          type: array
+          items:
+            type: object
+            required: [asset, revenue, expenses, net_income, unclassified, classes]
+            properties:
+              asset: {$ref: "#/components/schemas/Asset"}
+              revenue: {$ref: "#/components/schemas/SignedSum"}
+              expenses: {$ref: "#/components/schemas/SignedSum"}
+              net_income: {$ref: "#/components/schemas/SignedSum"}
+              unclassified: {description: Credits minus debits of the accounts without a class. Not part of `net_income`, $ref: "#/components/schemas/SignedSum"}
+              classes: {$ref: "#/components/schemas/ReportClasses"}
     TransferPage:
       type: object
       required: [data, has_more, next_cursor]
@@ -4803,6 +5256,7 @@ components:
         effective_at: {type: [string, "null"], format: date-time}
         effective_date: {$ref: "#/components/schemas/Date"}
         date: {description: "The line's business day, in a statement by business day", $ref: "#/components/schemas/Date"}
+        concerns: {description: "For a correction, the day that it corrects", $ref: "#/components/schemas/Date"}
         code: {type: [string, "null"]}
         reference: {type: [string, "null"]}
         original: {$ref: "#/components/schemas/Original"}
@@ -5348,6 +5802,8 @@ components:
         - unavailable
         - upgrade_unfinished
         - index_building
+        - chart_not_found
+        - account_without_class
         - period_not_found
         - period_not_over
         - subject_not_found
@@ -6261,6 +6717,7 @@ components:
           maxProperties: 32
           additionalProperties: {$ref: "#/components/schemas/Amount"}
         periods: {description: Whether closing a period needs approval, type: boolean}
+        chart: {description: Whether changing the chart of accounts needs approval, type: boolean}
     FourEyes:
       type: object
       required: [ledger, amounts, periods]
@@ -6269,6 +6726,7 @@ components:
         ledger: {$ref: "#/components/schemas/Id"}
         amounts: {type: object, additionalProperties: {$ref: "#/components/schemas/Total"}}
         periods: {type: boolean}
+        chart: {description: Present if true, type: boolean}
     ApprovalStatus:
       description: "`approved` means that the request is being carried out. `failed` means that it was approved, but was then declined or rejected"
       type: string
@@ -6320,7 +6778,7 @@ components:
           properties:
             body: {type: object, additionalProperties: true}
             idempotency_key: {type: string}
-            if_match: {description: The account versions that the request's `If-Match` accepts, type: array, items: {type: integer}}
+            if_match: {description: The versions that the request's `If-Match` accepts, type: array, items: {type: integer}}
     ApprovalPage:
       type: object
       required: [data, has_more, next_cursor]

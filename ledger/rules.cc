@@ -10,6 +10,7 @@ constexpr unsigned kIsClosed = 1;
 constexpr unsigned kByReference = 2;
 constexpr unsigned kByAmount = 4;
 constexpr unsigned kKeepsRefused = 8;
+constexpr unsigned kHasChart = 16;
 
 }  // namespace
 
@@ -31,11 +32,15 @@ void WriteLedgerRules(ByteWriter& out, const LedgerRules& rules) {
   out.Varint(rules.version);
   out.U8(static_cast<uint8_t>((rules.closed_through.has_value() ? kIsClosed : 0) |
                               (search.reference ? kByReference : 0) | (search.amount ? kByAmount : 0) |
-                              (search.refused ? kKeepsRefused : 0)));
+                              (search.refused ? kKeepsRefused : 0) |
+                              (rules.chart_version != 0 ? kHasChart : 0)));
   if (rules.closed_through.has_value()) WriteDate(out, *rules.closed_through);
   out.Varint(search.metadata.size());
   for (const std::string& name : search.metadata) out.Bytes(name);
   WriteCalendar(out, rules.calendar);
+  if (rules.chart_version == 0) return;
+  out.Varint(rules.chart_version);
+  WriteChart(out, rules.chart);
 }
 
 LedgerRules ReadLedgerRules(ByteReader& in) {
@@ -47,12 +52,16 @@ LedgerRules ReadLedgerRules(ByteReader& in) {
   rules.search.amount = (flags & kByAmount) != 0;
   rules.search.refused = (flags & kKeepsRefused) != 0;
   const uint64_t names = in.Varint();
-  if (flags >= 2 * kKeepsRefused || names > limits::kSearchedMembersMax) in.Fail();
+  if (flags >= 2 * kHasChart || names > limits::kSearchedMembersMax) in.Fail();
   for (uint64_t i = 0; i < names && in.ok(); ++i) {
     const std::string& name = rules.search.metadata.emplace_back(in.Bytes());
     if (name.empty() || name.size() > limits::kIdBytesMax) in.Fail();
   }
   rules.calendar = ReadCalendar(in);
+  if ((flags & kHasChart) == 0) return rules;
+  rules.chart_version = in.Varint();
+  if (rules.chart_version == 0) in.Fail();
+  rules.chart = ReadChart(in);
   return rules;
 }
 

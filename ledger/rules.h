@@ -7,6 +7,7 @@
 
 #include "base/bytes.h"
 #include "ledger/calendar.h"
+#include "ledger/chart.h"
 
 namespace paxledger {
 
@@ -28,6 +29,8 @@ struct LedgerRules {
   Calendar calendar;
   std::optional<Date> closed_through;
   SearchRules search;
+  uint64_t chart_version = 0;  // 0: nobody has set a chart
+  Chart chart{};
   friend bool operator==(const LedgerRules&, const LedgerRules&) = default;
 };
 

@@ -3,14 +3,15 @@ paxledger_library(txn_core
   GROUP PLANTED
     shard/tables/account_cache.cc shard/applier.cc shard/body_judge.cc shard/bounds_judge.cc shard/state/checkpoint.cc shard/command.cc
     shard/command_view.cc shard/follow_up_judge.cc shard/tables/id_index.cc shard/tables/line_key.cc shard/placement.cc shard/plan_judge.cc
-    shard/order_judge.cc shard/tables/rules_table.cc shard/tally.cc
+    shard/opening_judge.cc shard/order_judge.cc shard/tables/rules_table.cc shard/tally.cc
   GROUP
     compare/digest_verdict.cc shard/tables/account_list.cc shard/applier_notices.cc shard/audit_pages.cc shard/books.cc
     shard/tables/closed_period.cc shard/tables/current_windows.cc shard/state/entry_row.cc shard/tables/fence_table.cc
     shard/follow_up_encoding.cc shard/tables/follow_up_table.cc shard/tables/id_filter.cc shard/tables/key_set.cc shard/notice.cc
     shard/tables/outbox.cc shard/state/packed_changes.cc shard/tables/plan_queue.cc shard/plan_times.cc shard/shard_machine.cc
     shard/state/state_rows.cc shard/state/state_rows_check.cc shard/tables/statement_scan.cc shard/tables/statement_table.cc
-    shard/tables/transfer_index.cc shard/tables/transfer_tree.cc shard/tables/try_table.cc write/recovery_token.cc)
+    shard/tables/transfer_index.cc shard/tables/transfer_tree.cc shard/tables/try_table.cc write/recovery_token.cc
+    shard/tables/account_snapshot.cc shard/tables/class_totals.cc shard/tables/recent_changes.cc)
 target_link_libraries(txn_core PUBLIC ledger_core replication_core cluster_directory replication_models)
 
 # Messages between nodes about transactions.
@@ -48,5 +49,8 @@ paxledger_library(txn_shell
     write/follow_up_bodies.cc write/follow_ups.cc write/open_plans.cc write/rules_keeper.cc write/settler.cc write/transaction_reader.cc
   GROUP PLANTED
     orders/bulk_reader.cc orders/hold_batch.cc orders/order_bodies.cc orders/order_reader.cc orders/order_state.cc orders/order_writer.cc
-    orders/originals.cc orders/source_bodies.cc)
+    orders/originals.cc orders/source_bodies.cc
+  GROUP PLANTED
+    balances/account_scan.cc balances/balances_reader.cc balances/class_totals_builder.cc balances/shard_balances.cc index/class_days.cc
+    index/posted_lines.cc)
 target_link_libraries(txn_shell PUBLIC txn_core txn_messages replication_driver cluster_shell PRIVATE icuuc)

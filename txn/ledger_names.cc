@@ -477,6 +477,21 @@ void LedgerNames::Search(SearchRequest request, Deadline deadline, DoneOr<Search
   Forward(&LedgerService::Search, LookupError::kUnavailable, deadline, std::move(done), std::move(request));
 }
 
+void LedgerNames::ReadChart(ChartRequest request, Deadline deadline, DoneOr<ChartVersion> done) {
+  Forward(&LedgerService::ReadChart, LookupError::kUnavailable, deadline, std::move(done),
+          std::move(request));
+}
+
+void LedgerNames::ReadBalances(BalancesRequest request, Deadline deadline, DoneOr<BalancesPage> done) {
+  Forward(&LedgerService::ReadBalances, LookupError::kUnavailable, deadline, std::move(done),
+          std::move(request));
+}
+
+void LedgerNames::ListUncleared(UnclearedRequest request, Deadline deadline, DoneOr<UnclearedPage> done) {
+  Forward(&LedgerService::ListUncleared, LookupError::kUnavailable, deadline, std::move(done),
+          std::move(request));
+}
+
 void LedgerNames::ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) {
   Forward(&LedgerService::ReadHolds, LookupError::kUnavailable, deadline, std::move(done),
           std::move(request));

@@ -60,6 +60,9 @@ class LedgerNames : public LedgerService {
   void ReadDayLines(DayLinesRequest request, Deadline deadline, DoneOr<DayLinesPage> done) override;
   void Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> done) override;
   void ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) override;
+  void ReadChart(ChartRequest request, Deadline deadline, DoneOr<ChartVersion> done) override;
+  void ReadBalances(BalancesRequest request, Deadline deadline, DoneOr<BalancesPage> done) override;
+  void ListUncleared(UnclearedRequest request, Deadline deadline, DoneOr<UnclearedPage> done) override;
   void CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) override;
   void ReadOrder(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) override;
   void ReadRelated(RelatedRequest request, Deadline deadline, DoneOr<RelatedPage> done) override;

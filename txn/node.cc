@@ -71,10 +71,13 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       hold_batch_(node_, bulk_reader_, coordinator_, follow_ups_),
       days_(node_, {reader_, statement_reader_, rules_, indexer_}),
       closer_(node_, rules_, days_, opener_),
+      class_totals_(node_),
+      shard_balances_(node_, {reader_, trial_balancer_, indexer_, class_totals_}),
+      balances_(node_, rules_, days_),
       neighbours_(node_, cluster_.registrar()),
       host_({node_, opener_, changer_, reader_, transaction_reader_, statement_reader_, event_reader_,
              follow_ups_, dry_run_, lister_, trial_balancer_, journal_reader_, digest_watch_, tree_reader_,
-             rules_, days_, searcher_}) {
+             rules_, days_, searcher_, shard_balances_}) {
   node_.board().set_relay(&host_);
   node_.set_answerer(&host_);
   node_.replica().set_app_handler(
@@ -111,6 +114,7 @@ void Node::Start() {
     indexer_.Look(shard);
     lookup_backfill_.Look(shard);
     closer_.Look(shard);
+    class_totals_.Look(shard);
   }));
   node_.tasks().Spawn(digest_watch_.Run());
 }
@@ -177,6 +181,7 @@ Task<void> Node::DrainTask(absl::AnyInvocable<void()> done) {
   indexer_.Stop();
   lookup_backfill_.Stop();
   closer_.Stop();
+  class_totals_.Stop();
   digest_watch_.Stop();
   cluster_.Stop();
   node_.replica().HandOver();
@@ -385,6 +390,20 @@ void Node::Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> d
 void Node::ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) {
   const ShardId shard = ShardOfAccount(request.ledger, request.account, node_.shards());
   Run(AskShard(node_, shard, std::move(request), deadline), std::move(done));
+}
+
+void Node::ReadChart(ChartRequest request, Deadline deadline, DoneOr<ChartVersion> done) {
+  const ShardId shard = ShardOfRules(request.ledger, node_.shards());
+  Run(AskShard(node_, shard, ChartQuestion{shard, std::move(request.ledger), request.version}, deadline),
+      std::move(done));
+}
+
+void Node::ReadBalances(BalancesRequest request, Deadline deadline, DoneOr<BalancesPage> done) {
+  Run(balances_.Read(std::move(request), deadline), std::move(done));
+}
+
+void Node::ListUncleared(UnclearedRequest request, Deadline deadline, DoneOr<UnclearedPage> done) {
+  Run(balances_.ListUncleared(std::move(request), deadline), std::move(done));
 }
 
 void Node::CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) {

@@ -9,6 +9,8 @@
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
 #include "base/async/task.h"
+#include "txn/balances/balances_reader.h"
+#include "txn/balances/shard_balances.h"
 #include "txn/compare/digest_survey.h"
 #include "txn/compare/digest_watch.h"
 #include "txn/context/ledger_service.h"
@@ -112,6 +114,9 @@ class Node : public LedgerService {
   void ReadDayLines(DayLinesRequest request, Deadline deadline, DoneOr<DayLinesPage> done) override;
   void Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> done) override;
   void ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) override;
+  void ReadChart(ChartRequest request, Deadline deadline, DoneOr<ChartVersion> done) override;
+  void ReadBalances(BalancesRequest request, Deadline deadline, DoneOr<BalancesPage> done) override;
+  void ListUncleared(UnclearedRequest request, Deadline deadline, DoneOr<UnclearedPage> done) override;
   void CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) override;
   void ReadOrder(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) override;
   void ReadRelated(RelatedRequest request, Deadline deadline, DoneOr<RelatedPage> done) override;
@@ -198,6 +203,9 @@ class Node : public LedgerService {
   HoldBatch hold_batch_;
   DayBooks days_;
   PeriodCloser closer_;
+  ClassTotalsBuilder class_totals_;
+  ShardBalances shard_balances_;
+  BalancesReader balances_;
   Neighbours neighbours_;
   ShardHost host_;
   Phase phase_ = Phase::kStarting;

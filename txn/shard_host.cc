@@ -255,6 +255,7 @@ auto Handle(NodeParts& to, TrialBalanceQuestion q, Deadline until) {
   return to.trial_balancer.SumHere(std::move(q), until);
 }
 auto Handle(NodeParts& to, AuditPageRequest q, Deadline until) {
+  if (q.part >= AuditPageRequest::Part::kClassTotals) return to.balances.AuditPageHere(std::move(q), until);
   return to.journal_reader.ReadHere(std::move(q), until);
 }
 auto Handle(NodeParts& to, TreeRequest q, Deadline until) {
@@ -262,6 +263,15 @@ auto Handle(NodeParts& to, TreeRequest q, Deadline until) {
 }
 auto Handle(NodeParts& to, RulesQuestion q, Deadline until) {
   return to.rules.AnswerHere(std::move(q), until);
+}
+auto Handle(NodeParts& to, ChartQuestion q, Deadline until) {
+  return to.rules.ChartHere(std::move(q), until);
+}
+auto Handle(NodeParts& to, BalancesQuestion q, Deadline until) {
+  return to.balances.SumHere(std::move(q), until);
+}
+auto Handle(NodeParts& to, UnclearedQuestion q, Deadline until) {
+  return to.balances.UnclearedHere(std::move(q), until);
 }
 auto Handle(NodeParts& to, DaysQuestion q, Deadline until) { return to.days.SumHere(std::move(q), until); }
 auto Handle(NodeParts& to, DayLinesRequest q, Deadline until) {

@@ -9,6 +9,7 @@
 #include "base/async/task.h"
 #include "base/digest.h"
 #include "base/metrics/metrics.h"
+#include "txn/balances/shard_balances.h"
 #include "txn/compare/digest_watch.h"
 #include "txn/context/node_context.h"
 #include "txn/context/node_messages.h"
@@ -50,6 +51,7 @@ struct NodeParts {
   RulesKeeper& rules;
   DayBooks& days;
   Searcher& searcher;
+  ShardBalances& balances;
 };
 
 /// Answers the gateways of other nodes for the shards that are hosted here (ADR 0008): the other end of `RemoteShards`.

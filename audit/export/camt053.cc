@@ -102,10 +102,10 @@ absl::Status Camt053Writer::Fits() const {
 }
 
 void Camt053Writer::Begin(std::string* out) const {
-  const std::string made = TimeText(head_.until_us);
+  const std::string made = TimeText(head_.days.has_value() ? head_.as_of_us : head_.until_us);
   // The same statement has the same name, whenever and wherever it is made.
-  const Digest name =
-      Sha256(absl::StrCat(head_.ledger, "\n", head_.account, "\n", head_.from_us, "\n", head_.until_us));
+  const Digest name = Sha256(absl::StrCat(head_.ledger, "\n", head_.account, "\n", head_.from_us, "\n",
+                                          head_.until_us, head_.days.has_value() ? "\n" + made : ""));
   const std::string id = ToHex(name.view().substr(0, 16));
   out->append(
       "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
@@ -117,7 +117,7 @@ void Camt053Writer::Begin(std::string* out) const {
   Element("CreDtTm", made, out);
   out->append("<FrToDt>");
   Element("FrDtTm", TimeText(head_.from_us), out);
-  Element("ToDtTm", made, out);
+  Element("ToDtTm", TimeText(head_.until_us), out);
   const bool iban = IsIban(head_.account);
   out->append("</FrToDt>\n<Acct><Id>").append(iban ? "" : "<Othr>");
   Element(iban ? "IBAN" : "Id", Shortened(head_.account, kAccountIdMax), out);
@@ -125,8 +125,11 @@ void Camt053Writer::Begin(std::string* out) const {
   Element("Ccy", Code(head_.asset), out);
   Element("Nm", Shortened(head_.account, kNameMax), out);
   out->append("</Acct>\n");
-  AppendBalance("OPBD", head_.opening, head_.from_us, out);
-  AppendBalance("CLBD", head_.closing, head_.until_us, out);
+  const std::optional<ExportedDays>& days = head_.days;
+  AppendBalance("OPBD", head_.opening, days.has_value() ? DateOfDay(days->first) : DateOf(head_.from_us),
+                out);
+  AppendBalance("CLBD", head_.closing, days.has_value() ? DateOfDay(days->last) : DateOf(head_.until_us),
+                out);
   const uint32_t scale = AssetScale(head_.asset).value_or(0);
   out->append("<TxsSummry><TtlCdtNtries>");
   Element("Sum", FormatDecimal(head_.closing.credits - head_.opening.credits, scale), out);
@@ -145,8 +148,9 @@ void Camt053Writer::AddEntry(const ExportedTransfer& transfer, std::string* out)
   out->append("</BookgDt><ValDt>");
   const int64_t value_us =
       transfer.effective_at_us != 0 ? transfer.effective_at_us : transfer.committed_at_us;
-  Element("Dt", transfer.effective_day.has_value() ? DateOfDay(*transfer.effective_day) : DateOf(value_us),
-          out);
+  const std::optional<int32_t> day =
+      transfer.business_day.has_value() ? transfer.business_day : transfer.effective_day;
+  Element("Dt", day.has_value() ? DateOfDay(*day) : DateOf(value_us), out);
   out->append("</ValDt>");
   Element("AcctSvcrRef", Shortened(transfer.id, kReferenceMax), out);
   out->append("<BkTxCd><Prtry>");
@@ -173,7 +177,10 @@ void Camt053Writer::AddEntry(const ExportedTransfer& transfer, std::string* out)
     out->append("</RmtInf>");
   }
   Element("AddtlTxInf", transfer.id, out);
-  out->append("</TxDtls></NtryDtls></Ntry>\n");
+  out->append("</TxDtls></NtryDtls>");
+  if (transfer.concerns.has_value())
+    Element("AddtlNtryInf", "concerns " + DateOfDay(*transfer.concerns), out);
+  out->append("</Ntry>\n");
 }
 
 void Camt053Writer::End(std::string* out) const { out->append("</Stmt></BkToCstmrStmt></Document>\n"); }
@@ -183,7 +190,7 @@ void Camt053Writer::AppendAmount(Uint128 amount, std::string* out) const {
                   FormatDecimal(amount, AssetScale(head_.asset).value_or(0)), "</Amt>");
 }
 
-void Camt053Writer::AppendBalance(std::string_view type, const PostedSums& sums, int64_t at_us,
+void Camt053Writer::AppendBalance(std::string_view type, const PostedSums& sums, const std::string& date,
                                   std::string* out) const {
   const bool debit = sums.debits > sums.credits;
   out->append("<Bal><Tp><CdOrPrtry>");
@@ -192,7 +199,7 @@ void Camt053Writer::AppendBalance(std::string_view type, const PostedSums& sums,
   AppendAmount(debit ? sums.debits - sums.credits : sums.credits - sums.debits, out);
   Element("CdtDbtInd", debit ? "DBIT" : "CRDT", out);
   out->append("<Dt>");
-  Element("Dt", DateOf(at_us), out);
+  Element("Dt", date, out);
   out->append("</Dt></Bal>\n");
 }
 

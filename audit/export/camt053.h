@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -19,6 +20,9 @@ struct Camt053Head {
   int64_t until_us = 0;
   PostedSums opening;  // before `from_us`
   PostedSums closing;  // at `until_us`
+  // Of a statement by business day, whose days begin at `from_us` and end at `until_us`.
+  std::optional<ExportedDays> days{};
+  int64_t as_of_us = 0;
 };
 
 /// Writes an account's statement as ISO 20022 camt.053.001.08, piece by piece: Begin, the entries in their order, End. Credit and
@@ -40,7 +44,8 @@ class Camt053Writer {
 
  private:
   void AppendAmount(Uint128 amount, std::string* out) const;
-  void AppendBalance(std::string_view type, const PostedSums& sums, int64_t at_us, std::string* out) const;
+  void AppendBalance(std::string_view type, const PostedSums& sums, const std::string& date,
+                     std::string* out) const;
 
   Camt053Head head_;
 };

@@ -53,7 +53,10 @@ std::string BeancountToken(std::string_view code) {
 }
 
 std::string BeancountAccount(AccountName account) {
-  std::string out = "Liabilities:";
+  constexpr std::string_view kRoots[] = {
+      "Liabilities:", "Assets:",   "Liabilities:",         "Equity:",
+      "Income:",      "Expenses:", "Equity:Unclassified:", "Equity:Other-Ledgers:"};
+  std::string out(kRoots[static_cast<size_t>(account.type)]);
   AppendPart(account.ledger, &out);
   out.push_back(':');
   AppendPart(account.id, &out);
@@ -72,7 +75,9 @@ std::string JournalAccount(JournalFormat format, AccountName account) {
     out.push_back(c);
   }
   if (out.back() == ':') out.push_back('~');
-  return out;
+  constexpr std::string_view kRoots[] = {
+      "", "assets:", "liabilities:", "equity:", "revenues:", "expenses:", "unclassified:", "other-ledgers:"};
+  return out.insert(0, kRoots[static_cast<size_t>(account.type)]);
 }
 
 std::string JournalCommodity(JournalFormat format, std::string_view asset) {

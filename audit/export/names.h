@@ -16,6 +16,7 @@ enum class JournalFormat : uint8_t { kHledger, kLedger, kBeancount };
 /// beancount:        `Liabilities:{Ledger}:{Id}`. The first letter of each is a capital: a small one becomes one, and before anything else but
 ///                   a digit stands `X-0`. A colon is `--`, since beancount adds what is below an account to it; what is neither letter
 ///                   nor digit is its code in hexadecimal, as `-2E`.
+/// With a chart, each name is below a root for its type, such as `assets` or `Assets`.
 std::string JournalAccount(JournalFormat format, AccountName account);
 
 /// "USD" of "USD/2"; quoted, or with an ending, where the program would not take it for a commodity.

@@ -8,10 +8,31 @@
 
 namespace paxledger::audit {
 
+/// What a chart of accounts makes of an account.
+enum class ExportedType : uint8_t {
+  kNoChart,
+  kAsset,
+  kLiability,
+  kEquity,
+  kRevenue,
+  kExpense,
+  kNoClass,
+  kOfOtherLedger,
+};
+
 struct AccountName {
   std::string_view ledger;
   std::string_view id;
-  friend bool operator==(const AccountName&, const AccountName&) = default;
+  ExportedType type = ExportedType::kNoChart;
+  friend bool operator==(const AccountName& a, const AccountName& b) {
+    return a.ledger == b.ledger && a.id == b.id;
+  }
+};
+
+/// Business days, since 1970-01-01.
+struct ExportedDays {
+  int32_t first = 0;
+  int32_t last = 0;
 };
 
 /// A posted transfer, as statements have it.
@@ -30,6 +51,8 @@ struct ExportedTransfer {
   // Of a capture or refund: the payment that began its chain.
   std::string_view original_id{};
   std::string_view original_reference{};
+  std::optional<int32_t> business_day{};  // in the ledger's calendar; nullopt: in UTC
+  std::optional<int32_t> concerns{};
 };
 
 /// What was posted to an account up to some time.

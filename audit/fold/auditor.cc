@@ -43,6 +43,7 @@ absl::StatusOr<AuditReport> Auditor::Run(std::string_view saved) {
   if (!begun.ok()) return begun;
   FoldUp();
   for (Lane& lane : lanes_) CompareAccounts(lane);
+  for (Lane& lane : lanes_) CompareClasses(lane);
   // What was in flight when the first shards were read has most likely been finished since.
   CatchUp();
   fold_->Report(&report_);
@@ -63,6 +64,7 @@ absl::Status Auditor::Begin(std::string_view saved) {
   report_.cluster_id = head.cluster_id;
   report_.data_centre = head.data_centre;
   fold_ = std::make_unique<Fold>(head.shards, ids_);
+  fold_->ReportOnly(report_.ledger);
   if (!saved.empty()) {
     ByteReader in(saved);
     if (in.Bytes() != cluster_id_)
@@ -237,6 +239,40 @@ void Auditor::ShowProgress() {
     if (!lane.lost && lane.until.value > at) left += lane.until.value - at;
   }
   progress_({entries_, entries_ + left, fold_->findings()});
+}
+
+void Auditor::CompareClasses(Lane& lane) {
+  for (const std::string& ledger : fold_->LedgersWithChart(lane.shard)) {
+    for (const PagePart part : {PagePart::kClassTotals, PagePart::kClassDays}) {
+      const absl::Status compared = CompareClasses(lane, {part, lane.shard, LogIndex{}, ledger});
+      if (absl::IsCancelled(compared)) return Lose(lane, compared);
+      if (compared.ok() || absl::IsUnimplemented(compared)) continue;
+      report_.not_checked.push_back(absl::StrCat("the sums by class of ledger ", ToAbsl(ClientsName(ledger)),
+                                                 " in shard ", lane.shard.value, ": ", compared.message()));
+      break;
+    }
+  }
+}
+
+absl::Status Auditor::CompareClasses(Lane& lane, const PageWish& wish) {
+  for (int asks = 0; asks < kAsksMax && !lane.lost; ++asks) {
+    const std::vector<absl::StatusOr<std::string>> pages = source_.Read({wish});
+    if (!pages.front().ok()) return pages.front().status();
+    const absl::StatusOr<ClassSumsPage> page = ReadClassSumsPage(wish.part, *pages.front());
+    if (!page.ok()) return page.status();
+    if (!IsOf(lane, page->head) || page->index > page->head.applied) return absl::DataLossError(kOtherPage);
+    if (page->index < fold_->at(lane.shard)) {
+      source_.Pause();
+      continue;
+    }
+    NoteSource(page->head);
+    // The other shards come along, so that what they have in common with this one is not in flight for long.
+    if (page->head.clock_us - fold_->clock_us(lane.shard) > kAheadMaxUs) Aim();
+    lane.until = page->index;
+    FoldUp();
+    if (lane.lost || fold_->CompareClasses(wish.after, *page)) return absl::OkStatus();
+  }
+  return lane.lost ? absl::OkStatus() : absl::UnavailableError(kBehind);
 }
 
 void Auditor::CompareAccounts(Lane& lane) {

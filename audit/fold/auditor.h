@@ -22,7 +22,7 @@ struct PageWish {
   PagePart part = PagePart::kJournal;
   ShardId shard;
   LogIndex from;      // kJournal
-  std::string after;  // kAccounts: the ledger key that the page follows
+  std::string after;  // kAccounts: the ledger key that the page follows; sums of classes: their ledger
 };
 
 /// Where the pages of docs/formats.md#audit-pages come from: the HTTPS door of a data centre, or a node itself.
@@ -30,6 +30,7 @@ class PageSource {
  public:
   virtual ~PageSource() = default;
   /// One page for each wish, in their order. May wait; tries again what may be tried again.
+  /// Errors of a page: kUnimplemented  the source keeps no sums of classes
   virtual std::vector<absl::StatusOr<std::string>> Read(const std::vector<PageWish>& wishes) = 0;
   /// Lets a moment pass, since what was answered is not what was asked for yet.
   virtual void Pause() = 0;
@@ -60,6 +61,8 @@ class Auditor {
   /// Errors: kFailedPrecondition  what was saved is of another cluster, or damaged
   ///         kUnavailable, ...    nothing could be read
   absl::StatusOr<AuditReport> Run(std::string_view saved = {});
+  /// Before `Run`. See Fold::ReportOnly.
+  void ReportOnly(std::string ledger) { report_.ledger = std::move(ledger); }
   /// After a run that passed: for the next one.
   std::string Save() const;
 
@@ -91,6 +94,8 @@ class Auditor {
   void LoseAll(const std::string& why);
   bool IsOf(const Lane& lane, const PageHead& head) const;
   void CompareAccounts(Lane& lane);
+  void CompareClasses(Lane& lane);
+  absl::Status CompareClasses(Lane& lane, const PageWish& wish);
   /// Lets every lane go on to where the replica is now.
   void CatchUp();
   void Aim();

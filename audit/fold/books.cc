@@ -87,6 +87,23 @@ FoldedAccount* ShardBooks::Open(const Place& place, std::string_view key, const 
   return &account;
 }
 
+void ShardBooks::OpenByCredit(int64_t at_us, std::string_view key, const FirstCredit& opens) {
+  FoldedAccount& account = accounts_[std::string(key)];
+  account.asset = assets_.NumberOf(opens.asset);
+  account.normal_side = opens.normal_side;
+  account.settings = opens.settings;
+  account.opened_at_us = at_us;
+}
+
+void ShardBooks::ForgetDays(std::string_view ledger) {
+  const std::string prefix = KeyOf(ledger, "");
+  for (auto at = accounts_.lower_bound(prefix); at != accounts_.end() && at->first.starts_with(prefix);
+       ++at) {
+    const Totals& totals = at->second.totals;
+    at->second.days_known = totals.debits_posted == 0 && totals.credits_posted == 0;
+  }
+}
+
 FoldedAccount* ShardBooks::Change(const Place& place, std::string_view key, uint64_t version,
                                   const Settings& settings) {
   FoldedAccount* account = Find(key);

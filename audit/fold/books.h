@@ -45,7 +45,12 @@ struct FoldedAccount {
   uint64_t version = 1;
   int64_t opened_at_us = 0;
   Totals totals;
-  bool reported = false;  // its totals are known to differ from the replica's: said once
+  bool reported = false;         // its totals are known to differ from the replica's: said once
+  int64_t nonzero_since_us = 0;  // when its balance last left zero
+  // See ClassSum. They are of no use if the calendar changed after a line, or an old checkpoint did not keep them.
+  uint64_t weighted_debits = 0;
+  uint64_t weighted_credits = 0;
+  bool days_known = true;
 };
 
 /// The accounts of one shard, as its journal adds them up. Checks with every posting that the account is there, may be posted to
@@ -59,6 +64,10 @@ class ShardBooks {
   FoldedAccount* Find(std::string_view key);
   /// nullptr: it was there already.
   FoldedAccount* Open(const Place& place, std::string_view key, const Command& command);
+  /// Of an account that is not there yet, and that a chart opens.
+  void OpenByCredit(int64_t at_us, std::string_view key, const FirstCredit& opens);
+  /// The ledger's lines may be of other days now.
+  void ForgetDays(std::string_view ledger);
   /// The replica says that the settings came into force. nullptr: they cannot have.
   FoldedAccount* Change(const Place& place, std::string_view key, uint64_t version, const Settings& settings);
 
@@ -92,7 +101,8 @@ class ShardBooks {
   /// By the other shard and the asset.
   const std::map<std::pair<ShardId, uint32_t>, FoldedAccount*>& clearing() const { return clearing_; }
   void Write(ByteWriter& out) const;
-  void Read(ByteReader& in, uint8_t version);
+  /// `clock_us`: of the shard when it was written.
+  void Read(ByteReader& in, uint8_t version, int64_t clock_us);
 
  private:
   void CheckLimit(const Place& place, std::string_view key, std::string_view by,

@@ -34,6 +34,8 @@ int64_t BusinessDays::BeginOf(Day day) const {
   return day * day_us + std::prev(later)->second;
 }
 
+Day BusinessDays::DayAt(int64_t at_us) const { return DayOf(*this, at_us); }
+
 Span BusinessDays::DayAround(int64_t at_us) const {
   const Day day = DayOf(*this, at_us);
   return {BeginOf(day), EndOf(day)};

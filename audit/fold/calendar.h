@@ -31,6 +31,7 @@ struct BusinessDays {
 
   int64_t BeginOf(Day day) const;
   int64_t EndOf(Day day) const { return BeginOf(day + 1); }
+  Day DayAt(int64_t at_us) const;
   Span DayAround(int64_t at_us) const;
   Span MonthAround(int64_t at_us) const;
   friend bool operator==(const BusinessDays&, const BusinessDays&) = default;

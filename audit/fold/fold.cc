@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "audit/fold/classes.h"
 #include "audit/fold/sandbox_books.h"
 #include "base/level.h"
 
@@ -130,6 +131,21 @@ void Fold::Compare(const AccountsPage& page, std::string_view after) {
   shards_[page.head.shard.value]->books.Compare(page, after);
 }
 
+std::vector<std::string> Fold::LedgersWithChart(ShardId shard) const {
+  std::vector<std::string> ledgers = shards_[shard.value]->rules.LedgersWithChart();
+  std::erase_if(ledgers, [this](const std::string& ledger) { return !IsReported(ledger); });
+  return ledgers;
+}
+
+bool Fold::CompareClasses(std::string_view ledger, const ClassSumsPage& page) {
+  const Shard& shard = *shards_[page.head.shard.value];
+  const Rules& rules = shard.rules.Of(ledger);
+  if (rules.version != page.rules_version) return false;
+  CompareClassSums({ledger, rules.chart, shard.books, assets_}, page, {shard.shard, shard.at, shard.clock_us},
+                   findings_);
+  return true;
+}
+
 // --- commands -------------------------------------------------------------------------------------------------------
 
 void Fold::Apply(Shard& shard, const Command& command) {
@@ -156,6 +172,8 @@ void Fold::Apply(Shard& shard, const Command& command) {
 void Fold::OpenAccount(Shard& shard, const Command& command) {
   const std::string key = KeyOf(command.ledger, command.id);
   if (ShardOfAccount(key, static_cast<uint32_t>(shards_.size())) != shard.shard) return;
+  if (std::ranges::count(row_.changes, command.number) != 0)
+    return;  // put off, since a transaction may open it
   const FoldedAccount* opened = shard.books.Open(place_, key, command);
   if (opened == nullptr) return;
   shard.spending.Settle(place_, key, *opened, shard.rules.DaysOf(command.ledger), std::nullopt);
@@ -172,8 +190,10 @@ void Fold::ChangeAccount(Shard& shard, const Command& command) {
 }
 
 void Fold::SetRules(Shard& shard, const Command& command) {
-  if (const std::optional<BusinessDays> before = shard.rules.Set(place_, command.ledger, command.rules))
-    shard.spending.ChangeCalendar(place_, command.ledger, *before, command.rules.days);
+  const std::optional<BusinessDays> before = shard.rules.Set(place_, command.ledger, command.rules);
+  if (!before.has_value()) return;
+  shard.spending.ChangeCalendar(place_, command.ledger, *before, command.rules.days);
+  shard.books.ForgetDays(command.ledger);
 }
 
 const RowTransaction* Fold::Claimed(LogIndex body_at, uint32_t command) {
@@ -190,6 +210,16 @@ const RowTransaction* Fold::Claimed(LogIndex body_at, uint32_t command) {
 ByRules Fold::JudgeByRules(Shard& shard, const Body& body) {
   ByRules judged = shard.rules.Judge(body);
   if (body.transfers.empty()) return judged;
+  for (const BodyTransfer& transfer : body.transfers) {
+    const ChartOfAccounts& chart = shard.rules.Of(transfer.credit_ledger).chart;
+    if (chart.classes.empty()) continue;
+    std::string key = KeyOf(transfer.credit_ledger, transfer.credit_account);
+    if (ShardOfAccount(key, static_cast<uint32_t>(shards_.size())) != shard.shard ||
+        shard.books.Find(key) != nullptr)
+      continue;
+    const ChartClass* of = FindClass(chart, transfer.credit_account);
+    if (of != nullptr && of->opens.has_value()) judged.opens.emplace_back(std::move(key), *of->opens);
+  }
   const BodyTransfer& first = body.transfers.front();
   judged.follows_calendar = first.kind == TransferKind::kPlan && level_ >= kLevelOfStrictOrder;
   if (!first.plan.empty())
@@ -353,15 +383,22 @@ void Fold::Report(AuditReport* report) {
   for (const std::unique_ptr<Shard>& shard : shards_) clocks.push_back(shard->clock_us);
   const int64_t now_us = clocks.empty() ? 0 : *std::max_element(clocks.begin(), clocks.end());
   for (const std::unique_ptr<Shard>& shard : shards_) {
-    shard->holds.Report(assets_, now_us, report);
-    if (const FoldedAccount* notes = shard->books.Find(KeyOf(kNotesLedger, kNotesAccount)))
+    shard->holds.Report(assets_, now_us, only_ledger_, report);
+    for (const std::string& ledger : LedgersWithChart(shard->shard)) {
+      const ChartOfAccounts& chart = shard->rules.Of(ledger).chart;
+      if (!IsOfSandbox(ledger) && !chart.classes.empty())
+        ReportClasses({ledger, chart, shard->books, assets_}, now_us, report);
+    }
+    const FoldedAccount* notes = shard->books.Find(KeyOf(kNotesLedger, kNotesAccount));
+    if (notes != nullptr && only_ledger_.empty())
       report->access_notes = static_cast<uint64_t>(notes->totals.credits_posted);
     uint64_t accounts = 0;
     for (const auto& [key, account] : shard->books.accounts()) {
       // Clearing accounts, and the book of ledgers, are nobody's.
       if (IsClearingKey(key) || key.front() == '!') continue;
-      ++accounts;
       const std::string_view ledger = std::string_view(key).substr(0, key.find('\0'));
+      if (!IsReported(ledger)) continue;
+      ++accounts;
       if (IsOfSandbox(ledger)) continue;
       AssetFacts& sum = sums[{ledger, assets_.Name(account.asset)}];
       sum.as_of_us = std::max(sum.as_of_us, shard->clock_us);
@@ -380,6 +417,7 @@ void Fold::Report(AuditReport* report) {
     sum.asset = name.second;
     report->assets.push_back(std::move(sum));
   }
+  FinishClasses(report);
   flows_.Report(assets_, report);
   reversals_.FindUnposted(clocks);
   periods_.Settle(Standings());

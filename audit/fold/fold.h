@@ -62,6 +62,11 @@ class Fold {
   void Expect(const PageHead& head);
   /// `page` follows the account `after`, and is of the index that the shard stands at.
   void Compare(const AccountsPage& page, std::string_view after);
+  std::vector<std::string> LedgersWithChart(ShardId shard) const;
+  /// `page` is of the index that the shard stands at. False: it is of other rules than the ledger had there.
+  bool CompareClasses(std::string_view ledger, const ClassSumsPage& page);
+  /// Before the first entry: the report's figures are only those of the ledger that clients call so. The checks still cover everything.
+  void ReportOnly(std::string ledger) { only_ledger_ = std::move(ledger); }
   uint64_t transfers() const { return transfers_; }
   uint64_t findings() const { return findings_.total(); }
   /// About how much memory is taken by transactions that are not finished in all of their shards.
@@ -129,6 +134,9 @@ class Fold {
   std::vector<ShardId> ShardsOf(const Body& body) const;
   /// `participants`, ascending, are all that the transaction concerns: else it counts as nothing.
   bool Concerns(const Body& body, const std::vector<ShardId>& participants) const;
+  bool IsReported(std::string_view ledger) const {
+    return only_ledger_.empty() || ClientsName(ledger) == only_ledger_;
+  }
   void ReportInFlight(const std::vector<int64_t>& clocks, AuditReport* report);
 
   void Post(Shard& shard, const Effect& effect);
@@ -149,6 +157,7 @@ class Fold {
     }
   };
   void CountSpending(Shard& shard, const Effect& effect, const Leg& leg);
+  void CountForClasses(Shard& shard, const Effect& effect, const Leg& leg, FoldedAccount& account);
   void CountInPeriod(const Effect& effect, const Leg& leg);
   /// In the shard of the account that is credited, which the payment debited. `moved` is what the transfer itself did.
   void FollowPayment(const Effect& effect, const BodyTransfer& transfer, const Movement& moved);
@@ -170,6 +179,7 @@ class Fold {
   std::vector<std::unique_ptr<Shard>> shards_;
   uint64_t transfers_ = 0;
   size_t tries_bytes_ = 0;
+  std::string only_ledger_;
   // Of the entry that is being added.
   Place place_;
   uint64_t level_ = 1;

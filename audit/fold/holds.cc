@@ -109,9 +109,11 @@ int64_t OpenHolds::VotedAt(std::string_view key) const {
   return found == open_.end() ? 0 : found->second.voted_at_us;
 }
 
-void OpenHolds::Report(const AssetNames& assets, int64_t now_us, AuditReport* report) const {
+void OpenHolds::Report(const AssetNames& assets, int64_t now_us, std::string_view only_ledger,
+                       AuditReport* report) const {
   for (const auto& [key, hold] : open_) {
-    if (!hold.debit) continue;
+    const std::string_view ledger = ClientsName(std::string_view(key).substr(0, key.find('\0')));
+    if (!hold.debit || (!only_ledger.empty() && ledger != only_ledger)) continue;
     const auto age = std::find_if(kAges.begin(), kAges.end(),
                                   [&](const Age& a) { return now_us - hold.opened_at_us < a.below_us; });
     const std::string& asset = assets.Name(hold.asset);

@@ -42,7 +42,9 @@ class OpenHolds {
   /// When this shard voted on the hold; 0: not known.
   int64_t VotedAt(std::string_view key) const;
   /// Adds the holds whose debit accounts are here, by age.
-  void Report(const AssetNames& assets, int64_t now_us, AuditReport* report) const;
+  /// `only_ledger`: empty for all.
+  void Report(const AssetNames& assets, int64_t now_us, std::string_view only_ledger,
+              AuditReport* report) const;
   void Write(ByteWriter& out) const;
   void Read(ByteReader& in, uint8_t version);
 

@@ -262,18 +262,36 @@ BusinessDays ReadCalendar(ByteReader& in) {
   return days;
 }
 
-void ReadSetRules(ByteReader& in, Command* to) {
+void ReadSetRules(ByteReader& in, std::string_view bytes, Command* to) {
   to->ledger = in.Bytes();
   to->rules.version = in.Varint();
   const unsigned flags = in.U8();
   if (flags & 1) to->rules.closed_through = ReadDay(in);
   const uint64_t searched = in.Varint();
-  if (flags > 15 || searched > 8) in.Fail();
+  if (flags > 31 || searched > 8) in.Fail();
   for (uint64_t i = 0; i < searched && in.ok(); ++i) {
     const size_t name_bytes = in.Bytes().size();
     if (name_bytes == 0 || name_bytes > 64) in.Fail();
   }
   to->rules.days = ReadCalendar(in);
+  if ((flags & 16) == 0) return;
+  if (in.Varint() == 0) in.Fail();  // the chart's version
+  to->rules.chart = ReadChartOfAccounts(in, bytes);
+}
+
+FirstCredit ReadFirstCredit(ByteReader& in) {
+  const unsigned flags = in.U8();
+  FirstCredit opens{std::string(in.Bytes()), (flags & 1) != 0 ? Side::kCredit : Side::kDebit, {}};
+  opens.settings.limit = ReadLimit(in, flags >> 1 & 3);
+  opens.settings.overdraft = ReadAmount(in);
+  if (!in.Bytes().empty() || flags > 7) in.Fail();  // it has neither metadata nor extras
+  return opens;
+}
+
+WideAmount ReadSignedSum(ByteReader& in) {
+  const uint64_t head = in.Varint();
+  const WideAmount size(head >> 1, ReadAmount(in));
+  return (head & 1) != 0 ? WideAmount{} - size : size;
 }
 
 void SkipAssets(ByteReader& in) {
@@ -332,7 +350,7 @@ bool ReadCommand(std::string_view bytes, Command* to) {
       ReadChangeAccount(in, to);
       break;
     case CommandKind::kSetRules:
-      ReadSetRules(in, to);
+      ReadSetRules(in, bytes, to);
       break;
     case CommandKind::kFence:
       ReadKey(in, to);
@@ -462,6 +480,42 @@ absl::StatusOr<AccountsPage> ReadAccountsPage(std::string_view bytes) {
   }
   if (!in.AtEnd()) return absl::DataLossError("a page of accounts cannot be read");
   return page;
+}
+
+absl::StatusOr<ClassSumsPage> ReadClassSumsPage(PagePart part, std::string_view bytes) {
+  ByteReader in(bytes);
+  ClassSumsPage page{ReadHead(in, part), LogIndex{in.Varint()}, in.Varint(), {}};
+  while (in.ok() && in.remaining() > 0) {
+    const std::string match(in.Bytes());
+    ClassSum& sum = page.sums[{match, std::string(in.Bytes())}];
+    sum.accounts = in.Varint();
+    for (WideAmount* figure : {&sum.debits_posted, &sum.credits_posted, &sum.debits_pending,
+                               &sum.credits_pending, &sum.debit_balances})
+      *figure = ReadSignedSum(in);
+    if (part != PagePart::kClassDays) continue;
+    sum.weighted_debits = in.U64();
+    sum.weighted_credits = in.U64();
+  }
+  if (!in.AtEnd()) return absl::DataLossError("a page of sums cannot be read");
+  return page;
+}
+
+ChartOfAccounts ReadChartOfAccounts(ByteReader& in, std::string_view whole) {
+  ChartOfAccounts chart{{}, std::string(whole.substr(whole.size() - in.remaining()))};
+  if (in.U8() > 1) in.Fail();  // whether it is strict, which no shard enforces
+  const uint64_t count = in.Varint();
+  if (count > 1000) in.Fail();
+  while (chart.classes.size() < count && in.ok()) {
+    ChartClass& read = chart.classes.emplace_back();
+    read.match = in.Bytes();
+    read.type = in.U8();
+    read.name = in.Bytes();
+    const unsigned flags = in.U8();
+    if (read.match.empty() || read.type < 1 || read.type > 5 || flags > 3) in.Fail();
+    if ((flags & 1) != 0) read.opens = ReadFirstCredit(in);
+    if ((flags & 2) != 0) read.clears_within_hours = in.Varint();
+  }
+  return chart;
 }
 
 bool ReadBody(std::string_view bytes, Body* body) {

@@ -1,9 +1,11 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "absl/status/statusor.h"
@@ -12,6 +14,7 @@
 #include "base/bytes.h"
 #include "base/digest.h"
 #include "base/strong_id.h"
+#include "base/wide_amount.h"
 
 // The auditor's own reader of what nodes store and hash. It is made from docs/formats.md and shares nothing with the code that
 // writes these bytes, so that a mistake there is not made again here. Everything points into the bytes that it was read from.
@@ -57,7 +60,7 @@ struct Settings {
 
 // --- pages (docs/formats.md#audit-pages) ----------------------------------------------------------------------------
 
-enum class PagePart : uint8_t { kJournal = 0, kAccounts = 1 };
+enum class PagePart : uint8_t { kJournal = 0, kAccounts = 1, kClassTotals = 2, kClassDays = 3 };
 
 /// Who answered, and where its replica of the shard stood.
 struct PageHead {
@@ -100,9 +103,34 @@ struct AccountsPage {
   std::vector<AccountRow> accounts;
 };
 
+/// The accounts of one class and asset, summed.
+struct ClassSum {
+  uint64_t accounts = 0;
+  WideAmount debits_posted;
+  WideAmount credits_posted;
+  WideAmount debits_pending;
+  WideAmount credits_pending;
+  WideAmount debit_balances;
+  // Each posted amount times the number of its business day, modulo 2^64.
+  uint64_t weighted_debits = 0;
+  uint64_t weighted_credits = 0;
+  friend bool operator==(const ClassSum&, const ClassSum&) = default;
+};
+/// By the pattern of the class, which is empty for accounts without one, and the asset.
+using ClassSums = std::map<std::pair<std::string, std::string>, ClassSum>;
+
+/// One ledger's sums. kClassTotals has no weighted sums, and kClassDays has no accounts and nothing pending.
+struct ClassSumsPage {
+  PageHead head;
+  LogIndex index;  // that the sums are of
+  uint64_t rules_version = 0;
+  ClassSums sums;
+};
+
 /// Errors: kDataLoss  not a page of a known version
 absl::StatusOr<JournalPage> ReadJournalPage(std::string_view bytes);
 absl::StatusOr<AccountsPage> ReadAccountsPage(std::string_view bytes);
+absl::StatusOr<ClassSumsPage> ReadClassSumsPage(PagePart part, std::string_view bytes);
 
 // --- entries (docs/formats.md#envelope, #commands, #canonical-encoding) ---------------------------------------------
 
@@ -187,11 +215,34 @@ enum class CommandKind : uint8_t {
 /// The attempt of a Resolve that cancels an id (transactions.md rule 22).
 inline constexpr uint64_t kCancellationAttempt = UINT32_MAX - 1;
 
+/// An account as a chart opens it.
+struct FirstCredit {
+  std::string asset;
+  Side normal_side = Side::kCredit;
+  Settings settings;
+};
+
+struct ChartClass {
+  std::string match;
+  uint8_t type = 0;  // 1 asset, 2 liability, 3 equity, 4 revenue, 5 expense
+  std::string name;
+  std::optional<FirstCredit> opens;
+  std::optional<uint64_t> clears_within_hours;
+};
+
+struct ChartOfAccounts {
+  std::vector<ChartClass> classes;
+  std::string bytes;  // that it was read from; empty: the ledger has never had a chart
+};
+/// From all that is left of `in`, which ends where `whole` does.
+ChartOfAccounts ReadChartOfAccounts(ByteReader& in, std::string_view whole);
+
 /// Of a ledger (docs/formats.md#ledger-rules), but for what it can be searched by.
 struct Rules {
   uint64_t version = 0;
   std::optional<Day> closed_through;
   BusinessDays days;
+  ChartOfAccounts chart{};
 };
 
 /// The posted total of the side that an account spends on, when its first day and month with limits began.
@@ -259,7 +310,8 @@ struct RowTransaction {
 struct EntryRow {
   std::vector<RowTransaction> transactions;
   std::vector<RowPosting> postings;
-  std::vector<uint64_t> changes;  // numbers of the commands that gave accounts other settings
+  std::vector<uint64_t>
+      changes;  // numbers of the ChangeAccounts that took effect, and OpenAccounts that did not
 };
 
 bool ReadEntryRow(LogIndex index, std::string_view bytes, EntryRow* row);

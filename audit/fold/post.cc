@@ -46,6 +46,9 @@ void Fold::Post(Shard& shard, const Effect& effect) {
         absl::StrCat("transaction ", NameOfKey(effect.key), " is dated in a closed period, and shard ",
                      shard.shard.value, " voted on it after its period lock"));
   }
+  for (const auto& [key, opens] : effect.by_rules.opens) {
+    if (shard.books.Find(key) == nullptr) shard.books.OpenByCredit(effect.committed_at_us, key, opens);
+  }
   size_t claimed = effect.claim == nullptr ? 0 : effect.claim->first_posting;
   if (effect.body.transfers.front().as_one) {
     PostAsOne(shard, effect, &claimed);
@@ -115,6 +118,7 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
     const Leg leg{transfer, key, *account, side, moved, held_at_us};
     CountSpending(shard, effect, leg);
     CountInPeriod(effect, leg);
+    CountForClasses(shard, effect, leg, *account);
     if (other == shard.shard) return;
     shard.books.PostClearing(place_, other, account->asset, Other(side), moved);
     decisions_.Half(place_, effect.digest, {number, side, shard.shard, other, account->asset, moved});
@@ -125,16 +129,17 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
   if (debit_here) FollowRefunds(effect, transfer, Side::kDebit, {debit, credit, 0}, moved);
   if (!debit_here || effect.body.ledger == kNotesLedger) return;
   FollowPlan(effect, transfer, {debit, credit, transfer.amount});
+  const bool is_reported = IsReported(transfer.debit_ledger) || IsReported(transfer.credit_ledger);
   ++transfers_;
-  ++shard.transfers;
+  if (is_reported) ++shard.transfers;
   const FlowBook::Movement flow{
       here.asset,     moved.posted + moved.held, effect.committed_at_us,  effect.body.ledger,
       effect.body.id, transfer.debit_account,    transfer.credit_account, transfer.reference};
-  if (transfer.force && flow.amount != 0) flows_.AddForced(flow);
+  if (is_reported && transfer.force && flow.amount != 0) flows_.AddForced(flow);
   if (moved.posted == 0) return;
   if (transfer.kind != TransferKind::kReverse || transfer.payment.empty())
     reversals_.Posted(place_, TransferKey(effect.body, number), {debit, credit, moved.posted});
-  flows_.Add(flow);
+  if (is_reported) flows_.Add(flow);
 }
 
 // A payment is followed in the shard of the account that it debited.
@@ -189,6 +194,21 @@ void Fold::CountSpending(Shard& shard, const Effect& effect, const Leg& leg) {
       leg.key, effect.key, effect.digest, taken - moved.released, effect.voted_at_us, leg.transfer.force};
   if (shard.spending.Spend(place_, payment, limits, shard.rules.DaysOf(leg.Ledger())))
     shard.spending.Forget(leg.key, std::min(shard.OldestVote(), effect.voted_at_us));
+}
+
+void Fold::CountForClasses(Shard& shard, const Effect& effect, const Leg& leg, FoldedAccount& account) {
+  const Amount posted = leg.moved.posted;
+  if (posted == 0) return;
+  const bool debit = leg.side == Side::kDebit;
+  const Totals& totals = account.totals;
+  if (totals.debits_posted - (debit ? posted : 0) == totals.credits_posted - (debit ? 0 : posted))
+    account.nonzero_since_us = effect.committed_at_us;
+  const BodyTransfer& transfer = leg.transfer;
+  const int64_t at_us = transfer.effective_at_us != 0 ? transfer.effective_at_us : effect.committed_at_us;
+  const Day day =
+      transfer.effective_on.has_value() ? *transfer.effective_on : shard.rules.DayOf(leg.Ledger(), at_us);
+  (debit ? account.weighted_debits : account.weighted_credits) +=
+      static_cast<uint64_t>(day - kFirstDay + 1) * static_cast<uint64_t>(posted);
 }
 
 void Fold::CountInPeriod(const Effect& effect, const Leg& leg) {

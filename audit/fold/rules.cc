@@ -27,14 +27,34 @@ std::optional<BusinessDays> ShardRules::Set(const Place& place, std::string_view
   if (closes && place.at_us < rules.days.EndOf(through)) return std::nullopt;
   Kept& kept = ledgers_[std::string(ledger)];
   if (closes) kept.gates.push_back({through, rules.days.EndOf(through), place.at_us});
+  last_days_ = nullptr;
   Rules old = std::exchange(kept.rules, rules);
   if (old.days == rules.days) return std::nullopt;
   return std::move(old.days);
 }
 
-const BusinessDays& ShardRules::DaysOf(std::string_view ledger) const {
+const Rules& ShardRules::Of(std::string_view ledger) const {
   const auto found = ledgers_.find(ledger);
-  return found == ledgers_.end() ? utc_ : found->second.rules.days;
+  return found == ledgers_.end() ? none_ : found->second.rules;
+}
+
+const BusinessDays& ShardRules::DaysOf(std::string_view ledger) const { return Of(ledger).days; }
+
+std::vector<std::string> ShardRules::LedgersWithChart() const {
+  std::vector<std::string> ledgers;
+  for (const auto& [ledger, kept] : ledgers_) {
+    if (!kept.rules.chart.bytes.empty()) ledgers.push_back(ledger);
+  }
+  return ledgers;
+}
+
+Day ShardRules::DayOf(std::string_view ledger, int64_t at_us) {
+  const BusinessDays& days = DaysOf(ledger);
+  if (std::exchange(last_days_, &days) != &days || !last_span_.Has(at_us)) {
+    last_day_ = days.DayAt(at_us);
+    last_span_ = {days.BeginOf(last_day_), days.EndOf(last_day_)};
+  }
+  return last_day_;
 }
 
 bool ShardRules::IsClosed(std::string_view ledger, const BodyTransfer& transfer) const {

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "audit/fold/calendar.h"
@@ -21,6 +22,7 @@ struct ByRules {
   int64_t every_us = 0;           // between its tries
   bool follows_calendar = false;  // a plan of level 7, whose times change with the calendar
   bool too_late = false;          // it pays such a plan after its last day
+  std::vector<std::pair<std::string, FirstCredit>> opens{};  // accounts of the shard, by ledger key
 };
 
 /// Sets `due_at_us` and `every_us` for a plan whose first day is `day`.
@@ -41,11 +43,17 @@ class ShardRules {
   std::optional<BusinessDays> Set(const Place& place, std::string_view ledger, const Rules& rules);
   /// Good until the next `Set`.
   const BusinessDays& DaysOf(std::string_view ledger) const;
+  /// Likewise; all of version 0 where the ledger has no rules.
+  const Rules& Of(std::string_view ledger) const;
+  /// Those that have ever had a chart.
+  std::vector<std::string> LedgersWithChart() const;
+  /// The business day of a time.
+  Day DayOf(std::string_view ledger, int64_t at_us);
   ByRules Judge(const Body& body) const;
   /// The first one that closed the day; nullptr: it is open here. Good until the next `Set`.
   const Gate* GateOf(std::string_view ledger, Day day) const;
   void Write(ByteWriter& out) const;
-  void Read(ByteReader& in);
+  void Read(ByteReader& in, uint8_t version);
 
  private:
   struct Kept {
@@ -56,7 +64,11 @@ class ShardRules {
 
   uint32_t shards_;
   std::map<std::string, Kept, std::less<>> ledgers_;
-  BusinessDays utc_;
+  Rules none_;
+  // The last result of `DayOf`.
+  const BusinessDays* last_days_ = nullptr;
+  Span last_span_;
+  Day last_day_ = 0;
 };
 
 }  // namespace paxledger::audit

@@ -11,7 +11,8 @@
 namespace paxledger::audit {
 namespace {
 
-constexpr uint8_t kVersion = 5;
+constexpr uint8_t kVersion = 6;
+constexpr uint8_t kVersionBeforeCharts = 5;      // is still read
 constexpr uint8_t kVersionBeforeOrders = 4;      // is still read
 constexpr uint8_t kVersionBeforeReferences = 3;  // is still read
 constexpr uint8_t kVersionBeforeRules = 2;       // is still read
@@ -84,6 +85,13 @@ void WriteTry(ByteWriter& out, const OpenTry& open) {
          (open.by_rules.too_late ? 4 : 0));
   out.I64(open.by_rules.due_at_us);
   out.I64(open.by_rules.every_us);
+  out.Varint(open.by_rules.opens.size());
+  for (const auto& [key, opens] : open.by_rules.opens) {
+    out.Bytes(key);
+    out.Bytes(opens.asset);
+    out.U8(static_cast<uint8_t>(opens.normal_side));
+    WriteSettings(out, opens.settings);
+  }
 }
 
 OpenTry ReadTry(ByteReader& in, uint8_t version) {
@@ -99,6 +107,11 @@ OpenTry ReadTry(ByteReader& in, uint8_t version) {
   if (version > kVersionBeforeRules) {
     const unsigned flags = in.U8();
     open.by_rules = {(flags & 1) != 0, in.I64(), in.I64(), (flags & 2) != 0, (flags & 4) != 0};
+  }
+  for (uint64_t n = version > kVersionBeforeCharts ? ReadCount(in) : 0; n > 0 && in.ok(); --n) {
+    auto& [key, opens] = open.by_rules.opens.emplace_back();
+    key = in.Bytes();
+    opens = {std::string(in.Bytes()), in.U8() == 0 ? Side::kDebit : Side::kCredit, ReadSettings(in)};
   }
   return open;
 }
@@ -193,6 +206,10 @@ void ShardBooks::Write(ByteWriter& out) const {
     out.I64(account.opened_at_us);
     WriteTotals(out, account.totals);
     WriteSideAndThresholds(out, account);
+    out.I64(account.nonzero_since_us);
+    out.U64(account.weighted_debits);
+    out.U64(account.weighted_credits);
+    out.U8(account.days_known ? 1 : 0);
   }
   out.Varint(clearing_.size());
   for (const auto& [towards, account] : clearing_) {
@@ -203,7 +220,7 @@ void ShardBooks::Write(ByteWriter& out) const {
   for (const Totals& sums : sums_) WriteTotals(out, sums);
 }
 
-void ShardBooks::Read(ByteReader& in, uint8_t version) {
+void ShardBooks::Read(ByteReader& in, uint8_t version, int64_t clock_us) {
   for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
     FoldedAccount& account = accounts_[std::string(in.Bytes())];
     account.asset = static_cast<uint32_t>(in.Varint());
@@ -213,6 +230,11 @@ void ShardBooks::Read(ByteReader& in, uint8_t version) {
     account.opened_at_us = in.I64();
     account.totals = ReadTotals(in);
     if (version > kVersionBeforeRules) ReadSideAndThresholds(in, &account);
+    const bool has_days = version > kVersionBeforeCharts;
+    account.nonzero_since_us = has_days ? in.I64() : clock_us;
+    account.weighted_debits = has_days ? in.U64() : 0;
+    account.weighted_credits = has_days ? in.U64() : 0;
+    account.days_known = has_days && in.U8() != 0;
   }
   for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
     const ShardId counterpart{static_cast<uint32_t>(in.Varint())};
@@ -424,10 +446,11 @@ void ShardRules::Write(ByteWriter& out) const {
       out.I64(gate.ends_at_us);
       out.I64(gate.at_us);
     }
+    out.Bytes(kept.rules.chart.bytes);
   }
 }
 
-void ShardRules::Read(ByteReader& in) {
+void ShardRules::Read(ByteReader& in, uint8_t version) {
   for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
     Kept& kept = ledgers_[std::string(in.Bytes())];
     kept.rules.version = in.Varint();
@@ -439,6 +462,10 @@ void ShardRules::Read(ByteReader& in) {
     for (uint64_t gates = ReadCount(in); gates > 0; --gates)
       kept.gates.push_back({ReadDay(in), in.I64(), in.I64()});
     if (!kept.gates.empty()) kept.rules.closed_through = kept.gates.back().through;
+    const std::string_view bytes = version > kVersionBeforeCharts ? in.Bytes() : std::string_view();
+    ByteReader chart(bytes);
+    if (!bytes.empty()) kept.rules.chart = ReadChartOfAccounts(chart, bytes);
+    if (!chart.AtEnd()) in.Fail();
   }
 }
 
@@ -545,14 +572,14 @@ bool Fold::Load(std::string_view saved) {
     shard->chain = Digest::FromRaw(in.Raw(32));
     shard->transfers = in.Varint();
     transfers_ += shard->transfers;
-    shard->books.Read(in, version);
+    shard->books.Read(in, version, shard->clock_us);
     shard->holds.Read(in, version);
     for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
       const Digest digest = Digest::FromRaw(in.Raw(32));
       tries_bytes_ += shard->tries.insert_or_assign(digest, ReadTry(in, version)).first->second.Bytes();
     }
     if (version == kVersionBeforeRules) continue;
-    shard->rules.Read(in);
+    shard->rules.Read(in, version);
     shard->spending.Read(in);
   }
   decisions_.Read(in);

@@ -21,7 +21,10 @@ std::vector<absl::StatusOr<std::string>> NodePages::Read(const std::vector<PageW
   std::vector<absl::StatusOr<std::string>> pages;
   for (const PageWish& wish : wishes) {
     absl::StatusOr<std::string> page = ReadOne(wish);
-    for (int tries = 1; absl::IsUnavailable(page.status()) && tries < kTriesMax && !run_.stopped(); ++tries) {
+    const auto may_come = [&page] {
+      return absl::IsUnavailable(page.status()) || absl::IsFailedPrecondition(page.status());
+    };
+    for (int tries = 1; may_come() && tries < kTriesMax && !run_.stopped(); ++tries) {
       Pause();
       page = ReadOne(wish);
     }
@@ -47,8 +50,7 @@ bool NodePages::GiveWay(const PageWish& wish) {
 absl::StatusOr<std::string> NodePages::ReadOne(const PageWish& wish) {
   const bool rested = GiveWay(wish);
   AuditPageRequest request;
-  request.part =
-      wish.part == PagePart::kAccounts ? AuditPageRequest::Part::kAccounts : AuditPageRequest::Part::kJournal;
+  request.part = static_cast<AuditPageRequest::Part>(wish.part);  // both have the numbers of the page format
   request.shard = wish.shard;
   request.from = wish.from == LogIndex{} ? LogIndex{1} : wish.from;
   request.after = wish.after;

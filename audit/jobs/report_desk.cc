@@ -76,6 +76,7 @@ ReportDesk::ReportDesk(LedgerService& service, Clock& clock, std::string folder,
     : service_(service),
       clock_(clock),
       folder_(std::move(folder)),
+      signer_(signer),
       room_(std::move(room)),
       reports_(folder_ + "/reports", signer) {
   const ScratchFolder left_by_a_crash(folder_ + "/scratch");
@@ -89,16 +90,24 @@ absl::Status ReportDesk::FindRoom(uint64_t reserves) const {
                                                    " MiB are free, and ", wanted >> 20, " are needed"));
 }
 
-absl::StatusOr<Documents> ReportDesk::Run(JobRun& run, const std::string& ordered_by) {
-  absl::StatusOr<AuditReport> report = Audit(run);
+// In hexadecimal, since ".." is a valid name of a ledger.
+ReportStore ReportDesk::ReportsOf(const std::string& ledger) const {
+  return {absl::StrCat(folder_, "/ledger-", ToHex(ledger)), signer_};
+}
+
+absl::StatusOr<Documents> ReportDesk::Run(JobRun& run, const std::string& ordered_by,
+                                          const std::string& ledger) {
+  absl::StatusOr<AuditReport> report = Audit(run, ledger);
   if (!report.ok()) return report.status();
   report->ordered_by = ordered_by;
-  absl::StatusOr<StoredReport> stored = reports_.Add(*report);
+  if (!ledger.empty()) HideOtherLedgers(&*report);
+  absl::StatusOr<StoredReport> stored =
+      ledger.empty() ? reports_.Add(*report) : ReportsOf(ledger).Add(*report);
   if (!stored.ok()) return stored.status();
   return Documents{Document{"application/json", absl::StrCat("{\"report\":\"", stored->id, "\"}")}};
 }
 
-absl::StatusOr<AuditReport> ReportDesk::Audit(JobRun& run) {
+absl::StatusOr<AuditReport> ReportDesk::Audit(JobRun& run, const std::string& ledger) {
   const int64_t began_us = clock_.MonotonicMicros();
   const ScratchFolder scratch(folder_ + "/scratch");
   absl::StatusOr<std::unique_ptr<Scratch>> ids = Scratch::Open(scratch.path(), std::nullopt);
@@ -107,6 +116,7 @@ absl::StatusOr<AuditReport> ReportDesk::Audit(JobRun& run) {
   PagesWithinRoom pages(all_pages, [this] { return FindRoom(2); });
   Auditor auditor(pages, **ids,
                   [&run](const Auditor::Progress& progress) { run.Progress(progress.entries, progress.of); });
+  auditor.ReportOnly(ledger);
   absl::StatusOr<AuditReport> report = auditor.Run();
   if (!pages.status().ok()) return pages.status();
   if (!report.ok()) return report;

@@ -38,20 +38,23 @@ class ReportDesk {
   /// Whether an audit may begin. To be asked on the thread of `disk`.
   /// Errors: kResourceExhausted  the disk has too little room
   [[nodiscard]] absl::Status FindRoom() const { return FindRoom(3); }
-  /// The job: an audit. It results in `{"report":ID}`.
-  absl::StatusOr<Documents> Run(JobRun& run, const std::string& ordered_by);
+  /// The job: an audit. It results in `{"report":ID}`. With a `ledger`, the report shows only that one.
+  absl::StatusOr<Documents> Run(JobRun& run, const std::string& ordered_by, const std::string& ledger = "");
   /// To be read on the thread of `disk`.
   const ReportStore& reports() const { return reports_; }
+  /// Each ledger has a store of its own, so that its reports push out no others. Likewise to be read on that thread.
+  ReportStore ReportsOf(const std::string& ledger) const;
   WorkThread& disk() { return disk_; }
 
  private:
-  absl::StatusOr<AuditReport> Audit(JobRun& run);
+  absl::StatusOr<AuditReport> Audit(JobRun& run, const std::string& ledger);
   absl::Status FindRoom(uint64_t reserves) const;
   absl::Status CompareReplicas(JobRun& run, AuditReport* report);
 
   LedgerService& service_;
   Clock& clock_;
   const std::string folder_;
+  const Signer* signer_;
   const AuditRoom room_;
   ReportStore reports_;
   WorkThread disk_;

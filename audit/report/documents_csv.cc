@@ -73,6 +73,7 @@ void AppendChecked(const AuditReport& report, std::string* out) {
   Row("verdict")
       .Set(kName, std::string(VerdictName(report.verdict)))
       .Set(kDataCentre, report.data_centre)
+      .Set(kLedger, report.ledger)
       .Set(kTime, TimeText(report.made_at_us))
       .Set(kCount, absl::StrCat(report.findings_total))
       .AppendTo(out);
@@ -155,6 +156,32 @@ void AppendMoney(const AuditReport& report, std::string* out) {
   }
 }
 
+void AppendClassRows(const AuditReport& report, std::string* out) {
+  for (const ClassFacts& one : report.classes) {
+    Row("class")
+        .Set(kName, one.type)
+        .Set(kLedger, one.ledger)
+        .Set(kId, one.match)
+        .Set(kAsset, one.asset)
+        .Set(kCount, absl::StrCat(one.accounts))
+        .Set(kDebits, Plain(one.debit_balances))
+        .Set(kCredits, Plain(one.credit_balances))
+        .Set(kText, one.name)
+        .AppendTo(out);
+  }
+  for (const UnclearedFacts& one : report.uncleared) {
+    Row("uncleared")
+        .Set(kLedger, one.ledger)
+        .Set(kId, one.id)
+        .Set(kAsset, one.asset)
+        .Set(kTime, TimeText(one.since_us))
+        .Set(kDebits, Plain(one.debit_balance))
+        .Set(kCredits, Plain(one.credit_balance))
+        .Set(kText, absl::StrCat("for ", one.age_us, " us"))
+        .AppendTo(out);
+  }
+}
+
 void AppendTransfers(const AuditReport& report, std::string* out) {
   for (const InFlight& one : report.in_flight) {
     Row("in_flight")
@@ -175,6 +202,7 @@ std::string ReportCsv(const AuditReport& report) {
   AppendReplicas(report, &out);
   AppendMoney(report, &out);
   AppendTransfers(report, &out);
+  AppendClassRows(report, &out);
   return out;
 }
 

@@ -154,6 +154,7 @@ std::string BalanceState(const AuditReport& report, const AssetFacts& of) {
   if (Found(report, Check::kTransactionsBalance) || Found(report, Check::kClearingPairs))
     return "<span class=\"bad\">differ</span>";
   if (!report.not_checked.empty()) return "not fully read";
+  if (!report.ledger.empty()) return "the difference is with other ledgers, or in flight";
   return report.in_flight.empty() ? "<span class=\"bad\">differ</span>" : "the difference is in flight";
 }
 
@@ -190,6 +191,43 @@ void AppendBalances(const AuditReport& report, std::string* out) {
   }
   table.AppendTo(out);
   AppendWayToAccounts(report, out);
+  out->append("</section>\n");
+}
+
+void AppendClasses(const AuditReport& report, std::string* out) {
+  if (report.classes.empty()) return;
+  Section("Balances by class", "Recomputed from the journal, by each ledger's chart of accounts.", out);
+  HtmlTable table("Balances by class", {{"ledger"},
+                                        {"class"},
+                                        {"type"},
+                                        {"asset"},
+                                        {"accounts", true},
+                                        {"debit balances", true},
+                                        {"credit balances", true}});
+  for (const ClassFacts& one : report.classes) {
+    table.Add({Html(one.ledger),
+               one.match.empty() ? "without a class" : Code(one.match) + " " + Html(one.name), one.type,
+               Html(Currency(one.asset)), Count(one.accounts), Money(one.debit_balances, one.asset),
+               Money(one.credit_balances, one.asset)});
+  }
+  table.AppendTo(out);
+  out->append("</section>\n");
+}
+
+void AppendUncleared(const AuditReport& report, std::string* out) {
+  if (report.uncleared.empty()) return;
+  Section("Accounts that have not cleared",
+          "These should have returned to zero by now. The oldest comes first.", out);
+  HtmlTable table("Accounts that have not cleared",
+                  {{"account"}, {"asset"}, {"debit balance", true}, {"credit balance", true}, {"age", true}});
+  for (size_t i = 0; i < std::min(report.uncleared.size(), kRowsMax); ++i) {
+    const UnclearedFacts& one = report.uncleared[i];
+    table.Add({Code(one.ledger + "/" + one.id), Html(Currency(one.asset)),
+               Money(one.debit_balance, one.asset), Money(one.credit_balance, one.asset),
+               SpanText(one.age_us)});
+  }
+  table.AppendTo(out);
+  More(report.uncleared_total, out);
   out->append("</section>\n");
 }
 
@@ -409,8 +447,10 @@ std::string ReportHtml(const AuditReport& report, std::string_view id, const Sig
   AppendFindings(report, &out);
   AppendScope(report, &out);
   AppendChecks(report, &out);
-  AppendTotals(report, &out);
+  if (report.ledger.empty()) AppendTotals(report, &out);
   AppendBalances(report, &out);
+  AppendClasses(report, &out);
+  AppendUncleared(report, &out);
   AppendFlows(report, &out);
   AppendInFlight(report, &out);
   AppendDataCentres(report, &out);

@@ -104,6 +104,21 @@ void Write(const LargeTransfer& transfer, std::string* out) {
   fields.TextIfAny("reference", transfer.reference);
 }
 
+void Write(const ClassFacts& one, std::string* out) {
+  JsonFields fields(out);
+  fields.Text("ledger", one.ledger).TextOrNull("match", one.match).TextOrNull("name", one.name);
+  fields.TextOrNull("type", one.type).Text("asset", one.asset).Number("accounts", one.accounts);
+  fields.Text("debit_balances", one.debit_balances.Text())
+      .Text("credit_balances", one.credit_balances.Text());
+}
+
+void Write(const UnclearedFacts& one, std::string* out) {
+  JsonFields fields(out);
+  fields.Text("ledger", one.ledger).Text("account", one.id).Text("asset", one.asset);
+  fields.Amount("debit_balance", one.debit_balance).Amount("credit_balance", one.credit_balance);
+  fields.Text("since", TimeText(one.since_us)).Number("age_us", one.age_us);
+}
+
 }  // namespace
 
 std::string ReportJson(const AuditReport& report) {
@@ -114,6 +129,7 @@ std::string ReportJson(const AuditReport& report) {
     fields.Number("format", kFormat);
     fields.Text("verdict", VerdictName(report.verdict));
     fields.Text("cluster_id", report.cluster_id);
+    fields.TextIfAny("ledger", report.ledger);
     fields.Text("data_centre", report.data_centre);
     fields.Text("made_at", TimeText(report.made_at_us));
     absl::StrAppendFormat(fields.Value("seconds"), "%.3f", report.seconds);
@@ -134,6 +150,9 @@ std::string ReportJson(const AuditReport& report) {
     fields.List("largest", report.largest, write);
     if (report.forced_total != 0)
       fields.Number("forced_total", report.forced_total).List("forced", report.forced, write);
+    if (!report.classes.empty()) fields.List("classes", report.classes, write);
+    if (report.uncleared_total != 0)
+      fields.Number("uncleared_total", report.uncleared_total).List("uncleared", report.uncleared, write);
   }
   return out;
 }

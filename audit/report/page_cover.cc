@@ -33,7 +33,11 @@ std::string PeriodText(const AuditReport& report) {
 void AppendScope(const AuditReport& report, std::string* out) {
   Section("Scope", "", out);
   out->append("<dl class=\"facts\">");
-  Fact("Ledgers", "All ledgers of cluster " + Code(report.cluster_id) + ", except sandboxes", out);
+  if (report.ledger.empty()) {
+    Fact("Ledgers", "All ledgers of cluster " + Code(report.cluster_id) + ", except sandboxes", out);
+  } else {
+    Fact("Ledger", Code(report.ledger) + ". The checks cover all of cluster " + Code(report.cluster_id), out);
+  }
   Fact("Period", PeriodText(report), out);
   if (const int64_t at_us = BalancesAt(report); at_us != 0)
     Fact("Balances as of", Moment(at_us) + " UTC, the time of the newest journal entry that was read", out);
@@ -82,7 +86,8 @@ void AppendSignature(const AuditReport& report, std::string_view id, std::string
       "<strong>Compare them with the printed copy.</strong> For all other numbers, add <code>--html "
       "FILE</code> and compare with that page. A node keeps its newest ",
       limits::kReportsKept, " reports, so archive the file with the printed copy.</p>");
-  Command(std::string("ledgerctl audit verify ").append(id).append(key), out);
+  const std::string ledger = report.ledger.empty() ? "" : " --only-ledger --ledger " + report.ledger;
+  Command(std::string("ledgerctl audit verify ").append(id).append(ledger).append(key), out);
   out->append("</section>\n");
 }
 

@@ -26,6 +26,24 @@ std::vector<AssetFacts> TotalsByAsset(const AuditReport& report) {
   return totals;
 }
 
+void HideOtherLedgers(AuditReport* report) {
+  const std::string prefix = report->ledger + "/";
+  std::erase_if(report->in_flight, [&](const InFlight& one) { return one.ledger != report->ledger; });
+  for (Finding& finding : report->findings) {
+    const auto is_own = [&](const std::string& id) { return id.starts_with(prefix); };
+    if (!finding.ids.empty() && std::ranges::all_of(finding.ids, is_own)) continue;
+    finding = {finding.check,
+               finding.shard,
+               finding.index,
+               {},
+               "",
+               "",
+               finding.data_centre,
+               "a check failed on data that is not only this ledger's. The report of the whole cluster has "
+               "the details"};
+  }
+}
+
 std::string_view CheckName(Check check) {
   switch (check) {
     case Check::kJournalWhole:

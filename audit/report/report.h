@@ -115,6 +115,29 @@ struct LargeTransfer {
   std::string reference{};
 };
 
+/// The accounts of one class of a ledger's chart.
+struct ClassFacts {
+  std::string ledger;
+  std::string match;  // empty, as the next two, for the accounts without a class
+  std::string name;
+  std::string type;
+  std::string asset;
+  uint64_t accounts = 0;
+  WideAmount debit_balances{};
+  WideAmount credit_balances{};
+};
+
+/// An account that has not returned to zero in the time that its class allows. One of its balances is 0.
+struct UnclearedFacts {
+  std::string ledger;
+  std::string id;
+  std::string asset;
+  Uint128 debit_balance = 0;
+  Uint128 credit_balance = 0;
+  int64_t since_us = 0;
+  int64_t age_us = 0;
+};
+
 /// What an audit found, and the figures that people ask for with it. Everything but `made_at_us`, `seconds`,
 /// `ordered_by` and `trusted_disks` follows from the journals.
 struct AuditReport {
@@ -138,7 +161,14 @@ struct AuditReport {
   std::vector<LargeTransfer> forced;   // the newest of them, newest first
   uint64_t access_notes = 0;           // of the access journal; no other figure counts them
   std::string ordered_by{};            // the name of a key, or of a token's bearer; empty: no node was asked
+  std::string ledger{};                // that the figures are of; empty: all
+  std::vector<ClassFacts> classes{};
+  uint64_t uncleared_total = 0;
+  std::vector<UnclearedFacts> uncleared{};  // the oldest of them, oldest first
 };
+
+/// Removes from the report of one ledger what its findings and transactions in flight say about others. The verdict stays.
+void HideOtherLedgers(AuditReport* report);
 
 /// The newest entry that was read; 0: there is none.
 int64_t BalancesAt(const AuditReport& report);

@@ -140,6 +140,8 @@ absl::StatusOr<std::string> BuiltBooks::ReadPage(const audit::PageWish& wish) co
   const PageOrigin origin{options_.cluster_id, "backup", options_.shards, wish.shard};
   if (wish.part == audit::PagePart::kAccounts)
     return AccountsPage(origin, machine, wish.after, kAccountsAtOnce);
+  if (wish.part != audit::PagePart::kJournal)
+    return absl::UnimplementedError("a backup has no sums by class");
   std::string page;
   LogIndex index{std::max<uint64_t>(wish.from.value, 1)};
   AppendJournalHead(origin, machine, index, &page);

@@ -6,8 +6,12 @@ paxledger_library(cli_core
 target_link_libraries(cli_core PUBLIC client_core audit_report Boost::json absl::flat_hash_map absl::str_format PRIVATE txn_core)
 
 # Opens accounts and posts rows in batches. ledger-bench prepares its accounts with it.
-paxledger_library(cli_batches import/batch_sender.cc import/import.cc import/import_plan.cc import/row_order.cc)
-target_link_libraries(cli_batches PUBLIC cli_core)
+paxledger_library(cli_batches import/batch_sender.cc import/import.cc import/import_chart.cc import/import_plan.cc import/row_order.cc)
+target_link_libraries(cli_batches PUBLIC cli_core ledger_core)
+
+# Reads a chart of accounts from YAML or JSON.
+paxledger_library(cli_chart_file charts/chart_file.cc)
+target_link_libraries(cli_chart_file PUBLIC files_core PRIVATE Boost::json yaml)
 
 # The command groups. A library, so that a test can list the commands.
 paxledger_library(ledgerctl_commands
@@ -27,9 +31,9 @@ paxledger_library(ledgerctl_commands
     import/import_setup.cc import/mapping_command.cc import/mappings.cc payments/declined_account.cc payments/events_command.cc
     payments/help_payments.cc payments/help_transactions.cc payments/payment_calls.cc payments/payment_lists.cc payments/transaction_command.cc
     payments/transfer_command.cc payments/transfer_writes.cc payments/webhook_command.cc commands.cc dispatch.cc
-    help_pages.cc)
+    help_pages.cc charts/balances_command.cc charts/chart_command.cc charts/chart_templates.cc charts/help_charts.cc charts/report_command.cc)
 target_link_libraries(ledgerctl_commands PUBLIC
-  cli_core cli_batches files_core audit_core audit_documents audit_proofs audit_scratch audit_signing audit_text backup_builder backup_stores
+  cli_core cli_chart_file cli_batches files_core audit_core audit_documents audit_proofs audit_scratch audit_signing audit_text backup_builder backup_stores
   services_auth OpenSSL::Crypto)
 target_include_directories(ledgerctl_commands PUBLIC ${PROJECT_BINARY_DIR}/gen)
 

@@ -201,6 +201,20 @@ Task<Judged> ApprovalPolicy::OfPeriodClose(std::string ledger, Deadline deadline
   co_return ApprovalJudgement{{ledger}, "it closes a period permanently"};
 }
 
+Task<Judged> ApprovalPolicy::OfChart(std::string ledger, Chart chart,
+                                     std::optional<std::vector<uint64_t>> replaces, Deadline deadline) {
+  const absl::StatusOr<KeptFourEyes> kept = co_await store_.ReadRules(ledger, deadline);
+  if (!kept.ok()) co_return kept.status();
+  if (!kept->rules.chart) co_return ApprovalJudgement{};
+  const absl::StatusOr<LedgerRules> rules =
+      co_await node_.Ask(&LedgerService::ChangeRules, RulesRequest{ledger}, deadline);
+  if (!rules.ok()) co_return rules.status();
+  const uint64_t version = rules->chart_version;
+  const bool is_stale = replaces.has_value() && std::ranges::count(*replaces, version) == 0;
+  if (is_stale || (version != 0 && rules->chart == chart)) co_return ApprovalJudgement{.version = version};
+  co_return ApprovalJudgement{{ledger}, "it changes the chart of accounts", version};
+}
+
 Task<Judged> ApprovalPolicy::OfNewKey(KeyRecord key, Requester by) {
   const absl::StatusOr<std::vector<FourEyes>> all = co_await store_.ListRules(by.deadline);
   if (!all.ok()) co_return all.status();

@@ -47,6 +47,9 @@ class ApprovalPolicy {
   Result OfLimits(LedgerKey account, NewSettings change, LogTime after, Deadline deadline);
   Result OfRules(FourEyes rules, Deadline deadline);
   Result OfPeriodClose(std::string ledger, Deadline deadline);
+  /// `replaces`: the versions that the request may replace; nullopt: any.
+  Result OfChart(std::string ledger, Chart chart, std::optional<std::vector<uint64_t>> replaces,
+                 Deadline deadline);
   Result OfNewKey(KeyRecord key, Requester by);
   Result OfKeyRotation(std::string name, Requester by);
 

@@ -48,6 +48,7 @@ std::string EncodeFourEyes(const FourEyes& rules) {
       for (const auto& [asset, amount] : rules.amounts) amounts.Amount(asset, amount);
     }
     to.Flag("periods", rules.periods);
+    if (rules.chart) to.Flag("chart", true);  // releases before level 9 cannot read the name
   }
   return json;
 }
@@ -63,6 +64,8 @@ std::optional<FourEyes> DecodeFourEyes(std::string_view json) {
     const JsonValue value = *++at;
     if (name == "periods" && (value.raw() == "true" || value.raw() == "false")) {
       rules.periods = value.raw() == "true";
+    } else if (name == "chart" && value.raw() == "true") {
+      rules.chart = true;
     } else if (name == "amounts" ? !DecodeAmounts(value, &rules) : name != "ledger") {
       return std::nullopt;  // a rule of a newer release must not be ignored
     }

@@ -19,8 +19,9 @@ struct FourEyes {
   std::string ledger;
   std::map<std::string, Amount, std::less<>> amounts{};  // by asset: from here on it waits
   bool periods = false;
+  bool chart = false;
 
-  bool any() const { return periods || !amounts.empty(); }
+  bool any() const { return periods || chart || !amounts.empty(); }
   /// nullopt: nothing of this asset waits.
   std::optional<Amount> From(std::string_view asset) const;
   friend bool operator==(const FourEyes&, const FourEyes&) = default;

@@ -124,10 +124,16 @@ Task<absl::StatusOr<RequestShares>> SharesOfFollowUp(NodeClient& node, const Fol
 Task<absl::StatusOr<RequestShares>> SharesOfForce(NodeClient& node, const Transaction& transaction,
                                                   Deadline deadline) {
   RequestShares shares;
+  std::map<LedgerKey, const Transfer*>
+      funded_by;  // the transfer that brings the asset into an account, which it may open
   for (const Transfer& transfer : transaction.transfers) {
+    const auto earlier = funded_by.find(DebitKey(transaction, transfer));
+    const Transfer* source =
+        transfer.asset.empty() && earlier != funded_by.end() ? earlier->second : &transfer;
+    funded_by.emplace(CreditKey(transaction, transfer), source);
     if (!transfer.extras->force) continue;
-    absl::StatusOr<std::string> asset = transfer.asset;
-    if (asset->empty()) asset = co_await AssetOfAccount(node, DebitKey(transaction, transfer), deadline);
+    absl::StatusOr<std::string> asset = source->asset;
+    if (asset->empty()) asset = co_await AssetOfAccount(node, DebitKey(transaction, *source), deadline);
     if (!asset.ok()) co_return asset.status();
     AddShare(transaction, transfer, *asset, {0, transfer.amount}, &shares);
   }

@@ -1,6 +1,7 @@
 #include "services/jobs/reconciliation_job.h"
 
 #include <algorithm>
+#include <memory>
 #include <optional>
 #include <utility>
 
@@ -8,6 +9,8 @@
 #include "audit/reconcile/limits.h"
 #include "audit/reconcile/matching.h"
 #include "audit/reconcile/statement_lines.h"
+#include "base/level.h"
+#include "cluster/settings.h"
 #include "files/cells/zone.h"
 #include "replication/core/limits.h"
 #include "txn/shard/limits.h"
@@ -37,10 +40,25 @@ absl::StatusOr<StatementPage> ReadPage(LedgerService& service, Clock& clock, con
   }
 }
 
-/// Midnight in UTC stands for a day without a time.
-int64_t BusinessDay(const StatementLine& line, const absl::TimeZone& zone) {
+absl::StatusOr<Calendar> ReadLedgerCalendar(LedgerService& service, Clock& clock, const std::string& ledger,
+                                            audit::JobRun& run) {
+  const std::shared_ptr<const FleetView> fleet = service.fleet();
+  if (fleet != nullptr && fleet->directory.level < kLevelOfCorrections) return Calendar{};
+  for (int attempt = 1;; ++attempt) {
+    const Deadline deadline{clock.MonotonicMicros() + limits::kRequestTimeoutDefaultUs};
+    const std::optional<absl::StatusOr<LedgerRules>> rules = run.Await<absl::StatusOr<LedgerRules>>(
+        [&](auto done) { service.ChangeRules({ledger}, deadline, std::move(done)); });
+    if (!rules.has_value()) return absl::CancelledError("the server is shutting down");
+    if (rules->ok()) return (*rules)->calendar;
+    if (attempt == kAttemptsMax) return rules->status();
+  }
+}
+
+/// A ledger without a calendar of its own goes by the statement's zone. Midnight in UTC then stands for a day without a time.
+int64_t BusinessDay(const StatementLine& line, const Calendar& calendar, const absl::TimeZone& zone) {
   if (line.effective_on.has_value()) return line.effective_on->value;
   const int64_t at_us = line.effective_at_us != 0 ? line.effective_at_us : line.line.key.committed_at.value;
+  if (!calendar.shifts.empty()) return calendar.DateOf(LogTime{at_us}).value;
   return at_us % kDayUs == 0 ? at_us / kDayUs
                              : absl::ToCivilDay(absl::FromUnixMicros(at_us), zone) - absl::CivilDay();
 }
@@ -52,7 +70,7 @@ struct Wanted {
   int64_t since_day = 0, since_us = INT64_MAX;
 };
 
-// The days are those of the statement's zone, which no index knows, so all that was committed since is read.
+// The days may be those of the statement's zone, which no index knows, so all that was committed since is read.
 absl::Status ReadBooks(LedgerService& service, Clock& clock, const Wanted& wanted, audit::JobRun& run,
                        audit::Worksheet* sheet) {
   StatementRequest request;
@@ -64,6 +82,8 @@ absl::Status ReadBooks(LedgerService& service, Clock& clock, const Wanted& wante
       files::Mapping::Parse(sheet->mapping).value_or(files::Mapping()).Get("time-zone"));
   // Where each row names its own zone, the ledger's days are those of UTC.
   const absl::TimeZone zone = files::LoadZone(zone_name).value_or(absl::UTCTimeZone());
+  const absl::StatusOr<Calendar> calendar = ReadLedgerCalendar(service, clock, sheet->ledger, run);
+  if (!calendar.ok()) return calendar.status();
   const int64_t soon_us = clock.WallMicros() + limits::kClockSkewMaxUs;
   std::optional<int64_t> end_us;
   for (bool more = true; more;) {
@@ -75,7 +95,7 @@ absl::Status ReadBooks(LedgerService& service, Clock& clock, const Wanted& wante
       const LogTime at = line.line.key.committed_at;
       if (at.value > *end_us) return absl::OkStatus();
       sheet->read_at_us = std::max(sheet->read_at_us, at.value);
-      const int64_t day = BusinessDay(line, zone);
+      const int64_t day = BusinessDay(line, *calendar, zone);
       if (day > wanted.last_day || day < (at.value > wanted.since_us ? wanted.since_day : wanted.first_day))
         continue;
       const audit::Flow flow = line.line.side == Side::kDebit ? audit::Flow::kDebit : audit::Flow::kCredit;

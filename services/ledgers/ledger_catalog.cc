@@ -44,6 +44,7 @@ Task<absl::Status> LedgerCatalog::EmptySandbox(std::string id, Account entry, De
   if (!rules.ok()) co_return absl::UnavailableError(rules.status().message());
   if (rules->version != 0) {
     RulesRequest of_next{SandboxName(id, entry.version + 1, shards), rules->calendar, rules->search};
+    if (rules->chart_version != 0) of_next.chart = rules->chart;
     // The calendar keeps the closed days as they were, and the new ledger has none.
     if (rules->closed_through.has_value()) {
       of_next.calendar =

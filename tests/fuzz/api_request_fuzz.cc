@@ -12,6 +12,7 @@
 #include "api/http/routing/tokens.h"
 #include "api/v1/common/routes.h"
 #include "api/v1/requests/account_change.h"
+#include "api/v1/requests/chart_body.h"
 #include "api/v1/requests/cluster_wish.h"
 #include "api/v1/requests/parse.h"
 #include "api/v1/responses/render.h"
@@ -44,6 +45,16 @@ void Compare(std::string_view text, const absl::Status& ours) {
   Check(!ours.ok() || is_json, "json.h takes only JSON");
 }
 
+void CheckChartBody(JsonValue root) {
+  std::vector<FieldError> errors;
+  const Chart chart = ParseChart(root, "main", &errors);
+  std::string bytes;
+  ByteWriter out(&bytes);
+  WriteChart(out, chart);
+  ByteReader in(bytes);
+  Check(ReadChart(in) == chart && in.AtEnd(), "a shard reads the chart that the API accepted");
+}
+
 void Bodies(JsonValue root) {
   for (ParsedTransaction parsed : {ParseTransfer(root, "main"), ParseTransaction(root, "main")}) {
     if (parsed.errors.empty()) {
@@ -72,6 +83,7 @@ void Bodies(JsonValue root) {
       (void)ParseFollowUp(root, kind, of);
   }
   (void)ParseHolds(root, "main");
+  CheckChartBody(root);
   for (ParsedWish wish :
        {ParseNodeWish(root, "dc1"), ParseReplacement(root, "dc1"), ParseShardWish(root, ShardId{1})}) {
     if (!wish.errors.empty()) continue;

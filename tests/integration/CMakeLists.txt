@@ -54,6 +54,7 @@ paxledger_process_test(ledgerctl_views_test.py)
 paxledger_process_test(sandbox_test.py FULL EXCEPT emptied_sandbox)
 
 # All others.
+paxledger_process_test(accounting_test.py FULL EXCEPT "approval|files")
 paxledger_process_test(after_restore_test.py FULL EXCEPT skips_known_ids)
 paxledger_process_test(answers_test.py FULL NEEDS server_test)
 paxledger_process_test(approvals_test.py FULL)

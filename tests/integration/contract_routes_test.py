@@ -15,7 +15,7 @@ LEDGER = "/v1/ledgers/main"
 MOVE = {"debit_account": "bank", "credit_account": "till", "amount": "20"}
 HOOK = {"id": "feed", "url": "http://127.0.0.1:9/events", "account": "unused"}
 # These write nothing or are batches, so the contract promises no dry run.
-WITHOUT_DRY_RUN = {"openAccounts", "postTransfers", "resolveHolds", "tryTransfers", "previewImport"}
+WITHOUT_DRY_RUN = {"openAccounts", "postTransfers", "resolveHolds", "tryTransfers", "previewImport", "runLedgerAudit"}
 
 
 def operations():
@@ -48,6 +48,7 @@ class ContractRoutes(unittest.TestCase):
         self.must("POST", LEDGER + "/webhooks", HOOK)
         self.must("POST", "/v1/ledgers", {"id": "sandbox-try", "sandbox": True})
         self.must("POST", "/v1/ledgers/sandbox-try/accounts", {"id": "kept", "asset": "USD/2"})
+        self.must("PUT", LEDGER + "/chart", {"classes": []})
         self.must("PUT", LEDGER + "/four-eyes", {"periods": True})
         self.approval = self.request("POST", LEDGER + "/periods", {"through": "2021-03-31"})[1]["approval"]
 
@@ -88,6 +89,7 @@ class ContractRoutes(unittest.TestCase):
             "cancelTransaction": ({"id": "never-sent"}, {}),
             "refundTransfer": ({"id": "paid"}, {}),
             "refundTransaction": ({"id": "paid"}, {"id": "refund"}),
+            "setChart": ({}, {"classes": [{"match": "bank", "type": "asset"}]}),
             "closePeriod": ({}, {"through": "2021-02-28"}),
             "forgetSubject": ({"id": "kim"}, None),
             "keepImport": ({}, {"file": "may.csv", "mapping": ""}),
@@ -103,7 +105,7 @@ class ContractRoutes(unittest.TestCase):
         }
 
     def state(self):
-        paths = ["", "/accounts", "/periods", "/subjects/kim/key", "/imports", "/import-marks/bank", "/four-eyes", "/approvals", "/webhooks"]
+        paths = ["", "/chart", "/accounts", "/periods", "/subjects/kim/key", "/imports", "/import-marks/bank", "/four-eyes", "/approvals", "/webhooks"]
         state = {path: self.must("GET", LEDGER + path) for path in paths}
         for webhook in state["/webhooks"]["data"]:
             del webhook["delivery"]  # its sender starts in the background

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """Release 7d732cd (format level 6): its data, configuration and ledgerctl work with today's code, and an upgrade can be rolled back."""
+import hashlib
 import json
 import os
 import unittest
@@ -17,6 +18,7 @@ COMMANDS = [("account", "get", "alice"), ("account", "list"), ("account", "state
             ("webhook", "list"), ("period", "list", "--ledger", "bank")]
 OF_LEVEL_6 = [BANK, BANK + "/accounts/vault", BANK + "/accounts/vault/personal", BANK + "/transfers/rent", BANK + "/transfers/fee",
               BANK + "/accounts/vault/postings?until_date=2099-01-01", BANK + "/periods/2024-12-31/report", BANK + "/transfers?metadata.order=7"]
+CHART = {"classes": [{"match": "vault", "type": "liability"}, {"match": "fees", "type": "revenue"}, {"match": "cash", "type": "asset"}]}
 
 
 @needs_release("7d732cd")
@@ -57,6 +59,10 @@ class PreviousRelease(Books, unittest.TestCase):
         self.ask(201, "POST", BANK + "/transfers", {"id": "fee", **own, "metadata": {"order": "7"}})
         self.ask(201, "POST", BANK + "/transfers/fee/reverse", {"id": "fee-part", "amount": "10"})
         self.ask(201, "POST", BANK + "/transfers", {"id": "rent", **own, "execute_on": day(30)})
+        self.ask(201, "POST", BANK + "/accounts", {"id": "cash", "asset": "USD/2"})
+        for date, amount in (("2024-07-01", "70"), ("2024-03-01", "4"), ("2025-01-01", "900")):
+            self.ask(201, "POST", BANK + "/transfers",
+                     {"id": date, "debit_account": "cash", "credit_account": "fees", "amount": amount, "effective_date": date})
         self.ask(201, "POST", BANK + "/periods", {"through": "2024-12-31"})
 
     def everything(self, name):
@@ -80,6 +86,7 @@ class PreviousRelease(Books, unittest.TestCase):
         self.book_bank()
         self.settle()
         before, said = self.everything("dc1"), {words: self.old_ledgerctl(*words) for words in COMMANDS}
+        period = self.ask(200, "GET", BANK + "/periods/2024-12-31")["report_sha256"]
         old_feed = self.ask(200, "GET", BANK + "/events")["next_cursor"]
         old_page = self.ask(200, "GET", MAIN + "/accounts/alice/postings?limit=5")["next_cursor"]
         for name in self.cluster.names:
@@ -90,10 +97,12 @@ class PreviousRelease(Books, unittest.TestCase):
         self.settle()
         self.assert_as_before(before, said, PATHS + OF_LEVEL_6)
         self.assertEqual(self.ask(409, "POST", MAIN + "/transfers/never/cancel", {})["code"], "upgrade_unfinished")
+        self.assertEqual(self.ask(409, "PUT", BANK + "/chart", CHART)["code"], "upgrade_unfinished")
+        self.assertEqual(self.ask(409, "PUT", BANK + "/approval-rules", {"chart": True})["code"], "upgrade_unfinished")
 
         self.cluster.ledgerctl("cluster", "upgrade", "finish")
         for name in self.cluster.names:
-            until(lambda name=name: self.cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 8, 10, f"{name} has the new level")
+            until(lambda name=name: self.cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 9, 10, f"{name} has the new level")
         holds_by_account = MAIN + "/transfers?account=shop&limit=100"  # it lacked holds and voids
         self.assert_as_before(before, said, [path for path in PATHS + OF_LEVEL_6 if path != holds_by_account])
         self.assertLessEqual({"hold-1", "hold-2", "voided-2", "pay-1"}, set(self.ids(holds_by_account)))
@@ -103,6 +112,25 @@ class PreviousRelease(Books, unittest.TestCase):
         self.only_new_feeds_have_other_ledgers(old_feed)
         self.older_plans_follow_the_new_rules()
         self.old_ledgerctl_writes_and_audits()
+        self.a_chart_reports_on_past_days(period)
+
+    def a_chart_reports_on_past_days(self, period_hash):
+        self.ask(200, "PUT", BANK + "/chart", CHART)
+        self.ask(200, "PUT", MAIN + "/chart", {"classes": [{"match": "**", "type": "liability"}]})
+        for name in self.cluster.names:
+            for on, final, figures in (("2024-05-31", True, ["4", "0", "4", "0"]), ("2024-12-31", True, ["74", "500", "74", "-500"]),
+                                       ("2025-01-01", False, ["974", "500", "974", "-500"])):
+                sheet = self.ask(200, "GET", f"{BANK}/reports/balance-sheet?on={on}", name=name)
+                self.assertEqual((sheet["final"], [sheet["data"][0][line] for line in ("assets", "liabilities", "equity", "other_ledgers")]),
+                                 (final, figures), (name, on))
+            income = self.ask(200, "GET", BANK + "/reports/income-statement?from_date=2024-03-02&until_date=2024-12-31", name=name)
+            self.assertEqual(income["data"][0]["net_income"], "70")
+            self.assertEqual(self.ask(200, "GET", BANK + "/periods/2024-12-31", name=name)["report_sha256"], period_hash)
+            sums, trial = (self.ask(200, "GET", MAIN + path, name=name)["data"] for path in ("/balances?match=**", "/trial-balance"))
+            self.assertEqual(missing(trial, sums), [])
+        report = self.cluster.ledgerctl("period", "report", "2024-12-31", "--ledger", "bank", "--json").stdout
+        self.assertEqual(hashlib.sha256(report.encode()).hexdigest(), period_hash)
+        self.assertIn("verdict: pass", self.cluster.ledgerctl("audit", "run").stdout)
 
     def older_transfers_appear_in_both_ledgers(self):
         for name in self.cluster.names:
@@ -121,6 +149,7 @@ class PreviousRelease(Books, unittest.TestCase):
         self.ask(200, "PATCH", BANK, {"time_zone": "UTC"})
         self.assertEqual(self.ask(200, "GET", BANK + "/transfers/rent")["due_at"], day(30) + "T00:00:00.000000Z")
         self.ask(201, "POST", BANK + "/transfers/fee/reverse", {"id": "fee-rest", "rest": True})
+        self.ask(201, "POST", BANK + "/transfers", {"id": "swept", "debit_account": "fees", "credit_account": "cash", "amount": "974"})
         self.assertIn("rent", self.ask(422, "PATCH", BANK + "/accounts/fees", {"status": "closed"})["detail"])
 
     def old_ledgerctl_writes_and_audits(self):

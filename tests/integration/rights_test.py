@@ -57,6 +57,7 @@ MARKS = {
 }
 MAIN = "/v1/ledgers/main"
 TOO_MUCH = "999999999999"
+CHART = {"classes": [{"match": "bob", "type": "liability", "clears_within_hours": 1}]}
 LARGE = "900000"  # from here on a refund waits
 
 
@@ -297,6 +298,8 @@ class Rights(unittest.TestCase):
             {"debit_account": "alice", "credit_account": "till", "credit_ledger": "shop-1", "amount": "5"}]})
         self.payment(id="early", effective_date="2020-01-01")
         self.do("POST", MAIN + "/periods", {"through": "2020-01-31"})
+        self.do("PUT", MAIN + "/chart", CHART)
+        self.finished(MAIN + "/audit/reports/" + self.do("POST", MAIN + "/audit/reports", {})["id"])
         self.do("POST", MAIN + "/imports", {"file": "mark-import", "mapping": ""})
         self.do("POST", MAIN + "/import-marks/alice", {"digest": "mark-import", "first_day": "2026-01-01", "last_day": "2026-01-01", "marks": ""})
         self.do("POST", MAIN + "/webhooks", self.new_webhook("mark-hook") | {"id": "hook"})
@@ -318,7 +321,12 @@ class Rights(unittest.TestCase):
                 ("readAccount", "accounts:read", "/accounts/alice"), ("readBalance", "accounts:read", "/accounts/alice/balance"),
                 ("listPostings", "accounts:read", "/accounts/alice/postings"), ("listHolds", "accounts:read transfers:read", "/accounts/alice/holds"),
                 ("readTrialBalance", "accounts:read", "/trial-balance"), ("listTrialBalanceAccounts", "accounts:read", "/trial-balance/accounts"),
-                ("readPeriodReport", "accounts:read", "/periods/2020-01-31/report"),
+                ("readPeriodReport", "accounts:read", "/periods/2020-01-31/report"), ("readChart", "ledgers:read", "/chart"),
+                *(("readBalances", "accounts:read", "/balances?" + query) for query in ("group_by=1", "account=alice")),
+                ("listUnclearedAccounts", "accounts:read", "/uncleared-accounts"),
+                ("readBalanceSheet", "accounts:read", "/reports/balance-sheet"), ("readIncomeStatement", "accounts:read", "/reports/income-statement"),
+                ("listLedgerAuditReports", "audit:read", "/audit/reports"),
+                ("readLedgerAuditReport", "audit:read", "/audit/reports/" + self.do("GET", MAIN + "/audit/reports")["data"][0]["id"]),
                 *(("listEvents", "events:read", "/events?start=oldest" + types) for types in ("", "&types=refused,payment")),
                 ("listTransactions", "transfers:read", "/transactions?account=alice&related=true"),
                 *(("listTransfers", "transfers:read", "/transfers?" + query)
@@ -400,6 +408,9 @@ class Rights(unittest.TestCase):
                 ("changeAccount", "accounts:correct", lambda: ("/accounts/alice", {"overdraft": str(next(self.numbers))}), 200),
                 ("changeAccount", "accounts:correct", lambda: ("/accounts/alice", {"status": "closed"}), 422),
                 ("changeLedger", "ledgers:write", lambda: ("", {"search": {"reference": True}}), 200),
+                ("setChart", "ledgers:write", lambda: ("/chart", CHART), 200),
+                ("setChart", "ledgers:write accounts:read", lambda: ("/chart?dry_run=true", CHART), 200),
+                ("runLedgerAudit", "audit:run", lambda: ("/audit/reports", {}), 202),
                 ("setFourEyes", "ledgers:write", lambda: ("/four-eyes", {"amounts": {"USD/2": LARGE}}), 200),
                 ("closePeriod", "periods:close", lambda: ("/periods", day()), 201),
                 ("forgetSubject", "personal:forget", subject, 200),
@@ -429,7 +440,7 @@ class Rights(unittest.TestCase):
                            "readAuditJournal": "audit/journal/0", "readAuditAccounts": "audit/accounts/0", "readTreeHeads": "audit/tree-heads",
                            "readTreeConsistency": "audit/tree-heads/consistency?shard=0&from=1", "listInDoubt": "audit/in-doubt",
                            "listReconciliations": "audit/reconciliations", "readReconciliation": "audit/reconciliations/matched",
-                           "listAccessJournal": "access/journal"},
+                           "listAccessJournal": "access/journal", "readAuditClassSums": "audit/class-sums/0?ledger=main"},
             "cluster:read": {"readCluster": "cluster", "listNodes": "cluster/nodes", "listSettings": "cluster/settings",
                              "listChanges": "cluster/changes", "listDrills": "drills", "listBackups": "backups", "readNodeStatus": "cluster/status"},
             "metrics:read": {"listAlerts": "alerts", "listFigures": "figures"},

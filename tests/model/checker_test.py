@@ -26,6 +26,7 @@ POST /one{run}/accounts {"id": "b", "asset": "USD/2", "metadata": {"order": "x"}
 POST /one{run}/transfers {"id": "early", "debit_account": "a", "credit_account": "b", "amount": "4711", "effective_date": "2024-05-06"}
 POST /one{run}/transfers {"id": "hold", "debit_account": "a", "credit_account": "b", "amount": "4711", "pending": true}
 POST /one{run}/transfers {"debit_account": "b", "credit_account": "a", "amount": "9"} => id1
+PUT /one{run}/chart {"classes": [{"match": "a", "type": "asset", "clears_within_hours": 0}, {"match": "b", "type": "revenue"}]}
 POST /one{run}/periods {"through": "2024-05-31"}""".splitlines()]
 
 # For each view: the request whose response is changed, and how.
@@ -38,6 +39,10 @@ WRONG_RESPONSES = {
     "balances": ("GET .*/balance", '_posted":"', '_posted":"1'),
     "trial-balance": ("GET .*/trial-balance$", '"accounts":2', '"accounts":3'),
     "periods": ("GET .*/report", '"opening":"0"', '"opening":"1"'),
+    "chart": ("GET .*/chart$", '"type":"revenue"', '"type":"equity"'),
+    "sums": ("GET .*/balances[?]group_by=class", '"credits_pending":"4711"', '"credits_pending":"0"'),
+    "reports": ("GET .*/balance-sheet$", '"retained_earnings":"4702"', '"retained_earnings":"4711"'),
+    "uncleared": ("GET .*/uncleared-accounts", '"balance":"4702"', '"balance":"-4702"'),
     "lists": ("GET .*/transfers[?]amount=4711", '"id":"early"', '"id":"other"'),
     "account-search": ("GET .*/accounts[?]metadata", '"id":"b"', '"id":"a"'),
     "exports": ("GET .*/export", "-47.11", "-47.12"),

@@ -35,7 +35,7 @@ target_link_libraries(sim_world PUBLIC audit_core backup_core txn_shell api_hand
 paxledger_library(sim_scenes
   batch_equivalence.cc clock_scene.cc closing_scene.cc overload_scene.cc overtaken_read_scene.cc release_scene.cc two_clusters_scene.cc
   GROUP
-    orders/order_clients.cc orders/order_history.cc orders/order_scene.cc)
+    orders/order_clients.cc orders/order_history.cc orders/order_scene.cc charts/chart_scene.cc charts/sum_check.cc)
 target_link_libraries(sim_scenes PUBLIC sim_world txn_shell_cluster)
 
 paxledger_program(ledger-sim main.cc)
@@ -90,6 +90,7 @@ foreach(scene overload releases two-clusters clocks overtaken-read abandoned-clo
   paxledger_simulation(Simulator.Scene.${scene} --scene ${scene} --seeds 1..3)
 endforeach()
 paxledger_simulation(Simulator.Scene.orders --scene orders --seeds 1..100)
+paxledger_simulation(Simulator.Scene.charts --scene charts --seeds 1..100)
 paxledger_add_test(Simulator.FreshSeeds simulator FULL NEEDS ledger-sim COMMAND ledger-sim --fresh 100)
 
 # Seeds that once failed.

@@ -21,6 +21,8 @@ void PlayOvertakenRead(uint64_t seed);
 void PlayAbandonedClosing(uint64_t seed);
 /// Captures, voids, adjustments, expiries and refunds of one order race from different data centres, while nodes die and are cut off.
 void PlayOrders(uint64_t seed);
+/// First credits open accounts and the chart changes, while sums and reports are read, and nodes die and are cut off.
+void PlayCharts(uint64_t seed);
 
 /// False: there is no such scene.
 inline bool PlayScene(std::string_view name, uint64_t seed) {
@@ -29,6 +31,7 @@ inline bool PlayScene(std::string_view name, uint64_t seed) {
                                                                  {"two-clusters", PlayTwoClusters},
                                                                  {"clocks", PlayClocks},
                                                                  {"orders", PlayOrders},
+                                                                 {"charts", PlayCharts},
                                                                  {"overtaken-read", PlayOvertakenRead},
                                                                  {"abandoned-closing", PlayAbandonedClosing}};
   const auto scene = scenes.find(name);

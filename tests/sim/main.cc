@@ -42,7 +42,7 @@ constexpr char kUsage[] =
     "  --verbose            every event on stderr\n"
     "ledger-sim --equivalence N [--seed FIRST]  N histories of batches, in convoys and each transaction "
     "alone\n"
-    "ledger-sim --scene overload|releases|two-clusters|clocks|overtaken-read|abandoned-closing|orders "
+    "ledger-sim --scene overload|releases|two-clusters|clocks|overtaken-read|abandoned-closing|orders|charts "
     "--seeds "
     "A..B  see fleet_scenes.h\n"
     "ledger-sim --revision  prints the git revision it was built from\n"

@@ -13,11 +13,11 @@ namespace paxledger {
 
 /// What an auditor reads of a shard, as it is in this data centre: entries of its journal with what they did, or its accounts.
 struct AuditPageRequest {
-  enum class Part : uint8_t { kJournal = 0, kAccounts = 1 };
+  enum class Part : uint8_t { kJournal = 0, kAccounts = 1, kClassTotals = 2, kClassDays = 3 };
   Part part = Part::kJournal;
   ShardId shard;
   LogIndex from;      // kJournal: the first entry that is wanted
-  std::string after;  // kAccounts: those whose ledger keys are above this
+  std::string after;  // kAccounts: those whose ledger keys are above this; sums of classes: the ledger
   size_t limit = 1;   // entries or accounts
 };
 

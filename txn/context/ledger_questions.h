@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "txn/context/balance_requests.h"
 #include "txn/context/ledger_requests.h"
 
 /// What one shard is asked for the requests of ledger_requests.h; part of node_calls.h.

@@ -22,6 +22,9 @@ struct RulesRequest {
   bool only_first = false;  // nothing is changed where the ledger has rules already
   std::optional<uint64_t>
       made_of{};  // the version that the change was computed from: with another one it is kAborted
+  std::optional<Chart> chart{};
+  /// The versions of the chart that `chart` may replace. With another one it is kAlreadyExists, and nothing happened.
+  std::optional<std::vector<uint64_t>> replaces{};
 };
 
 struct CloseRequest {
@@ -104,7 +107,8 @@ struct DayLinesRequest {
   LogTime cut{};                 // as in DaysRequest; later pages name that of the first
   std::optional<Place> after{};  // the last line of the page before
   size_t limit = 1;
-  uint64_t edition = 0;  // as in DaysRequest
+  uint64_t edition = 0;     // as in DaysRequest
+  bool only_lines = false;  // with `cut` and `edition`: saves finding out whether the days are final
 };
 struct DayLinesPage {
   StatementPage page;  // `closed_until` is the cut

@@ -12,6 +12,7 @@
 #include "base/strong_id.h"
 #include "cluster/cluster_report.h"
 #include "cluster/directory_command.h"
+#include "txn/context/balance_requests.h"
 #include "txn/context/ledger_requests.h"
 #include "txn/context/requests.h"
 #include "txn/shard/limits.h"
@@ -144,6 +145,15 @@ class LedgerService {
     done(NoOrders());
   }
 
+  // Charts and sums (accounting.md), from level 9 on. All are strong. A service that has none fails with kUnimplemented.
+  // Errors: kDeadlineExceeded, kUnavailable; kFailedPrecondition  an index is being built
+  /// Errors: kNotFound  the ledger has no such version
+  virtual void ReadChart(ChartRequest, Deadline, DoneOr<ChartVersion> done) { done(NoCharts()); }
+  /// Errors: kInvalidArgument  `at` is in the future
+  ///         kAlreadyExists    the calendar is not that of `edition`
+  virtual void ReadBalances(BalancesRequest, Deadline, DoneOr<BalancesPage> done) { done(NoCharts()); }
+  virtual void ListUncleared(UnclearedRequest, Deadline, DoneOr<UnclearedPage> done) { done(NoCharts()); }
+
   /// `indexes`: per shard, an index whose digests are wanted; may be empty.
   virtual void Report(std::vector<LogIndex> indexes, Done<NodeReport> done) = 0;
   /// By shard, how the states of all its members compare now, wherever they are; who does not answer was compared at index 0.
@@ -180,6 +190,7 @@ class LedgerService {
 
  private:
   static absl::Status NoOrders() { return absl::UnimplementedError("this service has no orders"); }
+  static absl::Status NoCharts() { return absl::UnimplementedError("this service has no charts"); }
 };
 
 }  // namespace paxledger

@@ -1,6 +1,7 @@
 #include "txn/context/node_context.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <utility>
 #include <variant>
@@ -279,7 +280,22 @@ std::vector<std::string> UnnamedAssets(NodeContext& node, const Transaction& bod
     const std::string* asset = AssetOf(node, DebitKey(body, transfer));
     assets.push_back(asset == nullptr ? transfer.asset : *asset);
   }
+  InferAssets(body, &assets);
   return assets;
+}
+
+void InferAssets(const Transaction& body, std::vector<std::string>* assets) {
+  if (assets->size() < 2 || std::ranges::count(*assets, std::string()) == 0) return;
+  std::map<LedgerKey, std::string> credited;
+  for (size_t i = 0; i < assets->size(); ++i) {
+    const Transfer& transfer = body.transfers[i];
+    std::string& asset = (*assets)[i];
+    if (const auto earlier = credited.find(DebitKey(body, transfer));
+        asset.empty() && earlier != credited.end())
+      asset = earlier->second;
+    if (const std::string& known = transfer.asset.empty() ? asset : transfer.asset; !known.empty())
+      credited.emplace(CreditKey(body, transfer), known);
+  }
 }
 
 std::vector<LedgerKey> UnknownAssets(NodeContext& node, const Transaction& body) {

@@ -221,6 +221,8 @@ TransactionResult ResultOf(const Decision& decision);
 const std::string* AssetOf(NodeContext& node, const LedgerKey& account);
 /// The assets of the debit accounts of `body`, as known here; nothing where every transfer names its own.
 std::vector<std::string> UnnamedAssets(NodeContext& node, const Transaction& body);
+/// Completes such a list for debit accounts that an earlier transfer credits, and may open.
+void InferAssets(const Transaction& body, std::vector<std::string>* assets);
 /// The debit accounts of transfers that name no asset which live on other nodes and are not known here: see
 /// RemoteShards::LearnAssets.
 std::vector<LedgerKey> UnknownAssets(NodeContext& node, const Transaction& body);

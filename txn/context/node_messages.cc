@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/limits.h"
 #include "base/wire_message.h"
+#include "ledger/account_pattern.h"
 #include "ledger/encoding.h"
 #include "ledger/extras_encoding.h"
 #include "ledger/limits.h"
@@ -46,6 +47,8 @@ bool IsToken(const std::string& text) {
            return absl::ascii_isalnum(static_cast<unsigned char>(c)) || c == '-' || c == '_';
          });
 }
+
+bool IsPatternOrEmpty(const std::string& text) { return text.empty() || IsAccountPattern(text); }
 
 bool IsPageSize(size_t items) { return items > 0 && items <= limits::kPageItemsMax; }
 
@@ -120,6 +123,12 @@ template <>
 constexpr Form<SpendingOrigin> kForm<SpendingOrigin> = {WriteSpendingOrigin, ReadSpendingOrigin};
 template <>
 constexpr Form<Notice> kForm<Notice> = {WriteNotice, ReadNotice};
+template <>
+constexpr Form<Chart> kForm<Chart> = {WriteChart, ReadChart};
+template <>
+constexpr Form<GroupTotals> kForm<GroupTotals> = {WriteGroupTotals, ReadGroupTotals};
+template <>
+constexpr Form<WideAmount> kForm<WideAmount> = {WriteWideAmount, ReadWideAmount};
 
 constexpr Side Last(const Side*) { return Side::kCredit; }
 constexpr Collection Last(const Collection*) { return Collection::kAccounts; }
@@ -128,7 +137,7 @@ constexpr Freshness Last(const Freshness*) { return Freshness::kBarrier; }
 constexpr ReadMode Last(const ReadMode*) { return ReadMode::kSnapshot; }
 constexpr LineOrder Last(const LineOrder*) { return LineOrder::kNewestFirst; }
 constexpr LookupKind Last(const LookupKind*) { return LookupKind::kOpenPlans; }
-constexpr OpenStatus Last(const OpenStatus*) { return OpenStatus::kExistsWithOtherFields; }
+constexpr OpenStatus Last(const OpenStatus*) { return OpenStatus::kWithoutClass; }
 constexpr ChangeStatus Last(const ChangeStatus*) { return ChangeStatus::kInDoubt; }
 constexpr TransactionState Last(const TransactionState*) { return TransactionState::kCancelled; }
 constexpr ToldVote::Why Last(const ToldVote::Why*) { return ToldVote::Why::kRefused; }
@@ -138,8 +147,10 @@ constexpr OutboxQuestion::IfAhead Last(const OutboxQuestion::IfAhead*) {
   return OutboxQuestion::IfAhead::kSkip;
 }
 constexpr AuditPageRequest::Part Last(const AuditPageRequest::Part*) {
-  return AuditPageRequest::Part::kAccounts;
+  return AuditPageRequest::Part::kClassDays;
 }
+constexpr Grouping Last(const Grouping*) { return Grouping::kAccount; }
+constexpr BalancesTime Last(const BalancesTime*) { return BalancesTime::kDay; }
 
 template <class Value>
   requires(kForm<Value>.write != nullptr)
@@ -277,7 +288,7 @@ struct Messages {
     return FIELD(spec, m.spec) && LIST(lines, m.lines, limits::kPageItemsMax) &&
            FIELD(has_more, m.has_more) && FIELD(closed_until, m.closed_until) &&
            FIELD(staleness_us, m.staleness_us) && (!m.has_more || !m.lines.empty()) && Ledgers(w, m.lines) &&
-           Follows(w, m.lines);
+           Follows(w, m.lines) && Concerns(w, m.lines);
   }
 
   /// Beside the lines, since releases before level 7 take no more bytes in one.
@@ -303,6 +314,24 @@ struct Messages {
       for (size_t i = 0; i < lines.size(); ++i) lines[i].follows = w.follows(static_cast<int>(i));
       return std::ranges::all_of(w.follows(), IsSearchHitId);
     }
+  }
+
+  static bool Concerns(Wire<wire::StatementAnswer>& w, Of<std::vector<StatementLine>>& lines) {
+    if constexpr (kWrites) {
+      for (const StatementLine& line : lines) {
+        std::string bytes;
+        ByteWriter out(&bytes);
+        if (line.concerns.has_value()) WriteDate(out, *line.concerns);
+        w.add_concerns(bytes);
+      }
+    } else if (!w.concerns().empty()) {
+      if (static_cast<size_t>(w.concerns_size()) != lines.size()) return false;
+      for (size_t i = 0; i < lines.size(); ++i) {
+        const std::string& bytes = w.concerns(static_cast<int>(i));
+        if (!bytes.empty() && !Decoded(bytes, ReadDate, &lines[i].concerns.emplace())) return false;
+      }
+    }
+    return true;
   }
 
   static bool Both(Wire<wire::OutboxEvent>& w, Of<CommittedEvent>& m) {

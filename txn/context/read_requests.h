@@ -56,6 +56,7 @@ struct StatementLine {
   std::string ledger{};   // that owns `transfer_id`; empty: a host of a release before level 7 did not say
   std::string follows{};  // see FollowedId
   Boxed<Original> original{};
+  std::optional<Date> concerns{};
 };
 
 /// Nothing will ever be inserted before a line that was served.

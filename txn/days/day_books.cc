@@ -27,14 +27,13 @@ absl::Status OtherCalendar() {
   return absl::AlreadyExistsError("the ledger has had a new calendar since the first page");
 }
 
-/// A later page keeps the cut of the first, which may lack what a period has that was closed since.
-Task<bool> HoldsAllClosed(DayBooks& books, std::string ledger, LogTime cut, Deadline deadline) {
+}  // namespace
+
+Task<bool> DayBooks::HoldsAllClosed(std::string ledger, LogTime cut, Deadline deadline) {
   if (cut == LogTime{}) co_return true;
-  const absl::StatusOr<PeriodsPage> newest = co_await books.ListPeriods({std::move(ledger)}, deadline);
+  const absl::StatusOr<PeriodsPage> newest = co_await ListPeriods({std::move(ledger)}, deadline);
   co_return newest.ok() && !newest->periods.empty() && newest->periods.front().cut <= cut;
 }
-
-}  // namespace
 
 Task<absl::StatusOr<PeriodsPage>> DayBooks::ListPeriods(PeriodsRequest request, Deadline deadline) {
   const absl::StatusOr<LedgerRules> rules = co_await parts_.rules.Read(request.ledger, deadline);
@@ -109,8 +108,7 @@ Task<absl::StatusOr<DaysPage>> DayBooks::ReadDays(DaysRequest request, Deadline 
   DaysPage page;
   page.edition = EditionOf(IndexKind::kDays, standing->rules);
   if (request.edition != 0 && request.edition != page.edition) co_return OtherCalendar();
-  if (standing->is_final)
-    page.is_final = co_await HoldsAllClosed(*this, request.ledger, request.cut, deadline);
+  if (standing->is_final) page.is_final = co_await HoldsAllClosed(request.ledger, request.cut, deadline);
   const absl::StatusOr<std::vector<DaysQuestion>> questions = co_await QuestionsOf(request, deadline, &page);
   if (!questions.ok()) co_return questions.status();
   std::vector<DaysAnswer> answers(questions->size());
@@ -135,11 +133,17 @@ Task<absl::StatusOr<DaysPage>> DayBooks::ReadDays(DaysRequest request, Deadline 
 }
 
 Task<absl::StatusOr<DayLinesPage>> DayBooks::ReadLines(DayLinesRequest request, Deadline deadline) {
+  const ShardId shard = ShardOfAccount(request.ledger, request.account, node_.shards());
+  if (request.only_lines) {
+    absl::StatusOr<DayLinesAnswer> lines = co_await AskShard(node_, shard, request, deadline);
+    if (!lines.ok() || lines->edition != request.edition)
+      co_return lines.ok() ? OtherCalendar() : lines.status();
+    co_return DayLinesPage{std::move(lines->page), false, request.edition};
+  }
   const absl::StatusOr<Standing> standing = co_await StandingOf(request.ledger, request.through, deadline);
   if (!standing.ok()) co_return standing.status();
   const uint64_t edition = EditionOf(IndexKind::kDays, standing->rules);
   if (request.edition != 0 && request.edition != edition) co_return OtherCalendar();
-  const ShardId shard = ShardOfAccount(request.ledger, request.account, node_.shards());
   absl::StatusOr<DayLinesAnswer> answer = co_await AskShard(node_, shard, request, deadline);
   if (!answer.ok()) co_return answer.status();
   if (answer->edition != edition) {
@@ -147,8 +151,7 @@ Task<absl::StatusOr<DayLinesPage>> DayBooks::ReadLines(DayLinesRequest request, 
     co_return failure;
   }
   DayLinesPage page{std::move(answer->page), false, edition};
-  if (standing->is_final)
-    page.is_final = co_await HoldsAllClosed(*this, request.ledger, request.cut, deadline);
+  if (standing->is_final) page.is_final = co_await HoldsAllClosed(request.ledger, request.cut, deadline);
   co_return page;
 }
 
@@ -238,7 +241,9 @@ Task<absl::Status> DayBooks::SumSome(const DaysQuestion* question, std::vector<A
 Task<absl::StatusOr<DayLinesAnswer>> DayBooks::LinesHere(DayLinesRequest request, Deadline deadline) {
   const LedgerKey key{request.ledger, request.account};
   const ShardId shard = ShardOfAccount(key.ledger, key.id, node_.shards());
-  const absl::StatusOr<LogTime> closed = co_await parts_.reader.CloseAccount(key, request.cut, deadline);
+  absl::StatusOr<LogTime> closed = request.cut;
+  const bool is_open = request.cut == LogTime{} || node_.machine(shard).ClosedUntil(key) < request.cut;
+  if (is_open) closed = co_await parts_.reader.CloseAccount(key, request.cut, deadline);
   if (!closed.ok()) co_return closed.status();
   if (!node_.Hosts(shard)) co_return MovedAway();
   const Account* account = node_.machine(shard).FindAccount(key);

@@ -38,13 +38,16 @@ class DayBooks {
   Task<absl::StatusOr<DaysAnswer>> SumHere(DaysQuestion question, Deadline deadline);
   Task<absl::StatusOr<DayLinesAnswer>> LinesHere(DayLinesRequest request, Deadline deadline);
 
- private:
   struct Standing {
     LedgerRules rules;
     bool is_final = false;
   };
   /// Before the cut is chosen, which then holds all that is of a closed period.
   Task<absl::StatusOr<Standing>> StandingOf(std::string ledger, Date through, Deadline deadline);
+  /// A later page keeps the cut of the first, which may lack what a period has that was closed since.
+  Task<bool> HoldsAllClosed(std::string ledger, LogTime cut, Deadline deadline);
+
+ private:
   /// Those that `ReadDays` asks, and of `page` the cut and where it goes on.
   Task<absl::StatusOr<std::vector<DaysQuestion>>> QuestionsOf(DaysRequest request, Deadline deadline,
                                                               DaysPage* page);

@@ -31,6 +31,7 @@ uint64_t EditionOf(IndexKind kind, const LedgerRules& rules, uint32_t level) {
   ByteWriter out(&bytes);
   out.U8(kind == IndexKind::kWords && level >= kLevelOfStrictOrder ? kStrictWords : kVersion);
   WriteLedgerRules(out, counted);
+  if (kind == IndexKind::kClasses) out.U64(rules.chart.fingerprint());
   return Checksum64(bytes);
 }
 

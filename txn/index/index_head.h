@@ -15,7 +15,7 @@
 namespace paxledger {
 
 /// Part of keys on disk: numbers are stable.
-enum class IndexKind : uint8_t { kDays = 1, kWords = 2 };
+enum class IndexKind : uint8_t { kDays = 1, kWords = 2, kClasses = 3 };
 
 /// One index of one shard.
 struct IndexName {

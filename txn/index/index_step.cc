@@ -59,7 +59,7 @@ IndexStep::IndexStep(NodeContext& node, ShardId shard, const std::vector<IndexLa
       kind_(lanes.front()->name.kind),
       at_(lanes.front()->head.at),
       clock_(lanes.front()->head.clock),
-      bodies_(node, shard) {
+      lines_(node, shard) {
   for (IndexLane* lane : lanes) {
     const std::string prefix = lane->name.Prefix(shard);
     lanes_.emplace(lane->name.ledger, Lane{lane, prefix, DayRows(prefix)});
@@ -96,13 +96,15 @@ Task<absl::Status> IndexStep::Run(LogIndex target) {
   }
   if (clears) target = at_;  // else what is added would be added to the old rows
   if (status.ok() && kind_ == IndexKind::kWords) status = co_await CatchUpWords();
+  if (status.ok() && kind_ == IndexKind::kClasses) status = BeginClasses();
   for (const size_t before = work_; status.ok() && at_ < target && work_ < before + kWorkPerStep;) {
     at_ = Next(at_);
-    Task<absl::Status> adding = kind_ == IndexKind::kDays ? AddLines(at_) : AddWords(at_);
+    Task<absl::Status> adding = kind_ == IndexKind::kWords ? AddWords(at_) : AddLines(at_);
     status = co_await std::move(adding);
     if (status.ok() && Tired(1)) status = co_await Rest();
   }
   if (status.ok()) status = co_await AddSums();
+  if (status.ok() && kind_ == IndexKind::kClasses) status = co_await WriteClasses();
   if (status.ok()) status = co_await Write();
   co_return status;
 }
@@ -132,45 +134,52 @@ Task<absl::Status> IndexStep::Write() {
 // --- days -----------------------------------------------------------------------------------------------------------
 
 Task<absl::Status> IndexStep::AddLines(LogIndex index) {
-  const absl::StatusOr<std::string> bytes = node_.machine(shard_).ReadEntryRow(index);
-  if (!bytes.ok() || bytes->empty()) co_return bytes.status();
-  const absl::StatusOr<EntryRow> row = DecodeEntryRow(index, *bytes);
-  if (!row.ok()) co_return row.status();
-  for (const Posting& posting : row->postings) {
-    const PostedTransaction& of = row->transactions[posting.transaction];
-    absl::Status status;
-    if (Tired(1)) status = co_await Rest();
-    if (!status.ok()) co_return status;
-    absl::StatusOr<const TransactionView*> body = bodies_.Read(of.body_at, of.command);
-    if (!body.ok()) {
-      status = co_await bodies_.Fetch(of.body_at, Deadline{node_.now_us() + kFetchUs});
-      if (status.ok()) status = co_await Rest();
-      if (!status.ok()) co_return status;
-      body = bodies_.Read(of.body_at, of.command);
+  const std::function<void(const PostedLine&)> add = [this](const PostedLine& line) { AddLine(line); };
+  const absl::StatusOr<size_t> lines = co_await lines_.Read(index, add);
+  work_ += lines.value_or(0);
+  co_return lines.status();
+}
+
+void IndexStep::AddLine(const PostedLine& line) {
+  Lane* lane = LaneOf(line.ledger);
+  if (lane == nullptr) return;
+  const Calendar& calendar = lane->of->rules.calendar;
+  if (lane->classes.has_value()) return lane->classes->Add(lines_.ForClasses(calendar, line));
+  const PostedTransaction& of = line.transaction;
+  const VotePosition vote =
+      OrderingVote(node_.machine(shard_).strict_since(), of.committed_at, {of.body_at, of.command});
+  const LedgerLine kept{{of.committed_at, of.id, line.posting.transfer, vote},
+                        line.posting.side,
+                        line.posting.amount,
+                        0,
+                        0,
+                        of.body_at,
+                        of.command,
+                        {}};
+  lane->days.Add(line.account, lines_.DateOf(calendar, line), kept, &batch_);
+}
+
+absl::Status IndexStep::BeginClasses() {
+  rows_ = node_.ports().engine->Snapshot();
+  for (auto& [ledger, lane] : lanes_) {
+    absl::StatusOr<ClassDayChanges> changes =
+        ClassDayChanges::Begin(*rows_, lane.prefix, lane.of->rules.chart);
+    if (!changes.ok()) return changes.status();
+    lane.classes.emplace(*std::move(changes));
+  }
+  return absl::OkStatus();
+}
+
+Task<absl::Status> IndexStep::WriteClasses() {
+  for (auto& [ledger, lane] : lanes_) {
+    if (!lane.classes.has_value()) continue;
+    absl::StatusOr<bool> settled = lane.classes->Settle(2 * kWorkPerTurn);
+    while (settled.ok() && !*settled) {
+      const absl::Status same = co_await Rest();
+      settled = same.ok() ? lane.classes->Settle(2 * kWorkPerTurn) : same;
     }
-    if (!body.ok()) co_return body.status();
-    const TransactionView& transaction = **body;
-    if (posting.transfer >= transaction.transfers.size())
-      co_return absl::DataLossError("a line names a transfer that its body does not hold");
-    const TransferView& transfer = transaction.transfers[posting.transfer];
-    const bool debit = posting.side == Side::kDebit;
-    Lane* lane = LaneOf(debit ? DebitLedger(transfer, transaction.ledger)
-                              : CreditLedger(transfer, transaction.ledger));
-    if (lane == nullptr) continue;
-    const Calendar& calendar = lane->of->rules.calendar;
-    const std::optional<Date> named = NamedDate(transfer, calendar);
-    const VotePosition vote =
-        OrderingVote(node_.machine(shard_).strict_since(), of.committed_at, {of.body_at, of.command});
-    const LedgerLine line{{of.committed_at, of.id, posting.transfer, vote},
-                          posting.side,
-                          posting.amount,
-                          0,
-                          0,
-                          of.body_at,
-                          of.command,
-                          {}};
-    lane->days.Add(debit ? transfer.debit_account : transfer.credit_account,
-                   named.has_value() ? *named : calendar.DateOf(of.committed_at), line, &batch_);
+    const absl::Status written = settled.ok() ? lane.classes->Write(&batch_) : settled.status();
+    if (!written.ok()) co_return written;
   }
   co_return absl::OkStatus();
 }

@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -15,7 +17,7 @@
 #include "txn/context/node_context.h"
 #include "txn/index/day_index.h"
 #include "txn/index/index_head.h"
-#include "txn/write/body_reader.h"
+#include "txn/index/posted_lines.h"
 
 namespace paxledger {
 
@@ -48,6 +50,7 @@ class IndexStep {
     std::string prefix;
     DayRows days;
     std::set<std::string> accounts{};  // that got their first document in this step
+    std::optional<ClassDayChanges> classes{};
   };
   struct Entry {
     LogIndex index;
@@ -71,7 +74,10 @@ class IndexStep {
   Task<absl::Status> Write();
 
   Task<absl::Status> AddLines(LogIndex index);
+  void AddLine(const PostedLine& line);
   Task<absl::Status> AddSums();
+  absl::Status BeginClasses();
+  Task<absl::Status> WriteClasses();
 
   Task<absl::Status> Read(LogIndex index, Entry* entry);
   Task<absl::Status> CatchUpWords();
@@ -96,8 +102,9 @@ class IndexStep {
   LogIndex at_;
   LogTime clock_;
   EngineBatch batch_;
-  BodyReader bodies_;
-  CommandView command_;  // that is being indexed
+  PostedLines lines_;
+  std::unique_ptr<EngineSnapshot> rows_;  // that the sums by class are added to
+  CommandView command_;                   // that is being indexed
   size_t work_ = 0;
   size_t rested_at_ = 0;
 };

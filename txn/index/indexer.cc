@@ -25,6 +25,14 @@ absl::StatusOr<std::optional<IndexHead>> ReadHead(Rows& rows, ShardId shard, con
   return std::optional(head.ok() ? *std::move(head) : IndexHead{});
 }
 
+/// True only if the ledger has no line on the shard. Its index then need not read the shard's history.
+bool IsUnused(ShardMachine& machine, std::string_view ledger) {
+  constexpr size_t kAccountsLookedAt = 1000;
+  const std::vector<AccountRow> rows = machine.ListAccounts(ledger, "", "", kAccountsLookedAt);
+  return rows.size() < kAccountsLookedAt &&
+         std::ranges::all_of(rows, [](const AccountRow& row) { return row.chain.lines == 0; });
+}
+
 }  // namespace
 
 Task<absl::StatusOr<IndexView>> Indexer::Reach(ShardId shard, IndexName name, Deadline deadline) {
@@ -127,6 +135,7 @@ absl::StatusOr<std::vector<IndexLane>> Indexer::LanesOf(ShardId shard) {
     if (!std::ranges::binary_search(own, shard)) continue;
     if (kept.rules.closed_through.has_value() || !kept.rules.calendar.shifts.empty())
       names.insert({IndexKind::kDays, ledger});
+    if (!kept.rules.chart.empty()) names.insert({IndexKind::kClasses, ledger});
     if (kept.rules.search.any()) names.insert({IndexKind::kWords, ledger});
   }
   std::vector<IndexLane> lanes;
@@ -139,6 +148,8 @@ absl::StatusOr<std::vector<IndexLane>> Indexer::LanesOf(ShardId shard) {
     const uint64_t edition = EditionOf(name.kind, rules, node_.level());
     const bool anew = head.edition != edition;
     if (anew) head = IndexHead{edition, rules.version, LogIndex{}};
+    if (anew && name.kind == IndexKind::kClasses && IsUnused(node_.machine(shard), name.ledger))
+      head.at = node_.machine(shard).applied();
     if (Bug("date.shift_added_twice") && name.kind == IndexKind::kDays && work.met.insert(name).second)
       head.at.value /= 2;
     lanes.push_back({name, rules, std::move(head), anew, node_.level()});

@@ -21,7 +21,7 @@ struct IndexView {
   IndexHead head;
 };
 
-/// Makes the indexes by day and by words from the journals of the shards that are hosted here, in the background: of a ledger whose rules
+/// Makes the indexes by day, by class and by words from the journals of the shards that are hosted here, in the background: of a ledger whose rules
 /// call for one, or that somebody asked for (corrections.md rule 13). They are this replica's own, in no digest, and no payment waits for them.
 /// Owns:    their rows in kState, which travel with a snapshot and go with the shard.
 /// Threads: the node's strand.

@@ -17,9 +17,11 @@ absl::Status MovedAway() { return absl::UnavailableError("the shard moved to ano
 }  // namespace
 
 Task<absl::StatusOr<std::string>> JournalReader::Read(AuditPageRequest request, Deadline deadline) {
-  Task<absl::StatusOr<AuditPage>> reading = node_.HasState(request.shard)
-                                                ? ReadHere(std::move(request), deadline)
-                                                : Ask(std::move(request), deadline);
+  const ShardId shard = request.shard;
+  const bool of_sums = request.part >= AuditPageRequest::Part::kClassTotals;
+  Task<absl::StatusOr<AuditPage>> reading = !node_.HasState(shard) ? Ask(std::move(request), deadline)
+                                            : of_sums ? AskShard(node_, shard, std::move(request), deadline)
+                                                      : ReadHere(std::move(request), deadline);
   absl::StatusOr<AuditPage> page = co_await std::move(reading);
   if (!page.ok()) co_return page.status();
   co_return std::move(page->bytes);

@@ -104,6 +104,11 @@ Task<absl::StatusOr<AccountRead>> Reader::ReadHosted(AccountQuestion question, S
   absl::Status arrived = co_await Arrive(shard, question.after, deadline);
   if (!arrived.ok()) co_return arrived;
   const Account* account = node_.machine(shard).FindAccount(question.key);
+  if (account == nullptr) {
+    const absl::Status settled = co_await SettleOpenings({shard}, question.key, deadline);
+    if (!settled.ok() || !node_.Hosts(shard)) co_return settled.ok() ? MovedAway() : settled;
+    account = node_.machine(shard).FindAccount(question.key);
+  }
   if (account != nullptr && AnythingInDoubt(*account) && strong) {
     StrongRead read{std::move(question.key), shard, deadline, std::move(known)};
     const absl::Status done = co_await RunRounds(&read);
@@ -115,6 +120,23 @@ Task<absl::StatusOr<AccountRead>> Reader::ReadHosted(AccountQuestion question, S
     co_return doubtful;
   }
   co_return ReadHere(question.key, shard);
+}
+
+Task<absl::Status> Reader::SettleOpenings(std::vector<ShardId> shards, LedgerKey prefix, Deadline deadline) {
+  std::vector<Doubt> doubts;
+  for (ShardId shard : shards) {
+    if (!node_.Hosts(shard)) co_return MovedAway();
+    for (InDoubt& in_doubt : node_.machine(shard).OpeningsOf(prefix.ledger, prefix.id)) {
+      Tally tally(in_doubt.vote.of, in_doubt.participants);
+      doubts.push_back(Doubt{std::move(in_doubt), std::move(tally), shard});
+    }
+  }
+  if (doubts.empty() || Bug("chart.read_misses_opening")) co_return absl::OkStatus();
+  Mark("chart.read_met_opening");
+  absl::Status status = co_await LearnVotes(&doubts, deadline);
+  std::erase_if(doubts, [](const Doubt& doubt) { return !doubt.committed(); });
+  if (status.ok()) status = co_await FinishDecided(doubts, deadline);
+  co_return status;
 }
 
 Task<absl::Status> Reader::Arrive(ShardId shard, LogTime after, Deadline deadline) {
@@ -379,6 +401,8 @@ Task<absl::Status> Reader::ListAt(ReplicaId host, ListQuestion question, Deadlin
 Task<absl::StatusOr<AccountPage>> Reader::ListHere(ListQuestion question, Deadline deadline) {
   if (question.mode == ReadMode::kLocal) co_return MergeShards(question);
   absl::Status barrier = co_await node_.BarrierAll(question.shards, deadline);
+  if (barrier.ok())
+    barrier = co_await SettleOpenings(question.shards, {question.ledger, question.prefix}, deadline);
   if (!barrier.ok()) co_return barrier;
   AccountPage page = MergeShards(question);
   const auto moved = [&] {

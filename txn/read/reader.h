@@ -63,6 +63,8 @@ class Reader {
 
   /// Read barrier, and the shard's clock at `after` or later.
   Task<absl::Status> Arrive(ShardId shard, LogTime after, Deadline deadline);
+  /// Behind a barrier: finishes the committed transactions that open accounts with this prefix (accounting.md rule 3).
+  Task<absl::Status> SettleOpenings(std::vector<ShardId> shards, LedgerKey prefix, Deadline deadline);
   AccountRead ReadHere(const LedgerKey& key, ShardId shard);
   /// Of a shard that is hosted here.
   Task<absl::StatusOr<AccountRead>> ReadHosted(AccountQuestion question, ShardId shard, Deadline deadline);

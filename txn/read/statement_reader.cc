@@ -120,6 +120,7 @@ Task<absl::Status> StatementReader::ReadBodies(ShardId shard, const LedgerKey* a
     if (ends.other_ledger != ends.own_ledger) out.counterpart_ledger = std::string(ends.other_ledger);
     out.effective_at_us = transfer.effective_at_us;
     out.effective_on = transfer.extras->effective_on;
+    out.concerns = transfer.extras->concerns;
     out.code = std::string(transfer.code);
     out.reference = std::string(transfer.reference);
     out.follows = std::string(transfer.of);

@@ -141,6 +141,16 @@ Task<absl::Status> TrialBalancer::AddMoved(ShardId shard, std::vector<MovedSince
   co_return absl::OkStatus();
 }
 
+Task<absl::StatusOr<Totals>> TrialBalancer::PostedAt(ShardId shard, LedgerKey account, LogTime at,
+                                                     Deadline deadline) {
+  if (!node_.Hosts(shard)) co_return MovedAway();
+  std::optional<StatementScan> scan =
+      node_.machine(shard).ScanStatement(account, {LogTime{}, at, LineOrder::kNewestFirst, std::nullopt, 1});
+  if (!scan.has_value()) co_return MovedAway();
+  absl::StatusOr<Totals> totals = co_await LastTotals(shard, *scan, deadline);
+  co_return totals;
+}
+
 Task<absl::StatusOr<Totals>> TrialBalancer::LastTotals(ShardId shard, StatementScan& scan,
                                                        Deadline deadline) {
   for (;;) {

@@ -34,6 +34,8 @@ class TrialBalancer {
   Task<absl::StatusOr<TrialBalance>> Read(std::string ledger, std::optional<LogTime> at, Deadline deadline);
   /// Of a shard that is hosted here.
   Task<absl::StatusOr<TrialBalance>> SumHere(TrialBalanceQuestion question, Deadline deadline);
+  /// The posted totals that an account of such a shard had at a time that the shard has closed.
+  Task<absl::StatusOr<Totals>> PostedAt(ShardId shard, LedgerKey account, LogTime at, Deadline deadline);
 
  private:
   using Sums = AssetSums;

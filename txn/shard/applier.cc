@@ -104,7 +104,7 @@ void Applier::BeginStrictOrder(LogTime at) {
 
 void Applier::SetRules(const CommandView& command) {
   const Calendar before = state_.rules.Of(command.ledger).rules.calendar;
-  state_.rules.Set(command.ledger, *command.rules, at_);
+  state_.rules.Set(command.ledger, *command.rules, at_, {index_, command.position});
   const Calendar& now = state_.rules.Of(command.ledger).rules.calendar;
   if (state_.strict() && now != before) state_.follow_ups.Reschedule(command.ledger, before, now);
 }
@@ -139,6 +139,11 @@ void Applier::OpenAccount(const CommandView& command) {
   if (ShardOfAccount(command.ledger, command.id, state_.shards) != state_.shard) return;
   key_.clear();
   AppendLedgerKey(&key_, command.ledger, command.id);
+  // Its sender hears nothing and sends it again, by when that try is decided (accounting.md rule 3).
+  if (state_.tries.Opener(key_) != nullptr) {
+    Mark("chart.open_put_off");
+    return state_.statements.Changed(command.position);
+  }
   OpenStatus status = OpenStatus::kOpened;
   if (const CachedAccount* found = state_.accounts.Find(key_)) {
     status =
@@ -148,6 +153,7 @@ void Applier::OpenAccount(const CommandView& command) {
     account.spec = command.spec;
     account.opened_at = at_;
     state_.accounts.Create(key_, std::move(account));
+    state_.recent.Add(key_, at_, index_, {}, {});
     const std::optional<ClosedPeriod> period =
         command.ledger == kBookOfPeriods ? PeriodIn(command.spec.metadata) : std::nullopt;
     if (period.has_value())
@@ -392,6 +398,7 @@ void Applier::CastVote(const CommandView& command, OpenTry opened) {
     opened.at = at_;
     judge_.Reserve(command, verdict, at_, &opened);
     for (const ReservedLeg& leg : opened.legs) {
+      if (leg.account->provisional) continue;  // no other try can see it
       state_.accounts.Touch(*leg.account);
       Reserve(leg.account->account, leg.leg);
     }
@@ -426,7 +433,12 @@ std::vector<Blocker> Applier::Blockers(const Verdict& verdict) const {
   return blockers;
 }
 
-void Applier::PostLegs(const OpenTry& t, const Decision& decision) {
+void Applier::OpenCreditedAccounts(OpenTry& t, LogTime at) {
+  for (Opening& opening : t.openings) state_.accounts.Adopt(std::move(opening.owned), at);
+}
+
+void Applier::PostLegs(OpenTry& t, const Decision& decision) {
+  OpenCreditedAccounts(t, decision.committed_at);
   std::string_view id = std::string_view(t.key).substr(t.key.find('\0') + 1);
   // Also where nothing is posted: the journal does not say that an Execute was committed.
   if (!t.legs.empty()) {
@@ -441,7 +453,11 @@ void Applier::PostLegs(const OpenTry& t, const Decision& decision) {
   for (const ReservedLeg& reserved : t.legs) {
     Leg leg = Decided(reserved.leg, decision.amount);
     state_.accounts.Touch(*reserved.account);
+    const Totals before = reserved.account->account.totals;
     Post(reserved.account->account, leg);
+    if (!state_.recent.empty())
+      state_.recent.Add(reserved.account->key, decision.committed_at, index_, before,
+                        reserved.account->account.totals);
     if (leg.amount != 0 || leg.held != 0 || leg.released != 0)
       observer_.OnPosted(reserved.account->key, t.digest);
     if (leg.amount != 0) {
@@ -491,12 +507,15 @@ void Applier::ApplyClaim(const Claim& claim, std::string_view id, const Decision
   state_.follow_ups.Apply(current, id, at_);
 }
 
-void Applier::EndLegs(const OpenTry& open, const Decision& decision) {
+void Applier::EndLegs(OpenTry& open, const Decision& decision) {
   for (const ReservedLeg& leg : open.legs) {
+    if (leg.account->provisional) continue;
     state_.accounts.Touch(*leg.account);
     Release(leg.account->account, leg.leg);
   }
   if (decision.kind == DecisionKind::kCommitted) PostLegs(open, decision);
+  if (decision.kind == DecisionKind::kRefused && Bug("chart.opened_by_decline"))
+    OpenCreditedAccounts(open, at_);
   if (decision.kind == DecisionKind::kRefused) NoteRefusedPlan(open, decision);
 }
 

@@ -74,7 +74,8 @@ class Applier {
 
   std::vector<Blocker> Blockers(const Verdict& verdict) const;
   /// Books the legs of a committed try, whose reservations are released, and carries out its claims.
-  void PostLegs(const OpenTry& t, const Decision& decision);
+  void PostLegs(OpenTry& t, const Decision& decision);
+  void OpenCreditedAccounts(OpenTry& t, LogTime at);
   /// Carries out a claim of a committed try of the transaction `id`.
   void ApplyClaim(const Claim& claim, std::string_view id, const Decision& decision);
   /// Tells of the balances that fell below their thresholds; `watched`: those that were not below before.
@@ -85,7 +86,7 @@ class Applier {
   Notice NoticeOf(EventType type, std::string_view key);
   /// nullopt: the command gives the account its first limits on spending, and was made on another day.
   std::optional<SpendingWindows> WindowsAfter(const Account& account, const CommandView& command) const;
-  void EndLegs(const OpenTry& open, const Decision& decision);
+  void EndLegs(OpenTry& open, const Decision& decision);
   void EndTry(OpenTry& open, const Decision& decision);
   void Record(std::string_view key, const IdRecord& record, uint32_t body_command, RowHint hint,
               ReplicaId made_by);

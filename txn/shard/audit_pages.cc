@@ -9,7 +9,7 @@ namespace paxledger {
 namespace {
 
 constexpr uint8_t kVersion = 1;
-enum class Part : uint8_t { kJournal = 0, kAccounts = 1 };
+enum class Part : uint8_t { kJournal = 0, kAccounts = 1, kClassTotals = 2, kClassDays = 3 };
 
 void AppendHead(const PageOrigin& origin, const DigestsAtIndex& digests, LogTime clock, Part part,
                 std::string* page) {
@@ -43,6 +43,38 @@ void AppendJournalEntry(std::string_view value, std::string_view row, std::strin
   ByteWriter out(page);
   out.Bytes(value);
   out.Bytes(row);
+}
+
+std::string ClassTotalsPage(const PageOrigin& origin, const ShardMachine& machine, uint64_t rules_version,
+                            const GroupSums& sums) {
+  std::string page;
+  AppendHead(origin, machine.digests(), machine.clock(), Part::kClassTotals, &page);
+  ByteWriter out(&page);
+  out.Varint(machine.applied().value);
+  out.Varint(rules_version);
+  for (const auto& [key, totals] : sums) {
+    out.Bytes(key.name);
+    out.Bytes(key.asset);
+    WriteGroupTotals(out, totals);
+  }
+  return page;
+}
+
+std::string ClassDaysPage(const PageOrigin& origin, const ShardMachine& machine,
+                          const ClassDaysDigest& days) {
+  std::string page;
+  AppendHead(origin, machine.digests(), machine.clock(), Part::kClassDays, &page);
+  ByteWriter out(&page);
+  out.Varint(days.index.value);
+  out.Varint(days.rules_version);
+  for (const auto& [key, group] : days.groups) {
+    out.Bytes(key.name);
+    out.Bytes(key.asset);
+    WriteGroupTotals(out, group.totals);
+    out.U64(group.weighted_debits);
+    out.U64(group.weighted_credits);
+  }
+  return page;
 }
 
 std::string AccountsPage(const PageOrigin& origin, ShardMachine& machine, std::string_view after,

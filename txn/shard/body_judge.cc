@@ -1,6 +1,7 @@
 #include "txn/shard/body_judge.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/mark.h"
 #include "base/planted.h"
@@ -21,6 +22,7 @@ BodyJudge::SideAt BodyJudge::LocateSide(std::string_view ledger, std::string_vie
   account_.clear();
   AppendLedgerKey(&account_, ledger, account);
   side.account = state_.accounts.Find(account_);
+  lacks_account_ = lacks_account_ || side.account == nullptr;
   return side;
 }
 
@@ -39,6 +41,8 @@ bool BodyJudge::Locate(const CommandView& command) {
   located_.clear();
   conditions_.clear();
   guarded_.clear();
+  openings_.clear();
+  lacks_account_ = false;
   for (const TransferView& transfer : command.body.transfers) {
     for (const ConditionView& condition : transfer.conditions) {
       conditions_.push_back({located_.size(), &condition, LocateSide(command.ledger, condition.account)});
@@ -70,6 +74,7 @@ Verdict BodyJudge::Judge(const CommandView& command, LogTime at) {
   Verdict verdict;
   const TransferView& first = command.body.transfers.front();
   if (command.expansion != 0 && !JudgeGuards(command, &verdict)) return verdict;
+  if (lacks_account_ && !FindOpenings(command, &verdict)) return verdict;
   verdict.expansion = command.expansion;
   if (command.decline.any()) {
     Refuse(command, command.decline.transfer, command.decline.reason, &verdict);
@@ -274,6 +279,7 @@ LogTime BodyJudge::Count(const TransferView& transfer, const SideAt& side, Side 
 
 void BodyJudge::Reserve(const CommandView& command, const Verdict& verdict, LogTime at, OpenTry* opened) {
   opened->amount = verdict.amount;
+  opened->openings = std::exchange(openings_, {});
   auto reserve = [&](const SideAt& side, ShardId counterpart, size_t transfer, Leg leg, bool exact) {
     if (side.account == nullptr) return;  // elsewhere
     opened->legs.push_back({side.account, counterpart, static_cast<uint32_t>(transfer), leg, exact, {}});

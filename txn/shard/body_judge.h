@@ -127,6 +127,10 @@ class BodyJudge {
   /// Gives `opened`, which has its netted legs, the changes of the pending totals.
   void ReserveNets(const Verdict& verdict, OpenTry* opened) const;
 
+  // opening_judge.cc
+  /// Gives the sides whose accounts are missing here those that the body opens. False: a try in doubt may open one of them.
+  bool FindOpenings(const CommandView& command, Verdict* verdict);
+
   // plan_judge.cc
   void JudgePlan(const CommandView& command, Verdict* verdict);
   /// False: `verdict` says why there is no more to judge.
@@ -154,6 +158,8 @@ class BodyJudge {
   std::vector<TransferAt> located_;
   std::vector<ConditionAt> conditions_;
   std::vector<CachedAccount*> guarded_;  // by the body that was judged last
+  std::vector<Opening> openings_;        // likewise
+  bool lacks_account_ = false;           // the body names an account of this shard that does not exist
 };
 
 }  // namespace paxledger

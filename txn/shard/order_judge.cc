@@ -59,7 +59,9 @@ bool BodyJudge::JudgeGuards(const CommandView& command, Verdict* verdict) {
       continue;
     }
     CachedAccount* account = state_.accounts.Find(key);
-    if (account != nullptr && (AnythingInDoubt(account->account) || Kept(*account))) {
+    if (const OpenTry* opener = state_.tries.Opener(key)) {
+      verdict->Block(opener);
+    } else if (account != nullptr && (AnythingInDoubt(account->account) || Kept(*account))) {
       verdict->BlockOn(account);
     } else if (guard.status != (account == nullptr ? 0 : 1) ||
                (account != nullptr &&

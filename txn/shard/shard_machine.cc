@@ -50,6 +50,14 @@ std::vector<std::pair<LedgerKey, FollowUp>> RowsOf(FollowUpTable& table,
   return rows;
 }
 
+/// An account with reservations is always in memory: in the cache, or in the try that opens it.
+const CachedAccount* WithReservations(const ShardState& state, const std::string& key) {
+  const OpenTry* opener = state.tries.Opener(key);
+  if (opener == nullptr) return state.accounts.FindCached(key);
+  return std::ranges::find(opener->openings, key, [](const Opening& one) { return one.account->key; })
+      ->account;
+}
+
 // A transaction is committed at the latest of its prepare times, and its home has one (transactions.md rules 1 and 9).
 LogTime ClosedAt(const ShardState& state, LogTime clock, std::string_view ledger) {
   // The oldest was prepared first.
@@ -130,6 +138,7 @@ void ShardMachine::State::Apply(LogIndex index, const Envelope& entry, const Dig
   shard.statements.EndEntry(index, shard.tree.size());
   if (shard.outbox.EndEntry(index)) shard.outbox.NoteTime(index, at, ClosedAt(shard, at, {}));
   shard.accounts.EndEntry();
+  shard.recent.EndEntry(at);
   shard.books.CheckBalanced();
   shard.clock = at;
   shard.applied = index;
@@ -212,8 +221,7 @@ const Account* ShardMachine::FindAccount(const LedgerKey& key) {
 
 std::vector<InDoubt> ShardMachine::InDoubtOn(const LedgerKey& account) const {
   std::vector<InDoubt> in_doubt;
-  // An account with reservations is always in memory.
-  const CachedAccount* found = state_->shard.accounts.FindCached(Key(account));
+  const CachedAccount* found = WithReservations(state_->shard, Key(account));
   if (found == nullptr) return in_doubt;
   in_doubt.reserve(found->reservations.size());
   for (const OpenTry* t : found->reservations) {
@@ -223,6 +231,14 @@ std::vector<InDoubt> ShardMachine::InDoubtOn(const LedgerKey& account) const {
     }
   }
   return in_doubt;
+}
+
+std::vector<InDoubt> ShardMachine::OpeningsOf(std::string_view ledger, std::string_view prefix) const {
+  std::string key;
+  AppendLedgerKey(&key, ledger, prefix);
+  std::vector<InDoubt> doubts;
+  for (const OpenTry* opener : state_->shard.tries.Openers(key)) doubts.push_back(opener->AsInDoubt());
+  return doubts;
 }
 
 std::optional<Vote> ShardMachine::FindVote(const Try& of) { return state_->applier.FindVote(of); }
@@ -259,6 +275,14 @@ std::vector<AccountRow> ShardMachine::ListAccounts(std::string_view ledger, std:
   return paxledger::ListAccounts(state_->shard.shard, state_->engine, state_->shard.accounts, ledger, prefix,
                                  after, limit);
 }
+
+AccountSnapshot ShardMachine::SnapshotAccounts(const AccountSnapshot::Range& range) const {
+  return {state_->shard.shard, state_->engine, state_->shard.accounts, range};
+}
+
+ClassTotals& ShardMachine::class_totals() { return state_->shard.accounts.class_totals(); }
+
+RecentChanges& ShardMachine::recent_changes() { return state_->shard.recent; }
 
 std::vector<AccountRow> ShardMachine::ListAllAccounts(std::string_view after, size_t limit) {
   return paxledger::ListAllAccounts(state_->shard.shard, state_->engine, state_->shard.accounts, after,
@@ -298,7 +322,7 @@ std::vector<InDoubt> ShardMachine::AllReserved() const {
 
 LogTime ShardMachine::ClosedUntil(const LedgerKey& account) const {
   LogTime until = state_->shard.clock;
-  const CachedAccount* found = state_->shard.accounts.FindCached(Key(account));
+  const CachedAccount* found = WithReservations(state_->shard, Key(account));
   if (found == nullptr || found->reservations.empty()) return until;
   // The oldest was prepared first, and is committed then or later.
   return std::min(until, LogTime{found->reservations.front()->at.value - 1});

@@ -22,9 +22,12 @@
 #include "txn/shard/state/entry_row.h"
 #include "txn/shard/state/shard_values.h"
 #include "txn/shard/state/state_memory.h"
+#include "txn/shard/tables/account_snapshot.h"
+#include "txn/shard/tables/class_totals.h"
 #include "txn/shard/tables/fence_table.h"
 #include "txn/shard/tables/follow_up_table.h"
 #include "txn/shard/tables/outbox.h"
+#include "txn/shard/tables/recent_changes.h"
 #include "txn/shard/tables/rules_table.h"
 #include "txn/shard/tables/statement_scan.h"
 #include "txn/shard/tables/transfer_index.h"
@@ -125,6 +128,8 @@ class ShardMachine : public StateMachine {
   const Account* FindAccount(const LedgerKey& key);
   /// Reservations in doubt on the account, oldest first.
   std::vector<InDoubt> InDoubtOn(const LedgerKey& account) const;
+  /// Tries in doubt that would open accounts of the ledger whose ids begin with `prefix`.
+  std::vector<InDoubt> OpeningsOf(std::string_view ledger, std::string_view prefix) const;
   /// The vote recorded for the try, or what a Prepare of it would be told without recording (kSuperseded, kFinished,
   /// kConflict); nullopt: nothing is known of it here.
   std::optional<Vote> FindVote(const Try& of);
@@ -134,6 +139,10 @@ class ShardMachine : public StateMachine {
   /// Accounts of `ledger` whose id is above `after` and starts with `prefix`, in order of id, without clearing accounts.
   std::vector<AccountRow> ListAccounts(std::string_view ledger, std::string_view prefix,
                                        std::string_view after, size_t limit);
+  AccountSnapshot SnapshotAccounts(const AccountSnapshot::Range& range) const;
+  /// Both are replaced when `generation` changes.
+  ClassTotals& class_totals();
+  RecentChanges& recent_changes();
   /// Accounts of all ledgers whose ledger keys are above `after`, in order of key, clearing accounts included.
   std::vector<AccountRow> ListAllAccounts(std::string_view after, size_t limit);
   /// What the entry at `index` did here, as docs/formats.md#statement-rows has it; empty: nothing.

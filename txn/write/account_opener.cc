@@ -17,6 +17,19 @@ namespace paxledger {
 
 namespace {
 constexpr int64_t kSubmitAgainUs = 10'000;
+
+// Checked before anything is proposed, so that no copy of a command opens an account after its rejection (accounting.md rule 1).
+bool LacksRequiredClass(NodeContext& node, const LedgerKey& key) {
+  const ShardId shard = ShardOfAccount(key.ledger, key.id, node.shards());
+  if (!node.Hosts(shard)) return false;
+  const Chart& chart = node.machine(shard).rules().Of(key.ledger).rules.chart;
+  return chart.strict() && chart.ClassOf(key.id) == nullptr;
+}
+
+/// It does not rule out that an earlier attempt opens the account.
+bool LeavesOpen(const OpenAccountResult& result) {
+  return !result.failure.ok() || result.status == OpenStatus::kWithoutClass;
+}
 }  // namespace
 
 /// One call of Open.
@@ -137,8 +150,8 @@ Task<void> AccountOpener::OpenElsewhere(std::shared_ptr<Split> split, std::vecto
     std::erase_if(items, [&](size_t i) { return split->results[i].failure.ok(); });
     if (by_host.empty() || deadline.Passed(node_.now_us())) break;
   }
-  for (size_t i : items) {
-    if (split->unknown[i] != 0)
+  for (size_t i = 0; i < split->results.size(); ++i) {
+    if (split->unknown[i] != 0 && LeavesOpen(split->results[i]))
       split->results[i].failure =
           absl::DeadlineExceededError("it is unknown whether the account was created");
   }
@@ -214,6 +227,10 @@ Task<void> AccountOpener::Drive(std::unique_ptr<Batch> owned) {
   for (size_t i = 0; i < batch.requests.size(); ++i) {
     if (batch.items[i].known) continue;
     const OpenAccountRequest& request = batch.requests[i];
+    if (LacksRequiredClass(node_, request.key)) {
+      batch.results[i].status = OpenStatus::kWithoutClass;
+      continue;
+    }
     batch.items[i].watch = std::make_unique<VoteBoard::OpenWatch>(node_.board(), request.key, request.spec,
                                                                   batch.open, batch.answered);
   }
@@ -264,7 +281,7 @@ Task<void> AccountOpener::OpenMoved(Batch& batch, std::vector<size_t> moved) {
   for (size_t k = 0; k < moved.size(); ++k) {
     OpenAccountResult& result = batch.results[moved[k]];
     result = std::move(results[k]);
-    if (!result.failure.ok() && batch.items[moved[k]].may_have_proposed)
+    if (LeavesOpen(result) && batch.items[moved[k]].may_have_proposed)
       result.failure = absl::DeadlineExceededError("it is unknown whether the account was created");
   }
 }

@@ -519,6 +519,7 @@ std::vector<ShardId> Coordinator::ReadAssets(Run& run) {
       unknown.push_back(shard);
     }
   }
+  if (!unknown.empty()) InferAssets(run.body, &run.assets);
   return unknown;
 }
 

@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "base/async/join.h"
+#include "replication/core/envelope.h"
+#include "txn/shard/command_view.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -27,7 +29,9 @@ Task<absl::StatusOr<LedgerRules>> RulesKeeper::Propose(std::string ledger, Ledge
 
 Task<absl::StatusOr<LedgerRules>> RulesKeeper::Change(RulesRequest request, Deadline deadline) {
   absl::StatusOr<LedgerRules> rules = co_await Read(request.ledger, deadline);
-  if (!request.calendar.has_value() && !request.search.has_value()) co_return rules;
+  if (!request.calendar.has_value() && !request.search.has_value() && !request.chart.has_value())
+    co_return rules;
+  bool may_be_applied = false;
   while (rules.ok() && !(request.only_first && rules->version != 0)) {
     LedgerRules next = *rules;
     if (request.search.has_value()) next.search = *request.search;
@@ -36,11 +40,20 @@ Task<absl::StatusOr<LedgerRules>> RulesKeeper::Change(RulesRequest request, Dead
                           ? Spliced(next.calendar, *next.closed_through, *request.calendar)
                           : *request.calendar;
     }
+    if (request.chart.has_value() && (next.chart_version == 0 || next.chart != *request.chart)) {
+      if (request.replaces.has_value() && std::ranges::count(*request.replaces, next.chart_version) == 0) {
+        co_return may_be_applied ? absl::DeadlineExceededError("the chart has been replaced again")
+                                 : absl::AlreadyExistsError(std::to_string(next.chart_version));
+      }
+      next.chart = *request.chart;
+      ++next.chart_version;
+    }
     if (next == *rules) break;
     if (request.made_of.value_or(rules->version) != rules->version)
       co_return absl::AbortedError("another request changed the ledger's settings at the same time");
-    ++next.version;
+    const uint64_t proposed = ++next.version;
     rules = co_await Propose(request.ledger, std::move(next), deadline);
+    may_be_applied = may_be_applied || (rules.ok() && rules->version > proposed);
   }
   if (!rules.ok() || rules->version == 0) co_return rules;
   const absl::StatusOr<std::vector<KeptRules>> spread = co_await Spread(request.ledger, *rules, deadline);
@@ -67,6 +80,24 @@ Task<absl::Status> RulesKeeper::Mend(std::string ledger, LedgerRules rules, Dead
   const absl::StatusOr<std::vector<KeptRules>> spread =
       co_await Spread(std::move(ledger), std::move(rules), deadline);
   co_return spread.ok() ? absl::UnavailableError("the ledger's settings are being changed") : spread.status();
+}
+
+Task<absl::StatusOr<ChartVersion>> RulesKeeper::ChartHere(ChartQuestion question, Deadline deadline) {
+  const absl::StatusOr<KeptRules> kept = co_await AnswerHere({question.shard, question.ledger}, deadline);
+  if (!kept.ok()) co_return kept.status();
+  const uint64_t version = question.version == 0 ? kept->charts.size() : question.version;
+  if (version == 0 || version > kept->charts.size()) co_return absl::NotFoundError("no such chart");
+  const ChartCommand& set_by = kept->charts[version - 1];
+  if (version == kept->charts.size()) co_return ChartVersion{version, set_by.at, kept->rules.chart};
+  absl::StatusOr<SharedBytes> value = node_.replica().ReadEntry(question.shard, set_by.entry);
+  if (!value.ok()) value = co_await node_.replica().FetchEntry(question.shard, set_by.entry, deadline);
+  if (!value.ok()) co_return absl::UnavailableError(value.status().message());
+  const absl::StatusOr<Envelope> entry = DecodeEnvelope(**value);
+  CommandView command;
+  if (!entry.ok() || set_by.command >= entry->commands.size() ||
+      !command.Decode(entry->commands[set_by.command].bytes) || command.kind != CommandKind::kSetRules)
+    co_return absl::DataLossError("a journal entry does not contain the chart that it set");
+  co_return ChartVersion{version, set_by.at, command.rules->chart};
 }
 
 Task<absl::StatusOr<KeptRules>> RulesKeeper::AnswerHere(RulesQuestion question, Deadline deadline) {

@@ -30,6 +30,7 @@ class RulesKeeper {
 
   /// Of a shard that is hosted here.
   Task<absl::StatusOr<KeptRules>> AnswerHere(RulesQuestion question, Deadline deadline);
+  Task<absl::StatusOr<ChartVersion>> ChartHere(ChartQuestion question, Deadline deadline);
 
  private:
   NodeContext& node_;

@@ -20,8 +20,8 @@ inline constexpr size_t kPageItemsDefault = 100;
 inline constexpr size_t kBodyBytesMax = 8 << 20;
 inline constexpr size_t kEventStreamsMax = 64;  // of one API thread of the HTTPS door
 inline constexpr int64_t kEventsWaitMaxUs = 30'000'000;
-inline constexpr size_t kHeaderBytesMax = 16 << 10;
-inline constexpr size_t kFieldErrorsMax = 16;  // named of one object; the rest are left out
+inline constexpr size_t kHeaderBytesMax = 64 << 10;  // room for 1,000 account ids in a query
+inline constexpr size_t kFieldErrorsMax = 16;        // named of one object; the rest are left out
 // Of one node's HTTPS door. An idle client costs about 75 KiB here and a few in the kernel: 16,384 of them 1.2 GiB.
 inline constexpr size_t kConnectionsMax = 16'384;
 inline constexpr size_t kConnectionsUsual = 1000;  // an operator is warned where fewer find room

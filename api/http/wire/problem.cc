@@ -82,6 +82,10 @@ ProblemKind KindOf(ApiCode code) {  // tidy:allow(size) one switch, so that the 
       return {"upgrade_unfinished", 409, "The cluster's upgrade is not finished", false};
     case ApiCode::kIndexBuilding:
       return {"index_building", 503, "An index is being built", true};
+    case ApiCode::kChartNotFound:
+      return {"chart_not_found", 404, "The ledger has no such chart of accounts", false};
+    case ApiCode::kAccountWithoutClass:
+      return {"account_without_class", 422, "The account has no class in the ledger's strict chart", false};
     case ApiCode::kPeriodNotFound:
       return {"period_not_found", 404, "No period ends on that day", false};
     case ApiCode::kPeriodNotOver:

@@ -56,6 +56,8 @@ enum class ApiCode : uint8_t {
   kDoorBusy,
   kNotASandbox,
   kSourcesSpread,
+  kChartNotFound,
+  kAccountWithoutClass,
 };
 
 /// How an error reads on the wire.

@@ -175,8 +175,8 @@ Task<HttpResponse> LetWait(ApiContext& context, Call call, ApprovalJudgement wai
 bool MayWait(RouteId route) {
   using enum RouteId;
   return route == kReverseTransfer || route == kReverseTransaction || route == kChangeAccount ||
-         route == kClosePeriod || route == kPutFourEyes || route == kPostKey || route == kRotateKey ||
-         MayForce(route);
+         route == kClosePeriod || route == kSetChart || route == kPutFourEyes || route == kPostKey ||
+         route == kRotateKey || MayForce(route);
 }
 
 Task<HttpResponse> UnderFourEyes(ApiContext& context, Call call) {

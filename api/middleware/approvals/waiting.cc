@@ -8,6 +8,7 @@
 #include "api/v1/requests/access_wishes.h"
 #include "api/v1/requests/account_change.h"
 #include "api/v1/requests/approval_rules.h"
+#include "api/v1/requests/chart_body.h"
 #include "base/text/fields.h"
 
 namespace paxledger {
@@ -80,6 +81,9 @@ ApprovalPolicy::Result JudgeWaiting(ApiContext& context, const Call& call) {
   } else if (call.route == kPutFourEyes) {
     FourEyes rules = ParseFourEyes(body, call.ledger, &errors);
     if (errors.empty()) return policy.OfRules(std::move(rules), call.deadline);
+  } else if (call.route == kSetChart) {
+    Chart chart = ParseChart(body, call.ledger, &errors);
+    if (errors.empty()) return policy.OfChart(call.ledger, std::move(chart), call.if_match, call.deadline);
   } else if (call.route == kPostKey) {
     KeyRecord key = ParseNewKey(body, &errors);
     if (errors.empty()) return policy.OfNewKey(std::move(key), RequesterOf(call));

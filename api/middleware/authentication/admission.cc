@@ -131,6 +131,7 @@ void ReadQuery(const RouteSpec& route, Call* call, std::vector<FieldError>* erro
                                    "is not a parameter of this request"});
       continue;
     }
+    if (route.id == RouteId::kReadBalances && name == "account") continue;  // a list
     for (size_t j = 0; j < i; ++j) {
       if (call->query[j].name == name) errors->push_back(Wrong(FieldPlace::kQuery, name, "is given twice"));
     }
@@ -226,7 +227,7 @@ void ReadIfMatch(const HttpRequest& head, Call* call, std::vector<FieldError>* e
     if (weak) tag.remove_prefix(2);
     if (tag.size() < 2 || tag.front() != '"' || tag.back() != '"') {
       errors->push_back(Wrong(FieldPlace::kHeader, "If-Match",
-                              "must be the ETag of the account including its quotes, such as \"7\", or *"));
+                              "must be an ETag including its quotes, such as \"7\", or *"));
       return;
     }
     const std::optional<uint64_t> version = ParseUint64(tag.substr(1, tag.size() - 2));
@@ -388,7 +389,8 @@ std::variant<Call, HttpResponse> Admit(const HttpRequest& head, std::span<const 
   call.last_event_id = head.last_event_id;
   const bool has_body = route.method != "GET" && route.method != "DELETE";
   if (has_body) ReadIdempotencyKey(head, &call, &errors);
-  if (route.id == RouteId::kChangeAccount) ReadIfMatch(head, &call, &errors);
+  if (route.id == RouteId::kChangeAccount || route.id == RouteId::kSetChart)
+    ReadIfMatch(head, &call, &errors);
   if (!errors.empty()) return RenderFieldErrors(std::move(errors), path);
   if (has_body) {
     if (std::optional<HttpResponse> unreadable = UnreadableBody(route, head, path))

@@ -21,6 +21,7 @@ Scopes ToldByDryRun(RouteId route, Scopes has) {
       return has.Has(Scope::kTransfersWrite) ? Scopes() : Scopes{Scope::kAccountsRead};
     case RouteId::kPostTransfer:
     case RouteId::kPostTransaction:
+    case RouteId::kSetChart:
       return {Scope::kAccountsRead};
     case RouteId::kPostHold:
     case RouteId::kVoidHold:

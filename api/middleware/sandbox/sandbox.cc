@@ -31,7 +31,8 @@ bool HasCursorOfBooks(RouteId route) {
   return route == RouteId::kListAccounts || route == RouteId::kListPostings ||
          route == RouteId::kListTransfers || route == RouteId::kListTransactions ||
          route == RouteId::kTrialBalanceAccounts || route == RouteId::kListEvents ||
-         route == RouteId::kListPeriods || route == RouteId::kListHolds;
+         route == RouteId::kListPeriods || route == RouteId::kListHolds || route == RouteId::kReadBalances ||
+         route == RouteId::kListUnclearedAccounts;
 }
 
 /// Stands before each such cursor.

@@ -115,6 +115,14 @@ Task<std::optional<OpenAccountResult>> TryToOpen(ApiContext& context, OpenAccoun
     SettleOpening(request.spec, &result);
   } else {
     result.account.spec = std::move(request.spec);
+    if (request.key.ledger.starts_with('!') || !IsAtLevel(kLevelOfCharts, context)) co_return result;
+    const absl::StatusOr<LedgerRules> rules =
+        co_await context.node.Ask(&LedgerService::ChangeRules, RulesRequest{request.key.ledger}, deadline);
+    if (!rules.ok()) {
+      result.failure = absl::UnavailableError("the ledger's chart could not be read");
+    } else if (rules->chart.strict() && rules->chart.ClassOf(request.key.id) == nullptr) {
+      result.status = OpenStatus::kWithoutClass;
+    }
   }
   co_return result;
 }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "api/v1/accounts/days.h"
+#include "api/v1/accounts/group_balances.h"
 #include "api/v1/common/future_times.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/kept_query.h"
@@ -90,6 +91,10 @@ Task<HttpResponse> GetBalance(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> GetTrialBalance(ApiContext& context, Call call) {
+  if (call.Parameter("prefix") != nullptr) {
+    HttpResponse response = co_await GetTrialBalanceOfPrefix(context, std::move(call));
+    co_return response;
+  }
   if (NamesDates(call)) {
     HttpResponse response = co_await GetBalancesOn(context, std::move(call));
     co_return response;

@@ -28,8 +28,10 @@ Task<HttpResponse> PutFourEyes(ApiContext& context, Call call) {
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   const bool has_new_asset =
       std::ranges::any_of(wish.amounts, [](const auto& rule) { return !HasPlainCode(rule.first); });
-  if (std::optional<HttpResponse> refused =
-          RefuseBelowLevel(has_new_asset ? kLevelOfOrders : 1, context, call))
+  if (std::optional<HttpResponse> refused = RefuseBelowLevel(wish.chart      ? kLevelOfCharts
+                                                             : has_new_asset ? kLevelOfOrders
+                                                                             : 1,
+                                                             context, call))
     co_return *std::move(refused);
   // Who comes second reads again: the first may have written the same.
   for (bool done = call.dry_run; !done;) {

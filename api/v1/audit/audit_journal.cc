@@ -6,6 +6,7 @@
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/query.h"
 #include "base/text/fields.h"
+#include "ledger/limits.h"
 
 namespace paxledger {
 
@@ -19,6 +20,14 @@ Task<HttpResponse> GetAuditPage(ApiContext& context, Call call) {
   std::vector<FieldError> errors;
   request.limit = ReadLimit(call, &errors);
   if (const std::string* after = call.Parameter("after")) request.after = *after;
+  if (call.route == RouteId::kAuditClassSums) {
+    const bool by_day = ReadFlagParameter(call, "by_day", &errors).value_or(false);
+    request.part = by_day ? AuditPageRequest::Part::kClassDays : AuditPageRequest::Part::kClassTotals;
+    const std::string* ledger = call.Parameter("ledger");
+    request.after = ledger == nullptr ? "" : *ledger;
+    if (request.after.empty() || request.after.size() > limits::kLedgerBytesMax)
+      errors.push_back(WrongParameter("ledger", "must be the name of a ledger, as the journal has it"));
+  }
   if (const std::string* from = call.Parameter("from")) {
     const std::optional<uint64_t> index = ParseUint64(*from);
     if (index.value_or(0) == 0)
@@ -28,6 +37,8 @@ Task<HttpResponse> GetAuditPage(ApiContext& context, Call call) {
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   absl::StatusOr<std::string> page =
       co_await context.node.Ask(&LedgerService::ReadAuditPage, std::move(request), call.deadline);
+  if (absl::IsNotFound(page.status()) && call.route == RouteId::kAuditClassSums)
+    co_return ProblemAt(ApiCode::kChartNotFound, call.path);
   if (!page.ok()) co_return ProblemAt(ApiCode::kUnavailable, call.path, std::string(page.status().message()));
   HttpResponse response;
   response.content_type = "application/octet-stream";

@@ -69,6 +69,15 @@ HttpResponse RenderReports(const audit::ReportStore& reports) {
   return response;
 }
 
+/// No id that a client chooses has a tilde, so the jobs of a ledger are apart from all others.
+std::string JobSuffixOf(const Call& call) { return call.ledger.empty() ? "" : "~" + call.ledger; }
+
+/// The routes of one ledger do what those of the cluster do, and `ledger` says which reports they are about.
+Call AsRoute(RouteId route, Call call) {
+  call.route = route;
+  return call;
+}
+
 /// What `work` makes of files, for which this thread does not wait. nullopt: the server stops.
 template <class T>
 Task<std::optional<T>> OnDisk(ApiContext& context, absl::AnyInvocable<T()> work) {
@@ -84,9 +93,15 @@ Task<std::optional<T>> OnDisk(ApiContext& context, absl::AnyInvocable<T()> work)
 Task<HttpResponse> PostAuditReport(ApiContext& context, Call call) {
   if (context.reports == nullptr) co_return ProblemAt(ApiCode::kNotFound, call.path);
   if (std::optional<HttpResponse> rejected = RejectFields(context, call)) co_return *std::move(rejected);
+  if (context.ledgers.Generation(call.ledger) != 0)
+    co_return ProblemAt(ApiCode::kNotFound, call.path,
+                        "a sandbox holds no real money, and has no audit reports");
+  call.route = RouteId::kPostAuditReport;
   const std::string id =
-      call.idempotency_key.empty() ? context.ids.Uuid7(context.clock.WallMicros()) : call.idempotency_key;
-  const std::string path = absl::StrCat("/v1/audit/reports/", id);
+      (call.idempotency_key.empty() ? context.ids.Uuid7(context.clock.WallMicros()) : call.idempotency_key) +
+      JobSuffixOf(call);
+  const std::string path =
+      absl::StrCat(call.ledger.empty() ? "/v1" : "/v1/ledgers/" + call.ledger, "/audit/reports/", id);
   // What was begun has its room.
   if (!call.idempotency_key.empty()) {
     call.id = id;
@@ -97,25 +112,25 @@ Task<HttpResponse> PostAuditReport(ApiContext& context, Call call) {
   const std::optional<absl::Status> room = co_await OnDisk(context, std::move(find));
   if (!room.has_value()) co_return AbandonedProblem(call.path);
   if (!room->ok()) co_return ProblemAt(ApiCode::kUnavailable, call.path, std::string(room->message()));
-  const absl::StatusOr<audit::BegunJob> job =
-      context.jobs.StartOrFind(kKind, id, Digest{},
-                               [reports = context.reports, by = std::string(call.permit.key_name)](
-                                   audit::JobRun& run) { return reports->Run(run, by); });
+  const absl::StatusOr<audit::BegunJob> job = context.jobs.StartOrFind(
+      kKind, id, Digest{},
+      [reports = context.reports, by = std::string(call.permit.key_name),
+       ledger = call.ledger](audit::JobRun& run) { return reports->Run(run, by, ledger); });
   if (!job.ok()) co_return ProblemAt(ApiCode::kOverloaded, call.path, std::string(job.status().message()));
   co_return RenderStarted(*job, path);
 }
 
 Task<HttpResponse> GetAuditReports(ApiContext& context, Call call) {
-  return JobAnywhere(context, std::move(call));
+  return JobAnywhere(context, AsRoute(RouteId::kListAuditReports, std::move(call)));
 }
 Task<HttpResponse> GetAuditReport(ApiContext& context, Call call) {
-  return JobAnywhere(context, std::move(call));
+  return JobAnywhere(context, AsRoute(RouteId::kReadAuditReport, std::move(call)));
 }
 
 Task<HttpResponse> ReportsHere(ApiContext& context, Call call) {
   if (context.reports == nullptr) co_return ProblemAt(ApiCode::kNotFound, call.path);
-  absl::AnyInvocable<HttpResponse()> read = [&reports = context.reports->reports()] {
-    return RenderReports(reports);
+  absl::AnyInvocable<HttpResponse()> read = [desk = context.reports, ledger = call.ledger] {
+    return ledger.empty() ? RenderReports(desk->reports()) : RenderReports(desk->ReportsOf(ledger));
   };
   std::optional<HttpResponse> response = co_await OnDisk(context, std::move(read));
   co_return response.has_value() ? *std::move(response) : AbandonedProblem(call.path);
@@ -124,13 +139,15 @@ Task<HttpResponse> ReportsHere(ApiContext& context, Call call) {
 Task<HttpResponse> ReportHere(ApiContext& context, Call call) {
   if (context.reports == nullptr) co_return ProblemAt(ApiCode::kNotFound, call.path);
   if (call.id.size() == kReportIdBytes) {
-    absl::AnyInvocable<HttpResponse()> read = [&reports = context.reports->reports(), call] {
-      return RenderReport(reports, call);
+    absl::AnyInvocable<HttpResponse()> read = [desk = context.reports, call] {
+      return call.ledger.empty() ? RenderReport(desk->reports(), call)
+                                 : RenderReport(desk->ReportsOf(call.ledger), call);
     };
     std::optional<HttpResponse> response = co_await OnDisk(context, std::move(read));
     if (!response.has_value()) co_return AbandonedProblem(call.path);
     if (response->status != 404) co_return *std::move(response);
   }
+  if (!call.id.ends_with(JobSuffixOf(call))) co_return ProblemAt(ApiCode::kNotFound, call.path);
   const std::optional<audit::JobView> job = context.jobs.Find(kKind, call.id);
   co_return job.has_value() ? RenderJob(*job, call) : ProblemAt(ApiCode::kNotFound, call.path);
 }

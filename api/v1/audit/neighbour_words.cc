@@ -25,6 +25,11 @@ uint8_t NumberOf(const std::array<T, n>& names, const T& name) {
   return at == names.end() ? 0 : static_cast<uint8_t>(at - names.begin() + 1);
 }
 
+bool IsOfLedgersReports(const Call& call) {
+  return !call.ledger.empty() &&
+         NumberOf(kRoutes, call.route) <= NumberOf(kRoutes, RouteId::kPostAuditReport);
+}
+
 }  // namespace
 
 std::string EncodeNeighbourQuestion(const NeighbourQuestion& question) {
@@ -37,6 +42,7 @@ std::string EncodeNeighbourQuestion(const NeighbourQuestion& question) {
   out.Bytes(question.call.accept);
   out.Raw(question.body.view());
   out.Varint(question.offset);
+  if (IsOfLedgersReports(question.call)) out.Bytes(question.call.ledger);  // from level 9 on
   return bytes;
 }
 
@@ -50,6 +56,7 @@ std::optional<NeighbourQuestion> DecodeNeighbourQuestion(std::string_view bytes)
   question.call.accept = in.Bytes();
   question.body = Digest::FromRaw(in.Raw(sizeof(question.body.bytes)));
   question.offset = in.Varint();
+  if (in.remaining() > 0) question.call.ledger = in.Bytes();
   if (!in.AtEnd() || version != kVersion || route == 0 || route > kRoutes.size()) return std::nullopt;
   question.call.route = kRoutes[route - size_t{1}];
   return question;

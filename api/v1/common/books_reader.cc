@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "api/middleware/overload/background.h"
+#include "txn/index/index_head.h"
 #include "txn/shard/limits.h"
 
 namespace paxledger {
@@ -77,6 +78,33 @@ Task<absl::StatusOr<audit::PostedSums>> BooksReader::ReadSums(std::string accoun
   if (page->lines.empty()) co_return audit::PostedSums{};
   const LedgerLine& last = page->lines.front().line;
   co_return audit::PostedSums{last.debits_after, last.credits_after};
+}
+
+Task<absl::StatusOr<DaysPage>> BooksReader::ReadDays(DaysRequest request) {
+  const bool rested = co_await GiveWay();
+  request.ledger = ledger_;
+  request.cut = std::max(at_, LogTime{1});
+  request.edition = EditionOf(IndexKind::kDays, rules_);
+  request.limit = rested ? kItemsBesidePayments : kAccountsPerPage;
+  for (int attempt = 1;; ++attempt) {
+    absl::StatusOr<DaysPage> page =
+        co_await context_.node.Ask(&LedgerService::ReadDays, request, NextDeadline(context_));
+    if (page.ok() || attempt == kAttemptsMax || !MayTryAgain(page.status())) co_return page;
+  }
+}
+
+Task<absl::StatusOr<DayLinesPage>> BooksReader::ReadDayLines(DayLinesRequest request) {
+  const bool rested = co_await GiveWay();
+  request.ledger = ledger_;
+  request.cut = std::max(at_, LogTime{1});
+  request.edition = EditionOf(IndexKind::kDays, rules_);
+  request.limit = rested ? kItemsBesidePayments : limits::kPageItemsMax;
+  request.only_lines = true;
+  for (int attempt = 1;; ++attempt) {
+    absl::StatusOr<DayLinesPage> page =
+        co_await context_.node.Ask(&LedgerService::ReadDayLines, request, NextDeadline(context_));
+    if (page.ok() || attempt == kAttemptsMax || !MayTryAgain(page.status())) co_return page;
+  }
 }
 
 Task<absl::StatusOr<StatementPage>> BooksReader::Read(StatementRequest request) {

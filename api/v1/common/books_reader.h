@@ -17,8 +17,8 @@ namespace paxledger {
 /// Threads: the context's.
 class BooksReader {
  public:
-  BooksReader(ApiContext& context, std::string ledger, LogTime at)
-      : context_(context), ledger_(std::move(ledger)), at_(at) {}
+  BooksReader(ApiContext& context, std::string ledger, LogTime at, LedgerRules rules = {})
+      : context_(context), ledger_(std::move(ledger)), at_(at), rules_(std::move(rules)) {}
 
   /// Has all shards close their past up to `at`, or, where that is 0, up to a time that holds all that was acknowledged before; says
   /// which.
@@ -28,6 +28,7 @@ class BooksReader {
 
   const std::string& ledger() const { return ledger_; }
   LogTime at() const { return at_; }
+  const LedgerRules& rules() const { return rules_; }
 
   /// Accounts behind `after`, in order of id; also those that were opened later.
   Task<absl::StatusOr<AccountPage>> ReadAccounts(std::string after);
@@ -37,6 +38,11 @@ class BooksReader {
   /// What had been posted at `until`, which is not later than `at`.
   Task<absl::StatusOr<audit::PostedSums>> ReadSums(std::string account, LogTime until);
 
+  // By business day. Both fill in the ledger, the moment and the page size.
+  // Errors: kAlreadyExists  the calendar is no longer that of `rules`; kFailedPrecondition  the index is being built
+  Task<absl::StatusOr<DaysPage>> ReadDays(DaysRequest request);
+  Task<absl::StatusOr<DayLinesPage>> ReadDayLines(DayLinesRequest request);
+
  private:
   /// False: there are no payments to give way to.
   Task<bool> GiveWay();
@@ -45,6 +51,7 @@ class BooksReader {
   ApiContext& context_;
   std::string ledger_;
   LogTime at_;
+  LedgerRules rules_;
   int64_t rested_us_ = context_.clock.MonotonicMicros();  // when last
 };
 

@@ -24,11 +24,13 @@ class StatementExport : public ExportStream {
   Task<absl::StatusOr<Step>> Continue(std::string* out) override;
 
  private:
+  Task<absl::StatusOr<StatementPage>> ReadNext();
+
   BooksReader books_;
   const audit::Camt053Writer writer_;
   audit::PostedSums sums_;  // opening, and all entries that were written
   bool has_head_ = false;
-  std::optional<LineKey> after_;
+  std::optional<DayLinesRequest::Place> after_;
 };
 
 }  // namespace paxledger

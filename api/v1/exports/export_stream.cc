@@ -13,11 +13,35 @@ constexpr int64_t kPieceUs = 500'000;  // a piece is sent after this time, howev
 
 }  // namespace
 
-audit::ExportedTransfer ExportedLine(const StatementLine& line, const LedgerKey& account,
-                                     std::string_view asset) {
-  const audit::AccountName own{account.ledger, account.id};
-  const audit::AccountName other{line.counterpart_ledger.empty() ? own.ledger : line.counterpart_ledger,
-                                 line.counterpart};
+audit::AccountName ExportedAccount(const BooksReader& books, std::string_view id) {
+  const Chart& chart = books.rules().chart;
+  if (chart.empty()) return {books.ledger(), id};
+  const AccountClass* of = chart.ClassOf(id);
+  static_assert(static_cast<int>(audit::ExportedType::kExpense) == static_cast<int>(AccountType::kExpense));
+  return {books.ledger(), id,
+          of == nullptr ? audit::ExportedType::kNoClass : static_cast<audit::ExportedType>(of->type)};
+}
+
+bool IsToldByOtherAccount(const StatementLine& line) {
+  return line.line.side == Side::kCredit && line.counterpart_ledger.empty();
+}
+
+void BeginJournal(const BooksReader& books, std::string_view account, const audit::JournalWriter& writer,
+                  std::string* out) {
+  writer.Begin(absl::StrCat("ledger ", books.ledger(), account.empty() ? "" : ", account ", ToAbsl(account)),
+               books.at().value, out);
+  if (!books.rules().chart.empty()) writer.DeclareTypes(out);
+}
+
+audit::ExportedTransfer ExportedLine(const BooksReader& books, const StatementLine& line,
+                                     std::string_view account, std::string_view asset) {
+  const audit::AccountName own = ExportedAccount(books, account);
+  const audit::ExportedType foreign =
+      books.rules().chart.empty() ? audit::ExportedType::kNoChart : audit::ExportedType::kOfOtherLedger;
+  const audit::AccountName other =
+      line.counterpart_ledger.empty()
+          ? ExportedAccount(books, line.counterpart)
+          : audit::AccountName{line.counterpart_ledger, line.counterpart, foreign};
   const bool debited = line.line.side == Side::kDebit;
   audit::ExportedTransfer transfer;
   transfer.id = line.transfer_id;
@@ -28,6 +52,10 @@ audit::ExportedTransfer ExportedLine(const StatementLine& line, const LedgerKey&
   transfer.committed_at_us = line.line.key.committed_at.value;
   transfer.effective_at_us = line.effective_at_us;
   if (line.effective_on.has_value()) transfer.effective_day = line.effective_on->value;
+  const LogTime dated =
+      line.effective_at_us != 0 ? LogTime{line.effective_at_us} : line.line.key.committed_at;
+  transfer.business_day = line.effective_on.value_or(books.rules().calendar.DateOf(dated)).value;
+  if (line.concerns.has_value()) transfer.concerns = line.concerns->value;
   transfer.code = line.code;
   transfer.reference = line.reference;
   transfer.original_id = line.original->id;
@@ -72,15 +100,9 @@ Task<std::optional<std::string>> ExportStream::Next() {
   co_return piece;
 }
 
-std::string JournalExport::Title() const {
-  std::string title = absl::StrCat("ledger ", books_.ledger());
-  if (request_.account.has_value()) absl::StrAppend(&title, ", account ", request_.account->key.id);
-  return title;
-}
-
 Task<absl::StatusOr<ExportStream::Step>> JournalExport::Continue(std::string* out) {
   if (part_ == Part::kHead) {
-    writer_.Begin(Title(), books_.at().value, out);
+    BeginJournal(books_, request_.account.has_value() ? request_.account->key.id : "", writer_, out);
     NextPart();
     co_return Step::kMore;
   }
@@ -89,8 +111,7 @@ Task<absl::StatusOr<ExportStream::Step>> JournalExport::Continue(std::string* ou
     if (!moved.ok()) co_return moved;
     if (!account_.has_value()) NextPart();
     if (part_ != Part::kEnd) co_return Step::kMore;
-    // Not every reader learns that a connection broke; a file without this line is a part.
-    out->append("; end of the export\n");
+    out->append(kEndOfJournal);
     co_return Step::kLast;
   }
   absl::Status written = co_await WriteAccount(out);
@@ -134,7 +155,7 @@ Task<absl::Status> JournalExport::WriteAccount(std::string* out) {
     case Part::kEnd:
       break;
     case Part::kAccounts:
-      writer_.DeclareAccount({account_->key.ledger, account_->key.id}, account_->account.opened_at.value,
+      writer_.DeclareAccount(ExportedAccount(books_, account_->key.id), account_->account.opened_at.value,
                              out);
       account_.reset();
       break;
@@ -158,7 +179,7 @@ Task<absl::Status> JournalExport::WriteAccount(std::string* out) {
 }
 
 void JournalExport::WriteBalance(const audit::PostedSums& sums, std::string* out) const {
-  writer_.AssertBalance({account_->key.ledger, account_->key.id}, account_->account.spec.asset, sums,
+  writer_.AssertBalance(ExportedAccount(books_, account_->key.id), account_->account.spec.asset, sums,
                         books_.at().value, out);
 }
 
@@ -171,17 +192,15 @@ Task<absl::Status> JournalExport::WriteTransfers(std::string* out) {
     if (!before.ok()) co_return before.status();
     sums_ = *before;
     if (before->debits != before->credits) {
-      writer_.BringForward({account_->key.ledger, account_->key.id}, asset, *before, request_.from.value,
+      writer_.BringForward(ExportedAccount(books_, account_->key.id), asset, *before, request_.from.value,
                            out);
     }
   }
   absl::StatusOr<StatementPage> page = co_await books_.ReadLines(account_->key.id, request_.from, after_);
   if (!page.ok()) co_return page.status();
   for (const StatementLine& line : page->lines) {
-    // Of a whole ledger, the account that is debited tells of it, unless that is in another ledger.
-    const bool told_elsewhere =
-        !request_.account.has_value() && line.line.side == Side::kCredit && line.counterpart_ledger.empty();
-    if (!told_elsewhere) writer_.AddTransfer(ExportedLine(line, account_->key, asset), out);
+    if (request_.account.has_value() || !IsToldByOtherAccount(line))
+      writer_.AddTransfer(ExportedLine(books_, line, account_->key.id, asset), out);
   }
   after_.reset();
   if (page->lines.empty()) co_return absl::OkStatus();

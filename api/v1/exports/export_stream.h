@@ -43,9 +43,19 @@ class ExportStream : public BodyStream {
   bool begun_ = false;
 };
 
-/// The transfer of a line of `account`'s statement. Borrows all three.
-audit::ExportedTransfer ExportedLine(const StatementLine& line, const LedgerKey& account,
-                                     std::string_view asset);
+/// An account of the exported ledger, with its type. Borrows `id` and `books`.
+audit::AccountName ExportedAccount(const BooksReader& books, std::string_view id);
+/// The transfer of a line of `account`'s statement. Borrows all that it is given.
+audit::ExportedTransfer ExportedLine(const BooksReader& books, const StatementLine& line,
+                                     std::string_view account, std::string_view asset);
+/// Whether the journal of a whole ledger has the line's transfer under its other account: the one that it debits, unless that is in
+/// another ledger.
+bool IsToldByOtherAccount(const StatementLine& line);
+/// `account`: empty for the whole ledger.
+void BeginJournal(const BooksReader& books, std::string_view account, const audit::JournalWriter& writer,
+                  std::string* out);
+/// Not every reader learns that a connection broke; a file without this line is a part.
+inline constexpr std::string_view kEndOfJournal = "; end of the export\n";
 
 /// What a journal is made of: a ledger or one account of it.
 struct JournalRequest {
@@ -76,7 +86,6 @@ class JournalExport : public ExportStream {
   Task<absl::Status> WriteTransfers(std::string* out);
   void WriteBalance(const audit::PostedSums& sums, std::string* out) const;
   void NextPart();
-  std::string Title() const;
 
   BooksReader books_;
   const JournalRequest request_;

@@ -8,9 +8,12 @@
 #include "api/v1/common/books_reader.h"
 #include "api/v1/common/future_times.h"
 #include "api/v1/common/handlers.h"
+#include "api/v1/common/kept_query.h"
 #include "api/v1/common/query.h"
+#include "api/v1/exports/day_journal.h"
 #include "api/v1/exports/export_statement.h"
 #include "api/v1/exports/export_stream.h"
+#include "base/level.h"
 #include "base/text/fields.h"
 
 namespace paxledger {
@@ -22,6 +25,7 @@ struct ExportQuery {
   std::string account;                          // empty: all
   LogTime from;
   LogTime until;  // 0: now
+  DateRange days;
   std::vector<FieldError> errors;
 };
 
@@ -49,6 +53,10 @@ ExportQuery ReadExportQuery(const Call& call) {
   query.until = ReadTimeParameter(call, "until", &query.errors).value_or(LogTime{});
   if (query.until != LogTime{} && query.from > query.until)
     query.errors.push_back(WrongParameter("from", "is later than the end of the export"));
+  query.days = ReadDateRange(call, &query.errors);
+  if (NamesDates(call))
+    RefuseBeside(call, "from_date or until_date, which select by business day instead of commit time",
+                 {"from", "until"}, &query.errors);
   if (const std::string* account = call.Parameter("account")) {
     query.account = *account;
     if (!IsLongId(query.account))
@@ -93,11 +101,68 @@ HttpResponse StreamStatement(ApiContext& context, Slots::Slot slot, BooksReader 
       std::make_shared<StatementExport>(context, std::move(slot), std::move(books), std::move(writer)));
 }
 
+/// Without a first day, a statement begins with the day of its first line, or with its last day if it has none.
+Task<absl::StatusOr<audit::Camt053Head>> ReadHeadOfDays(BooksReader& books, DaysRequest request,
+                                                        DatedAccount account) {
+  Date first = request.from;
+  if (first == kDateMin) {
+    const absl::StatusOr<DayLinesPage> lines =
+        co_await books.ReadDayLines({{}, account.id, kDateMin, request.through});
+    if (!lines.ok()) co_return lines.status();
+    first = lines->page.lines.empty() ? request.through : lines->page.lines.front().date.value_or(first);
+  }
+  const Calendar& calendar = books.rules().calendar;
+  co_return audit::Camt053Head{books.ledger(),
+                               account.id,
+                               account.asset,
+                               calendar.BeginOf(first).value,
+                               calendar.EndOf(request.through).value - 1,
+                               {account.before.debits, account.before.credits},
+                               {account.through.debits, account.through.credits},
+                               audit::ExportedDays{first.value, request.through.value},
+                               books.at().value};
+}
+
+Task<HttpResponse> ExportDays(ApiContext& context, const Call& call, ExportQuery query, Slots::Slot slot,
+                              BooksReader books) {
+  const Date today = books.rules().calendar.DateOf(std::max(books.at(), LogTime{context.clock.WallMicros()}));
+  DaysRequest request{{},
+                      query.account.empty() ? DaysRequest::Of::kAccounts : DaysRequest::Of::kAccount,
+                      query.days.from.value_or(kDateMin),
+                      query.days.until.value_or(today),
+                      {},
+                      query.account};
+  if (request.from > request.through)
+    co_return RenderFieldErrors({WrongParameter("from_date", "is after today: give an until_date too")},
+                                call.path);
+  const auto problem = [&call](const absl::Status& status) {
+    return ReadProblem(absl::IsAlreadyExists(status)
+                           ? absl::UnavailableError("the ledger's calendar is being changed")
+                           : status,
+                       ApiCode::kAccountNotFound, call.path);
+  };
+  absl::StatusOr<DaysPage> page = co_await books.ReadDays(request);
+  if (!page.ok()) co_return problem(page.status());
+  if (!query.journal.has_value()) {
+    absl::StatusOr<audit::Camt053Head> head = co_await ReadHeadOfDays(books, request, page->accounts.front());
+    if (!head.ok()) co_return problem(head.status());
+    co_return StreamStatement(context, std::move(slot), std::move(books), *std::move(head), call.path);
+  }
+  const LogTime at = books.at();
+  co_return Streamed(
+      "text/plain; charset=utf-8", at,
+      std::make_shared<DayJournalExport>(context, std::move(slot), std::move(books), *query.journal,
+                                         std::move(request), *std::move(page)));
+}
+
 }  // namespace
 
 Task<HttpResponse> GetExport(ApiContext& context, Call call) {
   ExportQuery query = ReadExportQuery(call);
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
+  if (std::optional<HttpResponse> refused =
+          NamesDates(call) ? RefuseBelowLevel5(context, call) : std::nullopt)
+    co_return *std::move(refused);
   const FieldError in_future =
       query.until == LogTime{}
           ? WrongParameter("from", "is later than the end of the export")
@@ -114,7 +179,16 @@ Task<HttpResponse> GetExport(ApiContext& context, Call call) {
   if (at.ok() && *at < query.from)
     at = co_await BooksReader::Close(context, call.ledger, query.from, call.deadline);
   if (!at.ok()) co_return ProblemOfReadAt(at.status(), ApiCode::kLedgerNotFound, call, in_future);
-  BooksReader books(context, call.ledger, *at);
+  absl::StatusOr<LedgerRules> rules = LedgerRules{};
+  if (IsAtLevel(kLevelOfCorrections, context))
+    rules = co_await context.node.Ask(&LedgerService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
+  if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
+  BooksReader books(context, call.ledger, *at, *std::move(rules));
+  if (NamesDates(call)) {
+    HttpResponse response =
+        co_await ExportDays(context, call, std::move(query), std::move(slot), std::move(books));
+    co_return response;
+  }
   std::optional<AccountRow> account;
   if (!query.account.empty()) {
     const LedgerKey key{call.ledger, query.account};

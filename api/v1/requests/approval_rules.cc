@@ -43,6 +43,8 @@ FourEyes ParseFourEyes(JsonValue value, std::string ledger, std::vector<FieldErr
       ReadAmounts(fields, *at, &rules);
     } else if (name == "periods") {
       fields.Flag(name, *at, &rules.periods);
+    } else if (name == "chart") {
+      fields.Flag(name, *at, &rules.chart);
     } else if (name != "ledger") {
       fields.Unknown(name);
     } else if (!(*at).is_string() || (*at).text() != rules.ledger) {  // what was read may be sent back

@@ -21,6 +21,7 @@ void AppendLine(std::string* out, const StatementLine& line, Side normal_side) {
   AddTime(to, "effective_at", line.effective_at_us);
   AddDate(to, "effective_date", line.effective_on);
   AddDate(to, "date", line.date);
+  AddDate(to, "concerns", line.concerns);
   to.TextOrNull("code", line.code).TextOrNull("reference", line.reference);
   AddOriginal(to, *line.original);
   AddPostedTotals(to, normal_side, posting.debits_after, posting.credits_after);

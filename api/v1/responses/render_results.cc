@@ -62,6 +62,9 @@ struct OpenedAs {
 
 /// Why nothing happened; empty where something did, or was there.
 std::string DetailOf(const OpenAccountResult& result) {
+  if (result.failure.ok() && result.status == OpenStatus::kWithoutClass)
+    return "no pattern of the ledger's chart matches the id, so no account was created. Check the id, or add "
+           "a class for it";
   if (result.failure.ok()) return "";
   return absl::StrCat(result.failure.message(), "; this attempt created no account. Retry the same request");
 }
@@ -75,6 +78,8 @@ OpenedAs Describe(const OpenAccountResult& result) {
         return {"exists", std::nullopt};
       case OpenStatus::kExistsWithOtherFields:
         return {"refused", KindOf(ApiCode::kAccountExistsWithOtherFields)};
+      case OpenStatus::kWithoutClass:
+        return {"refused", KindOf(ApiCode::kAccountWithoutClass)};
     }
   }
   switch (result.failure.code()) {

@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 #include <boost/url/encode.hpp>
 #include <boost/url/rfc/pchars.hpp>
+#include <boost/url/rfc/unreserved_chars.hpp>
 #include <utility>
 
 #include "absl/status/status.h"
@@ -118,6 +119,52 @@ ClientRequest CancelRequest(std::string_view ledger, CancelTarget target, std::s
                                  target == CancelTarget::kTransfer ? "/transfers/" : "/transactions/",
                                  segment(id), "/cancel"),
           .body = "{}"};
+}
+
+namespace {
+
+using QueryFields = std::vector<std::pair<std::string_view, std::string_view>>;
+
+std::string LedgerTarget(std::string_view ledger, std::string_view path, const QueryFields& query) {
+  std::string target =
+      absl::StrCat("/v1/ledgers/", boost::urls::encode(ledger, boost::urls::pchars), ToAbsl(path));
+  const char* separator = "?";
+  for (const auto& [name, value] : query) {
+    if (value.empty()) continue;
+    absl::StrAppend(&target, std::exchange(separator, "&"), ToAbsl(name), "=",
+                    boost::urls::encode(value, boost::urls::unreserved_chars));
+  }
+  return target;
+}
+
+}  // namespace
+
+ClientRequest SetChartRequest(std::string_view ledger, std::string chart_json,
+                              std::optional<uint64_t> if_version) {
+  return {.method = HttpMethod::kPut,
+          .target = LedgerTarget(ledger, "/chart", {}),
+          .body = std::move(chart_json),
+          .if_match = if_version.has_value() ? absl::StrCat("\"", *if_version, "\"") : ""};
+}
+
+ClientRequest GroupBalancesRequest(std::string_view ledger, const BalancesQuery& query) {
+  QueryFields fields = {{"match", query.match},
+                        {"group_by", query.group_by},
+                        {"at", query.at},
+                        {"on", query.on},
+                        {"cursor", query.cursor}};
+  for (const std::string& id : query.accounts) fields.emplace_back("account", id);
+  return {.target = LedgerTarget(ledger, "/balances", fields)};
+}
+
+ClientRequest BalanceSheetRequest(std::string_view ledger, std::string_view on) {
+  return {.target = LedgerTarget(ledger, "/reports/balance-sheet", {{"on", on}})};
+}
+
+ClientRequest IncomeStatementRequest(std::string_view ledger, std::string_view from_date,
+                                     std::string_view until_date) {
+  return {.target = LedgerTarget(ledger, "/reports/income-statement",
+                                 {{"from_date", from_date}, {"until_date", until_date}})};
 }
 
 void AppendAccountJson(std::string* out, const AccountFields& account) {

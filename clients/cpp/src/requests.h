@@ -60,6 +60,26 @@ struct AccountFields {
 };
 void AppendAccountJson(std::string* out, const AccountFields& account);
 
+/// Replaces the chart of accounts. `chart_json` is a `NewChart`. With `if_version`, only if that is the current version; 0 means that there is
+/// none. It is safe to send again.
+ClientRequest SetChartRequest(std::string_view ledger, std::string chart_json,
+                              std::optional<uint64_t> if_version = std::nullopt);
+
+/// The parameters of `GET .../balances`. Empty ones are left out, and none is percent-encoded.
+struct BalancesQuery {
+  std::string_view match = {};
+  std::string_view group_by = {};
+  std::span<const std::string> accounts = {};
+  std::string_view at = {};
+  std::string_view on = {};
+  std::string_view cursor = {};
+};
+ClientRequest GroupBalancesRequest(std::string_view ledger, const BalancesQuery& query);
+/// Dates are business days, such as "2026-03-31". Empty ones have the defaults of the API.
+ClientRequest BalanceSheetRequest(std::string_view ledger, std::string_view on);
+ClientRequest IncomeStatementRequest(std::string_view ledger, std::string_view from_date,
+                                     std::string_view until_date);
+
 /// What became of one item of a batch.
 enum class ItemStatus : uint8_t {
   kPosted,

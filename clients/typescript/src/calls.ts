@@ -28,7 +28,7 @@ export interface Request extends CallOptions {
   method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
   /** Such as `/v1/ledgers`. */
   path: string;
-  query?: Record<string, string | number | bigint | boolean | undefined> | undefined;
+  query?: Record<string, string | number | bigint | boolean | readonly string[] | undefined> | undefined;
   body?: unknown;
   /** Sent as `Idempotency-Key`. A POST without one is not sent again once it may have had an effect. */
   id?: string | undefined;
@@ -86,7 +86,7 @@ const PROBE_SHARE = 0.01; // of what a level refuses is sent all the same
 function targetOf({ path, query = {} }: Request): string {
   if (!path.startsWith("/")) throw new TypeError(`the path '${path}' does not begin with /`);
   const given = Object.entries(query).filter(([, value]) => value !== undefined);
-  const pairs = given.map(([name, value]) => `${encodeURIComponent(name)}=${encodeURIComponent(String(value))}`);
+  const pairs = given.flatMap(([name, value]) => [value].flat().map((one) => `${encodeURIComponent(name)}=${encodeURIComponent(String(one))}`));
   return pairs.length === 0 ? path : `${path}?${pairs.join("&")}`;
 }
 

@@ -6,6 +6,7 @@ import type { Account, Cancelled, LedgerEvent, NewAccount, NewTransaction, NewTr
 import { makeId } from "./wire.js";
 
 type Item = Received<"PostedItem"> & { id: string };
+type Balances = Omit<Received<"GroupBalances">, "data"> & { data: Received<"NamedBalance">[] };
 
 interface Page<T> {
   data: T[];
@@ -150,6 +151,39 @@ export class Ledger {
     return this.#pages(`/accounts/${segment(account)}/postings`, query, options);
   }
 
+  /** Stores a new version of the chart of accounts. With `ifVersion`, only if that is the current one; 0 means that there is none. */
+  async setChart(chart: Sent<"NewChart">, { ifVersion, ...options }: CallOptions & { ifVersion?: number } = {}): Promise<Received<"Chart">> {
+    const headers = { ...options.headers, ...(ifVersion === undefined ? {} : { "if-match": `"${ifVersion}"` }) };
+    return (await this.#calls.run<Received<"Chart">>({ ...options, headers, method: "PUT", path: `${this.#path}/chart`, body: chart })).body;
+  }
+
+  readChart(query: Query<"readChart"> = {}, options?: CallOptions): Promise<Received<"Chart">> {
+    return this.#get("/chart", query, options);
+  }
+
+  /** The sums over a group of accounts, from all pages. All rows are of one moment. */
+  sums(query: Omit<Query<"readBalances">, "account"> = {}, options?: CallOptions): AsyncGenerator<Received<"GroupSum">> {
+    return this.#pages("/balances", query, options);
+  }
+
+  /** The balances of up to 1,000 accounts at one moment. */
+  balances(accounts: readonly [string, ...string[]], query: Pick<Query<"readBalances">, "at" | "on"> = {}, options?: CallOptions): Promise<Balances> {
+    return this.#get("/balances", { ...query, account: accounts }, options);
+  }
+
+  balanceSheet(query: Omit<Query<"readBalanceSheet">, "format"> = {}, options?: CallOptions): Promise<Received<"BalanceSheet">> {
+    return this.#get("/reports/balance-sheet", query, options);
+  }
+
+  incomeStatement(query: Omit<Query<"readIncomeStatement">, "format"> = {}, options?: CallOptions): Promise<Received<"IncomeStatement">> {
+    return this.#get("/reports/income-statement", query, options);
+  }
+
+  /** The accounts that should return to zero and have not, from all pages. */
+  unclearedAccounts(query: Query<"listUnclearedAccounts"> = {}, options?: CallOptions): AsyncGenerator<Received<"UnclearedAccounts">["data"][number]> {
+    return this.#pages("/uncleared-accounts", query, options);
+  }
+
   /**
    * Follows what happens, page by page, through any data centre, until the `signal` ends it. Store `cursor` with what you did for the page,
    * and begin with it next time: then no event is missed or seen twice.
@@ -221,6 +255,10 @@ export class Ledger {
   async #cancel<T>(kind: string, id: string, options: CallOptions | undefined): Promise<T> {
     const path = `${this.#path}/${kind}/${segment(id)}/cancel`;
     return (await this.#calls.run<T>({ ...options, method: "POST", path, body: {}, id, repeats: true })).body;
+  }
+
+  async #get<T>(path: string, query: Request["query"], options: CallOptions | undefined): Promise<T> {
+    return (await this.#calls.run<T>({ ...options, method: "GET", path: this.#path + path, query, shape: "list" })).body;
   }
 
   async #read<T>(kind: string, id: string, query: Request["query"], options: CallOptions | undefined): Promise<T> {

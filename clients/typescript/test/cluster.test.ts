@@ -75,6 +75,22 @@ test("an order is held, adjusted, captured and refunded as one", async () => {
   assert.equal((await ledger.readAccount("alice")).balances.available, "330");
 });
 
+test("a chart opens accounts, and gives sums and reports", async () => {
+  const ledger = await books("charts");
+  const wallets = { match: "user:*", type: "liability", clears_within_hours: 1, open_on_first_credit: { asset: "USD/2", overdraft: 0n } } as const;
+  await ledger.setChart({ classes: [{ match: "bank", type: "asset" }, { match: "alice", type: "revenue" }, wallets] }, { ifVersion: 0 });
+  await assert.rejects(ledger.setChart({ classes: [] }, { ifVersion: 0 }), ProblemError);
+  assert.equal((await ledger.readChart()).version, 1);
+  for (const credit_account of ["user:1", "user:2", "alice"]) await ledger.postTransfer({ ...IN, credit_account, amount: 5n });
+  const sums = await all(ledger.sums({ match: "user:*", group_by: "2", limit: 1 }));
+  assert.deepEqual(sums.map((sum) => [sum.group, sum.credit_balances]), [["user:1", "5"], ["user:2", "5"]]);
+  const { data, not_found } = await ledger.balances(["user:2", "bank", "nobody"]);
+  assert.deepEqual([data.map((row) => row.balances.balance), not_found], [["5", "-15"], ["nobody"]]);
+  assert.equal((await ledger.balanceSheet()).data[0]?.liabilities, "10");
+  assert.equal((await ledger.incomeStatement()).data[0]?.net_income, "5");
+  assert.equal((await all(ledger.unclearedAccounts())).length, 2);
+});
+
 test("a cancelled id books nothing, and a request that came first is returned", async () => {
   const ledger = await books("cancellations");
   await ledger.postTransfer({ id: "first", ...IN, amount: 3n });

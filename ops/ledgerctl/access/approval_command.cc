@@ -133,9 +133,10 @@ void PrintRules(const boost::json::object& rules) {
     const std::string asset(member.key());
     Say("refunds and limits in %s need approval at %s or more\n", asset, JsonMoney(amounts, asset, asset));
   }
+  if (JsonTrue(rules, "chart")) Say("changing the chart of accounts needs approval\n");
   if (JsonTrue(rules, "periods")) {
     Say("closing a period needs approval\n");
-  } else if (amounts.empty()) {
+  } else if (amounts.empty() && !JsonTrue(rules, "chart")) {
     Say("nothing needs approval in ledger %s\n", JsonText(rules, "ledger"));
   }
 }
@@ -144,21 +145,27 @@ absl::StatusOr<std::string> RulesBody(const Words& wishes) {
   if (wishes == Words{"none"}) return "{}";
   boost::json::object amounts;
   bool periods = false;
+  bool chart = false;
   for (const std::string& wish : wishes) {
     periods = periods || wish == "periods";
-    if (wish == "periods") continue;
+    chart = chart || wish == "chart";
+    if (wish == "periods" || wish == "chart") continue;
     const size_t equals = wish.find('=');
     const std::string asset = wish.substr(0, equals);
     if (equals == std::string::npos || !IsAsset(asset) || amounts.contains(asset))
-      return absl::InvalidArgumentError(absl::StrCat(
-          "'", wish,
-          "' must be 'periods' or ASSET=AMOUNT, such as USD/2=1000.00, and each asset may appear only once"));
+      return absl::InvalidArgumentError(absl::StrCat("'", wish,
+                                                     "' must be 'periods', 'chart' or ASSET=AMOUNT, such as "
+                                                     "USD/2=1000.00, and each asset may appear only once"));
     const absl::StatusOr<Uint128> amount = InMinorUnits(wish.substr(equals + 1), asset);
     if (!amount.ok()) return amount.status();
     amounts[asset] = FormatDecimal(*amount, 0);
   }
   std::string body;
-  JsonFields(&body).Json("amounts", boost::json::serialize(amounts)).Flag("periods", periods);
+  {
+    JsonFields to(&body);
+    to.Json("amounts", boost::json::serialize(amounts)).Flag("periods", periods);
+    if (chart) to.Flag("chart", true);  // an earlier release rejects the field
+  }
   return body;
 }
 

@@ -113,6 +113,7 @@ Usage: ledgerctl approval rules [RULE...] [flags]
 The rules that you give replace all current ones. Once a ledger has rules, changing them needs approval too. A RULE is one of:
   ASSET=AMOUNT   refunds and limits of this amount or more need approval
   periods        closing a period needs approval
+  chart          changing the chart of accounts needs approval
   none           remove all rules
 
 Examples:

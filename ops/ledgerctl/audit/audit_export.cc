@@ -1,7 +1,7 @@
 #include <string>
 
-#include "absl/strings/str_cat.h"
 #include "ops/ledgerctl/cli/commands.h"
+#include "ops/ledgerctl/cli/filters.h"
 #include "ops/ledgerctl/cli/terminal.h"
 
 namespace paxledger {
@@ -20,6 +20,7 @@ See docs/guides/exports.md.
 
 Examples:
   ledgerctl audit export --format hledger > main.journal
+  ledgerctl audit export --format beancount --from-date 2026-03-01 --until-date 2026-03-31 > march.beancount
   ledgerctl audit export --format camt.053 --account alice > alice.xml
 )";
 constexpr char kExitCodes[] = R"(
@@ -36,19 +37,19 @@ std::vector<Flag> ExportFlags() {
       {{"format", "FORMAT", "", "hledger, ledger, beancount or camt.053 (required)"},
        {"account", "ID", "", "only this account"},
        {"from", "TIME", "", "only transfers committed at or after this time, such as 2026-01-31T00:00:00Z"},
-       {"until", "TIME", "", "only transfers committed at or before this time"}});
+       {"until", "TIME", "", "only transfers committed at or before this time"},
+       {"from-date", "DATE", "",
+        "only transfers of this business day or later; entries are dated by business day"},
+       {"until-date", "DATE", "",
+        "only transfers of this business day or earlier; entries are dated by business day"}});
   std::erase_if(flags,
                 [](const Flag& flag) { return flag.name == "json"; });  // --format says what is written
   return flags;
 }
 
 std::string Target(const Arguments& arguments) {
-  std::string target =
-      absl::StrCat(LedgerPath(arguments), "/export?format=", UrlEncode(arguments.Get("format")));
-  for (const char* name : {"account", "from", "until"}) {
-    if (arguments.Given(name)) absl::StrAppend(&target, "&", name, "=", UrlEncode(arguments.Get(name)));
-  }
-  return target;
+  return WithQuery(LedgerPath(arguments) + "/export",
+                   QueryOf(arguments, {"format", "account", "from", "until", "from-date", "until-date"}));
 }
 
 ExitCode Run(const Arguments& arguments) {

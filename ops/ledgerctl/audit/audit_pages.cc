@@ -21,6 +21,10 @@ std::string TargetOf(const audit::PageWish& wish) {
     return absl::StrCat("/v1/audit/journal/", wish.shard.value,
                         "?from=", wish.from.value == 0 ? 1 : wish.from.value, "&limit=", kPageItems);
   }
+  if (wish.part != audit::PagePart::kAccounts) {
+    return absl::StrCat("/v1/audit/class-sums/", wish.shard.value, "?ledger=", UrlEncode(wish.after),
+                        wish.part == audit::PagePart::kClassDays ? "&by_day=true" : "");
+  }
   const std::string after = wish.after.empty() ? "" : absl::StrCat("&after=", UrlEncode(wish.after));
   return absl::StrCat("/v1/audit/accounts/", wish.shard.value, "?limit=", kPageItems, after);
 }

@@ -2,6 +2,7 @@
 #include <string>
 
 #include "absl/strings/str_cat.h"
+#include "ops/ledgerctl/audit/report_path.h"
 #include "ops/ledgerctl/cli/await_job.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/json_read.h"
@@ -11,7 +12,6 @@ namespace paxledger {
 namespace {
 
 constexpr std::string_view kName = "ledgerctl audit report";
-constexpr std::string_view kPath = "/v1/audit/reports/";
 constexpr char kHelp[] = R"(Run an audit on a server and store its report.
 
 Usage: ledgerctl audit report [flags]
@@ -21,6 +21,7 @@ The report stays available at /v1/audit/reports/{id}. See docs/guides/audit.md.
 
 Examples:
   ledgerctl audit report --html audit.html
+  ledgerctl --ledger shop audit report --only-ledger
 )";
 constexpr char kExitCodes[] = R"(
 Exit codes:
@@ -35,6 +36,7 @@ Exit codes:
 std::vector<Flag> ReportFlags() {
   return WithConnectionFlags({{"html", "FILE", "", "write the report to this file as HTML"},
                               {"csv", "FILE", "", "write the report to this file as CSV"},
+                              kOnlyLedgerFlag,
                               {"wait", "DURATION", "10m", "how long to wait for the report"}});
 }
 
@@ -42,10 +44,11 @@ std::vector<Flag> ReportFlags() {
 struct Desk {
   Client& client;
   size_t endpoint;
+  std::string reports;  // their path
 
   absl::StatusOr<std::string> Get(std::string_view id, std::string accept) {
     const ClientAnswer answer = client.Call(
-        {.target = absl::StrCat(ToAbsl(kPath), ToAbsl(id)), .accept = std::move(accept), .only = endpoint});
+        {.target = absl::StrCat(reports, "/", ToAbsl(id)), .accept = std::move(accept), .only = endpoint});
     if (absl::Status status = AnswerStatus(answer); !status.ok()) return status;
     return answer.body;
   }
@@ -85,13 +88,15 @@ ExitCode Run(const Arguments& arguments) {
   if (!wait.ok()) return ReportUsage(kName, wait.status());
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
-  const ClientAnswer begun = (*client)->Call(
-      {.method = HttpMethod::kPost, .target = "/v1/audit/reports", .body = "{}", .repeat = Repeat::kNever});
+  const ClientAnswer begun = (*client)->Call({.method = HttpMethod::kPost,
+                                              .target = AuditReportsPath(arguments),
+                                              .body = "{}",
+                                              .repeat = Repeat::kNever});
   if (absl::Status status = AnswerStatus(begun); !status.ok()) return ReportFailure(kName, status);
   const absl::StatusOr<boost::json::object> job = ParseJsonObject(begun.body);
   if (!job.ok()) return ReportFailure(kName, job.status());
-  Desk desk{**client, begun.endpoint};
-  const RunningJob running{absl::StrCat(ToAbsl(kPath), JsonText(*job, "id")), begun.endpoint, "entries"};
+  Desk desk{**client, begun.endpoint, AuditReportsPath(arguments)};
+  const RunningJob running{absl::StrCat(desk.reports, "/", JsonText(*job, "id")), begun.endpoint, "entries"};
   const absl::StatusOr<boost::json::object> ended = AwaitJob(**client, running, absl::Now() + *wait);
   if (!ended.ok()) return ReportFailure(kName, ended.status());
   if (!IsDone(*ended)) {

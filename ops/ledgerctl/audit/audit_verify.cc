@@ -10,6 +10,7 @@
 #include "audit/report/page_seal.h"
 #include "base/digest.h"
 #include "ops/ledgerctl/audit/proof_file.h"
+#include "ops/ledgerctl/audit/report_path.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/read_file.h"
@@ -42,9 +43,9 @@ Exit codes:
 )";
 
 std::vector<Flag> VerifyFlags() {
-  return WithConnectionFlags(
-      {{"key", "FILE", "", "the data centres' public keys, as PEM (required)"},
-       {"html", "FILE", "", "with REPORT_ID: write the verified report to this file"}});
+  return WithConnectionFlags({{"key", "FILE", "", "the data centres' public keys, as PEM (required)"},
+                              {"html", "FILE", "", "with REPORT_ID: write the verified report to this file"},
+                              kOnlyLedgerFlag});
 }
 
 absl::StatusOr<audit::PageSeal> CheckPage(std::string_view page, const Keys& keys) {
@@ -100,8 +101,8 @@ ExitCode VerifyFile(const Arguments& arguments, const std::string& path, const K
   return ExitCode::kOk;
 }
 
-absl::StatusOr<std::string> Fetch(Client& client, const std::string& id, const std::string& accept) {
-  const ClientAnswer answer = client.Call({.target = "/v1/audit/reports/" + id, .accept = accept});
+absl::StatusOr<std::string> Fetch(Client& client, const std::string& path, const std::string& accept) {
+  const ClientAnswer answer = client.Call({.target = path, .accept = accept});
   if (absl::Status status = AnswerStatus(answer); !status.ok()) return status;
   return answer.body;
 }
@@ -130,9 +131,10 @@ absl::Status Save(const std::string& path, const std::string& page) {
 ExitCode VerifyId(const Arguments& arguments, const std::string& id, const Keys& keys) {
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
-  const absl::StatusOr<std::string> page = Fetch(**client, id, "text/html");
+  const std::string path = AuditReportsPath(arguments) + "/" + id;
+  const absl::StatusOr<std::string> page = Fetch(**client, path, "text/html");
   if (!page.ok()) return ReportFailure(kName, page.status());
-  const absl::StatusOr<std::string> json = Fetch(**client, id, "application/json");
+  const absl::StatusOr<std::string> json = Fetch(**client, path, "application/json");
   if (!json.ok()) return ReportFailure(kName, json.status());
   const absl::StatusOr<audit::PageSeal> seal = CheckPage(*page, keys);
   if (!seal.ok()) return NotVerified(arguments, seal.status());

@@ -29,6 +29,8 @@ std::span<const HelpTopic> TransactionTopics();
 std::span<const HelpTopic> AccessTopics();
 /// Audits, periods and mappings.
 std::span<const HelpTopic> AuditTopics();
+/// Charts of accounts and financial reports.
+std::span<const HelpTopic> ChartTopics();
 /// The cluster and its backups.
 std::span<const HelpTopic> ClusterTopics();
 

@@ -32,7 +32,8 @@ absl::StatusOr<bool> WalkList(Client& client, const ListAddress& list, uint64_t 
     const absl::StatusOr<boost::json::object> page = ReadObject(
         CallRead(client, {.target = absl::StrCat(list.path, "?limit=", std::min(max, list.page_items_max),
                                                  query, list.every_query),
-                          .timeout = kPageTimeout}));
+                          .timeout = kPageTimeout,
+                          .server_deadline = list.server_deadline}));
     if (!page.ok()) return page.status();
     if (list.on_page) list.on_page(*page);
     for (const boost::json::value& item : JsonArray(*page, "data")) {

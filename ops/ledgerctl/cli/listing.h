@@ -32,7 +32,8 @@ struct ListAddress {
   std::string every_query{};
   uint64_t page_items_max = limits::kPageItemsMax;
   std::function<void(const boost::json::object& page)>
-      on_page{};  // before its items; also of one that has none
+      on_page{};                                      // before its items; also of one that has none
+  absl::Duration server_deadline = absl::Seconds(5);  // for one page
 };
 using EachListed = absl::FunctionRef<void(const boost::json::object& item, const boost::json::object& page)>;
 

@@ -269,6 +269,8 @@ ExitCode Execute(const Arguments& arguments, ImportRun& run, const files::File* 
   // Any answer will do: who may post need not be able to read.
   absl::Status status = run.client.Call({.target = "/livez", .timeout = absl::Seconds(10)}).failure;
   if (status.ok()) status = run.ReadCalendar();
+  if (status.ok() && !run.setup.open_limit.empty())
+    status = run.setup.chart.Read(run.client, run.ledger_path);
   if (status.ok()) status = run.Recall();
   const absl::StatusOr<bool> overlaps = status.ok() ? run.OverlapsImportWithoutProfile() : status;
   if (!overlaps.ok()) return ReportFailure(kName, overlaps.status());

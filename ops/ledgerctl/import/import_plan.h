@@ -7,6 +7,7 @@
 
 #include "absl/container/flat_hash_map.h"
 #include "base/amount.h"
+#include "ops/ledgerctl/import/import_chart.h"
 
 namespace paxledger {
 
@@ -24,6 +25,8 @@ struct ImportOptions {
   // A second file, of accounts to be opened and funded whether or not a payment names them.
   std::string account_id;
   std::string account_fund;  // template of a decimal amount; empty: not funded
+
+  ImportChart chart{};  // its settings come before `open_limit`
 };
 
 /// Each account of a file of payments once, and the money each gets first.

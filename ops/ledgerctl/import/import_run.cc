@@ -58,17 +58,20 @@ class Window {
 
  private:
   /// What opening and funding will mend.
-  bool WillPass(const ItemResult& item) const {
+  bool WillPass(const ItemResult& item, const Payment& payment, Part part) const {
     const ImportOptions& setup = run_.setup;
     if (!tries_ || item.replayed) return false;
     if (item.code == "insufficient_funds") return !setup.fund.empty() || !setup.account_fund.empty();
-    return item.code.ends_with("account_not_found") && !setup.open_limit.empty();
+    if (!item.code.ends_with("account_not_found") || setup.open_limit.empty()) return false;
+    const TransferFields transfer = TransferOf(payment, part, "");
+    return !setup.chart.Forbids(item.code.starts_with("debit") ? transfer.debit_account
+                                                               : transfer.credit_account);
   }
 
   void Judge(size_t row, Part part, const ItemResult& item) {
     auto& [payment, outcome] = rows_[row];
     outcome.replayed = item.replayed;
-    if (item.status == ItemStatus::kPosted || WillPass(item)) {
+    if (item.status == ItemStatus::kPosted || WillPass(item, payment, part)) {
       if (!item.replayed) outcome.kind = kAccepted;
       return;
     }

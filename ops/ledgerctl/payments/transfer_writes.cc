@@ -217,6 +217,10 @@ absl::StatusOr<TransferWrite> WriteTransaction(const Arguments& arguments, Clien
     std::string& asset = assets[first_debit(word)];
     if (asset.empty()) {
       absl::StatusOr<std::string> found = FindAsset(arguments, client, first_debit(word));
+      // An earlier leg may open the account.
+      const auto funding =
+          std::ranges::find(transfers, std::string_view(first_debit(word)), &TransferFields::credit_account);
+      if (absl::IsNotFound(found.status()) && funding != transfers.end()) found = std::string(funding->asset);
       if (!found.ok()) return found.status();
       asset = *std::move(found);
     }

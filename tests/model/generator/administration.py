@@ -1,6 +1,7 @@
 """Actions on ledgers and accounts. An action yields its requests one by one, and the model has applied each before the next."""
 from collections.abc import Iterator
 
+from generator.charts import WALLET_IDS, set_chart
 from generator.chooser import DAY_ENDS, METADATA_NAMES, TIME_ZONES, Chooser
 from protocol import Json, Request
 from reference.business_days import DAY
@@ -39,6 +40,8 @@ def create_ledger(choose: Chooser) -> Iterator[Request]:
         yield Request("POST", f"/{name}/accounts/batch", {"accounts": accounts})
     else:
         yield from (Request("POST", f"/{name}/accounts", account) for account in accounts)
+    if choose.uses("chart", 0.6):
+        yield from set_chart(choose, ledger)
 
 
 def create_ledger_again(choose: Chooser) -> Iterator[Request]:
@@ -105,7 +108,7 @@ def _new_account(choose: Chooser, name: str, plain: bool = False) -> Json:
 def open_account(choose: Chooser) -> Iterator[Request]:
     """A new account, or one that exists with other fields."""
     ledger = choose.ledger()
-    accounts = [_new_account(choose, name) for name in choose.random.sample(ACCOUNT_IDS, 2)]
+    accounts = [_new_account(choose, name) for name in choose.random.sample(WALLET_IDS if choose.uses("chart", 0.4) else ACCOUNT_IDS, 2)]
     if choose.uses("batches", 0.3):
         yield Request("POST", f"/{ledger.id}/accounts/batch", {"accounts": accounts})
     else:

@@ -2,7 +2,7 @@
 import dataclasses
 from collections.abc import Callable, Iterator
 
-from generator import administration, combinations, follow_ups, orders, payments
+from generator import administration, charts, combinations, follow_ups, orders, payments
 from generator.chooser import Chooser
 from protocol import CHECK, Json, Request
 from reference.state import World
@@ -15,6 +15,10 @@ _EARLY_VIEWS = ("statements", "balances", "trial-balance", "lists", "account-sea
 
 def _check_view(choose: Chooser) -> Iterator[Request]:
     yield Request(CHECK, choose.pick(_EARLY_VIEWS))
+
+
+def _check_sums(choose: Chooser) -> Iterator[Request]:
+    yield Request(CHECK, choose.pick(("sums", "reports")))
 
 
 def _repeat(choose: Chooser) -> Iterator[Request]:
@@ -66,6 +70,8 @@ ACTIONS: list[tuple[Action, float, set[str]]] = [
     (administration.erase_subject, 1, {"personal"}),
     (combinations.calendar_change_under_scheduled_transfer, 1, {"calendar_changes", "scheduled"}),
     (combinations.calendar_change_under_spending_limit, 1, {"calendar_changes", "spending"}),
+    (charts.set_chart, 2, {"chart"}),
+    (_check_sums, 1, {"chart"}),
     (_repeat, 3, {"repeats"}),
     (_check_view, 0.6, set()),
 ]

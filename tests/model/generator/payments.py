@@ -3,6 +3,7 @@ from collections.abc import Iterator
 
 from generator import follow_ups
 from generator.administration import ACCOUNT_IDS
+from generator.charts import WALLET_IDS
 from generator.chooser import Chooser
 from protocol import CHECK, Json, Request
 from reference import background, rules
@@ -12,6 +13,8 @@ from reference.state import AccountKey, Ledger
 
 def some_account(choose: Chooser, ledger: Ledger, other: AccountKey | None) -> AccountKey:
     name = choose.pick(choose.ledger_names) if choose.uses("cross_ledger", 0.35) else ledger.id
+    if choose.uses("chart", 0.05 if other is None else 0.3):
+        return name, choose.pick(WALLET_IDS)
     existing = choose.world.ledgers[name].accounts.values() if name in choose.world.ledgers else ()
     keys = [account.key for account in existing if account.key != other]
     return choose.pick(keys) if keys and not choose.uses("mistakes", 0.04) else (name, choose.pick(ACCOUNT_IDS))

@@ -2,7 +2,7 @@
 import dataclasses
 
 from protocol import Json, Request, parse_time
-from reference import personal, rules
+from reference import charts, personal, rules
 from reference.bodies import merge_patch
 from reference.documents import account_document
 from reference.outcome import Expected, Observed, problem
@@ -25,6 +25,8 @@ def open_account(world: World, ledger: Ledger, request: Request, seen: Observed)
         return Expected(200, account_document(existing) | marks, replayed=True)
     if personal.names_erased_subject(ledger, body):
         return problem(410, "subject_forgotten")
+    if charts.lacks_required_class(ledger, body["id"]):
+        return problem(422, "account_without_class")
     if not request.dry_run:
         account.created_at = parse_time(seen.body["created_at"]) if seen.body.get("created_at") else seen.commit_times.get(body["id"], 0)
         ledger.accounts[body["id"]] = account
@@ -45,7 +47,7 @@ def open_accounts(world: World, ledger: Ledger, request: Request, seen: Observed
     results = []
     for item in items:
         single = open_account(world, ledger, Request("POST", "", item), seen)
-        status = {200: "exists", 201: "opened", 400: "invalid", 409: "refused"}[single.status]
+        status = {200: "exists", 201: "opened", 400: "invalid", 409: "refused", 422: "refused"}[single.status]
         results.append({"id": item["id"], "status": status, "code": single.body.get("code")})
     return Expected(200, {"data": results})
 

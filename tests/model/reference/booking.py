@@ -1,7 +1,7 @@
 """Stores the outcome of a transaction in the world."""
 from patterns import ANYTHING
 from protocol import Json
-from reference import flows, rules
+from reference import charts, flows, rules
 from reference.state import Account, Decline, Notice, Posting, Transaction, Transfer, World
 
 FIRST_STATUS = {"hold": "pending", "plan": "planned"}
@@ -30,6 +30,10 @@ def store(world: World, transaction: Transaction) -> None:
 def commit(world: World, transaction: Transaction, committed_at: int | None) -> None:
     transaction.committed_at = committed_at
     store(world, transaction)
+    for key in (transfer.credit for transfer in transaction.transfers):
+        if world.account(key) is None and (opened := charts.opened_by_credit(world, key)):
+            opened.created_at = committed_at or 0
+            world.ledgers[key[0]].accounts[key[1]] = opened
     balances_before: dict[Account, int] = {}
     for key, side, amount in list(flows.pending_changes(transaction.transfers)):
         rules.add_pending(world.ledgers[key[0]].accounts[key[1]].totals, side, amount)

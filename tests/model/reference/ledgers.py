@@ -73,6 +73,7 @@ def empty_sandbox(world: World, ledger: Ledger, request: Request, seen: Observed
         return Expected(200, ledger_document(ledger), replayed=True)
     ledger.generation += 1
     ledger.accounts, ledger.transactions, ledger.periods = {}, {}, []
+    ledger.charts = ledger.charts[-1:]
     ledger.calendar = dataclasses.replace(ledger.calendar, closed=None)
     world.journal = [transaction for transaction in world.journal if transaction.ledger != ledger.id]
     world.notices = [notice for notice in world.notices if notice.ledger != ledger.id]

@@ -2,12 +2,13 @@
 from collections.abc import Callable
 
 from protocol import Request
-from reference import accounts, background, follow_ups, ledgers, orders, personal, transfers
+from reference import accounts, background, charts, follow_ups, ledgers, orders, personal, transfers
 from reference.outcome import Expected, Observed, problem
 from reference.state import Ledger, World
 
 ROUTES: dict[str, Callable[[World, Ledger, Request, Observed], Expected]] = {
     "PATCH /*": ledgers.change_ledger,
+    "PUT /*/chart": charts.set_chart,
     "POST /*/periods": ledgers.close_period,
     "POST /*/empty": ledgers.empty_sandbox,
     "POST /*/webhooks": ledgers.create_webhook,

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from patterns import Matcher, amount_between
 from protocol import SECOND, Json, format_time
-from reference import flows
+from reference import charts, flows
 from reference.business_days import DAY, Date
 from reference.state import CREDIT_LIMIT, DEBIT_LIMIT, Account, AccountKey, Decline, Settings, Totals, Transfer, World
 
@@ -83,6 +83,7 @@ class Trial:
         self._totals: dict[AccountKey, Totals] = {}
         self._before: dict[AccountKey, Totals] = {}  # The totals when the running transaction began.
         self._running: list[Transfer] = []
+        self._opened: dict[AccountKey, tuple[Account, Transfer]] = {}  # By a first credit.
         # A transaction over several shards is finished after its response, so it may still be in doubt at the next request.
         self._may_be_in_doubt = any(len(transfer.ledgers) > 1 or world.ledgers[transfer.ledger].created_with["placement"] == "spread"
                                     for transfer in world.transfers())
@@ -97,18 +98,20 @@ class Trial:
                 return [dataclasses.replace(wrong_target, leg=leg)]
         self._before = {key: dataclasses.replace(totals) for key, totals in self._totals.items()}
         self._running = transfers
-        asked = transfers[0].amount
+        asked, opened_before = transfers[0].amount, dict(self._opened)
         broken: list[Decline] = []
         for leg, transfer in enumerate(transfers):
+            if self._account(transfer.credit) is None and (opened := charts.opened_by_credit(self.world, transfer.credit)):
+                self._opened[transfer.credit] = opened, transfer
             found = [dataclasses.replace(rule, leg=leg) for rule in self._broken_rules(transfer, seen)]
             broken += [rule for rule in found if rule.certain or _was_seen(rule, transfer, seen)]
             for side, key in transfer.sides:
-                if account := self.world.account(key):
+                if account := self._account(key):
                     add_to_totals(account, self._totals_of(account), transfer, side)
         broken += self._nets(transfers)
         if not broken:
             return []
-        transfers[0].amount, self._totals = asked, self._before
+        transfers[0].amount, self._totals, self._opened = asked, self._before, opened_before
         if transfers[0].as_one or transfers[0].transaction.is_derived:  # Nets are checked last on each shard, so any rule may be named.
             return [dataclasses.replace(rule, certain=False) for rule in broken]
         broken.sort(key=lambda rule: (rule.leg, ORDER.index(rule.code)))
@@ -125,7 +128,7 @@ class Trial:
         return _wrong_target(self.world, transfer) or self._early_refund(transfer)
 
     def _nets(self, transfers: list[Transfer]) -> Iterator[Decline]:
-        changes = [(account, side, amount) for key, side, amount in flows.pending_changes(transfers) if (account := self.world.account(key))]
+        changes = [(account, side, amount) for key, side, amount in flows.pending_changes(transfers) if (account := self._account(key))]
         for account, side, amount in changes:
             add_pending(self._totals_of(account), side, amount)
         for account, side, _ in () if "force" in transfers[0].fields else changes:
@@ -139,6 +142,9 @@ class Trial:
         """A decline says what would have fitted at best, which is more while something is in doubt."""
         return amount_between(max(0, least), max(0, most, amount - 1 if self._may_be_in_doubt else 0))
 
+    def _account(self, key: AccountKey) -> Account | None:
+        return self._opened[key][0] if key in self._opened else self.world.account(key)
+
     def _totals_of(self, account: Account) -> Totals:
         if account.key not in self._totals:
             self._totals[account.key] = dataclasses.replace(account.totals)
@@ -146,7 +152,7 @@ class Trial:
 
     def _visible(self, transfer: Transfer, key: AccountKey) -> Account | None:
         """A sandbox and another ledger do not see each other's accounts."""
-        account = self.world.account(key)
+        account = self._account(key)
         if account and key[0] != transfer.ledger and any(self.world.ledgers[name].is_sandbox for name in (key[0], transfer.ledger)):
             return None
         return account
@@ -213,8 +219,8 @@ class Trial:
 
     def _conditions(self, transfer: Transfer) -> Iterator[Decline]:
         for condition in transfer.fields.get("conditions", []):
-            account = self.world.account((transfer.ledger, condition["account"]))
-            if account is None:
+            account = self._account((transfer.ledger, condition["account"]))
+            if account is None or self._opened.get(account.key) == (account, transfer):  # Conditions come before the transfer's own credit.
                 yield Decline("condition_failed")
                 continue
             totals = self._totals_of(account)

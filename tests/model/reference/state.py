@@ -219,6 +219,11 @@ class Ledger:
     webhooks: dict[str, Webhook] = dataclasses.field(default_factory=dict)
     # `active`, `forgotten`, or `unknown` if only a request that stored nothing could have created the key.
     subjects: dict[str, str] = dataclasses.field(default_factory=dict)
+    charts: list[Json] = dataclasses.field(default_factory=list)  # Every version, with defaults.
+
+    @property
+    def chart(self) -> Json:
+        return self.charts[-1] if self.charts else {"strict": False, "classes": []}
 
     @property
     def is_sandbox(self) -> bool:

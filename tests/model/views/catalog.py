@@ -3,7 +3,7 @@ from collections.abc import Callable
 
 from harness.session import Session
 from reference.state import Ledger
-from views import accounts, cursors, events, exports, lists, periods, replays, statements, transfers, webhooks
+from views import accounts, charts, cursors, events, exports, lists, periods, replays, statements, transfers, webhooks
 
 READS: dict[str, Callable[[Session, Ledger], None]] = {
     "accounts": accounts.check_accounts,
@@ -14,6 +14,10 @@ READS: dict[str, Callable[[Session, Ledger], None]] = {
     "balances": periods.check_past_balances,
     "trial-balance": periods.check_trial_balance,
     "periods": periods.check_periods,
+    "chart": charts.check_chart,
+    "sums": charts.check_sums,
+    "reports": charts.check_reports,
+    "uncleared": charts.check_uncleared,
     "lists": lists.check_transfer_lists,
     "account-search": lists.check_account_search,
     "exports": exports.check_exports,

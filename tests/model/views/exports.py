@@ -2,15 +2,20 @@
 import hashlib
 import re
 import urllib.parse
+from collections.abc import Iterator
 from xml.etree import ElementTree
 
 from harness.session import Session
 from patterns import SinceLevel7
 from protocol import Json, format_time, parse_time, to_datetime, with_query
-from reference.state import Account, AccountKey, Ledger, Posting, Transfer
+from reference import charts
+from reference.rules import TOTAL_MAX
+from reference.state import Account, AccountKey, Ledger, Posting, Transfer, World
 from views.matching import Item, compare_items
 from views.periods import sums
 from views.statements import ordered_postings
+
+_ROOTS = "^(assets|liabilities|equity|revenues|expenses|unclassified|other-ledgers):"
 
 
 def check_exports(session: Session, ledger: Ledger) -> None:
@@ -19,8 +24,10 @@ def check_exports(session: Session, ledger: Ledger) -> None:
     for account in session.sample([account for account in ledger.accounts.values() if account.postings], 1):
         first, last = sorted(random.choice(account.postings).committed_at for _ in range(2))
         spans: list[Json] = [{}, {"from": format_time(first)}, {"from": format_time(first), "until": format_time(last)}]
+        days = sorted(str(session.world.day_of(random.choice(account.postings).transfer, ledger.id)) for _ in range(2))
+        spans += [] if session.old_release else [{"until_date": days[0]}, {"from_date": days[0], "until_date": days[1]}] * 2
         span = random.choice(spans)
-        _check_journal(session, ledger, {"format": "hledger", "account": random.choice((None, account.key[1]))} | span)
+        _check_journal(session, ledger, {"format": random.choice(("hledger", "hledger", "beancount")), "account": random.choice((None, account.key[1]))} | span)
         if re.fullmatch(r"[A-Z]{3}/[0-5]", account.asset) and max(sums(account.postings)) < 10**18:
             _check_camt(session, account, {"format": "camt.053", "account": account.key[1]} | span)
 
@@ -31,14 +38,17 @@ def _decimal(amount: int, asset: str) -> str:
     return "-" * (amount < 0) + str(whole) + (f".{fraction:0{scale}}" if scale else "")
 
 
-def _place(posting: Posting, query: Json) -> str:
+def _place(world: World, posting: Posting, query: Json) -> str:
+    if "until_date" in query:
+        day = str(world.day_of(posting.transfer, dict(posting.transfer.sides)[posting.side][0]))
+        return "before" if day < query.get("from_date", "") else "after" if day > query["until_date"] else "within"
     if "from" in query and posting.committed_at < parse_time(query["from"]):
         return "before"
     return "after" if "until" in query and posting.committed_at > parse_time(query["until"]) else "within"
 
 
-def _net_debits(account: Account, query: Json, *places: str) -> int:
-    debits, credits = sums(posting for posting in account.postings if _place(posting, query) in places)
+def _net_debits(world: World, account: Account, query: Json, *places: str) -> int:
+    debits, credits = sums(posting for posting in account.postings if _place(world, posting, query) in places)
     return debits - credits
 
 
@@ -47,9 +57,10 @@ def _account_name(key: AccountKey) -> str:
     return f"{key[0]}:{key[1]}".lower()
 
 
-def _entry(transfer: Transfer, asset: str) -> Json:
+def _entry(transfer: Transfer, asset: str, day: object) -> Json:
     fields = transfer.fields
-    return {"original": SinceLevel7(transfer.original.id) if transfer.original else None,
+    return {"date": str(day), "concerns": SinceLevel7(fields.get("concerns")),
+            "original": SinceLevel7(transfer.original.id) if transfer.original else None,
             "original_reference": SinceLevel7(transfer.original.fields.get("reference")) if transfer.original else None,
             "id": transfer.id, "code": fields.get("code", ""), "reference": fields.get("reference"),
             "committed": format_time(transfer.transaction.committed_at), "effective": fields.get("effective_at") or fields.get("effective_date"),
@@ -57,18 +68,33 @@ def _entry(transfer: Transfer, asset: str) -> Json:
                          [_account_name(transfer.credit), _decimal(-transfer.amount, asset)]]}
 
 
+def _owed_to_other_ledgers(world: World, accounts: list[Account], query: Json) -> Iterator[list[str]]:
+    for asset in {account.asset for account in accounts}:
+        left = -sum(_net_debits(world, account, query, "before") for account in accounts if account.asset == asset)
+        while part := max(-TOTAL_MAX, min(TOTAL_MAX, left)):
+            yield ["all:earlier", _decimal(part, asset)]
+            left -= part
+
+
 def _check_journal(session: Session, ledger: Ledger, query: Json) -> None:
-    path = with_query(f"/{ledger.id}/export", query)
+    world, path = session.world, with_query(f"/{ledger.id}/export", query)
     text = session.read("journal", path).text
     accounts = [account for name, account in ledger.accounts.items() if query.get("account") in (None, name)
                 and ("until" not in query or account.created_at <= parse_time(query["until"]))]
-    transfers = {posting.transfer: account.asset for account in accounts for posting in account.postings if _place(posting, query) == "within"}
+    transfers = {posting.transfer: account.asset for account in accounts for posting in account.postings if _place(world, posting, query) == "within"}
     entries, balances, forward = _parse_journal(text)
-    compare_items(session, "journal", f"GET {path}", [Item(_entry(transfer, asset), "entry") for transfer, asset in transfers.items()], entries,
-                  lambda entry: str(entry["id"]), lambda _: "entry")
-    openings = {account: net for account in accounts if (net := _net_debits(account, query, "before"))}
-    expected = {"balances": sorted([_account_name(a.key), _decimal(_net_debits(a, query, "before", "within"), a.asset)] for a in accounts),
-                "brought forward": sorted([_account_name(account.key), _decimal(net, account.asset)] for account, net in openings.items()),
+    days = {transfer: world.day_of(transfer, ledger.id) if "until_date" in query else to_datetime(transfer.transaction.committed_at or 0).date()
+            for transfer in transfers}
+    compare_items(session, "journal", f"GET {path}", [Item(_entry(transfer, asset, days[transfer]), "entry") for transfer, asset in transfers.items()],
+                  entries, lambda entry: str(entry["id"]), lambda _: "entry")
+    # A whole ledger's journal by business day starts its revenue and expenses at zero.
+    restarts = ("revenue", "expense") if "until_date" in query and not query.get("account") else ()
+    openings = {account: 0 if (charts.class_of(ledger.chart, account.key[1]) or {}).get("type") in restarts
+                else _net_debits(world, account, query, "before") for account in accounts}
+    owed = list(_owed_to_other_ledgers(world, accounts, query)) if restarts and ledger.chart["classes"] else []
+    expected = {"balances": sorted([_account_name(account.key), _decimal(net + _net_debits(world, account, query, "within"), account.asset)]
+                                   for account, net in openings.items()),
+                "brought forward": sorted([[_account_name(account.key), _decimal(net, account.asset)] for account, net in openings.items() if net] + owed),
                 "last line": "; end of the export"}
     found = {"balances": sorted(balances), "brought forward": sorted(forward), "last line": text.splitlines()[-1]}
     session.compare("journal", f"GET {path}", expected, found)
@@ -77,9 +103,8 @@ def _check_journal(session: Session, ledger: Ledger, query: Json) -> None:
 def _parse_journal(text: str) -> tuple[list[Json], list[list[str]], list[list[str]]]:
     """Returns the transfers, the asserted balances, and the amounts that were brought forward."""
     def name(written: str) -> str:
-        if not written.startswith("Liabilities:"):
-            return written.lower()
-        return written.removeprefix("Liabilities:").replace("--", ":").replace("-2D", "-").lower()
+        root = re.match(r"(Assets|Liabilities|Equity(:Unclassified|:Other-Ledgers)?|Income|Expenses):", written)
+        return written[root.end():].replace("--", ":").replace("-2D", "-").lower() if root else re.sub(_ROOTS, "", written).lower()
 
     entries: list[Json] = []
     balances = []
@@ -87,8 +112,8 @@ def _parse_journal(text: str) -> tuple[list[Json], list[list[str]], list[list[st
         if found := re.fullmatch(r"[\d-]{10} balance (\S+)  (\S+) ~.*| +(\S+)  \S+ \S+ = (\S+) \S+", line):
             balances.append([name(found[1] or found[3]), found[2] or found[4]])
         elif found := re.fullmatch(r'[\d-]{10} (?:\((\S+)\) ?(.*)|\* "(.*)"|(brought forward))', line):
-            entries.append({"id": found[1], "code": urllib.parse.unquote(found[2] or found[3] or found[4] or ""), "postings": []})
-        elif found := re.fullmatch(r' +(?:; (\w+): (.*)|(transfer|reference|committed|effective|original\w*): "(.*)")', line):
+            entries.append({"id": found[1], "date": line[:10], "code": urllib.parse.unquote(found[2] or found[3] or found[4] or ""), "postings": []})
+        elif found := re.fullmatch(r' +(?:; (\w+): (.*)|(transfer|reference|committed|effective|concerns|original\w*): "(.*)")', line):
             entries[-1]["id" if found[3] == "transfer" else found[1] or found[3]] = urllib.parse.unquote(found[2] or found[4] or "")
         elif found := re.fullmatch(r" +(\S+:\S+)  (\S+) \S+", line):
             entries[-1]["postings"].append([name(found[1]), found[2]])
@@ -106,13 +131,17 @@ def _check_camt(session: Session, account: Account, query: Json) -> None:
     def entry(posting: Posting) -> Json:
         transfer = posting.transfer
         booked = str(to_datetime(posting.committed_at).date())
+        in_utc = transfer.fields.get("effective_date") or transfer.fields.get("effective_at", booked)[:10]
         return signed(transfer.amount if posting.side == "credit" else -transfer.amount) | {
             "id": transfer.id, "short id": _shortened(transfer.id or ""), "booked": booked,
-            "value date": transfer.fields.get("effective_date") or transfer.fields.get("effective_at", booked)[:10]}
+            "value date": in_utc if session.old_release else str(world.day_of(transfer, account.key[0]))}
 
-    path = with_query(f"/{account.key[0]}/export", query)
-    expected = {"balances": [signed(-_net_debits(account, query, "before")), signed(-_net_debits(account, query, "before", "within"))],
-                "entries": [entry(posting) for posting in ordered_postings(session, account) if _place(posting, query) == "within"]}
+    world, path = session.world, with_query(f"/{account.key[0]}/export", query)
+    postings = ordered_postings(session, account)
+    if "until_date" in query:
+        postings.sort(key=lambda posting: world.day_of(posting.transfer, account.key[0]))
+    expected = {"balances": [signed(-_net_debits(world, account, query, "before")), signed(-_net_debits(world, account, query, "before", "within"))],
+                "entries": [entry(posting) for posting in postings if _place(world, posting, query) == "within"]}
     root = ElementTree.fromstring(session.read("camt.053", path).text)
     members = {"amount": "Amt", "side": "CdtDbtInd", "id": "NtryDtls/TxDtls/AddtlTxInf", "short id": "AcctSvcrRef", "booked": "BookgDt/Dt",
                "value date": "ValDt/Dt"}

@@ -16,40 +16,43 @@ def sums(postings: Iterable[Posting]) -> tuple[int, int]:
     return totals["debit"], totals["credit"]
 
 
-def _sums_as_of(world: World, account: Account, query: Json) -> tuple[int, int]:
+def sums_as_of(world: World, account: Account, query: Json) -> tuple[int, int]:
     if "on" in query:
         return sums(posting for posting in account.postings if str(world.day_of(posting.transfer, account.key[0])) <= query["on"])
     return sums(posting for posting in account.postings if "at" not in query or posting.committed_at <= parse_time(query["at"]))
 
 
-def _moments(session: Session, ledger: Ledger, postings: list[Posting]) -> list[Json]:
+def moments(session: Session, ledger: Ledger, postings: list[Posting]) -> list[Json]:
     """Times and days at which something was posted, or just before."""
     back = session.random.choice((0, 0, 1))
     return ([{"at": format_time(posting.committed_at - back)} for posting in session.sample(postings, 1)]
             + [{"on": str(session.world.day_of(posting.transfer, ledger.id) - back * DAY)} for posting in session.sample(postings, 1)])
 
 
-def _head(ledger: Ledger, query: Json) -> Json:
+def head(ledger: Ledger, query: Json) -> Json:
     return query | ({"final": bool(ledger.periods) and query["on"] <= str(ledger.periods[-1].through)} if "on" in query else {})
 
 
 def check_past_balances(session: Session, ledger: Ledger) -> None:
     for account in session.sample([account for account in ledger.accounts.values() if account.postings], 2):
-        for query in _moments(session, ledger, account.postings):
-            expected = documents.posted_totals(account, *_sums_as_of(session.world, account, query))
+        for query in moments(session, ledger, account.postings):
+            expected = documents.posted_totals(account, *sums_as_of(session.world, account, query))
             session.check(", ".join(query), with_query(f"/{ledger.id}/accounts/{account.key[1]}/balance", query),
-                          _head(ledger, query) | {"balances": expected})
+                          head(ledger, query) | {"balances": expected})
 
 
 def check_trial_balance(session: Session, ledger: Ledger) -> None:
     postings = [posting for account in ledger.accounts.values() for posting in account.postings]
     now: Json = {}
-    for query in [now, *_moments(session, ledger, postings)]:
+    for query in [now, *moments(session, ledger, postings)]:
         what = ", ".join(query) or "now"
-        rows = [(account, *_sums_as_of(session.world, account, query)) for _, account in sorted(ledger.accounts.items())
+        rows = [(account, *sums_as_of(session.world, account, query)) for _, account in sorted(ledger.accounts.items())
                 if "at" not in query or account.created_at <= parse_time(query["at"])]
-        session.check(what, with_query(f"/{ledger.id}/trial-balance", query), _head(ledger, query) | {"data": _by_asset(rows)})
+        session.check(what, with_query(f"/{ledger.id}/trial-balance", query), head(ledger, query) | {"data": by_asset(rows)})
         prefix = session.random.choice([None, None, *(name[:1] for name in list(ledger.accounts)[:1])])
+        if prefix and not session.old_release:
+            session.check(f"prefix {what}", with_query(f"/{ledger.id}/trial-balance", query | {"prefix": prefix}),
+                          head(ledger, query) | {"data": by_asset([row for row in rows if row[0].key[1].startswith(prefix)])})
         expected = [{"account": account.key[1], "asset": account.asset, "normal_side": account.normal_side}
                     | documents.posted_totals(account, debits, credits)
                     for account, debits, credits in rows if account.key[1].startswith(prefix or "")]
@@ -58,7 +61,7 @@ def check_trial_balance(session: Session, ledger: Ledger) -> None:
         session.compare(f"accounts {what}", f"GET {with_query(path, query)}", {"data": expected}, {"data": found})
 
 
-def _by_asset(rows: list[tuple[Account, int, int]]) -> list[Json]:
+def by_asset(rows: list[tuple[Account, int, int]]) -> list[Json]:
     result = []
     for asset in sorted({account.asset for account, _, _ in rows}):
         own = [(debits, credits) for account, debits, credits in rows if account.asset == asset]
@@ -83,8 +86,8 @@ def check_periods(session: Session, ledger: Ledger) -> None:
 
 
 def _report_row(world: World, account: Account, start: Date | None, through: Date) -> Json | None:
-    closing = _sums_as_of(world, account, {"on": str(through)})
-    opening = _sums_as_of(world, account, {"on": str(start - DAY)}) if start else (0, 0)
+    closing = sums_as_of(world, account, {"on": str(through)})
+    opening = sums_as_of(world, account, {"on": str(start - DAY)}) if start else (0, 0)
     if closing == (0, 0):
         return None
     return {"account": account.key[1], "asset": account.asset, "normal_side": account.normal_side, "opening": str(account.balance(*opening)),

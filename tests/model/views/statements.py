@@ -53,7 +53,7 @@ def _lines(account: Account, postings: list[Posting]) -> list[Json]:
                       "side": posting.side, "amount": str(transfer.amount), "counterpart": other[1],
                       "counterpart_ledger": None if other[0] == account.key[0] else other[0], "committed_at": format_time(posting.committed_at)}
                      | {name: transfer.fields.get(name) for name in ("effective_at", "effective_date", "code", "reference")}
-                     | {"original": documents.original(transfer)}
+                     | {"original": documents.original(transfer), "concerns": SinceLevel7(transfer.fields.get("concerns"))}
                      | documents.posted_totals(account, sums["debit"], sums["credit"]))
     return lines
 

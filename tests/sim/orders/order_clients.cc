@@ -67,7 +67,7 @@ void OrderClients::Send(OrderRequest* request) {
   Server& server =
       std::next(servers_.begin(), static_cast<std::ptrdiff_t>(random_.Below(servers_.size())))->second;
   HttpRequest http;
-  http.method = request->body.empty() ? "GET" : "POST";
+  http.method = request->body.empty() ? "GET" : request->is_put ? "PUT" : "POST";
   http.target = "/v1/ledgers/main" + request->path;
   http.host = "ledger";
   http.authorization = request->may_force ? SimApi::Authorization() : SimApi::PayersAuthorization();

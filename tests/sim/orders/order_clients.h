@@ -21,6 +21,7 @@ struct OrderRequest {
   bool may_force = true;
   std::optional<HttpResponse> outcome{};  // the first final response
   int in_flight = 0;
+  bool is_put = false;
 };
 
 /// A cluster with an API on each node, and the clients that use them. All final responses to one request must agree.

@@ -60,6 +60,11 @@ std::vector<Row> WithFleet(std::vector<Row> rows) {
     rows.push_back({route, {Scope::kTransfersRead}, ""});
   for (RouteId route : {kForgetSubject, kListPeriods, kAccountPersonal, kReadSubjectKey})
     rows.push_back({route, {}, ""});
+  for (RouteId route : {kReadChart, kSetChart}) rows.push_back({route, {}, R"({"classes":[]})"});
+  for (RouteId route : {kReadBalances, kListUnclearedAccounts, kReadBalanceSheet, kReadIncomeStatement})
+    rows.push_back({route, {Scope::kAccountsRead}, ""});
+  for (RouteId route : {kListLedgerAuditReports, kRunLedgerAudit, kReadLedgerAuditReport, kAuditClassSums})
+    rows.push_back({route, {Scope::kAccountsRead, Scope::kTransfersRead}, "{}", "0"});
   for (RouteId route : {kCaptureTransaction, kVoidTransaction}) rows.push_back({route, {}, "{}", "hold-1"});
   for (RouteId route : {kAdjustHold, kAdjustTransaction})
     rows.push_back({route, {}, R"({"id":"a","amount":"5"})", "hold-1"});
@@ -264,12 +269,14 @@ std::vector<Doorway> DoorwaysOfLedgers() {
   constexpr About kOne = About::kOneLedger;
   return {
       {kEveryRole, kOne, {kReadLedger}},
-      {"reader auditor",
-       kOne,
-       {kListAccounts, kReadAccount, kReadBalance, kListPostings, kListTransfers, kTrialBalance,
-        kTrialBalanceAccounts, kReadTransfer, kReadTransaction, kListEvents, kListImports, kListImportMarks,
-        kPreviewImport, kPeriodReport, kListHolds, kListTransactions}},
-      {"reader auditor operator", kOne, {kListPeriods, kReadPeriod, kReadFourEyes}},
+      {"reader auditor", kOne, {kListAccounts,         kReadAccount,        kReadBalance,
+                                kListPostings,         kListTransfers,      kTrialBalance,
+                                kTrialBalanceAccounts, kReadTransfer,       kReadTransaction,
+                                kListEvents,           kListImports,        kListImportMarks,
+                                kPreviewImport,        kPeriodReport,       kListHolds,
+                                kListTransactions,     kReadBalances,       kListUnclearedAccounts,
+                                kReadBalanceSheet,     kReadIncomeStatement}},
+      {"reader auditor operator", kOne, {kListPeriods, kReadPeriod, kReadFourEyes, kReadChart}},
       {"payer",
        kOne,
        {kPostTransfer, kPostTransfers, kPostHold, kVoidHold, kPostTransaction, kTryTransfers, kPostImport,
@@ -281,8 +288,10 @@ std::vector<Doorway> DoorwaysOfLedgers() {
        kOne,
        {kReverseTransfer, kReverseTransaction, kChangeAccount, kListApprovals, kReadApproval, kApprove,
         kDecline}},
-      {"auditor", kOne, {kExport, kTransferProof}},
-      {"operator", kOne, {kChangeLedger, kPutFourEyes, kEmptySandbox}},
+      {"auditor",
+       kOne,
+       {kExport, kTransferProof, kListLedgerAuditReports, kRunLedgerAudit, kReadLedgerAuditReport}},
+      {"operator", kOne, {kChangeLedger, kSetChart, kPutFourEyes, kEmptySandbox}},
       {"admin",
        kOne,
        {kListWebhooks, kPostWebhook, kReadWebhook, kChangeWebhook, kEndWebhook, kRotateWebhook,
@@ -304,9 +313,9 @@ std::vector<Doorway> Doorways() {
       {"reader auditor operator", About::kAllLedgers, {kListMappings}},
       {"auditor",
        About::kAllLedgers,
-       {kAuditStatus, kAuditJournal, kAuditAccounts, kPostAuditReport, kListAuditReports, kReadAuditReport,
-        kTreeHeads, kTreeConsistency, kPostReconciliation, kListReconciliations, kReadReconciliation,
-        kPostStatement, kPostDecisions, kInDoubt, kPutBackup, kAccessJournal}},
+       {kAuditStatus, kAuditClassSums, kAuditJournal, kAuditAccounts, kPostAuditReport, kListAuditReports,
+        kReadAuditReport, kTreeHeads, kTreeConsistency, kPostReconciliation, kListReconciliations,
+        kReadReconciliation, kPostStatement, kPostDecisions, kInDoubt, kPutBackup, kAccessJournal}},
       {"operator", About::kAllLedgers, {kCluster,    kClusterNodes, kPutClusterNode,  kReplaceClusterNode,
                                         kTrustDisk,  kAcceptClock,  kPutClusterLevel, kPutClusterShard,
                                         kMetrics,    kSettings,     kPutSetting,      kChanges,

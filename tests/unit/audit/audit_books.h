@@ -83,7 +83,13 @@ class AuditedBooks : public audit::PageSource {
 
   std::vector<absl::StatusOr<std::string>> Read(const std::vector<audit::PageWish>& wishes) override {
     std::vector<absl::StatusOr<std::string>> pages;
-    for (const audit::PageWish& wish : wishes) pages.push_back(PageOf(wish));
+    for (const audit::PageWish& wish : wishes) {
+      if (wish.part == audit::PagePart::kJournal || wish.part == audit::PagePart::kAccounts) {
+        pages.emplace_back(PageOf(wish));
+      } else {
+        pages.emplace_back(absl::UnimplementedError("a machine alone has no sums by class"));
+      }
+    }
     return pages;
   }
   void Pause() override {}

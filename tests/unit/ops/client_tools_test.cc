@@ -694,5 +694,17 @@ TEST(FiguresInWords, SaysNoMoreThanIsKnown) {
             "ada may spend 250 minor units in one payment");
 }
 
+TEST(ClientRequests, NameChartsSumsAndReports) {
+  const ClientRequest chart = SetChartRequest("shop", R"({"classes":[]})", 0);
+  EXPECT_EQ(chart.target, "/v1/ledgers/shop/chart");
+  EXPECT_EQ(chart.if_match, R"("0")");
+  const std::string accounts[] = {"a:1", "b&c"};
+  EXPECT_EQ(GroupBalancesRequest("shop", {.accounts = accounts, .on = "2026-03-31"}).target,
+            "/v1/ledgers/shop/balances?on=2026-03-31&account=a%3A1&account=b%26c");
+  EXPECT_EQ(BalanceSheetRequest("shop", "").target, "/v1/ledgers/shop/reports/balance-sheet");
+  EXPECT_EQ(IncomeStatementRequest("shop", "", "2026-03-31").target,
+            "/v1/ledgers/shop/reports/income-statement?until_date=2026-03-31");
+}
+
 }  // namespace
 }  // namespace paxledger

@@ -45,8 +45,9 @@ struct Posting {
 struct EntryRow {
   std::vector<PostedTransaction> transactions;  // also those that post nothing: holds, and what gives them up
   std::vector<Posting> postings;  // by transaction, in the order of their transfers, debit before credit
-  std::vector<uint32_t> changes;  // numbers of the commands that gave accounts other settings
-  uint64_t transfers = 0;         // how many debit accounts of the shard, up to this entry: see TransferTree
+  /// Numbers of the ChangeAccount commands that took effect, and of the OpenAccount commands that were put off.
+  std::vector<uint32_t> changes;
+  uint64_t transfers = 0;  // how many debit accounts of the shard, up to this entry: see TransferTree
 
   bool empty() const { return transactions.empty() && changes.empty(); }
   /// The number in the shard's tree of the transfer that the posting at `slot`, a debit, belongs to.

@@ -12,6 +12,7 @@
 #include "txn/shard/tables/follow_up_table.h"
 #include "txn/shard/tables/id_index.h"
 #include "txn/shard/tables/outbox.h"
+#include "txn/shard/tables/recent_changes.h"
 #include "txn/shard/tables/rules_table.h"
 #include "txn/shard/tables/statement_table.h"
 #include "txn/shard/tables/transfer_index.h"
@@ -61,6 +62,7 @@ struct ShardState {
   TransferIndex lookups;
   TransferTree tree;
   Outbox outbox;
+  RecentChanges recent;
 };
 
 }  // namespace paxledger

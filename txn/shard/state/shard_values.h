@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <tuple>
+#include <vector>
 
 #include "base/digest.h"
 #include "base/strong_id.h"
@@ -15,7 +16,12 @@
 /// What the machine of a shard says, as plain values.
 namespace paxledger {
 
-enum class OpenStatus : uint8_t { kOpened = 0, kExists = 1, kExistsWithOtherFields = 2 };
+enum class OpenStatus : uint8_t {
+  kOpened = 0,
+  kExists = 1,
+  kExistsWithOtherFields = 2,
+  kWithoutClass = 3,  // the ledger's chart is strict, and nothing was proposed
+};
 
 enum class ChangeStatus : uint8_t {
   kDone = 0,  // the account has these settings
@@ -57,10 +63,18 @@ struct PlanTries {
   friend bool operator==(const PlanTries&, const PlanTries&) = default;
 };
 
+/// The command that set one version of a chart.
+struct ChartCommand {
+  LogIndex entry;
+  uint32_t command = 0;
+  LogTime at;
+};
+
 /// The rules of a ledger on one shard.
 struct KeptRules {
   LedgerRules rules;
-  LogTime gate_at;  // when they first had their `closed_through` there
+  LogTime gate_at;                     // when they first had their `closed_through` there
+  std::vector<ChartCommand> charts{};  // by version, from 1; only on the shard that gives out versions
 };
 
 /// What became of a hold, a plan, or a transfer that was reversed, as the shard of one of its accounts knows it

@@ -100,10 +100,14 @@ absl::StatusOr<StoredAccount> AccountCache::DecodeRow(std::string_view value) {
 
 CachedAccount& AccountCache::Insert(std::string_view key, StoredAccount stored) {
   auto owned = std::make_unique<CachedAccount>();
+  owned->key = key;
+  owned->account = std::move(stored.account);
+  owned->chain = stored.chain;
+  return Insert(std::move(owned));
+}
+
+CachedAccount& AccountCache::Insert(std::unique_ptr<CachedAccount> owned) {
   CachedAccount& inserted = *owned;
-  inserted.key = key;
-  inserted.account = std::move(stored.account);
-  inserted.chain = stored.chain;
   inserted.book = &books_.Of(inserted.account.spec.asset);
   inserted.bytes = static_cast<uint32_t>(kBytesBesides + sizeof(CachedAccount) + inserted.key.capacity() +
                                          inserted.account.spec.metadata.capacity());
@@ -117,6 +121,13 @@ CachedAccount& AccountCache::Create(std::string_view key, Account account) {
   CachedAccount& created = Insert(key, StoredAccount{std::move(account), {}});
   Touch(created);
   return created;
+}
+
+void AccountCache::Adopt(std::unique_ptr<CachedAccount> account, LogTime opened_at) {
+  Check(Find(account->key) == nullptr, "an account is opened once");
+  account->provisional = false;
+  account->account.opened_at = opened_at;
+  Touch(Insert(std::move(account)));
 }
 
 CachedAccount& AccountCache::Clearing(AssetBook& book, ShardId counterpart, LogTime at) {
@@ -164,6 +175,7 @@ void AccountCache::EndEntry() {
     const Touched& t = touched_[i];
     CachedAccount& account = *t.account;
     account.touched = false;
+    if (!class_totals_.empty()) class_totals_.Changed(account, account.in_digest ? &t.before : nullptr);
     if (account.in_digest) digest_.Remove(account.element);
     account.element = ElementOf(account);
     account.element_known = true;

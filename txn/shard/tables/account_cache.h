@@ -18,6 +18,7 @@
 #include "txn/shard/books.h"
 #include "txn/shard/state/entry_row.h"
 #include "txn/shard/state/state_memory.h"
+#include "txn/shard/tables/class_totals.h"
 
 namespace paxledger {
 
@@ -41,7 +42,11 @@ struct CachedAccount {
   bool row_due = false;    // ...and its row was not made yet
   bool clearing = false;
   bool recent = true;  // for eviction: used since the hand passed
-  uint32_t bytes = 0;  // of memory, about
+  /// It belongs to a try that opens it if it commits, and is not in the cache (accounting.md rule 2).
+  bool provisional = false;
+  uint32_t bytes = 0;        // of memory, about
+  uint32_t group_epoch = 0;  // of ClassTotals, when `group` was looked up
+  GroupTotals* group = nullptr;
 };
 
 /// An account as its row holds it.
@@ -76,6 +81,8 @@ class AccountCache {
   void Prefetch(std::span<const std::string> keys) const;
   /// Opens an account that is not there, as part of the entry being applied.
   CachedAccount& Create(std::string_view key, Account account);
+  /// The same for a provisional account, whose address stays good.
+  void Adopt(std::unique_ptr<CachedAccount> account, LogTime opened_at);
   /// The clearing account towards `counterpart` (transactions.md rule 16), opened at `at` where it is
   /// missing.
   CachedAccount& Clearing(AssetBook& book, ShardId counterpart, LogTime at);
@@ -104,6 +111,7 @@ class AccountCache {
   /// Adds what a row is of the state digest.
   static absl::Status AddRow(std::string_view key, std::string_view value, MultisetDigest* digest);
   size_t size() const { return accounts_.size(); }
+  ClassTotals& class_totals() { return class_totals_; }
 
  private:
   struct Touched {
@@ -112,6 +120,7 @@ class AccountCache {
   };
   bool OverBound() const;
   CachedAccount& Insert(std::string_view key, StoredAccount stored);
+  CachedAccount& Insert(std::unique_ptr<CachedAccount> owned);
   Digest ElementOf(const CachedAccount& account);
   void AddRowOf(CachedAccount& account);
 
@@ -131,6 +140,7 @@ class AccountCache {
   size_t rows_made_ = 0;         // of `writing_`, the first so many
   EngineBatch* rows_ = nullptr;  // takes them; null: all are made
   std::string scratch_;
+  ClassTotals class_totals_;
 };
 
 }  // namespace paxledger

@@ -21,6 +21,11 @@ std::string Encode(const KeptRules& kept) {
   out.U8(kVersion);
   out.I64(kept.gate_at.value);
   WriteLedgerRules(out, kept.rules);
+  for (const ChartCommand& chart : kept.charts) {
+    out.Varint(chart.entry.value);
+    out.Varint(chart.command);
+    out.I64(chart.at.value);
+  }
   return bytes;
 }
 
@@ -40,13 +45,15 @@ const KeptRules& RulesTable::Of(std::string_view ledger) const {
   return found == kept_.end() ? none_ : found->second;
 }
 
-void RulesTable::Set(std::string_view ledger, const LedgerRules& rules, LogTime at) {
+void RulesTable::Set(std::string_view ledger, const LedgerRules& rules, LogTime at, VotePosition command) {
   const KeptRules& before = Of(ledger);
   if (rules.version <= before.rules.version || rules.closed_through < before.rules.closed_through) return;
   if (ShardOfRules(ledger, shards_) == shard_ && rules.version != before.rules.version + 1) return;
   const bool closes = rules.closed_through.has_value() && rules.closed_through != before.rules.closed_through;
   if (closes && at < rules.calendar.EndOf(*rules.closed_through)) return Mark("period.not_yet");
-  KeptRules now{rules, closes || Bug("period.gate_restamped") ? at : before.gate_at};
+  KeptRules now{rules, closes || Bug("period.gate_restamped") ? at : before.gate_at, before.charts};
+  if (ShardOfRules(ledger, shards_) == shard_ && rules.chart_version > before.rules.chart_version)
+    now.charts.push_back({command.entry, command.command, at});
   if (before.rules.version != 0) digest_.Remove(ElementOf(digest_, ledger, Encode(before)));
   digest_.Add(ElementOf(digest_, ledger, Encode(now)));
   kept_.insert_or_assign(std::string(ledger), std::move(now));
@@ -68,6 +75,8 @@ absl::Status RulesTable::Recover(Engine& engine) {
     KeptRules& kept = kept_[std::string(rows->key().substr(kRowPrefixBytes))];
     kept.gate_at = LogTime{in.I64()};
     kept.rules = ReadLedgerRules(in);
+    while (in.ok() && in.remaining() > 0)
+      kept.charts.push_back({LogIndex{in.Varint()}, static_cast<uint32_t>(in.Varint()), LogTime{in.I64()}});
     if (!in.AtEnd()) return absl::DataLossError("the row of a ledger's rules is damaged");
   }
   return rows->status();

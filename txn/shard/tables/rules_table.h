@@ -30,7 +30,7 @@ class RulesTable {
   const KeptRules& Of(std::string_view ledger) const;
   const All& all() const { return kept_; }
   /// Takes them, unless they are older, skip a version where versions are given out, open a closed day, or close one that is not over at `at`.
-  void Set(std::string_view ledger, const LedgerRules& rules, LogTime at);
+  void Set(std::string_view ledger, const LedgerRules& rules, LogTime at, VotePosition command = {});
 
   /// Adds the rows of all that changed since the last call.
   void AppendRows(EngineBatch* batch);

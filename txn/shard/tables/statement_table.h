@@ -35,7 +35,7 @@ class StatementTable {
 
   /// The entry being applied commits a transaction; what is posted next is part of it.
   void Begin(PostedTransaction transaction) { entry_.transactions.push_back(std::move(transaction)); }
-  /// Command `command` of the entry being applied gave an account other settings.
+  /// Command `command` of the entry being applied gave an account other settings, or was put off (EntryRow::changes).
   void Changed(uint32_t command) { entry_.changes.push_back(command); }
   /// `leg` of transfer `transfer` was posted to `account`, by the entry at `index` and `at`.
   void Add(CachedAccount& account, uint32_t transfer, Leg leg, LogIndex index, LogTime at);

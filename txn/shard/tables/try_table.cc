@@ -16,6 +16,7 @@ namespace paxledger {
 namespace {
 
 constexpr uint8_t kVersion = 3;
+constexpr uint8_t kVersionWithOpenings = 4;
 constexpr uint8_t kTryElement = 2;
 // Of a leg, above its side.
 constexpr uint8_t kLegHolds = 2;
@@ -60,10 +61,29 @@ Blocker ReadBlocker(ByteReader& in) {
   return blocker;
 }
 
+void WriteOpenings(ByteWriter& out, const OpenTry& t) {
+  if (t.openings.empty()) return;
+  out.Varint(t.openings.size());
+  for (const Opening& opening : t.openings) {
+    out.Bytes(opening.account->key);
+    WriteAccountSpec(out, opening.account->account.spec);
+  }
+}
+
+void ReadOpenings(ByteReader& in, OpenTry* t) {
+  const uint64_t count = in.Varint();
+  if (count == 0 || count > limits::kTransfersPerTransactionMax) in.Fail();
+  while (t->openings.size() < count && in.ok()) {
+    std::string key(ReadLedgerKey(in));
+    t->openings.emplace_back(std::move(key), ReadAccountSpec(in));
+  }
+}
+
 std::string EncodeTry(const OpenTry& t) {
   std::string value;
   ByteWriter out(&value);
-  out.U8(kVersion);
+  out.U8(t.openings.empty() ? kVersion : kVersionWithOpenings);
+  WriteOpenings(out, t);
   out.Bytes(t.key);
   out.Raw(t.digest.view());
   out.Varint(t.attempt);
@@ -134,7 +154,10 @@ void ReadLeg(ByteReader& in, AccountCache* accounts, OpenTry* t) {
   leg.exact = (flags & kLegIsExact) != 0;
   leg.leg.at_most = (flags & kLegIsAtMost) != 0;
   if (!IsSound(leg.leg)) return in.Fail();
-  if (accounts != nullptr) {
+  for (const Opening& opening : t->openings) {
+    if (opening.account->key == account) leg.account = opening.account;
+  }
+  if (accounts != nullptr && leg.account == nullptr) {
     absl::StatusOr<CachedAccount*> reserved = accounts->Load(account);
     if (!reserved.ok() || *reserved == nullptr) return in.Fail();
     leg.account = *reserved;
@@ -145,7 +168,9 @@ void ReadLeg(ByteReader& in, AccountCache* accounts, OpenTry* t) {
 absl::StatusOr<OpenTry> DecodeTry(std::string_view value, AccountCache* accounts) {
   ByteReader in(value);
   OpenTry t;
-  if (in.U8() != kVersion) in.Fail();
+  const uint8_t version = in.U8();
+  if (version != kVersion && version != kVersionWithOpenings) in.Fail();
+  if (version == kVersionWithOpenings) ReadOpenings(in, &t);
   t.key = ReadLedgerKey(in);
   t.digest = Digest::FromRaw(in.Raw(32));
   t.attempt = ReadAttempt(in);
@@ -196,10 +221,18 @@ Digest ElementOf(const MultisetDigest& digest, const OpenTry& opened) {
   if (opened.amount != 0) WriteAmount(out, opened.amount);
   if (opened.figures.any()) WriteRefusalFigures(out, *opened.figures);
   if (opened.expansion != 0) WriteAmount(out, opened.expansion);
+  WriteOpenings(out, opened);
   return digest.Element(bytes);
 }
 
 }  // namespace
+
+Opening::Opening(std::string key, AccountSpec spec)
+    : owned(std::make_unique<CachedAccount>()), account(owned.get()) {
+  account->key = std::move(key);
+  account->account.spec = std::move(spec);
+  account->provisional = true;
+}
 
 Try OpenTry::OfTry() const { return Try{SplitLedgerKey(key), digest, attempt}; }
 
@@ -239,6 +272,20 @@ OpenTry* TryTable::Claimant(std::string_view key) const {
   return found == claimants_.end() ? nullptr : found->second;
 }
 
+OpenTry* TryTable::Opener(std::string_view account) const {
+  const auto found = openers_.find(account);
+  return found == openers_.end() ? nullptr : found->second;
+}
+
+std::vector<const OpenTry*> TryTable::Openers(std::string_view prefix) const {
+  std::vector<const OpenTry*> found;
+  for (auto at = openers_.lower_bound(prefix); at != openers_.end() && at->first.starts_with(prefix); ++at)
+    found.push_back(at->second);
+  std::ranges::sort(found, {}, &OpenTry::sequence);
+  found.erase(std::unique(found.begin(), found.end()), found.end());
+  return found;
+}
+
 absl::Status TryTable::AddRow(std::string_view value, MultisetDigest* digest) {
   absl::StatusOr<OpenTry> t = DecodeTry(value, nullptr);
   if (!t.ok()) return t.status();
@@ -259,6 +306,7 @@ OpenTry& TryTable::Enter(OpenTry opened) {
     const bool opens = claim.kind == TransferKind::kHold || claim.kind == TransferKind::kPlan;
     if (!opens && entered.kind == VoteKind::kPrepared) claimants_[claim.key] = &entered;
   }
+  for (const Opening& opening : entered.openings) openers_[opening.account->key] = &entered;
   return entered;
 }
 
@@ -281,6 +329,7 @@ void TryTable::Remove(OpenTry& opened) {
   for (const Claim& claim : opened.claims) {
     if (Claimant(claim.key) == &opened) claimants_.erase(claim.key);
   }
+  for (const Opening& opening : opened.openings) openers_.erase(opening.account->key);
   auto of_id = by_id_.find(opened.key);
   OfId& tries = of_id->second;
   tries.erase(std::find(tries.begin(), tries.end(), &opened));
@@ -327,6 +376,7 @@ absl::Status TryTable::CheckSums() const {
   std::map<std::string_view, std::pair<const Account*, Account>> sums;
   for (const OpenTry& t : tries_) {
     for (const ReservedLeg& leg : t.legs) {
+      if (leg.account->provisional) continue;
       auto& [account, reserved] = sums[leg.account->key];
       account = &leg.account->account;
       const bool is_debit = leg.leg.side == Side::kDebit;

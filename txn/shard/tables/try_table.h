@@ -1,7 +1,10 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <list>
+#include <map>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,6 +34,13 @@ struct ReservedLeg {
   std::string credit_account;  // of a debit: ledger key of the transfer's other account
 };
 
+/// An account that a try opens if it commits (accounting.md rule 2).
+struct Opening {
+  Opening(std::string key, AccountSpec spec);
+  std::unique_ptr<CachedAccount> owned;  // null once the cache has adopted it
+  CachedAccount* account;
+};
+
 /// A try in doubt: its vote is recorded and it is not finished here.
 struct OpenTry {
   uint64_t sequence = 0;  // age: of two, the lower was recorded first
@@ -51,6 +61,7 @@ struct OpenTry {
   uint32_t body_command = 0;                 // of the entry at `body_at`
   ReplicaId made_by;                         // see Vote; no part of the state, so not known after a recovery
   absl::InlinedVector<ReservedLeg, 2> legs;  // where Prepared
+  std::vector<Opening> openings;             // where Prepared
   std::vector<Claim> claims;                 // where Prepared; of the try of a plan however the vote is
   std::vector<Lookup> lookups;               // where Prepared, at the home of the id
   Digest element;                            // its part of the state digest
@@ -78,6 +89,10 @@ class TryTable {
   OpenTry* Find(std::string_view key, const Digest& digest) const;
   /// The try that is following up the transfer of that key, of which there is at most one (rules 12, 13); nullptr: none.
   OpenTry* Claimant(std::string_view key) const;
+  /// The try that opens the account of that ledger key, of which there is at most one; nullptr: none.
+  OpenTry* Opener(std::string_view account) const;
+  /// The same for all ledger keys that begin with `prefix`; each try once, oldest first.
+  std::vector<const OpenTry*> Openers(std::string_view prefix) const;
   /// Takes the next sequence number, and enters the reservations on their accounts and the try in the state
   /// digest.
   OpenTry& Add(OpenTry opened);
@@ -105,6 +120,7 @@ class TryTable {
   std::list<OpenTry> tries_;
   absl::flat_hash_map<std::string, OfId> by_id_;
   absl::flat_hash_map<std::string, OpenTry*> claimants_;  // by the transfer that is followed up
+  std::map<std::string, OpenTry*, std::less<>> openers_;  // by the account
   std::vector<uint64_t> removed_;                         // sequences of persisted tries that are gone
 };
 

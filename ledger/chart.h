@@ -1,0 +1,72 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/bytes.h"
+#include "ledger/account.h"
+
+namespace paxledger {
+
+/// Recorded in the log: numbers are stable.
+enum class AccountType : uint8_t { kAsset = 1, kLiability = 2, kEquity = 3, kRevenue = 4, kExpense = 5 };
+
+/// "asset", "liability", "equity", "revenue" or "expense".
+std::string_view AccountTypeName(AccountType type);
+std::optional<AccountType> AccountTypeNamed(std::string_view name);
+/// The side on which accounts of the type grow.
+Side NormalSideOf(AccountType type);
+
+/// The accounts whose ids match one pattern (account_pattern.h).
+struct AccountClass {
+  std::string match;
+  AccountType type = AccountType::kAsset;
+  std::string name{};
+  std::optional<AccountSpec> open_on_first_credit{};  // without metadata and extras
+  std::optional<uint32_t> clears_within_hours{};
+  friend bool operator==(const AccountClass&, const AccountClass&) = default;
+};
+
+/// The positions of two classes that can match the same id, the earlier one first.
+std::optional<std::pair<size_t, size_t>> FindOverlap(const std::vector<AccountClass>& classes);
+
+/// A ledger's chart of accounts (accounting.md). It never changes, and a copy is cheap.
+/// Format:  docs/formats.md#ledger-rules
+class Chart {
+ public:
+  /// Without classes.
+  Chart() = default;
+  enum class Strict : uint8_t { kNo, kYes };
+  /// The patterns must be valid, and must not overlap.
+  Chart(std::vector<AccountClass> classes, Strict strict);
+
+  const std::vector<AccountClass>& classes() const;
+  bool empty() const { return classes().empty(); }
+  /// An account without a class cannot be opened.
+  bool strict() const;
+  /// nullptr: the account has no class. The pointer is good while any copy of the chart lives.
+  const AccountClass* ClassOf(std::string_view id) const;
+  /// nullptr: no class has exactly this pattern.
+  const AccountClass* Find(std::string_view match) const;
+  /// Changes with what sums depend on: the patterns, and which classes should clear.
+  uint64_t fingerprint() const;
+
+  friend bool operator==(const Chart& a, const Chart& b) {
+    return a.parts_ == b.parts_ || (a.strict() == b.strict() && a.classes() == b.classes());
+  }
+
+ private:
+  struct Parts;
+  std::shared_ptr<const Parts> parts_;
+};
+
+void WriteChart(ByteWriter& out, const Chart& chart);
+Chart ReadChart(ByteReader& in);
+
+}  // namespace paxledger

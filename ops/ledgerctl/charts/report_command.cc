@@ -1,0 +1,136 @@
+#include <span>
+#include <string>
+#include <vector>
+
+#include "absl/strings/str_cat.h"
+#include "ops/ledgerctl/cli/commands.h"
+#include "ops/ledgerctl/cli/filters.h"
+#include "ops/ledgerctl/cli/json_read.h"
+#include "ops/ledgerctl/cli/listing.h"
+#include "ops/ledgerctl/cli/table.h"
+#include "ops/ledgerctl/cli/terminal.h"
+
+namespace paxledger {
+namespace {
+
+constexpr std::string_view kName = "ledgerctl report";
+constexpr char kHelp[] = R"(Show financial reports.
+
+Usage: ledgerctl report COMMAND [flags]
+
+The reports need a chart of accounts. A DATE is a business day of the ledger. See docs/guides/month-end.md.
+)";
+constexpr char kExitCodes[] = R"(
+Exit codes:
+  0  success
+  1  the request was rejected, or the ledger has no chart
+  2  the command line is wrong
+  4  no node could process the request
+)";
+
+std::vector<Flag> FinancialReportFlags() {
+  return WithConnectionFlags({
+      {"on", "DATE", "", "the day at whose end the balances are taken (default: today)"},
+      {"from-date", "DATE", "", "the first day (default: the beginning)"},
+      {"until-date", "DATE", "", "the last day (default: today)"},
+      {"format", "FORMAT", "", "csv or html (default: a table)"},
+      {"overdue", "", "", "only the accounts whose time is up"},
+      {"max", "N", "100", "show at most this many; 0 shows all"},
+      kAllFlag,
+  });
+}
+
+struct ReportHeading {
+  const char* field;
+  const char* label;
+  const char* type = "";  // of the classes below it
+  bool hides_zero = false;
+};
+constexpr ReportHeading kUnclassifiedHeading = {"unclassified", "Accounts without a class", "", true};
+constexpr ReportHeading kBalanceSheetHeadings[] = {
+    {"assets", "Assets", "asset"},  {"liabilities", "Liabilities", "liability"},
+    {"equity", "Equity", "equity"}, {"retained_earnings", "  Retained earnings"},
+    kUnclassifiedHeading,           {"other_ledgers", "Owed to other ledgers", "", true}};
+constexpr ReportHeading kIncomeStatementHeadings[] = {{"revenue", "Revenue", "revenue"},
+                                                      {"expenses", "Expenses", "expense"},
+                                                      {"net_income", "Net income"},
+                                                      kUnclassifiedHeading};
+
+void PrintReportOfAsset(const boost::json::object& row, std::span<const ReportHeading> headings) {
+  const std::string asset = JsonText(row, "asset");
+  const std::vector<boost::json::object> classes = JsonObjects(row, "classes");
+  Table table({asset, "accounts", "amount"});
+  for (const ReportHeading& heading : headings) {
+    if (heading.hides_zero && JsonText(row, heading.field) == "0") continue;
+    table.Add({heading.label, "", JsonMoney(row, heading.field, asset)});
+    for (const boost::json::object& one : classes) {
+      if (JsonText(one, "type") == heading.type)
+        table.Add({"  " + JsonText(one, one.contains("name") ? "name" : "match"), JsonText(one, "match"),
+                   JsonMoney(one, "amount", asset)});
+    }
+  }
+  Say("\n");
+  WriteTable(table);
+}
+
+ExitCode ShowFinancialReport(const Arguments& arguments, Client& client) {
+  const std::string& kind = arguments.positional().front();
+  const ClientAnswer answer =
+      client.Call({.target = WithQuery(LedgerPath(arguments) + "/reports/" + kind,
+                                       QueryOf(arguments, {"on", "from-date", "until-date", "format"}))});
+  if (const absl::Status status = AnswerStatus(answer); !status.ok()) return ReportFailure(kName, status);
+  if (arguments.Given("json")) {
+    WriteJson(answer.body);
+    return ExitCode::kOk;
+  }
+  if (arguments.Given("format")) {
+    if (WriteDocument(answer.body) && FlushOutput()) return ExitCode::kOk;
+    return ReportFailure(kName, absl::FailedPreconditionError("cannot write to standard output"));
+  }
+  const absl::StatusOr<boost::json::object> report = ParseJsonObject(answer.body);
+  if (!report.ok()) return ReportFailure(kName, report.status());
+  const bool is_sheet = kind == "balance-sheet";
+  const std::string from = JsonText(*report, "from_date");
+  const std::string days = is_sheet ? "on " + JsonText(*report, "on")
+                                    : absl::StrCat(from.empty() ? "" : "from " + from + " ", "through ",
+                                                   JsonText(*report, "until_date"));
+  Say("%s of ledger %s %s (%s)\n", is_sheet ? "Balance sheet" : "Income statement",
+      JsonText(*report, "ledger"), days, JsonTrue(*report, "final") ? "final" : "not final");
+  if (JsonArray(*report, "data").empty()) Say("Nothing was posted on these days.\n");
+  for (const boost::json::object& row : JsonObjects(*report, "data"))
+    PrintReportOfAsset(
+        row, is_sheet ? std::span<const ReportHeading>(kBalanceSheetHeadings) : kIncomeStatementHeadings);
+  return ExitCode::kOk;
+}
+
+ExitCode ShowUncleared(const Arguments& arguments, Client& client) {
+  Table table({"account", "asset", "balance", "since", "hours", "overdue"});
+  return ShowList(
+      kName, arguments, client,
+      {LedgerPath(arguments) + "/uncleared-accounts", arguments.Given("overdue") ? "&overdue=true" : ""},
+      &table, [&](const boost::json::object& row, const auto&) {
+        const std::string asset = JsonText(row, "asset");
+        table.Add({JsonText(row, "account"), asset, JsonMoney(row, "balance", asset), JsonText(row, "since"),
+                   Grouped(static_cast<uint64_t>(JsonInteger(row, "age_seconds") / 3600)),
+                   JsonTrue(row, "overdue") ? "yes" : "no"});
+      });
+}
+
+}  // namespace
+
+CliCommand ReportCommand() {
+  return {kName,
+          kHelp,
+          FinancialReportFlags(),
+          kExitCodes,
+          {
+              {"balance-sheet", "on format", ShowFinancialReport, {Excludes("format", "json")}},
+              {"income-statement",
+               "from-date until-date format",
+               ShowFinancialReport,
+               {Excludes("format", "json")}},
+              {"uncleared", "overdue max all", ShowUncleared, {kAllOrMax}},
+          }};
+}
+
+}  // namespace paxledger

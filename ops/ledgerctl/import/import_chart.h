@@ -1,0 +1,30 @@
+#pragma once
+
+#include <boost/json.hpp>
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "absl/status/status.h"
+#include "clients/cpp/client.h"
+#include "ledger/chart.h"
+
+namespace paxledger {
+
+/// What a ledger's chart of accounts says about the accounts that an import opens.
+class ImportChart {
+ public:
+  /// It stays without classes if the ledger has no chart, or the key may not read it.
+  /// Errors: those of ReadObject
+  [[nodiscard]] absl::Status Read(Client& client, const std::string& ledger_path);
+
+  /// The settings with which a first credit would open the account, as fields of a request; nullptr: there are none.
+  const boost::json::object* SettingsOf(std::string_view id) const;
+  bool Forbids(std::string_view id) const { return chart_.strict() && chart_.ClassOf(id) == nullptr; }
+
+ private:
+  Chart chart_;
+  std::map<std::string, boost::json::object> settings_;  // by pattern
+};
+
+}  // namespace paxledger
