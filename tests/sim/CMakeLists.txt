@@ -90,6 +90,7 @@ foreach(scene overload releases two-clusters clocks overtaken-read abandoned-clo
   paxledger_simulation(Simulator.Scene.${scene} --scene ${scene} --seeds 1..3)
 endforeach()
 paxledger_simulation(Simulator.Scene.orders --scene orders --seeds 1..100)
+paxledger_simulation(Simulator.Scene.orders.equal_commit_times --scene orders --seeds 703460..703460)
 paxledger_simulation(Simulator.Scene.charts --scene charts --seeds 1..100)
 paxledger_add_test(Simulator.FreshSeeds simulator FULL NEEDS ledger-sim COMMAND ledger-sim --fresh 100)
 

@@ -51,7 +51,8 @@ Figures WalletFigures(const KnownBooks& books, std::string_view at, std::string_
 
 void ExpectFigure(int64_t found, int64_t expected, const char* rule, JsonValue response) {
   if (found == expected) return;
-  absl::PrintF("expected %d, found %d: %s\nFAILED: %s\n", expected, found, ToAbsl(response.raw()), rule);
+  absl::FPrintF(stderr, "expected %d, found %d: %s\nFAILED: %s\n", expected, found, ToAbsl(response.raw()),
+                rule);
   Check(false, "a sum is right");
 }
 

@@ -42,31 +42,52 @@ struct OrderSums {
   int64_t refunded = 0;
 };
 
-void Replay(const OrderStep& step, OrderSums* sums) {
+/// Returns the rule that the step breaks; empty if there is none.
+std::string_view Replay(const OrderStep& step, OrderSums* sums) {
   const int64_t amount = BuyersAmount(step);
   const bool changes_hold =
       step.kind == StepKind::kCapture || step.kind == StepKind::kVoid || step.kind == StepKind::kAdjust;
-  Check(!changes_hold || sums->held > 0, "only an order that is held is captured, voided or adjusted");
+  if (changes_hold && sums->held <= 0) return "only an order that is held is captured, voided or adjusted";
   if (step.kind == StepKind::kHold) sums->held = amount;
   if (step.kind == StepKind::kVoid) sums->held = 0;
   if (step.kind == StepKind::kRestore) sums->refunded -= step.amount;
   if (step.kind == StepKind::kAdjust) {
-    Check(amount == step.amount && (step.expected < 0 || step.expected == sums->held),
-          "an adjustment acts on what is held at its commit");
+    if (amount != step.amount || (step.expected >= 0 && step.expected != sums->held))
+      return "an adjustment acts on what is held at its commit";
     if (amount != 0) sums->held = amount;
   }
   if (step.kind == StepKind::kCapture) {
-    Check(amount == (step.amount == 0 ? sums->held : step.amount),
-          "a capture acts on what is held at its commit");
+    if (amount != (step.amount == 0 ? sums->held : step.amount))
+      return "a capture acts on what is held at its commit";
     sums->captured += amount;
     sums->held = step.keeps_rest ? std::max<int64_t>(0, sums->held - amount) : 0;
   }
   if (step.kind == StepKind::kRefund) {
-    Check(amount <= sums->captured - sums->refunded, "no refund gives back more than is left");
-    Check(amount == (step.amount == 0 ? sums->captured - sums->refunded : step.amount),
-          "a refund acts on what is left at its commit");
+    if (amount > sums->captured - sums->refunded) return "no refund gives back more than is left";
+    if (amount != (step.amount == 0 ? sums->captured - sums->refunded : step.amount))
+      return "a refund acts on what is left at its commit";
     sums->refunded += amount;
   }
+  return "";
+}
+
+using StepsByCommit = std::multimap<std::string, const OrderStep*>;
+
+/// A response does not show the order of steps with one commit time, so some order of those must break no rule. Returns the rule that the
+/// last order breaks otherwise. `sums` changes only on success.
+std::string_view ReplayAll(const StepsByCommit& steps, OrderSums* sums) {
+  std::string_view broken;
+  for (auto next = steps.begin(); next != steps.end() && next->first == steps.begin()->first; ++next) {
+    OrderSums after = *sums;
+    StepsByCommit rest = steps;
+    rest.erase(std::ranges::find(rest, *next));
+    broken = Replay(*next->second, &after);
+    if (broken.empty()) broken = ReplayAll(rest, &after);
+    if (!broken.empty()) continue;
+    *sums = after;
+    break;
+  }
+  return broken;
 }
 
 }  // namespace
@@ -98,7 +119,7 @@ int64_t BuyersAmount(const OrderStep& step) {
 }
 
 void CheckOrder(const std::vector<const OrderStep*>& steps, const std::string& order) {
-  std::multimap<std::string, const OrderStep*> booked;
+  StepsByCommit booked;
   for (const OrderStep* step : steps) {
     if (IsBooked(*step)) booked.emplace(CommitTime(step), step);
   }
@@ -107,8 +128,10 @@ void CheckOrder(const std::vector<const OrderStep*>& steps, const std::string& o
     Check(step->kind != StepKind::kForbidden || step->request.may_force,
           "a key without the scope forces nothing");
     Check(step->kind != StepKind::kForbidden, "no leg is captured alone");
-    Replay(*step, &sums);
   }
+  const std::string_view broken = ReplayAll(booked, &sums);
+  if (!broken.empty()) absl::FPrintF(stderr, "FAILED: %s\n", ToAbsl(broken));
+  Check(broken.empty(), "the steps of an order obey its rules in the order of their commits");
   const auto total = [&](std::string_view name) { return FigureOf(order, {"totals", name}); };
   if (total("held") == 0 && total("captured") == sums.captured && total("refunded") == sums.refunded) return;
   absl::PrintF("captured %d, refunded %d, but: %s\n", sums.captured, sums.refunded, order);
