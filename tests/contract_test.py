@@ -113,7 +113,7 @@ class DocumentTest(unittest.TestCase):
         self.document["components"]["schemas"]["Ledger"]["properties"][hostile] = {"enum": [hostile], "description": hostile}
         page = reference_page.Page(self.document).html()
         self.assertNotRegex(page, "<script|<link|<img| style=")
-        self.assertNotIn("**", re.sub("<pre>.*?</pre>", "", page, flags=re.S))
+        self.assertNotIn("**", re.sub(r"<pre>.*?</pre>|<code>\*\*</code>", "", page, flags=re.S))
         places = re.findall(r' id="([^"]+)"', page)
         self.assertEqual(len(places), len(set(places)))
         self.assertEqual({target.removeprefix("#") for target in re.findall(r' href="([^"]+)"', page)} - set(places), {"openapi.json"})

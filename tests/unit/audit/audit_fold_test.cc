@@ -102,6 +102,15 @@ TEST(AuditFold, KeepsReferencesInACheckpointAndReadsOneWithout) {
   older.pop_back();  // the count of forced transfers
   for (const audit::LargeTransfer& transfer : first.largest)
     older.resize(older.size() - 1 - transfer.reference.size());
+  // Nor has it the last 25 of an account's 119 bytes.
+  const AuditedBooks audited(world.shards);
+  for (const AuditedBooks::Book& book : audited.books) {
+    for (const AccountRow& row : book.accounts) {
+      std::string key;
+      AppendLedgerKey(&key, row.key.ledger, row.key.id);
+      older.erase(older.find(static_cast<char>(key.size()) + key) + 1 + key.size() + 94, 25);
+    }
+  }
   older[1 + first.cluster_id.size()] = 3;
   EXPECT_EQ(AuditedBooks(world.shards).Continue(ids, &saved).largest.at(0).reference, "invoice 7");
   const audit::AuditReport of_older = AuditedBooks(world.shards).Continue(ids, &older);
