@@ -96,8 +96,8 @@ class Accounting(Business):
         self.assertEqual([(one["match"], one.get("name")) for one in stored["classes"]],
                          [("world", "Société Générale"), ("user:*", None), ("1200", "No")])
         shouted = YAML.replace("type: asset", "Type: ASSET").replace("false", "No").replace("USD", "usd").replace("_within_", "-within-")
-        for content in (YAML.replace("\n", "\r\n\r\n"), YAML.encode("utf-16"), YAML.encode("utf-8-sig"), YAML.encode("cp1252"), "---\n" + YAML, shouted,
-                        json.dumps(stored), json.dumps(stored, indent="\t"), self.ctl("chart get"), self.ctl("chart get --json")):
+        for content in (YAML.replace("\n", "\r\n\r\n"), YAML.encode("utf-16"), YAML.encode("utf-8-sig"), YAML.encode("cp1252"), "---\n" + YAML,
+                        shouted, json.dumps(stored), json.dumps(stored, indent="\t"), self.ctl("chart get"), self.ctl("chart get --json")):
             self.assertIn("version 1 ", self.ctl(f"chart set {self.file(content)}"), content)
         smiling = {"classes": [{"match": "a", "type": "asset", "name": '😀 "x" \\ # y: z'}]}
         self.ctl(f"chart set --if-version 1 {self.file(json.dumps(smiling))}")
@@ -118,7 +118,8 @@ class Accounting(Business):
             message = self.ctl(f"chart set {self.file(YAML.replace(right, wrong))}", code=1)
             self.assertRegex(message, f"chart.yaml, line {line}: ", wrong)
             self.assertIn(reason, message)
-        self.assertIn("line 4: type must", self.ctl(f"chart set {self.file(json.dumps({'classes': [{'type': 'x', 'match': 'a'}]}, indent=1))}", code=1))
+        as_json = self.file(json.dumps({"classes": [{"type": "x", "match": "a"}]}, indent=1))
+        self.assertIn("line 4: type must", self.ctl(f"chart set {as_json}", code=1))
         for content, reason in (("", "no chart"), ("[" * 100_000, "nested"), ("#" * (5 << 20), "at most 4 MiB")):
             self.assertIn(reason, self.ctl(f"chart set {self.file(content)}", code=1))
         self.ask((404, "chart_not_found"), "GET", "/chart")
@@ -144,7 +145,8 @@ class Accounting(Business):
         self.ctl(f"import {self.file(PAYEES, 'payees.csv')} {load}")
         self.assertEqual([self.get(f"/accounts/user:{n}")["limit"] for n in (2, 3)], [NOT_OVERDRAWN] * 2)
         self.assertEqual([self.balance(f"user:{n}") for n in (1, 2, 3)], [100, 1400, 700])
-        self.assertIn("credit_account_not_found", self.ctl(f"import {self.file(PAYEES.replace('user:3', 'zzz'), 'payees.csv')} {load} --dry-run", code=5))
+        without_class = self.file(PAYEES.replace("user:3", "zzz"), "payees.csv")
+        self.assertIn("credit_account_not_found", self.ctl(f"import {without_class} {load} --dry-run", code=5))
 
     def test_an_export_keeps_what_is_owed_to_other_ledgers_out_of_equity(self):
         self.begin()

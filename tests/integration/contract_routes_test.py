@@ -105,7 +105,8 @@ class ContractRoutes(unittest.TestCase):
         }
 
     def state(self):
-        paths = ["", "/chart", "/accounts", "/periods", "/subjects/kim/key", "/imports", "/import-marks/bank", "/four-eyes", "/approvals", "/webhooks"]
+        paths = ["", "/chart", "/accounts", "/periods", "/subjects/kim/key", "/imports", "/import-marks/bank", "/four-eyes", "/approvals",
+                 "/webhooks"]
         state = {path: self.must("GET", LEDGER + path) for path in paths}
         for webhook in state["/webhooks"]["data"]:
             del webhook["delivery"]  # its sender starts in the background

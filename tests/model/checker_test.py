@@ -105,7 +105,7 @@ class Detection(unittest.TestCase):
                 steps = [Request.parse(line) for line in printed.splitlines() if not line.startswith("#")]
                 self.assertIsNotNone(runner.replay(deployment, 0, steps).find(shrunk.difference.kind), printed)
         self.assertLessEqual(len(steps), 4, printed)
-        self.assertIn('"overdraft"', printed.splitlines()[-1] + printed.splitlines()[-2])
+        self.assertTrue(any('"overdraft"' in str(step) for step in steps), printed)
 
 
 class Parts(unittest.TestCase):

@@ -214,8 +214,8 @@ absl::StatusOr<ChartFile> ParseChartFile(std::string_view bytes) {
     return absl::InvalidArgumentError("the encoding is ambiguous: save the file as UTF-8");
   ChartBuilder builder;
   JsonDocument json;
-  const absl::Status read = json.Parse(text).ok() ? JsonChartReader(text, &builder).Read(json.root())
-                                                  : ReadYamlChart(text, &builder);
+  absl::Status read = json.Parse(text).ok() ? JsonChartReader(text, &builder).Read(json.root())
+                                            : ReadYamlChart(text, &builder);
   if (!read.ok()) return read;
   return std::move(builder).Finish();
 }

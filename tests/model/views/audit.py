@@ -19,7 +19,8 @@ def audit_differences(report: Json, world: World, run: str) -> Iterator[str]:
                 yield f"{asset} of {ledger.id}: {where}: {description}"
     for ledger in world.ledgers.values():
         if ledger.chart["classes"] and not ledger.is_sandbox:
-            found = {(row["match"] or "", row["asset"].replace(run, "{run}")): (row["accounts"], int(row["debit_balances"]), int(row["credit_balances"]))
+            found = {(row["match"] or "", row["asset"].replace(run, "{run}")):
+                     (row["accounts"], int(row["debit_balances"]), int(row["credit_balances"]))
                      for row in report["classes"] if row["ledger"].replace(run, "{run}") == ledger.id}
             if found != (classes := _class_sums(ledger)):
                 yield f"classes of {ledger.id}: expected {classes}, got {found}"

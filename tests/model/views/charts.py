@@ -59,7 +59,8 @@ def _check_named(session: Session, ledger: Ledger, time: Json) -> None:
     accounts = {account.key[1]: account for account in _open_accounts(ledger, time)}
 
     def balances(account: Account) -> object:
-        return documents.posted_totals(account, *sums_as_of(session.world, account, time)) if time else documents.account_document(account)["balances"]
+        now = documents.account_document(account)["balances"]
+        return documents.posted_totals(account, *sums_as_of(session.world, account, time)) if time else now
 
     session.check(" ".join([*time, "account"]), f"/{ledger.id}/balances?" + urllib.parse.urlencode(time | {"account": names}, doseq=True),
                   {"data": [{"account": name, "balances": balances(accounts[name])} for name in names if name in accounts],
@@ -110,14 +111,16 @@ def check_reports(session: Session, ledger: Ledger) -> None:
     first, last = sorted(str(session.random.choice(days) + session.random.choice((-1, 0, 0, 1)) * DAY) for _ in range(2))
     for on in (None, first):
         data = [row | {"assets": str(total["asset"]), "liabilities": str(total["liability"]), "other_ledgers": str(total["all"]),
-                       "equity": str(total["equity"] + total["revenue"] - total["expense"]), "retained_earnings": str(total["revenue"] - total["expense"])}
+                       "equity": str(total["equity"] + total["revenue"] - total["expense"]),
+                       "retained_earnings": str(total["revenue"] - total["expense"])}
                 for row, total in _report_rows(session, ledger, "", on or str(today), _TYPES[:3])]
         session.check("balance sheet", with_query(f"{path}/balance-sheet", {"on": on}),
                       head(ledger, {"on": on or str(today)}) | {"chart_version": len(ledger.charts), "data": data})
     data = [row | {"revenue": str(total["revenue"]), "expenses": str(total["expense"]), "net_income": str(total["revenue"] - total["expense"])}
             for row, total in _report_rows(session, ledger, first, last, _TYPES[3:])]
     query = {"from_date": first, "until_date": last}
-    session.check("income statement", with_query(f"{path}/income-statement", query), query | {"final": head(ledger, {"on": last})["final"], "data": data})
+    session.check("income statement", with_query(f"{path}/income-statement", query),
+                  query | {"final": head(ledger, {"on": last})["final"], "data": data})
 
 
 def _left_zero_at(account: Account) -> list[str | None]:

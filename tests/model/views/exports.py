@@ -27,7 +27,8 @@ def check_exports(session: Session, ledger: Ledger) -> None:
         days = sorted(str(session.world.day_of(random.choice(account.postings).transfer, ledger.id)) for _ in range(2))
         spans += [] if session.old_release else [{"until_date": days[0]}, {"from_date": days[0], "until_date": days[1]}] * 2
         span = random.choice(spans)
-        _check_journal(session, ledger, {"format": random.choice(("hledger", "hledger", "beancount")), "account": random.choice((None, account.key[1]))} | span)
+        program = random.choice(("hledger", "hledger", "beancount"))
+        _check_journal(session, ledger, {"format": program, "account": random.choice((None, account.key[1]))} | span)
         if re.fullmatch(r"[A-Z]{3}/[0-5]", account.asset) and max(sums(account.postings)) < 10**18:
             _check_camt(session, account, {"format": "camt.053", "account": account.key[1]} | span)
 
@@ -85,8 +86,8 @@ def _check_journal(session: Session, ledger: Ledger, query: Json) -> None:
     entries, balances, forward = _parse_journal(text)
     days = {transfer: world.day_of(transfer, ledger.id) if "until_date" in query else to_datetime(transfer.transaction.committed_at or 0).date()
             for transfer in transfers}
-    compare_items(session, "journal", f"GET {path}", [Item(_entry(transfer, asset, days[transfer]), "entry") for transfer, asset in transfers.items()],
-                  entries, lambda entry: str(entry["id"]), lambda _: "entry")
+    items = [Item(_entry(transfer, asset, days[transfer]), "entry") for transfer, asset in transfers.items()]
+    compare_items(session, "journal", f"GET {path}", items, entries, lambda entry: str(entry["id"]), lambda _: "entry")
     # A whole ledger's journal by business day starts its revenue and expenses at zero.
     restarts = ("revenue", "expense") if "until_date" in query and not query.get("account") else ()
     openings = {account: 0 if (charts.class_of(ledger.chart, account.key[1]) or {}).get("type") in restarts
@@ -94,7 +95,7 @@ def _check_journal(session: Session, ledger: Ledger, query: Json) -> None:
     owed = list(_owed_to_other_ledgers(world, accounts, query)) if restarts and ledger.chart["classes"] else []
     expected = {"balances": sorted([_account_name(account.key), _decimal(net + _net_debits(world, account, query, "within"), account.asset)]
                                    for account, net in openings.items()),
-                "brought forward": sorted([[_account_name(account.key), _decimal(net, account.asset)] for account, net in openings.items() if net] + owed),
+                "brought forward": sorted([[_account_name(one.key), _decimal(net, one.asset)] for one, net in openings.items() if net] + owed),
                 "last line": "; end of the export"}
     found = {"balances": sorted(balances), "brought forward": sorted(forward), "last line": text.splitlines()[-1]}
     session.compare("journal", f"GET {path}", expected, found)
