@@ -299,6 +299,8 @@ class Rights(unittest.TestCase):
         self.payment(id="early", effective_date="2020-01-01")
         self.do("POST", MAIN + "/periods", {"through": "2020-01-31"})
         self.do("PUT", MAIN + "/chart", CHART)
+        self.do("POST", "/v1/ledgers", {"id": "wide", "placement": "spread"})  # the journal has this name, on every shard
+        self.do("PUT", "/v1/ledgers/wide/chart", CHART)
         self.finished(MAIN + "/audit/reports/" + self.do("POST", MAIN + "/audit/reports", {})["id"])
         self.do("POST", MAIN + "/imports", {"file": "mark-import", "mapping": ""})
         self.do("POST", MAIN + "/import-marks/alice", {"digest": "mark-import", "first_day": "2026-01-01", "last_day": "2026-01-01", "marks": ""})
@@ -441,7 +443,7 @@ class Rights(unittest.TestCase):
                            "readAuditJournal": "audit/journal/0", "readAuditAccounts": "audit/accounts/0", "readTreeHeads": "audit/tree-heads",
                            "readTreeConsistency": "audit/tree-heads/consistency?shard=0&from=1", "listInDoubt": "audit/in-doubt",
                            "listReconciliations": "audit/reconciliations", "readReconciliation": "audit/reconciliations/matched",
-                           "listAccessJournal": "access/journal", "readAuditClassSums": "audit/class-sums/0?ledger=main"},
+                           "listAccessJournal": "access/journal", "readAuditClassSums": "audit/class-sums/0?ledger=wide"},
             "cluster:read": {"readCluster": "cluster", "listNodes": "cluster/nodes", "listSettings": "cluster/settings",
                              "listChanges": "cluster/changes", "listDrills": "drills", "listBackups": "backups", "readNodeStatus": "cluster/status"},
             "metrics:read": {"listAlerts": "alerts", "listFigures": "figures"},
