@@ -97,7 +97,9 @@ class Detection(unittest.TestCase):
 
         with mock.patch.object(rules, "room", room_without_overdraft):
             summary = runner.run_seeds(Options(), range(1, 25), jobs=12, keep_going=True)
-            failures = [failure for kind, failure in summary.failures.items() if kind.endswith("balances.overdraft_left")]
+            # The view of holds shows this fault too, but its shortest history also needs a hold.
+            failures = [failure for kind, failure in summary.failures.items()
+                        if kind.endswith("balances.overdraft_left") and not kind.startswith("holds:")]
             self.assertTrue(failures, list(summary.failures))
             with deploy(Options()) as deployment:
                 shrunk = runner.shrink_failure(deployment, max(failures, key=lambda failure: len(failure.steps)), jobs=12)
@@ -105,7 +107,7 @@ class Detection(unittest.TestCase):
                 steps = [Request.parse(line) for line in printed.splitlines() if not line.startswith("#")]
                 self.assertIsNotNone(runner.replay(deployment, 0, steps).find(shrunk.difference.kind), printed)
         self.assertLessEqual(len(steps), 4, printed)
-        self.assertTrue(any('"overdraft"' in str(step) for step in steps), printed)
+        self.assertIn('"overdraft"', printed.splitlines()[-1] + printed.splitlines()[-2])
 
 
 class Parts(unittest.TestCase):
