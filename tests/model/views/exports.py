@@ -84,6 +84,11 @@ def _check_journal(session: Session, ledger: Ledger, query: Json) -> None:
                 and ("until" not in query or account.created_at <= parse_time(query["until"]))]
     transfers = {posting.transfer: account.asset for account in accounts for posting in account.postings if _place(world, posting, query) == "within"}
     entries, balances, forward = _parse_journal(text)
+    if ledger.chart["classes"] and query["format"] != "beancount":
+        roots = {"asset": "assets", "liability": "liabilities", "equity": "equity", "revenue": "revenues", "expense": "expenses", "": "unclassified"}
+        types = {account.key[1]: (charts.class_of(ledger.chart, account.key[1]) or {"type": ""})["type"] for account in accounts}
+        session.compare("types", f"GET {path}", sorted(f"{roots[kind]}:{ledger.id}:{name}" for name, kind in types.items()),
+                        sorted(re.findall(r"^account (\S+)$", text, re.M)))
     days = {transfer: world.day_of(transfer, ledger.id) if "until_date" in query else to_datetime(transfer.transaction.committed_at or 0).date()
             for transfer in transfers}
     items = [Item(_entry(transfer, asset, days[transfer]), "entry") for transfer, asset in transfers.items()]
