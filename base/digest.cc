@@ -4,6 +4,8 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
+#include <algorithm>
+
 #include "base/bytes.h"
 
 namespace paxledger {
@@ -18,8 +20,34 @@ Digest Digest::FromRaw(std::string_view raw) {
 
 Digest Sha256(std::string_view bytes) { return Sha256(bytes, {}); }
 
+namespace {
+
+constexpr size_t kPaddingMin = 9;  // the byte 0x80 and the length in bits (FIPS 180-4, section 5.1.1)
+constexpr size_t kShortBytes = size_t{4} * SHA256_CBLOCK;
+
+/// Pads the message itself, so that OpenSSL compresses all blocks in one call and buffers nothing.
+Digest ShortSha256(std::string_view first, std::string_view second) {
+  const size_t size = first.size() + second.size();
+  const size_t padded = (size + kPaddingMin + SHA256_CBLOCK - 1) / SHA256_CBLOCK * SHA256_CBLOCK;
+  std::array<char, kShortBytes> blocks{};
+  std::copy(second.begin(), second.end(), std::copy(first.begin(), first.end(), blocks.begin()));
+  blocks[size] = '\x80';
+  const uint64_t bits = __builtin_bswap64(8 * size);
+  std::memcpy(&blocks[padded - sizeof(bits)], &bits, sizeof(bits));
+  SHA256_CTX context;
+  SHA256_Init(&context);
+  SHA256_Update(&context, blocks.data(), padded);
+  for (SHA_LONG& word : context.h) word = __builtin_bswap32(word);
+  Digest digest;
+  std::memcpy(digest.bytes.data(), context.h, digest.bytes.size());
+  return digest;
+}
+
+}  // namespace
+
 // The low-level calls: OpenSSL 3.0's EVP interface costs more than hashing 100 bytes does.
 Digest Sha256(std::string_view first, std::string_view second) {
+  if (first.size() + second.size() + kPaddingMin <= kShortBytes) return ShortSha256(first, second);
   Digest d;
   SHA256_CTX context;
   SHA256_Init(&context);

@@ -451,7 +451,7 @@ void Applier::PostLegs(OpenTry& t, const Decision& decision) {
     if (account.spec.extras->low_balance.has_value() && !IsLow(account)) watched.push_back(reserved.account);
   }
   for (const ReservedLeg& reserved : t.legs) {
-    Leg leg = Decided(reserved.leg, decision.amount);
+    Leg leg = reserved.leg.at_most ? Decided(reserved.leg, decision.amount) : reserved.leg;
     state_.accounts.Touch(*reserved.account);
     const Totals before = reserved.account->account.totals;
     Post(reserved.account->account, leg);

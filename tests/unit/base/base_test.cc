@@ -10,6 +10,7 @@
 #include "base/least_lately.h"
 #include "base/memory_limit.h"
 #include "base/metrics/metrics.h"
+#include "base/sha256_stream.h"
 #include "base/wide_amount.h"
 
 namespace paxledger {
@@ -83,6 +84,16 @@ TEST(WideAmountTest, CarriesAndBorrowsPast128Bits) {
 TEST(DigestTest, IsSha256OfTheParts) {
   EXPECT_EQ(Sha256("abc").hex(), "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad");
   EXPECT_EQ(Sha256("a", "bc"), Sha256("abc"));
+}
+
+TEST(DigestTest, PadsEveryLengthAsOpenSslDoes) {
+  for (std::string text; text.size() < 400; text.push_back(static_cast<char>(text.size() * 37))) {
+    Sha256Stream stream;
+    stream.Add(text);
+    const Digest expected = stream.End();
+    for (const size_t split : {size_t{0}, text.size() / 3, text.size()})
+      EXPECT_EQ(Sha256(text.substr(0, split), text.substr(split)), expected) << text.size();
+  }
 }
 
 TEST(DigestTest, PlacementHashNeverChanges) {
