@@ -5644,7 +5644,7 @@ components:
         reference: {description: Present if all legs have the same. Events omit this and the next five fields, type: string}
         code: {description: Present if all legs have the same, type: string}
         metadata: {description: Present if all legs have the same, $ref: "#/components/schemas/Metadata"}
-        follows: {description: The transaction that this one captured or otherwise changed as a whole, type: string}
+        follows: {description: "The transaction that this one captures, voids, adjusts or refunds", type: string}
         totals:
           description: One entry for each asset. Present when you read or list a transaction that moves or holds money
           type: array
@@ -5667,7 +5667,7 @@ components:
         held: {$ref: "#/components/schemas/Sum"}
         captured: {description: Includes legs that were never held, $ref: "#/components/schemas/Sum"}
         refunded: {description: What the net payers have got back. Includes pending refunds, $ref: "#/components/schemas/Sum"}
-        refundable: {$ref: "#/components/schemas/Sum"}
+        refundable: {description: What the net payers can still get back, $ref: "#/components/schemas/Sum"}
     RelatedTransaction:
       type: object
       required: [id, kind, status, committed_at]

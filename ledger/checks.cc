@@ -162,6 +162,11 @@ Amount AvailableToDebit(const Account& account) {
          std::min(totals.credits_posted, totals.debits_posted + totals.debits_pending);
 }
 
+Amount DeficitOf(const Account& account) {
+  const Amount debits = account.totals.debits_posted + account.totals.debits_pending;
+  return debits - std::min(debits, account.totals.credits_posted);
+}
+
 bool HoldsOf(const Account& account, const OwnLegs& own, BalanceKind figure, Comparison comparison,
              Amount amount) {
   const Side normal = account.spec.normal_side;

@@ -42,6 +42,8 @@ bool IsFrozen(const Account& account, Side side);
 Amount RoomFor(const Account& account, Side side, Amount wanted);
 /// Posted credits less posted and pending debits, or 0 if that is negative.
 Amount AvailableToDebit(const Account& account);
+/// How much must be credited before anything is available to debit.
+Amount DeficitOf(const Account& account);
 /// `own`: of the transaction's earlier transfers.
 bool HoldsOf(const Account& account, const OwnLegs& own, BalanceKind figure, Comparison comparison,
              Amount amount);

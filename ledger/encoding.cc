@@ -268,8 +268,8 @@ Derivation ReadDerivation(ByteReader& in) {
   for (uint64_t count = in.Varint(); count > 0 && in.ok(); --count) {
     Guard& guard = derived.guards.emplace_back();
     const uint8_t of = in.U8();
-    if (of > static_cast<uint8_t>(Guard::Of::kAccount)) in.Fail();
-    guard.of = of == 0 ? Guard::Of::kTransfer : Guard::Of::kAccount;
+    if (of > static_cast<uint8_t>(Guard::Of::kDeficit)) in.Fail();
+    if (in.ok()) guard.of = static_cast<Guard::Of>(of);
     guard.shard = ReadShard(in);
     guard.id = ReadPrintable(in, limits::kTransferIdBytesMax);
     guard.status = in.U8();

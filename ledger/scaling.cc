@@ -121,15 +121,32 @@ class Circulation {
 
 }  // namespace
 
+Payers PayersOf(const std::vector<FlowLeg>& legs) {
+  Payers payers;
+  for (const auto& [account, net] : NetsOf(legs)) {
+    if (net.out > net.in) payers.insert(account);
+  }
+  return payers;
+}
+
 WideAmount TotalOf(const std::vector<FlowLeg>& legs, std::string_view asset) {
+  return TotalOf(legs, asset, PayersOf(legs));
+}
+
+WideAmount TotalOf(const std::vector<FlowLeg>& legs, std::string_view asset, const Payers& payers) {
   WideAmount total;
   for (const auto& [account, net] : NetsOf(legs)) {
-    if (net.asset == asset && net.out > net.in) total.Add(net.out - net.in);
+    if (net.asset == asset && net.out > net.in && payers.contains(account)) total.Add(net.out - net.in);
   }
   return total;
 }
 
 std::optional<std::vector<Amount>> ScaleLegs(const std::vector<FlowLeg>& legs, Amount part, Amount whole) {
+  return ScaleLegs(legs, part, whole, PayersOf(legs));
+}
+
+std::optional<std::vector<Amount>> ScaleLegs(const std::vector<FlowLeg>& legs, Amount part, Amount whole,
+                                             const Payers& payers) {
   if (whole == 0 || whole > kTransferAmountMax || part > kTransferAmountMax) return std::nullopt;
   Circulation flow(part, whole);
   const std::map<LedgerKey, Net> nets = NetsOf(legs);
@@ -148,9 +165,11 @@ std::optional<std::vector<Amount>> ScaleLegs(const std::vector<FlowLeg>& legs, A
   for (const auto& [account, net] : nets) {
     if (!assets.contains(net.asset)) assets[net.asset] = {flow.AddNode(), flow.AddNode(), {}};
     Ends& ends = assets[net.asset];
-    if (net.out > net.in) ends.total.Add(net.out - net.in);
-    fits = fits && (net.out > net.in ? flow.AddEdge(ends.source, nodes[account], net.out - net.in)
-                                     : flow.AddEdge(nodes[account], ends.sink, net.in - net.out));
+    const bool counts = payers.contains(account);  // the sink feeds the others directly
+    if (net.out > net.in && counts) ends.total.Add(net.out - net.in);
+    fits = fits && (net.out > net.in
+                        ? flow.AddEdge(counts ? ends.source : ends.sink, nodes[account], net.out - net.in)
+                        : flow.AddEdge(nodes[account], ends.sink, net.in - net.out));
   }
   for (const auto& [asset, ends] : assets) fits = fits && flow.AddEdge(ends.sink, ends.source, ends.total);
   if (!fits) return std::nullopt;

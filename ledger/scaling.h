@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -26,5 +27,14 @@ WideAmount TotalOf(const std::vector<FlowLeg>& legs, std::string_view asset);
 /// Returns nullopt if `whole` is 0, or if a total or a result exceeds kTransferAmountMax.
 /// Time: quadratic in the number of legs at worst.
 std::optional<std::vector<Amount>> ScaleLegs(const std::vector<FlowLeg>& legs, Amount part, Amount whole);
+
+/// The accounts that pay more than they receive.
+using Payers = std::set<LedgerKey>;
+Payers PayersOf(const std::vector<FlowLeg>& legs);
+
+/// As above, with totals that count only `payers`. What is left of a partly refunded order can have other net payers than the order had.
+WideAmount TotalOf(const std::vector<FlowLeg>& legs, std::string_view asset, const Payers& payers);
+std::optional<std::vector<Amount>> ScaleLegs(const std::vector<FlowLeg>& legs, Amount part, Amount whole,
+                                             const Payers& payers);
 
 }  // namespace paxledger

@@ -126,6 +126,7 @@ struct Guard {
     kTransfer =
         0,  // `left` and `used` are `remaining` and `posted` of its follow-up row; `status` is 0 if it has none
     kAccount = 1,  // `left` is what the account has available, or `used` if that is less
+    kDeficit = 2,  // `left` is how far the account's available balance is below zero
   };
   Of of = Of::kTransfer;
   ShardId shard;

@@ -58,6 +58,10 @@ class LedgerNames::View {
       }
     }
   }
+  void ToBooks(RelatedRequest* request) {
+    ToBooks(&request->ledger);
+    if (request->query.has_value()) ToBooks(&request->query->ledger);
+  }
   void ToBooks(SourcedRequest* request) { ToBooks(&request->transaction); }
   template <class Request>
   void ToBooks(Request* request) {
@@ -83,6 +87,10 @@ class LedgerNames::View {
       AddUnknown(transfer.debit_ledger, unknown);
       AddUnknown(transfer.credit_ledger, unknown);
     }
+  }
+  void AddUnknown(const RelatedRequest& request, std::vector<std::string>* unknown) {
+    AddUnknown(request.ledger, unknown);
+    if (request.query.has_value()) AddUnknown(request.query->ledger, unknown);
   }
   void AddUnknown(const SourcedRequest& request, std::vector<std::string>* unknown) {
     AddUnknown(request.transaction, unknown);

@@ -54,12 +54,14 @@ Task<absl::StatusOr<std::string>> AssetOfAccount(NodeClient& node, LedgerKey acc
 Amount MostOfOrder(const FollowUpRequest& request, const TransferRead& order, const OrderTotals& totals) {
   const bool refunds = request.kind == TransferKind::kReverse;
   const auto open = [refunds](const OrderTotals& of) {
-    return Limited(refunds ? of.held + of.refundable : of.held);
+    return Limited(refunds ? of.held + of.returnable : of.held);
   };
   if (request.amount != 0) {
-    if (&totals == &order.totals.front()) return request.amount;
-    const std::optional<std::vector<Amount>> scaled = ScaleLegs(
-        {{{"", "a"}, {"", "b"}, totals.asset, open(totals)}}, request.amount, open(order.totals.front()));
+    const OrderTotals& first = order.totals.front();
+    const Amount whole = Limited(refunds ? first.held + first.refundable : first.held);
+    if (&totals == &first && whole == open(first)) return request.amount;
+    const std::optional<std::vector<Amount>> scaled =
+        ScaleLegs({{{"", "a"}, {"", "b"}, totals.asset, open(totals)}}, request.amount, whole);
     return scaled.has_value() ? scaled->front() : open(totals);
   }
   const std::vector<FlowLeg> legs = FlowOf(order, std::vector<Amount>(order.transaction.transfers.size()));

@@ -101,6 +101,7 @@ paxledger_process_test(object_store_test.py FULL EXCEPT "transient|profile" SANI
 paxledger_process_test(old_copies_test.py FULL)
 paxledger_process_test(operator_commands_test.py FULL)
 paxledger_process_test(operator_errors_test.py FULL)
+paxledger_process_test(order_rules_test.py SANITIZED)
 paxledger_process_test(orders_test.py FULL EXCEPT "restore|approval")
 paxledger_process_test(overload_test.py ALONE FULL)
 paxledger_process_test(personal_test.py FULL)

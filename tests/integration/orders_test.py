@@ -103,8 +103,12 @@ class Orders(Business):
         self.ctl(f"transaction hold {SALE} --id shipped")
         for part in "ab":
             self.ctl(f"transaction capture shipped --amount 40.00 --keep-rest --id {part}")
+        self.ctl("transaction create alice,shop,50.00 shop,world,50.00 --id passed-on")
+        self.ctl("transaction refund passed-on 0=49.00 1=0")
         self.ctl("approval rules USD/2=41.00")
         waits = (409, "approval_needed")
+        for name, body in ("rest", {"rest": True}), ("scaled", {"amount": "100"}):  # The buyer would get 1.00, but 50.00 would move.
+            self.ask(waits, "POST", "/transactions/passed-on/refund", {"id": name, **body})
         self.ask(201, "POST", "/transactions/a/refund", {"id": "of-a"})
         self.ask(waits, "POST", "/transactions/b/refund", {"id": "of-b"})
         self.assertIn("it refunds 40.00 USD", self.ctl("approval list"))

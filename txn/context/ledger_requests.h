@@ -163,7 +163,7 @@ struct SearchPage {
 struct RelatedRequest {
   std::string ledger;
   std::vector<std::string> transactions;
-  std::optional<SearchRequest> query{};  // that found them
+  std::optional<SearchRequest> query{};  // that found them, perhaps in another ledger
 };
 struct RelatedPage {
   std::vector<TransferRead> transactions;  // in the order of their commits; without expiries

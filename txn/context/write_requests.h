@@ -95,6 +95,8 @@ struct OrderTotals {
   WideAmount captured;
   WideAmount refunded;
   WideAmount refundable;
+  WideAmount
+      returnable{};  // what a refund of the rest would move: `refundable`, and what others than the payers would get back
 };
 
 struct TransferRead {

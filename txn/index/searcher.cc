@@ -149,6 +149,8 @@ Task<absl::StatusOr<std::set<std::string>>> Searcher::Matching(SearchRequest req
     TransactionView body;
     ReadTransaction(in, &body);
     for (size_t i = 0; i < body.transfers.size(); ++i) {
+      if (read.transaction.ledger != request.ledger)
+        body.transfers[i] = AsForeign(body.transfers[i], read.transaction.ledger);
       const std::vector<std::string> words = WordsOf(body.transfers[i], request.ledger, read.result.moved,
                                                      read.result.committed_at, *rules, node_.level());
       const auto has = [&words](const WordRange& range) {

@@ -38,7 +38,7 @@ Task<absl::StatusOr<HoldBatchResult>> HoldBatch::Run(HoldBatchRequest request, L
   batch.items.resize(keys.size());
   std::vector<Transaction> transactions;
   std::vector<size_t> sent;
-  std::vector<size_t> declined;  // a batch cannot carry a decline
+  std::vector<size_t> alone;  // a batch cannot carry a decline, or date a refund
   for (size_t i = 0; i < keys.size(); ++i) {
     if ((i + 1) % limits::kBegunPerTurn == 0) co_await LetOthersRun(*node_.ports().executor);
     absl::StatusOr<FollowUpBody> body = ComposeItem(request.items[i], holds.at(keys[i]), node_.shards());
@@ -46,8 +46,8 @@ Task<absl::StatusOr<HoldBatchResult>> HoldBatch::Run(HoldBatchRequest request, L
       body = absl::PermissionDeniedError("the hold has an account in another ledger");
     if (!body.ok()) {
       batch.items[i] = body.status();
-    } else if (body->decline.any()) {
-      declined.push_back(i);
+    } else if (body->decline.any() || CapturesRefund(request.items[i], holds.at(keys[i])->transaction)) {
+      alone.push_back(i);
     } else {
       after = std::max(after, body->after);
       sent.push_back(i);
@@ -60,19 +60,19 @@ Task<absl::StatusOr<HoldBatchResult>> HoldBatch::Run(HoldBatchRequest request, L
   std::vector<TransactionResult> results = co_await done;
   for (size_t k = 0; k < sent.size(); ++k)
     batch.items[sent[k]] = FollowUpResult{std::move(transactions[k]), std::move(results[k])};
-  for (size_t first = 0; first < declined.size(); first += limits::kBegunPerTurn) {
+  for (size_t first = 0; first < alone.size(); first += limits::kBegunPerTurn) {
     JoinAll all(node_.tasks(), *node_.ports().executor);
-    for (size_t k = first; k < std::min(declined.size(), first + limits::kBegunPerTurn); ++k)
-      all.Spawn(RunAlone(request.items[declined[k]], deadline, &batch.items[declined[k]]));
+    for (size_t k = first; k < std::min(alone.size(), first + limits::kBegunPerTurn); ++k)
+      all.Spawn(RunAlone(request.items[alone[k]], after, deadline, &batch.items[alone[k]]));
     const absl::Status ended = co_await all.Done();
     (void)ended;  // each item has its own status
   }
   co_return batch;
 }
 
-Task<absl::Status> HoldBatch::RunAlone(FollowUpRequest item, Deadline deadline,
+Task<absl::Status> HoldBatch::RunAlone(FollowUpRequest item, LogTime after, Deadline deadline,
                                        absl::StatusOr<FollowUpResult>* result) {
-  *result = co_await follow_ups_.Run(std::move(item), Effect::kReal, LogTime{}, deadline);
+  *result = co_await follow_ups_.Run(std::move(item), Effect::kReal, after, deadline);
   co_return absl::OkStatus();
 }
 

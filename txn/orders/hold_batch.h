@@ -19,7 +19,7 @@ class HoldBatch {
   Task<absl::StatusOr<HoldBatchResult>> Run(HoldBatchRequest request, LogTime after, Deadline deadline);
 
  private:
-  Task<absl::Status> RunAlone(FollowUpRequest item, Deadline deadline,
+  Task<absl::Status> RunAlone(FollowUpRequest item, LogTime after, Deadline deadline,
                               absl::StatusOr<FollowUpResult>* result);
 
   NodeContext& node_;

@@ -93,6 +93,16 @@ class OrderExpander {
       if (!ids.contains(id))
         return InvalidField("transfers", "lists " + id + ", which is not a leg of the transaction");
     }
+    // The legs of a refund are in reverse order, so its first asset is not the one in which its own amount was given.
+    const bool is_refund =
+        legs_.front().kind == TransferKind::kReverse || !legs_.front().extras->payment.empty();
+    if (request_.amount != 0 && is_refund && order_.result.state == TransactionState::kCommitted) {
+      const std::vector<FlowLeg> flow = FlowOf(order_, std::vector<Amount>(legs_.size()));
+      if (std::ranges::count(flow, flow.front().asset, &FlowLeg::asset) != std::ssize(flow))
+        return InvalidField("amount",
+                            "is ambiguous for a refund with several assets: leave it out, or give each leg's "
+                            "amount in transfers");
+    }
     return absl::OkStatus();
   }
 
@@ -123,18 +133,23 @@ class OrderExpander {
     return absl::OkStatus();
   }
 
+  Payers PayersIn(const std::vector<FlowLeg>& flow) const {
+    return refunded_to_.has_value() ? *refunded_to_ : PayersOf(flow);
+  }
+
   /// The total of these amounts in the order's first asset.
   WideAmount Total(const std::vector<Amount>& amounts) const {
     const std::vector<FlowLeg> flow = FlowOf(order_, amounts);
-    return TotalOf(flow, flow.front().asset);
+    return TotalOf(flow, flow.front().asset, PayersIn(flow));
   }
 
   /// What the request asks of each leg. `left` is what can be taken, and `full` what a leg gets that the request does not name.
   absl::StatusOr<std::vector<Amount>> Asked(const std::vector<Amount>& left, std::vector<Amount> full) const {
     if (request_.amount != 0) {
       const WideAmount whole = Total(left);
+      const std::vector<FlowLeg> flow = FlowOf(order_, left);
       std::optional<std::vector<Amount>> scaled =
-          whole.high == 0 ? ScaleLegs(FlowOf(order_, left), request_.amount, whole.low) : std::nullopt;
+          whole.high == 0 ? ScaleLegs(flow, request_.amount, whole.low, PayersIn(flow)) : std::nullopt;
       if (scaled.has_value()) return *std::move(scaled);
       return InvalidField(
           "amount", "cannot scale this transaction, because its total is 0 or the amounts are too large");
@@ -220,6 +235,7 @@ class OrderExpander {
       left.push_back(SumOf(payments[i], &LegPayment::refundable));
     }
     if (any == nullptr) return Declined(Outcome::kNotPosted, order_, 0);
+    refunded_to_ = PayersOf(FlowOf(order_, paid));
     derived_.total = Capped(Total(paid));
     derived_.left = Capped(Total(left));
     if (request_.amount == 0 && std::ranges::all_of(left, [](Amount amount) { return amount == 0; }))
@@ -228,6 +244,14 @@ class OrderExpander {
       return Declined(Outcome::kRefundExceedsPayment, *any->read, any->number);
     const absl::StatusOr<std::vector<Amount>> asked = Asked(left, request_.rest ? left : paid);
     if (!asked.ok()) return asked.status();
+    for (size_t i = 0; i < legs_.size(); ++i) {
+      // A shard would decline this too, but with the figures of only one capture.
+      if (payments[i].size() < 2 || request_.amount != 0 || (*asked)[i] <= left[i]) continue;
+      derived_.total = Capped(paid[i]);
+      derived_.left = Capped(left[i]);
+      return Declined(left[i] == 0 ? Outcome::kAlreadyReversed : Outcome::kRefundExceedsPayment,
+                      *payments[i].back().read, payments[i].back().number);
+    }
     for (const size_t i : RefundSequence(order_.transaction)) RefundLeg(i, payments[i], (*asked)[i]);
     return body_.transaction.transfers.empty() ? InvalidField("transfers", "leaves nothing to refund")
                                                : absl::OkStatus();
@@ -252,6 +276,7 @@ class OrderExpander {
   FollowUpRequest of_leg_;  // the request, without what is about the whole
   FollowUpBody body_;
   Derivation derived_;
+  std::optional<Payers> refunded_to_;  // of a refund: its amount is what these accounts get back
 };
 
 }  // namespace

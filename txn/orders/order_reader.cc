@@ -96,7 +96,6 @@ Task<absl::StatusOr<RelatedPage>> OrderReader::ReadRelated(RelatedRequest reques
   if (!followed.ok()) co_return followed.status();
   SortByCommit(&page.transactions);
   if (!request.query.has_value()) co_return page;
-  request.query->ledger = request.ledger;
   absl::StatusOr<std::set<std::string>> matches =
       co_await searcher_.Matching(*request.query, &page.transactions, deadline);
   if (!matches.ok()) co_return matches.status();

@@ -19,28 +19,6 @@ LegPayment PaymentAt(const TransferRead& read, size_t number) {
   return {&read, number, paid, row == nullptr ? paid : row->remaining};
 }
 
-/// What the net payers of `paid` have got back. A fee that only returns to the seller refunds nothing of the order.
-WideAmount ReturnedToPayers(const std::vector<FlowLeg>& paid, const std::vector<Amount>& refunded,
-                            std::string_view asset) {
-  struct Sums {
-    WideAmount paid, received, got_back, gave_back;
-  };
-  std::map<LedgerKey, Sums> accounts;
-  for (size_t i = 0; i < paid.size(); ++i) {
-    if (paid[i].asset != asset) continue;
-    accounts[paid[i].debit].paid.Add(paid[i].amount);
-    accounts[paid[i].debit].got_back.Add(refunded[i]);
-    accounts[paid[i].credit].received.Add(paid[i].amount);
-    accounts[paid[i].credit].gave_back.Add(refunded[i]);
-  }
-  WideAmount total;
-  for (const auto& [account, sums] : accounts) {
-    if (sums.paid > sums.received && sums.got_back > sums.gave_back)
-      total.Add(sums.got_back - sums.gave_back);
-  }
-  return total;
-}
-
 }  // namespace
 
 bool IsHeldOrCaptured(const TransferRead& read) {
@@ -122,6 +100,8 @@ std::vector<OrderTotals> TotalsOf(const OrderState& state) {
     held[i] = row == nullptr ? total[i] : row->remaining;
   }
   const std::vector<FlowLeg> flow = FlowOf(state.order, total);
+  // A fee that only returns to the seller refunds nothing of the order.
+  const Payers payers = PayersOf(FlowOf(state.order, captured));
   std::vector<OrderTotals> totals;
   for (const FlowLeg& leg : flow) {
     if (std::ranges::find(totals, leg.asset, &OrderTotals::asset) != totals.end()) continue;
@@ -129,7 +109,8 @@ std::vector<OrderTotals> TotalsOf(const OrderState& state) {
       return TotalOf(FlowOf(state.order, amounts), leg.asset);
     };
     totals.push_back({leg.asset, TotalOf(flow, leg.asset), sum(held), sum(captured),
-                      ReturnedToPayers(FlowOf(state.order, captured), refunded, leg.asset), sum(refundable)});
+                      TotalOf(FlowOf(state.order, refunded), leg.asset, payers),
+                      TotalOf(FlowOf(state.order, refundable), leg.asset, payers), sum(refundable)});
   }
   return totals;
 }

@@ -22,6 +22,13 @@ bool HasOutcome(const TransactionResult& result) {
   return result.state == TransactionState::kCommitted || result.state == TransactionState::kRefused;
 }
 
+Derivation Describe(const FollowUpRequest& request) {
+  return {request.kind, request.of, RequestText(request), {}};
+}
+Derivation Describe(const SourcedRequest& request) {
+  return {TransferKind::kMove, {}, RequestText(request), {}};
+}
+
 /// Nothing was sent when a read fails.
 absl::Status BeforeSending(const absl::Status& status) {
   return absl::IsDeadlineExceeded(status) ? absl::UnavailableError("the request timed out") : status;
@@ -65,7 +72,8 @@ Task<absl::StatusOr<FollowUpResult>> OrderWriter::FollowUpOrder(FollowUpRequest 
   absl::StatusOr<FollowUpResult> done = co_await Send(expand, effect, deadline);
   const bool refused = done.ok() && done->result.state == TransactionState::kRefused;
   if (has_id && absl::IsInvalidArgument(done.status())) {
-    equal = co_await FindEqual(request, request.id, deadline);  // it may have been valid in an earlier state
+    // It may have been valid in an earlier state.
+    equal = co_await FindEqual({request.ledger, request.id}, Describe(request), deadline);
   } else if (!has_id && refused) {
     equal = co_await FindLastEqual(request, deadline);  // an earlier attempt may have won meanwhile
     done->result.unrecorded = done->result.unrecorded || !IsLasting(done->result.refusal);
@@ -108,16 +116,14 @@ Task<absl::StatusOr<Expansion>> OrderWriter::ExpandFollowUp(FollowUpRequest requ
   co_return expansion;
 }
 
-Task<absl::StatusOr<std::optional<FollowUpResult>>> OrderWriter::FindEqual(FollowUpRequest request,
-                                                                           std::string id,
+Task<absl::StatusOr<std::optional<FollowUpResult>>> OrderWriter::FindEqual(LedgerKey key, Derivation asked,
                                                                            Deadline deadline) {
-  absl::StatusOr<TransferRead> read =
-      co_await parts_.transactions.Read({request.ledger, std::move(id)}, {}, deadline);
+  absl::StatusOr<TransferRead> read = co_await parts_.transactions.Read(std::move(key), {}, deadline);
   if (absl::IsNotFound(read.status())) co_return std::nullopt;
   if (!read.ok()) co_return absl::UnavailableError(read.status().message());
   const Derivation& derived = *read->transaction.derived;
-  if (!HasOutcome(read->result) || derived.action != request.kind || derived.order != request.of ||
-      derived.request != RequestText(request))
+  if (!HasOutcome(read->result) || derived.action != asked.action || derived.order != asked.order ||
+      derived.request != asked.request)
     co_return std::nullopt;
   read->result.replayed = true;
   co_return FollowUpResult{std::move(read->transaction), std::move(read->result)};
@@ -134,7 +140,8 @@ Task<absl::StatusOr<std::optional<FollowUpResult>>> OrderWriter::FindLastEqual(F
       ids.insert(std::string(TransactionPart(row->last)));
   }
   for (const std::string& id : ids) {
-    absl::StatusOr<std::optional<FollowUpResult>> equal = co_await FindEqual(request, id, deadline);
+    absl::StatusOr<std::optional<FollowUpResult>> equal =
+        co_await FindEqual({request.ledger, id}, Describe(request), deadline);
     if (!equal.ok() || equal->has_value()) co_return equal;
   }
   co_return std::nullopt;
@@ -159,6 +166,12 @@ Task<absl::StatusOr<FollowUpResult>> OrderWriter::Draw(SourcedRequest request, L
     return ExpandDraw(request, shard, after, deadline);
   };
   absl::StatusOr<FollowUpResult> done = co_await Send(expand, effect, deadline);
+  if (!absl::IsInvalidArgument(done.status())) co_return done;
+  // An earlier attempt may have needed fewer sources, and fitted into one transaction.
+  absl::StatusOr<std::optional<FollowUpResult>> equal =
+      co_await FindEqual({transaction.ledger, transaction.id}, Describe(request), deadline);
+  if (!equal.ok()) co_return equal.status();
+  if (std::optional<FollowUpResult>& replay = *equal) co_return *std::move(replay);
   co_return done;
 }
 
@@ -168,14 +181,15 @@ Task<absl::StatusOr<Expansion>> OrderWriter::ExpandDraw(SourcedRequest request, 
   for (const std::vector<FundingSource>& sources : request.sources) {
     for (const FundingSource& source : sources) balances.try_emplace(source.account);
   }
-  for (auto& [account, available] : balances) {
+  for (auto& [account, balance] : balances) {
     const LedgerKey key{request.transaction.ledger, account};
     const absl::StatusOr<AccountRead> read =
         co_await parts_.accounts.ReadAccount(key, ReadMode::kSnapshot, LogTime{}, deadline);
     if (!read.ok()) co_return BeforeSending(read.status());
-    if (const std::optional<Account>& found = read->account) available = AvailableToDebit(*found);
+    if (const std::optional<Account>& found = read->account)
+      balance = SourceBalance{AvailableToDebit(*found), DeficitOf(*found)};
   }
-  Expansion expansion = ExpandSources(request, balances, shard);
+  Expansion expansion = ExpandSources(request, balances, shard, node_.level());
   if (const absl::Status fits = CheckSize(expansion.transaction); !fits.ok()) co_return fits;
   expansion.after = after;
   co_return expansion;

@@ -43,8 +43,8 @@ class OrderWriter {
   Task<absl::StatusOr<Expansion>> ExpandFollowUp(FollowUpRequest request, LogTime after, Deadline deadline);
   Task<absl::StatusOr<Expansion>> ExpandDraw(SourcedRequest request, ShardId shard, LogTime after,
                                              Deadline deadline);
-  /// The outcome of an equal request under the id `id`, if there is one.
-  Task<absl::StatusOr<std::optional<FollowUpResult>>> FindEqual(FollowUpRequest request, std::string id,
+  /// The outcome that `key` has, if it is that of the request that `asked` describes.
+  Task<absl::StatusOr<std::optional<FollowUpResult>>> FindEqual(LedgerKey key, Derivation asked,
                                                                 Deadline deadline);
   /// For a request without an id: the same of the transaction that last followed the order up.
   Task<absl::StatusOr<std::optional<FollowUpResult>>> FindLastEqual(FollowUpRequest request,

@@ -4,6 +4,8 @@
 #include <utility>
 #include <vector>
 
+#include "base/level.h"
+#include "base/wide_amount.h"
 #include "ledger/request_fields.h"
 #include "txn/orders/order_bodies.h"
 #include "txn/shard/placement.h"
@@ -51,15 +53,36 @@ std::vector<Guard> GuardsOf(const SourcedRequest& request, const SourceBalances&
       want(source.account, std::min(source.most, leg.amount));
   }
   std::vector<Guard> guards;
-  for (const auto& [account, available] : balances) {
-    guards.push_back({Guard::Of::kAccount, shard, account, available.has_value() ? uint8_t{1} : uint8_t{0},
-                      std::min(available.value_or(0), wanted[account]), wanted[account]});
+  for (const auto& [account, balance] : balances) {
+    guards.push_back({Guard::Of::kAccount, shard, account, balance.has_value() ? uint8_t{1} : uint8_t{0},
+                      std::min(balance.value_or(SourceBalance{}).available, wanted[account]),
+                      wanted[account]});
   }
   return guards;
 }
 
-/// Appends the transfers that pay `leg`, and takes their amounts from `left`.
-void Draw(const Transfer& leg, const std::vector<FundingSource>& sources, SourceBalances* left,
+/// A source's balance after the legs so far.
+struct SourceFunds {
+  bool exists = false;
+  WideAmount credits;
+  WideAmount debits;
+
+  Amount UpTo(Amount wanted) const {
+    return credits > debits ? std::min(credits - debits, WideAmount(wanted)).low : 0;
+  }
+};
+using FundsBySource = std::map<std::string, SourceFunds>;
+
+void CountCredit(const Transfer& leg, FundsBySource* funds) {
+  const auto source = leg.credit_ledger.empty() ? funds->find(leg.credit_account) : funds->end();
+  if (source == funds->end()) return;
+  source->second.exists = true;  // if the chart does not open it, the shard declines this leg
+  // A leg that is held on its own can be voided on its own, so it funds nothing.
+  if (leg.kind == TransferKind::kMove || leg.extras->as_one) source->second.credits.Add(leg.amount);
+}
+
+/// Appends the transfers that pay `leg`, and takes their amounts from `funds`.
+void Draw(const Transfer& leg, const std::vector<FundingSource>& sources, FundsBySource* funds,
           Expansion* expansion) {
   std::vector<Transfer>& transfers = expansion->transaction.transfers;
   const size_t first = transfers.size();
@@ -77,11 +100,11 @@ void Draw(const Transfer& leg, const std::vector<FundingSource>& sources, Source
   };
   Amount owed = leg.amount;
   for (const FundingSource& source : sources) {
-    std::optional<Amount>& available = left->at(source.account);
-    if (!available.has_value()) return decline(source, Outcome::kDebitAccountNotFound);
-    const Amount amount = std::min({owed, source.most, *available});
+    SourceFunds& left = funds->at(source.account);
+    if (!left.exists) return decline(source, Outcome::kDebitAccountNotFound);
+    const Amount amount = left.UpTo(std::min(owed, source.most));
     if (amount != 0) append(source, amount);
-    *available -= amount;
+    left.debits.Add(amount);
     owed -= amount;
   }
   if (owed == 0) return;
@@ -94,22 +117,40 @@ void Draw(const Transfer& leg, const std::vector<FundingSource>& sources, Source
 
 }  // namespace
 
-Expansion ExpandSources(const SourcedRequest& request, const SourceBalances& balances, ShardId shard) {
+std::string RequestText(const SourcedRequest& request) {
+  std::string text;
+  AppendRequest(request, &text);
+  return text;
+}
+
+Expansion ExpandSources(const SourcedRequest& request, const SourceBalances& balances, ShardId shard,
+                        uint32_t level) {
   const Transaction& asked = request.transaction;
-  Derivation derived{TransferKind::kMove, {}, {}, {shard}, GuardsOf(request, balances, shard)};
-  AppendRequest(request, &derived.request);
+  Derivation derived{
+      TransferKind::kMove, {}, RequestText(request), {shard}, GuardsOf(request, balances, shard)};
   Expansion expansion{{asked.ledger, asked.id, {}, Boxed(std::move(derived))}, {}, {}};
-  SourceBalances left = balances;
+  FundsBySource funds;
+  for (const auto& [account, balance] : balances) {
+    const SourceBalance before = balance.value_or(SourceBalance{});
+    funds[account] = {balance.has_value(), before.available, before.deficit};
+  }
   for (size_t i = 0; i < asked.transfers.size(); ++i) {
     const Transfer& leg = asked.transfers[i];
-    if (!request.sources[i].empty()) {
-      Draw(leg, request.sources[i], &left, &expansion);
-      continue;
+    if (request.sources[i].empty()) {
+      expansion.transaction.transfers.push_back(leg);
+      if (leg.debit_ledger.empty() && funds.contains(leg.debit_account))
+        funds[leg.debit_account].debits.Add(leg.amount);
+    } else {
+      Draw(leg, request.sources[i], &funds, &expansion);
     }
-    expansion.transaction.transfers.push_back(leg);
-    const auto source = leg.debit_ledger.empty() ? left.find(leg.debit_account) : left.end();
-    if (source == left.end()) continue;
-    if (std::optional<Amount>& available = source->second) *available -= std::min(*available, leg.amount);
+    if (level >= kLevelOfOrderChecks) CountCredit(leg, &funds);
+  }
+  // A credit first covers a deficit, which the guard of the available balance does not see.
+  for (const auto& [account, balance] : balances) {
+    const SourceBalance before = balance.value_or(SourceBalance{});
+    if (balance.has_value() && before.available == 0 && funds[account].credits != WideAmount{})
+      expansion.transaction.derived.Edit().guards.push_back(
+          {Guard::Of::kDeficit, shard, account, 1, before.deficit, 0});
   }
   NumberTransfers(asked.transfers.front().extras->as_one ? HeldAs::kOne : HeldAs::kTheyAre,
                   &expansion.transaction);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -9,10 +10,21 @@
 
 namespace paxledger {
 
-/// What the source accounts have available, by id. nullopt: the account does not exist.
-using SourceBalances = std::map<std::string, std::optional<Amount>>;
+/// At most one of the two is not zero.
+struct SourceBalance {
+  Amount available = 0;
+  Amount deficit = 0;
+};
 
-/// Splits each transfer that has sources into one for each source that pays (orders.md rule 6). All accounts are on `shard`. Pure.
-Expansion ExpandSources(const SourcedRequest& request, const SourceBalances& balances, ShardId shard);
+/// By account id. nullopt: the account does not exist.
+using SourceBalances = std::map<std::string, std::optional<SourceBalance>>;
+
+/// The request's body without its id, in a fixed spelling.
+std::string RequestText(const SourcedRequest& request);
+
+/// Splits each transfer that has sources into one for each source that pays (orders.md rule 6). All accounts are on `shard`, and `level` is
+/// the cluster's format level. Pure.
+Expansion ExpandSources(const SourcedRequest& request, const SourceBalances& balances, ShardId shard,
+                        uint32_t level);
 
 }  // namespace paxledger

@@ -16,6 +16,7 @@
 #include "txn/shard/placement.h"
 #include "txn/shard/plan_times.h"
 #include "txn/shard/tables/closed_period.h"
+#include "txn/shard/tables/current_windows.h"
 #include "txn/shard/tables/line_key.h"
 
 namespace paxledger {
@@ -176,7 +177,7 @@ void Applier::ChangeAccount(const CommandView& command) {
 ChangeResult Applier::Change(CachedAccount& cached, const CommandView& command) {
   ChangeResult result = JudgeChange(cached, command);
   Account& account = cached.account;
-  const std::optional<SpendingWindows> windows = WindowsAfter(account, command);
+  const std::optional<SpendingWindows> windows = WindowsAfter(cached, command);
   if (result.status == ChangeStatus::kDone && !windows.has_value())
     result.status = ChangeStatus::kOtherVersion;
   // Its sender found no open plan, and has kept new ones away only until then (corrections.md rule 17).
@@ -210,11 +211,13 @@ ChangeResult Applier::Change(CachedAccount& cached, const CommandView& command) 
   return result;
 }
 
-std::optional<SpendingWindows> Applier::WindowsAfter(const Account& account,
+std::optional<SpendingWindows> Applier::WindowsAfter(const CachedAccount& cached,
                                                      const CommandView& command) const {
+  Account account = cached.account;
   if (account.spec.extras->spending.any() || !command.settings.extras->spending.any())
     return *account.windows;
   if (!command.base.has_value()) return std::nullopt;
+  account.totals = TotalsForSpending(state_, cached);
   return FirstWindows(account, *command.base, state_.rules.Of(command.ledger).rules.calendar, at_);
 }
 

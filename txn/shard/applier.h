@@ -85,7 +85,7 @@ class Applier {
   /// Of a hold or a plan whose debit account is here.
   Notice NoticeOf(EventType type, std::string_view key);
   /// nullopt: the command gives the account its first limits on spending, and was made on another day.
-  std::optional<SpendingWindows> WindowsAfter(const Account& account, const CommandView& command) const;
+  std::optional<SpendingWindows> WindowsAfter(const CachedAccount& cached, const CommandView& command) const;
   void EndLegs(OpenTry& open, const Decision& decision);
   void EndTry(OpenTry& open, const Decision& decision);
   void Record(std::string_view key, const IdRecord& record, uint32_t body_command, RowHint hint,

@@ -1,9 +1,11 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "base/strong_id.h"
@@ -16,6 +18,9 @@
 #include "txn/shard/tables/try_table.h"
 
 namespace paxledger {
+
+/// By the ledger key of an account, and its side.
+using SumsBySide = std::map<std::pair<std::string, Side>, WideAmount>;
 
 /// What a shard thinks of a body.
 struct Verdict {
@@ -37,8 +42,9 @@ struct Verdict {
     Amount released = 0;
   };
   std::vector<NetChange> nets;
-  std::vector<Claim> claims;      // of what is followed up, and of a plan; see OpenTry
-  Boxed<RefusalFigures> figures;  // kRefused
+  std::vector<Claim> claims;          // of what is followed up, and of a plan; see OpenTry
+  Boxed<RefusalFigures> figures;      // kRefused
+  std::optional<SumsBySide> covered;  // BodyJudge::StillCovered, once a leg has needed it
 
   /// `by`: null where waiting for nobody in particular may help.
   void Block(const OpenTry* by) {
@@ -140,8 +146,8 @@ class BodyJudge {
   void Refuse(const CommandView& command, size_t i, Outcome refusal, Verdict* verdict) const;
   bool JudgeDate(const CommandView& command, size_t i, Verdict* verdict) const;
   bool JudgeSpendingOf(const CommandView& command, size_t i, Amount amount, Verdict* verdict) const;
-  /// Of the amounts that a body captures or adjusts on this side of the account: how much their holds have already.
-  WideAmount StillCovered(const CommandView& command, const CachedAccount& account, Side side) const;
+  /// What the payment that a body captures or adjusts amounts to, without the body's increases (orders.md rule 8).
+  SumsBySide StillCovered(const CommandView& command) const;
   /// Blocks a forced transfer that may break a limit on which a try in doubt relies. `own` includes the transfer.
   void JudgeForced(const TransferView& transfer, CachedAccount* account, const OwnLegs& own, Side side,
                    Verdict* verdict) const;

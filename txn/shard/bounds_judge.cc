@@ -1,5 +1,6 @@
 // Closed periods and limits on spending, and the figures that a refusal keeps (corrections.md rules 1, 8, 10 and 11).
 #include <optional>
+#include <set>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -109,14 +110,29 @@ void BodyJudge::JudgeForced(const TransferView& transfer, CachedAccount* account
   if (windows.day.in_doubt != 0 || windows.month.in_doubt != 0) verdict->BlockOn(account);
 }
 
-WideAmount BodyJudge::StillCovered(const CommandView& command, const CachedAccount& account,
-                                   Side side) const {
-  WideAmount covered;
-  for (size_t i = 0; i < located_.size(); ++i) {
-    const TransferView& transfer = command.body.transfers[i];
-    if (located_[i].On(side).account != &account || transfer.kind == TransferKind::kVoid) continue;
-    if (const FollowUp* hold = state_.follow_ups.Find(KeyOf(command.ledger, transfer.of)))
-      covered.Add(transfer.amount == 0 ? hold->remaining : std::min(transfer.amount, hold->remaining));
+SumsBySide BodyJudge::StillCovered(const CommandView& command) const {
+  const bool counts_whole_order = state_.level >= kLevelOfOrderChecks;
+  SumsBySide covered;
+  const auto add = [&covered](const FollowUp& hold, const WideAmount& amount) {
+    covered[{hold.debit_account, Side::kDebit}].Add(amount);
+    covered[{hold.credit_account, Side::kCredit}].Add(amount);
+  };
+  std::set<std::string_view> changed;
+  for (const TransferView& transfer : command.body.transfers) {
+    changed.insert(transfer.of);
+    const FollowUp* hold = state_.follow_ups.Find(KeyOf(command.ledger, transfer.of));
+    if (hold == nullptr) continue;
+    if (counts_whole_order) add(*hold, hold->posted);
+    if (transfer.kind == TransferKind::kVoid) continue;
+    const bool keeps_all = transfer.amount == 0 || (counts_whole_order && transfer.keeps_rest);
+    add(*hold, keeps_all ? hold->remaining : std::min(transfer.amount, hold->remaining));
+  }
+  if (!counts_whole_order) return covered;
+  // The guards name the order's other legs, and have their current amounts even if this shard's row lags.
+  for (const Guard& guard : command.body.derived->guards) {
+    if (changed.contains(guard.id)) continue;
+    if (const FollowUp* hold = state_.follow_ups.Find(KeyOf(command.ledger, guard.id)))
+      add(*hold, WideAmount(guard.left) + guard.used);
   }
   return covered;
 }
@@ -133,8 +149,9 @@ bool BodyJudge::JudgeSpendingOf(const CommandView& command, size_t i, Amount amo
       // The limit for one payment also covers what was held before the increase.
       SpendingLimits alone;
       alone.payment = cap;
-      const SpendingJudgement whole =
-          JudgeSpending(alone, {}, Spent(account->own, side) + StillCovered(command, *account, side), amount);
+      if (!verdict->covered.has_value()) verdict->covered = StillCovered(command);
+      const WideAmount covered = (*verdict->covered)[{account->key, side}];
+      const SpendingJudgement whole = JudgeSpending(alone, {}, Spent(account->own, side) + covered, amount);
       if (whole.judgement == Judgement::kFails) judged = whole;
     }
     if (judged.judgement == Judgement::kInDoubt) verdict->BlockOn(account);

@@ -27,6 +27,14 @@ bool IsAsGuarded(const FollowUp* row, const Guard& guard) {
          guard.used == row->posted;
 }
 
+bool IsAsGuarded(const CachedAccount* account, const Guard& guard) {
+  if (account == nullptr) return guard.status == 0;
+  const Amount found = guard.of == Guard::Of::kDeficit
+                           ? DeficitOf(account->account)
+                           : std::min(AvailableToDebit(account->account), guard.used);
+  return guard.status == 1 && guard.left == found;
+}
+
 }  // namespace
 
 /// The legs of one order on one account.
@@ -63,9 +71,7 @@ bool BodyJudge::JudgeGuards(const CommandView& command, Verdict* verdict) {
       verdict->Block(opener);
     } else if (account != nullptr && (AnythingInDoubt(account->account) || Kept(*account))) {
       verdict->BlockOn(account);
-    } else if (guard.status != (account == nullptr ? 0 : 1) ||
-               (account != nullptr &&
-                std::min(AvailableToDebit(account->account), guard.used) != guard.left)) {
+    } else if (!IsAsGuarded(account, guard)) {
       verdict->Block(nullptr);
     } else if (account != nullptr) {
       guarded_.push_back(account);

@@ -128,6 +128,7 @@ void ShardMachine::State::Apply(LogIndex index, const Envelope& entry, const Dig
   Check(index == Next(shard.applied), "entries are applied in order, each once");
   size_t commands = Decode(entry);
   LogTime at = Timestamp(entry, commands);
+  shard.level = entry.level;
   if (entry.level >= kLevelOfStrictOrder && !shard.strict()) applier.BeginStrictOrder(at);
   for (size_t i = 0; i < commands; ++i) {
     if (i % kPrefetched == 0 && commands > 1)

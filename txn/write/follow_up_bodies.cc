@@ -133,13 +133,31 @@ Outcome Never(const Transfer& next, const TransferRead& original, size_t number,
                              : of.kind == TransferKind::kHold || next.kind == TransferKind::kCancel;
   if (!fits || original.result.state != TransactionState::kCommitted)
     return reverses ? Outcome::kNotPosted : Outcome::kNotPending;
-  if (!reverses || DateOf(next) == PaymentDate{}) return Outcome::kCommitted;
-  for (const std::string& ledger : LedgersOf(original.transaction, of)) {
-    const Calendar& calendar = dating.Of(ledger);
-    const Date paid_on = NamedDate(of, calendar).value_or(calendar.DateOf(original.result.committed_at));
-    if (NamedDate(next, calendar) < paid_on) return Outcome::kDatedBeforePayment;
-  }
   return Outcome::kCommitted;
+}
+
+/// Checks the date of the body's last transfer against the payment that it refunds. If it has none, it may take the payment's.
+void DateRefund(const Transfer& payment, LogTime paid_at, const RefundDating& dating, FollowUpBody* body) {
+  Transaction& transaction = body->transaction;
+  Transfer& refund = transaction.transfers.back();
+  if (DateOf(refund) != PaymentDate{}) {
+    for (const std::string& ledger : LedgersOf(transaction, payment)) {
+      const Calendar& calendar = dating.Of(ledger);
+      const Date paid_on = NamedDate(payment, calendar).value_or(calendar.DateOf(paid_at));
+      if (!body->decline.any() && NamedDate(refund, calendar) < paid_on)
+        body->decline = {Outcome::kDatedBeforePayment,
+                         static_cast<uint32_t>(transaction.transfers.size() - 1)};
+    }
+    return;
+  }
+  body->payment_dates.push_back(DateOf(payment));
+  if (!dating.now.has_value()) return;
+  const LogTime from = DatedFrom(transaction, payment, dating);
+  if (from > *dating.now) {
+    SetDate(DateOf(payment), &refund);
+  } else {
+    body->after = std::max(body->after, from);
+  }
 }
 
 /// The last first: who passed money on has it back before he gives it back.
@@ -168,11 +186,17 @@ const Calendar& RefundDating::Of(const std::string& ledger) const {
   return found == calendars.end() ? kUtc : found->second;
 }
 
+bool CapturesRefund(const FollowUpRequest& request, const Transaction& original) {
+  return request.kind == TransferKind::kPost && !original.transfers.empty() &&
+         IsPendingRefund(original.transfers.front());
+}
+
 std::set<std::string> DatingLedgers(const FollowUpRequest& request, const Transaction& original) {
   std::set<std::string> ledgers;
-  if (request.kind != TransferKind::kReverse) return ledgers;
+  if (request.kind != TransferKind::kReverse && !CapturesRefund(request, original)) return ledgers;
   for (const Transfer& payment : original.transfers) {
-    if (!NamesDate(request) && !payment.extras->effective_on.has_value()) continue;
+    if (!NamesDate(request) && !payment.extras->effective_on.has_value() && !IsPendingRefund(payment))
+      continue;
     for (std::string& ledger : LedgersOf(original, payment)) ledgers.insert(std::move(ledger));
   }
   return ledgers;
@@ -217,18 +241,13 @@ void AppendFollowUp(const FollowUpRequest& request, const TransferRead& original
   const Outcome never = Never(next, original, number, dating);
   if (!body->decline.any() && never != Outcome::kCommitted) body->decline = {never, position};
   body->after = std::max(body->after, original.result.committed_at);
+  const auto refunded = dating.payments.find(next.extras->payment);
+  if (next.kind == TransferKind::kPost && refunded != dating.payments.end())
+    DateRefund(refunded->second.transfer, refunded->second.committed_at, dating, body);
   if (request.kind != TransferKind::kReverse) return;
   if (never != Outcome::kNotPosted && IsRefund(payment)) Undo(payment, AmountOf(original, number), &next);
   if (never != Outcome::kNotPosted && request.pending) HoldRefund(request, &next);
-  if (NamesDate(request)) return;
-  body->payment_dates.push_back(DateOf(payment));
-  if (!dating.now.has_value()) return;
-  const LogTime from = DatedFrom(original.transaction, payment, dating);
-  if (from > *dating.now) {
-    SetDate(DateOf(payment), &next);
-  } else {
-    body->after = std::max(body->after, from);
-  }
+  DateRefund(payment, original.result.committed_at, dating, body);
 }
 
 Amount AmountOf(const TransferRead& read, size_t number) {

@@ -35,7 +35,15 @@ struct RefundDating {
   const Calendar& Of(const std::string& ledger) const;
   std::optional<LogTime> now;  // nullopt: a refund that names no date gets none, as before level 7
   bool undoes_refunds = true;  // false: a refund cannot be reversed, as before level 8
+  struct Payment {
+    Transfer transfer;
+    LogTime committed_at;
+  };
+  /// The payments of the pending refunds that the request captures, by id. Such a capture is dated like a refund.
+  std::map<std::string, Payment> payments;
 };
+/// Whether the request may capture a pending refund of `original`, and so needs `RefundDating::payments`.
+bool CapturesRefund(const FollowUpRequest& request, const Transaction& original);
 /// The ledgers whose calendars `ComposeFollowUp` needs.
 std::set<std::string> DatingLedgers(const FollowUpRequest& request, const Transaction& original);
 

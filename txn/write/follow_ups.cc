@@ -116,6 +116,16 @@ Task<absl::StatusOr<RefundDating>> FollowUps::ReadDating(FollowUpRequest request
   // A node of an older release would take the dated body for another request.
   if (node_.strict()) dating.now = std::max(LogTime{node_.wall_us()}, committed_at);
   dating.undoes_refunds = node_.level() >= kLevelOfOrders;
+  if (node_.level() < kLevelOfOrderChecks || !CapturesRefund(request, original)) co_return dating;
+  for (const Transfer& refund : original.transfers) {
+    if (!IsPendingRefund(refund) || dating.payments.contains(refund.extras->payment)) continue;
+    const LedgerKey key{original.ledger, std::string(TransactionPart(refund.extras->payment))};
+    const absl::StatusOr<TransferRead> read = co_await reader_.Read(key, {}, deadline);
+    if (!read.ok() || read->result.state != TransactionState::kCommitted)
+      co_return absl::UnavailableError("the payment of the pending refund could not be read");
+    for (const Transfer& payment : read->transaction.transfers)
+      dating.payments[payment.id] = {payment, read->result.committed_at};
+  }
   co_return dating;
 }
 
@@ -268,7 +278,11 @@ Task<absl::StatusOr<std::optional<FollowUpResult>>> FollowUps::FindSame(FollowUp
   if (!last.ok()) co_return absl::UnavailableError(last.status().message());
   if (last->transaction.transfers.empty() || last->transaction.derived.any()) co_return std::nullopt;
   AdoptDates(last->transaction, &body);
-  const Transfer& asked = body.transaction.transfers.front();
+  Transfer& asked = body.transaction.transfers.front();
+  // An earlier attempt may have been booked as a part (MakePartIfRestored). Only its generated id tells it from a client's partial refund.
+  const bool has_generated_id = last->transaction.id.find('@') == request.stem.size();
+  if (has_generated_id && asked.kind == TransferKind::kReverse && IsPart(last->transaction.transfers.front()))
+    asked.extras.Edit().paid = asked.amount;
   if (!SameWords(request, last->transaction.transfers.front(), asked) ||
       !SameAmount(*last, asked.amount, *followed))
     co_return std::nullopt;

@@ -125,7 +125,7 @@ std::string FiguresOf(const TransferRead& record, Scopes may) {
     } else if (figures.bound == Bound::kRefund) {
       if (may.Has(Scope::kTransfersRead))
         to.Amount("paid", figures.limit)
-            .Amount("refunded", figures.limit - figures.left)
+            .Amount("refunded", figures.limit - std::min(figures.limit, figures.left))
             .Amount("refundable", figures.left);
     } else if (figures.bound != Bound::kNone) {
       to.Text("rule", kRules[static_cast<size_t>(figures.bound)]);

@@ -59,7 +59,9 @@ void AddOrderFields(std::string* object, const TransferRead& record) {
         .TextIfAny("code", SharedText(legs, &Transfer::code));
     if (const std::string_view metadata = SharedText(legs, &Transfer::metadata); !metadata.empty())
       AddMetadata(to, metadata);
-    to.TextIfAny("follows", record.transaction.derived->order);
+    to.TextIfAny("follows", record.transaction.derived.any() || legs.empty()
+                                ? record.transaction.derived->order
+                                : TransactionPart(FollowedId(legs.front())));
     if (!record.totals.empty()) to.List("totals", record.totals, AppendOrderTotals);
   }
   AddMembers(object, fields);

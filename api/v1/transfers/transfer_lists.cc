@@ -106,28 +106,33 @@ void KeepTransactions(ListForm* form, std::vector<ListedTransfer>* transfers) {
   *transfers = std::move(kept);
 }
 
-/// Appends what follows up the page's entries. What the query finds itself is left to its own place, together with what follows it.
-Task<absl::Status> AppendRelated(ApiContext& context, const Call& call, FoundPage* page) {
+/// Appends what follows up the page's entries of the ledger `owner`.
+/// What the query finds itself is left to its own place, together with what follows it.
+Task<absl::Status> AppendRelated(ApiContext& context, const Call& call, std::string owner, FoundPage* page) {
   const bool whole = call.route == RouteId::kListTransactions;
   std::set<std::string, std::less<>> reached;
   const auto reach = [&](const ListedTransfer& listed) {
     for (size_t n = 0; n < listed.of.transaction.transfers.size(); ++n) {
-      if (whole || n == listed.transfer) reached.insert(listed.of.transaction.transfers[n].id);
+      const Transfer& leg = listed.of.transaction.transfers[n];
+      if ((whole || n == listed.transfer) && IsVisibleIn(call.ledger, owner, leg)) reached.insert(leg.id);
     }
   };
   std::set<std::string> ids;
   for (const ListedTransfer& listed : page->transfers) {
-    if (listed.of.transaction.ledger != call.ledger || listed.of.result.state != TransactionState::kCommitted)
+    if (listed.of.transaction.ledger != owner || listed.of.result.state != TransactionState::kCommitted)
       continue;
     ids.insert(listed.of.transaction.id);
     reach(listed);
   }
   if (ids.empty()) co_return absl::OkStatus();
-  const RelatedRequest request{call.ledger, {ids.begin(), ids.end()}, page->query};
+  page->query.ledger = call.ledger;
+  const RelatedRequest request{owner, {ids.begin(), ids.end()}, page->query};
   const absl::StatusOr<RelatedPage> related =
       co_await context.node.Ask(&LedgerService::ReadRelated, request, call.deadline);
   if (!related.ok()) co_return related.status();
-  const auto matches = [&](const Transfer& one) { return related->matches.contains(one.id); };
+  const auto matches = [&](const Transfer& one) {
+    return related->matches.contains(one.id) && IsVisibleIn(call.ledger, owner, one);
+  };
   for (const TransferRead& read : related->transactions) {
     const std::vector<Transfer>& transfers = read.transaction.transfers;
     if (whole && std::ranges::any_of(transfers, matches)) continue;
@@ -203,7 +208,11 @@ Task<HttpResponse> GetTransfers(ApiContext& context, Call call) {
   const bool whole = call.route == RouteId::kListTransactions;
   if (whole) KeepTransactions(&form, &page.transfers);
   absl::Status read;
-  if (form.related) read = co_await AppendRelated(context, call, &page);
+  std::set<std::string> owners;
+  for (const ListedTransfer& listed : page.transfers) owners.insert(listed.of.transaction.ledger);
+  for (const std::string& owner : owners) {
+    if (form.related && read.ok()) read = co_await AppendRelated(context, call, owner, &page);
+  }
   if (whole && read.ok()) read = co_await ReadTotals(context, call, &page.transfers);
   co_return read.ok() ? RenderFound(call, form, std::move(page)) : SearchProblem(read, call);
 }

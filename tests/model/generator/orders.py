@@ -102,6 +102,8 @@ def draw(choose: Chooser) -> Iterator[Request]:
     if choose.chance(0.3):
         debit, credit = choose.random.sample(names, 2)
         legs.insert(choose.pick((0, 1)), between(ledger, (ledger.id, debit), (ledger.id, credit), 5))
+    elif choose.chance(0.4):  # A top-up of a source comes first.
+        legs.insert(0, between(ledger, (ledger.id, credit), (ledger.id, accounts[0]), choose.pick((2, 20))))
     yield Request("POST", f"/{ledger.id}/transactions", _shared(choose, ledger, 0.3) | {"transfers": legs})
 
 

@@ -118,5 +118,4 @@ def recount_spending(world: World, account: Account) -> None:
     refunds = sum(posting.transfer.amount for posting in account.postings
                   if (posting.transfer.kind == "reverse" or posting.transfer.payment) and posting.side == side)
     gross = sum(hold.remaining for hold in world.transfers() if hold.as_one and (side, account.key) in hold.sides)
-    account.spent_deficit += gross
     account.spent_margin += refunds + gross + (totals.debits_pending if side == "debit" else totals.credits_pending)

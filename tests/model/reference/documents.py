@@ -56,7 +56,7 @@ def account_document(account: Account) -> Json:
 
 def spent(account: Account) -> Json:
     """The member that an account has when it is read alone."""
-    amount = amount_between(account.totals.spent - account.spent_deficit, account.totals.spent + account.spent_margin)
+    amount = amount_between(account.totals.spent, account.totals.spent + account.spent_margin)
     windows = {rule: amount for rule in ("day", "month") if rule in account.settings.spending}
     return {"spent": windows} if windows else {}
 
@@ -179,8 +179,8 @@ def totals(world: World, transaction: Transaction) -> list[Json] | None:
     figures = {"total": {leg: leg.amount * (leg.kind != "adjust") for leg in legs}, "held": {leg: leg.remaining for leg in legs}}
     for name, attribute in ("captured", "amount"), ("refunded", "refunded"), ("refundable", "refundable"):
         figures[name] = {leg: sum(getattr(payment, attribute) for payment in payments_of(leg)) for leg in legs}
-    return [{"asset": asset} | {name: str(flows.total(world, amounts, asset)) for name, amounts in figures.items()}
-            | {"refunded": str(flows.returned_to_payers(world, figures["captured"], figures["refunded"], asset))}
+    paid = dict.fromkeys(("refunded", "refundable"), figures["captured"])
+    return [{"asset": asset} | {name: str(flows.total(world, amounts, asset, paid.get(name))) for name, amounts in figures.items()}
             for asset in dict.fromkeys(flows.asset_of(world, leg) for leg in legs)]
 
 

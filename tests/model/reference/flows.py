@@ -21,20 +21,17 @@ def nets(amounts: Amounts) -> collections.Counter[AccountKey]:
     return paid
 
 
-def total(world: World, amounts: Amounts, asset: str) -> int:
-    return sum(net for net in nets({leg: amount for leg, amount in amounts.items() if asset_of(world, leg) == asset}).values() if net > 0)
+def total(world: World, amounts: Amounts, asset: str, paid: Amounts | None = None) -> int:
+    """With `paid`, only the net payers of those amounts count."""
+    in_asset = nets({leg: amount for leg, amount in amounts.items() if asset_of(world, leg) == asset})
+    return sum(max(0, in_asset[account]) for account, net in nets(paid or amounts).items() if net > 0)
 
 
-def returned_to_payers(world: World, paid: Amounts, refunded: Amounts, asset: str) -> int:
-    returned = nets({leg: amount for leg, amount in refunded.items() if asset_of(world, leg) == asset})
-    return sum(max(0, returned[account]) for account, net in nets(paid).items() if net > 0)
-
-
-def is_rounding(world: World, left: Amounts, scaled: Amounts, part: int, whole: int) -> bool:
+def is_rounding(world: World, left: Amounts, scaled: Amounts, part: int, whole: int, paid: Amounts | None) -> bool:
     """Whether each leg, each account's net and each asset's total is its exact share, rounded up or down."""
     before, after = nets(left), nets(scaled)
     pairs = [(left[leg], scaled[leg]) for leg in left] + [(before[key], after[key]) for key in before]
-    pairs += [(total(world, left, asset), total(world, scaled, asset)) for asset in {asset_of(world, leg) for leg in left}]
+    pairs += [(total(world, left, asset, paid), total(world, scaled, asset, paid)) for asset in {asset_of(world, leg) for leg in left}]
     return all(abs(amount * part - share * whole) < whole for amount, share in pairs)
 
 

@@ -58,14 +58,19 @@ def _spellings(booked: Transfer) -> list[object]:
 def _took_effect(target: Transfer, kind: str) -> Transfer | None:
     """The request that a request without an id may repeat."""
     if kind == "reverse":
-        return target.last_refund if target.last_refund and target.last_refund.follows is target else None
+        last = target.last_refund
+        if last is None or last.follows is not target:
+            return None
+        # A full refund of a payment that became refundable again is stored as a part. Under a client's id, only that id repeats it.
+        return None if last.counts_parts and last.payment is None and "@" not in (last.id or "@") else last
     return target.resolved_by if target.status != "pending" and not target.expired else None
 
 
 def new_follow_up(world: World, kind: str, target: Transfer, fields: Json) -> Transfer:
     if kind != "reverse":
-        return Transfer(target.ledger, kind, target.debit, target.credit, fields.get("amount", target.remaining if kind == "post" else 0),
-                        fields, target, payment=target.payment if target.kind == "hold" else None)
+        amount = fields.get("amount", target.remaining if kind == "post" else 0)
+        return _with_date(world, Transfer(target.ledger, kind, target.debit, target.credit, amount, fields, target,
+                                          payment=target.payment if target.kind == "hold" else None))
     amount = target.refundable if "rest" in fields else fields.get("amount", target.amount)
     refund = Transfer(target.ledger, kind, target.credit, target.debit, amount, fields, target)
     is_posted = target.status != "refused" and (target.kind in ("move", "post") or (target.can_be_undone and world.has_orders))
@@ -74,12 +79,16 @@ def new_follow_up(world: World, kind: str, target: Transfer, fields: Json) -> Tr
     elif is_posted and "pending" in fields:
         refund.kind, refund.payment = "hold", target
     elif not is_posted:
-        refund.fields = fields = {name: value for name, value in fields.items() if name != "timeout_seconds"}
+        refund.fields = {name: value for name, value in fields.items() if name != "timeout_seconds"}
     refund.counts_parts = refund.is_partial_refund or refund.payment is not None or (target.shows_sums and not target.refunded)
-    if not refund.is_dated:
-        refund.fields = fields | _future_date(world, target)
-        refund.inherits_date = refund.is_dated
-    return refund
+    return _with_date(world, refund)
+
+
+def _with_date(world: World, transfer: Transfer) -> Transfer:
+    if transfer.dated_by and not transfer.is_dated:
+        transfer.fields = transfer.fields | _future_date(world, transfer.dated_by)
+        transfer.inherits_date = transfer.is_dated
+    return transfer
 
 
 def _future_date(world: World, payment: Transfer) -> Json:

@@ -25,12 +25,16 @@ class _Expansion:
     kind: str
     fields: Json
     shown: list[Json]  # The transfers that the server computed.
+    paid: flows.Amounts | None = None  # Of a refund.
 
     def run(self) -> list[Transfer] | Decline:
         legs = self.order.transfers
         if not self.fields.get("transfers", {}).keys() <= {leg.id for leg in legs}:
             raise _Invalid
         if any(follow_ups.has_wrong_field(self.kind, leg, self.fields) for leg in legs):
+            raise _Invalid
+        is_refund = (legs[0].is_refund or legs[0].payment) and not self.order.decline
+        if "amount" in self.fields and is_refund and len({flows.asset_of(self.world, leg) for leg in legs}) > 1:
             raise _Invalid
         return self._refund() if self.kind == "reverse" else self._change_holds()
 
@@ -43,7 +47,7 @@ class _Expansion:
         return transfer
 
     def _total(self, amounts: flows.Amounts) -> int:
-        return flows.total(self.world, amounts, flows.asset_of(self.world, self.order.transfers[0]))
+        return flows.total(self.world, amounts, flows.asset_of(self.world, self.order.transfers[0]), self.paid)
 
     def _named(self, leg: Transfer) -> int | None:
         amount = self.fields.get("transfers", {}).get(leg.id)
@@ -57,7 +61,7 @@ class _Expansion:
             raise _Invalid
         scaled = {leg: sum(int(one["amount"]) for one in self.shown if one["follows"] in (leg.id, *(capture.id for capture in leg.captures)))
                   for leg in left}
-        if flows.is_rounding(self.world, left, scaled, part, whole):
+        if flows.is_rounding(self.world, left, scaled, part, whole, self.paid):
             return scaled
         return {leg: -(-amount * part // whole) or amount for leg, amount in left.items()}  # It differs from the response.
 
@@ -86,7 +90,7 @@ class _Expansion:
         payments = {leg: payments_of(leg) for leg in self.order.transfers}
         if not any(payments.values()):
             return Decline("not_posted")
-        paid = {leg: sum(payment.amount for payment in of_leg) for leg, of_leg in payments.items()}
+        paid = self.paid = {leg: sum(payment.amount for payment in of_leg) for leg, of_leg in payments.items()}
         left = {leg: sum(payment.refundable for payment in of_leg) for leg, of_leg in payments.items()}
         details = {"paid": str(self._total(paid)), "refundable": str(self._total(left))} if self._total(paid) else {}
         if not any(left.values()) and "amount" not in self.fields:
@@ -95,6 +99,9 @@ class _Expansion:
             return Decline("refund_exceeds_payment", details)
         refunds = []
         asked = self._asked(left, left if "rest" in self.fields else paid)
+        for leg, amount in asked.items():
+            if len(payments[leg]) > 1 and amount > left[leg]:
+                return Decline("refund_exceeds_payment" if left[leg] else "already_reversed", {"paid": str(paid[leg]), "refundable": str(left[leg])})
         while asked:
             # Of legs that were held as one, an account passes money back only when it has received all of its own.
             ready = [leg for leg in asked if not leg.as_one or all(other.debit != leg.credit for other in asked)]
@@ -160,7 +167,7 @@ def post(world: World, ledger: Ledger, request: Request, seen: Observed) -> Expe
 
 
 def _draw(ledger: Ledger, body: Json, legs: list[Json]) -> Transaction:
-    left = {name: rules.available_to_debit(account.totals) for name, account in ledger.accounts.items()}
+    left = {name: rules.net_credit(account.totals) for name, account in ledger.accounts.items()}
     drawn: list[Json] = []
     decline = None
     for leg in legs:
@@ -170,16 +177,18 @@ def _draw(ledger: Ledger, body: Json, legs: list[Json]) -> Transaction:
             if last not in left:
                 code = "debit_account_not_found"
                 break
-            amount = min(owed, int(source.get("max", owed)), left[last])
+            amount = min(owed, int(source.get("max", owed)), max(0, left[last]))
             parts += [leg | {"debit_account": last, "amount": amount}] if amount else []
             left[last], owed = left[last] - amount, owed - amount
         if "sources" not in leg:
             parts = [leg]
-            left |= {leg["debit_account"]: max(0, left[leg["debit_account"]] - owed)} if leg["debit_account"] in left else {}
+            left |= {leg["debit_account"]: left[leg["debit_account"]] - owed} if leg["debit_account"] in left else {}
         elif code or owed:
             decline = decline or Decline(code or "insufficient_funds", leg=len(drawn))
             parts = [leg | {"debit_account": last}]
         drawn += parts
+        funds = body.get("pending") or not leg.get("pending")
+        left[leg["credit_account"]] = left.get(leg["credit_account"], 0) + (leg["amount"] if funds else 0)
     booked = [transfers.new_transfer(ledger, leg) for leg in drawn]
     for transfer in booked:
         transfer.as_one = bool(body.get("pending")) and len(booked) > 1

@@ -66,8 +66,12 @@ def add_to_totals(account: Account, totals: Totals, transfer: Transfer, side: st
         totals.spent += posted + pending
 
 
+def net_credit(totals: Totals) -> int:
+    return totals.credits - totals.debits - totals.debits_pending
+
+
 def available_to_debit(totals: Totals) -> int:
-    return max(0, totals.credits - totals.debits - totals.debits_pending)
+    return max(0, net_credit(totals))
 
 
 def _at_fault(transfer: Transfer, key: AccountKey) -> Json:
@@ -261,12 +265,11 @@ class Trial:
         spent = self._totals_of(account).spent
         for rule, limit in account.settings.spending.items() if side == account.spending_side else ():
             if rule == "payment":
-                covered = sum(min(one.amount or one.follows.remaining, one.follows.remaining) for one in self._running
-                              if one.kind in ("post", "adjust") and one.follows and (side, account.key) in one.sides)
+                covered = sum(amount for hold, amount in _before_increase(self._running).items() if (side, account.key) in hold.sides)
                 left = max(0, limit - covered - (spent - self._before.get(account.key, account.totals).spent))
                 yield Allowance(rule, limit, left, left)
             else:
-                yield Allowance(rule, limit, max(0, limit - spent - account.spent_margin), max(0, limit - max(0, spent - account.spent_deficit)))
+                yield Allowance(rule, limit, max(0, limit - spent - account.spent_margin), max(0, limit - spent))
 
     def _spending(self, transfer: Transfer, accounts: dict[str, Account], amount: int) -> Iterator[Decline]:
         for side, account in accounts.items():
@@ -290,7 +293,7 @@ class Trial:
             yield Decline("refund_exceeds_payment", details)
 
     def _early_refund(self, refund: Transfer) -> Decline | None:
-        payment = refund.follows if refund.is_refund and refund.is_dated else None
+        payment = refund.dated_by if refund.is_dated else None
         early = payment is not None and any(self.world.day_of(refund, name) < self.world.day_of(payment, name) for name in refund.ledgers)
         return Decline("dated_before_payment") if early else None
 
@@ -299,6 +302,15 @@ class Trial:
             periods = self.world.ledgers[name].periods if name in self.world.ledgers else []
             if periods and self.world.day_of(transfer, name) <= periods[-1].through:
                 yield Decline("period_closed", {"closed_through": str(periods[-1].through), "first_open": str(periods[-1].through + DAY)})
+
+
+def _before_increase(changes: list[Transfer]) -> flows.Amounts:
+    """What each hold of the payment that is being changed has captured and keeps, without the increases."""
+    kept = {one.follows: 0 if one.kind == "void" else one.follows.remaining if one.fields.get("final") is False
+            else min(one.amount or one.follows.remaining, one.follows.remaining)
+            for one in changes if one.follows and one.kind in ("post", "adjust", "void")}
+    holds = next(iter(kept)).transaction.transfers if kept and changes[0].transaction.is_derived else list(kept)
+    return {hold: hold.captured + kept.get(hold, hold.remaining) for hold in holds}
 
 
 def _increase(transfer: Transfer) -> int:

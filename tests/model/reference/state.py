@@ -48,7 +48,6 @@ class Account:
     version: int = 1
     totals: Totals = dataclasses.field(default_factory=Totals)
     spent_margin: int = 0  # How much more than `totals.spent` a recounted window may hold (docs/corrections.md, rule 12).
-    spent_deficit: int = 0  # How much less: a recount sees only the net of legs that are held as one.
     may_exceed_limit: bool = False  # A statement line may, after a forced transfer or within a transaction that is held as one.
     postings: "list[Posting]" = dataclasses.field(default_factory=list)
 
@@ -112,6 +111,11 @@ class Transfer:
     def is_refund(self) -> bool:
         """A refund or a pending refund; also the refund of a refund."""
         return self.kind == "reverse" or (self.kind == "hold" and self.payment is not None)
+
+    @property
+    def dated_by(self) -> "Transfer | None":
+        """The payment before which a refund, or the capture of a pending one, cannot be dated."""
+        return self.follows if self.is_refund else self.payment if self.kind == "post" else None
 
     @property
     def can_be_undone(self) -> bool:

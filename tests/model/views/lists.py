@@ -100,8 +100,8 @@ def _check_orders(session: Session, ledger: Ledger, query: Json, matching: list[
     """The same query for transactions, or with what is related to its results. Nothing may be listed twice."""
     collection, related = session.random.choice((("transfers", True), ("transactions", True), ("transactions", False)))
     whole = collection == "transactions"
-    own = [leg for transfer in matching if transfer.ledger == ledger.id for leg in (transfer.transaction.transfers if whole else [transfer])]
-    listed = matching + (documents.followers(session.world, own) if related else [])
+    visible = [leg for transfer in matching for leg in (transfer.transaction.transfers if whole else [transfer]) if ledger.id in leg.ledgers]
+    listed = matching + (documents.followers(session.world, visible) if related else [])
     expected: dict[tuple[str, str | None], Json] = {(transfer.ledger, transfer.id): {"original": documents.original(transfer)} for transfer in listed}
     if whole:
         expected = {(transfer.ledger, transfer.transaction.id):

@@ -82,5 +82,18 @@ TEST(Scaling, IsExactForTheLargestAmounts) {
   EXPECT_FALSE(ScaleLegs(legs, 1, 0).has_value());
 }
 
+TEST(Scaling, GivesTheNamedPayersExactlyTheAmount) {
+  // The seller has refunded most of two buyers' payments, and none of the fee.
+  const LedgerKey ann{"", "ann"}, bob{"", "bob"}, seller{"", "seller"};
+  const std::vector<FlowLeg> left = {
+      {ann, seller, "USD/2", 7}, {bob, seller, "USD/2", 6}, {seller, {"", "fees"}, "USD/2", 30}};
+  const Payers buyers = {ann, bob};
+  EXPECT_EQ(TotalOf(left, "USD/2", buyers), WideAmount(13));
+  for (Amount part = 1; part <= 13; ++part) {
+    const std::vector<Amount> scaled = ScaleLegs(left, part, 13, buyers).value_or(std::vector<Amount>(3));
+    EXPECT_EQ(WideAmount(scaled[0] + scaled[1]), WideAmount(part));
+  }
+}
+
 }  // namespace
 }  // namespace paxledger

@@ -3,6 +3,7 @@
 #include <cstdint>
 
 #include "base/digest.h"
+#include "base/level.h"
 #include "base/strong_id.h"
 #include "replication/store/engine.h"
 #include "txn/shard/books.h"
@@ -50,6 +51,8 @@ struct ShardState {
   LogTime strict_since;  // 0: there was none
   /// Transactions that were committed by entries up to this one lack the lookups of level 7 on this replica; 0: none does.
   LogIndex lookups_missing_until;
+  /// Of the entry that is being applied, or of the last one. It is not stored, so after a restart reads assume the newest.
+  uint32_t level = kLevelMax;
   FenceTable fences;
   MultisetDigest digest;
   Books books;

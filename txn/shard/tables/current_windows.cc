@@ -1,5 +1,6 @@
 #include "txn/shard/tables/current_windows.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 
@@ -25,7 +26,7 @@ Amount PostedBefore(ShardState& state, const CachedAccount& account, Side side, 
 SpendingWindow Recounted(ShardState& state, const CachedAccount& account, SpendingWindow window) {
   Mark("limit.window_recounted");
   const Side side = SpendingSide(account.account);
-  const Totals& totals = account.account.totals;
+  const Totals totals = TotalsForSpending(state, account);
   const Amount used = side == Side::kDebit ? totals.debits_posted + totals.debits_pending
                                            : totals.credits_posted + totals.credits_pending;
   window.spent = used - PostedBefore(state, account, side, window.since);
@@ -40,6 +41,20 @@ SpendingWindow Recounted(ShardState& state, const CachedAccount& account, Spendi
 }
 
 }  // namespace
+
+Totals TotalsForSpending(ShardState& state, const CachedAccount& account) {
+  Totals totals = account.account.totals;
+  if (state.level < kLevelOfOrderChecks) return totals;
+  const bool debits = SpendingSide(account.account) == Side::kDebit;
+  WideAmount held;
+  for (const std::string& key : state.follow_ups.HoldsOn(account.key, "", SIZE_MAX)) {
+    const FollowUp& hold = *state.follow_ups.Find(key);
+    if ((debits ? hold.debit_account : hold.credit_account) == account.key) held.Add(hold.remaining);
+  }
+  const WideAmount room = ~Amount{0} - (debits ? totals.debits_posted : totals.credits_posted);
+  (debits ? totals.debits_pending : totals.credits_pending) = std::min(held, room).low;
+  return totals;
+}
 
 SpendingWindows CurrentWindows(ShardState& state, const CachedAccount& account, LogTime at) {
   const Calendar& calendar = state.rules.Of(LedgerOfKey(account.key)).rules.calendar;

@@ -10,4 +10,8 @@ namespace paxledger {
 /// A damaged row stops the process.
 SpendingWindows CurrentWindows(ShardState& state, const CachedAccount& account, LogTime at);
 
+/// The totals from which a window is counted. From level 10, the pending total of the spending side has every open hold in full, and not
+/// the net of legs that are held as one (orders.md rule 8). Time: linear in the account's open holds.
+Totals TotalsForSpending(ShardState& state, const CachedAccount& account);
+
 }  // namespace paxledger
