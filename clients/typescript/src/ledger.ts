@@ -157,8 +157,8 @@ export class Ledger {
     return (await this.#calls.run<Received<"Chart">>({ ...options, headers, method: "PUT", path: `${this.#path}/chart`, body: chart })).body;
   }
 
-  readChart(query: Query<"readChart"> = {}, options?: CallOptions): Promise<Received<"Chart">> {
-    return this.#get("/chart", query, options);
+  async readChart(query: Query<"readChart"> = {}, options?: CallOptions): Promise<Received<"Chart">> {
+    return (await this.#calls.run<Received<"Chart">>({ ...options, method: "GET", path: `${this.#path}/chart`, query, shape: "object" })).body;
   }
 
   /** The sums over a group of accounts, from all pages. All rows are of one moment. */
