@@ -6,7 +6,7 @@ from harness import runner
 from harness.deployment import Options, deploy
 from reference import rules
 
-SEEDS = [*range(1, 101), 11316]  # The last one captures a hold with its amount, then without.
+SEEDS = [*range(1, 101), 177, 2857, 11316]  # The last three once failed.
 JOBS = 12
 
 

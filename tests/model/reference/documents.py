@@ -1,7 +1,7 @@
 """Patterns for the documents of the API."""
 from patterns import ANYTHING, PRESENT, Matcher, SinceLevel7, amount_between, exactly, one_of
 from protocol import SECOND, Json, format_time, parse_time
-from reference import flows, rules
+from reference import charts, flows, rules
 from reference.booking import FIRST_STATUS
 from reference.business_days import Date
 from reference.state import DEBIT_LIMIT, NO_SEARCH, Account, Ledger, Period, Transaction, Transfer, World
@@ -96,7 +96,7 @@ def transfer_as_booked(world: World, transfer: Transfer, shown_in: str) -> Json:
     for side, (ledger, account_id) in transfer.sides:
         document |= {f"{side}_account": account_id, f"{side}_ledger": None if ledger == shown_in else ledger}
     if transaction.decline is None:
-        account = world.account(transfer.debit)
+        account = world.account(transfer.debit) or charts.opened_by_credit(world, transfer.debit)  # A dry run has opened nothing.
         document |= {"amount": str(transfer.amount), "asset": account.asset if account else None}
     elif "amount" in fields:
         document["amount"] = str(fields["amount"])
