@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """Worked examples of the order rules, where sources, uneven refunds, dates, spending limits and other ledgers meet."""
+import concurrent.futures
 import unittest
 
 from business import Business, day
@@ -140,6 +141,15 @@ class OrderRules(Business):
         self.act("hotel", "capture", amount="800", final=False)
         self.ask(OVER_LIMIT, "POST", "/transfers/hotel/adjust", {"id": "more", "amount": "401"})
         self.ask(201, "POST", "/transfers/hotel/adjust", {"id": "most", "amount": "400"})
+
+    def test_a_search_lists_each_concurrent_order_once(self):
+        self.begin(search={"amount": True})
+        names = [f"order-{n}" for n in range(120)]
+        with concurrent.futures.ThreadPoolExecutor(12) as pool:
+            list(pool.map(lambda name: self.order(name, *[("world", payee, 7) for payee in ("alice", "shop", "fees")]), names))
+        for limit in (2, 7, 1000):
+            self.assertCountEqual(self.ids("/transactions?amount=7", limit), names)
+            self.assertCountEqual(self.ids("/transfers?amount=7", limit), [f"{name}~{leg}" for name in names for leg in range(3)])
 
     def test_another_ledger_finds_what_followed_its_own_legs(self):
         self.begin(placement="together")

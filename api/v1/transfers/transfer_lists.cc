@@ -95,12 +95,13 @@ Task<FoundOrProblem> ListByFilters(ApiContext& context, Call& call) {
   co_return found;
 }
 
-/// Keeps one entry for each transaction. The legs of a transaction are next to each other in every list.
+/// Keeps one entry for each transaction. The rest of the previous page's last one can be anywhere on this page.
 void KeepTransactions(ListForm* form, std::vector<ListedTransfer>* transfers) {
   std::vector<ListedTransfer> kept;
+  std::set<std::string> seen = {form->last};
   for (ListedTransfer& listed : *transfers) {
     std::string name = absl::StrCat(listed.of.transaction.ledger, " ", listed.of.transaction.id);
-    if (name != form->last) kept.push_back(std::move(listed));
+    if (seen.insert(name).second) kept.push_back(std::move(listed));
     form->last = std::move(name);
   }
   *transfers = std::move(kept);
