@@ -33,14 +33,13 @@ std::optional<Calendar> MakeCalendar(const std::string& zone, uint32_t ends_minu
   const std::optional<absl::TimeZone> rules = LoadZone(zone.empty() ? "UTC" : zone);
   if (!rules.has_value()) return std::nullopt;
   Calendar calendar{zone, ends_minute, kDayUs, {}};
-  constexpr absl::CivilDay kFirst(1970, 1, 1);
   const int64_t begins_minute = int64_t{ends_minute} - (ends_minute >= kNoonMinute ? 2 * kNoonMinute : 0);
   int64_t before_us = INT64_MIN;
-  for (Date date; date.value < absl::CivilDay(2100, 1, 1) - kFirst; date = Next(date)) {
+  absl::CivilDay day(1970, 1, 1);
+  for (Date date; day.year() < 2100; date = Next(date), ++day) {
     // Of an hour that is left out its end, of one that comes twice the first.
     const int64_t begin_us = std::max(
-        before_us,
-        absl::ToUnixMicros(absl::FromCivil(absl::CivilMinute(kFirst + date.value) + begins_minute, *rules)));
+        before_us, absl::ToUnixMicros(absl::FromCivil(absl::CivilMinute(day) + begins_minute, *rules)));
     const int64_t offset_us = begin_us - date.value * kDayUs;
     if (calendar.shifts.empty() || calendar.shifts.back().offset_us != offset_us)
       calendar.shifts.push_back({date, offset_us});
