@@ -151,6 +151,21 @@ class OrderRules(Business):
             self.assertCountEqual(self.ids("/transactions?amount=7", limit), names)
             self.assertCountEqual(self.ids("/transfers?amount=7", limit), [f"{name}~{leg}" for name in names for leg in range(3)])
 
+    def test_a_capture_lists_only_what_followed_its_own_legs(self):
+        self.begin()
+        self.order("sale", ("alice", "shop", 100), ("alice", "fees", 10), pending=True)
+        self.act("sale", "capture", id="goods", transfers={"sale~1": "0"}, final=False)
+        self.act("sale", "capture", id="postage")
+        refund = self.act("sale", "refund", id="returned", pending=True)
+        of_goods = next(leg["id"] for leg in refund["transfers"] if leg["amount"] == "100")
+        self.act("returned", "capture", id="paid-out", transfers={of_goods: "100"}, others="none", final=False)
+
+        def related(name):
+            return [(one["id"], one.get("follows")) for one in self.ask(200, "GET", f"/transactions/{name}")["related"]]
+
+        self.assertEqual(related("postage"), [("returned", "sale")])
+        self.assertEqual(related("goods"), [("returned", "sale"), ("paid-out", "returned")])
+
     def test_another_ledger_finds_what_followed_its_own_legs(self):
         self.begin(placement="together")
         other = self.ledger

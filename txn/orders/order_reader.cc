@@ -1,6 +1,7 @@
 #include "txn/orders/order_reader.h"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -12,6 +13,8 @@
 
 namespace paxledger {
 namespace {
+
+using TransferIds = std::set<std::string, std::less<>>;
 
 void SortByCommit(std::vector<TransferRead>* reads) {
   std::ranges::sort(*reads, {}, [](const TransferRead& read) {
@@ -29,6 +32,25 @@ std::vector<std::string> LastOfCaptured(const TransferRead& order) {
     if (captured && !row->last.starts_with('!')) ids.emplace(TransactionPart(row->last));
   }
   return {ids.begin(), ids.end()};
+}
+
+void AddTransferIds(const TransferRead& read, TransferIds* ids) {
+  for (const Transfer& leg : read.transaction.transfers) ids->insert(leg.id);
+}
+
+/// One refund can return the legs of several captures, so what follows it need not concern each of them. `reads` are in commit order.
+void KeepDescendants(TransferIds reached, std::vector<TransferRead>* reads) {
+  std::vector<TransferRead> kept;
+  for (TransferRead& read : *reads) {
+    bool descends = false;
+    for (const Transfer& leg : read.transaction.transfers) {
+      if (!reached.contains(FollowedId(leg)) && !reached.contains(leg.extras->plan)) continue;
+      reached.insert(leg.id);
+      descends = true;
+    }
+    if (descends) kept.push_back(std::move(read));
+  }
+  *reads = std::move(kept);
 }
 
 absl::Status TooManyRelated() {
@@ -80,6 +102,9 @@ Task<absl::StatusOr<RelatedPage>> OrderReader::ReadRelated(RelatedRequest reques
   RelatedPage page;
   absl::StatusOr<std::vector<TransferRead>> followed =
       co_await ReadAll(request.ledger, request.transactions, deadline);
+  if (!followed.ok()) co_return followed.status();
+  TransferIds roots;
+  for (const TransferRead& read : *followed) AddTransferIds(read, &roots);
   while (followed.ok() && !followed->empty()) {
     std::vector<std::string> next;
     for (const TransferRead& read : *followed) {
@@ -95,6 +120,7 @@ Task<absl::StatusOr<RelatedPage>> OrderReader::ReadRelated(RelatedRequest reques
   }
   if (!followed.ok()) co_return followed.status();
   SortByCommit(&page.transactions);
+  KeepDescendants(std::move(roots), &page.transactions);
   if (!request.query.has_value()) co_return page;
   absl::StatusOr<std::set<std::string>> matches =
       co_await searcher_.Matching(*request.query, &page.transactions, deadline);

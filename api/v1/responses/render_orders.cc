@@ -17,6 +17,11 @@ std::string_view SharedText(const std::vector<Transfer>& legs, std::string Trans
   return shared ? legs.front().*text : std::string_view();
 }
 
+std::string_view FollowedTransaction(const Transaction& transaction) {
+  if (transaction.derived.any() || transaction.transfers.empty()) return transaction.derived->order;
+  return TransactionPart(FollowedId(transaction.transfers.front()));
+}
+
 void AppendOrderTotals(const OrderTotals& totals, std::string* out) {
   JsonFields to(out);
   to.Text("asset", totals.asset)
@@ -33,6 +38,7 @@ void AppendSummary(const TransferRead& read, std::string* out) {
   if (transaction.derived.any()) kind = transaction.derived->action;
   JsonFields to(out);
   to.Text("id", transaction.id).Text("kind", KindName(kind)).Text("status", TransactionStatus(read));
+  to.TextIfAny("follows", FollowedTransaction(transaction));
   AddTime(to, "committed_at", read.result.committed_at.value);
   std::vector<FlowLeg> legs;
   for (size_t i = 0; i < transaction.transfers.size(); ++i) {
@@ -59,9 +65,7 @@ void AddOrderFields(std::string* object, const TransferRead& record) {
         .TextIfAny("code", SharedText(legs, &Transfer::code));
     if (const std::string_view metadata = SharedText(legs, &Transfer::metadata); !metadata.empty())
       AddMetadata(to, metadata);
-    to.TextIfAny("follows", record.transaction.derived.any() || legs.empty()
-                                ? record.transaction.derived->order
-                                : TransactionPart(FollowedId(legs.front())));
+    to.TextIfAny("follows", FollowedTransaction(record.transaction));
     if (!record.totals.empty()) to.List("totals", record.totals, AppendOrderTotals);
   }
   AddMembers(object, fields);
