@@ -7,7 +7,7 @@ from patterns import differences
 from protocol import Json
 
 
-@dataclasses.dataclass
+@dataclasses.dataclass(eq=False)
 class Item:
     pattern: Json
     description: str  # For the kind of a difference.
@@ -27,14 +27,21 @@ def pair_up(session: Session, expected: list[Item], found: list[Json], key: Call
     waiting: dict[str, list[Item]] = {}
     for item in sorted(expected, key=lambda item: not item.certain):
         waiting.setdefault(key(item.pattern), []).append(item)
-    unmatched = []
-    for document in found:
-        candidates = waiting.get(key(document), [])
-        match = next((n for n, item in enumerate(candidates) if not any(differences(item.pattern, document, session.old_release))), None)
-        if match is None:
-            unmatched.append(document)
-        else:
-            del candidates[match]
+    taken: dict[Item, Json] = {}
+
+    def place(document: Json, tried: set[Item]) -> bool:
+        """A document can fit several patterns, so one that was placed earlier may have to move to another."""
+        for item in sorted(waiting.get(key(document), []), key=lambda item: item in taken):
+            if item in tried or any(differences(item.pattern, document, session.old_release)):
+                continue
+            tried.add(item)
+            if item not in taken or place(taken[item], tried):
+                taken[item] = document
+                return True
+        return False
+
+    unmatched = [document for document in found if not place(document, set())]
+    waiting = {name: [item for item in items if item not in taken] for name, items in waiting.items()}
     pairs: list[tuple[Item | None, Json | None]] = []
     for document in unmatched:
         candidates = waiting.get(key(document), [])
