@@ -2,8 +2,8 @@
 import dataclasses
 from collections.abc import Iterator
 
-from patterns import ANYTHING, amount_between, one_of
-from protocol import Json, format_time
+from patterns import ANYTHING, Matcher, amount_between, one_of
+from protocol import Json, format_time, parse_time
 from reference import documents
 from reference.background import SHORT_TIMEOUT_SECONDS, transfer_notice
 from reference.state import AccountKey, Notice, Transaction, Transfer, World
@@ -44,9 +44,21 @@ def type_of(transfer: Transfer) -> str:
 def events(world: World, selection: Selection) -> list[Event]:
     found = [event for transaction in world.journal if (event := _transaction_event(world, transaction, selection))]
     for notice in (*world.notices, *_expiry_notices(world, selection.after_step)):
-        if notice.type in (selection.types or ()) and notice.step > selection.after_step and selection.concerns(notice.accounts):
+        if notice.type not in (selection.types or ()) or not selection.concerns(notice.accounts):
+            continue
+        if notice.step > selection.after_step:
             found += _notice_events(notice, selection)
+        elif notice.type == "balance_low":
+            found += _notice_events(_if_recorded_late(world, notice, selection), selection)
     return found
+
+
+def _if_recorded_late(world: World, notice: Notice, selection: Selection) -> Notice:
+    """A shard can post a transaction after its response. A webhook that is created in between gets the notice, which has that later time."""
+    start = max((transfer.transaction.committed_at or 0 for transfer in world.transfers()
+                 if selection.ledger in transfer.ledgers and transfer.transaction.step <= selection.after_step), default=0)
+    later = Matcher(f"after {format_time(start)}", lambda at: parse_time(at) > start)
+    return dataclasses.replace(notice, pattern=notice.pattern | {"at": later}, certain=False)
 
 
 def _transaction_event(world: World, transaction: Transaction, selection: Selection) -> Event | None:
