@@ -117,6 +117,21 @@ Task<std::optional<HttpResponse>> SealPersonal(ApiContext& context, const Call& 
   co_return refused;
 }
 
+/// The shard's row lacks the payments that are in doubt there, although some of them may have been acknowledged.
+/// `before` was read by this request. It serves if another read fails, because the change is done.
+Task<Account> WithAcknowledgedPayments(ApiContext& context, const Call& call, Account changed,
+                                       Account before) {
+  if (!AnythingInDoubt(changed)) co_return changed;
+  const absl::StatusOr<AccountRead> read =
+      co_await context.node.Ask(&LedgerService::ReadAccount, LedgerKey{call.ledger, call.id},
+                                ReadMode::kSnapshot, call.after, call.deadline);
+  const std::optional<Account> now = read.ok() ? read->account : std::nullopt;
+  if (now.has_value() && now->version == changed.version) co_return *now;
+  PutInForce(SettingsOf(changed), &before);
+  before.version = changed.version;
+  co_return before;
+}
+
 /// One round of read, merge, write; nullopt: somebody else changed the account in between.
 Task<std::optional<HttpResponse>> TryChange(ApiContext& context, Call call, AccountChange change) {
   absl::StatusOr<AccountRead> read =
@@ -137,8 +152,11 @@ Task<std::optional<HttpResponse>> TryChange(ApiContext& context, Call call, Acco
   if (!done.has_value()) co_return AbandonedProblem(call.path);
   if (!done->ok()) co_return ChangeFailed(done->status(), call);
   switch ((*done)->status) {
-    case ChangeStatus::kDone:
-      co_return ShowAccount(call, call.dry_run ? *read->account : (*done)->account);
+    case ChangeStatus::kDone: {
+      Account shown = *read->account;
+      if (!call.dry_run) shown = co_await WithAcknowledgedPayments(context, call, (*done)->account, shown);
+      co_return ShowAccount(call, shown);
+    }
     case ChangeStatus::kNotFound:
       co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
     case ChangeStatus::kRefused:
