@@ -29,6 +29,7 @@ class UnpostedCreditService : public RowService {
   }
   void ChangeAccount(ChangeAccountRequest request, Deadline, DoneOr<ChangeAccountResult> done) override {
     PutInForce(request.settings, &stored_);
+    stored_.credits_in_doubt += 100;  // a concurrent payment, which only a second read can see
     done(ChangeAccountResult{ChangeStatus::kDone, {}, stored_});
   }
 
@@ -40,13 +41,14 @@ class UnpostedCreditService : public RowService {
 class ChangedAccount : public AccessWorld {};
 
 TEST_F(ChangedAccount, ShowsAPaymentThatItsShardHasNotPosted) {
-  for (const int reads : {1, 2}) {
+  for (const auto& [reads, credits] :
+       {std::pair(1, R"("credits_posted":"31")"), std::pair(2, R"("credits_posted":"131")")}) {
     UnpostedCreditService service(reads);
     HandlerDoor server{service, clock_};
     const HttpResponse response = server.Ask(
         HandlerDoor::Request("PATCH", "/v1/ledgers/main/accounts/till", R"({"metadata":{"a":1}})"));
     EXPECT_EQ(response.status, 200) << response.body;
-    for (const char* part : {R"("credits_posted":"31")", R"("metadata":{"a":1})", R"("version":2)"})
+    for (const char* part : {credits, R"("metadata":{"a":1})", R"("version":2)"})
       EXPECT_THAT(response.body, testing::HasSubstr(part)) << reads << " reads succeed";
   }
 }
