@@ -12,9 +12,11 @@ from harness.client import Client
 from harness.deployment import Options, deploy
 from harness.receiver import Receiver
 from harness.shrinker import shrink
+from patterns import differences
 from protocol import CHECK, Request, format_time, parse_time
 from reference import rules
 from reference.business_days import Calendar
+from reference.events import Selection, events
 from views.audit import audit_differences
 from views.catalog import VIEWS
 
@@ -88,6 +90,16 @@ class Detection(unittest.TestCase):
         report["assets"][0]["credits_posted"] = "4721"
         self.assertEqual(list(audit_differences(report, result.world, result.run)),
                          ["USD/2 of one{run}: credits_posted: expected '4720', got '4721'"])
+
+    def test_a_new_webhook_may_only_get_a_low_balance_that_was_recorded_late(self):
+        steps = HISTORY[:4] + [Request("PATCH", "/one{run}/accounts/a", {"low_balance": "0"}), HISTORY[4]]
+        with deploy(Options()) as deployment:
+            world = runner.replay(deployment, 0, steps).world
+        (event,) = events(world, Selection("one{run}", ("balance_low",), after_step=world.step))
+        self.assertFalse(event.certain)
+        for delay, is_wrong in (-1, True), (0, True), (1, False):
+            delivered = event.pattern | {"at": format_time(world.journal[-1].committed_at + delay)}
+            self.assertEqual(any(differences(event.pattern, delivered, False)), is_wrong, delay)
 
     def test_a_wrong_rule_is_found_and_shrunk(self):
         room = rules.room
