@@ -5674,7 +5674,7 @@ components:
       properties:
         id: {type: string}
         kind: {description: "`post` is a capture, `reverse` is a refund, and `move` is the payment of a scheduled transfer", type: string, enum: [post, void, adjust, reverse, move]}
-        follows: {description: "The transaction that it acts on. It tells the capture of a pending refund from a capture of the order", type: string}
+        follows: {description: "The id of the transaction that this one captures, voids, adjusts or refunds", type: string}
         status: {$ref: "#/components/schemas/TransferStatus"}
         committed_at: {type: string, format: date-time}
         amount: {description: "Its total in the first asset, or the new total of an adjustment", $ref: "#/components/schemas/Sum"}
