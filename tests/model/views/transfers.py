@@ -6,12 +6,22 @@ from reference import documents
 from reference.state import Ledger, Transaction
 
 
+def _followed_id(transaction: Transaction) -> str | None:
+    if transaction.is_derived:
+        _, _, order_id, _ = transaction.content
+        return str(order_id)
+    first = transaction.transfers[0]
+    return first.follows.transaction.id if first.follows and first.kind != "move" else None
+
+
 def _whole(session: Session, transaction: Transaction) -> Json:
     totals = documents.totals(session.world, transaction)
     if session.old_release or totals is None:
         return {}
-    related = sorted({str(transfer.transaction.id) for transfer in documents.followers(session.world, transaction.transfers)})
-    return {"totals": totals, "related": Matcher(str(related), lambda found: sorted(one["id"] for one in found or ()) == related)}
+    followers = {transfer.transaction for transfer in documents.followers(session.world, transaction.transfers)}
+    related = sorted((str(follower.id), _followed_id(follower)) for follower in followers)
+    return {"totals": totals,
+            "related": Matcher(str(related), lambda found: sorted((one["id"], one.get("follows")) for one in found or ()) == related)}
 
 
 def check_transfers(session: Session, ledger: Ledger) -> None:
