@@ -10,6 +10,7 @@ from unittest import mock
 from harness import runner
 from harness.client import Client
 from harness.deployment import Options, deploy
+from harness.history import QUARTER_HOUR
 from harness.receiver import Receiver
 from harness.shrinker import shrink
 from patterns import differences
@@ -100,6 +101,16 @@ class Detection(unittest.TestCase):
         for delay, is_wrong in (-1, True), (0, True), (1, False):
             delivered = event.pattern | {"at": format_time(world.journal[-1].committed_at + delay)}
             self.assertEqual(any(differences(event.pattern, delivered, False)), is_wrong, delay)
+
+    def test_only_a_scheduled_transfer_outdates_a_history(self):
+        scheduled = {"id": "rent", "debit_account": "a", "credit_account": "b", "amount": "1",
+                     "execute_on": str(datetime.date.today() + datetime.timedelta(days=3))}
+        with deploy(Options()) as deployment:
+            plain = runner.replay(deployment, 0, HISTORY[:5])
+            waiting = runner.replay(deployment, 0, HISTORY[:5] + [Request("POST", "/one{run}/transfers", scheduled)])
+        self.assertFalse(plain.is_outdated(plain.world.now + QUARTER_HOUR))
+        self.assertFalse(waiting.is_outdated(waiting.world.now))
+        self.assertTrue(waiting.is_outdated(waiting.world.now + QUARTER_HOUR))
 
     def test_a_wrong_rule_is_found_and_shrunk(self):
         room = rules.room

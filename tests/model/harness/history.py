@@ -30,6 +30,11 @@ class Result:
     requests: int = 0
     finished: bool = False  # If not, the model and the cluster may have diverged.
 
+    def is_outdated(self, now: int) -> bool:
+        """The cluster may have paid a scheduled transfer since this history ended."""
+        has_open_plan = any(transfer.status == "planned" for transfer in self.world.transfers())
+        return has_open_plan and (now + _MARGIN) // QUARTER_HOUR != self.world.now // QUARTER_HOUR
+
     def find(self, kind: str) -> Difference | None:
         return next((difference for difference in self.differences if difference.kind == kind), None)
 

@@ -9,7 +9,7 @@ from harness.deployment import Deployment, Options, deploy
 from harness.history import Result, run_history
 from harness.session import Difference
 from harness.shrinker import Steps, shrink
-from protocol import CHECK, Request
+from protocol import CHECK, Request, wall_clock
 from views.audit import audit_differences
 
 SEEDS_PER_CLUSTER = 50  # The indexes of each new ledger are built from the whole journal, so a cluster gets slower with each seed.
@@ -49,16 +49,22 @@ class Summary:
 
 def run_seeds(options: Options, seeds: Sequence[int], jobs: int, keep_going: bool, progress: Callable[[Summary], None] = lambda _: None) -> Summary:
     summary = Summary()
-    for first in range(0, len(seeds), SEEDS_PER_CLUSTER):
+    waiting = list(seeds)
+    while waiting:
         with deploy(options) as deployment:
-            results = _run_on(deployment, seeds[first:first + SEEDS_PER_CLUSTER], jobs, keep_going)
+            results = _run_on(deployment, waiting[:SEEDS_PER_CLUSTER], jobs, keep_going)
             report = deployment.audit()
+        # The model cannot predict the audit of an outdated history, so its seed moves to the next cluster. One that failed stays failed.
+        postponed = [result.seed for result in results if not result.differences and result.is_outdated(wall_clock())]
+        waiting[:SEEDS_PER_CLUSTER] = postponed
+        results = [result for result in results if result.seed not in postponed]
         for result in results:
             summary.add(result)
         summary.audit_findings += [report] if isinstance(report, str) else [
             f"audit: seed {result.seed}: {difference}" for result in results if result.finished
             for difference in audit_differences(report, result.world, result.run)]
-        progress(summary)
+        if results:
+            progress(summary)
         if not keep_going and (summary.failures or summary.audit_findings):
             break
     return summary
