@@ -50,6 +50,25 @@ class Manifest(unittest.TestCase):
                 self.assertEqual(new["updateStrategy"]["type"], "OnDelete")
 
 
+class ChangingApi:
+    """Three healthy zones. After a number of reads, all of their StatefulSets have a new revision."""
+
+    def __init__(self, reads_before_change):
+        self.reads_left, self.evicted = reads_before_change, set()
+
+    def call(self, _group, path, body=None):
+        if body:
+            self.evicted.add(body["metadata"]["name"])
+            return {}
+        self.reads_left -= 1
+        if path.startswith("pods/"):
+            return {"metadata": {"uid": path, "labels": {"controller-revision-hash": "1"}},
+                    "status": {"conditions": [{"type": "Ready", "status": "True"}]}}
+        generation = 1 if self.reads_left >= 0 else 2
+        return {"metadata": {"generation": generation}, "spec": {"replicas": 1, "updateStrategy": {"type": "OnDelete"}},
+                "status": {"observedGeneration": generation, "availableReplicas": 1, "updateRevision": str(generation)}}
+
+
 class Scripts(unittest.TestCase):
     rollout = runpy.run_path(str(CHART / "scripts/rollout.py"))
 
@@ -72,6 +91,13 @@ class Scripts(unittest.TestCase):
             changed = copy.deepcopy(healthy)
             changed[kind][part].update(change)
             self.assertFalse(self.rollout["zone_of"]("a", *changed.values()).ready, change)
+
+    def test_the_first_zone_goes_first_whenever_the_change_arrives(self):
+        for reads_before_change in range(13):
+            api = ChangingApi(reads_before_change)
+            for _ in range(4):
+                self.rollout["step"](api, ["a", "b", "c"])
+            self.assertEqual(api.evicted, {"a-0"}, reads_before_change)
 
     def recover(self, *arguments):
         """What recover.py passes to ledgerd."""

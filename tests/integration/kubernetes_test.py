@@ -141,7 +141,8 @@ class Kubernetes(unittest.TestCase):
         for change, stuck in (("extraArgs={--no-such-flag}", lambda pod: 64 in pod.exits),
                               ("image.tag=missing", lambda pod: pod.spec["containers"][0]["image"] == MISSING_IMAGE)):
             self.sh(WITHOUT_RELEASE + f"deploy --set '{change}'")
-            until(lambda: stuck(self.pods("a")[-1]), PATIENCE, "zone a has the change")
+            changed = until(lambda: [key for key in "abc" if stuck(self.pods(key)[-1])], PATIENCE, f"a zone has the change {change}")
+            self.assertEqual(changed, ["a"])
             self.await_rollout_log("waiting: paxledger-zone-a-0 is not ready")
             self.await_budget(2)
             self.assertEqual(self.eviction("b"), 429)

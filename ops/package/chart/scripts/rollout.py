@@ -86,9 +86,17 @@ def choose(zones: list[Zone]) -> tuple[Zone | None, str]:
     return None, "waiting: " + "; ".join(reasons) if reasons else "all pods are up to date and ready"
 
 
+def read_zones(api: Api, names: list[str]) -> list[Zone]:
+    return [zone_of(name, api.call("apis/apps/v1", f"statefulsets/{name}"), api.call("api/v1", f"pods/{name}-0")) for name in names]
+
+
 def step(api: Api, names: list[str]) -> str:
-    zone, line = choose([zone_of(name, api.call("apis/apps/v1", f"statefulsets/{name}"), api.call("api/v1", f"pods/{name}-0")) for name in names])
+    zones = read_zones(api, names)
+    zone, line = choose(zones)
     if zone:
+        # The zones are read one after another, so a change that arrives meanwhile shows only in the later ones.
+        if read_zones(api, names) != zones:
+            return "waiting: the zones are changing"
         api.call("api/v1", f"pods/{zone.name}-0/eviction", {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": f"{zone.name}-0"},
                                                             "deleteOptions": {"preconditions": {"uid": zone.uid}}})
     return line
