@@ -11,6 +11,8 @@ namespace paxledger {
 /// How much of clients' batches may be under way at one gateway. What is proposed stands before all that comes after it, in the queues
 /// of shards and on every replica; a large batch that were proposed as a whole would make single payments wait for its end. So as much
 /// of it is begun as is answered within kWaitUs, by what was answered lately, and the rest waits where it is in nobody's way.
+/// That limit stops at kLeast. A cluster that cannot finish even kLeast before requests time out would spend its time on retries and recovery,
+/// so a second limit, the congestion window, goes lower while votes take more than kCongestedUs.
 /// Pure: the owner tells the time. Threads: one.
 /// Units:   weights are bytes of bodies, and kTransferWeight for the work that each transfer makes however short it is.
 class BatchPace {
@@ -21,6 +23,8 @@ class BatchPace {
   static constexpr size_t kAtFirst = 512 << 10;
   static constexpr int64_t kWaitUs = 60'000;  // beyond what an answer takes where nothing waits
   static constexpr int64_t kWindowUs = 50'000;
+  static constexpr int64_t kCongestedUs = 1'500'000;  // well below the default request timeout
+  static constexpr size_t kCongestionWindowMin = 8 << 10;
 
   static size_t WeightOf(const Transaction& transaction) {
     size_t weight = 0;
@@ -30,8 +34,8 @@ class BatchPace {
   }
 
   /// Nothing more may begin; the last that began may have been larger than what was left.
-  bool full() const { return under_way_ >= limit_; }
-  size_t limit() const { return limit_; }
+  bool full() const { return under_way_ >= limit(); }
+  size_t limit() const { return std::min(limit_, congestion_window_); }
   size_t under_way() const { return under_way_; }
 
   void Begin(size_t weight) {
@@ -41,6 +45,15 @@ class BatchPace {
   /// One was committed that had not been before, and that took so long. The least of all tells how far the other data centres are, which
   /// is no queue; where they are further away from now on, kLeast is let in nevertheless.
   void Committed(int64_t took_us) { way_us_ = std::min(way_us_, took_us); }
+  /// A transaction got its votes without waiting for another transaction.
+  void Voted(size_t weight, int64_t began_us, int64_t now_us) {
+    // The window doubles with each round trip, so half the time is the most that allows growth.
+    if (now_us - began_us < kCongestedUs / 2)
+      congestion_window_ = std::min(congestion_window_ + weight, kMost);
+    ShrinkIfCongested(began_us, now_us);
+  }
+  /// A transaction did not get its votes before its deadline.
+  void TimedOut(int64_t began_us, int64_t now_us) { ShrinkIfCongested(began_us, now_us); }
   /// It is answered, or given up.
   void End(size_t weight, int64_t began_us, int64_t now_us) {
     under_way_ -= weight;
@@ -52,6 +65,15 @@ class BatchPace {
 
  private:
   static constexpr int64_t kWayMaxUs = 300'000;  // a round trip around the world
+
+  void ShrinkIfCongested(int64_t began_us, int64_t now_us) {
+    const int64_t took_us = now_us - began_us;
+    // What began before the last reduction says nothing about its effect.
+    if (took_us <= kCongestedUs || began_us < shrunk_at_us_) return;
+    const int64_t fitting = static_cast<int64_t>(limit()) * (kCongestedUs / 2) / took_us;
+    congestion_window_ = std::max(static_cast<size_t>(fitting), kCongestionWindowMin);
+    shrunk_at_us_ = now_us;
+  }
 
   void Judge(int64_t now_us) {
     if (waited_us_ > static_cast<int64_t>(ended_) * (kWaitUs + way_us_)) {
@@ -66,6 +88,8 @@ class BatchPace {
   }
 
   size_t limit_ = kAtFirst;
+  size_t congestion_window_ = kMost;
+  int64_t shrunk_at_us_ = 0;
   size_t under_way_ = 0;
   bool was_full_ = false;  // within the window
   int64_t window_us_ = 0;  // its begin; what ended since:

@@ -669,7 +669,13 @@ void Coordinator::Count(const Transaction& body, const TransactionResult& result
   if (result.state != TransactionState::kInDoubt) again_.OnAnswer();
   const int64_t now_us = node_.now_us();
   if (weight > 0) {
-    if (result.state == TransactionState::kCommitted && !result.replayed) pace_.Committed(now_us - began_us);
+    const bool committed = result.state == TransactionState::kCommitted;
+    if (committed && !result.replayed) pace_.Committed(now_us - began_us);
+    // Later attempts have waited for a contended account, which says nothing about the load.
+    if (attempts == 1 && !result.replayed) {
+      if (committed || result.state == TransactionState::kRefused) pace_.Voted(weight, began_us, now_us);
+      if (result.state == TransactionState::kInDoubt) pace_.TimedOut(began_us, now_us);
+    }
     pace_.End(weight, began_us, now_us);
     StartSoon();
   }
