@@ -149,6 +149,7 @@ void Coordinator::Execute(std::vector<Transaction> transactions, LogTime after, 
   if (transactions.size() == 1 && !Fault("txn.single_waits_its_turn"))
     return Start({batch, 0}, std::move(transactions[0]), after, deadline, 0);
   deadline.monotonic_us = std::min(deadline.monotonic_us, node_.now_us() + limits::kRequestTimeoutMaxUs);
+  batch->timeout_us = deadline.monotonic_us - node_.now_us();
   waiting_transactions_ += transactions.size();
   auto waiting = std::make_shared<Waiting>(
       Waiting{std::move(batch), std::move(transactions), 0, after, deadline, TimerId{}});
@@ -305,7 +306,7 @@ void Coordinator::OnLeft(TransactionOrder order, Sending sending) { RunAlone(std
 
 void Coordinator::OnArrived(TransactionOrder order, TransactionResult result) {
   attempts_.Add();
-  Count(order.body, result, 1, order.began_us, order.weight);
+  Count(order.body, result, 1, order.began_us, order.weight, order.caller.batch->timeout_us);
   --in_flight_;
   order.caller.batch->Answer(order.caller.item, std::move(result));
 }
@@ -665,7 +666,7 @@ Task<void> Coordinator::Linger(Run& run) {
 }
 
 void Coordinator::Count(const Transaction& body, const TransactionResult& result, uint32_t attempts,
-                        int64_t began_us, size_t weight) {
+                        int64_t began_us, size_t weight, int64_t timeout_us) {
   if (result.state != TransactionState::kInDoubt) again_.OnAnswer();
   const int64_t now_us = node_.now_us();
   if (weight > 0) {
@@ -673,8 +674,9 @@ void Coordinator::Count(const Transaction& body, const TransactionResult& result
     if (committed && !result.replayed) pace_.Committed(now_us - began_us);
     // Later attempts have waited for a contended account, which says nothing about the load.
     if (attempts == 1 && !result.replayed) {
-      if (committed || result.state == TransactionState::kRefused) pace_.Voted(weight, began_us, now_us);
-      if (result.state == TransactionState::kInDoubt) pace_.TimedOut(began_us, now_us);
+      if (committed || result.state == TransactionState::kRefused)
+        pace_.Voted(weight, began_us, now_us, timeout_us);
+      if (result.state == TransactionState::kInDoubt) pace_.TimedOut(began_us, now_us, timeout_us);
     }
     pace_.End(weight, began_us, now_us);
     StartSoon();
@@ -687,7 +689,7 @@ void Coordinator::Count(const Transaction& body, const TransactionResult& result
 
 void Coordinator::Answer(Run& run, TransactionResult result) {
   run.answered = true;
-  Count(run.body, result, run.tally().of().attempt, run.began_us, run.weight);
+  Count(run.body, result, run.tally().of().attempt, run.began_us, run.weight, run.first.batch->timeout_us);
   run.result = result;
   if (run.times->began_us != 0) run.times.Edit().answered_us = node_.now_us();
   result.times = std::exchange(run.times, {});

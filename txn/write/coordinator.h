@@ -94,7 +94,7 @@ class Coordinator : private Convoys::Owner {
   void Leave(Run& run);
   /// Tells metrics and pace of an answer.
   void Count(const Transaction& body, const TransactionResult& result, uint32_t attempts, int64_t began_us,
-             size_t weight);
+             size_t weight, int64_t timeout_us);
 
   // Convoys::Owner
   void OnArrived(TransactionOrder order, TransactionResult result) override;

@@ -23,6 +23,7 @@ struct CallAnswers {
   std::vector<uint8_t> answered;
   size_t open = 0;
   absl::AnyInvocable<void(std::vector<TransactionResult>)> done;
+  int64_t timeout_us = 0;  // set if its transactions wait for their turn
 
   /// The first answer to an item counts.
   void Answer(size_t item, TransactionResult result) {

@@ -22,14 +22,14 @@ class Served {
     for (const int64_t until_us = now_us_ + for_us; now_us_ < until_us; now_us_ += 1000) {
       while (!under_way_.empty() && under_way_.front().ends_us <= now_us_) {
         pace_.Committed(now_us_ - under_way_.front().began_us);
-        pace_.Voted(kOne, under_way_.front().began_us, now_us_);
+        pace_.Voted(kOne, under_way_.front().began_us, now_us_, kTimeoutUs);
         pace_.End(kOne, under_way_.front().began_us, now_us_);
         under_way_.pop_front();
         ++committed_;
       }
       // The shards still have to do the work of a transaction that timed out.
       while (!under_way_.empty() && under_way_.front().began_us + kTimeoutUs <= now_us_) {
-        pace_.TimedOut(under_way_.front().began_us, now_us_);
+        pace_.TimedOut(under_way_.front().began_us, now_us_, kTimeoutUs);
         pace_.End(kOne, under_way_.front().began_us, now_us_);
         under_way_.pop_front();
         ++timed_out_;
@@ -114,10 +114,10 @@ TEST(BatchPace, RecoversWhenTheCongestionEnds) {
 
 TEST(BatchPace, ShrinksOnceForOneStallAndNotForShortDeadlines) {
   BatchPace pace;
-  pace.TimedOut(1, 100'000);
+  pace.TimedOut(1, 100'000, 100'000);
   EXPECT_EQ(pace.limit(), BatchPace::kAtFirst);
   for (int64_t began_us = 1; began_us < 1000; ++began_us)
-    pace.Voted(kOne, began_us, began_us + 2 * BatchPace::kCongestedUs);
+    pace.Voted(kOne, began_us, began_us + 2 * BatchPace::kCongestedUs, kTimeoutUs);
   EXPECT_EQ(pace.limit(), BatchPace::kAtFirst / 4);
 }
 
