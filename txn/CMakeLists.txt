@@ -41,7 +41,7 @@ paxledger_library(txn_shell
   GROUP
     compare/digest_survey.cc compare/digest_watch.cc compare/divergence_finder.cc context/neighbours.cc context/node_context.cc
     context/node_mail.cc context/vote_board.cc context/wakeup.cc days/day_books.cc days/period_report.cc index/day_index.cc
-    index/index_head.cc index/index_step.cc index/lookup_backfill.cc index/searcher.cc index/text_words.cc index/word_index.cc
+    index/index_head.cc index/index_step.cc index/lookup_backfill.cc index/search_merge.cc index/searcher.cc index/text_words.cc index/word_index.cc
     index/words.cc ledger_names.cc node.cc
   GROUP COLD
     node_fleet.cc read/event_reader.cc read/journal_reader.cc read/moments.cc read/statement_reader.cc read/transfer_lister.cc

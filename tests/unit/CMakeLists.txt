@@ -44,7 +44,7 @@ paxledger_test(txn_shell_test unit SOURCES
     txn/index_rows_test.cc txn/ledger_names_test.cc txn/low_balance_test.cc txn/membership_shell_test.cc txn/neighbours_test.cc
   GROUP
     txn/read_cost_test.cc txn/reads_shell_test.cc txn/recorded_outcomes_test.cc txn/recovery_token_test.cc txn/replay_shell_test.cc
-    txn/search_paging_test.cc txn/shard_ahead_test.cc txn/strong_reads_test.cc txn/tally_test.cc txn/transfer_list_test.cc
+    txn/search_merge_test.cc txn/search_paging_test.cc txn/shard_ahead_test.cc txn/strong_reads_test.cc txn/tally_test.cc txn/transfer_list_test.cc
     txn/tree_reader_test.cc txn/trial_balance_test.cc txn/turn_bounds_test.cc txn/txn_contention_test.cc txn/txn_feeds_test.cc
     txn/txn_node_messages_test.cc txn/txn_remote_test.cc txn/txn_shell_test.cc
   LIBS audit_proofs txn_shell_cluster)

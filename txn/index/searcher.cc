@@ -1,13 +1,13 @@
 #include "txn/index/searcher.h"
 
 #include <algorithm>
-#include <functional>
 #include <map>
 #include <optional>
 #include <string>
 #include <utility>
 
 #include "base/async/join.h"
+#include "txn/index/search_merge.h"
 #include "txn/index/word_index.h"
 #include "txn/index/words.h"
 #include "txn/read/transfer_lister.h"
@@ -15,51 +15,6 @@
 
 namespace paxledger {
 namespace {
-
-/// Takes the last transaction out of `hits` if the next page may have more of its legs, and sorting would move it away from the page's end.
-/// A list of transactions remembers only the last one of a page. Returns the number of hits that were taken out.
-size_t DeferUnfinished(std::vector<SearchHit>* hits) {
-  if (hits->empty() || hits->back().part == 0) return 0;
-  const SearchHit last = hits->back();
-  if (std::ranges::none_of(*hits, [&last](const SearchHit& hit) { return hit.at < last.at; })) return 0;
-  size_t deferred = 0;
-  for (; !hits->empty() && hits->back().id == last.id && hits->back().at == last.at; ++deferred)
-    hits->pop_back();
-  return deferred;
-}
-
-/// The newest of what the shards found, but nothing from before where one of them stopped looking: it may have newer ones.
-std::vector<SearchHit> Merge(const std::vector<SearchAnswer>& answers, size_t limit, SearchPage* page) {
-  const auto frontier = std::ranges::max_element(answers, {}, &SearchAnswer::searched_to);
-  std::vector<SearchHit> hits;
-  std::vector<size_t> taken(answers.size());
-  size_t last_shard = 0;
-  while (hits.size() < limit) {
-    std::optional<size_t> newest;
-    for (size_t i = 0; i < answers.size(); ++i) {
-      if (taken[i] == answers[i].hits.size()) continue;
-      const LogTime at = answers[i].hits[taken[i]].at;
-      if (at < frontier->searched_to && &answers[i] != &*frontier) continue;
-      if (!newest.has_value() || at > answers[*newest].hits[taken[*newest]].at) newest = i;
-    }
-    if (!newest.has_value()) break;
-    hits.push_back(answers[*newest].hits[taken[*newest]++]);
-    last_shard = *newest;
-  }
-  taken[last_shard] -= DeferUnfinished(&hits);
-  for (size_t i = 0; i < answers.size(); ++i) {
-    const SearchHit* left = taken[i] < answers[i].hits.size() ? &answers[i].hits[taken[i]] : nullptr;
-    page->next.below.push_back(left == nullptr ? answers[i].below : left->number + 1);
-    page->has_more = page->has_more || page->next.below.back() > 0;
-    page->searched_to = std::max(page->searched_to, left == nullptr ? answers[i].searched_to : left->at);
-  }
-  // The index has a transaction of several shards where it was finished, which may be after a newer one.
-  // The hits are nearly sorted, and an insertion sort keeps the legs of each transaction together.
-  for (auto hit = hits.begin(); hit != hits.end(); ++hit)
-    std::rotate(std::ranges::upper_bound(hits.begin(), hit, hit->at, std::greater(), &SearchHit::at), hit,
-                hit + 1);
-  return hits;
-}
 
 template <class T>
 Task<absl::Status> Into(Task<absl::StatusOr<T>> reading, T* value) {
@@ -108,7 +63,7 @@ Task<absl::StatusOr<std::vector<SearchHit>>> Searcher::FindHits(SearchRequest re
     failure = co_await parts_.rules.Mend(request.ledger, *rules, deadline);
     co_return failure;
   }
-  co_return Merge(answers, request.limit, &page);
+  co_return MergeSearchAnswers(answers, request.limit, &page);
 }
 
 Task<absl::Status> Searcher::ReadHits(const SearchRequest* request, std::vector<SearchHit> hits,

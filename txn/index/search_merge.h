@@ -1,0 +1,17 @@
+#pragma once
+
+#include <cstddef>
+#include <vector>
+
+#include "txn/context/ledger_questions.h"
+#include "txn/context/ledger_requests.h"
+
+namespace paxledger {
+
+/// Merges the shards' results into one page of at most `limit` hits, newest first, and sets where `page` continues.
+/// Only the last transaction of a page can have more legs, and the next page takes those before any other hit. So a list of transactions needs
+/// to remember just that one to avoid duplicates.
+std::vector<SearchHit> MergeSearchAnswers(const std::vector<SearchAnswer>& answers, size_t limit,
+                                          SearchPage* page);
+
+}  // namespace paxledger
