@@ -95,6 +95,8 @@ struct ShardNotice {
   LogIndex
       whole;    // ...and up to here so is each entry: a snapshot leaves the journal before it to be filled in
   Owner owner;  // of the next index
+  /// The sender's network round trip to the nearest majority of the members; 0: unknown.
+  uint64_t quorum_distance_us = 0;
 };
 
 /// Sent when a connection stands, when something of it changes, and now and then.

@@ -175,12 +175,27 @@ std::vector<Owner> CommandRouter::HeirsOf(const Configuration& members) const {
 }
 
 int64_t CommandRouter::MajorityRoundTrip(const Configuration& members) const {
+  return ToMajority(members, &PeerWatch::round_trip_us);
+}
+
+uint64_t CommandRouter::QuorumDistance(const Configuration& members) const {
+  return static_cast<uint64_t>(ToMajority(members, &PeerWatch::distance_us));
+}
+
+void CommandRouter::UpdateOwnDistances() {
+  for (const ShardReplica& shard : shards_) {
+    if (shard.hosted())
+      owners_.NoteDistance(shard.id, options_.self, QuorumDistance(shard.log->configuration()));
+  }
+}
+
+int64_t CommandRouter::ToMajority(const Configuration& members, int64_t (PeerWatch::*measure)() const) const {
   std::array<int64_t, limits::kReplicasMax> round_trips{};
   size_t known = 0;
   for (ReplicaId member : members.members) {
     const Peers::Peer* peer = peers_.Find(member);
     if (peer == nullptr || owners_.HealthOf(member) != Health::kUp) continue;
-    round_trips[known++] = peer->watch.round_trip_us();
+    round_trips[known++] = (peer->watch.*measure)();
   }
   if (known == 0) return 0;
   std::sort(round_trips.begin(), round_trips.begin() + static_cast<std::ptrdiff_t>(known));

@@ -48,6 +48,10 @@ class CommandRouter {
   std::vector<Owner> HeirsOf(const Configuration& members) const;
   /// The round trip to the nearest majority of `members`, this replica among it.
   int64_t MajorityRoundTrip(const Configuration& members) const;
+  /// The same without the time in queues; 0: unknown.
+  uint64_t QuorumDistance(const Configuration& members) const;
+  /// Tells `owners()` this replica's quorum distance for each shard that it hosts.
+  void UpdateOwnDistances();
   /// How all peers look now. True: one was up and is no more.
   bool UpdateHealth(int64_t now_us);
   /// Hands a shard over whose owner should be another, if it is time for that.
@@ -64,6 +68,7 @@ class CommandRouter {
   /// where it is, lest it go in a circle, and so is one that is to take the shard over.
   static constexpr uint32_t kHopsMax = 4;
 
+  int64_t ToMajority(const Configuration& members, int64_t (PeerWatch::*measure)() const) const;
   void RouteAnew(ShardReplica& shard);
   std::optional<ReplicaId> ElsewhereWithRoom(ShardId shard, uint32_t attempt) const;
   void Forward(ReplicaId to, ShardId shard, PendingCommand command);

@@ -2,13 +2,16 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <utility>
 
 #include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {
 constexpr int64_t kRoundTripMaxUs = 10'000'000;
-}
+constexpr int64_t kDistancePeriodUs = 20'000'000;
+constexpr uint64_t kDistanceSamplesMin = 16;
+}  // namespace
 
 void PeerWatch::Connected(int64_t now_us) {
   heard_us_ = now_us;
@@ -43,6 +46,16 @@ void PeerWatch::RoundTrip(int64_t took_us) {
   if (round_trip_us_ == 0) round_trip_us_ = least_us_ = took_us;
   least_us_ = std::min(least_us_, took_us);
   round_trip_us_ += (took_us - round_trip_us_) / 8;
+  ++round_trips_;
+  if (heard_us_ - period_began_us_ >= kDistancePeriodUs) {
+    period_began_us_ = heard_us_;
+    least_in_last_period_us_ = std::exchange(least_in_period_us_, took_us);
+  }
+  least_in_period_us_ = std::min(least_in_period_us_, took_us);
+}
+
+int64_t PeerWatch::distance_us() const {
+  return round_trips_ < kDistanceSamplesMin ? 0 : std::min(least_in_period_us_, least_in_last_period_us_);
 }
 
 int64_t PeerWatch::deadline_us() const {

@@ -29,6 +29,8 @@ class PeerWatch {
   int64_t deadline_us() const;
   /// Smoothed; 0: not measured yet.
   int64_t round_trip_us() const { return round_trip_us_; }
+  /// The shortest round trip of the last 20 to 40 s, which leaves out the time in queues; 0: too few were measured.
+  int64_t distance_us() const;
   /// Its link is jammed: messages take a tenth of a second longer than they can, and far longer than those of `other`. Where all are slow,
   /// it is this node, or the load.
   bool JammedBeside(const PeerWatch& other) const {
@@ -47,6 +49,10 @@ class PeerWatch {
   int64_t deviation_us_ = 0;
   int64_t round_trip_us_ = 0;
   int64_t least_us_ = 0;  // of all round trips
+  uint64_t round_trips_ = 0;
+  int64_t period_began_us_ = 0;
+  int64_t least_in_period_us_ = INT64_MAX;
+  int64_t least_in_last_period_us_ = INT64_MAX;
 };
 
 /// How far the clock of a peer is from ours, as far as that can be told from what it said and how long that took: a message that lay in

@@ -168,7 +168,8 @@ ShardStatus Replica::State::Status(ShardId id) const {
 
 ShardNotice Replica::State::NoticeOf(const ShardReplica& shard) const {
   HeldThrough held = shard.Held(writes);
-  return {shard.id, shard.log->configuration(), held.durable, held.whole, shard.log->owner()};
+  return {shard.id,   shard.log->configuration(), held.durable,
+          held.whole, shard.log->owner(),         router.QuorumDistance(shard.log->configuration())};
 }
 
 // Rule 23.
@@ -217,6 +218,7 @@ void Replica::State::SendNotices(ReplicaId to) {
 
 void Replica::State::SendNoticesToAll() {
   notices_at_us_ = ports.clock->MonotonicMicros() + ShardReplica::Heard::kToldEveryUs;
+  router.UpdateOwnDistances();
   for (const auto& [peer, unused] : peers.all()) {
     if (ports.transport->IsUp(peer)) SendNotices(peer);
   }
@@ -237,6 +239,7 @@ void Replica::State::Handle(ReplicaId from, Notices& notices) {
     ShardReplica& shard = shards[notice.shard];
     shard.heard.durable[from] = {{notice.durable, notice.whole}, ports.clock->MonotonicMicros()};
     router.owners().NoteChosenAt(shard.id, from, notice.durable);
+    router.owners().NoteDistance(shard.id, from, notice.quorum_distance_us);
     if (notice.members.since >= shard.heard.members.since) {
       shard.heard.members = std::move(notice.members);
       shard.heard.owner = notice.owner;

@@ -8,7 +8,8 @@
 namespace paxledger {
 namespace {
 constexpr uint32_t kTriesOfSilent = 3;
-}
+constexpr uint64_t kDistanceToleranceUs = 2'500;
+}  // namespace
 
 Router::Router(ReplicaId self, const std::vector<ReplicaId>& members, uint32_t shards) : self_(self) {
   shards_.resize(shards);
@@ -40,6 +41,10 @@ void Router::SetOwner(ShardId id, ReplicaId owner, LogIndex chosen) {
 void Router::NoteChosenAt(ShardId id, ReplicaId replica, LogIndex chosen) {
   LogIndex& known = shards_.at(id.value).chosen_at[replica];
   known = std::max(known, chosen);
+}
+
+void Router::NoteDistance(ShardId shard, ReplicaId replica, uint64_t distance_us) {
+  shards_.at(shard.value).distance_us[replica] = distance_us;
 }
 
 bool Router::SetHealth(ReplicaId replica, Health health, int64_t now_us) {
@@ -124,18 +129,36 @@ bool Router::MayReceive(const Shard& shard, ReplicaId replica) const {
   return known != shard.chosen_at.end() && known->second.value + kLagMax >= shard.chosen.value;
 }
 
+Router::Distance Router::DistanceOf(const Shard& shard, ReplicaId replica) const {
+  uint64_t best_us = UINT64_MAX;
+  uint64_t own_us = 0;
+  for (ReplicaId member : shard.members) {
+    if (!Up(member)) continue;
+    const auto known = shard.distance_us.find(member);
+    // An older release balances by count alone, so it would keep handing shards back to a far member.
+    if (known == shard.distance_us.end() || known->second == 0) return Distance::kNear;
+    best_us = std::min(best_us, known->second);
+    if (member == replica) own_us = known->second;
+  }
+  const uint64_t excess_us = own_us - std::min(own_us, best_us);
+  const uint64_t tolerance_us = best_us / 4 + kDistanceToleranceUs;
+  if (excess_us <= tolerance_us) return Distance::kNear;
+  return excess_us <= 2 * tolerance_us ? Distance::kBetween : Distance::kFar;
+}
+
 std::optional<ReplicaId> Router::ReceiverOf(const Shard& shard) const {
   if (HasPrimary(shard)) {
     if (!MayReceive(shard, shard.routing.primary)) return std::nullopt;
     return shard.routing.primary;
   }
   std::optional<ReplicaId> receiver;
-  uint32_t fewest = LoadOf(self_);
+  uint32_t fewest = DistanceOf(shard, self_) == Distance::kFar ? UINT32_MAX : LoadOf(self_);
   for (ReplicaId member : shard.members) {
     if (!MayReceive(shard, member)) continue;
     uint32_t load = LoadOf(member);
     // With one shard fewer it would only change places with this replica.
     if (load + (receiver.has_value() ? 1 : 2) > fewest) continue;
+    if (DistanceOf(shard, member) != Distance::kNear) continue;
     receiver = member;
     fewest = load;
   }

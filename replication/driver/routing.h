@@ -35,6 +35,7 @@ struct ShardRouting {
 /// gets an heir among the living at that moment, so that the shards of a lost one are spread evenly, and that nodes with the
 /// same view of owners name the same heirs, without a word between them. A lost replica that is back owns nothing: who owns at
 /// least two shards more than it hands one over, and then no other for a while (rule 14), so that it is not trampled down.
+/// A replica that is much farther from a majority than another hands its shards over, and receives none (ADR 0042).
 /// Of shards in mode kPrimary the primary is the preferred owner: others hand them back to it, at the same pace.
 ///
 /// Pure: time is an input. Threads: one owner.
@@ -64,6 +65,8 @@ class Router {
   void SetOwner(ShardId shard, ReplicaId owner, LogIndex chosen);
   /// `replica` said that it knows everything up to `chosen`.
   void NoteChosenAt(ShardId shard, ReplicaId replica, LogIndex chosen);
+  /// The round trip from `replica` to the nearest majority of the shard's members; 0: unknown.
+  void NoteDistance(ShardId shard, ReplicaId replica, uint64_t distance_us);
   /// True: it was up and is no more, so that what was sent to it is better submitted again.
   bool SetHealth(ReplicaId replica, Health health, int64_t now_us);
   Health HealthOf(ReplicaId replica) const;
@@ -83,9 +86,14 @@ class Router {
     ReplicaId owner;
     LogIndex chosen;
     std::map<ReplicaId, LogIndex> chosen_at;
+    std::map<ReplicaId, uint64_t> distance_us;
     ReplicaId writer;  // the preferred one, or its heir while it is not up
   };
 
+  /// Compared with the best member. The gap between kNear and kFar keeps jitter from moving a shard back and forth.
+  enum class Distance : uint8_t { kNear, kBetween, kFar };
+
+  Distance DistanceOf(const Shard& shard, ReplicaId replica) const;
   bool Up(ReplicaId replica) const { return HealthOf(replica) == Health::kUp; }
   static bool Has(const std::vector<ReplicaId>& members, ReplicaId replica);
   static bool HasPrimary(const Shard& shard);

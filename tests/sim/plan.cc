@@ -439,6 +439,10 @@ Plan DrawPlan(const SimOptions& options, Random& random) {
   plan.together =
       options.seed % 16 == 5 && !plan.upgrade && !plan.alters_state && options.profile != Profile::kSkew;
   if (plan.day_us > 0) plan.together = options.seed % 4 == 0;
+  if (options.seed % 7 == 3) {
+    plan.network.far_node = 1 + static_cast<uint32_t>(options.seed / 7 % plan.data_centres);
+    plan.network.far_us = plan.network.delay_us_min + 4'000;
+  }
   return plan;
 }
 
@@ -450,6 +454,7 @@ std::string Plan::Describe() const {
   auto every = [&text](int64_t interval_us, absl::string_view what) {
     if (interval_us > 0) absl::StrAppend(&text, ", ", what, " every ", interval_us / 1'000, " ms");
   };
+  if (network.far_node != 0) absl::StrAppend(&text, ", node ", network.far_node, " far away");
   if (together) absl::StrAppend(&text, ", all accounts on one");
   if (primary_shards > 0) absl::StrAppend(&text, ", ", primary_shards, " shards with a primary");
   if (alters_state) absl::StrAppend(&text, ", an altered state first");

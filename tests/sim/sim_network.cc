@@ -420,7 +420,8 @@ bool SimNetwork::WasMadeUp(std::string_view command) const {
 
 void SimNetwork::Carry(uint32_t from, uint32_t to, Frame frame) {
   Link& link = LinkOf(from, to);
-  link.last_arrival_us = std::max(link.last_arrival_us, scheduler_.now_us() + Delay());
+  const int64_t far_us = from == profile_.far_node || to == profile_.far_node ? profile_.far_us : 0;
+  link.last_arrival_us = std::max(link.last_arrival_us, scheduler_.now_us() + Delay() + far_us);
   scheduler_.At(
       link.last_arrival_us, EventKind::kFrame, nullptr,
       [this, from, to, frame = std::move(frame)]() mutable { Deliver(from, to, std::move(frame)); });

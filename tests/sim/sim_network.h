@@ -31,6 +31,9 @@ struct NetworkProfile {
   /// Commands for this shard wait up to so long before they leave for its owner; 0: they do not.
   ShardId slow_shard{};
   int64_t slow_shard_us_max = 0;
+  /// Frames to and from this node take `far_us` longer; 0: no node is far.
+  uint32_t far_node = 0;
+  int64_t far_us = 0;
 };
 
 class SimTransport;

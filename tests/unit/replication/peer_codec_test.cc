@@ -47,8 +47,12 @@ TEST(PeerCodec, GivesBackEveryFieldOfEveryMessageInOrder) {
       writer.Add(ForwardedCommands{ShardId{5}, 2, Urgency::kLazy, {Shared("a"), Shared("b")}, LogIndex{9}}));
   ASSERT_TRUE(writer.Add(DiskNotice{true}));
   ASSERT_TRUE(writer.Add(AppMessage{17, std::string("\0x", 2)}));
-  ShardNotice notice{ShardId{6}, Configuration{LogIndex{40}, {ReplicaId{1}, ReplicaId{2}, ReplicaId{9}}},
-                     LogIndex{41}, LogIndex{30}, Owner{ReplicaId{2}, Incarnation{77}}};
+  ShardNotice notice{ShardId{6},
+                     Configuration{LogIndex{40}, {ReplicaId{1}, ReplicaId{2}, ReplicaId{9}}},
+                     LogIndex{41},
+                     LogIndex{30},
+                     Owner{ReplicaId{2}, Incarnation{77}},
+                     30'000};
   ASSERT_TRUE(writer.Add(Notices{{notice}}));
   FrameTimes times{.wall_us = -5, .sent_us = 1'000, .echo_us = 2'000, .held_us = 3};
   writer.EndFrame(times);
@@ -94,6 +98,7 @@ TEST(PeerCodec, GivesBackEveryFieldOfEveryMessageInOrder) {
   EXPECT_EQ(notices.shards[0].durable, notice.durable);
   EXPECT_EQ(notices.shards[0].whole, notice.whole);
   EXPECT_EQ(notices.shards[0].owner, notice.owner);
+  EXPECT_EQ(notices.shards[0].quorum_distance_us, 30'000u);
 }
 
 // An older release skips the field that says so, and has a command that must leave now.

@@ -225,6 +225,55 @@ TEST(Router, LeavesAShardToItsMembers) {
   EXPECT_NE(router.Choose(S(0), 0).to, R(4));
 }
 
+/// Three replicas that own four shards each.
+class RouterDistance : public testing::Test {
+ protected:
+  RouterDistance() {
+    for (uint32_t i = 0; i < cluster_.shards; ++i) cluster_.SetOwner(i, Members(3)[i % 3]);
+    for (ReplicaId member : Members(3)) cluster_.NoteChosen(member, LogIndex{1000});
+  }
+  /// The number of hand-overs in a minute with these distances.
+  int Moves(const std::vector<uint64_t>& distances_ms) {
+    for (Router& router : cluster_.routers) {
+      for (ReplicaId member : Members(3)) {
+        for (uint32_t i = 0; i < cluster_.shards; ++i)
+          router.NoteDistance(S(i), member, 1000 * distances_ms[member.value - 1U]);
+      }
+    }
+    int moves = 0;
+    for (int tick = 0; tick < 600; ++tick) moves += cluster_.Tick(now_us_ += 100'000);
+    return moves;
+  }
+
+  Cluster cluster_{3, 12};
+  int64_t now_us_ = 0;
+};
+
+TEST_F(RouterDistance, AFarMemberOwnsNothingUntilItIsNearAgain) {
+  EXPECT_EQ(Moves({30, 30, 70}), 4);
+  EXPECT_EQ(cluster_.Owned(), (std::map<ReplicaId, int>{{R(1), 6}, {R(2), 6}}));
+  EXPECT_EQ(Moves({30, 30, 41}), 0);
+  EXPECT_EQ(Moves({30, 30, 40}), 4);
+  EXPECT_EQ(Moves({30, 30, 50}), 0);
+  EXPECT_EQ(Moves({30, 30, 51}), 4);
+}
+
+TEST_F(RouterDistance, SmallDifferencesMoveNothing) { EXPECT_EQ(Moves({1, 1, 6}), 0); }
+
+TEST_F(RouterDistance, IsIgnoredWhileAMemberReportsNone) { EXPECT_EQ(Moves({30, 0, 70}), 0); }
+
+TEST_F(RouterDistance, AMemberThatIsDownDoesNotCount) {
+  for (uint32_t i = 0; i < cluster_.shards; ++i) cluster_.SetOwner(i, R(2));
+  cluster_.SetHealth(R(1), Health::kDown, now_us_);
+  EXPECT_EQ(Moves({30, 70, 70}), 6);
+}
+
+TEST_F(RouterDistance, AFarPrimaryKeepsItsShards) {
+  for (Router& router : cluster_.routers) router.SetRouting(S(2), {ShardMode::kPrimary, R(3)});
+  EXPECT_EQ(Moves({30, 30, 70}), 3);
+  EXPECT_EQ(cluster_.owners[2], R(3));
+}
+
 // --- mode primary (consensus.md rule 15) ----------------------------------------------------------------------------
 
 Router WithPrimary(ReplicaId self, ReplicaId primary) {
@@ -310,6 +359,22 @@ TEST(PeerWatch, TellsAJamFromALongWayAndFromLoad) {
   EXPECT_FALSE(with(200'000, 200'000).JammedBeside(with(1'000, 1'000)));
   EXPECT_FALSE(with(1'000, 200'000).JammedBeside(with(1'000, 50'000)));
   EXPECT_FALSE(with(1'000, 200'000).JammedBeside(PeerWatch()));
+}
+
+TEST(PeerWatch, DistanceIgnoresQueuesAndFollowsANewRoute) {
+  PeerWatch watch;
+  int64_t now_us = 1;
+  const auto distance_after = [&](int tenths_of_a_second, int64_t took_us) {
+    for (int i = 0; i < tenths_of_a_second; ++i) {
+      watch.Heard(now_us += 100'000);
+      watch.RoundTrip(took_us);
+    }
+    return watch.distance_us();
+  };
+  EXPECT_EQ(distance_after(5, 500'000), 0);
+  EXPECT_EQ(distance_after(100, 30'000), 30'000);
+  EXPECT_EQ(distance_after(190, 200'000), 30'000);
+  EXPECT_EQ(distance_after(400, 70'000), 70'000);
 }
 
 TEST(PeerWatch, IsPatientWithAPeerThatStutters) {

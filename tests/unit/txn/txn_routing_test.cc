@@ -151,6 +151,35 @@ TEST(Routing, ShardsOfADeadDataCentreGoEvenlyToTheOthersAndComeBackOneByOne) {
   std::printf(" s; longest payment %.1f ms\n", static_cast<double>(longest_us) / 1e3);
 }
 
+TEST(Routing, ShardsLeaveAFarDataCentreAlsoAfterARestart) {
+  Routed routed;
+  ShellCluster& cluster = routed.cluster;
+  // Round trips of 30, 70 and 70 ms.
+  cluster.network().set_profile({.delay_us_min = 15'000,
+                                 .delay_us_max = 15'000,
+                                 .tail_per_thousand = 0,
+                                 .far_node = 3,
+                                 .far_us = 20'000});
+  cluster.RunFor(absl::Seconds(45));
+  EXPECT_EQ(routed.Owned(1), (Owned{{1, 6}, {2, 6}}));
+  EXPECT_LT(routed.PayOnce(1), 40'000);
+
+  cluster.Kill(2);
+  routed.PayOnce(1);
+  EXPECT_EQ(routed.Owned(1), (Owned{{1, 6}, {3, 6}}));
+
+  cluster.StartNode(2);
+  Payers payers(cluster, 16, 2);
+  cluster.RunFor(absl::Seconds(10));
+  EXPECT_EQ(routed.Owned(1), (Owned{{1, 6}, {2, 6}}));
+  const uint64_t hand_overs = cluster.Hits("replica.hands_over");
+  cluster.RunFor(absl::Seconds(45));
+  payers.Stop();
+  EXPECT_EQ(cluster.Hits("replica.hands_over"), hand_overs);
+  cluster.RunFor(absl::Seconds(1));
+  EXPECT_LT(routed.PayOnce(1), 40'000);
+}
+
 TEST(Routing, AFrozenDataCentreIsPassedOverSoon) {
   Routed routed;
   ShellCluster& cluster = routed.cluster;
