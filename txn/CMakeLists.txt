@@ -11,7 +11,8 @@ paxledger_library(txn_core
     shard/tables/outbox.cc shard/state/packed_changes.cc shard/tables/plan_queue.cc shard/plan_times.cc shard/shard_machine.cc
     shard/state/state_rows.cc shard/state/state_rows_check.cc shard/tables/statement_scan.cc shard/tables/statement_table.cc
     shard/tables/transfer_index.cc shard/tables/transfer_tree.cc shard/tables/try_table.cc write/recovery_token.cc
-    shard/tables/account_snapshot.cc shard/tables/class_totals.cc shard/tables/recent_changes.cc)
+    shard/tables/account_snapshot.cc shard/tables/class_totals.cc shard/tables/recent_changes.cc shard/tables/recent_lookups.cc
+    shard/state/key_order.cc)
 target_link_libraries(txn_core PUBLIC ledger_core replication_core cluster_directory replication_models)
 
 # Messages between nodes about transactions.

@@ -36,6 +36,16 @@ absl::StatusOr<std::string_view> CheckedHead(ShardId shard, std::string_view row
   return head;
 }
 
+std::string Packed(const std::vector<EngineRow>& rows) {
+  constexpr size_t kLengthsBytes = 8;
+  size_t bytes = 0;
+  for (const EngineRow& row : rows) bytes += row.key.size() + row.value.size() + kLengthsBytes;
+  std::string packed;
+  packed.reserve(bytes);
+  for (const EngineRow& row : rows) AppendPackedRow(&packed, row.key, row.value);
+  return packed;
+}
+
 CheckpointHead ReadFirst(ByteReader& in) {
   if (in.U8() != kVersion) in.Fail();
   CheckpointHead head;
@@ -180,20 +190,20 @@ void Checkpoints::Begin() {
   state_.tree.AppendRows(&batch_);
   batch_.Add(EngineBatch::Put{Table::kState, StateRowKey(state_.shard, StateRow::kHead, {}), EncodeHead()});
   auto ids = state_.ids.Freeze();
-  std::vector<EngineRow> rows;
-  state_.statements.Freeze(&rows);
-  state_.lookups.Freeze(&rows);
-  state_.tree.Freeze(&rows);
-  if (ids == nullptr && rows.empty()) return OnIngested();
+  auto lookups = state_.lookups.Freeze();
+  std::vector<EngineRow> statements;
+  state_.statements.Freeze(&statements);
+  std::vector<EngineRow> tiles;
+  state_.tree.Freeze(&tiles);
+  if (ids == nullptr && statements.empty() && lookups == nullptr && tiles.empty()) return OnIngested();
   // In the order of their kinds, so of their keys.
-  auto make = [ids = std::move(ids), rows = std::move(rows)]() -> absl::StatusOr<PackedPieces> {
-    constexpr size_t kLengthsBytes = 8;
-    PackedPieces pieces(2);
-    if (ids != nullptr) ids(&pieces.front());
-    size_t bytes = 0;
-    for (const EngineRow& row : rows) bytes += row.key.size() + row.value.size() + kLengthsBytes;
-    pieces.back().reserve(bytes);
-    for (const EngineRow& row : rows) AppendPackedRow(&pieces.back(), row.key, row.value);
+  auto make = [ids = std::move(ids), statements = std::move(statements), lookups = std::move(lookups),
+               tiles = std::move(tiles)]() -> absl::StatusOr<PackedPieces> {
+    PackedPieces pieces;
+    if (ids != nullptr) ids(&pieces.emplace_back());
+    pieces.push_back(Packed(statements));
+    if (lookups != nullptr) lookups(&pieces.emplace_back());
+    pieces.push_back(Packed(tiles));
     return pieces;
   };
   if (Bug("txn.checkpoint_before_rows")) OnIngested();

@@ -1,12 +1,12 @@
 #include "txn/shard/state/packed_changes.h"
 
 #include <algorithm>
-#include <array>
 #include <bit>
 #include <cstring>
 
 #include "absl/hash/hash.h"
 #include "base/bytes.h"
+#include "txn/shard/state/key_order.h"
 
 namespace paxledger {
 namespace {
@@ -14,13 +14,6 @@ namespace {
 // Another in each process, so that no client can choose ids that collide.
 uint32_t HashOf(std::string_view key) {
   return static_cast<uint32_t>(absl::HashOf(ToAbsl(key)));  // tidy:allow(core) no order follows from it
-}
-
-/// Eight bytes of `key` as a big-endian number. Bytes past its end are zero.
-uint64_t WordAt(std::string_view key, size_t offset) {
-  std::array<char, sizeof(uint64_t)> bytes{};
-  if (offset < key.size()) key.copy(bytes.data(), bytes.size(), offset);
-  return ReadBigEndian64({bytes.data(), bytes.size()});
 }
 
 }  // namespace
@@ -80,27 +73,12 @@ void PackedChanges::Put(std::string_view key, std::string_view now, std::string_
 }
 
 std::vector<std::pair<absl::string_view, PackedChanges::Row>> PackedChanges::Sorted() const {
-  if (rows_.empty()) return {};
-  // Most keys start with the same ledger. The bytes after that decide nearly every comparison, without a visit to the keys.
-  absl::string_view common = rows_.front().first;
-  for (const auto& [key, row] : rows_)
-    common = common.substr(0, static_cast<size_t>(std::ranges::mismatch(common, key).in1 - common.begin()));
-  struct Item {
-    uint64_t first, second;
-    size_t row;
-  };
-  std::vector<Item> items;
-  items.reserve(rows_.size());
-  for (const auto& [key, row] : rows_)
-    items.push_back({WordAt(ToStd(key), common.size()), WordAt(ToStd(key), common.size() + sizeof(uint64_t)),
-                     items.size()});
-  std::sort(items.begin(), items.end(), [this](const Item& a, const Item& b) {
-    if (a.first != b.first) return a.first < b.first;
-    return a.second != b.second ? a.second < b.second : rows_[a.row].first < rows_[b.row].first;
-  });
+  std::vector<std::string_view> keys;
+  keys.reserve(rows_.size());
+  for (const auto& [key, row] : rows_) keys.push_back(ToStd(key));
   std::vector<std::pair<absl::string_view, Row>> sorted;
-  sorted.reserve(items.size());
-  for (const Item& item : items) sorted.push_back(rows_[item.row]);
+  sorted.reserve(rows_.size());
+  for (const uint32_t row : KeyOrder(keys)) sorted.push_back(rows_[row]);
   return sorted;
 }
 

@@ -2,15 +2,18 @@
 
 #include <algorithm>
 #include <memory>
+#include <set>
 #include <utility>
 
 #include "absl/status/status.h"
 #include "base/check.h"
 #include "ledger/limits.h"
+#include "replication/store/packed_rows.h"
 #include "txn/shard/command_view.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/state/state_rows.h"
 #include "txn/shard/tables/line_key.h"
+#include "txn/shard/tables/recent_lookups.h"
 
 namespace paxledger {
 namespace {
@@ -19,19 +22,19 @@ constexpr uint8_t kVersion = 1;
 constexpr unsigned kLedgerFollows = 128;  // of the kind of a lookup
 
 /// What the keys of all transfers with this word begin with.
-std::string WordKey(ShardId shard, std::string_view ledger, LookupKind kind, std::string_view value) {
-  std::string key;
-  AppendBigEndian32(&key, shard.value);
-  key.push_back(static_cast<char>(TableRow::kLookup));
-  key.append(ledger).push_back('\0');
-  key.push_back(static_cast<char>(kind));
-  AppendBigEndian32(&key, static_cast<uint32_t>(value.size()));
-  key.append(value);
-  return key;
+void AppendWordKey(std::string* key, ShardId shard, std::string_view ledger, LookupKind kind,
+                   std::string_view value) {
+  AppendBigEndian32(key, shard.value);
+  key->push_back(static_cast<char>(TableRow::kLookup));
+  key->append(ledger).push_back('\0');
+  key->push_back(static_cast<char>(kind));
+  AppendBigEndian32(key, static_cast<uint32_t>(value.size()));
+  key->append(value);
 }
 
 void AddWords(const TransferView& transfer, uint32_t number, std::string_view ledger,
               std::vector<Lookup>* lookups) {
+  if (!transfer.code.empty() && !transfer.reference.empty()) lookups->reserve(2);
   if (!transfer.code.empty())
     lookups->push_back({LookupKind::kCode, std::string(transfer.code), number, std::string(ledger)});
   if (!transfer.reference.empty())
@@ -114,24 +117,35 @@ Lookup ReadLookup(ByteReader& in) {
   return lookup;
 }
 
+TransferIndex::TransferIndex(ShardId shard, Engine& engine)
+    : shard_(shard), engine_(engine), active_(std::make_shared<RecentLookups>()) {}
+
+size_t TransferIndex::unwritten() const { return active_->size(); }
+
 void TransferIndex::Add(std::string_view transaction, const std::vector<Lookup>& lookups,
                         LogTime committed_at, LogIndex index, VotePosition vote) {
   if (lookups.empty()) return;
-  const LedgerKey key = SplitLedgerKey(transaction);
+  const std::string_view ledger = LedgerOfKey(transaction);
+  line_.committed_at = committed_at;
+  line_.transaction = transaction.substr(ledger.size() + 1);
   for (const Lookup& lookup : lookups) {
     if (lookup.kind == LookupKind::kEvent) continue;
     const bool foreign = !lookup.ledger.empty();
-    std::string row = WordKey(shard_, foreign ? lookup.ledger : key.ledger, lookup.kind, lookup.value);
+    row_.clear();
+    AppendWordKey(&row_, shard_, foreign ? lookup.ledger : ledger, lookup.kind, lookup.value);
+    const size_t word_size = row_.size();
+    line_.transfer = lookup.transfer;
     // The transfers of a word are merged over shards, whose votes cannot be compared.
-    AppendLineKey(&row,
-                  {committed_at, key.id, lookup.transfer,
-                   lookup.kind == LookupKind::kAccount ? vote : VotePosition{}, foreign ? key.ledger : ""});
-    active_.emplace(std::move(row), index);
+    line_.vote = lookup.kind == LookupKind::kAccount ? vote : VotePosition{};
+    line_.ledger = foreign ? ledger : "";
+    AppendLineKey(&row_, line_);
+    active_->Add(row_, word_size, committed_at, index);
   }
 }
 
 std::vector<LineKey> TransferIndex::Find(const Range& range, LogIndex as_of) const {
-  const std::string word = WordKey(shard_, range.ledger, range.kind, range.value);
+  std::string word;
+  AppendWordKey(&word, shard_, range.ledger, range.kind, range.value);
   std::string begin = word;
   if (range.after.committed_at != LogTime{}) {
     AppendLineKey(&begin, range.after);
@@ -139,24 +153,23 @@ std::vector<LineKey> TransferIndex::Find(const Range& range, LogIndex as_of) con
   }
   const std::string end = PrefixEnd(word);
   // Rows that were ingested for a checkpoint that a crash prevented come again from the replay: the same ones.
-  std::map<std::string, LogIndex, std::less<>> found;
-  for (const Rows* rows : {&active_, &frozen_}) {
-    size_t taken = 0;
-    for (auto at = rows->lower_bound(begin); at != rows->end() && at->first < end && taken < range.limit;
-         ++at, ++taken)
-      found.insert(*at);
+  std::set<std::string> found;
+  for (RecentLookups* recent : {active_.get(), frozen_.get()}) {
+    if (recent == nullptr) continue;
+    for (std::string_view key : recent->Find(word, begin, range.after.committed_at, range.limit))
+      found.emplace(key);
   }
   std::unique_ptr<EngineCursor> rows = engine_.Scan(Table::kTables, begin, end);
   for (size_t taken = 0; rows->valid() && taken < range.limit; rows->Next()) {
     absl::StatusOr<LogIndex> made_by = MadeBy(rows->value());
     if (!made_by.ok()) StopOnDamage(made_by.status());
     if (*made_by > as_of) continue;
-    found.emplace(rows->key(), *made_by);
+    found.emplace(rows->key());
     ++taken;
   }
   if (!rows->status().ok()) StopOnDamage(rows->status());
   std::vector<LineKey> places;
-  for (const auto& [key, index] : found) {
+  for (const std::string& key : found) {
     if (places.size() == range.limit) break;
     std::optional<LineKey> place = ParseLineKey(std::string_view(key).substr(word.size()));
     if (!place.has_value()) StopOnDamage(absl::DataLossError("the row of a lookup is damaged"));
@@ -165,16 +178,22 @@ std::vector<LineKey> TransferIndex::Find(const Range& range, LogIndex as_of) con
   return places;
 }
 
-void TransferIndex::Freeze(std::vector<EngineRow>* rows) {
-  Check(frozen_.empty(), "one checkpoint at a time");
-  frozen_.swap(active_);
-  for (const auto& [key, index] : frozen_) {
+absl::AnyInvocable<void(std::string* packed) const> TransferIndex::Freeze() {
+  Check(frozen_ == nullptr, "one checkpoint at a time");
+  if (active_->size() == 0) return nullptr;
+  frozen_ = std::exchange(active_, std::make_shared<RecentLookups>(active_->size()));
+  return [rows = frozen_](std::string* packed) {
+    constexpr size_t kUsualRowBytes = 96;
+    packed->reserve(packed->size() + rows->size() * kUsualRowBytes);
     std::string value;
-    ByteWriter out(&value);
-    out.U8(kVersion);
-    out.Varint(index.value);
-    rows->push_back({key, std::move(value)});
-  }
+    rows->ForEachSorted([&](std::string_view key, LogIndex index) {
+      value.clear();
+      ByteWriter out(&value);
+      out.U8(kVersion);
+      out.Varint(index.value);
+      AppendPackedRow(packed, key, value);
+    });
+  };
 }
 
 }  // namespace paxledger

@@ -2,11 +2,12 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <map>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "absl/functional/any_invocable.h"
 #include "base/bytes.h"
 #include "base/strong_id.h"
 #include "ledger/encoding.h"
@@ -14,6 +15,8 @@
 #include "txn/shard/tables/statement_scan.h"
 
 namespace paxledger {
+
+class RecentLookups;
 
 /// What transfers are looked up by, besides their ids.
 enum class LookupKind : uint8_t {
@@ -52,13 +55,13 @@ Lookup ReadLookup(ByteReader& in);
 /// Format:  docs/formats.md#transfer-index
 class TransferIndex {
  public:
-  TransferIndex(ShardId shard, Engine& engine) : shard_(shard), engine_(engine) {}
+  TransferIndex(ShardId shard, Engine& engine);
 
   /// The entry at `index` committed the transaction of that ledger key. `vote`: as its statement lines have it.
   void Add(std::string_view transaction, const std::vector<Lookup>& lookups, LogTime committed_at,
            LogIndex index, VotePosition vote = {});
   /// Rows that the next checkpoint will write.
-  size_t unwritten() const { return active_.size(); }
+  size_t unwritten() const;
 
   struct Range {
     std::string ledger;
@@ -70,17 +73,19 @@ class TransferIndex {
   /// Transfers that an entry up to `as_of` committed. A damaged row stops the process.
   std::vector<LineKey> Find(const Range& range, LogIndex as_of) const;
 
-  /// Begins a checkpoint: appends all rows since the last one, sorted by key. They stay in memory until `RowsWritten`.
-  void Freeze(std::vector<EngineRow>* rows);
-  void RowsWritten() { frozen_.clear(); }
+  /// Begins a checkpoint of all rows since the last one, which stay in memory until `RowsWritten`. The returned function appends them,
+  /// sorted by key, and may do so on another thread. Null: there are none.
+  absl::AnyInvocable<void(std::string* packed) const> Freeze();
+  void RowsWritten() { frozen_.reset(); }
 
  private:
-  using Rows = std::map<std::string, LogIndex, std::less<>>;
-
   ShardId shard_;
   Engine& engine_;
-  Rows active_;
-  Rows frozen_;  // of the checkpoint that is being written
+  std::shared_ptr<RecentLookups> active_;
+  std::shared_ptr<RecentLookups> frozen_;  // of the checkpoint that is being written, or null
+  // Reused by `Add`.
+  std::string row_;
+  LineKey line_;
 };
 
 }  // namespace paxledger
