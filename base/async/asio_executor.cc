@@ -59,8 +59,7 @@ struct AsioExecutor::State : std::enable_shared_from_this<AsioExecutor::State> {
     boost::asio::post(context, [self = shared_from_this()] { self->Drain(); });
   }
 
-  /// Wakes at the first tick that holds a timer. Cancelled timers keep their tick: waking in vain, at most
-  /// once a millisecond, is cheaper than counting.
+  /// Wakes at the first tick for which a timer was set.
   void Arm() {
     int64_t next = ticks.empty() ? kNotArmed : *ticks.begin();
     if (next >= armed_tick) return;
@@ -77,7 +76,8 @@ struct AsioExecutor::State : std::enable_shared_from_this<AsioExecutor::State> {
     int64_t now_us = clock.MonotonicMicros();
     ticks.erase(ticks.begin(), ticks.upper_bound(now_us / kTickMicros));
     wheel.Advance(now_us);
-    if (wheel.empty()) ticks.clear();
+    // Most timers are deadlines that were cancelled. Waking for each costs several system calls.
+    while (!ticks.empty() && !wheel.MayFireIn(*ticks.begin())) ticks.erase(ticks.begin());
     if (!closed) Arm();
   }
 

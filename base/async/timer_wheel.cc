@@ -19,6 +19,11 @@ TimerId TimerWheel::Set(int64_t at_us, absl::AnyInvocable<void()> work) {
 
 void TimerWheel::Cancel(TimerId timer) { live_.erase(timer); }
 
+bool TimerWheel::MayFireIn(int64_t tick) const {
+  return std::ranges::any_of(slots_[static_cast<size_t>(tick) % kSlots],
+                             [this](TimerId id) { return live_.contains(id); });
+}
+
 void TimerWheel::Advance(int64_t now_us) {
   int64_t last = now_us / tick_us_;
   if (last - tick_ >= static_cast<int64_t>(kSlots)) tick_ = last - static_cast<int64_t>(kSlots) + 1;

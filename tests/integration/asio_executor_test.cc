@@ -46,6 +46,17 @@ TEST(AsioExecutor, RunsWhatManyThreadsPostOneAtATimeAndInOrderOfEach) {
   for (const std::vector<int>& each : ran) EXPECT_TRUE(std::is_sorted(each.begin(), each.end()));
 }
 
+TEST(AsioExecutor, DoesNotWakeForEachCancelledTimer) {
+  boost::asio::io_context context{1};
+  AsioExecutor executor(context);
+  for (int ms = 1; ms < 200; ++ms)
+    executor.Cancel(executor.After(absl::Milliseconds(ms), [] { ADD_FAILURE(); }));
+  bool fired = false;
+  executor.After(absl::Milliseconds(200), [&] { fired = true; });
+  EXPECT_LE(context.run(), 2u);
+  EXPECT_TRUE(fired);
+}
+
 TEST(AsioExecutor, WhatWorkPostsRunsLaterAndNotInside) {
   boost::asio::io_context context{1};
   AsioExecutor executor(context);
