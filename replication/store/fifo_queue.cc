@@ -18,13 +18,18 @@ constexpr uint64_t kCuts = 64;
 
 absl::Status Damaged() { return absl::DataLossError("a row of a queue is damaged"); }
 
-std::string EncodeBatch(const std::vector<std::string>& items) {
-  std::string value;
-  ByteWriter out(&value);
-  out.U8(kVersion);
-  out.Varint(items.size());
-  for (const std::string& item : items) out.Bytes(item);
-  return value;
+/// Adds the items of a row from `from` on, until `items` has `limit`. False: the row is damaged.
+bool ReadBatch(LogIndex batch, std::string_view row, QueuePosition from, size_t limit,
+               std::vector<QueueItem>* items) {
+  ByteReader in(row);
+  if (in.U8() != kVersion) in.Fail();
+  uint64_t count = in.Varint();
+  for (uint32_t i = 0; i < count && in.ok(); ++i) {
+    std::string_view bytes = in.Bytes();
+    QueuePosition at{batch, i};
+    if (in.ok() && at >= from && items->size() < limit) items->push_back({at, std::string(bytes)});
+  }
+  return in.AtEnd();
 }
 
 }  // namespace
@@ -74,14 +79,24 @@ absl::Status FifoQueue::Recover() {
 }
 
 void FifoQueue::Append(LogIndex batch, std::vector<std::string> items) {
+  std::string encoded;
+  for (const std::string& item : items) ByteWriter(&encoded).Bytes(item);
+  AppendEncoded(batch, static_cast<uint32_t>(items.size()), encoded);
+}
+
+void FifoQueue::AppendEncoded(LogIndex batch, uint32_t count, std::string_view items) {
   Check(batch >= tail_.batch && (batch > tail_.batch || tail_.item == 0), "batches are appended in order");
-  Check(!items.empty(), "a batch is of items");
+  Check(count > 0, "a batch is of items");
   if (marks_.empty() || appended_ - marks_.back().first >= std::max<uint64_t>(kept_min_ / kCuts, 1)) {
     marks_.push_back({batch, appended_});
   }
-  tail_ = {batch, static_cast<uint32_t>(items.size())};
-  appended_ += items.size();
-  recent_.push_back({batch, std::move(items)});
+  tail_ = {batch, count};
+  appended_ += count;
+  recent_.push_back({batch, {}});
+  ByteWriter out(&recent_.back().row);
+  out.U8(kVersion);
+  out.Varint(count);
+  out.Raw(items);
 }
 
 absl::Status FifoQueue::ReadRows(QueuePosition from, size_t limit, std::vector<QueueItem>* items) const {
@@ -92,15 +107,7 @@ absl::Status FifoQueue::ReadRows(QueuePosition from, size_t limit, std::vector<Q
   for (; rows->valid() && items->size() < limit; rows->Next()) {
     if (rows->key().size() != prefix_.size() + 9) return Damaged();
     LogIndex batch{ReadBigEndian64(rows->key().substr(prefix_.size() + 1))};
-    ByteReader in(rows->value());
-    if (in.U8() != kVersion) in.Fail();
-    uint64_t count = in.Varint();
-    for (uint32_t i = 0; i < count && in.ok(); ++i) {
-      std::string_view bytes = in.Bytes();
-      QueuePosition at{batch, i};
-      if (in.ok() && at >= from && items->size() < limit) items->push_back({at, std::string(bytes)});
-    }
-    if (!in.AtEnd()) return Damaged();
+    if (!ReadBatch(batch, rows->value(), from, limit, items)) return Damaged();
   }
   return rows->status();
 }
@@ -113,10 +120,7 @@ absl::StatusOr<std::vector<QueueItem>> FifoQueue::Read(QueuePosition from, size_
   auto batch = std::lower_bound(recent_.begin(), recent_.end(), from.batch,
                                 [](const Batch& b, LogIndex index) { return b.index < index; });
   for (; batch != recent_.end() && items.size() < limit; ++batch) {
-    for (uint32_t i = 0; i < batch->items.size() && items.size() < limit; ++i) {
-      QueuePosition at{batch->index, i};
-      if (at >= from) items.push_back({at, batch->items[i]});
-    }
+    if (!ReadBatch(batch->index, batch->row, from, limit, &items)) return Damaged();
   }
   return items;
 }
@@ -139,7 +143,7 @@ void FifoQueue::AppendRows(EngineBatch* batch) {
   for (const Batch& appended : recent_) {
     // What this very call trims is not worth a row.
     if (appended.index < head_) continue;
-    batch->Add(EngineBatch::Put{Table::kQueues, BatchKey(appended.index), EncodeBatch(appended.items)});
+    batch->Add(EngineBatch::Put{Table::kQueues, BatchKey(appended.index), appended.row});
   }
   batch->Add(EngineBatch::Put{Table::kQueues, prefix_ + kHeadRow, EncodeHead()});
 }

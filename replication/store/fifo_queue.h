@@ -45,6 +45,8 @@ class FifoQueue {
 
   /// `batch` is above all before it; `items` are not none.
   void Append(LogIndex batch, std::vector<std::string> items);
+  /// The same for `count` items that were written to `items` with `ByteWriter::Bytes`.
+  void AppendEncoded(LogIndex batch, uint32_t count, std::string_view items);
   /// The position of the oldest item that is kept, or where the next one will be.
   QueuePosition head() const { return {head_, 0}; }
   /// The position after the newest item.
@@ -71,7 +73,7 @@ class FifoQueue {
  private:
   struct Batch {
     LogIndex index;
-    std::vector<std::string> items;
+    std::string row;
   };
   /// A place where the queue may be cut: `first` items were appended before `batch`.
   struct Mark {

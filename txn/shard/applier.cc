@@ -121,11 +121,18 @@ void Applier::Fence(const CommandView& command) {
 void Applier::Prefetch(std::span<const CommandView> commands) {
   accounts_ahead_.resize(std::max(accounts_ahead_.size(), 2 * commands.size()));
   size_t accounts = 0;
+  finished_ahead_.clear();
   for (const CommandView& command : commands) {
-    if (command.kind != CommandKind::kExecute) continue;
+    const bool finishes = command.kind == CommandKind::kFinish;
+    if (command.kind != CommandKind::kExecute && command.kind != CommandKind::kPrepare && !finishes) continue;
     key_.clear();
     AppendLedgerKey(&key_, command.ledger, command.id);
     state_.ids.Prefetch(key_);
+    if (finishes) {
+      if (const TryTable::OfId* tries = state_.tries.Find(key_))
+        PrefetchObject(finished_ahead_.emplace_back(tries->front()));
+      continue;
+    }
     const TransferView& transfer = command.body.transfers.front();
     for (std::string_view account : {transfer.debit_account, transfer.credit_account}) {
       std::string& key = accounts_ahead_[accounts++];
@@ -134,6 +141,9 @@ void Applier::Prefetch(std::span<const CommandView> commands) {
     }
   }
   state_.accounts.Prefetch({accounts_ahead_.data(), accounts});
+  for (const OpenTry* finished : finished_ahead_) {
+    for (const ReservedLeg& leg : finished->legs) PrefetchObject(leg.account);
+  }
 }
 
 void Applier::OpenAccount(const CommandView& command) {
@@ -363,7 +373,7 @@ void Applier::BeginAttempt(const CommandView& command) {
   }
 }
 
-void Applier::CastVote(const CommandView& command, OpenTry opened) {
+void Applier::CastVote(const CommandView& command, OpenTry&& opened) {
   Verdict verdict = judge_.Judge(command, at_);
   // The home alone keeps them, so that a transfer is found once.
   if (verdict.kind == VoteKind::kPrepared && HomeOf(command.ledger, command.id) == Home::kHere)
@@ -412,11 +422,11 @@ void Applier::CastVote(const CommandView& command, OpenTry opened) {
   Open(std::move(opened));
 }
 
-void Applier::Open(OpenTry opened) {
+void Applier::Open(OpenTry&& opened) {
   if (opened.participants.empty())
     opened.participants = {state_.shard};  // of an Execute, which seldom stays open
   const OpenTry& recorded = state_.tries.Add(std::move(opened));
-  observer_.OnVote(state_.shard, recorded.AsVote());
+  if (observer_.Awaits(recorded.digest)) observer_.OnVote(state_.shard, recorded.AsVote());
 }
 
 std::vector<Blocker> Applier::Blockers(const Verdict& verdict) const {

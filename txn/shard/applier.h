@@ -60,8 +60,8 @@ class Applier {
   /// Execute, Prepare and Resolve: all three begin an attempt, or join one.
   void BeginAttempt(const CommandView& command);
   /// Judges the body and records what comes of it: `opened`, or for an Execute the end of the transaction.
-  void CastVote(const CommandView& command, OpenTry opened);
-  void Open(OpenTry opened);
+  void CastVote(const CommandView& command, OpenTry&& opened);
+  void Open(OpenTry&& opened);
   void Finish(const CommandView& command);
 
   Home HomeOf(std::string_view ledger, std::string_view id) const;
@@ -97,6 +97,7 @@ class Applier {
   LogTime at_;
   std::string key_;  // of the command being applied
   std::vector<std::string> accounts_ahead_;
+  std::vector<const OpenTry*> finished_ahead_;
   BodyJudge judge_;
 };
 

@@ -356,12 +356,7 @@ absl::StatusOr<uint64_t> ShardMachine::LeafOf(const LedgerLine& line) {
 }
 
 std::vector<InDoubt> ShardMachine::Overdue(int64_t now_us) const {
-  std::vector<InDoubt> overdue;
-  for (const OpenTry& t : state_->shard.tries.all()) {
-    if (overdue.size() == kOverdueMax) break;
-    if (t.deadline_us + limits::kRecoveryGraceUs < now_us) overdue.push_back(t.AsInDoubt());
-  }
-  return overdue;
+  return state_->shard.tries.DueBefore(now_us - limits::kRecoveryGraceUs, kOverdueMax);
 }
 
 ShardMachine::FollowUpNow ShardMachine::FindFollowUp(const LedgerKey& transfer) {

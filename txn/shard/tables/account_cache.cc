@@ -4,6 +4,8 @@
 #include <charconv>
 #include <utility>
 
+#include "absl/container/inlined_vector.h"
+#include "absl/hash/hash.h"
 #include "base/bytes.h"
 #include "base/check.h"
 #include "base/planted.h"
@@ -33,10 +35,8 @@ void WriteElement(std::string_view key, const Account& account, std::string* ele
   WriteAccount(out, account);
 }
 
-void PrefetchAccount(const CachedAccount* account) {
-  constexpr size_t kLineBytes = 64;
-  for (size_t at = 0; at < sizeof(CachedAccount); at += kLineBytes)
-    __builtin_prefetch(reinterpret_cast<const char*>(account) + at);
+size_t HashOfAccount(std::string_view key) {
+  return absl::HashOf(ToAbsl(key));  // tidy:allow(core) no order follows from it
 }
 
 }  // namespace
@@ -56,15 +56,21 @@ AccountCache::~AccountCache() {
 }
 
 CachedAccount* AccountCache::FindCached(std::string_view key) const {
-  auto found = accounts_.find(ToAbsl(key));
-  return found == accounts_.end() ? nullptr : found->second.get();
+  auto found = accounts_.find(Wanted{HashOfAccount(key), key});
+  return found == accounts_.end() ? nullptr : found->account.get();
 }
 
+// Each pass reads only what the one before has prefetched.
 void AccountCache::Prefetch(std::span<const std::string> keys) const {
-  for (const std::string& key : keys) accounts_.prefetch(absl::string_view(key));
-  for (const std::string& key : keys) {
-    if (const CachedAccount* account = FindCached(key)) PrefetchAccount(account);
+  constexpr size_t kUsualKeys = 32;
+  absl::InlinedVector<size_t, kUsualKeys> hashes;
+  for (const std::string& key : keys) accounts_.prefetch(Wanted{hashes.emplace_back(HashOfAccount(key)), {}});
+  absl::InlinedVector<const CachedAccount*, kUsualKeys> accounts;
+  for (const size_t hash : hashes) {
+    const auto found = accounts_.find(Wanted{hash, {}});
+    if (found != accounts_.end()) PrefetchObject(accounts.emplace_back(found->account.get()));
   }
+  for (const CachedAccount* account : accounts) __builtin_prefetch(account->key.data());
 }
 
 CachedAccount* AccountCache::Find(std::string_view key) {
@@ -112,7 +118,7 @@ CachedAccount& AccountCache::Insert(std::unique_ptr<CachedAccount> owned) {
   inserted.bytes = static_cast<uint32_t>(kBytesBesides + sizeof(CachedAccount) + inserted.key.capacity() +
                                          inserted.account.spec.metadata.capacity());
   if (memory_ != nullptr) memory_->accounts.Take(inserted.bytes);
-  accounts_.emplace(inserted.key, std::move(owned));  // a view of the key in the account itself
+  accounts_.insert(Slot{HashOfAccount(inserted.key), std::move(owned)});
   ring_.push_back(&inserted);
   return inserted;
 }
@@ -170,7 +176,7 @@ absl::Status AccountCache::AddRow(std::string_view key, std::string_view value, 
 
 void AccountCache::EndEntry() {
   for (size_t i = 0; i < touched_.size(); ++i) {
-    if (i + 2 * kAhead < touched_.size()) PrefetchAccount(touched_[i + 2 * kAhead].account);
+    if (i + 2 * kAhead < touched_.size()) PrefetchObject(touched_[i + 2 * kAhead].account);
     if (i + kAhead < touched_.size()) __builtin_prefetch(touched_[i + kAhead].account->key.data());
     const Touched& t = touched_[i];
     CachedAccount& account = *t.account;
@@ -214,7 +220,7 @@ void AccountCache::Shrink() {
     if (memory_ != nullptr) memory_->accounts.GiveBack(account->bytes);
     ring_[hand_] = ring_.back();
     ring_.pop_back();
-    accounts_.erase(accounts_.find(ToAbsl(account->key)));
+    accounts_.erase(accounts_.find(Wanted{HashOfAccount(account->key), account->key}));
   }
 }
 
@@ -235,7 +241,7 @@ void AccountCache::BeginRows(EngineBatch* rows) {
 bool AccountCache::AddRows(size_t count) {
   if (rows_ == nullptr) return true;
   for (; rows_made_ < writing_.size() && count > 0; ++rows_made_) {
-    if (rows_made_ + 2 * kAhead < writing_.size()) PrefetchAccount(writing_[rows_made_ + 2 * kAhead]);
+    if (rows_made_ + 2 * kAhead < writing_.size()) PrefetchObject(writing_[rows_made_ + 2 * kAhead]);
     if (rows_made_ + kAhead < writing_.size()) __builtin_prefetch(writing_[rows_made_ + kAhead]->key.data());
     if (!writing_[rows_made_]->row_due) continue;
     AddRowOf(*writing_[rows_made_]);

@@ -2,12 +2,13 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "absl/container/flat_hash_map.h"
+#include "absl/container/flat_hash_set.h"
 #include "absl/status/status.h"
 #include "absl/strings/string_view.h"
 #include "base/digest.h"
@@ -48,6 +49,14 @@ struct CachedAccount {
   uint32_t group_epoch = 0;  // of ClassTotals, when `group` was looked up
   GroupTotals* group = nullptr;
 };
+
+/// Asks the processor to fetch all of `object` from memory.
+template <class T>
+void PrefetchObject(const T* object) {
+  constexpr size_t kLineBytes = 64;
+  for (size_t at = 0; at < sizeof(T); at += kLineBytes)
+    __builtin_prefetch(reinterpret_cast<const char*>(object) + at);
+}
 
 /// An account as its row holds it.
 struct StoredAccount {
@@ -118,6 +127,29 @@ class AccountCache {
     CachedAccount* account;
     Totals before;
   };
+  /// The table keeps each key's hash, so that it can grow, and an account can be prefetched, without reading the account.
+  struct Slot {
+    size_t hash;
+    std::unique_ptr<CachedAccount> account;
+  };
+  struct Wanted {
+    size_t hash;
+    std::optional<std::string_view> key;  // nullopt: any account with that hash
+  };
+  struct SlotHash {
+    using is_transparent = void;
+    size_t operator()(const auto& slot_or_wanted) const { return slot_or_wanted.hash; }
+  };
+  struct SlotEqual {
+    using is_transparent = void;
+    bool operator()(const Slot& a, const Slot& b) const {
+      return a.hash == b.hash && a.account->key == b.account->key;
+    }
+    bool operator()(const Slot& slot, const Wanted& wanted) const {
+      return slot.hash == wanted.hash && (!wanted.key.has_value() || slot.account->key == *wanted.key);
+    }
+  };
+
   bool OverBound() const;
   CachedAccount& Insert(std::string_view key, StoredAccount stored);
   CachedAccount& Insert(std::unique_ptr<CachedAccount> owned);
@@ -130,8 +162,7 @@ class AccountCache {
   Books& books_;
   MultisetDigest& digest_;
   StateMemory* memory_;
-  absl::flat_hash_map<absl::string_view, std::unique_ptr<CachedAccount>>
-      accounts_;                      // by `CachedAccount::key`
+  absl::flat_hash_set<Slot, SlotHash, SlotEqual> accounts_;
   std::vector<CachedAccount*> ring_;  // all accounts, in the order in which the hand looks at them
   size_t hand_ = 0;
   std::vector<Touched> touched_;

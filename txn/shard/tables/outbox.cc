@@ -35,27 +35,41 @@ absl::Status Outbox::Recover() {
 
 void Outbox::Add(std::string_view ledger, LogTime committed_at, LogIndex body_at, uint32_t command,
                  Amount moved) {
-  ByteWriter out(&entry_.emplace_back());
-  out.Bytes(ledger);
-  out.Varint(static_cast<uint64_t>(committed_at.value));
-  out.Varint(body_at.value);
-  out.Varint(command);
+  BeginEvent(ledger, committed_at, body_at, command);
+  ByteWriter out(&event_);
   if (moved != 0) WriteAmount(out, moved);
+  EndEvent();
 }
 
 void Outbox::AddNotice(std::string_view ledger, LogTime at, const Notice& notice, LogIndex body_at,
                        uint32_t command) {
-  Add(ledger, at, body_at, command, 0);
-  ByteWriter out(&entry_.back());
+  BeginEvent(ledger, at, body_at, command);
+  ByteWriter out(&event_);
   WriteAmount(out, 0);
   WriteNotice(out, notice);
+  EndEvent();
   tells_refusal_ = tells_refusal_ || notice.type == EventType::kRefused;
+}
+
+void Outbox::BeginEvent(std::string_view ledger, LogTime at, LogIndex body_at, uint32_t command) {
+  event_.clear();
+  ByteWriter out(&event_);
+  out.Bytes(ledger);
+  out.Varint(static_cast<uint64_t>(at.value));
+  out.Varint(body_at.value);
+  out.Varint(command);
+}
+
+void Outbox::EndEvent() {
+  ByteWriter(&entry_).Bytes(event_);
+  ++events_in_entry_;
 }
 
 bool Outbox::EndEntry(LogIndex index) {
   if (entry_.empty()) return false;
   const uint64_t before = queue_.appended();
-  queue_.Append(index, std::exchange(entry_, {}));
+  queue_.AppendEncoded(index, std::exchange(events_in_entry_, 0), entry_);
+  entry_.clear();
   return std::exchange(tells_refusal_, false) ||
          queue_.appended() / kEventsPerTime != before / kEventsPerTime;
 }

@@ -88,6 +88,8 @@ class Outbox {
     LogTime clock;
     LogTime closed;
   };
+  void BeginEvent(std::string_view ledger, LogTime at, LogIndex body_at, uint32_t command);
+  void EndEvent();
   absl::StatusOr<std::vector<Time>> ReadTimes(LogIndex from, size_t limit) const;
 
   FifoQueue queue_;
@@ -95,8 +97,10 @@ class Outbox {
   uint64_t kept_min_;
   uint64_t owed_max_ = kOwedMax;
   LogTime owed_after_;
-  bool tells_refusal_ = false;      // the entry that is being applied
-  std::vector<std::string> entry_;  // of the entry that is being applied
+  bool tells_refusal_ = false;  // the entry that is being applied
+  std::string event_;           // the one that is being encoded
+  uint32_t events_in_entry_ = 0;
+  std::string entry_;  // of the entry that is being applied
 };
 
 }  // namespace paxledger

@@ -30,12 +30,8 @@ Digest Fold(std::string_view tile, uint64_t begin, uint64_t count) {
   return merkle::NodeHash(Fold(tile, begin, count / 2), Fold(tile, begin + count / 2, count / 2));
 }
 
-}  // namespace
-
-std::string EncodeLeaf(const TransferLeaf& leaf) {
-  std::string bytes;
-  bytes.reserve(160);
-  ByteWriter out(&bytes);
+void AppendLeaf(std::string* bytes, const TransferLeaf& leaf) {
+  ByteWriter out(bytes);
   out.U8(kLeafVersion);
   WriteLedgerKey(out, leaf.transaction);
   out.U32(leaf.transfer);
@@ -45,7 +41,20 @@ std::string EncodeLeaf(const TransferLeaf& leaf) {
   out.U128(leaf.amount);
   out.I64(leaf.committed_at.value);
   out.Raw(leaf.body.view());
+}
+
+}  // namespace
+
+std::string EncodeLeaf(const TransferLeaf& leaf) {
+  std::string bytes;
+  AppendLeaf(&bytes, leaf);
   return bytes;
+}
+
+void TransferTree::Add(const TransferLeaf& leaf) {
+  leaf_.clear();
+  AppendLeaf(&leaf_, leaf);
+  Append(merkle::LeafHash(leaf_));
 }
 
 void TransferTree::Append(const Digest& leaf_hash) {

@@ -43,7 +43,7 @@ class TransferTree {
  public:
   TransferTree(ShardId shard, Engine& engine) : shard_(shard), engine_(engine) {}
 
-  void Add(const TransferLeaf& leaf) { Append(merkle::LeafHash(EncodeLeaf(leaf))); }
+  void Add(const TransferLeaf& leaf);
   void Append(const Digest& leaf_hash);
   uint64_t size() const { return size_; }
   /// See merkle::Subtrees: for its functions, up to the present size.
@@ -74,7 +74,8 @@ class TransferTree {
   uint64_t written_size_ = 0;
   std::array<std::string, kLevels> open_;  // by level, the tile that is not full
   Tiles active_;
-  Tiles frozen_;  // of the checkpoint that is being written
+  Tiles frozen_;      // of the checkpoint that is being written
+  std::string leaf_;  // reused by `Add`
   TileName loaded_name_;
   std::string loaded_;  // the last tile that came from disk
 };

@@ -286,6 +286,19 @@ std::vector<const OpenTry*> TryTable::Openers(std::string_view prefix) const {
   return found;
 }
 
+std::vector<InDoubt> TryTable::DueBefore(int64_t time_us, size_t limit) {
+  std::vector<InDoubt> due;
+  if (time_us <= earliest_deadline_us_) return due;
+  int64_t earliest_us = INT64_MAX;
+  for (const OpenTry& t : tries_) {
+    if (due.size() == limit) return due;
+    if (t.deadline_us < time_us) due.push_back(t.AsInDoubt());
+    earliest_us = std::min(earliest_us, t.deadline_us);
+  }
+  earliest_deadline_us_ = earliest_us;
+  return due;
+}
+
 absl::Status TryTable::AddRow(std::string_view value, MultisetDigest* digest) {
   absl::StatusOr<OpenTry> t = DecodeTry(value, nullptr);
   if (!t.ok()) return t.status();
@@ -293,10 +306,14 @@ absl::Status TryTable::AddRow(std::string_view value, MultisetDigest* digest) {
   return absl::OkStatus();
 }
 
-OpenTry& TryTable::Enter(OpenTry opened) {
+OpenTry& TryTable::Enter(OpenTry&& opened) {
   OpenTry& entered = tries_.emplace_back(std::move(opened));
   entered.self = std::prev(tries_.end());
-  by_id_[entered.key].push_back(&entered);
+  earliest_deadline_us_ = std::min(earliest_deadline_us_, entered.deadline_us);
+  OfId& of_id = by_id_[entered.key];
+  Check(std::ranges::find(of_id, entered.digest, &OpenTry::digest) == of_id.end(),
+        "one try of an id and digest is open at a time");
+  of_id.push_back(&entered);
   for (const ReservedLeg& leg : entered.legs) {
     std::vector<OpenTry*>& reservations = leg.account->reservations;
     if (reservations.empty() || reservations.back() != &entered) reservations.push_back(&entered);
@@ -311,7 +328,6 @@ OpenTry& TryTable::Enter(OpenTry opened) {
 }
 
 OpenTry& TryTable::Add(OpenTry opened) {
-  Check(Find(opened.key, opened.digest) == nullptr, "one try of an id and digest is open at a time");
   opened.sequence = next_sequence_++;
   opened.element = ElementOf(digest_, opened);
   digest_.Add(opened.element);

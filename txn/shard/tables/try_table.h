@@ -100,6 +100,8 @@ class TryTable {
   void Remove(OpenTry& opened);
   /// Oldest first.
   const std::list<OpenTry>& all() const { return tries_; }
+  /// Up to `limit` tries whose deadline is before `time_us`, oldest first.
+  std::vector<InDoubt> DueBefore(int64_t time_us, size_t limit);
   uint64_t next_sequence() const { return next_sequence_; }
 
   /// Adds rows for what was opened, and deletions for what was removed, since the last call.
@@ -111,13 +113,14 @@ class TryTable {
   static absl::Status AddRow(std::string_view value, MultisetDigest* digest);
 
  private:
-  OpenTry& Enter(OpenTry opened);
+  OpenTry& Enter(OpenTry&& opened);
   absl::Status CheckSums() const;
 
   ShardId shard_;
   MultisetDigest& digest_;
   uint64_t next_sequence_ = 1;
   std::list<OpenTry> tries_;
+  int64_t earliest_deadline_us_ = INT64_MAX;  // a lower bound
   absl::flat_hash_map<std::string, OfId> by_id_;
   absl::flat_hash_map<std::string, OpenTry*> claimants_;  // by the transfer that is followed up
   std::map<std::string, OpenTry*, std::less<>> openers_;  // by the account
