@@ -1,6 +1,7 @@
 """What `ops/bench/compare` runs: PaxLedger and what people would pick instead, each as it is set up to lose no answered payment with a machine."""
 from __future__ import annotations
 
+import contextlib
 import json
 import os
 import pwd
@@ -12,7 +13,8 @@ import sys
 import tempfile
 import time
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from pathlib import Path
 from typing import Any
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -32,10 +34,11 @@ class Load:
     batch: int  # transfers in a request
     in_flight: int  # requests
     hot: int = 0  # so many accounts are in every transfer; 0: even
+    detailed: bool = False  # random UUIDs as ids, with a code, a reference and metadata
 
     def __str__(self) -> str:
         what = "single transfers" if self.batch == 1 else f"batches of {self.batch:,}"
-        return f"{what}, {self.in_flight} in flight" + (f", {self.hot} hot" if self.hot else "")
+        return f"{what}, {self.in_flight} in flight" + (f", {self.hot} hot" if self.hot else "") + (", detailed" if self.detailed else "")
 
 
 @dataclass(frozen=True)
@@ -53,6 +56,7 @@ class Books:
 class Figure:
     per_second: float
     cpu_us: float  # of a transfer, over all processes, the client's too
+    details: dict[str, float] = field(default_factory=dict)  # by column heading
 
 
 class Unavailable(Exception):
@@ -80,6 +84,22 @@ def cpu_seconds(roots: list[int]) -> float:
             at = parents[at]
         total += seconds if at in roots else 0
     return total
+
+
+def event_loop_seconds(pid: int) -> float:
+    """The CPU time of a node's event loop; NaN for a release that does not name that thread."""
+    for thread in Path(f"/proc/{pid}/task").iterdir():
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+            name, _, fields = (thread / "stat").read_text(encoding="utf-8").rpartition(")")
+            if name.endswith("(event-loop"):
+                return sum(map(int, fields.split()[11:13])) / TICKS_PER_S
+    return float("nan")
+
+
+def bytes_written(pid: int) -> int:
+    """To files, in whole pages, as the kernel counts them."""
+    counters = dict(line.split(": ") for line in Path(f"/proc/{pid}/io").read_text(encoding="utf-8").splitlines())
+    return int(counters["write_bytes"])
 
 
 class Contender:
@@ -172,16 +192,27 @@ class PaxLedger(Contender):
         return True
 
     def run(self, load: Load, seconds: int) -> Figure:
-        hot = ["--hot", str(load.hot), "--hot-limited"] if load.hot else []
+        flags = ["--hot", str(load.hot), "--hot-limited"] if load.hot else []
+        flags += ["--ids", "uuid", "--details"] if load.detailed else []
+        nodes = [process.pid for process in self.cluster.processes.values()]
+        details: dict[str, float] = {}
 
         def work() -> tuple[float, float]:
-            result = self.bench("--opened", *hot, "--warmup", f"{WARM_UP_S}s", "--duration", f"{seconds}s", "--batch", str(load.batch),
+            before, written, loops = self.transactions(), sum(map(bytes_written, nodes)), {pid: event_loop_seconds(pid) for pid in nodes}
+            result = self.bench("--opened", *flags, "--warmup", f"{WARM_UP_S}s", "--duration", f"{seconds}s", "--batch", str(load.batch),
                                 "--connections", str(load.in_flight))
             if result["failed"]:
                 raise AssertionError(f"{load}: {result['first_failure']}")
-            rate = float(result["transfers_per_second"])
-            return rate, rate * (seconds + WARM_UP_S)
-        return self.measure([process.pid for process in self.cluster.processes.values()], work)
+            transfers = self.transactions() - before
+            details.update({f"{cut}, ms": result["latency_us"][cut] / 1000 for cut in ("p50", "p99")})
+            details["busiest event loop, CPU us per transfer"] = max(event_loop_seconds(pid) - loops[pid] for pid in nodes) * 1e6 / transfers
+            details["bytes written per transfer and node"] = (sum(map(bytes_written, nodes)) - written) / len(nodes) / transfers
+            return float(result["transfers_per_second"]), transfers
+        figure = self.measure(nodes, work)
+        return Figure(figure.per_second, figure.cpu_us, details)
+
+    def transactions(self) -> float:
+        return float(sum(self.cluster.metric(name, "paxledger_transactions_total") for name in self.cluster.names))
 
 
 class PostgreSql(Contender):
@@ -247,7 +278,7 @@ class PostgreSql(Contender):
         return subprocess.run([f"{self.PROGRAMS}/pg_isready", "-q", "-h", self.folder, "-p", str(self.port)], check=False).returncode == 0
 
     def takes(self, load: Load) -> bool:
-        return True
+        return not load.detailed
 
     def pgbench(self, load: Load, words: list[str]) -> str:
         accounts = self.books.accounts
@@ -351,7 +382,7 @@ class TigerBeetle(Contender):
             self.benchmark(Load(self.BATCH_MAX, 1), books.transfers)
 
     def takes(self, load: Load) -> bool:
-        return load.in_flight <= self.CLIENTS_MAX
+        return load.in_flight <= self.CLIENTS_MAX and not load.detailed
 
     def benchmark(self, load: Load, transfers: int) -> float:
         """It opens accounts of its own each time, before the time that it counts."""

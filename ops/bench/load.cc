@@ -41,6 +41,14 @@ double CpuSeconds() {
   return seconds(usage.ru_utime) + seconds(usage.ru_stime);
 }
 
+/// Version 4 (RFC 9562).
+std::string RandomUuid(Random& random) {
+  const auto bits = [&random](int count) { return random.Below(uint64_t{1} << count); };
+  return absl::StrCat(absl::Hex(bits(32), absl::kZeroPad8), "-", absl::Hex(bits(16), absl::kZeroPad4), "-",
+                      absl::Hex(0x4000 | bits(12)), "-", absl::Hex(0x8000 | bits(14)), "-",
+                      absl::Hex(bits(48), absl::kZeroPad12));
+}
+
 /// A result for each transfer of a call. A call that has none gives kAborted only if it is certain that nothing was booked, and the reason
 /// as `code`.
 std::vector<ItemResult> ResultsOf(const ClientAnswer& answer, size_t transfers) {
@@ -78,7 +86,8 @@ Load::Load(Client& client, LoadOptions options)
     : client_(client),
       options_(std::move(options)),
       random_(options_.seed),
-      ids_(options_.ledger, options_.shards, options_.seed ^ static_cast<uint64_t>(WallMillis())) {
+      ids_(options_.ledger, options_.shards, options_.seed ^ static_cast<uint64_t>(WallMillis())),
+      uuids_(options_.seed ^ static_cast<uint64_t>(WallMillis())) {
   for (uint32_t i = 0; i < options_.accounts + options_.hot; ++i) {
     const bool hot = i >= options_.accounts;
     accounts_.push_back(hot ? absl::StrCat(options_.prefix, "hot:", i - options_.accounts)
@@ -169,7 +178,9 @@ void Load::AppendTransfer(std::string* out, Shape* shape) {
   if (options_.hot > 0) credit = options_.accounts + random_.Below(options_.hot);
   if (options_.hot_limited && random_.Chance(1, 2)) std::swap(debit, credit);
   const bool placed = options_.ids == IdKind::kPlaced;
-  const std::string id = placed ? ids_.Make(accounts_[debit], now_ms_) : ids_.Stem(now_ms_);
+  const std::string id = placed                          ? ids_.Make(accounts_[debit], now_ms_)
+                         : options_.ids == IdKind::kUuid ? RandomUuid(uuids_)
+                                                         : ids_.Stem(now_ms_);
   uint32_t home = shard_of_[debit];
   if (!placed) home = ShardOfTransaction(options_.books_ledger, id, options_.shards).value;
   const bool apart = shard_of_[debit] != shard_of_[credit];
@@ -181,11 +192,18 @@ void Load::AppendTransfer(std::string* out, Shape* shape) {
   shape->credit = static_cast<uint32_t>(credit);
   shape->amount = 1 + random_.Below(kAmountMax);
   if (options_.events != nullptr) shape->id = id;
+  const bool details = options_.details;
+  const std::string reference = details ? absl::StrCat("INV-", random_.Below(1'000'000'000)) : "";
+  const std::string metadata =
+      details ? absl::StrCat(R"({"channel":"web","customer":"cus_)", debit, "\"}") : "";
   AppendTransferJson(out, {.id = id,
                            .debit_account = accounts_[debit],
                            .credit_account = accounts_[credit],
                            .amount = shape->amount,
-                           .asset = options_.asset});
+                           .asset = options_.asset,
+                           .code = details ? "sale" : "",
+                           .reference = reference,
+                           .metadata = metadata});
 }
 
 void Load::SendOne(int64_t due_us, size_t loop) {

@@ -18,7 +18,7 @@
 
 namespace paxledger {
 
-enum class IdKind : uint8_t { kPlaced, kArbitrary };
+enum class IdKind : uint8_t { kPlaced, kArbitrary, kUuid };
 
 struct LoadOptions {
   std::string ledger;
@@ -33,7 +33,8 @@ struct LoadOptions {
       false;  // the hot ones have limits as well, and every transfer goes to or from one of them
   uint32_t shards = 1;
   IdKind ids = IdKind::kPlaced;
-  size_t batch = 1;  // transfers in one request; 1: the single call
+  bool details = false;  // every transfer has a code, a reference and metadata
+  size_t batch = 1;      // transfers in one request; 1: the single call
   size_t connections = 64;
   double rate = 0;  // requests a second in the open loop; 0: closed loop, one request per connection
   /// In the open loop: what is shed is not sent again, and what is due while all connections are busy is not sent.
@@ -109,6 +110,7 @@ class Load {
   const LoadOptions options_;
   Random random_;
   TransferIds ids_;
+  Random uuids_;  // differs between runs with the same seed
   std::vector<std::string> accounts_;
   std::vector<uint32_t> shard_of_;
   LoadResult result_;

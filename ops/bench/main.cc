@@ -24,6 +24,8 @@
 namespace paxledger {
 namespace {
 
+constexpr absl::string_view kIdKindNames[] = {"placed", "arbitrary", "uuid"};  // by IdKind
+
 constexpr std::string_view kName = "ledger-bench";
 constexpr char kHelp[] = R"(ledger-bench [flags]
 
@@ -60,8 +62,10 @@ std::vector<Flag> BenchFlags() {
        "the hot accounts have limits too, and every transfer goes to or from one of them"},
       {"prefix", "TEXT", "bench:", "the prefix of the account ids"},
       {"asset", "CODE/SCALE", "USD/2", "the asset of the accounts"},
-      {"ids", "placed|arbitrary", "placed",
-       "transfer ids: placed in the debit account's shard, as by the client library, or arbitrary"},
+      {"ids", "placed|arbitrary|uuid", "placed",
+       "transfer ids: placed in the debit account's shard (as by the client library), arbitrary, or random "
+       "UUIDs"},
+      {"details", "", "", "give every transfer a code, a reference and metadata"},
       {"warmup", "DURATION", "3s", "how long to run before measuring"},
       {"duration", "DURATION", "15s", "how long to measure"},
       {"transfers", "N", "0",
@@ -115,10 +119,11 @@ absl::StatusOr<LoadOptions> ReadOptions(const Arguments& arguments) {
   options.impatient = arguments.Given("impatient");
   if (options.impatient && options.rate == 0)
     return absl::InvalidArgumentError("--impatient requires --rate");
-  const std::string& ids = arguments.Get("ids");
-  if (ids != "placed" && ids != "arbitrary")
-    return absl::InvalidArgumentError("--ids must be placed or arbitrary");
-  options.ids = ids == "placed" ? IdKind::kPlaced : IdKind::kArbitrary;
+  const auto* ids = std::ranges::find(kIdKindNames, arguments.Get("ids"));
+  if (ids == std::end(kIdKindNames))
+    return absl::InvalidArgumentError("--ids must be placed, arbitrary or uuid");
+  options.ids = static_cast<IdKind>(ids - std::begin(kIdKindNames));
+  options.details = arguments.Given("details");
   const absl::StatusOr<absl::Duration> warmup = arguments.GetDuration("warmup");
   if (!warmup.ok()) return warmup.status();
   options.warmup = *warmup;
@@ -209,7 +214,7 @@ void PrintJson(const Report& r) {
       R"({"loop":"%s","connections":%d,"rate":%g,"batch":%d,"ids":"%s","accounts":%d,"shards":%d,"warmup_s":%g,)"
       R"("duration_s":%g,"requests":%d,"requests_per_second":%.1f,"transfers":%d,"transfers_per_second":%.1f,)",
       r.options.rate > 0 ? "open" : "closed", r.options.connections, r.options.rate, r.options.batch,
-      r.options.ids == IdKind::kPlaced ? "placed" : "arbitrary", r.options.accounts, r.options.shards,
+      kIdKindNames[static_cast<size_t>(r.options.ids)], r.options.accounts, r.options.shards,
       absl::ToDoubleSeconds(r.options.warmup), r.result.seconds, r.result.requests,
       static_cast<double>(r.result.requests) / r.result.seconds, r.result.transfers, r.rate());
   absl::StrAppendFormat(
@@ -231,7 +236,7 @@ void PrintTable(const Report& r) {
       "%s loop, %d connections, %s", r.options.rate > 0 ? "open" : "closed", r.options.connections,
       r.options.batch == 1 ? "single transfers" : absl::StrCat("batches of ", r.options.batch));
   if (r.options.rate > 0) absl::StrAppendFormat(&shape, ", %g requests/s scheduled", r.options.rate);
-  Say("%s, %s ids, %s accounts, %.0f s\n\n", shape, r.options.ids == IdKind::kPlaced ? "placed" : "arbitrary",
+  Say("%s, %s ids, %s accounts, %.0f s\n\n", shape, kIdKindNames[static_cast<size_t>(r.options.ids)],
       Grouped(r.options.accounts), r.result.seconds);
   Table table({"metric", "value"});
   table.Add({"transfers per second", Grouped(static_cast<uint64_t>(r.rate()))});

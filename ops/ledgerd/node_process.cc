@@ -1,5 +1,6 @@
 #include "ops/ledgerd/node_process.h"
 
+#include <pthread.h>
 #include <unistd.h>
 
 #include <boost/asio/executor_work_guard.hpp>
@@ -449,7 +450,10 @@ std::optional<Failure> NodeProcess::Parts::Recover() {
     return Failure{NodeExit::kData, absl::StrCat(recovered.message(), kRejoinHint)};
   }
   if (!recovered.ok()) return FailureOf(recovered, NodeExit::kMachine);
-  strand_ = std::thread([this] { turns_.Run(context_); });
+  strand_ = std::thread([this] {
+    (void)pthread_setname_np(pthread_self(), "event-loop");  // for top and profilers
+    turns_.Run(context_);
+  });
   started.get_future().wait();
   return std::nullopt;
 }

@@ -3,6 +3,7 @@
 import csv
 import os
 import unittest
+import uuid
 
 from cluster import Cluster
 
@@ -29,6 +30,18 @@ class Bench(unittest.TestCase):
                 with open(events, newline="", encoding="utf-8") as file:
                     told += sum(int(row["amount"]) for row in csv.DictReader(file) if row["outcome"] == "posted")
                 self.assertEqual(debits(), told, f"at {rate} a second")
+
+    def test_uuids_and_details_are_booked_and_a_repeated_seed_is_no_replay(self):
+        with Cluster() as cluster:
+            cluster.start()
+            cluster.wait_ready()
+            for _ in range(2):
+                cluster.ledgerctl("--accounts", "20", "--warmup", "1ms", "--connections", "1", "--batch", "10", "--transfers", "10", "--seed", "1",
+                                  "--ids", "uuid", "--details", program="ledger-bench")
+            transfers = cluster.call("dc1", "GET", "/v1/ledgers/main/transfers?code=sale&limit=100")[1]["data"]
+            self.assertEqual([uuid.UUID(transfer["id"]).version for transfer in transfers], [4] * 20)
+            self.assertEqual(len({transfer["reference"] for transfer in transfers}), 10)
+            self.assertEqual({transfer["metadata"]["channel"] for transfer in transfers}, {"web"})
 
 
 if __name__ == "__main__":
