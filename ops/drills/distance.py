@@ -40,8 +40,8 @@ class DistantLab(Lab):
         pass
 
     def bench(self, node: str, *flags: object) -> Any:
-        return json.loads(run("ledger-bench", "--json", "--endpoints", self.doors[node], "--no-discovery", "--accounts", 1000, "--warmup", "1s", *flags,
-                              environment=self.environment))
+        return json.loads(run("ledger-bench", "--json", "--endpoints", self.doors[node], "--no-discovery", "--accounts", 1000, "--warmup", "1s",
+                              *flags, environment=self.environment))
 
 
 def print_row(lab: DistantLab, when: str, shard: int, seconds: int) -> None:
