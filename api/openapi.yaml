@@ -5915,6 +5915,7 @@ components:
         state: {$ref: "#/components/schemas/TableBytes"}
         queues: {$ref: "#/components/schemas/TableBytes"}
         tables: {$ref: "#/components/schemas/TableBytes"}
+        history: {$ref: "#/components/schemas/TableBytes"}
     DiskStanding:
       description: |
         Whether the disk has every write that the node ever acknowledged. The node votes on payments only when this is `good`. `set_back` means that the

@@ -17,6 +17,17 @@ void AppendLittle(std::string* out, T v) {
   out->append(raw, sizeof(T));
 }
 
+// Not inlined, so that writing to a buffer stays a few instructions.
+[[gnu::noinline]] void AppendToString(std::string* out, std::string_view bytes) { out->append(bytes); }
+
+template <size_t kMost, class Store>
+[[gnu::noinline]] void AppendStored(std::string* out, Store store) {
+  char raw[kMost];
+  const size_t size = store(raw);
+  if (size == 1) return out->push_back(raw[0]);
+  out->append(raw, size);
+}
+
 template <class T>
 T ReadLittle(std::string_view raw) {
   T v;
@@ -26,18 +37,50 @@ T ReadLittle(std::string_view raw) {
 
 }  // namespace
 
-void ByteWriter::U16(uint16_t v) { AppendLittle(out_, v); }
-void ByteWriter::U32(uint32_t v) { AppendLittle(out_, v); }
-void ByteWriter::U64(uint64_t v) { AppendLittle(out_, v); }
-void ByteWriter::U128(Uint128 v) { AppendLittle(out_, v); }
+template <size_t kMost, class Store>
+void ByteWriter::Append(Store store) {
+  if (buffer_ != nullptr) return buffer_->Advance(store(buffer_->Room(kMost)));
+  AppendStored<kMost>(out_, store);
+}
 
-void ByteWriter::Varint(uint64_t v) {
-  if (v < 0x80) return U8(static_cast<uint8_t>(v));
-  char raw[10];
-  size_t size = 0;
-  for (; v >= 0x80; v >>= 7) raw[size++] = static_cast<char>(v | 0x80);
-  raw[size++] = static_cast<char>(v);
-  out_->append(raw, size);
+template <class T>
+void ByteWriter::Fixed(T v) {
+  Append<sizeof(T)>([v](char* to) {
+    std::memcpy(to, &v, sizeof(T));
+    return sizeof(T);
+  });
+}
+
+void ByteWriter::AppendByte(uint8_t v) { out_->push_back(static_cast<char>(v)); }
+void ByteWriter::U16(uint16_t v) { Fixed(v); }
+void ByteWriter::U32(uint32_t v) { Fixed(v); }
+void ByteWriter::U64(uint64_t v) { Fixed(v); }
+void ByteWriter::U128(Uint128 v) { Fixed(v); }
+
+void ByteWriter::LongVarint(uint64_t v) {
+  Append<10>([v](char* to) mutable {
+    size_t size = 0;
+    for (; v >= 0x80; v >>= 7) to[size++] = static_cast<char>(v | 0x80);
+    to[size] = static_cast<char>(v);
+    return size + 1;
+  });
+}
+
+void ByteWriter::Trimmed(Uint128 v) {
+  Append<1 + sizeof(v)>([v](char* to) {
+    const auto high = static_cast<uint64_t>(v >> 64);
+    const auto bits =
+        static_cast<size_t>(high != 0 ? 64 + std::bit_width(high) : std::bit_width(static_cast<uint64_t>(v)));
+    const size_t size = (bits + 7) / 8;
+    to[0] = static_cast<char>(size);
+    std::memcpy(to + 1, &v, sizeof(v));
+    return size + 1;
+  });
+}
+
+void ByteWriter::Raw(std::string_view v) {
+  if (buffer_ != nullptr) return buffer_->Append(v);
+  AppendToString(out_, v);
 }
 
 void ByteWriter::Bytes(std::string_view v) {
@@ -45,20 +88,6 @@ void ByteWriter::Bytes(std::string_view v) {
   Raw(v);
 }
 
-std::string_view ByteReader::Raw(size_t n) {
-  if (!ok_ || in_.size() < n) {
-    ok_ = false;
-    return {};
-  }
-  std::string_view taken = in_.substr(0, n);
-  in_.remove_prefix(n);
-  return taken;
-}
-
-uint8_t ByteReader::U8() {
-  std::string_view raw = Raw(1);
-  return ok_ ? static_cast<uint8_t>(raw[0]) : uint8_t{0};
-}
 uint16_t ByteReader::U16() {
   std::string_view raw = Raw(2);
   return ok_ ? ReadLittle<uint16_t>(raw) : uint16_t{0};
@@ -76,16 +105,19 @@ Uint128 ByteReader::U128() {
   return ok_ ? ReadLittle<Uint128>(raw) : 0;
 }
 
-uint64_t ByteReader::Varint() {
+uint64_t ByteReader::LongVarint() {
   uint64_t v = 0;
-  for (int shift = 0; shift < 64; shift += 7) {
-    uint8_t byte = U8();
-    if (!ok_) return 0;
+  const std::string_view bytes = in_.substr(0, ok_ ? 10 : 0);
+  for (size_t i = 0; i < bytes.size(); ++i) {
+    const auto byte = static_cast<uint8_t>(bytes[i]);
+    v |= static_cast<uint64_t>(byte & 0x7f) << (7 * i);
+    if ((byte & 0x80) != 0) continue;
+    in_.remove_prefix(i + 1);
     // The tenth byte holds one bit; a last byte of zero would be a second encoding of a shorter number.
-    if ((shift == 63 && byte > 1) || (shift > 0 && byte == 0)) break;
-    v |= static_cast<uint64_t>(byte & 0x7f) << shift;
-    if ((byte & 0x80) == 0) return v;
+    ok_ = (i < 9 || byte <= 1) && (i == 0 || byte != 0);
+    return ok_ ? v : 0;
   }
+  in_.remove_prefix(bytes.size());
   ok_ = false;
   return 0;
 }

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "absl/strings/string_view.h"
+#include "base/bulk/byte_buffer.h"
 
 namespace paxledger {
 
@@ -14,25 +15,41 @@ __extension__ using Uint128 = unsigned __int128;
 inline absl::string_view ToAbsl(std::string_view s) { return {s.data(), s.size()}; }
 inline std::string_view ToStd(absl::string_view s) { return {s.data(), s.size()}; }
 
-/// Appends to a string in the canonical encoding: fixed-width integers little-endian, byte strings with a varint length.
+/// Appends to a string or a buffer in the canonical encoding: fixed-width integers little-endian, byte strings with a varint length.
 /// Format:  docs/formats.md#canonical-encoding
 class ByteWriter {
  public:
   explicit ByteWriter(std::string* out) : out_(out) {}
-  void U8(uint8_t v) { out_->push_back(static_cast<char>(v)); }
+  explicit ByteWriter(ByteBuffer* out) : buffer_(out) {}
+  void U8(uint8_t v) {
+    if (buffer_ == nullptr) return AppendByte(v);
+    *buffer_->Room(1) = static_cast<char>(v);
+    buffer_->Advance(1);
+  }
   void U16(uint16_t v);
   void U32(uint32_t v);
   void U64(uint64_t v);
   void I64(int64_t v) { U64(static_cast<uint64_t>(v)); }
   void U128(Uint128 v);
-  void Varint(uint64_t v);
+  void Varint(uint64_t v) { v < 0x80 ? U8(static_cast<uint8_t>(v)) : LongVarint(v); }
+  /// The number of significant bytes, then these bytes.
+  void Trimmed(Uint128 v);
   /// Varint length, then the bytes.
   void Bytes(std::string_view v);
   /// The bytes alone; the reader must know how many.
-  void Raw(std::string_view v) { out_->append(v.data(), v.size()); }
+  void Raw(std::string_view v);
 
  private:
-  std::string* out_;
+  void AppendByte(uint8_t v);
+  void LongVarint(uint64_t v);
+  /// `store` writes up to `kMost` bytes at an address, and returns how many of them count.
+  template <size_t kMost, class Store>
+  void Append(Store store);
+  template <class T>
+  void Fixed(T v);
+
+  std::string* out_ = nullptr;
+  ByteBuffer* buffer_ = nullptr;  // instead of `out_`
 };
 
 /// Reads the canonical encoding. A read past the end, or a varint that is too long, makes `ok()` false for good, and
@@ -40,16 +57,25 @@ class ByteWriter {
 class ByteReader {
  public:
   explicit ByteReader(std::string_view in) : in_(in) {}
-  uint8_t U8();
+  uint8_t U8() {
+    const std::string_view raw = Raw(1);
+    return raw.empty() ? uint8_t{0} : static_cast<uint8_t>(raw[0]);
+  }
   uint16_t U16();
   uint32_t U32();
   uint64_t U64();
   int64_t I64() { return static_cast<int64_t>(U64()); }
   Uint128 U128();
-  uint64_t Varint();
+  uint64_t Varint() { return !in_.empty() && static_cast<uint8_t>(in_[0]) < 0x80 ? U8() : LongVarint(); }
   /// Points into the input.
   std::string_view Bytes();
-  std::string_view Raw(size_t n);
+  std::string_view Raw(size_t n) {
+    if (in_.size() < n) ok_ = false;
+    if (!ok_) return {};
+    const std::string_view taken = in_.substr(0, n);
+    in_.remove_prefix(n);
+    return taken;
+  }
   /// Marks the input as malformed, for a value that a caller finds out of range.
   void Fail() { ok_ = false; }
   bool ok() const { return ok_; }
@@ -58,6 +84,8 @@ class ByteReader {
   size_t remaining() const { return in_.size(); }
 
  private:
+  uint64_t LongVarint();
+
   std::string_view in_;
   bool ok_ = true;
 };

@@ -63,38 +63,59 @@ std::array<uint64_t, 4> Limbs(const Digest& d) {
   std::memcpy(limbs.data(), d.bytes.data(), sizeof(limbs));
   return limbs;
 }
-}  // namespace
 
-void MultisetDigest::Add(const Digest& element) {
+void AddTo(std::array<uint64_t, 4>& sum, const Digest& element) {
   Uint128 carry = 0;
   std::array<uint64_t, 4> limbs = Limbs(element);
   for (size_t i = 0; i < 4; ++i) {
-    carry += sum_[i];
+    carry += sum[i];
     carry += limbs[i];
-    sum_[i] = static_cast<uint64_t>(carry);
+    sum[i] = static_cast<uint64_t>(carry);
     carry >>= 64;
   }
 }
 
-void MultisetDigest::Remove(const Digest& element) {
+void SubtractFrom(std::array<uint64_t, 4>& sum, const Digest& element) {
   uint64_t borrow = 0;
   std::array<uint64_t, 4> limbs = Limbs(element);
   for (size_t i = 0; i < 4; ++i) {
     Uint128 take = static_cast<Uint128>(limbs[i]) + borrow;
-    borrow = take > sum_[i] ? 1 : 0;
-    sum_[i] -= static_cast<uint64_t>(take);
+    borrow = take > sum[i] ? 1 : 0;
+    sum[i] -= static_cast<uint64_t>(take);
   }
 }
 
+}  // namespace
+
+void MultisetDigest::Add(const Digest& element) { AddTo(sum_, element); }
+void MultisetDigest::Remove(const Digest& element) { SubtractFrom(sum_, element); }
+
+void MultisetDigest::Settle() const {
+  std::array<Digest, Sha256Batch::kFull> room;
+  const std::span<Digest> added(room.data(), added_.size());
+  added_.Finish(added);
+  for (const Digest& element : added) AddTo(sum_, element);
+  const std::span<Digest> removed(room.data(), removed_.size());
+  removed_.Finish(removed);
+  for (const Digest& element : removed) SubtractFrom(sum_, element);
+}
+
 Digest MultisetDigest::value() const {
+  Settle();
   Digest d;
   std::memcpy(d.bytes.data(), sum_.data(), d.bytes.size());
   return d;
 }
 
-void MultisetDigest::set_value(const Digest& value) { sum_ = Limbs(value); }
+void MultisetDigest::set_value(const Digest& value) {
+  Settle();
+  sum_ = Limbs(value);
+}
 
 uint64_t Checksum64(std::string_view bytes) { return XXH3_64bits(bytes.data(), bytes.size()); }
+uint64_t SeededHash64(uint64_t seed, std::string_view bytes) {
+  return XXH3_64bits_withSeed(bytes.data(), bytes.size(), seed);
+}
 uint64_t PlacementHash64(std::string_view bytes) { return XXH64(bytes.data(), bytes.size(), 0); }
 
 }  // namespace paxledger

@@ -8,6 +8,8 @@
 #include <string_view>
 #include <utility>
 
+#include "base/bulk/sha256_batch.h"
+
 namespace paxledger {
 
 /// A SHA-256 value. All zeros means "none".
@@ -43,16 +45,42 @@ class MultisetDigest {
   Digest Element(std::string_view element) const { return Sha256(key_, element); }
   void Add(const Digest& element);
   void Remove(const Digest& element);
+  /// Adds the hash of the element that `write` writes to a ByteWriter, like `Add(Element(...))`. Hashes are computed in batches.
+  template <class Write>
+  void AddWritten(Write write) {
+    Enqueue(&added_, write);
+    if (added_.size() == Sha256Batch::kFull) Settle();
+  }
+  template <class Write>
+  void RemoveWritten(Write write) {
+    Enqueue(&removed_, write);
+    if (removed_.size() == Sha256Batch::kFull) Settle();
+  }
+  /// Lets `batch` compute `Element` of what `write` writes.
+  template <class Write>
+  void Enqueue(Sha256Batch* batch, Write write) const {
+    batch->Add([&](ByteWriter& out) {
+      out.Raw(key_);
+      write(out);
+    });
+  }
   Digest value() const;
   void set_value(const Digest& value);
 
  private:
+  /// Moves the waiting elements into the sum, which leaves `value` as it is.
+  void Settle() const;
+
   std::string key_;
-  std::array<uint64_t, 4> sum_{};  // little-endian limbs
+  mutable Sha256Batch added_;
+  mutable Sha256Batch removed_;
+  mutable std::array<uint64_t, 4> sum_{};  // little-endian limbs
 };
 
 /// XXH3-64, for checksums of stored rows; no defence against malice.
 uint64_t Checksum64(std::string_view bytes);
+/// XXH3-64 with a seed. Stored indexes depend on its values.
+uint64_t SeededHash64(uint64_t seed, std::string_view bytes);
 /// XXH64 with seed 0: the fixed hash that places keys on shards. Golden-tested; never change it.
 uint64_t PlacementHash64(std::string_view bytes);
 

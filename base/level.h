@@ -5,7 +5,7 @@
 namespace paxledger {
 
 /// What is stored and sent has one number for all of its formats, the level (docs/formats.md#levels): the highest that this release knows.
-inline constexpr uint32_t kLevelMax = 10;
+inline constexpr uint32_t kLevelMax = 11;
 /// From which on ledgers may stay together (ADR 0021).
 inline constexpr uint32_t kLevelOfTogether = 3;
 /// From which on the directory holds settings and the records of drills (ADR 0025).
@@ -24,6 +24,8 @@ inline constexpr uint32_t kLevelOfCharts = 9;
 /// From this level, sources count the credits of earlier legs, spending limits count whole orders, and the capture of a pending refund is
 /// dated like a refund (orders.md rules 5, 6 and 8).
 inline constexpr uint32_t kLevelOfOrderChecks = 10;
+/// From this level, history is written once into its own table, and finished ids are in the id store (ADR 0043).
+inline constexpr uint32_t kLevelOfHistory = 11;
 
 /// Of a process: it speaks no level below the one that is in force in its cluster, and none above what its release knows. A release that
 /// says nothing of it knows level 1.

@@ -58,6 +58,22 @@ Digest NodeHash(const Digest& left, const Digest& right) {
   return Sha256(std::string_view(bytes.data(), bytes.size()));
 }
 
+Digest FoldHashes(std::string_view hashes, Sha256Batch* batch) {
+  constexpr size_t kPairBytes = 2 * sizeof(Digest);
+  std::vector<Digest> parents(hashes.size() / kPairBytes);
+  while (hashes.size() >= kPairBytes) {
+    for (size_t at = 0; at < hashes.size(); at += kPairBytes) {
+      batch->Add([&](ByteWriter& out) {
+        out.U8(1);
+        out.Raw(hashes.substr(at, kPairBytes));
+      });
+    }
+    batch->Finish(parents);
+    hashes = {reinterpret_cast<const char*>(parents.data()), hashes.size() / 2};
+  }
+  return Digest::FromRaw(hashes);
+}
+
 absl::StatusOr<Digest> Root(const Subtrees& subtrees, uint64_t size) {
   if (size == 0) return Sha256({});
   return RangeHash(subtrees, 0, size);

@@ -17,6 +17,16 @@ using Path = std::vector<Digest>;  // from the leaves upwards
 
 Digest LeafHash(std::string_view leaf);
 Digest NodeHash(const Digest& left, const Digest& right);
+/// Lets `batch` compute the LeafHash of what `write` writes to a ByteWriter.
+template <class Write>
+void EnqueueLeaf(Sha256Batch* batch, Write write) {
+  batch->Add([&](ByteWriter& out) {
+    out.U8(0);
+    write(out);
+  });
+}
+/// The root above the concatenated `hashes`, whose number is a power of two. `batch` is empty before and after.
+Digest FoldHashes(std::string_view hashes, Sha256Batch* batch);
 
 /// The hash over the 2^level leaves from `number`·2^level on, all of which the tree has.
 using Subtrees = std::function<absl::StatusOr<Digest>(uint32_t level, uint64_t number)>;

@@ -1,7 +1,6 @@
 #include "ledger/encoding.h"
 
 #include <algorithm>
-#include <bit>
 #include <cstring>
 
 #include "base/check.h"
@@ -51,11 +50,22 @@ std::string_view ReadBounded(ByteReader& in, size_t bytes_max) {
   return bytes;
 }
 
+bool HasSpaceOrControl(std::string_view text) {
+  uint64_t word = 0;
+  if (text.size() < sizeof(word)) return std::ranges::any_of(text, [](unsigned char c) { return c <= ' '; });
+  // Eight bytes at a time: the subtraction sets a clear top bit only if some byte is too low.
+  constexpr uint64_t kEachByte = UINT64_MAX / 255;
+  uint64_t borrowed = 0;
+  for (size_t at = 0; at < text.size(); at += sizeof(word)) {
+    std::memcpy(&word, &text[std::min(at, text.size() - sizeof(word))], sizeof(word));
+    borrowed |= (word - kEachByte * (' ' + 1)) & ~word;
+  }
+  return (borrowed & kEachByte * 0x80) != 0;
+}
+
 std::string_view ReadPrintable(ByteReader& in, size_t bytes_max) {
   std::string_view id = ReadBounded(in, bytes_max);
-  for (char c : id) {
-    if (static_cast<unsigned char>(c) <= 0x20) in.Fail();
-  }
+  if (HasSpaceOrControl(id)) in.Fail();
   return id;
 }
 
@@ -308,8 +318,9 @@ void ReadSpecFields(ByteReader& in, AccountSpec* spec) {
 
 void WriteTransfer(ByteWriter& out, const Transaction& transaction, size_t index) {
   const Transfer& t = transaction.transfers[index];
-  bool derived =
-      t.id.empty() || t.id == DerivedTransferId(transaction.id, index, transaction.transfers.size());
+  const size_t count = transaction.transfers.size();
+  const bool derived = t.id.empty() || (count == 1 ? t.id == transaction.id
+                                                   : t.id == DerivedTransferId(transaction.id, index, count));
   unsigned flags = (derived ? 0u : kHasId) | (t.asset.empty() ? 0u : kHasAsset) |
                    (t.effective_at_us == 0 ? 0u : kHasEffectiveAt) | (t.code.empty() ? 0u : kHasCode) |
                    (t.reference.empty() ? 0u : kHasReference) | (t.metadata.empty() ? 0u : kHasMetadata);
@@ -330,8 +341,7 @@ void WriteTransfer(ByteWriter& out, const Transaction& transaction, size_t index
   if (flags & kHasExtras) WriteTransferExtras(out, *t.extras);
 }
 
-TransferView ReadTransfer(ByteReader& in, std::string_view derived_id) {
-  TransferView t;
+void ReadTransfer(ByteReader& in, std::string_view derived_id, TransferView& t) {
   uint8_t flags = in.U8();
   t.debit_account = ReadId(in);
   t.credit_account = ReadId(in);
@@ -350,7 +360,6 @@ TransferView ReadTransfer(ByteReader& in, std::string_view derived_id) {
   if (flags & kHasMetadata) t.metadata = ReadBounded(in, limits::kMetadataBytesMax);
   if (flags & kIsSpecial) ReadSpecialFields(in, &t);
   if (flags & kHasExtras) t.extras = Boxed(ReadTransferExtras(in));
-  return t;
 }
 
 }  // namespace
@@ -391,16 +400,7 @@ Transaction TransactionView::Own() const {
   return owned;
 }
 
-void WriteAmount(ByteWriter& out, Amount amount) {
-  auto low = static_cast<uint64_t>(amount);
-  auto high = static_cast<uint64_t>(amount >> 64);
-  size_t bits = static_cast<size_t>(high != 0 ? 64 + std::bit_width(high) : std::bit_width(low));
-  size_t n = (bits + 7) / 8;
-  char raw[17];
-  raw[0] = static_cast<char>(n);
-  std::memcpy(raw + 1, &amount, 16);  // little-endian machines only, as base/bytes.cc asserts
-  out.Raw({raw, n + 1});
-}
+void WriteAmount(ByteWriter& out, Amount amount) { amount == 0 ? out.U8(0) : out.Trimmed(amount); }
 
 Amount ReadAmount(ByteReader& in) {
   uint8_t n = in.U8();
@@ -532,7 +532,7 @@ void ReadTransaction(ByteReader& in, TransactionView* view) {
   std::string derived;
   for (uint64_t i = 0; i < count && in.ok(); ++i) {
     if (count > 1) derived = DerivedTransferId(view->id, i, count);
-    view->transfers.push_back(ReadTransfer(in, count > 1 ? std::string_view(derived) : view->id));
+    ReadTransfer(in, count > 1 ? std::string_view(derived) : view->id, view->transfers.emplace_back());
     if (!IsSound(view->transfers.back(), count == 1)) in.Fail();
   }
   if (before - in.remaining() > limits::kTransactionBytesMax || !GoTogether(*view)) in.Fail();

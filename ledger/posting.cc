@@ -29,20 +29,29 @@ void Take(Amount& sum, Amount amount) {
   sum -= amount;
 }
 
+/// The amounts of a leg, as they count for spending limits or for the account's totals.
+struct Movement {
+  Amount amount;
+  Amount held;
+  Amount released;
+};
+
 /// The part of the amount that was pending before.
-Amount FromHold(const Leg& leg) { return std::min(leg.amount, leg.released); }
-Amount Spent(const Leg& leg) { return leg.amount - FromHold(leg) + leg.held; }
-Amount Freed(const Leg& leg) { return leg.released - FromHold(leg); }
+Amount FromHold(const Movement& leg) { return std::min(leg.amount, leg.released); }
+Amount Spent(const Movement& leg) { return leg.amount - FromHold(leg) + leg.held; }
+Amount Freed(const Movement& leg) { return leg.released - FromHold(leg); }
 
 /// What `leg` does to the totals of its own account.
-Leg OnTotals(const Leg& leg) { return leg.netted ? Leg{leg.side, leg.amount, 0, leg.covered} : leg; }
+Movement OnTotals(const Leg& leg) {
+  return {leg.amount, leg.netted ? 0 : leg.held, leg.netted ? leg.covered : leg.released};
+}
 
 /// What was voted on in an earlier window is nothing to this one (corrections.md rule 11).
-void InItsWindows(Account& account, const Leg& leg, void (*change)(SpendingWindow&, const Leg&)) {
+void InItsWindows(Account& account, const Leg& leg, void (*change)(SpendingWindow&, const Movement&)) {
   if (leg.counts_at == LogTime{} || !account.windows.any()) return;
   SpendingWindows& windows = account.windows.Edit();
   for (SpendingWindow* window : {&windows.day, &windows.month}) {
-    if (leg.counts_at >= window->since) change(*window, leg);
+    if (leg.counts_at >= window->since) change(*window, {leg.amount, leg.held, leg.released});
   }
 }
 
@@ -50,50 +59,55 @@ void InItsWindows(Account& account, const Leg& leg, void (*change)(SpendingWindo
 
 Amount AddedInDoubt(const Leg& leg) { return Spent(OnTotals(leg)); }
 
-void Reserve(Account& account, Leg leg) {
-  InItsWindows(account, leg, [](SpendingWindow& window, const Leg& counted) {
+void Reserve(Account& account, const Leg& leg) {
+  InItsWindows(account, leg, [](SpendingWindow& window, const Movement& counted) {
     window.in_doubt += Spent(counted);
     window.freed += Freed(counted);
   });
-  leg = OnTotals(leg);
+  const Movement moved = OnTotals(leg);
   HoldsInDoubt& holds = HoldsOf(account, leg.side);
-  holds.posted += FromHold(leg);
-  holds.freed += Freed(leg);
-  holds.held += leg.held;
+  holds.posted += FromHold(moved);
+  holds.freed += Freed(moved);
+  holds.held += moved.held;
   Amount& sum = InDoubt(account, leg.side);
-  sum += Spent(leg);
-  Check(sum >= Spent(leg), "reservations were judged not to overflow");
+  sum += Spent(moved);
+  Check(sum >= Spent(moved), "reservations were judged not to overflow");
 }
 
-void Release(Account& account, Leg leg) {
-  InItsWindows(account, leg, [](SpendingWindow& window, const Leg& counted) {
+void Release(Account& account, const Leg& leg) {
+  InItsWindows(account, leg, [](SpendingWindow& window, const Movement& counted) {
     Take(window.in_doubt, Spent(counted));
     Take(window.freed, Freed(counted));
   });
-  leg = OnTotals(leg);
+  const Movement moved = OnTotals(leg);
   HoldsInDoubt& holds = HoldsOf(account, leg.side);
-  Take(holds.posted, FromHold(leg));
-  Take(holds.freed, Freed(leg));
-  Take(holds.held, leg.held);
-  Take(InDoubt(account, leg.side), Spent(leg));
+  Take(holds.posted, FromHold(moved));
+  Take(holds.freed, Freed(moved));
+  Take(holds.held, moved.held);
+  Take(InDoubt(account, leg.side), Spent(moved));
 }
 
-void Post(Account& account, Leg leg) {
-  if (Bug("limit.old_window_gives_room") && Freed(leg) != 0) leg.counts_at = LogTime{INT64_MAX};
-  InItsWindows(account, leg, [](SpendingWindow& window, const Leg& counted) {
+void Post(Account& account, const Leg& leg) {
+  if (Bug("limit.old_window_gives_room") && leg.released > leg.amount &&
+      leg.counts_at != LogTime{INT64_MAX}) {
+    Leg recounted = leg;
+    recounted.counts_at = LogTime{INT64_MAX};
+    return Post(account, recounted);
+  }
+  InItsWindows(account, leg, [](SpendingWindow& window, const Movement& counted) {
     window.spent = window.spent - std::min(window.spent, Freed(counted)) + Spent(counted);
   });
-  leg = OnTotals(leg);
+  const Movement moved = OnTotals(leg);
   Amount& pending = Pending(account, leg.side);
-  Check(pending >= leg.released, "what is released was held");
-  pending = pending - leg.released + leg.held;
-  Check(pending >= leg.held, "holds were judged not to overflow");
+  Check(pending >= moved.released, "what is released was held");
+  pending = pending - moved.released + moved.held;
+  Check(pending >= moved.held, "holds were judged not to overflow");
   Amount& sum = Posted(account, leg.side);
-  sum += leg.amount;
-  Check(sum >= leg.amount, "postings were judged not to overflow");
+  sum += moved.amount;
+  Check(sum >= moved.amount, "postings were judged not to overflow");
 }
 
-void PostToClearing(Account& account, Leg leg) {
+void PostToClearing(Account& account, const Leg& leg) {
   Posted(account, leg.side) += leg.amount;
   Pending(account, leg.side) += leg.held - leg.released;
 }

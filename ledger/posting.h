@@ -32,14 +32,14 @@ inline Leg Decided(Leg leg, Amount amount) {
 Amount AddedInDoubt(const Leg& leg);
 
 /// Counts `leg` among the reservations in doubt (transactions.md rule 6).
-void Reserve(Account& account, Leg leg);
+void Reserve(Account& account, const Leg& leg);
 /// Takes it out again: it became a posting, or nothing.
-void Release(Account& account, Leg leg);
+void Release(Account& account, const Leg& leg);
 
 /// Books `leg` on an account whose limits were judged.
-void Post(Account& account, Leg leg);
+void Post(Account& account, const Leg& leg);
 /// Books `leg` on a clearing account, which nothing limits: its totals, like the sums of a shard, count
 /// modulo 2^128.
-void PostToClearing(Account& account, Leg leg);
+void PostToClearing(Account& account, const Leg& leg);
 
 }  // namespace paxledger

@@ -12,7 +12,9 @@ paxledger_library(txn_core
     shard/state/state_rows.cc shard/state/state_rows_check.cc shard/tables/statement_scan.cc shard/tables/statement_table.cc
     shard/tables/transfer_index.cc shard/tables/transfer_tree.cc shard/tables/try_table.cc write/recovery_token.cc
     shard/tables/account_snapshot.cc shard/tables/class_totals.cc shard/tables/recent_changes.cc shard/tables/recent_lookups.cc
-    shard/state/key_order.cc)
+  GROUP PLANTED
+    shard/state/history_layout.cc shard/state/history_writer.cc shard/id_store/id_block.cc shard/id_store/id_run.cc shard/id_store/id_store.cc
+    shard/id_store/id_store_check.cc shard/id_store/id_store_update.cc shard/id_store/run_filter.cc shard/read_ahead.cc)
 target_link_libraries(txn_core PUBLIC ledger_core replication_core cluster_directory replication_models)
 
 # Messages between nodes about transactions.

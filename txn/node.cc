@@ -62,6 +62,7 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       planner_(node_, settler_, coordinator_),
       indexer_(node_),
       lookup_backfill_(node_),
+      conversion_watch_(node_),
       searcher_(node_, {settler_, follow_ups_, reader_, rules_, indexer_}),
       bulk_reader_(node_, transaction_reader_),
       originals_(bulk_reader_),
@@ -113,6 +114,7 @@ void Node::Start() {
     planner_.Look(shard);
     indexer_.Look(shard);
     lookup_backfill_.Look(shard);
+    conversion_watch_.Look(shard);
     closer_.Look(shard);
     class_totals_.Look(shard);
   }));

@@ -18,6 +18,7 @@
 #include "txn/context/node_context.h"
 #include "txn/days/day_books.h"
 #include "txn/days/period_closer.h"
+#include "txn/index/conversion_watch.h"
 #include "txn/index/indexer.h"
 #include "txn/index/lookup_backfill.h"
 #include "txn/index/searcher.h"
@@ -195,6 +196,7 @@ class Node : public LedgerService {
   Planner planner_;
   Indexer indexer_;
   LookupBackfill lookup_backfill_;
+  ConversionWatch conversion_watch_;
   Searcher searcher_;
   BulkReader bulk_reader_;
   Originals originals_;

@@ -54,6 +54,9 @@ class NodeCluster {
     void set_ledger(StateMachine& ledger) { ledger_ = &ledger; }
     LogIndex applied() const override;
     void Apply(LogIndex index, const Envelope& entry, const Digest& value_digest) override;
+    bool ReadAhead(std::string_view value, absl::AnyInvocable<void()> done) override {
+      return ledger_->ReadAhead(value, std::move(done));
+    }
     Digest journal() const override { return ledger_->journal(); }
     void Checkpoint(absl::AnyInvocable<void()> done) override { ledger_->Checkpoint(std::move(done)); }
     absl::StatusOr<CheckpointMark> CheckpointIn(EngineSnapshot& rows) const override {

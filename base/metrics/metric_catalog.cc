@@ -155,6 +155,8 @@ constexpr MetricSpec kMetrics[] = {
     {"settings_ignored", "settings", "Settings that are unknown to this release or out of range"},
     {"shard_time_ahead_us", "microseconds",
      "How far the latest time of any shard is ahead of the wall clock"},
+    {"shards_converting", "shards",
+     "Shards whose history this node is still moving to the layout of format level 11"},
     {"shards_distrusted", "shards", "Shards that this node does not serve because its copy was wrong"},
     {"shards_diverged", "shards", "Shards whose replicas differ now"},
     {"shards_moving", "shards", "Shards that this node is moving"},

@@ -157,9 +157,9 @@ class PaxLedger(Contender):
 
     name = "PaxLedger"
 
-    def __init__(self, shards: int = 12, spread: bool = False) -> None:
+    def __init__(self, shards: int = 12, spread: bool = False, memory_mib: int = 0) -> None:
         super().__init__()
-        self.cluster = Cluster(shards=shards, spread=spread)
+        self.cluster = Cluster(shards=shards, spread=spread, extra_config={"memory_mib": memory_mib} if memory_mib else None)
         self.books = Books(0, 0)
 
     def __exit__(self, *_: object) -> None:
@@ -385,19 +385,21 @@ class TigerBeetle(Contender):
         return load.in_flight <= self.CLIENTS_MAX and not load.detailed
 
     def benchmark(self, load: Load, transfers: int) -> float:
+        return float(re.findall(r"load accepted = (\d+) tx/s", self.benchmark_output(load, transfers))[0])
+
+    def benchmark_output(self, load: Load, transfers: int) -> str:
         """It opens accounts of its own each time, before the time that it counts."""
         done = subprocess.run(
             [self.program, "benchmark", f"--addresses={','.join(map(str, self.ports))}", f"--account-count={self.books.accounts}",
              f"--account-count-hot={load.hot}", f"--transfer-count={transfers}", f"--transfer-batch-count={min(load.batch, self.BATCH_MAX)}",
              f"--clients={load.in_flight}", "--query-count=0"],
             capture_output=True, text=True, check=False)
-        found = re.search(r"load accepted = (\d+) tx/s", done.stdout + done.stderr)
-        if found is None:
+        if "load accepted = " not in done.stdout + done.stderr:
             raise AssertionError(f"tigerbeetle benchmark exited with code {done.returncode}: {(done.stdout + done.stderr)[-500:]}")
-        return float(found[1])
+        return done.stdout + done.stderr
 
     def run(self, load: Load, seconds: int) -> Figure:
-        rate = self.benchmark(load, 200 * load.batch)
+        rate = self.benchmark(load, min(200 * load.batch, 200_000))
         transfers = max(load.batch * load.in_flight, int(rate * seconds))
         return self.measure([process.pid for process in self.processes], lambda: (self.benchmark(load, transfers), transfers))
 

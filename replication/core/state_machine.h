@@ -34,7 +34,7 @@ class RowsCheck {
   virtual absl::Status End() const = 0;
 };
 
-/// What a shard's log drives. Implemented by the layers above. Its rows stand in the tables for state, queues and tables, their
+/// What a shard's log drives. Implemented by the layers above. Its rows stand in the tables for state, queues, tables and history, their
 /// keys begin with the shard's number (32 bits big-endian), and those that one checkpoint leaves are a whole.
 /// Threads: the node's strand.
 class StateMachine {
@@ -45,6 +45,9 @@ class StateMachine {
   /// Applies the chosen entry at `applied() + 1`. Deterministic: a function of the state and the arguments.
   /// `value_digest` is the SHA-256 of the value's bytes.
   virtual void Apply(LogIndex index, const Envelope& entry, const Digest& value_digest) = 0;
+  /// This chosen value will be applied soon. True: the machine has begun to read what it needs, and will call `done` on the strand, even if it
+  /// is reloaded first. Applying the entry earlier is allowed, but waits for the disk.
+  virtual bool ReadAhead(std::string_view /*value*/, absl::AnyInvocable<void()> /*done*/) { return false; }
   /// The hash chain over the values applied (docs/formats.md#journal-chain).
   virtual Digest journal() const = 0;
   /// Writes a checkpoint of what is applied now, or as soon as the running one is complete; `done` when it is durable.

@@ -104,7 +104,7 @@ void LogStore::AddRemoval(ShardId shard, EngineBatch& batch) {
   std::string begin, end;  // of the rows of its machine
   AppendBigEndian32(&begin, shard.value);
   AppendBigEndian32(&end, shard.value + 1);
-  for (Table table : {Table::kState, Table::kQueues, Table::kTables}) {
+  for (Table table : {Table::kState, Table::kQueues, Table::kTables, Table::kHistory}) {
     batch.Add(EngineBatch::DeleteRange{table, begin, end});
   }
   batch.Add(EngineBatch::DeleteRange{Table::kMeta, MembersName(shard, LogIndex{0}), MembersEnd(shard)});

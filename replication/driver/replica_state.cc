@@ -113,7 +113,14 @@ void Replica::State::Step(ShardReplica& shard, const ShardLogEvent& event) {
     if (out.message.partial && peers.LevelOf(out.to).value_or(1) < 2) continue;
     ports.transport->Send(out.to, std::move(out.message));
   }
-  for (ChosenEntry& entry : effects.apply) shard.Enqueue(std::move(entry), writes);
+  for (ChosenEntry& entry : effects.apply) {
+    const LogIndex index = entry.index;
+    shard.Enqueue(std::move(entry), writes);
+    shard.ReadAhead([this, &shard, index] {
+      shard.EndReadAhead(index);
+      FlushSoon();
+    });
+  }
   for (PendingCommand& command : effects.returned) {
     // Rule 13: they go to the winner, however far they came; kept here they would make the two duel on. It is no circle, for
     // each time the log went on.

@@ -9,6 +9,8 @@ namespace paxledger {
 namespace {
 
 constexpr size_t kRecentBytesMax = 1 << 20;  // per shard
+// With more entries waiting, they are applied without read-ahead. That slows the intake of a replica whose disk is slow.
+constexpr size_t kEntriesAheadMax = 4;
 
 }  // namespace
 
@@ -41,6 +43,18 @@ void ShardReplica::NoteStored(LogIndex chosen) {
   if (!health.HasRows()) stored_through_ = chosen;
 }
 
+void ShardReplica::ReadAhead(absl::AnyInvocable<void()> done) {
+  Unapplied& last = to_apply_.back();
+  last.reading = to_apply_.size() <= kEntriesAheadMax && Serves() &&
+                 machine->ReadAhead(*last.entry.value, std::move(done));
+}
+
+void ShardReplica::EndReadAhead(LogIndex index) {
+  const auto found =
+      std::ranges::find(to_apply_, index, [](const Unapplied& one) { return one.entry.index; });
+  if (found != to_apply_.end()) found->reading = false;
+}
+
 bool ShardReplica::HasNext(const GroupCommit& writes) {
   // Learned again, because its row was damaged.
   while (!to_apply_.empty() && to_apply_.front().entry.index <= applied_) {
@@ -48,7 +62,8 @@ bool ShardReplica::HasNext(const GroupCommit& writes) {
     applied_not_durable_.push_back({again.entry.index, writes.Last(again.batch)});
     to_apply_.pop_front();
   }
-  return !to_apply_.empty() && health.IsWhole(applied_, stored_through_);
+  if (to_apply_.empty() || (to_apply_.front().reading && to_apply_.size() <= kEntriesAheadMax)) return false;
+  return health.IsWhole(applied_, stored_through_);
 }
 
 ChosenEntry ShardReplica::TakeNext() {

@@ -73,6 +73,10 @@ class ShardReplica {
   void Enqueue(ChosenEntry entry, const GroupCommit& writes) {
     to_apply_.push_back({std::move(entry), writes.number()});
   }
+  /// Lets the machine read ahead for the entry that was enqueued last. If it does, `done` will be called, and the entry waits for
+  /// `EndReadAhead`.
+  void ReadAhead(absl::AnyInvocable<void()> done);
+  void EndReadAhead(LogIndex index);
   /// An entry waits that can be applied now.
   bool HasNext(const GroupCommit& writes);
   ChosenEntry TakeNext();
@@ -121,6 +125,7 @@ class ShardReplica {
   struct Unapplied {
     ChosenEntry entry;
     uint64_t batch;  // its row is in there, or before
+    bool reading = false;
   };
   struct Recent {
     LogIndex index;

@@ -27,8 +27,11 @@ void AddClearing(Engine& engine, ShardId shard, EngineBatch& batch) {
   std::string end = LogKey(ShardId{shard.value + 1}, LogIndex{}).substr(0, 4);
   for (Table table : kMachineTables) {
     // A range that was never there needs no tombstone, under which files could only be ingested on top.
-    std::unique_ptr<EngineCursor> rows = engine.Scan(table, begin, end);
-    if (rows->valid() || !rows->status().ok()) batch.Add(EngineBatch::DeleteRange{table, begin, end});
+    // A scan of kTables might have to pass all the rows that a conversion has deleted.
+    const bool has_history =
+        table == Table::kTables && !engine.Scan(Table::kHistory, begin, end)->exhausted();
+    if (has_history || !engine.Scan(table, begin, end)->exhausted())
+      batch.Add(EngineBatch::DeleteRange{table, begin, end});
   }
 }
 

@@ -105,7 +105,11 @@ void RowSource::BeginState(const Name& name) {
   }
   std::string begin = ShardPrefix(session.shard);
   std::string end = ShardPrefix(ShardId{session.shard.value + 1});
-  for (Table table : kMachineTables) session.ranges.push_back({table, begin, end});
+  for (Table table : kMachineTables) {
+    // A release before level 11 rejects even an empty part of this table.
+    if (table == Table::kHistory && session.rows->Scan(table, begin, end)->exhausted()) continue;
+    session.ranges.push_back({table, begin, end});
+  }
   session.at = begin;
   session.head = {session.shard, name.second,    RowsRefusal::kNone, basis->index,
                   basis->value,  basis->members, basis->journal};

@@ -18,7 +18,7 @@ namespace paxledger {
 
 /// The tables that hold rows of state machines, in the order in which a snapshot is sent. All of a shard begin with its
 /// number, 32 bits big-endian.
-inline constexpr Table kMachineTables[] = {Table::kState, Table::kQueues, Table::kTables};
+inline constexpr Table kMachineTables[] = {Table::kState, Table::kQueues, Table::kTables, Table::kHistory};
 
 /// Hands out rows of this node's shards in bulk: snapshots of state (consensus.md rule 20) and stretches of the log.
 /// Each session reads one engine snapshot, part after part as far as the asker takes them, away from the strand.

@@ -181,8 +181,12 @@ void Scrub::EndLog() {
 
 void Scrub::ReadState() {
   if (table_ == std::size(kMachineTables)) return EndShard();
+  const std::string end = ShardBegin(ShardId{shard_.value + 1});
+  // The last table is empty below level 11.
+  const bool begins_history = kMachineTables[table_] == Table::kHistory && key_ == ShardBegin(shard_);
+  if (begins_history && ports_.engine->Scan(Table::kHistory, key_, end)->exhausted()) return EndShard();
   rows_ = ports_.engine->Snapshot();
-  rows_->Read(kMachineTables[table_], key_, ShardBegin(ShardId{shard_.value + 1}), kPageBytes,
+  rows_->Read(kMachineTables[table_], key_, end, kPageBytes,
               [this](absl::StatusOr<EnginePage> page) { OnStatePage(std::move(page)); });
 }
 

@@ -19,8 +19,8 @@
 namespace paxledger {
 
 /// The column families of a node, see docs/formats.md.
-enum class Table : uint8_t { kLog = 0, kMeta = 1, kState = 2, kQueues = 3, kTables = 4 };
-inline constexpr int kTableCount = 5;
+enum class Table : uint8_t { kLog = 0, kMeta = 1, kState = 2, kQueues = 3, kTables = 4, kHistory = 5 };
+inline constexpr int kTableCount = 6;
 
 constexpr std::string_view TableName(Table table) {
   switch (table) {
@@ -34,6 +34,8 @@ constexpr std::string_view TableName(Table table) {
       return "queues";
     case Table::kTables:
       return "tables";
+    case Table::kHistory:
+      return "history";
   }
   return "";
 }
@@ -106,6 +108,8 @@ class EngineCursor {
   virtual void Next() = 0;
   /// kDataLoss: a block failed its checksum, and rows are missing.
   virtual absl::Status status() const = 0;
+  /// It is certain that no row is left.
+  bool exhausted() const { return !valid() && status().ok(); }
 };
 
 /// Some of the rows of a range.
@@ -139,6 +143,8 @@ struct EnginePressure {
   /// What waits has reached limits::kDiskQueueBytesMax, for want of room or of speed: what must be written is better not
   /// taken in.
   bool backlogged = false;
+  /// The disk is nearly full: work that takes space and can wait should wait.
+  bool little_room = false;
 };
 
 /// An ordered key-value store with atomic batches. Batches become durable in the order of `Write`: a crash loses a suffix
@@ -156,6 +162,18 @@ class Engine {
   /// strand touches. An error of `make` is handed to `done`, and nothing is ingested; no rows are no error.
   virtual void IngestPacked(Table table, absl::AnyInvocable<absl::StatusOr<PackedPieces>()> make,
                             absl::AnyInvocable<void(absl::Status)> done) = 0;
+  /// Like a synced `Write` of a large batch, but it is not ordered with other writes, and so does not delay them. The batch must not put a row
+  /// into a range that it deletes, and an earlier write must have recorded its level.
+  virtual void IngestBatch(EngineBatch batch, absl::AnyInvocable<void()> done) {
+    Write(std::move(batch), Durability::kSync, std::move(done));
+  }
+  /// Reads rows like `Get`, away from the strand. `done` gets any of those that exist and could be read, in any order.
+  virtual void GetAhead(Table table, std::vector<std::string> keys,
+                        absl::AnyInvocable<void(std::vector<EngineRow>)> done) {
+    Write({}, Durability::kLazy, [rows = GetAll(table, std::move(keys)), done = std::move(done)]() mutable {
+      done(std::move(rows));
+    });
+  }
   /// Sees what `Get` sees now.
   virtual std::unique_ptr<EngineSnapshot> Snapshot() = 0;
   /// Sees all batches whose `done` was called, perhaps later ones. nullopt: no such row. kDataLoss: a checksum failed.
@@ -169,6 +187,16 @@ class Engine {
   virtual void ForgetCut() {}
   /// As it was some seconds ago.
   virtual DiskUse disk_use() const = 0;
+
+ protected:
+  std::vector<EngineRow> GetAll(Table table, std::vector<std::string> keys) {
+    std::vector<EngineRow> rows;
+    for (std::string& key : keys) {
+      if (std::optional<std::string> value = Get(table, key).value_or(std::nullopt))
+        rows.push_back({std::move(key), *std::move(value)});
+    }
+    return rows;
+  }
 };
 
 }  // namespace paxledger

@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "base/bytes.h"
+#include "replication/store/engine.h"
 
 namespace paxledger {
 
@@ -13,6 +14,16 @@ inline void AppendPackedRow(std::string* out, std::string_view key, std::string_
   ByteWriter writer(out);
   writer.Bytes(key);
   writer.Bytes(value);
+}
+
+inline std::string PackRows(const std::vector<EngineRow>& rows) {
+  constexpr size_t kLengthsBytes = 8;
+  size_t bytes = 0;
+  for (const EngineRow& row : rows) bytes += row.key.size() + row.value.size() + kLengthsBytes;
+  std::string packed;
+  packed.reserve(bytes);
+  for (const EngineRow& row : rows) AppendPackedRow(&packed, row.key, row.value);
+  return packed;
 }
 
 /// Reads packed rows one by one; they point into `packed`.

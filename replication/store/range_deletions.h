@@ -48,7 +48,10 @@ class RangeDeletions : public rocksdb::EventListener {
   }
   void OnFlushCompleted(rocksdb::DB*, const rocksdb::FlushJobInfo& flushed) override {
     for (size_t i = 0; i < tables_.size(); ++i) {
-      if (flushed.cf_name != TableName(static_cast<Table>(i))) continue;
+      const auto table = static_cast<Table>(i);
+      if (flushed.cf_name !=
+          (table == Table::kHistory ? rocksdb::kDefaultColumnFamilyName : TableName(table)))
+        continue;
       std::atomic<uint64_t>& through = tables_[i].flushed_;
       through.store(std::max<uint64_t>(through.load(), flushed.largest_seqno));
     }

@@ -25,9 +25,11 @@
 #include "base/log.h"
 #include "base/system_clock.h"
 #include "replication/core/limits.h"
+#include "replication/store/batch_file.h"
 #include "replication/store/blob_sweep.h"
 #include "replication/store/compaction_room.h"
 #include "replication/store/data_directory.h"
+#include "replication/store/history_files.h"
 #include "replication/store/merges_under_way.h"
 #include "replication/store/packed_rows.h"
 #include "replication/store/range_deletions.h"
@@ -255,6 +257,7 @@ class RocksEngine::State {
     size_t bytes;  // as far as they are known
     absl::AnyInvocable<absl::StatusOr<PackedPieces>()> make;
     absl::AnyInvocable<void(absl::Status)> done;
+    EngineBatch batch{};  // instead of `table` and `make`
   };
 
   void Add(EngineBatch batch, Durability durability, Done done) {
@@ -267,7 +270,9 @@ class RocksEngine::State {
     ingests_.Add(std::move(ingest));
   }
   EnginePressure pressure() const {
-    return {!room_->has_room(), backlogged_.load(std::memory_order_relaxed)};
+    constexpr uint64_t kLittleRoomBytes = uint64_t{1} << 30;
+    return {!room_->has_room(), backlogged_.load(std::memory_order_relaxed),
+            room_->spare_bytes() < kLittleRoomBytes};
   }
   bool was_cut() const { return was_cut_; }
   void ForgetCut() {
@@ -288,7 +293,7 @@ class RocksEngine::State {
   }
 
  private:
-  rocksdb::ColumnFamilyHandle* family(Table table) { return handles_[static_cast<size_t>(table) + 1]; }
+  rocksdb::ColumnFamilyHandle* family(Table table) { return handles_[FamilyOf(table)]; }
 
   void Queued(size_t bytes) {
     size_t queued = queued_bytes_.fetch_add(bytes, std::memory_order_relaxed) + bytes;
@@ -505,6 +510,12 @@ class RocksEngine::State {
     size_t end = first;
     for (; end < pending.size() && gathered < kGroupBytesMax; ++end) {
       PendingIngest& ingest = pending[end];
+      if (ingest.make == nullptr) {
+        if (!AwaitRoom(ingests_, BytesOf(ingest.batch))) return first;
+        IngestAtomically(std::exchange(ingest.batch, {}));
+        made.emplace_back();
+        continue;
+      }
       absl::StatusOr<PackedPieces> pieces = ingest.make();
       ingest.make = nullptr;
       made.push_back(pieces.status());
@@ -513,7 +524,9 @@ class RocksEngine::State {
       for (const std::string& piece : *pieces) bytes += piece.size();
       if (!AwaitRoom(ingests_, bytes)) return first;
       gathered += bytes;
-      made.back() = MakeFile(ingest.table, *pieces, &files[static_cast<size_t>(ingest.table)]);
+      std::vector<std::string>& of_table = files[static_cast<size_t>(ingest.table)];
+      made.back() = MakeFiles(ingest.table, *pieces, &of_table);
+      if (ingest.table == Table::kHistory) IngestHistory(std::exchange(of_table, {}));
     }
     for (int i = 0; i < kTableCount; ++i) IngestFiles(static_cast<Table>(i), files[static_cast<size_t>(i)]);
     for (size_t i = first; i < end; ++i) {
@@ -525,26 +538,79 @@ class RocksEngine::State {
     return end;
   }
 
-  absl::Status MakeFile(Table table, const PackedPieces& pieces, std::vector<std::string>* files) {
-    std::string file = absl::StrCat(directory_->ingest(), "/", ++ingest_files_, ".sst");
-    rocksdb::Options options(setup_.database, setup_.families[static_cast<size_t>(table) + 1].options);
+  rocksdb::SstFileWriter FileWriter(Table table) {
     // It is read soon: by a machine that finds out what it holds, or by a compaction.
     constexpr bool kForgetPages = false;
-    rocksdb::SstFileWriter writer(rocksdb::EnvOptions(), options, family(table), kForgetPages);
-    rocksdb::Status status = writer.Open(file);
+    return {rocksdb::EnvOptions(),
+            rocksdb::Options(setup_.database, setup_.families[FamilyOf(table)].options), family(table),
+            kForgetPages};
+  }
+  std::string NextFileName() { return absl::StrCat(directory_->ingest(), "/", ++ingest_files_, ".sst"); }
+  void RequireWritten(const rocksdb::Status& status) const {
+    if (!status.ok()) on_error_->Stop("making a file of rows", status);
+  }
+
+  void IngestAtomically(const EngineBatch& batch) {
+    std::vector<Table> tables;
+    std::vector<rocksdb::IngestExternalFileArg> files;
+    for (int i = 0; i < kTableCount; ++i) {
+      const auto table = static_cast<Table>(i);
+      if (!ChangesTable(batch, table)) continue;
+      tables.push_back(table);
+      rocksdb::IngestExternalFileArg& file = files.emplace_back();
+      file.column_family = family(table);
+      file.options = HowToIngest();
+      rocksdb::SstFileWriter writer = FileWriter(table);
+      RequireWritten(writer.Open(file.external_files.emplace_back(NextFileName())));
+      RequireWritten(AddChanges(batch, table, writer));
+      RequireWritten(writer.Finish());
+    }
+    if (files.empty()) return;
+    for (const Table table : tables) FlushMemtable(table);
+    std::lock_guard lock(write_mutex_);
+    for (const Table table : tables) FlushMemtable(table);
+    // While a snapshot exists, each file gets a sequence number. So any other snapshot sees all of them or none.
+    const rocksdb::ManagedSnapshot snapshot(db_.get());
+    const rocksdb::Status status = db_->IngestExternalFiles(files);
+    if (!status.ok()) on_error_->Stop("ingesting a file of rows", status);
+  }
+
+  /// Makes one file, or for kHistory one for each series.
+  absl::Status MakeFiles(Table table, const PackedPieces& pieces, std::vector<std::string>* files) {
+    rocksdb::SstFileWriter writer = FileWriter(table);
+    const size_t series_bytes = table == Table::kHistory ? kSeriesPrefixBytes : 0;
+    std::string_view series;
+    std::vector<std::string> made;
     uint64_t rows = 0;
     for (const std::string& piece : pieces) {
       PackedRowReader reader(piece);
-      for (; status.ok() && reader.Next(); ++rows)
-        status = writer.Put(ToSlice(reader.key()), ToSlice(reader.value()));
+      for (; reader.Next(); ++rows) {
+        if (made.empty() || !reader.key().starts_with(series)) {
+          if (!made.empty()) RequireWritten(writer.Finish());
+          RequireWritten(writer.Open(made.emplace_back(NextFileName())));
+          series = reader.key().substr(0, reader.key().size() > series_bytes ? series_bytes : 0);
+        }
+        RequireWritten(writer.Put(ToSlice(reader.key()), ToSlice(reader.value())));
+      }
       if (!reader.ok()) return absl::InvalidArgumentError("packed rows are malformed");
     }
-    if (rows == 0) return absl::OkStatus();
-    if (status.ok()) status = writer.Finish();
-    if (!status.ok()) on_error_->Stop("making a file of rows", status);
+    if (!made.empty()) RequireWritten(writer.Finish());
     ingested_rows_.Add(rows);
-    files->push_back(std::move(file));
+    files->insert(files->end(), made.begin(), made.end());
     return absl::OkStatus();
+  }
+
+  /// The files do not overlap, so one call takes all of them, and RocksDB puts each as low as it can.
+  void IngestHistory(const std::vector<std::string>& files) {
+    if (files.empty()) return;
+    {
+      std::lock_guard lock(write_mutex_);
+      FlushMemtable(Table::kHistory);
+      rocksdb::Status status = db_->IngestExternalFile(family(Table::kHistory), files, HowToIngest());
+      if (!status.ok()) on_error_->Stop("ingesting a file of rows", status);
+    }
+    constexpr uint64_t kIngestsPerJoin = 16;
+    if (history_ingests_++ % kIngestsPerJoin == 0) JoinSmallFiles(*db_, family(Table::kHistory));
   }
 
   void IngestFiles(Table table, const std::vector<std::string>& files) {
@@ -573,7 +639,7 @@ class RocksEngine::State {
   /// Where no row of the file's range is there yet, as in a journal that is filled in, it goes below all others without a sequence
   /// number: then nothing needs to be flushed, and the writer does not wait. False: the file is as it was.
   bool IngestAtBottom(Table table, const std::string& file) {
-    const rocksdb::ColumnFamilyOptions& options = setup_.families[static_cast<size_t>(table) + 1].options;
+    const rocksdb::ColumnFamilyOptions& options = setup_.families[FamilyOf(table)].options;
     if (options.compaction_style != rocksdb::kCompactionStyleLevel) return false;
     rocksdb::IngestExternalFileOptions how = HowToIngest();
     how.allow_global_seqno = false;
@@ -651,6 +717,7 @@ class RocksEngine::State {
   int64_t memory_sampled_us_ = 0;
   // The ingester's own.
   uint64_t ingest_files_ = 0;
+  uint64_t history_ingests_ = 0;
 
   std::thread writer_;
   std::thread ingester_;
@@ -690,6 +757,16 @@ void RocksEngine::Ingest(Table table, std::vector<EngineRow> rows, absl::AnyInvo
 void RocksEngine::IngestPacked(Table table, absl::AnyInvocable<absl::StatusOr<PackedPieces>()> make,
                                absl::AnyInvocable<void(absl::Status)> done) {
   state_->Add({table, 0, std::move(make), std::move(done)});
+}
+
+void RocksEngine::IngestBatch(EngineBatch batch, absl::AnyInvocable<void()> done) {
+  state_->Add({Table::kState, 0, nullptr, [done = std::move(done)](const absl::Status&) mutable { done(); },
+               std::move(batch)});
+}
+
+void RocksEngine::GetAhead(Table table, std::vector<std::string> keys,
+                           absl::AnyInvocable<void(std::vector<EngineRow>)> done) {
+  state_->reader().GetAhead(table, std::move(keys), std::move(done));
 }
 
 std::unique_ptr<EngineSnapshot> RocksEngine::Snapshot() { return state_->reader().Snapshot(); }

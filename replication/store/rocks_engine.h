@@ -39,7 +39,7 @@ struct RocksEngineOptions {
 
 /// The engine on disk. One writer thread gathers the batches of all shards that came while the last write ran
 /// into one RocksDB write and at most one sync (group commit); a second thread makes and ingests files of
-/// sorted rows, a third reads pages of snapshots. Any failed or doubtful write or sync ends the process by `stop`
+/// sorted rows, a third reads pages of snapshots, a fourth reads ahead. Any failed or doubtful write or sync ends the process by `stop`
 /// (consensus.md rule 2). Where the disk is full nothing is written, so that it does not come to that (`DiskRoom`); requests
 /// wait.
 /// Owns:    the data directory, locked against other processes, and its threads. Borrows the executor and the
@@ -63,6 +63,9 @@ class RocksEngine : public Engine {
   void Ingest(Table table, std::vector<EngineRow> rows, absl::AnyInvocable<void()> done) override;
   void IngestPacked(Table table, absl::AnyInvocable<absl::StatusOr<PackedPieces>()> make,
                     absl::AnyInvocable<void(absl::Status)> done) override;
+  void IngestBatch(EngineBatch batch, absl::AnyInvocable<void()> done) override;
+  void GetAhead(Table table, std::vector<std::string> keys,
+                absl::AnyInvocable<void(std::vector<EngineRow>)> done) override;
   std::unique_ptr<EngineSnapshot> Snapshot() override;
   absl::StatusOr<std::optional<std::string>> Get(Table table, std::string_view key) override;
   std::unique_ptr<EngineCursor> Scan(Table table, std::string_view begin, std::string_view end) override;

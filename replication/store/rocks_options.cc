@@ -9,9 +9,11 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <thread>
 #include <utility>
 
 #include "base/log.h"
+#include "replication/store/history_files.h"
 #include "replication/store/open_files.h"
 #include "rocksdb/convenience.h"
 #include "rocksdb/env.h"
@@ -111,6 +113,13 @@ rocksdb::ColumnFamilyOptions FilteredFamily(const std::shared_ptr<rocksdb::Cache
   return FamilyOptions(table);
 }
 
+/// Each large checkpoint adds a file that overlaps all rows of its shard, so more files are gathered for one compaction.
+rocksdb::ColumnFamilyOptions ForCheckpoints(rocksdb::ColumnFamilyOptions family) {
+  family.level0_file_num_compaction_trigger = 8;
+  family.level0_slowdown_writes_trigger = 36;
+  return family;
+}
+
 /// A checkpoint writes thousands of rows in the order of their keys (see InOrderOfKeys in the engine): each is put beside the one before, of the
 /// same shard and kind.
 rocksdb::ColumnFamilyOptions StateFamily(const std::shared_ptr<rocksdb::Cache>& cache) {
@@ -136,6 +145,12 @@ rocksdb::ColumnFamilyOptions TablesFamily(const std::shared_ptr<rocksdb::Cache>&
   // merging falls behind for long it must show all the same.
   family.level0_slowdown_writes_trigger = 60;
   family.level0_stop_writes_trigger = 120;
+  return family;
+}
+
+rocksdb::ColumnFamilyOptions HistoryFamily(const std::shared_ptr<rocksdb::Cache>& cache) {
+  rocksdb::ColumnFamilyOptions family = FamilyOptions(TableOptions(cache));
+  family.table_properties_collector_factories = {CompactRangeDeletions()};
   return family;
 }
 
@@ -165,7 +180,7 @@ RocksSetup MakeRocksSetup(size_t memory_budget_bytes) {
       std::make_shared<rocksdb::WriteBufferManager>(memtables, setup.cache, /*allow_stall=*/true);
   db.max_open_files = static_cast<int>(EngineFilesMax(DescriptorsMax()));
   db.max_total_wal_size = 64 * kMiB;
-  db.max_background_jobs = 2;
+  db.max_background_jobs = static_cast<int>(std::clamp(std::thread::hardware_concurrency() / 2, 2U, 8U));
   db.listeners = {std::make_shared<CompactionsYield>()};
   db.bytes_per_sync = kMiB;
   db.info_log = std::make_shared<Warnings>();
@@ -189,11 +204,11 @@ RocksSetup MakeRocksSetup(size_t memory_budget_bytes) {
   db.max_bgerror_resume_count = 0;
 
   rocksdb::ColumnFamilyOptions plain = FamilyOptions(TableOptions(setup.cache));
-  setup.families = {{rocksdb::kDefaultColumnFamilyName, plain},
+  setup.families = {{rocksdb::kDefaultColumnFamilyName, HistoryFamily(setup.cache)},
                     {"log", LogFamily(setup.cache)},
                     {"meta", plain},
-                    {"state", StateFamily(setup.cache)},
-                    {"queues", plain},
+                    {"state", ForCheckpoints(StateFamily(setup.cache))},
+                    {"queues", ForCheckpoints(plain)},
                     {"tables", TablesFamily(setup.cache)}};
   for (rocksdb::ColumnFamilyDescriptor& family : setup.families)
     family.options.write_buffer_size = memtables / 4;

@@ -4,6 +4,7 @@
 #include <memory>
 #include <vector>
 
+#include "replication/store/engine.h"
 #include "rocksdb/cache.h"
 #include "rocksdb/db.h"
 #include "rocksdb/options.h"
@@ -20,5 +21,11 @@ struct RocksSetup {
 };
 
 RocksSetup MakeRocksSetup(size_t memory_budget_bytes);
+
+/// A table's position in `RocksSetup::families`. History uses RocksDB's default family, because an older release could not open a database
+/// with an additional one, and so could not be rolled back to.
+constexpr size_t FamilyOf(Table table) {
+  return table == Table::kHistory ? 0 : static_cast<size_t>(table) + 1;
+}
 
 }  // namespace paxledger

@@ -158,6 +158,22 @@ std::unique_ptr<EngineCursor> RocksReader::Scan(const rocksdb::Snapshot* as_of, 
 
 std::unique_ptr<EngineSnapshot> RocksReader::Snapshot() { return std::make_unique<Snapshotted>(*this); }
 
+void RocksReader::GetAhead(Table table, std::vector<std::string> keys,
+                           absl::AnyInvocable<void(std::vector<EngineRow>)> done) {
+  ahead_.Post([this, table, keys = std::move(keys), done = std::move(done)]() mutable {
+    const std::vector<rocksdb::Slice> slices(keys.begin(), keys.end());
+    std::vector<rocksdb::PinnableSlice> values(keys.size());
+    std::vector<rocksdb::Status> found(keys.size());
+    db_.MultiGet(rocksdb::ReadOptions(), family(table), keys.size(), slices.data(), values.data(),
+                 found.data());
+    std::vector<EngineRow> rows;
+    for (size_t i = 0; i < keys.size(); ++i) {
+      if (found[i].ok()) rows.push_back({std::move(keys[i]), values[i].ToString()});
+    }
+    executor_.Post([done = std::move(done), rows = std::move(rows)]() mutable { done(std::move(rows)); });
+  });
+}
+
 void RocksReader::Add(Request request) {
   {
     std::lock_guard lock(mutex_);

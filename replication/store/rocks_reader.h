@@ -12,8 +12,10 @@
 #include "absl/status/status.h"
 #include "absl/strings/string_view.h"
 #include "base/async/executor.h"
+#include "base/async/work_thread.h"
 #include "replication/store/engine.h"
 #include "replication/store/range_deletions.h"
+#include "replication/store/rocks_options.h"
 #include "rocksdb/db.h"
 
 namespace paxledger {
@@ -36,6 +38,8 @@ class RocksReader {
   std::unique_ptr<EngineCursor> Scan(const rocksdb::Snapshot* as_of, Table table, std::string_view begin,
                                      std::string_view end) const;
   std::unique_ptr<EngineSnapshot> Snapshot();
+  void GetAhead(Table table, std::vector<std::string> keys,
+                absl::AnyInvocable<void(std::vector<EngineRow>)> done);
 
  private:
   class Snapshotted;
@@ -51,10 +55,10 @@ class RocksReader {
   void Add(Request request);
   void Loop();
   absl::StatusOr<EnginePage> ReadPage(const Request& request) const;
-  rocksdb::ColumnFamilyHandle* family(Table table) const { return families_[static_cast<size_t>(table) + 1]; }
+  rocksdb::ColumnFamilyHandle* family(Table table) const { return families_[FamilyOf(table)]; }
 
   rocksdb::DB& db_;
-  std::vector<rocksdb::ColumnFamilyHandle*> families_;  // "default", then in the order of `Table`
+  std::vector<rocksdb::ColumnFamilyHandle*> families_;  // by FamilyOf
   const RangeDeletions& deletions_;
   Executor& executor_;
   std::mutex mutex_;
@@ -62,6 +66,7 @@ class RocksReader {
   std::deque<Request> requests_;  // guarded by mutex_
   bool closed_ = false;           // guarded by mutex_
   std::thread thread_;
+  WorkThread ahead_;  // payments wait for these reads, so they do not queue behind pages
 };
 
 }  // namespace paxledger

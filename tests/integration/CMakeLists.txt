@@ -1,5 +1,5 @@
 paxledger_test(engine_test integration SOURCES
-  asio_executor_test.cc blob_sweep_test.cc engine_trouble_test.cc rocks_engine_test.cc scan_cost_test.cc tmpfs_memory_test.cc
+  asio_executor_test.cc blob_sweep_test.cc engine_trouble_test.cc checkpoint_files_test.cc rocks_engine_test.cc scan_cost_test.cc tmpfs_memory_test.cc
   LIBS base_io replication_store RocksDB::rocksdb-shared)
 
 paxledger_test(network_test integration SOURCES outbound_test.cc peer_addresses_test.cc peer_guard_test.cc tls_transport_test.cc
@@ -73,6 +73,7 @@ paxledger_process_test(configuration_test.py FULL)
 paxledger_process_test(connections_test.py ALONE FULL)
 paxledger_process_test(console_door_test.py FULL)
 paxledger_process_test(contract_routes_test.py FULL)
+paxledger_process_test(conversion_test.py ALONE FULL)
 paxledger_process_test(corrections_test.py FULL)
 paxledger_process_test(disk_test.py ALONE FULL NEEDS paxledger_disk_shim)
 paxledger_process_test(door_load_test.py ALONE FULL)

@@ -47,7 +47,8 @@ namespace {
 
 using EngineTroubleTest = RocksEngineTest;
 
-constexpr Table kAllTables[] = {Table::kLog, Table::kMeta, Table::kState, Table::kQueues, Table::kTables};
+constexpr Table kAllTables[] = {Table::kLog,    Table::kMeta,   Table::kState,
+                                Table::kQueues, Table::kTables, Table::kHistory};
 
 std::vector<EngineRow> RowsOf(char first, int count) {
   std::vector<EngineRow> rows;

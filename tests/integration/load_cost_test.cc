@@ -129,12 +129,12 @@ INSTANTIATE_TEST_SUITE_P(
                     std::pair{Load{"one at a time, spread", LedgerPlacement::kSpread, 1, 400, false},
                               Cost{2.6, 23.2, 3950, 6, 735}},
                     std::pair{Load{"batches, together", LedgerPlacement::kTogether, 1000, 10, false},
-                              Cost{0.003, 0.018, 170, 0.007, 14.2}},
+                              Cost{0.003, 0.018, 170, 0.007, 12}},
                     std::pair{Load{"batches, spread", LedgerPlacement::kSpread, 1000, 10, false},
-                              Cost{0.009, 0.091, 985, 0.017, 87}},
+                              Cost{0.009, 0.091, 985, 0.017, 76}},
                     std::pair{Load{"batches, together, one hot account", LedgerPlacement::kTogether, 1000, 10,
                                    true},
-                              Cost{0.003, 0.018, 170, 0.007, 14.2}}),
+                              Cost{0.003, 0.018, 170, 0.007, 12}}),
     [](const auto& test) {
       std::string name;
       for (const char* c = test.param.first.name; *c != '\0'; ++c)

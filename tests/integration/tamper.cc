@@ -26,6 +26,7 @@
 namespace paxledger {
 namespace {
 
+constexpr const char* kHistoryFamily = "default";
 constexpr char kUsage[] =
     "usage: tamper DATABASE SHARDS WHAT WHOM\n"
     "  WHOM is an account of ledger main:\n"
@@ -164,7 +165,7 @@ void AlterEntryRow(Disk& disk, uint32_t shards, const std::string& what, const s
     std::string prefix(kRowPrefixBytes, static_cast<char>(TableRow::kEntry));
     prefix.replace(0, kRowPrefixBytes - 1, LogKey(ShardId{shard}, LogIndex{}).substr(0, kRowPrefixBytes - 1));
     bool altered = false;
-    disk.Scan("tables", prefix, [&](const std::string& key, const std::string& value) {
+    disk.Scan(kHistoryFamily, prefix, [&](const std::string& key, const std::string& value) {
       if (value.find(Written(id)) == std::string::npos) return true;
       const LogIndex index = IndexOfLogKey(std::string_view(key).substr(key.size() - kLogKeyBytes));
       EntryRow row = Must(DecodeEntryRow(index, value));
@@ -184,7 +185,7 @@ void AlterEntryRow(Disk& disk, uint32_t shards, const std::string& what, const s
         }
       }
       if (altered) {
-        disk.Put("tables", key, EncodeEntryRow(index, row));
+        disk.Put(kHistoryFamily, key, EncodeEntryRow(index, row));
         std::printf("shard %u, entry %llu\n", shard, static_cast<unsigned long long>(index.value));
       }
       return !altered;
@@ -250,7 +251,7 @@ std::string WithMoreMoved(const std::string& value, const std::string& id) {
 
 void EraseAllButJournal(Disk& disk, ShardId shard) {
   const std::string prefix = LogKey(shard, LogIndex{}).substr(0, kRowPrefixBytes - 1);
-  for (const char* table : {"state", "queues", "tables"}) {
+  for (const char* table : {"state", "queues", "tables", kHistoryFamily}) {
     disk.Scan(table, prefix, [&](const std::string& key, const std::string&) {
       disk.Erase(table, key);
       return true;

@@ -21,7 +21,7 @@ paxledger_library(sim_world
   GROUP PLANTED
     sim_engine.cc
   GROUP
-    absent_witnesses.cc altered_state.cc audit_checker.cc backup_checker.cc barrier_probe.cc business_days.cc client_calls.cc
+    absent_witnesses.cc altered_state.cc audit_checker.cc backup_checker.cc barrier_probe.cc business_days.cc client_calls.cc checkpoint_checker.cc
     days_checker.cc faults.cc feed_checker.cc history.cc history_order.cc hold_fold.cc http_words.cc http_words_bodies.cc journal_fold.cc
     journal_fold_days.cc journal_fold_end.cc log_checker.cc operators.cc order_graph.cc period_fold.cc plan.cc
   GROUP

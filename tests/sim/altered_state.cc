@@ -6,6 +6,7 @@
 #include "base/bytes.h"
 #include "base/check.h"
 #include "base/digest.h"
+#include "txn/shard/state/history_layout.h"
 #include "txn/shard/state/state_rows.h"
 
 namespace paxledger::sim {
@@ -15,8 +16,9 @@ constexpr size_t kChecksumBytes = 8;
 
 /// Where the state digest stands in the head row of a checkpoint (docs/formats.md#shard-state).
 size_t DigestAt(const std::string& head) {
+  constexpr uint8_t kVersionWithLayout = 3;
   ByteReader in(head);
-  in.U8();
+  if (in.U8() == kVersionWithLayout) HistoryLayout::Read(in);
   in.Varint();
   in.I64();
   in.Raw(32);

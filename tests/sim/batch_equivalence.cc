@@ -123,7 +123,7 @@ class Play {
     for (uint32_t shard = 0; shard < kShards; ++shard)
       cluster_.node(1).machine(ShardId{shard}).Checkpoint([&written] { ++written; });
     Check(cluster_.RunUntil([&] { return written == kShards; }), "checkpoints end");
-    for (Table table : {Table::kState, Table::kTables, Table::kQueues}) {
+    for (Table table : {Table::kState, Table::kTables, Table::kQueues, Table::kHistory}) {
       for (const auto& [key, value] : cluster_.disk(1).rows(table))
         seen_[absl::StrCat("row ", ToHex(key), " of ", ToAbsl(TableName(table)))] = ToHex(value);
     }

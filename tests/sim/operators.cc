@@ -106,6 +106,7 @@ void Operators::Start() {
   Every(plan_.remove_node_every_us, &Operators::RemoveNode);
   Every(plan_.add_data_centre_every_us, &Operators::AddDataCentre);
   if (plan_.upgrade) Every(kFinishEveryUs, &Operators::FinishUpgrade);
+  if (plan_.converts) Every(kFinishEveryUs / 3, &Operators::FinishUpgrade);
   Every(kNonsenseEveryUs, &Operators::SayAbsurdThings);
   Every(kNonsenseEveryUs, &Operators::Intrude);
 }

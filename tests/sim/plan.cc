@@ -439,6 +439,10 @@ Plan DrawPlan(const SimOptions& options, Random& random) {
   plan.together =
       options.seed % 16 == 5 && !plan.upgrade && !plan.alters_state && options.profile != Profile::kSkew;
   if (plan.day_us > 0) plan.together = options.seed % 4 == 0;
+  if (options.level >= kLevelOfHistory && options.seed > 1000 && options.seed % 3 == 0)
+    plan.cached_accounts = options.seed % 4;
+  plan.converts =
+      options.level >= kLevelOfHistory && options.seed > 1000 && options.seed % 5 < 2 && !plan.upgrade;
   // Tests pin low seeds and older levels, whose course must not change.
   if (options.level >= kLevelOfOrderChecks && options.seed > 1000 && options.seed % 7 == 3) {
     plan.network.far_node = 1 + static_cast<uint32_t>(options.seed / 7 % plan.data_centres);
@@ -462,6 +466,7 @@ std::string Plan::Describe() const {
   if (busy_account) absl::StrAppend(&text, ", a busy account first");
   if (day_us > 0) absl::StrAppend(&text, ", days of ", day_us / 1'000, " ms");
   if (upgrade) absl::StrAppend(&text, ", an upgrade");
+  if (converts) absl::StrAppend(&text, ", a conversion");
   if (dense_readers > 0) absl::StrAppend(&text, ", ", dense_readers, " dense readers");
   if (richer_per_thousand > 0)
     absl::StrAppend(&text, ", ", richer_per_thousand, " of 1000 with holds and the like");

@@ -116,6 +116,8 @@ struct Plan {
   /// Nodes begin with a release that knows level 1 alone; restarts bring the newer one, or the older one back, until an operator
   /// finishes the upgrade.
   bool upgrade = false;
+  /// All nodes run the new release, but the cluster begins at level 10, and converts its history while the faults go on.
+  bool converts = false;
 
   uint32_t clients = 6;
   uint32_t accounts = 24;

@@ -74,6 +74,7 @@ Directory SimCluster::Creation() const {
   }
   creation.next_number = plan_.founders() + 1;
   creation.level = plan_.upgrade ? 1 : plan_.level;
+  if (plan_.converts) creation.level = kLevelOfHistory - 1;
   return creation;
 }
 

@@ -378,6 +378,28 @@ void SimEngine::IngestPacked(Table table, absl::AnyInvocable<absl::StatusOr<Pack
          [done = std::move(done), status = pieces.status()]() mutable { done(status); });
 }
 
+// Later writes overtake it.
+void SimEngine::IngestBatch(EngineBatch batch, absl::AnyInvocable<void()> done) {
+  scheduler_.After(random_.Between(100, profile_.ingest_us_max), EventKind::kDisk, nullptr,
+                   [this, batch = std::move(batch), done = std::move(done)]() mutable {
+                     if (!crashed_) Write(std::move(batch), Durability::kSync, std::move(done));
+                   });
+}
+
+// The rows are as old as they may be, and now and then arrive after a checkpoint.
+void SimEngine::GetAhead(Table table, std::vector<std::string> keys,
+                         absl::AnyInvocable<void(std::vector<EngineRow>)> done) {
+  constexpr int64_t kLateUs = 500'000;
+  auto deliver = [rows = GetAll(table, std::move(keys)), done = std::move(done)]() mutable {
+    done(std::move(rows));
+  };
+  const int64_t delay_max_us = random_.Chance(1, 16) ? kLateUs : profile_.page_us_max;
+  scheduler_.After(random_.Between(50, delay_max_us), EventKind::kDisk, nullptr,
+                   [this, deliver = std::move(deliver)]() mutable {
+                     if (!crashed_) strand_.Post(std::move(deliver));
+                   });
+}
+
 std::unique_ptr<EngineSnapshot> SimEngine::Snapshot() { return std::make_unique<SimSnapshot>(*this, disk_); }
 
 void SimEngine::Read(std::shared_ptr<SimView> view, Table table, std::string begin, std::string end,

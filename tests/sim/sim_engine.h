@@ -127,6 +127,9 @@ class SimEngine : public Engine {
   void Ingest(Table table, std::vector<EngineRow> rows, absl::AnyInvocable<void()> done) override;
   void IngestPacked(Table table, absl::AnyInvocable<absl::StatusOr<PackedPieces>()> make,
                     absl::AnyInvocable<void(absl::Status)> done) override;
+  void IngestBatch(EngineBatch batch, absl::AnyInvocable<void()> done) override;
+  void GetAhead(Table table, std::vector<std::string> keys,
+                absl::AnyInvocable<void(std::vector<EngineRow>)> done) override;
   std::unique_ptr<EngineSnapshot> Snapshot() override;
   absl::StatusOr<std::optional<std::string>> Get(Table table, std::string_view key) override;
   std::unique_ptr<EngineCursor> Scan(Table table, std::string_view begin, std::string_view end) override;

@@ -15,6 +15,7 @@
 #include "tests/sim/audit_checker.h"
 #include "tests/sim/backup_checker.h"
 #include "tests/sim/barrier_probe.h"
+#include "tests/sim/checkpoint_checker.h"
 #include "tests/sim/days_checker.h"
 #include "tests/sim/faults.h"
 #include "tests/sim/feed_checker.h"
@@ -299,6 +300,7 @@ class World {
       std::string complaint = CheckFeeds(cluster_, checker_.fold(), machine);
       if (!complaint.empty()) Fail(std::move(complaint));
     }
+    if (std::string wrong = CheckCheckpoints(cluster_); !wrong.empty()) Fail(std::move(wrong));
     if (failure_.empty()) checker_.fold().CheckEnd();
     if (failure_.empty()) order_ = history_.CheckOrder(checker_.fold());
     if (!order_.failure.empty()) Fail(order_.failure);

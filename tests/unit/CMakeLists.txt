@@ -3,6 +3,7 @@ paxledger_library(txn_shell_cluster txn/txn_shell_cluster.cc)
 target_link_libraries(txn_shell_cluster PUBLIC sim_world txn_proto)
 
 paxledger_test(base_test unit SOURCES base/base_test.cc base/checked_rows_test.cc ops/descriptors_test.cc base/durable_file_test.cc
+  base/sha256_batch_test.cc
   LIBS base_core)
 
 paxledger_test(files_test unit SOURCES files/file_properties_test.cc files/file_reader_test.cc audit/matching_test.cc
@@ -32,7 +33,7 @@ paxledger_test(cluster_test unit SOURCES
 
 paxledger_test(txn_core_test unit SOURCES
   ledger/calendar_test.cc ledger/chart_test.cc txn/shard/corrections_core_test.cc txn/shard/follow_up_core_test.cc txn/shard/id_filter_test.cc
-    txn/shard/recent_lookups_test.cc
+  txn/shard/recent_lookups_test.cc txn/shard/id_store_test.cc txn/shard/history_conversion_test.cc txn/shard/read_ahead_test.cc
   ledger/ledger_model_test.cc ledger/ledger_test.cc ledger/scaling_test.cc txn/shard/refusal_order_test.cc txn/shard/statement_test.cc
   replication/store_models_test.cc txn/shard/txn_core_checkpoint_test.cc txn/shard/txn_core_random_test.cc txn/shard/txn_core_test.cc
   txn/shard/packed_changes_test.cc txn/source_bodies_test.cc

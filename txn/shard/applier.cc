@@ -15,6 +15,7 @@
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/plan_times.h"
+#include "txn/shard/state/state_rows.h"
 #include "txn/shard/tables/closed_period.h"
 #include "txn/shard/tables/current_windows.h"
 #include "txn/shard/tables/line_key.h"
@@ -118,29 +119,26 @@ void Applier::Fence(const CommandView& command) {
   observer_.OnFenced(key_, command.gate_until);
 }
 
+void Applier::PrefetchId(std::string_view ledger, std::string_view id) {
+  state_.ids.Prefetch(LedgerKeyIn(&key_ahead_, ledger, id));
+}
+
 void Applier::Prefetch(std::span<const CommandView> commands) {
-  accounts_ahead_.resize(std::max(accounts_ahead_.size(), 2 * commands.size()));
-  size_t accounts = 0;
   finished_ahead_.clear();
   for (const CommandView& command : commands) {
     const bool finishes = command.kind == CommandKind::kFinish;
     if (command.kind != CommandKind::kExecute && command.kind != CommandKind::kPrepare && !finishes) continue;
-    key_.clear();
-    AppendLedgerKey(&key_, command.ledger, command.id);
-    state_.ids.Prefetch(key_);
+    PrefetchId(command.ledger, command.id);
     if (finishes) {
-      if (const TryTable::OfId* tries = state_.tries.Find(key_))
+      if (const TryTable::OfId* tries = state_.tries.Find(key_ahead_.view()))
         PrefetchObject(finished_ahead_.emplace_back(tries->front()));
       continue;
     }
     const TransferView& transfer = command.body.transfers.front();
-    for (std::string_view account : {transfer.debit_account, transfer.credit_account}) {
-      std::string& key = accounts_ahead_[accounts++];
-      key.clear();
-      AppendLedgerKey(&key, command.ledger, account);
-    }
+    state_.accounts.Expect(command.ledger, transfer.debit_account);
+    state_.accounts.Expect(command.ledger, transfer.credit_account);
   }
-  state_.accounts.Prefetch({accounts_ahead_.data(), accounts});
+  state_.accounts.Prefetch();
   for (const OpenTry* finished : finished_ahead_) {
     for (const ReservedLeg& leg : finished->legs) PrefetchObject(leg.account);
   }
@@ -450,6 +448,32 @@ void Applier::OpenCreditedAccounts(OpenTry& t, LogTime at) {
   for (Opening& opening : t.openings) state_.accounts.Adopt(std::move(opening.owned), at);
 }
 
+void Applier::PostLeg(const OpenTry& t, const ReservedLeg& reserved, const Leg& leg, LogTime committed_at) {
+  CachedAccount& account = *reserved.account;
+  state_.accounts.Touch(account);
+  if (state_.recent.empty()) {
+    Post(account.account, leg);
+  } else {
+    const Totals before = account.account.totals;
+    Post(account.account, leg);
+    state_.recent.Add(account.key, committed_at, index_, before, account.account.totals);
+  }
+  if (leg.amount != 0 || leg.held != 0 || leg.released != 0) observer_.OnPosted(account.key, t.digest);
+  if (leg.amount != 0) {
+    state_.statements.Add(account, reserved.transfer, leg, index_, at_);
+    if (leg.side == Side::kDebit)
+      state_.tree.Add({t.key, reserved.transfer, account.key, reserved.credit_account,
+                       account.account.spec.asset, leg.amount, committed_at, t.digest});
+  }
+  if (reserved.counterpart == state_.shard) return;
+  // Rule 16: the other half of the double entry, towards the shard of the other account.
+  CachedAccount& clearing = state_.accounts.Clearing(*account.book, reserved.counterpart, at_);
+  state_.accounts.Touch(clearing);
+  const Side other = leg.side == Side::kDebit ? Side::kCredit : Side::kDebit;
+  if (!Bug("txn.clearing_forgotten"))
+    PostToClearing(clearing.account, {other, leg.amount, leg.held, leg.released});
+}
+
 void Applier::PostLegs(OpenTry& t, const Decision& decision) {
   OpenCreditedAccounts(t, decision.committed_at);
   std::string_view id = std::string_view(t.key).substr(t.key.find('\0') + 1);
@@ -464,35 +488,20 @@ void Applier::PostLegs(OpenTry& t, const Decision& decision) {
     if (account.spec.extras->low_balance.has_value() && !IsLow(account)) watched.push_back(reserved.account);
   }
   for (const ReservedLeg& reserved : t.legs) {
-    Leg leg = reserved.leg.at_most ? Decided(reserved.leg, decision.amount) : reserved.leg;
-    state_.accounts.Touch(*reserved.account);
-    const Totals before = reserved.account->account.totals;
-    Post(reserved.account->account, leg);
-    if (!state_.recent.empty())
-      state_.recent.Add(reserved.account->key, decision.committed_at, index_, before,
-                        reserved.account->account.totals);
-    if (leg.amount != 0 || leg.held != 0 || leg.released != 0)
-      observer_.OnPosted(reserved.account->key, t.digest);
-    if (leg.amount != 0) {
-      state_.statements.Add(*reserved.account, reserved.transfer, leg, index_, at_);
-      if (leg.side == Side::kDebit)
-        state_.tree.Add({t.key, reserved.transfer, reserved.account->key, reserved.credit_account,
-                         reserved.account->account.spec.asset, leg.amount, decision.committed_at, t.digest});
+    if (reserved.leg.at_most) {
+      PostLeg(t, reserved, Decided(reserved.leg, decision.amount), decision.committed_at);
+    } else {
+      PostLeg(t, reserved, reserved.leg, decision.committed_at);
     }
-    if (reserved.counterpart == state_.shard) continue;
-    // Rule 16: the other half of the double entry, towards the shard of the other account.
-    CachedAccount& clearing = state_.accounts.Clearing(*reserved.account->book, reserved.counterpart, at_);
-    state_.accounts.Touch(clearing);
-    leg.side = leg.side == Side::kDebit ? Side::kCredit : Side::kDebit;
-    if (!Bug("txn.clearing_forgotten")) PostToClearing(clearing.account, leg);
   }
   for (const Claim& claim : t.claims) {
     const std::string transfer =
         claim.terms->numbered ? DerivedTransferId(id, claim.transfer, 2) : std::string();
     ApplyClaim(claim, transfer.empty() ? id : transfer, decision);
   }
-  state_.lookups.Add(t.key, t.lookups, decision.committed_at, index_,
-                     OrderingVote(state_.strict_since, decision.committed_at, {t.body_at, t.body_command}));
+  if (!t.lookups.empty())
+    state_.lookups.Add(t.key, t.lookups, decision.committed_at, index_,
+                       OrderingVote(state_.strict_since, decision.committed_at, {t.body_at, t.body_command}));
   for (const Lookup& lookup : t.lookups) {
     if (lookup.kind == LookupKind::kEvent)
       state_.outbox.Add(lookup.ledger, decision.committed_at, t.body_at, t.body_command, decision.amount);
@@ -645,8 +654,7 @@ std::optional<Vote> Applier::TryOutChange(const CommandView& change) {
 }
 
 std::optional<Vote> Applier::FindVote(const Try& of) {
-  std::string key;
-  AppendLedgerKey(&key, of.key.ledger, of.key.id);
+  const std::string_view key = LedgerKeyIn(&key_ahead_, of.key.ledger, of.key.id);
   Standing standing = Look(key, of.digest, HomeOf(of.key.ledger, of.key.id));
   if (std::optional<Vote> told = Told(standing, key, of.digest, of.attempt)) return told;
   bool known = standing.open != nullptr || standing.record.has_value();

@@ -34,6 +34,7 @@ class Applier {
 
   /// These are applied next. Changes nothing: their ids and accounts lie all over the memory, and are waited for once instead of one by one.
   void Prefetch(std::span<const CommandView> commands);
+  void PrefetchId(std::string_view ledger, std::string_view id);
 
   /// See ShardMachine::TryOut.
   std::optional<Vote> TryOut(const CommandView& prepare, LogTime now);
@@ -75,6 +76,7 @@ class Applier {
   std::vector<Blocker> Blockers(const Verdict& verdict) const;
   /// Books the legs of a committed try, whose reservations are released, and carries out its claims.
   void PostLegs(OpenTry& t, const Decision& decision);
+  void PostLeg(const OpenTry& t, const ReservedLeg& reserved, const Leg& leg, LogTime committed_at);
   void OpenCreditedAccounts(OpenTry& t, LogTime at);
   /// Carries out a claim of a committed try of the transaction `id`.
   void ApplyClaim(const Claim& claim, std::string_view id, const Decision& decision);
@@ -96,7 +98,7 @@ class Applier {
   LogIndex index_;
   LogTime at_;
   std::string key_;  // of the command being applied
-  std::vector<std::string> accounts_ahead_;
+  ByteBuffer key_ahead_;
   std::vector<const OpenTry*> finished_ahead_;
   BodyJudge judge_;
 };

@@ -19,9 +19,7 @@ BodyJudge::SideAt BodyJudge::LocateSide(std::string_view ledger, std::string_vie
   SideAt side;
   side.shard = ShardOfAccount(ledger, account, state_.shards);
   if (side.shard != state_.shard) return side;
-  account_.clear();
-  AppendLedgerKey(&account_, ledger, account);
-  side.account = state_.accounts.Find(account_);
+  side.account = state_.accounts.Find(ledger, account);
   lacks_account_ = lacks_account_ || side.account == nullptr;
   return side;
 }
@@ -141,12 +139,15 @@ LocalTransfer BodyJudge::Localize(const CommandView& command, size_t i) const {
   // elsewhere.
   bool both_here = Here(at.debit) && Here(at.credit);
   if (local.asset.empty() && !both_here && !command.assets.empty()) local.asset = command.assets[i];
-  auto side = [&](const SideAt& s) {
-    if (s.account == nullptr) return LocalSide{Here(s), nullptr, {}, false};
-    return LocalSide{true, &s.account->account, s.account->own, Kept(*s.account)};
+  const auto fill = [&](const SideAt& from, LocalSide* side) {
+    side->here = from.account != nullptr || Here(from);
+    if (from.account == nullptr) return;
+    side->account = &from.account->account;
+    side->own = from.account->own;
+    side->kept = Kept(*from.account);
   };
-  local.debit = side(at.debit);
-  local.credit = side(at.credit);
+  fill(at.debit, &local.debit);
+  fill(at.credit, &local.credit);
   return local;
 }
 
@@ -280,7 +281,7 @@ LogTime BodyJudge::Count(const TransferView& transfer, const SideAt& side, Side 
 void BodyJudge::Reserve(const CommandView& command, const Verdict& verdict, LogTime at, OpenTry* opened) {
   opened->amount = verdict.amount;
   opened->openings = std::exchange(openings_, {});
-  auto reserve = [&](const SideAt& side, ShardId counterpart, size_t transfer, Leg leg, bool exact) {
+  auto reserve = [&](const SideAt& side, ShardId counterpart, size_t transfer, const Leg& leg, bool exact) {
     if (side.account == nullptr) return;  // elsewhere
     opened->legs.push_back({side.account, counterpart, static_cast<uint32_t>(transfer), leg, exact, {}});
   };

@@ -160,7 +160,6 @@ class BodyJudge {
 
   ShardState& state_;
   LogTime at_;
-  std::string account_;  // scratch for the key of an account
   std::vector<TransferAt> located_;
   std::vector<ConditionAt> conditions_;
   std::vector<CachedAccount*> guarded_;  // by the body that was judged last

@@ -18,7 +18,7 @@ constexpr uint8_t kVersionWithDecline = 3;
 
 class CommandEncoder {
  public:
-  explicit CommandEncoder(std::string* out) : out_(out) {}
+  explicit CommandEncoder(ByteBuffer* out) : out_(out) {}
 
   void operator()(const ExecuteCommand& c) {
     Head(CommandKind::kExecute, c.gateway, c.decline);
@@ -129,10 +129,10 @@ auto RankOf(uint32_t transfer, Outcome refusal, const Boxed<RefusalFigures>& fig
 }  // namespace
 
 std::string EncodeTxnCommand(const TxnCommand& command) {
-  std::string out;
-  out.reserve(192);
-  std::visit(CommandEncoder(&out), command);
-  return out;
+  thread_local ByteBuffer buffer;
+  buffer.Clear();
+  std::visit(CommandEncoder(&buffer), command);
+  return std::string(buffer.view());
 }
 
 absl::StatusOr<TxnCommand> DecodeTxnCommand(std::string_view bytes) {
@@ -170,15 +170,16 @@ absl::StatusOr<TxnCommand> DecodeTxnCommand(std::string_view bytes) {
   return absl::InvalidArgumentError("unknown kind of command");
 }
 
+void WriteDigestInput(ByteWriter& out, const Transaction& transaction) {
+  if (transaction.derived.any()) return WriteDerivedHead(out, transaction);
+  WriteTransaction(out, transaction);
+}
+
 Digest TransactionDigest(const Transaction& transaction) {
   std::string bytes;
   bytes.reserve(160);
   ByteWriter out(&bytes);
-  if (transaction.derived.any()) {
-    WriteDerivedHead(out, transaction);
-  } else {
-    WriteTransaction(out, transaction);
-  }
+  WriteDigestInput(out, transaction);
   return Sha256(bytes);
 }
 

@@ -140,6 +140,8 @@ absl::StatusOr<TxnCommand> DecodeTxnCommand(std::string_view bytes);
 
 /// The digest of the body that makes a replay a replay.
 Digest TransactionDigest(const Transaction& transaction);
+/// The bytes that it is the SHA-256 of.
+void WriteDigestInput(ByteWriter& out, const Transaction& transaction);
 
 /// A reservation in doubt that stood in the way.
 struct Blocker {

@@ -45,7 +45,7 @@ ShardId HashedShard(KeyKind kind, std::string_view ledger, std::string_view id, 
 }
 
 /// The shard that stands at the end of a name, behind `mark`.
-std::optional<uint32_t> NamedShard(std::string_view name, char mark) {
+[[gnu::always_inline]] inline std::optional<uint32_t> NamedShard(std::string_view name, char mark) {
   if (name.size() < kShardDigits + 1 || name[name.size() - kShardDigits - 1] != mark) return std::nullopt;
   uint32_t shard = 0;
   for (char c : name.substr(name.size() - kShardDigits)) {
@@ -125,10 +125,11 @@ std::vector<ShardId> Participants(const Transaction& transaction, uint32_t shard
     participants.push_back(ShardOfTransaction(transaction.ledger, transaction.id, shards));
   }
   for (const Transfer& transfer : transaction.transfers) {
-    const LedgerKey debit = DebitKey(transaction, transfer);
-    const LedgerKey credit = CreditKey(transaction, transfer);
-    participants.push_back(ShardOfAccount(debit.ledger, debit.id, shards));
-    participants.push_back(ShardOfAccount(credit.ledger, credit.id, shards));
+    const auto ledger = [&](const std::string& own) -> std::string_view {
+      return own.empty() ? transaction.ledger : own;
+    };
+    participants.push_back(ShardOfAccount(ledger(transfer.debit_ledger), transfer.debit_account, shards));
+    participants.push_back(ShardOfAccount(ledger(transfer.credit_ledger), transfer.credit_account, shards));
     for (const Condition& condition : transfer.conditions) {
       participants.push_back(ShardOfAccount(transaction.ledger, condition.account, shards));
     }

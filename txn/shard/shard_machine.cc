@@ -12,6 +12,7 @@
 #include "txn/shard/command_view.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
+#include "txn/shard/read_ahead.h"
 #include "txn/shard/state/checkpoint.h"
 #include "txn/shard/state/digest_ring.h"
 #include "txn/shard/state/shard_state.h"
@@ -25,7 +26,8 @@ namespace {
 
 // Decoded commands keep their room from entry to entry, up to this many of them.
 constexpr size_t kDecodedKeptMax = 2048;
-constexpr size_t kPrefetched = 16;  // commands at a time
+constexpr size_t kPrefetched = 16;    // commands at a time
+constexpr size_t kReadAheadMin = 16;  // accounts
 // More than recovery drives at a time: a gateway may leave tens of thousands behind, and each look must be short.
 constexpr size_t kOverdueMax = 1000;
 
@@ -84,7 +86,8 @@ class ShardMachine::State {
         observer(observer_port),
         shard(options, engine_port),
         applier(shard, observer_port),
-        checkpoints(shard, engine_port, options.checkpoint_commands) {
+        checkpoints(shard, engine_port, options.checkpoint_commands, options.memory.get()),
+        read_ahead(shard, engine_port, std::clamp<size_t>(options.cached_accounts_max, 1, kReadAheadMin)) {
     shard.outbox.set_owed_max(options.events_owed_max);
   }
 
@@ -96,6 +99,7 @@ class ShardMachine::State {
   ShardState shard;
   Applier applier;
   Checkpoints checkpoints;
+  AccountReadAhead read_ahead;
   DigestRing ring;
   std::vector<CommandView> decoded;
 
@@ -188,6 +192,18 @@ void ShardMachine::Apply(LogIndex index, const Envelope& entry, const Digest& va
 
 void ShardMachine::Checkpoint(absl::AnyInvocable<void()> done) {
   state_->checkpoints.Request(std::move(done));
+}
+
+bool ShardMachine::ReadAhead(std::string_view value, absl::AnyInvocable<void()> done) {
+  return state_->read_ahead.Begin(value, std::move(done));
+}
+
+void ShardMachine::PrefetchId(const LedgerKey& id) { state_->applier.PrefetchId(id.ledger, id.id); }
+
+bool ShardMachine::ContinueConversion() {
+  if (!state_->checkpoints.converting()) return false;
+  state_->checkpoints.BeginIfDue();
+  return true;
 }
 
 Digest ShardMachine::journal() const { return state_->shard.journal; }

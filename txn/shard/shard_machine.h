@@ -111,12 +111,19 @@ class ShardMachine : public StateMachine {
   // StateMachine
   LogIndex applied() const override;
   void Apply(LogIndex index, const Envelope& entry, const Digest& value_digest) override;
+  bool ReadAhead(std::string_view value, absl::AnyInvocable<void()> done) override;
   void Release(absl::AnyInvocable<void()> done) override;
   absl::Status Reload(RowsCheck* seen) override;
   Digest journal() const override;
   void Checkpoint(absl::AnyInvocable<void()> done) override;
   absl::StatusOr<CheckpointMark> CheckpointIn(EngineSnapshot& rows) const override;
   std::unique_ptr<RowsCheck> CheckRows() const override;
+
+  /// Whether rows from before format level 11 still have to move. If so, it goes on moving them, even if no entry is applied.
+  bool ContinueConversion();
+
+  /// `FindVote` will be called soon for this id.
+  void PrefetchId(const LedgerKey& id);
 
   LogTime clock() const;
   /// The time of the shard's first entry of level 7; 0: it has had none.

@@ -45,12 +45,13 @@ bool Convoys::Take(TransactionOrder& order) {
   const ShardId shard = order.participants.front();
   if (order.participants.size() > 1 || !node_.Hosts(shard)) return false;
   Try of{LedgerKey{order.body.ledger, order.body.id}, order.digest, 1};
-  // What is recorded needs no entry to be told again.
-  if (node_.machine(shard).FindVote(of).has_value()) return false;
+  node_.machine(shard).PrefetchId(of.key);
   TxnCommand command =
       ExecuteCommand{std::move(of), std::move(order.body), order.after, node_.options().self};
   const std::string encoded = EncodeTxnCommand(command);
   order.body = std::move(std::get<ExecuteCommand>(command).body);
+  // What is recorded needs no entry to be told again.
+  if (node_.machine(shard).FindVote(std::get<ExecuteCommand>(command).of).has_value()) return false;
   if (!node_.Submit(shard, encoded, Urgency::kBulk, 0).ok()) return false;
 
   if (gathering_ == nullptr) gathering_ = std::make_unique<Convoy>(node_);

@@ -73,6 +73,21 @@ struct Coordinator::Waiting {
   LogTime after;
   Deadline deadline;
   TimerId timer = 0;
+  std::vector<Digest> digests{};  // of the first bodies
+
+  /// Hashes some of the following bodies at the same time, which is faster.
+  const Digest& DigestOf(size_t item, Sha256Batch& hasher) {
+    if (item < digests.size()) return digests[item];
+    for (size_t i = item, weight = 0;
+         i < bodies.size() && i - item < Sha256Batch::kFull && weight < limits::kBegunWeightPerTurn / 16;
+         ++i) {
+      weight += BatchPace::WeightOf(bodies[i]);
+      hasher.Add([&](ByteWriter& out) { WriteDigestInput(out, bodies[i]); });
+    }
+    digests.resize(item + hasher.size());
+    hasher.Finish(std::span(digests).subspan(item));
+    return digests[item];
+  }
 };
 
 /// One transaction on its way.
@@ -200,10 +215,11 @@ void Coordinator::StartNext() {
     } else {
       node_.timers().Cancel(call->timer);
     }
-    Transaction body = std::move(call->bodies[item]);
+    const Digest digest = call->DigestOf(item, hasher_);
+    Transaction& body = call->bodies[item];
     const size_t weight = BatchPace::WeightOf(body);
     weight_begun += weight;
-    Start({call->batch, item}, std::move(body), call->after, call->deadline, weight);
+    Start({call->batch, item}, std::move(body), call->after, call->deadline, weight, {}, nullptr, &digest);
   }
   convoys_.Depart();
   starting_ = false;
@@ -243,9 +259,9 @@ void Coordinator::GiveUpWaiting() {
 }
 
 void Coordinator::Start(Caller caller, Transaction body, LogTime after, Deadline deadline, size_t weight,
-                        Decline decline, std::shared_ptr<const Expander> expand) {
+                        Decline decline, std::shared_ptr<const Expander> expand, const Digest* known_digest) {
   const auto& [batch, item] = caller;
-  Digest digest = TransactionDigest(body);
+  const Digest digest = known_digest != nullptr ? *known_digest : TransactionDigest(body);
   convoys_.Release(digest);
   auto it = running_.find(digest);
   if (it != running_.end()) return Join(*it->second, batch, item, deadline);

@@ -54,7 +54,8 @@ class Coordinator : private Convoys::Owner {
 
   /// `weight`: in `pace_`; 0 of what does not wait for its turn.
   void Start(Caller caller, Transaction body, LogTime after, Deadline deadline, size_t weight,
-             Decline decline = {}, std::shared_ptr<const Expander> expand = nullptr);
+             Decline decline = {}, std::shared_ptr<const Expander> expand = nullptr,
+             const Digest* known_digest = nullptr);
   /// `sent`: its first attempt, by a convoy.
   void RunAlone(TransactionOrder order, std::optional<Sending> sent);
   void StartNext();
@@ -106,6 +107,7 @@ class Coordinator : private Convoys::Owner {
   absl::flat_hash_map<Digest, Run*> running_;
   size_t in_flight_ = 0;
   BatchPace pace_;
+  Sha256Batch hasher_;
   std::deque<std::shared_ptr<Waiting>> waiting_;  // who is next stands first
   size_t waiting_transactions_ = 0;
   bool starting_ = false;                           // `StartNext` runs, or will

@@ -96,7 +96,10 @@ class MemoryEngine : public Engine {
     return visible_[static_cast<size_t>(table)];
   }
 
+  EnginePressure pressure() const override { return {.little_room = little_room}; }
+
   size_t gets = 0;
+  bool little_room = false;
 
  private:
   using Rows = std::map<std::string, std::string, std::less<>>;

@@ -200,6 +200,7 @@ TEST(Membership, StatementsAndEventsMoveWithTheirShard) {
   statement.account = {"main", AccountOn(shard)};
   EventsRequest events;
   statement.limit = events.limit = 1000;
+  ASSERT_TRUE(cluster.Wish(2, RaiseLevel{kLevelOfHistory}).ok());
   size_t lines = 0, told = 0;
   for (const char* name : {"dc1", "dc1-b", "dc1", "dc1-b"}) {
     SCOPED_TRACE(name);
@@ -209,7 +210,7 @@ TEST(Membership, StatementsAndEventsMoveWithTheirShard) {
     ASSERT_TRUE(cluster.RunUntil([&] {
       return cluster.InPlace() && cluster.Settled() && cluster.RowsOf(host, shard, Table::kQueues) > 0;
     }));
-    for (Table table : {Table::kState, Table::kQueues, Table::kTables}) {
+    for (Table table : {Table::kState, Table::kQueues, Table::kTables, Table::kHistory}) {
       EXPECT_GT(cluster.RowsOf(host, shard, table), 0u);
       EXPECT_TRUE(cluster.RunUntil([&] { return cluster.RowsOf(5 - host, shard, table) == 0; }))
           << "a replica that leaves takes all of its rows along";

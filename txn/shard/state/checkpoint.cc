@@ -17,6 +17,7 @@
 namespace paxledger {
 namespace {
 constexpr uint8_t kVersion = 2;
+constexpr uint8_t kVersionWithLayout = 3;
 constexpr size_t kChecksumBytes = 8;
 
 absl::Status DamagedHead() { return absl::DataLossError("the head row of a shard is damaged"); }
@@ -36,19 +37,11 @@ absl::StatusOr<std::string_view> CheckedHead(ShardId shard, std::string_view row
   return head;
 }
 
-std::string Packed(const std::vector<EngineRow>& rows) {
-  constexpr size_t kLengthsBytes = 8;
-  size_t bytes = 0;
-  for (const EngineRow& row : rows) bytes += row.key.size() + row.value.size() + kLengthsBytes;
-  std::string packed;
-  packed.reserve(bytes);
-  for (const EngineRow& row : rows) AppendPackedRow(&packed, row.key, row.value);
-  return packed;
-}
-
 CheckpointHead ReadFirst(ByteReader& in) {
-  if (in.U8() != kVersion) in.Fail();
+  const uint8_t version = in.U8();
+  if (version != kVersion && version != kVersionWithLayout) in.Fail();
   CheckpointHead head;
+  if (version == kVersionWithLayout) head.layout = HistoryLayout::Read(in);
   head.applied = LogIndex{in.Varint()};
   head.clock = LogTime{in.I64()};
   head.journal = Digest::FromRaw(in.Raw(32));
@@ -57,16 +50,23 @@ CheckpointHead ReadFirst(ByteReader& in) {
 }
 }  // namespace
 
-Checkpoints::Checkpoints(ShardState& state, Engine& engine, uint32_t commands_between)
+Checkpoints::Checkpoints(ShardState& state, Engine& engine, uint32_t commands_between, StateMemory* memory)
     : state_(state),
       engine_(engine),
       commands_between_(commands_between),
+      memory_(memory),
       self_(std::make_shared<Checkpoints*>(this)) {}
 
-std::string Checkpoints::EncodeHead() const {
+Checkpoints::~Checkpoints() { SetCommands(0); }
+
+void Checkpoints::SetCommands(uint32_t commands) {
+  if (memory_ != nullptr) memory_->unsaved_commands += uint64_t{commands} - commands_;
+  commands_ = commands;
+}
+
+std::string Checkpoints::EncodeState() const {
   std::string value;
   ByteWriter out(&value);
-  out.U8(kVersion);
   out.Varint(state_.applied.value);
   out.I64(state_.clock.value);
   out.Raw(state_.journal.view());
@@ -78,16 +78,25 @@ std::string Checkpoints::EncodeHead() const {
     out.Varint(state_.lookups_missing_until.value);
     state_.fences.Write(out);
   }
-  uint64_t checksum = HeadChecksum(state_.shard, value);
-  out.U64(checksum);
   return value;
 }
 
-absl::Status Checkpoints::DecodeHead(std::string_view row, uint64_t* next_sequence) {
+void Checkpoints::AddHead() {
+  std::string value;
+  ByteWriter out(&value);
+  out.U8(history_ == nullptr ? kVersion : kVersionWithLayout);
+  if (history_ != nullptr) history_->layout().Write(out);
+  out.Raw(frozen_state_);
+  out.U64(HeadChecksum(state_.shard, value));
+  batch_.Add(
+      EngineBatch::Put{Table::kState, StateRowKey(state_.shard, StateRow::kHead, {}), std::move(value)});
+}
+
+absl::StatusOr<CheckpointHead> Checkpoints::DecodeHead(std::string_view row, uint64_t* next_sequence) {
   absl::StatusOr<std::string_view> checked = CheckedHead(state_.shard, row);
   if (!checked.ok()) return checked.status();
   ByteReader in(*checked);
-  const CheckpointHead head = ReadFirst(in);
+  CheckpointHead head = ReadFirst(in);
   state_.applied = head.applied;
   state_.clock = head.clock;
   state_.journal = head.journal;
@@ -99,14 +108,15 @@ absl::Status Checkpoints::DecodeHead(std::string_view row, uint64_t* next_sequen
     state_.lookups_missing_until = LogIndex{in.Varint()};
     state_.fences.Read(in);
   }
-  return in.AtEnd() ? absl::OkStatus() : DamagedHead();
+  if (!in.AtEnd()) return DamagedHead();
+  return head;
 }
 
 absl::StatusOr<CheckpointHead> Checkpoints::ReadHead(ShardId shard, std::string_view row) {
   absl::StatusOr<std::string_view> checked = CheckedHead(shard, row);
   if (!checked.ok()) return checked.status();
   ByteReader in(*checked);
-  const CheckpointHead head = ReadFirst(in);
+  CheckpointHead head = ReadFirst(in);
   if (!in.ok()) return DamagedHead();
   return head;
 }
@@ -117,8 +127,15 @@ absl::Status Checkpoints::Recover() {
   if (!head.ok()) return head.status();
   if (!head->has_value()) return absl::OkStatus();
   uint64_t next_sequence = 0;
-  if (absl::Status status = DecodeHead(**head, &next_sequence); !status.ok()) return status;
-  if (absl::Status status = state_.ids.Recover(state_.applied); !status.ok()) return status;
+  const absl::StatusOr<CheckpointHead> decoded = DecodeHead(**head, &next_sequence);
+  if (!decoded.ok()) return decoded.status();
+  written_ = true;
+  const std::optional<HistoryLayout>& layout = decoded->layout;
+  absl::Status ids = layout.has_value() ? state_.ids.Recover(*layout) : state_.ids.Recover(state_.applied);
+  if (!ids.ok()) return ids;
+  if (layout.has_value())
+    history_ =
+        std::make_unique<HistoryWriter>(state_, engine_, memory_, commands_between_, layout->conversion);
   if (absl::Status status = state_.outbox.Recover(); !status.ok()) return status;
   if (absl::Status status = state_.tree.Recover(); !status.ok()) return status;
   if (absl::Status status = state_.accounts.Recover(); !status.ok()) return status;
@@ -140,15 +157,30 @@ absl::StatusOr<CheckpointMark> Checkpoints::In(ShardId shard, EngineSnapshot& ro
 
 void Checkpoints::AfterEntry(uint32_t commands) {
   // An empty entry counts too: what matters is how much would have to be replayed.
-  commands_ += std::max(commands, 1u);
+  SetCommands(commands_ + std::max(commands, 1u));
   ++entries_;
+  if (state_.level >= kLevelOfHistory) history_allowed_ = true;
   if (running_) MakeRows();
+  BeginIfDue();
+}
+
+void Checkpoints::BeginIfDue() {
   if (!running_ && IsDue()) Begin();
+}
+
+// Memory and replay time are limits of the node. Waiting saves work only if the same accounts change again and again.
+bool Checkpoints::MayWait() const {
+  constexpr uint32_t kSharesMax = 4;
+  return memory_ != nullptr && history_ != nullptr &&
+         state_.accounts.changed() < size_t{2} * commands_between_ &&
+         memory_->unsaved_commands < uint64_t{commands_between_} * std::min(state_.shards, kSharesMax);
 }
 
 bool Checkpoints::IsDue() const {
   constexpr uint32_t kEntriesBetween = 16'384;  // each is a read of the disk at the next start
-  return !over_ && (commands_ >= commands_between_ || entries_ >= kEntriesBetween);
+  const bool converts = history_ == nullptr ? history_allowed_ && written_ : history_->wants_checkpoint();
+  return !over_ &&
+         (converts || (commands_ >= commands_between_ && !MayWait()) || entries_ >= kEntriesBetween);
 }
 
 void Checkpoints::Request(absl::AnyInvocable<void()> done) {
@@ -164,6 +196,7 @@ void Checkpoints::Request(absl::AnyInvocable<void()> done) {
 
 void Checkpoints::Release(absl::AnyInvocable<void()> done) {
   over_ = true;
+  state_.ids.Release();
   if (running_) {
     released_ = std::move(done);
   } else {
@@ -179,7 +212,8 @@ void Checkpoints::Confirm(absl::AnyInvocable<void()> done) {
 void Checkpoints::Begin() {
   Check(!running_, "one checkpoint at a time");
   running_ = true;
-  commands_ = entries_ = 0;
+  SetCommands(0);
+  entries_ = 0;
   base_ = state_.applied;
   batch_ = EngineBatch();
   state_.accounts.BeginRows(&batch_);
@@ -188,7 +222,20 @@ void Checkpoints::Begin() {
   state_.rules.AppendRows(&batch_);
   state_.outbox.AppendRows(&batch_);
   state_.tree.AppendRows(&batch_);
-  batch_.Add(EngineBatch::Put{Table::kState, StateRowKey(state_.shard, StateRow::kHead, {}), EncodeHead()});
+  frozen_state_ = EncodeState();
+  if (history_ == nullptr && history_allowed_) {
+    // Clients cannot predict this seed, so they cannot choose ids with equal fingerprints.
+    const LogIndex old_base = state_.ids.CreateStore(Checksum64(state_.journal.view()));
+    history_ = std::make_unique<HistoryWriter>(state_, engine_, memory_, commands_between_,
+                                               Conversion::After(state_.shard, old_base));
+  }
+  if (history_ == nullptr) return IngestRows();
+  // Only a written range deletion frees the converted files at once.
+  may_ingest_ = !converting();
+  history_->Begin(&batch_, [this] { OnIngested(); });
+}
+
+void Checkpoints::IngestRows() {
   auto ids = state_.ids.Freeze();
   auto lookups = state_.lookups.Freeze();
   std::vector<EngineRow> statements;
@@ -201,9 +248,9 @@ void Checkpoints::Begin() {
                tiles = std::move(tiles)]() -> absl::StatusOr<PackedPieces> {
     PackedPieces pieces;
     if (ids != nullptr) ids(&pieces.emplace_back());
-    pieces.push_back(Packed(statements));
+    pieces.push_back(PackRows(statements));
     if (lookups != nullptr) lookups(&pieces.emplace_back());
-    pieces.push_back(Packed(tiles));
+    pieces.push_back(PackRows(tiles));
     return pieces;
   };
   if (Bug("txn.checkpoint_before_rows")) OnIngested();
@@ -219,17 +266,32 @@ bool Checkpoints::MakeRows() {
   return state_.accounts.AddRows(Fault("txn.rows_made_slowly") ? 1 : kRowsPerTurn);
 }
 
+absl::AnyInvocable<void()> Checkpoints::Then(void (Checkpoints::*step)()) {
+  return [self = std::weak_ptr<Checkpoints*>(self_), step] {
+    if (std::shared_ptr<Checkpoints*> alive = self.lock()) ((*alive)->*step)();
+  };
+}
+
 void Checkpoints::OnIngested() {
-  if (!MakeRows()) {
-    // Behind all that the strand has to do meanwhile.
-    return engine_.Write(EngineBatch(), Durability::kLazy, [self = std::weak_ptr<Checkpoints*>(self_)] {
-      if (std::shared_ptr<Checkpoints*> alive = self.lock()) (*alive)->OnIngested();
-    });
-  }
-  engine_.Write(std::exchange(batch_, EngineBatch()), Durability::kSync,
-                [self = std::weak_ptr<Checkpoints*>(self_)] {
-                  if (std::shared_ptr<Checkpoints*> alive = self.lock()) (*alive)->OnWritten();
-                });
+  // Behind all that the strand has to do meanwhile.
+  if (!MakeRows()) return Confirm(Then(&Checkpoints::OnIngested));
+  AddHead();
+  WriteBatch();
+}
+
+void Checkpoints::WriteBatch() {
+  constexpr uint32_t kCommandsPerRow = 16;
+  if (!may_ingest_ || batch_.changes().size() < commands_between_ / kCommandsPerRow)
+    return engine_.Write(std::exchange(batch_, EngineBatch()), Durability::kSync,
+                         Then(&Checkpoints::OnWritten));
+  // So many rows would hold up the journal's writes. The entries that they result from must be durable before them.
+  EngineBatch barrier;
+  barrier.Need(batch_.level());
+  engine_.Write(std::move(barrier), Durability::kSync, Then(&Checkpoints::IngestBatch));
+}
+
+void Checkpoints::IngestBatch() {
+  engine_.IngestBatch(std::exchange(batch_, EngineBatch()), Then(&Checkpoints::OnWritten));
 }
 
 void Checkpoints::OnWritten() {
@@ -240,6 +302,8 @@ void Checkpoints::OnWritten() {
   state_.outbox.RowsWritten();
   state_.accounts.RowsWritten();
   state_.follow_ups.RowsWritten();
+  if (history_ != nullptr) history_->End();
+  written_ = true;
   running_ = false;
   std::vector<absl::AnyInvocable<void()>> done = std::exchange(waiting_, std::exchange(waiting_next_, {}));
   if (released_ != nullptr) {

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,6 +14,7 @@
 #include "base/strong_id.h"
 #include "replication/core/state_machine.h"
 #include "replication/store/engine.h"
+#include "txn/shard/state/history_writer.h"
 #include "txn/shard/state/shard_state.h"
 
 namespace paxledger {
@@ -23,6 +25,7 @@ struct CheckpointHead {
   LogTime clock;
   Digest journal;
   Digest state;
+  std::optional<HistoryLayout> layout;  // from format level 11
 };
 
 /// Writes a shard's state to disk now and then, while entries go on being applied, and reads it back. First
@@ -34,7 +37,11 @@ struct CheckpointHead {
 /// Format:  docs/formats.md#shard-state
 class Checkpoints {
  public:
-  Checkpoints(ShardState& state, Engine& engine, uint32_t commands_between);
+  /// With `memory`, a shard may go longer without a checkpoint while the node's other shards have little to replay.
+  Checkpoints(ShardState& state, Engine& engine, uint32_t commands_between, StateMemory* memory = nullptr);
+  ~Checkpoints();
+  Checkpoints(const Checkpoints&) = delete;
+  Checkpoints& operator=(const Checkpoints&) = delete;
 
   /// Loads the newest checkpoint; none is a shard at index 0.
   /// Errors: kDataLoss  a row is damaged
@@ -52,23 +59,43 @@ class Checkpoints {
   void Request(absl::AnyInvocable<void()> done);
   /// No checkpoint begins any more; `done` when the running one, if any, is complete. Requests for a later one end with it.
   void Release(absl::AnyInvocable<void()> done);
+  /// Begins a checkpoint if one is due.
+  void BeginIfDue();
+  /// Rows from before format level 11 still have to move.
+  bool converting() const { return history_ != nullptr && history_->converting(); }
 
  private:
   void Confirm(absl::AnyInvocable<void()> done);
   bool IsDue() const;
   void Begin();
+  /// The first phase below format level 11.
+  void IngestRows();
   /// Some rows of the batch; true: the last.
   bool MakeRows();
   void OnIngested();
+  void WriteBatch();
   void OnWritten();
-  std::string EncodeHead() const;
-  absl::Status DecodeHead(std::string_view row, uint64_t* next_sequence);
+  /// A callback that does nothing once this object is gone.
+  absl::AnyInvocable<void()> Then(void (Checkpoints::*step)());
+  void IngestBatch();
+  void SetCommands(uint32_t commands);
+  bool MayWait() const;
+  /// The part of the head that describes the state.
+  std::string EncodeState() const;
+  void AddHead();
+  absl::StatusOr<CheckpointHead> DecodeHead(std::string_view row, uint64_t* next_sequence);
 
   ShardState& state_;
   Engine& engine_;
   uint32_t commands_between_;
-  uint32_t commands_ = 0;  // applied since the last checkpoint began
-  uint32_t entries_ = 0;   // likewise
+  StateMemory* memory_;
+  bool may_ingest_ = false;                 // the running checkpoint's batch
+  uint32_t commands_ = 0;                   // applied since the last checkpoint began
+  uint32_t entries_ = 0;                    // likewise
+  bool history_allowed_ = false;            // an entry of level 11 was applied
+  bool written_ = false;                    // the disk has a checkpoint
+  std::unique_ptr<HistoryWriter> history_;  // from the first checkpoint after that entry
+  std::string frozen_state_;                // EncodeState of the running checkpoint
   bool running_ = false;
   bool over_ = false;  // released: no other begins
   LogIndex base_;      // of the running checkpoint

@@ -66,8 +66,8 @@ uint64_t EntryRow::LeafOf(uint32_t slot) const {
 }
 
 std::string EncodeEntryRow(LogIndex index, const EntryRow& row) {
-  std::string bytes;
-  bytes.reserve(8 + row.transactions.size() * 56 + row.postings.size() * 24);
+  ByteBuffer bytes;
+  bytes.Room(8 + row.transactions.size() * 56 + row.postings.size() * 24);
   ByteWriter out(&bytes);
   out.U8(kVersion);
   out.Varint(row.transactions.size());
@@ -93,7 +93,7 @@ std::string EncodeEntryRow(LogIndex index, const EntryRow& row) {
     out.Varint(n);
     WriteAmount(out, row.transactions[n].held);
   }
-  return bytes;
+  return std::string(bytes.view());
 }
 
 absl::StatusOr<EntryRow> DecodeEntryRow(LogIndex index, std::string_view bytes) {

@@ -33,6 +33,8 @@ class PackedChanges {
 
   bool empty() const { return rows_.empty(); }
   size_t size() const { return rows_.size(); }
+  /// In the order of their first change.
+  const std::vector<std::pair<absl::string_view, Row>>& rows() const { return rows_; }
   std::vector<std::pair<absl::string_view, Row>> Sorted() const;
   /// Forgets all. `expected`: how many will come next, about.
   void Clear(size_t expected);

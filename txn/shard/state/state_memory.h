@@ -2,10 +2,13 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 
 #include "base/metrics/metrics.h"
 
 namespace paxledger {
+
+class RunFilter;
 
 /// So many bytes, and how many of them are taken.
 /// Threads: any.
@@ -17,6 +20,7 @@ class MemoryPool {
   void Take(size_t bytes) { taken_.Add(static_cast<int64_t>(bytes)); }
   void GiveBack(size_t bytes) { taken_.Add(-static_cast<int64_t>(bytes)); }
   size_t taken() const { return static_cast<size_t>(taken_.value()); }
+  size_t capacity() const { return bytes_; }
   bool HasRoom(size_t bytes) const { return taken() + bytes <= bytes_; }
 
  private:
@@ -33,6 +37,13 @@ struct StateMemory {
 
   MemoryPool accounts;
   MemoryPool filters;
+  /// The filters of all id runs, by how often they were halved, and their part of `filters`. Only the event loop uses these.
+  std::multimap<uint32_t, RunFilter*> run_filters;
+  size_t run_filter_bytes = 0;
+  /// Applied by all shards since their last checkpoints began. Likewise.
+  uint64_t unsaved_commands = 0;
+  /// A shard is converting a page of its history. Likewise.
+  bool converting = false;
 };
 
 }  // namespace paxledger

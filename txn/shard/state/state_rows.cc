@@ -16,6 +16,28 @@ std::string StateRowKey(ShardId shard, StateRow kind, std::string_view rest) {
   return key;
 }
 
+std::string TableRowKey(ShardId shard, TableRow kind) {
+  std::string key;
+  AppendBigEndian32(&key, shard.value);
+  key.push_back(static_cast<char>(kind));
+  return key;
+}
+
+std::string NumberedRowKey(ShardId shard, TableRow kind, uint64_t number) {
+  std::string key = TableRowKey(shard, kind);
+  AppendBigEndian64(&key, number);
+  return key;
+}
+
+std::string_view LedgerKeyIn(ByteBuffer* buffer, std::string_view ledger, std::string_view id) {
+  buffer->Clear();
+  buffer->Append(ledger);
+  *buffer->Room(1) = '\0';
+  buffer->Advance(1);
+  buffer->Append(id);
+  return buffer->view();
+}
+
 std::string PrefixEnd(std::string_view prefix) {
   std::string end(prefix);
   while (!end.empty() && end.back() == '\xff') end.pop_back();

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "absl/status/status.h"
+#include "base/bulk/byte_buffer.h"
 #include "base/strong_id.h"
 
 namespace paxledger {
@@ -26,9 +27,10 @@ enum class StateRow : uint8_t {
   kIndex = 10,     // the same, a zero byte, and what the kind says
   // Of the checkpoint again.
   kPlanByAccount = 11,  // ledger key of an account, a zero byte, and the ledger key of an open plan
+  kIdRun = 12,          // number of a run of the id store, 64 bits big-endian
 };
 
-/// Kinds of row that a shard keeps in kTables: shard, this byte, and what the kind says.
+/// Kinds of row that a shard keeps in kTables or kHistory: shard, this byte, and what the kind says.
 /// Format:  docs/formats.md#shard-state, #statement-rows
 enum class TableRow : uint8_t {
   kId = 1,             // ledger key: the index of finished ids
@@ -36,6 +38,9 @@ enum class TableRow : uint8_t {
   kStatementCell = 3,  // account and closed time, a cell of a 2-D table
   kLookup = 4,         // ledger, code or reference, commit time, transaction, number of the transfer
   kTile = 5,           // level and number of a full tile of the tree of transfers
+  kIdBlock = 6,        // number of a block of the id store
+  kIdPage = 7,         // number of a run, and of its page
+  kIdFilter = 8,       // number of a run
 };
 
 /// Queues that a shard keeps in kQueues: shard, this byte, and the rows of the queue.
@@ -44,6 +49,12 @@ enum class QueueRow : uint8_t { kOutbox = 1, kOutboxTimes = 2 };
 inline constexpr size_t kRowPrefixBytes = 5;
 
 std::string StateRowKey(ShardId shard, StateRow kind, std::string_view rest);
+std::string TableRowKey(ShardId shard, TableRow kind);
+/// The same, followed by `number` in 64 bits, big-endian.
+std::string NumberedRowKey(ShardId shard, TableRow kind, uint64_t number);
+inline TableRow KindOfRow(std::string_view key) { return static_cast<TableRow>(key[kRowPrefixBytes - 1]); }
+/// Builds a ledger key in `buffer`, in place of its content.
+std::string_view LedgerKeyIn(ByteBuffer* buffer, std::string_view ledger, std::string_view id);
 /// The first key after all that begin with `prefix`.
 std::string PrefixEnd(std::string_view prefix);
 

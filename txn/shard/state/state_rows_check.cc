@@ -14,11 +14,25 @@ void StateRowsCheck::Add(Table table, std::string_view key, std::string_view val
   if (!status_.ok() || key.size() < kRowPrefixBytes) return;
   if (table == Table::kState) {
     status_ = AddState(key, value);
-  } else if (table == Table::kTables && key[kRowPrefixBytes - 1] == static_cast<char>(TableRow::kId) &&
-             head_.has_value()) {
-    ids_.Add(key.substr(kRowPrefixBytes));
-    status_ = IdIndex::AddRow(key.substr(kRowPrefixBytes), value, head_->applied, &digest_);
+  } else if (table == Table::kTables || table == Table::kHistory) {
+    status_ = AddIds(table, key, value);
   }
+}
+
+absl::Status StateRowsCheck::AddIds(Table table, std::string_view key, std::string_view value) {
+  const TableRow kind = KindOfRow(key);
+  if (!head_.has_value() || (table == Table::kHistory) != (kind == TableRow::kIdBlock))
+    return absl::OkStatus();
+  const std::string_view rest = key.substr(kRowPrefixBytes);
+  if (kind == TableRow::kId) {
+    ids_.Add(rest);
+    return IdIndex::AddRow(
+        rest, value, head_->layout.has_value() ? head_->layout->conversion.base : head_->applied, &digest_);
+  }
+  if (!store_.has_value()) return absl::OkStatus();
+  if (kind == TableRow::kIdPage) return store_->AddPage(rest, value);
+  if (kind == TableRow::kIdFilter) return store_->AddFilter(rest, value);
+  return kind == TableRow::kIdBlock ? store_->AddBlock(rest, value, &digest_) : absl::OkStatus();
 }
 
 absl::Status StateRowsCheck::AddState(std::string_view key, std::string_view value) {
@@ -27,8 +41,11 @@ absl::Status StateRowsCheck::AddState(std::string_view key, std::string_view val
     case StateRow::kHead: {
       absl::StatusOr<CheckpointHead> head = Checkpoints::ReadHead(shard_, value);
       if (head.ok()) head_ = *head;
+      if (head.ok() && head->layout.has_value()) store_.emplace(head->layout->ids);
       return head.status();
     }
+    case StateRow::kIdRun:
+      return store_.has_value() ? store_->AddRun(value) : absl::OkStatus();
     case StateRow::kAccount:
       return AccountCache::AddRow(rest, value, &digest_);
     case StateRow::kTry:
@@ -55,7 +72,7 @@ absl::Status StateRowsCheck::End() const {
   if (!head_.has_value()) return absl::DataLossError("the shard's state has no head row");
   if (digest_.value() != head_->state)
     return absl::DataLossError("the rows of the shard's state do not match the digest in its head row");
-  return absl::OkStatus();
+  return store_.has_value() ? store_->End() : absl::OkStatus();
 }
 
 }  // namespace paxledger

@@ -9,6 +9,7 @@
 #include "base/digest.h"
 #include "base/strong_id.h"
 #include "replication/core/state_machine.h"
+#include "txn/shard/id_store/id_store_check.h"
 #include "txn/shard/state/checkpoint.h"
 #include "txn/shard/tables/id_filter.h"
 
@@ -31,11 +32,13 @@ class StateRowsCheck : public RowsCheck {
 
  private:
   absl::Status AddState(std::string_view key, std::string_view value);
+  absl::Status AddIds(Table table, std::string_view key, std::string_view value);
 
   ShardId shard_;
   MultisetDigest digest_;
   IdFilter ids_;
   std::optional<CheckpointHead> head_;
+  std::optional<IdStoreCheck> store_;
   absl::Status status_;
 };
 

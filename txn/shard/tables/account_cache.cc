@@ -4,7 +4,6 @@
 #include <charconv>
 #include <utility>
 
-#include "absl/container/inlined_vector.h"
 #include "absl/hash/hash.h"
 #include "base/bytes.h"
 #include "base/check.h"
@@ -28,11 +27,12 @@ std::string ClearingKey(ShardId counterpart, std::string_view asset) {
   return key;
 }
 
-void WriteElement(std::string_view key, const Account& account, std::string* element) {
-  ByteWriter out(element);
-  out.U8(kAccountElement);
-  out.Bytes(key);
-  WriteAccount(out, account);
+auto ElementOf(std::string_view key, const Account& account) {
+  return [key, &account](ByteWriter& out) {
+    out.U8(kAccountElement);
+    out.Bytes(key);
+    WriteAccount(out, account);
+  };
 }
 
 size_t HashOfAccount(std::string_view key) {
@@ -60,17 +60,48 @@ CachedAccount* AccountCache::FindCached(std::string_view key) const {
   return found == accounts_.end() ? nullptr : found->account.get();
 }
 
+void AccountCache::Expect(std::string_view ledger, std::string_view id) {
+  accounts_.prefetch(
+      Wanted{expected_hashes_.emplace_back(HashOfAccount(LedgerKeyIn(&scratch_, ledger, id))), {}});
+}
+
 // Each pass reads only what the one before has prefetched.
-void AccountCache::Prefetch(std::span<const std::string> keys) const {
-  constexpr size_t kUsualKeys = 32;
-  absl::InlinedVector<size_t, kUsualKeys> hashes;
-  for (const std::string& key : keys) accounts_.prefetch(Wanted{hashes.emplace_back(HashOfAccount(key)), {}});
-  absl::InlinedVector<const CachedAccount*, kUsualKeys> accounts;
-  for (const size_t hash : hashes) {
+void AccountCache::Prefetch() {
+  expected_.clear();
+  next_expected_ = 0;
+  for (const size_t hash : expected_hashes_) {
     const auto found = accounts_.find(Wanted{hash, {}});
-    if (found != accounts_.end()) PrefetchObject(accounts.emplace_back(found->account.get()));
+    if (found != accounts_.end()) PrefetchObject(expected_.emplace_back(found->account.get()));
   }
-  for (const CachedAccount* account : accounts) __builtin_prefetch(account->key.data());
+  expected_hashes_.clear();
+  for (const CachedAccount* account : expected_) __builtin_prefetch(account->key.data());
+}
+
+void AccountCache::Prefetch(std::span<const std::string> keys) const {
+  for (const std::string& key : keys) {
+    if (const CachedAccount* account = FindCached(key)) PrefetchObject(account);
+  }
+}
+
+CachedAccount* AccountCache::Find(std::string_view ledger, std::string_view id) {
+  if (next_expected_ < expected_.size()) {
+    CachedAccount* guess = expected_[next_expected_];
+    const std::string_view key = guess->key;
+    if (key.size() == ledger.size() + 1 + id.size() && key[ledger.size()] == '\0' && key.ends_with(id) &&
+        key.starts_with(ledger)) {
+      ++next_expected_;
+      guess->recent = true;
+      return guess;
+    }
+  }
+  return Find(LedgerKeyIn(&scratch_, ledger, id));
+}
+
+void AccountCache::Offer(std::string_view key, std::string_view row) {
+  absl::StatusOr<StoredAccount> stored = DecodeRow(row);
+  if (!stored.ok() || FindCached(key) != nullptr) return;
+  ++loads_;
+  Insert(key, *std::move(stored)).in_digest = true;
 }
 
 CachedAccount* AccountCache::Find(std::string_view key) {
@@ -92,6 +123,7 @@ absl::StatusOr<CachedAccount*> AccountCache::Load(std::string_view key) {
   if (!stored.ok()) return stored.status();
   CachedAccount& loaded = Insert(key, *std::move(stored));
   loaded.in_digest = true;
+  ++loads_;
   return &loaded;
 }
 
@@ -120,6 +152,7 @@ CachedAccount& AccountCache::Insert(std::unique_ptr<CachedAccount> owned) {
   if (memory_ != nullptr) memory_->accounts.Take(inserted.bytes);
   accounts_.insert(Slot{HashOfAccount(inserted.key), std::move(owned)});
   ring_.push_back(&inserted);
+  ++inserted_;
   return inserted;
 }
 
@@ -152,25 +185,18 @@ void AccountCache::Touch(CachedAccount& account) {
   if (account.touched) return;
   account.touched = true;
   if (account.row_due && !Bug("txn.checkpoint_of_two_moments")) AddRowOf(account);
-  if (account.in_digest && !account.element_known) {
-    account.element = ElementOf(account);
-    account.element_known = true;
+  if (account.element_known) {
+    digest_.Remove(account.element);
+  } else if (account.in_digest) {
+    digest_.RemoveWritten(ElementOf(account.key, account.account));
   }
   touched_.push_back({&account, account.account.totals});
-}
-
-Digest AccountCache::ElementOf(const CachedAccount& account) {
-  scratch_.clear();
-  WriteElement(account.key, account.account, &scratch_);
-  return digest_.Element(scratch_);
 }
 
 absl::Status AccountCache::AddRow(std::string_view key, std::string_view value, MultisetDigest* digest) {
   absl::StatusOr<StoredAccount> stored = DecodeRow(value);
   if (!stored.ok()) return stored.status();
-  std::string element;
-  WriteElement(key, stored->account, &element);
-  digest->Add(digest->Element(element));
+  digest->AddWritten(ElementOf(key, stored->account));
   return absl::OkStatus();
 }
 
@@ -182,11 +208,9 @@ void AccountCache::EndEntry() {
     CachedAccount& account = *t.account;
     account.touched = false;
     if (!class_totals_.empty()) class_totals_.Changed(account, account.in_digest ? &t.before : nullptr);
-    if (account.in_digest) digest_.Remove(account.element);
-    account.element = ElementOf(account);
-    account.element_known = true;
-    account.in_digest = true;
-    digest_.Add(account.element);
+    digest_.Enqueue(&elements_, ElementOf(account.key, account.account));
+    if (elements_.size() == Sha256Batch::kFull || i + 1 == touched_.size())
+      AddElements(std::span(touched_).first(i + 1).last(elements_.size()));
     books_.Changed(*account.book, t.before, account.account.totals);
     if (!account.dirty) {
       account.dirty = true;
@@ -197,6 +221,17 @@ void AccountCache::EndEntry() {
   Shrink();
 }
 
+void AccountCache::AddElements(std::span<const Touched> accounts) {
+  std::array<Digest, Sha256Batch::kFull> hashes;
+  elements_.Finish(hashes);
+  for (size_t i = 0; i < accounts.size(); ++i) {
+    CachedAccount& account = *accounts[i].account;
+    account.element = hashes[i];
+    account.element_known = account.in_digest = true;
+    digest_.Add(hashes[i]);
+  }
+}
+
 // Whoever reads accounts makes room for them, of his own: a shard that rests keeps what it has, for its share is as good as another's.
 bool AccountCache::OverBound() const {
   const size_t pinned = dirty_.size() + writing_.size();
@@ -205,9 +240,11 @@ bool AccountCache::OverBound() const {
 }
 
 void AccountCache::Shrink() {
+  expected_.clear();
   // The first look at an account takes away `recent`, the second evicts it. Bounded, since all may be pinned.
   constexpr size_t kLooksMax = 1024;
-  size_t looks = std::min(2 * ring_.size(), kLooksMax);
+  constexpr size_t kLooksPerInsertion = 4;
+  size_t looks = std::min(2 * ring_.size(), kLooksMax + kLooksPerInsertion * std::exchange(inserted_, 0));
   while (looks-- > 0 && OverBound()) {
     if (hand_ >= ring_.size()) hand_ = 0;
     CachedAccount* account = ring_[hand_];
@@ -254,19 +291,19 @@ bool AccountCache::AddRows(size_t count) {
 
 void AccountCache::AddRowOf(CachedAccount& account) {
   account.row_due = false;
-  std::string value;
-  value.reserve(96 + account.account.spec.metadata.size());
-  ByteWriter out(&value);
+  scratch_.Clear();
+  ByteWriter out(&scratch_);
   WriteAccount(out, account.account);
   WritePostingChain(out, account.chain);
   rows_->Add(EngineBatch::Put{Table::kState, StateRowKey(shard_, StateRow::kAccount, account.key),
-                              std::move(value)});
+                              std::string(scratch_.view())});
 }
 
 void AccountCache::RowsWritten() {
   Check(rows_ == nullptr, "all rows were made before they were written");
   for (CachedAccount* account : writing_) account->writing = false;
   writing_.clear();
+  ++checkpoints_;
 }
 
 absl::Status AccountCache::Recover() {

@@ -86,8 +86,20 @@ class AccountCache {
   absl::StatusOr<CachedAccount*> Load(std::string_view key);
   /// nullptr: not in memory.
   CachedAccount* FindCached(std::string_view key) const;
-  /// These will be asked for soon: has the processor fetch those that are in memory, side by side.
+  /// `Find` by the parts of the key. It is fastest for the accounts of the last `Prefetch`, in their order.
+  CachedAccount* Find(std::string_view ledger, std::string_view id);
+  /// This account will be asked for soon.
+  void Expect(std::string_view ledger, std::string_view id);
+  /// Has the processor fetch the expected accounts that are in memory, side by side.
+  void Prefetch();
+  /// The same for these keys, one after another.
   void Prefetch(std::span<const std::string> keys) const;
+  /// Caches a row that is known to be current, unless the account is cached already. A damaged row is left for `Find` to report.
+  void Offer(std::string_view key, std::string_view row);
+  /// How many accounts came from the disk, and how many checkpoints were completed.
+  uint64_t loads() const { return loads_; }
+  uint64_t checkpoints() const { return checkpoints_; }
+  size_t changed() const { return dirty_.size(); }
   /// Opens an account that is not there, as part of the entry being applied.
   CachedAccount& Create(std::string_view key, Account account);
   /// The same for a provisional account, whose address stays good.
@@ -153,7 +165,8 @@ class AccountCache {
   bool OverBound() const;
   CachedAccount& Insert(std::string_view key, StoredAccount stored);
   CachedAccount& Insert(std::unique_ptr<CachedAccount> owned);
-  Digest ElementOf(const CachedAccount& account);
+  /// `elements_` has one for each account.
+  void AddElements(std::span<const Touched> accounts);
   void AddRowOf(CachedAccount& account);
 
   ShardId shard_;
@@ -165,12 +178,19 @@ class AccountCache {
   absl::flat_hash_set<Slot, SlotHash, SlotEqual> accounts_;
   std::vector<CachedAccount*> ring_;  // all accounts, in the order in which the hand looks at them
   size_t hand_ = 0;
+  size_t inserted_ = 0;  // since the last `Shrink`
   std::vector<Touched> touched_;
   std::vector<CachedAccount*> dirty_;
   std::vector<CachedAccount*> writing_;
   size_t rows_made_ = 0;         // of `writing_`, the first so many
   EngineBatch* rows_ = nullptr;  // takes them; null: all are made
-  std::string scratch_;
+  uint64_t loads_ = 0;
+  uint64_t checkpoints_ = 0;
+  std::vector<size_t> expected_hashes_;
+  std::vector<CachedAccount*> expected_;  // guesses by hash, which `Find` verifies
+  size_t next_expected_ = 0;
+  Sha256Batch elements_;
+  ByteBuffer scratch_;
   ClassTotals class_totals_;
 };
 

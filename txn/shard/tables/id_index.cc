@@ -24,12 +24,13 @@ void WriteRecord(ByteWriter& out, const IdRecord& record) {
   WriteDecision(out, record.decision);
 }
 
-void EncodeEntry(const IdEntry& entry, std::string* bytes) {
-  bytes->clear();
+std::string_view EncodeEntry(LogIndex made_by, std::span<const IdRecord> records, ByteBuffer* bytes) {
+  bytes->Clear();
   ByteWriter out(bytes);
-  out.Varint(entry.made_by.value);
-  out.Varint(entry.records.size());
-  for (const IdRecord& record : entry.records) WriteRecord(out, record);
+  out.Varint(made_by.value);
+  out.Varint(records.size());
+  for (const IdRecord& record : records) WriteRecord(out, record);
+  return bytes->view();
 }
 
 absl::StatusOr<IdEntry> DecodeEntry(std::string_view bytes) {
@@ -48,23 +49,6 @@ absl::StatusOr<IdEntry> DecodeEntry(std::string_view bytes) {
   return entry;
 }
 
-// The newest version that a reader at checkpoint `base` may see.
-absl::StatusOr<std::string> VisibleVersion(std::string_view row, LogIndex base) {
-  ByteReader in(row);
-  if (in.U8() != kVersion) in.Fail();
-  std::string_view current = in.Bytes();
-  std::string_view before = in.Bytes();
-  if (!in.AtEnd()) return absl::DataLossError("the row of an id is damaged");
-  for (std::string_view version : {current, before}) {
-    ByteReader head(version);
-    uint64_t made_by = head.Varint();
-    if (!version.empty() && !head.ok()) return absl::DataLossError("the row of an id is damaged");
-    bool of_checkpoint = made_by <= base.value || Bug("txn.rows_of_no_checkpoint");
-    if (!version.empty() && of_checkpoint) return std::string(version);
-  }
-  return std::string();
-}
-
 std::string RowKey(ShardId shard, std::string_view key) {
   std::string row;
   row.reserve(kRowPrefixBytes + key.size());
@@ -74,15 +58,12 @@ std::string RowKey(ShardId shard, std::string_view key) {
   return row;
 }
 
-/// `bytes`: room.
-Digest ElementOf(const MultisetDigest& digest, std::string_view key, const IdRecord& record,
-                 std::string* bytes) {
-  bytes->clear();
-  ByteWriter out(bytes);
-  out.U8(kIdElement);
-  out.Bytes(key);
-  WriteRecord(out, record);
-  return digest.Element(*bytes);
+auto ElementOf(std::string_view key, const IdRecord& record) {
+  return [key, &record](ByteWriter& out) {
+    out.U8(kIdElement);
+    out.Bytes(key);
+    WriteRecord(out, record);
+  };
 }
 
 IdEntry Decoded(std::string_view version) {
@@ -104,6 +85,7 @@ IdIndex::IdIndex(ShardId shard, Engine& engine, MultisetDigest& digest, StateMem
     : shard_(shard),
       engine_(engine),
       digest_(digest),
+      store_(shard, engine, memory),
       filter_(memory),
       self_(std::make_shared<IdIndex*>(this)) {}
 
@@ -115,9 +97,33 @@ void IdIndex::Know(IdFilter ids) {
 
 absl::Status IdIndex::Recover(LogIndex base) {
   base_ = base;
+  return LearnRows(RowKey(shard_, {}));
+}
+
+absl::Status IdIndex::Recover(const HistoryLayout& layout) {
+  has_store_ = true;
+  base_ = layout.conversion.base;
+  if (!layout.conversion.has_ids()) ForgetRows();
+  const absl::Status status = store_.Recover(layout.ids);
+  return status.ok() && has_rows_ ? LearnRows(layout.conversion.next) : status;
+}
+
+LogIndex IdIndex::CreateStore(uint64_t seed) {
+  has_store_ = true;
+  store_.Create(seed);
+  if (base_ == LogIndex{}) ForgetRows();
+  return base_;
+}
+
+void IdIndex::ForgetRows() {
+  has_rows_ = false;
+  filter_ = IdFilter();
+  learning_.reset();
+}
+
+absl::Status IdIndex::LearnRows(std::string_view begin) {
   if (knows_all_ || Bug("txn.filter_not_recovered")) return absl::OkStatus();
-  std::unique_ptr<EngineCursor> rows =
-      engine_.Scan(Table::kTables, RowKey(shard_, {}), PrefixEnd(RowKey(shard_, {})));
+  std::unique_ptr<EngineCursor> rows = engine_.Scan(Table::kTables, begin, PrefixEnd(RowKey(shard_, {})));
   for (size_t learnt = 0; rows->valid(); rows->Next()) {
     if (++learnt > kLearntAtOnce) {
       learning_ = engine_.Snapshot();
@@ -132,7 +138,9 @@ absl::Status IdIndex::Recover(LogIndex base) {
 void IdIndex::LearnFrom(std::string begin) {
   auto learn = [this, self = std::weak_ptr<IdIndex*>(self_)](absl::StatusOr<EnginePage> page) {
     // Where rows cannot be read, whoever looks for one of them finds out.
-    if (self.expired() || !page.ok()) return;
+    if (self.expired() || !has_rows_) return;
+    learning_failed_ = !page.ok();
+    if (learning_failed_) return;
     PackedRowReader rows(page->rows);
     while (rows.Next()) filter_.Add(rows.key().substr(kRowPrefixBytes));
     if (page->next.empty()) {
@@ -145,12 +153,36 @@ void IdIndex::LearnFrom(std::string begin) {
                   std::move(learn));
 }
 
+absl::StatusOr<std::string> IdIndex::EntryInRow(std::string_view row, LogIndex base) {
+  ByteReader in(row);
+  if (in.U8() != kVersion) in.Fail();
+  std::string_view current = in.Bytes();
+  std::string_view before = in.Bytes();
+  if (!in.AtEnd()) return absl::DataLossError("the row of an id is damaged");
+  for (std::string_view version : {current, before}) {
+    ByteReader head(version);
+    uint64_t made_by = head.Varint();
+    if (!version.empty() && !head.ok()) return absl::DataLossError("the row of an id is damaged");
+    bool of_checkpoint = made_by <= base.value || Bug("txn.rows_of_no_checkpoint");
+    if (!version.empty() && of_checkpoint) return std::string(version);
+  }
+  return std::string();
+}
+
+std::string IdIndex::ReadStored(std::string_view key) {
+  if (!has_store_) return ReadRow(key);
+  absl::StatusOr<std::string> entry = store_.Find(key);
+  if (!entry.ok() && released_) return {};
+  if (!entry.ok()) StopOnDamage(entry.status());
+  return entry->empty() && has_rows_ ? ReadRow(key) : *std::move(entry);
+}
+
 std::string IdIndex::ReadRow(std::string_view key) {
   if (learning_ == nullptr && !filter_.MayContain(key)) return {};
   absl::StatusOr<std::optional<std::string>> row = engine_.Get(Table::kTables, RowKey(shard_, key));
   if (!row.ok()) StopOnDamage(row.status());
   if (!row->has_value()) return {};
-  absl::StatusOr<std::string> version = VisibleVersion(**row, base_);
+  absl::StatusOr<std::string> version = EntryInRow(**row, base_);
   if (!version.ok()) StopOnDamage(version.status());
   return *std::move(version);
 }
@@ -158,7 +190,8 @@ std::string IdIndex::ReadRow(std::string_view key) {
 void IdIndex::Prefetch(std::string_view key) const {
   active_->Prefetch(key);
   frozen_->Prefetch(key);
-  filter_.Prefetch(key);
+  if (has_store_) store_.Prefetch(key);
+  if (has_rows_) filter_.Prefetch(key);
 }
 
 const IdEntry* IdIndex::Find(std::string_view key) {
@@ -168,7 +201,7 @@ const IdEntry* IdIndex::Find(std::string_view key) {
     loaded_ = Decoded(changed->now);
     return &loaded_;
   }
-  const std::string version = ReadRow(key);
+  const std::string version = ReadStored(key);
   if (version.empty()) return nullptr;
   loaded_ = Decoded(version);
   return &loaded_;
@@ -176,17 +209,23 @@ const IdEntry* IdIndex::Find(std::string_view key) {
 
 absl::Status IdIndex::AddRow(std::string_view key, std::string_view value, LogIndex base,
                              MultisetDigest* digest) {
-  absl::StatusOr<std::string> version = VisibleVersion(value, base);
+  absl::StatusOr<std::string> version = EntryInRow(value, base);
   if (!version.ok()) return version.status();
-  if (version->empty()) return absl::OkStatus();
-  absl::StatusOr<IdEntry> entry = DecodeEntry(*version);
-  if (!entry.ok()) return entry.status();
-  std::string room;
-  for (const IdRecord& record : entry->records) digest->Add(ElementOf(*digest, key, record, &room));
+  return AddChange(key, *version, {}, digest);
+}
+
+absl::Status IdIndex::AddChange(std::string_view key, std::string_view now, std::string_view before,
+                                MultisetDigest* digest) {
+  const absl::StatusOr<IdEntry> added = now.empty() ? IdEntry() : DecodeEntry(now);
+  if (!added.ok()) return added.status();
+  const absl::StatusOr<IdEntry> removed = before.empty() ? IdEntry() : DecodeEntry(before);
+  if (!removed.ok()) return removed.status();
+  for (const IdRecord& record : added->records) digest->AddWritten(ElementOf(key, record));
+  for (const IdRecord& record : removed->records) digest->RemoveWritten(ElementOf(key, record));
   return absl::OkStatus();
 }
 
-void IdIndex::Put(std::string_view key, IdRecord record, LogIndex made_by, RowHint hint) {
+void IdIndex::Put(std::string_view key, const IdRecord& record, LogIndex made_by, RowHint hint) {
   std::string row;
   std::string_view before;
   IdEntry entry;
@@ -195,30 +234,35 @@ void IdIndex::Put(std::string_view key, IdRecord record, LogIndex made_by, RowHi
   } else if (const PackedChanges::Row* frozen = frozen_->Find(key)) {
     before = frozen->now;
   } else if (hint == RowHint::kPossible) {
-    row = ReadRow(key);
+    row = ReadStored(key);
     before = row;
   }
   if (!before.empty()) entry = Decoded(before);
-  if (entry.records.empty()) filter_.Add(key);
-  entry.made_by = made_by;
-  digest_.Add(ElementOf(digest_, key, record, &element_));
+  digest_.AddWritten(ElementOf(key, record));
+  if (entry.records.empty()) {
+    if (!has_store_) filter_.Add(key);
+    return active_->Put(key, EncodeEntry(made_by, {&record, 1}, &scratch_), before);
+  }
   const auto old = std::find_if(entry.records.begin(), entry.records.end(),
                                 [&](const IdRecord& known) { return known.digest == record.digest; });
   if (old == entry.records.end()) {
     entry.records.push_back(record);
   } else {
-    digest_.Remove(ElementOf(digest_, key, *old, &element_));
+    digest_.RemoveWritten(ElementOf(key, *old));
     *old = record;
   }
-  EncodeEntry(entry, &scratch_);
-  active_->Put(key, scratch_, before);
+  active_->Put(key, EncodeEntry(made_by, entry.records, &scratch_), before);
 }
 
-absl::AnyInvocable<void(std::string* packed) const> IdIndex::Freeze() {
+std::shared_ptr<const PackedChanges> IdIndex::FreezeChanges() {
   Check(frozen_->empty(), "one checkpoint at a time");
   std::swap(frozen_, active_);
   active_->Clear(frozen_->size());
-  if (frozen_->empty()) return nullptr;
+  return frozen_;
+}
+
+absl::AnyInvocable<void(std::string* packed) const> IdIndex::Freeze() {
+  if (FreezeChanges()->empty()) return nullptr;
   // Nothing changes there until the rows are written.
   return [shard = shard_, changes = std::shared_ptr<const PackedChanges>(frozen_)](std::string* packed) {
     std::string key = RowKey(shard, {});
@@ -240,7 +284,7 @@ absl::AnyInvocable<void(std::string* packed) const> IdIndex::Freeze() {
 
 void IdIndex::RowsWritten(LogIndex base) {
   Check(base >= base_, "checkpoints go forward");
-  base_ = base;
+  if (!has_store_) base_ = base;
   frozen_->Clear(0);
 }
 

@@ -13,6 +13,8 @@
 #include "base/strong_id.h"
 #include "replication/store/engine.h"
 #include "txn/shard/command.h"
+#include "txn/shard/id_store/id_store.h"
+#include "txn/shard/state/history_layout.h"
 #include "txn/shard/state/packed_changes.h"
 #include "txn/shard/tables/id_filter.h"
 
@@ -38,7 +40,8 @@ struct IdEntry {
 enum class RowHint : uint8_t { kNone, kPossible };
 
 /// The index of finished ids of one shard: what changed since the last checkpoint in a hash table in memory,
-/// the rest in rows that were ingested as sorted files. A row holds two versions, the newest and the one as
+/// the rest in the IdStore. Below format level 11, and until they are converted, ids have one row each instead.
+/// Such a row holds two versions, the newest and the one as
 /// of the checkpoint before it, so that rows which were ingested for a checkpoint that a crash prevented are
 /// read as if they were not.
 /// Threads: the node's strand.
@@ -56,11 +59,20 @@ class IdIndex {
   void Prefetch(std::string_view key) const;
   /// Adds `record` to the id, in place of one of the same digest, and to the state digest. `made_by` is the
   /// entry being applied.
-  void Put(std::string_view key, IdRecord record, LogIndex made_by, RowHint hint);
+  void Put(std::string_view key, const IdRecord& record, LogIndex made_by, RowHint hint);
 
   /// Begins a checkpoint of all changes since the last one, which stay in memory until `RowsWritten`. Until then the function that is
   /// returned appends their rows, sorted, and may do so on another thread. Null: there are none.
   absl::AnyInvocable<void(std::string* packed) const> Freeze();
+  /// From now on, checkpoints write to the store. Returns the last checkpoint that wrote rows.
+  LogIndex CreateStore(uint64_t seed);
+  IdStore& store() { return store_; }
+  /// `Freeze` for a checkpoint that writes to the store.
+  std::shared_ptr<const PackedChanges> FreezeChanges();
+  /// The shard's rows are about to be removed. A read that resumes meanwhile finds nothing, and must not take that for damage.
+  void Release() { released_ = true; }
+  /// The store has the ids of all rows now.
+  void ForgetRows();
   /// The checkpoint at `base` is complete: from now on its rows are true.
   void RowsWritten(LogIndex base);
   /// Before `Recover`: all ids that have a row, which it then need not read.
@@ -69,14 +81,26 @@ class IdIndex {
   /// looked for on the disk.
   /// Errors: kDataLoss  rows are missing
   [[nodiscard]] absl::Status Recover(LogIndex base);
+  /// The same for a checkpoint that has a store.
+  [[nodiscard]] absl::Status Recover(const HistoryLayout& layout);
   /// Some ids of rows are not in the filter yet.
   bool learns() const { return learning_ != nullptr; }
+  /// It is still reading them; false after a failed read.
+  bool reads_rows() const { return learns() && !learning_failed_; }
   /// Adds what a row, as the checkpoint at `base` has it, is of the state digest.
   /// Errors: kDataLoss  it is damaged
   static absl::Status AddRow(std::string_view key, std::string_view value, LogIndex base,
                              MultisetDigest* digest);
+  /// Replaces the encoded entry `before` by `now` in the state digest. Either may be empty.
+  static absl::Status AddChange(std::string_view key, std::string_view now, std::string_view before,
+                                MultisetDigest* digest);
+  /// The encoded entry that a row has as of the checkpoint at `base`. Empty if it has none.
+  static absl::StatusOr<std::string> EntryInRow(std::string_view row, LogIndex base);
 
  private:
+  absl::Status LearnRows(std::string_view begin);
+  /// The id's encoded entry on disk. Empty if it has none.
+  std::string ReadStored(std::string_view key);
   /// The version of the id's row that `base_` contains, encoded; empty: none.
   std::string ReadRow(std::string_view key);
   /// Reads the keys of the rows from `begin` on, away from the strand.
@@ -85,7 +109,12 @@ class IdIndex {
   ShardId shard_;
   Engine& engine_;
   MultisetDigest& digest_;
-  LogIndex base_;
+  IdStore store_;
+  bool has_store_ = false;
+  bool has_rows_ = true;
+  bool released_ = false;
+  bool learning_failed_ = false;
+  LogIndex base_;  // the last checkpoint that wrote rows
   std::shared_ptr<PackedChanges> active_ = std::make_shared<PackedChanges>();
   std::shared_ptr<PackedChanges> frozen_ =
       std::make_shared<PackedChanges>();      // of the checkpoint that is being written
@@ -94,8 +123,7 @@ class IdIndex {
   std::unique_ptr<EngineSnapshot> learning_;  // rows that the filter does not know all of yet
   std::shared_ptr<IdIndex*> self_;            // ends with this
   IdEntry loaded_;                            // the answer of `Find`
-  std::string scratch_;                       // an entry, encoded
-  std::string element_;
+  ByteBuffer scratch_;                        // an entry, encoded
 };
 
 }  // namespace paxledger

@@ -52,7 +52,7 @@ void Outbox::AddNotice(std::string_view ledger, LogTime at, const Notice& notice
 }
 
 void Outbox::BeginEvent(std::string_view ledger, LogTime at, LogIndex body_at, uint32_t command) {
-  event_.clear();
+  event_.Clear();
   ByteWriter out(&event_);
   out.Bytes(ledger);
   out.Varint(static_cast<uint64_t>(at.value));
@@ -61,15 +61,15 @@ void Outbox::BeginEvent(std::string_view ledger, LogTime at, LogIndex body_at, u
 }
 
 void Outbox::EndEvent() {
-  ByteWriter(&entry_).Bytes(event_);
+  ByteWriter(&entry_).Bytes(event_.view());
   ++events_in_entry_;
 }
 
 bool Outbox::EndEntry(LogIndex index) {
-  if (entry_.empty()) return false;
+  if (entry_.size() == 0) return false;
   const uint64_t before = queue_.appended();
-  queue_.AppendEncoded(index, std::exchange(events_in_entry_, 0), entry_);
-  entry_.clear();
+  queue_.AppendEncoded(index, std::exchange(events_in_entry_, 0), entry_.view());
+  entry_.Clear();
   return std::exchange(tells_refusal_, false) ||
          queue_.appended() / kEventsPerTime != before / kEventsPerTime;
 }

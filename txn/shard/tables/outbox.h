@@ -98,9 +98,9 @@ class Outbox {
   uint64_t owed_max_ = kOwedMax;
   LogTime owed_after_;
   bool tells_refusal_ = false;  // the entry that is being applied
-  std::string event_;           // the one that is being encoded
+  ByteBuffer event_;            // the one that is being encoded
   uint32_t events_in_entry_ = 0;
-  std::string entry_;  // of the entry that is being applied
+  ByteBuffer entry_;  // of the entry that is being applied
 };
 
 }  // namespace paxledger

@@ -5,8 +5,8 @@
 #include <span>
 
 #include "absl/hash/hash.h"
+#include "base/bulk/key_order.h"
 #include "base/bytes.h"
-#include "txn/shard/state/key_order.h"
 
 namespace paxledger {
 namespace {

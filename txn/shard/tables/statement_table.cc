@@ -6,20 +6,15 @@
 #include "base/bytes.h"
 #include "base/check.h"
 #include "ledger/encoding.h"
+#include "replication/store/packed_rows.h"
 #include "txn/shard/command_view.h"
+#include "txn/shard/state/history_layout.h"
 #include "txn/shard/state/state_rows.h"
 #include "txn/shard/tables/account_cache.h"
 #include "txn/shard/tables/try_table.h"
 
 namespace paxledger {
 namespace {
-
-std::string Prefix(ShardId shard, TableRow kind) {
-  std::string prefix;
-  AppendBigEndian32(&prefix, shard.value);
-  prefix.push_back(static_cast<char>(kind));
-  return prefix;
-}
 
 std::string EncodePoint(PostingPlace place, const Totals& totals) {
   std::string value;
@@ -43,9 +38,10 @@ LogTime ClosedUntil(const CachedAccount& account, LogTime at) {
 }  // namespace
 
 StatementTable::StatementTable(ShardId shard, Engine& engine)
-    : shard_(shard), engine_(engine), cells_(Prefix(shard, TableRow::kStatementCell), engine) {}
+    : shard_(shard), engine_(engine), cells_(TableRowKey(shard, TableRow::kStatementCell), engine) {}
 
-void StatementTable::Add(CachedAccount& account, uint32_t transfer, Leg leg, LogIndex index, LogTime at) {
+void StatementTable::Add(CachedAccount& account, uint32_t transfer, const Leg& leg, LogIndex index,
+                         LogTime at) {
   Check(!entry_.transactions.empty(), "a posting is part of a transaction");
   posting_in_ = index;
   PostingChain& chain = account.chain;
@@ -97,18 +93,16 @@ absl::StatusOr<std::optional<StatementTable::ChainPoint>> StatementTable::FirstC
 }
 
 std::string StatementTable::RowKey(LogIndex index) const {
-  std::string key = Prefix(shard_, TableRow::kEntry);
-  AppendBigEndian64(&key, index.value);
-  return key;
+  return NumberedRowKey(shard_, TableRow::kEntry, index.value);
 }
 
 absl::StatusOr<std::optional<std::string>> StatementTable::FindRow(LogIndex index) const {
-  for (const Rows* rows : {&active_, &frozen_}) {
+  for (const Rows* rows : {&active_, frozen_.get()}) {
     auto row = std::lower_bound(rows->begin(), rows->end(), index,
                                 [](const auto& r, LogIndex i) { return r.first < i; });
     if (row != rows->end() && row->first == index) return std::optional<std::string>(row->second);
   }
-  return engine_.Get(Table::kTables, RowKey(index));
+  return ReadHistoryRow(engine_, RowKey(index));
 }
 
 absl::StatusOr<const EntryRow*> StatementTable::Row(LogIndex index) {
@@ -128,14 +122,28 @@ absl::StatusOr<const EntryRow*> StatementTable::Row(LogIndex index) {
 }
 
 void StatementTable::Freeze(std::vector<EngineRow>* rows) {
-  Check(frozen_.empty() && entry_.empty(), "one checkpoint at a time, between entries");
-  frozen_.swap(active_);
-  for (const auto& [index, value] : frozen_) rows->push_back({RowKey(index), value});
-  cells_.Freeze(rows);
+  for (const auto& [index, value] : active_) rows->push_back({RowKey(index), value});
+  FreezeHistory(rows);
+}
+
+absl::AnyInvocable<std::string() const> StatementTable::FreezeHistory(std::vector<EngineRow>* cells) {
+  Check(frozen_->empty() && entry_.empty(), "one checkpoint at a time, between entries");
+  frozen_ = std::make_shared<Rows>(std::exchange(active_, {}));
+  cells_.Freeze(cells);
+  return [shard = shard_, rows = frozen_] {
+    constexpr size_t kKeyAndLengthsBytes = 20;
+    size_t bytes = 0;
+    for (const auto& [index, value] : *rows) bytes += kKeyAndLengthsBytes + value.size();
+    std::string packed;
+    packed.reserve(bytes);
+    for (const auto& [index, value] : *rows)
+      AppendPackedRow(&packed, NumberedRowKey(shard, TableRow::kEntry, index.value), value);
+    return packed;
+  };
 }
 
 void StatementTable::RowsWritten() {
-  frozen_ = Rows();
+  frozen_ = std::make_shared<Rows>();
   cells_.RowsWritten();
 }
 

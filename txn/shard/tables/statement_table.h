@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -24,7 +25,7 @@ struct CachedAccount;
 /// where the chain stood: whatever was or will be posted after that place was committed later than the cell's column. It is
 /// the account's oldest reservation in doubt that holds the closed time back, else the entry's own time.
 /// All of it is derived from the journal and in no digest.
-/// Owns:    its rows in kTables. Borrows the engine.
+/// Owns:    its rows in kHistory and kTables. Borrows the engine.
 /// Threads: the node's strand.
 /// Format:  docs/formats.md#statement-rows
 class StatementTable {
@@ -38,7 +39,7 @@ class StatementTable {
   /// Command `command` of the entry being applied gave an account other settings, or was put off (EntryRow::changes).
   void Changed(uint32_t command) { entry_.changes.push_back(command); }
   /// `leg` of transfer `transfer` was posted to `account`, by the entry at `index` and `at`.
-  void Add(CachedAccount& account, uint32_t transfer, Leg leg, LogIndex index, LogTime at);
+  void Add(CachedAccount& account, uint32_t transfer, const Leg& leg, LogIndex index, LogTime at);
   /// `transfers`: how many debit accounts of the shard, up to this entry.
   void EndEntry(LogIndex index, uint64_t transfers);
 
@@ -60,6 +61,8 @@ class StatementTable {
 
   /// Begins a checkpoint: appends all rows since the last one, sorted by key. They stay in memory until `RowsWritten`.
   void Freeze(std::vector<EngineRow>* rows);
+  /// The same, but only cells are appended. The returned function packs the entry rows, on any thread.
+  absl::AnyInvocable<std::string() const> FreezeHistory(std::vector<EngineRow>* cells);
   void RowsWritten();
 
  private:
@@ -74,8 +77,8 @@ class StatementTable {
   EntryRow entry_;       // of the entry that is being applied...
   LogIndex posting_in_;  // ...which has this index, once it has posted
   Rows active_;
-  Rows frozen_;                                         // of the checkpoint that is being written
-  std::vector<std::pair<LogIndex, EntryRow>> decoded_;  // of the last reads
+  std::shared_ptr<const Rows> frozen_ = std::make_shared<Rows>();  // of the checkpoint that is being written
+  std::vector<std::pair<LogIndex, EntryRow>> decoded_;             // of the last reads
   size_t next_decoded_ = 0;
 };
 

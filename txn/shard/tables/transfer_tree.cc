@@ -4,7 +4,9 @@
 
 #include "base/bytes.h"
 #include "base/check.h"
+#include "replication/store/packed_rows.h"
 #include "txn/shard/placement.h"
+#include "txn/shard/state/history_layout.h"
 #include "txn/shard/state/state_rows.h"
 
 namespace paxledger {
@@ -20,18 +22,7 @@ void WriteLedgerKey(ByteWriter& out, std::string_view key) {
   out.Bytes(key.substr(zero + 1));
 }
 
-Digest HashAt(std::string_view tile, uint64_t n) {
-  return Digest::FromRaw(tile.substr(n * sizeof(Digest), sizeof(Digest)));
-}
-
-/// Over `count` neighbours, a power of two.
-Digest Fold(std::string_view tile, uint64_t begin, uint64_t count) {
-  if (count == 1) return HashAt(tile, begin);
-  return merkle::NodeHash(Fold(tile, begin, count / 2), Fold(tile, begin + count / 2, count / 2));
-}
-
-void AppendLeaf(std::string* bytes, const TransferLeaf& leaf) {
-  ByteWriter out(bytes);
+void WriteLeaf(ByteWriter& out, const TransferLeaf& leaf) {
   out.U8(kLeafVersion);
   WriteLedgerKey(out, leaf.transaction);
   out.U32(leaf.transfer);
@@ -47,17 +38,25 @@ void AppendLeaf(std::string* bytes, const TransferLeaf& leaf) {
 
 std::string EncodeLeaf(const TransferLeaf& leaf) {
   std::string bytes;
-  AppendLeaf(&bytes, leaf);
+  ByteWriter out(&bytes);
+  WriteLeaf(out, leaf);
   return bytes;
 }
 
 void TransferTree::Add(const TransferLeaf& leaf) {
-  leaf_.clear();
-  AppendLeaf(&leaf_, leaf);
-  Append(merkle::LeafHash(leaf_));
+  merkle::EnqueueLeaf(&leaves_, [&leaf](ByteWriter& out) { WriteLeaf(out, leaf); });
+  if (leaves_.size() == Sha256Batch::kFull) HashLeaves();
+}
+
+void TransferTree::HashLeaves() {
+  std::array<Digest, Sha256Batch::kFull> room;
+  const std::span<Digest> hashes(room.data(), leaves_.size());
+  leaves_.Finish(hashes);
+  for (const Digest& hash : hashes) Append(hash);
 }
 
 void TransferTree::Append(const Digest& leaf_hash) {
+  if (leaves_.size() > 0) HashLeaves();
   ++size_;
   Digest hash = leaf_hash;
   for (uint32_t level = 0;; ++level) {
@@ -66,25 +65,25 @@ void TransferTree::Append(const Digest& leaf_hash) {
     if (tile.empty()) tile.reserve(kTileBytes);
     tile.append(hash.view());
     if (tile.size() < kTileBytes) return;
-    hash = Fold(tile, 0, 1 << kTileBits);
+    hash = merkle::FoldHashes(tile, &leaves_);
     const uint64_t number = (size_ >> (kTileBits * (level + 1))) - 1;
     active_.emplace(TileName{level, number}, std::exchange(tile, {}));
   }
 }
 
 absl::StatusOr<Digest> TransferTree::Subtree(uint32_t level, uint64_t number) {
+  HashLeaves();
   Check((number + 1) << level <= size_, "a subtree is of leaves that are there");
   const uint32_t within = level % kTileBits;
   const uint64_t begin = number << within;
   absl::StatusOr<std::string_view> tile = Tile({level / kTileBits, begin >> kTileBits});
   if (!tile.ok()) return tile.status();
-  return Fold(*tile, begin & ((1 << kTileBits) - 1), uint64_t{1} << within);
+  return merkle::FoldHashes(tile->substr(begin * sizeof(Digest) % kTileBytes, sizeof(Digest) << within),
+                            &leaves_);
 }
 
-std::string TransferTree::RowKey(TileName name) const {
-  std::string key;
-  AppendBigEndian32(&key, shard_.value);
-  key.push_back(static_cast<char>(TableRow::kTile));
+std::string TransferTree::RowKey(ShardId shard, TileName name) {
+  std::string key = TableRowKey(shard, TableRow::kTile);
   key.push_back(static_cast<char>(name.first));
   AppendBigEndian64(&key, name.second);
   return key;
@@ -93,12 +92,12 @@ std::string TransferTree::RowKey(TileName name) const {
 absl::StatusOr<std::string_view> TransferTree::Tile(TileName name) {
   const auto [level, number] = name;
   if (number == size_ >> (kTileBits * (level + 1))) return std::string_view(open_[level]);
-  for (const Tiles* tiles : {&active_, &frozen_}) {
+  for (const Tiles* tiles : {&active_, frozen_.get()}) {
     auto found = tiles->find(name);
     if (found != tiles->end()) return std::string_view(found->second);
   }
   if (!loaded_.empty() && loaded_name_ == name) return std::string_view(loaded_);
-  absl::StatusOr<std::optional<std::string>> row = engine_.Get(Table::kTables, RowKey(name));
+  absl::StatusOr<std::optional<std::string>> row = ReadHistoryRow(engine_, RowKey(shard_, name));
   if (!row.ok()) return row.status();
   if (!row->has_value() || (*row)->size() != 1 + kTileBytes || (*row)->front() != kVersion)
     return absl::DataLossError("a tile of the tree of transfers is damaged or missing");
@@ -108,6 +107,7 @@ absl::StatusOr<std::string_view> TransferTree::Tile(TileName name) {
 }
 
 void TransferTree::AppendRows(EngineBatch* batch) {
+  HashLeaves();
   if (size_ == written_size_) return;
   std::string value;
   ByteWriter out(&value);
@@ -119,10 +119,29 @@ void TransferTree::AppendRows(EngineBatch* batch) {
 }
 
 void TransferTree::Freeze(std::vector<EngineRow>* rows) {
-  Check(frozen_.empty(), "one checkpoint at a time");
-  frozen_.swap(active_);
-  for (const auto& [name, tile] : frozen_)
-    rows->push_back({RowKey(name), static_cast<char>(kVersion) + tile});
+  HashLeaves();
+  for (const auto& [name, tile] : active_) {
+    if (name.first == 0) rows->push_back({RowKey(shard_, name), static_cast<char>(kVersion) + tile});
+  }
+  FreezeHistory(rows);
+}
+
+absl::AnyInvocable<std::string() const> TransferTree::FreezeHistory(std::vector<EngineRow>* upper) {
+  HashLeaves();
+  Check(frozen_->empty(), "one checkpoint at a time");
+  frozen_->swap(active_);
+  for (const auto& [name, tile] : *frozen_) {
+    if (name.first > 0) upper->push_back({RowKey(shard_, name), static_cast<char>(kVersion) + tile});
+  }
+  return [shard = shard_, tiles = frozen_] {
+    constexpr size_t kKeyAndLengthsBytes = 20;
+    std::string packed;
+    packed.reserve(tiles->size() * (kKeyAndLengthsBytes + kTileBytes));
+    for (const auto& [name, tile] : *tiles) {
+      if (name.first == 0) AppendPackedRow(&packed, RowKey(shard, name), static_cast<char>(kVersion) + tile);
+    }
+    return packed;
+  };
 }
 
 absl::Status TransferTree::Recover() {

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -36,7 +37,7 @@ std::string EncodeLeaf(const TransferLeaf& leaf);
 /// The Merkle tree of the transfers that debit accounts of a shard, in the order in which its log finished them. Its hashes lie in
 /// tiles of 256: level 0 has those of the leaves, each level above it those of the full tiles of the one below. So a leaf costs two
 /// hashes, a proof looks at a few tiles, and a full tile is written once. Derived from the journal, and in no digest.
-/// Owns:    its rows in kTables (full tiles) and kState (the others). Borrows the engine.
+/// Owns:    its rows in kHistory and kTables (full tiles) and kState (the others). Borrows the engine.
 /// Threads: the node's strand.
 /// Format:  docs/formats.md#transfer-tree
 class TransferTree {
@@ -45,7 +46,7 @@ class TransferTree {
 
   void Add(const TransferLeaf& leaf);
   void Append(const Digest& leaf_hash);
-  uint64_t size() const { return size_; }
+  uint64_t size() const { return size_ + leaves_.size(); }
   /// See merkle::Subtrees: for its functions, up to the present size.
   /// Errors: kDataLoss  a row is damaged or missing
   absl::StatusOr<Digest> Subtree(uint32_t level, uint64_t number);
@@ -54,7 +55,9 @@ class TransferTree {
   void AppendRows(EngineBatch* batch);
   /// Appends the full tiles since the last checkpoint, sorted by key. They stay in memory until `RowsWritten`.
   void Freeze(std::vector<EngineRow>* rows);
-  void RowsWritten() { frozen_.clear(); }
+  /// The same, but only the tiles above the leaves are appended. The returned function packs the others, on any thread.
+  absl::AnyInvocable<std::string() const> FreezeHistory(std::vector<EngineRow>* upper);
+  void RowsWritten() { frozen_ = std::make_shared<Tiles>(); }
   [[nodiscard]] absl::Status Recover();
 
  private:
@@ -64,7 +67,8 @@ class TransferTree {
   static constexpr size_t kTileBytes = sizeof(Digest) << kTileBits;
   static constexpr uint32_t kLevels = 5;  // 2^40 leaves
 
-  std::string RowKey(TileName name) const;
+  void HashLeaves();
+  static std::string RowKey(ShardId shard, TileName name);
   /// Good until the next call.
   absl::StatusOr<std::string_view> Tile(TileName name);
 
@@ -74,8 +78,8 @@ class TransferTree {
   uint64_t written_size_ = 0;
   std::array<std::string, kLevels> open_;  // by level, the tile that is not full
   Tiles active_;
-  Tiles frozen_;      // of the checkpoint that is being written
-  std::string leaf_;  // reused by `Add`
+  std::shared_ptr<Tiles> frozen_ = std::make_shared<Tiles>();  // of the checkpoint that is being written
+  Sha256Batch leaves_;  // added, but not yet hashed or counted in `size_`
   TileName loaded_name_;
   std::string loaded_;  // the last tile that came from disk
 };

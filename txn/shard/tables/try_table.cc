@@ -205,10 +205,7 @@ absl::StatusOr<OpenTry> DecodeTry(std::string_view value, AccountCache* accounts
   return t;
 }
 
-Digest ElementOf(const MultisetDigest& digest, const OpenTry& opened) {
-  std::string bytes;
-  bytes.reserve(128);
-  ByteWriter out(&bytes);
+void WriteElement(ByteWriter& out, const OpenTry& opened) {
   out.U8(kTryElement);
   out.Bytes(opened.key);
   out.Raw(opened.digest.view());
@@ -222,7 +219,11 @@ Digest ElementOf(const MultisetDigest& digest, const OpenTry& opened) {
   if (opened.figures.any()) WriteRefusalFigures(out, *opened.figures);
   if (opened.expansion != 0) WriteAmount(out, opened.expansion);
   WriteOpenings(out, opened);
-  return digest.Element(bytes);
+}
+
+/// Nothing that it writes changes while the try is open.
+auto ElementOf(const OpenTry& opened) {
+  return [&opened](ByteWriter& out) { WriteElement(out, opened); };
 }
 
 }  // namespace
@@ -254,6 +255,7 @@ Vote OpenTry::AsVote() const {
 InDoubt OpenTry::AsInDoubt() const { return InDoubt{AsVote(), participants, deadline_us, {}}; }
 
 const TryTable::OfId* TryTable::Find(std::string_view key) const {
+  if (by_id_.empty()) return nullptr;
   auto found = by_id_.find(ToAbsl(key));
   return found == by_id_.end() ? nullptr : &found->second;
 }
@@ -302,7 +304,7 @@ std::vector<InDoubt> TryTable::DueBefore(int64_t time_us, size_t limit) {
 absl::Status TryTable::AddRow(std::string_view value, MultisetDigest* digest) {
   absl::StatusOr<OpenTry> t = DecodeTry(value, nullptr);
   if (!t.ok()) return t.status();
-  digest->Add(ElementOf(*digest, *t));
+  digest->AddWritten(ElementOf(*t));
   return absl::OkStatus();
 }
 
@@ -327,15 +329,14 @@ OpenTry& TryTable::Enter(OpenTry&& opened) {
   return entered;
 }
 
-OpenTry& TryTable::Add(OpenTry opened) {
+OpenTry& TryTable::Add(OpenTry&& opened) {
   opened.sequence = next_sequence_++;
-  opened.element = ElementOf(digest_, opened);
-  digest_.Add(opened.element);
+  digest_.AddWritten(ElementOf(opened));
   return Enter(std::move(opened));
 }
 
 void TryTable::Remove(OpenTry& opened) {
-  digest_.Remove(opened.element);
+  digest_.RemoveWritten(ElementOf(opened));
   for (const ReservedLeg& leg : opened.legs) {
     std::vector<OpenTry*>& reservations = leg.account->reservations;
     auto found = std::find(reservations.begin(), reservations.end(), &opened);
@@ -374,7 +375,6 @@ absl::Status TryTable::Recover(Engine& engine, AccountCache& accounts, uint64_t 
       return absl::DataLossError("the key of an in-doubt transaction attempt is damaged");
     t->sequence = ReadBigEndian64(rows->key().substr(kRowPrefixBytes));
     t->persisted = true;
-    t->element = ElementOf(digest_, *t);
     if (Find(t->key, t->digest) != nullptr)
       return absl::DataLossError("an in-doubt transaction attempt is stored twice");
     Enter(*std::move(t));

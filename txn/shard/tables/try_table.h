@@ -64,7 +64,6 @@ struct OpenTry {
   std::vector<Opening> openings;             // where Prepared
   std::vector<Claim> claims;                 // where Prepared; of the try of a plan however the vote is
   std::vector<Lookup> lookups;               // where Prepared, at the home of the id
-  Digest element;                            // its part of the state digest
   bool id_row_possible = true;               // the index of ids may hold a record of the id
   bool persisted = false;                    // a checkpoint holds its row
   std::list<OpenTry>::iterator self;
@@ -95,7 +94,7 @@ class TryTable {
   std::vector<const OpenTry*> Openers(std::string_view prefix) const;
   /// Takes the next sequence number, and enters the reservations on their accounts and the try in the state
   /// digest.
-  OpenTry& Add(OpenTry opened);
+  OpenTry& Add(OpenTry&& opened);
   /// Undoes `Add`.
   void Remove(OpenTry& opened);
   /// Oldest first.

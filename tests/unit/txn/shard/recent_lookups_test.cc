@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
+#include "base/bulk/key_order.h"
 #include "base/bytes.h"
 #include "base/random.h"
-#include "txn/shard/state/key_order.h"
 
 namespace paxledger {
 namespace {

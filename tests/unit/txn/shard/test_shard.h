@@ -34,7 +34,7 @@ class TestShard : public ShardObserver {
   }
   LogIndex ApplyEncoded(const std::vector<std::string>& commands, int64_t stamp_us = 0) {
     std::vector<std::string_view> views(commands.begin(), commands.end());
-    journal.push_back(EncodeEnvelope(Owner{}, stamp_us, views));
+    journal.push_back(EncodeEnvelope(Owner{}, stamp_us, views, {}, level));
     votes.clear();
     opened.clear();
     changed.clear();
@@ -80,6 +80,7 @@ class TestShard : public ShardObserver {
     last_at_ = at;
   }
 
+  uint32_t level = 1;  // of new entries
   MemoryEngine engine;
   std::unique_ptr<ShardMachine> machine;
   std::vector<std::string> journal;  // entry i is at index i + 1

@@ -1,4 +1,4 @@
-#include "txn/shard/state/key_order.h"
+#include "base/bulk/key_order.h"
 
 #include <algorithm>
 #include <array>

@@ -1,0 +1,65 @@
+#include "txn/shard/read_ahead.h"
+
+#include <utility>
+
+#include "base/level.h"
+#include "base/planted.h"
+#include "txn/shard/command_view.h"
+#include "txn/shard/placement.h"
+#include "txn/shard/state/state_rows.h"
+
+namespace paxledger {
+
+bool AccountReadAhead::CacheIsCold() {
+  constexpr uint32_t kEntriesAfterMisses = 8;
+  const uint64_t loads = state_.accounts.loads();
+  if (loads - std::exchange(loads_seen_, loads) >= accounts_min_) cold_entries_ = kEntriesAfterMisses;
+  if (cold_entries_ == 0) return false;
+  --cold_entries_;
+  return true;
+}
+
+std::vector<std::string> AccountReadAhead::MissingAccounts(const Envelope& entry) const {
+  std::vector<std::string> missing;
+  std::string key;
+  const auto note = [&](std::string_view ledger, std::string_view account) {
+    if (ShardOfAccount(ledger, account, state_.shards) != state_.shard) return;
+    key.clear();
+    AppendLedgerKey(&key, ledger, account);
+    if (state_.accounts.FindCached(key) == nullptr)
+      missing.push_back(StateRowKey(state_.shard, StateRow::kAccount, key));
+  };
+  CommandView view;
+  for (const Command& command : entry.commands) {
+    if (command.machine != MachineId::kTxn || !view.Decode(command.bytes)) continue;
+    if (view.kind != CommandKind::kExecute && view.kind != CommandKind::kPrepare) continue;
+    for (const TransferView& transfer : view.body.transfers) {
+      note(DebitLedger(transfer, view.ledger), transfer.debit_account);
+      note(CreditLedger(transfer, view.ledger), transfer.credit_account);
+    }
+  }
+  return missing;
+}
+
+bool AccountReadAhead::Begin(std::string_view value, absl::AnyInvocable<void()> done) {
+  if (!CacheIsCold()) return false;
+  const absl::StatusOr<Envelope> entry = DecodeEnvelope(value);
+  // The level keeps the course of simulator seeds that are pinned to an older one.
+  if (!entry.ok() || entry->level < kLevelOfHistory) return false;
+  std::vector<std::string> missing = MissingAccounts(*entry);
+  if (missing.size() < accounts_min_) return false;
+  auto take = [this, alive = std::weak_ptr(alive_), checkpoints = state_.accounts.checkpoints(),
+               done = std::move(done)](const std::vector<EngineRow>& rows) mutable {
+    // A changed account stays in the cache until a checkpoint has it. After one, it may be gone again, and the row that was read is stale.
+    if (!alive.expired() &&
+        (state_.accounts.checkpoints() == checkpoints || Bug("accounts.stale_read_ahead"))) {
+      for (const EngineRow& row : rows)
+        state_.accounts.Offer(std::string_view(row.key).substr(kRowPrefixBytes), row.value);
+    }
+    done();
+  };
+  engine_.GetAhead(Table::kState, std::move(missing), std::move(take));
+  return true;
+}
+
+}  // namespace paxledger
