@@ -3,6 +3,7 @@
 import concurrent.futures
 import json
 import random
+import re
 import threading
 import time
 import unittest
@@ -14,6 +15,8 @@ from releases import needs_release, unpack
 
 PAYMENTS = [{"id": f"{prefix}-{n}", "debit_account": "payer", "credit_account": "shop", "amount": "7"} for prefix in "0mz" for n in range(20)]
 STATEMENT = MAIN + "/accounts/shop/postings"
+KILLS = by_size(3, 12)
+HISTORY_BYTES = 90  # a transfer takes more
 BENCH = ["--accounts", "2000", "--warmup", "1ms", "--json"]
 
 
@@ -32,7 +35,7 @@ class Conversion(unittest.TestCase):
         return self.cluster.ledgerctl(*words, program=f"{self.old}/ledgerctl", timeout=3600).stdout
 
     def fill(self, release, transfers):
-        self.old = unpack(self, release)
+        self.old, self.transfers = unpack(self, release), transfers
         cluster = self.cluster = self.enterContext(Cluster(ledgerd=f"{self.old}/ledgerd", shards=2))
         cluster.start()
         cluster.wait_ready()
@@ -57,16 +60,25 @@ class Conversion(unittest.TestCase):
     def converting(self):
         return [name for name in self.cluster.names if self.cluster.metric(name, "paxledger_shards_converting") > 0]
 
+    def has_progressed(self, name, share):
+        """A node first scans its old ids, and a kill during that scan would interrupt no conversion."""
+        metrics = self.cluster.call(name, "GET", "/metrics")[1]
+        history = int(re.search(r'table="history",part="rows"} (\d+)', metrics)[1])
+        moves_rows = self.cluster.metric(name, "paxledger_engine_ingested_rows_total") > 0
+        return (moves_rows and history >= share * HISTORY_BYTES * self.transfers) or name not in self.converting()
+
     def kill_nodes_that_convert(self):
         chance, kills = random.Random(41), 0
         until(self.converting, 30, "the conversion has begun")
-        while kills < by_size(3, 20) and (names := self.converting()):
+        while kills < KILLS and (names := self.converting()):
             name = chance.choice(names)
+            until(lambda: self.has_progressed(name, by_size(0, kills / KILLS)), 600, f"{name} converts")
+            time.sleep(chance.uniform(0, by_size(0.1, 2)))
             self.cluster.kill(name)
             kills += 1
             self.cluster.start(name)
             self.cluster.wait_ready()
-            time.sleep(chance.uniform(0.3, by_size(0.5, 3)))  # the gauge is updated every 250 ms
+            time.sleep(0.3)  # the gauge is updated every 250 ms
         return kills
 
     def convert(self):
@@ -114,6 +126,7 @@ class Conversion(unittest.TestCase):
         self.fill("7d732cd", by_size(300_000, 10_000_000))
         store, identity, scratch = (f"{self.cluster.folder}/{name}" for name in ("store", "backup.key", "scratch"))
         Path(store).mkdir()
+        Path(scratch).mkdir()
         recipient = self.file("backup.pub", self.cluster.run(f"{self.old}/ledgerctl", "backup", "key", "--out", identity).stdout)
         backup = ["backup", "run", "--to", store, "--recipient", recipient, "--once", "--rate", "1000"]
         self.old_ledgerctl(*backup)

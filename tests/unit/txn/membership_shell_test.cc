@@ -20,8 +20,8 @@ constexpr ReplicaId kFour{4};
 /// Nodes dc1, dc2 and dc3 from the start, room for three more. Money goes round while things happen.
 class ClusterInChange : public ShellCluster {
  public:
-  explicit ClusterInChange(uint64_t seed = 1)
-      : ShellCluster(seed, 2, Founders::kOnePerDataCentre), random_(seed) {
+  explicit ClusterInChange(uint64_t seed = 1, uint32_t level = 1)
+      : ShellCluster(seed, 2, Founders::kOnePerDataCentre, kShards, {}, level), random_(seed) {
     for (uint32_t shard = 0; shard < kShards; ++shard) Fund(AccountOn(ShardId{shard}), 1'000);
   }
 
@@ -193,14 +193,13 @@ TEST(Membership, WhoLeavesAgainWithoutHavingLearntAnythingStillVotesNowhereBelow
 }
 
 TEST(Membership, StatementsAndEventsMoveWithTheirShard) {
-  ClusterInChange cluster;
+  ClusterInChange cluster(1, kLevelMax);
   cluster.AddFour();
   const ShardId shard{1};
   StatementRequest statement;
   statement.account = {"main", AccountOn(shard)};
   EventsRequest events;
   statement.limit = events.limit = 1000;
-  ASSERT_TRUE(cluster.Wish(2, RaiseLevel{kLevelOfHistory}).ok());
   size_t lines = 0, told = 0;
   for (const char* name : {"dc1", "dc1-b", "dc1", "dc1-b"}) {
     SCOPED_TRACE(name);
