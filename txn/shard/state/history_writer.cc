@@ -109,15 +109,16 @@ bool HistoryWriter::MayConvert() const {
          !engine_.pressure().little_room;
 }
 
-void HistoryWriter::SetTurn(bool taken) {
-  if (std::exchange(has_turn_, taken) != taken && memory_ != nullptr) memory_->converting = taken;
+void HistoryWriter::End() {
+  if (std::exchange(has_turn_, false) && memory_ != nullptr) memory_->converting = false;
 }
 
 void HistoryWriter::Begin(EngineBatch* batch, absl::AnyInvocable<void()> done) {
   batch_ = batch;
   done_ = std::move(done);
   job_ = std::make_shared<Job>(state_, conversion_, checkpoint_commands_);
-  SetTurn(MayConvert());
+  has_turn_ = MayConvert();
+  if (has_turn_ && memory_ != nullptr) memory_->converting = true;
   ReadRuns();
 }
 

@@ -21,12 +21,12 @@ class HistoryWriter {
   /// Merges and conversion pages are sized in proportion to `checkpoint_commands`. Borrows the rest; `memory` may be null.
   HistoryWriter(ShardState& state, Engine& engine, StateMemory* memory, uint32_t checkpoint_commands,
                 Conversion conversion);
-  ~HistoryWriter() { SetTurn(false); }
+  ~HistoryWriter() { End(); }
   HistoryWriter(const HistoryWriter&) = delete;
   HistoryWriter& operator=(const HistoryWriter&) = delete;
 
   /// The checkpoint is durable.
-  void End() { SetTurn(false); }
+  void End();
   /// Freezes the state's rows now. When they are ingested, it adds its changes to `batch` and calls `done`, unless it was destroyed.
   void Begin(EngineBatch* batch, absl::AnyInvocable<void()> done);
   HistoryLayout layout() const { return {state_.ids.store().head(), conversion_}; }
@@ -38,7 +38,6 @@ class HistoryWriter {
   struct Job;
 
   bool MayConvert() const;
-  void SetTurn(bool taken);
   void ReadRuns();
   void ReadOldRows();
   void IngestOldRows();
