@@ -443,6 +443,7 @@ Plan DrawPlan(const SimOptions& options, Random& random) {
     plan.cached_accounts = options.seed % 4;
   plan.converts =
       options.level >= kLevelOfHistory && options.seed > 1000 && options.seed % 5 < 2 && !plan.upgrade;
+  plan.network.level_1_knows_asks = options.level < kLevelOfHistory;
   // Tests pin low seeds and older levels, whose course must not change.
   if (options.level >= kLevelOfOrderChecks && options.seed > 1000 && options.seed % 7 == 3) {
     plan.network.far_node = 1 + static_cast<uint32_t>(options.seed / 7 % plan.data_centres);

@@ -7,6 +7,7 @@
 #include "base/check.h"
 #include "replication/store/checked_rows.h"
 #include "replication/store/packed_rows.h"
+#include "txn/shard/state/state_rows.h"
 
 namespace paxledger::sim {
 
@@ -266,10 +267,39 @@ void SimDisk::AddRows(Table table, std::vector<EngineRow> rows) {
   for (EngineRow& row : rows) Set(table, row.key, std::move(row.value), nullptr);
 }
 
+namespace {
+
+/// The rows of the id store that have their own checksums, and are verified at each start.
+std::vector<std::string*> RunsAndFilters(Rows& state, Rows& tables) {
+  std::vector<std::string*> values;
+  for (auto& [key, value] : state) {
+    if (key[kRowPrefixBytes - 1] == static_cast<char>(StateRow::kIdRun)) values.push_back(&value);
+  }
+  for (auto& [key, value] : tables) {
+    if (KindOfRow(key) == TableRow::kIdFilter) values.push_back(&value);
+  }
+  return values;
+}
+
+bool FlipBitOf(std::string& value, Random& random) {
+  if (value.empty()) return false;
+  char& byte = value[random.Below(value.size())];
+  byte = static_cast<char>(byte ^ (1 << random.Below(8)));
+  return true;
+}
+
+}  // namespace
+
 bool SimDisk::FlipBit(Random& random) {
   constexpr uint64_t kOf = 40;
   uint64_t drawn = random.Below(kOf);
-  // Of the machines' rows only the first of a shard, its head: damage to others stops the process once something meets it.
+  const std::vector<std::string*> of_ids = RunsAndFilters(tables_[static_cast<size_t>(Table::kState)],
+                                                          tables_[static_cast<size_t>(Table::kTables)]);
+  if (drawn >= kOf - kOf / 5 && !of_ids.empty()) {
+    BeforeChange();
+    return FlipBitOf(*of_ids[random.Below(of_ids.size())], random);
+  }
+  // Of the machines' other rows only the first of a shard, its head: damage to others stops the process once something meets it.
   Table table = drawn == 0 ? Table::kState : drawn < kOf / 10 ? Table::kMeta : Table::kLog;
   Rows& rows = tables_[static_cast<size_t>(table)];
   if (rows.empty()) return false;
@@ -277,10 +307,7 @@ bool SimDisk::FlipBit(Random& random) {
   auto at = std::next(rows.begin(), static_cast<std::ptrdiff_t>(random.Below(rows.size())));
   constexpr size_t kShardBytes = 4;
   if (table == Table::kState) at = rows.lower_bound(at->first.substr(0, kShardBytes));
-  if (at->second.empty()) return false;
-  char& byte = at->second[random.Below(at->second.size())];
-  byte = static_cast<char>(byte ^ (1 << random.Below(8)));
-  return true;
+  return FlipBitOf(at->second, random);
 }
 
 void SimDisk::Crash(Random& random) {

@@ -294,7 +294,7 @@ Greeting SimNetwork::GreetingOf(const SimTransport& from, const SimTransport& to
   hello.to = to.id();
   hello.lineage = from.lineage_;
   hello.lineage.levels = from.levels();
-  hello.lineage.asks = from.asks();
+  hello.lineage.asks = from.asks() && (to.levels().max > 1 || profile_.level_1_knows_asks);
   hello.process = from.lineage_.incarnation.value;
   writer_.AddHello(hello);
   Frame frame = Encode({}, from.Times());
