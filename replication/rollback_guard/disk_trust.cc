@@ -320,8 +320,9 @@ void DiskTrust::Vouch(By whom, const std::map<ShardId, Forgotten>& forgotten) {
   answered_ = answered_ || whom == By::kAll || whom == By::kNote;
   EngineBatch batch;
   // This older copy may have become a member since, by an index that somebody has a record of, or nobody who was asked.
-  const bool set_back = standing_ == DiskStanding::kSetBack;
-  for (ShardId shard : whom == By::kAll && set_back ? host_.not_of() : std::vector<ShardId>())
+  // So may a disk that knows of no membership: it has asked nobody, so nobody could tell it that it is older.
+  const bool may_be_older = standing_ == DiskStanding::kSetBack || (!sure() && forgotten.empty());
+  for (ShardId shard : whom == By::kAll && may_be_older ? host_.not_of() : std::vector<ShardId>())
     AddFloor(shard, {inquiry_->HighestOf(shard).value_or(Forgotten::kNotAsked), {}}, batch);
   bool open = false;
   for (const auto& [shard, one] : forgotten) {
@@ -337,6 +338,10 @@ void DiskTrust::Vouch(By whom, const std::map<ShardId, Forgotten>& forgotten) {
       (whom == By::kOldRelease || whom == By::kOperator) && healed_from_ != DiskStanding::kSetBack;
   for (const auto& [shard, members] : whole ? host_.others() : StartInquiry::Others())
     AddFloor(shard, {}, batch);
+  for (ShardId shard : whole&& whom == By::kOperator ? host_.not_of() : std::vector<ShardId>())
+    AddFloor(shard, {}, batch);
+  // Other shards may still have to be asked, and an operator must remain able to end that wait.
+  open = open || (sure() && healed_from_ == DiskStanding::kInDoubt);
   if (whom == By::kAll) healed_from_ = open ? std::max(healed_from_, standing_) : standing_;
   if (whole) healed_from_ = DiskStanding::kSure;
   LogStore::AddNumber(kHealedName, static_cast<uint64_t>(healed_from_), batch);

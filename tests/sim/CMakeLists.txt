@@ -104,6 +104,10 @@ paxledger_simulation(Simulator.AdmittedAgainBesideALostMember --level 5 --seed 3
 # An attempt at a scheduled transfer that has ended is declined while the last searches run: they need not find it.
 paxledger_simulation(Simulator.APlanIsTriedAfterItsEnd --level 5 --seed 8111 --seconds 6 --transfers 80 --profile days)
 # A hold is booked on a shard whose clock is ahead, and then a trial balance is read.
-paxledger_simulation(Simulator.ASnapshotIncludesAHoldAhead --seed 1020975970000020 --seconds 5 --transfers 120 --profile skew)
+paxledger_simulation(Simulator.ASnapshotIncludesAHoldAhead --level 10 --seed 1020975970000020 --seconds 5 --transfers 120 --profile skew)
 # A restore keeps the conflict that a cancellation caused, and leaves out the vote that released the attempt before it.
-paxledger_simulation(Simulator.ARestoreCutsThroughACancellation --seed 1331953598000568 --seconds 6 --transfers 100)
+paxledger_simulation(Simulator.ARestoreCutsThroughACancellation --level 10 --seed 1331953598000568 --seconds 6 --transfers 100)
+# An old disk image returns during an upgrade, while the only node that is up runs the release of level 1.
+paxledger_simulation(Simulator.TheOldReleaseRefusesAnOldImage --level 11 --seed 3506108251007009 --seconds 15 --transfers 150)
+# A disk goes back to before its node had any shard, in a machine that remembers nothing.
+paxledger_simulation(Simulator.ACopyFromBeforeAnyMembershipAsks --level 11 --seed 3506108251009543 --seconds 15 --transfers 150)
