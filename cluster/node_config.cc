@@ -244,6 +244,7 @@ NodeConfig ReadConfig(const cluster::NodeDocument& document, Findings& findings)
   const auto memory = [&findings](const char* name, uint32_t mib, uint32_t least) {
     return mib == 0 ? 0 : size_t{findings.Number(name, mib, least, kMemoryMibMax)} << 20;
   };
+  config.checkpoint_commands_for_tests = document.checkpoint_commands_for_tests();
   config.memory_bytes = memory("memory_mib", document.memory_mib(), kMemoryMibMin);
   config.memory_budget_bytes = memory("memory_budget_mib", document.memory_budget_mib(), kEngineMemoryMibMin);
   config.memory_dir = document.memory_dir();
@@ -333,6 +334,8 @@ std::string KeysThatNeedARestart(const NodeConfig& started, const NodeConfig& no
   note("peers", of(started.peers), of(now.peers));
   note("peers.ca", started.peer_ca_path, now.peer_ca_path);
   note("signing_key", started.signing_key_path, now.signing_key_path);
+  note("checkpoint_commands_for_tests", started.checkpoint_commands_for_tests,
+       now.checkpoint_commands_for_tests);
   note("memory_mib", started.memory_bytes, now.memory_bytes);
   note("memory_budget_mib", started.memory_budget_bytes, now.memory_budget_bytes);
   note("memory_dir", started.memory_dir, now.memory_dir);

@@ -97,10 +97,11 @@ struct NodeConfig {
   DoorConfig peers;
   std::string peer_ca_path;
   std::vector<ApiKeyConfig> api_keys;
-  size_t memory_bytes = 0;         // for caches of all kinds; 0: a share of what the machine has
-  size_t memory_budget_bytes = 0;  // of them; 0: a share
-  std::string memory_dir;          // empty: the usual ones
-  uint64_t min_free_bytes = 0;     // on the disk of the data directory, below which nothing is written
+  size_t memory_bytes = 0;                     // for caches of all kinds; 0: a share of what the machine has
+  uint32_t checkpoint_commands_for_tests = 0;  // 0: by the size of the memory
+  size_t memory_budget_bytes = 0;              // of them; 0: a share
+  std::string memory_dir;                      // empty: the usual ones
+  uint64_t min_free_bytes = 0;  // on the disk of the data directory, below which nothing is written
   LogLevel log_level = LogLevel::kInfo;
   size_t api_threads = 1;
   size_t connections_max = 0;    // of clients; 0: as many as the machine allows, within reason

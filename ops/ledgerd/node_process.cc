@@ -109,6 +109,8 @@ NodeOptions NodeOptionsOf(const NodeSetup& setup) {
   options.books = setup.genesis.books();
   options.begun_at = BegunAt(setup.genesis);
   options.checkpoint_commands = CommandsBetweenCheckpoints(ShareMemory(setup.config), setup.genesis.shards);
+  if (setup.config.checkpoint_commands_for_tests != 0)
+    options.checkpoint_commands = setup.config.checkpoint_commands_for_tests;
   options.events_kept_for_tests = setup.config.webhooks.events_kept_for_tests;
   options.data_centre = setup.self.data_centre;
   options.self = setup.self.replica;

@@ -67,7 +67,9 @@ _CONTRACT = ContractCheck(_validate)  # Shared by all clusters of a run, because
 @contextlib.contextmanager
 def deploy(options: Options) -> Iterator[Deployment]:
     cluster.local_cluster.BIN = options.programs
-    with cluster.Cluster(shards=SHARDS, extra_config={"webhooks": {"loopback_for_tests": True}}) as nodes, contextlib.closing(Receiver()) as receiver:
+    # Without frequent checkpoints, every replay, refund and statement would be served from memory.
+    storage = {} if options.old_release else {"checkpoint_commands_for_tests": 32}
+    with cluster.Cluster(shards=SHARDS, extra_config={"webhooks": {"loopback_for_tests": True}, **storage}) as nodes, contextlib.closing(Receiver()) as receiver:
         nodes.start()
         nodes.wait_ready()
         yield Deployment(nodes, receiver, options)

@@ -224,7 +224,7 @@ void Checkpoints::Begin() {
   state_.tree.AppendRows(&batch_);
   frozen_state_ = EncodeState();
   if (history_ == nullptr && history_allowed_) {
-    // Clients cannot predict this seed, so they cannot choose ids with equal fingerprints.
+    // Only a reader of the journal can compute this seed, and so choose ids with equal fingerprints.
     const LogIndex old_base = state_.ids.CreateStore(Checksum64(state_.journal.view()));
     history_ = std::make_unique<HistoryWriter>(state_, engine_, memory_, commands_between_,
                                                Conversion::After(state_.shard, old_base));
