@@ -69,7 +69,8 @@ def deploy(options: Options) -> Iterator[Deployment]:
     cluster.local_cluster.BIN = options.programs
     # Without frequent checkpoints, every replay, refund and statement would be served from memory.
     storage = {} if options.old_release else {"checkpoint_commands_for_tests": 32}
-    with cluster.Cluster(shards=SHARDS, extra_config={"webhooks": {"loopback_for_tests": True}, **storage}) as nodes, contextlib.closing(Receiver()) as receiver:
+    config = {"webhooks": {"loopback_for_tests": True}, **storage}
+    with cluster.Cluster(shards=SHARDS, extra_config=config) as nodes, contextlib.closing(Receiver()) as receiver:
         nodes.start()
         nodes.wait_ready()
         yield Deployment(nodes, receiver, options)
