@@ -257,8 +257,7 @@ class ShardLog {
   Record HighestAccepted(const Slot& slot) const;
   void LoseBallot(Effects& out);
   bool StampWasRefused(const Slot& slot) const;
-  enum class Beside : uint8_t { kNobody, kOthers };
-  size_t BulkBytesMax(Beside beside) const;
+  size_t BulkBytesMax(size_t other_bytes) const;
   const Batch& MintBatch(LogIndex index);
   SharedBytes MintNoop() const;
   int64_t Stamp() const;

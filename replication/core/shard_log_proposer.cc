@@ -147,21 +147,19 @@ void ShardLog::LoseBallot(Effects&) {
   not_before_us_ = moment_.now_us + random_.Between(unit_us, 4 * unit_us);
 }
 
-// Whoever comes next waits for the entry under way, and every replica applies it as a whole. So bulk work takes a turn of the strand; while others come too, little of
-// it, and least where one of them waits; where a commit takes long by itself, and nothing else can be done meanwhile, it takes more.
-size_t ShardLog::BulkBytesMax(Beside beside) const {
+// A payment waits for the entry before its own, and replicas apply an entry as a whole. So entries take little bulk work while payments arrive,
+// but enough to keep up with them. Over slow links or disks they take more, because the processor would otherwise be idle.
+size_t ShardLog::BulkBytesMax(size_t other_bytes) const {
   constexpr int64_t kLatelyUs = 1'000'000;
-  constexpr uint64_t kAllFromUs = 50'000;
-  constexpr uint64_t kNearBytes = 64 << 10;
+  constexpr int64_t kFullEntryUs = 50'000;
+  constexpr int64_t kFastCommitUs = 3'000;
+  constexpr size_t kBytesBesidePayments = 8 << 10;
+  constexpr int64_t kSlowUs = 200'000;  // more than queueing can cause
   const bool alone = moment_.now_us - others_came_us_ > kLatelyUs;
-  const uint64_t least = alone                       ? limits::kAppliedBytesPerTurn
-                         : beside == Beside::kOthers ? kNearBytes / 4
-                                                     : kNearBytes;
-  // That long takes what the disks or the way do, not what waits: nobody lets in that much.
-  constexpr int64_t kSlowUs = 200'000;
-  const auto commit_us =
-      static_cast<uint64_t>(last_commit_us_ > kSlowUs ? last_commit_us_ : least_commit_us_.value());
-  return std::min(least + limits::kEntryBytesMax * commit_us / kAllFromUs, limits::kEntryBytesMax);
+  const size_t least = alone ? limits::kAppliedBytesPerTurn : std::max(kBytesBesidePayments, 2 * other_bytes);
+  const int64_t commit_us = last_commit_us_ > kSlowUs ? last_commit_us_ : least_commit_us_.value();
+  const auto idle_us = static_cast<size_t>(std::max<int64_t>(commit_us - (alone ? 0 : kFastCommitUs), 0));
+  return std::min(least + limits::kEntryBytesMax * idle_us / kFullEntryUs, limits::kEntryBytesMax);
 }
 
 // One value of ours per index: a second ballot at the same index repeats it.
@@ -175,7 +173,6 @@ const ShardLog::Batch& ShardLog::MintBatch(LogIndex index) {
   batch.made_us = moment_.now_us;
   size_t bytes = kEnvelopeHeadBytes;
   size_t bulk_bytes = 0;
-  Beside beside = Beside::kNobody;
   std::vector<std::string_view> commands;
   while (!queue_.empty()) {
     PendingCommand& command = queue_.front();
@@ -183,10 +180,8 @@ const ShardLog::Batch& ShardLog::MintBatch(LogIndex index) {
     if (!commands.empty() && bytes + size > limits::kEntryBytesMax) break;
     if (command.urgency == Urgency::kBulk) {
       // Some of it in every entry, however many others come.
-      if (bulk_bytes > 0 && bulk_bytes + size > BulkBytesMax(beside)) break;
+      if (bulk_bytes > 0 && bulk_bytes + size > BulkBytesMax(bytes - bulk_bytes)) break;
       bulk_bytes += size;
-    } else {
-      beside = Beside::kOthers;
     }
     bytes += size;
     queued_bytes_ -= size;

@@ -242,12 +242,22 @@ TEST_F(BulkWork, StandsBehindAllOthersAndLeavesThemMostOfAnEntry) {
   ASSERT_GT(entry.commands.size(), 2u) << "some of it goes along";
   EXPECT_EQ(entry.commands[0].bytes, "pay");
   EXPECT_EQ(entry.commands[1].bytes, "pay on");
-  EXPECT_LE(value_->size(), 17u << 10);
+  EXPECT_LE(value_->size(), 9u << 10);
 }
 
 TEST_F(BulkWork, IsInEveryEntryHoweverManyOthersCome) {
   const std::vector<std::string> others(200, std::string(1024, 'p'));
   EXPECT_GT(Proposed(others).commands.size(), others.size());
+}
+
+TEST_F(BulkWork, GrowsWithThePaymentsBesideIt) {
+  const std::vector<std::string> others(20, std::string(1024, 'p'));
+  EXPECT_EQ(Proposed(others).commands.size(), 3 * others.size());
+}
+
+TEST_F(BulkWork, StaysSmallBetweenPaymentsIfCommitsAreFast) {
+  Commit(2'000);
+  EXPECT_EQ(Proposed({}).commands.size(), 7u);
 }
 
 TEST_F(BulkWork, TakesATurnOfTheStrandWhereNobodyElseComes) { EXPECT_EQ(Proposed({}).commands.size(), 127u); }
