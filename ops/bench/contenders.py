@@ -194,6 +194,7 @@ class PaxLedger(Contender):
     def run(self, load: Load, seconds: int) -> Figure:
         flags = ["--hot", str(load.hot), "--hot-limited"] if load.hot else []
         flags += ["--ids", "uuid", "--details"] if load.detailed else []
+        flags += ["--connect-first"]  # hundreds of TLS handshakes can outlast the warm-up; pgbench also connects before it measures
         nodes = [process.pid for process in self.cluster.processes.values()]
         details: dict[str, float] = {}
 
