@@ -23,6 +23,8 @@ sys.path.insert(0, os.path.join(ROOT, "ops", "harness"))
 from local_cluster import Cluster, free_ports, until  # type: ignore  # noqa: E402  (its folder had to be known first)
 
 WARM_UP_S = 2
+STALL_S = 0.05
+IDLE_WAIT_MAX_S = 90
 TICKS_PER_S = os.sysconf("SC_CLK_TCK")
 FUNDS = 1_000_000_000_000
 
@@ -416,7 +418,20 @@ def bytes_of(folder: str) -> int:
     return total
 
 
-def wait_idle(seconds: float = 1) -> None:
-    """What one contender left to write does not count against the next."""
+def wait_idle(seconds: float = 3) -> None:
+    """Waits until no disk sync has stalled for `seconds`, so that one contender's cleanup does not count against the next.
+
+    A virtual machine can stall every few seconds, for half a minute after a large process has ended.
+    """
     os.sync()
-    time.sleep(seconds)
+    with tempfile.TemporaryFile(buffering=0) as file:
+        began = stalled = time.monotonic()
+        while (now := time.monotonic()) < stalled + seconds:
+            if now > began + IDLE_WAIT_MAX_S:
+                print(f"warning: disk syncs still stall after {IDLE_WAIT_MAX_S} s; measuring anyway", file=sys.stderr)
+                return
+            file.write(b"x")
+            os.fdatasync(file.fileno())
+            if time.monotonic() - now > STALL_S:
+                stalled = time.monotonic()
+            time.sleep(0.01)
