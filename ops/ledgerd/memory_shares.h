@@ -16,11 +16,19 @@ struct MemoryShares {
   size_t id_filters = 0;
 };
 
+/// The part of a node's memory that its caches may fill. The rest is for the program, requests, checkpoints and the allocator's free pages.
+inline size_t CacheBytes(size_t node_bytes) {
+  constexpr size_t kProgramBytes = size_t{192} << 20;
+  constexpr size_t kCacheBytesMin = size_t{128} << 20;
+  const size_t reserved = std::min(node_bytes, kProgramBytes + node_bytes / 8);
+  return std::max(node_bytes - reserved, std::min(node_bytes, kCacheBytesMin));
+}
+
 inline MemoryShares ShareMemory(const NodeConfig& config) {
-  const size_t all = config.memory_bytes != 0 ? config.memory_bytes : MemoryLimit() / 4;
-  return {.engine = config.memory_budget_bytes != 0 ? config.memory_budget_bytes : all / 2,
-          .accounts = all / 8 * 3,
-          .id_filters = all / 8};
+  const size_t all = CacheBytes(config.memory_bytes != 0 ? config.memory_bytes : MemoryLimit() / 4);
+  const size_t engine = config.memory_budget_bytes != 0 ? config.memory_budget_bytes : all / 2;
+  const size_t rest = std::clamp(all - std::min(all, engine), all / 8, all / 2);
+  return {.engine = engine, .accounts = rest / 4 * 3, .id_filters = rest / 4};
 }
 
 /// A checkpoint writes every account that was touched, and a file that must be merged: the fewer the better. But what changed since the last one

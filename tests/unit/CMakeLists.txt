@@ -28,7 +28,7 @@ paxledger_test(cluster_test unit SOURCES
   ${PROJECT_SOURCE_DIR}/ops/ledgerd/clock_alarm.cc ${PROJECT_SOURCE_DIR}/ops/ledgerd/key_watch.cc ops/clock_alarm_test.cc
   cluster/cluster_directory_test.cc cluster/cluster_documents_test.cc cluster/cluster_guest_test.cc cluster/cluster_mover_test.cc
   clients/door_list_test.cc ops/key_watch_test.cc base/log_test.cc services/monitor_test.cc base/service_policy_test.cc
-  cluster/settings_test.cc sim/sim_checkers_test.cc sim/sim_ports_test.cc
+  cluster/settings_test.cc ops/memory_shares_test.cc sim/sim_checkers_test.cc sim/sim_ports_test.cc
   LIBS client_core cluster_core cluster_proto replication_net_proto txn_shell_cluster)
 
 paxledger_test(txn_core_test unit SOURCES

@@ -16,7 +16,7 @@ struct Demand {
   double data_centres = 3;
 };
 
-/// Of one transfer in a ledger that stays together, at three data centres. The defaults are measured: docs/fleet.md, "Capacity".
+/// Of one transfer in a ledger that stays together, at three data centres. The defaults are measured: docs/operating/sizing.md, "Capacity".
 struct UnitCosts {
   double single_cpu_us = 164;  // of all nodes together; a read is taken to cost as much
   double batched_cpu_us = 34;
