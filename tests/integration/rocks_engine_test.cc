@@ -516,8 +516,14 @@ TEST_F(RocksEngineTest, AKilledProcessLosesNothingThatWasConfirmedAsSynced) {
       ::_exit(127);
     }
     ::close(confirmations[1]);
-    // Reads beside the child, lest the pipe fill and stop it.
+    // The time until the kill counts from the first confirmation, however slowly the child starts.
     std::string said;
+    for (char byte = 0; ::read(confirmations[0], &byte, 1) == 1;) {
+      said += byte;
+      const size_t marker = said.find("\xff\xff\xff\xff");
+      if (marker != std::string::npos && said.size() == marker + 2 * sizeof(int)) break;
+    }
+    // Reads beside the child, lest the pipe fill and stop it.
     std::thread reader([&said, fd = confirmations[0]] {
       char chunk[4096];
       for (ssize_t n; (n = ::read(fd, chunk, sizeof(chunk))) > 0;) said.append(chunk, static_cast<size_t>(n));

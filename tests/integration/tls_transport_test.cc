@@ -163,10 +163,10 @@ TEST_F(TlsTransportTest, ASilentPeerGoesDown) {
 TEST_F(TlsTransportTest, AnotherClusterIsRefused) {
   Node& one = StartNode(1);
   Node& stranger = StartNode(Options(kTwo, "ffffffffffffffffffffffffffffffff"));
+  ASSERT_TRUE(RunUntil([&] { return metrics_.counter("paxledger_peer_rejections_total").value() > 0; }));
   RunFor(600);
   EXPECT_TRUE(one.listener.up.empty());
   EXPECT_TRUE(stranger.listener.up.empty());
-  EXPECT_GT(metrics_.counter("paxledger_peer_rejections_total").value(), 0u);
   EXPECT_EQ(one.rejected, "") << "somebody else's mistake stops nobody";
 }
 
@@ -188,6 +188,8 @@ TEST_F(TlsTransportTest, AReplicaCannotPassForAnother) {
   TlsTransportOptions options = Options(kThree);
   options.listen_port = ports_[kTwo];
   StartNode(std::move(options));
+  ASSERT_TRUE(RunUntil([&] { return metrics_.counter("paxledger_peer_rejections_total").value() > 0; }));
+  ASSERT_TRUE(RunUntil([&] { return nodes_[kThree]->transport->IsUp(kOne); }));
   RunFor(600);
   EXPECT_FALSE(nodes_[kOne]->transport->IsUp(kTwo));
   EXPECT_TRUE(nodes_[kThree]->transport->IsUp(kOne)) << "as itself it is welcome";
@@ -219,8 +221,9 @@ TEST_F(TlsTransportTest, WhoDoesNotKnowTheLevelOfTheClusterIsRefusedAndToldSo) {
   level = 2;
   ASSERT_TRUE(RunUntil([&] { return !one.transport->IsUp(kTwo) && !old.transport->IsUp(kOne); }));
   const uint64_t refused = metrics_.counter("paxledger_peer_rejections_total").value();
+  ASSERT_TRUE(
+      RunUntil([&] { return metrics_.counter("paxledger_peer_rejections_total").value() > refused; }));
   RunFor(600);
-  EXPECT_GT(metrics_.counter("paxledger_peer_rejections_total").value(), refused);
   EXPECT_FALSE(one.transport->IsUp(kTwo));
   EXPECT_TRUE(one.transport->IsUp(kThree));
   EXPECT_EQ(old.rejected, "") << "it may be the only one that was not upgraded: it goes on trying";
