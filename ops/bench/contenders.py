@@ -155,13 +155,14 @@ class Contender:
 
 
 class PaxLedger(Contender):
-    """Three data centres on this machine, over HTTPS."""
+    """All data centres on this machine, over HTTPS."""
 
     name = "PaxLedger"
 
-    def __init__(self, shards: int = 12, spread: bool = False, memory_mib: int = 0) -> None:
+    def __init__(self, shards: int = 12, spread: bool = False, memory_mib: int = 0, data_centres: int = 3) -> None:
         super().__init__()
-        self.cluster = Cluster(shards=shards, spread=spread, extra_config={"memory_mib": memory_mib} if memory_mib else None)
+        self.cluster = Cluster(names=[f"dc{n + 1}" for n in range(data_centres)], shards=shards, spread=spread,
+                               extra_config={"memory_mib": memory_mib} if memory_mib else None)
         self.books = Books(0, 0)
 
     def __exit__(self, *_: object) -> None:
