@@ -224,7 +224,7 @@ class Fleet(unittest.TestCase):
             return json.loads(subprocess.run([program("ledgerctl"), "capacity", "--json", *flags], capture_output=True, check=True).stdout)
         small = plan("--transfers", "10", "--years", "1", "--accounts", "1")
         self.assertEqual((small["clusters"], small["nodes"]), (1, 3))
-        self.assertAlmostEqual(small["disk_tb_per_node"], 10 * 31_557_600 * 250 / 0.7 / 1e12, places=6)
+        self.assertAlmostEqual(small["disk_tb_per_node"], 10 * 31_557_600 * 205 / 0.7 / 1e12, places=6)
         large = plan("--transfers", "115741", "--reads", "1041667", "--years", "1", "--accounts", "1e9")
         self.assertGreater(large["clusters"], 1)
         self.assertLess(3 * large["nodes_per_data_centre"], 128)

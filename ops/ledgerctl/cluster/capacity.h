@@ -20,7 +20,7 @@ struct Demand {
 struct UnitCosts {
   double single_cpu_us = 164;  // of all nodes together; a read is taken to cost as much
   double batched_cpu_us = 34;
-  double disk_bytes = 250;  // of one node
+  double disk_bytes = 205;  // of one node
   double backup_bytes = 78;
   double single_wire_bytes = 1345;  // between data centres
   double batched_wire_bytes = 155;
