@@ -97,7 +97,7 @@ struct NodeConfig {
   DoorConfig peers;
   std::string peer_ca_path;
   std::vector<ApiKeyConfig> api_keys;
-  size_t memory_bytes = 0;                     // for caches of all kinds; 0: a share of what the machine has
+  size_t memory_bytes = 0;                     // for the node and caches; 0: a share of what the machine has
   uint32_t checkpoint_commands_for_tests = 0;  // 0: by the size of the memory
   size_t memory_budget_bytes = 0;              // of them; 0: a share
   std::string memory_dir;                      // empty: the usual ones
