@@ -5,7 +5,7 @@
 namespace paxledger {
 
 /// What is stored and sent has one number for all of its formats, the level (docs/formats.md#levels): the highest that this release knows.
-inline constexpr uint32_t kLevelMax = 11;
+inline constexpr uint32_t kLevelMax = 12;
 /// From which on ledgers may stay together (ADR 0021).
 inline constexpr uint32_t kLevelOfTogether = 3;
 /// From which on the directory holds settings and the records of drills (ADR 0025).
@@ -26,6 +26,8 @@ inline constexpr uint32_t kLevelOfCharts = 9;
 inline constexpr uint32_t kLevelOfOrderChecks = 10;
 /// From this level, history is written once into its own table, and finished ids are in the id store (ADR 0043).
 inline constexpr uint32_t kLevelOfHistory = 11;
+/// From this level, history can move to an archive, events are kept permanently, and a new ledger can be on any shard (ADR 0045).
+inline constexpr uint32_t kLevelOfArchive = 12;
 
 /// Of a process: it speaks no level below the one that is in force in its cluster, and none above what its release knows. A release that
 /// says nothing of it knows level 1.

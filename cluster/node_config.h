@@ -87,6 +87,12 @@ struct CollectorConfig {
   friend bool operator==(const CollectorConfig&, const CollectorConfig&) = default;
 };
 
+struct ArchiveConfig {
+  std::string url;  // empty: the node has no archive
+  std::string key_path;
+  friend bool operator==(const ArchiveConfig&, const ArchiveConfig&) = default;
+};
+
 /// The configuration of one node. Paths are absolute, or relative to the process.
 struct NodeConfig {
   std::string genesis_path;
@@ -118,6 +124,7 @@ struct NodeConfig {
   std::vector<IssuerConfig> issuers;
   WebhookReachConfig webhooks;
   CollectorConfig traces;
+  ArchiveConfig archive;
 };
 
 /// A node's configuration and the cluster that it names.

@@ -28,6 +28,7 @@ enum class Setting : uint8_t {
   kBackgroundPercent = 12,
   kQuotaPerSecond = 13,
   kQuotaBurst = 14,
+  kArchiveKeepLocalS = 15,
 };
 
 struct SettingSpec {

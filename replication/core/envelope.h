@@ -13,7 +13,7 @@
 namespace paxledger {
 
 /// Names the state machine that a command is for.
-enum class MachineId : uint8_t { kNoop = 0, kTxn = 1, kCluster = 2 };
+enum class MachineId : uint8_t { kNoop = 0, kTxn = 1, kCluster = 2, kArchive = 4 };
 
 /// When a command must leave.
 enum class Urgency : uint8_t {

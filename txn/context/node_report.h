@@ -17,6 +17,22 @@
 /// The status of a node, and what it asks of other nodes.
 namespace paxledger {
 
+/// How much of a shard's history is in the archive, as one node sees it.
+struct ShardArchiveReport {
+  LogIndex archived_through;  // entries up to here are in the archive
+  LogTime archived_until;     // the time of that entry
+  LogIndex pruned_through;    // the history up to here is no longer on this node
+  uint64_t segments = 0;
+  uint64_t bytes = 0;  // of their objects
+  /// History is waiting to be archived, or to be removed from this node.
+  bool due = false;
+};
+
+struct ArchiveReport {
+  bool configured = false;
+  std::string last_error;  // of the work that is due; empty: none
+};
+
 /// One shard as this node sees it.
 struct ShardReport {
   ShardId shard;
@@ -35,6 +51,7 @@ struct ShardReport {
   uint64_t in_doubt = 0;
   /// Said also where the shard is not served because its state was found to be wrong.
   ShardComparison comparison;
+  ShardArchiveReport archive;
 };
 
 struct NodeReport {
@@ -51,6 +68,7 @@ struct NodeReport {
   std::vector<TrustedDisk> trusted_disks;   // in the whole cluster
   std::vector<ReplicaId> peers_up;
   std::vector<ShardReport> shards;
+  ArchiveReport archive;
 };
 
 /// What the door of another node said to a question; nullopt: nothing, so that what it knows is unknown here.
