@@ -4110,6 +4110,11 @@ components:
               description: The ledger's `search` or calendar has changed. Retry later
               value: {type: "urn:paxledger:problem:index_building", title: An index is being built, status: 503,
                       detail: An index is being built, instance: /v1/ledgers/main/transfers, code: index_building, retryable: true, errors: []}
+            archive_unavailable:
+              description: The request needs archived history, and the node cannot read the archive. `detail` names the cause. Retry later
+              value: {type: "urn:paxledger:problem:archive_unavailable", title: Archived history is temporarily unavailable, status: 503,
+                      detail: Archived history is temporarily unavailable, instance: /v1/ledgers/main/transfers/pay-1, code: archive_unavailable,
+                      retryable: true, errors: []}
             chart_not_found:
               description: Set a chart with `PUT .../chart` first, or ask for a version that exists
               value: {type: "urn:paxledger:problem:chart_not_found", title: The ledger has no such chart of accounts, status: 404,
@@ -5767,6 +5772,7 @@ components:
         code: {$ref: "#/components/schemas/Code"}
         replayed: {description: True if this is the recorded outcome of an earlier request, type: boolean}
         retryable: {description: True if this attempt had no effect and you can send the item again, type: boolean}
+        detail: {description: "The cause, if the code is `archive_unavailable`", type: string}
         refusal_figures: {$ref: "#/components/schemas/RefusalFigures"}
         recovery: {description: "If the status is `in_doubt`, pass this token as `recovery` when you read the transfer", type: string}
         errors: {type: array, items: {$ref: "#/components/schemas/FieldError"}}
@@ -5803,6 +5809,7 @@ components:
         - unavailable
         - upgrade_unfinished
         - index_building
+        - archive_unavailable
         - chart_not_found
         - account_without_class
         - period_not_found
@@ -5983,6 +5990,14 @@ components:
               required: [total]
               properties:
                 total: {description: The disk space that this node's data uses, type: integer}
+            node: {description: The name of this node, type: string}
+            format_level: {description: The cluster's format level. History is archived from level 12, type: integer}
+            archive:
+              type: object
+              required: [configured, last_error]
+              properties:
+                configured: {description: True if this node's configuration names an archive, type: boolean}
+                last_error: {description: "Why the work that is due failed last, or null", type: [string, "null"]}
             shards:
               type: array
               items:
@@ -5993,6 +6008,18 @@ components:
                   hosted: {description: True if this node has a replica that has caught up, type: boolean}
                   applied: {description: The index of the last applied journal entry, type: integer}
                   in_doubt: {description: The number of transactions that have no outcome yet, type: integer}
+                  archive: {$ref: "#/components/schemas/ShardArchive"}
+    ShardArchive:
+      description: How much of a shard's history is in the archive, as one node sees it
+      type: object
+      required: [archived_through, archived_until, pruned_through, segments, bytes, due]
+      properties:
+        archived_through: {description: "The index of the last journal entry in the archive, or 0", type: integer}
+        archived_until: {description: The time of that entry, type: [string, "null"], format: date-time}
+        pruned_through: {description: This node has removed its local copy of the history up to this index, type: integer}
+        segments: {description: The number of segments in the archive, type: integer}
+        bytes: {description: The total size of those segments, type: integer}
+        due: {description: "True if history is waiting to be archived, or to be removed from this node. Updated about once a second", type: boolean}
     ShardStatus:
       description: |
         The status of one shard. If the responding node does not host the shard or is replacing its state, you get only `shard`, `hosted`, the last known

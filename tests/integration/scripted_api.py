@@ -59,15 +59,17 @@ def in_turn(*responses):
 class ScriptedApi(http.server.ThreadingHTTPServer):
     """`read(path)` and `write(path, body)` give a status and a document, or LOST. `requests` has "METHOD PATH BODY" of each."""
 
-    def __init__(self):
+    def __init__(self, pem=None):
+        """`pem`: that of another server, so that one client trusts both."""
         super().__init__(("127.0.0.1", 0), Responder)
         self.temporary = tempfile.TemporaryDirectory(prefix="paxledger-")
         self.folder = self.temporary.name
         self.lock = threading.Lock()
         self.requests, self.read, self.write = [], None, None
-        self.pem = os.path.join(self.folder, "server.pem")
-        subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=test",
-                        "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", self.pem + ".key", "-out", self.pem], check=True, capture_output=True)
+        self.pem = pem or os.path.join(self.folder, "server.pem")
+        if not pem:
+            subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=test",
+                            "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", self.pem + ".key", "-out", self.pem], check=True, capture_output=True)
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         tls.load_cert_chain(self.pem, self.pem + ".key")
         self.socket = tls.wrap_socket(self.socket, server_side=True, do_handshake_on_connect=False)

@@ -68,6 +68,8 @@ paxledger_test(api_test unit SOURCES
   GROUP
     api/nodes_behind_doors.cc
   GROUP
+    api/archive_unavailable_test.cc
+  GROUP
     api/access_test.cc api/api_contract_test.cc api/api_core_test.cc api/api_exports_test.cc api/api_fields_test.cc api/api_intake_test.cc
     api/api_jobs_test.cc api/approvals_test.cc api/disclosure_test.cc api/reconciliation_csv_test.cc api/same_request_test.cc
     api/unknown_outcome_test.cc api/changed_account_test.cc services/webhook_sender_test.cc

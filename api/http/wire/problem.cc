@@ -25,6 +25,14 @@ std::string_view NameOf(FieldPlace place) {
 
 }  // namespace
 
+bool IsArchiveFailure(std::string_view message) {
+  return message.find("archived history is unavailable: ") != std::string_view::npos;
+}
+
+ApiCode UnavailableCode(std::string_view message) {
+  return IsArchiveFailure(message) ? ApiCode::kArchiveUnavailable : ApiCode::kUnavailable;
+}
+
 ProblemKind KindOf(ApiCode code) {  // tidy:allow(size) one switch, so that the compiler sees a code missing
   switch (code) {
     case ApiCode::kMalformedRequest:
@@ -82,6 +90,8 @@ ProblemKind KindOf(ApiCode code) {  // tidy:allow(size) one switch, so that the 
       return {"upgrade_unfinished", 409, "The cluster's upgrade is not finished", false};
     case ApiCode::kIndexBuilding:
       return {"index_building", 503, "An index is being built", true};
+    case ApiCode::kArchiveUnavailable:
+      return {"archive_unavailable", 503, "Archived history is temporarily unavailable", true};
     case ApiCode::kChartNotFound:
       return {"chart_not_found", 404, "The ledger has no such chart of accounts", false};
     case ApiCode::kAccountWithoutClass:

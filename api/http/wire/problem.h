@@ -58,7 +58,13 @@ enum class ApiCode : uint8_t {
   kSourcesSpread,
   kChartNotFound,
   kAccountWithoutClass,
+  kArchiveUnavailable,
 };
+
+/// Whether the message of a failure says that the node could not read archived history. The message is all that every layer passes on.
+bool IsArchiveFailure(std::string_view message);
+/// kArchiveUnavailable or kUnavailable.
+ApiCode UnavailableCode(std::string_view message);
 
 /// How an error reads on the wire.
 struct ProblemKind {

@@ -49,7 +49,9 @@ Task<std::optional<Executed>> ExecuteOrRepeat(ApiContext& context, std::vector<T
         co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), terms.deadline);
     if (absl::IsCancelled(read.status())) co_return std::nullopt;
     if (!read.ok()) {
-      if (!absl::IsNotFound(read.status())) result.state = TransactionState::kUnavailable;
+      if (absl::IsNotFound(read.status())) continue;
+      result.state = TransactionState::kUnavailable;
+      result.reason = std::string(read.status().message());
     } else if (read->result.state == TransactionState::kRefused && !read->transaction.transfers.empty() &&
                DifferencesOf(*read, asked).empty()) {
       result = std::move(read->result);
@@ -104,7 +106,9 @@ Task<std::optional<Executed>> ExecuteLost(ApiContext& context, std::vector<Trans
     }
     if (absl::IsCancelled(read.status())) co_return std::nullopt;
     if (!read.ok()) {
-      executed.results.emplace_back().state = TransactionState::kUnavailable;
+      TransactionResult& unread = executed.results.emplace_back();
+      unread.state = TransactionState::kUnavailable;
+      unread.reason = std::string(read.status().message());
       continue;
     }
     std::vector<Transaction> alone(1, transaction);

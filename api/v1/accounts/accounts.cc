@@ -119,7 +119,8 @@ Task<std::optional<OpenAccountResult>> TryToOpen(ApiContext& context, OpenAccoun
     const absl::StatusOr<LedgerRules> rules =
         co_await context.node.Ask(&LedgerService::ChangeRules, RulesRequest{request.key.ledger}, deadline);
     if (!rules.ok()) {
-      result.failure = absl::UnavailableError("the ledger's chart could not be read");
+      result.failure = absl::UnavailableError(
+          absl::StrCat("the ledger's chart could not be read: ", rules.status().message()));
     } else if (rules->chart.strict() && rules->chart.ClassOf(request.key.id) == nullptr) {
       result.status = OpenStatus::kWithoutClass;
     }

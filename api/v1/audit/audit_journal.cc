@@ -39,7 +39,10 @@ Task<HttpResponse> GetAuditPage(ApiContext& context, Call call) {
       co_await context.node.Ask(&LedgerService::ReadAuditPage, std::move(request), call.deadline);
   if (absl::IsNotFound(page.status()) && call.route == RouteId::kAuditClassSums)
     co_return ProblemAt(ApiCode::kChartNotFound, call.path);
-  if (!page.ok()) co_return ProblemAt(ApiCode::kUnavailable, call.path, std::string(page.status().message()));
+  if (!page.ok()) {
+    const std::string cause(page.status().message());
+    co_return ProblemAt(UnavailableCode(cause), call.path, cause);
+  }
   HttpResponse response;
   response.content_type = "application/octet-stream";
   response.body = *std::move(page);

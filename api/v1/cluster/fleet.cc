@@ -30,7 +30,7 @@ Task<HttpResponse> GetNodeStatus(ApiContext& context, Call call) {
   const absl::StatusOr<NodeReport> report =
       co_await context.node.Ask(&LedgerService::Report, std::vector<LogIndex>());
   if (!report.ok()) co_return AbandonedProblem(call.path);
-  co_return RenderNodeStatus(*report);
+  co_return RenderNodeStatus(*context.node.fleet(), *report);
 }
 
 Task<HttpResponse> GetAlerts(ApiContext& context, Call call) {

@@ -35,8 +35,8 @@ Task<HttpResponse> Run(ApiContext& context, std::string path, Errand errand, Eff
   const ApiCode code = absl::IsNotFound(status)          ? ApiCode::kNotFound
                        : absl::IsInvalidArgument(status) ? ApiCode::kInvalidField
                        : absl::IsDataLoss(status)        ? ApiCode::kInternal
-                                                         : ApiCode::kUnavailable;
-  if (code == ApiCode::kUnavailable && effect == Effect::kWrites)
+                                                         : UnavailableCode(ToStd(status.message()));
+  if (KindOf(code).retryable && effect == Effect::kWrites)
     co_return UnknownOutcome(path, "Read the resource to see whether it was stored");
   co_return ProblemAt(code, path, std::string(status.message()));
 }

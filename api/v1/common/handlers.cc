@@ -160,7 +160,7 @@ HttpResponse ReadProblem(const absl::Status& status, ApiCode not_found, std::str
       return ProblemAt(ApiCode::kUnavailable, path,
                        "the request timed out; this attempt had no effect. Retry the request");
     case absl::StatusCode::kUnavailable:
-      return ProblemAt(ApiCode::kUnavailable, path,
+      return ProblemAt(UnavailableCode(ToStd(status.message())), path,
                        absl::StrCat(status.message(), "; this attempt had no effect. Retry the request"));
     default:
       return ProblemAt(ApiCode::kUnavailable, path,

@@ -1,5 +1,7 @@
 #include "api/v1/exports/export_statement.h"
 
+#include "absl/strings/str_cat.h"
+#include "absl/strings/str_replace.h"
 #include "api/v1/exports/day_journal.h"
 
 namespace paxledger {
@@ -38,6 +40,12 @@ Task<absl::StatusOr<ExportStream::Step>> StatementExport::Continue(std::string* 
     co_return absl::DataLossError("the entries do not add up to the closing balance");
   writer_.End(out);
   co_return Step::kLast;
+}
+
+void StatementExport::ExplainFailure(std::string_view cause, std::string* out) const {
+  // An XML comment cannot contain two hyphens in a row.
+  absl::StrAppend(out, "<!-- the export failed: ", absl::StrReplaceAll(ToAbsl(cause), {{"--", "- - "}}),
+                  " -->\n");
 }
 
 }  // namespace paxledger

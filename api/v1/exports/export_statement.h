@@ -22,6 +22,7 @@ class StatementExport : public ExportStream {
 
  protected:
   Task<absl::StatusOr<Step>> Continue(std::string* out) override;
+  void ExplainFailure(std::string_view cause, std::string* out) const override;
 
  private:
   Task<absl::StatusOr<StatementPage>> ReadNext();

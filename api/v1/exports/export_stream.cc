@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_replace.h"
 
 namespace paxledger {
 
@@ -73,31 +74,47 @@ Task<bool> ExportStream::TakeTurn() {
   co_return slot_ != nullptr;
 }
 
-Task<std::optional<std::string>> ExportStream::Next() {
-  if (state_ != State::kGoesOn) co_return std::nullopt;
-  const bool has_turn = co_await TakeTurn();
-  if (!has_turn) state_ = State::kBroken;
-  if (!has_turn) co_return std::nullopt;
-  std::string piece;
-  // The head goes at once.
-  const int64_t until_us = context_.clock.MonotonicMicros() + (std::exchange(begun_, true) ? kPieceUs : 0);
+void ExportStream::ExplainFailure(std::string_view cause, std::string* out) const {
+  absl::StrAppend(
+      out, "; the export failed: ", absl::StrReplaceAll(ToAbsl(cause), {{"\n", " "}, {"\r", " "}}), "\n");
+}
+
+Task<absl::Status> ExportStream::Fill(int64_t span_us) {
+  const int64_t until_us = context_.clock.MonotonicMicros() + span_us;
   do {
-    if (context_.draining.load(std::memory_order_relaxed)) {
-      state_ = State::kBroken;
-      co_return std::nullopt;
-    }
-    absl::StatusOr<Step> step = co_await Continue(&piece);
+    absl::StatusOr<Step> step = absl::UnavailableError("this node is shutting down");
+    if (!context_.draining.load(std::memory_order_relaxed)) step = co_await Continue(&piece_);
     if (!step.ok()) {
       state_ = State::kBroken;
-    } else if (*step == Step::kLast) {
-      state_ = State::kWhole;
+      piece_.clear();
+      const std::string_view cause = ToStd(step.status().message());
+      if (IsArchiveFailure(cause)) ExplainFailure(cause, &piece_);
+      co_return step.status();
     }
-  } while (state_ == State::kGoesOn && piece.size() < kPieceBytes &&
+    if (*step == Step::kLast) state_ = State::kWhole;
+  } while (state_ == State::kGoesOn && piece_.size() < kPieceBytes &&
            context_.clock.MonotonicMicros() < until_us);
   // What was read may be told elsewhere; an empty line says that it goes on.
-  if (state_ == State::kGoesOn && piece.empty()) piece = "\n";
-  if (piece.empty() || state_ == State::kBroken) co_return std::nullopt;
-  co_return piece;
+  if (state_ == State::kGoesOn && piece_.empty()) piece_ = "\n";
+  co_return absl::OkStatus();
+}
+
+Task<absl::Status> ExportStream::Prefetch() {
+  begun_ = true;
+  return Fill(kPieceUs);
+}
+
+Task<std::optional<std::string>> ExportStream::Next() {
+  if (piece_.empty() && state_ == State::kGoesOn) {
+    const bool has_turn = co_await TakeTurn();
+    if (!has_turn) state_ = State::kBroken;
+    if (!has_turn) co_return std::nullopt;
+    // The head goes at once.
+    const absl::Status filled = co_await Fill(std::exchange(begun_, true) ? kPieceUs : 0);
+    filled.IgnoreError();  // `state_` has it
+  }
+  if (piece_.empty()) co_return std::nullopt;
+  co_return std::exchange(piece_, {});
 }
 
 Task<absl::StatusOr<ExportStream::Step>> JournalExport::Continue(std::string* out) {

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -23,6 +24,9 @@ class ExportStream : public BodyStream {
  public:
   ExportStream(ApiContext& context, Slots::Slot slot) : context_(context), slot_(std::move(slot)) {}
 
+  /// Makes the first piece before the response begins, while a failure can still change its status. Call it at most once, before `Next`.
+  Task<absl::Status> Prefetch();
+
   Task<std::optional<std::string>> Next() final;
   bool whole() const final { return state_ == State::kWhole; }
   void Rest() final { slot_.reset(); }
@@ -31,16 +35,21 @@ class ExportStream : public BodyStream {
   enum class Step : uint8_t { kMore, kLast };
   /// Appends what comes next, if only a little or nothing; first of all the head, for which nothing is read. Ends at the end of a line.
   virtual Task<absl::StatusOr<Step>> Continue(std::string* out) = 0;
+  /// Appends a comment that says why the export ends here.
+  virtual void ExplainFailure(std::string_view cause, std::string* out) const;
 
  private:
   enum class State : uint8_t { kGoesOn, kWhole, kBroken };
   /// Where others wait, after them. False: the server stops.
   Task<bool> TakeTurn();
+  /// Continues the export into `piece_` at least once, and for up to `span_us`.
+  Task<absl::Status> Fill(int64_t span_us);
 
   ApiContext& context_;
   Slots::Slot slot_;
   State state_ = State::kGoesOn;
   bool begun_ = false;
+  std::string piece_;  // made, and not sent yet
 };
 
 /// An account of the exported ledger, with its type. Borrows `id` and `books`.

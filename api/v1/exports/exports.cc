@@ -155,9 +155,7 @@ Task<HttpResponse> ExportDays(ApiContext& context, const Call& call, ExportQuery
                                          std::move(request), *std::move(page)));
 }
 
-}  // namespace
-
-Task<HttpResponse> GetExport(ApiContext& context, Call call) {
+Task<HttpResponse> OpenExport(ApiContext& context, const Call& call) {
   ExportQuery query = ReadExportQuery(call);
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
   if (std::optional<HttpResponse> refused =
@@ -207,6 +205,20 @@ Task<HttpResponse> GetExport(ApiContext& context, Call call) {
   co_return Streamed(
       "text/plain; charset=utf-8", *at,
       std::make_shared<JournalExport>(context, std::move(slot), std::move(books), std::move(request)));
+}
+
+}  // namespace
+
+Task<HttpResponse> GetExport(ApiContext& context, Call call) {
+  HttpResponse response = co_await OpenExport(context, call);
+  if (response.stream == nullptr) co_return response;
+  const absl::StatusOr<NodeReport> report =
+      co_await context.node.Ask(&LedgerService::Report, std::vector<LogIndex>());
+  if (!report.ok() || !report->archive.configured) co_return response;
+  // An outage of the archive is better reported as a 503 than as a 200 that breaks off.
+  const absl::Status begun = co_await static_cast<ExportStream&>(*response.stream).Prefetch();
+  if (!begun.ok()) co_return ReadProblem(begun, ApiCode::kAccountNotFound, call.path);
+  co_return response;
 }
 
 }  // namespace paxledger

@@ -45,6 +45,14 @@ void AddChange(const SettingChange& change, JsonFields& to) {
   AddTime(to, "decided_at", change.decided_at_us);
 }
 
+void AppendShardArchive(const ShardArchiveReport& archive, std::string* out) {
+  JsonFields to(out);
+  AddTime(to.Number("archived_through", archive.archived_through.value), "archived_until",
+          archive.archived_until.value);
+  to.Number("pruned_through", archive.pruned_through.value).Number("segments", archive.segments);
+  to.Number("bytes", archive.bytes).Flag("due", archive.due);
+}
+
 }  // namespace
 
 HttpResponse RenderDoors(const FleetView& fleet) {
@@ -121,7 +129,7 @@ HttpResponse RenderFigures(const FleetView& fleet, const Monitor& monitor) {
   });
 }
 
-HttpResponse RenderNodeStatus(const NodeReport& report) {
+HttpResponse RenderNodeStatus(const FleetView& fleet, const NodeReport& report) {
   HttpResponse response;
   {
     JsonFields to(&response.body);
@@ -131,10 +139,16 @@ HttpResponse RenderNodeStatus(const NodeReport& report) {
     to.Text("disk_standing", DiskStandingName(report.disk_standing));
     to.TextList("disk_waits_for", report.disk_waits_for);
     JsonFields(to.Value("disk_bytes")).Number("total", report.disk.total());
+    to.Text("node", fleet.self.name).Number("format_level", fleet.directory.level);
+    JsonFields(to.Value("archive"))
+        .Flag("configured", report.archive.configured)
+        .TextOrNull("last_error", report.archive.last_error);
     to.List("shards", report.shards, [](const ShardReport& shard, std::string* out) {
       JsonFields one(out);
       one.Number("shard", shard.shard.value).Flag("hosted", shard.hosted);
-      if (shard.hosted) one.Number("applied", shard.applied.value).Number("in_doubt", shard.in_doubt);
+      if (!shard.hosted) return;
+      one.Number("applied", shard.applied.value).Number("in_doubt", shard.in_doubt);
+      AppendShardArchive(shard.archive, one.Value("archive"));
     });
   }
   return response;

@@ -17,7 +17,7 @@ HttpResponse RenderDrills(const FleetView& fleet);
 HttpResponse RenderAlerts(const FleetView& fleet, const Monitor& monitor);
 HttpResponse RenderFigures(const FleetView& fleet, const Monitor& monitor);
 /// The health of the responding node. Unlike the audit status, it shows no amount and no account.
-HttpResponse RenderNodeStatus(const NodeReport& report);
+HttpResponse RenderNodeStatus(const FleetView& fleet, const NodeReport& report);
 HttpResponse RenderBackups(const FleetView& fleet, const Monitor& monitor);
 HttpResponse RenderDoubtful(const FleetView& fleet, const std::vector<DoubtfulTransaction>& doubtful);
 

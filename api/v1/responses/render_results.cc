@@ -31,7 +31,7 @@ std::optional<ProblemKind> KindOf(const TransactionResult& result) {
     case TransactionState::kContended:
       return KindOf(ApiCode::kContended);
     case TransactionState::kUnavailable:
-      return KindOf(ApiCode::kUnavailable);
+      return KindOf(UnavailableCode(result.reason));
     case TransactionState::kOverloaded:
       return KindOf(ApiCode::kOverloaded);
     case TransactionState::kCancelled:
@@ -84,7 +84,7 @@ OpenedAs Describe(const OpenAccountResult& result) {
   }
   switch (result.failure.code()) {
     case absl::StatusCode::kUnavailable:
-      return {"aborted", KindOf(ApiCode::kUnavailable)};
+      return {"aborted", KindOf(UnavailableCode(ToStd(result.failure.message())))};
     case absl::StatusCode::kResourceExhausted:
       return {"aborted", KindOf(ApiCode::kOverloaded)};
     default:
@@ -288,6 +288,8 @@ HttpResponse RenderPostedBatch(const std::vector<PostedItem>& items,
       status = "planned";
     JsonFields to(out);
     AddItem(to, items[i].id, status, KindOf(results[i]));
+    if (results[i].state == TransactionState::kUnavailable && IsArchiveFailure(results[i].reason))
+      to.Text("detail", results[i].reason);
     if (!items[i].figures.empty()) to.Json("refusal_figures", items[i].figures);
     if (!items[i].differs_at.empty())
       AppendFieldErrors(to.Value("errors"),

@@ -7,6 +7,7 @@
 #include "absl/strings/str_cat.h"
 #include "api/v1/transfers/outcomes.h"
 #include "base/json/canonical_json.h"
+#include "base/json/json_member.h"
 #include "services/tracing/trace.h"
 #include "txn/write/follow_up_bodies.h"
 
@@ -29,6 +30,14 @@ Task<HoldOutcomes> SendHolds(ApiContext& context, const Call& call, HoldBatchReq
   co_return outcomes;
 }
 
+/// Only a failure of the archive is passed on, because other problems can describe a ledger that the caller may not see.
+absl::Status HoldNotRead(ApiContext& context, const HttpResponse& problem) {
+  if (!IsArchiveFailure(problem.body) || !context.json.Parse(problem.body).ok())
+    return absl::UnavailableError("the hold could not be read");
+  const std::string_view detail = JsonMemberText(context.json.root(), "detail");
+  return absl::UnavailableError(ToAbsl(detail.substr(0, detail.rfind("; this attempt"))));
+}
+
 /// For a key that is limited to some ledgers, holds across ledgers are checked one by one, and sent afterwards.
 Task<HoldOutcomes> ResolvePermitted(ApiContext& context, const Call& call,
                                     const std::vector<FollowUpRequest>& items) {
@@ -40,8 +49,7 @@ Task<HoldOutcomes> ResolvePermitted(ApiContext& context, const Call& call,
     if (!absl::IsPermissionDenied(outcomes[i].status())) continue;
     const std::optional<HttpResponse> refused = co_await RefuseForeignOriginal(context, call, items[i].of);
     if (refused.has_value()) {
-      outcomes[i] = refused->status == 404 ? absl::NotFoundError("")
-                                           : absl::UnavailableError("the hold could not be read");
+      outcomes[i] = refused->status == 404 ? absl::NotFoundError("") : HoldNotRead(context, *refused);
     } else {
       across.items.push_back(items[i]);
       numbers.push_back(i);

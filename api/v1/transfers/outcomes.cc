@@ -39,7 +39,7 @@ HttpResponse RenderExecutedBatch(const Call& call, std::string_view array, std::
 
 HttpResponse ExpansionProblem(const absl::Status& status, const Call& call) {
   if (absl::IsUnavailable(status))
-    return ProblemAt(ApiCode::kUnavailable, call.path,
+    return ProblemAt(UnavailableCode(ToStd(status.message())), call.path,
                      absl::StrCat(status.message(), "; this attempt had no effect. Retry the same request"));
   if (!absl::IsInvalidArgument(status)) return ReadProblem(status, ApiCode::kTransferNotFound, call.path);
   const std::string field = FieldOf(status);

@@ -165,7 +165,9 @@ Task<HttpResponse> CancelId(ApiContext& context, Call call) {
   if (std::optional<HttpResponse> refused = RefuseFields(context, call)) co_return *std::move(refused);
   absl::StatusOr<TransferRead> read = co_await CancelOrTry(context, call);
   if (absl::IsCancelled(read.status())) co_return AbandonedProblem(call.path);
-  if (call.dry_run && !read.ok()) co_return ReadProblem(read.status(), ApiCode::kUnavailable, call.path);
+  // The archive is read only for an id that may have an outcome already, and a cancellation does not change that outcome.
+  if (!read.ok() && (call.dry_run || IsArchiveFailure(ToStd(read.status().message()))))
+    co_return ReadProblem(read.status(), ApiCode::kUnavailable, call.path);
   const TransactionState state = read.ok() ? read->result.state : TransactionState::kInDoubt;
   HttpResponse response;
   if (state != TransactionState::kCancelled && state != TransactionState::kCommitted &&

@@ -461,7 +461,8 @@ void Client::Pool::TakeRefusal(CallPtr call, const ClientConnection& from, const
   call->endpoint = all_shed ? from.endpoint : Other(from.endpoint);
   if (!all_shed) ++counters_.failovers;
   // It may have lost its majority: then the others need not be refused there one by one.
-  if (!call->shed) endpoints_[from.endpoint]->watch.Doubt();
+  if (!call->shed && ProblemCode(response.body) != "archive_unavailable")
+    endpoints_[from.endpoint]->watch.Doubt();
   int seconds = 0;
   const bool names_pause = absl::SimpleAtoi(response.retry_after, &seconds) && seconds > 0;
   TryAgain(std::move(call), names_pause && waits ? int64_t{seconds} * 1'000'000 : 0);

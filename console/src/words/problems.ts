@@ -31,6 +31,7 @@ const SENTENCES: Record<Problem["code"], string> = {
   unavailable: "Too few data centres are reachable right now.",
   upgrade_unfinished: "This feature is unavailable until the cluster upgrade is finished.",
   index_building: "The index for this query is still being built.",
+  archive_unavailable: "This data is in the archive, which cannot be read right now.",
   chart_not_found: "This ledger has no such chart of accounts.",
   account_without_class: "The ledger's chart of accounts has no class for this account ID.",
   period_not_found: "No period ends on this date.",

@@ -32,6 +32,7 @@ CliCommand AlertsCommand();
 CliCommand DoctorCommand();
 CliCommand CapacityCommand();
 CliCommand ClusterCommand();
+CliCommand ArchiveCommand();
 CliCommand AuditCommand();  // quick
 CliCommand AuditRunCommand();
 CliCommand AuditReportCommand();

@@ -245,6 +245,26 @@ Usage: ledgerctl backup COMMAND [flags]
 
 To restore a cluster, use `ledgerd setup restore`. See docs/operating/restore.md.
 )"},
+    {"ledgerctl archive status", R"(Show how much history is archived, and what is due.
+
+Usage: ledgerctl archive status [flags]
+
+The first table shows the archive of each shard. The second shows how far each node has removed its local copy.
+Positions are indexes of journal entries. "due" means that history is waiting to be archived or removed.
+
+Examples:
+  ledgerctl archive status
+)"},
+    {"ledgerctl archive wait", R"(Wait until no history is due to be archived or removed.
+
+Usage: ledgerctl archive wait [flags]
+
+A shard is also finished on a node once that node has removed all history from before the command started.
+So the command ends even while payments continue. It fails if no node has an archive, or if a node does not respond for 5 seconds.
+
+Examples:
+  ledgerctl archive wait --timeout 30m
+)"},
 };
 
 }  // namespace
