@@ -208,6 +208,13 @@ paths:
                     `spread` uses all shards, so several nodes of a data centre share the work, but each transfer costs about twice as much.
                   type: [string, "null"]
                   enum: [together, spread, null]
+                shard:
+                  description: |
+                    The shard of a `together` ledger or a sandbox, counted from 0. Cannot be changed later. Defaults to the least loaded shard. Needs format
+                    level 12. If you omit it in a retry, the ledger's existing shard matches.
+                  type: [integer, "null"]
+                  minimum: 0
+                  maximum: 1023
                 sandbox: {description: Creates a test ledger without real money. Its id must start with `sandbox-` and have at most 56 characters. It cannot be `spread`, type: boolean}
                 time_zone: {$ref: "#/components/schemas/TimeZone"}
                 day_ends: {$ref: "#/components/schemas/DayEnds"}
@@ -4487,7 +4494,7 @@ components:
     LedgerChange:
       x-struct: LedgerChangeBody
       x-rejected:
-        cannot be changed: [id, metadata, placement, created_at, shards, sandbox, generation]
+        cannot be changed: [id, metadata, placement, shard, created_at, shards, sandbox, generation]
         "is read-only: POST a period to close it": [closed_through]
       type: object
       additionalProperties: false
@@ -4502,6 +4509,7 @@ components:
         id: {$ref: "#/components/schemas/Id"}
         metadata: {$ref: "#/components/schemas/Metadata"}
         placement: {type: string, enum: [together, spread]}
+        shard: {description: "The shard that stores the ledger, counted from 0. Absent if the ledger is `spread`", type: integer}
         shards: {description: The number of shards in the cluster, type: integer}
         sandbox: {description: "Present only for a sandbox, which holds no real money", type: boolean, enum: [true]}
         generation: {description: Increases by one each time that a sandbox is emptied, type: integer, minimum: 1}

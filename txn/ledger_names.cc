@@ -126,11 +126,9 @@ LedgerNames::LedgerNames(LedgerService& books, LedgerPlacement main) : books_(bo
 
 void LedgerNames::Learn(std::string_view ledger, const Account& entry) {
   Books books{std::string(ledger), GenerationOf(entry)};
-  if (books.generation != 0) {
-    books.name = SandboxName(ledger, books.generation, shards());
-  } else if (PlacementOf(entry.spec) == LedgerPlacement::kTogether) {
-    books.name = TogetherName(ledger, shards());
-  }
+  if (const std::optional<ShardId> shard = ShardOfLedger(ledger, entry.spec, shards()))
+    books.name =
+        books.generation != 0 ? SandboxName(ledger, books.generation, *shard) : NameOnShard(ledger, *shard);
   const std::unique_lock<std::shared_mutex> lock(mutex_);
   Books& known = names_.try_emplace(std::string(ledger), books).first->second;
   if (known.generation < books.generation) known = std::move(books);

@@ -36,14 +36,14 @@ uint64_t LedgerCatalog::Generation(std::string_view ledger) const {
 }
 
 Task<absl::Status> LedgerCatalog::EmptySandbox(std::string id, Account entry, Deadline deadline) {
-  const uint32_t shards = node_.service().shards();
+  const ShardId shard = ShardOfLedger(id, entry.spec, node_.service().shards()).value_or(ShardId{});
   // The rules go ahead, so that nobody sees the new books without them.
-  RulesRequest of_now{SandboxName(id, entry.version, shards)};
+  RulesRequest of_now{SandboxName(id, entry.version, shard)};
   const absl::StatusOr<LedgerRules> rules =
       co_await node_.Ask(&LedgerService::ChangeRules, std::move(of_now), deadline);
   if (!rules.ok()) co_return absl::UnavailableError(rules.status().message());
   if (rules->version != 0) {
-    RulesRequest of_next{SandboxName(id, entry.version + 1, shards), rules->calendar, rules->search};
+    RulesRequest of_next{SandboxName(id, entry.version + 1, shard), rules->calendar, rules->search};
     if (rules->chart_version != 0) of_next.chart = rules->chart;
     // The calendar keeps the closed days as they were, and the new ledger has none.
     if (rules->closed_through.has_value()) {

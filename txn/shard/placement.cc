@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <cstring>
 #include <optional>
 
@@ -10,6 +11,7 @@
 #include "base/limits.h"
 #include "base/planted.h"
 #include "ledger/limits.h"
+#include "txn/shard/ledger_entry.h"
 
 namespace paxledger {
 namespace {
@@ -19,6 +21,7 @@ constexpr uint32_t kDigitBase = 36;
 constexpr char kHomeMark = '@';  // in a transaction's id
 constexpr std::string_view kSpreadEntry = "LEDGER/0";
 constexpr std::string_view kTogetherEntry = "LEDGER/1";
+constexpr std::string_view kEntryWithShard = "LEDGER.";
 constexpr char kTogetherMark = '!';  // in a ledger's name
 constexpr char kDigits[] = "0123456789abcdefghijklmnopqrstuvwxyz";
 
@@ -82,11 +85,41 @@ std::string_view EntryAsset(LedgerPlacement placement) {
 }
 
 LedgerPlacement PlacementOf(const AccountSpec& entry) {
-  return entry.asset == kTogetherEntry ? LedgerPlacement::kTogether : LedgerPlacement::kSpread;
+  return EntryKind(entry) == kTogetherEntry ? LedgerPlacement::kTogether : LedgerPlacement::kSpread;
+}
+
+std::string EntryAssetOnShard(std::string_view asset, ShardId shard) {
+  return std::string(kEntryWithShard)
+      .append(std::to_string(shard.value))
+      .append(asset.substr(asset.find('/')));
+}
+
+std::string EntryKind(const AccountSpec& entry) {
+  std::string kind = entry.asset;
+  const size_t dot = kEntryWithShard.size() - 1;
+  if (kind.starts_with(kEntryWithShard)) kind.erase(dot, kind.find('/') - dot);
+  return kind;
+}
+
+std::optional<ShardId> ShardOfLedger(std::string_view ledger, const AccountSpec& entry, uint32_t shards) {
+  const std::string_view asset = entry.asset;
+  if (asset == kSpreadEntry || !asset.starts_with("LEDGER")) return std::nullopt;
+  if (!asset.starts_with(kEntryWithShard)) return HashedShardOfLedger(ledger, shards);
+  uint32_t shard = 0;
+  (void)std::from_chars(asset.data() + kEntryWithShard.size(), asset.data() + asset.size(), shard);
+  return ShardId{shard % shards};
+}
+
+ShardId HashedShardOfLedger(std::string_view ledger, uint32_t shards) {
+  return HashedShard(KeyKind::kLedger, ledger, "", shards);
+}
+
+std::string NameOnShard(std::string_view ledger, ShardId shard) {
+  return WithShard(ledger, kTogetherMark, shard);
 }
 
 std::string TogetherName(std::string_view ledger, uint32_t shards) {
-  return WithShard(ledger, kTogetherMark, HashedShard(KeyKind::kLedger, ledger, "", shards));
+  return NameOnShard(ledger, HashedShardOfLedger(ledger, shards));
 }
 
 std::string_view ClientsName(std::string_view ledger) {

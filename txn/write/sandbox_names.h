@@ -12,6 +12,7 @@
 #include "ledger/outcome.h"
 #include "ledger/refusal.h"
 #include "ledger/transfer.h"
+#include "txn/shard/ledger_entry.h"
 #include "txn/shard/placement.h"
 
 /// How the books keep a ledger that is a place to try (docs/sandbox.md). Shards know nothing of it: it is all in names.
@@ -28,11 +29,15 @@ inline constexpr uint64_t kSandboxGenerationMax = 9'999'999;
 
 /// 0: the entry is not that of a sandbox.
 inline uint64_t GenerationOf(const Account& entry) {
-  return entry.spec.asset == kSandboxEntry ? entry.version : 0;
+  return EntryKind(entry.spec) == kSandboxEntry ? entry.version : 0;
 }
 /// "{ledger}!{generation}!{shard}": each generation stays together, on the same shard.
-inline std::string SandboxName(std::string_view ledger, uint64_t generation, uint32_t shards) {
-  return TogetherName(ledger, shards).insert(ledger.size(), "!" + std::to_string(generation));
+inline std::string SandboxName(std::string_view ledger, uint64_t generation, ShardId shard) {
+  return NameOnShard(ledger, shard).insert(ledger.size(), "!" + std::to_string(generation));
+}
+/// Whether `stored` is the name of that generation of a sandbox, on whichever shard.
+inline bool IsOfGeneration(std::string_view stored, uint64_t generation) {
+  return stored.substr(ClientsName(stored).size()).starts_with("!" + std::to_string(generation) + "!");
 }
 
 /// Stands before the name of another ledger in a transfer of a sandbox. No account is there, so the transfer is refused.

@@ -18,6 +18,8 @@
 #include "base/level.h"
 #include "base/text/fields.h"
 #include "services/ledgers/calendars.h"
+#include "services/ledgers/shard_choice.h"
+#include "txn/shard/ledger_entry.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 #include "txn/write/sandbox_names.h"
@@ -39,10 +41,12 @@ AccountRow EntryOfMain(const ApiContext& context) {
 void AppendLedger(std::string* out, std::string_view id, const Account& entry, uint32_t shards,
                   const LedgerRules& rules = {}) {
   const uint64_t generation = GenerationOf(entry);
-  const bool together = generation != 0 || PlacementOf(entry.spec) == LedgerPlacement::kTogether;
+  const std::optional<ShardId> shard = ShardOfLedger(id, entry.spec, shards);
   JsonFields to(out);
   AddMetadata(to.Text("id", id), entry.spec.metadata);
-  to.Text("placement", together ? kTogether : kSpread).Number("shards", shards);
+  to.Text("placement", shard.has_value() ? kTogether : kSpread);
+  if (shard.has_value()) to.Number("shard", shard->value);
+  to.Number("shards", shards);
   if (generation != 0) to.Flag("sandbox", true).Number("generation", generation);
   AddTime(to, "created_at", entry.opened_at.value);
   AddRules(to, rules);
@@ -62,13 +66,15 @@ struct ParsedLedger {
   std::optional<LedgerPlacement> placement;
   bool sandbox = false;
   RulesWish rules;
+  std::optional<uint64_t> shard;
 };
 
 ParsedLedger LedgerOf(const NewLedgerBody& body) {
   ParsedLedger parsed{{LedgerCatalog::EntryOf(body.id.value_or("")), {}},
                       std::nullopt,
                       body.sandbox.value_or(false),
-                      {body.time_zone, body.day_ends, body.search}};
+                      {body.time_zone, body.day_ends, body.search},
+                      body.shard};
   parsed.entry.spec.metadata = body.metadata.value_or("");
   if (body.placement.has_value())
     parsed.placement = body.placement == kTogether ? LedgerPlacement::kTogether : LedgerPlacement::kSpread;
@@ -91,6 +97,14 @@ std::optional<HttpResponse> RefuseNew(const ApiContext& context, const Call& cal
   if (id == kMainLedger && !parsed.sandbox)
     return ProblemAt(ApiCode::kIdempotencyConflict, call.path,
                      "the ledger main always exists. Use it, or choose another id");
+  if (parsed.shard.has_value()) {
+    if (parsed.placement == LedgerPlacement::kSpread)
+      return wrong("/shard", "cannot be set for a spread ledger, which uses all shards");
+    if (*parsed.shard >= context.service.shards())
+      return wrong("/shard",
+                   absl::StrCat("must be a shard of this cluster, 0 to ", context.service.shards() - 1));
+    if (std::optional<HttpResponse> early = RefuseBelowLevel(kLevelOfArchive, context, call)) return early;
+  }
   if (!parsed.sandbox) return parsed.rules.any() ? RefuseBelowLevel5(context, call) : std::nullopt;
   if (!id.starts_with(kSandboxPrefix) || id.size() > kSandboxIdBytesMax)
     return wrong("/id", absl::StrCat("the id of a sandbox must begin with ", ToAbsl(kSandboxPrefix),
@@ -122,6 +136,23 @@ Task<std::optional<HttpResponse>> Place(ApiContext& context, const Call& call,
   co_return std::nullopt;
 }
 
+/// Records in the new entry the shard that was asked for, or else the least loaded. If several requests race, the first entry to be
+/// written decides, and the others find it as a retry does.
+Task<std::optional<HttpResponse>> AssignShard(ApiContext& context, const Call& call, ParsedLedger* parsed) {
+  AccountSpec& entry = parsed->entry.spec;
+  if (parsed->shard.has_value()) {
+    entry.asset = EntryAssetOnShard(entry.asset, ShardId{static_cast<uint32_t>(*parsed->shard)});
+    co_return std::nullopt;
+  }
+  if (entry.asset == EntryAsset(LedgerPlacement::kSpread) || !context.node.ClusterIsAt(kLevelOfArchive))
+    co_return std::nullopt;
+  const absl::StatusOr<ShardId> shard =
+      co_await ChooseShard(context.node, parsed->entry.key.id, call.deadline);
+  if (!shard.ok()) co_return ReadProblem(shard.status(), ApiCode::kUnavailable, call.path);
+  entry.asset = EntryAssetOnShard(entry.asset, *shard);
+  co_return std::nullopt;
+}
+
 /// Names the rules that a new ledger gets by `wish`, defaults included. From level 7 on the ledger's entry keeps it, as its `low_balance`.
 Amount FingerprintOf(const RulesWish& wish) {
   LedgerRules rules;
@@ -138,7 +169,8 @@ Amount FingerprintOf(const RulesWish& wish) {
 bool HasFieldsOf(const Account& entry, const ParsedLedger& parsed) {
   AccountSpec asked = parsed.entry.spec;
   asked.extras = entry.spec.extras;
-  if (!parsed.placement.has_value() && !parsed.sandbox && GenerationOf(entry) == 0)
+  // `RefuseOther` compares the shard, and whether it is a sandbox.
+  if (!parsed.placement.has_value() || EntryKind(asked) == EntryKind(entry.spec))
     asked.asset = entry.spec.asset;
   return IsOpenedAsMeant(entry, asked);
 }
@@ -174,6 +206,11 @@ Task<std::optional<HttpResponse>> RefuseOther(ApiContext& context, const Call& c
         absl::StrCat("a ledger with this id already exists", ToAbsl(why), "; this attempt had no effect"));
   };
   if (parsed.sandbox != (GenerationOf(entry) != 0)) co_return conflict(" with a different value of sandbox");
+  const std::optional<ShardId> shard =
+      ShardOfLedger(parsed.entry.key.id, entry.spec, context.service.shards());
+  if (parsed.shard.has_value() && !shard.has_value()) co_return conflict(" and is spread over all shards");
+  if (parsed.shard.has_value() && *parsed.shard != shard->value)
+    co_return conflict(absl::StrCat(" on shard ", shard->value));
   if (!HasFieldsOf(entry, parsed)) co_return conflict(" with different metadata or a different placement");
   const absl::StatusOr<bool> same =
       co_await WasCreatedWith(context, parsed.entry.key.id, entry, parsed.rules, call.deadline);
@@ -308,6 +345,7 @@ Task<HttpResponse> PostLedger(ApiContext& context, Call call) {
   } else if (!refused.has_value()) {
     refused = co_await Place(context, call, parsed.placement, &parsed.entry.spec);
   }
+  if (!refused.has_value()) refused = co_await AssignShard(context, call, &parsed);
   if (!refused.has_value() && parsed.rules.zone.has_value()) {
     Calendar in_zone;
     in_zone.zone = *parsed.rules.zone;

@@ -142,6 +142,7 @@ Usage: ledgerctl ledger create ID [flags]
 
 Business days end at midnight UTC unless you set --time-zone or --day-ends. Running the same command again changes nothing.
 Placement `together` keeps the ledger on one shard. `spread` uses all shards, so that several nodes can share the work.
+A ledger that stays together goes to the least loaded shard, unless you set --shard.
 See docs/guides/ledgers.md.
 
 Examples:

@@ -7,6 +7,7 @@
 #include "absl/strings/str_join.h"
 #include "absl/strings/str_split.h"
 #include "absl/strings/strip.h"
+#include "base/limits.h"
 #include "ops/ledgerctl/accounts/account_views.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/filters.h"
@@ -39,6 +40,7 @@ Exit codes:
 std::vector<Flag> LedgerFlags() {
   return WithConnectionFlags(
       {{"placement", "together|spread", "", "use one shard or all shards (default: together)"},
+       {"shard", "NUMBER", "", "the shard that stores it, counted from 0 (default: the least loaded)"},
        {"sandbox", "", "", "create a test ledger without real money; ID must start with sandbox-"},
        {"time-zone", "NAME", "", "the time zone of its business days, such as Europe/Berlin"},
        {"day-ends", "HH:MM", "",
@@ -71,12 +73,17 @@ void PrintBalance(const boost::json::object& balance) {
   WriteTable(table);
 }
 
+/// Empty for a spread ledger, and from a node of an older release.
+std::string ShardText(const boost::json::object& ledger) {
+  return ledger.contains("shard") ? absl::StrCat(JsonInteger(ledger, "shard")) : "";
+}
+
 ExitCode List(const Arguments& arguments, Client& client) {
-  Table table({"ledger", "placement", "created at"});
+  Table table({"ledger", "placement", "shard", "created at"});
   return ShowList(
       kName, arguments, client, {"/v1/ledgers"}, &table, [&](const boost::json::object& ledger, const auto&) {
         const std::string placement = JsonTrue(ledger, "sandbox") ? "sandbox" : JsonText(ledger, "placement");
-        table.Add({JsonText(ledger, "id"), placement, JsonText(ledger, "created_at")});
+        table.Add({JsonText(ledger, "id"), placement, ShardText(ledger), JsonText(ledger, "created_at")});
       });
 }
 
@@ -129,6 +136,7 @@ void PrintLedger(const boost::json::object& ledger) {
   Table table({"ledger", JsonText(ledger, "id")});
   if (JsonTrue(ledger, "sandbox"))
     table.Add({"sandbox", absl::StrCat("no real money; generation ", JsonInteger(ledger, "generation"))});
+  if (const std::string shard = ShardText(ledger); !shard.empty()) table.Add({"shard", shard});
   for (const char* name : {"placement", "created_at", "time_zone", "day_ends", "closed_through"}) {
     if (const std::string text = JsonText(ledger, name); !text.empty()) table.Add({name, text});
   }
@@ -168,13 +176,20 @@ ExitCode Create(const Arguments& arguments, Client& client) {
   if (!metadata.ok()) return ReportUsage(kName, metadata.status());
   (*body)["id"] = arguments.positional()[1];
   if (arguments.Given("placement")) (*body)["placement"] = arguments.Get("placement");
+  if (arguments.Given("shard")) {
+    const absl::StatusOr<uint64_t> shard = arguments.GetNumber("shard", 0, limits::kShardsMax - 1);
+    if (!shard.ok()) return ReportUsage(kName, shard.status());
+    (*body)["shard"] = *shard;
+  }
   if (arguments.Given("sandbox")) (*body)["sandbox"] = true;
   return Send(arguments, client,
               {.method = HttpMethod::kPost,
                .target = "/v1/ledgers",
                .body = WithMetadata(boost::json::serialize(*body), *metadata)},
               [](const boost::json::object& ledger) {
-                Say("ledger %s is ready\n", JsonText(ledger, "id"));
+                const std::string shard = ShardText(ledger);
+                Say("ledger %s is ready%s\n", JsonText(ledger, "id"),
+                    shard.empty() ? "" : " on shard " + shard);
                 if (ledger.contains("time_zone")) PrintLedger(ledger);
               });
 }
@@ -226,7 +241,7 @@ CliCommand LedgerCommand() {
           LedgerFlags(),
           kExitCodes,
           {
-              {"create ID", "placement sandbox time-zone day-ends search metadata", Create},
+              {"create ID", "placement shard sandbox time-zone day-ends search metadata", Create},
               {"get [ID]", "", ShowLedger},
               {"set [ID]", "time-zone day-ends search", Set},
               {"list", "max all", List, {kAllOrMax}},

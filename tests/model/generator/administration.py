@@ -27,6 +27,7 @@ def create_ledger(choose: Chooser) -> Iterator[Request]:
         return
     body: Json = {"id": name} | ({"sandbox": True} if name.startswith("sandbox-") else {})
     body |= {"placement": "spread"} if choose.chance(0.55) and "sandbox" not in body else {}
+    body |= {"shard": choose.pick((0, 1, 2))} if "placement" not in body and choose.chance(0.4) else {}
     body |= {"metadata": {"team": "a"}} if choose.chance(0.1) else {}
     body |= _calendar(choose) if choose.uses("calendars", 0.85) else {}
     body |= {"search": _search(choose)} if choose.uses("search", 0.75) else {}
@@ -49,6 +50,8 @@ def create_ledger_again(choose: Chooser) -> Iterator[Request]:
     body = next(step.body or {} for step in choose.steps if not step.parts and step.method == "POST" and (step.body or {})["id"] == ledger.id)
     current = {"time_zone": ledger.calendar.time_zone, "day_ends": ledger.calendar.day_ends, "search": ledger.search}
     change: Json = choose.pick(({}, current, _calendar(choose), {"search": _search(choose)}, {"placement": "together"}, {"metadata": {"team": "b"}}))
+    if "shard" in body and choose.chance(0.5):
+        body = choose.pick((body | {"shard": 3}, {name: value for name, value in body.items() if name != "shard"}))
     yield Request("POST", "", body | change)
 
 

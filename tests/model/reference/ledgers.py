@@ -19,11 +19,14 @@ def create_ledger(world: World, request: Request) -> Expected:
     fields: Json = {"metadata": {}, "placement": "together", "sandbox": False, "time_zone": "UTC", "day_ends": "00:00"} | body
     fields["search"] = _search_settings(body.get("search"))
     marks = {"dry_run": request.dry_run or None}
+    shard = fields.pop("shard", None)
+    if shard is not None and fields["placement"] == "spread":
+        return problem(400, "invalid_field")
     if existing := world.ledgers.get(body["id"]):
-        if existing.created_with != fields:
+        if existing.created_with != fields or shard not in (None, existing.shard):
             return problem(409, "idempotency_conflict")
         return Expected(200, ledger_document(existing) | marks, replayed=True)
-    ledger = Ledger(body["id"], fields, Calendar(fields["time_zone"], fields["day_ends"]), fields["search"])
+    ledger = Ledger(body["id"], fields, Calendar(fields["time_zone"], fields["day_ends"]), fields["search"], shard=shard)
     if not request.dry_run:
         world.ledgers[ledger.id] = ledger
     return Expected(200 if request.dry_run else 201, ledger_document(ledger) | marks)

@@ -216,6 +216,7 @@ class Ledger:
     created_with: Json
     calendar: Calendar
     search: Json
+    shard: int | None = None  # If the request named it.
     generation: int = 1
     accounts: dict[str, Account] = dataclasses.field(default_factory=dict)
     transactions: dict[str, Transaction] = dataclasses.field(default_factory=dict)

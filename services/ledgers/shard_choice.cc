@@ -1,0 +1,79 @@
+#include "services/ledgers/shard_choice.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "services/runtime/gather.h"
+#include "txn/shard/ledger_entry.h"
+#include "txn/shard/limits.h"
+#include "txn/shard/placement.h"
+
+namespace paxledger {
+namespace {
+
+constexpr int64_t kTransferCountsUsMax = 1'000'000;
+/// Without it, the few entries of the access journal would decide on an idle cluster.
+constexpr uint64_t kTransfersPerLedgerMin = 1000;
+
+/// All zero if a shard cannot tell, because that shard would otherwise look idle.
+Task<std::vector<ShardLoad>> CountTransfers(NodeClient& node, Deadline deadline) {
+  const Deadline soon{std::min(deadline.monotonic_us, node.clock().MonotonicMicros() + kTransferCountsUsMax)};
+  std::vector<ShardLoad> loads(node.service().shards());
+  const auto read = [&](size_t shard, auto done) {
+    TreeRequest request;
+    request.shard = ShardId{static_cast<uint32_t>(shard)};
+    node.service().ReadTree(std::move(request), soon, std::move(done));
+  };
+  const auto trees = co_await Gather<absl::StatusOr<TreeRead>>(node.queue(), loads.size(), read);
+  if (!trees.ok() || !std::ranges::all_of(*trees, [](const auto& tree) { return tree.ok(); }))
+    co_return loads;
+  for (size_t shard = 0; shard < loads.size(); ++shard) loads[shard].transfers = (*trees)[shard]->tree.size;
+  co_return loads;
+}
+
+}  // namespace
+
+ShardId LeastLoadedShard(std::span<const ShardLoad> loads, ShardId preferred) {
+  ShardLoad total;
+  for (const ShardLoad& load : loads) {
+    total.ledgers += load.ledgers;
+    total.transfers += load.transfers;
+  }
+  const uint64_t per_ledger =
+      std::max(kTransfersPerLedgerMin, total.transfers / std::max<uint64_t>(total.ledgers, 1));
+  const auto weight = [&](size_t shard) {
+    return loads[shard].transfers + loads[shard].ledgers * per_ledger;
+  };
+  size_t best = preferred.value;
+  for (size_t step = 1; step < loads.size(); ++step) {
+    const size_t shard = (preferred.value + step) % loads.size();
+    if (weight(shard) < weight(best)) best = shard;
+  }
+  return ShardId{static_cast<uint32_t>(best)};
+}
+
+Task<absl::StatusOr<ShardId>> ChooseShard(NodeClient& node, std::string ledger, Deadline deadline) {
+  const uint32_t shards = node.service().shards();
+  const absl::StatusOr<AccountPage> entries =
+      co_await node.Ask(&LedgerService::ListAccounts, std::string(kBookOfLedgers), "", "",
+                        limits::kPageItemsMax, ReadMode::kStrong, deadline);
+  if (!entries.ok()) co_return entries.status();
+  std::vector<ShardLoad> loads = co_await CountTransfers(node, deadline);
+  const ShardId hashed = HashedShardOfLedger(ledger, shards);
+  if (entries->has_more) {
+    // Counting all ledgers would slow down every creation. The lesser of two candidates still keeps so many ledgers level.
+    const ShardId other = HashedShardOfLedger(ledger + "!", shards);
+    co_return loads[other.value].transfers < loads[hashed.value].transfers ? other : hashed;
+  }
+  if (node.service().main_placement() == LedgerPlacement::kTogether)
+    ++loads[HashedShardOfLedger(kMainLedger, shards).value].ledgers;
+  for (const AccountRow& entry : entries->accounts) {
+    if (const std::optional<ShardId> shard = ShardOfLedger(entry.key.id, entry.account.spec, shards))
+      ++loads[shard->value].ledgers;
+  }
+  co_return LeastLoadedShard(loads, hashed);
+}
+
+}  // namespace paxledger
