@@ -1912,6 +1912,7 @@ paths:
       description: |
         Requires the scope `audit:read`. Returns the job, with its result once it is done. With `Accept: text/csv` or `text/html`, returns the result in
         that format, or 503 if there is none yet. You also get 503 if no reachable node has the job but an unreachable node might.
+        After its `expires_at`, you get 410 `reconciliation_expired`.
       tags: [operations]
       responses:
         "200":
@@ -1970,6 +1971,7 @@ paths:
         - {name: perspective, in: query, schema: {type: string, enum: [same, opposite], default: same}}
         - {name: alone, in: query, description: "If true, open lines are not carried over from earlier statements or to later ones", schema: {type: boolean, default: false}}
         - {name: mapping, in: query, description: "Mapping lines such as `amount = {Betrag}`. Anything that you omit is detected from the file", schema: {type: string, maxLength: 8192}}
+        - {name: retention_seconds, in: query, schema: {$ref: "#/components/schemas/RetentionSeconds"}}
       requestBody:
         required: true
         content:
@@ -4148,6 +4150,11 @@ components:
               description: The subject's personal data was erased, and no more is accepted
               value: {type: "urn:paxledger:problem:subject_forgotten", title: The subject's personal data was erased, status: 410,
                       detail: The subject's personal data was erased, instance: /v1/ledgers/main/accounts, code: subject_forgotten, retryable: false, errors: []}
+            reconciliation_expired:
+              description: The text of the statement was erased. Upload the statement again to see its result
+              value: {type: "urn:paxledger:problem:reconciliation_expired", title: The statement's retention time has ended, status: 410,
+                      detail: The statement's retention time has ended, instance: /v1/audit/reconciliations/march, code: reconciliation_expired,
+                      retryable: false, errors: []}
             no_key_store:
               description: The operator must set `master_key_file`
               value: {type: "urn:paxledger:problem:no_key_store", title: This node has no master key for personal data, status: 409,
@@ -4779,6 +4786,14 @@ components:
         ended_at: {type: [string, "null"], format: date-time}
         failure: {type: [string, "null"], description: The reason why the job failed}
         asks: {type: boolean, description: True if you can fix the failure by setting the option that `failure` names}
+        expires_at: {description: "When the text of the statement is erased. Present for a finished reconciliation with `retention_seconds`", type: string, format: date-time}
+    RetentionSeconds:
+      description: |
+        Erases the text of the statement this long after the reconciliation finishes. It cannot be changed later. Without it, the text is kept permanently.
+        Needs a key store and format level 12. See `docs/guides/reconciliation.md`.
+      type: integer
+      minimum: 1
+      maximum: 3155760000
     ReconciliationInput:
       type: object
       required: [account, columns, csv]
@@ -4806,6 +4821,7 @@ components:
             amount: {type: string, description: "The amount in major units, such as dollars. Positive is a credit, and negative is a debit"}
             debit: {type: string, description: Use this if debits have their own column}
             date: {type: string}
+        retention_seconds: {$ref: "#/components/schemas/RetentionSeconds"}
         csv: {type: string, description: The content of the file. Its first line names the columns}
     Reconciliation:
       allOf:
@@ -4991,6 +5007,7 @@ components:
         name: {type: string, description: "The name to use in a decision, if it differs from the line number"}
         text: {type: string}
         carried: {type: boolean, description: True if the line was carried over from an earlier statement}
+        text_erased: {type: boolean, description: "True if that statement has expired, so that the line has no reference and no text"}
         reference: {type: [string, "null"]}
         date: {type: string, format: date}
         side: {type: string, enum: [debit, credit], description: The side of the account in this ledger}
@@ -5824,6 +5841,7 @@ components:
         - period_not_over
         - subject_not_found
         - subject_forgotten
+        - reconciliation_expired
         - no_key_store
         - access_not_confirmed
         - key_not_found

@@ -46,8 +46,8 @@ target_link_libraries(audit_exports PUBLIC base_core PRIVATE audit_text)
 
 # Reconciliation of another party's statement with ours. Pure.
 paxledger_library(audit_reconcile
-  reconcile/external_statement.cc reconcile/matching.cc reconcile/proposals.cc reconcile/reconcile.cc reconcile/statement_lines.cc
-  reconcile/worksheet.cc reconcile/worksheet_codec.cc)
+  reconcile/external_statement.cc reconcile/matching.cc reconcile/proposals.cc reconcile/reconcile.cc reconcile/retention.cc
+  reconcile/statement_lines.cc reconcile/worksheet.cc reconcile/worksheet_codec.cc)
 target_link_libraries(audit_reconcile PUBLIC base_core files_core)
 
 # Jobs that take longer than a request, such as reports.

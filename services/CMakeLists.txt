@@ -40,8 +40,9 @@ paxledger_library(services_webhooks COLD
 target_link_libraries(services_webhooks PUBLIC services_http_client services_state)
 
 # Reconciliation jobs and their result documents.
-paxledger_library(services_jobs COLD jobs/reconciliation_job.cc jobs/reconciliation_page.cc jobs/render_reconciliation.cc)
-target_link_libraries(services_jobs PUBLIC audit_archive audit_desk audit_jobs audit_reconcile)
+paxledger_library(services_jobs COLD jobs/reconciliation_job.cc jobs/reconciliation_page.cc jobs/render_reconciliation.cc
+  jobs/upload_expiry.cc jobs/upload_keys.cc)
+target_link_libraries(services_jobs PUBLIC audit_archive audit_desk audit_jobs audit_reconcile services_privacy services_state)
 
 # The alert rules, and the node's metrics history.
 add_custom_command(

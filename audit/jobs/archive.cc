@@ -70,6 +70,23 @@ absl::StatusOr<Card> Decode(const Account& row) {
 
 }  // namespace
 
+absl::StatusOr<std::string> CompressDocument(std::string_view document) {
+  std::string packed(ZSTD_compressBound(document.size()), '\0');
+  const size_t size =
+      ZSTD_compress(packed.data(), packed.size(), document.data(), document.size(), ZSTD_CLEVEL_DEFAULT);
+  if (ZSTD_isError(size) != 0) return absl::ResourceExhaustedError(ZSTD_getErrorName(size));
+  packed.resize(size);
+  return packed;
+}
+
+absl::StatusOr<std::string> DecompressDocument(std::string_view packed) {
+  const uint64_t size = ZSTD_getFrameContentSize(packed.data(), packed.size());
+  if (size > kDocumentBytesMax) return Damaged();
+  std::string document(size, '\0');
+  if (ZSTD_decompress(document.data(), size, packed.data(), packed.size()) != size) return Damaged();
+  return document;
+}
+
 Deadline Archive::Soon() const { return {clock_.MonotonicMicros() + limits::kRequestTimeoutDefaultUs}; }
 
 absl::Status Archive::Write(const std::vector<OpenAccountRequest>& rows) {
@@ -102,14 +119,12 @@ absl::Status Archive::List(const std::string& prefix, std::string after,
 }
 
 absl::Status Archive::Store(std::string_view document, Card* card) {
-  std::string packed(ZSTD_compressBound(document.size()), '\0');
-  const size_t size =
-      ZSTD_compress(packed.data(), packed.size(), document.data(), document.size(), ZSTD_CLEVEL_DEFAULT);
-  if (ZSTD_isError(size) != 0) return absl::ResourceExhaustedError(ZSTD_getErrorName(size));
-  packed.resize(size);
+  const absl::StatusOr<std::string> compressed = CompressDocument(document);
+  if (!compressed.ok()) return compressed.status();
+  const std::string& packed = *compressed;
   card->at_us = clock_.WallMicros();
   card->digest = Hashed(packed);
-  card->parts = (size + limits::kMetadataBytesMax - 1) / limits::kMetadataBytesMax;
+  card->parts = (packed.size() + limits::kMetadataBytesMax - 1) / limits::kMetadataBytesMax;
   std::vector<OpenAccountRequest> rows;
   for (size_t part = 0; part < card->parts; ++part) {
     rows.push_back(RowOf(absl::StrFormat("d:%s:%08x", card->digest, part),
@@ -127,11 +142,8 @@ absl::StatusOr<std::string> Archive::Load(const Card& card) {
     return true;
   });
   if (!listed.ok()) return listed;
-  const uint64_t size = ZSTD_getFrameContentSize(packed.data(), packed.size());
-  if (Hashed(packed) != card.digest || size > kDocumentBytesMax) return Damaged();
-  std::string document(size, '\0');
-  if (ZSTD_decompress(document.data(), size, packed.data(), packed.size()) != size) return Damaged();
-  return document;
+  if (Hashed(packed) != card.digest) return Damaged();
+  return DecompressDocument(packed);
 }
 
 absl::Status Archive::Name(std::string_view name, const Card& card) {

@@ -26,6 +26,11 @@ struct Card {
   uint64_t number = 0;  // on its shelf, from 1
 };
 
+/// Errors: kResourceExhausted
+[[nodiscard]] absl::StatusOr<std::string> CompressDocument(std::string_view document);
+/// Errors: kDataLoss
+[[nodiscard]] absl::StatusOr<std::string> DecompressDocument(std::string_view packed);
+
 /// Documents that outlive a node. They are accounts of a book that no client can name, so they are written once, replicated, backed up and
 /// restored as the books are (ADR 0028).
 /// Threads: the job's; every call waits.
@@ -34,6 +39,8 @@ struct Card {
 class Archive {
  public:
   Archive(LedgerService& service, Clock& clock, JobRun& run) : service_(service), clock_(clock), run_(run) {}
+
+  JobRun& run() const { return run_; }
 
   /// Nobody finds it before its card has a name or a place on a shelf.
   [[nodiscard]] absl::Status Store(std::string_view document, Card* card);

@@ -103,6 +103,20 @@ std::vector<JobView> JobTable::List(JobKind kind) const {
   return found;
 }
 
+void JobTable::ExpireAfter(JobKind kind, std::string_view id, int64_t retention_us) {
+  std::lock_guard lock(mutex_);
+  for (const std::shared_ptr<Job>& job : jobs_) {
+    if (job->kind == kind && job->view.id == id) job->retention_us = retention_us;
+  }
+}
+
+void JobTable::ForgetExpired() {
+  std::lock_guard lock(mutex_);
+  std::erase_if(jobs_, [now_us = clock_.WallMicros()](const std::shared_ptr<Job>& job) {
+    return Ended(job->view) && now_us - job->view.ended_at_us >= job->retention_us.value_or(INT64_MAX);
+  });
+}
+
 void JobTable::Stop() {
   {
     std::lock_guard lock(mutex_);

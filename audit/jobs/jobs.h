@@ -45,6 +45,7 @@ struct JobView {
   int64_t ended_at_us = 0;
   absl::Status failure;
   std::shared_ptr<const Documents> result;  // where done
+  int64_t expires_at_us = 0;                // of a stored result; 0: never
 };
 
 struct BegunJob {
@@ -125,6 +126,9 @@ class JobTable {
   std::optional<JobView> Find(JobKind kind, std::string_view id) const;
   /// Newest first.
   std::vector<JobView> List(JobKind kind) const;
+  /// Has `ForgetExpired` remove the job once it has been over for so long.
+  void ExpireAfter(JobKind kind, std::string_view id, int64_t retention_us);
+  void ForgetExpired();
   /// Waits for the job that runs to notice, and forgets those that wait. Does nothing the second time.
   void Stop();
 
@@ -134,6 +138,7 @@ class JobTable {
     Digest body;
     JobView view;
     Work work;
+    std::optional<int64_t> retention_us;
   };
 
   void RunAll(const std::stop_token& stop);

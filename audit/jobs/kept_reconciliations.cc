@@ -10,7 +10,9 @@
 #include "absl/container/flat_hash_map.h"
 #include "absl/container/flat_hash_set.h"
 #include "audit/jobs/limits.h"
+#include "audit/reconcile/retention.h"
 #include "base/bytes.h"
+#include "base/text/fields.h"
 #include "files/cells/day.h"
 #include "files/cells/text.h"
 
@@ -18,6 +20,7 @@ namespace paxledger::audit {
 namespace {
 
 constexpr std::string_view kAll = "reconciliations";
+constexpr std::string_view kErasedReason = "(erased)";
 
 std::string NameOf(std::string_view id) { return files::Cat("reconciliation/", id); }
 std::string ShelfOf(std::string_view kind, const Worksheet& sheet) {
@@ -25,6 +28,13 @@ std::string ShelfOf(std::string_view kind, const Worksheet& sheet) {
 }
 absl::Status OfLaterRelease() {
   return absl::DataLossError("a stored reconciliation cannot be read: it was written by a newer release");
+}
+
+absl::Status ExpiredError(const Upload& upload) {
+  std::string message = "the retention time of this statement ended at ";
+  AppendTime(&message, upload.expires_at_us);
+  return absl::OutOfRangeError(
+      message + ", and its text is erased. To see the result again, upload the statement again");
 }
 
 struct Note {
@@ -42,6 +52,7 @@ Note NoteOf(const Card& card) {
   note.kept.request = Digest::FromRaw(in.Bytes());
   note.opening = in.Bytes();
   note.closing = in.Bytes();
+  if (in.remaining() > 0) note.kept.job.expires_at_us = in.I64();
   return note;
 }
 
@@ -59,6 +70,72 @@ Card CardOfLines(const Worksheet& sheet) {
 
 }  // namespace
 
+absl::Status KeptReconciliations::StoreEncrypted(std::string_view document, Upload* upload) {
+  absl::StatusOr<std::string> bytes = CompressDocument(document);
+  if (bytes.ok()) bytes = cipher_.Encrypt(*upload, *bytes);
+  if (!bytes.ok()) return bytes.status();
+  Card card;
+  absl::Status stored = archive_.Store(*bytes, &card);
+  upload->document = card.digest;
+  return stored;
+}
+
+absl::StatusOr<std::optional<std::string>> KeptReconciliations::LoadEncrypted(const Upload& upload) {
+  if (cipher_.HasExpired(upload)) return std::nullopt;
+  const absl::StatusOr<std::string> encrypted = archive_.Load({.digest = upload.document});
+  if (!encrypted.ok()) return encrypted.status();
+  const absl::StatusOr<std::optional<std::string>> decrypted = cipher_.Decrypt(upload, *encrypted);
+  if (!decrypted.ok()) return decrypted.status();
+  const std::optional<std::string>& packed = *decrypted;
+  if (!packed.has_value()) return std::nullopt;
+  absl::StatusOr<std::string> document = DecompressDocument(*packed);
+  if (!document.ok()) return document.status();
+  return std::optional(*std::move(document));
+}
+
+absl::Status KeptReconciliations::StoreWorksheet(const Worksheet& sheet, Card* card) {
+  if (sheet.uploads.empty()) return archive_.Store(EncodeWorksheet(sheet), card);
+  Worksheet bare = sheet;
+  const StatementText text = TakeText(&bare);
+  absl::Status status;
+  if (bare.own_upload != 0)
+    status = StoreEncrypted(EncodeStatementText(text), &bare.uploads[bare.own_upload - 1]);
+  return status.ok() ? archive_.Store(EncodeWorksheet(bare), card) : status;
+}
+
+absl::Status KeptReconciliations::StoreDecisions(const Worksheet& sheet, std::vector<LineDecision> decisions,
+                                                 Card* card) {
+  if (sheet.own_upload != 0) {
+    // A reason may quote the statement. The decisions themselves must outlast it.
+    Upload upload = sheet.uploads[sheet.own_upload - 1];
+    if (absl::Status stored = StoreEncrypted(EncodeDecisions(decisions), &upload); !stored.ok())
+      return stored;
+    ByteWriter note(&card->note);
+    note.Bytes(upload.id);
+    note.I64(upload.expires_at_us);
+    note.Bytes(upload.document);
+    for (LineDecision& decision : decisions) {
+      if (!decision.why.empty()) decision.why = kErasedReason;
+    }
+  }
+  return archive_.Store(EncodeDecisions(decisions), card);
+}
+
+absl::StatusOr<std::vector<LineDecision>> KeptReconciliations::LoadDecisions(const Card& card) {
+  absl::StatusOr<std::optional<std::string>> with_reasons = std::nullopt;
+  if (!card.note.empty()) {
+    ByteReader note(card.note);
+    with_reasons = LoadEncrypted({std::string(note.Bytes()), note.I64(), std::string(note.Bytes())});
+  }
+  if (!with_reasons.ok()) return with_reasons.status();
+  const std::optional<std::string>& whole = *with_reasons;
+  const absl::StatusOr<std::string> bytes = whole.has_value() ? *whole : archive_.Load(card);
+  if (!bytes.ok()) return bytes.status();
+  std::optional<std::vector<LineDecision>> decisions = DecodeDecisions(*bytes);
+  if (!decisions.has_value()) return OfLaterRelease();
+  return *std::move(decisions);
+}
+
 absl::Status KeptReconciliations::Keep(const KeptJob& kept, std::string who, const Worksheet& sheet,
                                        Chain chain) {
   Card card{std::move(who), sheet.first_day, sheet.last_day};
@@ -68,7 +145,8 @@ absl::Status KeptReconciliations::Keep(const KeptJob& kept, std::string who, con
   out.Bytes(kept.request.view());
   out.Bytes(sheet.opening);
   out.Bytes(sheet.closing);
-  absl::Status status = archive_.Store(EncodeWorksheet(sheet), &card);
+  if (sheet.own_upload != 0) out.I64(sheet.uploads[sheet.own_upload - 1].expires_at_us);
+  absl::Status status = StoreWorksheet(sheet, &card);
   if (status.ok()) status = archive_.Name(NameOf(kept.job.id), card);
   if (status.ok() && chain == Chain::kJoins) status = archive_.Append(ShelfOf("statements", sheet), card);
   return status.ok() ? archive_.Append(kAll, card) : status;
@@ -91,11 +169,30 @@ absl::StatusOr<std::vector<JobView>> KeptReconciliations::List() {
 }
 
 absl::StatusOr<Worksheet> KeptReconciliations::Load(std::string_view id) {
+  return LoadWorksheet(id, IfExpired::kOmitText);
+}
+
+absl::StatusOr<Worksheet> KeptReconciliations::LoadUnexpired(std::string_view id) {
+  return LoadWorksheet(id, IfExpired::kFail);
+}
+
+absl::StatusOr<Worksheet> KeptReconciliations::LoadWorksheet(std::string_view id, IfExpired if_expired) {
   const absl::StatusOr<Card> card = archive_.Find(NameOf(id));
   const absl::StatusOr<std::string> bytes = card.ok() ? archive_.Load(*card) : card.status();
   if (!bytes.ok()) return bytes.status();
   std::optional<Worksheet> sheet = DecodeWorksheet(*bytes);
   if (!sheet.has_value()) return OfLaterRelease();
+  for (size_t upload = 1; upload <= sheet->uploads.size(); ++upload) {
+    const absl::StatusOr<std::optional<std::string>> loaded = LoadEncrypted(sheet->uploads[upload - 1]);
+    if (!loaded.ok()) return loaded.status();
+    const std::optional<std::string>& document = *loaded;
+    if (document.has_value()) {
+      const std::optional<StatementText> text = DecodeStatementText(*document);
+      if (!text.has_value() || !RestoreText(upload, *text, &*sheet)) return OfLaterRelease();
+    } else if (upload == sheet->own_upload && if_expired == IfExpired::kFail) {
+      return ExpiredError(sheet->uploads[upload - 1]);
+    }
+  }
   if (absl::Status decided = AddDecisions(&*sheet); !decided.ok()) return decided;
   return *std::move(sheet);
 }
@@ -150,10 +247,8 @@ absl::Status KeptReconciliations::AddDecisions(Worksheet* sheet) {
   std::ranges::reverse(cards);
   std::vector<LineDecision> all;
   for (const Card& card : cards) {
-    const absl::StatusOr<std::string> bytes = archive_.Load(card);
-    if (!bytes.ok()) return bytes.status();
-    const std::optional<std::vector<LineDecision>> some = DecodeDecisions(*bytes);
-    if (!some.has_value()) return OfLaterRelease();
+    const absl::StatusOr<std::vector<LineDecision>> some = LoadDecisions(card);
+    if (!some.ok()) return some.status();
     all.insert(all.end(), some->begin(), some->end());
   }
   if (!all.empty()) ApplyDecisions(all, sheet);
@@ -161,7 +256,7 @@ absl::Status KeptReconciliations::AddDecisions(Worksheet* sheet) {
 }
 
 absl::Status KeptReconciliations::Decide(std::string_view id, std::vector<LineDecision> decisions) {
-  absl::StatusOr<Worksheet> sheet = Load(id);
+  absl::StatusOr<Worksheet> sheet = LoadUnexpired(id);
   if (!sheet.ok()) return sheet.status();
   absl::flat_hash_map<std::string, std::string> ids;
   for (const MoneyLine& line : sheet->there) ids[line.name] = line.id;
@@ -185,7 +280,7 @@ absl::Status KeptReconciliations::Decide(std::string_view id, std::vector<LineDe
         "reconciliation; `match` needs open items with equal sums, `explain` needs open items, `reject` "
         "needs a proposal or a differing pair, and `reopen` needs items that were decided before");
   Card card = CardOfLines(*sheet);
-  const absl::Status stored = archive_.Store(EncodeDecisions(decisions), &card);
+  const absl::Status stored = StoreDecisions(*sheet, std::move(decisions), &card);
   return stored.ok() ? archive_.Append(ShelfOf("decisions", *sheet), card, decisions_seen_) : stored;
 }
 

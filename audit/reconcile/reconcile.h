@@ -27,6 +27,10 @@ struct MoneyLine {
   uint64_t line = 0;
   std::string name{};  // by which a person decides on it
   std::string end_to_end_id{}, bank_id{}, batch_id{}, text{};
+  // Of theirs, if its file has a retention time (retention.h):
+  size_t upload = 0;         // which of the worksheet's uploads, from 1
+  size_t upload_line = 0;    // its place among the lines of that file
+  bool text_erased = false;  // not stored
 };
 
 enum class MatchedBy : uint8_t { kReference, kAmount };

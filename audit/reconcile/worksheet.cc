@@ -23,6 +23,16 @@ std::vector<size_t> GroupsOf(const Worksheet& sheet, std::vector<size_t> LineGro
   return groups;
 }
 
+/// Appends a line of `before` to the other party's lines of `sheet`.
+MoneyLine& CopyTheirLine(const Worksheet& before, size_t number, Worksheet* sheet) {
+  MoneyLine& line = sheet->there.emplace_back(before.there[number]);
+  if (line.upload == 0) return line;
+  const Upload& upload = before.uploads[line.upload - 1];
+  line.upload = static_cast<size_t>(std::ranges::find(sheet->uploads, upload) - sheet->uploads.begin()) + 1;
+  if (line.upload > sheet->uploads.size()) sheet->uploads.push_back(upload);
+  return line;
+}
+
 class Decider {
  public:
   explicit Decider(Worksheet* sheet)
@@ -133,7 +143,7 @@ void CarryOver(const Worksheet& before, Worksheet* sheet) {
   size_t carried = 0;
   for (size_t i = 0; i < before.there.size(); ++i) {
     if (!is_open(theirs[i]) || is_again(i) || before.there[i].day > sheet->last_day) continue;
-    MoneyLine& line = sheet->there.emplace_back(before.there[i]);
+    MoneyLine& line = CopyTheirLine(before, i, sheet);
     line.carried = true;
     line.name = absl::StrCat("c", ++carried);
     if (again.contains(line.id)) line.id += line.name;
@@ -152,7 +162,7 @@ void CarryOver(const Worksheet& before, Worksheet* sheet) {
     for (size_t line : group.there) {
       if (again.contains(before.there[line].id)) continue;
       kept.there.push_back(sheet->there.size());
-      sheet->there.emplace_back(before.there[line]).name.clear();
+      CopyTheirLine(before, line, sheet).name.clear();
     }
   }
 }

@@ -33,6 +33,15 @@ struct LineDecision {
   int64_t at_us = 0;
 };
 
+/// A statement file that has a retention time. Its text is stored apart from every worksheet, under a key of its own.
+struct Upload {
+  std::string id;  // of its reconciliation
+  int64_t expires_at_us = 0;
+  std::string document{};  // the digest of its encrypted text
+
+  friend bool operator==(const Upload&, const Upload&) = default;
+};
+
 /// A statement beside the books. A line is in one group at most.
 /// Format:  docs/formats.md#records
 struct Worksheet {
@@ -46,6 +55,8 @@ struct Worksheet {
   std::vector<std::string> reading, skipped, findings;
   std::vector<MoneyLine> here, there;
   std::vector<LineGroup> groups;
+  std::vector<Upload> uploads;  // that lines of `there` come from
+  size_t own_upload = 0;        // which of them this statement is, from 1; 0: it has no retention time
 
   /// What stands around the period may be a partner, but nobody misses it.
   bool IsDue(const MoneyLine& ours) const {
@@ -74,6 +85,7 @@ void HoldAgainstNext(const Worksheet& next, Worksheet* sheet);
 /// In their order. Says how many did not apply, since a line of theirs is not there, or not open, or since the sides of a match differ.
 size_t ApplyDecisions(std::span<const LineDecision> decisions, Worksheet* sheet);
 
+/// A worksheet with uploads needs kLevelOfArchive.
 std::string EncodeWorksheet(const Worksheet& sheet);
 std::optional<Worksheet> DecodeWorksheet(std::string_view bytes);
 std::string EncodeDecisions(const std::vector<LineDecision>& decisions);

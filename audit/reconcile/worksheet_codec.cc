@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "audit/reconcile/retention.h"
 #include "audit/reconcile/worksheet.h"
 #include "base/bytes.h"
 #include "base/planted.h"
@@ -17,6 +18,7 @@ namespace paxledger::audit {
 namespace {
 
 constexpr uint8_t kVersion = 1;
+constexpr uint8_t kVersionWithUploads = 2;
 
 template <class Value>
 auto FieldsOf(Value& v) {
@@ -28,6 +30,12 @@ auto FieldsOf(Value& v) {
     return std::tie(v.kind, v.rule, v.here, v.there);
   } else if constexpr (std::is_same_v<Type, LineDecision>) {
     return std::tie(v.action, v.here, v.there, v.who, v.why, v.at_us);
+  } else if constexpr (std::is_same_v<Type, Upload>) {
+    return std::tie(v.id, v.expires_at_us, v.document);
+  } else if constexpr (std::is_same_v<Type, LineText>) {
+    return std::tie(v.reference, v.end_to_end_id, v.bank_id, v.batch_id, v.text);
+  } else if constexpr (std::is_same_v<Type, StatementText>) {
+    return std::tie(v.mapping, v.reading, v.skipped, v.findings, v.lines);
   } else {
     return std::tie(v.ledger, v.account, v.asset, v.first_day, v.last_day, v.since_day, v.read_at_us,
                     v.opening, v.closing, v.follows, v.mapping, v.reading, v.skipped, v.findings, v.here,
@@ -84,12 +92,41 @@ std::optional<Value> Decode(std::string_view bytes) {
   return in.AtEnd() ? std::optional(std::move(value)) : std::nullopt;
 }
 
+std::optional<Worksheet> DecodeWithUploads(std::string_view bytes) {
+  ByteReader in(bytes);
+  if (in.U8() != kVersionWithUploads) return Decode<Worksheet>(bytes);
+  Worksheet sheet;
+  Read(in, sheet);
+  Read(in, sheet.uploads);
+  Read(in, sheet.own_upload);
+  for (MoneyLine& line : sheet.there) {
+    Read(in, line.upload);
+    Read(in, line.upload_line);
+    if (line.upload > sheet.uploads.size()) return std::nullopt;
+    line.text_erased = line.upload != 0;
+  }
+  if (!in.AtEnd() || sheet.uploads.empty() || sheet.own_upload > sheet.uploads.size()) return std::nullopt;
+  return sheet;
+}
+
 }  // namespace
 
-std::string EncodeWorksheet(const Worksheet& sheet) { return Encode(sheet); }
+std::string EncodeWorksheet(const Worksheet& sheet) {
+  std::string bytes = Encode(sheet);
+  if (sheet.uploads.empty()) return bytes;
+  bytes.front() = kVersionWithUploads;
+  ByteWriter out(&bytes);
+  Write(out, sheet.uploads);
+  Write(out, sheet.own_upload);
+  for (const MoneyLine& line : sheet.there) {
+    Write(out, line.upload);
+    Write(out, line.upload_line);
+  }
+  return bytes;
+}
 
 std::optional<Worksheet> DecodeWorksheet(std::string_view bytes) {
-  std::optional<Worksheet> sheet = Decode<Worksheet>(bytes);
+  std::optional<Worksheet> sheet = DecodeWithUploads(bytes);
   if (!sheet.has_value()) return std::nullopt;
   const auto within = [](const std::vector<size_t>& lines, size_t size) {
     return lines.empty() || std::ranges::max(lines) < size || Bug("files.any_line_in_group");
@@ -99,6 +136,12 @@ std::optional<Worksheet> DecodeWorksheet(std::string_view bytes) {
       return std::nullopt;
   }
   return sheet;
+}
+
+std::string EncodeStatementText(const StatementText& text) { return Encode(text); }
+
+std::optional<StatementText> DecodeStatementText(std::string_view bytes) {
+  return Decode<StatementText>(bytes);
 }
 
 std::string EncodeDecisions(const std::vector<LineDecision>& decisions) { return Encode(decisions); }

@@ -8,6 +8,7 @@
 #include "absl/strings/str_cat.h"
 #include "audit/reconcile/limits.h"
 #include "audit/reconcile/matching.h"
+#include "audit/reconcile/retention.h"
 #include "audit/reconcile/statement_lines.h"
 #include "base/level.h"
 #include "cluster/settings.h"
@@ -173,12 +174,14 @@ ReconciledBooks BooksOf(std::string id, audit::Worksheet sheet) {
 }
 
 absl::StatusOr<ReconciledBooks> ReconcileBooks(LedgerService& service, Clock& clock,
-                                               ReconciliationRequest request, audit::JobRun& run) {
+                                               audit::UploadCipher& cipher, ReconciliationRequest request,
+                                               audit::JobRun& run) {
   using Chain = audit::KeptReconciliations::Chain;
   absl::StatusOr<audit::Worksheet> sheet = audit::ReadStatementLines(
       files::Spool(std::exchange(request.csv, {})),
       request.mapping.value_or(audit::MappingOf(request.format)), request.asset, request.format.perspective);
   if (!sheet.ok()) return sheet.status();
+  if (request.retention_s != 0) audit::MarkAsUpload({request.id}, &*sheet);
   sheet->ledger = request.account.ledger;
   sheet->account = request.account.id;
   if (sheet->first_day > sheet->last_day) {
@@ -189,13 +192,17 @@ absl::StatusOr<ReconciledBooks> ReconcileBooks(LedgerService& service, Clock& cl
   if (request.from > LogTime{}) sheet->first_day = DayOf(request.from);
   if (request.until > LogTime{}) sheet->last_day = DayOf(request.until);
   audit::Archive archive(service, clock, run);
-  audit::KeptReconciliations kept(archive);
+  audit::KeptReconciliations kept(archive, cipher);
   absl::Status status = request.chain == Chain::kJoins ? kept.FindBefore(&*sheet) : absl::OkStatus();
   const auto apart = static_cast<int64_t>(request.days_apart_max);
   if (status.ok()) status = AddOurSide(service, clock, apart, kept, run, &*sheet);
   if (!status.ok()) return status;
   audit::Match(apart, &*sheet);
   if (request.chain == Chain::kJoins) status = kept.CheckNext(&*sheet);
+  if (request.retention_s != 0) {
+    sheet->uploads[sheet->own_upload - 1].expires_at_us =
+        clock.WallMicros() + static_cast<int64_t>(request.retention_s) * 1'000'000;
+  }
   audit::KeptJob job{{}, request.digest};
   job.job.id = request.id;
   job.job.created_at_us = request.created_at_us;

@@ -28,6 +28,7 @@ struct ReconciliationRequest {
   std::string csv;                          // or a file of any other format
   std::optional<files::Mapping> mapping{};  // in the place of `format`, but for its perspective
   audit::KeptReconciliations::Chain chain = audit::KeptReconciliations::Chain::kAlone;
+  uint64_t retention_s = 0;  // how long the text of the file can be read after it is stored; 0: for ever
   // Kept with the result:
   std::string who{};
   Digest digest{};
@@ -57,7 +58,8 @@ ReconciledBooks BooksOf(std::string id, audit::Worksheet sheet);
 /// Errors: those of audit::ReadStatementLines and of the archive
 ///         kFailedPrecondition  the period has more than kReconciliationRowsMax lines here
 absl::StatusOr<ReconciledBooks> ReconcileBooks(LedgerService& service, Clock& clock,
-                                               ReconciliationRequest request, audit::JobRun& run);
+                                               audit::UploadCipher& cipher, ReconciliationRequest request,
+                                               audit::JobRun& run);
 
 /// As JSON, as CSV and as a page.
 audit::Documents RenderReconciliation(const ReconciledBooks& books);

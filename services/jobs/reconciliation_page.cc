@@ -41,7 +41,8 @@ void AddSide(const audit::MoneyLine* line, uint32_t scale, std::vector<std::stri
       line->reference.empty() || line->reference == line->id ? line->text : line->reference;
   const std::string name = line->name.empty() ? line->id : "line " + line->name;
   cells->push_back(Cat(Html(said), said.empty() ? "" : "<br>", "<small>", Html(name),
-                       line->carried ? ", carried over" : "", "</small>"));
+                       line->carried ? ", carried over" : "", line->text_erased ? ", text erased" : "",
+                       "</small>"));
   cells->push_back(files::DayText(line->day));
   cells->push_back(Cat(line->flow == audit::Flow::kDebit ? "−" : "", FormatDecimal(line->amount, scale)));
 }

@@ -22,6 +22,7 @@ void AddMoney(JsonFields& to, const audit::MoneyLine& line) {
   to.Text("side", line.flow == audit::Flow::kDebit ? "debit" : "credit").Amount("amount", line.amount);
   to.TextIfAny("text", line.text).TextIfAny("name", line.name == absl::StrCat(line.line) ? "" : line.name);
   if (line.carried) to.Flag("carried", true);
+  if (line.text_erased) to.Flag("text_erased", true);
 }
 
 void AppendThere(std::string* out, const ReconciledBooks& books, size_t number) {

@@ -10,6 +10,8 @@ namespace paxledger {
 ApiBackground::ApiBackground(const ApiDependencies& shared, Tracer* tracer, uint64_t seed)
     : thread_(shared.clock), context_(shared, thread_.queue(), seed) {
   if (shared.vault != nullptr) key_repair_.emplace(context_.node, *shared.vault, shared.draining);
+  if (shared.vault != nullptr)
+    upload_expiry_.emplace(context_.node, *shared.vault, shared.jobs, context_.origin);
   if (tracer != nullptr) trace_flusher_.emplace(context_.node, *tracer);
 }
 
@@ -17,6 +19,7 @@ void ApiBackground::Start() {
   std::vector<Worker*> workers;
   if (context_.node.has_cluster()) workers = workers_.all();
   if (key_repair_.has_value()) workers.push_back(&*key_repair_);
+  if (upload_expiry_.has_value()) workers.push_back(&*upload_expiry_);
   if (trace_flusher_.has_value()) workers.push_back(&*trace_flusher_);
   thread_.Start(workers);
   // This runs on the node's event loop, possibly after `Stop`. Then the queue drops what is posted.

@@ -6,6 +6,7 @@
 
 #include "absl/functional/any_invocable.h"
 #include "api/v1/workers.h"
+#include "services/jobs/upload_expiry.h"
 #include "services/privacy/key_repair.h"
 #include "services/runtime/worker_thread.h"
 #include "services/tracing/trace_flusher.h"
@@ -29,6 +30,7 @@ class ApiBackground {
   ApiContext context_;
   ApiWorkers workers_{context_};
   std::optional<KeyRepair> key_repair_;
+  std::optional<UploadExpiry> upload_expiry_;
   std::optional<TraceFlusher> trace_flusher_;
 };
 

@@ -104,6 +104,8 @@ ProblemKind KindOf(ApiCode code) {  // tidy:allow(size) one switch, so that the 
       return {"subject_not_found", 404, "No such subject", false};
     case ApiCode::kSubjectForgotten:
       return {"subject_forgotten", 410, "The subject's personal data was erased", false};
+    case ApiCode::kReconciliationExpired:
+      return {"reconciliation_expired", 410, "The statement's retention time has ended", false};
     case ApiCode::kNoKeyStore:
       return {"no_key_store", 409, "This node has no master key for personal data", false};
     case ApiCode::kAccessNotConfirmed:

@@ -59,6 +59,7 @@ enum class ApiCode : uint8_t {
   kChartNotFound,
   kAccountWithoutClass,
   kArchiveUnavailable,
+  kReconciliationExpired,
 };
 
 /// Whether the message of a failure says that the node could not read archived history. The message is all that every layer passes on.

@@ -101,8 +101,14 @@ HttpResponse BegunHere(ApiContext& context, audit::JobKind kind, const Call& cal
 }
 
 HttpResponse ReconciliationHere(ApiContext& context, const Call& call) {
-  const std::optional<audit::JobView> job = context.jobs.Find(audit::JobKind::kReconciliation, call.id);
-  return job.has_value() ? RenderJob(*job, call) : ProblemAt(ApiCode::kNotFound, call.path);
+  std::optional<audit::JobView> job = context.jobs.Find(audit::JobKind::kReconciliation, call.id);
+  if (!job.has_value()) return ProblemAt(ApiCode::kNotFound, call.path);
+  // A result with text that expires is not kept in memory. It was stored just now, so the caller's next request finds it.
+  if (job->state == audit::JobState::kDone && job->result->empty()) {
+    job->state = audit::JobState::kRunning;
+    job->ended_at_us = 0;
+  }
+  return RenderJob(*job, call);
 }
 
 /// What needs no disk.

@@ -34,6 +34,7 @@ Task<HttpResponse> Run(ApiContext& context, std::string path, Errand errand, Eff
   const absl::Status& status = done->status();
   const ApiCode code = absl::IsNotFound(status)          ? ApiCode::kNotFound
                        : absl::IsInvalidArgument(status) ? ApiCode::kInvalidField
+                       : absl::IsOutOfRange(status)      ? ApiCode::kReconciliationExpired
                        : absl::IsDataLoss(status)        ? ApiCode::kInternal
                                                          : UnavailableCode(ToStd(status.message()));
   if (KindOf(code).retryable && effect == Effect::kWrites)

@@ -25,6 +25,7 @@ namespace paxledger {
 namespace {
 
 constexpr uint64_t kDaysApartMax = 366;
+constexpr uint64_t kRetentionSecondsMax = 3'155'760'000;  // 100 years
 constexpr std::string_view kNoDelimiters = "\"\r\n";
 constexpr size_t kTemplateBytesMax = 1024;
 
@@ -79,6 +80,8 @@ void ReadField(BodyFields& fields, std::string_view name, JsonValue value, Recon
   if (name == "date_format") return fields.Text(name, value, kTemplateBytesMax, &out->format.date_format);
   if (name == "perspective") return ReadPerspective(fields, value, &out->format.perspective);
   if (name == "csv") return fields.Text(name, value, limits::kBodyBytesMax, &out->csv);
+  if (name == "retention_seconds")
+    return fields.Integer(name, value, 1, kRetentionSecondsMax, &out->retention_s);
   if (name == "delimiter") {
     if (!value.is_string() || value.text().size() != 1 ||
         kNoDelimiters.find(value.text().front()) != std::string_view::npos)
@@ -183,12 +186,19 @@ ParsedReconciliation ParseStatement(Call& call) {
   const absl::StatusOr<files::Mapping> mapping = files::Mapping::Parse(text("mapping", ""));
   demand(mapping.ok(), "mapping", ToStd(mapping.status().message()));
   request.mapping = mapping.value_or(files::Mapping());
+  if (const std::string* retention = call.Parameter("retention_seconds")) {
+    request.retention_s = ParseUint64(*retention).value_or(0);
+    demand(request.retention_s >= 1 && request.retention_s <= kRetentionSecondsMax, "retention_seconds",
+           files::Cat("must be a number of seconds, 1 to ", kRetentionSecondsMax));
+  }
   request.csv = std::move(call.body);
   // SHA-256 of so long a body would keep payments waiting.
   request.digest =
       Sha256(files::Cat(request.account.ledger, " ", request.account.id, " ", request.from.value, " ",
                         request.until.value, " ", request.days_apart_max, text("perspective", "same"),
                         text("alone", "false"), Checksum64(request.csv), request.mapping->Text()));
+  if (request.retention_s != 0)
+    request.digest = Sha256(files::Cat(request.digest.hex(), " ", request.retention_s));
   return parsed;
 }
 

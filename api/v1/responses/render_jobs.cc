@@ -36,6 +36,7 @@ void AddJob(JsonFields& to, const audit::JobView& job) {
   JsonFields(to.Value("progress")).Number("done", job.done).Number("total", job.total);
   AddTime(to, "created_at", job.created_at_us);
   AddTime(to, "ended_at", job.ended_at_us);
+  if (job.expires_at_us != 0) AddTime(to, "expires_at", job.expires_at_us);
   to.TextOrNull("failure", ToStd(job.failure.message()));
   if (absl::IsInvalidArgument(job.failure)) to.Flag("asks", true);
 }

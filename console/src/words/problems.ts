@@ -38,6 +38,7 @@ const SENTENCES: Record<Problem["code"], string> = {
   period_not_over: "The period has not ended yet.",
   subject_not_found: "No personal data is stored for this person.",
   subject_forgotten: "This person's data was permanently erased.",
+  reconciliation_expired: "This statement was erased at the end of its retention time. Upload it again to see the result.",
   no_key_store: "This cluster is not configured to store personal data.",
   access_not_confirmed: "The server cannot verify your permissions right now.",
   key_not_found: "API key not found.",

@@ -8,6 +8,7 @@
 #include "absl/status/statusor.h"
 #include "api/http/wire/message.h"
 #include "base/json/json_fields.h"
+#include "base/text/fields.h"
 #include "clients/cpp/src/requests.h"
 #include "files/cells/text.h"
 #include "files/rows/reader.h"
@@ -35,6 +36,7 @@ An empty template means that there is no such column. See docs/guides/reconcilia
 
 Examples:
   ledgerctl audit reconcile march.csv --account bank --html march.html
+  ledgerctl audit reconcile march.csv --account bank --retention 90d
 )";
 constexpr char kExitCodes[] = R"(
 Exit codes:
@@ -57,11 +59,38 @@ std::vector<Flag> ReconcileFlags() {
            {"days", "NUMBER", "3", "the most days that the dates of a match may differ by"},
            {"from", "TIME", "", "the start of the period (default: that of the statement)"},
            {"until", "TIME", "", "the end of the period (default: that of the statement)"},
+           {"retention", "DURATION", "",
+            "erase the statement's text after this time, such as 90d (default: never)"},
            {"alone", "", "", "carry no open items over from earlier statements, or to later ones"}}));
 }
 
+/// The flags that are numbers in the request.
+struct UploadNumbers {
+  uint64_t days = 0;
+  uint64_t retention_s = 0;  // 0: none
+};
+
+absl::StatusOr<UploadNumbers> ReadUploadNumbers(const Arguments& arguments) {
+  constexpr uint64_t kRetentionDaysMax = 36'525;
+  constexpr uint64_t kDaySeconds = 86'400;
+  const absl::StatusOr<uint64_t> days = arguments.GetNumber("days", 0, 366);
+  if (!days.ok()) return days.status();
+  if (!arguments.Given("retention")) return UploadNumbers{*days};
+  // Other durations end at one year.
+  const std::string_view text = arguments.Get("retention");
+  const uint64_t whole_days =
+      text.ends_with('d') ? ParseUint64(text.substr(0, text.size() - 1)).value_or(0) : 0;
+  if (whole_days >= 1 && whole_days <= kRetentionDaysMax)
+    return UploadNumbers{*days, whole_days * kDaySeconds};
+  const absl::Duration retention = arguments.GetDuration("retention").value_or(absl::ZeroDuration());
+  if (retention < absl::Seconds(1))
+    return files::Question("--retention must be a duration from 1s to ", kRetentionDaysMax, "d, not '", text,
+                           "'");
+  return UploadNumbers{*days, static_cast<uint64_t>(absl::ToInt64Seconds(retention))};
+}
+
 /// For a node of a release that takes no files as they are.
-std::string JsonBody(const Arguments& arguments, uint64_t days, const std::string& csv) {
+std::string JsonBody(const Arguments& arguments, UploadNumbers numbers, const std::string& csv) {
   std::string body;
   {
     JsonFields to(&body);
@@ -69,8 +98,10 @@ std::string JsonBody(const Arguments& arguments, uint64_t days, const std::strin
     for (const char* name : {"from", "until", "delimiter"}) to.TextIfAny(name, arguments.Get(name));
     to.TextIfAny("date_format", arguments.Get("date-format"));
     to.Text("perspective", arguments.Given("opposite") ? "opposite" : "same")
-        .Number("days_apart_max", days)
+        .Number("days_apart_max", numbers.days)
         .Text("csv", csv);
+    // Such a node rejects the field, and so does not keep what was meant to expire.
+    if (numbers.retention_s != 0) to.Number("retention_seconds", numbers.retention_s);
     JsonFields columns(to.Value("columns"));
     for (const char* name : {"reference", "amount", "debit", "date"})
       columns.TextIfAny(name, arguments.Get(name));
@@ -78,15 +109,16 @@ std::string JsonBody(const Arguments& arguments, uint64_t days, const std::strin
   return body;
 }
 
-ClientAnswer Upload(const Arguments& arguments, Client& client, uint64_t days, const files::Mapping& mapping,
-                    const std::string& file) {
+ClientAnswer Upload(const Arguments& arguments, Client& client, UploadNumbers numbers,
+                    const files::Mapping& mapping, const std::string& file) {
   std::string target =
-      files::Cat("/v1/audit/statements?days_apart_max=", days, "&mapping=", UrlEncode(mapping.Text()),
+      files::Cat("/v1/audit/statements?days_apart_max=", numbers.days, "&mapping=", UrlEncode(mapping.Text()),
                  arguments.Given("opposite") ? "&perspective=opposite" : "",
                  arguments.Given("alone") ? "&alone=true" : "");
   for (const char* name : {"ledger", "account", "from", "until"}) {
     if (!arguments.Get(name).empty()) target += files::Cat("&", name, "=", UrlEncode(arguments.Get(name)));
   }
+  if (numbers.retention_s != 0) target += files::Cat("&retention_seconds=", numbers.retention_s);
   // 202 is the answer here, and nothing that has to be asked again.
   ClientAnswer started = client.Call({.method = HttpMethod::kPost,
                                       .target = target,
@@ -99,7 +131,7 @@ ClientAnswer Upload(const Arguments& arguments, Client& client, uint64_t days, c
   Complain("the node runs an older release: it reads only plain CSV, and also matches lines by amount\n");
   return client.Call({.method = HttpMethod::kPost,
                       .target = "/v1/audit/reconciliations",
-                      .body = JsonBody(arguments, days, file),
+                      .body = JsonBody(arguments, numbers, file),
                       .repeat = Repeat::kNever,
                       .timeout = kUpload});
 }
@@ -107,9 +139,9 @@ ClientAnswer Upload(const Arguments& arguments, Client& client, uint64_t days, c
 ExitCode Run(const Arguments& arguments) {
   if (arguments.Get("account").empty()) return ReportUsage(kName, files::Question("--account is needed"));
   const std::string& path = arguments.positional().front();
-  const absl::StatusOr<uint64_t> days = arguments.GetNumber("days", 0, 366);
+  const absl::StatusOr<UploadNumbers> numbers = ReadUploadNumbers(arguments);
   absl::StatusOr<files::Mapping> mapping =
-      days.ok() ? ReadMapping(arguments, files::Purpose::kReconcile) : days.status();
+      numbers.ok() ? ReadMapping(arguments, files::Purpose::kReconcile) : numbers.status();
   absl::Status status = mapping.ok() ? CheckResultFlags(arguments) : mapping.status();
   if (status.ok() && arguments.Given("debit")) status = mapping->Set("amount-out", arguments.Get("debit"));
   const absl::StatusOr<files::Spool> file = status.ok() ? files::Spool::OfFile(path) : status;
@@ -124,7 +156,7 @@ ExitCode Run(const Arguments& arguments) {
                          {mapping.status().code(), files::Cat(path, ": ", mapping.status().message())});
   const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
-  const ClientAnswer started = Upload(arguments, **client, *days, *mapping, file->Read(0, file->size()));
+  const ClientAnswer started = Upload(arguments, **client, *numbers, *mapping, file->Read(0, file->size()));
   absl::StatusOr<boost::json::object> job = ReadObject(started);
   if (!job.ok()) return ReportFailure(kName, job.status());
   job = AwaitJob(**client, {ReconciliationPath(JsonText(*job, "id")), started.endpoint, "reconciling"});

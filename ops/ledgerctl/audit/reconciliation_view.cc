@@ -21,6 +21,7 @@ void AddSide(const std::vector<Object>& lines, size_t i, uint32_t scale, std::ve
   std::string name;
   for (const char* field : {"transfer_id", "reference", "text"})
     name = name.empty() ? JsonText(lines[i], field) : name;
+  if (JsonTrue(lines[i], "text_erased")) name = "(erased)";
   row->push_back(files::Clipped(name, limits::kTransactionIdBytesMax));
   row->push_back(JsonText(lines[i], "date"));
   row->push_back((JsonText(lines[i], "side") == "debit" ? "-" : "") +
@@ -111,6 +112,8 @@ ExitCode ShowReconciliation(std::string_view name, const Arguments& arguments, C
   const uint64_t max = arguments.GetNumber("max", 0, UINT32_MAX).value_or(0);
   arguments.Given("json") ? WriteJson(boost::json::serialize(result))
                           : Print(result, max == 0 ? UINT64_MAX : max);
+  if (job.contains("expires_at") && !arguments.Given("json"))
+    Say("The text of this statement will be erased at %s.\n", JsonText(job, "expires_at"));
   for (const char* form : {"csv", "html"}) {
     if (!arguments.Given(form)) continue;
     ClientAnswer answer = client.Call({.target = ReconciliationPath(JsonText(job, "id")),
