@@ -10,7 +10,8 @@ from scripted_api import ScriptedApi, problem
 
 
 def node_status(name="dc1", applied=100, pruned=0, due=False, error=None, configured=True, level=12):
-    archive = {"archived_through": 80, "archived_until": "2026-01-02T03:04:05.000000Z", "pruned_through": pruned, "segments": 2, "bytes": 4096, "due": due}
+    archive = {"archived_through": 80, "archived_until": "2026-01-02T03:04:05.000000Z", "pruned_through": pruned,
+               "segments": 2, "bytes": 4096, "due": due}
     return {"node": name, "format_level": level, "archive": {"configured": configured, "last_error": error},
             "shards": [{"shard": 0, "hosted": True, "applied": applied, "archive": archive}, {"shard": 1, "hosted": False}]}
 

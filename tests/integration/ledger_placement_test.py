@@ -30,7 +30,8 @@ class PlacementTest(unittest.TestCase):
     def pay(self, ledger, transfer="pay", name="dc2"):
         """Returns the shards that booked a transfer within the ledger."""
         self.ask(200, "POST", f"/{ledger}/accounts/batch", {"accounts": [{"id": one, "asset": "USD/2", "limit": "none"} for one in "ab"]}, name)
-        return self.ask(201, "POST", f"/{ledger}/transfers", {"id": transfer, "debit_account": "a", "credit_account": "b", "amount": "5"}, name)["shards"]
+        payment = {"id": transfer, "debit_account": "a", "credit_account": "b", "amount": "5"}
+        return self.ask(201, "POST", f"/{ledger}/transfers", payment, name)["shards"]
 
 
 class Placement(PlacementTest):

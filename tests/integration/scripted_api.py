@@ -69,7 +69,8 @@ class ScriptedApi(http.server.ThreadingHTTPServer):
         self.pem = pem or os.path.join(self.folder, "server.pem")
         if not pem:
             subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=test",
-                            "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", self.pem + ".key", "-out", self.pem], check=True, capture_output=True)
+                            "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", self.pem + ".key", "-out", self.pem],
+                           check=True, capture_output=True)
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         tls.load_cert_chain(self.pem, self.pem + ".key")
         self.socket = tls.wrap_socket(self.socket, server_side=True, do_handshake_on_connect=False)
