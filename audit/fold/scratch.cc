@@ -192,4 +192,11 @@ absl::Status Scratch::Save(std::string_view saved) {
   return ReplaceFile(folder_, "checkpoint", bytes);
 }
 
+absl::Status Scratch::SaveAndContinue(std::string_view saved) {
+  // After a failure, it is unknown which checkpoint the next audit will find, so nothing more may be saved.
+  status_ = Save(saved);
+  if (status_.ok()) status_ = BeginRun();
+  return status_;
+}
+
 }  // namespace paxledger::audit

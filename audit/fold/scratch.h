@@ -43,6 +43,8 @@ class Scratch : public IdBook {
   /// Durably: the next audit goes on from here. Only with a key.
   /// Errors: kUnavailable, kDataLoss  the next audit goes on from where this one did
   [[nodiscard]] absl::Status Save(std::string_view saved);
+  /// Like `Save`, in the middle of an audit. Ids that are put afterwards count only after another save.
+  [[nodiscard]] absl::Status SaveAndContinue(std::string_view saved);
 
  private:
   Scratch(std::string folder, std::unique_ptr<rocksdb::DB> db, std::optional<SigningKey> key);

@@ -12,6 +12,13 @@ paxledger_library(backup_stores COLD
   stores/open_store.cc stores/s3_store.cc)
 target_link_libraries(backup_stores PUBLIC backup_core PRIVATE Boost::json Boost::url CURL::libcurl)
 
+# Snapshots in a backup, and the state of the verification that writes them.
+paxledger_library(backup_snapshots
+  snapshots/catalog.cc snapshots/chunks.cc snapshots/download.cc snapshots/local_file.cc snapshots/manifest.cc snapshots/reread.cc
+  snapshots/upload.cc snapshots/verify_state.cc)
+target_link_libraries(backup_snapshots PUBLIC backup_core PRIVATE base_log OpenSSL::Crypto zstd)
+
 # Rebuilds a node's data from a journal.
-paxledger_library(backup_builder COLD book_builder.cc built_books.cc ledger_export.cc salvage.cc)
-target_link_libraries(backup_builder PUBLIC audit_exports audit_text backup_core base_io replication_store replication_driver txn_core)
+paxledger_library(backup_builder COLD book_builder.cc built_books.cc ledger_export.cc reclaim_space.cc salvage.cc)
+target_link_libraries(backup_builder PUBLIC audit_exports audit_text backup_snapshots base_io replication_store replication_driver txn_core
+  PRIVATE RocksDB::rocksdb-shared)

@@ -20,9 +20,20 @@ constexpr absl::string_view kStart = "start.json";
 constexpr absl::string_view kNewest = "newest.json";
 constexpr absl::string_view kProgress = "progress/";
 constexpr absl::string_view kDamageSuffix = ".damaged.json";
-constexpr char kDrills[] = "drills";
 constexpr uint64_t kProgressNumberMax = 9'999'999'999;
 constexpr int kProgressListings = 3;
+// A joined object holds up to this many slices, and its name starts with the first of them.
+constexpr uint64_t kJoinedSlicesMax = 4096;
+// More than the search for a restore point looks back.
+constexpr int64_t kLookBackUs = 60'000'000;
+
+/// The part of the journals whose slices are listed.
+struct ListedRange {
+  const JournalPosition& from;
+  const JournalPosition* until;
+};
+
+bool IsWriterFolder(const std::string& name) { return name != "drills" && name != "snapshots"; }
 
 std::string NameOf(std::string_view cluster_id, std::string_view writer, absl::string_view rest) {
   return absl::StrCat(ToAbsl(cluster_id), "/", ToAbsl(writer), "/", rest);
@@ -37,9 +48,8 @@ bool ReadNumbers(absl::string_view name, SliceObject* slice) {
   return slice->first > 0 && slice->first <= slice->last;
 }
 
-/// The first number up to `last` that no object has; 0: none.
-uint64_t FirstMissing(const std::vector<SliceObject>& slices, uint64_t last) {
-  uint64_t next = 1;
+/// The first number from `next` to `last` that no object has; 0: none.
+uint64_t FirstMissing(const std::vector<SliceObject>& slices, uint64_t next, uint64_t last) {
   for (const SliceObject& slice : slices) {
     if (slice.first > next) break;
     next = std::max(next, slice.last + 1);
@@ -98,27 +108,85 @@ absl::StatusOr<std::optional<Standing>> ReadNewest(Store& store, const std::stri
   return std::optional<Standing>(*std::move(standing));
 }
 
+/// Lists at least the objects of a writer whose first slice has a number from `first` to `last`.
+absl::StatusOr<std::vector<StoredObject>> ListNumbers(Store& store, const std::string& folder, uint64_t first,
+                                                      uint64_t last) {
+  // A store lists by prefix, so the range is widened to at most ten blocks of numbers with a common prefix.
+  constexpr uint64_t kBlocksMax = 10;
+  uint64_t block = 1000;
+  int digits = 7;
+  for (; last / block - first / block >= kBlocksMax && digits > 1; --digits) block *= 10;
+  std::vector<StoredObject> objects;
+  for (uint64_t number = first / block; number <= last / block; ++number) {
+    const absl::StatusOr<std::vector<StoredObject>> listed =
+        store.List(absl::StrFormat("%s%0*d", folder, digits, number));
+    if (!listed.ok()) return listed.status();
+    objects.insert(objects.end(), listed->begin(), listed->end());
+  }
+  return objects;
+}
+
+int64_t NewestTime(const std::vector<Mark>& marks) {
+  int64_t at_us = 0;
+  for (const Mark& mark : marks) at_us = std::max(at_us, mark.clock_us);
+  return at_us;
+}
+
+bool IsOutside(const WriterView& writer, const ListedRange& range) {
+  const bool before = range.from.NextSliceOf(writer.writer) > writer.newest.slice.number &&
+                      NewestTime(writer.newest.shards) + kLookBackUs < NewestTime(range.from.shards);
+  if (before || range.until == nullptr) return before;
+  return std::ranges::equal(writer.start.shards, range.until->shards,
+                            [](const Mark& start, const Mark& end) { return start.index >= end.index; });
+}
+
+/// Sets `slices` and `first_missing`, and returns the size of the listed objects.
+absl::StatusOr<uint64_t> ListSlices(Store& store, const std::string& folder, const ListedRange& range,
+                                    WriterView* writer) {
+  const uint64_t next = range.from.NextSliceOf(writer->writer);
+  const uint64_t first = next - std::min(next, kJoinedSlicesMax);
+  uint64_t last = std::min(writer->newest.slice.number, kProgressNumberMax);
+  if (range.until != nullptr)
+    last = std::min(last, range.until->NextSliceOf(writer->writer) + kJoinedSlicesMax);
+  std::vector<StoredObject> objects;
+  if (first == 0 && last == writer->newest.slice.number) {
+    absl::StatusOr<FolderListing> listing = store.ListFolder(folder, kAllObjects);
+    if (!listing.ok()) return listing.status();
+    objects = std::move(listing->objects);
+  } else {
+    absl::StatusOr<std::vector<StoredObject>> listed =
+        ListNumbers(store, folder, std::min(first, last), last);
+    if (!listed.ok()) return listed.status();
+    objects = *std::move(listed);
+  }
+  writer->slices = SlicesOf(objects);
+  writer->first_missing = FirstMissing(writer->slices, next, last);
+  uint64_t bytes = 0;
+  for (const StoredObject& object : objects) bytes += object.bytes;
+  return bytes;
+}
+
 /// Adds a writer to `archive`, or nothing if it never finished starting.
-absl::Status ReadWriter(Store& store, const std::string& name, ArchiveView* archive) {
+absl::Status ReadWriter(Store& store, const std::string& name, const ListedRange& range,
+                        ArchiveView* archive) {
   absl::StatusOr<std::optional<Standing>> newest = ReadNewest(store, name, archive);
   if (!newest.ok() || !newest->has_value()) return newest.status();
   WriterView writer{name, {}, **std::move(newest), {}, 0};
-  // Listed after the progress was read, so every slice that it names is there by now. A listing can overlook
-  // slices that are being joined, so a gap gets a second look.
-  uint64_t bytes = 0;
-  for (int listings = 0; listings == 0 || (listings == 1 && writer.first_missing != 0); ++listings) {
-    const absl::StatusOr<FolderListing> listing =
-        store.ListFolder(NameOf(archive->cluster_id, name, ""), kAllObjects);
-    if (!listing.ok()) return listing.status();
-    bytes = 0;
-    for (const StoredObject& object : listing->objects) bytes += object.bytes;
-    writer.slices = SlicesOf(listing->objects);
-    writer.first_missing = FirstMissing(writer.slices, writer.newest.slice.number);
-  }
-  archive->bytes += bytes;
-  absl::StatusOr<Standing> start = ReadDocument(store, StartName(archive->cluster_id, name));
+  // A store with versions reads the first version only of a name that it has listed.
+  const std::string start_name = StartName(archive->cluster_id, name);
+  if (const auto found = store.Find({start_name}); !found.ok()) return found.status();
+  absl::StatusOr<Standing> start = ReadDocument(store, start_name);
   if (!start.ok()) return start.status();
   writer.start = *std::move(start);
+  if (!IsOutside(writer, range)) {
+    // Listed after the progress was read, so every slice that it names is there by now. A listing can overlook
+    // slices that are being joined, so a gap gets a second look.
+    const std::string folder = NameOf(archive->cluster_id, name, "");
+    absl::StatusOr<uint64_t> bytes = ListSlices(store, folder, range, &writer);
+    if (bytes.ok() && writer.first_missing != 0) bytes = ListSlices(store, folder, range, &writer);
+    if (!bytes.ok()) return bytes.status();
+    archive->bytes += *bytes;
+  }
   const size_t shards = archive->newest.empty() ? writer.start.shards.size() : archive->newest.size();
   const bool fits = writer.start.shards.size() == shards && writer.newest.shards.size() == shards &&
                     (writer.newest.checked.empty() || writer.newest.checked.size() == shards);
@@ -185,6 +253,17 @@ std::string DamageMarkerName(std::string_view slice_name) {
 
 bool IsRewritten(std::string_view name) { return ToAbsl(name.substr(name.rfind('/') + 1)) == kNewest; }
 
+uint64_t JournalPosition::NextSliceOf(const std::string& writer) const {
+  const auto found = slices.find(writer);
+  return found == slices.end() ? 1 : found->second;
+}
+
+uint64_t JournalPosition::entries() const {
+  uint64_t count = 0;
+  for (const Mark& mark : shards) count += mark.index.value;
+  return count;
+}
+
 const std::vector<Mark>& WriterView::covered() const {
   if (first_missing == 0) return newest.shards;
   return first_missing > newest.checked_number && !newest.checked.empty() ? newest.checked : start.shards;
@@ -232,13 +311,18 @@ std::vector<SliceObject> WithoutJoinedParts(const std::vector<SliceObject>& slic
 }
 
 absl::StatusOr<ArchiveView> ReadArchive(Store& store, const std::string& cluster_id) {
+  return ReadArchiveFrom(store, cluster_id, JournalPosition{});
+}
+
+absl::StatusOr<ArchiveView> ReadArchiveFrom(Store& store, const std::string& cluster_id,
+                                            const JournalPosition& from, const JournalPosition* until) {
   ArchiveView archive;
   archive.cluster_id = cluster_id;
   const absl::StatusOr<FolderListing> listing = store.ListFolder(cluster_id + "/", kAllObjects);
   if (!listing.ok()) return listing.status();
   for (const std::string& name : listing->folders) {
-    if (name == kDrills) continue;
-    absl::Status read = ReadWriter(store, name, &archive);
+    if (!IsWriterFolder(name)) continue;
+    absl::Status read = ReadWriter(store, name, {from, until}, &archive);
     if (read.ok()) continue;
     if (!IsMissingOrDamaged(read)) return read;
     archive.damaged.push_back(absl::StrCat(name, ": ", read.message()));
@@ -251,12 +335,31 @@ absl::StatusOr<ArchiveView> ReadArchive(Store& store, const std::string& cluster
     if (!writer.newest.books.id.empty()) archive.books = writer.newest.books;
     if (!writer.newest.main_ledger.empty()) archive.main_ledger = writer.newest.main_ledger;
   }
+  const bool reaches = std::ranges::equal(from.shards, archive.newest,
+                                          [](const Mark& a, const Mark& b) { return a.index <= b.index; });
+  if (!from.shards.empty() && !reaches)
+    return absl::DataLossError("the backup no longer has entries that it had when it was verified");
+  archive.whole = from.shards;
   archive.whole.resize(archive.newest.size());
   for (size_t shard = 0; shard < archive.whole.size(); ++shard) {
     if (absl::Status extended = Extend(archive, shard, &archive.whole[shard]); !extended.ok())
       return extended;
   }
   return archive;
+}
+
+absl::StatusOr<BooksId> ReadBooksId(Store& store, const std::string& cluster_id) {
+  ArchiveView archive;
+  archive.cluster_id = cluster_id;
+  const absl::StatusOr<FolderListing> listing = store.ListFolder(cluster_id + "/", kAllObjects);
+  if (!listing.ok()) return listing.status();
+  for (const std::string& name : listing->folders) {
+    if (!IsWriterFolder(name)) continue;
+    const absl::StatusOr<std::optional<Standing>> newest = ReadNewest(store, name, &archive);
+    if (!newest.ok() && !IsMissingOrDamaged(newest.status())) return newest.status();
+    if (newest.ok() && newest->has_value() && !(*newest)->books.id.empty()) archive.books = (*newest)->books;
+  }
+  return archive.books;
 }
 
 absl::StatusOr<std::vector<std::string>> ListArchives(Store& store) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -14,7 +15,7 @@ namespace paxledger::backup {
 
 // Names in a store, of docs/formats.md#archive: `{cluster}/{writer}/start.json`, `…/progress/{number}.json`,
 // and slices as `…/{number}`, or `…/{first}-{last}` where several were joined. `{cluster}/drills/{time}.json`
-// says how a drill ended. Each name is written once.
+// says how a drill ended, and `{cluster}/snapshots/` holds snapshots. Each name is written once.
 
 /// The content of `…/newest.json`. Earlier releases kept their progress in that object. This text makes them
 /// report a later format, where they would otherwise overlook the writer.
@@ -46,6 +47,18 @@ std::vector<SliceObject> SlicesOf(const std::vector<StoredObject>& objects);
 /// Leaves out the objects that a joined one contains. `slices` is in the order of `SlicesOf`.
 std::vector<SliceObject> WithoutJoinedParts(const std::vector<SliceObject>& slices);
 
+/// A point in the journals of a backup, and where to continue reading after it. The default is the beginning.
+struct JournalPosition {
+  std::vector<Mark> shards;
+  /// By writer: its slices below this number hold no entry after `shards`. A missing writer has the number 1.
+  std::map<std::string, uint64_t> slices;
+
+  uint64_t NextSliceOf(const std::string& writer) const;
+  /// The number of entries up to this point.
+  uint64_t entries() const;
+  friend bool operator==(const JournalPosition&, const JournalPosition&) = default;
+};
+
 /// What one process wrote.
 struct WriterView {
   std::string writer;
@@ -75,6 +88,15 @@ struct ArchiveView {
 /// Reads names and documents in the clear, no slice.
 /// Errors: those of the store; kDataLoss  two writers saw different histories
 [[nodiscard]] absl::StatusOr<ArchiveView> ReadArchive(Store& store, const std::string& cluster_id);
+/// Like `ReadArchive`, but lists only the slices from shortly before `from`, and assumes that earlier ones are
+/// intact. With `until`, the listing also ends shortly after that position, and only its slices are meaningful.
+/// Errors: as above; kDataLoss also if the backup ends before `from`
+[[nodiscard]] absl::StatusOr<ArchiveView> ReadArchiveFrom(Store& store, const std::string& cluster_id,
+                                                          const JournalPosition& from,
+                                                          const JournalPosition* until = nullptr);
+/// Returns `ArchiveView::books` without listing any slice.
+/// Errors: those of the store
+[[nodiscard]] absl::StatusOr<BooksId> ReadBooksId(Store& store, const std::string& cluster_id);
 /// The ids of all clusters that have one.
 [[nodiscard]] absl::StatusOr<std::vector<std::string>> ListArchives(Store& store);
 /// The one that is wanted; the only one where that is empty.

@@ -2,8 +2,11 @@
 
 #include <chrono>
 #include <utility>
+#include <variant>
 
 #include "absl/strings/str_cat.h"
+#include "base/check.h"
+#include "ops/backup/reclaim_space.h"
 #include "ops/ledgerd/memory_shares.h"
 #include "replication/driver/log_store.h"
 #include "txn/shard/state/state_memory.h"
@@ -19,7 +22,7 @@ constexpr int kWaitingMax = 4;
 BookBuilder::~BookBuilder() = default;
 
 absl::StatusOr<std::unique_ptr<BookBuilder>> BookBuilder::Open(BuildOptions options) {
-  std::unique_ptr<BookBuilder> builder(new BookBuilder(options.level));
+  std::unique_ptr<BookBuilder> builder(new BookBuilder(options.data_dir, options.level));
   absl::StatusOr<std::unique_ptr<RocksEngine>> engine =
       RocksEngine::Open({.path = std::move(options.data_dir),
                          .memory_budget_bytes = options.engine_memory_bytes,
@@ -93,6 +96,32 @@ void BookBuilder::Finish() {
     machine->Checkpoint([this] { --waiting_; });
   }
   Pump(0);
+}
+
+absl::StatusOr<SnapshotContents> BookBuilder::PrepareSnapshot() {
+  SnapshotContents contents;
+  for (const auto& [shard, machine] : machines_) contents.states.push_back(machine->digests().state);
+  return contents;
+}
+
+void BookBuilder::DeleteRows(EngineBatch deletions) {
+  for (const EngineBatch::Change& change : deletions.changes()) {
+    if (const auto* range = std::get_if<EngineBatch::DeleteRange>(&change)) deleted_.push_back(*range);
+  }
+  ++waiting_;
+  engine_->Write(std::move(deletions), Durability::kSync, [this] { --waiting_; });
+  Pump(0);
+}
+
+void BookBuilder::RemoveShard(ShardId shard) {
+  Check(!Hosts(shard), "a hosted shard keeps its rows");
+  LogStore::AddRemoval(shard, batch_);
+}
+
+absl::Status BookBuilder::Close() {
+  machines_.clear();
+  engine_.reset();
+  return deleted_.empty() ? absl::OkStatus() : ReclaimSpace(data_dir_, deleted_);
 }
 
 size_t BookBuilder::in_doubt() const {

@@ -9,6 +9,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
@@ -16,13 +17,14 @@
 #include "base/digest.h"
 #include "base/metrics/metrics.h"
 #include "base/strong_id.h"
+#include "ops/backup/snapshots/manifest.h"
 #include "replication/store/rocks_engine.h"
 #include "txn/shard/shard_machine.h"
 
 namespace paxledger::backup {
 
 struct BuildOptions {
-  std::string data_dir;  // empty, or not there
+  std::string data_dir;  // empty, not there, or with the data of an earlier builder
   uint32_t shards = 0;
   std::set<ShardId> hosted;  // the only ones that are built
   std::string books;         // id of the cluster in which they began: keys the state digests
@@ -49,6 +51,16 @@ class BookBuilder : private ShardObserver {
   [[nodiscard]] absl::Status Add(ShardId shard, std::string_view value);
   /// Makes all durable. Nothing can be added any more.
   void Finish();
+  /// The last change to the data before it becomes a snapshot. Call it when all shards are hosted, durable and
+  /// audited, and then `Close`. Neither a later audit nor a restore reads the rows of the entries so far.
+  [[nodiscard]] absl::StatusOr<SnapshotContents> PrepareSnapshot();
+  /// Durably applies a batch that deletes rows. `Close` frees their space.
+  void DeleteRows(EngineBatch deletions);
+  /// Removes all rows of a shard that is not hosted. Durable after `Finish`.
+  void RemoveShard(ShardId shard);
+  /// Closes the database, so that its files can be copied. Only the destructor may follow.
+  /// Errors: as of ReclaimSpace
+  [[nodiscard]] absl::Status Close();
   /// Transactions whose outcome the cluster will decide when it runs.
   size_t in_doubt() const;
 
@@ -58,7 +70,7 @@ class BookBuilder : private ShardObserver {
   absl::StatusOr<std::string> ReadValue(ShardId shard, LogIndex index) const;
 
  private:
-  explicit BookBuilder(uint32_t level) : level_(level) {}
+  BookBuilder(std::string data_dir, uint32_t level) : data_dir_(std::move(data_dir)), level_(level) {}
   void Write(Durability durability);
   /// Lets the engine do what it has to, until at most so many of our writes wait.
   void Pump(int waiting_max);
@@ -70,6 +82,7 @@ class BookBuilder : private ShardObserver {
   void OnChanged(ShardId, const LedgerKey&, uint64_t, const ChangeResult&) override {}
   void OnApplied(ShardId, LogIndex, LogTime) override {}
 
+  std::string data_dir_;
   uint32_t level_;
   Metrics metrics_;
   boost::asio::io_context context_{1};
@@ -78,6 +91,7 @@ class BookBuilder : private ShardObserver {
   std::map<ShardId, std::unique_ptr<ShardMachine>> machines_;
   EngineBatch batch_;  // rows of the log
   size_t batch_bytes_ = 0;
+  std::vector<EngineBatch::DeleteRange> deleted_;
   int waiting_ = 0;  // batches that are being written
 };
 

@@ -124,6 +124,9 @@ absl::StatusOr<std::unique_ptr<BuiltBooks>> BuiltBooks::Open(Options options) {
 
 absl::Status BuiltBooks::Add(ShardId shard, std::string_view value) { return builder_->Add(shard, value); }
 void BuiltBooks::Finish() { builder_->Finish(); }
+absl::StatusOr<SnapshotContents> BuiltBooks::PrepareSnapshot() { return builder_->PrepareSnapshot(); }
+absl::Status BuiltBooks::Close() { return builder_->Close(); }
+Digest BuiltBooks::ChainOf(ShardId shard) const { return builder_->machine(shard).journal(); }
 LogIndex BuiltBooks::applied(ShardId shard) const { return builder_->machine(shard).applied(); }
 Digest BuiltBooks::StateOf(ShardId shard) const { return builder_->machine(shard).digests().state; }
 

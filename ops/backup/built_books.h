@@ -17,6 +17,7 @@
 #include "base/merkle.h"
 #include "base/strong_id.h"
 #include "ledger/transfer.h"
+#include "ops/backup/snapshots/manifest.h"
 
 namespace paxledger::backup {
 
@@ -28,7 +29,7 @@ class BookBuilder;
 class BuiltBooks {
  public:
   struct Options {
-    std::string folder;  // not there yet
+    std::string folder;  // not there yet, or with books that were closed
     std::string cluster_id;
     uint32_t shards = 0;
     std::string books;                      // id of the cluster in which they began
@@ -47,8 +48,12 @@ class BuiltBooks {
   /// whole or not at all. Nothing can be added afterwards.
   [[nodiscard]] absl::Status DecideInFlight();
   void Finish();
+  /// See BookBuilder.
+  [[nodiscard]] absl::StatusOr<SnapshotContents> PrepareSnapshot();
+  [[nodiscard]] absl::Status Close();
 
   LogIndex applied(ShardId shard) const;
+  Digest ChainOf(ShardId shard) const;
   Digest StateOf(ShardId shard) const;
   /// Of the transfers that debit accounts of the shard (docs/proofs.md).
   /// Errors: kDataLoss  a row is damaged

@@ -311,6 +311,22 @@ absl::StatusOr<Cut> NewestCut(Store& store, const ArchiveView& archive,
   return CutOf(archive, *tails, kept_us);
 }
 
+absl::StatusOr<ArchiveCut> FindCutFrom(Store& store, const std::string& cluster_id,
+                                       const std::vector<Identity>& identities,
+                                       const JournalPosition& verified, std::optional<int64_t> at_us) {
+  const auto find = [&](const JournalPosition& from) -> absl::StatusOr<ArchiveCut> {
+    absl::StatusOr<ArchiveView> archive = ReadArchiveFrom(store, cluster_id, from);
+    if (!archive.ok()) return archive.status();
+    absl::StatusOr<Cut> cut = at_us.has_value() ? CutAt(store, *archive, identities, *at_us)
+                                                : NewestCut(store, *archive, identities);
+    if (!cut.ok()) return cut.status();
+    return ArchiveCut{*std::move(archive), *std::move(cut)};
+  };
+  absl::StatusOr<ArchiveCut> found = find(verified);
+  if (!absl::IsDataLoss(found.status()) || verified.shards.empty()) return found;
+  return find(JournalPosition{});
+}
+
 absl::StatusOr<int64_t> ReadMoment(const std::string& text) {
   absl::Time at;
   for (const char* format : {absl::RFC3339_full, "%Y-%m-%d %H:%M:%E*S%Ez", "%Y-%m-%d %H:%M:%E*S %Ez",

@@ -32,6 +32,19 @@ struct Cut {
 [[nodiscard]] absl::StatusOr<Cut> NewestCut(Store& store, const ArchiveView& archive,
                                             const std::vector<Identity>& identities);
 
+struct ArchiveCut {
+  ArchiveView archive;
+  Cut cut;
+};
+
+/// Reads the archive and finds `CutAt`, or `NewestCut` if there is no `at_us`. It lists the slices from the
+/// position `verified` on, and all of them only if those are not enough.
+/// Errors: as of `ReadArchive` and `CutAt`
+[[nodiscard]] absl::StatusOr<ArchiveCut> FindCutFrom(Store& store, const std::string& cluster_id,
+                                                     const std::vector<Identity>& identities,
+                                                     const JournalPosition& verified,
+                                                     std::optional<int64_t> at_us);
+
 /// A moment as people type it, with its time zone, in microseconds since the Unix epoch.
 /// Errors: kInvalidArgument  it is none
 [[nodiscard]] absl::StatusOr<int64_t> ReadMoment(const std::string& text);

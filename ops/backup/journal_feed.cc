@@ -1,5 +1,6 @@
 #include "ops/backup/journal_feed.h"
 
+#include <algorithm>
 #include <chrono>
 #include <future>
 #include <optional>
@@ -35,25 +36,63 @@ absl::Status MissingKey(std::string_view slice, const std::vector<Identity>& ide
                                                   "private keys in one file and pass that file"));
 }
 
-/// Has `covered` something that `marks` do not?
-bool GoesOn(const std::vector<Mark>& covered, const std::vector<Mark>& marks, const std::vector<Mark>& cut) {
+/// True if the writer has the next entry of a shard that has not reached the cut.
+bool GoesOn(const WriterView& writer, const std::vector<Mark>& marks, const std::vector<Mark>& cut) {
   for (size_t shard = 0; shard < marks.size(); ++shard) {
-    if (marks[shard].index < cut[shard].index && covered[shard].index > marks[shard].index) return true;
+    const LogIndex at = marks[shard].index;
+    if (at < cut[shard].index && writer.start.shards[shard].index <= at &&
+        writer.newest.shards[shard].index > at)
+      return true;
   }
   return false;
 }
 
-/// The objects of a writer up to the first that is missing, each slice once.
-std::vector<std::string> NamesOf(const ArchiveView& archive, const WriterView& writer) {
-  std::vector<std::string> names;
-  uint64_t next = 1;
+/// The objects of a writer from the slice `next` up to the first that is missing, each slice once.
+std::vector<SliceObject> ObjectsFrom(const WriterView& writer, uint64_t next) {
+  std::vector<SliceObject> objects;
   for (const SliceObject& object : writer.slices) {
     if (object.last < next) continue;  // in a joined one too
     if (object.first > next) break;
     next = object.last + 1;
-    names.push_back(SliceName(archive.cluster_id, writer.writer, object.first, object.last));
+    objects.push_back(object);
   }
+  return objects;
+}
+
+std::vector<std::string> NamesOf(const ArchiveView& archive, const WriterView& writer, uint64_t next) {
+  std::vector<std::string> names;
+  for (const SliceObject& object : ObjectsFrom(writer, next))
+    names.push_back(SliceName(archive.cluster_id, writer.writer, object.first, object.last));
   return names;
+}
+
+/// False also if the head of the object cannot be read.
+bool EndsAtOrBefore(Store& store, const std::string& name, const std::vector<Mark>& marks) {
+  // Only a cluster with very many shards has a head that needs the second size.
+  for (const size_t bytes : {size_t{64} << 10, size_t{1} << 20}) {
+    const absl::StatusOr<std::string> start = store.GetStart(name, bytes);
+    if (!start.ok()) return false;
+    const absl::StatusOr<SliceHead> head = ReadSliceHead(*start);
+    if (!head.ok()) continue;
+    return std::ranges::all_of(head->parts, [&](const ShardPart& part) {
+      return part.shard.value < marks.size() && part.to.index <= marks[part.shard.value].index;
+    });
+  }
+  return false;
+}
+
+absl::Status WrongChain(size_t shard, LogIndex index) {
+  return absl::DataLossError(absl::StrCat("the journal of shard ", shard,
+                                          " does not have the expected checksum at entry ", index.value));
+}
+
+/// Checks the shards that have no entry between `from` and `cut`.
+absl::Status CheckStart(const std::vector<Mark>& from, const std::vector<Mark>& cut) {
+  for (size_t shard = 0; shard < cut.size(); ++shard) {
+    if (from[shard].index >= cut[shard].index && from[shard].chain != cut[shard].chain)
+      return WrongChain(shard, cut[shard].index);
+  }
+  return absl::OkStatus();
 }
 
 /// Fetches and opens an object while the one before it is worked on.
@@ -113,8 +152,7 @@ absl::Status ReadEntries(const Slice& slice, std::vector<Mark>* marks,
   return absl::OkStatus();
 }
 
-absl::StatusOr<std::vector<Slice>> ReadSlices(Store& store, const std::string& name,
-                                              const std::vector<Identity>& identities) {
+absl::StatusOr<std::string> GetWithRetries(Store& store, const std::string& name) {
   absl::StatusOr<std::string> object = store.Get(name);
   // A restore of an hour is not given up for a store that is busy for a moment.
   const auto give_up_at = std::chrono::steady_clock::now() + kPatience;
@@ -122,6 +160,12 @@ absl::StatusOr<std::vector<Slice>> ReadSlices(Store& store, const std::string& n
     std::this_thread::sleep_for(kPause);  // tidy:allow(sleep) there is nothing to wait for
     object = store.Get(name);
   }
+  return object;
+}
+
+absl::StatusOr<std::vector<Slice>> ReadSlices(Store& store, const std::string& name,
+                                              const std::vector<Identity>& identities) {
+  const absl::StatusOr<std::string> object = GetWithRetries(store, name);
   if (!object.ok()) return object.status();
   const absl::StatusOr<std::vector<std::string_view>> parts = SplitObject(*object);
   if (!parts.ok()) return Named(name, parts.status());
@@ -138,13 +182,20 @@ absl::StatusOr<std::vector<Slice>> ReadSlices(Store& store, const std::string& n
 
 absl::Status FeedJournal(Store& store, const ArchiveView& archive, const std::vector<Identity>& identities,
                          const std::vector<Mark>& cut, JournalSink& sink) {
-  std::vector<Mark> marks(cut.size());
+  return FeedJournalFrom(store, archive, identities, JournalPosition{}, cut, sink);
+}
+
+absl::Status FeedJournalFrom(Store& store, const ArchiveView& archive,
+                             const std::vector<Identity>& identities, const JournalPosition& from,
+                             const std::vector<Mark>& cut, JournalSink& sink) {
+  std::vector<Mark> marks = from.shards;
+  marks.resize(cut.size());
+  if (absl::Status checked = CheckStart(marks, cut); !checked.ok()) return checked;
   auto take_until_cut = [&](const CopiedEntry& entry) {
     const Mark& end = cut[entry.shard.value];
     if (entry.mark.index > end.index) return absl::OkStatus();
     if (entry.mark.index == end.index && entry.mark.chain != end.chain)
-      return absl::DataLossError(absl::StrCat("the journal of shard ", entry.shard.value,
-                                              " does not have the expected checksum at the restore point"));
+      return WrongChain(entry.shard.value, end.index);
     return sink.Take(entry);
   };
   int looks_again = 10;
@@ -153,8 +204,9 @@ absl::Status FeedJournal(Store& store, const ArchiveView& archive, const std::ve
   for (std::vector<Mark> before; before != marks;) {
     before = marks;
     for (const WriterView& writer : now.writers) {
-      AheadReader ahead(store, NamesOf(now, writer), identities);
-      while (GoesOn(writer.newest.shards, marks, cut)) {
+      if (!GoesOn(writer, marks, cut)) continue;
+      AheadReader ahead(store, NamesOf(now, writer, from.NextSliceOf(writer.writer)), identities);
+      while (GoesOn(writer, marks, cut)) {
         const std::optional<absl::StatusOr<std::vector<Slice>>> slices = ahead.Next();
         if (!slices.has_value()) break;
         if (!slices->ok()) {
@@ -170,7 +222,7 @@ absl::Status FeedJournal(Store& store, const ArchiveView& archive, const std::ve
     }
     // Whoever still writes joins small objects to one meanwhile.
     if (!absl::IsNotFound(fault) || --looks_again < 0) continue;
-    absl::StatusOr<ArchiveView> again = ReadArchive(store, archive.cluster_id);
+    absl::StatusOr<ArchiveView> again = ReadArchiveFrom(store, archive.cluster_id, from);
     if (!again.ok()) return again.status();
     now = *std::move(again);
     fault = absl::OkStatus();
@@ -183,6 +235,25 @@ absl::Status FeedJournal(Store& store, const ArchiveView& archive, const std::ve
                                               fault.message()));
   }
   return absl::OkStatus();
+}
+
+JournalPosition AdvancePosition(Store& store, const ArchiveView& archive, const JournalPosition& from,
+                                std::vector<Mark> marks) {
+  JournalPosition position{std::move(marks), {}};
+  for (const WriterView& writer : archive.writers) {
+    uint64_t& next = position.slices[writer.writer] = from.NextSliceOf(writer.writer);
+    if (std::ranges::equal(writer.newest.shards, position.shards,
+                           [](const Mark& end, const Mark& mark) { return end.index <= mark.index; })) {
+      next = std::max(next, writer.newest.slice.number + 1);
+      continue;
+    }
+    for (const SliceObject& object : ObjectsFrom(writer, next)) {
+      const std::string name = SliceName(archive.cluster_id, writer.writer, object.first, object.last);
+      if (!EndsAtOrBefore(store, name, position.shards)) break;
+      next = object.last + 1;
+    }
+  }
+  return position;
 }
 
 }  // namespace paxledger::backup

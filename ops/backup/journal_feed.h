@@ -44,6 +44,20 @@ class JournalSink {
                                        const std::vector<Identity>& identities, const std::vector<Mark>& cut,
                                        JournalSink& sink);
 
+/// Like `FeedJournal`, but gives only the entries after `from`, and reads no slice before that position.
+[[nodiscard]] absl::Status FeedJournalFrom(Store& store, const ArchiveView& archive,
+                                           const std::vector<Identity>& identities,
+                                           const JournalPosition& from, const std::vector<Mark>& cut,
+                                           JournalSink& sink);
+
+/// The position of `marks`, which are at or after `from`. It reads the heads of the slices in between. A head
+/// that cannot be read only makes later reads start earlier than they need to.
+JournalPosition AdvancePosition(Store& store, const ArchiveView& archive, const JournalPosition& from,
+                                std::vector<Mark> marks);
+
+/// `Store::Get` that waits up to five minutes for a store that is unavailable.
+[[nodiscard]] absl::StatusOr<std::string> GetWithRetries(Store& store, const std::string& name);
+
 /// Reads an object of a writer. As the errors of `FeedJournal`, with its name.
 [[nodiscard]] absl::StatusOr<std::vector<Slice>> ReadSlices(Store& store, const std::string& name,
                                                             const std::vector<Identity>& identities);

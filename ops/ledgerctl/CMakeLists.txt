@@ -18,10 +18,12 @@ paxledger_library(ledgerctl_commands
   GROUP COLD
     audit/audit_command.cc audit/audit_compare.cc audit/audit_decide.cc audit/audit_export.cc audit/audit_pages.cc audit/audit_proof.cc
     audit/audit_quick.cc audit/audit_reconcile.cc audit/audit_report.cc audit/audit_run.cc audit/audit_verify.cc audit/audit_watch.cc
-    audit/help_audit.cc audit/proof_file.cc audit/reconciliation_view.cc backup/backup_access_changes.cc backup/backup_books.cc
+    audit/help_audit.cc audit/proof_file.cc audit/reconciliation_view.cc
+  GROUP COLD
+    backup/backup_access_changes.cc backup/backup_books.cc
     backup/backup_command.cc backup/backup_door.cc backup/backup_read.cc backup/backup_resend.cc backup/backup_run.cc
     backup/backup_salvage.cc backup/backup_verify.cc backup/backup_writer.cc backup/id_list.cc backup/metrics_door.cc
-    backup/recorded_request.cc
+    backup/recorded_request.cc backup/verify_audit.cc backup/verify_incremental.cc backup/verify_replay.cc backup/verify_result.cc
   GROUP COLD
     audit/period_command.cc access/access_journal_command.cc access/approval_command.cc access/help_access.cc access/keys_command.cc
     accounts/account_command.cc accounts/account_views.cc accounts/help_accounts.cc accounts/ledger_command.cc accounts/postings_command.cc

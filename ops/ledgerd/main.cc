@@ -88,10 +88,11 @@ constexpr char kRestoreHelp[] = R"(
       --cluster   The cluster to restore, if URL holds the backups of several.
       --drill     Creates a read-only test cluster. It rejects all writes, signs nothing and is not backed up.
 
-  ledgerd restore --config FILE --from URL --identity KEY
+  ledgerd restore --config FILE --from URL --identity KEY [--full-replay]
       Restores the backup into the data directory of one node of that cluster. The directory must be empty,
       except for `keys`. Run this on every node before `ledgerd run`. If it is interrupted, run it again.
       If a node loses its disk later, use `ledgerd rejoin` instead.
+      --full-replay  Ignores the backup's snapshots, and replays the journal from the first entry.
 )";
 
 constexpr char kOtherHelp[] = R"(

@@ -13,6 +13,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "absl/status/statusor.h"
@@ -27,6 +28,8 @@
 #include "ops/backup/archive.h"
 #include "ops/backup/book_builder.h"
 #include "ops/backup/journal_feed.h"
+#include "ops/backup/snapshots/catalog.h"
+#include "ops/backup/snapshots/download.h"
 #include "ops/backup/stores/store.h"
 #include "ops/ledgerd/disk_end.h"
 #include "ops/ledgerd/join.h"
@@ -37,6 +40,8 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr std::chrono::seconds kSayEvery{5};
+// Each attempt may download a whole database.
+constexpr int kSnapshotAttemptsMax = 3;
 
 std::string MarkOf(const std::string& data_dir) { return data_dir + "/RESTORING"; }
 
@@ -54,10 +59,6 @@ class RestoreLog {
         .With("entries", done_)
         .With("of", of_)
         .With("seconds_left", static_cast<int64_t>(left));
-  }
-  int64_t seconds() const {
-    return std::chrono::duration_cast<std::chrono::seconds>(std::chrono::steady_clock::now() - started_)
-        .count();
   }
   uint64_t done() const { return done_; }
 
@@ -96,6 +97,11 @@ class Filling {
       return absl::InternalError(absl::StrCat("cannot write ", MarkOf(data_dir), ": ", std::strerror(errno)));
     if (::flock(mark_, LOCK_EX | LOCK_NB) != 0)
       return absl::FailedPreconditionError(absl::StrCat("another restore is writing to ", data_dir));
+    return Empty(data_dir);
+  }
+  /// Removes what the restore has written since `Begin`.
+  static absl::Status Empty(const std::string& data_dir) {
+    std::error_code error;
     for (const fs::path& left : EntriesOf(data_dir)) {
       fs::remove_all(left, error);
       if (error)
@@ -182,32 +188,97 @@ class Filler : public backup::JournalSink {
   std::map<ShardId, LogIndex> others_;  // shards whose state is another than was said last, since when
 };
 
-absl::Status Fill(const NodeSetup& setup, backup::Store& store,
-                  const std::vector<backup::Identity>& identities) {
-  const RestoredBooks& books = *setup.genesis.restored;
-  const absl::StatusOr<backup::ArchiveView> archive = backup::ReadArchive(store, books.from_cluster);
+struct RestoreJob {
+  const NodeSetup& setup;
+  backup::Store& store;
+  backup::StoreOpener open_store;
+  std::vector<backup::Identity> identities;
+  std::vector<backup::Mark> cut;
+  std::chrono::steady_clock::time_point started = std::chrono::steady_clock::now();
+};
+
+/// Checks the data of a downloaded snapshot against its manifest, and drops the shards of other nodes.
+absl::Status AdoptSnapshot(const backup::SnapshotManifest& manifest, backup::BookBuilder& builder) {
+  for (uint32_t number = 0; number < manifest.position.shards.size(); ++number) {
+    const ShardId shard{number};
+    if (!builder.Hosts(shard)) {
+      builder.RemoveShard(shard);
+      continue;
+    }
+    const ShardMachine& machine = builder.machine(shard);
+    if (machine.journal() != manifest.position.shards[number].chain ||
+        machine.digests().state != manifest.contents.states[number])
+      return absl::DataLossError(absl::StrCat("the data of shard ", number, " does not match the manifest"));
+  }
+  return absl::OkStatus();
+}
+
+/// Replays the entries up to the cut. The data directory holds the files of `snapshot`, or is empty if that is null.
+absl::Status Replay(const RestoreJob& job, const backup::SnapshotManifest* snapshot) {
+  const std::string& cluster_id = job.setup.genesis.restored->from_cluster;
+  const backup::JournalPosition from = snapshot != nullptr ? snapshot->position : backup::JournalPosition{};
+  const absl::StatusOr<backup::ArchiveView> archive = backup::ReadArchiveFrom(job.store, cluster_id, from);
   if (!archive.ok()) return archive.status();
   if (archive->writers.empty())
-    return absl::NotFoundError(absl::StrCat("there is no backup of cluster ", books.from_cluster));
-  uint64_t entries = 0;
-  std::vector<backup::Mark> cut;
-  for (const RestoredBooks::Shard& shard : books.shards) {
-    cut.push_back({shard.index, shard.chain, {}, 0});
-    entries += shard.index.value;
-  }
+    return absl::NotFoundError(absl::StrCat("there is no backup of cluster ", cluster_id));
   absl::StatusOr<std::unique_ptr<backup::BookBuilder>> builder =
-      backup::BookBuilder::Open(BuildOptionsOf(setup));
+      backup::BookBuilder::Open(BuildOptionsOf(job.setup));
   if (!builder.ok()) return builder.status();
-  Filler filler(**builder, entries);
-  if (absl::Status fed = backup::FeedJournal(store, *archive, identities, cut, filler); !fed.ok()) return fed;
+  if (snapshot != nullptr) {
+    if (absl::Status adopted = AdoptSnapshot(*snapshot, **builder); !adopted.ok()) return adopted;
+  }
+  const uint64_t entries = backup::JournalPosition{job.cut, {}}.entries();
+  Filler filler(**builder, entries - from.entries());
+  absl::Status fed = backup::FeedJournalFrom(job.store, *archive, job.identities, from, job.cut, filler);
+  if (!fed.ok()) return fed;
   if (absl::Status states = filler.CheckStates(); !states.ok()) return states;
   (*builder)->Finish();
+  const auto took = std::chrono::steady_clock::now() - job.started;
   Log(LogLevel::kInfo, "restore",
       "this node is restored. Restore the other nodes, then start each with `ledgerd run`")
-      .With("entries", filler.log().done())
+      .With("entries", entries)
+      .With("replayed", filler.log().done())
       .With("in_doubt", (*builder)->in_doubt())
-      .With("seconds", filler.log().seconds());
+      .With("seconds", std::chrono::duration_cast<std::chrono::seconds>(took).count());
   return absl::OkStatus();
+}
+
+/// False if the store or this machine is at fault. Lack of space may be the snapshot's fault, because it also
+/// holds the shards of other nodes.
+bool MayBeFaultOfSnapshot(const absl::Status& status) {
+  return !absl::IsUnavailable(status) && !absl::IsDeadlineExceeded(status) && !absl::IsInternal(status);
+}
+
+/// Returns false, with an empty data directory, if no snapshot can be used.
+absl::StatusOr<bool> RestoreFromSnapshot(const RestoreJob& job) {
+  const std::string& data_dir = job.setup.config.data_dir;
+  std::set<Digest> damaged;
+  backup::SnapshotQuery query{job.setup.genesis.restored->from_cluster, job.cut, "",
+                              [&damaged](const backup::Snapshot& snapshot) {
+                                return backup::CheckAvoids(snapshot.manifest, damaged);
+                              }};
+  for (int attempt = 0; attempt < kSnapshotAttemptsMax; ++attempt) {
+    const absl::StatusOr<std::optional<backup::Snapshot>> chosen =
+        backup::ChooseSnapshot(job.store, job.identities, query);
+    if (!chosen.ok()) return chosen.status();
+    if (!chosen->has_value()) break;
+    const auto& [name, manifest] = **chosen;
+    Log(LogLevel::kInfo, "restore", "restoring from a snapshot")
+        .With("snapshot", name)
+        .With("entries", manifest.position.entries());
+    absl::Status status =
+        backup::DownloadSnapshot(job.open_store, manifest, job.identities, data_dir, &damaged);
+    if (status.ok()) status = Replay(job, &manifest);
+    if (status.ok()) return true;
+    if (!MayBeFaultOfSnapshot(status)) return status;
+    Log(LogLevel::kWarn, "restore", "the restore from this snapshot failed")
+        .With("snapshot", name)
+        .With("reason", ToStd(status.message()));
+    if (absl::Status emptied = Filling::Empty(data_dir); !emptied.ok()) return emptied;
+    query.before = name;
+  }
+  Log(LogLevel::kInfo, "restore", "there is no usable snapshot: replaying the journal from the first entry");
+  return false;
 }
 
 NodeExit CodeOf(const absl::Status& status) {
@@ -247,7 +318,15 @@ absl::Status Restore(const Arguments& line) {
   const std::string& data_dir = setup->config.data_dir;
   Filling filling;
   if (absl::Status begun = filling.Begin(data_dir); !begun.ok()) return begun;
-  if (absl::Status filled = Fill(*setup, **store, *identities); !filled.ok()) return filled;
+  RestoreJob job{*setup, **store, [&line] { return backup::OpenStore(line.Get("from")); }, *identities, {}};
+  for (const RestoredBooks::Shard& shard : setup->genesis.restored->shards)
+    job.cut.push_back({shard.index, shard.chain, {}, 0});
+  const absl::StatusOr<bool> restored =
+      line.Given("full-replay") ? absl::StatusOr<bool>(false) : RestoreFromSnapshot(job);
+  if (!restored.ok()) return restored.status();
+  if (!*restored) {
+    if (absl::Status replayed = Replay(job, nullptr); !replayed.ok()) return replayed;
+  }
   const NodeIdentity identity{setup->genesis.cluster_id, setup->self.name, "", setup->self.replica};
   if (absl::Status written = WriteNodeIdentity(data_dir, identity); !written.ok()) return written;
   return Filling::End(data_dir);
@@ -282,8 +361,11 @@ absl::Status CheckRestored(const NodeSetup& setup) {
 }
 
 NodeExit RunRestore(const std::vector<std::string>& words) {
-  const absl::StatusOr<Arguments> line = Arguments::Parse(
-      {{"config", "FILE", "", ""}, {"from", "URL", "", ""}, {"identity", "FILE", "", ""}}, words);
+  const absl::StatusOr<Arguments> line = Arguments::Parse({{"config", "FILE", "", ""},
+                                                           {"from", "URL", "", ""},
+                                                           {"identity", "FILE", "", ""},
+                                                           {"full-replay", "", "", ""}},
+                                                          words);
   const bool whole = line.ok() && line->positional().empty() && line->Given("config") &&
                      line->Given("from") && line->Given("identity");
   if (!whole) {

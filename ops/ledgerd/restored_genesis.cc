@@ -1,6 +1,7 @@
 #include "ops/ledgerd/restored_genesis.h"
 
 #include <algorithm>
+#include <limits>
 #include <memory>
 #include <optional>
 #include <random>
@@ -11,6 +12,7 @@
 #include "cluster/json_document.h"
 #include "ops/backup/archive.h"
 #include "ops/backup/cut.h"
+#include "ops/backup/snapshots/catalog.h"
 #include "ops/backup/stores/store.h"
 
 namespace paxledger {
@@ -31,35 +33,36 @@ absl::StatusOr<BooksFound> FindBooks(const RestoreWish& wish) {
   if (!store.ok()) return store.status();
   const absl::StatusOr<std::string> cluster = backup::ChooseArchive(**store, wish.cluster);
   if (!cluster.ok()) return cluster.status();
-  const absl::StatusOr<backup::ArchiveView> archive = backup::ReadArchive(**store, *cluster);
-  if (!archive.ok()) return archive.status();
-  const absl::StatusOr<backup::Cut> cut = at_us.has_value()
-                                              ? backup::CutAt(**store, *archive, *identities, *at_us)
-                                              : backup::NewestCut(**store, *archive, *identities);
-  if (!cut.ok()) return cut.status();
+  // A restore from a snapshot needs no earlier slice, so those are not listed.
+  const absl::StatusOr<backup::JournalPosition> verified = backup::LastVerifiedPosition(
+      **store, *cluster, *identities, at_us.value_or(std::numeric_limits<int64_t>::max()));
+  if (!verified.ok()) return verified.status();
+  const absl::StatusOr<backup::ArchiveCut> point =
+      backup::FindCutFrom(**store, *cluster, *identities, *verified, at_us);
+  if (!point.ok()) return point.status();
+  const auto& [archive, cut] = *point;
   // Other restores of the same books may have a backup there too.
-  uint32_t generation = archive->books.generation;
+  uint32_t generation = archive.books.generation;
   const absl::StatusOr<std::vector<std::string>> clusters = backup::ListArchives(**store);
   if (!clusters.ok()) return clusters.status();
   for (const std::string& other : *clusters) {
-    const absl::StatusOr<backup::ArchiveView> books = backup::ReadArchive(**store, other);
+    const absl::StatusOr<BooksId> books = backup::ReadBooksId(**store, other);
     if (absl::IsUnavailable(books.status())) return books.status();  // its generation must not be used again
-    if (books.ok() && books->books.id == archive->books.id)
-      generation = std::max(generation, books->books.generation);
+    if (books.ok() && books->id == archive.books.id) generation = std::max(generation, books->generation);
   }
   BooksFound found;
-  found.books = {{archive->books.id, generation + 1, archive->books.cuts, wish.drill}, *cluster, {}};
-  BooksCut& here = found.books.books.cuts.emplace_back(BooksCut{generation + 1, cut->at_us, {}});
+  found.books = {{archive.books.id, generation + 1, archive.books.cuts, wish.drill}, *cluster, {}};
+  BooksCut& here = found.books.books.cuts.emplace_back(BooksCut{generation + 1, cut.at_us, {}});
   // Random, because two restores from copies of one backup can have the same generation.
   std::random_device device;
   here.tag = std::uniform_int_distribution<uint32_t>(1)(device);
-  for (const backup::Mark& mark : cut->shards) here.last.push_back(mark.index);
-  for (const backup::Mark& mark : cut->shards) found.books.shards.push_back({mark.index, mark.chain});
-  found.main_together = archive->main_ledger != "spread";
-  found.at_us = cut->at_us;
-  for (const backup::Mark& mark : cut->shards)
+  for (const backup::Mark& mark : cut.shards) here.last.push_back(mark.index);
+  for (const backup::Mark& mark : cut.shards) found.books.shards.push_back({mark.index, mark.chain});
+  found.main_together = archive.main_ledger != "spread";
+  found.at_us = cut.at_us;
+  for (const backup::Mark& mark : cut.shards)
     found.last_entry_us = std::max(found.last_entry_us, mark.clock_us);
-  found.entries_left = cut->entries_left;
+  found.entries_left = cut.entries_left;
   return found;
 }
 

@@ -73,24 +73,32 @@ std::vector<Flag> WithBackupFlags(std::vector<Flag> own) {
   return own;
 }
 
-absl::StatusOr<BackupBooks> BackupBooks::Open(const Arguments& arguments) {
-  for (const char* flag : {"from", "identity", "scratch"}) {
+absl::StatusOr<BackupSource> OpenBackupSource(const Arguments& arguments) {
+  for (const char* flag : {"from", "identity"}) {
     if (!arguments.Given(flag)) return absl::InvalidArgumentError(absl::StrCat("--", flag, " is missing"));
   }
-  BackupBooks books;
   const absl::StatusOr<std::string> keys = ReadFile(arguments.Get("identity"));
   if (!keys.ok()) return absl::InvalidArgumentError(keys.status().message());
   absl::StatusOr<std::vector<backup::Identity>> identities = backup::ReadIdentities(*keys);
   if (!identities.ok())
     return absl::InvalidArgumentError(
         absl::StrCat(arguments.Get("identity"), ": ", identities.status().message()));
-  books.identities_ = *std::move(identities);
   absl::StatusOr<std::unique_ptr<backup::Store>> store = backup::OpenStore(arguments.Get("from"));
   if (!store.ok()) return store.status();
-  books.store_ = *std::move(store);
-  const absl::StatusOr<std::string> cluster = backup::ChooseArchive(*books.store_, arguments.Get("cluster"));
+  absl::StatusOr<std::string> cluster = backup::ChooseArchive(**store, arguments.Get("cluster"));
   if (!cluster.ok()) return cluster.status();
-  absl::StatusOr<backup::ArchiveView> archive = backup::ReadArchive(*books.store_, *cluster);
+  return BackupSource{arguments.Get("from"), *std::move(store), *std::move(identities), *std::move(cluster)};
+}
+
+absl::StatusOr<BackupBooks> BackupBooks::Open(const Arguments& arguments) {
+  for (const char* flag : {"from", "identity", "scratch"}) {
+    if (!arguments.Given(flag)) return absl::InvalidArgumentError(absl::StrCat("--", flag, " is missing"));
+  }
+  absl::StatusOr<BackupSource> source = OpenBackupSource(arguments);
+  if (!source.ok()) return source.status();
+  BackupBooks books;
+  books.source_ = *std::move(source);
+  absl::StatusOr<backup::ArchiveView> archive = backup::ReadArchive(books.store(), books.source_.cluster_id);
   if (!archive.ok()) return archive.status();
   books.archive_ = *std::move(archive);
 
@@ -101,10 +109,10 @@ absl::StatusOr<BackupBooks> BackupBooks::Open(const Arguments& arguments) {
 }
 
 absl::StatusOr<backup::Cut> BackupBooks::FindCut(const std::string& at) const {
-  if (at.empty()) return backup::NewestCut(*store_, archive_, identities_);
+  if (at.empty()) return backup::NewestCut(store(), archive_, source_.identities);
   const absl::StatusOr<int64_t> at_us = backup::ReadMoment(at);
   if (!at_us.ok()) return at_us.status();
-  return backup::CutAt(*store_, archive_, identities_, *at_us);
+  return backup::CutAt(store(), archive_, source_.identities, *at_us);
 }
 
 absl::StatusOr<std::unique_ptr<backup::BuiltBooks>> BackupBooks::NewBooks() const {
@@ -126,7 +134,7 @@ absl::StatusOr<std::unique_ptr<backup::BuiltBooks>> BackupBooks::NewBooks() cons
 }
 
 absl::Status BackupBooks::Feed(const backup::Cut& cut, backup::JournalSink& sink) const {
-  return backup::FeedJournal(*store_, archive_, identities_, cut.shards, sink);
+  return backup::FeedJournal(store(), archive_, source_.identities, cut.shards, sink);
 }
 
 absl::StatusOr<std::unique_ptr<backup::BuiltBooks>> BackupBooks::Build(const backup::Cut& cut) const {

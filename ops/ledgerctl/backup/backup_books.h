@@ -21,6 +21,16 @@ class ScratchFolder;
 /// --from, --identity, --scratch, --cluster; --json and --help where `own` has no --help. `own` comes first.
 std::vector<Flag> WithBackupFlags(std::vector<Flag> own);
 
+/// The backup that --from, --identity and --cluster name.
+struct BackupSource {
+  std::string url;
+  std::unique_ptr<backup::Store> store;
+  std::vector<backup::Identity> identities;
+  std::string cluster_id;
+};
+/// Errors: kInvalidArgument  what was typed; others: those of the store
+[[nodiscard]] absl::StatusOr<BackupSource> OpenBackupSource(const Arguments& arguments);
+
 /// A backup whose books are built again on this machine.
 /// Owns:    a folder in --scratch, gone with it.
 class BackupBooks {
@@ -38,15 +48,14 @@ class BackupBooks {
   /// See backup::FeedJournal.
   [[nodiscard]] absl::Status Feed(const backup::Cut& cut, backup::JournalSink& sink) const;
 
-  backup::Store& store() const { return *store_; }
+  backup::Store& store() const { return *source_.store; }
   const backup::ArchiveView& archive() const { return archive_; }
   /// Of our own, on the disk of --scratch.
   const std::string& folder() const;
 
  private:
   BackupBooks() = default;
-  std::unique_ptr<backup::Store> store_;
-  std::vector<backup::Identity> identities_;
+  BackupSource source_;
   backup::ArchiveView archive_;
   std::shared_ptr<const ScratchFolder> folder_;
 };

@@ -14,6 +14,7 @@
 #include "ops/backup/age.h"
 #include "ops/backup/archive.h"
 #include "ops/backup/cut.h"
+#include "ops/backup/snapshots/catalog.h"
 #include "ops/ledgerctl/backup/help_backup.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/json_read.h"
@@ -121,12 +122,16 @@ struct Shelf {
   backup::ArchiveView archive;
   std::string drill_at;  // empty: there was none
   std::string drill_verdict;
+  std::string snapshot_at;  // empty: there is none
 };
 
 absl::StatusOr<Shelf> ReadShelf(backup::Store& store, const std::string& cluster) {
   absl::StatusOr<backup::ArchiveView> archive = backup::ReadArchive(store, cluster);
   if (!archive.ok()) return archive.status();
-  Shelf shelf{*std::move(archive), "", ""};
+  Shelf shelf{*std::move(archive), "", "", ""};
+  const absl::StatusOr<std::vector<backup::ListedSnapshot>> snapshots = backup::ListSnapshots(store, cluster);
+  if (!snapshots.ok()) return snapshots.status();
+  if (!snapshots->empty()) shelf.snapshot_at = audit::TimeText(snapshots->front().created_at_us);
   const absl::StatusOr<std::vector<backup::StoredObject>> drills = store.List(cluster + "/drills/");
   if (!drills.ok()) return drills.status();
   if (drills->empty()) return shelf;
@@ -144,6 +149,7 @@ void AppendArchive(const Shelf& shelf, std::string* out) {
   const backup::ArchiveView& archive = shelf.archive;
   JsonFields to(out);
   to.TextOrNull("last_drill_at", shelf.drill_at).TextOrNull("last_drill", shelf.drill_verdict);
+  to.TextOrNull("last_snapshot_at", shelf.snapshot_at);
   to.Text("cluster_id", archive.cluster_id)
       .Flag("whole", !archive.has_hole())
       .Number("shards", archive.whole.size());
@@ -165,6 +171,11 @@ void Print(const Shelf& shelf) {
     Say("  never verified: run `ledgerctl backup verify` to test a restore\n");
   } else {
     Say("  last verification: %s at %s\n", shelf.drill_verdict, shelf.drill_at);
+  }
+  if (shelf.snapshot_at.empty()) {
+    Say("  no snapshot, so a restore replays all entries: run `ledgerctl backup verify --state DIR`\n");
+  } else {
+    Say("  last snapshot: %s\n", shelf.snapshot_at);
   }
   if (const int64_t until_us = backup::RestorableUntil(archive); until_us > 0)
     Say("  a point-in-time restore is possible up to %s\n", audit::TimeText(until_us));
