@@ -59,7 +59,8 @@ paxledger_test(audit_test unit SOURCES
   LIBS audit_core audit_desk audit_exports audit_proofs audit_reconcile audit_signing backup_core txn_core)
 
 paxledger_test(backup_test unit SOURCES ops/backup_archive_test.cc ops/backup_aws_test.cc ops/backup_copier_test.cc ops/backup_cut_test.cc
-  LIBS backup_stores txn_core)
+  GROUP ops/backup_snapshot_test.cc
+  LIBS backup_builder backup_stores txn_core)
 
 paxledger_test(api_test unit SOURCES
   GROUP
