@@ -169,7 +169,7 @@ uint64_t BuiltBooks::GenerationOfSandbox(std::string_view ledger) const {
 bool BuiltBooks::IsEmptied(std::string_view books) const {
   const std::string_view ledger = ClientsName(books);
   const uint64_t generation = GenerationOfSandbox(ledger);
-  return generation != 0 && books != SandboxName(ledger, generation, options_.shards);
+  return generation != 0 && !IsOfGeneration(books, generation);
 }
 
 std::vector<BuiltBooks::AccountLine> BuiltBooks::AccountsOf(std::string_view ledger) const {
