@@ -580,8 +580,9 @@ paths:
         shards are roughly in commit order. An event appears when its shard has finished the transaction, a few milliseconds after the client got its
         response.
 
-        The cursor holds a position in every shard's journal. You can resume in any data centre, even after a crash, without gaps or duplicates. Each shard
-        retains at least its newest 1,048,576 events. An older cursor returns 410 `cursor_expired`. After a restore from a backup, a cursor past the restore
+        The cursor holds a position in every shard's journal. You can resume in any data centre, even after a crash, without gaps or duplicates. Events are
+        kept for ever. Below format level 12, each shard kept only its newest 1,048,576 events, and a cursor to events that were discarded then returns
+        410 `cursor_expired`. After a restore from a backup, a cursor past the restore
         point returns 410 `books_restored`. Events after that point are no longer in the ledger. Continue from the error's `next_cursor`.
 
         For long polling, set `wait`. To receive Server-Sent Events, send `Accept: text/event-stream`. The stream runs until either side closes it. The id

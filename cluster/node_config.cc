@@ -140,6 +140,16 @@ void ReadSigningSecret(const cluster::NodeDocument& document, NodeConfig& config
 }
 
 /// Whom the door trusts, and whom it calls.
+void ReadArchive(const cluster::NodeDocument& document, NodeConfig& config, Findings& findings) {
+  if (!document.has_archive()) return;
+  config.archive = {document.archive().url(), findings.PathIfAny(document.archive().key_file()),
+                    document.archive().delay_ms_for_tests()};
+  const std::string& url = config.archive.url;
+  if (!url.starts_with("file:/") && !url.starts_with("/") && !url.starts_with("s3://"))
+    findings.Wrong("archive.url", "must be file:/folder or s3://bucket/prefix");
+  if (config.archive.key_path.empty()) findings.Wrong("archive.key_file", "is required");
+}
+
 void ReadOthers(const cluster::NodeDocument& document, NodeConfig& config, Findings& findings) {
   ReadSigningSecret(document, config, findings);
   config.client_ca_path = findings.PathIfAny(document.https().client_ca());
@@ -236,6 +246,7 @@ NodeConfig ReadConfig(const cluster::NodeDocument& document, Findings& findings)
   if (!document.signing_key().empty())
     config.signing_key_path = findings.Path("signing_key", document.signing_key());
   ReadKeyStore(document, config, findings);
+  ReadArchive(document, config, findings);
   ReadOthers(document, config, findings);
 
   for (int i = 0; i < document.api_keys_size(); ++i) {
@@ -351,6 +362,7 @@ std::string KeysThatNeedARestart(const NodeConfig& started, const NodeConfig& no
   note("issuers", started.issuers, now.issuers);
   note("webhooks", started.webhooks, now.webhooks);
   note("traces", started.traces, now.traces);
+  note("archive", started.archive, now.archive);
   return keys;
 }
 

@@ -90,6 +90,7 @@ struct CollectorConfig {
 struct ArchiveConfig {
   std::string url;  // empty: the node has no archive
   std::string key_path;
+  uint32_t delay_ms_for_tests = 0;  // 0: the usual
   friend bool operator==(const ArchiveConfig&, const ArchiveConfig&) = default;
 };
 

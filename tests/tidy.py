@@ -37,7 +37,7 @@ COMMAND_GROUP_MAY_INCLUDE = {"audit": {"import"}}
 # Rooms of a folder, in their order: each may include itself and those before it. What lies in the folder itself is its last room.
 ROOMS = {
     "files": ("cells", "formats", "profiles", "rows", "payments"),
-    "txn": ("shard", "context", "write", "read", "index", "orders", "days", "balances", "compare"),
+    "txn": ("shard", "segments", "context", "write", "read", "index", "orders", "days", "balances", "compare", "archive"),
     "audit": ("reconcile", "proof", "report", "fold", "export", "jobs"),
     "services": ("runtime", "http_client", "system_tables", "auth", "tracing", "alerts", "privacy", "ledgers", "access_log", "approvals",
                  "webhooks", "settings", "jobs"),

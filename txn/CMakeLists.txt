@@ -14,8 +14,16 @@ paxledger_library(txn_core
     shard/tables/account_snapshot.cc shard/tables/class_totals.cc shard/tables/recent_changes.cc shard/tables/recent_lookups.cc
   GROUP PLANTED
     shard/state/history_layout.cc shard/state/history_writer.cc shard/id_store/id_block.cc shard/id_store/id_run.cc shard/id_store/id_store.cc
-    shard/id_store/id_store_check.cc shard/id_store/id_store_update.cc shard/id_store/run_filter.cc shard/read_ahead.cc)
+    shard/id_store/id_store_check.cc shard/id_store/id_store_update.cc shard/id_store/run_filter.cc shard/read_ahead.cc
+  GROUP
+    shard/archive/archive_catalog.cc shard/archive/archive_command.cc shard/archive/line_sums.cc)
 target_link_libraries(txn_core PUBLIC ledger_core replication_core cluster_directory replication_models)
+
+# The objects of the archive, and their cache.
+paxledger_library(txn_segments
+  PLANTED
+  segments/local_history.cc segments/segment_cache.cc segments/segment_cipher.cc segments/segment_format.cc)
+target_link_libraries(txn_segments PUBLIC txn_core replication_driver absl::cord PRIVATE zstd)
 
 # Messages between nodes about transactions.
 paxledger_protobuf(txn_proto txn/context/node.proto)
@@ -55,5 +63,8 @@ paxledger_library(txn_shell
     orders/originals.cc orders/source_bodies.cc
   GROUP PLANTED
     balances/account_scan.cc balances/balances_reader.cc balances/class_totals_builder.cc balances/shard_balances.cc index/class_days.cc
-    index/posted_lines.cc)
-target_link_libraries(txn_shell PUBLIC txn_core txn_messages replication_driver cluster_shell PRIVATE icuuc)
+    index/posted_lines.cc
+  GROUP PLANTED
+    archive/archiver.cc archive/collected_history.cc archive/pruner.cc archive/segment_check.cc archive/segment_writer.cc
+    context/history_reader.cc)
+target_link_libraries(txn_shell PUBLIC txn_core txn_segments txn_messages replication_driver cluster_shell PRIVATE icuuc)

@@ -75,6 +75,8 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       class_totals_(node_),
       shard_balances_(node_, {reader_, trial_balancer_, indexer_, class_totals_}),
       balances_(node_, rules_, days_),
+      archiver_(node_, cluster_.registrar(),
+                [this] { return fleet()->settings.Of(Setting::kArchiveKeepLocalS); }),
       neighbours_(node_, cluster_.registrar()),
       host_({node_, opener_, changer_, reader_, transaction_reader_, statement_reader_, event_reader_,
              follow_ups_, dry_run_, lister_, trial_balancer_, journal_reader_, digest_watch_, tree_reader_,
@@ -117,8 +119,10 @@ void Node::Start() {
     conversion_watch_.Look(shard);
     closer_.Look(shard);
     class_totals_.Look(shard);
+    archiver_.Look(shard);
   }));
   node_.tasks().Spawn(digest_watch_.Run());
+  archiver_.Start();
 }
 
 void Node::OnMessage(ReplicaId from, AppMessage message) {
@@ -169,6 +173,7 @@ void Node::Drain(absl::AnyInvocable<void()> done) {
     phase_ = Phase::kDraining;
     host_.Stop();
     planner_.Stop();
+    archiver_.Stop();
     node_.tasks().Spawn(DrainTask(std::move(done)));
   });
 }
@@ -275,6 +280,7 @@ void Node::ChangeAccount(ChangeAccountRequest request, Deadline deadline, DoneOr
 
 Task<absl::StatusOr<ChangeAccountResult>> Node::Change(ChangeAccountRequest request, Deadline deadline) {
   const absl::Status based = co_await days_.AddBase(&request, deadline);
+  if (IsArchiveUnavailable(based)) co_return based;
   if (!based.ok()) co_return absl::UnavailableError("the account's spending totals could not be read");
   absl::StatusOr<ChangeAccountResult> changed = co_await changer_.Change(std::move(request), deadline);
   co_return changed;
@@ -453,6 +459,7 @@ NodeReport Node::ReportNow(const std::vector<LogIndex>& indexes) {
   report.self = node_.options().self;
   report.has_quorum = node_.replica().HasQuorum();
   report.disk = node_.ports().engine->disk_use();
+  report.archive = archiver_.Report();
   report.disk_standing = node_.replica().disk_doubt();
   report.disk_waits_for = DiskWaitsFor();
   report.trusted_disks = cluster_.registrar().directory().trusted_disks;
@@ -486,6 +493,7 @@ ShardReport Node::ReportShard(ShardId shard, const std::vector<LogIndex>& indexe
   report.totals = machine.TotalsByAsset();
   report.clearing = machine.Clearing();
   report.in_doubt = machine.in_doubt();
+  report.archive = archiver_.ReportOf(shard);
   return report;
 }
 

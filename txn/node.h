@@ -9,6 +9,7 @@
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
 #include "base/async/task.h"
+#include "txn/archive/archiver.h"
 #include "txn/balances/balances_reader.h"
 #include "txn/balances/shard_balances.h"
 #include "txn/compare/digest_survey.h"
@@ -74,6 +75,8 @@ class Node : public LedgerService {
   ShardMachine& machine(ShardId shard) { return node_.machine(shard); }
   /// A replica of the shard is here and has caught up.
   bool Hosts(ShardId shard) const { return node_.Hosts(shard); }
+  HistoryReader& history() { return node_.history(); }
+  Archiver& archiver() { return archiver_; }
   Registrar& registrar() { return cluster_.registrar(); }
   /// See NodeFleet::Measure.
   void Measure() { cluster_.fleet().Measure(); }
@@ -208,6 +211,7 @@ class Node : public LedgerService {
   ClassTotalsBuilder class_totals_;
   ShardBalances shard_balances_;
   BalancesReader balances_;
+  Archiver archiver_;
   Neighbours neighbours_;
   ShardHost host_;
   Phase phase_ = Phase::kStarting;

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "base/mark.h"
+#include "txn/archive/segment_check.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
@@ -217,10 +218,15 @@ Task<absl::StatusOr<std::vector<OpenAccountResult>>> Handle(NodeParts& to, OpenQ
   co_return results;
 }
 
-absl::StatusOr<PostedAnswer> Handle(NodeParts& to, PostedQuestion question, Deadline) {
-  absl::StatusOr<std::string> row = to.node.machine(question.shard).ReadEntryRow(question.index);
-  if (!row.ok()) return row.status();
-  return PostedAnswer{*std::move(row)};
+Task<absl::StatusOr<PostedAnswer>> Handle(NodeParts& to, PostedQuestion question, Deadline deadline) {
+  absl::StatusOr<std::string> row =
+      co_await to.node.history().ReadEntryRow(question.shard, question.index, deadline);
+  if (!row.ok()) co_return row.status();
+  co_return PostedAnswer{*std::move(row)};
+}
+
+auto Handle(NodeParts& to, SegmentQuestion q, Deadline until) {
+  return VerifySegment(&to.node, std::move(q), until);
 }
 
 auto Handle(NodeParts& to, AccountQuestion q, Deadline until) {

@@ -9,6 +9,8 @@
 #include "ops/backup/reclaim_space.h"
 #include "ops/ledgerd/memory_shares.h"
 #include "replication/driver/log_store.h"
+#include "txn/segments/local_history.h"
+#include "txn/segments/segment_format.h"
 #include "txn/shard/state/state_memory.h"
 
 namespace paxledger::backup {
@@ -100,8 +102,33 @@ void BookBuilder::Finish() {
 
 absl::StatusOr<SnapshotContents> BookBuilder::PrepareSnapshot() {
   SnapshotContents contents;
-  for (const auto& [shard, machine] : machines_) contents.states.push_back(machine->digests().state);
+  for (const auto& [shard, machine] : machines_) {
+    contents.states.push_back(machine->digests().state);
+    PruneArchived(shard);
+    const ArchiveCatalog& catalog = machine->archive();
+    for (const SegmentRecord& segment : catalog.segments()) {
+      if (segment.through <= catalog.pruned_through())
+        contents.archive_objects.push_back(SegmentObjectName(shard, segment));
+    }
+  }
   return contents;
+}
+
+void BookBuilder::PruneArchived(ShardId shard) {
+  ShardMachine& machine = *machines_.at(shard);
+  ArchiveCatalog& catalog = machine.archive();
+  const LogIndex through = catalog.archived_through();
+  if (through == catalog.pruned_through() || !machine.converted()) return;
+  Check(machine.checkpointed() == machine.applied(), "a snapshot is made of durable data");
+  EngineBatch batch;
+  LogStore::AddFloor(shard, AddArchiveNotes(shard, catalog, catalog.pruned_through(), through, &batch),
+                     batch);
+  catalog.Prune(through, &batch);
+  for (const Series series : {Series::kJournal, Series::kEntryRows, Series::kLeafTiles, Series::kEvents}) {
+    EngineBatch::DeleteRange rows = LocalRowsOf(shard, series, {}, catalog.EndingAt(through));
+    if (rows.begin < rows.end) batch.Add(std::move(rows));
+  }
+  DeleteRows(std::move(batch));
 }
 
 void BookBuilder::DeleteRows(EngineBatch deletions) {

@@ -71,6 +71,8 @@ class BookBuilder : private ShardObserver {
 
  private:
   BookBuilder(std::string data_dir, uint32_t level) : data_dir_(std::move(data_dir)), level_(level) {}
+  /// Deletes the history that the log calls archived.
+  void PruneArchived(ShardId shard);
   void Write(Durability durability);
   /// Lets the engine do what it has to, until at most so many of our writes wait.
   void Pump(int waiting_max);

@@ -12,7 +12,7 @@ file(CONFIGURE OUTPUT server_steps.cc @ONLY
 # The server: the only place where all layers meet.
 paxledger_program(ledgerd
   GROUP
-    certificate_watch.cc clock_alarm.cc descriptors.cc disk_end.cc door_aids.cc join.cc key_watch.cc node_process.cc run_command.cc
+    archive_access.cc certificate_watch.cc clock_alarm.cc descriptors.cc disk_end.cc door_aids.cc join.cc key_watch.cc node_process.cc run_command.cc
     master_key_rotation.cc secret_files.cc service_notify.cc signal_watch.cc
   GROUP
     setup/init_command.cc main.cc restore_command.cc restored_genesis.cc try_command.cc

@@ -14,6 +14,7 @@ struct MemoryShares {
   size_t engine = 0;
   size_t accounts = 0;
   size_t id_filters = 0;
+  size_t archive = 0;
 };
 
 /// The part of a node's memory that its caches may fill. The rest is for the program, requests, checkpoints and the allocator's free pages.
@@ -28,7 +29,8 @@ inline MemoryShares ShareMemory(const NodeConfig& config) {
   const size_t all = CacheBytes(config.memory_bytes != 0 ? config.memory_bytes : MemoryLimit() / 4);
   const size_t engine = config.memory_budget_bytes != 0 ? config.memory_budget_bytes : all / 2;
   const size_t rest = std::clamp(all - std::min(all, engine), all / 8, all / 2);
-  return {.engine = engine, .accounts = rest / 4 * 3, .id_filters = rest / 4};
+  const size_t archive = config.archive.url.empty() ? 0 : rest / 8;
+  return {.engine = engine, .accounts = rest / 4 * 3 - archive, .id_filters = rest / 4, .archive = archive};
 }
 
 /// A checkpoint writes every account that was touched, and a file that must be merged: the fewer the better. But what changed since the last one

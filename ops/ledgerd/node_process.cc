@@ -28,6 +28,7 @@
 #include "base/metrics/turn_meter.h"
 #include "base/random.h"
 #include "base/system_clock.h"
+#include "ops/ledgerd/archive_access.h"
 #include "ops/ledgerd/certificate_watch.h"
 #include "ops/ledgerd/clock_alarm.h"
 #include "ops/ledgerd/descriptors.h"
@@ -217,6 +218,7 @@ class NodeProcess::Parts {
   std::optional<Failure> OpenEngine();
   std::optional<Failure> InheritData();
   std::optional<Failure> TakePorts();
+  std::optional<Failure> OpenArchive(ArchiveOptions* options);
   std::optional<Failure> OpenVault();
   std::optional<Failure> MakeDoor();
   std::optional<Failure> Recover();
@@ -246,6 +248,7 @@ class NodeProcess::Parts {
   TurnMeter turns_{metrics_, "strand"};
   std::unique_ptr<RocksEngine> engine_;
   std::unique_ptr<TmpfsMemory> memory_;
+  std::unique_ptr<ArchiveThreads> archive_;  // nullptr: the node has no archive
   std::unique_ptr<TlsTransport> transport_;
   std::unique_ptr<LedgerNames> names_;  // what the node answers comes through it
   std::unique_ptr<Node> node_;
@@ -299,6 +302,19 @@ std::optional<Failure> NodeProcess::Parts::InheritData() {
   return std::nullopt;
 }
 
+std::optional<Failure> NodeProcess::Parts::OpenArchive(ArchiveOptions* options) {
+  const ArchiveConfig& config = setup_.config.archive;
+  if (config.url.empty()) return std::nullopt;
+  absl::StatusOr<ArchiveKeys> keys = ReadArchiveKeys(config);
+  if (!keys.ok()) return Failure{NodeExit::kConfiguration, std::string(keys.status().message())};
+  archive_ = std::make_unique<ArchiveThreads>(config.url, executor_);
+  options->workers = archive_.get();
+  options->keys = std::make_shared<const ArchiveKeys>(*std::move(keys));
+  if (config.delay_ms_for_tests != 0) options->delay_us_min = int64_t{1000} * config.delay_ms_for_tests;
+  options->cache_bytes = ShareMemory(setup_.config).archive;
+  return std::nullopt;
+}
+
 std::optional<Failure> NodeProcess::Parts::TakePorts() {
   absl::StatusOr<TlsTransportOptions> options = TransportOptionsOf(setup_);
   if (!options.ok()) return FailureOf(options.status(), NodeExit::kConfiguration);
@@ -324,6 +340,7 @@ std::optional<Failure> NodeProcess::Parts::TakePorts() {
     return FailureOf(listening, NodeExit::kPortTaken);
   }
   NodeOptions node_options = NodeOptionsOf(setup_);
+  if (std::optional<Failure> failure = OpenArchive(&node_options.archive)) return failure;
   node_options.heard = heard_;
   node_options.on_unknown_level = [this](uint32_t level) {
     GiveUp({NodeExit::kData, absl::StrCat("the cluster is at format level ", level,
@@ -610,6 +627,7 @@ void NodeProcess::Parts::Stop() {
   vault_.reset();
   reports_.reset();
   alarm_.reset();
+  archive_.reset();
   node_.reset();
   transport_.reset();
   engine_.reset();

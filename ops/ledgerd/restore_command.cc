@@ -31,6 +31,7 @@
 #include "ops/backup/snapshots/catalog.h"
 #include "ops/backup/snapshots/download.h"
 #include "ops/backup/stores/store.h"
+#include "ops/ledgerd/archive_access.h"
 #include "ops/ledgerd/disk_end.h"
 #include "ops/ledgerd/join.h"
 #include "ops/ledgerd/memory_shares.h"
@@ -253,10 +254,13 @@ bool MayBeFaultOfSnapshot(const absl::Status& status) {
 absl::StatusOr<bool> RestoreFromSnapshot(const RestoreJob& job) {
   const std::string& data_dir = job.setup.config.data_dir;
   std::set<Digest> damaged;
-  backup::SnapshotQuery query{job.setup.genesis.restored->from_cluster, job.cut, "",
-                              [&damaged](const backup::Snapshot& snapshot) {
-                                return backup::CheckAvoids(snapshot.manifest, damaged);
-                              }};
+  backup::SnapshotQuery query{
+      job.setup.genesis.restored->from_cluster, job.cut, "", [&](const backup::Snapshot& snapshot) {
+        const absl::Status intact = backup::CheckAvoids(snapshot.manifest, damaged);
+        return intact.ok()
+                   ? CheckArchiveHas(job.setup.config.archive, snapshot.manifest.contents.archive_objects)
+                   : intact;
+      }};
   for (int attempt = 0; attempt < kSnapshotAttemptsMax; ++attempt) {
     const absl::StatusOr<std::optional<backup::Snapshot>> chosen =
         backup::ChooseSnapshot(job.store, job.identities, query);

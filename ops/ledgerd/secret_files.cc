@@ -41,6 +41,7 @@ SecretFileCheck::SecretFileCheck(const NodeConfig& config)
              {"signing_secret_file", config.door_key_path},
              {"master_key_file", config.master_key_path},
              {"key_mirror_key_file", config.key_mirror_key_path},
+             {"archive.key_file", config.archive.key_path},
              {"traces.headers_file", config.traces.headers_path}} {
   std::erase_if(files_, [](const SecretFile& file) { return file.path.empty(); });
 }

@@ -20,14 +20,16 @@ inline constexpr size_t kPeerQueueBytesMax = 128 << 20;  // unsent bytes towards
 inline constexpr size_t kDiskQueueBytesMax = 64 << 20;   // waiting to be written; more is not taken in
 /// How long a node's note of its last write serves the next start; a reboot takes less.
 inline constexpr int64_t kStopNoteUs = 900'000'000;
-inline constexpr int64_t kHeartbeatUs = 50'000;           // longest silence of a healthy node towards a peer
-inline constexpr size_t kRowsPartBytes = 1 << 20;         // one part of rows that are sent in bulk
-inline constexpr uint64_t kRowsPartsAhead = 8;            // parts asked for before they are wanted
-inline constexpr size_t kRowsSessionsMax = 16;            // served at a time
-inline constexpr size_t kIngestBytes = 16 << 20;          // rows that are gathered for one file
-inline constexpr size_t kIngestsAhead = 2;                // such files on their way to the disk, of one shard
-inline constexpr uint64_t kSnapshotBehindEntries = 8192;  // a replica further behind takes a snapshot instead
-inline constexpr uint64_t kSnapshotEmptyEntries = 64;     // and an empty one already then
+inline constexpr int64_t kHeartbeatUs = 50'000;    // longest silence of a healthy node towards a peer
+inline constexpr size_t kRowsPartBytes = 1 << 20;  // one part of rows that are sent in bulk
+inline constexpr uint64_t kRowsPartsAhead = 8;     // parts asked for before they are wanted
+inline constexpr size_t kRowsSessionsMax = 16;     // served at a time
+inline constexpr size_t kIngestBytes = 16 << 20;   // rows that are gathered for one file
+inline constexpr size_t kIngestsAhead = 2;         // such files on their way to the disk, of one shard
+inline constexpr uint64_t kSnapshotBehindEntries =
+    8192;                                              // a replica further behind may take a snapshot instead
+inline constexpr uint64_t kSnapshotEmptyEntries = 64;  // and an empty one already then
+inline constexpr int64_t kEntriesPatienceUs = 60'000'000;  // see CatchUpOptions
 inline constexpr uint64_t kBackfillBytesPerSecond = 256 << 20;
 inline constexpr size_t kBackfillShardsMax = 2;  // at a time
 inline constexpr uint64_t kScrubBytesPerSecond = 4 << 20;

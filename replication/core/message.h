@@ -97,6 +97,7 @@ struct ShardNotice {
   Owner owner;  // of the next index
   /// The sender's network round trip to the nearest majority of the members; 0: unknown.
   uint64_t quorum_distance_us = 0;
+  LogIndex pruned{};  // entries up to here are in the archive, and no longer on the sender
 };
 
 /// Sent when a connection stands, when something of it changes, and now and then.

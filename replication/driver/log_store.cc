@@ -30,6 +30,12 @@ absl::Status Damaged(ShardId shard, LogIndex index, absl::string_view how) {
 }
 
 std::string GapName(ShardId shard) { return absl::StrCat("gap/", shard.value); }
+std::string FloorName(ShardId shard) { return absl::StrCat("pruned/", shard.value); }
+
+EngineBatch::DeleteRange ArchiveNotesOf(ShardId shard) {  // '0' follows '/'
+  return {Table::kMeta, absl::StrCat("segment/", shard.value, "/"),
+          absl::StrCat("segment/", shard.value, "0")};
+}
 
 /// The row's bytes with a checksum over them and its name.
 std::string Sealed(std::string_view name, std::string row) {
@@ -84,6 +90,41 @@ absl::StatusOr<std::optional<LogGap>> LogStore::ReadGap(ShardId shard) const {
   return std::optional<LogGap>(gap);
 }
 
+void LogStore::AddFloor(ShardId shard, const JournalFloor& floor, EngineBatch& batch) {
+  std::string row;
+  ByteWriter writer(&row);
+  writer.U64(floor.through.value);
+  writer.Raw(floor.chain.view());
+  AddSealed(FloorName(shard), std::move(row), batch);
+}
+
+absl::StatusOr<JournalFloor> LogStore::ReadFloor(ShardId shard) const {
+  const absl::StatusOr<std::optional<std::string>> row = ReadSealed(FloorName(shard));
+  if (!row.ok()) return row.status();
+  if (!row->has_value()) return JournalFloor{};
+  ByteReader reader(**row);
+  const JournalFloor floor{LogIndex{reader.U64()}, Digest::FromRaw(reader.Raw(32))};
+  if (!reader.AtEnd()) return DamagedRow(FloorName(shard));
+  return floor;
+}
+
+void LogStore::AddArchiveNote(ShardId shard, LogIndex through, std::string note, EngineBatch& batch) {
+  AddSealed(absl::StrFormat("%s%020d", ArchiveNotesOf(shard).begin, through.value), std::move(note), batch);
+}
+
+absl::StatusOr<std::vector<std::string>> LogStore::ReadArchiveNotes(ShardId shard) const {
+  const EngineBatch::DeleteRange range = ArchiveNotesOf(shard);
+  std::vector<std::string> notes;
+  const std::unique_ptr<EngineCursor> rows = engine_.Scan(range.table, range.begin, range.end);
+  for (; rows->valid(); rows->Next()) {
+    absl::StatusOr<std::optional<std::string>> note = ReadSealed(rows->key());
+    if (!note.ok()) return note.status();
+    if (note->has_value()) notes.push_back(**std::move(note));
+  }
+  if (!rows->status().ok()) return rows->status();
+  return notes;
+}
+
 void LogStore::AddChosenThrough(ShardId shard, LogIndex chosen, EngineBatch& batch) {
   AddNumber(ChosenName(shard), chosen.value, batch);
 }
@@ -110,6 +151,8 @@ void LogStore::AddRemoval(ShardId shard, EngineBatch& batch) {
   batch.Add(EngineBatch::DeleteRange{Table::kMeta, MembersName(shard, LogIndex{0}), MembersEnd(shard)});
   AddChosenThrough(shard, LogIndex{0}, batch);
   AddGap(shard, LogGap{}, batch);
+  batch.Add(EngineBatch::Delete{Table::kMeta, FloorName(shard)});
+  batch.Add(ArchiveNotesOf(shard));
 }
 
 void LogStore::AddNumber(std::string_view name, uint64_t number, EngineBatch& batch) {
@@ -222,7 +265,7 @@ absl::StatusOr<LogIndex> LogStore::ReadChosenThrough(ShardId shard) const {
 // of entries that are applied is stored, and not applied twice.
 void LogStore::RecoverTail(ShardId shard, const Known& known, RecoveredLog* log) const {
   LogIndex at = known.replayed;
-  while (at > LogIndex{}) {
+  while (at > known.floor) {
     if (known.gap.has_value() && known.gap->Contains(at)) {
       at = known.gap->through;
       continue;

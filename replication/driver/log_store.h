@@ -10,6 +10,7 @@
 #include "base/digest.h"
 #include "base/strong_id.h"
 #include "replication/core/shard_log.h"
+#include "replication/driver/archived_journal.h"
 #include "replication/store/engine.h"
 
 namespace paxledger {
@@ -40,6 +41,12 @@ struct LogGap {
   Digest chain_after;  // ...and at `last` + 1, whose row is here
 
   bool Contains(LogIndex index) const { return index > through && index <= last; }
+  /// Entries at or below the floor need not be filled in. The gap is closed if `through` is then not below `last`.
+  void SkipTo(const JournalFloor& floor) {
+    if (floor.through <= through) return;
+    through = floor.through;
+    chain = floor.chain;
+  }
   friend bool operator==(const LogGap&, const LogGap&) = default;
 };
 
@@ -57,6 +64,12 @@ class LogStore {
   /// The gap of the shard from now on; none where it is closed.
   static void AddGap(ShardId shard, const LogGap& gap, EngineBatch& batch);
   absl::StatusOr<std::optional<LogGap>> ReadGap(ShardId shard) const;
+  static void AddFloor(ShardId shard, const JournalFloor& floor, EngineBatch& batch);
+  absl::StatusOr<JournalFloor> ReadFloor(ShardId shard) const;
+  /// Keeps a description of the archived entries up to `through` outside the state machine's rows, so that it outlives them.
+  static void AddArchiveNote(ShardId shard, LogIndex through, std::string note, EngineBatch& batch);
+  /// In the order of the log.
+  absl::StatusOr<std::vector<std::string>> ReadArchiveNotes(ShardId shard) const;
   static void AddConfiguration(ShardId shard, const Configuration& members, EngineBatch& batch);
   /// Removes every row of the shard: its log, its configurations, and its machine's rows, which all begin with its number.
   static void AddRemoval(ShardId shard, EngineBatch& batch);
@@ -69,6 +82,7 @@ class LogStore {
     std::optional<LogGap> gap;  // rows in it say nothing of what is chosen
     Digest genesis;             // the value and the configuration at index 0
     Configuration first;
+    LogIndex floor{};  // no row is expected up to here
   };
   /// Errors: kDataLoss  a row of the meta table is damaged; damage to the log itself is in the result
   absl::StatusOr<RecoveredLog> Recover(ShardId shard, Known known) const;

@@ -75,6 +75,11 @@ absl::StatusOr<SharedBytes> Replica::ReadEntry(ShardId shard, LogIndex index) co
 Task<absl::StatusOr<SharedBytes>> Replica::FetchEntry(ShardId shard, LogIndex index, Deadline deadline) {
   return state_->journal.Fetch(shard, index, deadline);
 }
+void Replica::set_archive(ArchivedJournal* archive) { state_->journal.set_archive(archive); }
+void Replica::SetFloor(ShardId shard, const JournalFloor& floor, EngineBatch batch,
+                       absl::AnyInvocable<void()> done) {
+  state_->catch_up.SetFloor(state_->shards[shard], floor, std::move(batch), std::move(done));
+}
 absl::Duration Replica::TypicalCommit() const { return absl::Microseconds(state_->commit_us); }
 int64_t Replica::ClockOffsetMicros() const { return -state_->peers.clock_offset_us(); }
 int64_t Replica::ClockWithheldMicros() const {

@@ -22,6 +22,7 @@
 #include "replication/core/limits.h"
 #include "replication/core/message.h"
 #include "replication/core/state_machine.h"
+#include "replication/driver/archived_journal.h"
 #include "replication/driver/routing.h"
 #include "replication/driver/state_health.h"
 #include "replication/net/transport.h"
@@ -41,6 +42,8 @@ struct CatchUpOptions {
   uint64_t scrub_bytes_per_second = limits::kScrubBytesPerSecond;
   size_t part_bytes = limits::kRowsPartBytes;  // of rows that are sent in bulk
   size_t ingest_bytes = limits::kIngestBytes;  // rows that are gathered for one file
+  /// A member that has a state fetches only what it missed, unless that has not brought it closer for this long. 0: it does not try.
+  int64_t entries_patience_us = limits::kEntriesPatienceUs;
 };
 
 /// What a node durably has of a shard.
@@ -96,6 +99,11 @@ struct ShardStatus {
   bool hosted = false;
   bool voting = true;     // false: lost data was noticed (consensus.md rule 18)
   LogIndex silent_below;  // it left there once and dropped its records: it votes at none below
+  LogIndex pruned;        // the floor of the journal here
+  /// A peer's floor, if this replica lacks entries below it. Backfill cannot rely on getting them. Otherwise 0.
+  LogIndex pruned_in_gap;
+  /// No peer has a state to give, and this replica cannot rebuild its own until the entries below its floor are back.
+  bool needs_whole_journal = false;
 };
 
 /// The driver of a node's shards: feeds events to the pure core, carries out its effects in their order, routes commands
@@ -200,9 +208,14 @@ class Replica : public TransportListener {
   ///         kUnavailable  chosen, but its row is not here yet: see FetchEntry
   ///         kDataLoss     its row is damaged
   absl::StatusOr<SharedBytes> ReadEntry(ShardId shard, LogIndex index) const;
-  /// The same, from a peer where it is not here.
+  /// The same, from the archive or a peer where it is not here.
   /// Errors: kUnavailable  nobody had it in time
   Task<absl::StatusOr<SharedBytes>> FetchEntry(ShardId shard, LogIndex index, Deadline deadline);
+  /// Serves the entries below the floors. Set it before `Recover`; it must outlive the replica.
+  void set_archive(ArchivedJournal* archive);
+  /// Moves the floor of a hosted shard's journal, in one synced write with `batch`; then `done`. Deletes no row.
+  /// Raise it only to an entry that is archived and in a durable checkpoint. Lower it only after the rows above it were written.
+  void SetFloor(ShardId shard, const JournalFloor& floor, EngineBatch batch, absl::AnyInvocable<void()> done);
   /// How long a command usually takes from submission to applied, for adaptive deadlines.
   absl::Duration TypicalCommit() const;
   /// The largest distance of this node's clock from the median of its peers', signed, in microseconds.

@@ -161,6 +161,10 @@ ShardStatus Replica::State::Status(ShardId id) const {
   status.owner = shard.log->owner();
   status.voting = shard.log->voting();
   status.silent_below = shard.log->silent_below();
+  status.pruned = shard.floor.through;
+  if (shard.gap.has_value() && shard.gap->through < shard.heard.pruned)
+    status.pruned_in_gap = shard.heard.pruned;
+  status.needs_whole_journal = catch_up.NeedsWholeJournal(shard);
   return status;
 }
 
@@ -168,8 +172,9 @@ ShardStatus Replica::State::Status(ShardId id) const {
 
 ShardNotice Replica::State::NoticeOf(const ShardReplica& shard) const {
   HeldThrough held = shard.Held(writes);
-  return {shard.id,   shard.log->configuration(), held.durable,
-          held.whole, shard.log->owner(),         router.QuorumDistance(shard.log->configuration())};
+  return {shard.id,           shard.log->configuration(), held.durable,
+          held.whole,         shard.log->owner(),         router.QuorumDistance(shard.log->configuration()),
+          shard.floor.through};
 }
 
 // Rule 23.
@@ -238,6 +243,7 @@ void Replica::State::Handle(ReplicaId from, Notices& notices) {
     if (!shards.Has(notice.shard)) continue;
     ShardReplica& shard = shards[notice.shard];
     shard.heard.durable[from] = {{notice.durable, notice.whole}, ports.clock->MonotonicMicros()};
+    shard.heard.pruned = std::max(shard.heard.pruned, notice.pruned);
     router.owners().NoteChosenAt(shard.id, from, notice.durable);
     router.owners().NoteDistance(shard.id, from, notice.quorum_distance_us);
     if (notice.members.since >= shard.heard.members.since) {

@@ -72,7 +72,7 @@ absl::Status Replica::State::RecoverShard(ShardReplica& shard, Forgotten forgott
   Replay(shard, chosen);
   LogIndex replayed = shard.health.HasRows() ? shard.applied() : chosen;
   absl::StatusOr<RecoveredLog> log =
-      store_.Recover(shard.id, {replayed, chosen, shard.gap, options.genesis, first});
+      store_.Recover(shard.id, {replayed, chosen, shard.gap, options.genesis, first, shard.floor.through});
   if (!log.ok()) return log.status();
   journal.NoteDamage(shard.id, log->damaged);
   // Rules 16 and 19: silent up to where it left once, and up to where something that it knew cannot be read; likewise up to where the books of a

@@ -49,6 +49,7 @@ Replica::State::State(ReplicaOptions replica_options, ReplicaPorts replica_ports
   if (ports.metrics == nullptr) return;
   entries_ = &ports.metrics->counter("paxledger_log_entries_total");
   commands_ = &ports.metrics->counter("paxledger_log_commands_total");
+  log_bytes_ = &ports.metrics->counter("paxledger_log_bytes_total");
   // Shown as 0 from the start, so that an alarm on them has something to look at.
   for (const char* name : {"paxledger_log_rows_damaged_total", "paxledger_log_rows_repaired_total",
                            "paxledger_states_damaged_total"}) {
@@ -161,9 +162,35 @@ void Replica::State::AnswerNextFetch() {
   fetch_answered_ = next->first;
   FetchRequest request = next->second;
   fetches_.erase(next);
-  AnswerFetch(std::get<ReplicaId>(fetch_answered_), request);
+  const ReplicaId from = std::get<ReplicaId>(fetch_answered_);
+  if (request.from <= shards[request.shard].floor.through) {
+    AnswerFetchFromArchive(from, request);
+  } else {
+    AnswerFetch(from, request);
+  }
   FlushSoon();
   if (!fetches_.empty()) ports.executor->Post([this] { AnswerNextFetch(); });
+}
+
+// A snapshot leaves archived entries out. So it is the smaller copy for a peer that lacks most of them.
+void Replica::State::AnswerFetchFromArchive(ReplicaId from, const FetchRequest& request) {
+  constexpr int64_t kArchiveFetchUs = 10'000'000;
+  const bool lacks_most = request.from.value <= shards[request.shard].floor.through.value / 3;
+  if (lacks_most && request.from != request.to) {
+    FetchAnswer answer;
+    answer.shard = request.shard;
+    answer.from = request.from;
+    answer.lacks = true;
+    return ports.transport->Send(from, std::move(answer));
+  }
+  Mark("archive.entries_for_peer");
+  journal.FetchArchived(request.shard, request.from,
+                        Deadline{ports.clock->MonotonicMicros() + kArchiveFetchUs},
+                        [this, from, request](const absl::StatusOr<SharedBytes>&) {
+                          if (!ready_) return;
+                          AnswerFetch(from, request);
+                          FlushSoon();
+                        });
 }
 
 void Replica::State::AnswerFetch(ReplicaId from, const FetchRequest& request) {
@@ -358,6 +385,7 @@ void Replica::State::Apply(ShardReplica& shard, const ChosenEntry& entry) {
   if (entries_ != nullptr && ready_) {
     entries_->Add();
     commands_->Add(commands);
+    log_bytes_->Add(entry.value->size());
   }
 }
 

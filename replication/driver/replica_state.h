@@ -118,6 +118,7 @@ class Replica::State : public ReplicaTurn {
   // Events.
   Moment Now(const ShardReplica& shard) const;
   void AnswerFetch(ReplicaId from, const FetchRequest& request);
+  void AnswerFetchFromArchive(ReplicaId from, const FetchRequest& request);
   void AnswerNextFetch();
   void RunBarrier(ShardReplica& shard, BarrierEffects effects);
   std::optional<LogIndex> OwnBarrierAnswer(const ShardReplica& shard) const;
@@ -171,6 +172,7 @@ class Replica::State : public ReplicaTurn {
   int64_t catch_up_at_us_ = INT64_MAX;  // likewise what goes on in the background
   Counter* entries_ = nullptr;
   Counter* commands_ = nullptr;
+  Counter* log_bytes_ = nullptr;
   TimerId timer_ = 0;
   int64_t armed_at_us_ = INT64_MAX;
   bool flush_wanted_ = false;

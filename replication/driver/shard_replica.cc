@@ -126,6 +126,7 @@ void ShardReplica::Leave() {
   applied_ = durable_ = stored_through_ = LogIndex{};
   health = StateHealth();
   gap.reset();
+  floor = {};
   closed = {};
   frozen = false;
   held_back.clear();

@@ -40,6 +40,7 @@ class ShardReplica {
     Configuration members;
     Owner owner;
     std::map<ReplicaId, Replica> durable;
+    LogIndex pruned{};  // the highest floor of any peer
   };
   struct WaitingRead {
     Completion<absl::StatusOr<LogIndex>> done;
@@ -109,6 +110,7 @@ class ShardReplica {
   bool frozen = false;  // the last batch of an installation is on its way: the log must not move
   std::vector<event::Persisted> held_back;  // until then
   std::optional<LogGap> gap;                // of the journal here
+  JournalFloor floor;
   struct {
     uint64_t batch = 0;     // the last gap is closed once this is durable...
     LogIndex whole_before;  // ...and up to here the journal is whole before

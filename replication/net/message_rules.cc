@@ -87,7 +87,8 @@ struct Rules {
   absl::string_view operator()(const Notices& m) const {
     if (m.shards.size() > limits::kShardsMax) return "too many shards";
     bool sound = std::all_of(m.shards.begin(), m.shards.end(), [](const ShardNotice& notice) {
-      return Reachable(notice.members.since) && Reachable(notice.durable) && Reachable(notice.whole);
+      return Reachable(notice.members.since) && Reachable(notice.durable) && Reachable(notice.whole) &&
+             Reachable(notice.pruned);
     });
     return sound ? "" : kFarOff;
   }

@@ -151,7 +151,7 @@ struct Messages {
            LIST(members, m.members.members, limits::kReplicasMax) && FIELD(durable, m.durable) &&
            FIELD(whole, m.whole) && FIELD(owner, m.owner.replica) &&
            FIELD(owner_incarnation, m.owner.incarnation) && FIELD(quorum_distance_us, m.quorum_distance_us) &&
-           !m.members.members.empty() && AreMembers(m.members.members);
+           FIELD(pruned, m.pruned) && !m.members.members.empty() && AreMembers(m.members.members);
   }
   bool Both(Wire<wire::Notices>& w, Of<Notices>& m) { return MESSAGES(shards, m.shards, kPartsMax); }
   bool Both(Wire<wire::DiskNotice>& w, Of<DiskNotice>& m) {

@@ -135,6 +135,7 @@ void Backfill::Fill::Restart(const LogGap& gap) {
   Pause();
   gap_ = gap;
   paused_ = false;
+  ended_ = nullptr;
 }
 
 void Backfill::Fill::End(std::function<void()> done) {
@@ -205,6 +206,7 @@ Backfill::Fill::After Backfill::Fill::Count(const VerifiedRows& result) {
   Mark("backfill.chain_broken");
   gap_.through = LogIndex{};
   gap_.chain = Digest{};
+  gap_.SkipTo(of_.host_.floor(shard_));
   of_.host_.filled(shard_, gap_);
   return After::kGoesOn;
 }

@@ -43,6 +43,7 @@ class Backfill {
     /// The rows up to `gap.through` are durable: keeps the gap as it is now. Where it is closed (`through` == `last`), it must be
     /// that the chain ends as it should; false: it does not, and the gap is to be filled anew.
     std::function<bool(ShardId, const LogGap& gap)> filled;
+    std::function<JournalFloor(ShardId)> floor;
     std::function<void()> flush_soon;
   };
   Backfill(const ReplicaPorts& ports, Host host, const CatchUpOptions& options);

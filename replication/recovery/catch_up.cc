@@ -28,7 +28,9 @@ CatchUp::CatchUp(const ReplicaOptions& options, const ReplicaPorts& ports, Shard
       ways_(shards.size()),
       row_source_(ports, RowSourceHost(), options.catch_up.part_bytes),
       backfill_(ports, BackfillHost(), options.catch_up),
-      scrub_(ports, ScrubHost(), options.shards, options.catch_up.scrub_bytes_per_second) {}
+      scrub_(ports, ScrubHost(), options.shards, options.catch_up.scrub_bytes_per_second) {
+  if (ports.metrics != nullptr) fetched_bytes_ = &ports.metrics->counter("paxledger_catch_up_bytes_total");
+}
 
 std::function<bool()> CatchUp::LifeOf(const ShardReplica& shard) const {
   return [&shard, life = shard.life] { return shard.life == life && shard.hosted(); };
@@ -49,6 +51,9 @@ bool CatchUp::WantsSnapshot(const ShardReplica& shard) const {
   const CatchUpOptions& bounds = options_.catch_up;
   if (behind > 0 && NobodyHasNext(shard)) return true;
   if (way.by_entries) return false;
+  // A snapshot is followed by a backfill of the same entries, so the entries alone are always the smaller copy.
+  const bool has_state = shard.log->member() && shard.health.HasRows() && !shard.health.WantsRows();
+  if (has_state && bounds.entries_patience_us > 0 && !way.progress.losing_ground()) return false;
   if (chosen == LogIndex{} && behind > bounds.snapshot_empty_entries) return true;
   // Each snapshot since it was last level with its peers doubles what must be missing for another: where entries come faster than
   // snapshots, the tail is what converges.
@@ -71,6 +76,7 @@ void CatchUp::NoteLevel(ShardReplica& shard) {
   way.fetched_bytes = 0;
   way.installs = 0;
   way.by_entries = false;
+  way.progress.OnLevel(shard.id, ports_.clock->MonotonicMicros());
 }
 
 void CatchUp::ResumeFetches() {
@@ -101,9 +107,14 @@ void CatchUp::NoteFetched(ShardReplica& shard, ReplicaId from, const FetchAnswer
   Way& way = WayOf(shard);
   for (const ChosenValue& entry : answer.entries) {
     if (entry.index > shard.log->chosen()) way.fetched_bytes += entry.value->size();
+    if (fetched_bytes_ != nullptr) fetched_bytes_->Add(entry.value->size());
   }
   LogIndex next = Next(shard.log->chosen());
   if (!answer.entries.empty()) way.refused.clear();
+  if (!answer.entries.empty() && answer.from == next && options_.catch_up.entries_patience_us > 0) {
+    way.progress.OnFetched(shard.id, std::max(KnownChosen(shard), next).value - next.value,
+                           ports_.clock->MonotonicMicros(), options_.catch_up.entries_patience_us);
+  }
   if (!answer.lacks || answer.from != next) return;
   way.refused.insert(from);
   if (WantsSnapshot(shard)) return BeginInstall(shard);
@@ -142,6 +153,7 @@ RowSource::Host CatchUp::RowSourceHost() {
     if (!shards_.Has(id) || from == LogIndex{}) return nothing;
     const ShardReplica& shard = shards_[id];
     if (!shard.hosted() || !shard.health.HasRows() || from > shard.durable()) return nothing;
+    if (from <= shard.floor.through) return nothing;
     if (!shard.gap.has_value() || from > shard.gap->last) return shard.durable();
     return shard.gap->Contains(from) ? nothing : shard.gap->through;
   };
@@ -171,6 +183,7 @@ Backfill::Host CatchUp::BackfillHost() {
   Backfill::Host host;
   host.source = [this](ShardId shard, uint32_t turn) { return router_.SourceOf(shard, turn); };
   host.new_session = [this] { return ports_.random->Next(); };
+  host.floor = [this](ShardId shard) { return shards_[shard].floor; };
   host.filled = [this](ShardId shard, const LogGap& gap) { return FilledGap(shards_[shard], gap); };
   host.flush_soon = [this] { turn_.FlushSoon(); };
   return host;
@@ -181,7 +194,7 @@ Scrub::Host CatchUp::ScrubHost() {
   host.target = [this](ShardId id) -> std::optional<Scrub::Target> {
     const ShardReplica& shard = shards_[id];
     if (!shard.hosted() || !shard.health.HasRows() || shard.applied() == LogIndex{}) return std::nullopt;
-    return Scrub::Target{shard.applied(), shard.machine->journal(), shard.gap, shard.durable()};
+    return Scrub::Target{shard.applied(), shard.machine->journal(), shard.gap, shard.durable(), shard.floor};
   };
   host.repair = [this](ShardId id, LogIndex index, const absl::Status& why) {
     journal_.Repair(shards_[id], index, why);
@@ -228,7 +241,7 @@ bool CatchUp::TickInstall(ShardReplica& shard, size_t* installing) {
   if (NobodyGivesState(shard)) {
     if (shard.health.HasRows()) {
       way.by_entries = true;
-    } else if (!shard.gap.has_value()) {
+    } else if (!shard.gap.has_value() && shard.floor.through == LogIndex{}) {
       ReplayJournal(shard);
     }
   }

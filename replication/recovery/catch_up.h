@@ -17,6 +17,7 @@
 #include "replication/driver/replica_turn.h"
 #include "replication/driver/shard_replica.h"
 #include "replication/recovery/backfill.h"
+#include "replication/recovery/catch_up_progress.h"
 #include "replication/recovery/journal_repair.h"
 #include "replication/recovery/row_source.h"
 #include "replication/recovery/scrub.h"
@@ -59,6 +60,11 @@ class CatchUp {
   void ConfirmState(ShardReplica& shard);
   void TrustState(ShardReplica& shard);
 
+  // The floor of the journal; see Replica::SetFloor and ShardStatus.
+  void SetFloor(ShardReplica& shard, const JournalFloor& floor, EngineBatch batch,
+                absl::AnyInvocable<void()> done);
+  bool NeedsWholeJournal(const ShardReplica& shard) const;
+
   void Handle(ReplicaId from, const RowsRequest& request) { row_source_.Handle(from, request); }
   void Handle(ReplicaId from, const RowsHead& head);
   void Handle(ReplicaId from, RowsPart& part);
@@ -76,6 +82,7 @@ class CatchUp {
     uint32_t installs = 0;             // ...and as many snapshots
     Digest journal_before;             // of the machine, when the installation began...
     LogIndex applied_before;           // ...and at which index
+    CatchUpProgress progress;
   };
 
   Way& WayOf(const ShardReplica& shard) { return ways_[shard.id.value]; }
@@ -100,6 +107,7 @@ class CatchUp {
   bool FinishInstall(ShardReplica& shard, const InstalledSnapshot& at, RowsCheck& seen);
   void OnInstalled(ShardReplica& shard, const InstalledSnapshot& at);
   std::optional<LogGap> GapAfter(const ShardReplica& shard, const InstalledSnapshot& at) const;
+  void NarrowGap(ShardReplica& shard);
   bool FilledGap(ShardReplica& shard, const LogGap& gap);
   bool TickInstall(ShardReplica& shard, size_t* installing);
   RowPull* PullOf(uint64_t session);
@@ -121,6 +129,7 @@ class CatchUp {
   RowSource row_source_;
   Backfill backfill_;
   Scrub scrub_;
+  Counter* fetched_bytes_ = nullptr;
 };
 
 }  // namespace paxledger

@@ -40,8 +40,13 @@ void AddClearing(Engine& engine, ShardId shard, EngineBatch& batch) {
 absl::Status CatchUp::Recover(ShardReplica& shard) {
   absl::StatusOr<std::optional<LogGap>> gap = store_.ReadGap(shard.id);
   if (!gap.ok()) return gap.status();
+  const absl::StatusOr<JournalFloor> floor = store_.ReadFloor(shard.id);
+  if (!floor.ok()) return floor.status();
+  shard.floor = *floor;
   shard.gap = *gap;
-  if (gap->has_value()) backfill_.Add(shard.id, **gap);
+  if (shard.gap.has_value()) shard.gap->SkipTo(shard.floor);
+  if (shard.gap.has_value() && shard.gap->through >= shard.gap->last) shard.gap.reset();
+  if (shard.gap.has_value()) backfill_.Add(shard.id, *shard.gap);
   absl::StatusOr<uint64_t> record = store_.ReadNumber(RecordName(shard.id));
   if (!record.ok()) return record.status();
   turn_.TickSoon();
@@ -144,6 +149,7 @@ void CatchUp::BeginInstall(ShardReplica& shard) {
     if (shard.health.WantsRows()) return true;
     return WantsSnapshot(shard) && index > shard.log->chosen();
   };
+  host.floor = [&shard] { return shard.floor.through; };
   host.clear = [this, &shard](std::function<void()> done) { ClearRows(shard, std::move(done)); };
   host.check = [&shard] { return shard.machine->CheckRows(); };
   host.finish = [this, &shard](const InstalledSnapshot& at, RowsCheck& seen) {
@@ -234,6 +240,7 @@ std::optional<LogGap> CatchUp::GapAfter(const ShardReplica& shard, const Install
   gap.chain = shard.gap.has_value() ? shard.gap->chain : WayOf(shard).journal_before;
   gap.last = LogIndex{at.index.value - 1};
   gap.chain_after = at.journal;
+  gap.SkipTo(shard.floor);
   return gap;
 }
 
@@ -270,6 +277,10 @@ void CatchUp::OnInstalled(ShardReplica& shard, const InstalledSnapshot& at) {
   way.refused.clear();
   way.fetched_bytes = 0;
   ++way.installs;
+  way.progress = CatchUpProgress();
+  Log(LogLevel::kInfo, "snapshot", "the copy of the shard is complete")
+      .With("shard", shard.id.value)
+      .With("index", at.index.value);
   shard.frozen = false;
   shard.health.Receive();
   shard.StartAt(at.index);

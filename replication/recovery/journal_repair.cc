@@ -41,7 +41,11 @@ absl::StatusOr<SharedBytes> JournalRepair::Read(ShardId id, LogIndex index) cons
   bool waits = shard.gap.has_value() && shard.gap->Contains(index);
   absl::StatusOr<SharedBytes> value =
       absl::UnavailableError("this node has not stored the journal entry yet");
-  if (!waits) value = store_.ReadValue(id, index);
+  if (index <= shard.floor.through) {
+    if (archive_ != nullptr) value = archive_->ReadEntry(id, index);
+  } else if (!waits) {
+    value = store_.ReadValue(id, index);
+  }
   if (value.ok()) return value;
   for (const FetchedEntry& entry : fetched_) {
     if (entry.shard == id && entry.index == index) return entry.value;
@@ -54,21 +58,38 @@ Task<absl::StatusOr<SharedBytes>> JournalRepair::Fetch(ShardId id, LogIndex inde
   if (here.ok()) co_return here;
   if (index <= shards_[id].applied()) Repair(shards_[id], index, here.status());
   Completion<absl::StatusOr<SharedBytes>> done(*ports_.executor);
-  wanted_.Ask(id, index, deadline.monotonic_us,
-              [done](absl::StatusOr<SharedBytes> value) { done.Set(std::move(value)); });
+  const auto complete = [done](absl::StatusOr<SharedBytes> value) { done.Set(std::move(value)); };
+  if (index <= shards_[id].floor.through && index <= shards_[id].applied()) {
+    FetchArchived(id, index, deadline, complete);
+    absl::StatusOr<SharedBytes> archived = co_await done;
+    co_return archived;
+  }
+  wanted_.Ask(id, index, deadline.monotonic_us, complete);
   turn_.TickSoon();
   turn_.FlushSoon();
   absl::StatusOr<SharedBytes> value = co_await done;
-  if (!value.ok()) co_return value;
-  fetched_.push_back({id, index, *value});
-  if (fetched_.size() > kFetchedKept) fetched_.pop_front();
+  if (value.ok()) Remember(id, index, *value);
   co_return value;
+}
+
+void JournalRepair::FetchArchived(ShardId id, LogIndex index, Deadline deadline, EntryFetch::Done done) {
+  if (archive_ == nullptr) return done(absl::UnavailableError("the journal entry is only in the archive"));
+  archive_->FetchEntry(id, index, deadline,
+                       [this, id, index, done = std::move(done)](absl::StatusOr<SharedBytes> value) mutable {
+                         if (value.ok()) Remember(id, index, *value);
+                         done(std::move(value));
+                       });
+}
+
+void JournalRepair::Remember(ShardId shard, LogIndex index, SharedBytes value) {
+  fetched_.push_back({shard, index, std::move(value)});
+  if (fetched_.size() > kFetchedKept) fetched_.pop_front();
 }
 
 // Only of an entry that is applied and durable: its row is not written any more but here.
 void JournalRepair::Repair(const ShardReplica& shard, LogIndex index, const absl::Status& why) {
   bool waits = shard.gap.has_value() && shard.gap->Contains(index);
-  bool applied = shard.health.HasRows() && index <= shard.durable() && index > LogIndex{};
+  bool applied = shard.health.HasRows() && index <= shard.durable() && index > shard.floor.through;
   if (!shard.hosted() || !applied || waits) return;
   if (!shards_damage_[shard.id.value].repairing.insert(index).second) return;
   Mark("repair.entry");

@@ -30,6 +30,9 @@ class JournalRepair {
   /// See Replica::ReadEntry and Replica::FetchEntry.
   absl::StatusOr<SharedBytes> Read(ShardId shard, LogIndex index) const;
   Task<absl::StatusOr<SharedBytes>> Fetch(ShardId shard, LogIndex index, Deadline deadline);
+  void set_archive(ArchivedJournal* archive) { archive_ = archive; }
+  /// Gets an entry at or below the floor, so that `Read` finds it for a while.
+  void FetchArchived(ShardId shard, LogIndex index, Deadline deadline, EntryFetch::Done done);
   /// The row of an entry cannot be read, for this reason. Nothing where there should be none.
   void Repair(const ShardReplica& shard, LogIndex index, const absl::Status& why);
 
@@ -52,6 +55,7 @@ class JournalRepair {
     LogIndex index;
     SharedBytes value;
   };
+  void Remember(ShardId shard, LogIndex index, SharedBytes value);
   bool Nudge(const ShardReplica& shard, int64_t now_us);
 
   const ReplicaPorts& ports_;
@@ -61,6 +65,7 @@ class JournalRepair {
   ReplicaTurn& turn_;
   LogStore store_;
   EntryFetch wanted_;
+  ArchivedJournal* archive_ = nullptr;
   std::vector<Damage> shards_damage_;
   std::deque<FetchedEntry> fetched_;  // lately, of entries whose rows are not here
 };

@@ -72,6 +72,11 @@ bool Scrub::StillHolds() {
   std::optional<Target> now = host_.target(shard_);
   if (!now.has_value() || now->last < target_->last) return false;
   target_->durable = now->durable;
+  if (at_ < now->floor.through) {
+    at_ = now->floor.through;
+    chain_ = now->floor.chain;
+    waited_ = 0;
+  }
   if (!now->gap.has_value()) return true;  // there was none, or it was closed
   return target_->gap.has_value() && now->gap->last == target_->gap->last;
 }
@@ -111,6 +116,9 @@ void Scrub::ReadLog() {
 void Scrub::OnLogPage(absl::StatusOr<EnginePage> page) {
   // A snapshot that waited with the scrub would keep the files that are ingested meanwhile from the place where they cost least.
   rows_.reset();
+  // The rows that were asked for may have been pruned meanwhile.
+  const std::optional<Target> now = host_.target(shard_);
+  if (now.has_value() && at_ < now->floor.through) return After(kBetweenShardsUs);
   if (!page.ok()) return LookOneByOne();
   PackedRowReader rows(page->rows);
   LogIndex before = at_;

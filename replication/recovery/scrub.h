@@ -29,6 +29,7 @@ class Scrub {
     Digest journal;             // ...and this is the chain over them
     std::optional<LogGap> gap;  // of which these are not here yet
     LogIndex durable;           // and of the others, rows are written up to here
+    JournalFloor floor{};       // those up to here are in the archive
   };
   /// What it asks the replica.
   struct Host {

@@ -92,7 +92,13 @@ void SnapshotInstall::OnLost(RowsRefusal refusal) {
 void SnapshotInstall::OnHead(const RowsHead& head) {
   bool sound = head.value != nullptr && head.index > LogIndex{} && !head.members.members.empty() &&
                DecodeEnvelope(*head.value).ok();
-  if (!sound || !host_.wanted(head.index)) return TryAgain(kTryAgainUs);
+  const bool too_old = sound && head.index <= host_.floor();
+  if (too_old) ++refused_;
+  if (!sound || too_old || !host_.wanted(head.index)) return TryAgain(kTryAgainUs);
+  Log(LogLevel::kInfo, "snapshot", "copying the shard's state from another node")
+      .With("shard", shard_.value)
+      .With("from", pull_->source().value)
+      .With("index", head.index.value);
   at_ = {head.index, head.value, head.members, head.journal};
   host_.clear([self = std::weak_ptr<SnapshotInstall*>(self_), attempt = attempt_] {
     std::shared_ptr<SnapshotInstall*> alive = self.lock();

@@ -39,6 +39,8 @@ class SnapshotInstall : public RowSink {
     std::function<uint64_t()> new_session;
     /// Is a snapshot at this index worth it?
     std::function<bool(LogIndex)> wanted;
+    /// The entries up to here cannot be applied from this disk.
+    std::function<LogIndex()> floor;
     /// Makes durable that the shard is being installed, and removes the rows of its machine; then `done`.
     std::function<void(std::function<void()> done)> clear;
     /// Of the rows that come, as they come.

@@ -14,7 +14,7 @@ namespace paxledger {
 class BlobSweep {
  public:
   BlobSweep(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family) : db_(db), family_(family) {}
-  /// Now and then. `deletion`: names the newest deletion of a range; RocksDB does not count all that those make garbage.
+  /// Now and then. `deletion`: changes whenever a shard's log is removed; RocksDB does not count all that those make garbage.
   void Look(uint64_t deletion);
 
  private:

@@ -174,6 +174,10 @@ class Engine {
       done(std::move(rows));
     });
   }
+  /// Frees the disk space of a range that an earlier write has deleted, as far as that is possible now. It changes no row.
+  virtual void Reclaim(EngineBatch::DeleteRange /*range*/, absl::AnyInvocable<void()> done) {
+    Write({}, Durability::kLazy, std::move(done));
+  }
   /// Sees what `Get` sees now.
   virtual std::unique_ptr<EngineSnapshot> Snapshot() = 0;
   /// Sees all batches whose `done` was called, perhaps later ones. nullopt: no such row. kDataLoss: a checksum failed.

@@ -18,9 +18,10 @@ constexpr uint64_t kCuts = 64;
 
 absl::Status Damaged() { return absl::DataLossError("a row of a queue is damaged"); }
 
-/// Adds the items of a row from `from` on, until `items` has `limit`. False: the row is damaged.
-bool ReadBatch(LogIndex batch, std::string_view row, QueuePosition from, size_t limit,
-               std::vector<QueueItem>* items) {
+}  // namespace
+
+bool FifoQueue::ReadBatch(LogIndex batch, std::string_view row, QueuePosition from, size_t limit,
+                          std::vector<QueueItem>* items) {
   ByteReader in(row);
   if (in.U8() != kVersion) in.Fail();
   uint64_t count = in.Varint();
@@ -32,13 +33,11 @@ bool ReadBatch(LogIndex batch, std::string_view row, QueuePosition from, size_t 
   return in.AtEnd();
 }
 
-}  // namespace
-
 FifoQueue::FifoQueue(std::string prefix, uint64_t kept_min, Engine& engine)
     : prefix_(std::move(prefix)), kept_min_(kept_min), engine_(engine) {}
 
-std::string FifoQueue::BatchKey(LogIndex batch) const {
-  std::string key = prefix_;
+std::string FifoQueue::BatchKey(std::string_view prefix, LogIndex batch) {
+  std::string key(prefix);
   key.push_back(kBatchRow);
   AppendBigEndian64(&key, batch.value);
   return key;
@@ -87,7 +86,9 @@ void FifoQueue::Append(LogIndex batch, std::vector<std::string> items) {
 void FifoQueue::AppendEncoded(LogIndex batch, uint32_t count, std::string_view items) {
   Check(batch >= tail_.batch && (batch > tail_.batch || tail_.item == 0), "batches are appended in order");
   Check(count > 0, "a batch is of items");
-  if (marks_.empty() || appended_ - marks_.back().first >= std::max<uint64_t>(kept_min_ / kCuts, 1)) {
+  if (permanent_ && !marks_.empty()) {
+    marks_.resize(1);  // without a second mark there is no place to cut
+  } else if (marks_.empty() || appended_ - marks_.back().first >= std::max<uint64_t>(kept_min_ / kCuts, 1)) {
     marks_.push_back({batch, appended_});
   }
   tail_ = {batch, count};

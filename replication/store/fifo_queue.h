@@ -61,6 +61,16 @@ class FifoQueue {
     spared_max_ = items_max;
   }
 
+  /// While this is set, no item is trimmed.
+  void set_permanent(bool permanent) { permanent_ = permanent; }
+  bool permanent() const { return permanent_; }
+
+  /// The key of a batch's row in the queue with that prefix.
+  static std::string BatchKey(std::string_view prefix, LogIndex batch);
+  /// Adds the items of such a row from `from` on, until `items` has `limit`. False: the row is damaged.
+  static bool ReadBatch(LogIndex batch, std::string_view row, QueuePosition from, size_t limit,
+                        std::vector<QueueItem>* items);
+
   /// Up to `limit` items from `from` on. Where `from` is no item's position, from the next one on.
   /// Errors: kOutOfRange  `from` is below the head: what was there is gone
   ///         kDataLoss    a row is damaged
@@ -81,7 +91,7 @@ class FifoQueue {
     uint64_t first = 0;
   };
 
-  std::string BatchKey(LogIndex batch) const;
+  std::string BatchKey(LogIndex batch) const { return BatchKey(prefix_, batch); }
   std::string EncodeHead() const;
   absl::Status ReadRows(QueuePosition from, size_t limit, std::vector<QueueItem>* items) const;
   void Trim(EngineBatch* batch);
@@ -90,6 +100,7 @@ class FifoQueue {
   uint64_t kept_min_;
   LogIndex spared_from_;
   uint64_t spared_max_ = 0;
+  bool permanent_ = false;
   Engine& engine_;
   LogIndex head_{1};
   QueuePosition tail_{LogIndex{1}, 0};

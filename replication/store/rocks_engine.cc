@@ -29,10 +29,12 @@
 #include "replication/store/blob_sweep.h"
 #include "replication/store/compaction_room.h"
 #include "replication/store/data_directory.h"
+#include "replication/store/gathering_queue.h"
 #include "replication/store/history_files.h"
 #include "replication/store/merges_under_way.h"
 #include "replication/store/packed_rows.h"
 #include "replication/store/range_deletions.h"
+#include "replication/store/range_reclaimer.h"
 #include "replication/store/rocks_options.h"
 #include "replication/store/rocks_reader.h"
 #include "replication/store/write_ahead_check.h"
@@ -55,7 +57,6 @@ using Done = absl::AnyInvocable<void()>;
 
 constexpr size_t kGroupBytesMax = size_t{16} << 20;
 constexpr int64_t kMemorySampleMicros = 1'000'000;
-constexpr std::chrono::milliseconds kLookEvery{250};
 
 size_t BytesOf(const EngineBatch& batch) {
   size_t bytes = 0;
@@ -129,47 +130,6 @@ class StopOnError : public rocksdb::EventListener {
   std::function<void(DiskFailure)> stop_;
 };
 
-/// A queue with one consumer thread, which takes all that is there at once.
-template <class T>
-class GatheringQueue {
- public:
-  void Add(T item) {
-    bool wake;
-    {
-      std::lock_guard lock(mutex_);
-      wake = items_.empty();
-      items_.push_back(std::move(item));
-    }
-    if (wake) wake_.notify_one();
-  }
-  /// Waits for items, not for ever; false: closed and drained.
-  bool TakeAll(std::vector<T>* out) {
-    out->clear();
-    std::unique_lock lock(mutex_);
-    wake_.wait_for(lock, kLookEvery, [this] { return closed_ || !items_.empty(); });
-    out->swap(items_);
-    return !closed_ || !out->empty();
-  }
-  /// Waits a while; true: closed meanwhile.
-  bool ClosedSoon() {
-    std::unique_lock lock(mutex_);
-    return wake_.wait_for(lock, kLookEvery, [this] { return closed_; });
-  }
-  void Close() {
-    {
-      std::lock_guard lock(mutex_);
-      closed_ = true;
-    }
-    wake_.notify_one();
-  }
-
- private:
-  std::mutex mutex_;
-  std::condition_variable wake_;
-  std::vector<T> items_;  // guarded by mutex_
-  bool closed_ = false;   // guarded by mutex_
-};
-
 }  // namespace
 
 class RocksEngine::State {
@@ -209,6 +169,7 @@ class RocksEngine::State {
     ingests_.Close();
     if (writer_.joinable()) writer_.join();
     if (ingester_.joinable()) ingester_.join();
+    reclaimer_.reset();
     watch_.Close();
     if (watcher_.joinable()) watcher_.join();
     reader_.reset();
@@ -236,6 +197,7 @@ class RocksEngine::State {
     absl::Status named = SyncFolder(directory_->path());
     if (!named.ok()) return named;
     reader_ = std::make_unique<RocksReader>(*db_, handles_, *deletions_, executor_);
+    reclaimer_ = std::make_unique<RangeReclaimer>(*db_, executor_);
     Look();
     SampleDisk();
     compactions_ = std::make_unique<CompactionRoom>(
@@ -268,6 +230,9 @@ class RocksEngine::State {
   void Add(PendingIngest ingest) {
     Queued(ingest.bytes);
     ingests_.Add(std::move(ingest));
+  }
+  void Reclaim(EngineBatch::DeleteRange range, Done done) {
+    reclaimer_->Add({family(range.table), std::move(range.begin), std::move(range.end), std::move(done)});
   }
   EnginePressure pressure() const {
     constexpr uint64_t kLittleRoomBytes = uint64_t{1} << 30;
@@ -363,7 +328,7 @@ class RocksEngine::State {
       Look();
       if (clock_.MonotonicMicros() - sampled_us < kDiskSampleMicros) continue;
       SampleDisk();
-      sweep.Look(deletions_->of(Table::kLog).newest());
+      sweep.Look(logs_removed_.load(std::memory_order_relaxed));
       sampled_us = clock_.MonotonicMicros();
     }
   }
@@ -426,6 +391,9 @@ class RocksEngine::State {
             Check(c.table != Table::kState || c.begin.size() <= sizeof(uint32_t),
                   "of the state, only whole shards are deleted as ranges");
             deletions_->Add(c.table, group_.Count() + 1);
+            // Old entries leave in the order of their blob files. Only a whole shard's leave holes in them.
+            if (c.table == Table::kLog && !c.end.starts_with(c.begin.substr(0, sizeof(uint32_t))))
+              ++logs_removed_;
             deleted_.push_back(c);
             return group_.DeleteRange(family(c.table), c.begin, c.end);
           }
@@ -703,6 +671,8 @@ class RocksEngine::State {
   std::vector<rocksdb::ColumnFamilyHandle*> handles_;
   std::unique_ptr<RocksReader> reader_;
   std::unique_ptr<CompactionRoom> compactions_;
+  std::unique_ptr<RangeReclaimer> reclaimer_;
+  std::atomic<uint64_t> logs_removed_{0};
 
   GatheringQueue<PendingWrite> writes_;
   GatheringQueue<PendingIngest> ingests_;
@@ -767,6 +737,10 @@ void RocksEngine::IngestBatch(EngineBatch batch, absl::AnyInvocable<void()> done
 void RocksEngine::GetAhead(Table table, std::vector<std::string> keys,
                            absl::AnyInvocable<void(std::vector<EngineRow>)> done) {
   state_->reader().GetAhead(table, std::move(keys), std::move(done));
+}
+
+void RocksEngine::Reclaim(EngineBatch::DeleteRange range, absl::AnyInvocable<void()> done) {
+  state_->Reclaim(std::move(range), std::move(done));
 }
 
 std::unique_ptr<EngineSnapshot> RocksEngine::Snapshot() { return state_->reader().Snapshot(); }

@@ -96,7 +96,7 @@ rocksdb::ColumnFamilyOptions FamilyOptions(const rocksdb::BlockBasedTableOptions
 /// Values of the log are written once and must not be rewritten by every compaction of their small keys: long ones lie in blob
 /// files. What a sync promises is the write-ahead log's; a flush moves a value to its blob file, synced, before that log may go.
 /// Blob files are collected (blob_sweep.h), since a row is written again where its index is decided anew: a blob goes only when no row names it,
-/// and the row of a chosen entry stays for ever.
+/// and the row of a chosen entry stays until it is archived.
 rocksdb::ColumnFamilyOptions LogFamily(const std::shared_ptr<rocksdb::Cache>& cache) {
   rocksdb::ColumnFamilyOptions family = FamilyOptions(TableOptions(cache));
   family.enable_blob_files = true;

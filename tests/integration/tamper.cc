@@ -34,6 +34,8 @@ constexpr char kUsage[] =
     "    limit      it has no limit                  erased   it is not there\n"
     "    invented   it is there, with 1000\n"
     "    clearing   the clearing accounts of its shard say 1000 more\n"
+    "  WHOM is ignored:\n"
+    "    checkpoints  no shard's checkpoint can be read\n"
     "  WHOM is a transaction:\n"
     "    posting    it moved one more                denied   it did nothing\n"
     "    byte       one byte of its entry differs    dropped  its entry is a no-op\n"
@@ -259,6 +261,12 @@ void EraseAllButJournal(Disk& disk, ShardId shard) {
   }
 }
 
+void DamageCheckpoints(Disk& disk, uint32_t shards, const std::string& /*what*/,
+                       const std::string& /*whom*/) {
+  for (ShardId shard; shard.value < shards; ++shard.value)
+    disk.Put("state", StateRowKey(shard, StateRow::kHead, {}), "damaged");
+}
+
 void AlterJournal(Disk& disk, uint32_t shards, const std::string& what, const std::string& id) {
   const Entry entry = FindEntry(disk, shards, id);
   const LogIndex index = IndexOfLogKey(entry.key);
@@ -305,6 +313,7 @@ int main(int argc, char** argv) {
       {"dropped", AlterJournal},
       {"swapped", AlterJournal},
       {"rewritten", AlterJournal},
+      {"checkpoints", DamageCheckpoints},
       {"clearing",
        [](Disk& d, uint32_t n, const std::string&, const std::string& near) { AlterClearing(d, n, near); }},
   };

@@ -23,6 +23,12 @@ class Histories(unittest.TestCase):
         # Seeds that reach few of the rules would prove little.
         self.assertGreater(len(summary.declines), 2 * len(rules.ORDER) // 3, sorted(summary.declines))
 
+    def test_it_agrees_while_history_is_archived(self):
+        summary = runner.run_seeds(Options(check_contract=True, archive=True), range(101, 137), JOBS, keep_going=False)
+        self.assertEqual([f"seed {failure.seed}: {failure.difference}" for failure in summary.failures.values()], [])
+        self.assertEqual(summary.audit_findings, [])
+        self.assertGreater(summary.archive_reads, 0)
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -29,6 +29,8 @@ paxledger_library(sim_world
     settings_fold.cc sim_cluster.cc sim_network.cc spending_fold.cc summary.cc workload.cc workload_days.cc workload_days_reads.cc
     workload_follow_ups.cc workload_observers.cc world.cc
   GROUP
+    archive_checker.cc sim_archive.cc
+  GROUP
     sim_api.cc)
 target_link_libraries(sim_world PUBLIC audit_core backup_core txn_shell api_handlers replication_codec sim_build_facts)
 
@@ -85,6 +87,9 @@ paxledger_seeds(AbsentWitnesses 15 60 --profile absent --seconds 20)
 paxledger_seeds(Batches 15 40 --profile batches --seconds 15 --transfers 150)
 paxledger_seeds(ShortDays 30 80 --profile days --seconds 8 --transfers 100)
 paxledger_seeds(SkewedClocks 15 40 --profile skew --seconds 8 --transfers 300)
+paxledger_add_test(Simulator.SeedsOfAnArchive simulator NEEDS ledger-sim COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/archive_seeds_test.py)
+paxledger_seeds(ArchivesOfShortDays 35 80 --archive --profile days --seconds 8 --transfers 100)
+paxledger_seeds(ArchivesOfTwoNodesInEach 5 40 --archive --nodes-per-dc 2 --seconds 15 --transfers 150)
 paxledger_simulation(Simulator.BothFormsOfABatchAreTheSame --equivalence 100)
 foreach(scene overload releases two-clusters clocks overtaken-read abandoned-closing)
   paxledger_simulation(Simulator.Scene.${scene} --scene ${scene} --seeds 1..3)
@@ -111,3 +116,5 @@ paxledger_simulation(Simulator.ARestoreCutsThroughACancellation --level 10 --see
 paxledger_simulation(Simulator.TheOldReleaseRefusesAnOldImage --level 11 --seed 3506108251007009 --seconds 15 --transfers 150)
 # A disk goes back to before its node had any shard, in a machine that remembers nothing.
 paxledger_simulation(Simulator.ACopyFromBeforeAnyMembershipAsks --level 11 --seed 3506108251009543 --seconds 15 --transfers 150)
+# A checkpoint turns out to be damaged after its head was read.
+paxledger_simulation(Simulator.AHalfReadCheckpointIsNoState --level 12 --seed 27 --seconds 8 --transfers 100 --profile rot --archive)

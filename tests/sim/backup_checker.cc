@@ -65,7 +65,7 @@ struct Journals : backup::JournalSink {
   int64_t last_us = SimClock::kEpochUs;
 };
 
-std::string Restore(const Plan& plan, const backup::FakeCluster& door, backup::MemoryStore& store,
+std::string Restore(const SimCluster& cluster, const backup::FakeCluster& door, backup::MemoryStore& store,
                     const backup::ArchiveView& archive, const std::vector<backup::Identity>& keys,
                     Random& random) {
   const int64_t until_us = backup::RestorableUntil(archive);
@@ -93,7 +93,7 @@ std::string Restore(const Plan& plan, const backup::FakeCluster& door, backup::M
       return absl::StrCat("the restored journal of shard ", shard,
                           " is not that of its moment: ", restored.size(), " entries for ", due);
   }
-  return CheckRestoredCluster(plan, journals.of, journals.last_us, random.Next());
+  return CheckRestoredCluster(cluster, journals.of, journals.last_us, random.Next());
 }
 
 }  // namespace
@@ -145,7 +145,7 @@ std::string CheckBackup(SimCluster& cluster, uint64_t seed) {
   const absl::StatusOr<backup::ArchiveView> archive = backup::ReadArchive(store, backup::kCluster);
   if (!archive.ok()) return absl::StrCat("the backup cannot be read: ", archive.status().message());
   if (archive->has_hole()) return "the backup misses something long after it was lost";
-  return Restore(cluster.plan(), door, store, *archive, {key}, random);
+  return Restore(cluster, door, store, *archive, {key}, random);
 }
 
 }  // namespace paxledger::sim

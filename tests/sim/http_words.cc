@@ -82,6 +82,10 @@ std::string RecoveryTokenOf(const HttpResponse& response) {
   return at == std::string::npos ? "" : location.substr(at + std::string_view("?recovery=").size());
 }
 
+bool IsUnavailable(std::string_view code) {
+  return code == KindOf(ApiCode::kUnavailable).code || code == KindOf(ApiCode::kArchiveUnavailable).code;
+}
+
 /// Of a problem document; kOk in `state` where it says how the transaction ended.
 absl::StatusOr<TransactionResult> ReadProblemAnswer(const HttpResponse& response, JsonValue problem) {
   std::string code = Text(problem, "code");
@@ -90,7 +94,7 @@ absl::StatusOr<TransactionResult> ReadProblemAnswer(const HttpResponse& response
     result.state = TransactionState::kConflict;
   } else if (code == KindOf(ApiCode::kContended).code) {
     result.state = TransactionState::kContended;
-  } else if (code == KindOf(ApiCode::kUnavailable).code) {
+  } else if (IsUnavailable(code)) {
     result.state = TransactionState::kUnavailable;
   } else if (code == KindOf(ApiCode::kOverloaded).code) {
     result.state = TransactionState::kOverloaded;
@@ -120,7 +124,7 @@ absl::StatusOr<absl::Status> ReadFailure(const HttpResponse& response, JsonValue
   if (code == KindOf(ApiCode::kAccountNotFound).code || code == KindOf(ApiCode::kTransferNotFound).code) {
     return absl::NotFoundError(code);
   }
-  if (code == KindOf(ApiCode::kUnavailable).code || code == KindOf(ApiCode::kOverloaded).code) {
+  if (IsUnavailable(code) || code == KindOf(ApiCode::kOverloaded).code) {
     return absl::UnavailableError(code);
   }
   return Odd(response, "is no answer to a well-formed read");

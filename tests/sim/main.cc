@@ -38,6 +38,7 @@ constexpr char kUsage[] =
     "  --marks all          a coverage mark that no seed hit is a failure\n"
     "  --level N            the highest that nodes know, from 5: a seed runs as it did when that was the "
     "newest\n"
+    "  --archive            every seed has an archive\n"
     "  --audit-only         nothing is a failure but what the audit finds\n"
     "  --verbose            every event on stderr\n"
     "ledger-sim --equivalence N [--seed FIRST]  N histories of batches, in convoys and each transaction "
@@ -114,6 +115,10 @@ std::optional<Arguments> Parse(int argc, char** argv) {
     std::string_view name = argv[i];
     if (name == "--verbose") {
       arguments.run.verbosity = Verbosity::kEveryEvent;
+      continue;
+    }
+    if (name == "--archive") {
+      arguments.run.sim.archive = true;
       continue;
     }
     if (name == "--audit-only") {

@@ -299,6 +299,7 @@ void DrawObservers(Plan& plan, const SimOptions& options) {
 // Without a draw, so that what a seed does besides is as it was. In three of four seeds machines are far behind within a minute.
 CatchUpOptions CatchUpOf(uint64_t seed) {
   CatchUpOptions catch_up;
+  catch_up.entries_patience_us = 0;
   catch_up.part_bytes = 2'000;
   catch_up.ingest_bytes = 10'000;
   if (seed % 4 == 0) return catch_up;
@@ -407,6 +408,28 @@ std::optional<Profile> ProfileFromName(std::string_view name) {
   return std::nullopt;
 }
 
+namespace {
+
+constexpr uint64_t kLastSeedWithoutArchive = 1'000'000;
+
+// From numbers of its own, so that the rest of a seed's plan is the same with and without an archive.
+void DrawArchive(Plan& plan, const SimOptions& options) {
+  Random random(options.seed ^ 0xa7c41feU);
+  if (random.Chance(1, 3)) plan.catch_up.entries_patience_us = 4'000'000;
+  if (!options.archive && random.Chance(1, 3)) return;
+  plan.archive = {
+      .on = true,
+      .keep_local_us = random.Chance(1, 2) ? 0 : random.Between(0, 4'000'000),
+      .delay_us = random.Between(100'000, 1'500'000),
+      .segment_bytes = size_t{4'000} << random.Below(6),
+      .block_bytes = size_t{1'000} << random.Below(4),
+      .cache_bytes = size_t{200'000} << random.Below(4),
+      .latency_us_max = int64_t{500} << random.Below(5),
+      .faults_per_thousand = options.profile == Profile::kCalm ? 0U : (1U << (2 * random.Below(5))) - 1};
+}
+
+}  // namespace
+
 Plan DrawPlan(const SimOptions& options, Random& random) {
   Plan plan;
   plan.level = options.level;
@@ -449,6 +472,8 @@ Plan DrawPlan(const SimOptions& options, Random& random) {
     plan.network.far_node = 1 + static_cast<uint32_t>(options.seed / 7 % plan.data_centres);
     plan.network.far_us = plan.network.delay_us_min + 4'000;
   }
+  if (options.level >= kLevelOfArchive && (options.archive || options.seed > kLastSeedWithoutArchive))
+    DrawArchive(plan, options);
   return plan;
 }
 
@@ -466,6 +491,9 @@ std::string Plan::Describe() const {
   if (alters_state) absl::StrAppend(&text, ", an altered state first");
   if (busy_account) absl::StrAppend(&text, ", a busy account first");
   if (day_us > 0) absl::StrAppend(&text, ", days of ", day_us / 1'000, " ms");
+  if (archive.on)
+    absl::StrAppend(&text, ", an archive after ", archive.keep_local_us / 1'000, " ms with ",
+                    archive.faults_per_thousand, " faults in 1000");
   if (upgrade) absl::StrAppend(&text, ", an upgrade");
   if (converts) absl::StrAppend(&text, ", a conversion");
   if (dense_readers > 0) absl::StrAppend(&text, ", ", dense_readers, " dense readers");

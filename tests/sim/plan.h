@@ -7,6 +7,7 @@
 
 #include "base/level.h"
 #include "replication/driver/replica.h"
+#include "tests/sim/sim_archive.h"
 #include "tests/sim/sim_engine.h"
 #include "tests/sim/sim_network.h"
 
@@ -40,6 +41,7 @@ struct SimOptions {
   uint32_t shards = 0;  // 0: drawn
   Profile profile = Profile::kChaos;
   uint32_t level = kLevelMax;  // the highest that nodes know: a new one changes the course of a seed
+  bool archive = false;        // every seed has an archive
   bool audit_only = false;     // nothing is a failure but what the audit finds
 };
 
@@ -57,6 +59,7 @@ struct Plan {
   CatchUpOptions catch_up;
   NetworkProfile network;
   DiskProfile disk;
+  ArchiveProfile archive;
 
   int64_t crash_every_us = 0;
   int64_t down_us_max = 3'000'000;

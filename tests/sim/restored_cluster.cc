@@ -7,6 +7,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/mark.h"
+#include "tests/sim/archive_checker.h"
 #include "tests/sim/audit_checker.h"
 #include "tests/sim/sim_cluster.h"
 
@@ -24,6 +25,7 @@ Plan PlanAfter(const Plan& old) {
   plan.shards = old.shards;
   plan.together = old.together;
   plan.checkpoint_commands = old.checkpoint_commands;
+  plan.archive = old.archive;
   return plan;
 }
 
@@ -36,8 +38,9 @@ class RestoredCluster {
     cluster_.on_failure = [this](std::string what) { failure_ = std::move(what); };
   }
 
-  std::string Run(const std::vector<std::vector<std::string>>& journals, int64_t last_us) {
-    cluster_.BeginWith(journals);
+  std::string Run(const std::vector<std::vector<std::string>>& journals, int64_t last_us,
+                  std::shared_ptr<SimObjectStore> store) {
+    cluster_.BeginWith(journals, std::move(store));
     for (uint32_t machine = 1; machine <= kMachines; ++machine) {
       cluster_.clock(machine).set_offset_us(last_us + kRestoreUs - SimClock::kEpochUs);
       cluster_.Boot(machine);
@@ -50,6 +53,7 @@ class RestoredCluster {
     if (failure_.empty()) CrashInTheFirstEntry(static_cast<uint32_t>(1 + random_.Below(kMachines)));
     if (failure_.empty()) Pay();
     Await([this] { return AtRest(); }, "what was in flight is never decided, or replicas differ");
+    if (plan_.archive.on) RetireOldArchive();
     return failure_.empty() ? CheckAudit(cluster_) : failure_;
   }
 
@@ -105,6 +109,13 @@ class RestoredCluster {
       }
     }
     return true;
+  }
+
+  /// The replay gave every machine the whole history. Once that is archived again, nothing depends on the old cluster's objects.
+  void RetireOldArchive() {
+    Await([this] { return IsArchiveSettled(cluster_) && AtRest(); }, "its history is not archived");
+    cluster_.store()->RemoveFolder(SimCluster::kFirstId);
+    if (failure_.empty()) failure_ = LoadArchivedHistory(cluster_);
   }
 
   void ProposeEverywhere(uint32_t machine) {
@@ -169,9 +180,9 @@ class RestoredCluster {
 
 }  // namespace
 
-std::string CheckRestoredCluster(const Plan& old, const std::vector<std::vector<std::string>>& journals,
+std::string CheckRestoredCluster(const SimCluster& old, const std::vector<std::vector<std::string>>& journals,
                                  int64_t last_us, uint64_t seed) {
-  const std::string wrong = RestoredCluster(old, seed).Run(journals, last_us);
+  const std::string wrong = RestoredCluster(old.plan(), seed).Run(journals, last_us, old.store());
   return wrong.empty() ? wrong : absl::StrCat("in the cluster of the restored books: ", wrong);
 }
 

@@ -29,6 +29,7 @@ SimCluster::SimCluster(const Plan& plan, uint64_t seed)
       ledger_(plan.together ? TogetherName("main", plan.shards) : "main"),
       random_(seed),
       network_(scheduler_, plan.network, plan.founders() + plan.joins_max, random_.Next()),
+      store_(std::make_shared<SimObjectStore>(seed)),
       size_(plan.founders()) {
   uint32_t capacity = plan.founders() + plan.joins_max;
   machines_.reserve(capacity + 1);
@@ -80,7 +81,8 @@ Directory SimCluster::Creation() const {
 
 NodeOptions SimCluster::OptionsOf(uint32_t machine) const {
   NodeOptions options;
-  options.cluster_id = "simulated";
+  options.cluster_id = begun_at_.empty() ? kFirstId : "restored";
+  options.books.id = kFirstId;
   options.data_centre = DataCentreOf(machine);
   options.self = ReplicaId{static_cast<uint16_t>(machine)};
   options.creation = Creation();
@@ -102,7 +104,25 @@ NodeOptions SimCluster::OptionsOf(uint32_t machine) const {
   return options;
 }
 
-void SimCluster::BeginWith(const std::vector<std::vector<std::string>>& journals) {
+ArchiveOptions SimCluster::ArchiveOf(Process& process) {
+  const ArchiveProfile& profile = plan_.archive;
+  if (!profile.on) return {};
+  process.archive =
+      std::make_unique<SimArchiveWorkers>(*store_, process.strand, profile.latency_us_max, random_.Next());
+  return {.workers = process.archive.get(),
+          .keys = std::make_shared<const ArchiveKeys>(ArchiveKeys{std::string(32, 'k')}),
+          .cache_bytes = profile.cache_bytes,
+          .segment_bytes = profile.segment_bytes,
+          .block_bytes = profile.block_bytes,
+          .delay_us_min = profile.delay_us,
+          .delay_us_max = profile.delay_us,
+          .takeover_us = 2 * profile.delay_us,
+          .keep_local_us = profile.keep_local_us};
+}
+
+void SimCluster::BeginWith(const std::vector<std::vector<std::string>>& journals,
+                           std::shared_ptr<SimObjectStore> store) {
+  store_ = std::move(store);
   for (uint32_t shard = 0; shard < journals.size(); ++shard) {
     begun_at_.push_back(LogIndex{journals[shard].size()});
     for (ReplicaId host : WantedMembers(Creation(), ShardId{shard})) {
@@ -179,6 +199,7 @@ void SimCluster::Boot(uint32_t number) {
   process->transport.level = [process] { return process->node->registrar().directory().level; };
   NodeOptions options = OptionsOf(number);
   options.level_max = level_max;
+  if (level_max >= kLevelOfArchive) options.archive = ArchiveOf(*process);
   process->transport.written = [process] { return process->node->replica().written(); };
   process->transport.asks = [process] { return process->node->replica().asks(); };
   options.on_unknown_level = [this, number](uint32_t level) {

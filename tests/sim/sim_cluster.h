@@ -54,7 +54,13 @@ class SimCluster {
   };
 
   /// Before any boots: the cluster goes on with these journals of another one, by shard, as after `ledgerd restore`.
-  void BeginWith(const std::vector<std::vector<std::string>>& journals);
+  /// It has another id, and uses the same object store.
+  void BeginWith(const std::vector<std::vector<std::string>>& journals,
+                 std::shared_ptr<SimObjectStore> store);
+  static constexpr char kFirstId[] = "simulated";
+  const std::shared_ptr<SimObjectStore>& store() const { return store_; }
+  /// Of a machine that runs. nullptr: it has no archive, or its release knows none.
+  SimArchiveWorkers* archive_workers(uint32_t machine) { return machines_[machine].process->archive.get(); }
   const Plan& plan() const { return plan_; }
 
   /// A machine with an empty disk, of a node that was given `number` after the cluster began; `heard` is what it was told then.
@@ -171,7 +177,8 @@ class SimCluster {
     SimEngine engine;
     SimTransport transport;
     Metrics metrics;
-    std::unique_ptr<LedgerNames> names;  // what the node answers comes through it
+    std::unique_ptr<SimArchiveWorkers> archive;  // null: there is none
+    std::unique_ptr<LedgerNames> names;          // what the node answers comes through it
     std::unique_ptr<Node> node;
     std::unique_ptr<SimApi> api;
     TaskGroup probes;
@@ -198,6 +205,7 @@ class SimCluster {
   };
   Directory Creation() const;
   NodeOptions OptionsOf(uint32_t machine) const;
+  ArchiveOptions ArchiveOf(Process& process);
   void Bury(uint32_t machine);
   void CheckLevel(uint32_t machine);
   void OnFailedWrite(uint32_t machine);
@@ -213,6 +221,7 @@ class SimCluster {
   Random random_;
   Scheduler scheduler_;
   SimNetwork network_;
+  std::shared_ptr<SimObjectStore> store_;
   std::vector<Machine> machines_;  // [0] is unused
   std::vector<std::unique_ptr<Process>> dead_;
   uint32_t size_ = 0;

@@ -12,6 +12,7 @@
 #include "base/check.h"
 #include "base/mark.h"
 #include "tests/sim/altered_state.h"
+#include "tests/sim/archive_checker.h"
 #include "tests/sim/audit_checker.h"
 #include "tests/sim/backup_checker.h"
 #include "tests/sim/barrier_probe.h"
@@ -108,6 +109,7 @@ class World {
     if (plan_.busy_account) ReadWhileOthersPay();
     marks_.set_faults_per_thousand(plan_.rare_choices_per_thousand);
     faults_.Start();
+    cluster_.store()->StartFaults(cluster_.scheduler(), plan_.archive.faults_per_thousand);
     operators_.Start();
     int64_t end_us = now_us() + options_.seconds * 1'000'000;
     if (!scenes) workload_.StartClients(options_.transfers, options_.seconds * 1'000'000);
@@ -247,6 +249,7 @@ class World {
     int64_t began_us = now_us();
     cluster_.scheduler().Note(EventKind::kFault, 0, 0, "the faults end");
     faults_.StopAndHeal();
+    cluster_.store()->Heal();
     healed_ = true;
     marks_.set_faults_per_thousand(0);
     workload_.Finish();
@@ -283,12 +286,24 @@ class World {
     // Last, and at one moment: a hold may expire at any time, and its expiry is a transaction too.
     RunUntil(
         kSettleUsMax, [this] { return NothingInDoubt() && Converged(); }, "the replicas do not converge");
+    if (plan_.archive.on) SettleArchive();
     settled_after_us_ = now_us() - began_us;
     if (!options_.audit_only) CheckEnd();
     if (!failure_.empty()) return;
     std::string finding = CheckAudit(cluster_);
     if (finding.empty() && !options_.audit_only) finding = CheckBackup(cluster_, options_.seed);
     if (!finding.empty()) End(std::move(finding));
+  }
+
+  void SettleArchive() {
+    RunUntil(
+        kSettleUsMax,
+        [this] {
+          return IsArchiveSettled(cluster_) && cluster_.JournalsWhole() && NothingInDoubt() && Converged();
+        },
+        "history that is due is not archived and pruned");
+    if (!failure_.empty()) return;
+    if (std::string missing = LoadArchivedHistory(cluster_); !missing.empty()) End(std::move(missing));
   }
 
   void CheckEnd() {
@@ -342,6 +357,7 @@ class World {
         absl::StrAppend(&text, " down");
         continue;
       }
+      absl::StrAppend(&text, " ", cluster_.node(machine)->archiver().Report().last_error);
       for (uint32_t s = 0; s < plan_.shards; ++s) {
         if (!cluster_.hosts(machine, ShardId{s})) continue;
         const ShardMachine& books = cluster_.node(machine)->machine(ShardId{s});
@@ -349,6 +365,7 @@ class World {
         absl::StrAppend(&text, " ", s, ":", books.applied().value, "/", status.highest_seen.value);
         if (books.in_doubt() > 0) absl::StrAppend(&text, "(", books.in_doubt(), " in doubt)");
         if (!status.voting) absl::StrAppend(&text, "(not voting)");
+        if (status.pruned != LogIndex{}) absl::StrAppend(&text, "(pruned ", status.pruned.value, ")");
         absl::StrAppend(&text, " of");
         for (ReplicaId member : status.members.members) absl::StrAppend(&text, " dc", member.value);
       }

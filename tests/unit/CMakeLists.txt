@@ -50,6 +50,8 @@ paxledger_test(txn_shell_test unit SOURCES
     txn/search_merge_test.cc txn/search_paging_test.cc txn/shard_ahead_test.cc txn/strong_reads_test.cc txn/tally_test.cc txn/transfer_list_test.cc
     txn/tree_reader_test.cc txn/trial_balance_test.cc txn/turn_bounds_test.cc txn/txn_contention_test.cc txn/txn_feeds_test.cc
     txn/txn_node_messages_test.cc txn/txn_remote_test.cc txn/txn_shell_test.cc
+  GROUP
+    txn/segment_format_test.cc
   LIBS audit_proofs txn_shell_cluster)
 
 paxledger_test(audit_test unit SOURCES

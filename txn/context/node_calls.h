@@ -172,4 +172,13 @@ struct PostedAnswer {
   std::string row;  // docs/formats.md#statement-rows; empty: it posted nothing
 };
 
+/// Asks a replica to read a new segment back from the archive, and to compare it with its own history.
+struct SegmentQuestion {
+  ShardId shard;
+  std::string record;  // an encoded SegmentRecord
+};
+struct SegmentAnswer {
+  std::string defect;  // what is wrong with the object; empty: nothing
+};
+
 }  // namespace paxledger

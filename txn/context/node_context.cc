@@ -43,6 +43,7 @@ NodeContext::NodeContext(NodeOptions options, ReplicaPorts ports)
       wakes_(*ports.executor, timers_),
       remote_(*this),
       board_(options_.shards, remote_, [this](ShardId shard) { return replica_.StateOf(shard).IsTrusted(); }),
+      history_(*this),
       machines_(options_.shards),
       replica_(ReplicaOptions{.self = options_.self,
                               .members = options_.members,
@@ -60,6 +61,7 @@ NodeContext::NodeContext(NodeOptions options, ReplicaPorts ports)
     state_memory_ = std::make_shared<StateMemory>(options_.accounts_memory_bytes,
                                                   options_.id_filters_memory_bytes, *ports.metrics);
   }
+  replica_.set_archive(&history_);
   replica_.set_peer_lost_handler([this] { AskAnew(); });
 }
 
@@ -87,6 +89,7 @@ std::unique_ptr<ShardMachine> NodeContext::MakeMachine(ShardId shard) {
   machine.checkpoint_commands = OwnCheckpointSpan(options_.checkpoint_commands, shard, options_.self);
   machine.cached_accounts_max = options_.cached_accounts_max;
   machine.memory = state_memory_;
+  machine.segments = &history_.cache();
   if (const uint64_t kept = options_.events_kept_for_tests; kept != 0) {
     machine.events_owed_max = kept;
     machine.events_kept_min = kept / 8 + 1;

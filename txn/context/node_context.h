@@ -15,6 +15,7 @@
 #include "cluster/directory.h"
 #include "replication/core/limits.h"
 #include "replication/driver/replica.h"
+#include "txn/context/history_reader.h"
 #include "txn/context/node_mail.h"
 #include "txn/context/remote_shards.h"
 #include "txn/context/vote_board.h"
@@ -51,6 +52,7 @@ struct NodeOptions {
   bool convoys = true;  // false: each transaction of a batch goes alone, which must come to the same
   std::string door;     // host:port that it announces to clients; empty: none
   bool default_settings = false;  // it passes the cluster's settings on, and ignores them
+  ArchiveOptions archive;
 };
 
 /// Answers questions about the shards that are hosted here.
@@ -107,6 +109,7 @@ class NodeContext {
   }
   RemoteShards& remote() { return remote_; }
   const RemoteShards& remote() const { return remote_; }
+  HistoryReader& history() { return history_; }
   NodeMail& mail() { return mail_; }
   VoteBoard& board() { return board_; }
   WakeQueue& wakes() { return wakes_; }
@@ -165,6 +168,7 @@ class NodeContext {
   WakeQueue wakes_;
   RemoteShards remote_;
   VoteBoard board_;
+  HistoryReader history_;
   std::shared_ptr<StateMemory> state_memory_;            // null: each shard has a bound of its own
   std::vector<std::unique_ptr<ShardMachine>> machines_;  // null: never hosted since the start
   std::function<void(ShardId)> hosted_handler_;

@@ -259,7 +259,7 @@ Task<absl::Status> IndexStep::AddWords(LogIndex index) {
     if (!status.ok() || !command_.Decode(commands[i].bytes)) break;
     command_.position = i;
     if (command_.kind == CommandKind::kOpenAccount || command_.kind == CommandKind::kChangeAccount) {
-      status = AddAccount(*LaneOf(command_.ledger), index, clock_);
+      status = co_await AddAccount(LaneOf(command_.ledger), index, clock_);
       if (!status.ok()) break;
     }
     if (command_.kind > CommandKind::kPrepare) {
@@ -365,28 +365,30 @@ bool IndexStep::AddTransaction(Lane& lane, const Waiting& from, Finish finish) {
 }
 
 // One document for each version: whoever finds one holds it against the account as it is.
-absl::Status IndexStep::AddAccount(Lane& lane, LogIndex index, LogTime at) {
+Task<absl::Status> IndexStep::AddAccount(Lane* of, LogIndex index, LogTime at) {
+  Lane& lane = *of;
   const bool opens = command_.kind == CommandKind::kOpenAccount;
   const std::vector<std::string> words =
       WordsOf(opens ? command_.spec.metadata : command_.settings.metadata,
               (opens ? command_.spec.extras : command_.settings.extras)->personal.subject,
               lane.of->rules.search, lane.of->level);
-  if (words.empty()) return absl::OkStatus();
+  if (words.empty()) co_return absl::OkStatus();
   const std::string id(command_.id);
   if (opens) {
     const Account* account = node_.machine(shard_).FindAccount({std::string(command_.ledger), id});
     if (account == nullptr || account->opened_at != at || !lane.accounts.insert(id).second)
-      return absl::OkStatus();
+      co_return absl::OkStatus();
   } else {
-    const absl::StatusOr<std::string> bytes = node_.machine(shard_).ReadEntryRow(index);
-    if (!bytes.ok() || bytes->empty()) return bytes.status();
+    const absl::StatusOr<std::string> bytes =
+        co_await node_.history().ReadEntryRow(shard_, index, Deadline{node_.now_us() + kFetchUs});
+    if (!bytes.ok() || bytes->empty()) co_return bytes.status();
     const absl::StatusOr<EntryRow> row = DecodeEntryRow(index, *bytes);
     if (!row.ok() || std::ranges::find(row->changes, command_.position) == row->changes.end())
-      return row.status();
+      co_return row.status();
   }
   AddDocument(lane.prefix, Collection::kAccounts, {0, id, opens ? 1 : command_.version + 1, at}, words,
               &lane.of->head, &batch_);
-  return absl::OkStatus();
+  co_return absl::OkStatus();
 }
 
 }  // namespace paxledger

@@ -91,7 +91,7 @@ class IndexStep {
   std::map<size_t, TransferView> TransfersFor(const Lane& lane) const;
   /// Those whose ledgers `command_` is about.
   std::vector<Lane*> LanesOfCommand();
-  absl::Status AddAccount(Lane& lane, LogIndex index, LogTime at);
+  Task<absl::Status> AddAccount(Lane* of, LogIndex index, LogTime at);
 
   NodeContext& node_;
   const ShardId shard_;

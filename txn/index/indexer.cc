@@ -55,6 +55,8 @@ Task<absl::StatusOr<IndexView>> Indexer::Reach(ShardId shard, IndexName name, De
         EditionOf(name.kind, node_.machine(shard).rules().Of(name.ledger).rules, node_.level());
     const bool passed = work.passes_ended >= pass;
     if (passed && !work.failure.ok()) co_return work.failure;
+    if (const auto stalled = work.stalled.find(name); passed && stalled != work.stalled.end())
+      co_return stalled->second;
     if (current && view.head.at >= needed && (view.head.undecided.empty() || passed)) co_return view;
     if (node_.now_us() >= until_us) {
       co_return absl::FailedPreconditionError(absl::StrCat("the index has read ",
@@ -113,16 +115,22 @@ Task<absl::StatusOr<bool>> Indexer::Pass(ShardId shard) {
   for (IndexLane& lane : *lanes) {
     if (lane.HasWork(target)) groups[{lane.name.kind, lane.head.at}].push_back(&lane);
   }
+  std::map<IndexName, absl::Status> stalled;
   for (const auto& [place, group] : groups) {
     if (!node_.Hosts(shard) || node_.machine(shard).generation() != generation)
       co_return absl::UnavailableError("the shard is served by other nodes now");
     IndexStep step(node_, shard, group);
     absl::Status stepped = co_await step.Run(target);
-    if (!stepped.ok()) co_return stepped;
+    if (!stepped.ok() && !IsArchiveUnavailable(stepped)) co_return stepped;
+    // An index that waits for the archive must not hold up those that are current.
+    for (const IndexLane* lane : group) {
+      if (!stepped.ok()) stalled.emplace(lane->name, stepped);
+    }
   }
-  const bool behind =
-      std::ranges::any_of(*lanes, [target](const IndexLane& lane) { return lane.head.at < target; });
-  if (!behind) work_[shard].done = target;
+  const bool behind = std::ranges::any_of(
+      *lanes, [&](const IndexLane& lane) { return lane.head.at < target && !stalled.contains(lane.name); });
+  if (!behind && stalled.empty()) work_[shard].done = target;
+  work_[shard].stalled = std::move(stalled);
   co_return behind;
 }
 
@@ -148,7 +156,9 @@ absl::StatusOr<std::vector<IndexLane>> Indexer::LanesOf(ShardId shard) {
     const uint64_t edition = EditionOf(name.kind, rules, node_.level());
     const bool anew = head.edition != edition;
     if (anew) head = IndexHead{edition, rules.version, LogIndex{}};
-    if (anew && name.kind == IndexKind::kClasses && IsUnused(node_.machine(shard), name.ledger))
+    const bool archived = node_.machine(shard).archive().archived_through() != LogIndex{};
+    const bool may_skip = name.kind == IndexKind::kClasses || (name.kind == IndexKind::kDays && archived);
+    if (anew && may_skip && IsUnused(node_.machine(shard), name.ledger))
       head.at = node_.machine(shard).applied();
     if (Bug("date.shift_added_twice") && name.kind == IndexKind::kDays && work.met.insert(name).second)
       head.at.value /= 2;

@@ -47,7 +47,8 @@ class Indexer {
     uint64_t passes_ended = 0;
     LogIndex done;  // all were there when the last pass ended
     int64_t ended_us = 0;
-    absl::Status failure;  // of the last pass
+    absl::Status failure;                       // of the last pass
+    std::map<IndexName, absl::Status> stalled;  // in that pass, for want of the archive
     std::vector<std::weak_ptr<Wakeup>> waiting;
   };
 

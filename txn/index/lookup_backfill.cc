@@ -56,7 +56,8 @@ Task<absl::StatusOr<std::vector<ShardMachine::MissingLookups>>> LookupBackfill::
                                                                                      size_t* work) {
   ++*work;
   std::vector<ShardMachine::MissingLookups> found;
-  const absl::StatusOr<std::string> bytes = node_.machine(shard).ReadEntryRow(index);
+  const absl::StatusOr<std::string> bytes =
+      co_await node_.history().ReadEntryRow(shard, index, Deadline{node_.now_us() + kFetchUs});
   if (!bytes.ok()) co_return bytes.status();
   if (bytes->empty()) co_return found;
   const absl::StatusOr<EntryRow> row = DecodeEntryRow(index, *bytes);

@@ -27,7 +27,8 @@ Task<absl::Status> PostedLines::Fetch(LogIndex index) {
 Task<absl::StatusOr<size_t>> PostedLines::Read(LogIndex index,
                                                const std::function<void(const PostedLine&)>& take) {
   if (!IsSameState()) co_return StateReplaced();
-  const absl::StatusOr<std::string> bytes = node_.machine(shard_).ReadEntryRow(index);
+  const absl::StatusOr<std::string> bytes =
+      co_await node_.history().ReadEntryRow(shard_, index, Deadline{node_.now_us() + kFetchBodyUs});
   if (!bytes.ok()) co_return bytes.status();
   if (bytes->empty()) co_return size_t{0};
   const absl::StatusOr<EntryRow> row = DecodeEntryRow(index, *bytes);

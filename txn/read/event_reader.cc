@@ -155,7 +155,11 @@ Task<absl::StatusOr<EventsPage>> EventReader::Read(EventsRequest request) {
 
 Task<absl::StatusOr<OutboxPage>> EventReader::ReadHere(OutboxQuestion question, Deadline deadline) {
   if (!node_.Hosts(question.shard)) co_return MovedAway();
-  if (question.step == OutboxQuestion::Step::kLook) co_return LookHere(question);
+  if (question.step == OutboxQuestion::Step::kLook) {
+    const auto look = [&] { return LookHere(question); };
+    absl::StatusOr<OutboxPage> looked = co_await node_.history().Read(question.shard, deadline, look);
+    co_return looked;
+  }
   if (question.step == OutboxQuestion::Step::kTake) {
     const auto take =
         HasNoticesOnly(question, node_.shards()) ? &EventReader::TakeNoticesHere : &EventReader::TakeHere;
@@ -175,7 +179,9 @@ Task<absl::StatusOr<OutboxPage>> EventReader::FeedHere(OutboxQuestion question) 
   page.next = page.from;
   // Another data centre may have been ahead of this one.
   if (page.from >= outbox.tail()) co_return page;
-  absl::StatusOr<std::vector<OutboxEvent>> events = outbox.Read(page.from, question.limit);
+  const auto read = [&] { return outbox.Read(page.from, question.limit); };
+  absl::StatusOr<std::vector<OutboxEvent>> events =
+      co_await node_.history().Read(question.shard, Soon(node_), read);
   if (!events.ok()) co_return events.status();
   page.has_more = events->size() == question.limit;
   BodyReader bodies(node_, question.shard);
@@ -534,7 +540,9 @@ Task<absl::StatusOr<OutboxPage>> EventReader::TakeHere(OutboxQuestion question, 
   page.until = std::min(*closed, question.until);
   const Outbox& outbox = node_.machine(question.shard).outbox();
   if (page.until <= question.after || page.from >= outbox.tail()) co_return page;
-  const absl::StatusOr<Outbox::TimedEvents> read = outbox.ReadTimed(page.from, question.limit);
+  const auto read_timed = [&] { return outbox.ReadTimed(page.from, question.limit); };
+  const absl::StatusOr<Outbox::TimedEvents> read =
+      co_await node_.history().Read(question.shard, deadline, read_timed);
   if (!read.ok()) co_return read.status();
   page.has_more = read->events.size() == question.limit && read->closed < page.until;
   BodyReader bodies(node_, question.shard);

@@ -64,7 +64,7 @@ Task<absl::StatusOr<AuditPage>> JournalReader::ReadHere(AuditPageRequest request
       if (!value.ok()) co_return value.status();
       if (!node_.HasState(shard)) co_return MovedAway();
     }
-    absl::StatusOr<std::string> row = node_.machine(shard).ReadEntryRow(index);
+    absl::StatusOr<std::string> row = co_await node_.history().ReadEntryRow(shard, index, deadline);
     if (!row.ok()) co_return row.status();
     AppendJournalEntry(**value, *row, &page.bytes);
     if ((n + 1) % kEntriesPerTurn != 0 && page.bytes.size() - turn_begins < kBytesPerTurn) continue;

@@ -8,6 +8,7 @@
 #include "base/planted.h"
 #include "replication/core/limits.h"
 #include "txn/shard/placement.h"
+#include "txn/shard/state/state_rows.h"
 
 namespace paxledger {
 
@@ -55,16 +56,37 @@ Reader::Reader(NodeContext& node, Settler& settler)
       failed_rounds_(node.counter("paxledger_read_rounds_failed_total")),
       fences_(node.counter("paxledger_read_fences_total")) {}
 
-void Reader::ShowWindows(const LedgerKey& key, ShardId shard, Account* account) {
+absl::Status Reader::ShowWindows(const LedgerKey& key, ShardId shard, Account* account) {
   ShardMachine& machine = node_.machine(shard);
-  if (account->windows.any() && machine.strict_since() != LogTime{})
-    account->windows = Boxed(machine.WindowsOf(key, std::max(machine.clock(), LogTime{node_.wall_us()})));
+  if (!account->windows.any() || machine.strict_since() == LogTime{}) return absl::OkStatus();
+  const absl::StatusOr<SpendingWindows> windows =
+      machine.WindowsOf(key, std::max(machine.clock(), LogTime{node_.wall_us()}));
+  if (absl::IsDataLoss(windows.status())) StopOnDamage(windows.status());
+  if (windows.ok()) account->windows = Boxed(*windows);
+  return windows.status();
+}
+
+bool Reader::MayNeedArchive(const LedgerKey& key, ShardId shard) {
+  ShardMachine& machine = node_.machine(shard);
+  if (machine.archive().pruned_through() == LogIndex{}) return false;
+  const Account* account = machine.FindAccount(key);
+  return account != nullptr && account->windows.any();
+}
+
+Task<absl::Status> Reader::LoadWindows(LedgerKey key, ShardId shard, Deadline deadline) {
+  const auto count = [&] {
+    ShardMachine& machine = node_.machine(shard);
+    return machine.WindowsOf(key, std::max(machine.clock(), LogTime{node_.wall_us()}));
+  };
+  const absl::StatusOr<SpendingWindows> windows = co_await node_.history().Read(shard, deadline, count);
+  co_return windows.status();
 }
 
 AccountRead Reader::ReadHere(const LedgerKey& key, ShardId shard) {
   AccountRead read;
   const Account* account = node_.machine(shard).FindAccount(key);
-  if (account != nullptr) ShowWindows(key, shard, &read.account.emplace(*account));
+  // It fails only if the calendar has changed since LoadWindows. The stored windows are then those from before that change.
+  if (account != nullptr) ShowWindows(key, shard, &read.account.emplace(*account)).IgnoreError();
   read.at = node_.machine(shard).clock();
   return read;
 }
@@ -83,6 +105,10 @@ Task<absl::StatusOr<AccountRead>> Reader::ReadAccount(LedgerKey key, ReadMode mo
   ShardId shard = ShardOfAccount(key.ledger, key.id, node_.shards());
   if (mode == ReadMode::kLocal && node_.Hosts(shard) && node_.machine(shard).clock() >= after) {
     local_reads_.Add();
+    if (MayNeedArchive(key, shard)) {
+      const absl::Status loaded = co_await LoadWindows(key, shard, deadline);
+      if (!loaded.ok()) co_return loaded;
+    }
     AccountRead read = ReadHere(key, shard);
     read.staleness_us = std::max<int64_t>(node_.wall_us() - read.at.value, 0);
     co_return read;
@@ -102,6 +128,8 @@ Task<absl::StatusOr<AccountRead>> Reader::ReadHosted(AccountQuestion question, S
   const bool strong = question.mode == ReadMode::kStrong && node_.strict();
   std::vector<Digest> known = strong ? KnownCommitted(question.key, shard) : std::vector<Digest>();
   absl::Status arrived = co_await Arrive(shard, question.after, deadline);
+  if (arrived.ok() && MayNeedArchive(question.key, shard))
+    arrived = co_await LoadWindows(question.key, shard, deadline);
   if (!arrived.ok()) co_return arrived;
   const Account* account = node_.machine(shard).FindAccount(question.key);
   if (account == nullptr) {
@@ -399,12 +427,17 @@ Task<absl::Status> Reader::ListAt(ReplicaId host, ListQuestion question, Deadlin
 }
 
 Task<absl::StatusOr<AccountPage>> Reader::ListHere(ListQuestion question, Deadline deadline) {
-  if (question.mode == ReadMode::kLocal) co_return MergeShards(question);
+  AccountPage page;
+  if (question.mode == ReadMode::kLocal) {
+    const absl::Status read = co_await ReadPage(&question, deadline, &page);
+    if (!read.ok()) co_return read;
+    co_return page;
+  }
   absl::Status barrier = co_await node_.BarrierAll(question.shards, deadline);
   if (barrier.ok())
     barrier = co_await SettleOpenings(question.shards, {question.ledger, question.prefix}, deadline);
+  if (barrier.ok()) barrier = co_await ReadPage(&question, deadline, &page);
   if (!barrier.ok()) co_return barrier;
-  AccountPage page = MergeShards(question);
   const auto moved = [&] {
     return std::ranges::any_of(question.shards, [this](ShardId shard) { return !node_.Hosts(shard); });
   };
@@ -437,13 +470,22 @@ Task<absl::StatusOr<AccountPage>> Reader::ListHere(ListQuestion question, Deadli
   }
   // A list counts nothing itself, so what is decided must be posted.
   absl::Status finished = co_await FinishDecided(doubts, deadline);
+  if (finished.ok()) finished = co_await ReadPage(&question, deadline, &page);
   if (!finished.ok()) co_return finished;
-  page = MergeShards(question);
   if (moved()) co_return MovedAway();
   co_return page;
 }
 
-AccountPage Reader::MergeShards(const ListQuestion& question) {
+Task<absl::Status> Reader::ReadPage(const ListQuestion* question, Deadline deadline, AccountPage* page) {
+  const auto merge = [&] { return MergeShards(*question); };
+  const ShardId any = question->shards.empty() ? ShardId{} : question->shards.front();
+  absl::StatusOr<AccountPage> merged = co_await node_.history().Read(any, deadline, merge);
+  if (!merged.ok()) co_return merged.status();
+  *page = *std::move(merged);
+  co_return absl::OkStatus();
+}
+
+absl::StatusOr<AccountPage> Reader::MergeShards(const ListQuestion& question) {
   AccountPage page;
   for (ShardId shard : question.shards) {
     if (!node_.Hosts(shard)) continue;
@@ -456,8 +498,9 @@ AccountPage Reader::MergeShards(const ListQuestion& question) {
   }
   Finish(question.limit, &page);
   for (AccountRow& row : page.accounts) {
-    if (row.account.windows.any())
-      ShowWindows(row.key, ShardOfAccount(row.key.ledger, row.key.id, node_.shards()), &row.account);
+    if (!row.account.windows.any()) continue;
+    const ShardId shard = ShardOfAccount(row.key.ledger, row.key.id, node_.shards());
+    if (const absl::Status shown = ShowWindows(row.key, shard, &row.account); !shown.ok()) return shown;
   }
   return page;
 }

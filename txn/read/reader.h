@@ -41,7 +41,8 @@ class Reader {
   /// Errors: as ReadAccount
   Task<absl::Status> CopySettled(LedgerKey key, std::function<void()> copy, Deadline deadline);
   /// Gives an account that was just read from `shard` the spending windows of now.
-  void ShowWindows(const LedgerKey& key, ShardId shard, Account* account);
+  /// Errors: kUnavailable  they need archived lines that have to be fetched first
+  absl::Status ShowWindows(const LedgerKey& key, ShardId shard, Account* account);
   /// See LedgerService::ListAccounts. Each account is read as by `ReadAccount`, at a moment of its own, so sums over the list may catch a
   /// transfer half way.
   Task<absl::StatusOr<AccountPage>> ListAccounts(std::string ledger, std::string prefix, std::string after,
@@ -66,6 +67,9 @@ class Reader {
   /// Behind a barrier: finishes the committed transactions that open accounts with this prefix (accounting.md rule 3).
   Task<absl::Status> SettleOpenings(std::vector<ShardId> shards, LedgerKey prefix, Deadline deadline);
   AccountRead ReadHere(const LedgerKey& key, ShardId shard);
+  bool MayNeedArchive(const LedgerKey& key, ShardId shard);
+  /// Sums the archived lines that the account's spending windows need, so that `ShowWindows` has them.
+  Task<absl::Status> LoadWindows(LedgerKey key, ShardId shard, Deadline deadline);
   /// Of a shard that is hosted here.
   Task<absl::StatusOr<AccountRead>> ReadHosted(AccountQuestion question, ShardId shard, Deadline deadline);
   std::vector<Doubt> DoubtsOn(const LedgerKey& key, ShardId shard);
@@ -122,7 +126,9 @@ class Reader {
   Task<absl::Status> ListElsewhere(ListQuestion question, Deadline deadline, AccountPage* page);
   Task<absl::Status> ListAt(ReplicaId host, ListQuestion question, Deadline deadline, AccountPage* page,
                             std::vector<ShardId>* unanswered);
-  AccountPage MergeShards(const ListQuestion& question);
+  absl::StatusOr<AccountPage> MergeShards(const ListQuestion& question);
+  /// The same, and it fetches what the spending windows need.
+  Task<absl::Status> ReadPage(const ListQuestion* question, Deadline deadline, AccountPage* page);
 
   NodeContext& node_;
   Settler& settler_;

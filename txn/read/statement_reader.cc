@@ -78,7 +78,7 @@ Task<absl::StatusOr<StatementPage>> StatementReader::ReadHere(ShardId shard, Sta
   while (true) {
     if (!node_.Hosts(shard)) co_return MovedAway();
     absl::StatusOr<StatementScan::Progress> progress =
-        node_.machine(shard).StepStatement(*scan, kLinesPerTurn);
+        co_await node_.history().StepStatement(shard, &*scan, kLinesPerTurn, deadline);
     if (!progress.ok()) co_return progress.status();
     if (*progress == StatementScan::Progress::kDone) break;
     if (deadline.Passed(node_.now_us())) co_return TooLate();
@@ -99,6 +99,10 @@ Task<absl::Status> StatementReader::ReadBodies(ShardId shard, const LedgerKey* a
   for (LedgerLine& line : lines) {
     absl::StatusOr<const TransactionView*> body = bodies.Read(line.body_at, line.command);
     if (absl::IsUnavailable(body.status()) || absl::IsDataLoss(body.status())) {
+      // The bodies of a quiet account lie in different blocks of the archive, which can be fetched at the same time.
+      constexpr size_t kBodiesAhead = 16;
+      for (size_t i = page->lines.size(); i < std::min(lines.size(), page->lines.size() + kBodiesAhead); ++i)
+        node_.history().PrefetchEntry(shard, lines[i].body_at);
       absl::Status fetched = co_await bodies.Fetch(line.body_at, deadline);
       if (!fetched.ok()) co_return fetched;
       body = bodies.Read(line.body_at, line.command);

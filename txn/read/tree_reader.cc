@@ -14,6 +14,29 @@ constexpr size_t kLinesPerTurn = 256;  // of the strand
 
 absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
 
+/// Completes `read`, which has its leaf if the request names a transfer.
+absl::StatusOr<TreeRead> Prove(ShardMachine& machine, const TreeRequest& request, TreeRead read) {
+  const bool of_transfer = !request.debit_account.id.empty();
+  const merkle::Subtrees subtrees = [&machine](uint32_t level, uint64_t number) {
+    return machine.tree().Subtree(level, number);
+  };
+  read.tree.size = machine.tree().size();
+  read.index = machine.applied();
+  read.at = machine.clock();
+  absl::StatusOr<Digest> root = merkle::Root(subtrees, read.tree.size);
+  if (!root.ok()) return root.status();
+  read.tree.root = *root;
+  if (!of_transfer && request.from == 0) return read;
+  const uint64_t to = request.to == 0 ? read.tree.size : request.to;
+  if (!of_transfer && (request.from > to || to > read.tree.size))
+    return absl::OutOfRangeError(absl::StrCat("the tree has ", read.tree.size, " transfers"));
+  absl::StatusOr<merkle::Path> path = of_transfer ? merkle::InclusionPath(subtrees, read.leaf, read.tree.size)
+                                                  : merkle::ConsistencyPath(subtrees, request.from, to);
+  if (!path.ok()) return path.status();
+  read.path = *std::move(path);
+  return read;
+}
+
 }  // namespace
 
 Task<absl::StatusOr<TreeRead>> TreeReader::ReadHere(TreeRequest request, Deadline deadline) {
@@ -29,25 +52,9 @@ Task<absl::StatusOr<TreeRead>> TreeReader::ReadHere(TreeRequest request, Deadlin
     if (!barrier.ok()) co_return barrier.status();
   }
   if (!node_.Hosts(request.shard)) co_return MovedAway();
-  ShardMachine& machine = node_.machine(request.shard);
-  const merkle::Subtrees subtrees = [&machine](uint32_t level, uint64_t number) {
-    return machine.tree().Subtree(level, number);
-  };
-  read.tree.size = machine.tree().size();
-  read.index = machine.applied();
-  read.at = machine.clock();
-  absl::StatusOr<Digest> root = merkle::Root(subtrees, read.tree.size);
-  if (!root.ok()) co_return root.status();
-  read.tree.root = *root;
-  if (!of_transfer && request.from == 0) co_return read;
-  const uint64_t to = request.to == 0 ? read.tree.size : request.to;
-  if (!of_transfer && (request.from > to || to > read.tree.size))
-    co_return absl::OutOfRangeError(absl::StrCat("the tree has ", read.tree.size, " transfers"));
-  absl::StatusOr<merkle::Path> path = of_transfer ? merkle::InclusionPath(subtrees, read.leaf, read.tree.size)
-                                                  : merkle::ConsistencyPath(subtrees, request.from, to);
-  if (!path.ok()) co_return path.status();
-  read.path = *std::move(path);
-  co_return read;
+  const auto prove = [&] { return Prove(node_.machine(request.shard), request, read); };
+  absl::StatusOr<TreeRead> proven = co_await node_.history().Read(request.shard, deadline, prove);
+  co_return proven;
 }
 
 Task<absl::StatusOr<uint64_t>> TreeReader::FindLeaf(TreeRequest request, Deadline deadline) {
@@ -64,7 +71,7 @@ Task<absl::StatusOr<uint64_t>> TreeReader::FindLeaf(TreeRequest request, Deadlin
   if (!scan.has_value()) co_return absl::NotFoundError("no such account");
   for (;;) {
     absl::StatusOr<StatementScan::Progress> progress =
-        node_.machine(request.shard).StepStatement(*scan, kLinesPerTurn);
+        co_await node_.history().StepStatement(request.shard, &*scan, kLinesPerTurn, deadline);
     if (!progress.ok()) co_return progress.status();
     if (*progress == StatementScan::Progress::kDone) break;
     if (deadline.Passed(node_.now_us()))
@@ -78,7 +85,9 @@ Task<absl::StatusOr<uint64_t>> TreeReader::FindLeaf(TreeRequest request, Deadlin
   });
   if (line == scan->lines().end())
     co_return absl::UnavailableError("this replica has not finished applying the transfer yet");
-  co_return node_.machine(request.shard).LeafOf(*line);
+  const auto find = [&] { return node_.machine(request.shard).LeafOf(*line); };
+  absl::StatusOr<uint64_t> leaf = co_await node_.history().Read(request.shard, deadline, find);
+  co_return leaf;
 }
 
 }  // namespace paxledger

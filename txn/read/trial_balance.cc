@@ -156,7 +156,7 @@ Task<absl::StatusOr<Totals>> TrialBalancer::LastTotals(ShardId shard, StatementS
   for (;;) {
     if (!node_.Hosts(shard)) co_return MovedAway();
     absl::StatusOr<StatementScan::Progress> progress =
-        node_.machine(shard).StepStatement(scan, kLinesPerTurn);
+        co_await node_.history().StepStatement(shard, &scan, kLinesPerTurn, deadline);
     if (!progress.ok()) co_return progress.status();
     if (*progress == StatementScan::Progress::kDone) break;
     if (deadline.Passed(node_.now_us()))

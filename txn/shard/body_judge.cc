@@ -67,6 +67,20 @@ bool BodyJudge::Kept(const CachedAccount& account) const {
   return exact || account.account.gate_until > at_ || state_.fences.On(account.key).BlockWrites(at_);
 }
 
+bool BodyJudge::LacksLineSums() const {
+  if (state_.archive.archived_through() == LogIndex{}) return false;
+  bool lacks = false;
+  for (const TransferAt& at : located_) {
+    for (const Side side : {Side::kDebit, Side::kCredit}) {
+      const CachedAccount* account = at.On(side).account;
+      if (account == nullptr || !account->account.spec.extras->spending.any()) continue;
+      // It goes on, so that all missing sums become wanted at once.
+      if (SpendingSide(account->account) == side && !CanCountWindows(state_, *account, at_)) lacks = true;
+    }
+  }
+  return lacks;
+}
+
 Verdict BodyJudge::Judge(const CommandView& command, LogTime at) {
   at_ = at;
   Verdict verdict;
@@ -74,6 +88,10 @@ Verdict BodyJudge::Judge(const CommandView& command, LogTime at) {
   if (command.expansion != 0 && !JudgeGuards(command, &verdict)) return verdict;
   if (lacks_account_ && !FindOpenings(command, &verdict)) return verdict;
   verdict.expansion = command.expansion;
+  if (!command.decline.any() && LacksLineSums()) {
+    verdict.Block(nullptr);
+    return verdict;
+  }
   if (command.decline.any()) {
     Refuse(command, command.decline.transfer, command.decline.reason, &verdict);
     const Derivation& derived = *command.body.derived;

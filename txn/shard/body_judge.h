@@ -92,6 +92,8 @@ class BodyJudge {
 
   SideAt LocateSide(std::string_view ledger, std::string_view account);
   bool Here(const SideAt& side) const { return side.shard == state_.shard; }
+  /// A spending window of the body needs a sum over archived lines that the log does not have.
+  bool LacksLineSums() const;
   bool Kept(const CachedAccount& account) const;
   Judgement JudgeConditions(size_t transfer, Verdict* verdict);
   void JudgeTransfers(const CommandView& command, Verdict* verdict);

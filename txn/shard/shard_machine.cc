@@ -87,8 +87,10 @@ class ShardMachine::State {
         shard(options, engine_port),
         applier(shard, observer_port),
         checkpoints(shard, engine_port, options.checkpoint_commands, options.memory.get()),
-        read_ahead(shard, engine_port, std::clamp<size_t>(options.cached_accounts_max, 1, kReadAheadMin)) {
+        read_ahead(shard, engine_port, std::clamp<size_t>(options.cached_accounts_max, 1, kReadAheadMin)),
+        keeps_events_(options.events_kept_min == limits::kEventsKeptMin) {
     shard.outbox.set_owed_max(options.events_owed_max);
+    shard.outbox.set_permanent(keeps_events_);
   }
 
   void Apply(LogIndex index, const Envelope& entry, const Digest& value_digest);
@@ -107,6 +109,9 @@ class ShardMachine::State {
   /// Decodes into `decoded`; returns how many. What cannot be decoded counts as nothing.
   size_t Decode(const Envelope& entry);
   LogTime Timestamp(const Envelope& entry, size_t commands) const;
+  void ApplyArchiveCommands(LogIndex index, const Envelope& entry);
+
+  bool keeps_events_;
 };
 
 size_t ShardMachine::State::Decode(const Envelope& entry) {
@@ -128,6 +133,19 @@ LogTime ShardMachine::State::Timestamp(const Envelope& entry, size_t commands) c
   return LogTime{at};
 }
 
+void ShardMachine::State::ApplyArchiveCommands(LogIndex index, const Envelope& entry) {
+  for (const Command& command : entry.commands) {
+    if (command.machine != MachineId::kArchive) continue;
+    const std::optional<ArchiveCommand> archived = DecodeArchiveCommand(command.bytes);
+    if (!archived.has_value()) continue;
+    if (const auto* segment = std::get_if<SegmentRecord>(&*archived)) {
+      shard.archive.Record(*segment, index);
+    } else if (shard.archive.archived_through() != LogIndex{}) {
+      shard.line_sums.Record(std::get<std::vector<LineSum>>(*archived));
+    }
+  }
+}
+
 void ShardMachine::State::Apply(LogIndex index, const Envelope& entry, const Digest& value_digest) {
   Check(index == Next(shard.applied), "entries are applied in order, each once");
   size_t commands = Decode(entry);
@@ -140,6 +158,8 @@ void ShardMachine::State::Apply(LogIndex index, const Envelope& entry, const Dig
     applier.Apply(decoded[i], index, at);
   }
   applier.EndEntry(shard.clock, at);
+  if (entry.level >= kLevelOfArchive) ApplyArchiveCommands(index, entry);
+  shard.outbox.set_permanent(keeps_events_ && entry.level >= kLevelOfArchive);
   shard.statements.EndEntry(index, shard.tree.size());
   if (shard.outbox.EndEntry(index)) shard.outbox.NoteTime(index, at, ClosedAt(shard, at, {}));
   shard.accounts.EndEntry();
@@ -164,7 +184,11 @@ ShardMachine::~ShardMachine() = default;
 
 absl::Status ShardMachine::Recover() {
   absl::Status status = state_->checkpoints.Recover();
-  if (!status.ok()) return status;
+  if (!status.ok()) {
+    // What was read before the damage must not look like a state.
+    state_ = std::make_unique<State>(options_, state_->engine, state_->observer);
+    return status;
+  }
   state_->ring.Add(state_->Digests());
   ShardState& shard = state_->shard;
   if (shard.outbox.lacks_times()) shard.outbox.NoteTime(shard.applied, shard.clock, OutboxClosedUntil({}));
@@ -206,6 +230,14 @@ bool ShardMachine::ContinueConversion() {
   return true;
 }
 
+bool ShardMachine::converted() const { return state_->checkpoints.converted(); }
+LogIndex ShardMachine::checkpointed() const { return state_->checkpoints.durable(); }
+ArchiveCatalog& ShardMachine::archive() { return state_->shard.archive; }
+LineSums& ShardMachine::line_sums() { return state_->shard.line_sums; }
+absl::StatusOr<LineSum> ShardMachine::SumLines(const LineRange& range) {
+  return paxledger::SumLines(state_->shard, range);
+}
+
 Digest ShardMachine::journal() const { return state_->shard.journal; }
 
 absl::StatusOr<CheckpointMark> ShardMachine::CheckpointIn(EngineSnapshot& rows) const {
@@ -224,10 +256,10 @@ FenceTable::Fences ShardMachine::FencesOn(const LedgerKey& account) const {
   return state_->shard.fences.On(Key(account));
 }
 
-SpendingWindows ShardMachine::WindowsOf(const LedgerKey& account, LogTime at) {
+absl::StatusOr<SpendingWindows> ShardMachine::WindowsOf(const LedgerKey& account, LogTime at) {
   const CachedAccount* found = state_->shard.accounts.Find(Key(account));
   Check(found != nullptr, "windows are asked of an account that exists");
-  return CurrentWindows(state_->shard, *found, at);
+  return ReadWindows(state_->shard, *found, at);
 }
 
 const Account* ShardMachine::FindAccount(const LedgerKey& key) {

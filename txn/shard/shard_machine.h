@@ -17,6 +17,8 @@
 #include "ledger/posting.h"
 #include "replication/core/state_machine.h"
 #include "replication/store/engine.h"
+#include "txn/shard/archive/archive_catalog.h"
+#include "txn/shard/archive/line_sums.h"
 #include "txn/shard/command.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/state/entry_row.h"
@@ -70,8 +72,10 @@ struct ShardMachineOptions {
   uint32_t checkpoint_commands = 16384;           // commands between two checkpoints
   size_t cached_accounts_max = 50'000;            // clean accounts kept in memory, where there is no `memory`
   std::shared_ptr<StateMemory> memory = nullptr;  // of all shards of the node
+  /// From format level 12, events are trimmed only if a test has changed this.
   uint64_t events_kept_min = limits::kEventsKeptMin;
   uint64_t events_owed_max = Outbox::kOwedMax;
+  SegmentSource* segments = nullptr;  // null: pruned history is unavailable
 };
 
 /// A try in doubt: not yet finished here.
@@ -122,6 +126,16 @@ class ShardMachine : public StateMachine {
   /// Whether rows from before format level 11 still have to move. If so, it goes on moving them, even if no entry is applied.
   bool ContinueConversion();
 
+  /// All history is in the layout of format level 11, which a checkpoint after an entry of that level begins.
+  bool converted() const;
+  /// The index of the newest durable checkpoint.
+  LogIndex checkpointed() const;
+  /// Both are replaced when `generation` changes. A read of history that the catalog calls pruned may fail with kUnavailable; see
+  /// HistoryReader.
+  ArchiveCatalog& archive();
+  LineSums& line_sums();
+  absl::StatusOr<LineSum> SumLines(const LineRange& range);
+
   /// `FindVote` will be called soon for this id.
   void PrefetchId(const LedgerKey& id);
 
@@ -130,7 +144,7 @@ class ShardMachine : public StateMachine {
   LogTime strict_since() const;
   FenceTable::Fences FencesOn(const LedgerKey& account) const;
   /// The spending windows that a payment from the account would meet at `at`. The account exists, and has limits.
-  SpendingWindows WindowsOf(const LedgerKey& account, LogTime at);
+  absl::StatusOr<SpendingWindows> WindowsOf(const LedgerKey& account, LogTime at);
   /// nullptr: no such account. The pointer is good until the next call.
   const Account* FindAccount(const LedgerKey& key);
   /// Reservations in doubt on the account, oldest first.

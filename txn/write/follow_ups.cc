@@ -121,6 +121,7 @@ Task<absl::StatusOr<RefundDating>> FollowUps::ReadDating(FollowUpRequest request
     if (!IsPendingRefund(refund) || dating.payments.contains(refund.extras->payment)) continue;
     const LedgerKey key{original.ledger, std::string(TransactionPart(refund.extras->payment))};
     const absl::StatusOr<TransferRead> read = co_await reader_.Read(key, {}, deadline);
+    if (IsArchiveUnavailable(read.status())) co_return read.status();
     if (!read.ok() || read->result.state != TransactionState::kCommitted)
       co_return absl::UnavailableError("the payment of the pending refund could not be read");
     for (const Transfer& payment : read->transaction.transfers)

@@ -99,6 +99,7 @@ Task<std::vector<Transaction>> Planner::Payments(ShardId shard) {
     if (spent != work.spent.end() && spent->second >= number) continue;
     if (payments.size() % kPlansPerTurn == kPlansPerTurn - 1) co_await LetOthersRun(*node_.ports().executor);
     const absl::Status fetched = co_await FetchBodies(node_, shard, key, Deadline{node_.now_us() + kPayUs});
+    if (IsArchiveUnavailable(fetched) && node_.Hosts(shard)) continue;  // newer ones may not need the archive
     if (!fetched.ok() || !node_.Hosts(shard) || payments.size() == kPlansAtOnce) break;
     for (const TransactionRecord& record : node_.machine(shard).FindTransaction(key)) {
       if (!record.decision.has_value() || record.decision->kind != DecisionKind::kCommitted) continue;

@@ -86,7 +86,7 @@ Task<absl::StatusOr<TransferRead>> TransactionReader::Read(LedgerKey key, std::s
   if (absl::IsUnavailable(read.status()) || absl::IsDataLoss(read.status())) {
     // Perhaps its body is in an entry that cannot be read here: peers have it.
     absl::Status fetched = co_await FetchBodies(node_, home, key, deadline);
-    if (!fetched.ok()) co_return read;
+    if (!fetched.ok()) co_return IsArchiveUnavailable(read.status()) ? fetched : read;
     read = co_await ReadHere(std::move(key), std::move(token), deadline);
   }
   if (!read.ok()) co_return read;

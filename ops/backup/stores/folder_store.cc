@@ -4,6 +4,7 @@
 #include <cerrno>
 #include <filesystem>
 #include <fstream>
+#include <random>
 #include <system_error>
 #include <utility>
 
@@ -43,7 +44,15 @@ absl::Status FolderStore::Put(const std::string& name, std::string_view bytes) {
     if (fs::is_directory(folder, ignored)) continue;
     if (absl::Status made = MakeFolder(folder, kFolderMode); !made.ok()) return Later(made);
   }
-  if (absl::Status written = ReplaceFile(path, bytes, kFileMode); !written.ok()) return Later(written);
+  // Two nodes may store the same object at once, so each writes a file of its own first.
+  const std::string draft = absl::StrCat(path, ".", std::random_device()(), kUnfinished);
+  absl::Status written = WriteSynced(draft, bytes, kFileMode);
+  if (written.ok()) written = MoveFile(draft, path);
+  if (!written.ok()) {
+    std::error_code ignored;
+    fs::remove(draft, ignored);
+    return Later(written);
+  }
   const absl::StatusOr<std::string> read = ReadTextFile(path);
   if (!read.ok()) return Later(read.status());
   return *read == bytes ? absl::OkStatus()
@@ -80,6 +89,10 @@ absl::StatusOr<std::string> FolderStore::Get(const std::string& name) {
 }
 
 absl::StatusOr<std::string> FolderStore::GetStart(const std::string& name, size_t bytes) {
+  return GetRange(name, 0, bytes);
+}
+
+absl::StatusOr<std::string> FolderStore::GetRange(const std::string& name, uint64_t offset, size_t bytes) {
   const std::string path = absl::StrCat(path_, "/", name);
   std::string start(bytes, '\0');
   std::ifstream file(path, std::ios::binary);
@@ -87,6 +100,7 @@ absl::StatusOr<std::string> FolderStore::GetStart(const std::string& name, size_
     const std::error_code error(errno, std::generic_category());
     return error == std::errc::no_such_file_or_directory ? Missing(path) : Failed("read", path, error);
   }
+  file.seekg(static_cast<std::streamoff>(offset));
   file.read(start.data(), static_cast<std::streamsize>(bytes));
   if (file.bad()) return absl::UnavailableError(absl::StrCat(path, " cannot be read"));
   start.resize(static_cast<size_t>(file.gcount()));

@@ -16,6 +16,7 @@ class FolderStore : public Store {
   absl::Status Put(const std::string& name, std::string_view bytes) override;
   absl::StatusOr<std::string> Get(const std::string& name) override;
   absl::StatusOr<std::string> GetStart(const std::string& name, size_t bytes) override;
+  absl::StatusOr<std::string> GetRange(const std::string& name, uint64_t offset, size_t bytes) override;
   absl::StatusOr<std::vector<StoredObject>> List(const std::string& prefix) override;
   absl::Status Remove(const std::string& name) override;
   absl::StatusOr<FolderListing> ListFolder(const std::string& folder, size_t objects_max) override;

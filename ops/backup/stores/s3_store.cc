@@ -229,6 +229,13 @@ absl::StatusOr<std::string> S3Store::GetStart(const std::string& name, size_t by
   return Download(name, absl::StrCat("0-", bytes - 1));
 }
 
+absl::StatusOr<std::string> S3Store::GetRange(const std::string& name, uint64_t offset, size_t bytes) {
+  absl::StatusOr<std::string> part = Download(name, absl::StrCat(offset, "-", offset + bytes - 1));
+  // A server may ignore the range, and send the whole object.
+  if (part.ok() && part->size() > bytes) return part->substr(std::min<size_t>(offset, part->size()), bytes);
+  return part;
+}
+
 absl::Status S3Store::Remove(const std::string& name) {
   if (clock_.MonotonicMicros() < next_delete_us_)
     return absl::PermissionDeniedError("the store does not allow deleting");

@@ -27,7 +27,7 @@ struct S3Options {
   CredentialCache::Source credentials;
 };
 
-/// A bucket of an object store that speaks S3. Not for nodes: it is there for the programs that an operator starts.
+/// A bucket of an object store that speaks S3. Its calls block, so a node uses it only on worker threads.
 ///
 /// It never overwrites an object, and retries transient errors with backoff. In a bucket with versioning, a
 /// listing shows the first version of each name, even behind a delete marker or a later upload. `Get` reads
@@ -42,6 +42,7 @@ class S3Store : public Store {
   absl::Status Put(const std::string& name, std::string_view bytes) override;
   absl::StatusOr<std::string> Get(const std::string& name) override;
   absl::StatusOr<std::string> GetStart(const std::string& name, size_t bytes) override;
+  absl::StatusOr<std::string> GetRange(const std::string& name, uint64_t offset, size_t bytes) override;
   absl::StatusOr<std::vector<StoredObject>> List(const std::string& prefix) override;
   absl::Status Remove(const std::string& name) override;
   absl::StatusOr<FolderListing> ListFolder(const std::string& folder, size_t objects_max) override;

@@ -6,6 +6,12 @@
 
 namespace paxledger::backup {
 
+absl::StatusOr<std::string> Store::GetRange(const std::string& name, uint64_t offset, size_t bytes) {
+  absl::StatusOr<std::string> start = GetStart(name, offset + bytes);
+  if (start.ok()) start->erase(0, offset);
+  return start;
+}
+
 absl::StatusOr<FolderListing> Store::ListFolder(const std::string& folder, size_t objects_max) {
   absl::StatusOr<std::vector<StoredObject>> objects = List(folder);
   if (!objects.ok()) return objects.status();

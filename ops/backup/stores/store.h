@@ -25,7 +25,7 @@ struct FolderListing {
 
 inline constexpr size_t kAllObjects = SIZE_MAX;
 
-/// Where backups are kept: objects with names such as "a/b/c", each whole or not there.
+/// Where backups and the archive are kept: objects with names such as "a/b/c", each whole or not there.
 /// Threads: one.
 /// Errors:  kUnavailable, kDeadlineExceeded  it does not answer, or has no room: it may do so later
 ///          kPermissionDenied                it does not let us; a person has to mend that
@@ -40,6 +40,9 @@ class Store {
   [[nodiscard]] virtual absl::StatusOr<std::string> Get(const std::string& name) = 0;
   /// Its first bytes, `bytes` of them where it has so many.
   [[nodiscard]] virtual absl::StatusOr<std::string> GetStart(const std::string& name, size_t bytes) = 0;
+  /// `bytes` of its bytes, at least 1, from `offset` on. Fewer if it ends earlier.
+  [[nodiscard]] virtual absl::StatusOr<std::string> GetRange(const std::string& name, uint64_t offset,
+                                                             size_t bytes);
   /// What has a name that begins so, sorted by name.
   [[nodiscard]] virtual absl::StatusOr<std::vector<StoredObject>> List(const std::string& prefix) = 0;
   /// Fine where there is none.

@@ -10,6 +10,7 @@ namespace paxledger {
 namespace {
 
 constexpr double kYearS = 31'557'600;
+constexpr double kDayS = 86'400;
 constexpr double kTb = 1e12;
 constexpr double kGib = 1 << 30;
 constexpr double kCpuUsed = 0.6;
@@ -34,7 +35,10 @@ Capacity PlanCapacity(const Demand& demand, const UnitCosts& costs, const Offer&
   const double cpu_us =
       demand.peak * (demand.transfers * transfer_us + demand.reads * its_part * costs.single_cpu_us);
   const double node_us = offer.cores * kCpuUsed * 1e6;
-  const double disk_tb = (kept * costs.disk_bytes + demand.accounts * costs.account_bytes) / kDiskUsed / kTb;
+  const double local =
+      demand.archive ? std::min(kept, demand.transfers * demand.keep_local_days * kDayS) : kept;
+  const double history_bytes = local * costs.disk_bytes + (kept - local) * costs.archived_disk_bytes;
+  const double disk_tb = (history_bytes + demand.accounts * costs.account_bytes) / kDiskUsed / kTb;
   const double memory_gib =
       std::max(demand.accounts * costs.account_bytes / kAccountsShare, kept * kFilterBytes / kFiltersShare) /
       kGib;
@@ -54,6 +58,7 @@ Capacity PlanCapacity(const Demand& demand, const UnitCosts& costs, const Offer&
   plan.disk_tb_per_node = disk_tb / per_data_centre;
   plan.memory_gib_per_node = std::max(memory_gib / per_data_centre, kMemoryGibMin);
   plan.backup_tb = kept * costs.backup_bytes / kTb;
+  plan.archive_tb = demand.archive ? kept * costs.archive_bytes / kTb : 0;
   // An entry goes to each other replica, and each vote too: batches are mostly entries, single transfers mostly votes.
   const double others = (demand.data_centres - 1) / 2;
   plan.wire_bytes_per_second =
@@ -63,7 +68,7 @@ Capacity PlanCapacity(const Demand& demand, const UnitCosts& costs, const Offer&
   plan.ledger_accounts_max = demand.accounts / needed;
   plan.price =
       static_cast<double>(plan.nodes) * (offer.node_price + plan.disk_tb_per_node * offer.disk_tb_price) +
-      plan.backup_tb * offer.backup_tb_price +
+      (plan.backup_tb + plan.archive_tb) * offer.backup_tb_price +
       plan.wire_bytes_per_second * kYearS / 12 / kTb * offer.wire_tb_price;
   return plan;
 }

@@ -14,13 +14,17 @@ struct Demand {
   double accounts = 1e6;
   double years = 10;
   double data_centres = 3;
+  bool archive = false;
+  double keep_local_days = 30;
 };
 
 /// Of one transfer in a ledger that stays together, at three data centres. The defaults are measured: docs/operating/sizing.md, "Capacity".
 struct UnitCosts {
   double single_cpu_us = 164;  // of all nodes together; a read is taken to cost as much
   double batched_cpu_us = 34;
-  double disk_bytes = 205;  // of one node
+  double disk_bytes = 205;          // of one node
+  double archived_disk_bytes = 48;  // what stays on a node
+  double archive_bytes = 110;
   double backup_bytes = 78;
   double single_wire_bytes = 1345;  // between data centres
   double batched_wire_bytes = 155;
@@ -48,6 +52,7 @@ struct Capacity {
   double disk_tb_per_node = 0;
   double memory_gib_per_node = 0;
   double backup_tb = 0;
+  double archive_tb = 0;
   double wire_bytes_per_second = 0;
   // What one node holds of such a demand, and so one ledger that stays together.
   double ledger_transfers_max = 0;  // a second, in the mean

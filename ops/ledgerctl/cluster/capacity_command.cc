@@ -19,11 +19,12 @@ constexpr char kHelp[] = R"(Estimate the nodes, disks, memory and cost for a loa
 Usage: ledgerctl capacity --transfers N [flags]
 
 The estimate is for the end of the period that --years sets. The command works offline.
-The default costs of a transfer were measured on a small machine. Measure your own with ops/bench/compare and ops/bench/growth.
+The default costs of a transfer were measured on a small machine. Measure your own with compare, growth and archive in ops/bench.
 The default prices are placeholders: give your own, all in one currency. See docs/operating/sizing.md.
 
 Examples:
   ledgerctl capacity --transfers 500 --years 7
+  ledgerctl capacity --transfers 500 --archive --keep-local-days 90
 )";
 constexpr char kExitCodes[] = R"(
 Exit codes:
@@ -48,6 +49,8 @@ std::vector<Input> InputsOf(Demand& demand, UnitCosts& costs, Offer& offer) {
       {"accounts", &demand.accounts, 1, 1e12, "the number of accounts in all ledgers"},
       {"years", &demand.years, 0.001, 100, "the years of history to store"},
       {"data-centres", &demand.data_centres, 3, 7, "the number of data centres; each stores all data"},
+      {"keep-local-days", &demand.keep_local_days, 0, 36500,
+       "with --archive, the days for which history stays on the nodes"},
       {"cores", &offer.cores, 0.1, 4,
        "the cores that a node keeps busy; few, because its shards share one thread"},
       {"memory-gib", &offer.memory_gib, 2, 1e5, "the most memory of a node, in GiB"},
@@ -57,11 +60,14 @@ std::vector<Input> InputsOf(Demand& demand, UnitCosts& costs, Offer& offer) {
       {"batched-cpu-us", &costs.batched_cpu_us, 1, 1e6, "CPU microseconds for a transfer in a batch"},
       {"disk-bytes", &costs.disk_bytes, 1, 1e6,
        "bytes per transfer on one node; references and metadata add to it"},
+      {"archived-disk-bytes", &costs.archived_disk_bytes, 1, 1e6,
+       "bytes per archived transfer that stay on one node"},
+      {"archive-bytes", &costs.archive_bytes, 0, 1e6, "bytes per transfer in the archive"},
       {"backup-bytes", &costs.backup_bytes, 0, 1e6, "bytes per transfer in the backup"},
       {"account-bytes", &costs.account_bytes, 1, 1e6, "bytes of memory per account"},
       {"node-price", &offer.node_price, 0, 1e9, "the monthly price of a node, without its disk"},
       {"disk-price", &offer.disk_tb_price, 0, 1e9, "the monthly price of a TB of disk"},
-      {"backup-price", &offer.backup_tb_price, 0, 1e9, "the monthly price of a TB of backup"},
+      {"backup-price", &offer.backup_tb_price, 0, 1e9, "the monthly price of a TB of backup or archive"},
       {"traffic-price", &offer.wire_tb_price, 0, 1e9, "the price of a TB of traffic between data centres"}};
 }
 
@@ -81,6 +87,7 @@ void Write(const Capacity& plan, const Arguments& arguments) {
                                                    {"disk_tb_per_node", plan.disk_tb_per_node},
                                                    {"memory_gib_per_node", plan.memory_gib_per_node},
                                                    {"backup_tb", plan.backup_tb},
+                                                   {"archive_tb", plan.archive_tb},
                                                    {"traffic_bytes_per_second", plan.wire_bytes_per_second},
                                                    {"ledger_transfers_max", plan.ledger_transfers_max},
                                                    {"ledger_accounts_max", plan.ledger_accounts_max},
@@ -94,6 +101,7 @@ void Write(const Capacity& plan, const Arguments& arguments) {
   table.Add({"disk per node, TB", Rounded(plan.disk_tb_per_node)});
   table.Add({"memory per node, GiB", Rounded(plan.memory_gib_per_node)});
   table.Add({"backup, TB", Rounded(plan.backup_tb)});
+  if (plan.archive_tb > 0) table.Add({"archive, TB", Rounded(plan.archive_tb)});
   table.Add({"traffic between data centres, Mbit/s", Rounded(plan.wire_bytes_per_second * 8 / 1e6)});
   table.Add({"price per month", Rounded(plan.price)});
   WriteTable(table);
@@ -119,6 +127,9 @@ ExitCode Run(const Arguments& arguments) {
   }
   if (demand.data_centres != std::floor(demand.data_centres))
     return wrong("--data-centres must be a whole number");
+  demand.archive = arguments.Given("archive");
+  if (arguments.Given("keep-local-days") && !demand.archive)
+    return wrong("--keep-local-days needs --archive");
   Write(PlanCapacity(demand, costs, offer), arguments);
   return ExitCode::kOk;
 }
@@ -134,7 +145,8 @@ CliCommand CapacityCommand() {
   for (const Input& input : InputsOf(demand, costs, offer))
     flags.push_back(
         {input.flag, "N", *defaults.insert(absl::StrFormat("%.0f", *input.value)).first, input.help});
-  flags.insert(flags.end(), {{"json", "", "", "print JSON instead of text"},
+  flags.insert(flags.end(), {{"archive", "", "", "plan with an archive, to which old history moves"},
+                             {"json", "", "", "print JSON instead of text"},
                              {"help", "", "", "show the help of a command"}});
   return {kName, kHelp, flags, kExitCodes, {{"", kEveryFlag, Run}}};
 }

@@ -5,6 +5,7 @@ import dataclasses
 import json
 import os
 import sys
+import tempfile
 import threading
 from collections.abc import Iterator
 
@@ -15,6 +16,7 @@ from protocol import Json
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "integration"))
 import cluster  # type: ignore  # noqa: E402
+from archive_setup import archive_config, keep_local  # type: ignore  # noqa: E402
 
 SHARDS = 4
 
@@ -25,6 +27,7 @@ class Options:
     old_release: bool = False  # Tolerate the absence of the fields and routes of format level 7.
     check_contract: bool = False
     patience_seconds: float = 60  # The deadline for what the cluster does asynchronously.
+    archive: bool = False  # History leaves the nodes within a second, at moments that no seed determines.
 
 
 class Deployment:
@@ -45,6 +48,9 @@ class Deployment:
 
     def _connect(self, node: int) -> Connection:
         return Connection(self._nodes.https[self._nodes.names[node]], self._nodes.tls, cluster.KEY)
+
+    def archive_reads(self) -> int:
+        return int(sum(self._nodes.metric(name, "paxledger_archive_reads_total") for name in self._nodes.names)) if self.options.archive else 0
 
     def audit(self) -> Json | str:
         """Audits the whole journal. Returns the report if it passed, else what is wrong."""
@@ -70,7 +76,11 @@ def deploy(options: Options) -> Iterator[Deployment]:
     # Without frequent checkpoints, every replay, refund and statement would be served from memory.
     storage = {} if options.old_release else {"checkpoint_commands_for_tests": 32}
     config = {"webhooks": {"loopback_for_tests": True}, **storage}
-    with cluster.Cluster(shards=SHARDS, extra_config=config) as nodes, contextlib.closing(Receiver()) as receiver:
-        nodes.start()
-        nodes.wait_ready()
-        yield Deployment(nodes, receiver, options)
+    with tempfile.TemporaryDirectory() as folder:
+        config |= archive_config(folder, delay_ms_for_tests=50) if options.archive else {}
+        with cluster.Cluster(shards=SHARDS, extra_config=config) as nodes, contextlib.closing(Receiver()) as receiver:
+            nodes.start()
+            nodes.wait_ready()
+            if options.archive:
+                keep_local(nodes, 0)
+            yield Deployment(nodes, receiver, options)

@@ -31,6 +31,7 @@ class Summary:
     seeds: int = 0
     failed_seeds: int = 0
     requests: int = 0
+    archive_reads: int = 0
     failures: dict[str, Failure] = dataclasses.field(default_factory=dict)  # By kind.
     audit_findings: list[str] = dataclasses.field(default_factory=list)
     declines: set[str] = dataclasses.field(default_factory=set)  # The codes that occurred.
@@ -53,6 +54,7 @@ def run_seeds(options: Options, seeds: Sequence[int], jobs: int, keep_going: boo
     while waiting:
         with deploy(options) as deployment:
             results = _run_on(deployment, waiting[:SEEDS_PER_CLUSTER], jobs, keep_going)
+            summary.archive_reads += deployment.archive_reads()
             report = deployment.audit()
         # The model cannot predict the audit of an outdated history, so its seed moves to the next cluster. One that failed stays failed.
         postponed = [result.seed for result in results if not result.differences and result.is_outdated(wall_clock())]

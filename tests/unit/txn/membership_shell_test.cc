@@ -237,6 +237,7 @@ TEST(Membership, StatementsAndEventsMoveWithTheirShard) {
 /// So that whoever joins takes snapshots.
 CatchUpOptions SmallCatchUp() {
   CatchUpOptions options;
+  options.entries_patience_us = 0;
   options.snapshot_behind_entries = 8;
   options.snapshot_empty_entries = 4;
   options.part_bytes = 300;

@@ -383,6 +383,7 @@ TEST(NodeMessages, TheBytesOfTheOtherRequestsStayAsTheyAre) {
   ask(TrialBalanceQuestion{shard, "main", LogTime{4}, true, true});
   ask(AuditPageRequest{AuditPageRequest::Part::kAccounts, shard, LogIndex{3}, "after", 7});
   ask(PostedQuestion{shard, LogIndex{3}});
+  ask(SegmentQuestion{shard, "record"});
   ask(TreeRequest{shard, 3, 4, {}, {}});
   ask(RulesQuestion{shard, "main", LedgerRules{}});
   ask(DaysQuestion{shard, "main", Date{3}, Date{4}, LogTime{5}, {"alice"}});
@@ -415,6 +416,7 @@ TEST(NodeMessages, TheBytesOfTheOtherResponsesStayAsTheyAre) {
   say(TrialBalance{LogTime{3}, {sums}});
   say(AuditPage{"page"});
   say(PostedAnswer{"row"});
+  say(SegmentAnswer{"defect"});
   say(TreeRead{});
   say(KeptRules{LedgerRules{}, LogTime{3}});
   say(DaysAnswer{2, LogTime{3}, {{"alice", "USD/2", Side::kCredit, {4, 5}, {6, 7}}}, {sums}});

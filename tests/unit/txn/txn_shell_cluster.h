@@ -75,7 +75,7 @@ class ShellCluster {
     return condition();
   }
   /// Of nodes that are started from now on.
-  CatchUpOptions catch_up;
+  CatchUpOptions catch_up{.entries_patience_us = 0};  // so that a few entries lead to a snapshot
   /// Whether machines remember the last write to their disks, from the next start of a node on.
   bool machines_remember = false;
   void ForgetDisk(uint32_t id) { machines_[id].memory.Forget(); }

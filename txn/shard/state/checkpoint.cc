@@ -130,12 +130,17 @@ absl::Status Checkpoints::Recover() {
   const absl::StatusOr<CheckpointHead> decoded = DecodeHead(**head, &next_sequence);
   if (!decoded.ok()) return decoded.status();
   written_ = true;
+  durable_ = state_.applied;
   const std::optional<HistoryLayout>& layout = decoded->layout;
   absl::Status ids = layout.has_value() ? state_.ids.Recover(*layout) : state_.ids.Recover(state_.applied);
   if (!ids.ok()) return ids;
   if (layout.has_value())
     history_ =
         std::make_unique<HistoryWriter>(state_, engine_, memory_, commands_between_, layout->conversion);
+  if (absl::Status status = state_.archive.Recover(engine_); !status.ok()) return status;
+  if (state_.archive.archived_through() != LogIndex{}) {
+    if (absl::Status status = state_.line_sums.Recover(engine_); !status.ok()) return status;
+  }
   if (absl::Status status = state_.outbox.Recover(); !status.ok()) return status;
   if (absl::Status status = state_.tree.Recover(); !status.ok()) return status;
   if (absl::Status status = state_.accounts.Recover(); !status.ok()) return status;
@@ -220,6 +225,8 @@ void Checkpoints::Begin() {
   state_.tries.AppendRows(&batch_);
   state_.follow_ups.AppendRows(&batch_);
   state_.rules.AppendRows(&batch_);
+  state_.archive.AppendRows(&batch_);
+  state_.line_sums.AppendRows(&batch_);
   state_.outbox.AppendRows(&batch_);
   state_.tree.AppendRows(&batch_);
   frozen_state_ = EncodeState();
@@ -304,6 +311,7 @@ void Checkpoints::OnWritten() {
   state_.follow_ups.RowsWritten();
   if (history_ != nullptr) history_->End();
   written_ = true;
+  durable_ = base_;
   running_ = false;
   std::vector<absl::AnyInvocable<void()>> done = std::exchange(waiting_, std::exchange(waiting_next_, {}));
   if (released_ != nullptr) {

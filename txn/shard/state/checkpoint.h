@@ -63,6 +63,10 @@ class Checkpoints {
   void BeginIfDue();
   /// Rows from before format level 11 still have to move.
   bool converting() const { return history_ != nullptr && history_->converting(); }
+  /// All history is in the layout of format level 11.
+  bool converted() const { return history_ != nullptr && !history_->converting(); }
+  /// The index of the newest durable checkpoint.
+  LogIndex durable() const { return durable_; }
 
  private:
   void Confirm(absl::AnyInvocable<void()> done);
@@ -98,6 +102,7 @@ class Checkpoints {
   std::string frozen_state_;                // EncodeState of the running checkpoint
   bool running_ = false;
   bool over_ = false;  // released: no other begins
+  LogIndex durable_;
   LogIndex base_;      // of the running checkpoint
   EngineBatch batch_;  // of the running checkpoint, until its other rows are ingested
   std::vector<absl::AnyInvocable<void()>> waiting_;       // for the running checkpoint

@@ -6,6 +6,8 @@
 #include "base/level.h"
 #include "base/strong_id.h"
 #include "replication/store/engine.h"
+#include "txn/shard/archive/archive_catalog.h"
+#include "txn/shard/archive/line_sums.h"
 #include "txn/shard/books.h"
 #include "txn/shard/shard_machine.h"
 #include "txn/shard/tables/account_cache.h"
@@ -23,7 +25,7 @@
 namespace paxledger {
 
 /// All that a shard's journal folds into, at the index `applied`. The state digest is over accounts, tries in
-/// doubt, follow-ups, rules and finished ids; each of them keeps its own part up to date. Statements, lookups, tree and outbox follow
+/// doubt, follow-ups, rules, finished ids and archived segments; each of them keeps its own part up to date. Statements, lookups, tree and outbox follow
 /// from the journal alone, and are in no digest.
 /// Threads: the node's strand.
 struct ShardState {
@@ -36,10 +38,12 @@ struct ShardState {
         follow_ups(options.shard, engine, digest),
         rules(options.shard, options.shards, digest),
         ids(options.shard, engine, digest, options.memory.get()),
-        statements(options.shard, engine),
+        archive(options.shard, digest, options.segments),
+        line_sums(options.shard, digest),
+        statements(options.shard, engine, &archive),
         lookups(options.shard, engine),
-        tree(options.shard, engine),
-        outbox(options.shard, options.events_kept_min, engine) {}
+        tree(options.shard, engine, &archive),
+        outbox(options.shard, options.events_kept_min, engine, &archive) {}
 
   const ShardId shard;
   const uint32_t shards;
@@ -61,6 +65,8 @@ struct ShardState {
   FollowUpTable follow_ups;
   RulesTable rules;
   IdIndex ids;
+  ArchiveCatalog archive;
+  LineSums line_sums;
   StatementTable statements;
   TransferIndex lookups;
   TransferTree tree;

@@ -28,6 +28,10 @@ enum class StateRow : uint8_t {
   // Of the checkpoint again.
   kPlanByAccount = 11,  // ledger key of an account, a zero byte, and the ledger key of an open plan
   kIdRun = 12,          // number of a run of the id store, 64 bits big-endian
+  kSegment = 13,        // last entry of an archived segment, 64 bits big-endian
+  kLineSums = 14,       // nothing more: one row
+  // Of no checkpoint.
+  kPruned = 15,  // nothing more: one row
 };
 
 /// Kinds of row that a shard keeps in kTables or kHistory: shard, this byte, and what the kind says.

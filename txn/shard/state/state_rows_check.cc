@@ -1,6 +1,8 @@
 #include "txn/shard/state/state_rows_check.h"
 
 #include "replication/store/engine.h"
+#include "txn/shard/archive/archive_catalog.h"
+#include "txn/shard/archive/line_sums.h"
 #include "txn/shard/state/state_rows.h"
 #include "txn/shard/tables/account_cache.h"
 #include "txn/shard/tables/follow_up_table.h"
@@ -57,6 +59,13 @@ absl::Status StateRowsCheck::AddState(std::string_view key, std::string_view val
     case StateRow::kRules:
       RulesTable::AddRow(rest, value, &digest_);
       return absl::OkStatus();
+    case StateRow::kSegment:
+      ArchiveCatalog::AddRow(value, &digest_);
+      return absl::OkStatus();
+    case StateRow::kLineSums:
+      LineSums::AddRow(value, &digest_);
+      return absl::OkStatus();
+    case StateRow::kPruned:
     case StateRow::kTree:
     case StateRow::kPlanDue:
     case StateRow::kPlanByAccount:

@@ -4,32 +4,75 @@
 #include <cstdint>
 #include <optional>
 
+#include "base/check.h"
 #include "base/mark.h"
 #include "ledger/posting.h"
 #include "ledger/spending.h"
-#include "txn/shard/tables/statement_scan.h"
+#include "txn/shard/state/state_rows.h"
 
 namespace paxledger {
 namespace {
 
+enum class Purpose : uint8_t { kVote, kRead };
+
+/// Adds the lines of `sum->range` in entries after `boundary`, newest first. Returns the rest of the range, if any of it may count.
+absl::StatusOr<std::optional<LineRange>> AddLinesAfter(ShardState& state, LogIndex boundary, LineSum* sum) {
+  for (LineRange rest = sum->range; rest.entry != LogIndex{};) {
+    if (rest.entry <= boundary) return std::optional(rest);
+    const absl::StatusOr<const EntryRow*> row = state.statements.Row(rest.entry);
+    if (!row.ok()) return row.status();
+    if (rest.slot >= (*row)->postings.size()) return absl::DataLossError("a chain of postings is broken");
+    const Posting& posting = (*row)->postings[rest.slot];
+    if ((*row)->transactions[posting.transaction].committed_at >= rest.since)
+      (posting.side == Side::kDebit ? sum->debits : sum->credits) += posting.amount;
+    if (posting.older_until < rest.since) break;
+    rest = {posting.previous.index, posting.previous.slot, rest.since};
+  }
+  return std::optional<LineRange>();
+}
+
+/// A vote stops at the last archived entry, which is the same on all replicas, even if this one still has older rows.
+absl::StatusOr<LineSum> SumForVote(ShardState& state, const LineRange& range) {
+  LineSum sum{range};
+  const absl::StatusOr<std::optional<LineRange>> rest =
+      AddLinesAfter(state, state.archive.archived_through(), &sum);
+  if (!rest.ok()) StopOnDamage(rest.status());
+  if (!rest->has_value()) return sum;
+  const LineSum* archived = state.line_sums.Require(**rest);
+  if (archived == nullptr) return absl::FailedPreconditionError("the log has no sum of the archived lines");
+  return LineSum{range, sum.debits + archived->debits, sum.credits + archived->credits};
+}
+
 /// The account's posted total on `side`, of the lines that were committed before `at`.
-Amount PostedBefore(ShardState& state, const CachedAccount& account, Side side, LogTime at) {
-  StatementScan scan(account.key, account.chain, state.applied,
-                     {LogTime{}, LogTime{at.value - 1}, LineOrder::kNewestFirst, std::nullopt, 1});
-  const absl::StatusOr<StatementScan::Progress> done = scan.Step(state.statements, SIZE_MAX);
-  if (!done.ok()) StopOnDamage(done.status());
-  if (scan.lines().empty()) return 0;
-  return side == Side::kDebit ? scan.lines().front().debits_after : scan.lines().front().credits_after;
+absl::StatusOr<Amount> PostedBefore(ShardState& state, const CachedAccount& account, Side side, LogTime at,
+                                    Purpose purpose) {
+  const bool debits = side == Side::kDebit;
+  const Totals& totals = account.account.totals;
+  const Amount all = debits ? totals.debits_posted : totals.credits_posted;
+  if (account.chain.lines == 0 || account.chain.latest < at) return all;
+  const absl::StatusOr<std::optional<StatementTable::ChainPoint>> cell =
+      state.statements.FirstClosedAt(account.key, LogTime{at.value - 1}, state.applied);
+  if (!cell.ok()) StopOnDamage(cell.status());
+  const StatementTable::ChainPoint start = cell->value_or(
+      StatementTable::ChainPoint{{}, account.chain.newest, totals.debits_posted, totals.credits_posted});
+  const LineRange range{start.place.index, start.place.slot, at};
+  const absl::StatusOr<LineSum> later =
+      purpose == Purpose::kVote ? SumForVote(state, range) : SumLines(state, range);
+  if (!later.ok()) return later.status();
+  return debits ? start.debits_posted - later->debits : start.credits_posted - later->credits;
 }
 
 /// `window` has only its bounds.
-SpendingWindow Recounted(ShardState& state, const CachedAccount& account, SpendingWindow window) {
+absl::StatusOr<SpendingWindow> Recounted(ShardState& state, const CachedAccount& account,
+                                         SpendingWindow window, Purpose purpose) {
   Mark("limit.window_recounted");
   const Side side = SpendingSide(account.account);
+  const absl::StatusOr<Amount> before = PostedBefore(state, account, side, window.since, purpose);
+  if (!before.ok()) return before.status();
   const Totals totals = TotalsForSpending(state, account);
   const Amount used = side == Side::kDebit ? totals.debits_posted + totals.debits_pending
                                            : totals.credits_posted + totals.credits_pending;
-  window.spent = used - PostedBefore(state, account, side, window.since);
+  window.spent = used - *before;
   Account reserved;
   reserved.windows = Boxed(SpendingWindows{window, window});
   for (const OpenTry* open : account.reservations) {
@@ -38,6 +81,28 @@ SpendingWindow Recounted(ShardState& state, const CachedAccount& account, Spendi
     }
   }
   return reserved.windows->day;
+}
+
+absl::StatusOr<SpendingWindows> CountWindows(ShardState& state, const CachedAccount& account, LogTime at,
+                                             Purpose purpose) {
+  const Calendar& calendar = state.rules.Of(LedgerOfKey(account.key)).rules.calendar;
+  const SpendingWindows& kept = *account.account.windows;
+  if (!state.strict()) return WindowsAt(kept, calendar, at);
+  SpendingWindows windows = WindowsAt({}, calendar, at);
+  absl::Status status;
+  for (SpendingWindow SpendingWindows::* which : {&SpendingWindows::day, &SpendingWindows::month}) {
+    const SpendingWindow& last = kept.*which;
+    SpendingWindow& window = windows.*which;
+    if (last.until <= window.since) continue;  // nothing was spent in the current one
+    const absl::StatusOr<SpendingWindow> counted =
+        last.since == window.since
+            ? SpendingWindow{last.since, window.until, last.spent, last.in_doubt, last.freed}
+            : Recounted(state, account, window, purpose);
+    status.Update(counted.status());
+    window = counted.value_or(window);
+  }
+  if (!status.ok()) return status;
+  return windows;
 }
 
 }  // namespace
@@ -57,19 +122,33 @@ Totals TotalsForSpending(ShardState& state, const CachedAccount& account) {
 }
 
 SpendingWindows CurrentWindows(ShardState& state, const CachedAccount& account, LogTime at) {
-  const Calendar& calendar = state.rules.Of(LedgerOfKey(account.key)).rules.calendar;
-  const SpendingWindows& kept = *account.account.windows;
-  if (!state.strict()) return WindowsAt(kept, calendar, at);
-  SpendingWindows windows = WindowsAt({}, calendar, at);
-  for (SpendingWindow SpendingWindows::* which : {&SpendingWindows::day, &SpendingWindows::month}) {
-    const SpendingWindow& last = kept.*which;
-    SpendingWindow& window = windows.*which;
-    if (last.until <= window.since) continue;  // nothing was spent in the current one
-    window = last.since == window.since
-                 ? SpendingWindow{last.since, window.until, last.spent, last.in_doubt, last.freed}
-                 : Recounted(state, account, window);
+  const absl::StatusOr<SpendingWindows> windows = CountWindows(state, account, at, Purpose::kVote);
+  Check(windows.ok(), "a vote is Blocked while it lacks a sum over archived lines");
+  return *windows;
+}
+
+bool CanCountWindows(ShardState& state, const CachedAccount& account, LogTime at) {
+  return CountWindows(state, account, at, Purpose::kVote).ok();
+}
+
+absl::StatusOr<SpendingWindows> ReadWindows(ShardState& state, const CachedAccount& account, LogTime at) {
+  return CountWindows(state, account, at, Purpose::kRead);
+}
+
+absl::StatusOr<LineSum> SumLines(ShardState& state, const LineRange& range) {
+  RecentLineSums& computed = state.line_sums.computed();
+  LineSum sum{range};
+  const absl::StatusOr<std::optional<LineRange>> rest =
+      AddLinesAfter(state, state.archive.pruned_through(), &sum);
+  if (!rest.ok()) return rest.status();
+  if (!rest->has_value()) return sum;
+  if (computed.Find(**rest) == nullptr) {
+    LineSum pruned{**rest};
+    if (const absl::Status read = AddLinesAfter(state, LogIndex{}, &pruned).status(); !read.ok()) return read;
+    computed.Add(pruned);
   }
-  return windows;
+  const LineSum& pruned = *computed.Find(**rest);
+  return LineSum{range, sum.debits + pruned.debits, sum.credits + pruned.credits};
 }
 
 }  // namespace paxledger

@@ -1,6 +1,8 @@
 #include "txn/shard/tables/outbox.h"
 
 #include <algorithm>
+#include <iterator>
+#include <memory>
 #include <utility>
 
 #include "base/bytes.h"
@@ -23,10 +25,20 @@ std::string Prefix(ShardId shard, QueueRow kind) {
 
 }  // namespace
 
-Outbox::Outbox(ShardId shard, uint64_t kept_min, Engine& engine)
-    : queue_(Prefix(shard, QueueRow::kOutbox), kept_min, engine),
+Outbox::Outbox(ShardId shard, uint64_t kept_min, Engine& engine, const ArchiveCatalog* archive)
+    : archive_(archive),
+      queue_(Prefix(shard, QueueRow::kOutbox), kept_min, engine),
       times_(Prefix(shard, QueueRow::kOutboxTimes), kTimesKeptMin, engine),
       kept_min_(kept_min) {}
+
+std::string Outbox::RowKey(ShardId shard, LogIndex index) {
+  return FifoQueue::BatchKey(Prefix(shard, QueueRow::kOutbox), index);
+}
+
+QueuePosition Outbox::head() const {
+  return archive_ == nullptr ? queue_.head()
+                             : std::max(queue_.head(), QueuePosition{archive_->events_from(), 0});
+}
 
 absl::Status Outbox::Recover() {
   if (absl::Status status = queue_.Recover(); !status.ok()) return status;
@@ -130,14 +142,14 @@ absl::StatusOr<Outbox::Place> Outbox::Seek(LogTime after) const {
     }
   }
   const QueuePosition from{LogIndex{low + 1}, 0};
-  if (from >= head() || queue_.kept() == queue_.appended()) return Place{std::max(from, head()), {}};
+  if (from >= head() || !was_trimmed()) return Place{std::max(from, head()), {}};
   const absl::StatusOr<std::vector<Time>> first = ReadTimes(LogIndex{head().batch.value - 1}, 1);
   if (!first.ok()) return first.status();
   return Place{head(), first->empty() ? LogTime{INT64_MAX} : first->front().clock};
 }
 
 void Outbox::AppendRows(EngineBatch* batch) {
-  if (queue_.kept() > kept_min_) {
+  if (!queue_.permanent() && queue_.kept() > kept_min_) {
     const absl::StatusOr<Place> owed = Seek(owed_after_);
     queue_.Spare(owed.ok() ? owed->from.batch : LogIndex{}, owed_max_);
   }
@@ -151,8 +163,30 @@ void Outbox::RowsWritten() {
   times_.RowsWritten();
 }
 
+absl::StatusOr<std::vector<QueueItem>> Outbox::ReadItems(QueuePosition from, size_t limit) const {
+  const LogIndex pruned = archive_ == nullptr ? LogIndex{} : archive_->pruned_through();
+  if (from.batch > pruned || from < queue_.head()) return queue_.Read(from, limit);
+  if (from < head()) return absl::OutOfRangeError("the queue was trimmed past this position");
+  std::vector<QueueItem> items;
+  for (LogIndex next = from.batch; items.size() < limit;) {
+    const absl::StatusOr<std::shared_ptr<const HistoryBlock>> block = archive_->Seek(Series::kEvents, next);
+    if (!block.ok()) return block.status();
+    if (*block == nullptr) break;
+    for (auto row = (*block)->From(next.value); row != (*block)->rows.end() && items.size() < limit; ++row) {
+      if (!FifoQueue::ReadBatch(LogIndex{row->number}, row->value, from, limit, &items))
+        return absl::DataLossError("an archived row of events is damaged");
+    }
+    next = LogIndex{(*block)->rows.back().number + 1};
+  }
+  if (items.size() == limit) return items;
+  absl::StatusOr<std::vector<QueueItem>> local = queue_.Read({Next(pruned), 0}, limit - items.size());
+  if (!local.ok()) return local;
+  std::ranges::move(*local, std::back_inserter(items));
+  return items;
+}
+
 absl::StatusOr<std::vector<OutboxEvent>> Outbox::Read(QueuePosition from, size_t limit) const {
-  absl::StatusOr<std::vector<QueueItem>> items = queue_.Read(from, limit);
+  absl::StatusOr<std::vector<QueueItem>> items = ReadItems(from, limit);
   if (!items.ok()) return items.status();
   std::vector<OutboxEvent> events;
   events.reserve(items->size());

@@ -10,6 +10,7 @@
 #include "base/strong_id.h"
 #include "ledger/account.h"
 #include "replication/store/fifo_queue.h"
+#include "txn/shard/archive/archive_catalog.h"
 #include "txn/shard/notice.h"
 
 namespace paxledger {
@@ -37,7 +38,16 @@ class Outbox {
  public:
   static constexpr uint64_t kOwedMax = uint64_t{64} << 20;  // events
 
-  Outbox(ShardId shard, uint64_t kept_min, Engine& engine);
+  /// Pruned events are read through `archive`, which may be null.
+  Outbox(ShardId shard, uint64_t kept_min, Engine& engine, const ArchiveCatalog* archive = nullptr);
+
+  /// The key of the row in kQueues that has the events of an entry.
+  static std::string RowKey(ShardId shard, LogIndex index);
+  /// While this is set, no event is trimmed.
+  void set_permanent(bool permanent) {
+    queue_.set_permanent(permanent);
+    times_.set_permanent(permanent);
+  }
 
   [[nodiscard]] absl::Status Recover();
 
@@ -53,7 +63,9 @@ class Outbox {
   /// A release that noted none has filled it.
   bool lacks_times() const;
 
-  QueuePosition head() const { return queue_.head(); }
+  QueuePosition head() const;
+  /// Events before the head have existed.
+  bool was_trimmed() const { return queue_.kept() != queue_.appended() || head() != queue_.head(); }
   QueuePosition tail() const { return queue_.tail(); }
   uint64_t appended() const { return queue_.appended(); }
   /// See FifoQueue::Read.
@@ -77,7 +89,9 @@ class Outbox {
   /// before anybody could tell it.
   void Owe(LogTime after) { owed_after_ = after; }
   void set_owed_max(uint64_t events) { owed_max_ = events; }
-  uint32_t kept_percent() const { return static_cast<uint32_t>(100 * queue_.kept() / owed_max_); }
+  uint32_t kept_percent() const {
+    return queue_.permanent() ? 0 : static_cast<uint32_t>(100 * queue_.kept() / owed_max_);
+  }
 
   void AppendRows(EngineBatch* batch);
   void RowsWritten();
@@ -91,7 +105,9 @@ class Outbox {
   void BeginEvent(std::string_view ledger, LogTime at, LogIndex body_at, uint32_t command);
   void EndEvent();
   absl::StatusOr<std::vector<Time>> ReadTimes(LogIndex from, size_t limit) const;
+  absl::StatusOr<std::vector<QueueItem>> ReadItems(QueuePosition from, size_t limit) const;
 
+  const ArchiveCatalog* archive_;
   FifoQueue queue_;
   FifoQueue times_;  // of every few hundred events, and of each entry that tells a refusal
   uint64_t kept_min_;

@@ -37,8 +37,11 @@ LogTime ClosedUntil(const CachedAccount& account, LogTime at) {
 
 }  // namespace
 
-StatementTable::StatementTable(ShardId shard, Engine& engine)
-    : shard_(shard), engine_(engine), cells_(TableRowKey(shard, TableRow::kStatementCell), engine) {}
+StatementTable::StatementTable(ShardId shard, Engine& engine, const ArchiveCatalog* archive)
+    : shard_(shard),
+      engine_(engine),
+      archive_(archive),
+      cells_(TableRowKey(shard, TableRow::kStatementCell), engine) {}
 
 void StatementTable::Add(CachedAccount& account, uint32_t transfer, const Leg& leg, LogIndex index,
                          LogTime at) {
@@ -102,6 +105,8 @@ absl::StatusOr<std::optional<std::string>> StatementTable::FindRow(LogIndex inde
                                 [](const auto& r, LogIndex i) { return r.first < i; });
     if (row != rows->end() && row->first == index) return std::optional<std::string>(row->second);
   }
+  if (archive_ != nullptr && index != LogIndex{} && index <= archive_->pruned_through())
+    return archive_->Find(Series::kEntryRows, index.value);
   return ReadHistoryRow(engine_, RowKey(index));
 }
 

@@ -13,6 +13,7 @@
 #include "ledger/posting.h"
 #include "replication/store/engine.h"
 #include "replication/store/table_2d.h"
+#include "txn/shard/archive/archive_catalog.h"
 #include "txn/shard/state/entry_row.h"
 
 namespace paxledger {
@@ -32,7 +33,8 @@ class StatementTable {
  public:
   static constexpr uint32_t kLinesPerCell = 64;
 
-  StatementTable(ShardId shard, Engine& engine);
+  /// Pruned rows are read through `archive`, which may be null.
+  StatementTable(ShardId shard, Engine& engine, const ArchiveCatalog* archive = nullptr);
 
   /// The entry being applied commits a transaction; what is posted next is part of it.
   void Begin(PostedTransaction transaction) { entry_.transactions.push_back(std::move(transaction)); }
@@ -54,7 +56,8 @@ class StatementTable {
   absl::StatusOr<std::optional<ChainPoint>> FirstClosedAt(std::string_view account_key, LogTime at,
                                                           LogIndex as_of) const;
   /// What the entry at `index` did, which has a row or is being applied. Good until the next call.
-  /// Errors: kDataLoss  the row is damaged or missing
+  /// Errors: kDataLoss     the row is damaged or missing
+  ///         kUnavailable  it is archived, and has to be fetched first
   absl::StatusOr<const EntryRow*> Row(LogIndex index);
   /// The same as it is stored; nullopt: the entry did nothing.
   absl::StatusOr<std::optional<std::string>> FindRow(LogIndex index) const;
@@ -73,6 +76,7 @@ class StatementTable {
 
   ShardId shard_;
   Engine& engine_;
+  const ArchiveCatalog* archive_;
   Table2d cells_;
   EntryRow entry_;       // of the entry that is being applied...
   LogIndex posting_in_;  // ...which has this index, once it has posted

@@ -97,7 +97,9 @@ absl::StatusOr<std::string_view> TransferTree::Tile(TileName name) {
     if (found != tiles->end()) return std::string_view(found->second);
   }
   if (!loaded_.empty() && loaded_name_ == name) return std::string_view(loaded_);
-  absl::StatusOr<std::optional<std::string>> row = ReadHistoryRow(engine_, RowKey(shard_, name));
+  const bool pruned = archive_ != nullptr && level == 0 && number < archive_->pruned_tiles();
+  absl::StatusOr<std::optional<std::string>> row =
+      pruned ? archive_->Find(Series::kLeafTiles, number) : ReadHistoryRow(engine_, RowKey(shard_, name));
   if (!row.ok()) return row.status();
   if (!row->has_value() || (*row)->size() != 1 + kTileBytes || (*row)->front() != kVersion)
     return absl::DataLossError("a tile of the tree of transfers is damaged or missing");

@@ -17,6 +17,7 @@
 #include "base/strong_id.h"
 #include "ledger/account.h"
 #include "replication/store/engine.h"
+#include "txn/shard/archive/archive_catalog.h"
 
 namespace paxledger {
 
@@ -42,7 +43,11 @@ std::string EncodeLeaf(const TransferLeaf& leaf);
 /// Format:  docs/formats.md#transfer-tree
 class TransferTree {
  public:
-  TransferTree(ShardId shard, Engine& engine) : shard_(shard), engine_(engine) {}
+  /// Pruned tiles are read through `archive`, which may be null.
+  TransferTree(ShardId shard, Engine& engine, const ArchiveCatalog* archive = nullptr)
+      : shard_(shard), engine_(engine), archive_(archive) {}
+
+  static std::string LeafTileKey(ShardId shard, uint64_t number) { return RowKey(shard, {0, number}); }
 
   void Add(const TransferLeaf& leaf);
   void Append(const Digest& leaf_hash);
@@ -63,7 +68,7 @@ class TransferTree {
  private:
   using TileName = std::pair<uint32_t, uint64_t>;  // level, number
   using Tiles = std::map<TileName, std::string>;
-  static constexpr uint32_t kTileBits = 8;
+  static constexpr uint32_t kTileBits = kLeafTileBits;
   static constexpr size_t kTileBytes = sizeof(Digest) << kTileBits;
   static constexpr uint32_t kLevels = 5;  // 2^40 leaves
 
@@ -74,6 +79,7 @@ class TransferTree {
 
   ShardId shard_;
   Engine& engine_;
+  const ArchiveCatalog* archive_;
   uint64_t size_ = 0;
   uint64_t written_size_ = 0;
   std::array<std::string, kLevels> open_;  // by level, the tile that is not full

@@ -1,0 +1,137 @@
+#include "ops/ledgerd/archive_access.h"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <condition_variable>
+#include <deque>
+#include <mutex>
+#include <thread>
+
+#include "absl/strings/str_cat.h"
+#include "cluster/json_document.h"
+#include "txn/segments/segment_format.h"
+
+namespace paxledger {
+namespace {
+
+// By lane. In the background, a node uploads, prunes and reads back for other nodes.
+constexpr std::array<size_t, 2> kArchiveThreadsMax = {16, 4};
+
+}  // namespace
+
+absl::StatusOr<ArchiveKeys> ReadArchiveKeys(const ArchiveConfig& config) {
+  const absl::StatusOr<std::string> text = ReadTextFile(config.key_path);
+  absl::StatusOr<ArchiveKeys> keys = text.ok() ? ParseArchiveKeys(*text) : text.status();
+  if (keys.ok()) return keys;
+  return absl::InvalidArgumentError(
+      absl::StrCat("archive.key_file ", config.key_path, ": ", keys.status().message()));
+}
+
+absl::Status ArchiveStore::Open() {
+  if (store_ != nullptr) return absl::OkStatus();
+  absl::StatusOr<std::unique_ptr<backup::Store>> store = backup::OpenStore(url_, backup::StoreUse::kWriter);
+  if (store.ok()) store_ = *std::move(store);
+  return store.status();
+}
+
+absl::Status ArchiveStore::Put(const std::string& name, std::string_view bytes) {
+  const absl::Status opened = Open();
+  return opened.ok() ? store_->Put(name, bytes) : opened;
+}
+
+absl::StatusOr<std::string> ArchiveStore::GetRange(const std::string& name, uint64_t offset, uint64_t bytes) {
+  if (const absl::Status opened = Open(); !opened.ok()) return opened;
+  return store_->GetRange(name, offset, bytes);
+}
+
+absl::Status CheckArchiveHas(const ArchiveConfig& config, const std::vector<std::string>& objects) {
+  if (objects.empty()) return absl::OkStatus();
+  const auto unusable = [](absl::string_view why) {
+    return absl::FailedPreconditionError(absl::StrCat("it relies on the archive for old history, but ", why));
+  };
+  if (config.url.empty()) return unusable("this node's configuration has no `archive`");
+  const absl::StatusOr<ArchiveKeys> keys = ReadArchiveKeys(config);
+  if (!keys.ok()) return unusable(keys.status().message());
+  ArchiveStore store(config.url);
+  // A fixed number, so that the time of a restore does not grow with the history.
+  constexpr size_t kSteps = 63;
+  const size_t steps = std::min(kSteps, objects.size() - 1);
+  for (size_t step = 0; step <= steps; ++step) {
+    const std::string& name = objects[step * (objects.size() - 1) / std::max<size_t>(steps, 1)];
+    const absl::Status status = ProbeSegment(store, name, *keys);
+    if (!status.ok()) return unusable(absl::StrCat(name, " cannot be read: ", status.message()));
+  }
+  return absl::OkStatus();
+}
+
+struct ArchiveThreads::Shared {
+  struct Job {
+    absl::AnyInvocable<void(ObjectStore&)> run;
+    absl::AnyInvocable<void()> done;
+  };
+  struct Queue {
+    std::deque<Job> jobs;
+    std::condition_variable wake;
+    size_t threads = 0;
+    size_t idle = 0;
+  };
+
+  std::string url;
+  std::mutex mutex;              // guards all that follows
+  Executor* executor = nullptr;  // null: the node has stopped
+  std::array<Queue, 2> queues;   // by lane
+  std::condition_variable ended;
+};
+
+ArchiveThreads::ArchiveThreads(const std::string& url, Executor& executor)
+    : shared_(std::make_shared<Shared>()) {
+  shared_->url = url;
+  shared_->executor = &executor;
+}
+
+ArchiveThreads::~ArchiveThreads() {
+  std::unique_lock lock(shared_->mutex);
+  shared_->executor = nullptr;
+  for (Shared::Queue& queue : shared_->queues) {
+    queue.jobs.clear();
+    queue.wake.notify_all();
+  }
+  shared_->ended.wait_for(lock, std::chrono::seconds(2),
+                          [this] { return shared_->queues[0].threads + shared_->queues[1].threads == 0; });
+}
+
+void ArchiveThreads::Run(Lane lane, absl::AnyInvocable<void(ObjectStore&)> job,
+                         absl::AnyInvocable<void()> done) {
+  const std::lock_guard lock(shared_->mutex);
+  Shared::Queue& queue = shared_->queues[static_cast<size_t>(lane)];
+  queue.jobs.push_back({std::move(job), std::move(done)});
+  queue.wake.notify_one();
+  if (queue.jobs.size() <= queue.idle || queue.threads == kArchiveThreadsMax[static_cast<size_t>(lane)])
+    return;
+  ++queue.threads;
+  std::thread(Work, shared_, lane).detach();
+}
+
+void ArchiveThreads::Work(const std::shared_ptr<Shared>& shared, Lane lane) {
+  Shared::Queue& queue = shared->queues[static_cast<size_t>(lane)];
+  auto store = std::make_unique<ArchiveStore>(shared->url);
+  std::unique_lock lock(shared->mutex);
+  for (;;) {
+    ++queue.idle;
+    queue.wake.wait(lock, [&] { return shared->executor == nullptr || !queue.jobs.empty(); });
+    --queue.idle;
+    if (shared->executor == nullptr) break;
+    Shared::Job job = std::move(queue.jobs.front());
+    queue.jobs.pop_front();
+    lock.unlock();
+    std::exchange(job.run, nullptr)(*store);
+    lock.lock();
+    if (shared->executor != nullptr) shared->executor->Post(std::move(job.done));
+  }
+  store.reset();
+  --queue.threads;
+  shared->ended.notify_all();
+}
+
+}  // namespace paxledger

@@ -1,0 +1,183 @@
+#include "txn/segments/segment_cache.h"
+
+#include <algorithm>
+
+#include "absl/strings/cord.h"
+#include "absl/strings/str_cat.h"
+#include "base/mark.h"
+#include "base/planted.h"
+
+namespace paxledger {
+namespace {
+
+constexpr char kMissPayload[] = "paxledger/archive-miss";
+constexpr size_t kFetchesMax = 256;
+constexpr size_t kBlocksAhead = 6;
+constexpr size_t kItemOverheadBytes = 256;
+
+}  // namespace
+
+SegmentCache::SegmentCache(ArchiveOptions options, Executor& executor, Clock& clock, Metrics& metrics)
+    : options_(std::move(options)), executor_(executor), clock_(clock), metrics_(metrics) {
+  if (options_.workers == nullptr) return;
+  metrics_.counter("paxledger_archive_read_failures_total");
+  metrics_.counter("paxledger_archive_reads_total");
+}
+
+absl::Status SegmentCache::Miss(const Wanted& wanted) {
+  std::string payload;
+  ByteWriter out(&payload);
+  out.U32(wanted.shard.value);
+  out.U64(wanted.block);
+  out.Bytes(EncodeArchiveCommand(wanted.segment));
+  absl::Status miss = ArchiveUnavailable("this node has not fetched it yet");
+  miss.SetPayload(kMissPayload, absl::Cord(payload));
+  return miss;
+}
+
+bool SegmentCache::IsMiss(const absl::Status& status) { return status.GetPayload(kMissPayload).has_value(); }
+
+std::optional<SegmentCache::Wanted> SegmentCache::WantedBy(const absl::Status& miss) {
+  const std::string payload(miss.GetPayload(kMissPayload).value_or(absl::Cord()));
+  ByteReader in(payload);
+  const ShardId shard{in.U32()};
+  const size_t block = in.U64();
+  std::optional<SegmentRecord> segment = DecodeSegmentRecord(in.Bytes());
+  if (!segment.has_value()) return std::nullopt;
+  return Wanted{shard, *std::move(segment), block};
+}
+
+const SegmentCache::Item* SegmentCache::Touch(const Key& key) {
+  const auto found = by_key_.find(key);
+  if (found == by_key_.end()) return nullptr;
+  items_.splice(items_.begin(), items_, found->second);
+  return &items_.front();
+}
+
+absl::StatusOr<std::shared_ptr<const HistoryBlock>> SegmentCache::Find(ShardId shard,
+                                                                       const SegmentRecord& segment,
+                                                                       Series series, uint64_t from) {
+  if (options_.workers == nullptr) return ArchiveUnavailable("this node's configuration has no `archive`");
+  const Item* index = Touch({segment.name, kIndex});
+  if (index == nullptr) return Miss({shard, segment, kIndex});
+  const std::optional<size_t> block = index->index->Find(series, from);
+  if (!block.has_value()) return std::shared_ptr<const HistoryBlock>();
+  const Item* item = Touch({segment.name, *block});
+  if (item == nullptr) return Miss({shard, segment, *block});
+  return item->block;
+}
+
+Task<absl::Status> SegmentCache::Load(absl::Status miss, Deadline deadline) {
+  const std::optional<Wanted> wanted = WantedBy(miss);
+  if (!wanted.has_value()) co_return miss;
+  const auto too_slow = [] { return ArchiveUnavailable("the store did not respond in time"); };
+  constexpr int64_t kMarginUsMin = 10'000;
+  const int64_t left_us = deadline.monotonic_us - clock_.MonotonicMicros();
+  if (left_us <= kMarginUsMin) co_return too_slow();
+  const Waiter waiter(executor_);
+  const TimerId timer = executor_.After(absl::Microseconds(left_us - std::max(left_us / 10, kMarginUsMin)),
+                                        [waiter, too_slow] { waiter.Set(too_slow()); });
+  Begin(*wanted, waiter);
+  ReadAhead(*wanted);
+  absl::Status loaded = co_await waiter;
+  executor_.Cancel(timer);
+  if (loaded.ok()) co_return loaded;
+  metrics_.counter("paxledger_archive_read_failures_total").Add();
+  co_return Bug("archive.failed_fetch_as_not_found") ? absl::NotFoundError("no such row") : loaded;
+}
+
+void SegmentCache::Prefetch(const absl::Status& miss) {
+  const std::optional<Wanted> wanted = WantedBy(miss);
+  if (wanted.has_value() && fetching_.size() < kFetchesMax / 2) Begin(*wanted, std::nullopt);
+}
+
+// Audits, exports and event feeds read one block after the other.
+void SegmentCache::ReadAhead(Wanted wanted) {
+  if (wanted.block == kIndex || wanted.block == 0 ||
+      !by_key_.contains({wanted.segment.name, wanted.block - 1}))
+    return;
+  const Item* item = Touch({wanted.segment.name, kIndex});
+  if (item == nullptr) return;
+  const std::shared_ptr<const SegmentIndex> index = item->index;
+  const Series series = index->blocks[wanted.block].series;
+  const size_t end = std::min(wanted.block + 1 + kBlocksAhead, index->blocks.size());
+  size_t bytes = 0;
+  while (++wanted.block < end && index->blocks[wanted.block].series == series &&
+         fetching_.size() < kFetchesMax / 2) {
+    bytes += index->blocks[wanted.block].plain_bytes;
+    if (bytes > options_.cache_bytes / 8) return;
+    Begin(wanted, std::nullopt);
+  }
+}
+
+void SegmentCache::Begin(const Wanted& wanted, std::optional<Waiter> waiter) {
+  const Item* item = Touch({wanted.segment.name, kIndex});
+  // Without its index a block cannot be fetched. The repeated read then asks for the index.
+  const bool pointless = by_key_.contains(wanted.key()) || (wanted.block != kIndex && item == nullptr);
+  const bool running = fetching_.contains(wanted.key());
+  if (pointless || (!running && fetching_.size() >= kFetchesMax)) {
+    if (waiter.has_value())
+      waiter->Set(pointless ? absl::OkStatus()
+                            : ArchiveUnavailable("too many reads are waiting for the store"));
+    return;
+  }
+  std::vector<Waiter>& waiters = fetching_[wanted.key()];
+  std::erase_if(waiters, [](const Waiter& earlier) { return earlier.is_set(); });
+  if (waiter.has_value()) waiters.push_back(*waiter);
+  if (running) return;
+  const auto result = std::make_shared<absl::StatusOr<Item>>();
+  options_.workers->Run(
+      ArchiveWorkers::Lane::kRead,
+      [result, wanted, index = item == nullptr ? nullptr : item->index,
+       keys = options_.keys](ObjectStore& store) { *result = FetchItem(store, wanted, index.get(), *keys); },
+      [this, result, wanted] { OnFetched(wanted, std::move(*result)); });
+}
+
+absl::StatusOr<SegmentCache::Item> SegmentCache::FetchItem(ObjectStore& store, const Wanted& wanted,
+                                                           const SegmentIndex* index,
+                                                           const ArchiveKeys& keys) {
+  const std::string name = SegmentObjectName(wanted.shard, wanted.segment);
+  if (wanted.block == kIndex) {
+    const absl::StatusOr<std::string> bytes = store.GetRange(name, 0, wanted.segment.index_bytes);
+    if (!bytes.ok()) return bytes.status();
+    absl::StatusOr<SegmentIndex> decoded = DecodeSegmentIndex(*bytes, wanted.segment, keys);
+    if (!decoded.ok()) return decoded.status();
+    const size_t size = kItemOverheadBytes + 2 * sizeof(SegmentIndex::Block) * decoded->blocks.size();
+    return Item{wanted.key(), std::make_shared<SegmentIndex>(*std::move(decoded)), nullptr, size};
+  }
+  const SegmentIndex::Block& place = index->blocks[wanted.block];
+  absl::StatusOr<std::string> bytes = store.GetRange(name, place.offset, place.stored_bytes);
+  if (!bytes.ok()) return bytes.status();
+  absl::StatusOr<std::shared_ptr<const HistoryBlock>> block =
+      DecodeSegmentBlock(*index, wanted.block, *std::move(bytes));
+  if (!block.ok()) return block.status();
+  const size_t size = kItemOverheadBytes + place.plain_bytes + sizeof(HistoryRow) * (*block)->rows.capacity();
+  return Item{wanted.key(), nullptr, *std::move(block), size};
+}
+
+void SegmentCache::OnFetched(const Wanted& wanted, absl::StatusOr<Item> item) {
+  const std::vector<Waiter> waiters = std::move(fetching_.extract(wanted.key()).mapped());
+  absl::Status status;
+  if (item.ok()) {
+    Mark("archive.block_fetched");
+    metrics_.counter("paxledger_archive_reads_total").Add();
+    // The new item and its index stay, whatever their size.
+    Touch({wanted.segment.name, kIndex});
+    bytes_ += item->bytes;
+    items_.push_front(*std::move(item));
+    by_key_[wanted.key()] = items_.begin();
+    for (; bytes_ > options_.cache_bytes && items_.size() > 2; items_.pop_back()) {
+      bytes_ -= items_.back().bytes;
+      by_key_.erase(items_.back().key);
+    }
+    metrics_.gauge("paxledger_archive_cache_bytes").Set(static_cast<int64_t>(bytes_));
+  } else {
+    Mark("archive.fetch_failed");
+    status = ArchiveUnavailable(
+        absl::StrCat(item.status().message(), " (entries ", wanted.segment.after.value + 1, " to ",
+                     wanted.segment.through.value, " of shard ", wanted.shard.value, ")"));
+  }
+  for (const Waiter& waiter : waiters) waiter.Set(status);
+}
+
+}  // namespace paxledger
