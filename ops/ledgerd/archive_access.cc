@@ -1,5 +1,7 @@
 #include "ops/ledgerd/archive_access.h"
 
+#include <sys/resource.h>
+
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -17,6 +19,7 @@ namespace {
 
 // By lane. In the background, a node uploads, prunes and reads back for other nodes.
 constexpr std::array<size_t, 2> kArchiveThreadsMax = {16, 4};
+constexpr int kBackgroundNiceness = 10;
 
 }  // namespace
 
@@ -114,6 +117,8 @@ void ArchiveThreads::Run(Lane lane, absl::AnyInvocable<void(ObjectStore&)> job,
 }
 
 void ArchiveThreads::Work(const std::shared_ptr<Shared>& shared, Lane lane) {
+  // When all cores are busy, payments go first. Linux keeps a niceness for each thread.
+  if (lane != Lane::kRead) (void)::setpriority(PRIO_PROCESS, 0, kBackgroundNiceness);
   Shared::Queue& queue = shared->queues[static_cast<size_t>(lane)];
   auto store = std::make_unique<ArchiveStore>(shared->url);
   std::unique_lock lock(shared->mutex);

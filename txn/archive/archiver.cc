@@ -31,7 +31,10 @@ Archiver::Archiver(NodeContext& node, const Registrar& registrar, std::function<
 
 void Archiver::Start() {
   if (node_.options().archive.workers == nullptr) return;
+  // Shown as 0 from the start.
   node_.counter("paxledger_archive_failures_total");
+  node_.counter("paxledger_archive_segments_written_total");
+  node_.counter("paxledger_archive_written_bytes_total");
   node_.tasks().Spawn(RunWriting());
   node_.tasks().Spawn(RunPruning());
 }

@@ -23,8 +23,8 @@ struct UnitCosts {
   double single_cpu_us = 164;  // of all nodes together; a read is taken to cost as much
   double batched_cpu_us = 34;
   double disk_bytes = 205;          // of one node
-  double archived_disk_bytes = 48;  // what stays on a node
-  double archive_bytes = 110;
+  double archived_disk_bytes = 57;  // what stays on a node
+  double archive_bytes = 111;
   double backup_bytes = 78;
   double single_wire_bytes = 1345;  // between data centres
   double batched_wire_bytes = 155;
