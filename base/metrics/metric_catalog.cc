@@ -26,6 +26,7 @@ constexpr MetricSpec kMetrics[] = {
     {"archive_overdue_seconds", "seconds",
      "How long the oldest history has been due to be archived, or to be removed from this node"},
     {"archive_read_failures_total", "reads", "Reads of archived history that failed"},
+    {"archive_reads_failing", "0 or 1", "1 if a read of archived history has failed in the last minute"},
     {"archive_reads_total", "requests", "Blocks and indexes that were fetched from the archive for reads"},
     {"archive_segments_written_total", "segments", "Segments that this node added to the archive"},
     {"archive_written_bytes_total", "bytes", "Data that this node uploaded to the archive"},

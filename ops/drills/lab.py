@@ -44,6 +44,7 @@ class Lab(Target):
         super().__init__({node: f"https://{address}:7101" for node, address in ADDRESSES.items()}, folder / "ca.pem", folder / "api-key")
         self.folder, self.new_program = folder, new_program
         self.rate = rate  # payments per second
+        self.archive = folder / "archive"  # the nodes use it once it exists
         self.programs = dict.fromkeys(self.nodes, BIN / "ledgerd")
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
         self.backup_metrics = ["127.0.0.1:9101"]
@@ -124,6 +125,7 @@ class Lab(Target):
             "master_key_file": "master.key", "key_mirror_dir": "mirror/keys", "key_mirror_key_file": "mirror/mirror.key",
             "webhooks": {"allowed_hosts": [receiver.HOST], "allowed_ports": [receiver.PORT], "ca_file": "../receiver.pem",
                          "faster_for_tests": webhooks_faster, **({"events_kept_for_tests": events_kept} if events_kept else {})},
+            **({"archive": {"url": f"file:{self.archive}", "key_file": "../archive.key"}} if self.archive.exists() else {}),
             "https": {"listen": f"{ADDRESSES[node]}:{port}", "advertise": door, "certificate": "https.pem", "private_key": "https.key"},
             "peers": {"certificate": f"../{node}.pem", "private_key": f"../{node}.key", "ca": "../ca.pem"},
             "api_keys": [{"name": "drill", "sha256": hashlib.sha256(self.key_file.read_bytes()).hexdigest(), "scopes": ["*"]}]}))

@@ -1,6 +1,7 @@
 """Makes each alert fire, types the commands of its entry in the runbook as they stand, and sees the alert go out."""
 from __future__ import annotations
 
+import contextlib
 import os
 import re
 import secrets
@@ -167,6 +168,42 @@ def change_one_signing_secret(lab: Lab) -> None:
     lab.do_start(NODE)
 
 
+def archive_all_history(lab: Lab) -> None:
+    if lab.archive.exists():
+        return
+    lab.archive.mkdir()
+    (lab.folder / "archive.key").touch(0o600)
+    (lab.folder / "archive.key").write_text(secrets.token_hex(32))
+    for node in lab.nodes:
+        lab.configure(node)
+        lab.stop(node)
+        lab.do_start(node)
+        lab.wait_ready()
+    lab.ledgerctl("cluster", "set", "archive.keep_local_s=0", "--at-once")
+
+
+def lose_the_archive_volume(lab: Lab) -> None:
+    archive_all_history(lab)
+    run("mount", "-t", "tmpfs", "-o", "ro", "none", lab.archive)
+
+
+def read_from_a_lost_archive(lab: Lab) -> None:
+    archive_all_history(lab)
+    for account in ("saver", "savings"):
+        lab.ledgerctl("account", "create", account, "--asset", "USD/2")
+    lab.ledgerctl("transfer", "create", "--id", "archived", "--debit", "saver", "--credit", "savings", "--amount", "1.00")
+    until(lambda: lab.ledgerctl("archive", "wait"), 120, "the transfer is archived")
+    lose_the_archive_volume(lab)
+    with contextlib.suppress(DrillError):
+        lab.ledgerctl("transfer", "get", "archived")
+
+
+def mount_all(lab: Lab) -> None:
+    for folder in (lab.etc(NODE) / "mirror", lab.archive):
+        if folder.is_mount():
+            run("umount", "--lazy", folder)
+
+
 CAUSES: dict[str, Callable[[Lab], object]] = {
     "NodeDown": lambda lab: lab.do_kill(NODE),
     "NodeAway": lambda lab: lab.do_kill(NODE),
@@ -202,6 +239,8 @@ CAUSES: dict[str, Callable[[Lab], object]] = {
     "KeyMirrorOld": lose_the_mirror_volume,
     "SecretFileExposed": lambda lab: (lab.etc(NODE) / "https.key").chmod(0o666),
     "SigningSecretDiffers": change_one_signing_secret,
+    "ArchiveBehind": lose_the_archive_volume,
+    "ArchiveUnreadable": read_from_a_lost_archive,
 }
 
 
@@ -209,7 +248,7 @@ def type_commands(lab: Lab, commands: str, ledger: str) -> None:
     known: dict[str, list[Callable[[], object]]] = {
         "systemctl restart paxledger": [lambda: lab.stop(NODE), lambda: lab.do_start(NODE)],
         "systemctl restart paxledger-backup": [lambda: lab.stop("backup"), lab.start_writer],
-        "mount --all": [lambda: run("umount", "--lazy", lab.etc(NODE) / "mirror")],
+        "mount --all": [lambda: mount_all(lab)],
         "chronyc makestep": [lambda: lab.do_set_clock(NODE)]}
     names = {"node": NODE, "etc": str(lab.etc(NODE)), "data": str(lab.data(NODE)), "file": str(lab.data(NODE) / "filler"),
              "key": KEY, "webhook": WEBHOOK, "url": receiver.URL, "store": str(lab.folder / "new-backup"), "PAXLEDGER_LEDGER": ledger,

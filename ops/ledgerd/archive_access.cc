@@ -34,8 +34,9 @@ absl::StatusOr<ArchiveKeys> ReadArchiveKeys(const ArchiveConfig& config) {
 absl::Status ArchiveStore::Open() {
   if (store_ != nullptr) return absl::OkStatus();
   absl::StatusOr<std::unique_ptr<backup::Store>> store = backup::OpenStore(url_, backup::StoreUse::kWriter);
-  if (store.ok()) store_ = *std::move(store);
-  return store.status();
+  if (!store.ok()) return store.status();
+  store_ = *std::move(store);
+  return absl::OkStatus();
 }
 
 absl::Status ArchiveStore::Put(const std::string& name, std::string_view bytes) {
@@ -44,7 +45,7 @@ absl::Status ArchiveStore::Put(const std::string& name, std::string_view bytes) 
 }
 
 absl::StatusOr<std::string> ArchiveStore::GetRange(const std::string& name, uint64_t offset, uint64_t bytes) {
-  if (const absl::Status opened = Open(); !opened.ok()) return opened;
+  if (absl::Status opened = Open(); !opened.ok()) return opened;
   return store_->GetRange(name, offset, bytes);
 }
 

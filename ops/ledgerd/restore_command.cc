@@ -281,7 +281,8 @@ absl::StatusOr<bool> RestoreFromSnapshot(const RestoreJob& job) {
     if (absl::Status emptied = Filling::Empty(data_dir); !emptied.ok()) return emptied;
     query.before = name;
   }
-  Log(LogLevel::kInfo, "restore", "there is no usable snapshot: replaying the journal from the first entry");
+  (void)Log(LogLevel::kInfo, "restore",
+            "there is no usable snapshot: replaying the journal from the first entry");
   return false;
 }
 

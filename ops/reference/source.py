@@ -31,6 +31,7 @@ OTHER_LIMITS = {
     "Webhooks per cluster": ("services/webhooks/options.h", "of_cluster_max"),
     "Webhook ids": ("api/v1/webhooks/webhooks.cc", "kRowsMax"),
     "Webhook URL": ("api/v1/requests/field_readers.cc", "kUrlBytesMax"),
+    "Retention time": ("api/v1/reconciliations/reconciliation_request.cc", "kRetentionSecondsMax"),
     "File rows": ("files/cells/bounds.h", "kRowsMax"),
     "Field size": ("files/cells/bounds.h", "kFieldBytesMax"),
     "Preview rows": ("api/v1/imports/import_preview.cc", "kRowsMax"),

@@ -36,9 +36,4 @@ void CatchUp::NarrowGap(ShardReplica& shard) {
   backfill_.Remove(shard.id, [] {});
 }
 
-bool CatchUp::NeedsWholeJournal(const ShardReplica& shard) const {
-  return shard.floor.through != LogIndex{} && !shard.health.HasRows() && !shard.gap.has_value() &&
-         NobodyGivesState(shard);
-}
-
 }  // namespace paxledger

@@ -199,6 +199,13 @@ bool CatchUp::NobodyGivesState(const ShardReplica& shard) const {
   return idle && way.install->refused() >= kRefusedBeforeReplay;
 }
 
+// This stays true while the replica asks its peers again, or each attempt would make it abandon the fetch of the journal.
+bool CatchUp::NeedsWholeJournal(const ShardReplica& shard) const {
+  const Way& way = WayOf(shard);
+  return shard.floor.through != LogIndex{} && !shard.health.HasRows() && !shard.gap.has_value() &&
+         way.install != nullptr && way.install->refused() >= kRefusedBeforeReplay;
+}
+
 // The journal is here from the first entry on, and says what the state is.
 void CatchUp::ReplayJournal(ShardReplica& shard) {
   Mark("snapshot.replayed_instead");

@@ -118,16 +118,6 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations: {summary: "Prometheus cannot reach a backup writer"}
-      - alert: ArchiveBehind
-        expr: paxledger_archive_overdue_seconds > 3600
-        for: 15m
-        labels: {severity: ticket}
-        annotations: {summary: "History is not being archived, or not removed from the node"}
-      - alert: ArchiveUnreadable
-        expr: increase(paxledger_archive_read_failures_total[5m]) > 0
-        for: 10m
-        labels: {severity: page}
-        annotations: {summary: "Reads of archived history fail"}
       - alert: KeyEnds
         expr: paxledger_api_keys_ending > 0
         for: 1m
@@ -183,3 +173,13 @@ groups:
         for: 15m
         labels: {severity: ticket}
         annotations: {summary: "The nodes do not all have the same signing secret"}
+      - alert: ArchiveBehind
+        expr: paxledger_archive_overdue_seconds > 30
+        for: 1h
+        labels: {severity: ticket}
+        annotations: {summary: "History is not being archived, or not removed from the node"}
+      - alert: ArchiveUnreadable
+        expr: paxledger_archive_reads_failing > 0
+        for: 5m
+        labels: {severity: page}
+        annotations: {summary: "Reads of archived history fail"}

@@ -37,6 +37,7 @@ void Monitor::Look(int64_t now_us) {
   Derive(now_us);
   ForecastDisk(now_us);
   DeriveBackup(now_us);
+  DeriveArchive(now_us);
   Judge(now_us);
 }
 
@@ -87,6 +88,14 @@ void Monitor::Derive(int64_t now_us) {
   std::erase(expiries, 0);
   if (!expiries.empty())
     metrics_.gauge("paxledger_certificate_left_seconds").Set(std::ranges::min(expiries) - now_us / kSecondUs);
+}
+
+void Monitor::DeriveArchive(int64_t now_us) {
+  const std::vector<int64_t> failures = metrics_.Values("paxledger_archive_read_failures_total");
+  if (failures.empty()) return;  // the node has no archive
+  if (std::exchange(archive_failures_, failures.front()) != failures.front())
+    archive_failing_until_us_ = now_us + kMinuteUs;
+  metrics_.gauge("paxledger_archive_reads_failing").Set(now_us < archive_failing_until_us_ ? 1 : 0);
 }
 
 // A shorter history is not extrapolated to a day: the write-ahead log grows fast after every start.

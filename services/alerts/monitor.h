@@ -90,6 +90,7 @@ class Monitor {
   void Derive(int64_t now_us);
   void ForecastDisk(int64_t now_us);
   void DeriveBackup(int64_t now_us);
+  void DeriveArchive(int64_t now_us);
   void Judge(int64_t now_us);
   int64_t Sum(std::string_view metric) const;
 
@@ -97,6 +98,8 @@ class Monitor {
   mutable std::mutex mutex_;
   std::deque<PaymentFigures> totals_{PaymentFigures{}};  // at the last looks
   uint64_t transactions_ = 0;
+  int64_t archive_failures_ = 0;
+  int64_t archive_failing_until_us_ = 0;
   std::deque<MinuteFigures> minutes_;
   std::vector<OpenAlert> alerts_;
   std::map<std::string, BackupReport> backups_;

@@ -116,6 +116,10 @@ class InAFolder(Archived):
         self.pay("dc2", "new")
         self.assertEqual(self.cluster.balance("dc1", "shop"), balance + 10)
         until(lambda: str(self.objects) in self.cluster.ledgerctl("archive", "status").stdout, 30, "the status names the cause")
+        self.objects.mkdir()  # as the mount point of a disk that is not mounted
+        until(lambda: "is empty" in self.cluster.ledgerctl("archive", "status").stdout, 30, "the nodes reject the empty folder")
+        self.assertEqual([path for path in self.objects.rglob("*") if path.is_file()], [])
+        shutil.rmtree(self.objects)
         self.objects.with_name("away").rename(self.objects)
         self.cluster.ledgerctl("archive", "wait", "--timeout", "90s")
         self.assertEqual(missing(before[PATHS[4]], self.ask(200, "GET", PATHS[4])), [])
@@ -190,7 +194,8 @@ class InAFolder(Archived):
         before = self.answers("dc1")
         backup = Backup(self, self.cluster)
         backup.copy()
-        self.cluster.run("ledgerctl", "backup", "verify", "--from", backup.url, "--identity", backup.key, "--state", os.path.join(self.folder, "state"))
+        self.cluster.run("ledgerctl", "backup", "verify", "--from", backup.url, "--identity", backup.key,
+                         "--state", os.path.join(self.folder, "state"))
         (old_folder,) = self.objects.iterdir()
 
         self.cluster, log = self.restore(backup)

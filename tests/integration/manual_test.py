@@ -39,6 +39,9 @@ class Manual(unittest.TestCase):
     def test_task_guides(self):
         self.check_all(set(ROOT.glob("docs/guides/*.md")) - set(TUTORIALS))
 
+    def test_archive_page(self):
+        self.check(ROOT / "docs/operating/archive.md")
+
     def test_clients_are_built_as_the_guide_says(self):
         """The `bash` blocks need the real build tools, an installed library and npm's cache. Each example pays 1.00."""
         page = (ROOT / "docs/guides/clients.md").read_text(encoding="utf-8")

@@ -116,8 +116,7 @@ Task<absl::StatusOr<CollectedHistory>> CollectHistory(NodeContext* node, ShardId
 
 absl::StatusOr<SegmentRows> AssembleRows(CollectedHistory* history) {
   SegmentRows assembled;
-  if (const absl::Status status = AssembleJournal(history, &RowsOf(assembled, Series::kJournal));
-      !status.ok())
+  if (absl::Status status = AssembleJournal(history, &RowsOf(assembled, Series::kJournal)); !status.ok())
     return status;
   uint64_t tiles = 0;
   for (const Series series : {Series::kEntryRows, Series::kLeafTiles, Series::kEvents}) {

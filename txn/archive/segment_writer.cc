@@ -86,8 +86,18 @@ Task<absl::StatusOr<SegmentRecord>> SegmentWriter::Store(ShardId shard, SegmentW
   history->segment.cluster_id = node_.options().cluster_id;
   history->segment.writer = node_.options().self;
   if (replaced.has_value()) history->segment.replaces = replaced->name;
-  auto job = [local = *std::move(history), keys = options.keys, block_bytes = options.block_bytes,
+  const ArchiveCatalog& now = node_.machine(shard).archive();
+  const std::string witness =
+      now.pruned_through() == LogIndex{} ? "" : SegmentObjectName(shard, now.EndingAt(now.pruned_through()));
+  auto job = [local = *std::move(history), keys = options.keys, block_bytes = options.block_bytes, witness,
               attempt](ObjectStore& store) mutable -> absl::StatusOr<SegmentRecord> {
+    // An empty mount point, or a wrong URL, must not split the history between two stores.
+    if (!witness.empty()) {
+      const absl::Status found = store.GetRange(witness, 0, 1).status();
+      if (!found.ok())
+        return absl::UnavailableError(absl::StrCat(
+            "cannot write to the archive, because its earlier history cannot be read: ", found.message()));
+    }
     const absl::StatusOr<SegmentRows> rows = AssembleRows(&local);
     if (!rows.ok()) return rows.status();
     const std::string object = EncodeSegment(*rows, {keys->front(), block_bytes, attempt}, &local.segment);

@@ -500,7 +500,7 @@ absl::StatusOr<AccountPage> Reader::MergeShards(const ListQuestion& question) {
   for (AccountRow& row : page.accounts) {
     if (!row.account.windows.any()) continue;
     const ShardId shard = ShardOfAccount(row.key.ledger, row.key.id, node_.shards());
-    if (const absl::Status shown = ShowWindows(row.key, shard, &row.account); !shown.ok()) return shown;
+    if (absl::Status shown = ShowWindows(row.key, shard, &row.account); !shown.ok()) return shown;
   }
   return page;
 }

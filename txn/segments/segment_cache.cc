@@ -102,8 +102,8 @@ void SegmentCache::ReadAhead(Wanted wanted) {
   const Series series = index->blocks[wanted.block].series;
   const size_t end = std::min(wanted.block + 1 + kBlocksAhead, index->blocks.size());
   size_t bytes = 0;
-  while (++wanted.block < end && index->blocks[wanted.block].series == series &&
-         fetching_.size() < kFetchesMax / 2) {
+  for (++wanted.block; wanted.block < end; ++wanted.block) {
+    if (index->blocks[wanted.block].series != series || fetching_.size() >= kFetchesMax / 2) return;
     bytes += index->blocks[wanted.block].plain_bytes;
     if (bytes > options_.cache_bytes / 8) return;
     Begin(wanted, std::nullopt);

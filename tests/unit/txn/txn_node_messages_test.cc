@@ -383,7 +383,6 @@ TEST(NodeMessages, TheBytesOfTheOtherRequestsStayAsTheyAre) {
   ask(TrialBalanceQuestion{shard, "main", LogTime{4}, true, true});
   ask(AuditPageRequest{AuditPageRequest::Part::kAccounts, shard, LogIndex{3}, "after", 7});
   ask(PostedQuestion{shard, LogIndex{3}});
-  ask(SegmentQuestion{shard, "record"});
   ask(TreeRequest{shard, 3, 4, {}, {}});
   ask(RulesQuestion{shard, "main", LedgerRules{}});
   ask(DaysQuestion{shard, "main", Date{3}, Date{4}, LogTime{5}, {"alice"}});
@@ -416,7 +415,6 @@ TEST(NodeMessages, TheBytesOfTheOtherResponsesStayAsTheyAre) {
   say(TrialBalance{LogTime{3}, {sums}});
   say(AuditPage{"page"});
   say(PostedAnswer{"row"});
-  say(SegmentAnswer{"defect"});
   say(TreeRead{});
   say(KeptRules{LedgerRules{}, LogTime{3}});
   say(DaysAnswer{2, LogTime{3}, {{"alice", "USD/2", Side::kCredit, {4, 5}, {6, 7}}}, {sums}});
@@ -424,6 +422,13 @@ TEST(NodeMessages, TheBytesOfTheOtherResponsesStayAsTheyAre) {
   say(SearchAnswer{2, {{3, "pay-1", 4, LogTime{5}}}, 6, LogTime{7}});
   say(HoldsPage{{SomeAccount(), LogTime{5}, 6}, {}, false});
   EXPECT_EQ(DigestAfterRoundTrip(frame), "2da7679156bbb3f00901faa783dc49f7e02c488e58854521c0edd467c26271c5");
+}
+
+TEST(NodeMessages, TheBytesOfASegmentCheckStayAsTheyAre) {
+  std::string frame;
+  AppendNodeMessage(Question{5, 1'000, SegmentQuestion{ShardId{2}, "record"}, 77}, &frame);
+  AppendNodeMessage(Answer{5, AnswerBody(SegmentAnswer{"defect"})}, &frame);
+  EXPECT_EQ(DigestAfterRoundTrip(frame), "010c6c3d14686cb382e1298489bb02f3e9ad59fd80b0a1321536b020e9d23d0e");
 }
 
 TEST(NodeMessages, EachKindOfBoundInTheProtoIsChecked) {

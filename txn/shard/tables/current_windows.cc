@@ -144,7 +144,7 @@ absl::StatusOr<LineSum> SumLines(ShardState& state, const LineRange& range) {
   if (!rest->has_value()) return sum;
   if (computed.Find(**rest) == nullptr) {
     LineSum pruned{**rest};
-    if (const absl::Status read = AddLinesAfter(state, LogIndex{}, &pruned).status(); !read.ok()) return read;
+    if (absl::Status read = AddLinesAfter(state, LogIndex{}, &pruned).status(); !read.ok()) return read;
     computed.Add(pruned);
   }
   const LineSum& pruned = *computed.Find(**rest);

@@ -165,7 +165,7 @@ void Outbox::RowsWritten() {
 
 absl::StatusOr<std::vector<QueueItem>> Outbox::ReadItems(QueuePosition from, size_t limit) const {
   const LogIndex pruned = archive_ == nullptr ? LogIndex{} : archive_->pruned_through();
-  if (from.batch > pruned || from < queue_.head()) return queue_.Read(from, limit);
+  if (archive_ == nullptr || from.batch > pruned || from < queue_.head()) return queue_.Read(from, limit);
   if (from < head()) return absl::OutOfRangeError("the queue was trimmed past this position");
   std::vector<QueueItem> items;
   for (LogIndex next = from.batch; items.size() < limit;) {
