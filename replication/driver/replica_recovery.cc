@@ -69,6 +69,8 @@ absl::Status Replica::State::RecoverShard(ShardReplica& shard, Forgotten forgott
   absl::StatusOr<uint64_t> left_at = store_.ReadNumber(LeftName(shard.id));
   if (!left_at.ok()) return left_at.status();
   LogIndex chosen = std::max(*known, shard.applied());
+  // The stored index lags. A floor is raised only after a later entry, its segment's record, is chosen and durable.
+  if (shard.floor.through != LogIndex{}) chosen = std::max(chosen, Next(shard.floor.through));
   Replay(shard, chosen);
   LogIndex replayed = shard.health.HasRows() ? shard.applied() : chosen;
   absl::StatusOr<RecoveredLog> log =
