@@ -194,8 +194,11 @@ def read_from_a_lost_archive(lab: Lab) -> None:
     lab.ledgerctl("transfer", "create", "--id", "archived", "--debit", "saver", "--credit", "savings", "--amount", "1.00")
     until(lambda: lab.ledgerctl("archive", "wait"), 120, "the transfer is archived")
     lose_the_archive_volume(lab)
+    lab.stop(NODE)  # which empties its caches
+    lab.do_start(NODE)
+    lab.wait_ready()
     with contextlib.suppress(DrillError):
-        lab.ledgerctl("transfer", "get", "archived")
+        lab.read(NODE, "/v1/ledgers/main/transfers/archived")
 
 
 def mount_all(lab: Lab) -> None:
