@@ -115,7 +115,9 @@ void CatchUp::NoteFetched(ShardReplica& shard, ReplicaId from, const FetchAnswer
     way.progress.OnFetched(shard.id, std::max(KnownChosen(shard), next).value - next.value,
                            ports_.clock->MonotonicMicros(), options_.catch_up.entries_patience_us);
   }
-  if (!answer.lacks || answer.from != next) return;
+  // Once a peer has pruned the entry, one that is just as far behind is no source either. Two such replicas would ask each other for ever.
+  const bool lacks = answer.lacks || (answer.entries.empty() && !way.refused.empty());
+  if (!lacks || answer.from != next) return;
   way.refused.insert(from);
   if (WantsSnapshot(shard)) return BeginInstall(shard);
   for (ReplicaId host : router_.SourcesOf(shard.id)) {

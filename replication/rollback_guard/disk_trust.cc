@@ -137,7 +137,11 @@ absl::StatusOr<Forgotten> DiskTrust::ReadFloor(ShardId shard) const {
 }
 
 absl::StatusOr<Forgotten> DiskTrust::ForgottenOf(ShardId shard) const {
-  return sure() ? ReadFloor(shard) : Forgotten{Forgotten::kNotAsked, {}};
+  if (!sure()) return Forgotten{Forgotten::kNotAsked, {}};
+  absl::StatusOr<Forgotten> floor = ReadFloor(shard);
+  // Without a memory, this process stands for the release of level 1. That release asks nobody, and so waits for nobody.
+  if (!counts() && floor.ok() && floor->through == Forgotten::kNotAsked) return Forgotten{};
+  return floor;
 }
 
 void DiskTrust::AddStart(Incarnation process, EngineBatch& batch) {

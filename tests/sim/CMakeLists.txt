@@ -118,3 +118,9 @@ paxledger_simulation(Simulator.TheOldReleaseRefusesAnOldImage --level 11 --seed 
 paxledger_simulation(Simulator.ACopyFromBeforeAnyMembershipAsks --level 11 --seed 3506108251009543 --seconds 15 --transfers 150)
 # A checkpoint turns out to be damaged after its head was read.
 paxledger_simulation(Simulator.AHalfReadCheckpointIsNoState --level 12 --seed 27 --seconds 8 --transfers 100 --profile rot --archive)
+# Two nodes begin to host a shard at once, and all members have pruned its first entries.
+paxledger_simulation(Simulator.TwoNewReplicasOfAPrunedShard --level 12 --seed 273292708000616 --seconds 15 --transfers 150 --archive)
+# The last founder's disk is emptied, and the nodes that replaced the other founders wait for it after a restart.
+paxledger_simulation(Simulator.AnEmptiedFounderKnowsNobody --level 12 --seed 273292708001566 --seconds 15 --transfers 150 --archive)
+# A new node is rolled back to the release of level 1, and then joins shards that have a lost member.
+paxledger_simulation(Simulator.ANewNodeIsRolledBack --level 12 --seed 273292708002255 --seconds 15 --transfers 150 --archive)

@@ -258,8 +258,12 @@ void SimCluster::TellTheTruth() {
     if (replica.disk_doubt() == DiskStanding::kSure) machines_[number].is_old_copy = false;
     if (replica.disk_doubt() != DiskStanding::kInDoubt || machines_[number].is_old_copy) continue;
     const std::vector<ReplicaId> waits_for = replica.DiskWaitsFor();
-    const bool in_vain = std::any_of(waits_for.begin(), waits_for.end(), [this](ReplicaId other) {
-      return !usable(other.value) || (lost(other.value) && !running(other.value));
+    const bool in_vain = std::any_of(waits_for.begin(), waits_for.end(), [&](ReplicaId other) {
+      if (!usable(other.value) || (lost(other.value) && !running(other.value))) return true;
+      // An emptied disk knows only the founders. If all of them were replaced, it never connects to anyone, and so is never told to stop.
+      return lost(other.value) && serving(other.value) &&
+             node(other.value)->registrar().directory().Find(ReplicaId{static_cast<uint16_t>(number)}) ==
+                 nullptr;
     });
     if (in_vain) TellTheTruthOf(number);
   }
