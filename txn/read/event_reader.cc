@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/async/join.h"
+#include "base/level.h"
 #include "ledger/limits.h"
 #include "replication/core/limits.h"
 #include "txn/shard/command_view.h"
@@ -43,12 +44,15 @@ std::vector<ShardId> ShardsThatTell(std::string_view ledger, const EventFilter& 
   return telling;
 }
 
+bool WantsHoldNotices(const EventFilter& filter) {
+  return filter.Has(EventType::kHoldExpiring) || filter.Has(EventType::kPlanLapsed);
+}
+
 /// The notices of a hold or a scheduled transfer come from the shard of its debit account. That account may be in another ledger, and
 /// so on any shard.
 std::vector<ShardId> ShardsWithNoticesOnly(const EventsRequest& request, uint32_t shards) {
   std::vector<ShardId> others;
-  if (!request.filter.Has(EventType::kHoldExpiring) && !request.filter.Has(EventType::kPlanLapsed))
-    return others;
+  if (!WantsHoldNotices(request.filter)) return others;
   const std::vector<ShardId> telling = ShardsThatTell(request.ledger, request.filter, shards);
   for (uint32_t shard = 0; shard < shards && telling.size() < shards; ++shard) {
     if (std::ranges::find(telling, ShardId{shard}) == telling.end()) others.push_back(ShardId{shard});
@@ -179,6 +183,13 @@ Task<absl::StatusOr<OutboxPage>> EventReader::FeedHere(OutboxQuestion question) 
   page.next = page.from;
   // Another data centre may have been ahead of this one.
   if (page.from >= outbox.tail()) co_return page;
+  // Events are kept for ever from this level on. A feed must not read through years of other ledgers' events, or need their archive.
+  if (node_.level() >= kLevelOfArchive && HasNoticesOnly(question, node_.shards()) &&
+      !(WantsHoldNotices(question.filter) &&
+        node_.machine(question.shard).MayHaveNoticesOf(question.ledger))) {
+    page.next = outbox.tail();
+    co_return page;
+  }
   const auto read = [&] { return outbox.Read(page.from, question.limit); };
   absl::StatusOr<std::vector<OutboxEvent>> events =
       co_await node_.history().Read(question.shard, Soon(node_), read);

@@ -177,6 +177,23 @@ TEST_P(CrossLedgerNotices, ComeFromTheShardOfTheDebitAccount) {
   EXPECT_EQ(follower_.told, expected);
 }
 
+TEST_P(CrossLedgerNotices, AreInTheFeed) {
+  std::multiset<std::string> expected;
+  for (uint32_t shard = 0; shard < ShellCluster::kShards; ++shard) {
+    const std::string id = absl::StrCat("hold-", shard);
+    Hold(id, ShardId{shard});
+    expected.insert({id, "expiring " + id});
+  }
+  cluster_.RunFor(absl::Seconds(5));
+  const absl::StatusOr<EventsPage> page =
+      cluster_.ReadEvents(1, {follower_.ledger, EventsRequest::Start::kOldest, {}, 100, {}, {kAllTypes, ""}});
+  ASSERT_TRUE(page.ok()) << page.status();
+  std::multiset<std::string> told;
+  for (const CommittedEvent& event : page->events)
+    told.insert(event.notice.any() ? "expiring " + event.notice->id : event.transaction.id);
+  EXPECT_EQ(told, expected);
+}
+
 TEST_P(CrossLedgerNotices, CostNoWriteOnAShardWithoutAHoldOfTheLedger) {
   ShardId other{0};
   while (other == home_ || other == ShardOfAccount(kBookOfPeriods, "", ShellCluster::kShards)) ++other.value;
