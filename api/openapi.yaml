@@ -6024,7 +6024,7 @@ components:
               required: [configured, last_error]
               properties:
                 configured: {description: True if this node's configuration names an archive, type: boolean}
-                last_error: {description: "Why the work that is due failed last, or null", type: [string, "null"]}
+                last_error: {description: "Why the work that is due failed last. Otherwise, why a read failed in the last 10 minutes, or null", type: [string, "null"]}
             shards:
               type: array
               items:

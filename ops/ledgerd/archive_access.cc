@@ -1,5 +1,6 @@
 #include "ops/ledgerd/archive_access.h"
 
+#include <pthread.h>
 #include <sys/resource.h>
 
 #include <algorithm>
@@ -25,7 +26,9 @@ constexpr int kBackgroundNiceness = 10;
 
 absl::StatusOr<ArchiveKeys> ReadArchiveKeys(const ArchiveConfig& config) {
   const absl::StatusOr<std::string> text = ReadTextFile(config.key_path);
-  absl::StatusOr<ArchiveKeys> keys = text.ok() ? ParseArchiveKeys(*text) : text.status();
+  if (!text.ok())
+    return absl::InvalidArgumentError(absl::StrCat("archive.key_file ", text.status().message()));
+  absl::StatusOr<ArchiveKeys> keys = ParseArchiveKeys(*text);
   if (keys.ok()) return keys;
   return absl::InvalidArgumentError(
       absl::StrCat("archive.key_file ", config.key_path, ": ", keys.status().message()));
@@ -118,6 +121,7 @@ void ArchiveThreads::Run(Lane lane, absl::AnyInvocable<void(ObjectStore&)> job,
 }
 
 void ArchiveThreads::Work(const std::shared_ptr<Shared>& shared, Lane lane) {
+  ::pthread_setname_np(::pthread_self(), "archive");  // it would inherit the event loop's name
   // When all cores are busy, payments go first. Linux keeps a niceness for each thread.
   if (lane != Lane::kRead) (void)::setpriority(PRIO_PROCESS, 0, kBackgroundNiceness);
   Shared::Queue& queue = shared->queues[static_cast<size_t>(lane)];

@@ -108,6 +108,8 @@ class InAFolder(Archived):
             self.assertIn(str(self.objects), problem["detail"])
         self.assertEqual(self.ask(503, "POST", MAIN + "/transfers/pay-5/reverse", {"id": "late-refund"})["code"], "archive_unavailable")
         self.ask(404, "GET", MAIN + "/transfers/never-sent")
+        self.assertRegex(self.cluster.ledgerctl("archive", "status").stdout, "dc1: last error: .*there is no folder")
+        until(lambda: "dc1: a read of archived history failed" in self.cluster.ledgerctl("doctor", check=False).stdout, 30, "the doctor notices")
         balance = self.cluster.balance("dc1", "shop")
         old = {"id": "pay-7", "debit_account": "alice", "credit_account": "shop", "amount": "10", "reference": "order 7"}
         self.ask(200, "POST", MAIN + "/transfers", old)
@@ -125,6 +127,23 @@ class InAFolder(Archived):
         self.assertEqual(missing(before[PATHS[4]], self.ask(200, "GET", PATHS[4])), [])
         self.ask(409, "POST", MAIN + "/transfers", old | {"amount": "11"})
 
+    def test_a_ledger_on_a_new_shard_needs_no_other_history_and_starts_no_second_archive(self):
+        self.begin(spread=False, shards=12)
+        self.archive_all()
+        status = json.loads(self.cluster.ledgerctl("archive", "status", "--json").stdout)
+        unused = max(shard["shard"] for shard in status["nodes"][0]["shards"] if shard["pruned_through"] == 0)
+        self.objects.rename(self.objects.with_name("away"))
+        self.objects.mkdir()
+        self.restart()
+        self.ask(201, "POST", "/v1/ledgers", {"id": "bank", "shard": unused})
+        for account in ("card", "shop"):
+            self.ask(201, "POST", BANK + "/accounts", {"id": account, "asset": "USD/2"})
+        self.ask(201, "POST", BANK + "/transfers", {"id": "first", "debit_account": "card", "credit_account": "shop", "amount": "5"})
+        page = self.ask(200, "GET", BANK + "/events?start=oldest")
+        self.assertEqual((len(page["data"]), page["has_more"]), (1, False))
+        until(lambda: f"shard {unused}: cannot write" in self.cluster.ledgerctl("archive", "status").stdout, 30, "the new shard tried to upload")
+        self.assertEqual([path for path in self.objects.rglob("*") if path.is_file()], [])
+
     def test_a_new_calendar_recounts_spending_from_archived_lines(self):
         self.begin(spread=False)
         zones = ("Europe/London", "Europe/Berlin") if 6 <= NOW.hour < 18 else ("Asia/Tokyo", "Asia/Shanghai")
@@ -132,13 +151,20 @@ class InAFolder(Archived):
         self.ask(201, "POST", BANK + "/accounts", {"id": "card", "asset": "USD/2", "spending": {"day": "100"}})
         self.ask(201, "POST", BANK + "/accounts", {"id": "shop", "asset": "USD/2"})
 
-        def spend(wanted, transfer, amount):
-            self.ask(wanted, "POST", BANK + "/transfers", {"id": transfer, "debit_account": "card", "credit_account": "shop", "amount": amount})
+        def spend(wanted, transfer, amount, query=""):
+            body = {"id": transfer, "debit_account": "card", "credit_account": "shop", "amount": amount}
+            return self.ask(wanted, "POST", f"{BANK}/transfers{query}", body)
         spend(201, "first", "40")
         spend(201, "second", "30")
         self.archive_all()
         self.restart()
+        self.objects.rename(self.objects.with_name("away"))
         self.ask(200, "PATCH", BANK, {"time_zone": zones[1]})
+        for query in ("", "?dry_run=true"):
+            problem = spend(503, "the-rest", "30", query)
+            self.assertEqual(problem["code"], "archive_unavailable", query)
+            self.assertIn(str(self.objects), problem["detail"])
+        self.objects.with_name("away").rename(self.objects)
         self.assertEqual(self.ask(200, "GET", BANK + "/accounts/card", name="dc2")["spent"]["day"], "70")
         spend(422, "too-much", "31")
         spend(201, "the-rest", "30")

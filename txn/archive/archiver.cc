@@ -18,6 +18,7 @@ constexpr uint32_t kRetryDoublingsMax = 5;
 // Each object that is rejected stays in the store, so those attempts slow down to about one in an hour.
 constexpr uint32_t kRejectedDoublingsMax = 14;
 constexpr size_t kTailEntriesPerLook = 64;
+constexpr int64_t kReadFailureShownUs = 600'000'000;
 constexpr int64_t kLineSumsUs = 30'000'000;
 
 }  // namespace
@@ -228,6 +229,8 @@ void Archiver::Measure(ShardId shard) {
 
 ArchiveReport Archiver::Report() const {
   ArchiveReport report{node_.options().archive.workers != nullptr, {}};
+  if (const absl::Status read = node_.history().cache().RecentFailure(kReadFailureShownUs); !read.ok())
+    report.last_error = absl::StrCat("a read failed in the last 10 minutes: ", read.message());
   for (const auto& [shard, work] : work_) {
     for (const Retry* retry : {&work.writing, &work.pruning}) {
       if (!retry->error.ok() && node_.replica().Hosts(shard))

@@ -19,6 +19,18 @@ constexpr uint32_t kRecordTries = 5;
 
 absl::Status NotUsable() { return absl::UnavailableError("the shard is not served by this node now"); }
 
+/// The name of an object whose history this node has deleted: of `preferred`, or else of another shard. Empty: there is none.
+std::string PrunedObject(NodeContext& node, ShardId preferred) {
+  std::vector<ShardId> shards = node.HostedShards();
+  shards.insert(shards.begin(), preferred);
+  for (const ShardId shard : shards) {
+    const ArchiveCatalog& catalog = node.machine(shard).archive();
+    if (catalog.pruned_through() != LogIndex{})
+      return SegmentObjectName(shard, catalog.EndingAt(catalog.pruned_through()));
+  }
+  return "";
+}
+
 }  // namespace
 
 SegmentWriter::SegmentWriter(NodeContext& node, const Registrar& registrar)
@@ -86,9 +98,7 @@ Task<absl::StatusOr<SegmentRecord>> SegmentWriter::Store(ShardId shard, SegmentW
   history->segment.cluster_id = node_.options().cluster_id;
   history->segment.writer = node_.options().self;
   if (replaced.has_value()) history->segment.replaces = replaced->name;
-  const ArchiveCatalog& now = node_.machine(shard).archive();
-  const std::string witness =
-      now.pruned_through() == LogIndex{} ? "" : SegmentObjectName(shard, now.EndingAt(now.pruned_through()));
+  const std::string witness = PrunedObject(node_, shard);
   auto job = [local = *std::move(history), keys = options.keys, block_bytes = options.block_bytes, witness,
               attempt](ObjectStore& store) mutable -> absl::StatusOr<SegmentRecord> {
     // An empty mount point, or a wrong URL, must not split the history between two stores.

@@ -50,6 +50,21 @@ absl::StatusOr<SharedBytes> HistoryReader::ReadEntry(ShardId shard, LogIndex ind
   return std::make_shared<const std::string>(**std::move(value));
 }
 
+absl::Status HistoryReader::CheckCanVote(std::span<const ShardId> shards, std::string_view prepare) {
+  constexpr int64_t kRecentUs = 10'000'000;
+  for (const ShardId shard : shards) {
+    if (!node_.Hosts(shard) || node_.machine(shard).archive().archived_through() == LogIndex{}) continue;
+    ShardMachine& machine = node_.machine(shard);
+    const uint64_t misses = machine.line_sums().misses();
+    (void)machine.TryOut(prepare);
+    if (machine.line_sums().misses() == misses) continue;
+    const absl::Status failure = cache_.RecentFailure(kRecentUs);
+    return failure.ok() ? ArchiveUnavailable("the account's earlier spending could not be read in time")
+                        : failure;
+  }
+  return absl::OkStatus();
+}
+
 void HistoryReader::PrefetchEntry(ShardId shard, LogIndex index) {
   if (index <= node_.replica().Status(shard).pruned) cache_.Prefetch(ReadEntry(shard, index).status());
 }

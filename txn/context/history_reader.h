@@ -1,7 +1,9 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <string>
+#include <string_view>
 #include <type_traits>
 
 #include "absl/status/status.h"
@@ -43,6 +45,10 @@ class HistoryReader : public ArchivedJournal {
                                                               size_t lines_max, Deadline deadline);
   /// Begins to fetch a journal entry that will be needed soon, if it is archived.
   void PrefetchEntry(ShardId shard, LogIndex index);
+  /// Call this when a transaction stayed blocked. It fails if a shard on this node cannot vote on the encoded Prepare, because it still has to
+  /// read earlier spending from the archive.
+  /// Errors: kUnavailable  see ArchiveUnavailable
+  absl::Status CheckCanVote(std::span<const ShardId> shards, std::string_view prepare);
   SegmentCache& cache() { return cache_; }
 
   // ArchivedJournal

@@ -30,7 +30,7 @@ struct ShardArchiveReport {
 
 struct ArchiveReport {
   bool configured = false;
-  std::string last_error;  // of the work that is due; empty: none
+  std::string last_error;  // of the work that is due, or else of a recent read; empty: none
 };
 
 /// One shard as this node sees it.

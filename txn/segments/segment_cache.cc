@@ -83,7 +83,13 @@ Task<absl::Status> SegmentCache::Load(absl::Status miss, Deadline deadline) {
   executor_.Cancel(timer);
   if (loaded.ok()) co_return loaded;
   metrics_.counter("paxledger_archive_read_failures_total").Add();
+  failure_ = loaded;
+  failed_at_us_ = clock_.MonotonicMicros();
   co_return Bug("archive.failed_fetch_as_not_found") ? absl::NotFoundError("no such row") : loaded;
+}
+
+absl::Status SegmentCache::RecentFailure(int64_t age_us) const {
+  return clock_.MonotonicMicros() - failed_at_us_ <= age_us ? failure_ : absl::OkStatus();
 }
 
 void SegmentCache::Prefetch(const absl::Status& miss) {

@@ -39,6 +39,8 @@ class SegmentCache : public SegmentSource {
   /// Begins that without waiting. Any other status is ignored.
   void Prefetch(const absl::Status& miss);
   void set_capacity(size_t bytes) { options_.cache_bytes = bytes; }
+  /// Why `Load` failed last, if that was at most `age_us` ago. Otherwise OK.
+  absl::Status RecentFailure(int64_t age_us) const;
 
  private:
   static constexpr size_t kIndex = SIZE_MAX;
@@ -75,6 +77,8 @@ class SegmentCache : public SegmentSource {
   std::map<Key, std::list<Item>::iterator> by_key_;
   size_t bytes_ = 0;
   std::map<Key, std::vector<Waiter>> fetching_;
+  absl::Status failure_;
+  int64_t failed_at_us_ = 0;
 };
 
 }  // namespace paxledger

@@ -34,7 +34,9 @@ Digest SegmentKey(std::string_view key, const Digest& salt) {
 absl::Status DamagedObject() { return absl::DataLossError("the object is damaged"); }
 
 absl::Status UnknownKey() {
-  return absl::PermissionDeniedError("the object was encrypted with a key that is not in archive.key_file");
+  return absl::PermissionDeniedError(
+      "the object was encrypted with a key that is not in archive.key_file; check that all nodes have the "
+      "same keys");
 }
 
 struct PackedBlock {

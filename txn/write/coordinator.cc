@@ -391,7 +391,11 @@ Task<void> Coordinator::Drive(std::unique_ptr<Run> owned) {
     bool again = co_await GiveWay(run);
     if (!again) {
       if (run.alone()) SendFinish(run, Urgency::kLazy, 0);
-      Answer(run, NothingHappened(TransactionState::kContended));
+      const absl::Status archive = node_.history().CheckCanVote(tally.participants(), EncodeNextPrepare(run));
+      TransactionResult blocked =
+          NothingHappened(archive.ok() ? TransactionState::kContended : TransactionState::kUnavailable);
+      blocked.reason = ToStd(archive.message());
+      Answer(run, std::move(blocked));
       Leave(run);
       --in_flight_;
       co_return;
@@ -608,16 +612,21 @@ Task<bool> Coordinator::BackOff(Run& run) {
   co_return true;
 }
 
-std::vector<Blocker> Coordinator::BlockersHere(Run& run) {
+std::string Coordinator::EncodeNextPrepare(Run& run) {
   Try next = run.tally().decided_try();
   ++next.attempt;
   TxnCommand command = PrepareCommand{std::move(next),       run.tally().participants(),
                                       run.wall_deadline_us,  std::move(run.body),
                                       std::move(run.assets), run.after,
                                       ReplicaId{},           run.decline};
-  const std::string encoded = EncodeTxnCommand(command);
+  std::string encoded = EncodeTxnCommand(command);
   run.body = std::move(std::get<PrepareCommand>(command).body);
   run.assets = std::move(std::get<PrepareCommand>(command).assets);
+  return encoded;
+}
+
+std::vector<Blocker> Coordinator::BlockersHere(Run& run) {
+  const std::string encoded = EncodeNextPrepare(run);
   std::vector<Blocker> blockers;
   for (ShardId shard : run.tally().participants()) {
     if (!node_.Hosts(shard)) continue;

@@ -92,6 +92,8 @@ Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, Dea
     co_await settler_.SettleAll(std::move(blockers), deadline.monotonic_us);
     ++round;
   }
+  const absl::Status archive = node_.history().CheckCanVote(prepare.participants, EncodeTxnCommand(prepare));
+  if (!archive.ok()) co_return archive;
   result.state = TransactionState::kContended;
   co_return result;
 }

@@ -242,7 +242,7 @@ std::string DescribeProblem(int http_status, std::string_view body) {
   std::string text =
       absl::StrCat("HTTP ", http_status, " ", ToAbsl(TextOf(problem, "code")), ": ", ToAbsl(detail));
   const std::string_view reason = FirstReason(problem);
-  if (!reason.empty()) absl::StrAppend(&text, " (", ToAbsl(reason), ")");
+  if (detail.find(reason) == std::string_view::npos) absl::StrAppend(&text, " (", ToAbsl(reason), ")");
   return text;
 }
 

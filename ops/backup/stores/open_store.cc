@@ -103,7 +103,7 @@ absl::StatusOr<std::unique_ptr<Store>> OpenFolder(absl::string_view path) {
   std::error_code error;
   if (!std::filesystem::is_directory(std::string(path), error))
     return absl::InvalidArgumentError(
-        absl::StrCat("there is no folder ", path, ": create it, or mount its disk"));
+        absl::StrCat("there is no folder ", path, ": mount its disk, or create it if the store is new"));
   return std::make_unique<FolderStore>(std::string(path));
 }
 

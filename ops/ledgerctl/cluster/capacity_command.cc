@@ -118,6 +118,8 @@ ExitCode Run(const Arguments& arguments) {
   const auto wrong = [](const std::string& why) {
     return ReportUsage(kName, absl::InvalidArgumentError(why));
   };
+  if (!arguments.Given("transfers"))
+    return wrong("--transfers is required: the average transfers per second");
   for (const Input& input : InputsOf(demand, costs, offer)) {
     if (absl::SimpleAtod(arguments.Get(input.flag), input.value) && *input.value >= input.least &&
         *input.value <= input.most)

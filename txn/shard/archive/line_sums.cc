@@ -55,8 +55,10 @@ void LineSums::Record(std::span<const LineSum> sums) {
 
 const LineSum* LineSums::Require(const LineRange& range) {
   const LineSum* sum = recorded_.Find(range);
-  if (sum == nullptr && wanted_.size() < RecentLineSums::kKept) wanted_.insert(range);
-  return sum;
+  if (sum != nullptr) return sum;
+  ++misses_;
+  if (wanted_.size() < RecentLineSums::kKept) wanted_.insert(range);
+  return nullptr;
 }
 
 std::vector<LineRange> LineSums::TakeWanted() {

@@ -51,6 +51,8 @@ class LineSums {
   /// Ranges that votes have needed, up to kLineSumsPerCommandMax. They are forgotten until a vote needs them again.
   std::vector<LineRange> TakeWanted();
   bool has_wanted() const { return !wanted_.empty(); }
+  /// How often `Require` has found no sum.
+  uint64_t misses() const { return misses_; }
   /// What this replica has summed itself. Only reads may use it.
   RecentLineSums& computed() { return computed_; }
 
@@ -67,6 +69,7 @@ class LineSums {
   std::string row_;  // `recorded_`, encoded
   bool changed_ = false;
   std::set<LineRange> wanted_;
+  uint64_t misses_ = 0;
   RecentLineSums computed_;
 };
 
