@@ -14,6 +14,8 @@ _MICROSECOND = datetime.timedelta(microseconds=1)
 
 # The method of a step that is no HTTP request: it compares the view that its path names with the model.
 CHECK = "CHECK"
+# Likewise: it waits until all earlier history has left the nodes.
+ARCHIVE = "ARCHIVE"
 
 
 def wall_clock() -> int:

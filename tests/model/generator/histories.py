@@ -1,10 +1,11 @@
 """Mixes the actions into a history."""
 import dataclasses
+import random
 from collections.abc import Callable, Iterator
 
 from generator import administration, charts, combinations, follow_ups, orders, payments
 from generator.chooser import Chooser
-from protocol import CHECK, Json, Request
+from protocol import ARCHIVE, CHECK, Json, Request
 from reference.state import World
 
 Action = Callable[[Chooser], Iterator[Request]]
@@ -79,6 +80,17 @@ ACTIONS: list[tuple[Action, float, set[str]]] = [
 
 def _allows_dry_run(step: Request) -> bool:
     return step.method != CHECK and step.route != "PATCH /*" and not step.route.endswith(("/batch", "/cancel", "/empty", "/webhooks", "/key"))
+
+
+def with_archiving(seed: int, steps: Iterator[Request]) -> Iterator[Request]:
+    """The same history, in which some requests, and often the final views, find all earlier history in the archive."""
+    moments = random.Random(f"archive {seed}")
+    for step in steps:
+        yield step
+        if moments.random() < 0.05:
+            yield Request(ARCHIVE, "")
+    if moments.random() < 0.5:
+        yield Request(ARCHIVE, "")
 
 
 def generate(seed: int, world: World, generated_ids: dict[str, str], old_release: bool) -> Iterator[Request]:

@@ -27,7 +27,7 @@ class Options:
     old_release: bool = False  # Tolerate the absence of the fields and routes of format level 7.
     check_contract: bool = False
     patience_seconds: float = 60  # The deadline for what the cluster does asynchronously.
-    archive: bool = False  # History leaves the nodes within a second, at moments that no seed determines.
+    archive: bool = False  # History leaves the nodes all the time, and each seed waits for that at moments of its own.
 
 
 class Deployment:
@@ -48,6 +48,9 @@ class Deployment:
 
     def _connect(self, node: int) -> Connection:
         return Connection(self._nodes.https[self._nodes.names[node]], self._nodes.tls, cluster.KEY)
+
+    def await_archive(self) -> None:
+        self._nodes.ledgerctl("archive", "wait", "--timeout", "100s", timeout=120)
 
     def archive_reads(self) -> int:
         return int(sum(self._nodes.metric(name, "paxledger_archive_reads_total") for name in self._nodes.names)) if self.options.archive else 0

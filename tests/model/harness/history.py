@@ -8,7 +8,7 @@ from harness.deployment import Deployment
 from harness.session import Difference, Diverged, Session, Stop
 from harness.settling import await_expiries
 from harness.steps import execute
-from protocol import CHECK, SECOND, Request, wall_clock
+from protocol import ARCHIVE, CHECK, SECOND, Request, wall_clock
 from reference.state import World
 from views.catalog import VIEWS
 
@@ -60,6 +60,8 @@ def _run(deployment: Deployment, seed: int, script: Script, views: Iterable[str]
                     result.steps.append(step)
                     if step.method == CHECK:
                         _check_view(session, step.path)
+                    elif step.method == ARCHIVE:
+                        deployment.await_archive()
                     else:
                         execute(session, step)
                 for view in views:

@@ -2,14 +2,15 @@
 import concurrent.futures
 import dataclasses
 import threading
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
-from generator.histories import generate
+from generator.histories import generate, with_archiving
 from harness.deployment import Deployment, Options, deploy
 from harness.history import Result, run_history
 from harness.session import Difference
 from harness.shrinker import Steps, shrink
 from protocol import CHECK, Request, wall_clock
+from reference.state import World
 from views.audit import audit_differences
 
 SEEDS_PER_CLUSTER = 50  # The indexes of each new ledger are built from the whole journal, so a cluster gets slower with each seed.
@@ -78,8 +79,13 @@ def _run_on(deployment: Deployment, seeds: Sequence[int], jobs: int, keep_going:
     def run(seed: int) -> Result | None:
         if stopped.is_set():
             return None
+
+        def script(world: World, ids: dict[str, str]) -> Iterator[Request]:
+            steps = generate(seed, world, ids, deployment.options.old_release)
+            return with_archiving(seed, steps) if deployment.options.archive else steps
+
         try:
-            result = run_history(deployment, seed, lambda world, ids: generate(seed, world, ids, deployment.options.old_release))
+            result = run_history(deployment, seed, script)
         except Exception as error:
             error.add_note(f"in seed {seed}")
             raise
