@@ -235,11 +235,11 @@ absl::Status KeptReconciliations::CheckNext(Worksheet* sheet) {
   return next.status();
 }
 
-absl::Status KeptReconciliations::AddDecisions(Worksheet* sheet) {
-  const Card lines = CardOfLines(*sheet);
+absl::StatusOr<std::vector<LineDecision>> KeptReconciliations::FindDecisions(const Worksheet& sheet) {
+  const Card lines = CardOfLines(sheet);
   std::vector<Card> cards;
   decisions_seen_ = 0;
-  absl::Status walked = archive_.Walk(ShelfOf("decisions", *sheet), [&](const Card& card) {
+  absl::Status walked = archive_.Walk(ShelfOf("decisions", sheet), [&](const Card& card) {
     decisions_seen_ = std::max(decisions_seen_, card.number);
     if (card.first_day <= lines.last_day && card.last_day >= lines.first_day) cards.push_back(card);
     return true;
@@ -251,8 +251,14 @@ absl::Status KeptReconciliations::AddDecisions(Worksheet* sheet) {
     if (!some.ok()) return some.status();
     all.insert(all.end(), some->begin(), some->end());
   }
-  if (!all.empty()) ApplyDecisions(all, sheet);
-  return walked;
+  if (!walked.ok()) return walked;
+  return all;
+}
+
+absl::Status KeptReconciliations::AddDecisions(Worksheet* sheet) {
+  const absl::StatusOr<std::vector<LineDecision>> decisions = FindDecisions(*sheet);
+  if (decisions.ok() && !decisions->empty()) ApplyDecisions(*decisions, sheet);
+  return decisions.status();
 }
 
 absl::Status KeptReconciliations::Decide(std::string_view id, std::vector<LineDecision> decisions) {

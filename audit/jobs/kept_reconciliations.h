@@ -47,6 +47,8 @@ class KeptReconciliations {
   [[nodiscard]] absl::Status FindBefore(Worksheet* sheet);
   /// After matching, where a later period was reconciled already: see HoldAgainstNext.
   [[nodiscard]] absl::Status CheckNext(Worksheet* sheet);
+  /// The decisions that may concern the sheet's lines, oldest first.
+  [[nodiscard]] absl::StatusOr<std::vector<LineDecision>> FindDecisions(const Worksheet& sheet);
   [[nodiscard]] absl::Status AddDecisions(Worksheet* sheet);
   /// All or none. They name their lines as the reconciliation `id` does.
   /// Errors: kInvalidArgument  one does not apply; kAborted  another was made meanwhile; kOutOfRange  it has expired

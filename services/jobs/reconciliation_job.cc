@@ -206,9 +206,13 @@ absl::StatusOr<ReconciledBooks> ReconcileBooks(LedgerService& service, Clock& cl
   audit::KeptJob job{{}, request.digest};
   job.job.id = request.id;
   job.job.created_at_us = request.created_at_us;
-  if (status.ok() && !request.id.empty()) status = kept.Keep(job, request.who, *sheet, request.chain);
-  if (status.ok()) status = kept.AddDecisions(&*sheet);
   if (!status.ok()) return status;
+  // Storing is the last step that can fail, so that a failed job has stored nothing.
+  const absl::StatusOr<std::vector<audit::LineDecision>> decisions = kept.FindDecisions(*sheet);
+  if (!decisions.ok()) return decisions.status();
+  if (!request.id.empty()) status = kept.Keep(job, request.who, *sheet, request.chain);
+  if (!status.ok()) return status;
+  if (!decisions->empty()) audit::ApplyDecisions(*decisions, &*sheet);
   ReconciledBooks books = BooksOf(request.id, *std::move(sheet));
   books.request = std::move(request);
   return books;
