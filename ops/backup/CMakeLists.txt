@@ -21,4 +21,4 @@ target_link_libraries(backup_snapshots PUBLIC backup_core PRIVATE base_log OpenS
 # Rebuilds a node's data from a journal.
 paxledger_library(backup_builder COLD book_builder.cc built_books.cc ledger_export.cc reclaim_space.cc salvage.cc)
 target_link_libraries(backup_builder PUBLIC audit_exports audit_text backup_snapshots base_io replication_store replication_driver txn_core txn_segments
-  PRIVATE RocksDB::rocksdb-shared)
+  PRIVATE services_state RocksDB::rocksdb-shared)

@@ -1,12 +1,12 @@
 #include "ops/backup/book_builder.h"
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 #include <variant>
 
 #include "absl/strings/str_cat.h"
 #include "base/check.h"
-#include "ops/backup/reclaim_space.h"
 #include "ops/ledgerd/memory_shares.h"
 #include "replication/driver/log_store.h"
 #include "txn/segments/local_history.h"
@@ -100,11 +100,13 @@ void BookBuilder::Finish() {
   Pump(0);
 }
 
-absl::StatusOr<SnapshotContents> BookBuilder::PrepareSnapshot() {
+absl::StatusOr<SnapshotContents> BookBuilder::PrepareSnapshot(int64_t keep_local_us) {
+  LogTime newest;
+  for (const auto& [shard, machine] : machines_) newest = std::max(newest, machine->clock());
   SnapshotContents contents;
   for (const auto& [shard, machine] : machines_) {
     contents.states.push_back(machine->digests().state);
-    PruneArchived(shard);
+    PruneArchived(shard, LogTime{newest.value - keep_local_us});
     const ArchiveCatalog& catalog = machine->archive();
     for (const SegmentRecord& segment : catalog.segments()) {
       if (segment.through <= catalog.pruned_through())
@@ -114,10 +116,14 @@ absl::StatusOr<SnapshotContents> BookBuilder::PrepareSnapshot() {
   return contents;
 }
 
-void BookBuilder::PruneArchived(ShardId shard) {
+void BookBuilder::PruneArchived(ShardId shard, LogTime until) {
   ShardMachine& machine = *machines_.at(shard);
   ArchiveCatalog& catalog = machine.archive();
-  const LogIndex through = catalog.archived_through();
+  LogIndex through = catalog.pruned_through();
+  for (const SegmentRecord& segment : catalog.SegmentsAfter(through)) {
+    if (segment.until > until) break;
+    through = segment.through;
+  }
   if (through == catalog.pruned_through() || !machine.converted()) return;
   Check(machine.checkpointed() == machine.applied(), "a snapshot is made of durable data");
   EngineBatch batch;
@@ -142,13 +148,16 @@ void BookBuilder::DeleteRows(EngineBatch deletions) {
 
 void BookBuilder::RemoveShard(ShardId shard) {
   Check(!Hosts(shard), "a hosted shard keeps its rows");
-  LogStore::AddRemoval(shard, batch_);
+  EngineBatch removal;
+  LogStore::AddRemoval(shard, removal);
+  DeleteRows(std::move(removal));
+  blobs_ = JournalBlobs::kRewrite;
 }
 
 absl::Status BookBuilder::Close() {
   machines_.clear();
   engine_.reset();
-  return deleted_.empty() ? absl::OkStatus() : ReclaimSpace(data_dir_, deleted_);
+  return deleted_.empty() ? absl::OkStatus() : ReclaimSpace(data_dir_, deleted_, blobs_);
 }
 
 size_t BookBuilder::in_doubt() const {

@@ -17,6 +17,7 @@
 #include "base/digest.h"
 #include "base/metrics/metrics.h"
 #include "base/strong_id.h"
+#include "ops/backup/reclaim_space.h"
 #include "ops/backup/snapshots/manifest.h"
 #include "replication/store/rocks_engine.h"
 #include "txn/shard/shard_machine.h"
@@ -53,10 +54,9 @@ class BookBuilder : private ShardObserver {
   void Finish();
   /// The last change to the data before it becomes a snapshot. Call it when all shards are hosted, durable and
   /// audited, and then `Close`. Neither a later audit nor a restore reads the rows of the entries so far.
-  [[nodiscard]] absl::StatusOr<SnapshotContents> PrepareSnapshot();
-  /// Durably applies a batch that deletes rows. `Close` frees their space.
-  void DeleteRows(EngineBatch deletions);
-  /// Removes all rows of a shard that is not hosted. Durable after `Finish`.
+  /// It drops the archived history that is `keep_local_us` older than the newest entry, as the nodes do.
+  [[nodiscard]] absl::StatusOr<SnapshotContents> PrepareSnapshot(int64_t keep_local_us);
+  /// Removes all rows of a shard that is not hosted. `Close` frees their space.
   void RemoveShard(ShardId shard);
   /// Closes the database, so that its files can be copied. Only the destructor may follow.
   /// Errors: as of ReclaimSpace
@@ -71,8 +71,10 @@ class BookBuilder : private ShardObserver {
 
  private:
   BookBuilder(std::string data_dir, uint32_t level) : data_dir_(std::move(data_dir)), level_(level) {}
-  /// Deletes the history that the log calls archived.
-  void PruneArchived(ShardId shard);
+  /// Deletes the history that the log calls archived, in the segments that end at `until` or earlier.
+  void PruneArchived(ShardId shard, LogTime until);
+  /// Durably applies a batch that deletes rows. `Close` frees their space.
+  void DeleteRows(EngineBatch deletions);
   void Write(Durability durability);
   /// Lets the engine do what it has to, until at most so many of our writes wait.
   void Pump(int waiting_max);
@@ -94,6 +96,7 @@ class BookBuilder : private ShardObserver {
   EngineBatch batch_;  // rows of the log
   size_t batch_bytes_ = 0;
   std::vector<EngineBatch::DeleteRange> deleted_;
+  JournalBlobs blobs_ = JournalBlobs::kKeep;
   int waiting_ = 0;  // batches that are being written
 };
 

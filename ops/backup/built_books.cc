@@ -6,7 +6,9 @@
 #include <utility>
 
 #include "audit/fold/journal_format.h"
+#include "cluster/settings.h"
 #include "ops/backup/book_builder.h"
+#include "services/settings/settings_saver.h"
 #include "txn/shard/audit_pages.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
@@ -124,7 +126,22 @@ absl::StatusOr<std::unique_ptr<BuiltBooks>> BuiltBooks::Open(Options options) {
 
 absl::Status BuiltBooks::Add(ShardId shard, std::string_view value) { return builder_->Add(shard, value); }
 void BuiltBooks::Finish() { builder_->Finish(); }
-absl::StatusOr<SnapshotContents> BuiltBooks::PrepareSnapshot() { return builder_->PrepareSnapshot(); }
+
+// Nodes check an object of the archive for the last time after archive.keep_local_s, so a snapshot must not rely on a younger one.
+absl::StatusOr<SnapshotContents> BuiltBooks::PrepareSnapshot() {
+  const SettingSpec& spec = *FindSetting("archive.keep_local_s");
+  const LedgerKey key{std::string(kBookOfAccess), RowIdOfSetting({.name = spec.name})};
+  const Account* row =
+      builder_->machine(ShardOfAccount(key.ledger, key.id, options_.shards)).FindAccount(key);
+  const std::optional<SavedSetting> saved =
+      row == nullptr ? std::nullopt : DecodeSavedSetting(row->spec.metadata);
+  const int64_t keep_local_s = spec.Read(saved.has_value() ? saved->value : "").value_or(spec.preset);
+  return builder_->PrepareSnapshot(absl::ToInt64Microseconds(absl::Seconds(keep_local_s)));
+}
+
+bool BuiltBooks::IsPruned(ShardId shard) const {
+  return builder_->machine(shard).archive().pruned_through() != LogIndex{};
+}
 absl::Status BuiltBooks::Close() { return builder_->Close(); }
 Digest BuiltBooks::ChainOf(ShardId shard) const { return builder_->machine(shard).journal(); }
 LogIndex BuiltBooks::applied(ShardId shard) const { return builder_->machine(shard).applied(); }

@@ -48,11 +48,13 @@ class BuiltBooks {
   /// whole or not at all. Nothing can be added afterwards.
   [[nodiscard]] absl::Status DecideInFlight();
   void Finish();
-  /// See BookBuilder.
+  /// See BookBuilder. It uses the value of archive.keep_local_s that the backup has.
   [[nodiscard]] absl::StatusOr<SnapshotContents> PrepareSnapshot();
   [[nodiscard]] absl::Status Close();
 
   LogIndex applied(ShardId shard) const;
+  /// Whether `PrepareSnapshot` has dropped any of the shard's history.
+  bool IsPruned(ShardId shard) const;
   Digest ChainOf(ShardId shard) const;
   Digest StateOf(ShardId shard) const;
   /// Of the transfers that debit accounts of the shard (docs/proofs.md).

@@ -1,6 +1,5 @@
 #include "ops/backup/reclaim_space.h"
 
-#include <algorithm>
 #include <memory>
 
 #include "absl/strings/str_cat.h"
@@ -13,18 +12,16 @@ namespace {
 constexpr size_t kCompactionMemoryBytes = size_t{64} << 20;
 
 rocksdb::Status CompactDeleted(rocksdb::DB& db, const std::vector<rocksdb::ColumnFamilyHandle*>& families,
-                               const std::vector<EngineBatch::DeleteRange>& deleted) {
+                               const std::vector<EngineBatch::DeleteRange>& deleted, JournalBlobs blobs) {
+  rocksdb::CompactRangeOptions options;
+  options.blob_garbage_collection_policy = rocksdb::BlobGarbageCollectionPolicy::kDisable;
   for (const EngineBatch::DeleteRange& range : deleted) {
-    if (range.table == Table::kLog) continue;
     const rocksdb::Slice begin(range.begin);
     const rocksdb::Slice end(range.end);
-    rocksdb::Status status =
-        db.CompactRange(rocksdb::CompactRangeOptions(), families[FamilyOf(range.table)], &begin, &end);
+    rocksdb::Status status = db.CompactRange(options, families[FamilyOf(range.table)], &begin, &end);
     if (!status.ok()) return status;
   }
-  if (std::ranges::none_of(deleted, [](const auto& range) { return range.table == Table::kLog; }))
-    return rocksdb::Status::OK();
-  rocksdb::CompactRangeOptions options;
+  if (blobs == JournalBlobs::kKeep) return rocksdb::Status::OK();
   options.bottommost_level_compaction = rocksdb::BottommostLevelCompaction::kForceOptimized;
   options.blob_garbage_collection_policy = rocksdb::BlobGarbageCollectionPolicy::kForce;
   options.blob_garbage_collection_age_cutoff = 1;
@@ -33,7 +30,8 @@ rocksdb::Status CompactDeleted(rocksdb::DB& db, const std::vector<rocksdb::Colum
 
 }  // namespace
 
-absl::Status ReclaimSpace(const std::string& data_dir, const std::vector<EngineBatch::DeleteRange>& deleted) {
+absl::Status ReclaimSpace(const std::string& data_dir, const std::vector<EngineBatch::DeleteRange>& deleted,
+                          JournalBlobs blobs) {
   RocksSetup setup = MakeRocksSetup(kCompactionMemoryBytes);
   // Obsolete files must be gone when the database is closed, and not wait for a background thread.
   setup.database.sst_file_manager = nullptr;
@@ -43,7 +41,7 @@ absl::Status ReclaimSpace(const std::string& data_dir, const std::vector<EngineB
       rocksdb::DB::Open(setup.database, data_dir + "/db", setup.families, &families, &opened);
   if (status.ok()) {
     const std::unique_ptr<rocksdb::DB> db(opened);
-    status = CompactDeleted(*db, families, deleted);
+    status = CompactDeleted(*db, families, deleted, blobs);
     for (rocksdb::ColumnFamilyHandle* family : families) db->DestroyColumnFamilyHandle(family);
     const rocksdb::Status closed = db->Close();
     if (status.ok()) status = closed;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -8,11 +9,16 @@
 
 namespace paxledger::backup {
 
+/// Shards share the blob files of the journal. Such a file is deleted when none of its entries is left, which is soon enough if the oldest
+/// entries of all shards go together. Freeing one shard's entries takes a rewrite of all the others.
+enum class JournalBlobs : uint8_t { kKeep, kRewrite };
+
 /// Compacts ranges that were deleted from the closed database in `data_dir`, so that its files no longer hold
-/// their rows. A deletion in the journal rewrites all remaining journal rows, because shards share blob files.
+/// their rows.
 /// Errors: kResourceExhausted  no space
 ///         others              the database cannot be opened or written
 [[nodiscard]] absl::Status ReclaimSpace(const std::string& data_dir,
-                                        const std::vector<EngineBatch::DeleteRange>& deleted);
+                                        const std::vector<EngineBatch::DeleteRange>& deleted,
+                                        JournalBlobs blobs);
 
 }  // namespace paxledger::backup

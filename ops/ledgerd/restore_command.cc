@@ -234,12 +234,14 @@ absl::Status Replay(const RestoreJob& job, const backup::SnapshotManifest* snaps
   if (!fed.ok()) return fed;
   if (absl::Status states = filler.CheckStates(); !states.ok()) return states;
   (*builder)->Finish();
+  const size_t in_doubt = (*builder)->in_doubt();
+  if (absl::Status closed = (*builder)->Close(); !closed.ok()) return closed;
   const auto took = std::chrono::steady_clock::now() - job.started;
   Log(LogLevel::kInfo, "restore",
       "this node is restored. Restore the other nodes, then start each with `ledgerd run`")
       .With("entries", entries)
       .With("replayed", filler.log().done())
-      .With("in_doubt", (*builder)->in_doubt())
+      .With("in_doubt", in_doubt)
       .With("seconds", std::chrono::duration_cast<std::chrono::seconds>(took).count());
   return absl::OkStatus();
 }

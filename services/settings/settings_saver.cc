@@ -26,11 +26,6 @@ constexpr int64_t kSavesApartUs = 250'000;
 /// A cordon and the state of an upgrade describe machines, which a restore replaces.
 bool SurvivesRestore(const SettingKey& key) { return key.name != kRestOfNode && key.name != kProgramOfNode; }
 
-std::string RowIdOfSetting(const SettingKey& key) {
-  return HashedRowId(kSettingRows,
-                     absl::StrCat(key.name, " ", key.ledger, " ", key.data_centre, " ", key.node));
-}
-
 std::string EncodeSavedSetting(const SavedSetting& saved) {
   std::string json;
   JsonFields(&json)
@@ -44,6 +39,13 @@ std::string EncodeSavedSetting(const SavedSetting& saved) {
   return json;
 }
 
+}  // namespace
+
+std::string RowIdOfSetting(const SettingKey& key) {
+  return HashedRowId(kSettingRows,
+                     absl::StrCat(key.name, " ", key.ledger, " ", key.data_centre, " ", key.node));
+}
+
 std::optional<SavedSetting> DecodeSavedSetting(std::string_view json) {
   JsonDocument document;
   if (!document.Parse(json).ok()) return std::nullopt;
@@ -53,8 +55,6 @@ std::optional<SavedSetting> DecodeSavedSetting(std::string_view json) {
                       ParseUint64(text("era")).value_or(0),
                       ParseUint64(text("directory")).value_or(0)};
 }
-
-}  // namespace
 
 SettingsSaver::SettingsSaver(NodeClient& node, SystemRows& rows, const BooksOrigin& origin)
     : node_(node), table_(rows, EncodeSavedSetting, DecodeSavedSetting), origin_(origin) {}

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "cluster/directory.h"
 #include "services/runtime/books_origin.h"
@@ -17,6 +18,11 @@ struct SavedSetting {
   uint64_t era = 0;        // of the cluster that wrote the row
   uint64_t directory = 0;  // the version of that cluster's directory
 };
+
+/// The id of the system row that has a copy of the setting.
+std::string RowIdOfSetting(const SettingKey& key);
+/// nullopt: the row is not JSON.
+std::optional<SavedSetting> DecodeSavedSetting(std::string_view json);
 
 /// Cluster settings are part of the directory, which a restored cluster does not inherit (ADR 0023). So this worker copies each value to a
 /// system row, which a backup contains. A restored cluster finds the rows that an earlier cluster wrote, and applies them.

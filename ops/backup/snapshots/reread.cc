@@ -45,13 +45,17 @@ std::vector<SnapshotChunk*> UploadedChunks(std::vector<SnapshotFile>& files) {
 
 absl::Status CheckManifest(Store& store, const RereadOptions& options, VerifyProgress* progress,
                            RereadChunksResult* result) {
-  if (!progress->snapshot.empty()) {
-    // Listed first, so that a store with versions reads the first one.
-    if (const auto found = store.Find({progress->snapshot}); !found.ok()) return found.status();
-    absl::Status status = FetchManifest(store, progress->snapshot, options.identities).status();
-    if (!absl::IsDataLoss(status)) return status;
-    result->damaged.push_back(absl::StrCat(std::exchange(progress->snapshot, ""), ": ", status.message()));
-  }
+  if (progress->snapshot.empty()) return absl::OkStatus();
+  // Listed first, so that a store with versions reads the first one.
+  if (const auto found = store.Find({progress->snapshot}); !found.ok()) return found.status();
+  absl::Status status = FetchManifest(store, progress->snapshot, options.identities).status();
+  if (!absl::IsDataLoss(status)) return status;
+  result->damaged.push_back(absl::StrCat(std::exchange(progress->snapshot, ""), ": ", status.message()));
+  return absl::OkStatus();
+}
+
+absl::Status ForgetMissingChunks(Store& store, const RereadOptions& options, VerifyProgress* progress,
+                                 RereadChunksResult* result) {
   if (progress->files.empty()) return absl::OkStatus();
   const absl::StatusOr<FolderListing> listing =
       store.ListFolder(ChunkFolder(options.cluster_id), kAllObjects);
@@ -97,6 +101,11 @@ absl::StatusOr<RereadChunksResult> RereadSnapshot(const StoreOpener& open, const
   if (!opened.ok()) return opened.status();
   if (absl::Status checked = CheckManifest(**opened, options, progress, &result); !checked.ok())
     return checked;
+  const bool has_manifest = !progress->snapshot.empty();
+  if (!has_manifest) {
+    if (absl::Status listed = ForgetMissingChunks(**opened, options, progress, &result); !listed.ok())
+      return listed;
+  }
 
   std::vector<SnapshotChunk*> chunks = UploadedChunks(progress->files);
   std::ranges::rotate(chunks,
@@ -116,6 +125,11 @@ absl::StatusOr<RereadChunksResult> RereadSnapshot(const StoreOpener& open, const
     result.damaged.emplace_back(statuses[number].message());
     chunks[number]->object = Digest{};
     progress->snapshot.clear();
+  }
+  // Whatever removed one chunk has probably removed others, and the new manifest must not name them.
+  if (has_manifest && progress->snapshot.empty()) {
+    if (absl::Status listed = ForgetMissingChunks(**opened, options, progress, &result); !listed.ok())
+      return listed;
   }
   return result;
 }

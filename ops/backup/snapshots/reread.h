@@ -31,7 +31,7 @@ struct RereadChunksResult {
   std::vector<std::string> damaged;  // a message for each object
 };
 
-/// Checks the manifest of the last snapshot, and its next chunks. Without an intact manifest, it also checks that
+/// Checks the manifest of the last snapshot, and its next chunks. If any of these is damaged, it also checks that
 /// all chunks exist. It changes `progress` so that the next snapshot replaces what is missing or damaged.
 /// Errors: those of the store; kPermissionDenied  a chunk was written for other keys
 [[nodiscard]] absl::StatusOr<RereadChunksResult> RereadSnapshot(const StoreOpener& open,

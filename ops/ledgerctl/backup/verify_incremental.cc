@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -65,8 +66,9 @@ class IncrementalRun {
         open_store_([&source] { return backup::OpenStore(source.url); }) {}
 
   absl::Status Run() {
-    if (absl::Status found = FindCut(); !found.ok()) return found;
+    if (absl::Status found = FindCutAndKeys(); !found.ok()) return found;
     if (absl::Status opened = OpenBooks(); !opened.ok()) return opened;
+    if (LacksAuditCheckpoint()) return StateError("the auditor's checkpoint is missing");
     if (absl::Status replayed = Replay(); !replayed.ok() || !result_.passed()) return replayed;
     absl::Status audited = AuditRestoredData(*books_, state_.audit_folder(), options_.save_every, &result_);
     if (!audited.ok() || !result_.passed() || progress_.ranges.empty()) return audited;
@@ -83,6 +85,26 @@ class IncrementalRun {
   absl::Status StateError(absl::string_view problem) const {
     return absl::InternalError(
         absl::StrCat(problem, ": delete ", state_.path(), " to verify from the first entry"));
+  }
+
+  /// The writer soon merges and deletes the newest slice, which shows the current keys. So it is read right after the listing.
+  absl::Status FindCutAndKeys() {
+    constexpr int kListingsMax = 3;
+    for (int listing = 1;; ++listing) {
+      if (absl::Status found = FindCut(); !found.ok() || !options_.write_snapshot) return found;
+      keys_ = backup::CurrentKeys(*source_.store, archive_, source_.identities);
+      if (!absl::IsNotFound(keys_.status()) || listing == kListingsMax) return absl::OkStatus();
+    }
+  }
+
+  /// An audit from the first entry needs history that the state may have dropped.
+  bool LacksAuditCheckpoint() const {
+    std::error_code error;
+    if (std::filesystem::exists(state_.audit_folder() + "/checkpoint", error)) return false;
+    for (ShardId shard; shard.value < cut_.size(); ++shard.value) {
+      if (books_->IsPruned(shard)) return true;
+    }
+    return false;
   }
 
   absl::Status FindCut() {
@@ -203,15 +225,13 @@ class IncrementalRun {
       counts_.snapshot = progress_.snapshot;
       return absl::OkStatus();
     }
-    const absl::StatusOr<std::vector<backup::Identity>> keys =
-        backup::CurrentKeys(*source_.store, archive_, source_.identities);
-    if (!keys.ok()) return keys.status();
+    if (!keys_.ok()) return keys_.status();
     absl::StatusOr<std::vector<backup::SnapshotFile>> files =
         backup::PlanSnapshotFiles(state_.committed_data_dir(), progress_.files);
     if (!files.ok()) return StateError(files.status().message());
     progress_.files = *std::move(files);
     progress_.snapshot.clear();
-    const backup::ChunkUpload upload{open_store_, source_.cluster_id, state_.committed_data_dir(), *keys,
+    const backup::ChunkUpload upload{open_store_, source_.cluster_id, state_.committed_data_dir(), *keys_,
                                      [this] { return state_.SaveProgress(); }};
     const absl::StatusOr<uint64_t> uploaded = backup::UploadChunks(upload, &progress_.files);
     if (absl::IsInternal(uploaded.status())) return StateError(uploaded.status().message());
@@ -219,7 +239,7 @@ class IncrementalRun {
     const backup::SnapshotManifest manifest{source_.cluster_id, absl::ToUnixMicros(absl::Now()),
                                             progress_.position(), std::move(contents), progress_.files};
     const std::string name = backup::ManifestName(manifest);
-    if (absl::Status put = source_.store->Put(name, backup::EncryptManifest(manifest, *keys)); !put.ok())
+    if (absl::Status put = source_.store->Put(name, backup::EncryptManifest(manifest, *keys_)); !put.ok())
       return put;
     counts_.snapshot = progress_.snapshot = name;
     counts_.uploaded_bytes = *uploaded;
@@ -236,8 +256,9 @@ class IncrementalRun {
   backup::StoreOpener open_store_;
   backup::ArchiveView archive_;
   std::vector<backup::Mark> cut_;
-  size_t earlier_ranges_ = 0;                  // those that this run has not read
-  std::unique_ptr<backup::BuiltBooks> books_;  // the working copy
+  absl::StatusOr<std::vector<backup::Identity>> keys_;  // for a new snapshot
+  size_t earlier_ranges_ = 0;                           // those that this run has not read
+  std::unique_ptr<backup::BuiltBooks> books_;           // the working copy
 };
 
 }  // namespace

@@ -17,7 +17,6 @@
 #include "ops/backup/snapshots/upload.h"
 #include "ops/backup/snapshots/verify_state.h"
 #include "replication/core/envelope.h"
-#include "replication/driver/log_store.h"
 #include "tests/unit/ops/backup_world.h"
 
 namespace paxledger::backup {
@@ -131,6 +130,23 @@ TEST_F(SnapshotTest, RotationFindsADamagedChunkAndTheNextUploadReplacesIt) {
   EXPECT_TRUE(DownloadSnapshot(open_, manifest, keys_, folder_ + "/copy", &damaged).ok());
 }
 
+TEST_F(SnapshotTest, OneMissingChunkMakesItLookForAllOthers) {
+  for (const char* name : {"db/1.sst", "db/2.sst", "db/3.sst"}) Write(name, Incompressible(100, name));
+  VerifyProgress progress;
+  ASSERT_TRUE(Upload(&progress.files).ok());
+  SnapshotManifest manifest = ManifestAt(1, 2);
+  manifest.files = progress.files;
+  progress.snapshot = ManifestName(manifest);
+  ASSERT_TRUE(open_().value()->Put(progress.snapshot, EncryptManifest(manifest, keys_)).ok());
+  std::filesystem::remove_all(folder_ + "/store/" + ChunkFolder(kCluster));
+
+  ASSERT_TRUE(RereadSnapshot(open_, {kCluster, keys_, 1}, &progress).ok());
+  ASSERT_TRUE(Upload(&progress.files).ok());
+  manifest.files = progress.files;
+  std::set<Digest> damaged;
+  EXPECT_TRUE(DownloadSnapshot(open_, manifest, keys_, folder_ + "/copy", &damaged).ok());
+}
+
 TEST_F(SnapshotTest, ChoosesTheNewestSnapshotAtOrBeforeTheCut) {
   MemoryStore store;
   for (const SnapshotManifest& manifest : {ManifestAt(1, 1), ManifestAt(2, 2), ManifestAt(2, 5)})
@@ -187,10 +203,9 @@ TEST_F(SnapshotTest, DeletedRowsLeaveTheFiles) {
   builder->Finish();
   ASSERT_TRUE(builder->Close().ok());
 
+  options.hosted = {ShardId{1}};
   builder = BookBuilder::Open(options).value();
-  EngineBatch deletions;
-  LogStore::AddRemoval(ShardId{0}, deletions);
-  builder->DeleteRows(std::move(deletions));
+  builder->RemoveShard(ShardId{0});
   ASSERT_TRUE(builder->Close().ok());
   const std::vector<DataFile> files = ListDataFiles(options.data_dir).value();
   uint64_t bytes = 0;
