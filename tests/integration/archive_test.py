@@ -144,6 +144,16 @@ class InAFolder(Archived):
         until(lambda: f"shard {unused}: cannot write" in self.cluster.ledgerctl("archive", "status").stdout, 30, "the new shard tried to upload")
         self.assertEqual([path for path in self.objects.rglob("*") if path.is_file()], [])
 
+    def test_a_feed_that_is_up_to_date_needs_no_archive(self):
+        self.begin()
+        cursor = self.ask(200, "GET", MAIN + "/events?start=newest")["next_cursor"]
+        self.archive_all()
+        cursor = self.ask(200, "GET", f"{MAIN}/events?cursor={cursor}")["next_cursor"]
+        self.objects.rename(self.objects.with_name("away"))
+        self.restart()
+        self.pay("dc1", "new")
+        self.assertEqual(len(self.ask(200, "GET", f"{MAIN}/events?cursor={cursor}&wait=10")["data"]), 1)
+
     def test_a_new_calendar_recounts_spending_from_archived_lines(self):
         self.begin(spread=False)
         zones = ("Europe/London", "Europe/Berlin") if 6 <= NOW.hour < 18 else ("Asia/Tokyo", "Asia/Shanghai")
@@ -197,7 +207,9 @@ class InAFolder(Archived):
         for name in self.cluster.names:
             self.cluster.kill(name)
         for name in self.cluster.names:
-            self.cluster.run("tamper", os.path.join(self.cluster.data_dir(name), "db"), "4", "checkpoints", "all")
+            # The stored progress can lag behind the pruned part of the journal. Here it always does.
+            for what in ("checkpoints", "progress"):
+                self.cluster.run("tamper", os.path.join(self.cluster.data_dir(name), "db"), "4", what, "all")
         self.cluster.start()
         self.cluster.wait_ready()
         self.assertEqual(self.cluster.metric("dc1", "paxledger_states_damaged_total"), 4)
@@ -240,6 +252,28 @@ class InAFolder(Archived):
         self.restart()
         self.assert_same_answers(before)
         self.assertGreater(self.cluster.metric("dc1", "paxledger_archive_reads_total"), 0)
+
+    def test_a_snapshot_keeps_what_the_nodes_would_keep(self):
+        self.begin()
+        self.archive_all()
+        before = self.answers("dc1")
+        backup = Backup(self, self.cluster)
+        verify = ["ledgerctl", "backup", "verify", "--from", backup.url, "--identity", backup.key, "--state", os.path.join(self.folder, "state")]
+        keep_local(self.cluster, 3600)
+        self.cluster.ledgerctl("archive", "wait")  # long enough for the setting to reach the journal
+        backup.copy()
+        self.cluster.run(*verify)
+        old = self.cluster
+        self.cluster, log = self.restore(backup)
+        self.assertIn("restoring from a snapshot", log)
+        self.assert_same_answers(before)
+
+        self.archive_all(old)
+        backup.copy()
+        old.run(*verify)
+        (audit,) = pathlib.Path(self.folder, "state").glob("*/audit")
+        shutil.rmtree(audit)
+        self.assertIn(f"checkpoint is missing: delete {audit.parent}", old.run(*verify, check=False).stderr)
 
     @needs_release("7d732cd")
     def test_an_upgraded_cluster_keeps_its_proofs_and_period_reports(self):
@@ -288,6 +322,7 @@ class InALockedBucket(Archived):
         problem = self.ask(503, "GET", MAIN + "/transfers/pay-1")
         self.assertEqual(problem["code"], "archive_unavailable")
         self.assertIn("did not respond", problem["detail"])
+        self.assertIn("has been silent", self.ask(503, "GET", MAIN + "/transfers/pay-20")["detail"])
         self.pay("dc2", "new")
         self.assertEqual(self.cluster.stop("dc1")[0], 0)
         minio.process.send_signal(signal.SIGCONT)

@@ -36,6 +36,7 @@ constexpr char kUsage[] =
     "    clearing   the clearing accounts of its shard say 1000 more\n"
     "  WHOM is ignored:\n"
     "    checkpoints  no shard's checkpoint can be read\n"
+    "    progress     no shard has noted how far its log is chosen\n"
     "  WHOM is a transaction:\n"
     "    posting    it moved one more                denied   it did nothing\n"
     "    byte       one byte of its entry differs    dropped  its entry is a no-op\n"
@@ -267,6 +268,10 @@ void DamageCheckpoints(Disk& disk, uint32_t shards, const std::string& /*what*/,
     disk.Put("state", StateRowKey(shard, StateRow::kHead, {}), "damaged");
 }
 
+void ForgetProgress(Disk& disk, uint32_t shards, const std::string& /*what*/, const std::string& /*whom*/) {
+  for (uint32_t shard = 0; shard < shards; ++shard) disk.Erase("meta", "chosen/" + std::to_string(shard));
+}
+
 void AlterJournal(Disk& disk, uint32_t shards, const std::string& what, const std::string& id) {
   const Entry entry = FindEntry(disk, shards, id);
   const LogIndex index = IndexOfLogKey(entry.key);
@@ -314,6 +319,7 @@ int main(int argc, char** argv) {
       {"swapped", AlterJournal},
       {"rewritten", AlterJournal},
       {"checkpoints", DamageCheckpoints},
+      {"progress", ForgetProgress},
       {"clearing",
        [](Disk& d, uint32_t n, const std::string&, const std::string& near) { AlterClearing(d, n, near); }},
   };

@@ -162,6 +162,7 @@ Task<void> Archiver::RunPruning() {
     for (ShardId shard; !stopped_ && shard.value < node_.shards(); ++shard.value) {
       Retry& retry = work_[shard].pruning;
       const bool restores = node_.replica().Status(shard).needs_whole_journal;
+      if (!restores) pruner_.AbandonRestore(shard);
       const bool due = restores || (enabled() && node_.Hosts(shard) && IsPruningDue(shard));
       if (!due) retry = Retry();
       if (due && node_.now_us() >= retry.not_before_us) {

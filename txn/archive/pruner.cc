@@ -139,6 +139,7 @@ bool Pruner::NeedsSweep(ShardId shard) {
 }
 
 Task<void> Pruner::Sweep(ShardId shard) {
+  AbandonRestore(shard);
   const LogIndex wanted = WantedFloor(shard);
   if (wanted > node_.replica().Status(shard).pruned) {
     const LogIndex recorded_at =
@@ -188,6 +189,10 @@ Task<absl::Status> Pruner::RestoreJournal(ShardId shard) {
         i < notes->size() ? DecodeSegmentRecord((*notes)[i]) : std::nullopt;
     if (!segment.has_value() || segment->after != previous.through)
       co_return absl::DataLossError("this node's list of archived segments is incomplete");
+    if (segment->through <= restored_[shard]) {
+      previous = *segment;
+      continue;
+    }
     auto job = [shard, previous, wanted = *segment,
                 keys = options.keys](ObjectStore& store) -> absl::StatusOr<EngineBatch> {
       const absl::StatusOr<SegmentRows> rows = FetchSegment(store, shard, wanted, *keys);
@@ -201,17 +206,17 @@ Task<absl::Status> Pruner::RestoreJournal(ShardId shard) {
         LogStore::AddChosenRow(shard, LogIndex{entry.number}, entry.value, batch);
       return batch;
     };
-    absl::StatusOr<EngineBatch> batch = absl::UnknownError("");
-    // One failure must not make it start over.
-    for (uint32_t tries = 0; tries < kDefectsBeforeReplacing && !batch.ok(); ++tries)
-      batch = co_await RunInBackground(*options.workers, *node_.ports().executor, job);
+    absl::StatusOr<EngineBatch> batch =
+        co_await RunInBackground(*options.workers, *node_.ports().executor, std::move(job));
     if (!batch.ok())
       co_return absl::UnavailableError(
           absl::StrCat("cannot read the journal from the archive: ", batch.status().message()));
     if (!node_.replica().Status(shard).needs_whole_journal) co_return absl::OkStatus();
     co_await Write(*std::move(batch));
     previous = *segment;
+    restored_[shard] = segment->through;
   }
+  restored_.erase(shard);
   if (!node_.replica().Status(shard).needs_whole_journal) co_return absl::OkStatus();
   const Completion<bool> written(*node_.ports().executor);
   node_.replica().SetFloor(shard, JournalFloor{}, EngineBatch(), [written] { written.Set(true); });

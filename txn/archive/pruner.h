@@ -34,8 +34,10 @@ class Pruner {
   bool NeedsSweep(ShardId shard);
   /// Raises the journal's floor to what a snapshot or a peer has pruned, and deletes the rows below the floors.
   Task<void> Sweep(ShardId shard);
-  /// Puts the archived journal back on this disk, so that the replica can rebuild its state.
+  /// Puts the archived journal back on this disk, so that the replica can rebuild its state. After a failure, the next call continues.
   Task<absl::Status> RestoreJournal(ShardId shard);
+  /// Call this when the replica does not need that journal: what was put back may be deleted again.
+  void AbandonRestore(ShardId shard) { restored_.erase(shard); }
 
  private:
   struct Defect {
@@ -58,6 +60,7 @@ class Pruner {
   NodeContext& node_;
   std::map<ShardId, Defect> defects_;
   std::map<ShardId, Swept> swept_;
+  std::map<ShardId, LogIndex> restored_;  // by a RestoreJournal that has not finished
 };
 
 }  // namespace paxledger

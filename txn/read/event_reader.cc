@@ -90,6 +90,14 @@ size_t RoughBytes(const Transaction& transaction) {
 
 QueuePosition Behind(QueuePosition at) { return {at.batch, at.item + 1}; }
 
+/// Moves a position that has no event after it past the archived entries. Otherwise a reader that is up to date would need the archive to
+/// find the next event of a quiet shard.
+QueuePosition PastArchive(ShardMachine& machine, QueuePosition from) {
+  const LogIndex archived = machine.archive().archived_through();
+  if (archived == LogIndex{} || from < machine.outbox().tail()) return from;
+  return std::max(from, QueuePosition{Next(archived), 0});
+}
+
 /// Whether it needs the body to say more.
 bool MayBeWanted(const OutboxEvent& event, const OutboxQuestion& question) {
   if (event.ledger != question.ledger) return false;
@@ -180,7 +188,7 @@ Task<absl::StatusOr<OutboxPage>> EventReader::FeedHere(OutboxQuestion question) 
   page.from = question.from;
   if (question.start == EventsRequest::Start::kOldest) page.from = outbox.head();
   if (question.start == EventsRequest::Start::kNewest) page.from = outbox.tail();
-  page.next = page.from;
+  page.next = page.from = PastArchive(node_.machine(question.shard), page.from);
   // Another data centre may have been ahead of this one.
   if (page.from >= outbox.tail()) co_return page;
   // Events are kept for ever from this level on. A feed must not read through years of other ledgers' events, or need their archive.
@@ -458,7 +466,7 @@ Task<absl::Status> EventReader::TakeAll(OutboxQuestion question, OutboxPage* tak
 }
 
 absl::StatusOr<OutboxPage> EventReader::LookHere(const OutboxQuestion& question) {
-  const ShardMachine& machine = node_.machine(question.shard);
+  ShardMachine& machine = node_.machine(question.shard);
   const Outbox& outbox = machine.outbox();
   OutboxPage page;
   if (HasNoticesOnly(question, node_.shards()) && !machine.MayHaveNoticesOf(question.ledger)) return page;
@@ -469,7 +477,7 @@ absl::StatusOr<OutboxPage> EventReader::LookHere(const OutboxQuestion& question)
     page.from = place->from;
     page.gone_until = std::min(place->gone_until, machine.clock());
   }
-  page.next = page.from;
+  page.next = page.from = PastArchive(machine, page.from);
   size_t wanted = 0;
   size_t looked = 0;
   LogTime seen = question.after;

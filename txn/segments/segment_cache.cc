@@ -14,6 +14,11 @@ constexpr char kMissPayload[] = "paxledger/archive-miss";
 constexpr size_t kFetchesMax = 256;
 constexpr size_t kBlocksAhead = 6;
 constexpr size_t kItemOverheadBytes = 256;
+constexpr int64_t kMarginUsMin = 10'000;
+constexpr int64_t kSilentAfterUs = 4'000'000;  // a little less than a request waits by default
+constexpr absl::Duration kQueuePause = absl::Milliseconds(5);
+
+absl::Status TooSlow() { return ArchiveUnavailable("the store did not respond in time"); }
 
 }  // namespace
 
@@ -70,22 +75,42 @@ absl::StatusOr<std::shared_ptr<const HistoryBlock>> SegmentCache::Find(ShardId s
 Task<absl::Status> SegmentCache::Load(absl::Status miss, Deadline deadline) {
   const std::optional<Wanted> wanted = WantedBy(miss);
   if (!wanted.has_value()) co_return miss;
-  const auto too_slow = [] { return ArchiveUnavailable("the store did not respond in time"); };
-  constexpr int64_t kMarginUsMin = 10'000;
   const int64_t left_us = deadline.monotonic_us - clock_.MonotonicMicros();
-  if (left_us <= kMarginUsMin) co_return too_slow();
-  const Waiter waiter(executor_);
-  const TimerId timer = executor_.After(absl::Microseconds(left_us - std::max(left_us / 10, kMarginUsMin)),
-                                        [waiter, too_slow] { waiter.Set(too_slow()); });
-  Begin(*wanted, waiter);
-  ReadAhead(*wanted);
-  absl::Status loaded = co_await waiter;
-  executor_.Cancel(timer);
+  if (left_us <= kMarginUsMin) co_return TooSlow();
+  const int64_t until_us = deadline.monotonic_us - std::max(left_us / 10, kMarginUsMin);
+  absl::Status loaded = co_await Await(*wanted, until_us);
   if (loaded.ok()) co_return loaded;
   metrics_.counter("paxledger_archive_read_failures_total").Add();
   failure_ = loaded;
   failed_at_us_ = clock_.MonotonicMicros();
   co_return Bug("archive.failed_fetch_as_not_found") ? absl::NotFoundError("no such row") : loaded;
+}
+
+Task<absl::Status> SegmentCache::Await(Wanted wanted, int64_t until_us) {
+  // One large page can ask for more blocks than may be fetched at once.
+  while (fetching_.size() >= kFetchesMax && !fetching_.contains(wanted.key()) && !IsStoreSilent()) {
+    if (clock_.MonotonicMicros() >= until_us) co_return TooSlow();
+    co_await SleepFor(executor_, kQueuePause);
+  }
+  // Otherwise each archived item would hold up a worker, and all current items behind it, until its deadline.
+  if (IsStoreSilent()) {
+    if (fetching_.size() < kFetchesMax) Begin(wanted, std::nullopt);
+    co_return ArchiveUnavailable("the store did not respond, and has been silent for several seconds");
+  }
+  const Waiter waiter(executor_);
+  const TimerId timer =
+      executor_.After(absl::Microseconds(std::max<int64_t>(until_us - clock_.MonotonicMicros(), 0)),
+                      [waiter] { waiter.Set(TooSlow()); });
+  Begin(wanted, waiter);
+  ReadAhead(wanted);
+  absl::Status loaded = co_await waiter;
+  executor_.Cancel(timer);
+  co_return loaded;
+}
+
+bool SegmentCache::IsStoreSilent() const {
+  return unanswered_since_us_.has_value() &&
+         clock_.MonotonicMicros() - *unanswered_since_us_ >= kSilentAfterUs;
 }
 
 absl::Status SegmentCache::RecentFailure(int64_t age_us) const {
@@ -120,17 +145,16 @@ void SegmentCache::Begin(const Wanted& wanted, std::optional<Waiter> waiter) {
   const Item* item = Touch({wanted.segment.name, kIndex});
   // Without its index a block cannot be fetched. The repeated read then asks for the index.
   const bool pointless = by_key_.contains(wanted.key()) || (wanted.block != kIndex && item == nullptr);
-  const bool running = fetching_.contains(wanted.key());
-  if (pointless || (!running && fetching_.size() >= kFetchesMax)) {
-    if (waiter.has_value())
-      waiter->Set(pointless ? absl::OkStatus()
-                            : ArchiveUnavailable("too many reads are waiting for the store"));
+  if (pointless) {
+    if (waiter.has_value()) waiter->Set(absl::OkStatus());
     return;
   }
+  const bool running = fetching_.contains(wanted.key());
   std::vector<Waiter>& waiters = fetching_[wanted.key()];
   std::erase_if(waiters, [](const Waiter& earlier) { return earlier.is_set(); });
   if (waiter.has_value()) waiters.push_back(*waiter);
   if (running) return;
+  if (!unanswered_since_us_.has_value()) unanswered_since_us_ = clock_.MonotonicMicros();
   const auto result = std::make_shared<absl::StatusOr<Item>>();
   options_.workers->Run(
       ArchiveWorkers::Lane::kRead,
@@ -163,6 +187,9 @@ absl::StatusOr<SegmentCache::Item> SegmentCache::FetchItem(ObjectStore& store, c
 
 void SegmentCache::OnFetched(const Wanted& wanted, absl::StatusOr<Item> item) {
   const std::vector<Waiter> waiters = std::move(fetching_.extract(wanted.key()).mapped());
+  // A busy store that reports missing objects is not silent, but one whose requests time out is.
+  const bool timed_out = absl::IsUnavailable(item.status()) || absl::IsDeadlineExceeded(item.status());
+  if (!timed_out || !IsStoreSilent() || fetching_.empty()) unanswered_since_us_.reset();
   absl::Status status;
   if (item.ok()) {
     Mark("archive.block_fetched");

@@ -34,6 +34,7 @@ class SegmentCache : public SegmentSource {
 
   static bool IsMiss(const absl::Status& status);
   /// Fetches what a miss needs next. It gives up a little before the deadline, so that the cause still reaches the client.
+  /// While the store is silent, it begins the fetch and fails at once.
   /// Errors: kUnavailable  see ArchiveUnavailable
   Task<absl::Status> Load(absl::Status miss, Deadline deadline);
   /// Begins that without waiting. Any other status is ignored.
@@ -65,6 +66,8 @@ class SegmentCache : public SegmentSource {
                                         const ArchiveKeys& keys);
   /// Null: it is not here.
   const Item* Touch(const Key& key);
+  Task<absl::Status> Await(Wanted wanted, int64_t until_us);
+  bool IsStoreSilent() const;
   void Begin(const Wanted& wanted, std::optional<Waiter> waiter);
   void ReadAhead(Wanted wanted);
   void OnFetched(const Wanted& wanted, absl::StatusOr<Item> item);
@@ -77,6 +80,7 @@ class SegmentCache : public SegmentSource {
   std::map<Key, std::list<Item>::iterator> by_key_;
   size_t bytes_ = 0;
   std::map<Key, std::vector<Waiter>> fetching_;
+  std::optional<int64_t> unanswered_since_us_;  // when the first fetch after the store's last response began
   absl::Status failure_;
   int64_t failed_at_us_ = 0;
 };

@@ -391,11 +391,7 @@ Task<void> Coordinator::Drive(std::unique_ptr<Run> owned) {
     bool again = co_await GiveWay(run);
     if (!again) {
       if (run.alone()) SendFinish(run, Urgency::kLazy, 0);
-      const absl::Status archive = node_.history().CheckCanVote(tally.participants(), EncodeNextPrepare(run));
-      TransactionResult blocked =
-          NothingHappened(archive.ok() ? TransactionState::kContended : TransactionState::kUnavailable);
-      blocked.reason = ToStd(archive.message());
-      Answer(run, std::move(blocked));
+      AnswerBlocked(run);
       Leave(run);
       --in_flight_;
       co_return;
@@ -610,6 +606,15 @@ Task<bool> Coordinator::BackOff(Run& run) {
   if (node_.now_us() + backoff_us >= run.deadline_us) co_return false;
   co_await SleepFor(*node_.ports().executor, absl::Microseconds(backoff_us));
   co_return true;
+}
+
+void Coordinator::AnswerBlocked(Run& run) {
+  const absl::Status archive =
+      node_.history().CheckCanVote(run.tally().participants(), EncodeNextPrepare(run));
+  TransactionResult blocked =
+      NothingHappened(archive.ok() ? TransactionState::kContended : TransactionState::kUnavailable);
+  blocked.reason = ToStd(archive.message());
+  Answer(run, std::move(blocked));
 }
 
 std::string Coordinator::EncodeNextPrepare(Run& run) {

@@ -71,6 +71,8 @@ class Coordinator : private Convoys::Owner {
   Task<void> ExpandAgain(Run& run);
   /// False: the deadline comes before.
   Task<bool> BackOff(Run& run);
+  /// No time is left for another attempt.
+  void AnswerBlocked(Run& run);
   /// The Prepare of the attempt after the one that was aborted.
   static std::string EncodeNextPrepare(Run& run);
   /// What would block the next attempt on the shards that are hosted here.

@@ -92,14 +92,17 @@ Task<std::vector<Transaction>> Planner::Payments(ShardId shard) {
   const LogTime now{node_.wall_us()};
   std::vector<Transaction> payments;
   // The last batch may not be finished here yet.
-  const auto due = node_.machine(shard).DuePlans(now, 2 * kPlansAtOnce);
+  const auto due = node_.machine(shard).DuePlans(now, 2 * kPlansAtOnce + std::exchange(work.stalled, 0));
   for (const auto& [key, row] : due) {
     const uint32_t number = TryAt(row.plan, now);
     const auto spent = work.spent.find(key);
     if (spent != work.spent.end() && spent->second >= number) continue;
     if (payments.size() % kPlansPerTurn == kPlansPerTurn - 1) co_await LetOthersRun(*node_.ports().executor);
     const absl::Status fetched = co_await FetchBodies(node_, shard, key, Deadline{node_.now_us() + kPayUs});
-    if (IsArchiveUnavailable(fetched) && node_.Hosts(shard)) continue;  // newer ones may not need the archive
+    if (IsArchiveUnavailable(fetched) && node_.Hosts(shard)) {  // newer ones may not need the archive
+      ++work.stalled;
+      continue;
+    }
     if (!fetched.ok() || !node_.Hosts(shard) || payments.size() == kPlansAtOnce) break;
     for (const TransactionRecord& record : node_.machine(shard).FindTransaction(key)) {
       if (!record.decision.has_value() || record.decision->kind != DecisionKind::kCommitted) continue;

@@ -35,6 +35,7 @@ class Planner {
     int64_t since_us = 0;  // ...and since when
     /// Tries that came to an end which the plan's row does not show; the next is made when its hour has come.
     absl::flat_hash_map<LedgerKey, uint32_t> spent;
+    size_t stalled = 0;  // scheduled transfers that waited for the archive in the last round
   };
 
   Task<void> Fire(ShardId shard);

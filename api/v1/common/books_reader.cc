@@ -6,6 +6,7 @@
 
 #include "api/middleware/overload/background.h"
 #include "txn/index/index_head.h"
+#include "txn/shard/archive/history_block.h"
 #include "txn/shard/limits.h"
 
 namespace paxledger {
@@ -15,6 +16,7 @@ namespace {
 constexpr int kAttemptsMax = 4;
 constexpr size_t kAccountsPerPage = 256;  // each with its metadata
 constexpr size_t kItemsBesidePayments = 64;
+constexpr size_t kArchivedLinesMin = 8;
 
 Deadline NextDeadline(ApiContext& context) { return context.node.DefaultDeadline(); }
 
@@ -101,10 +103,18 @@ Task<absl::StatusOr<DayLinesPage>> BooksReader::ReadDayLines(DayLinesRequest req
   request.limit = rested ? kItemsBesidePayments : limits::kPageItemsMax;
   request.only_lines = true;
   for (int attempt = 1;; ++attempt) {
+    request.limit = std::min(request.limit, lines_max_);
     absl::StatusOr<DayLinesPage> page =
         co_await context_.node.Ask(&LedgerService::ReadDayLines, request, NextDeadline(context_));
+    AdaptPageSize(page.status());
     if (page.ok() || attempt == kAttemptsMax || !MayTryAgain(page.status())) co_return page;
   }
+}
+
+// Each archived line can cost a request to the store, so a full page may never fit in one deadline.
+void BooksReader::AdaptPageSize(const absl::Status& read) {
+  if (IsArchiveUnavailable(read) || absl::IsDeadlineExceeded(read))
+    lines_max_ = std::max(std::min(lines_max_, limits::kPageItemsMax) / 8, kArchivedLinesMin);
 }
 
 Task<absl::StatusOr<StatementPage>> BooksReader::Read(StatementRequest request) {
@@ -112,8 +122,10 @@ Task<absl::StatusOr<StatementPage>> BooksReader::Read(StatementRequest request) 
   if (rested) request.limit = std::min(request.limit, kItemsBesidePayments);
   ReadMode mode = ReadMode::kLocal;
   for (int attempt = 1;; ++attempt) {
+    request.limit = std::min(request.limit, lines_max_);
     absl::StatusOr<StatementPage> page =
         co_await context_.node.Ask(&LedgerService::ReadStatement, request, mode, at_, NextDeadline(context_));
+    AdaptPageSize(page.status());
     // A replica may have passed the moment and still hold something in doubt that was begun before it.
     const bool whole = page.ok() && page->closed_until >= request.until;
     if (whole || (!page.ok() && !MayTryAgain(page.status()))) co_return page;

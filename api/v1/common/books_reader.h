@@ -47,11 +47,13 @@ class BooksReader {
   /// False: there are no payments to give way to.
   Task<bool> GiveWay();
   Task<absl::StatusOr<StatementPage>> Read(StatementRequest request);
+  void AdaptPageSize(const absl::Status& read);
 
   ApiContext& context_;
   std::string ledger_;
   LogTime at_;
   LedgerRules rules_;
+  size_t lines_max_ = SIZE_MAX;                           // in a page
   int64_t rested_us_ = context_.clock.MonotonicMicros();  // when last
 };
 
