@@ -74,7 +74,7 @@ paxledger_library(api_handlers
     v1/webhooks/webhooks.cc v1/site/site.cc v1/workers.cc v1/transfers/transfer_lists.cc
   GROUP COLD
     v1/accounts/group_balances.cc v1/charts/charts.cc v1/exports/day_journal.cc v1/reports/financial_report.cc
-    v1/reports/report_documents.cc v1/reports/reports.cc)
+    v1/exports/transfer_rows.cc v1/reports/report_documents.cc v1/reports/reports.cc)
 target_sources(api_handlers PRIVATE ${gen}/v1/routes.gen.cc)
 target_link_libraries(api_handlers
   PUBLIC api_core api_webhooks audit_desk audit_exports files_core services_alerts services_jobs services_privacy services_tracing txn_shell

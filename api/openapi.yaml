@@ -1088,6 +1088,9 @@ paths:
         everything acknowledged before the request. The `Consistency-Token` identifies that time. If the export fails partway, the server closes the
         connection before the end of the body.
 
+        `csv` and `ndjson` have one line for each posted transfer, with every field of a `Transfer`. Lines are grouped by account, not by time. The fields
+        about later refunds show the state when the line is written. In a sandbox, each line also has `sandbox`. CSV cells are safe to open in a spreadsheet.
+
         `hledger`, `ledger` and `beancount` are plain-text journals. They contain each posted transfer once, and each account's balance for those programs
         to check. Entries are grouped by account, not by time. Debits are positive, so customer balances are negative. Accounts are named `{ledger}:{id}`,
         or `Liabilities:{Ledger}:{Id}` for beancount. With `from`, earlier balances are brought forward. See `docs/guides/exports.md`.
@@ -1101,7 +1104,7 @@ paths:
         - name: format
           in: query
           required: true
-          schema: {type: string, enum: [hledger, ledger, beancount, camt.053]}
+          schema: {type: string, enum: [csv, ndjson, hledger, ledger, beancount, camt.053]}
         - name: account
           in: query
           description: Exports only this account's transfers and balance
@@ -1119,11 +1122,15 @@ paths:
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       responses:
         "200":
-          description: The journal or statement
+          description: The transfers, journal or statement
           headers:
             <<: *common-headers
             Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
           content:
+            text/csv:
+              schema: {type: string}
+            application/x-ndjson:
+              schema: {type: string}
             text/plain:
               schema: {type: string}
             application/xml:

@@ -235,7 +235,7 @@ class Cluster:
             data = answer.read()
             for check_answer in RESPONSE_CHECKS:
                 check_answer(method, path, answer.status, answer.getheader("Content-Type"), data, answer.getheaders())
-            is_json = "json" in (answer.getheader("Content-Type") or "")
+            is_json = (answer.getheader("Content-Type") or "").split(";")[0].endswith(("/json", "+json"))
             return answer.status, json.loads(data) if is_json and data else data.decode()
         finally:
             if connection is None:

@@ -74,10 +74,11 @@ HttpResponse Emptied(std::string_view path) {
 /// Events, an export or a period's report, for as long as the sandbox has the books with which they began.
 class SandboxStream : public BodyStream {
  public:
-  SandboxStream(ApiContext& context, RouteId route, std::string ledger, uint64_t generation,
+  enum class Comment : uint8_t { kNone, kFirst };  // that says that it is of a sandbox
+  SandboxStream(ApiContext& context, Comment comment, std::string ledger, uint64_t generation,
                 std::shared_ptr<BodyStream> stream)
       : context_(context),
-        route_(route),
+        comment_(comment),
         ledger_(std::move(ledger)),
         generation_(generation),
         stream_(std::move(stream)) {}
@@ -104,17 +105,15 @@ class SandboxStream : public BodyStream {
       const std::string marked = absl::StrCat("\nid: ", CursorMark(generation_));
       return absl::StrReplaceAll("\n" + piece, {{"\nid: ", marked}}).substr(1);
     }
-    // A period's report is JSON, and its bytes are signed.
-    if (route_ != RouteId::kExport || std::exchange(begun_, true)) return piece;
+    if (std::exchange(comment_, Comment::kNone) == Comment::kNone) return piece;
     return audit::MarkedAsSandbox(std::move(piece));
   }
 
   ApiContext& context_;
-  const RouteId route_;
+  Comment comment_;
   const std::string ledger_;
   const uint64_t generation_;
   const std::shared_ptr<BodyStream> stream_;
-  bool begun_ = false;
   bool cut_ = false;
 };
 
@@ -172,8 +171,12 @@ Task<HttpResponse> HandleInBooks(ApiContext& context, Call call, uint64_t genera
   const RouteId route = call.route;
   HttpResponse response = co_await HandleUsually(context, std::move(call));
   if (response.stream != nullptr) {
+    // A period's report is signed JSON. CSV and NDJSON have no comments, so their rows have a field instead.
+    const bool has_comments = route == RouteId::kExport && (response.content_type.starts_with("text/plain") ||
+                                                            response.content_type == "application/xml");
+    const auto comment = has_comments ? SandboxStream::Comment::kFirst : SandboxStream::Comment::kNone;
     response.stream =
-        std::make_shared<SandboxStream>(context, route, ledger, generation, std::move(response.stream));
+        std::make_shared<SandboxStream>(context, comment, ledger, generation, std::move(response.stream));
   } else if (lists) {
     MarkNextCursor(generation, &response.body);
   }

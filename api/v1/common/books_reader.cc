@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "api/middleware/overload/background.h"
+#include "services/runtime/gather.h"
 #include "txn/index/index_head.h"
 #include "txn/shard/archive/history_block.h"
 #include "txn/shard/limits.h"
@@ -80,6 +81,25 @@ Task<absl::StatusOr<audit::PostedSums>> BooksReader::ReadSums(std::string accoun
   if (page->lines.empty()) co_return audit::PostedSums{};
   const LedgerLine& last = page->lines.front().line;
   co_return audit::PostedSums{last.debits_after, last.credits_after};
+}
+
+Task<absl::StatusOr<std::vector<TransferRead>>> BooksReader::ReadTransactions(std::vector<LedgerKey> keys) {
+  co_await GiveWay();
+  for (int attempt = 1;; ++attempt) {
+    const auto ask = [&](size_t i, auto done) {
+      context_.service.ReadTransaction(keys[i], {}, NextDeadline(context_), std::move(done));
+    };
+    auto answers = co_await Gather<absl::StatusOr<TransferRead>>(context_.queue, keys.size(), ask);
+    if (!answers.ok()) co_return answers.status();
+    absl::Status failure;
+    std::vector<TransferRead> reads;
+    for (absl::StatusOr<TransferRead>& answer : *answers) {
+      failure.Update(answer.status());
+      if (answer.ok()) reads.push_back(*std::move(answer));
+    }
+    if (failure.ok()) co_return reads;
+    if (attempt == kAttemptsMax || !MayTryAgain(failure)) co_return failure;
+  }
 }
 
 Task<absl::StatusOr<DaysPage>> BooksReader::ReadDays(DaysRequest request) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "absl/status/statusor.h"
 #include "api/v1/common/handlers.h"
@@ -37,6 +38,8 @@ class BooksReader {
                                                 std::optional<LineKey> after);
   /// What had been posted at `until`, which is not later than `at`.
   Task<absl::StatusOr<audit::PostedSums>> ReadSums(std::string account, LogTime until);
+  /// As they are now, in the order of `keys`. All are asked for at once.
+  Task<absl::StatusOr<std::vector<TransferRead>>> ReadTransactions(std::vector<LedgerKey> keys);
 
   // By business day. Both fill in the ledger, the moment and the page size.
   // Errors: kAlreadyExists  the calendar is no longer that of `rules`; kFailedPrecondition  the index is being built

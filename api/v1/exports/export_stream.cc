@@ -94,8 +94,7 @@ Task<absl::Status> ExportStream::Fill(int64_t span_us) {
     if (*step == Step::kLast) state_ = State::kWhole;
   } while (state_ == State::kGoesOn && piece_.size() < kPieceBytes &&
            context_.clock.MonotonicMicros() < until_us);
-  // What was read may be told elsewhere; an empty line says that it goes on.
-  if (state_ == State::kGoesOn && piece_.empty()) piece_ = "\n";
+  if (state_ == State::kGoesOn && piece_.empty()) ShowProgress(&piece_);
   co_return absl::OkStatus();
 }
 
@@ -105,7 +104,7 @@ Task<absl::Status> ExportStream::Prefetch() {
 }
 
 Task<std::optional<std::string>> ExportStream::Next() {
-  if (piece_.empty() && state_ == State::kGoesOn) {
+  while (piece_.empty() && state_ == State::kGoesOn) {
     const bool has_turn = co_await TakeTurn();
     if (!has_turn) state_ = State::kBroken;
     if (!has_turn) co_return std::nullopt;

@@ -37,6 +37,8 @@ class ExportStream : public BodyStream {
   virtual Task<absl::StatusOr<Step>> Continue(std::string* out) = 0;
   /// Appends a comment that says why the export ends here.
   virtual void ExplainFailure(std::string_view cause, std::string* out) const;
+  /// Called when half a second of reading gave nothing to send. Appends something that shows the client that the export goes on, or nothing.
+  virtual void ShowProgress(std::string* out) { out->push_back('\n'); }
 
  private:
   enum class State : uint8_t { kGoesOn, kWhole, kBroken };

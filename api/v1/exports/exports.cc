@@ -13,6 +13,7 @@
 #include "api/v1/exports/day_journal.h"
 #include "api/v1/exports/export_statement.h"
 #include "api/v1/exports/export_stream.h"
+#include "api/v1/exports/transfer_rows.h"
 #include "base/level.h"
 #include "base/text/fields.h"
 
@@ -21,8 +22,9 @@ namespace paxledger {
 namespace {
 
 struct ExportQuery {
-  std::optional<audit::JournalFormat> journal;  // nullopt: camt.053
-  std::string account;                          // empty: all
+  std::optional<audit::JournalFormat> journal;  // nullopt: `rows`, or else camt.053
+  std::optional<RowsFormat> rows;
+  std::string account;  // empty: all
   LogTime from;
   LogTime until;  // 0: now
   DateRange days;
@@ -38,8 +40,11 @@ void ReadFormat(const Call& call, ExportQuery* query) {
     query->journal = audit::JournalFormat::kLedger;
   } else if (name == "beancount") {
     query->journal = audit::JournalFormat::kBeancount;
+  } else if (name == "csv" || name == "ndjson") {
+    query->rows = name == "csv" ? RowsFormat::kCsv : RowsFormat::kNdjson;
   } else if (name != "camt.053") {
-    query->errors.push_back(WrongParameter("format", "must be hledger, ledger, beancount or camt.053"));
+    query->errors.push_back(
+        WrongParameter("format", "must be csv, ndjson, hledger, ledger, beancount or camt.053"));
   } else if (call.Parameter("account") == nullptr) {
     query->errors.push_back(
         WrongParameter("account", "is missing: a camt.053 statement covers exactly one account"));
@@ -101,6 +106,18 @@ HttpResponse StreamStatement(ApiContext& context, Slots::Slot slot, BooksReader 
       std::make_shared<StatementExport>(context, std::move(slot), std::move(books), std::move(writer)));
 }
 
+HttpResponse StreamRows(ApiContext& context, const Call& call, Slots::Slot slot, BooksReader books,
+                        TransferRowsRequest request) {
+  request.scopes = call.permit.scopes();
+  request.is_sandbox = context.ledgers.Generation(call.ledger) != 0;
+  const std::string_view type =
+      request.format == RowsFormat::kCsv ? "text/csv; charset=utf-8" : "application/x-ndjson";
+  const LogTime at = books.at();
+  return Streamed(
+      type, at,
+      std::make_shared<TransferRowsExport>(context, std::move(slot), std::move(books), std::move(request)));
+}
+
 /// Without a first day, a statement begins with the day of its first line, or with its last day if it has none.
 Task<absl::StatusOr<audit::Camt053Head>> ReadHeadOfDays(BooksReader& books, DaysRequest request,
                                                         DatedAccount account) {
@@ -143,6 +160,11 @@ Task<HttpResponse> ExportDays(ApiContext& context, const Call& call, ExportQuery
   };
   absl::StatusOr<DaysPage> page = co_await books.ReadDays(request);
   if (!page.ok()) co_return problem(page.status());
+  if (query.rows.has_value()) {
+    co_return StreamRows(
+        context, call, std::move(slot), std::move(books),
+        {*query.rows, query.account, {}, TransferRowsRequest::Days{request.from, request.through}});
+  }
   if (!query.journal.has_value()) {
     absl::StatusOr<audit::Camt053Head> head = co_await ReadHeadOfDays(books, request, page->accounts.front());
     if (!head.ok()) co_return problem(head.status());
@@ -196,6 +218,9 @@ Task<HttpResponse> OpenExport(ApiContext& context, const Call& call) {
     if (!read->account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
     account = AccountRow{key, *read->account};
   }
+  if (query.rows.has_value())
+    co_return StreamRows(context, call, std::move(slot), std::move(books),
+                         {*query.rows, query.account, query.from});
   if (!query.journal.has_value()) {
     absl::StatusOr<audit::Camt053Head> head = co_await ReadHead(books, *std::move(account), query.from);
     if (!head.ok()) co_return ReadProblem(head.status(), ApiCode::kAccountNotFound, call.path);

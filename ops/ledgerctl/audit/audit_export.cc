@@ -9,16 +9,18 @@ namespace {
 
 constexpr std::string_view kName = "ledgerctl audit export";
 constexpr absl::Duration kPieceTimeout = absl::Seconds(60);
-constexpr char kHelp[] = R"(Export a ledger for accounting software.
+constexpr char kHelp[] = R"(Export a ledger for a spreadsheet or accounting software.
 
 Usage: ledgerctl audit export --format FORMAT [flags]
 
 This writes a snapshot of a ledger, or of one account, to standard output. FORMAT is one of:
+  csv, ndjson                  every posted transfer, with all its fields
   hledger, ledger, beancount   every posted transfer, with a balance assertion for every account
   camt.053                     the statement of one account (ISO 20022)
 See docs/guides/exports.md.
 
 Examples:
+  ledgerctl audit export --format csv --account alice > alice.csv
   ledgerctl audit export --format hledger > main.journal
   ledgerctl audit export --format beancount --from-date 2026-03-01 --until-date 2026-03-31 > march.beancount
   ledgerctl audit export --format camt.053 --account alice > alice.xml
@@ -34,7 +36,7 @@ Exit codes:
 
 std::vector<Flag> ExportFlags() {
   std::vector<Flag> flags = WithConnectionFlags(
-      {{"format", "FORMAT", "", "hledger, ledger, beancount or camt.053 (required)"},
+      {{"format", "FORMAT", "", "csv, ndjson, hledger, ledger, beancount or camt.053 (required)"},
        {"account", "ID", "", "only this account"},
        {"from", "TIME", "", "only transfers committed at or after this time, such as 2026-01-31T00:00:00Z"},
        {"until", "TIME", "", "only transfers committed at or before this time"},

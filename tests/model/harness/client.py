@@ -78,7 +78,7 @@ class Client:
             connection.close()
             self._connections[node] = None
         text = raw.decode().replace(self.run, "{run}")
-        document = json.loads(text) if "json" in headers.get("content-type", "") else {}
+        document = json.loads(text) if headers.get("content-type", "").endswith(("/json", "+json")) else {}
         if self._contract and (violation := self._contract.violation(method, target, status, headers, raw, document)):
             self.violations.append(violation)
         return Response(status, document, text, raw, "idempotent-replayed" in headers, sent_at, received_at)

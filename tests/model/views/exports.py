@@ -1,5 +1,8 @@
-"""Exports as journals of plain text and as camt.053 (docs/exports.md)."""
+"""Exports as rows, as journals of plain text and as camt.053 (docs/guides/exports.md)."""
+import csv
 import hashlib
+import io
+import json
 import re
 import urllib.parse
 from collections.abc import Iterator
@@ -8,7 +11,7 @@ from xml.etree import ElementTree
 from harness.session import Session
 from patterns import SinceLevel7
 from protocol import Json, format_time, parse_time, to_datetime, with_query
-from reference import charts
+from reference import charts, documents
 from reference.rules import TOTAL_MAX
 from reference.state import Account, AccountKey, Ledger, Posting, Transfer, World
 from views.matching import Item, compare_items
@@ -29,6 +32,8 @@ def check_exports(session: Session, ledger: Ledger) -> None:
         span = random.choice(spans)
         program = random.choice(("hledger", "hledger", "beancount"))
         _check_journal(session, ledger, {"format": program, "account": random.choice((None, account.key[1]))} | span)
+        if not session.old_release:
+            _check_rows(session, ledger, {"account": random.choice((None, account.key[1]))} | span)
         if re.fullmatch(r"[A-Z]{3}/[0-5]", account.asset) and max(sums(account.postings)) < 10**18:
             _check_camt(session, account, {"format": "camt.053", "account": account.key[1]} | span)
 
@@ -75,6 +80,19 @@ def _owed_to_other_ledgers(world: World, accounts: list[Account], query: Json) -
         while part := max(-TOTAL_MAX, min(TOTAL_MAX, left)):
             yield ["all:earlier", _decimal(part, asset)]
             left -= part
+
+
+def _check_rows(session: Session, ledger: Ledger, query: Json) -> None:
+    world, path = session.world, with_query(f"/{ledger.id}/export", query | {"format": "ndjson"})
+    rows = [json.loads(line) for line in session.read("rows", path).text.split("\n")[:-1]]
+    transfers = {posting.transfer for name, account in ledger.accounts.items() if query["account"] in (None, name)
+                 for posting in account.postings if _place(world, posting, query) == "within"}
+    items = [Item(documents.transfer_now(world, transfer, ledger.id) | {"sandbox": ledger.is_sandbox or None}, "row") for transfer in transfers]
+    compare_items(session, "rows", f"GET {path}", items, rows, lambda row: str(row["id"]), lambda _: "row")
+    path = with_query(f"/{ledger.id}/export", query | {"format": "csv"})
+    cells = list(csv.DictReader(io.StringIO(session.read("rows", path).text, newline="")))
+    plain = ("id", "committed_at", "amount", "asset", "debit_account", "credit_account")
+    session.compare("csv", f"GET {path}", [{name: row[name] for name in plain} for row in rows], cells)
 
 
 def _check_journal(session: Session, ledger: Ledger, query: Json) -> None:
