@@ -31,8 +31,9 @@ MAY_INCLUDE["tests"] = set(MAY_INCLUDE)
 PUBLIC_HEADERS = {"api/client.h": "clients/cpp/include/api/client.h"}
 # The parts of ops/ that ledgerd is made of, and what they may not include.
 SERVER, NOT_IN_SERVER = ("ops/ledgerd/", "ops/backup/"), ("clients/", "ops/ledgerctl/", "ops/bench/")
-# A command group of ledgerctl may include itself, cli/ and these. Reconciliations read files with the flags of an import.
-COMMAND_GROUP_MAY_INCLUDE = {"audit": {"import"}}
+# A command group of ledgerctl may include itself, cli/ and these. Reconciliations read files with the flags of an import, and an
+# export has the tree heads of proofs.
+COMMAND_GROUP_MAY_INCLUDE = {"audit": {"import"}, "warehouse": {"audit"}}
 
 # Rooms of a folder, in their order: each may include itself and those before it. What lies in the folder itself is its last room.
 ROOMS = {
@@ -248,7 +249,7 @@ def check_words(tree):
 def check_sizes(tree):
     for path, text in tree.files(CODE + (".py", ".proto")):
         lines = text.split("\n")
-        if len(lines) - 1 > LINES_MAX:
+        if len(lines) - 1 > LINES_MAX and not text.startswith("# Code generated"):
             tree.report(path, 1, "size", f"{len(lines) - 1} lines, more than {LINES_MAX}: split its state")
         if not path.endswith(".cc"):
             continue

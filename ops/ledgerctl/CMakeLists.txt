@@ -13,6 +13,16 @@ target_link_libraries(cli_batches PUBLIC cli_core ledger_core)
 paxledger_library(cli_chart_file charts/chart_file.cc)
 target_link_libraries(cli_chart_file PUBLIC files_core PRIVATE Boost::json yaml)
 
+# Follows a ledger's journal into files or PostgreSQL.
+paxledger_library(cli_warehouse
+  GROUP
+    warehouse/bookings.cc warehouse/journal_page.cc warehouse/open_votes.cc warehouse/row_checker.cc warehouse/schema.cc
+    warehouse/shard_follower.cc warehouse/shard_windows.cc warehouse/subtrees.cc
+  GROUP COLD
+    warehouse/export_files.cc warehouse/exporter.cc warehouse/file_destination.cc warehouse/postgres_destination.cc
+    warehouse/postgres_schema.cc warehouse/source.cc warehouse/window.cc)
+target_link_libraries(cli_warehouse PUBLIC cli_core audit_proofs backup_stores txn_core absl::node_hash_map PRIVATE PostgreSQL::PostgreSQL zstd)
+
 # The command groups. A library, so that a test can list the commands.
 paxledger_library(ledgerctl_commands
   GROUP COLD
@@ -34,10 +44,12 @@ paxledger_library(ledgerctl_commands
     import/import_setup.cc import/mapping_command.cc import/mappings.cc payments/declined_account.cc payments/events_command.cc
     payments/help_payments.cc payments/help_transactions.cc payments/payment_calls.cc payments/payment_lists.cc payments/transaction_command.cc
     payments/transfer_command.cc payments/transfer_writes.cc payments/webhook_command.cc commands.cc dispatch.cc
-    help_pages.cc charts/balances_command.cc charts/chart_command.cc charts/chart_templates.cc charts/help_charts.cc charts/report_command.cc)
+    help_pages.cc charts/balances_command.cc charts/chart_command.cc charts/chart_templates.cc charts/help_charts.cc charts/report_command.cc
+  GROUP COLD
+    warehouse/export_command.cc warehouse/verifier.cc)
 target_link_libraries(ledgerctl_commands PUBLIC
   cli_core cli_chart_file cli_batches files_core audit_core audit_documents audit_proofs audit_scratch audit_signing audit_text backup_builder backup_stores
-  services_auth OpenSSL::Crypto)
+  cli_warehouse services_auth OpenSSL::Crypto)
 target_include_directories(ledgerctl_commands PUBLIC ${PROJECT_BINARY_DIR}/gen)
 
 paxledger_program(ledgerctl COLD main.cc)

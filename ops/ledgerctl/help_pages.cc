@@ -64,7 +64,7 @@ HelpPages::HelpPages(const std::vector<CliCommand>& commands) {
   pages_.push_back({kProgramTopic});
   for (const CliCommand& command : commands) pages_.push_back({{command.name, command.help}, &command});
   for (const auto topics : {AccountTopics(), PaymentTopics(), TransactionTopics(), AccessTopics(),
-                            AuditTopics(), ChartTopics(), ClusterTopics()}) {
+                            AuditTopics(), ChartTopics(), ExportTopics(), ClusterTopics()}) {
     for (const HelpTopic& topic : topics) pages_.push_back({topic});
   }
   for (const CliCommand& command : commands) {

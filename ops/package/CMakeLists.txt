@@ -32,7 +32,7 @@ install(FILES ${texts}/_ledgerctl DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendo
 install(PROGRAMS ../certificates DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
 install(FILES ${PROJECT_SOURCE_DIR}/services/alerts/alerts.yaml dashboard.json DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT
   server)
-install(FILES kubernetes.yaml DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
+install(FILES kubernetes.yaml warehouse-duckdb.sql DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
 install(DIRECTORY chart DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server PATTERN __pycache__ EXCLUDE)
 set(manual ARCHITECTURE.md CONTRIBUTING.md LICENSE README.md SECURITY.md)
 list(TRANSFORM manual PREPEND ${PROJECT_SOURCE_DIR}/)

@@ -13,6 +13,7 @@ from harness.deployment import Options, deploy
 from harness.history import QUARTER_HOUR
 from harness.receiver import Receiver
 from harness.shrinker import shrink
+from harness.warehouse import Warehouse
 from patterns import differences
 from protocol import CHECK, Request, format_time, parse_time
 from reference import rules
@@ -70,11 +71,14 @@ def with_wrong_response(request_pattern, right, wrong):
 
 class Detection(unittest.TestCase):
     def test_each_view_detects_a_wrong_response(self):
-        self.assertEqual({*WRONG_RESPONSES, "webhooks"}, set(VIEWS), "a new view needs a wrong response here")
+        self.assertEqual({*WRONG_RESPONSES, "webhooks", "warehouse"}, set(VIEWS), "a new view needs a wrong response here")
         deliveries = Receiver.deliveries
         faults = {view: with_wrong_response(*fault) for view, fault in WRONG_RESPONSES.items()}
         faults["webhooks"] = mock.patch.object(Receiver, "deliveries", lambda *arguments: [
             dataclasses.replace(delivery, body=delivery.body.replace(b'"4711"', b'"4712"')) for delivery in deliveries(*arguments)])
+        export = Warehouse.export
+        faults["warehouse"] = mock.patch.object(Warehouse, "export", lambda *arguments: json.loads(
+            json.dumps(export(*arguments)).replace('"balance": "4702"', '"balance": "4711"')))
         with deploy(Options()) as deployment:
             for view, fault in faults.items():
                 with self.subTest(view):

@@ -34,8 +34,7 @@ absl::Status Later(const absl::Status& status) {
 
 }  // namespace
 
-absl::Status FolderStore::Put(const std::string& name, std::string_view bytes) {
-  const std::string path = absl::StrCat(path_, "/", name);
+absl::Status FolderStore::MakeFolders(const std::string& path) const {
   // Not the folder of the store itself: where a disk is no longer mounted, its place stays empty.
   for (size_t slash = path.find('/', path_.size() + 1); slash != std::string::npos;
        slash = path.find('/', slash + 1)) {
@@ -44,6 +43,32 @@ absl::Status FolderStore::Put(const std::string& name, std::string_view bytes) {
     if (fs::is_directory(folder, ignored)) continue;
     if (absl::Status made = MakeFolder(folder, kFolderMode); !made.ok()) return Later(made);
   }
+  return absl::OkStatus();
+}
+
+absl::Status FolderStore::Create(const std::string& name, std::string_view bytes) {
+  const std::string path = absl::StrCat(path_, "/", name);
+  if (absl::Status made = MakeFolders(path); !made.ok()) return made;
+  const std::string draft = absl::StrCat(path, ".", std::random_device()(), kUnfinished);
+  const absl::Status written = WriteSynced(draft, bytes, kFileMode);
+  // Unlike a rename, a link never replaces a file.
+  std::error_code error;
+  if (written.ok()) fs::create_hard_link(draft, path, error);
+  std::error_code ignored;
+  fs::remove(draft, ignored);
+  if (!written.ok()) return Later(written);
+  if (error && error != std::errc::file_exists) return Failed("link", path, error);
+  if (absl::Status synced = SyncFolder(FolderOf(path)); !synced.ok()) return Later(synced);
+  const absl::StatusOr<std::string> read = ReadTextFile(path);
+  if (!read.ok()) return Later(read.status());
+  return *read == bytes
+             ? absl::OkStatus()
+             : absl::AlreadyExistsError(absl::StrCat(path, " already exists with different content"));
+}
+
+absl::Status FolderStore::Put(const std::string& name, std::string_view bytes) {
+  const std::string path = absl::StrCat(path_, "/", name);
+  if (absl::Status made = MakeFolders(path); !made.ok()) return made;
   // Two nodes may store the same object at once, so each writes a file of its own first.
   const std::string draft = absl::StrCat(path, ".", std::random_device()(), kUnfinished);
   absl::Status written = WriteSynced(draft, bytes, kFileMode);

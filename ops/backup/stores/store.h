@@ -37,6 +37,11 @@ class Store {
   /// Durable when it returns. Use each name for one content only; it is safe to repeat a call.
   /// Errors: kAlreadyExists  the name has other content (not every store notices this)
   [[nodiscard]] virtual absl::Status Put(const std::string& name, std::string_view bytes) = 0;
+  /// The same for writers that compete for one name: exactly one content wins. An S3 store must support conditional writes for this.
+  /// Errors: kAlreadyExists  the name has other content
+  [[nodiscard]] virtual absl::Status Create(const std::string& name, std::string_view bytes) {
+    return Put(name, bytes);
+  }
   [[nodiscard]] virtual absl::StatusOr<std::string> Get(const std::string& name) = 0;
   /// Its first bytes, `bytes` of them where it has so many.
   [[nodiscard]] virtual absl::StatusOr<std::string> GetStart(const std::string& name, size_t bytes) = 0;

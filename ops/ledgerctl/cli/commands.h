@@ -26,6 +26,7 @@ CliCommand KeysCommand();
 CliCommand ApprovalCommand();
 CliCommand AccessJournalCommand();
 CliCommand WebhookCommand();
+CliCommand ExportCommand();
 CliCommand EventsCommand();
 CliCommand StatusCommand();
 CliCommand AlertsCommand();

@@ -31,6 +31,8 @@ std::span<const HelpTopic> AccessTopics();
 std::span<const HelpTopic> AuditTopics();
 /// Charts of accounts and financial reports.
 std::span<const HelpTopic> ChartTopics();
+/// Warehouse exports.
+std::span<const HelpTopic> ExportTopics();
 /// The cluster and its backups.
 std::span<const HelpTopic> ClusterTopics();
 

@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from harness.client import Client, Connection
 from harness.contract_check import ContractCheck
 from harness.receiver import Receiver
+from harness.warehouse import Warehouse
 from protocol import Json
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "integration"))
@@ -31,12 +32,13 @@ class Options:
 
 
 class Deployment:
-    def __init__(self, nodes: cluster.Cluster, receiver: Receiver, options: Options) -> None:
+    def __init__(self, nodes: cluster.Cluster, receiver: Receiver, warehouse: Warehouse, options: Options) -> None:
         self._nodes = nodes
         self._runs: collections.Counter[int] = collections.Counter()
         self._lock = threading.Lock()
         self._contract = _CONTRACT if options.check_contract else None
         self.receiver = receiver
+        self.warehouse = warehouse
         self.options = options
 
     def new_client(self, seed: int) -> Client:
@@ -79,11 +81,11 @@ def deploy(options: Options) -> Iterator[Deployment]:
     # Without frequent checkpoints, every replay, refund and statement would be served from memory.
     storage = {} if options.old_release else {"checkpoint_commands_for_tests": 32}
     config = {"webhooks": {"loopback_for_tests": True}, **storage}
-    with tempfile.TemporaryDirectory() as folder:
+    with tempfile.TemporaryDirectory() as folder, contextlib.ExitStack() as cleanup:
         config |= archive_config(folder, delay_ms_for_tests=50) if options.archive else {}
         with cluster.Cluster(shards=SHARDS, extra_config=config) as nodes, contextlib.closing(Receiver()) as receiver:
             nodes.start()
             nodes.wait_ready()
             if options.archive:
                 keep_local(nodes, 0)
-            yield Deployment(nodes, receiver, options)
+            yield Deployment(nodes, receiver, Warehouse(nodes, cleanup), options)

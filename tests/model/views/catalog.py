@@ -3,7 +3,7 @@ from collections.abc import Callable
 
 from harness.session import Session
 from reference.state import Ledger
-from views import accounts, charts, cursors, events, exports, lists, periods, replays, statements, transfers, webhooks
+from views import accounts, charts, cursors, events, exports, lists, periods, replays, statements, transfers, warehouse, webhooks
 
 READS: dict[str, Callable[[Session, Ledger], None]] = {
     "accounts": accounts.check_accounts,
@@ -26,4 +26,4 @@ READS: dict[str, Callable[[Session, Ledger], None]] = {
 }
 
 # The last two send writes.
-VIEWS = READS | {"replays": replays.check_replays, "cursors": cursors.check_cursors}
+VIEWS = READS | {"warehouse": warehouse.check_warehouse, "replays": replays.check_replays, "cursors": cursors.check_cursors}

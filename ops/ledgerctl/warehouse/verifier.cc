@@ -1,0 +1,171 @@
+#include "ops/ledgerctl/warehouse/verifier.h"
+
+#include <utility>
+
+#include "absl/strings/str_cat.h"
+#include "base/merkle.h"
+#include "ops/ledgerctl/audit/proof_file.h"
+#include "ops/ledgerctl/cli/json_read.h"
+#include "ops/ledgerctl/warehouse/export_files.h"
+#include "ops/ledgerctl/warehouse/row_checker.h"
+
+namespace paxledger::warehouse {
+namespace {
+
+absl::Status In(const std::string& file, const absl::Status& status) {
+  if (absl::IsNotFound(status)) return absl::DataLossError(absl::StrCat(file, " is missing"));
+  return absl::IsDataLoss(status) ? absl::DataLossError(absl::StrCat(file, ": ", status.message())) : status;
+}
+
+class Verifier {
+ public:
+  Verifier(backup::Store& store, const std::vector<audit::PublicKey>& trusted)
+      : store_(store), trusted_(trusted) {}
+
+  absl::StatusOr<VerifiedExport> Run() {
+    const absl::StatusOr<uint64_t> last = LastManifestNumber(store_);
+    if (!last.ok()) return last.status();
+    if (*last == 0)
+      return absl::NotFoundError("there is no export: the folder manifests/ is missing or empty");
+    result_.windows = *last;
+    const absl::StatusOr<std::vector<Link>> links = ReadChain();
+    if (!links.ok()) return links.status();
+    checker_ = RowChecker(result_.ledger);
+    for (const Link& link : *links) {
+      if (absl::Status checked = CheckWindow(link); !checked.ok()) return checked;
+    }
+    if (!checker_.LinesMatchTransfers())
+      return absl::DataLossError("the statement lines do not match the posted transfers");
+    result_.undone_windows = *last - links->size();
+    result_.proven_transfers = checker_.own_leaves();
+    result_.other_transfers = checker_.other_leaves();
+    return result_;
+  }
+
+ private:
+  struct Link {
+    uint64_t number = 0;
+    Digest sha256;
+  };
+
+  /// Returns the windows that no restore has undone.
+  absl::StatusOr<std::vector<Link>> ReadChain() {
+    std::vector<Link> links;
+    for (uint64_t number = 1; number <= result_.windows; ++number) {
+      const std::string name = ManifestName(number);
+      const absl::StatusOr<std::string> text = store_.Get(name);
+      if (!text.ok()) return In(name, text.status());
+      const absl::StatusOr<WindowHead> head = ParseWindowHead(*text);
+      if (!head.ok()) return In(name, head.status());
+      const boost::json::object manifest = ParseManifest(*text).value_or(boost::json::object{});
+      if (head->number != number || JsonText(manifest, "previous_sha256") != result_.last_manifest_sha256)
+        return absl::DataLossError(
+            absl::StrCat(name, " does not follow the manifest before it: one of the two was changed"));
+      while (!links.empty() && links.back().number > head->keeps_through.value_or(number)) links.pop_back();
+      links.push_back({number, Sha256(*text)});
+      result_.last_manifest_sha256 = links.back().sha256.hex();
+      result_.ledger = JsonText(manifest, "ledger");
+      result_.until = head->position.until;
+    }
+    return links;
+  }
+
+  absl::Status CheckWindow(const Link& link) {
+    const std::string name = ManifestName(link.number);
+    const absl::StatusOr<std::string> text = store_.Get(name);
+    if (!text.ok()) return In(name, text.status());
+    const absl::StatusOr<WindowHead> head = ParseWindowHead(*text);
+    if (!head.ok() || Sha256(*text) != link.sha256)
+      return absl::DataLossError(absl::StrCat(name, " changed during the check"));
+    const boost::json::object manifest = ParseManifest(*text).value_or(boost::json::object{});
+    for (const TableNumber table : {kAccountChanges, kTransfers, kStatementLines, kTreeHashes}) {
+      const uint64_t before = result_.rows[table];
+      for (const boost::json::object& file : JsonObjects(manifest, "files")) {
+        if (JsonText(file, "table") != Tables()[table].name) continue;
+        if (absl::Status checked = CheckFile(table, file); !checked.ok())
+          return In(JsonText(file, "name"), checked);
+      }
+      const auto stated =
+          static_cast<uint64_t>(JsonInteger(JsonObject(manifest, "counts"), Tables()[table].name));
+      if (table != kTreeHashes && result_.rows[table] - before != stated) {
+        return absl::DataLossError(absl::StrCat(name, " counts ", stated, " rows in ",
+                                                ToAbsl(Tables()[table].name), ", but its files have ",
+                                                result_.rows[table] - before));
+      }
+    }
+    if (!head->keeps_through.has_value()) {
+      if (absl::Status checked = CheckTrees(head->position, JsonObjects(manifest, "trees")); !checked.ok())
+        return In(name, checked);
+    }
+    const Sums sums = checker_.EndWindow();
+    if (SumsJson(sums) != JsonArray(manifest, "sums"))
+      return absl::DataLossError(absl::StrCat(name, ": its sums are not those of its statement lines"));
+    for (const auto& [asset, sum] : sums) {
+      result_.sums[asset].debits.Add(sum.debits);
+      result_.sums[asset].credits.Add(sum.credits);
+    }
+    return absl::OkStatus();
+  }
+
+  absl::Status CheckFile(TableNumber table, const boost::json::object& file) {
+    const std::string name = JsonText(file, "name");
+    if (name.find("..") != std::string::npos) return absl::DataLossError("the name leads out of the export");
+    const absl::StatusOr<std::string> bytes = store_.Get(name);
+    if (!bytes.ok()) return bytes.status();
+    // The rows come first, because they say more exactly what is wrong.
+    uint64_t rows = 0;
+    const absl::Status read = ForEachLine(*bytes, [&](std::string_view row) {
+      ++rows;
+      return checker_.Add(table, row);
+    });
+    if (!read.ok()) return read;
+    result_.rows[table] += rows;
+    if (const auto stated = static_cast<uint64_t>(JsonInteger(file, "rows")); rows != stated)
+      return absl::DataLossError(absl::StrCat("it has ", rows, " rows, and its manifest says ", stated));
+    if (Sha256(*bytes).hex() != JsonText(file, "sha256"))
+      return absl::DataLossError("its SHA-256 is not the one in its manifest");
+    return absl::OkStatus();
+  }
+
+  absl::Status CheckTrees(const Position& position, const std::vector<boost::json::object>& trees) {
+    if (trees.size() != position.shards.size())
+      return absl::DataLossError("it lacks the tree head of a shard");
+    for (size_t i = 0; i < trees.size(); ++i) {
+      const ShardPosition& shard = position.shards[i];
+      const boost::json::object& head = JsonObject(trees[i], "head");
+      if (JsonText(head, "signature").empty() && trusted_.empty()) {
+        result_.is_signed = false;
+      } else if (const absl::Status is_signed =
+                     CheckHead({head, JsonText(trees[i], "public_key")}, trusted_).status();
+                 !is_signed.ok()) {
+        return absl::DataLossError(is_signed.message());
+      }
+      const absl::StatusOr<Digest> root = checker_.Root(shard.shard.value, shard.tree_size);
+      if (!root.ok()) return root.status();
+      merkle::Path path;
+      for (const boost::json::value& hash : JsonArray(trees[i], "path"))
+        path.push_back(hash.is_string() ? DigestFromHex(hash.get_string()) : Digest{});
+      const merkle::Tree signed_tree{static_cast<uint64_t>(JsonInteger(head, "tree_size")),
+                                     DigestFromHex(JsonText(head, "root"))};
+      if (JsonInteger(head, "shard") != shard.shard.value ||
+          (shard.tree_size != 0 && !merkle::IsConsistent({shard.tree_size, *root}, signed_tree, path)))
+        return absl::DataLossError(
+            absl::StrCat("the transfers of shard ", shard.shard.value, " are not those in its tree head"));
+    }
+    return absl::OkStatus();
+  }
+
+  backup::Store& store_;
+  const std::vector<audit::PublicKey>& trusted_;
+  RowChecker checker_{""};
+  VerifiedExport result_;
+};
+
+}  // namespace
+
+absl::StatusOr<VerifiedExport> VerifyExport(backup::Store& store,
+                                            const std::vector<audit::PublicKey>& trusted) {
+  return Verifier(store, trusted).Run();
+}
+
+}  // namespace paxledger::warehouse

@@ -1,0 +1,83 @@
+-- Defines DuckDB views of an export that `ledgerctl export run` wrote to a folder. Run it in that folder. See docs/guides/warehouse.md.
+--
+-- Amounts are text, because they have up to 39 digits. No numeric type that DuckDB can write to Parquet holds them all: DECIMAL ends at 38
+-- digits, and HUGEINT is written as a floating-point number. In queries, cast them: sum(amount::BIGNUM).
+
+-- Only the files that a manifest names count, and only if no restore has undone its window.
+CREATE OR REPLACE TEMP TABLE export_files AS
+WITH manifests AS (
+  SELECT *, min(keeps_through) OVER (ORDER BY window_number DESC) AS last_kept
+  FROM read_json('manifests/*.json',
+                 columns = {window_number: 'BIGINT', keeps_through: 'BIGINT', files: 'STRUCT("table" VARCHAR, name VARCHAR)[]'})
+)
+SELECT unnest(files, recursive := true) FROM manifests WHERE last_kept IS NULL OR window_number <= last_kept;
+
+-- read_json needs at least one file. For a table without rows, it gets a manifest, whose row the views leave out.
+CREATE OR REPLACE TEMP MACRO files_of(wanted) AS
+  (SELECT coalesce(list(name), ['manifests/000000000001.json']) FROM export_files WHERE "table" = wanted);
+SET VARIABLE transfer_files = files_of('transfers');
+SET VARIABLE line_files = files_of('statement_lines');
+SET VARIABLE account_files = files_of('account_changes');
+
+CREATE OR REPLACE TEMP VIEW transfers AS
+FROM read_json(getvariable('transfer_files'), format = 'newline_delimited', hive_partitioning = false, columns = {
+  window_number: 'BIGINT', sequence: 'BIGINT', ledger: 'VARCHAR', id: 'VARCHAR', transaction_id: 'VARCHAR', leg: 'BIGINT', type: 'VARCHAR',
+  posted: 'BOOLEAN', committed_at: 'TIMESTAMPTZ', debit_ledger: 'VARCHAR', debit_account: 'VARCHAR', credit_ledger: 'VARCHAR',
+  credit_account: 'VARCHAR', asset: 'VARCHAR', amount: 'VARCHAR', code: 'VARCHAR', reference: 'VARCHAR', metadata: 'JSON',
+  effective_at: 'TIMESTAMPTZ', effective_date: 'DATE', concerns: 'DATE', follows: 'VARCHAR', final: 'BOOLEAN', held_as_one: 'BOOLEAN',
+  subject: 'VARCHAR', options: 'JSON', shard: 'BIGINT', leaf_index: 'BIGINT', transaction_digest: 'VARCHAR'})
+WHERE id IS NOT NULL;
+
+CREATE OR REPLACE TEMP VIEW statement_lines AS
+FROM read_json(getvariable('line_files'), format = 'newline_delimited', hive_partitioning = false, columns = {
+  window_number: 'BIGINT', sequence: 'BIGINT', account: 'VARCHAR', asset: 'VARCHAR', ledger: 'VARCHAR', transfer_id: 'VARCHAR',
+  committed_at: 'TIMESTAMPTZ', side: 'VARCHAR', amount: 'VARCHAR', counterpart_ledger: 'VARCHAR', counterpart: 'VARCHAR',
+  debits_posted: 'VARCHAR', credits_posted: 'VARCHAR', balance: 'VARCHAR'})
+WHERE account IS NOT NULL;
+
+CREATE OR REPLACE TEMP VIEW account_changes AS
+FROM read_json(getvariable('account_files'), format = 'newline_delimited', hive_partitioning = false, columns = {
+  window_number: 'BIGINT', account: 'VARCHAR', version: 'BIGINT', changed_at: 'TIMESTAMPTZ', asset: 'VARCHAR', normal_side: 'VARCHAR',
+  status: 'VARCHAR', frozen: 'VARCHAR', balance_limit: 'VARCHAR', overdraft: 'VARCHAR', spending_payment: 'VARCHAR', spending_day: 'VARCHAR',
+  spending_month: 'VARCHAR', low_balance: 'VARCHAR', subject: 'VARCHAR', metadata: 'JSON'})
+WHERE account IS NOT NULL;
+
+CREATE OR REPLACE TEMP VIEW open_holds AS
+WITH adjusted AS (
+  SELECT ledger, follows, arg_max(amount, sequence) AS amount, max(sequence) AS sequence
+  FROM transfers WHERE type = 'adjustment' AND amount <> '0' GROUP BY ALL
+), resolved AS (
+  SELECT r.ledger, r.follows, bool_or(r.final) AS final, sum(r.amount::BIGNUM) FILTER (r.sequence > coalesce(a.sequence, 0)) AS amount
+  FROM transfers r LEFT JOIN adjusted a USING (ledger, follows) WHERE r.final IS NOT NULL GROUP BY ALL
+), holds AS (
+  SELECT h.ledger, h.id, h.transaction_id, h.committed_at, h.debit_ledger, h.debit_account, h.credit_ledger, h.credit_account,
+    h.held_as_one, h.asset, h.amount, coalesce(a.amount, h.amount)::BIGNUM - coalesce(r.amount, 0::BIGNUM) AS remaining_amount
+  FROM transfers h
+  LEFT JOIN adjusted a ON a.ledger = h.ledger AND a.follows = h.id
+  LEFT JOIN resolved r ON r.ledger = h.ledger AND r.follows = h.id
+  WHERE h.type = 'hold' AND r.final IS NOT true
+)
+SELECT * REPLACE (remaining_amount::VARCHAR AS remaining_amount) FROM holds WHERE remaining_amount > 0::BIGNUM;
+
+CREATE OR REPLACE TEMP VIEW balances AS
+WITH sides AS (
+  SELECT *, debit_ledger AS side_ledger, debit_account AS account, remaining_amount::BIGNUM AS debit FROM open_holds
+  UNION ALL SELECT *, credit_ledger, credit_account, -remaining_amount::BIGNUM FROM open_holds
+), held AS (
+  -- Legs that are held as one count only with their net effect on an account.
+  SELECT account, sum(debit) AS net FROM sides
+  WHERE side_ledger = (SELECT ledger FROM read_json('manifests/000000000001.json'))
+  GROUP BY account, ledger, CASE WHEN held_as_one THEN transaction_id ELSE id END
+), pending AS (
+  SELECT account, sum(net) FILTER (net > 0::BIGNUM) AS debits, sum(-net) FILTER (net < 0::BIGNUM) AS credits FROM held GROUP BY account
+), posted AS (
+  SELECT account, unnest(arg_max({debits_posted: debits_posted, credits_posted: credits_posted, balance: balance}, sequence))
+  FROM statement_lines GROUP BY account
+)
+SELECT account, a.asset, a.normal_side,
+  coalesce(l.debits_posted, '0') AS debits_posted, coalesce(l.credits_posted, '0') AS credits_posted,
+  coalesce(p.debits::VARCHAR, '0') AS debits_pending, coalesce(p.credits::VARCHAR, '0') AS credits_pending,
+  coalesce(l.balance, '0') AS balance,
+  (coalesce(l.balance, '0')::BIGNUM - coalesce(CASE a.normal_side WHEN 'credit' THEN p.debits ELSE p.credits END, 0::BIGNUM))::VARCHAR AS available
+FROM account_changes a LEFT JOIN posted l USING (account) LEFT JOIN pending p USING (account)
+WHERE a.version = 1;

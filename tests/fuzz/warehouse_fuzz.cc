@@ -1,0 +1,64 @@
+// What a warehouse export reads from a cluster and from its own files: pages, manifests, compressed files and rows.
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "base/check.h"
+#include "ops/ledgerctl/warehouse/export_files.h"
+#include "ops/ledgerctl/warehouse/journal_page.h"
+#include "ops/ledgerctl/warehouse/row_checker.h"
+#include "ops/ledgerctl/warehouse/window.h"
+
+namespace paxledger::warehouse {
+namespace {
+
+void ReadManifest(std::string_view input) {
+  const absl::StatusOr<WindowHead> head = ParseWindowHead(input);
+  if (!head.ok()) return;
+  Window window(RowFormat::kNdjson);
+  window.head = *head;
+  const absl::StatusOr<WindowHead> again = ParseWindowHead(boost::json::serialize(ManifestOf(window)));
+  Check(again.ok() && again->number == head->number && again->keeps_through == head->keeps_through,
+        "a manifest that was written is read again");
+}
+
+/// The first byte of each line chooses its table.
+void ReadRows(std::string_view input) {
+  RowChecker checker("main");
+  std::string lines;
+  const absl::Status read = ForEachLine(Compress(input).value_or(""), [&](std::string_view line) {
+    lines.append(line).push_back('\n');
+    if (!line.empty())
+      checker.Add(static_cast<TableNumber>(static_cast<uint8_t>(line.front()) % kTableCount), line.substr(1))
+          .IgnoreError();
+    return absl::OkStatus();
+  });
+  Check(!read.ok() || lines == input, "the lines of a file are its text");
+  checker.Root(0, checker.own_leaves() + checker.other_leaves()).IgnoreError();
+}
+
+/// Whatever a user writes stays one value in one row.
+void WriteRow(std::string_view text) {
+  RowWriter row(kTreeHashes, RowFormat::kCopyText);
+  row.Null().Null().Null().Text(text).Null();
+  Check(std::ranges::count(row.text(), '\t') == 4 &&
+            row.text().find_first_of(std::string_view("\n\r\0", 3)) == row.text().size() - 1,
+        "text does not end a value or a row");
+}
+
+}  // namespace
+}  // namespace paxledger::warehouse
+
+extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
+  namespace warehouse = paxledger::warehouse;
+  const std::string_view input(reinterpret_cast<const char*>(data), size);
+  warehouse::ParseJournalPage(input).IgnoreError();
+  warehouse::ParseAccountsPage(input, [](std::string_view, const paxledger::Account&) {}).IgnoreError();
+  warehouse::ForEachLine(input, [](std::string_view) { return absl::OkStatus(); }).IgnoreError();
+  warehouse::ReadManifest(input);
+  warehouse::ReadRows(input);
+  warehouse::WriteRow(input);
+  return 0;
+}
