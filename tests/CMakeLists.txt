@@ -101,6 +101,7 @@ set(python ${Python3_EXECUTABLE})
 paxledger_add_test(Tidy lint COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/tidy.py)
 paxledger_add_test(TidyItself lint COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/tidy_test.py)
 paxledger_add_test(ManualText lint COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/manual_text_test.py)
+paxledger_add_test(GeneratedSdks lint COMMAND ${PROJECT_SOURCE_DIR}/clients/generator/generate --check)
 paxledger_add_test(ReferencePages lint COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/reference_pages_test.py)
 paxledger_add_test(Format lint COMMAND ${PROJECT_SOURCE_DIR}/ops/format --check)
 # It needs the generated headers, and takes minutes where many files are new.

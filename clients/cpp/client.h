@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <variant>
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
@@ -88,6 +89,26 @@ struct ClientAnswer {
   bool unsure = false;
   int last_http_status = 0;  // of the last response to the request, also with a `failure`; 0: there was none
 };
+
+/// The outcomes of a call, as separate types. See docs/guides/clients.md for what to do after each.
+namespace outcome {
+struct Done {};
+/// A rule of the ledger does not allow it (422). A new payment needs a new id.
+struct Declined {
+  std::string code;
+};
+/// Any other error response. `code` is empty if something else responded, such as a proxy.
+struct Rejected {
+  std::string code;
+};
+/// It may have been booked. Send it again with the same id and `ClientRequest::unsure`.
+struct Unknown {};
+/// No endpoint processed it.
+struct NotDone {};
+}  // namespace outcome
+using CallOutcome =
+    std::variant<outcome::Done, outcome::Declined, outcome::Rejected, outcome::Unknown, outcome::NotDone>;
+CallOutcome CallOutcomeOf(const ClientAnswer& answer);
 
 struct ClientCounters {
   uint64_t answers = 0;

@@ -8,6 +8,7 @@
 #include <random>
 #include <sstream>
 #include <string>
+#include <variant>
 
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_format.h"
@@ -30,10 +31,14 @@ std::string Member(const std::string& json, const char* name) {
 }
 
 std::string Outcome(const paxledger::ClientAnswer& answer) {
-  if (absl::IsUnavailable(answer.failure)) return "not_done";
-  if (!answer.failure.ok()) return "unknown";  // give the line again with its id, or cancel the id
-  if (answer.http_status >= 300) return "refused " + Member(answer.body, "code");
-  return Member(answer.body, "status");
+  namespace outcome = paxledger::outcome;
+  const paxledger::CallOutcome result = paxledger::CallOutcomeOf(answer);
+  if (std::holds_alternative<outcome::Done>(result)) return Member(answer.body, "status");
+  if (std::holds_alternative<outcome::NotDone>(result)) return "not_done";
+  if (std::holds_alternative<outcome::Unknown>(result)) return "unknown";  // give the line again with its id
+  const auto* declined = std::get_if<outcome::Declined>(&result);
+  std::cerr << (declined != nullptr ? "declined: " : "rejected: ") << Member(answer.body, "detail") << '\n';
+  return "refused " + Member(answer.body, "code");
 }
 
 }  // namespace

@@ -1,3 +1,3 @@
-module pay
+module paxledger
 
 go 1.19

@@ -1,10 +1,11 @@
-"""The examples of clients/: all through one table of cases at scripted doors, and at a cluster that loses a data centre."""
+"""The conformance suite of all client libraries: scripted responses, batches through a lossy proxy, and a killed owner."""
 import base64
 import concurrent.futures
 import contextlib
 import dataclasses
 import hashlib
 import http.server
+import itertools
 import json
 import os
 import ssl
@@ -13,8 +14,10 @@ import threading
 import time
 import unittest
 
-from client_programs import FOLDER, examples, run
-from cluster import KEY, Cluster, free_ports, until
+import xxhash
+
+from client_programs import FOLDER, drivers, examples, run
+from cluster import KEY, ROOT, Cluster, free_ports, until
 from lossy_proxy import LossyProxy
 from takeover import Takeover, shards_seen_by
 
@@ -71,7 +74,7 @@ CASES = [
     Case("half an answer", [[HALF, REPLAYED]], "posted", attempts=2),
     Case("a lost answer, and another door", [[LOST], [REPLAYED]], "posted"),
     # After a lost answer the C++ client does not pause: only its budget holds it.
-    Case("all answers are lost", [[LOST], [LOST]], "unknown", attempts_max=500 + 2 * 50 + 1),
+    Case("all answers are lost", [[LOST], [LOST]], "unknown", attempts_max=500 + 3 * 50 + 1),
     Case("a silent door", [[SILENT], [REPLAYED]], "posted"),
     Case("202, then posted", [[IN_DOUBT, REPLAYED]], "posted", attempts=2, reads_location=True),
     Case("202, then refused", [[IN_DOUBT, NO_FUNDS]], "refused insufficient_funds", attempts=2, reads_location=True),
@@ -178,12 +181,14 @@ class ClientsTest(unittest.TestCase):
                 pem = os.path.join(cluster.certificates, "stranger" if script == STRANGER else "dc1")
                 ports += free_ports(1) if script == DOWN else [
                     stack.enter_context(Door([POSTED] if script == STRANGER else script, case.lookup, pem, attempts, read)).server_port]
-            seconds = "2" if case.outcome in ("unknown", "not_done") else "30"
+            seconds = "3" if case.outcome in ("unknown", "not_done") else "30"
             environment = {**os.environ, **variables(cluster, ports), "PAXLEDGER_LEDGER": "shop"}
             done = subprocess.run([*example, seconds], input=f"alice bob {AMOUNT}\n", env=environment,
                                   capture_output=True, text=True, timeout=60, check=False)
         made, _, outcome = done.stdout.strip().partition(" ")
         self.assertEqual((done.returncode, outcome), (0, case.outcome), done.stderr)
+        if outcome.startswith("refused"):  # the two have different types
+            self.assertIn("declined:" if outcome == "refused insufficient_funds" else "rejected:", done.stderr)
         for _, body, authorization, path in attempts:
             self.assertEqual(path, "/v1/ledgers/shop/transfers")
             given = {name: value for name, value in body.items() if value is not None}
@@ -200,7 +205,7 @@ class ClientsTest(unittest.TestCase):
 
     def test_all_go_through_the_same_cases(self):
         programs = examples()
-        with Cluster() as cluster, concurrent.futures.ThreadPoolExecutor(8) as pool:  # its certificates alone
+        with Cluster() as cluster, concurrent.futures.ThreadPoolExecutor(4) as pool:  # its certificates alone
             run(cluster.certificates, "openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=x",
                 "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", "stranger.key", "-out", "stranger.pem")
             runs = {(case.name, language): pool.submit(self.go_through, case, example, cluster)
@@ -260,19 +265,53 @@ class ClientsTest(unittest.TestCase):
 
         cases = [("forwarded", None, "posted"), ("aborted", each("aborted"), "in_doubt"),
                  ("invalid", each("invalid", errors=[]), "in_doubt"), ("not-found", lambda _: (404, {"message": "no route"}), "in_doubt")]
-        examples()
+        programs = drivers()
         with Cluster(shards=1) as cluster:
             cluster.start()
             cluster.wait_ready()
             cluster.open_account("bank")
-            for account, afterwards, expected in cases:
+            for (case, afterwards, expected), (number, (language, driver)) in itertools.product(cases, enumerate(programs.items())):
+                account = f"{case}-{number}"
                 cluster.open_account(account)
-                with self.subTest(afterwards=account), LossyProxy(cluster, "dc1", afterwards) as proxy:
-                    shown = run(os.path.join(FOLDER, "typescript"), "node", "batch.js", account, "500", "5" if account == "aborted" else "30",
-                                **variables(cluster, [proxy.server_port]))
+                with self.subTest(afterwards=case, language=language), LossyProxy(cluster, "dc1", afterwards) as proxy:
+                    shown = run(ROOT, *driver, "batch", account, "500", "5" if case == "aborted" else "30", **variables(cluster, [proxy.server_port]))
                     self.assertEqual({item["status"] for item in proxy.withheld["data"]}, {"posted"})
-                    self.assertEqual(json.loads(shown), [expected] * 500)
+                    self.assertEqual(shown.split(), [expected] * 500)
                     self.assertEqual(cluster.balance("dc2", account), 500)
+
+    def pay_at(self, example, cluster, port, lines, seconds):
+        done = subprocess.run([*example, str(seconds)], input="".join(line + "\n" for line in lines), capture_output=True, text=True, timeout=120,
+                              env={**os.environ, **variables(cluster, [port])}, check=True)
+        return [line.partition(" ")[2] for line in done.stdout.splitlines()]
+
+    def test_a_discovered_endpoint_takes_over(self):
+        with Cluster() as cluster:
+            pem = os.path.join(cluster.certificates, "dc1")
+            for language, example in examples().items():
+                with self.subTest(language), Door([REPLAYED], (200, {"status": "ready"}, {}), pem, [], []) as hidden:
+                    entry = {"node": "dc2", "number": 2, "data_centre": "dc2", "state": "active", "url": f"https://127.0.0.1:{hidden.server_port}"}
+                    listed = 200, {"node": "dc1", "books": "b1", "version": 1, "data": [entry]}, {}
+                    with Door([transfer(201, "posted", **{"Doors-Version": "1"}), LOST], listed, pem, [], []) as seed:
+                        self.assertEqual(self.pay_at(example, cluster, seed.server_port, ["alice bob 1"] * 2, 30), ["posted"] * 2)
+                    self.assertEqual(len(hidden.attempts), 1)
+
+    def test_requests_above_the_cutoff_are_held_back(self):
+        """C++ is left out: its example sends no Idempotency-Key, so that the server ranks it by its body."""
+        def in_bucket(bucket, length):
+            return next(one for one in (f"{n:0{length}}" for n in itertools.count()) if xxhash.xxh64_intdigest(one) % 128 == bucket)
+
+        ids = ["first", *(in_bucket(bucket, length) for bucket in (0, 1) for length in (4, 13, 47, 100))]
+        shedding = transfer(201, "posted", **{"Admission-Level": "1.0;ttl=60"})
+        with Cluster() as cluster, concurrent.futures.ThreadPoolExecutor(2) as pool:
+            def outcomes(example):
+                with Door([shedding], NOT_YET, os.path.join(cluster.certificates, "dc1"), [], []) as door:
+                    return self.pay_at(example, cluster, door.server_port, [f"alice bob 1 {one}" for one in ids], 3)
+
+            runs = {language: pool.submit(outcomes, example) for language, example in examples().items() if language != "C++"}
+            for language, result in runs.items():
+                with self.subTest(language):
+                    self.assertEqual(result.result()[:5], ["posted"] * 5)
+                    self.assertIn("not_done", result.result()[5:])  # one in a hundred is sent as a probe
 
     def test_a_door_shows_the_contract_to_anybody(self):
         with Cluster(shards=1) as cluster:

@@ -8,13 +8,12 @@ import subprocess
 import tempfile
 import unittest
 
-from client_programs import TSC, generate, run
+from client_programs import JACKSON, TSC, generate, run
 from cluster import KEY, ROOT, Cluster, free_ports, until
 
 CONTRACT = os.path.join(ROOT, "api", "openapi.yaml")
 JUDGES = os.path.join(ROOT, "tests", "npm", "judges")
 SIMPLEST = {"debit_account": "alice", "credit_account": "bob", "amount": "1"}
-JACKSON = [f"/usr/share/java/jackson-{part}.jar" for part in ("core", "databind", "annotations")]
 
 JAVA = """
 import com.fasterxml.jackson.annotation.JsonInclude;

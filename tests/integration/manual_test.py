@@ -43,7 +43,7 @@ class Manual(unittest.TestCase):
         self.check(ROOT / "docs/operating/archive.md")
 
     def test_clients_are_built_as_the_guide_says(self):
-        """The `bash` blocks need the real build tools, an installed library and npm's cache. Each example pays 1.00."""
+        """The `bash` blocks need the real build tools, an installed library and npm's cache. The C++ example pays 1.00."""
         page = (ROOT / "docs/guides/clients.md").read_text(encoding="utf-8")
         page = page.replace("```bash", "```sh").replace("npm install PATH/", "npm install $PWD/")
         before = f"""```sh
@@ -58,7 +58,7 @@ echo '{{}}' > package.json
 node --input-type=module --eval 'import { Client } from "paxledger"; console.log(typeof Client)'
 #> function
 ledgerctl account statement hello-alice | grep -c 'hello-bank  *1\\.00 '
-#> 2
+#> 1
 ```
 """
         output, differences = run(before + page + after)

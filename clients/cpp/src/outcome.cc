@@ -44,6 +44,14 @@ WriteKind WriteKindOf(const ClientRequest& request) {
   return path[4] == "transfers" || path[4] == "transactions" ? WriteKind::kPayment : WriteKind::kOther;
 }
 
+CallOutcome CallOutcomeOf(const ClientAnswer& answer) {
+  if (!answer.failure.ok()) return answer.unsure ? CallOutcome(outcome::Unknown{}) : outcome::NotDone{};
+  if (answer.http_status < 300) return outcome::Done{};
+  std::string code = ProblemCode(answer.body);
+  if (answer.http_status == 422 && !code.empty()) return outcome::Declined{std::move(code)};
+  return outcome::Rejected{std::move(code)};
+}
+
 bool SaysRetryable(std::string_view body) { return HasTrueMember(body, "retryable"); }
 
 // Every successful write passes through here, so the body is scanned and not parsed.

@@ -1,22 +1,11 @@
 // Posts a payment for each line "DEBIT CREDIT AMOUNT [ID]" of its input, and prints its id and what became of it.
 // usage: PAXLEDGER_ENDPOINTS=URL,... PAXLEDGER_CA=FILE PAXLEDGER_API_KEY=KEY [PAXLEDGER_LEDGER=main] node pay.js [SECONDS FOR EACH]
-import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 
-import { Client, NotDoneError, OutcomeUnknownError, ProblemError } from "paxledger";
+import { Client, DeclinedError, NotDoneError, OutcomeUnknownError, ProblemError } from "paxledger";
 
-const { PAXLEDGER_ENDPOINTS, PAXLEDGER_CA, PAXLEDGER_API_KEY } = process.env;
-if (PAXLEDGER_ENDPOINTS === undefined || PAXLEDGER_CA === undefined || PAXLEDGER_API_KEY === undefined) {
-  console.error("set PAXLEDGER_ENDPOINTS, PAXLEDGER_CA and PAXLEDGER_API_KEY");
-  process.exit(2);
-}
-const client = new Client({
-  endpoints: PAXLEDGER_ENDPOINTS.split(","),
-  ca: readFileSync(PAXLEDGER_CA),
-  token: PAXLEDGER_API_KEY,
-  timeoutMs: 1000 * Number(process.argv[2] ?? 30),
-});
-const ledger = client.ledger(process.env.PAXLEDGER_LEDGER ?? "main");
+const client = Client.fromEnv({ timeoutMs: 1000 * Number(process.argv[2] ?? 30) });
+const ledger = client.ledger();
 
 for await (const line of createInterface({ input: process.stdin })) {
   const [debit = "", credit = "", amount = "", id] = line.trim().split(/\s+/);
@@ -28,7 +17,7 @@ for await (const line of createInterface({ input: process.stdin })) {
     else if (error instanceof OutcomeUnknownError) console.log(error.id, "unknown"); // give the line again, with this id
     else if (error instanceof NotDoneError) console.log(error.id, "not_done");
     else throw error;
-    console.error(error.message);
+    console.error(error instanceof DeclinedError ? "declined:" : error instanceof ProblemError ? "rejected:" : "", error.message);
   }
 }
 client.close();

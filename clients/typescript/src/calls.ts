@@ -6,10 +6,10 @@ import { parseLevel, type Priority } from "./admission.js";
 import { RetryBudget } from "./budget.js";
 import type { ClientOptions } from "./client.js";
 import { type Door, Doors } from "./doors.js";
-import { NotDoneError, OutcomeUnknownError, ProblemError } from "./errors.js";
+import { DeclinedError, NotDoneError, OutcomeUnknownError, ProblemError } from "./errors.js";
 import { afterUnsureAttempt, hasShape, isRecorded, isWrite, type Shape, shapeOf } from "./outcomes.js";
 import type { Problem, Received } from "./types.js";
-import { exchange, headerOf, jsonOf, type Reply, type Silence, toJson } from "./wire.js";
+import { type Exchange, exchange, headerOf, jsonOf, type Reply, type Silence, type Sink, toJson } from "./wire.js";
 
 export interface CallOptions {
   /** For all attempts together; the client's by default. */
@@ -22,6 +22,8 @@ export interface CallOptions {
   signal?: AbortSignal | undefined;
   /** Such as `traceparent`, `If-Match` or `Sandbox-Outcome`. */
   headers?: Record<string, string> | undefined;
+  /** For a write without an `id`. By default, each call gets a new key. */
+  idempotencyKey?: string | undefined;
 }
 
 export interface Request extends CallOptions {
@@ -50,13 +52,22 @@ export interface Plan extends Request {
   waitsMs?: number;
   /** For a read whose response must be JSON. The shape for a write follows from its path. */
   shape?: Shape;
+  /** A POST that changes nothing. */
+  reads?: boolean;
+  /** Whether a 202 is a result, and not an unknown outcome. By default, that follows from the shape. */
+  accepts202?: boolean;
+  /** A file, as the body. */
+  upload?: Uint8Array;
+  sink?: Sink;
+  /** The result is a Buffer. */
+  binary?: boolean;
 }
 
 /** A call on its way through its attempts. */
 interface Call {
   readonly plan: Plan;
   readonly target: string;
-  readonly body: string | undefined;
+  readonly body: string | Uint8Array | undefined;
   readonly deadline: number;
   readonly met: Set<Door>;
   readonly writes: boolean;
@@ -75,6 +86,7 @@ const PAUSE_MS_MIN = 10;
 const PAUSE_MS_MAX = 1000;
 const ATTEMPT_MS_MIN = 50;
 const GRACE_MS = 1000; // after the server's own deadline
+const PIECE_MS = 60_000; // of an export
 const IDLE_MS_MAX = 20_000; // an older connection may be closed by the server at any moment
 const FAULTS_MAX = 3; // then it is no node that stops, but a fault that lasts
 const REJECTIONS_MAX = 3; // at least 2: an older server shows that a decline is stored only by replaying it
@@ -121,10 +133,10 @@ export class Calls {
     const call: Call = {
       plan,
       target,
-      body: plan.body === undefined ? undefined : toJson(plan.body),
+      body: plan.body === undefined ? plan.upload : toJson(plan.body),
       deadline: performance.now() + (plan.timeoutMs ?? this.timeoutMs) + (plan.waitsMs ?? 0),
       met: new Set(),
-      writes: isWrite(plan.method, target),
+      writes: plan.reads !== true && isWrite(plan.method, target),
       unsure: plan.unsure === true,
       faults: 0,
       rejections: 0,
@@ -177,11 +189,11 @@ export class Calls {
     const withinMs = Math.ceil(Math.max(Math.min(this.options.attemptMs ?? 5000, leftMs), ATTEMPT_MS_MIN));
     const body = method === "GET" ? undefined : call.body;
     const headers: Record<string, string> = { "Request-Timeout-Ms": String(withinMs) };
-    if (body !== undefined) headers["Content-Type"] = "application/json";
+    if (body !== undefined) headers["Content-Type"] = typeof body === "string" ? "application/json" : "application/octet-stream";
     if (plan.id !== undefined && plan.repeats !== true && method !== "GET") headers["Idempotency-Key"] = plan.id;
     if (plan.after !== undefined) headers["Consistency-Token"] = plan.after;
-    const answerMs = withinMs + waitsMs + GRACE_MS;
-    const request = { method, headers: { ...headers, ...plan.headers }, body, answerMs, signal: plan.signal };
+    const answerMs = plan.sink === undefined ? withinMs + waitsMs + GRACE_MS : PIECE_MS;
+    const request = { method, headers: { ...headers, ...plan.headers }, body, answerMs, sink: plan.sink, signal: plan.signal };
     const outcome = await this.#send(door, target, request).catch((error: unknown) => {
       // Node throws for a request that it cannot send, such as one with a line break in its token.
       throw call.writes && call.unsure ? new OutcomeUnknownError(plan.id, String(error), error) : error;
@@ -191,11 +203,7 @@ export class Calls {
   }
 
   /** One exchange, and what it tells of the door. */
-  async #send(
-    door: Door,
-    target: string,
-    request: { method: string; headers: Record<string, string>; body?: string | undefined; answerMs: number; signal?: AbortSignal | undefined },
-  ): Promise<Reply | Silence> {
+  async #send(door: Door, target: string, request: Omit<Exchange, "url" | "connectMs">): Promise<Reply | Silence> {
     const { token, connectMs = 2000, discover = true } = this.options;
     const headers = { ...request.headers };
     try {
@@ -221,9 +229,9 @@ export class Calls {
   }
 
   #judgeSilence(call: Call, silence: Silence): number {
-    call.trouble = silence.why;
+    call.trouble = silence.written === true ? `the export is incomplete: ${silence.why}` : silence.why;
     call.unsure ||= silence.sent;
-    if (silence.sent && !this.#repeats(call.plan)) throw this.#givenUp(call);
+    if (silence.written === true || (silence.sent && !this.#repeats(call.plan))) throw this.#givenUp(call);
     if (this.doors.all.every((door) => door.lastingTrouble !== undefined)) throw this.#givenUp(call);
     return 0;
   }
@@ -237,7 +245,8 @@ export class Calls {
     const { status } = reply;
     if (status >= 200 && status < 300) return await this.#afterSuccess(call, door, reply);
     const problem = problemOf(reply);
-    const error = new ProblemError(status, problem, call.plan.id, headerOf(reply, "request-id"), isRecorded(reply, problem));
+    const Kind = status === 422 && problem !== undefined ? DeclinedError : ProblemError;
+    const error = new Kind(status, problem, call.plan.id, headerOf(reply, "request-id"), isRecorded(reply, problem));
     call.trouble = error.message;
     call.lastError = error;
     if (status === 429 || problem?.retryable === true) return this.#afterRefusal(call, door, reply, error);
@@ -256,10 +265,12 @@ export class Calls {
     const { plan } = call;
     const { status, headers } = reply;
     const shape = plan.shape ?? shapeOf(plan.method, call.target);
-    const body = headerOf(reply, "content-type")?.includes("json") === true ? jsonOf(reply) : reply.text;
+    const isJson = /[/+]json\s*(;|$)/.test(headerOf(reply, "content-type") ?? "");
+    const body = plan.binary === true ? reply.bytes : isJson ? jsonOf(reply) : reply.text;
     const saysInDoubt = (body as { status?: unknown } | null | undefined)?.status === "in_doubt";
     // Other routes respond with 202 when they have started a job.
-    const inDoubt = call.writes && (saysInDoubt || (status === 202 && (shape === "resource" || shape === "list")));
+    const accepts202 = plan.accepts202 ?? (shape !== "resource" && shape !== "list");
+    const inDoubt = call.writes && (saysInDoubt || (status === 202 && !accepts202));
     if (!inDoubt && hasShape(body, shape)) {
       if (shape !== "list" || !call.writes || !call.unsure) return { status, headers, body };
       const batch = body as { data: { status: string }[] };

@@ -1,6 +1,9 @@
+import { readFileSync } from "node:fs";
+
 import type { BudgetOptions } from "./budget.js";
 import { type Answer, Calls, type Request } from "./calls.js";
 import { Ledger } from "./ledger.js";
+import { ClientOperations } from "./operations.js";
 
 export interface ClientOptions {
   /** Such as `https://db1.example:7101`; the nearest first. */
@@ -23,35 +26,48 @@ export interface ClientOptions {
   /** With the TLS handshake; 2,000. */
   connectMs?: number | undefined;
   retries?: BudgetOptions | undefined;
+  /** What `ledger()` returns without a name; `main`. */
+  defaultLedger?: string | undefined;
 }
 
 /**
- * A client of all data centres of one cluster. Each call ends with its answer, or with a `ProblemError` (declined or rejected), an
- * `OutcomeUnknownError` (it may have been booked) or a `NotDoneError` (it was not). Keep one for the life of the program.
+ * A client of all data centres of one cluster. Each call ends with its answer, or with a `ProblemError` (rejected, or its subclass
+ * `DeclinedError`), an `OutcomeUnknownError` (it may have been booked) or a `NotDoneError` (it was not). Keep one for the life of the program.
  */
-export class Client {
-  readonly #calls: Calls;
+export class Client extends ClientOperations {
+  readonly #defaultLedger: string;
 
   constructor(options: ClientOptions) {
-    this.#calls = new Calls(options);
+    super(new Calls(options));
+    this.#defaultLedger = options.defaultLedger ?? "main";
   }
 
-  ledger(name = "main"): Ledger {
-    return new Ledger(this.#calls, name);
+  /** Reads PAXLEDGER_ENDPOINTS, PAXLEDGER_CA, PAXLEDGER_LEDGER, and PAXLEDGER_API_KEY or PAXLEDGER_API_KEY_FILE. */
+  static fromEnv(overrides: Partial<ClientOptions> = {}): Client {
+    const variable = (name: string) => process.env[`PAXLEDGER_${name}`]?.trim() || undefined;
+    const file = (path: string | undefined) => (path === undefined ? undefined : readFileSync(path, "utf8").trim());
+    const endpoints = variable("ENDPOINTS")?.split(",");
+    if (endpoints === undefined) throw new TypeError("PAXLEDGER_ENDPOINTS is not set. Set it to the cluster's URLs, separated by commas");
+    const token = variable("API_KEY") ?? file(variable("API_KEY_FILE"));
+    return new Client({ endpoints, ca: file(variable("CA")), token, defaultLedger: variable("LEDGER"), ...overrides });
+  }
+
+  ledger(name = this.#defaultLedger): Ledger {
+    return new Ledger(this.calls, name);
   }
 
   /** Any route of the contract, with the same retries. A 202 that names a job is an answer. */
   request<T = unknown>(request: Request): Promise<Answer<T>> {
-    return this.#calls.run(request);
+    return this.calls.run(request);
   }
 
   /** The seeds, and the doors that were discovered. */
   get endpoints(): string[] {
-    return this.#calls.doors.all.map((door) => door.origin);
+    return this.calls.doors.all.map((door) => door.origin);
   }
 
   /** Ends the connections, and with them the calls that are under way. */
   close(): void {
-    this.#calls.close();
+    this.calls.close();
   }
 }

@@ -19,6 +19,9 @@ export class ProblemError extends Error {
   }
 }
 
+/** A rule of the ledger does not allow the request (422), for example because of `insufficient_funds`. Its `name` is still "ProblemError". */
+export class DeclinedError extends ProblemError {}
+
 /** It may have been booked. Send the same again under `id`, now or later; never under a new one. `cause` is the last error, if any. */
 export class OutcomeUnknownError extends Error {
   override readonly name = "OutcomeUnknownError";

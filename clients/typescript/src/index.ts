@@ -1,8 +1,8 @@
 export { Client, type ClientOptions } from "./client.js";
 export type { Answer, CallOptions, Request } from "./calls.js";
 export type { components, operations, paths } from "./contract.js";
-export { NotDoneError, OutcomeUnknownError, ProblemError } from "./errors.js";
+export { DeclinedError, NotDoneError, OutcomeUnknownError, ProblemError } from "./errors.js";
 export { Ledger } from "./ledger.js";
 export type * from "./types.js";
 export { verifyWebhook, WebhookError, type WebhookOptions } from "./webhooks.js";
-export { makeId } from "./wire.js";
+export { makeId, type Sink } from "./wire.js";

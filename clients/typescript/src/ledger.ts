@@ -1,7 +1,9 @@
 import { type Priority, Work } from "./admission.js";
 import type { CallOptions, Calls, Request } from "./calls.js";
 import { NotDoneError, OutcomeUnknownError, ProblemError } from "./errors.js";
+import { LedgerOperations } from "./operations.js";
 import { afterUnsureAttempt } from "./outcomes.js";
+import { segment } from "./perform.js";
 import type { Account, Cancelled, LedgerEvent, NewAccount, NewTransaction, NewTransfer, Query, Received, Sent, Transaction, Transfer, Written } from "./types.js";
 import { makeId } from "./wire.js";
 
@@ -16,12 +18,6 @@ interface Page<T> {
 
 const EVENTS_WAIT_S = 20;
 
-/** An id as part of a path. */
-function segment(id: string): string {
-  if (id === "" || id === "." || id === "..") throw new TypeError(`the id '${id}' cannot be used in a URL`);
-  return encodeURIComponent(id);
-}
-
 /** The result of a batch item after one more attempt. `latest` is undefined if that attempt brought no result for it. */
 function nextResult({ id, status, recovery }: Item, latest: Item | undefined): Item {
   const reported: Item = { status: "in_doubt", ...latest, id };
@@ -33,18 +29,22 @@ function nextResult({ id, status, recovery }: Item, latest: Item | undefined): I
  * One ledger; `Client.ledger` makes it. A write without an `id` gets one, under which all its attempts are sent. Give your own, stored
  * before the call, where a payment must not double after your program has crashed.
  */
-export class Ledger {
-  readonly #calls: Calls;
+export class Ledger extends LedgerOperations {
   readonly #path: string;
 
-  constructor(calls: Calls, readonly name: string) {
-    this.#calls = calls;
+  constructor(calls: Calls, name: string) {
+    super(calls, name);
     this.#path = `/v1/ledgers/${segment(name)}`;
   }
 
   /** To a key that may not read accounts the answer is a receipt. */
   openAccount(account: NewAccount, options?: CallOptions): Promise<Written<Account | Received<"AccountReceipt">>> {
     return this.#write("/accounts", account, Work.bulk, options);
+  }
+
+  /** Creates up to 8,192 accounts. The results are like those of `postTransfers`. */
+  async openAccounts(accounts: readonly NewAccount[], options: CallOptions = {}): Promise<(Received<"OpenedItem"> & { id: string })[]> {
+    return (await this.#batch("accounts", accounts, options)) as (Received<"OpenedItem"> & { id: string })[];
   }
 
   /** A payment; with `pending` a hold, with `execute_on` a plan. */
@@ -154,11 +154,11 @@ export class Ledger {
   /** Stores a new version of the chart of accounts. With `ifVersion`, only if that is the current one; 0 means that there is none. */
   async setChart(chart: Sent<"NewChart">, { ifVersion, ...options }: CallOptions & { ifVersion?: number } = {}): Promise<Received<"Chart">> {
     const headers = { ...options.headers, ...(ifVersion === undefined ? {} : { "if-match": `"${ifVersion}"` }) };
-    return (await this.#calls.run<Received<"Chart">>({ ...options, headers, method: "PUT", path: `${this.#path}/chart`, body: chart })).body;
+    return (await this.calls.run<Received<"Chart">>({ ...options, headers, method: "PUT", path: `${this.#path}/chart`, body: chart })).body;
   }
 
   async readChart(query: Query<"readChart"> = {}, options?: CallOptions): Promise<Received<"Chart">> {
-    return (await this.#calls.run<Received<"Chart">>({ ...options, method: "GET", path: `${this.#path}/chart`, query, shape: "object" })).body;
+    return (await this.calls.run<Received<"Chart">>({ ...options, method: "GET", path: `${this.#path}/chart`, query, shape: "object" })).body;
   }
 
   /** The sums over a group of accounts, from all pages. All rows are of one moment. */
@@ -196,7 +196,7 @@ export class Ledger {
       let page: Page<LedgerEvent> & { next_cursor: string };
       try {
         const asked = { ...query, types, wait, cursor, start: cursor === undefined ? query.start : undefined };
-        ({ body: page } = await this.#calls.run<typeof page>({ ...options, method: "GET", path: `${this.#path}/events`, query: asked, waitsMs: wait * 1000, shape: "list" }));
+        ({ body: page } = await this.calls.run<typeof page>({ ...options, method: "GET", path: `${this.#path}/events`, query: asked, waitsMs: wait * 1000, shape: "list" }));
       } catch (error) {
         if (ended()) return;
         throw error;
@@ -207,8 +207,8 @@ export class Ledger {
   }
 
   async #write<T>(path: string, fields: { id?: string }, work: Priority["work"], options: CallOptions | undefined): Promise<Written<T>> {
-    const id = fields.id ?? makeId();
-    const { body, headers } = await this.#calls.run<T>({
+    const id = fields.id ?? options?.idempotencyKey ?? makeId();
+    const { body, headers } = await this.calls.run<T>({
       ...options,
       method: "POST",
       path: this.#path + path,
@@ -219,8 +219,8 @@ export class Ledger {
     return { ...body, replayed: headers["idempotent-replayed"] === "true", consistencyToken: headers["consistency-token"] as string | undefined };
   }
 
-  async #batch(kind: "transfers" | "holds", items: readonly { id?: string }[], options: CallOptions): Promise<Item[]> {
-    const deadline = performance.now() + (options.timeoutMs ?? this.#calls.timeoutMs);
+  async #batch(kind: "accounts" | "transfers" | "holds", items: readonly { id?: string }[], options: CallOptions): Promise<Item[]> {
+    const deadline = performance.now() + (options.timeoutMs ?? this.calls.timeoutMs);
     const all = items.map((fields) => {
       const id = fields.id ?? makeId();
       const result: Item = { id, status: "aborted" };
@@ -229,12 +229,13 @@ export class Ledger {
     let open = all;
     for (let attempts = 1; open.length > 0; ++attempts) {
       try {
-        const { body } = await this.#calls.run<{ data: Item[] }>({
+        const { body } = await this.calls.run<{ data: Item[] }>({
           ...options,
           method: "POST",
           path: `${this.#path}/${kind}/batch`,
           body: { [kind]: open.map(({ sent }) => sent) },
           repeats: true,
+          shape: "list",
           timeoutMs: deadline - performance.now(),
         });
         open.forEach((item, i) => {
@@ -247,28 +248,28 @@ export class Ledger {
       }
       // An item with `errors` was invalid, and would be so again.
       open = open.filter(({ result }) => (result.status === "in_doubt" || result.status === "aborted") && result.errors === undefined);
-      if (open.length > 0 && !(await this.#calls.pause(attempts, 0, deadline, options.signal))) break;
+      if (open.length > 0 && !(await this.calls.pause(attempts, 0, deadline, options.signal))) break;
     }
     return all.map(({ result }) => result);
   }
 
   async #cancel<T>(kind: string, id: string, options: CallOptions | undefined): Promise<T> {
     const path = `${this.#path}/${kind}/${segment(id)}/cancel`;
-    return (await this.#calls.run<T>({ ...options, method: "POST", path, body: {}, id, repeats: true })).body;
+    return (await this.calls.run<T>({ ...options, method: "POST", path, body: {}, id, repeats: true })).body;
   }
 
   async #get<T>(path: string, query: Request["query"], options: CallOptions | undefined): Promise<T> {
-    return (await this.#calls.run<T>({ ...options, method: "GET", path: this.#path + path, query, shape: "list" })).body;
+    return (await this.calls.run<T>({ ...options, method: "GET", path: this.#path + path, query, shape: "list" })).body;
   }
 
   async #read<T>(kind: string, id: string, query: Request["query"], options: CallOptions | undefined): Promise<T> {
     const path = `${this.#path}/${kind}/${segment(id)}`;
-    return (await this.#calls.run<T>({ ...options, method: "GET", path, query, shape: "resource", priority: { work: Work.read, mark: id } })).body;
+    return (await this.calls.run<T>({ ...options, method: "GET", path, query, shape: "resource", priority: { work: Work.read, mark: id } })).body;
   }
 
   async *#pages<T>(path: string, first: NonNullable<Request["query"]>, options: CallOptions | undefined): AsyncGenerator<T> {
     for (let query = first; ; ) {
-      const { body } = await this.#calls.run<Page<T>>({ ...options, method: "GET", path: this.#path + path, query, shape: "list" });
+      const { body } = await this.calls.run<Page<T>>({ ...options, method: "GET", path: this.#path + path, query, shape: "list" });
       yield* body.data;
       if (!body.has_more || body.next_cursor === null) return;
       query = { cursor: body.next_cursor, limit: first.limit, consistency: first.consistency }; // a cursor keeps its filters

@@ -12,6 +12,14 @@ export type Sent<Name extends keyof Schemas> = Exact<Schemas[Name], bigint>;
 export type Received<Name extends keyof Schemas> = Exact<Schemas[Name], never>;
 /** The query parameters of an operation of the contract. */
 export type Query<Name extends keyof operations> = NonNullable<operations[Name]["parameters"]["query"]>;
+type Json<Content> = Content extends { content: { "application/json": infer Document } } ? Document : never;
+type Responses<Name extends keyof operations> = operations[Name]["responses"];
+/** A 202 counts only where it is the only success. Elsewhere it is an unknown outcome, or has the same type. */
+type Success<All> = 200 extends keyof All ? All[200] : 201 extends keyof All ? All[201] : 202 extends keyof All ? All[202] : never;
+/** The body of an operation of the contract, as it is sent. */
+export type Body<Name extends keyof operations> = Exact<Json<NonNullable<operations[Name]["requestBody"]>>, bigint>;
+/** What an operation of the contract returns. */
+export type Result<Name extends keyof operations> = Exact<Json<Success<Responses<Name>>>, never>;
 
 export type NewAccount = Sent<"NewAccount">;
 export type NewTransfer = Sent<"NewTransfer">;

@@ -21,7 +21,11 @@ export interface Reply {
   status: number;
   headers: IncomingHttpHeaders;
   text: string;
+  bytes: Buffer;
 }
+
+/** Takes a download piece by piece. The next piece waits for a promise that it returns. */
+export type Sink = (piece: Buffer) => unknown;
 
 export interface Silence {
   why: string;
@@ -29,22 +33,28 @@ export interface Silence {
   sent: boolean;
   /** The door's certificate does not fit, which waiting does not mend. */
   lasting: boolean;
+  /** A part of the body went to the sink, so the request cannot be repeated. */
+  written?: boolean;
 }
 
 export interface Exchange {
   url: URL;
   method: string;
   headers: Record<string, string>;
-  body?: string | undefined;
+  body?: string | Uint8Array | undefined;
   connectMs: number;
+  /** With a `sink`, for each piece. */
   answerMs: number;
+  /** Takes the body of a 200. */
+  sink?: Sink | undefined;
   signal?: AbortSignal | undefined;
 }
 
 /** One request and its whole answer, or why none came. */
-export function exchange(agent: Agent, { url, method, headers, body, connectMs, answerMs, signal }: Exchange): Promise<Reply | Silence> {
+export function exchange(agent: Agent, { url, method, headers, body, connectMs, answerMs, sink, signal }: Exchange): Promise<Reply | Silence> {
   return new Promise((resolve) => {
     let sent = false;
+    let written = false;
     let refusesCertificate = () => false;
     const outgoing = request(url, { agent, method, headers, signal });
     const connecting = setTimeout(() => outgoing.destroy(new Error("no connection in time")), connectMs);
@@ -54,7 +64,7 @@ export function exchange(agent: Agent, { url, method, headers, body, connectMs, 
       clearTimeout(waiting);
       resolve(outcome);
     };
-    const fail = (error: Error) => end({ why: `${url.origin}: ${error.message || String(error)}`, sent, lasting: refusesCertificate() });
+    const fail = (error: Error) => end({ why: `${url.origin}: ${error.message || String(error)}`, sent, written, lasting: refusesCertificate() });
     const connected = () => {
       sent = true;
       clearTimeout(connecting);
@@ -67,9 +77,22 @@ export function exchange(agent: Agent, { url, method, headers, body, connectMs, 
     outgoing.on("error", fail);
     outgoing.on("response", (incoming) => {
       const pieces: Buffer[] = [];
-      incoming.on("data", (piece: Buffer) => pieces.push(piece));
-      incoming.on("error", fail);
-      incoming.on("end", () => end({ status: incoming.statusCode ?? 0, headers: incoming.headers, text: Buffer.concat(pieces).toString() }));
+      const complete = () => {
+        const bytes = Buffer.concat(pieces);
+        end({ status: incoming.statusCode ?? 0, headers: incoming.headers, text: bytes.toString(), bytes });
+      };
+      if (sink === undefined || incoming.statusCode !== 200) {
+        incoming.on("data", (piece: Buffer) => pieces.push(piece)).on("error", fail).on("end", complete);
+        return;
+      }
+      written = true;
+      const download = async () => {
+        for await (const piece of incoming) {
+          waiting.refresh();
+          await sink(piece as Buffer);
+        }
+      };
+      download().then(complete, fail);
     });
     outgoing.end(body);
   });

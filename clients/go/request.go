@@ -1,0 +1,211 @@
+package paxledger
+
+import (
+	"bytes"
+	"crypto/rand"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"reflect"
+	"regexp"
+	"strings"
+	"time"
+)
+
+// identity is what makes it safe to send a request again.
+type identity int
+
+const (
+	identityNone    identity = iota
+	identityItself           // it is idempotent as it is
+	identityID               // the body's id
+	identityRequest          // the body's field "request"
+	identityHeader           // the Idempotency-Key
+)
+
+// shape is what a successful response must be, so that a proxy's page is not taken for one.
+type shape int
+
+const (
+	shapeAny shape = iota
+	shapeObject
+	shapeResource // with an id
+	shapeList     // with a list in data
+)
+
+type route struct {
+	method, path string
+	writes       bool
+	identity     identity
+	shape        shape
+	accepts202   bool
+	priority     int // under overload; -1 is never shed
+}
+
+// request has the arguments of a generated method.
+type request struct {
+	route   *route
+	path    []any
+	query   any // a pointer to a struct with query tags
+	body    any
+	upload  []byte
+	sink    io.Writer
+	options []Option
+	cursor  string        // replaces the query's
+	waits   time.Duration // how long the server may hold the response back on purpose
+}
+
+// encoded is a request that is ready to send.
+type encoded struct {
+	callOptions
+	target  string
+	content []byte
+	id      string // for errors, and for the priority under overload
+}
+
+// NewID returns an id that nobody else generates: the time, and 96 random bits.
+func NewID() string {
+	var random [12]byte
+	if _, err := rand.Read(random[:]); err != nil {
+		panic(fmt.Sprintf("paxledger: no random numbers: %v", err))
+	}
+	return fmt.Sprintf("%x-%x", time.Now().UnixMilli(), random)
+}
+
+var placeholder = regexp.MustCompile(`\{\w+\}`)
+
+func (r *request) encode() (*encoded, error) {
+	e := &encoded{callOptions: callOptions{header: http.Header{}}, content: r.upload}
+	for _, option := range r.options {
+		option(&e.callOptions)
+	}
+	next := 0
+	var invalid error
+	e.target = placeholder.ReplaceAllStringFunc(r.route.path, func(name string) string {
+		value := fmt.Sprint(r.path[next])
+		next++
+		if value == "" || value == "." || value == ".." {
+			invalid = fmt.Errorf("the id %q cannot be used in a URL", value)
+		}
+		if name != "{ledger}" && e.id == "" {
+			e.id = value
+		}
+		return url.PathEscape(value)
+	})
+	query := queryOf(r.query)
+	if r.cursor != "" {
+		query.Set("cursor", r.cursor)
+		query.Del("start")
+	}
+	if e.dryRun {
+		query.Set("dry_run", "true")
+	}
+	if len(query) > 0 {
+		e.target += "?" + strings.ReplaceAll(query.Encode(), "+", "%20")
+	}
+	if invalid != nil {
+		return e, invalid
+	}
+	return e, r.encodeBody(e)
+}
+
+// encodeBody generates the id that all attempts share, unless the caller gave one.
+func (r *request) encodeBody(e *encoded) (err error) {
+	body := r.body
+	switch r.route.identity {
+	case identityID:
+		body, e.id = withField(body, "ID", e.key)
+		e.key = e.id
+	case identityRequest:
+		body, e.id = withField(body, "Request", e.key)
+		e.key = ""
+	case identityHeader:
+		e.key = orDefault(e.key, NewID())
+		e.id = e.key
+	}
+	if e.key != "" && r.route.method != http.MethodGet {
+		e.header.Set("Idempotency-Key", e.key)
+	}
+	if body != nil {
+		e.content, err = marshal(body)
+	}
+	return err
+}
+
+// withField returns a copy of the struct whose string field is not empty, and that field's value.
+func withField(body any, name, preferred string) (any, string) {
+	copied := reflect.New(reflect.TypeOf(body)).Elem()
+	copied.Set(reflect.ValueOf(body))
+	field := copied.FieldByName(name)
+	if field.String() == "" {
+		field.SetString(orDefault(preferred, NewID()))
+	}
+	return copied.Interface(), field.String()
+}
+
+func queryOf(params any) url.Values {
+	query := url.Values{}
+	if params == nil || reflect.ValueOf(params).IsNil() {
+		return query
+	}
+	fields := reflect.ValueOf(params).Elem()
+	for i := 0; i < fields.NumField(); i++ {
+		name, _, required := strings.Cut(fields.Type().Field(i).Tag.Get("query"), ",")
+		if fields.Field(i).IsZero() && !required {
+			continue
+		}
+		switch value := fields.Field(i).Interface().(type) {
+		case []string:
+			query[name] = value
+		case map[string]string:
+			for key, one := range value {
+				query.Set(name+"."+key, one)
+			}
+		case *time.Time:
+			query.Set(name, value.UTC().Format(time.RFC3339Nano))
+		case *Amount:
+			query.Set(name, value.String())
+		default:
+			query.Set(name, fmt.Sprint(reflect.Indirect(fields.Field(i))))
+		}
+	}
+	return query
+}
+
+// marshal leaves <, > and & as they are, because the server stores metadata byte for byte and limits its size.
+func marshal(value any) ([]byte, error) {
+	var text bytes.Buffer
+	encoder := json.NewEncoder(&text)
+	encoder.SetEscapeHTML(false)
+	err := encoder.Encode(value)
+	return bytes.TrimSuffix(text.Bytes(), []byte("\n")), err
+}
+
+// unmarshal keeps the numbers in metadata exact, as json.Number.
+func unmarshal(text []byte, value any) error {
+	decoder := json.NewDecoder(bytes.NewReader(text))
+	decoder.UseNumber()
+	return decoder.Decode(value)
+}
+
+func marshalWithNulls(value any, nulls []string) ([]byte, error) {
+	text, err := marshal(value)
+	fields := map[string]json.RawMessage{}
+	if err == nil {
+		err = json.Unmarshal(text, &fields)
+	}
+	if err != nil {
+		return nil, err
+	}
+	for name, field := range fields {
+		if string(field) == "null" {
+			delete(fields, name)
+		}
+	}
+	for _, name := range nulls {
+		fields[name] = json.RawMessage("null")
+	}
+	return marshal(fields)
+}

@@ -1,0 +1,4734 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+
+package paxledger
+
+import (
+	"time"
+)
+
+// AcceptedClock is part of a response.
+type AcceptedClock struct {
+	Node string `json:"node"`
+
+	// How far the node's time moved.
+	MovedUs int64 `json:"moved_us"`
+
+	// The time that the node uses now.
+	Time time.Time `json:"time"`
+}
+
+// AccessNote is part of a response.
+type AccessNote struct {
+	ID string `json:"id"`
+
+	// When the entry was committed.
+	NotedAt time.Time `json:"noted_at"`
+
+	// One of: request, refusals.
+	Kind string `json:"kind"`
+
+	// When the request arrived.
+	At time.Time `json:"at"`
+
+	Node string `json:"node"`
+
+	// Absent for denied requests if the caller is unknown, or if the entry combines several callers.
+	Caller string `json:"caller,omitempty"`
+
+	Person string `json:"person,omitempty"`
+
+	Method string `json:"method,omitempty"`
+
+	// The path template, as written in this document.
+	Route string `json:"route,omitempty"`
+
+	Ledger string `json:"ledger,omitempty"`
+
+	// The id in the path.
+	Target string `json:"target,omitempty"`
+
+	Query string `json:"query,omitempty"`
+
+	RequestID string `json:"request_id,omitempty"`
+
+	// Absent if there was no body, or if the body contained personal data.
+	BodySHA256 string `json:"body_sha256,omitempty"`
+
+	// The HTTP status of the denied requests.
+	Status int64 `json:"status,omitempty"`
+
+	// The number of denied requests.
+	Count int64 `json:"count,omitempty"`
+}
+
+// AccessNotePage is part of a response.
+type AccessNotePage struct {
+	Data []AccessNote `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+}
+
+// Account is part of a response.
+type Account struct {
+	// The id of an account or a transaction.
+	ID string `json:"id"`
+
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	// One of: debit, credit.
+	NormalSide string `json:"normal_side"`
+
+	// One of: none, debits_must_not_exceed_credits, credits_must_not_exceed_debits.
+	Limit string `json:"limit"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Overdraft *Amount `json:"overdraft"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata"`
+
+	// One of: none, debits, credits, both.
+	Frozen string `json:"frozen"`
+
+	// One of: open, closed.
+	Status string `json:"status"`
+
+	// `balance` is the posted balance on the account's normal side.
+	Balances Balances `json:"balances"`
+
+	Version int64 `json:"version"`
+
+	CreatedAt *time.Time `json:"created_at"`
+
+	// Limits how much payments and new holds can reduce the balance.
+	Spending *Spending `json:"spending,omitempty"`
+
+	// The ledger emits a `balance_low` event when the balance falls below this amount.
+	LowBalance *Amount `json:"low_balance,omitempty"`
+
+	// The amounts that currently count against the spending limits.
+	Spent *AccountSpent `json:"spent,omitempty"`
+
+	// The id of the person that `personal` belongs to.
+	Subject string `json:"subject,omitempty"`
+
+	// The encrypted form of `personal`, in base64url.
+	PersonalSealed string `json:"personal_sealed,omitempty"`
+
+	// Marks the result of a dry run.
+	DryRun bool `json:"dry_run,omitempty"`
+}
+
+// AccountBalances is part of a response.
+type AccountBalances struct {
+	// A whole number of minor units from 0 to 2^128-1.
+	DebitsPosted *Amount `json:"debits_posted"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	CreditsPosted *Amount `json:"credits_posted"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	DebitsPending *Amount `json:"debits_pending,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	CreditsPending *Amount `json:"credits_pending,omitempty"`
+
+	Balance *Amount `json:"balance"`
+
+	Available *Amount `json:"available,omitempty"`
+
+	// If the account has an overdraft, the amount by which its posted totals exceed the limit.
+	OverdraftUsed *Amount `json:"overdraft_used,omitempty"`
+
+	// The part of the overdraft that is not used, on hold, or reserved by a transfer whose outcome is unknown.
+	OverdraftLeft *Amount `json:"overdraft_left,omitempty"`
+}
+
+// AccountChange is part of a request.
+// Omitted fields keep their values.
+type AccountChange struct {
+	// One of: none, debits_must_not_exceed_credits, credits_must_not_exceed_debits.
+	Limit string `json:"limit,omitempty"`
+
+	// The amount by which the account can exceed its `limit`.
+	Overdraft *Amount `json:"overdraft,omitempty"`
+
+	// Blocks transfers, holds and captures that debit the account, credit it, or both. One of: none, debits, credits, both.
+	Frozen string `json:"frozen,omitempty"`
+
+	// To be closed, the account must have no balance, no hold and no open scheduled transfer. One of: open, closed.
+	Status string `json:"status,omitempty"`
+
+	// Merged into the existing metadata (RFC 7396).
+	Metadata map[string]any `json:"metadata"`
+
+	// Limits how much payments and new holds can reduce the balance.
+	Spending *Spending `json:"spending,omitempty"`
+
+	// The ledger emits a `balance_low` event when the balance falls below this amount.
+	LowBalance *Amount `json:"low_balance,omitempty"`
+
+	// Personal data is encrypted for its subject.
+	Subject string `json:"subject,omitempty"`
+
+	// Personal data of up to 2,048 bytes.
+	Personal map[string]any `json:"personal"`
+
+	// NullFields names the JSON fields to send as null, which removes their values.
+	NullFields []string `json:"-"`
+}
+
+// MarshalJSON implements json.Marshaler.
+func (v AccountChange) MarshalJSON() ([]byte, error) {
+	type plain AccountChange
+	return marshalWithNulls(plain(v), v.NullFields)
+}
+
+// AccountClass is part of a request.
+// The accounts whose ids match a pattern.
+type AccountClass struct {
+	// Segments that are separated by `:`.
+	Match string `json:"match"`
+
+	// One of: asset, liability, equity, revenue, expense.
+	Type string `json:"type"`
+
+	// The label in reports.
+	Name string `json:"name,omitempty"`
+
+	// A booked credit to an account that does not exist opens it with these settings.
+	OpenOnFirstCredit *AccountClassOpenOnFirstCredit `json:"open_on_first_credit,omitempty"`
+
+	// The time within which each account should return to zero.
+	ClearsWithinHours *int64 `json:"clears_within_hours,omitempty"`
+}
+
+// AccountClassOpenOnFirstCredit is part of a request.
+// A booked credit to an account that does not exist opens it with these settings.
+type AccountClassOpenOnFirstCredit struct {
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	// The default is debit for assets and expenses, and otherwise credit. One of: debit, credit.
+	NormalSide string `json:"normal_side,omitempty"`
+
+	// One of: none, debits_must_not_exceed_credits, credits_must_not_exceed_debits.
+	Limit string `json:"limit,omitempty"`
+
+	// An `Amount`, or 0.
+	Overdraft *Amount `json:"overdraft,omitempty"`
+}
+
+// AccountPage is part of a response.
+type AccountPage struct {
+	Data []Account `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+
+	// If a search has more pages, it has examined everything newer than this time.
+	SearchedTo *time.Time `json:"searched_to,omitempty"`
+}
+
+// AccountResult is part of a response.
+type AccountResult struct {
+	// The id of an account or a transaction.
+	ID string `json:"id"`
+
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset,omitempty"`
+
+	// One of: debit, credit.
+	NormalSide string `json:"normal_side,omitempty"`
+
+	// One of: none, debits_must_not_exceed_credits, credits_must_not_exceed_debits.
+	Limit string `json:"limit,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Overdraft *Amount `json:"overdraft,omitempty"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata,omitempty"`
+
+	// One of: none, debits, credits, both.
+	Frozen string `json:"frozen,omitempty"`
+
+	// One of: open, closed.
+	Status string `json:"status,omitempty"`
+
+	// `balance` is the posted balance on the account's normal side.
+	Balances *Balances `json:"balances,omitempty"`
+
+	Version int64 `json:"version"`
+
+	CreatedAt *time.Time `json:"created_at,omitempty"`
+
+	// Limits how much payments and new holds can reduce the balance.
+	Spending *Spending `json:"spending,omitempty"`
+
+	// The ledger emits a `balance_low` event when the balance falls below this amount.
+	LowBalance *Amount `json:"low_balance,omitempty"`
+
+	// The amounts that currently count against the spending limits.
+	Spent *AccountSpent `json:"spent,omitempty"`
+
+	// The id of the person that `personal` belongs to.
+	Subject string `json:"subject,omitempty"`
+
+	// The encrypted form of `personal`, in base64url.
+	PersonalSealed string `json:"personal_sealed,omitempty"`
+
+	// Marks the result of a dry run.
+	DryRun bool `json:"dry_run,omitempty"`
+}
+
+// AccountSpent is part of a response.
+// The amounts that currently count against the spending limits.
+type AccountSpent struct {
+	Day *Amount `json:"day,omitempty"`
+
+	Month *Amount `json:"month,omitempty"`
+}
+
+// Alert is part of a response.
+type Alert struct {
+	Name string `json:"name"`
+
+	// One of: page, ticket.
+	Severity string `json:"severity"`
+
+	Summary string `json:"summary"`
+
+	// One of: pending, firing.
+	State string `json:"state"`
+
+	Metric string `json:"metric"`
+
+	Value int64 `json:"value"`
+
+	Since time.Time `json:"since"`
+}
+
+// AlertList is part of a response.
+type AlertList struct {
+	// The responding node.
+	Node string `json:"node"`
+
+	Data []Alert `json:"data"`
+}
+
+// Approval is part of a response.
+type Approval struct {
+	// Marks the result of a dry run.
+	DryRun bool `json:"dry_run,omitempty"`
+
+	ID string `json:"id"`
+
+	Ledger string `json:"ledger"`
+
+	// `approved` means that the request is being carried out. One of: pending, approved, done, failed, declined, expired.
+	Status string `json:"status"`
+
+	// A hash of the request and the requester.
+	Digest string `json:"digest"`
+
+	// A human-readable reason why approval is needed.
+	Reason string `json:"reason"`
+
+	Method string `json:"method"`
+
+	Path string `json:"path"`
+
+	Asked ApprovalAct `json:"asked"`
+
+	ExpiresAt time.Time `json:"expires_at"`
+
+	Decided *ApprovalAct `json:"decided,omitempty"`
+
+	// The response to the request, once the approval is `done` or `failed`.
+	Outcome *ApprovalOutcome `json:"outcome,omitempty"`
+
+	// The original request.
+	Request *ApprovalRequest `json:"request,omitempty"`
+}
+
+// ApprovalAct is part of a response.
+type ApprovalAct struct {
+	Caller string `json:"caller"`
+
+	Person string `json:"person"`
+
+	At time.Time `json:"at"`
+
+	Remark string `json:"remark,omitempty"`
+}
+
+// ApprovalLink is part of a response.
+type ApprovalLink struct {
+	ID string `json:"id"`
+
+	Ledger string `json:"ledger"`
+
+	// `approved` means that the request is being carried out. One of: pending, approved, done, failed, declined, expired.
+	Status string `json:"status"`
+
+	// SHA-256 in hexadecimal.
+	Digest string `json:"digest"`
+
+	ExpiresAt time.Time `json:"expires_at"`
+
+	URL string `json:"url"`
+}
+
+// ApprovalOutcome is part of a response.
+// The response to the request, once the approval is `done` or `failed`.
+type ApprovalOutcome struct {
+	Status int64 `json:"status"`
+
+	// A stable error code for programs.
+	Code string `json:"code,omitempty"`
+}
+
+// ApprovalPage is part of a response.
+type ApprovalPage struct {
+	Data []Approval `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+}
+
+// ApprovalRequest is part of a response.
+// The original request.
+type ApprovalRequest struct {
+	Body map[string]any `json:"body"`
+
+	IdempotencyKey string `json:"idempotency_key,omitempty"`
+
+	// The versions that the request's `If-Match` accepts.
+	IfMatch []int64 `json:"if_match,omitempty"`
+}
+
+// ApprovalRules is part of a response.
+type ApprovalRules struct {
+	// Marks the result of a dry run.
+	DryRun bool `json:"dry_run,omitempty"`
+
+	Ledger string `json:"ledger"`
+
+	Amounts map[string]*Amount `json:"amounts"`
+
+	Periods bool `json:"periods"`
+
+	// Present if true.
+	Chart bool `json:"chart,omitempty"`
+}
+
+// ApprovalRulesRequest is part of a request.
+type ApprovalRulesRequest struct {
+	// A threshold for each asset.
+	Amounts map[string]*Amount `json:"amounts,omitempty"`
+
+	// Whether closing a period needs approval.
+	Periods *bool `json:"periods,omitempty"`
+
+	// Whether changing the chart of accounts needs approval.
+	Chart *bool `json:"chart,omitempty"`
+}
+
+// ApproveRequest is part of a request.
+type ApproveRequest struct {
+	// The `digest` of the approval that you reviewed.
+	Digest string `json:"digest"`
+
+	// Free text of up to 255 bytes.
+	Remark string `json:"remark,omitempty"`
+}
+
+// AuditJobResult is part of a response.
+// Present when the job is done.
+type AuditJobResult struct {
+	// The id of the report.
+	Report string `json:"report"`
+}
+
+// AuditReport is part of a response.
+type AuditReport struct {
+	// The id of the job.
+	ID string `json:"id,omitempty"`
+
+	// One of: waiting, running, done, failed.
+	Status string `json:"status,omitempty"`
+
+	Progress *JobProgress `json:"progress,omitempty"`
+
+	CreatedAt *time.Time `json:"created_at,omitempty"`
+
+	EndedAt *time.Time `json:"ended_at,omitempty"`
+
+	// The reason why the job failed.
+	Failure string `json:"failure,omitempty"`
+
+	// True if you can fix the failure by setting the option that `failure` names.
+	Asks bool `json:"asks,omitempty"`
+
+	// When the text of the statement is erased.
+	ExpiresAt *time.Time `json:"expires_at,omitempty"`
+
+	// Present when the job is done.
+	Result *AuditJobResult `json:"result,omitempty"`
+
+	// The name and version of the report format.
+	Format any `json:"format,omitempty"`
+
+	// One of: pass, fail, incomplete.
+	Verdict string `json:"verdict,omitempty"`
+}
+
+// AuditReportName is part of a response.
+type AuditReportName struct {
+	ID string `json:"id"`
+
+	MadeAt time.Time `json:"made_at"`
+
+	// One of: pass, fail, incomplete.
+	Verdict string `json:"verdict"`
+}
+
+// AuditStatus is part of a response.
+type AuditStatus struct {
+	ClusterID string `json:"cluster_id"`
+
+	DataCentre string `json:"data_centre"`
+
+	Replica int64 `json:"replica"`
+
+	HasQuorum bool `json:"has_quorum"`
+
+	// How far the clock of the machine is ahead of the time of most nodes.
+	ClockOffsetUs int64 `json:"clock_offset_us"`
+
+	// Only in the audit status.
+	ClockWithheldUs int64 `json:"clock_withheld_us,omitempty"`
+
+	PeersUp []int64 `json:"peers_up"`
+
+	// Identifies the cluster's data.
+	Books *AuditStatusBooks `json:"books,omitempty"`
+
+	// Whether the disk has every write that the node ever acknowledged. One of: good, in_doubt, set_back.
+	DiskStanding string `json:"disk_standing"`
+
+	// Nodes that must respond before this node can vote, or before all open entries can be decided.
+	DiskWaitsFor []string `json:"disk_waits_for"`
+
+	// Each use of `trust-disk`, in which an operator declared a disk current.
+	TrustedDisks []TrustedDisksItem `json:"trusted_disks,omitempty"`
+
+	// The disk space that this node's data used a few seconds ago.
+	DiskBytes DiskBytes `json:"disk_bytes"`
+
+	Shards []ShardStatus `json:"shards"`
+}
+
+// AuditStatusBooks is part of a response.
+// Identifies the cluster's data.
+type AuditStatusBooks struct {
+	// The id of the cluster in which the data originated.
+	ID string `json:"id"`
+
+	// 0 if the data was never restored.
+	Generation int64 `json:"generation"`
+
+	// True for a read-only test restore.
+	Drill bool `json:"drill,omitempty"`
+
+	Restores []AuditStatusBooksRestoresItem `json:"restores,omitempty"`
+}
+
+// AuditStatusBooksRestoresItem is part of a response.
+type AuditStatusBooksRestoresItem struct {
+	Generation int64 `json:"generation"`
+
+	// The index of the last restored entry of each shard.
+	LogIndexes []int64 `json:"log_indexes"`
+
+	// The restore includes everything that was confirmed up to this time.
+	CompleteUntil time.Time `json:"complete_until"`
+
+	// A random number that makes the ids of later events unique.
+	Tag int64 `json:"tag,omitempty"`
+}
+
+// Backup is part of a response.
+type Backup struct {
+	Writer string `json:"writer"`
+
+	Trouble string `json:"trouble"`
+
+	// The backup includes everything that was confirmed before this time.
+	CompleteAt time.Time `json:"complete_at"`
+
+	ToldAt time.Time `json:"told_at"`
+
+	// True if the cluster no longer has entries that the writer has copied.
+	HistoryChanged bool `json:"history_changed,omitempty"`
+}
+
+// BackupList is part of a response.
+type BackupList struct {
+	// The responding node.
+	Node string `json:"node"`
+
+	Data []Backup `json:"data"`
+}
+
+// BackupReport is part of a request.
+type BackupReport struct {
+	AgeSeconds int64 `json:"age_seconds"`
+
+	Trouble string `json:"trouble,omitempty"`
+
+	// True if the cluster no longer has entries that the writer has copied.
+	HistoryChanged *bool `json:"history_changed,omitempty"`
+}
+
+// BalanceRow is part of a response.
+type BalanceRow struct {
+	// With `group_by`, the first segments or the class's pattern.
+	Group string `json:"group,omitempty"`
+
+	// One of: asset, liability, equity, revenue, expense.
+	Type string `json:"type,omitempty"`
+
+	// The name of the class.
+	Name string `json:"name,omitempty"`
+
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	// The number of accounts.
+	Accounts int64 `json:"accounts,omitempty"`
+
+	// The exact sum over many accounts, in integer minor units.
+	DebitsPosted *Amount `json:"debits_posted,omitempty"`
+
+	// The exact sum over many accounts, in integer minor units.
+	CreditsPosted *Amount `json:"credits_posted,omitempty"`
+
+	// The exact sum over many accounts, in integer minor units.
+	DebitsPending *Amount `json:"debits_pending,omitempty"`
+
+	// The exact sum over many accounts, in integer minor units.
+	CreditsPending *Amount `json:"credits_pending,omitempty"`
+
+	// Posted debits minus credits, over the accounts that have more debits.
+	DebitBalances *Amount `json:"debit_balances,omitempty"`
+
+	// Posted credits minus debits, over the accounts that have more credits.
+	CreditBalances *Amount `json:"credit_balances,omitempty"`
+
+	// The id of an account or a transaction.
+	Account string `json:"account,omitempty"`
+
+	// One of: debit, credit.
+	NormalSide string `json:"normal_side,omitempty"`
+
+	// With `at` or `on`, only the posted totals and the balance.
+	Balances *AccountBalances `json:"balances,omitempty"`
+}
+
+// BalanceSheet is part of a response.
+type BalanceSheet struct {
+	Ledger string `json:"ledger"`
+
+	// A business day. Such as 2026-03-31.
+	On string `json:"on"`
+
+	// The report includes what was committed by this time.
+	At *time.Time `json:"at"`
+
+	// True if the days are closed.
+	Final bool `json:"final"`
+
+	ChartVersion int64 `json:"chart_version"`
+
+	Data []BalanceSheetItem `json:"data"`
+}
+
+// BalanceSheetItem is part of a response.
+type BalanceSheetItem struct {
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	// The exact sum over many accounts, in integer minor units.
+	Assets *Amount `json:"assets"`
+
+	// The exact sum over many accounts, in integer minor units.
+	Liabilities *Amount `json:"liabilities"`
+
+	// Includes `retained_earnings`.
+	Equity *Amount `json:"equity"`
+
+	// All revenue minus all expenses.
+	RetainedEarnings *Amount `json:"retained_earnings"`
+
+	// Credits minus debits of the accounts without a class.
+	Unclassified *Amount `json:"unclassified"`
+
+	// What this ledger's accounts paid to other ledgers, net.
+	OtherLedgers *Amount `json:"other_ledgers"`
+
+	// The classes that have transfers on the report's days, by type and then in the order of the chart.
+	Classes []ReportClassesItem `json:"classes"`
+}
+
+// Balances is part of a response.
+// `balance` is the posted balance on the account's normal side.
+type Balances struct {
+	// A whole number of minor units from 0 to 2^128-1.
+	DebitsPosted *Amount `json:"debits_posted"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	CreditsPosted *Amount `json:"credits_posted"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	DebitsPending *Amount `json:"debits_pending"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	CreditsPending *Amount `json:"credits_pending"`
+
+	Balance *Amount `json:"balance"`
+
+	Available *Amount `json:"available"`
+
+	// If the account has an overdraft, the amount by which its posted totals exceed the limit.
+	OverdraftUsed *Amount `json:"overdraft_used,omitempty"`
+
+	// The part of the overdraft that is not used, on hold, or reserved by a transfer whose outcome is unknown.
+	OverdraftLeft *Amount `json:"overdraft_left,omitempty"`
+}
+
+// BlockedTokens is part of a request.
+type BlockedTokens struct {
+	// The `iss` value of an issuer in the node's configuration file.
+	Issuer string `json:"issuer"`
+
+	// One of: sub, client_id, jti.
+	Claim string `json:"claim"`
+
+	Value string `json:"value"`
+
+	// When the block ends.
+	Until *time.Time `json:"until,omitempty"`
+}
+
+// BlockedTokensPage is part of a response.
+type BlockedTokensPage struct {
+	Data []BlockedTokens `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+}
+
+// Bounds is part of a request.
+type Bounds struct {
+	// The inclusive minimum.
+	Gte *Amount `json:"gte,omitempty"`
+
+	// The inclusive maximum.
+	Lte *Amount `json:"lte,omitempty"`
+}
+
+// Caller is part of a response.
+type Caller struct {
+	// The key's name, or `{issuer}/{sub}` for a JWT.
+	Name string `json:"name"`
+
+	Person string `json:"person"`
+
+	// One of: file, key, issuer.
+	Source string `json:"source"`
+
+	// One of: secret, certificate, jwt, short_token.
+	Proof string `json:"proof"`
+
+	// Scopes and roles.
+	Scopes []string `json:"scopes"`
+
+	// Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers.
+	Ledgers []string `json:"ledgers"`
+
+	ExpiresAt *time.Time `json:"expires_at"`
+
+	Rate *int64 `json:"rate"`
+
+	Burst *int64 `json:"burst"`
+}
+
+// Chart is part of a response.
+type Chart struct {
+	// Marks the result of a dry run.
+	DryRun bool `json:"dry_run,omitempty"`
+
+	Ledger string `json:"ledger"`
+
+	// Counts from 1.
+	Version int64 `json:"version"`
+
+	CreatedAt *time.Time `json:"created_at"`
+
+	Strict bool `json:"strict"`
+
+	Classes []AccountClass `json:"classes"`
+
+	// In a dry run, up to 1,000 accounts that would have no class.
+	AccountsWithoutClass []string `json:"accounts_without_class,omitempty"`
+
+	// In a dry run, whether that list is incomplete.
+	MoreAccountsWithoutClass bool `json:"more_accounts_without_class,omitempty"`
+}
+
+// CheckLiveResult is part of a response.
+type CheckLiveResult struct {
+	// One of: alive, ready.
+	Status string `json:"status"`
+}
+
+// CheckReadyResult is part of a response.
+type CheckReadyResult struct {
+	// One of: alive, ready.
+	Status string `json:"status"`
+}
+
+// ClosePeriodRequest is part of a request.
+type ClosePeriodRequest struct {
+	// The last day of the period. Such as 2026-03-31.
+	Through string `json:"through"`
+}
+
+// Cluster is part of a response.
+type Cluster struct {
+	ClusterID string `json:"cluster_id"`
+
+	DataCentre string `json:"data_centre"`
+
+	Replica int64 `json:"replica"`
+
+	HasQuorum bool `json:"has_quorum"`
+
+	// How far the clock of the machine is ahead of the time of most nodes.
+	ClockOffsetUs int64 `json:"clock_offset_us"`
+
+	// Only in the audit status.
+	ClockWithheldUs int64 `json:"clock_withheld_us,omitempty"`
+
+	PeersUp []int64 `json:"peers_up"`
+
+	// The name of the responding node.
+	Node string `json:"node"`
+
+	// The version of the cluster's list of nodes and settings.
+	Version int64 `json:"version"`
+
+	// The format level.
+	Level int64 `json:"level"`
+
+	Nodes []ClusterNode `json:"nodes"`
+
+	Pins []ClusterPinsItem `json:"pins"`
+
+	Shards []ShardPlace `json:"shards"`
+
+	// Each use of `trust-disk`, in which an operator declared a disk current.
+	TrustedDisks []TrustedDisksItem `json:"trusted_disks,omitempty"`
+}
+
+// ClusterChange is part of a response.
+type ClusterChange struct {
+	// The node's number, or 0 if the change is not about a node.
+	Number int64 `json:"number"`
+
+	// The cluster's `version` after the change.
+	Version int64 `json:"version"`
+}
+
+// ClusterNode is part of a response.
+type ClusterNode struct {
+	Name string `json:"name"`
+
+	// The node's number, which also identifies its replicas.
+	Number int64 `json:"number"`
+
+	DataCentre string `json:"data_centre"`
+
+	// One of: active, draining.
+	State string `json:"state"`
+
+	// Empty if the address is only in the genesis file.
+	PeerAddress string `json:"peer_address"`
+
+	// Empty if unknown.
+	HTTPSAddress string `json:"https_address"`
+
+	// True if the responding node can reach this node.
+	Up bool `json:"up"`
+
+	// The number of shards for which the node is a member.
+	Replicas int64 `json:"replicas"`
+
+	// The highest format level that the node's release supports.
+	LevelMax int64 `json:"level_max,omitempty"`
+}
+
+// ClusterNodes is part of a response.
+type ClusterNodes struct {
+	Data []ClusterNode `json:"data"`
+
+	Version int64 `json:"version"`
+}
+
+// ClusterPinsItem is part of a response.
+type ClusterPinsItem struct {
+	Shard int64 `json:"shard"`
+
+	Node string `json:"node"`
+}
+
+// Condition is part of a request.
+// Bounds on an account's `available`, `balance` or both.
+type Condition struct {
+	// The id of an account or a transaction.
+	Account string `json:"account"`
+
+	Available *Bounds `json:"available,omitempty"`
+
+	Balance *Bounds `json:"balance,omitempty"`
+}
+
+// ConsistencyProof is part of a response.
+type ConsistencyProof struct {
+	Shard int64 `json:"shard"`
+
+	From int64 `json:"from"`
+
+	To int64 `json:"to"`
+
+	// The hashes of a Merkle path, from the leaf to the root.
+	Path []string `json:"path"`
+
+	Head TreeHead `json:"head"`
+
+	// The responding data centre's Ed25519 public key in PEM, or null if it has none.
+	PublicKey string `json:"public_key"`
+}
+
+// CreateLedgerRequest is part of a request.
+type CreateLedgerRequest struct {
+	// Required unless the `Idempotency-Key` header gives it.
+	ID string `json:"id,omitempty"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata,omitempty"`
+
+	// Cannot be changed later. One of: together, spread.
+	Placement string `json:"placement,omitempty"`
+
+	// The shard of a `together` ledger or a sandbox, counted from 0.
+	Shard *int64 `json:"shard,omitempty"`
+
+	// Creates a test ledger without real money.
+	Sandbox *bool `json:"sandbox,omitempty"`
+
+	// An IANA time zone name.
+	TimeZone string `json:"time_zone,omitempty"`
+
+	// The cut-off: the local time at which a business day ends.
+	DayEnds string `json:"day_ends,omitempty"`
+
+	// The fields by which you can search transfers and accounts.
+	Search *SearchRules `json:"search,omitempty"`
+}
+
+// DeadLetter is part of a response.
+type DeadLetter struct {
+	// The dead letter's id.
+	ID string `json:"id"`
+
+	EventID string `json:"event_id"`
+
+	// `payment` is an immediate transfer or a capture. One of: payment, hold, hold_released, refund, plan, plan_voided, refused,
+	// balance_low, hold_expiring, plan_lapsed, period_closed, hold_adjusted.
+	Type string `json:"type"`
+
+	At time.Time `json:"at"`
+
+	TransactionID string `json:"transaction_id"`
+
+	// One of: dead, replaying, received.
+	Status string `json:"status"`
+
+	// The receiver's last response.
+	Trouble string `json:"trouble"`
+
+	GivenUpAt time.Time `json:"given_up_at"`
+}
+
+// DeadLetterPage is part of a response.
+type DeadLetterPage struct {
+	Data []DeadLetter `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+}
+
+// Decision is part of a request.
+type Decision struct {
+	// `match` requires equal sums. One of: match, explain, reject, reopen.
+	Action string `json:"action"`
+
+	// Statement lines, identified by `name`, or by `line` if they have no name.
+	There []string `json:"there,omitempty"`
+
+	// Transfer ids.
+	Here []string `json:"here,omitempty"`
+
+	Why string `json:"why,omitempty"`
+}
+
+// Decisions is part of a request.
+type Decisions struct {
+	Decisions []Decision `json:"decisions"`
+}
+
+// DeclineDetails is part of a response.
+// The details of a decline.
+type DeclineDetails struct {
+	RefusedAt *time.Time `json:"refused_at,omitempty"`
+
+	// The account that caused the decline.
+	Account string `json:"account,omitempty"`
+
+	// Present if that account is in another ledger.
+	AccountLedger string `json:"account_ledger,omitempty"`
+
+	// One of: payment, day, month, overdraft.
+	Rule string `json:"rule,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Limit *Amount `json:"limit,omitempty"`
+
+	// The largest amount that could have been accepted.
+	Left *Amount `json:"left,omitempty"`
+
+	// When the daily or monthly limit resets.
+	ResetsAt *time.Time `json:"resets_at,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Paid *Amount `json:"paid,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Refunded *Amount `json:"refunded,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Refundable *Amount `json:"refundable,omitempty"`
+
+	// Only in the problem document of `not_posted`: the latest capture of the hold, which can be refunded.
+	PostedBy string `json:"posted_by,omitempty"`
+
+	// Only in a problem document: the amount on hold, if a capture or adjustment did not fit it.
+	Held *Amount `json:"held,omitempty"`
+
+	// A business day. Such as 2026-03-31.
+	ClosedThrough string `json:"closed_through,omitempty"`
+
+	// A business day. Such as 2026-03-31.
+	FirstOpen string `json:"first_open,omitempty"`
+}
+
+// DeclineRequest is part of a request.
+type DeclineRequest struct {
+	// SHA-256 in hexadecimal.
+	Digest string `json:"digest,omitempty"`
+
+	// Free text of up to 255 bytes, which the requester sees.
+	Remark string `json:"remark,omitempty"`
+}
+
+// DigestsAt is part of a response.
+type DigestsAt struct {
+	Index int64 `json:"index"`
+
+	JournalHash string `json:"journal_hash"`
+
+	StateDigest string `json:"state_digest"`
+}
+
+// DiskBytes is part of a response.
+// The disk space that this node's data used a few seconds ago.
+type DiskBytes struct {
+	Total int64 `json:"total"`
+
+	WriteAhead int64 `json:"write_ahead"`
+
+	Log TableBytes `json:"log"`
+
+	Meta TableBytes `json:"meta"`
+
+	State TableBytes `json:"state"`
+
+	Queues TableBytes `json:"queues"`
+
+	Tables TableBytes `json:"tables"`
+
+	History *TableBytes `json:"history,omitempty"`
+}
+
+// DiskTrust is part of a response.
+type DiskTrust struct {
+	Node string `json:"node"`
+
+	// Whether the disk has every write that the node ever acknowledged. One of: good, in_doubt, set_back.
+	DiskStanding string `json:"disk_standing"`
+}
+
+// Divergence is part of a response.
+type Divergence struct {
+	// The first entry after which the states are known to differ.
+	Index int64 `json:"index"`
+
+	NoticedAt *time.Time `json:"noticed_at"`
+
+	// True if all replicas agree again.
+	Over bool `json:"over"`
+
+	// How often the responding node has found its own state wrong since it started.
+	Times int64 `json:"times"`
+
+	// The replicas that differ from the majority or, if there is no majority, from this node.
+	Replicas []int64 `json:"replicas"`
+
+	// The records that differ.
+	Keys []DivergenceKeysItem `json:"keys"`
+}
+
+// DivergenceKeysItem is part of a response.
+type DivergenceKeysItem struct {
+	// `{ledger}/{id}`.
+	Key string `json:"key"`
+
+	Here string `json:"here"`
+
+	Elsewhere string `json:"elsewhere"`
+}
+
+// Drill is part of a response.
+type Drill struct {
+	Passed bool `json:"passed"`
+
+	Summary string `json:"summary"`
+
+	By string `json:"by"`
+
+	At time.Time `json:"at"`
+}
+
+// DrillList is part of a response.
+type DrillList struct {
+	// The responding node.
+	Node string `json:"node"`
+
+	Data []Drill `json:"data"`
+}
+
+// DrillReport is part of a request.
+type DrillReport struct {
+	Passed bool `json:"passed"`
+
+	// Free text of up to 255 bytes.
+	Summary string `json:"summary,omitempty"`
+
+	// An idempotency key.
+	Request string `json:"request,omitempty"`
+
+	// Returns 412 unless the cluster's `version` has this value.
+	IfVersion *int64 `json:"if_version,omitempty"`
+}
+
+// EmptySandboxRequest is part of a request.
+type EmptySandboxRequest struct {
+	// The generation to end, from the ledger's `generation` field.
+	Generation *int64 `json:"generation,omitempty"`
+}
+
+// Endpoint is part of a response.
+type Endpoint struct {
+	Node string `json:"node"`
+
+	Number int64 `json:"number"`
+
+	DataCentre string `json:"data_centre"`
+
+	// One of: active, draining, resting.
+	State string `json:"state"`
+
+	// Absent if the node has not advertised an address.
+	URL string `json:"url,omitempty"`
+}
+
+// EndpointList is part of a response.
+type EndpointList struct {
+	// The responding node.
+	Node string `json:"node"`
+
+	// The value to send in the `Books-Id` header.
+	Books string `json:"books"`
+
+	// The same value as the `Doors-Version` header.
+	Version int64 `json:"version"`
+
+	Data []Endpoint `json:"data"`
+}
+
+// EventPage is part of a response.
+type EventPage struct {
+	Data []LedgerEvent `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	// The cursor for the events after this page.
+	NextCursor string `json:"next_cursor"`
+}
+
+// FieldError is part of a response.
+// An error in one field.
+type FieldError struct {
+	// JSON Pointer into the request's body.
+	Pointer string `json:"pointer,omitempty"`
+
+	Parameter string `json:"parameter,omitempty"`
+
+	Header string `json:"header,omitempty"`
+
+	// `invalid_field`, `unknown_field`, or the reason why a transfer was declined.
+	Code string `json:"code"`
+
+	Reason string `json:"reason"`
+
+	// The id of the declined transfer.
+	TransferID string `json:"transfer_id,omitempty"`
+}
+
+// FormatLevelRequest is part of a request.
+type FormatLevelRequest struct {
+	Level int64 `json:"level"`
+
+	// Nodes to skip because they are down.
+	Without []string `json:"without,omitempty"`
+
+	IfVersion *int64 `json:"if_version,omitempty"`
+
+	Request string `json:"request,omitempty"`
+}
+
+// GroupBalances is part of a response.
+type GroupBalances struct {
+	Ledger string `json:"ledger"`
+
+	// The time of the snapshot.
+	At *time.Time `json:"at"`
+
+	// A business day. Such as 2026-03-31.
+	On string `json:"on,omitempty"`
+
+	// In a read by business day, true if the days are closed, so that the result can never change.
+	Final bool `json:"final,omitempty"`
+
+	Data []BalanceRow `json:"data"`
+
+	// With `account`, the ids of the accounts that did not exist.
+	NotFound []string `json:"not_found,omitempty"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+}
+
+// HoldAdjustment is part of a request.
+type HoldAdjustment struct {
+	// The id of the new transfer.
+	ID string `json:"id,omitempty"`
+
+	Code string `json:"code,omitempty"`
+
+	Reference string `json:"reference,omitempty"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata,omitempty"`
+
+	// The amount to hold from now on.
+	Amount *Amount `json:"amount,omitempty"`
+
+	// Seconds from now until the hold expires, or 0 for never.
+	TimeoutSeconds *int64 `json:"timeout_seconds,omitempty"`
+
+	// Declines the request with `unexpected_amount` unless this much is held.
+	ExpectedAmount *Amount `json:"expected_amount,omitempty"`
+}
+
+// HoldCapture is part of a request.
+type HoldCapture struct {
+	// The id of the new transfer.
+	ID string `json:"id,omitempty"`
+
+	Code string `json:"code,omitempty"`
+
+	Reference string `json:"reference,omitempty"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata,omitempty"`
+
+	EffectiveAt *time.Time `json:"effective_at,omitempty"`
+
+	// The business day for accounting purposes. Such as 2026-03-31.
+	EffectiveDate string `json:"effective_date,omitempty"`
+
+	// For a correction, the day that it corrects. Such as 2026-03-31.
+	Concerns string `json:"concerns,omitempty"`
+
+	// The amount to capture.
+	Amount *Amount `json:"amount,omitempty"`
+
+	// True (the default) releases the rest of the hold.
+	Final *bool `json:"final,omitempty"`
+
+	// Lets the amount exceed the hold.
+	OverCapture *bool `json:"over_capture,omitempty"`
+
+	// Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+	Force *bool `json:"force,omitempty"`
+}
+
+// HoldItem is part of a request.
+type HoldItem struct {
+	// The id of an account or a transaction.
+	ID string `json:"id"`
+
+	Code string `json:"code,omitempty"`
+
+	Reference string `json:"reference,omitempty"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata,omitempty"`
+
+	EffectiveAt *time.Time `json:"effective_at,omitempty"`
+
+	// The business day for accounting purposes. Such as 2026-03-31.
+	EffectiveDate string `json:"effective_date,omitempty"`
+
+	// For a correction, the day that it corrects. Such as 2026-03-31.
+	Concerns string `json:"concerns,omitempty"`
+
+	// The amount to capture.
+	Amount *Amount `json:"amount,omitempty"`
+
+	// True (the default) releases the rest of the hold.
+	Final *bool `json:"final,omitempty"`
+
+	// Lets the amount exceed the hold.
+	OverCapture *bool `json:"over_capture,omitempty"`
+
+	// Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+	Force *bool `json:"force,omitempty"`
+
+	// The id of the hold to capture.
+	Capture string `json:"capture,omitempty"`
+
+	// Another name for `capture`.
+	Post string `json:"post,omitempty"`
+
+	// The id of the hold to void.
+	Void string `json:"void,omitempty"`
+}
+
+// HoldPage is part of a response.
+type HoldPage struct {
+	// The id of an account or a transaction.
+	Account string `json:"account"`
+
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	At *time.Time `json:"at"`
+
+	// `balance` is the posted balance on the account's normal side.
+	Balances Balances `json:"balances"`
+
+	Data []HoldPageItem `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+}
+
+// HoldPageItem is part of a response.
+type HoldPageItem struct {
+	ID string `json:"id"`
+
+	// Present if another ledger owns the hold.
+	Ledger string `json:"ledger,omitempty"`
+
+	// One of: debit, credit.
+	Side string `json:"side"`
+
+	// The id of an account or a transaction.
+	Counterpart string `json:"counterpart"`
+
+	// Present if that account is in another ledger.
+	CounterpartLedger string `json:"counterpart_ledger,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Amount *Amount `json:"amount"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	RemainingAmount *Amount `json:"remaining_amount"`
+
+	ExpiresAt *time.Time `json:"expires_at"`
+}
+
+// ImportPlan is part of a response.
+type ImportPlan struct {
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	// The `id` to use with the `import-marks` route.
+	Series string `json:"series"`
+
+	// Store these under `import-marks` before you create the first transfer.
+	Marks []MarksRecord `json:"marks"`
+
+	// True if the ids use `{row}`, which can shift between downloads.
+	IDsCountRows bool `json:"ids_count_rows"`
+
+	// True if the file is the rejects file of an earlier import.
+	GivenBack bool `json:"given_back"`
+
+	// The header of the rejects file, as CSV fields.
+	RejectColumns []string `json:"reject_columns"`
+
+	Rows []ImportRow `json:"rows"`
+}
+
+// ImportPreview is part of a response.
+type ImportPreview struct {
+	// `ready`: `plan` lists the transfers. One of: ready, asks, unreadable.
+	Status string `json:"status"`
+
+	// Why the import is not ready.
+	Why string `json:"why,omitempty"`
+
+	// What was detected about the file's format.
+	Reading []string `json:"reading,omitempty"`
+
+	// Your mapping, completed with what was detected from the file's content or suggested by its header.
+	Mapping string `json:"mapping,omitempty"`
+
+	Columns []string `json:"columns,omitempty"`
+
+	// Options that you still have to set.
+	Lacking []string `json:"lacking,omitempty"`
+
+	// Inconsistencies in the file's balances.
+	Findings []string `json:"findings,omitempty"`
+
+	Plan *ImportPlan `json:"plan,omitempty"`
+}
+
+// ImportRecord is part of a request.
+// The importing program's report, such as the output of `ledgerctl import --json`.
+type ImportRecord struct {
+	File string `json:"file"`
+
+	Mapping string `json:"mapping"`
+}
+
+// ImportRow is part of a response.
+type ImportRow struct {
+	// The value of `{row}` for this row.
+	Row int64 `json:"row"`
+
+	Line int64 `json:"line"`
+
+	// Create transfers only for rows marked `payment`. One of: payment, skipped, refused, in_doubt.
+	Standing string `json:"standing"`
+
+	// The reason code, if the row is not a payment.
+	Code string `json:"code,omitempty"`
+
+	Why string `json:"why,omitempty"`
+
+	// Such as 2026-03-31.
+	Day string `json:"day,omitempty"`
+
+	Payment *ImportedTransfer `json:"payment,omitempty"`
+
+	// Create this transfer after the payment has succeeded.
+	Fee *ImportedTransfer `json:"fee,omitempty"`
+
+	// The row's line for the rejects file, as CSV fields that are quoted and safe for spreadsheets.
+	Reject []string `json:"reject,omitempty"`
+}
+
+// ImportedTransfer is part of a response.
+type ImportedTransfer struct {
+	Transfer ProposedTransfer `json:"transfer"`
+
+	// The id for a retry.
+	AgainID string `json:"again_id"`
+}
+
+// InDoubtList is part of a response.
+type InDoubtList struct {
+	// The responding node.
+	Node string `json:"node"`
+
+	Data []InDoubtTransaction `json:"data"`
+}
+
+// InDoubtTransaction is part of a response.
+type InDoubtTransaction struct {
+	Ledger string `json:"ledger"`
+
+	ID string `json:"id"`
+
+	Shards []int64 `json:"shards"`
+
+	// When the request timed out.
+	DueAt *time.Time `json:"due_at,omitempty"`
+}
+
+// IncomeStatement is part of a response.
+type IncomeStatement struct {
+	Ledger string `json:"ledger"`
+
+	// Such as 2026-03-31.
+	FromDate string `json:"from_date"`
+
+	// A business day. Such as 2026-03-31.
+	UntilDate string `json:"until_date"`
+
+	// The report includes what was committed by this time.
+	At *time.Time `json:"at"`
+
+	// True if the days are closed.
+	Final bool `json:"final"`
+
+	ChartVersion int64 `json:"chart_version"`
+
+	Data []IncomeStatementItem `json:"data"`
+}
+
+// IncomeStatementItem is part of a response.
+type IncomeStatementItem struct {
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	// The exact sum over many accounts, in integer minor units.
+	Revenue *Amount `json:"revenue"`
+
+	// The exact sum over many accounts, in integer minor units.
+	Expenses *Amount `json:"expenses"`
+
+	// The exact sum over many accounts, in integer minor units.
+	NetIncome *Amount `json:"net_income"`
+
+	// Credits minus debits of the accounts without a class.
+	Unclassified *Amount `json:"unclassified"`
+
+	// The classes that have transfers on the report's days, by type and then in the order of the chart.
+	Classes []ReportClassesItem `json:"classes"`
+}
+
+// Job is part of a response.
+// A background job.
+type Job struct {
+	// The id of the job.
+	ID string `json:"id"`
+
+	// One of: waiting, running, done, failed.
+	Status string `json:"status"`
+
+	Progress JobProgress `json:"progress"`
+
+	CreatedAt time.Time `json:"created_at"`
+
+	EndedAt *time.Time `json:"ended_at"`
+
+	// The reason why the job failed.
+	Failure string `json:"failure"`
+
+	// True if you can fix the failure by setting the option that `failure` names.
+	Asks bool `json:"asks,omitempty"`
+
+	// When the text of the statement is erased.
+	ExpiresAt *time.Time `json:"expires_at,omitempty"`
+}
+
+// JobProgress is part of a response.
+type JobProgress struct {
+	Done int64 `json:"done"`
+
+	// 0 until the total is known.
+	Total int64 `json:"total"`
+}
+
+// Key is part of a response.
+type Key struct {
+	Name string `json:"name"`
+
+	Person string `json:"person"`
+
+	// One of: active, expired, revoked.
+	Status string `json:"status"`
+
+	// Scopes and roles.
+	Scopes []string `json:"scopes"`
+
+	// Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers.
+	Ledgers []string `json:"ledgers"`
+
+	Test bool `json:"test"`
+
+	ExpiresAt *time.Time `json:"expires_at"`
+
+	Rate *int64 `json:"rate"`
+
+	Burst *int64 `json:"burst"`
+
+	MadeAt time.Time `json:"made_at"`
+
+	MadeBy string `json:"made_by"`
+
+	RevokedAt *time.Time `json:"revoked_at"`
+
+	// The key's credentials, newest first.
+	Proofs []KeyProof `json:"proofs"`
+}
+
+// KeyPage is part of a response.
+type KeyPage struct {
+	Data []Key `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+}
+
+// KeyProof is part of a response.
+type KeyProof struct {
+	// Increases with each rotation.
+	Number int64 `json:"number"`
+
+	// One of: sha256, certificate_sha256, certificate_name.
+	Kind string `json:"kind"`
+
+	// The first 8 digits of the digest, or the certificate's name.
+	Hint string `json:"hint"`
+
+	MadeAt time.Time `json:"made_at"`
+
+	// The end of the overlap after a rotation.
+	EndsAt *time.Time `json:"ends_at"`
+
+	// The hour of the last use.
+	LastUsedHour *time.Time `json:"last_used_hour"`
+}
+
+// KeyRotation is part of a request.
+// Send exactly one of `sha256`, `certificate_sha256` and `certificate_name`.
+type KeyRotation struct {
+	SHA256 string `json:"sha256,omitempty"`
+
+	CertificateSHA256 string `json:"certificate_sha256,omitempty"`
+
+	CertificateName string `json:"certificate_name,omitempty"`
+
+	// How long the previous credential stays valid.
+	OverlapSeconds *int64 `json:"overlap_seconds,omitempty"`
+
+	ExpiresAt *time.Time `json:"expires_at,omitempty"`
+
+	// NullFields names the JSON fields to send as null, which removes their values.
+	NullFields []string `json:"-"`
+}
+
+// MarshalJSON implements json.Marshaler.
+func (v KeyRotation) MarshalJSON() ([]byte, error) {
+	type plain KeyRotation
+	return marshalWithNulls(plain(v), v.NullFields)
+}
+
+// LedgerChange is part of a request.
+type LedgerChange struct {
+	// An IANA time zone name.
+	TimeZone string `json:"time_zone,omitempty"`
+
+	// The cut-off: the local time at which a business day ends.
+	DayEnds string `json:"day_ends,omitempty"`
+
+	// The fields by which you can search transfers and accounts.
+	Search *SearchRules `json:"search,omitempty"`
+
+	// NullFields names the JSON fields to send as null, which removes their values.
+	NullFields []string `json:"-"`
+}
+
+// MarshalJSON implements json.Marshaler.
+func (v LedgerChange) MarshalJSON() ([]byte, error) {
+	type plain LedgerChange
+	return marshalWithNulls(plain(v), v.NullFields)
+}
+
+// LedgerEvent is part of a response.
+type LedgerEvent struct {
+	// The event's id, made of its shard, journal index and position in that entry.
+	ID string `json:"id"`
+
+	Type string `json:"type"`
+
+	// The shard that emitted the event.
+	Shard int64 `json:"shard"`
+
+	CommittedAt *time.Time `json:"committed_at,omitempty"`
+
+	Transaction *Transaction `json:"transaction,omitempty"`
+
+	At *time.Time `json:"at,omitempty"`
+
+	// The id of an account or a transaction.
+	Account string `json:"account,omitempty"`
+
+	// Present if that account is in another ledger.
+	AccountLedger string `json:"account_ledger,omitempty"`
+
+	Asset string `json:"asset,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Threshold *Amount `json:"threshold,omitempty"`
+
+	Balance *Amount `json:"balance,omitempty"`
+
+	TransactionID string `json:"transaction_id,omitempty"`
+
+	TransferID string `json:"transfer_id,omitempty"`
+
+	// The id of an account or a transaction.
+	DebitAccount string `json:"debit_account,omitempty"`
+
+	// The id of an account or a transaction.
+	CreditAccount string `json:"credit_account,omitempty"`
+
+	// Present if that account is in another ledger.
+	DebitLedger string `json:"debit_ledger,omitempty"`
+
+	// Present if that account is in another ledger.
+	CreditLedger string `json:"credit_ledger,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Amount *Amount `json:"amount,omitempty"`
+
+	ExpiresAt *time.Time `json:"expires_at,omitempty"`
+
+	Refusal string `json:"refusal,omitempty"`
+
+	// An accounting period.
+	Period *Period `json:"period,omitempty"`
+}
+
+// LedgerInfo is part of a response.
+type LedgerInfo struct {
+	ID string `json:"id"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata"`
+
+	// One of: together, spread.
+	Placement string `json:"placement,omitempty"`
+
+	// The shard that stores the ledger, counted from 0.
+	Shard int64 `json:"shard,omitempty"`
+
+	// The number of shards in the cluster.
+	Shards int64 `json:"shards,omitempty"`
+
+	// Present only for a sandbox, which holds no real money.
+	Sandbox bool `json:"sandbox,omitempty"`
+
+	// Increases by one each time that a sandbox is emptied.
+	Generation int64 `json:"generation,omitempty"`
+
+	// Null for `main`.
+	CreatedAt *time.Time `json:"created_at"`
+
+	// An IANA time zone name.
+	TimeZone string `json:"time_zone,omitempty"`
+
+	// The cut-off: the local time at which a business day ends.
+	DayEnds string `json:"day_ends,omitempty"`
+
+	// The fields by which you can search transfers and accounts.
+	Search *SearchRules `json:"search,omitempty"`
+
+	// The last closed day. Such as 2026-03-31.
+	ClosedThrough string `json:"closed_through,omitempty"`
+
+	// Marks the result of a dry run.
+	DryRun bool `json:"dry_run,omitempty"`
+}
+
+// LedgerPage is part of a response.
+type LedgerPage struct {
+	Data []LedgerInfo `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+}
+
+// ListAuditReportsResult is part of a response.
+type ListAuditReportsResult struct {
+	Data []AuditReportName `json:"data"`
+
+	// Data centres that did not respond.
+	Silent []string `json:"silent,omitempty"`
+}
+
+// ListLedgerAuditReportsResult is part of a response.
+type ListLedgerAuditReportsResult struct {
+	Data []AuditReportName `json:"data"`
+
+	// Data centres that did not respond.
+	Silent []string `json:"silent,omitempty"`
+}
+
+// ListReconciliationsResult is part of a response.
+type ListReconciliationsResult struct {
+	Data []Job `json:"data"`
+
+	// Data centres that did not respond.
+	Silent []string `json:"silent,omitempty"`
+}
+
+// MappingRecord is part of a request.
+type MappingRecord struct {
+	Name string `json:"name"`
+
+	// Mapping lines such as `amount = {Betrag}`.
+	Text string `json:"text"`
+}
+
+// MarksRecord is part of a request.
+// Fingerprints of imported rows.
+type MarksRecord struct {
+	Digest string `json:"digest"`
+
+	// Such as 2026-03-31.
+	FirstDay string `json:"first_day"`
+
+	// Such as 2026-03-31.
+	LastDay string `json:"last_day"`
+
+	Marks string `json:"marks"`
+}
+
+// Minute is part of a response.
+type Minute struct {
+	From time.Time `json:"from"`
+
+	// Requests that move money, excluding batches.
+	Payments int64 `json:"payments"`
+
+	Over100Ms int64 `json:"over_100_ms"`
+
+	Over1S int64 `json:"over_1_s"`
+
+	// Payments that returned 5xx, 429 or 202.
+	Failed int64 `json:"failed"`
+
+	// The failed payments whose outcome the client did not learn (202 or 500).
+	Unknown int64 `json:"unknown,omitempty"`
+
+	// How many of the minute's seconds were measured.
+	Seconds int64 `json:"seconds,omitempty"`
+
+	// The median payment latency, rounded up to a step of 1, 2.5 or 5 times a power of ten.
+	P50Us int64 `json:"p50_us,omitempty"`
+
+	// The p99 payment latency, rounded in the same way.
+	P99Us int64 `json:"p99_us,omitempty"`
+
+	// The number of transactions, including those in batches.
+	Transactions int64 `json:"transactions"`
+
+	SecondsWithoutQuorum int64 `json:"seconds_without_quorum"`
+
+	LagEntries int64 `json:"lag_entries"`
+
+	DiskFreeBytes int64 `json:"disk_free_bytes"`
+}
+
+// MinuteList is part of a response.
+type MinuteList struct {
+	// The responding node.
+	Node string `json:"node"`
+
+	Data []Minute `json:"data"`
+}
+
+// NewAccount is part of a request.
+type NewAccount struct {
+	// The id of an account or a transaction.
+	ID string `json:"id,omitempty"`
+
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	// The side that increases the balance. One of: debit, credit.
+	NormalSide string `json:"normal_side,omitempty"`
+
+	// The balance limit. One of: none, debits_must_not_exceed_credits, credits_must_not_exceed_debits.
+	Limit string `json:"limit,omitempty"`
+
+	// The amount by which the account can exceed its `limit`.
+	Overdraft *Amount `json:"overdraft,omitempty"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata,omitempty"`
+
+	// A new account cannot be frozen.
+	Frozen string `json:"frozen,omitempty"`
+
+	// Limits how much payments and new holds can reduce the balance.
+	Spending *Spending `json:"spending,omitempty"`
+
+	// The ledger emits a `balance_low` event when the balance falls below this amount.
+	LowBalance *Amount `json:"low_balance,omitempty"`
+
+	// The id of the person that `personal` belongs to.
+	Subject string `json:"subject,omitempty"`
+
+	// Personal data of up to 2,048 bytes.
+	Personal map[string]any `json:"personal,omitempty"`
+}
+
+// NewChart is part of a request.
+// You can send back a chart that you have read.
+type NewChart struct {
+	// Whether to reject new accounts that have no class.
+	Strict *bool `json:"strict,omitempty"`
+
+	// No two classes may match the same id.
+	Classes []AccountClass `json:"classes"`
+
+	Ledger string `json:"ledger,omitempty"`
+
+	// Ignored.
+	Version any `json:"version,omitempty"`
+
+	// Ignored.
+	CreatedAt any `json:"created_at,omitempty"`
+}
+
+// NewKey is part of a request.
+// Send exactly one of `sha256`, `certificate_sha256` and `certificate_name`.
+type NewKey struct {
+	Name string `json:"name"`
+
+	// The key's owner, which approvals use to tell people apart.
+	Person string `json:"person,omitempty"`
+
+	// Scopes and roles.
+	Scopes []string `json:"scopes"`
+
+	// Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers.
+	Ledgers []string `json:"ledgers,omitempty"`
+
+	// Restricts the key to sandboxes.
+	Test *bool `json:"test,omitempty"`
+
+	ExpiresAt *time.Time `json:"expires_at,omitempty"`
+
+	// The rate limit, in requests or batch items per second.
+	Rate *int64 `json:"rate,omitempty"`
+
+	// The number of items allowed at once.
+	Burst *int64 `json:"burst,omitempty"`
+
+	// The SHA-256 of the secret.
+	SHA256 string `json:"sha256,omitempty"`
+
+	// The SHA-256 of a client certificate in DER format.
+	CertificateSHA256 string `json:"certificate_sha256,omitempty"`
+
+	// A subject alternative name of a certificate from the client CA, without a prefix such as `DNS:`.
+	CertificateName string `json:"certificate_name,omitempty"`
+}
+
+// NewLeg is part of a request.
+type NewLeg struct {
+	// The id of an account or a transaction.
+	CreditAccount string `json:"credit_account"`
+
+	// A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero.
+	Amount *Amount `json:"amount"`
+
+	// Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+	Force *bool `json:"force,omitempty"`
+
+	// Must match the asset of both accounts.
+	Asset string `json:"asset,omitempty"`
+
+	// The time for accounting purposes.
+	EffectiveAt *time.Time `json:"effective_at,omitempty"`
+
+	// The business day for accounting purposes. Such as 2026-03-31.
+	EffectiveDate string `json:"effective_date,omitempty"`
+
+	// For a correction, the day that it corrects. Such as 2026-03-31.
+	Concerns string `json:"concerns,omitempty"`
+
+	Code string `json:"code,omitempty"`
+
+	// Your own reference.
+	Reference string `json:"reference,omitempty"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata,omitempty"`
+
+	// The id of the person that `personal` belongs to.
+	Subject string `json:"subject,omitempty"`
+
+	// Personal data of up to 2,048 bytes.
+	Personal map[string]any `json:"personal,omitempty"`
+
+	// If true, holds the amount until it is captured, is voided or expires.
+	Pending *bool `json:"pending,omitempty"`
+
+	// Seconds until the hold expires.
+	TimeoutSeconds *int64 `json:"timeout_seconds,omitempty"`
+
+	// Emits a `hold_expiring` event this many seconds before the hold expires.
+	NoticeSeconds *int64 `json:"notice_seconds,omitempty"`
+
+	// Up to 16 bounds on balances, checked just before the transfer.
+	Conditions []Condition `json:"conditions,omitempty"`
+
+	// The debit account's ledger, if it is not the ledger in the path.
+	DebitLedger string `json:"debit_ledger,omitempty"`
+
+	// The credit account's ledger, if it is not the ledger in the path.
+	CreditLedger string `json:"credit_ledger,omitempty"`
+
+	// Required unless the leg has `sources`.
+	DebitAccount string `json:"debit_account,omitempty"`
+
+	// Accounts to draw from in order, each up to what it has available.
+	Sources []Source `json:"sources,omitempty"`
+
+	// Only single transfers support `up_to`.
+	AmountMode string `json:"amount_mode,omitempty"`
+}
+
+// NewTransaction is part of a request.
+type NewTransaction struct {
+	// The idempotency key, permanently unique within the ledger.
+	ID string `json:"id,omitempty"`
+
+	Reference string `json:"reference,omitempty"`
+
+	Code string `json:"code,omitempty"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata,omitempty"`
+
+	EffectiveAt *time.Time `json:"effective_at,omitempty"`
+
+	// Such as 2026-03-31.
+	EffectiveDate string `json:"effective_date,omitempty"`
+
+	// Holds all legs as one.
+	Pending *bool `json:"pending,omitempty"`
+
+	// Seconds until its holds expire.
+	TimeoutSeconds *int64 `json:"timeout_seconds,omitempty"`
+
+	Transfers []NewLeg `json:"transfers"`
+}
+
+// NewTransfer is part of a request.
+type NewTransfer struct {
+	// The id of an account or a transaction.
+	CreditAccount string `json:"credit_account"`
+
+	// A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero.
+	Amount *Amount `json:"amount"`
+
+	// Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+	Force *bool `json:"force,omitempty"`
+
+	// Must match the asset of both accounts.
+	Asset string `json:"asset,omitempty"`
+
+	// The time for accounting purposes.
+	EffectiveAt *time.Time `json:"effective_at,omitempty"`
+
+	// The business day for accounting purposes. Such as 2026-03-31.
+	EffectiveDate string `json:"effective_date,omitempty"`
+
+	// For a correction, the day that it corrects. Such as 2026-03-31.
+	Concerns string `json:"concerns,omitempty"`
+
+	Code string `json:"code,omitempty"`
+
+	// Your own reference.
+	Reference string `json:"reference,omitempty"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata,omitempty"`
+
+	// The id of the person that `personal` belongs to.
+	Subject string `json:"subject,omitempty"`
+
+	// Personal data of up to 2,048 bytes.
+	Personal map[string]any `json:"personal,omitempty"`
+
+	// If true, holds the amount until it is captured, is voided or expires.
+	Pending *bool `json:"pending,omitempty"`
+
+	// Seconds until the hold expires.
+	TimeoutSeconds *int64 `json:"timeout_seconds,omitempty"`
+
+	// Emits a `hold_expiring` event this many seconds before the hold expires.
+	NoticeSeconds *int64 `json:"notice_seconds,omitempty"`
+
+	// Up to 16 bounds on balances, checked just before the transfer.
+	Conditions []Condition `json:"conditions,omitempty"`
+
+	// The debit account's ledger, if it is not the ledger in the path.
+	DebitLedger string `json:"debit_ledger,omitempty"`
+
+	// The credit account's ledger, if it is not the ledger in the path.
+	CreditLedger string `json:"credit_ledger,omitempty"`
+
+	// The idempotency key, permanently unique within the ledger.
+	ID string `json:"id,omitempty"`
+
+	// The id of an account or a transaction.
+	DebitAccount string `json:"debit_account"`
+
+	// `up_to` moves or holds as much of `amount` as both accounts allow. One of: exact, up_to.
+	AmountMode string `json:"amount_mode,omitempty"`
+
+	// With `up_to`, the debit account keeps at least this much available, whatever its limit.
+	MinBalance *Amount `json:"min_balance,omitempty"`
+
+	// Schedules the transfer for this business day. Such as 2026-03-31.
+	ExecuteOn string `json:"execute_on,omitempty"`
+
+	// The last day on which a scheduled transfer is tried, up to 366 days after `execute_on`. Such as 2026-03-31.
+	RetryUntil string `json:"retry_until,omitempty"`
+}
+
+// NewWebhook is part of a request.
+type NewWebhook struct {
+	ID string `json:"id"`
+
+	// An HTTPS URL with a host name.
+	URL string `json:"url"`
+
+	// The event types to deliver.
+	Types []string `json:"types,omitempty"`
+
+	// Includes only events that involve this account.
+	Account string `json:"account,omitempty"`
+
+	// `false` leaves out transactions that other ledgers own.
+	CrossLedger *bool `json:"cross_ledger,omitempty"`
+
+	// Accounts whose events can be delivered out of order, such as a fee account.
+	Unordered []string `json:"unordered,omitempty"`
+
+	// The maximum number of events in one message.
+	MaxEvents *int64 `json:"max_events,omitempty"`
+
+	// Seconds for which a rejected event delays later events of the same accounts.
+	HoldForSeconds *int64 `json:"hold_for_seconds,omitempty"`
+}
+
+// NodeReplacement is part of a request.
+type NodeReplacement struct {
+	// An address as `host:port`.
+	PeerAddress string `json:"peer_address,omitempty"`
+
+	// An address as `host:port`.
+	HTTPSAddress string `json:"https_address,omitempty"`
+
+	IfVersion *int64 `json:"if_version,omitempty"`
+
+	Request string `json:"request,omitempty"`
+}
+
+// NodeRequest is part of a request.
+type NodeRequest struct {
+	DataCentre string `json:"data_centre,omitempty"`
+
+	// An address as `host:port`.
+	PeerAddress string `json:"peer_address,omitempty"`
+
+	// An address as `host:port`.
+	HTTPSAddress string `json:"https_address,omitempty"`
+
+	// One of: active, draining, gone.
+	State string `json:"state,omitempty"`
+
+	// Drains the node even if it is the last one in its data centre.
+	GiveUpDataCentre *bool `json:"give_up_data_centre,omitempty"`
+
+	// Returns 412 unless the cluster's `version` has this value.
+	IfVersion *int64 `json:"if_version,omitempty"`
+
+	Request string `json:"request,omitempty"`
+}
+
+// NodeStatus is part of a response.
+type NodeStatus struct {
+	ClusterID string `json:"cluster_id"`
+
+	DataCentre string `json:"data_centre"`
+
+	Replica int64 `json:"replica"`
+
+	HasQuorum bool `json:"has_quorum"`
+
+	// How far the clock of the machine is ahead of the time of most nodes.
+	ClockOffsetUs int64 `json:"clock_offset_us"`
+
+	// Only in the audit status.
+	ClockWithheldUs int64 `json:"clock_withheld_us,omitempty"`
+
+	PeersUp []int64 `json:"peers_up"`
+
+	// Whether the disk has every write that the node ever acknowledged. One of: good, in_doubt, set_back.
+	DiskStanding string `json:"disk_standing"`
+
+	// Nodes that must respond before this node can vote.
+	DiskWaitsFor []string `json:"disk_waits_for"`
+
+	DiskBytes NodeStatusDiskBytes `json:"disk_bytes"`
+
+	// The name of this node.
+	Node string `json:"node,omitempty"`
+
+	// The cluster's format level.
+	FormatLevel int64 `json:"format_level,omitempty"`
+
+	Archive *NodeStatusArchive `json:"archive,omitempty"`
+
+	Shards []NodeStatusShardsItem `json:"shards"`
+}
+
+// NodeStatusArchive is part of a response.
+type NodeStatusArchive struct {
+	// True if this node's configuration names an archive.
+	Configured bool `json:"configured"`
+
+	// Why the work that is due failed last.
+	LastError string `json:"last_error"`
+}
+
+// NodeStatusDiskBytes is part of a response.
+type NodeStatusDiskBytes struct {
+	// The disk space that this node's data uses.
+	Total int64 `json:"total"`
+}
+
+// NodeStatusShardsItem is part of a response.
+type NodeStatusShardsItem struct {
+	Shard int64 `json:"shard"`
+
+	// True if this node has a replica that has caught up.
+	Hosted bool `json:"hosted"`
+
+	// The index of the last applied journal entry.
+	Applied int64 `json:"applied,omitempty"`
+
+	// The number of transactions that have no outcome yet.
+	InDoubt int64 `json:"in_doubt,omitempty"`
+
+	// How much of a shard's history is in the archive, as one node sees it.
+	Archive *ShardArchive `json:"archive,omitempty"`
+}
+
+// OpenAccountsRequest is part of a request.
+type OpenAccountsRequest struct {
+	Accounts []NewAccount `json:"accounts"`
+}
+
+// OpenAccountsResult is part of a response.
+type OpenAccountsResult struct {
+	Data []OpenedItem `json:"data"`
+}
+
+// OpenedItem is part of a response.
+type OpenedItem struct {
+	ID string `json:"id"`
+
+	// One of: opened, exists, refused, invalid, in_doubt, aborted.
+	Status string `json:"status"`
+
+	// A stable error code for programs.
+	Code string `json:"code,omitempty"`
+
+	Retryable bool `json:"retryable,omitempty"`
+
+	Errors []FieldError `json:"errors,omitempty"`
+}
+
+// Original is part of a response.
+// The payment or hold that began a chain of captures, voids, adjustments and refunds.
+type Original struct {
+	ID string `json:"id"`
+
+	Reference string `json:"reference"`
+
+	Code string `json:"code"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata"`
+}
+
+// OurLine is part of a response.
+type OurLine struct {
+	Carried bool `json:"carried,omitempty"`
+
+	TransferID string `json:"transfer_id"`
+
+	Reference string `json:"reference"`
+
+	// Such as 2026-03-31.
+	Date string `json:"date"`
+
+	// One of: debit, credit.
+	Side string `json:"side"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Amount *Amount `json:"amount"`
+}
+
+// Period is part of a response.
+// An accounting period.
+type Period struct {
+	// Marks the result of a dry run.
+	DryRun bool `json:"dry_run,omitempty"`
+
+	Ledger string `json:"ledger,omitempty"`
+
+	// The first day. Such as 2026-03-31.
+	From string `json:"from,omitempty"`
+
+	// A business day. Such as 2026-03-31.
+	Through string `json:"through"`
+
+	// One of: closing, closed.
+	Status string `json:"status"`
+
+	// The first instant after the period.
+	EndsAt *time.Time `json:"ends_at,omitempty"`
+
+	// Every transfer dated in the period was committed by this time.
+	Cut *time.Time `json:"cut,omitempty"`
+
+	// SHA-256 in hexadecimal.
+	ReportSHA256 string `json:"report_sha256,omitempty"`
+
+	// Present when you read a single period from a data centre that has a signing key.
+	Signature *PeriodSignature `json:"signature,omitempty"`
+}
+
+// PeriodPage is part of a response.
+type PeriodPage struct {
+	Data []Period `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+}
+
+// PeriodReport is part of a response.
+type PeriodReport struct {
+	Ledger string `json:"ledger"`
+
+	// Such as 2026-03-31.
+	From string `json:"from"`
+
+	// A business day. Such as 2026-03-31.
+	Through string `json:"through"`
+
+	EndsAt time.Time `json:"ends_at"`
+
+	Cut time.Time `json:"cut"`
+
+	// The accounts with a posting in or before the period, sorted by id.
+	Accounts []PeriodReportAccountsItem `json:"accounts"`
+}
+
+// PeriodReportAccountsItem is part of a response.
+type PeriodReportAccountsItem struct {
+	// The id of an account or a transaction.
+	Account string `json:"account"`
+
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	// One of: debit, credit.
+	NormalSide string `json:"normal_side"`
+
+	Opening *Amount `json:"opening"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Debits *Amount `json:"debits"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Credits *Amount `json:"credits"`
+
+	Closing *Amount `json:"closing"`
+}
+
+// PeriodSignature is part of a response.
+// Present when you read a single period from a data centre that has a signing key.
+type PeriodSignature struct {
+	DataCentre string `json:"data_centre"`
+
+	// The signed text, with the lines `paxledger period 1`, `cluster ID`, `ledger L`, `through D` and `report SHA`.
+	Text string `json:"text"`
+
+	// The Ed25519 signature in hexadecimal.
+	Value string `json:"value"`
+
+	// The responding data centre's Ed25519 public key in PEM, or null if it has none.
+	PublicKey string `json:"public_key"`
+}
+
+// PersonalData is part of a response.
+type PersonalData struct {
+	ID string `json:"id"`
+
+	Subject string `json:"subject"`
+
+	// Null if there is no personal data, or if it was erased.
+	Personal map[string]any `json:"personal"`
+
+	Forgotten bool `json:"forgotten"`
+}
+
+// PostTransfersRequest is part of a request.
+type PostTransfersRequest struct {
+	Transfers []NewTransfer `json:"transfers"`
+}
+
+// PostTransfersResult is part of a response.
+type PostTransfersResult struct {
+	Data []PostedItem `json:"data"`
+}
+
+// PostedItem is part of a response.
+type PostedItem struct {
+	ID string `json:"id"`
+
+	// The item's outcome. One of: posted, pending, planned, refused, invalid, in_doubt, aborted.
+	Status string `json:"status"`
+
+	// The amount moved or held, if the request did not fix it.
+	Amount *Amount `json:"amount,omitempty"`
+
+	// A stable error code for programs.
+	Code string `json:"code,omitempty"`
+
+	// True if this is the recorded outcome of an earlier request.
+	Replayed bool `json:"replayed,omitempty"`
+
+	// True if this attempt had no effect and you can send the item again.
+	Retryable bool `json:"retryable,omitempty"`
+
+	// The cause, if the code is `archive_unavailable`.
+	Detail string `json:"detail,omitempty"`
+
+	// The details of a decline.
+	RefusalFigures *DeclineDetails `json:"refusal_figures,omitempty"`
+
+	// If the status is `in_doubt`, pass this token as `recovery` when you read the transfer.
+	Recovery string `json:"recovery,omitempty"`
+
+	Errors []FieldError `json:"errors,omitempty"`
+}
+
+// Problem is part of a response.
+type Problem struct {
+	RefusedAt *time.Time `json:"refused_at,omitempty"`
+
+	// The account that caused the decline.
+	Account string `json:"account,omitempty"`
+
+	// Present if that account is in another ledger.
+	AccountLedger string `json:"account_ledger,omitempty"`
+
+	// One of: payment, day, month, overdraft.
+	Rule string `json:"rule,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Limit *Amount `json:"limit,omitempty"`
+
+	// The largest amount that could have been accepted.
+	Left *Amount `json:"left,omitempty"`
+
+	// When the daily or monthly limit resets.
+	ResetsAt *time.Time `json:"resets_at,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Paid *Amount `json:"paid,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Refunded *Amount `json:"refunded,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Refundable *Amount `json:"refundable,omitempty"`
+
+	// Only in the problem document of `not_posted`: the latest capture of the hold, which can be refunded.
+	PostedBy string `json:"posted_by,omitempty"`
+
+	// Only in a problem document: the amount on hold, if a capture or adjustment did not fit it.
+	Held *Amount `json:"held,omitempty"`
+
+	// A business day. Such as 2026-03-31.
+	ClosedThrough string `json:"closed_through,omitempty"`
+
+	// A business day. Such as 2026-03-31.
+	FirstOpen string `json:"first_open,omitempty"`
+
+	Type string `json:"type"`
+
+	Title string `json:"title"`
+
+	Status int64 `json:"status"`
+
+	Detail string `json:"detail"`
+
+	Instance string `json:"instance"`
+
+	// A stable error code for programs.
+	Code string `json:"code"`
+
+	// A link to the explanation of `code`, relative to the endpoint.
+	DocURL string `json:"doc_url,omitempty"`
+
+	// This attempt had no effect, and the same request may be sent again.
+	Retryable bool `json:"retryable"`
+
+	// Present, and true, if the ledger stores this decline under the id: no request with that id was or will be booked.
+	Recorded bool `json:"recorded,omitempty"`
+
+	Errors []FieldError `json:"errors"`
+
+	// With `books_restored`, the cursor from which to continue.
+	NextCursor string `json:"next_cursor,omitempty"`
+
+	// Present with `approval_needed` and `approval_decided`.
+	Approval *ApprovalLink `json:"approval,omitempty"`
+}
+
+// ProposedTransfer is part of a response.
+type ProposedTransfer struct {
+	// The id of an account or a transaction.
+	CreditAccount string `json:"credit_account"`
+
+	// A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero.
+	Amount *Amount `json:"amount"`
+
+	// Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+	Force bool `json:"force,omitempty"`
+
+	// Must match the asset of both accounts.
+	Asset string `json:"asset,omitempty"`
+
+	// The time for accounting purposes.
+	EffectiveAt *time.Time `json:"effective_at,omitempty"`
+
+	// The business day for accounting purposes. Such as 2026-03-31.
+	EffectiveDate string `json:"effective_date,omitempty"`
+
+	// For a correction, the day that it corrects. Such as 2026-03-31.
+	Concerns string `json:"concerns,omitempty"`
+
+	Code string `json:"code,omitempty"`
+
+	// Your own reference.
+	Reference string `json:"reference,omitempty"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata,omitempty"`
+
+	// The id of the person that `personal` belongs to.
+	Subject string `json:"subject,omitempty"`
+
+	// Personal data of up to 2,048 bytes.
+	Personal map[string]any `json:"personal,omitempty"`
+
+	// If true, holds the amount until it is captured, is voided or expires.
+	Pending bool `json:"pending,omitempty"`
+
+	// Seconds until the hold expires.
+	TimeoutSeconds int64 `json:"timeout_seconds,omitempty"`
+
+	// Emits a `hold_expiring` event this many seconds before the hold expires.
+	NoticeSeconds int64 `json:"notice_seconds,omitempty"`
+
+	// Up to 16 bounds on balances, checked just before the transfer.
+	Conditions []Condition `json:"conditions,omitempty"`
+
+	// The debit account's ledger, if it is not the ledger in the path.
+	DebitLedger string `json:"debit_ledger,omitempty"`
+
+	// The credit account's ledger, if it is not the ledger in the path.
+	CreditLedger string `json:"credit_ledger,omitempty"`
+
+	// The idempotency key, permanently unique within the ledger.
+	ID string `json:"id,omitempty"`
+
+	// The id of an account or a transaction.
+	DebitAccount string `json:"debit_account"`
+
+	// `up_to` moves or holds as much of `amount` as both accounts allow. One of: exact, up_to.
+	AmountMode string `json:"amount_mode,omitempty"`
+
+	// With `up_to`, the debit account keeps at least this much available, whatever its limit.
+	MinBalance *Amount `json:"min_balance,omitempty"`
+
+	// Schedules the transfer for this business day. Such as 2026-03-31.
+	ExecuteOn string `json:"execute_on,omitempty"`
+
+	// The last day on which a scheduled transfer is tried, up to 366 days after `execute_on`. Such as 2026-03-31.
+	RetryUntil string `json:"retry_until,omitempty"`
+}
+
+// ReadBalanceResult is part of a response.
+type ReadBalanceResult struct {
+	// The id of an account or a transaction.
+	Account string `json:"account"`
+
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	// A business day. Such as 2026-03-31.
+	On string `json:"on,omitempty"`
+
+	// In a read by business day, true if the days are closed, so that the result can never change.
+	Final bool `json:"final,omitempty"`
+
+	// The time to which the balances refer.
+	At *time.Time `json:"at"`
+
+	Balances AccountBalances `json:"balances"`
+}
+
+// ReconciledGroup is part of a response.
+type ReconciledGroup struct {
+	// The matching rule or, for a decision, its action.
+	Rule string `json:"rule"`
+
+	There []TheirLine `json:"there"`
+
+	Here []OurLine `json:"here"`
+
+	// The name of the API key that made the decision.
+	Who string `json:"who,omitempty"`
+
+	Why string `json:"why,omitempty"`
+
+	DecidedAt *time.Time `json:"decided_at,omitempty"`
+}
+
+// ReconciledPair is part of a response.
+type ReconciledPair struct {
+	// One of: reference, amount.
+	By string `json:"by"`
+
+	Rule string `json:"rule,omitempty"`
+
+	There TheirLine `json:"there"`
+
+	Here OurLine `json:"here"`
+}
+
+// Reconciliation is part of a response.
+type Reconciliation struct {
+	// The id of the job.
+	ID string `json:"id"`
+
+	// One of: waiting, running, done, failed.
+	Status string `json:"status"`
+
+	Progress JobProgress `json:"progress"`
+
+	CreatedAt time.Time `json:"created_at"`
+
+	EndedAt *time.Time `json:"ended_at"`
+
+	// The reason why the job failed.
+	Failure string `json:"failure"`
+
+	// True if you can fix the failure by setting the option that `failure` names.
+	Asks bool `json:"asks,omitempty"`
+
+	// When the text of the statement is erased.
+	ExpiresAt *time.Time `json:"expires_at,omitempty"`
+
+	// Present when the job is done.
+	Result *ReconciliationResult `json:"result,omitempty"`
+}
+
+// ReconciliationInput is part of a request.
+type ReconciliationInput struct {
+	ID string `json:"id,omitempty"`
+
+	// Defaults to `main`.
+	Ledger string `json:"ledger,omitempty"`
+
+	// The id of an account or a transaction.
+	Account string `json:"account"`
+
+	// The start of the period.
+	From *time.Time `json:"from,omitempty"`
+
+	// The end of the period.
+	Until *time.Time `json:"until,omitempty"`
+
+	// The date tolerance for matching, in days.
+	DaysApartMax *int64 `json:"days_apart_max,omitempty"`
+
+	// Use `opposite` if a credit on the statement is a debit on your account. One of: same, opposite.
+	Perspective string `json:"perspective,omitempty"`
+
+	// Defaults to a comma.
+	Delimiter string `json:"delimiter,omitempty"`
+
+	// A strftime format.
+	DateFormat string `json:"date_format,omitempty"`
+
+	// Templates with column names in braces, such as `{booking}-{number}`.
+	Columns ReconciliationInputColumns `json:"columns"`
+
+	// Erases the text of the statement this long after the reconciliation finishes.
+	RetentionSeconds *int64 `json:"retention_seconds,omitempty"`
+
+	// The content of the file.
+	CSV string `json:"csv"`
+}
+
+// ReconciliationInputColumns is part of a request.
+// Templates with column names in braces, such as `{booking}-{number}`.
+type ReconciliationInputColumns struct {
+	Reference string `json:"reference,omitempty"`
+
+	// The amount in major units, such as dollars.
+	Amount string `json:"amount"`
+
+	// Use this if debits have their own column.
+	Debit string `json:"debit,omitempty"`
+
+	Date string `json:"date"`
+}
+
+// ReconciliationResult is part of a response.
+// Present when the job is done.
+type ReconciliationResult struct {
+	Ledger string `json:"ledger"`
+
+	// The id of an account or a transaction.
+	Account string `json:"account"`
+
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	// Such as 2026-03-31.
+	FirstDay string `json:"first_day"`
+
+	// Such as 2026-03-31.
+	LastDay string `json:"last_day"`
+
+	Counts ReconciliationResultCounts `json:"counts"`
+
+	ID string `json:"id,omitempty"`
+
+	// The reconciliation from which open lines were carried over.
+	Follows string `json:"follows,omitempty"`
+
+	// True if there are no findings, and no differing, missing or merely proposed lines.
+	Explained bool `json:"explained,omitempty"`
+
+	// The statement's opening balance in major units, such as dollars.
+	OpeningBalance string `json:"opening_balance,omitempty"`
+
+	ClosingBalance string `json:"closing_balance,omitempty"`
+
+	// Inconsistencies in the statement's balances.
+	Findings []string `json:"findings,omitempty"`
+
+	// What was detected about the file's format.
+	Reading []string `json:"reading,omitempty"`
+
+	Mapping string `json:"mapping,omitempty"`
+
+	// The first rows that were skipped because they are not payments.
+	Skipped []string `json:"skipped,omitempty"`
+
+	Proposed []ReconciledGroup `json:"proposed,omitempty"`
+
+	Decided []ReconciledGroup `json:"decided,omitempty"`
+
+	// One-to-many matches.
+	Groups []ReconciledGroup `json:"groups,omitempty"`
+
+	Differing []ReconciledPair `json:"differing"`
+
+	MissingHere []TheirLine `json:"missing_here"`
+
+	MissingThere []OurLine `json:"missing_there"`
+
+	Matched []ReconciledPair `json:"matched"`
+}
+
+// ReconciliationResultCounts is part of a response.
+type ReconciliationResultCounts struct {
+	Matched int64 `json:"matched"`
+
+	Differing int64 `json:"differing"`
+
+	MissingHere int64 `json:"missing_here"`
+
+	MissingThere int64 `json:"missing_there"`
+
+	Proposed int64 `json:"proposed,omitempty"`
+
+	Decided int64 `json:"decided,omitempty"`
+}
+
+// RecordPage is part of a response.
+type RecordPage struct {
+	Data []RecordPageItem `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+}
+
+// RecordPageItem is part of a response.
+type RecordPageItem struct {
+	Number int64 `json:"number"`
+
+	// The name of the API key that stored the record.
+	Who string `json:"who"`
+
+	KeptAt time.Time `json:"kept_at"`
+
+	// The record as it was sent.
+	Record map[string]any `json:"record"`
+}
+
+// Refund is part of a request.
+type Refund struct {
+	// The id of the new transfer.
+	ID string `json:"id,omitempty"`
+
+	Code string `json:"code,omitempty"`
+
+	Reference string `json:"reference,omitempty"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata,omitempty"`
+
+	EffectiveAt *time.Time `json:"effective_at,omitempty"`
+
+	// The business day for accounting purposes. Such as 2026-03-31.
+	EffectiveDate string `json:"effective_date,omitempty"`
+
+	// For a correction, the day that it corrects. Such as 2026-03-31.
+	Concerns string `json:"concerns,omitempty"`
+
+	// The amount of a partial refund.
+	Amount *Amount `json:"amount,omitempty"`
+
+	// If true, refunds everything that is not yet refunded.
+	Rest *bool `json:"rest,omitempty"`
+
+	// Makes the refund a hold.
+	Pending *bool `json:"pending,omitempty"`
+
+	// Seconds until a pending refund expires.
+	TimeoutSeconds *int64 `json:"timeout_seconds,omitempty"`
+
+	// Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+	Force *bool `json:"force,omitempty"`
+}
+
+// RelatedTransaction is part of a response.
+type RelatedTransaction struct {
+	ID string `json:"id"`
+
+	// `post` is a capture, `reverse` is a refund, and `move` is the payment of a scheduled transfer. One of: post, void, adjust,
+	// reverse, move.
+	Kind string `json:"kind"`
+
+	// The id of the transaction that this one captures, voids, adjusts or refunds.
+	Follows string `json:"follows,omitempty"`
+
+	// One of: posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed, cancelled.
+	Status string `json:"status"`
+
+	CommittedAt time.Time `json:"committed_at"`
+
+	// Its total in the first asset, or the new total of an adjustment.
+	Amount *Amount `json:"amount,omitempty"`
+
+	Asset string `json:"asset,omitempty"`
+}
+
+// ReplayWebhookRequest is part of a request.
+type ReplayWebhookRequest struct {
+	From *time.Time `json:"from,omitempty"`
+
+	// The ids of the dead letters to retry.
+	DeadLetters []string `json:"dead_letters,omitempty"`
+}
+
+// ReplicaComparison is part of a response.
+type ReplicaComparison struct {
+	Replica int64 `json:"replica"`
+
+	DataCentre string `json:"data_centre"`
+
+	// The index of the last applied entry.
+	Applied int64 `json:"applied"`
+
+	Clock *time.Time `json:"clock"`
+
+	// The newest index at which the replica was compared.
+	ComparedAt int64 `json:"compared_at"`
+
+	// True if the states were equal at `compared_at`.
+	Agrees bool `json:"agrees"`
+}
+
+// ReportClassesItem is part of a response.
+type ReportClassesItem struct {
+	// One of: asset, liability, equity, revenue, expense.
+	Type string `json:"type"`
+
+	// Segments that are separated by `:`.
+	Match string `json:"match"`
+
+	Name string `json:"name,omitempty"`
+
+	// On the normal side of the type.
+	Amount *Amount `json:"amount"`
+}
+
+// ResolveHoldsRequest is part of a request.
+type ResolveHoldsRequest struct {
+	Holds []HoldItem `json:"holds"`
+}
+
+// ResolveHoldsResult is part of a response.
+type ResolveHoldsResult struct {
+	Data []PostedItem `json:"data"`
+}
+
+// RestoreEvent is part of a response.
+// The cluster was restored from a backup.
+type RestoreEvent struct {
+	ID string `json:"id"`
+
+	Type string `json:"type"`
+
+	// The last restored journal entry of each shard.
+	LastEntries []int64 `json:"last_entries"`
+
+	// Every transaction that was confirmed up to this time was restored.
+	CompleteUntil time.Time `json:"complete_until"`
+}
+
+// RollbackRequest is part of a request.
+type RollbackRequest struct {
+	Why string `json:"why,omitempty"`
+
+	// An idempotency key.
+	Request string `json:"request,omitempty"`
+
+	// Returns 412 unless the cluster's `version` has this value.
+	IfVersion *int64 `json:"if_version,omitempty"`
+}
+
+// RotateWebhookSecretRequest is part of a request.
+type RotateWebhookSecretRequest struct {
+	// How long the previous credential stays valid.
+	OverlapSeconds *int64 `json:"overlap_seconds,omitempty"`
+}
+
+// SearchRules is part of a request.
+// The fields by which you can search transfers and accounts.
+type SearchRules struct {
+	// The names of the searchable metadata fields.
+	Metadata []string `json:"metadata"`
+
+	// Enables search by word prefixes of the reference.
+	Reference *bool `json:"reference,omitempty"`
+
+	Amount *bool `json:"amount,omitempty"`
+
+	// Makes declined transfers searchable, stores their details, and emits events for them.
+	Refused *bool `json:"refused,omitempty"`
+
+	// NullFields names the JSON fields to send as null, which removes their values.
+	NullFields []string `json:"-"`
+}
+
+// MarshalJSON implements json.Marshaler.
+func (v SearchRules) MarshalJSON() ([]byte, error) {
+	type plain SearchRules
+	return marshalWithNulls(plain(v), v.NullFields)
+}
+
+// Setting is part of a response.
+type Setting struct {
+	Name string `json:"name"`
+
+	Help string `json:"help"`
+
+	Unit string `json:"unit"`
+
+	Default int64 `json:"default"`
+
+	Least int64 `json:"least"`
+
+	Most int64 `json:"most"`
+
+	// One of: requests, nodes.
+	ActsOn string `json:"acts_on"`
+}
+
+// SettingChange is part of a response.
+type SettingChange struct {
+	Version int64 `json:"version"`
+
+	Name string `json:"name"`
+
+	// Restricts the value to this ledger.
+	Ledger string `json:"ledger,omitempty"`
+
+	// Restricts the value to this data centre.
+	DataCentre string `json:"data_centre,omitempty"`
+
+	// Restricts the value to this node.
+	Node string `json:"node,omitempty"`
+
+	OldValue string `json:"old_value"`
+
+	Value string `json:"value"`
+
+	// The name of the API key.
+	By string `json:"by"`
+
+	Why string `json:"why"`
+
+	At time.Time `json:"at"`
+
+	// One of: under_way, done, taken_back.
+	State string `json:"state"`
+
+	// Why the change was rolled back, or what the rollout is waiting for.
+	Verdict string `json:"verdict"`
+
+	Steps []string `json:"steps"`
+
+	// The number of steps in effect.
+	Step int64 `json:"step"`
+
+	StepSeconds int64 `json:"step_seconds"`
+
+	DecidedAt time.Time `json:"decided_at"`
+}
+
+// SettingChangeList is part of a response.
+type SettingChangeList struct {
+	// The responding node.
+	Node string `json:"node"`
+
+	Version int64 `json:"version"`
+
+	Data []SettingChange `json:"data"`
+}
+
+// SettingList is part of a response.
+type SettingList struct {
+	// The responding node.
+	Node string `json:"node"`
+
+	Version int64 `json:"version"`
+
+	// Settings that this node ignores because they are unknown to it or out of range.
+	Ignored []string `json:"ignored"`
+
+	Values []SettingValue `json:"values"`
+
+	Data []Setting `json:"data"`
+}
+
+// SettingRequest is part of a request.
+type SettingRequest struct {
+	// The new value.
+	Value string `json:"value"`
+
+	Why string `json:"why,omitempty"`
+
+	// Restricts the value to this ledger.
+	Ledger string `json:"ledger,omitempty"`
+
+	// Restricts the value to this data centre.
+	DataCentre string `json:"data_centre,omitempty"`
+
+	// Restricts the value to this node.
+	Node string `json:"node,omitempty"`
+
+	// Applies the value immediately, without a staged rollout or automatic rollback.
+	AtOnce *bool `json:"at_once,omitempty"`
+
+	// The minimum duration of each step, from 1 to 86400.
+	StepSeconds *int64 `json:"step_seconds,omitempty"`
+
+	// The percentage of accounts in each step, increasing and at most 50.
+	Shares []int64 `json:"shares,omitempty"`
+
+	// An idempotency key.
+	Request string `json:"request,omitempty"`
+
+	// Returns 412 unless the cluster's `version` has this value.
+	IfVersion *int64 `json:"if_version,omitempty"`
+}
+
+// SettingValue is part of a response.
+type SettingValue struct {
+	Name string `json:"name"`
+
+	// Restricts the value to this ledger.
+	Ledger string `json:"ledger,omitempty"`
+
+	// Restricts the value to this data centre.
+	DataCentre string `json:"data_centre,omitempty"`
+
+	// Restricts the value to this node.
+	Node string `json:"node,omitempty"`
+
+	Value string `json:"value"`
+}
+
+// ShardArchive is part of a response.
+// How much of a shard's history is in the archive, as one node sees it.
+type ShardArchive struct {
+	// The index of the last journal entry in the archive, or 0.
+	ArchivedThrough int64 `json:"archived_through"`
+
+	// The time of that entry.
+	ArchivedUntil *time.Time `json:"archived_until"`
+
+	// This node has removed its local copy of the history up to this index.
+	PrunedThrough int64 `json:"pruned_through"`
+
+	// The number of segments in the archive.
+	Segments int64 `json:"segments"`
+
+	// The total size of those segments.
+	Bytes int64 `json:"bytes"`
+
+	// True if history is waiting to be archived, or to be removed from this node.
+	Due bool `json:"due"`
+}
+
+// ShardPlace is part of a response.
+// The current and desired placement of a shard.
+type ShardPlace struct {
+	Shard int64 `json:"shard"`
+
+	// The number of the node that can write the next entry without a prepare round.
+	Owner int64 `json:"owner"`
+
+	// The last index that the responding node has applied.
+	Applied int64 `json:"applied"`
+
+	Voting bool `json:"voting"`
+
+	// Numbers of the nodes that vote.
+	Members []int64 `json:"members"`
+
+	// The index of the journal entry that set the current members.
+	MembersSince int64 `json:"members_since"`
+
+	Wanted []int64 `json:"wanted"`
+
+	Replicas []ShardPlaceReplicasItem `json:"replicas"`
+
+	// The highest index that any replica is known to have.
+	Newest int64 `json:"newest"`
+
+	// One of: in_place, moving, waiting.
+	State string `json:"state"`
+
+	// A human-readable description of the next step.
+	Step string `json:"step"`
+}
+
+// ShardPlaceReplicasItem is part of a response.
+type ShardPlaceReplicasItem struct {
+	Number int64 `json:"number"`
+
+	// The last reported index up to which this replica has every entry.
+	Durable int64 `json:"durable"`
+
+	Member bool `json:"member"`
+}
+
+// ShardRequest is part of a request.
+type ShardRequest struct {
+	// The node that should hold the shard in its data centre.
+	Pin string `json:"pin,omitempty"`
+
+	// The node whose pin to remove.
+	Unpin string `json:"unpin,omitempty"`
+
+	IfVersion *int64 `json:"if_version,omitempty"`
+
+	Request string `json:"request,omitempty"`
+}
+
+// ShardStatus is part of a response.
+// The status of one shard.
+type ShardStatus struct {
+	Shard int64 `json:"shard"`
+
+	// True if the responding node has a replica that has caught up.
+	Hosted bool `json:"hosted"`
+
+	// The replicas that vote.
+	Members []int64 `json:"members"`
+
+	// Whether the replicas have the same state at the same index. One of: unknown, agree, others_differ, here_differs, split,
+	// journals_differ.
+	Agreement string `json:"agreement"`
+
+	// The newest index at which all responding replicas had the same state.
+	AgreedAt int64 `json:"agreed_at"`
+
+	// The other replicas.
+	Replicas []ReplicaComparison `json:"replicas"`
+
+	// The latest divergence since the node started.
+	Divergence *Divergence `json:"divergence"`
+
+	Applied int64 `json:"applied,omitempty"`
+
+	HighestSeen int64 `json:"highest_seen,omitempty"`
+
+	// The replica that can write the next entry without a prepare round.
+	Owner int64 `json:"owner"`
+
+	Voting bool `json:"voting,omitempty"`
+
+	Clock *time.Time `json:"clock,omitempty"`
+
+	JournalHash string `json:"journal_hash,omitempty"`
+
+	StateDigest string `json:"state_digest,omitempty"`
+
+	DigestsAt *DigestsAt `json:"digests_at,omitempty"`
+
+	Totals []Totals `json:"totals,omitempty"`
+
+	Clearing []Totals `json:"clearing,omitempty"`
+
+	InDoubt int64 `json:"in_doubt,omitempty"`
+}
+
+// ShortToken is part of a response.
+type ShortToken struct {
+	AccessToken string `json:"access_token"`
+
+	TokenType string `json:"token_type"`
+
+	ExpiresIn int64 `json:"expires_in"`
+
+	ExpiresAt time.Time `json:"expires_at"`
+
+	// Scopes and roles.
+	Scopes []string `json:"scopes"`
+
+	// Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers.
+	Ledgers []string `json:"ledgers"`
+}
+
+// Source is part of a request.
+type Source struct {
+	// The id of an account or a transaction.
+	Account string `json:"account"`
+
+	// The most to take from this account.
+	Max *Amount `json:"max,omitempty"`
+}
+
+// Spending is part of a request.
+// Limits how much payments and new holds can reduce the balance.
+type Spending struct {
+	// The limit on the sum of the account's transfers in one transaction.
+	Payment *Amount `json:"payment,omitempty"`
+
+	Day *Amount `json:"day,omitempty"`
+
+	Month *Amount `json:"month,omitempty"`
+
+	// NullFields names the JSON fields to send as null, which removes their values.
+	NullFields []string `json:"-"`
+}
+
+// MarshalJSON implements json.Marshaler.
+func (v Spending) MarshalJSON() ([]byte, error) {
+	type plain Spending
+	return marshalWithNulls(plain(v), v.NullFields)
+}
+
+// StatementLine is part of a response.
+// One transfer on the account.
+type StatementLine struct {
+	TransferID string `json:"transfer_id"`
+
+	// The id of an account or a transaction.
+	TransactionID string `json:"transaction_id"`
+
+	// The ledger that owns these ids.
+	Ledger string `json:"ledger,omitempty"`
+
+	// One of: debit, credit.
+	Side string `json:"side"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Amount *Amount `json:"amount"`
+
+	// The transfer's other account.
+	Counterpart string `json:"counterpart"`
+
+	// Present if that account is in another ledger.
+	CounterpartLedger string `json:"counterpart_ledger,omitempty"`
+
+	CommittedAt time.Time `json:"committed_at"`
+
+	EffectiveAt *time.Time `json:"effective_at"`
+
+	// A business day. Such as 2026-03-31.
+	EffectiveDate string `json:"effective_date,omitempty"`
+
+	// The line's business day, in a statement by business day. Such as 2026-03-31.
+	Date string `json:"date,omitempty"`
+
+	// For a correction, the day that it corrects. Such as 2026-03-31.
+	Concerns string `json:"concerns,omitempty"`
+
+	Code string `json:"code"`
+
+	Reference string `json:"reference"`
+
+	// The payment or hold that began a chain of captures, voids, adjustments and refunds.
+	Original *Original `json:"original,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	DebitsPosted *Amount `json:"debits_posted"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	CreditsPosted *Amount `json:"credits_posted"`
+
+	Balance *Amount `json:"balance"`
+}
+
+// StatementPage is part of a response.
+type StatementPage struct {
+	// The id of an account or a transaction.
+	Account string `json:"account"`
+
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	// No line will ever be added at or before this time.
+	ClosedUntil *time.Time `json:"closed_until"`
+
+	// In a read by business day, true if the days are closed, so that the result can never change.
+	Final bool `json:"final,omitempty"`
+
+	Data []StatementLine `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+}
+
+// StoredRecord is part of a response.
+type StoredRecord struct {
+	// Marks the result of a dry run.
+	DryRun bool `json:"dry_run,omitempty"`
+
+	Status string `json:"status"`
+}
+
+// SubjectKey is part of a response.
+type SubjectKey struct {
+	// Marks the result of a dry run.
+	DryRun bool `json:"dry_run,omitempty"`
+
+	Subject string `json:"subject"`
+
+	// One of: active, forgetting, forgotten.
+	Status string `json:"status"`
+
+	// Nodes that may still have the key.
+	WaitingFor []string `json:"waiting_for,omitempty"`
+}
+
+// TableBytes is part of a response.
+type TableBytes struct {
+	// Bytes in sorted files.
+	Rows int64 `json:"rows"`
+
+	// Bytes in files of large values.
+	Blobs int64 `json:"blobs"`
+}
+
+// TheirLine is part of a response.
+type TheirLine struct {
+	// The line number in the file.
+	Line int64 `json:"line"`
+
+	// The name to use in a decision, if it differs from the line number.
+	Name string `json:"name,omitempty"`
+
+	Text string `json:"text,omitempty"`
+
+	// True if the line was carried over from an earlier statement.
+	Carried bool `json:"carried,omitempty"`
+
+	// True if that statement has expired, so that the line has no reference and no text.
+	TextErased bool `json:"text_erased,omitempty"`
+
+	Reference string `json:"reference"`
+
+	// Such as 2026-03-31.
+	Date string `json:"date"`
+
+	// The side of the account in this ledger. One of: debit, credit.
+	Side string `json:"side"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Amount *Amount `json:"amount"`
+}
+
+// TokenRequest is part of a request.
+// `scopes` and `ledgers` default to those of the caller.
+type TokenRequest struct {
+	// The token's lifetime.
+	Seconds *int64 `json:"seconds,omitempty"`
+
+	// Scopes and roles.
+	Scopes []string `json:"scopes,omitempty"`
+
+	// Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers.
+	Ledgers []string `json:"ledgers,omitempty"`
+}
+
+// Totals is part of a response.
+// Checksums for comparing shards and replicas, computed modulo 2^128.
+type Totals struct {
+	// The other shard of a clearing account.
+	Counterpart int64 `json:"counterpart,omitempty"`
+
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	DebitsPosted *Amount `json:"debits_posted"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	CreditsPosted *Amount `json:"credits_posted"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	DebitsPending *Amount `json:"debits_pending"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	CreditsPending *Amount `json:"credits_pending"`
+}
+
+// Transaction is part of a response.
+type Transaction struct {
+	// The transaction's id.
+	ID string `json:"id"`
+
+	// One of: posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed, cancelled.
+	Status string `json:"status"`
+
+	Refusal string `json:"refusal"`
+
+	TransactionID string `json:"transaction_id"`
+
+	// The ledger that owns the id.
+	Ledger string `json:"ledger,omitempty"`
+
+	CommittedAt *time.Time `json:"committed_at"`
+
+	Shards []int64 `json:"shards"`
+
+	// The id of the transfer that broke the rule.
+	RefusedTransfer string `json:"refused_transfer"`
+
+	Transfers []Transfer `json:"transfers"`
+
+	// Present if all legs have the same.
+	Reference string `json:"reference,omitempty"`
+
+	// Present if all legs have the same.
+	Code string `json:"code,omitempty"`
+
+	// Present if all legs have the same.
+	Metadata map[string]any `json:"metadata,omitempty"`
+
+	// The transaction that this one captures, voids, adjusts or refunds.
+	Follows string `json:"follows,omitempty"`
+
+	// One entry for each asset.
+	Totals []TransactionTotals `json:"totals,omitempty"`
+
+	// Its captures, voids, adjustments and refunds, oldest first.
+	Related []RelatedTransaction `json:"related,omitempty"`
+
+	// The details of a decline.
+	RefusalFigures *DeclineDetails `json:"refusal_figures,omitempty"`
+
+	// Marks the result of a dry run.
+	DryRun bool `json:"dry_run,omitempty"`
+}
+
+// TransactionCapture is part of a request.
+type TransactionCapture struct {
+	// The id of the new transfer.
+	ID string `json:"id,omitempty"`
+
+	Code string `json:"code,omitempty"`
+
+	Reference string `json:"reference,omitempty"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata,omitempty"`
+
+	EffectiveAt *time.Time `json:"effective_at,omitempty"`
+
+	// The business day for accounting purposes. Such as 2026-03-31.
+	EffectiveDate string `json:"effective_date,omitempty"`
+
+	// For a correction, the day that it corrects. Such as 2026-03-31.
+	Concerns string `json:"concerns,omitempty"`
+
+	// The amount to capture.
+	Amount *Amount `json:"amount,omitempty"`
+
+	// True (the default) releases the rest of the hold.
+	Final *bool `json:"final,omitempty"`
+
+	// Lets the amount exceed the hold.
+	OverCapture *bool `json:"over_capture,omitempty"`
+
+	// Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+	Force *bool `json:"force,omitempty"`
+
+	// The amount for each transfer id.
+	Transfers map[string]*Amount `json:"transfers,omitempty"`
+
+	// What the legs that `transfers` does not list get. One of: all, none.
+	Others string `json:"others,omitempty"`
+}
+
+// TransactionPage is part of a response.
+type TransactionPage struct {
+	Data []Transaction `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+
+	// If a search has more pages, it has examined everything newer than this time.
+	SearchedTo *time.Time `json:"searched_to,omitempty"`
+}
+
+// TransactionRefund is part of a request.
+type TransactionRefund struct {
+	// The id of the new transfer.
+	ID string `json:"id,omitempty"`
+
+	Code string `json:"code,omitempty"`
+
+	Reference string `json:"reference,omitempty"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata,omitempty"`
+
+	EffectiveAt *time.Time `json:"effective_at,omitempty"`
+
+	// The business day for accounting purposes. Such as 2026-03-31.
+	EffectiveDate string `json:"effective_date,omitempty"`
+
+	// For a correction, the day that it corrects. Such as 2026-03-31.
+	Concerns string `json:"concerns,omitempty"`
+
+	// The amount of a partial refund.
+	Amount *Amount `json:"amount,omitempty"`
+
+	// If true, refunds everything that is not yet refunded.
+	Rest *bool `json:"rest,omitempty"`
+
+	// Makes the refund a hold.
+	Pending *bool `json:"pending,omitempty"`
+
+	// Seconds until a pending refund expires.
+	TimeoutSeconds *int64 `json:"timeout_seconds,omitempty"`
+
+	// Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+	Force *bool `json:"force,omitempty"`
+
+	// The amount for each transfer id.
+	Transfers map[string]*Amount `json:"transfers,omitempty"`
+
+	// What the legs that `transfers` does not list get. One of: all, none.
+	Others string `json:"others,omitempty"`
+}
+
+// TransactionTotals is part of a response.
+// Each figure is the sum of what the net payers pay.
+type TransactionTotals struct {
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	// As it was created.
+	Total *Amount `json:"total"`
+
+	// The exact sum over many accounts, in integer minor units.
+	Held *Amount `json:"held"`
+
+	// Includes legs that were never held.
+	Captured *Amount `json:"captured"`
+
+	// What the net payers have got back.
+	Refunded *Amount `json:"refunded"`
+
+	// What the net payers can still get back.
+	Refundable *Amount `json:"refundable"`
+}
+
+// Transfer is part of a response.
+// If the request never reached a shard, or the id was cancelled, only the outcome is known.
+type Transfer struct {
+	ID string `json:"id"`
+
+	// The id of an account or a transaction.
+	DebitAccount string `json:"debit_account,omitempty"`
+
+	// The id of an account or a transaction.
+	CreditAccount string `json:"credit_account,omitempty"`
+
+	// The amount.
+	Amount *Amount `json:"amount,omitempty"`
+
+	// The asset in the request, or else that of the accounts.
+	Asset string `json:"asset,omitempty"`
+
+	Pending bool `json:"pending,omitempty"`
+
+	TimeoutSeconds int64 `json:"timeout_seconds,omitempty"`
+
+	EffectiveAt *time.Time `json:"effective_at,omitempty"`
+
+	Code string `json:"code,omitempty"`
+
+	Reference string `json:"reference,omitempty"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata,omitempty"`
+
+	// One of: exact, up_to.
+	AmountMode string `json:"amount_mode,omitempty"`
+
+	// One entry for each bound.
+	Conditions []Condition `json:"conditions,omitempty"`
+
+	DebitLedger string `json:"debit_ledger,omitempty"`
+
+	CreditLedger string `json:"credit_ledger,omitempty"`
+
+	// One of: posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed, cancelled.
+	Status string `json:"status"`
+
+	// The reason, if the transfer was declined.
+	Refusal string `json:"refusal"`
+
+	TransactionID string `json:"transaction_id"`
+
+	// The ledger that owns the id.
+	Ledger string `json:"ledger,omitempty"`
+
+	CommittedAt *time.Time `json:"committed_at"`
+
+	Shards []int64 `json:"shards"`
+
+	// Absent for an ordinary payment. One of: hold, post, void, expire, reverse, plan, adjust.
+	Kind string `json:"kind,omitempty"`
+
+	// The transfer that this one captured, voided, adjusted or refunded.
+	Follows string `json:"follows,omitempty"`
+
+	// The payment or hold that began a chain of captures, voids, adjustments and refunds.
+	Original *Original `json:"original,omitempty"`
+
+	// True for a leg of a transaction that is held as one, and for what captures, voids or adjusts such a leg.
+	HeldAsOne bool `json:"held_as_one,omitempty"`
+
+	Force bool `json:"force,omitempty"`
+
+	OverCapture bool `json:"over_capture,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	MinBalance *Amount `json:"min_balance,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	ExpectedAmount *Amount `json:"expected_amount,omitempty"`
+
+	// When the hold expires.
+	ExpiresAt *time.Time `json:"expires_at,omitempty"`
+
+	// The amount captured so far.
+	PostedAmount *Amount `json:"posted_amount,omitempty"`
+
+	// The amount still held.
+	RemainingAmount *Amount `json:"remaining_amount,omitempty"`
+
+	// The latest transfer that captured, paid or voided this one, in full or in part.
+	ResolvedBy string `json:"resolved_by,omitempty"`
+
+	// The transfer that completed the refund.
+	ReversedBy string `json:"reversed_by,omitempty"`
+
+	// The total refunded so far.
+	RefundedAmount *Amount `json:"refunded_amount,omitempty"`
+
+	// The amount of the payment that can still be refunded.
+	RefundableAmount *Amount `json:"refundable_amount,omitempty"`
+
+	// A business day. Such as 2026-03-31.
+	EffectiveDate string `json:"effective_date,omitempty"`
+
+	// A business day. Such as 2026-03-31.
+	Concerns string `json:"concerns,omitempty"`
+
+	NoticeSeconds int64 `json:"notice_seconds,omitempty"`
+
+	// A business day. Such as 2026-03-31.
+	ExecuteOn string `json:"execute_on,omitempty"`
+
+	// A business day. Such as 2026-03-31.
+	RetryUntil string `json:"retry_until,omitempty"`
+
+	// The time of the first attempt.
+	DueAt *time.Time `json:"due_at,omitempty"`
+
+	// The number of a scheduled transfer's latest attempt.
+	Tries int64 `json:"tries,omitempty"`
+
+	// Why the last attempt was declined.
+	LastRefusal string `json:"last_refusal,omitempty"`
+
+	// The id of the scheduled transfer that created this payment.
+	Plan string `json:"plan,omitempty"`
+
+	// The id of the person that `personal` belongs to.
+	Subject string `json:"subject,omitempty"`
+
+	// The encrypted form of `personal`, in base64url.
+	PersonalSealed string `json:"personal_sealed,omitempty"`
+
+	// The details of a decline.
+	RefusalFigures *DeclineDetails `json:"refusal_figures,omitempty"`
+
+	// Marks the result of a dry run.
+	DryRun bool `json:"dry_run,omitempty"`
+}
+
+// TransferPage is part of a response.
+type TransferPage struct {
+	Data []Transfer `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+
+	// If a search has more pages, it has examined everything newer than this time.
+	SearchedTo *time.Time `json:"searched_to,omitempty"`
+}
+
+// TransferProof is part of a response.
+type TransferProof struct {
+	// The content of the leaf.
+	Transfer TransferProofTransfer `json:"transfer"`
+
+	LeafIndex int64 `json:"leaf_index"`
+
+	// The hashes of a Merkle path, from the leaf to the root.
+	Path []string `json:"path"`
+
+	Head TreeHead `json:"head"`
+
+	// The responding data centre's Ed25519 public key in PEM, or null if it has none.
+	PublicKey string `json:"public_key"`
+}
+
+// TransferProofTransfer is part of a response.
+// The content of the leaf.
+type TransferProofTransfer struct {
+	Ledger string `json:"ledger"`
+
+	// The id of an account or a transaction.
+	TransactionID string `json:"transaction_id"`
+
+	// The transfer's position in its transaction.
+	Number int64 `json:"number"`
+
+	DebitLedger string `json:"debit_ledger"`
+
+	// The id of an account or a transaction.
+	DebitAccount string `json:"debit_account"`
+
+	CreditLedger string `json:"credit_ledger"`
+
+	// The id of an account or a transaction.
+	CreditAccount string `json:"credit_account"`
+
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Amount *Amount `json:"amount"`
+
+	CommittedAt time.Time `json:"committed_at"`
+
+	// SHA-256 in hexadecimal.
+	TransactionDigest string `json:"transaction_digest"`
+}
+
+// TreeHead is part of a response.
+type TreeHead struct {
+	ClusterID string `json:"cluster_id"`
+
+	// The data centre whose key signed the head.
+	DataCentre string `json:"data_centre"`
+
+	Shard int64 `json:"shard"`
+
+	// The number of transfers in the tree.
+	TreeSize int64 `json:"tree_size"`
+
+	// SHA-256 in hexadecimal.
+	Root string `json:"root"`
+
+	// The index of the newest journal entry in the tree.
+	LogIndex int64 `json:"log_index"`
+
+	// The shard's time at that entry.
+	Time time.Time `json:"time"`
+
+	// The Ed25519 signature in hexadecimal, or null if the data centre has no signing key.
+	Signature string `json:"signature"`
+
+	// Every restore from a backup, oldest first.
+	Restores []TreeHeadRestoresItem `json:"restores,omitempty"`
+}
+
+// TreeHeadRestoresItem is part of a response.
+type TreeHeadRestoresItem struct {
+	Generation int64 `json:"generation"`
+
+	// The index of the shard's last restored entry.
+	LogIndex int64 `json:"log_index"`
+
+	// The restore includes everything that was confirmed up to this time.
+	CompleteUntil time.Time `json:"complete_until"`
+
+	// A signature in the same format as that of the head.
+	Signature string `json:"signature"`
+}
+
+// TreeHeads is part of a response.
+type TreeHeads struct {
+	Data []TreeHead `json:"data"`
+
+	// The responding data centre's Ed25519 public key in PEM, or null if it has none.
+	PublicKey string `json:"public_key"`
+}
+
+// TrialBalance is part of a response.
+type TrialBalance struct {
+	Ledger string `json:"ledger"`
+
+	At time.Time `json:"at"`
+
+	// A business day. Such as 2026-03-31.
+	On string `json:"on,omitempty"`
+
+	// In a read by business day, true if the days are closed, so that the result can never change.
+	Final bool `json:"final,omitempty"`
+
+	Data []TrialBalanceItem `json:"data"`
+}
+
+// TrialBalanceAccounts is part of a response.
+type TrialBalanceAccounts struct {
+	Ledger string `json:"ledger"`
+
+	At *time.Time `json:"at"`
+
+	// A business day. Such as 2026-03-31.
+	On string `json:"on,omitempty"`
+
+	// In a read by business day, true if the days are closed, so that the result can never change.
+	Final bool `json:"final,omitempty"`
+
+	Data []TrialBalanceAccountsItem `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+}
+
+// TrialBalanceAccountsItem is part of a response.
+type TrialBalanceAccountsItem struct {
+	// The id of an account or a transaction.
+	Account string `json:"account"`
+
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	// One of: debit, credit.
+	NormalSide string `json:"normal_side"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	DebitsPosted *Amount `json:"debits_posted"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	CreditsPosted *Amount `json:"credits_posted"`
+
+	Balance *Amount `json:"balance"`
+}
+
+// TrialBalanceItem is part of a response.
+type TrialBalanceItem struct {
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	Accounts int64 `json:"accounts"`
+
+	// The exact sum over many accounts, in integer minor units.
+	DebitsPosted *Amount `json:"debits_posted"`
+
+	// The exact sum over many accounts, in integer minor units.
+	CreditsPosted *Amount `json:"credits_posted"`
+
+	// The sum of debits minus credits, over the accounts that have more debits than credits.
+	DebitBalances *Amount `json:"debit_balances"`
+
+	// The exact sum over many accounts, in integer minor units.
+	CreditBalances *Amount `json:"credit_balances"`
+}
+
+// TrustedDisksItem is part of a response.
+type TrustedDisksItem struct {
+	Node string `json:"node"`
+
+	Number int64 `json:"number"`
+
+	// The number of the disk's last write at that time.
+	Write int64 `json:"write"`
+
+	At time.Time `json:"at"`
+}
+
+// TryTransfersRequest is part of a request.
+type TryTransfersRequest struct {
+	Transfers []NewTransfer `json:"transfers"`
+}
+
+// TryTransfersResult is part of a response.
+type TryTransfersResult struct {
+	Data []PostedItem `json:"data"`
+}
+
+// TypedEvent is part of a response.
+// The fields depend on `type`.
+type TypedEvent struct {
+	// The event's id, made of its shard, journal index and position in that entry.
+	ID string `json:"id"`
+
+	// `payment` is an immediate transfer or a capture. One of: payment, hold, hold_released, refund, plan, plan_voided, refused,
+	// balance_low, hold_expiring, plan_lapsed, period_closed, hold_adjusted.
+	Type string `json:"type"`
+
+	// The shard that emitted the event.
+	Shard int64 `json:"shard"`
+
+	At time.Time `json:"at"`
+
+	Transaction *Transaction `json:"transaction,omitempty"`
+
+	// The id of an account or a transaction.
+	Account string `json:"account,omitempty"`
+
+	// Present if that account is in another ledger.
+	AccountLedger string `json:"account_ledger,omitempty"`
+
+	Asset string `json:"asset,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Threshold *Amount `json:"threshold,omitempty"`
+
+	Balance *Amount `json:"balance,omitempty"`
+
+	TransactionID string `json:"transaction_id,omitempty"`
+
+	TransferID string `json:"transfer_id,omitempty"`
+
+	// The id of an account or a transaction.
+	DebitAccount string `json:"debit_account,omitempty"`
+
+	// The id of an account or a transaction.
+	CreditAccount string `json:"credit_account,omitempty"`
+
+	// Present if that account is in another ledger.
+	DebitLedger string `json:"debit_ledger,omitempty"`
+
+	// Present if that account is in another ledger.
+	CreditLedger string `json:"credit_ledger,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Amount *Amount `json:"amount,omitempty"`
+
+	ExpiresAt *time.Time `json:"expires_at,omitempty"`
+
+	Refusal string `json:"refusal,omitempty"`
+
+	// An accounting period.
+	Period *Period `json:"period,omitempty"`
+}
+
+// UnclearedAccounts is part of a response.
+type UnclearedAccounts struct {
+	Data []UnclearedAccountsItem `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+}
+
+// UnclearedAccountsItem is part of a response.
+type UnclearedAccountsItem struct {
+	// The id of an account or a transaction.
+	Account string `json:"account"`
+
+	// Segments that are separated by `:`.
+	Match string `json:"match"`
+
+	// A currency or other asset as `CODE/scale`.
+	Asset string `json:"asset"`
+
+	// On the normal side of the class's type.
+	Balance *Amount `json:"balance"`
+
+	// The commit time at which the balance last left zero.
+	Since time.Time `json:"since"`
+
+	AgeSeconds int64 `json:"age_seconds"`
+
+	Overdue bool `json:"overdue"`
+}
+
+// VoidRequest is part of a request.
+type VoidRequest struct {
+	// The id of the new transfer.
+	ID string `json:"id,omitempty"`
+
+	Code string `json:"code,omitempty"`
+
+	Reference string `json:"reference,omitempty"`
+
+	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
+	Metadata map[string]any `json:"metadata,omitempty"`
+}
+
+// Webhook is part of a response.
+type Webhook struct {
+	// Marks the result of a dry run.
+	DryRun bool `json:"dry_run,omitempty"`
+
+	ID string `json:"id"`
+
+	Ledger string `json:"ledger"`
+
+	// An HTTPS URL with a host name.
+	URL string `json:"url"`
+
+	Types []string `json:"types"`
+
+	Account string `json:"account"`
+
+	// Whether the webhook includes transactions that other ledgers own.
+	CrossLedger bool `json:"cross_ledger,omitempty"`
+
+	// Accounts whose events can be delivered out of order, such as a fee account.
+	Unordered []string `json:"unordered"`
+
+	// The maximum number of events in one message.
+	MaxEvents int64 `json:"max_events"`
+
+	// Seconds for which a rejected event delays later events of the same accounts.
+	HoldForSeconds int64 `json:"hold_for_seconds"`
+
+	// `gone` means that the receiver returned 410. One of: active, paused, ended, gone, expired.
+	Status string `json:"status"`
+
+	CreatedAt time.Time `json:"created_at"`
+
+	// The signing secret, `whsec_…`.
+	Secret string `json:"secret,omitempty"`
+
+	// Messages are also signed with the previous secret until this time.
+	OldSecretUntil *time.Time `json:"old_secret_until"`
+
+	// If the webhook has expired, events between `delivered_until` and this time may be missing.
+	EventsGoneUntil *time.Time `json:"events_gone_until"`
+
+	Delivery WebhookDelivery `json:"delivery"`
+}
+
+// WebhookChange is part of a request.
+type WebhookChange struct {
+	// An HTTPS URL with a host name.
+	URL string `json:"url,omitempty"`
+
+	// One of: active, paused.
+	Status string `json:"status,omitempty"`
+
+	// Accounts whose events can be delivered out of order, such as a fee account.
+	Unordered []string `json:"unordered"`
+
+	// The maximum number of events in one message.
+	MaxEvents *int64 `json:"max_events,omitempty"`
+
+	// Seconds for which a rejected event delays later events of the same accounts.
+	HoldForSeconds *int64 `json:"hold_for_seconds,omitempty"`
+
+	// NullFields names the JSON fields to send as null, which removes their values.
+	NullFields []string `json:"-"`
+}
+
+// MarshalJSON implements json.Marshaler.
+func (v WebhookChange) MarshalJSON() ([]byte, error) {
+	type plain WebhookChange
+	return marshalWithNulls(plain(v), v.NullFields)
+}
+
+// WebhookDelivery is part of a response.
+type WebhookDelivery struct {
+	// The node that delivers the webhook.
+	Sender string `json:"sender"`
+
+	// Every event up to this time was delivered or is a dead letter.
+	DeliveredUntil *time.Time `json:"delivered_until"`
+
+	DeadLetters int64 `json:"dead_letters"`
+
+	// The last delivery error: an HTTP status such as `503`, or `not_allowed`, `no_address`, `connection`, `tls`, `timeout`, `busy`
+	// or `other_door_key` (the node has a different signing secret).
+	Trouble string `json:"trouble"`
+
+	TroubleSince *time.Time `json:"trouble_since"`
+}
+
+// WebhookMessage is part of a response.
+type WebhookMessage struct {
+	Ledger string `json:"ledger"`
+
+	Webhook string `json:"webhook"`
+
+	// The events, in order.
+	Data []TypedEvent `json:"data"`
+
+	// The ids of earlier events of these accounts that were not delivered.
+	Skipped []string `json:"skipped"`
+
+	// The cluster was restored from a backup.
+	Restore *RestoreEvent `json:"restore,omitempty"`
+}
+
+// WebhookPage is part of a response.
+type WebhookPage struct {
+	Data []Webhook `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+}
+
+// ListLedgersParams has the query parameters of ListLedgers.
+type ListLedgersParams struct {
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+}
+
+// ListAccountsParams has the query parameters of ListAccounts.
+type ListAccountsParams struct {
+	// Returns only accounts whose id starts with this prefix.
+	Prefix string `query:"prefix"`
+
+	// Filters by a metadata field, as in `metadata.order=77`.
+	Metadata map[string]string `query:"metadata"`
+
+	// Returns only items that belong to this data subject.
+	Subject string `query:"subject"`
+
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+
+	// `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. One of:
+	// strong, snapshot, local.
+	Consistency string `query:"consistency"`
+}
+
+// ReadAccountParams has the query parameters of ReadAccount.
+type ReadAccountParams struct {
+	// `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. One of:
+	// strong, snapshot, local.
+	Consistency string `query:"consistency"`
+}
+
+// ReadBalanceParams has the query parameters of ReadBalance.
+type ReadBalanceParams struct {
+	// A time that is not in the future.
+	At *time.Time `query:"at"`
+
+	// A business day. Such as 2026-03-31.
+	On string `query:"on"`
+
+	// `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. One of:
+	// strong, snapshot, local.
+	Consistency string `query:"consistency"`
+}
+
+// ListPostingsParams has the query parameters of ListPostings.
+type ListPostingsParams struct {
+	From *time.Time `query:"from"`
+
+	Until *time.Time `query:"until"`
+
+	// A business day. Such as 2026-03-31.
+	On string `query:"on"`
+
+	// The first business day to include. Such as 2026-03-31.
+	FromDate string `query:"from_date"`
+
+	// The last business day to include. Such as 2026-03-31.
+	UntilDate string `query:"until_date"`
+
+	// One of: oldest_first, newest_first.
+	Order string `query:"order"`
+
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+
+	// `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. One of:
+	// strong, snapshot, local.
+	Consistency string `query:"consistency"`
+}
+
+// ListHoldsParams has the query parameters of ListHolds.
+type ListHoldsParams struct {
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+
+	// `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. One of:
+	// strong, snapshot, local.
+	Consistency string `query:"consistency"`
+}
+
+// ListEventsParams has the query parameters of ListEvents.
+type ListEventsParams struct {
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+
+	// `all`, or a comma-separated list of `EventType` values.
+	Types string `query:"types"`
+
+	// Includes only events that involve this account.
+	Account string `query:"account"`
+
+	// `false` excludes transactions that other ledgers own.
+	CrossLedger *bool `query:"cross_ledger"`
+
+	// Where to start if you send no cursor. One of: oldest, newest.
+	Start string `query:"start"`
+
+	Limit int64 `query:"limit"`
+
+	// The maximum number of seconds to wait for an event.
+	Wait int64 `query:"wait"`
+}
+
+// ReadTrialBalanceParams has the query parameters of ReadTrialBalance.
+type ReadTrialBalanceParams struct {
+	// The time of the snapshot.
+	At *time.Time `query:"at"`
+
+	// A business day. Such as 2026-03-31.
+	On string `query:"on"`
+
+	// Sums only the accounts whose id starts with this prefix.
+	Prefix string `query:"prefix"`
+}
+
+// ListTrialBalanceAccountsParams has the query parameters of ListTrialBalanceAccounts.
+type ListTrialBalanceAccountsParams struct {
+	// A time that is not in the future.
+	At *time.Time `query:"at"`
+
+	// A business day. Such as 2026-03-31.
+	On string `query:"on"`
+
+	// Returns only accounts whose id starts with this prefix.
+	Prefix string `query:"prefix"`
+
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+}
+
+// ReadChartParams has the query parameters of ReadChart.
+type ReadChartParams struct {
+	// An earlier version.
+	Version *int64 `query:"version"`
+}
+
+// ReadBalancesParams has the query parameters of ReadBalances.
+type ReadBalancesParams struct {
+	// Sums only the accounts that match this pattern.
+	Match string `query:"match"`
+
+	// A number N returns a row for each distinct first N segments of the id.
+	GroupBy string `query:"group_by"`
+
+	// Sums only the accounts that have no class.
+	Unclassified *bool `query:"unclassified"`
+
+	// Returns each of these accounts instead of sums.
+	Account []string `query:"account"`
+
+	// The time of the snapshot.
+	At *time.Time `query:"at"`
+
+	// A business day. Such as 2026-03-31.
+	On string `query:"on"`
+
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+}
+
+// ListUnclearedAccountsParams has the query parameters of ListUnclearedAccounts.
+type ListUnclearedAccountsParams struct {
+	// Lists only the accounts whose time is up.
+	Overdue *bool `query:"overdue"`
+
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+}
+
+// ReadBalanceSheetParams has the query parameters of ReadBalanceSheet.
+type ReadBalanceSheetParams struct {
+	// A business day. Such as 2026-03-31.
+	On string `query:"on"`
+}
+
+// ReadIncomeStatementParams has the query parameters of ReadIncomeStatement.
+type ReadIncomeStatementParams struct {
+	// The first business day to include. Such as 2026-03-31.
+	FromDate string `query:"from_date"`
+
+	// The last business day to include. Such as 2026-03-31.
+	UntilDate string `query:"until_date"`
+}
+
+// ListPeriodsParams has the query parameters of ListPeriods.
+type ListPeriodsParams struct {
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+}
+
+// ExportParams has the query parameters of Export.
+type ExportParams struct {
+	// One of: csv, ndjson, hledger, ledger, beancount, camt.053.
+	Format string `query:"format,required"`
+
+	// Exports only this account's transfers and balance.
+	Account string `query:"account"`
+
+	// Exports only transfers committed at or after this time.
+	From *time.Time `query:"from"`
+
+	// Exports only transfers committed at or before this time, which must not be in the future.
+	Until *time.Time `query:"until"`
+
+	// The first business day to include. Such as 2026-03-31.
+	FromDate string `query:"from_date"`
+
+	// The last business day to include. Such as 2026-03-31.
+	UntilDate string `query:"until_date"`
+}
+
+// ListTransfersParams has the query parameters of ListTransfers.
+type ListTransfersParams struct {
+	// Adds the captures, voids, adjustments and refunds of each result at the end of its page, so a page can be longer than `limit`.
+	Related *bool `query:"related"`
+
+	// Matches the debit or the credit account.
+	Account string `query:"account"`
+
+	// One of: pending, posted, voided, expired, refused, planned, executed, lapsed.
+	Status string `query:"status"`
+
+	// Lists scheduled transfers instead of booked ones.
+	Scheduled *bool `query:"scheduled"`
+
+	Code string `query:"code"`
+
+	Reference string `query:"reference"`
+
+	// Filters by a metadata field, as in `metadata.order=77`.
+	Metadata map[string]string `query:"metadata"`
+
+	// Each word must match the start of a word in the reference.
+	ReferencePrefix string `query:"reference_prefix"`
+
+	Amount *Amount `query:"amount"`
+
+	// An inclusive bound, in minor units.
+	AmountMin *Amount `query:"amount_min"`
+
+	// An inclusive bound, in minor units.
+	AmountMax *Amount `query:"amount_max"`
+
+	// A business day. Such as 2026-03-31.
+	On string `query:"on"`
+
+	// The first business day to include. Such as 2026-03-31.
+	FromDate string `query:"from_date"`
+
+	// The last business day to include. Such as 2026-03-31.
+	UntilDate string `query:"until_date"`
+
+	// The id of a transfer that this ledger owns.
+	Follows string `query:"follows"`
+
+	// Returns only items that belong to this data subject.
+	Subject string `query:"subject"`
+
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+}
+
+// ReadTransferParams has the query parameters of ReadTransfer.
+type ReadTransferParams struct {
+	// The token from the `Location` of a 202.
+	Recovery string `query:"recovery"`
+}
+
+// ListTransactionsParams has the query parameters of ListTransactions.
+type ListTransactionsParams struct {
+	// Adds the captures, voids, adjustments and refunds of each result at the end of its page, so a page can be longer than `limit`.
+	Related *bool `query:"related"`
+
+	// Matches the debit or the credit account.
+	Account string `query:"account"`
+
+	// One of: pending, posted, voided, expired, refused, planned, executed, lapsed.
+	Status string `query:"status"`
+
+	// Lists scheduled transfers instead of booked ones.
+	Scheduled *bool `query:"scheduled"`
+
+	Code string `query:"code"`
+
+	Reference string `query:"reference"`
+
+	// Filters by a metadata field, as in `metadata.order=77`.
+	Metadata map[string]string `query:"metadata"`
+
+	// Each word must match the start of a word in the reference.
+	ReferencePrefix string `query:"reference_prefix"`
+
+	Amount *Amount `query:"amount"`
+
+	// An inclusive bound, in minor units.
+	AmountMin *Amount `query:"amount_min"`
+
+	// An inclusive bound, in minor units.
+	AmountMax *Amount `query:"amount_max"`
+
+	// A business day. Such as 2026-03-31.
+	On string `query:"on"`
+
+	// The first business day to include. Such as 2026-03-31.
+	FromDate string `query:"from_date"`
+
+	// The last business day to include. Such as 2026-03-31.
+	UntilDate string `query:"until_date"`
+
+	// The id of a transfer that this ledger owns.
+	Follows string `query:"follows"`
+
+	// Returns only items that belong to this data subject.
+	Subject string `query:"subject"`
+
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+}
+
+// ReadTransactionParams has the query parameters of ReadTransaction.
+type ReadTransactionParams struct {
+	// The token from the `Location` of a 202.
+	Recovery string `query:"recovery"`
+}
+
+// ReconcileFileParams has the query parameters of ReconcileFile.
+type ReconcileFileParams struct {
+	Account string `query:"account,required"`
+
+	// Defaults to `main`.
+	Ledger string `query:"ledger"`
+
+	From *time.Time `query:"from"`
+
+	Until *time.Time `query:"until"`
+
+	DaysApartMax *int64 `query:"days_apart_max"`
+
+	// One of: same, opposite.
+	Perspective string `query:"perspective"`
+
+	// If true, open lines are not carried over from earlier statements or to later ones.
+	Alone *bool `query:"alone"`
+
+	// Mapping lines such as `amount = {Betrag}`.
+	Mapping string `query:"mapping"`
+
+	RetentionSeconds *int64 `query:"retention_seconds"`
+}
+
+// ListImportsParams has the query parameters of ListImports.
+type ListImportsParams struct {
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+}
+
+// PreviewImportParams has the query parameters of PreviewImport.
+type PreviewImportParams struct {
+	// The file name, for use in messages and in the rejects file.
+	Name string `query:"name"`
+
+	// Mapping lines such as `amount = {Betrag}`.
+	Mapping string `query:"mapping"`
+
+	// A built-in provider profile. One of: adyen, alipay, braintree, checkout, paypal, revolut, sparkasse, square, stripe, wechat,
+	// wise.
+	Ready string `query:"ready"`
+
+	// Accepts doubtful rows, and a file whose balances do not add up.
+	TakeDoubtful *bool `query:"take_doubtful"`
+}
+
+// ListImportMarksParams has the query parameters of ListImportMarks.
+type ListImportMarksParams struct {
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+
+	// Such as 2026-03-31.
+	FirstDay string `query:"first_day"`
+
+	// Such as 2026-03-31.
+	LastDay string `query:"last_day"`
+}
+
+// ListMappingsParams has the query parameters of ListMappings.
+type ListMappingsParams struct {
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+}
+
+// ReadAuditStatusParams has the query parameters of ReadAuditStatus.
+type ReadAuditStatusParams struct {
+	// One journal index for each shard, separated by commas.
+	Indexes string `query:"indexes"`
+}
+
+// ReadAuditJournalParams has the query parameters of ReadAuditJournal.
+type ReadAuditJournalParams struct {
+	// The index of the first entry to return.
+	From *int64 `query:"from"`
+
+	Limit int64 `query:"limit"`
+}
+
+// ReadAuditAccountsParams has the query parameters of ReadAuditAccounts.
+type ReadAuditAccountsParams struct {
+	// The ledger key of the last account on the previous page: the ledger, a zero byte, and the id.
+	After string `query:"after"`
+
+	Limit int64 `query:"limit"`
+}
+
+// ReadAuditClassSumsParams has the query parameters of ReadAuditClassSums.
+type ReadAuditClassSumsParams struct {
+	// The ledger's name, as the journal has it.
+	Ledger string `query:"ledger,required"`
+
+	// Returns checksums of the sums by business day instead.
+	ByDay *bool `query:"by_day"`
+}
+
+// ReadTreeHeadsParams has the query parameters of ReadTreeHeads.
+type ReadTreeHeadsParams struct {
+	// Returns only this shard's head.
+	Shard *int64 `query:"shard"`
+}
+
+// ReadTreeConsistencyParams has the query parameters of ReadTreeConsistency.
+type ReadTreeConsistencyParams struct {
+	Shard int64 `query:"shard,required"`
+
+	// The `tree_size` of the older head.
+	From int64 `query:"from,required"`
+
+	// The size of the newer tree.
+	To *int64 `query:"to"`
+}
+
+// ListKeysParams has the query parameters of ListKeys.
+type ListKeysParams struct {
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+}
+
+// ListBlockedTokensParams has the query parameters of ListBlockedTokens.
+type ListBlockedTokensParams struct {
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+}
+
+// ListWebhooksParams has the query parameters of ListWebhooks.
+type ListWebhooksParams struct {
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+}
+
+// ListDeadLettersParams has the query parameters of ListDeadLetters.
+type ListDeadLettersParams struct {
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+}
+
+// ListApprovalsParams has the query parameters of ListApprovals.
+type ListApprovalsParams struct {
+	// Returns only approvals with this status. One of: pending, approved, done, failed, declined, expired.
+	Status string `query:"status"`
+
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+}
+
+// ListAccessJournalParams has the query parameters of ListAccessJournal.
+type ListAccessJournalParams struct {
+	// The name of an API key, or `{issuer}/{sub}` for a JWT.
+	Caller string `query:"caller"`
+
+	// Returns only entries logged at or after this time.
+	From *time.Time `query:"from"`
+
+	// Returns only entries logged at or before this time.
+	Until *time.Time `query:"until"`
+
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+}

@@ -1,0 +1,1258 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger;
+
+import io.paxledger.model.Account;
+import io.paxledger.model.AccountChange;
+import io.paxledger.model.AccountPage;
+import io.paxledger.model.AccountResult;
+import io.paxledger.model.Approval;
+import io.paxledger.model.ApprovalPage;
+import io.paxledger.model.ApprovalRules;
+import io.paxledger.model.ApprovalRulesRequest;
+import io.paxledger.model.ApproveRequest;
+import io.paxledger.model.AuditReport;
+import io.paxledger.model.BalanceRow;
+import io.paxledger.model.BalanceSheet;
+import io.paxledger.model.Chart;
+import io.paxledger.model.ClosePeriodRequest;
+import io.paxledger.model.DeadLetter;
+import io.paxledger.model.DeadLetterPage;
+import io.paxledger.model.DeclineRequest;
+import io.paxledger.model.EmptySandboxRequest;
+import io.paxledger.model.EventPage;
+import io.paxledger.model.ExportQuery;
+import io.paxledger.model.GroupBalances;
+import io.paxledger.model.HoldAdjustment;
+import io.paxledger.model.HoldCapture;
+import io.paxledger.model.HoldItem;
+import io.paxledger.model.HoldPage;
+import io.paxledger.model.HoldPageItem;
+import io.paxledger.model.ImportPreview;
+import io.paxledger.model.ImportRecord;
+import io.paxledger.model.IncomeStatement;
+import io.paxledger.model.Job;
+import io.paxledger.model.LedgerChange;
+import io.paxledger.model.LedgerInfo;
+import io.paxledger.model.ListAccountsQuery;
+import io.paxledger.model.ListApprovalsQuery;
+import io.paxledger.model.ListDeadLettersQuery;
+import io.paxledger.model.ListEventsQuery;
+import io.paxledger.model.ListHoldsQuery;
+import io.paxledger.model.ListImportMarksQuery;
+import io.paxledger.model.ListImportsQuery;
+import io.paxledger.model.ListLedgerAuditReportsResult;
+import io.paxledger.model.ListPeriodsQuery;
+import io.paxledger.model.ListPostingsQuery;
+import io.paxledger.model.ListTransactionsQuery;
+import io.paxledger.model.ListTransfersQuery;
+import io.paxledger.model.ListTrialBalanceAccountsQuery;
+import io.paxledger.model.ListUnclearedAccountsQuery;
+import io.paxledger.model.ListWebhooksQuery;
+import io.paxledger.model.MarksRecordParams;
+import io.paxledger.model.NewAccount;
+import io.paxledger.model.NewChart;
+import io.paxledger.model.NewTransaction;
+import io.paxledger.model.NewTransfer;
+import io.paxledger.model.NewWebhook;
+import io.paxledger.model.OpenedItem;
+import io.paxledger.model.Period;
+import io.paxledger.model.PeriodPage;
+import io.paxledger.model.PeriodReport;
+import io.paxledger.model.PersonalData;
+import io.paxledger.model.PostedItem;
+import io.paxledger.model.PreviewImportQuery;
+import io.paxledger.model.ReadAccountQuery;
+import io.paxledger.model.ReadBalanceQuery;
+import io.paxledger.model.ReadBalanceResult;
+import io.paxledger.model.ReadBalanceSheetQuery;
+import io.paxledger.model.ReadBalancesQuery;
+import io.paxledger.model.ReadChartQuery;
+import io.paxledger.model.ReadIncomeStatementQuery;
+import io.paxledger.model.ReadTransactionQuery;
+import io.paxledger.model.ReadTransferQuery;
+import io.paxledger.model.ReadTrialBalanceQuery;
+import io.paxledger.model.RecordPage;
+import io.paxledger.model.RecordPageItem;
+import io.paxledger.model.Refund;
+import io.paxledger.model.ReplayWebhookRequest;
+import io.paxledger.model.RotateWebhookSecretRequest;
+import io.paxledger.model.StatementLine;
+import io.paxledger.model.StatementPage;
+import io.paxledger.model.StoredRecord;
+import io.paxledger.model.SubjectKey;
+import io.paxledger.model.Transaction;
+import io.paxledger.model.TransactionCapture;
+import io.paxledger.model.TransactionPage;
+import io.paxledger.model.TransactionRefund;
+import io.paxledger.model.Transfer;
+import io.paxledger.model.TransferPage;
+import io.paxledger.model.TrialBalance;
+import io.paxledger.model.TrialBalanceAccounts;
+import io.paxledger.model.TrialBalanceAccountsItem;
+import io.paxledger.model.TryTransfersRequest;
+import io.paxledger.model.TryTransfersResult;
+import io.paxledger.model.UnclearedAccounts;
+import io.paxledger.model.UnclearedAccountsItem;
+import io.paxledger.model.VoidRequest;
+import io.paxledger.model.Webhook;
+import io.paxledger.model.WebhookChange;
+import io.paxledger.model.WebhookPage;
+import java.io.OutputStream;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** One method for each route of a ledger. */
+public abstract class LedgerOperations {
+  final Transport transport;
+  final String ledger;
+
+  LedgerOperations(Transport transport, String ledger) {
+    this.transport = transport;
+    this.ledger = ledger;
+  }
+
+  /** Get a ledger. Calls <code>GET /v1/ledgers/{ledger}</code>. */
+  public LedgerInfo readLedger() {
+    return readLedger(new RequestOptions());
+  }
+
+  /** Get a ledger. Calls <code>GET /v1/ledgers/{ledger}</code>. */
+  public LedgerInfo readLedger(RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_LEDGER, options, ledger), Json.type(LedgerInfo.class));
+  }
+
+  /** Update a ledger's calendar and search rules. Calls <code>PATCH /v1/ledgers/{ledger}</code>. */
+  public LedgerInfo changeLedger() {
+    return changeLedger(new LedgerChange(), new RequestOptions());
+  }
+
+  /** Update a ledger's calendar and search rules. Calls <code>PATCH /v1/ledgers/{ledger}</code>. */
+  public LedgerInfo changeLedger(LedgerChange body) {
+    return changeLedger(body, new RequestOptions());
+  }
+
+  /** Update a ledger's calendar and search rules. Calls <code>PATCH /v1/ledgers/{ledger}</code>. */
+  public LedgerInfo changeLedger(LedgerChange body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.CHANGE_LEDGER, options, ledger).body(body.toJson()), Json.type(LedgerInfo.class));
+  }
+
+  /** Create an account. Calls <code>POST /v1/ledgers/{ledger}/accounts</code>. */
+  public AccountResult openAccount(NewAccount body) {
+    return openAccount(body, new RequestOptions());
+  }
+
+  /** Create an account. Calls <code>POST /v1/ledgers/{ledger}/accounts</code>. */
+  public AccountResult openAccount(NewAccount body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.OPEN_ACCOUNT, options, ledger).body(body.toJson()), Json.type(AccountResult.class));
+  }
+
+  /** List accounts. Calls <code>GET /v1/ledgers/{ledger}/accounts</code>. */
+  public AccountPage listAccounts() {
+    return listAccounts(new ListAccountsQuery(), new RequestOptions());
+  }
+
+  /** List accounts. Calls <code>GET /v1/ledgers/{ledger}/accounts</code>. */
+  public AccountPage listAccounts(ListAccountsQuery query) {
+    return listAccounts(query, new RequestOptions());
+  }
+
+  /** List accounts. Calls <code>GET /v1/ledgers/{ledger}/accounts</code>. */
+  public AccountPage listAccounts(ListAccountsQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.LIST_ACCOUNTS, options, ledger).query(query.toJson()), Json.type(AccountPage.class));
+  }
+
+  /** Like <code>listAccounts</code>, but reads all pages as the stream is consumed. */
+  public Stream<Account> streamAccounts() {
+    return streamAccounts(new ListAccountsQuery(), new RequestOptions());
+  }
+
+  /** Like <code>listAccounts</code>, but reads all pages as the stream is consumed. */
+  public Stream<Account> streamAccounts(ListAccountsQuery query) {
+    return streamAccounts(query, new RequestOptions());
+  }
+
+  /** Like <code>listAccounts</code>, but reads all pages as the stream is consumed. */
+  public Stream<Account> streamAccounts(ListAccountsQuery query, RequestOptions options) {
+    return Pages.items(transport, new Request(Routes.LIST_ACCOUNTS, options, ledger).query(query.toJson()), Account.class);
+  }
+
+  /**
+   * Create accounts in a batch. Calls <code>POST /v1/ledgers/{ledger}/accounts/batch</code>. Returns a result for each item. An
+   * <code>in_doubt</code> item may have taken effect: send it again with its id.
+   */
+  public List<OpenedItem> openAccounts(List<NewAccount> accounts) {
+    return openAccounts(accounts, new RequestOptions());
+  }
+
+  /**
+   * Create accounts in a batch. Calls <code>POST /v1/ledgers/{ledger}/accounts/batch</code>. Returns a result for each item. An
+   * <code>in_doubt</code> item may have taken effect: send it again with its id.
+   */
+  public List<OpenedItem> openAccounts(List<NewAccount> accounts, RequestOptions options) {
+    return Batch.run(transport, new Request(Routes.OPEN_ACCOUNTS, options, ledger), "accounts", accounts, OpenedItem.class);
+  }
+
+  /** Get an account and its balances. Calls <code>GET /v1/ledgers/{ledger}/accounts/{account_id}</code>. */
+  public Account readAccount(String accountId) {
+    return readAccount(accountId, new ReadAccountQuery(), new RequestOptions());
+  }
+
+  /** Get an account and its balances. Calls <code>GET /v1/ledgers/{ledger}/accounts/{account_id}</code>. */
+  public Account readAccount(String accountId, ReadAccountQuery query) {
+    return readAccount(accountId, query, new RequestOptions());
+  }
+
+  /** Get an account and its balances. Calls <code>GET /v1/ledgers/{ledger}/accounts/{account_id}</code>. */
+  public Account readAccount(String accountId, ReadAccountQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_ACCOUNT, options, ledger, accountId).query(query.toJson()), Json.type(Account.class));
+  }
+
+  /** Update, freeze or close an account. Calls <code>PATCH /v1/ledgers/{ledger}/accounts/{account_id}</code>. */
+  public AccountResult changeAccount(String accountId) {
+    return changeAccount(accountId, new AccountChange(), new RequestOptions());
+  }
+
+  /** Update, freeze or close an account. Calls <code>PATCH /v1/ledgers/{ledger}/accounts/{account_id}</code>. */
+  public AccountResult changeAccount(String accountId, AccountChange body) {
+    return changeAccount(accountId, body, new RequestOptions());
+  }
+
+  /** Update, freeze or close an account. Calls <code>PATCH /v1/ledgers/{ledger}/accounts/{account_id}</code>. */
+  public AccountResult changeAccount(String accountId, AccountChange body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.CHANGE_ACCOUNT, options, ledger, accountId).body(body.toJson()), Json.type(AccountResult.class));
+  }
+
+  /** Get a current or historical balance. Calls <code>GET /v1/ledgers/{ledger}/accounts/{account_id}/balance</code>. */
+  public ReadBalanceResult readBalance(String accountId) {
+    return readBalance(accountId, new ReadBalanceQuery(), new RequestOptions());
+  }
+
+  /** Get a current or historical balance. Calls <code>GET /v1/ledgers/{ledger}/accounts/{account_id}/balance</code>. */
+  public ReadBalanceResult readBalance(String accountId, ReadBalanceQuery query) {
+    return readBalance(accountId, query, new RequestOptions());
+  }
+
+  /** Get a current or historical balance. Calls <code>GET /v1/ledgers/{ledger}/accounts/{account_id}/balance</code>. */
+  public ReadBalanceResult readBalance(String accountId, ReadBalanceQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_BALANCE, options, ledger, accountId).query(query.toJson()), Json.type(ReadBalanceResult.class));
+  }
+
+  /** Get an account statement. Calls <code>GET /v1/ledgers/{ledger}/accounts/{account_id}/postings</code>. */
+  public StatementPage listPostings(String accountId) {
+    return listPostings(accountId, new ListPostingsQuery(), new RequestOptions());
+  }
+
+  /** Get an account statement. Calls <code>GET /v1/ledgers/{ledger}/accounts/{account_id}/postings</code>. */
+  public StatementPage listPostings(String accountId, ListPostingsQuery query) {
+    return listPostings(accountId, query, new RequestOptions());
+  }
+
+  /** Get an account statement. Calls <code>GET /v1/ledgers/{ledger}/accounts/{account_id}/postings</code>. */
+  public StatementPage listPostings(String accountId, ListPostingsQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.LIST_POSTINGS, options, ledger, accountId).query(query.toJson()), Json.type(StatementPage.class));
+  }
+
+  /** Like <code>listPostings</code>, but reads all pages as the stream is consumed. */
+  public Stream<StatementLine> streamPostings(String accountId) {
+    return streamPostings(accountId, new ListPostingsQuery(), new RequestOptions());
+  }
+
+  /** Like <code>listPostings</code>, but reads all pages as the stream is consumed. */
+  public Stream<StatementLine> streamPostings(String accountId, ListPostingsQuery query) {
+    return streamPostings(accountId, query, new RequestOptions());
+  }
+
+  /** Like <code>listPostings</code>, but reads all pages as the stream is consumed. */
+  public Stream<StatementLine> streamPostings(String accountId, ListPostingsQuery query, RequestOptions options) {
+    return Pages.items(transport, new Request(Routes.LIST_POSTINGS, options, ledger, accountId).query(query.toJson()), StatementLine.class);
+  }
+
+  /** List an account's open holds. Calls <code>GET /v1/ledgers/{ledger}/accounts/{account_id}/holds</code>. */
+  public HoldPage listHolds(String accountId) {
+    return listHolds(accountId, new ListHoldsQuery(), new RequestOptions());
+  }
+
+  /** List an account's open holds. Calls <code>GET /v1/ledgers/{ledger}/accounts/{account_id}/holds</code>. */
+  public HoldPage listHolds(String accountId, ListHoldsQuery query) {
+    return listHolds(accountId, query, new RequestOptions());
+  }
+
+  /** List an account's open holds. Calls <code>GET /v1/ledgers/{ledger}/accounts/{account_id}/holds</code>. */
+  public HoldPage listHolds(String accountId, ListHoldsQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.LIST_HOLDS, options, ledger, accountId).query(query.toJson()), Json.type(HoldPage.class));
+  }
+
+  /** Like <code>listHolds</code>, but reads all pages as the stream is consumed. */
+  public Stream<HoldPageItem> streamHolds(String accountId) {
+    return streamHolds(accountId, new ListHoldsQuery(), new RequestOptions());
+  }
+
+  /** Like <code>listHolds</code>, but reads all pages as the stream is consumed. */
+  public Stream<HoldPageItem> streamHolds(String accountId, ListHoldsQuery query) {
+    return streamHolds(accountId, query, new RequestOptions());
+  }
+
+  /** Like <code>listHolds</code>, but reads all pages as the stream is consumed. */
+  public Stream<HoldPageItem> streamHolds(String accountId, ListHoldsQuery query, RequestOptions options) {
+    return Pages.items(transport, new Request(Routes.LIST_HOLDS, options, ledger, accountId).query(query.toJson()), HoldPageItem.class);
+  }
+
+  /** List or stream events. Calls <code>GET /v1/ledgers/{ledger}/events</code>. */
+  public EventPage listEvents() {
+    return listEvents(new ListEventsQuery(), new RequestOptions());
+  }
+
+  /** List or stream events. Calls <code>GET /v1/ledgers/{ledger}/events</code>. */
+  public EventPage listEvents(ListEventsQuery query) {
+    return listEvents(query, new RequestOptions());
+  }
+
+  /** List or stream events. Calls <code>GET /v1/ledgers/{ledger}/events</code>. */
+  public EventPage listEvents(ListEventsQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.LIST_EVENTS, options, ledger).query(query.toJson()), Json.type(EventPage.class));
+  }
+
+  /** Get the trial balance. Calls <code>GET /v1/ledgers/{ledger}/trial-balance</code>. */
+  public TrialBalance readTrialBalance() {
+    return readTrialBalance(new ReadTrialBalanceQuery(), new RequestOptions());
+  }
+
+  /** Get the trial balance. Calls <code>GET /v1/ledgers/{ledger}/trial-balance</code>. */
+  public TrialBalance readTrialBalance(ReadTrialBalanceQuery query) {
+    return readTrialBalance(query, new RequestOptions());
+  }
+
+  /** Get the trial balance. Calls <code>GET /v1/ledgers/{ledger}/trial-balance</code>. */
+  public TrialBalance readTrialBalance(ReadTrialBalanceQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_TRIAL_BALANCE, options, ledger).query(query.toJson()), Json.type(TrialBalance.class));
+  }
+
+  /** List the accounts of a trial balance. Calls <code>GET /v1/ledgers/{ledger}/trial-balance/accounts</code>. */
+  public TrialBalanceAccounts listTrialBalanceAccounts() {
+    return listTrialBalanceAccounts(new ListTrialBalanceAccountsQuery(), new RequestOptions());
+  }
+
+  /** List the accounts of a trial balance. Calls <code>GET /v1/ledgers/{ledger}/trial-balance/accounts</code>. */
+  public TrialBalanceAccounts listTrialBalanceAccounts(ListTrialBalanceAccountsQuery query) {
+    return listTrialBalanceAccounts(query, new RequestOptions());
+  }
+
+  /** List the accounts of a trial balance. Calls <code>GET /v1/ledgers/{ledger}/trial-balance/accounts</code>. */
+  public TrialBalanceAccounts listTrialBalanceAccounts(ListTrialBalanceAccountsQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.LIST_TRIAL_BALANCE_ACCOUNTS, options, ledger).query(query.toJson()), Json.type(TrialBalanceAccounts.class));
+  }
+
+  /** Like <code>listTrialBalanceAccounts</code>, but reads all pages as the stream is consumed. */
+  public Stream<TrialBalanceAccountsItem> streamTrialBalanceAccounts() {
+    return streamTrialBalanceAccounts(new ListTrialBalanceAccountsQuery(), new RequestOptions());
+  }
+
+  /** Like <code>listTrialBalanceAccounts</code>, but reads all pages as the stream is consumed. */
+  public Stream<TrialBalanceAccountsItem> streamTrialBalanceAccounts(ListTrialBalanceAccountsQuery query) {
+    return streamTrialBalanceAccounts(query, new RequestOptions());
+  }
+
+  /** Like <code>listTrialBalanceAccounts</code>, but reads all pages as the stream is consumed. */
+  public Stream<TrialBalanceAccountsItem> streamTrialBalanceAccounts(ListTrialBalanceAccountsQuery query, RequestOptions options) {
+    return Pages.items(transport, new Request(Routes.LIST_TRIAL_BALANCE_ACCOUNTS, options, ledger).query(query.toJson()), TrialBalanceAccountsItem.class);
+  }
+
+  /** Get the chart of accounts. Calls <code>GET /v1/ledgers/{ledger}/chart</code>. */
+  public Chart readChart() {
+    return readChart(new ReadChartQuery(), new RequestOptions());
+  }
+
+  /** Get the chart of accounts. Calls <code>GET /v1/ledgers/{ledger}/chart</code>. */
+  public Chart readChart(ReadChartQuery query) {
+    return readChart(query, new RequestOptions());
+  }
+
+  /** Get the chart of accounts. Calls <code>GET /v1/ledgers/{ledger}/chart</code>. */
+  public Chart readChart(ReadChartQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_CHART, options, ledger).query(query.toJson()), Json.type(Chart.class));
+  }
+
+  /** Set the chart of accounts. Calls <code>PUT /v1/ledgers/{ledger}/chart</code>. */
+  public Chart setChart(NewChart body) {
+    return setChart(body, new RequestOptions());
+  }
+
+  /** Set the chart of accounts. Calls <code>PUT /v1/ledgers/{ledger}/chart</code>. */
+  public Chart setChart(NewChart body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.SET_CHART, options, ledger).body(body.toJson()), Json.type(Chart.class));
+  }
+
+  /** Sum a group of accounts. Calls <code>GET /v1/ledgers/{ledger}/balances</code>. */
+  public GroupBalances readBalances() {
+    return readBalances(new ReadBalancesQuery(), new RequestOptions());
+  }
+
+  /** Sum a group of accounts. Calls <code>GET /v1/ledgers/{ledger}/balances</code>. */
+  public GroupBalances readBalances(ReadBalancesQuery query) {
+    return readBalances(query, new RequestOptions());
+  }
+
+  /** Sum a group of accounts. Calls <code>GET /v1/ledgers/{ledger}/balances</code>. */
+  public GroupBalances readBalances(ReadBalancesQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_BALANCES, options, ledger).query(query.toJson()), Json.type(GroupBalances.class));
+  }
+
+  /** Like <code>readBalances</code>, but reads all pages as the stream is consumed. */
+  public Stream<BalanceRow> streamBalances() {
+    return streamBalances(new ReadBalancesQuery(), new RequestOptions());
+  }
+
+  /** Like <code>readBalances</code>, but reads all pages as the stream is consumed. */
+  public Stream<BalanceRow> streamBalances(ReadBalancesQuery query) {
+    return streamBalances(query, new RequestOptions());
+  }
+
+  /** Like <code>readBalances</code>, but reads all pages as the stream is consumed. */
+  public Stream<BalanceRow> streamBalances(ReadBalancesQuery query, RequestOptions options) {
+    return Pages.items(transport, new Request(Routes.READ_BALANCES, options, ledger).query(query.toJson()), BalanceRow.class);
+  }
+
+  /** List the accounts that have not cleared. Calls <code>GET /v1/ledgers/{ledger}/uncleared-accounts</code>. */
+  public UnclearedAccounts listUnclearedAccounts() {
+    return listUnclearedAccounts(new ListUnclearedAccountsQuery(), new RequestOptions());
+  }
+
+  /** List the accounts that have not cleared. Calls <code>GET /v1/ledgers/{ledger}/uncleared-accounts</code>. */
+  public UnclearedAccounts listUnclearedAccounts(ListUnclearedAccountsQuery query) {
+    return listUnclearedAccounts(query, new RequestOptions());
+  }
+
+  /** List the accounts that have not cleared. Calls <code>GET /v1/ledgers/{ledger}/uncleared-accounts</code>. */
+  public UnclearedAccounts listUnclearedAccounts(ListUnclearedAccountsQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.LIST_UNCLEARED_ACCOUNTS, options, ledger).query(query.toJson()), Json.type(UnclearedAccounts.class));
+  }
+
+  /** Like <code>listUnclearedAccounts</code>, but reads all pages as the stream is consumed. */
+  public Stream<UnclearedAccountsItem> streamUnclearedAccounts() {
+    return streamUnclearedAccounts(new ListUnclearedAccountsQuery(), new RequestOptions());
+  }
+
+  /** Like <code>listUnclearedAccounts</code>, but reads all pages as the stream is consumed. */
+  public Stream<UnclearedAccountsItem> streamUnclearedAccounts(ListUnclearedAccountsQuery query) {
+    return streamUnclearedAccounts(query, new RequestOptions());
+  }
+
+  /** Like <code>listUnclearedAccounts</code>, but reads all pages as the stream is consumed. */
+  public Stream<UnclearedAccountsItem> streamUnclearedAccounts(ListUnclearedAccountsQuery query, RequestOptions options) {
+    return Pages.items(transport, new Request(Routes.LIST_UNCLEARED_ACCOUNTS, options, ledger).query(query.toJson()), UnclearedAccountsItem.class);
+  }
+
+  /** Get the balance sheet. Calls <code>GET /v1/ledgers/{ledger}/reports/balance-sheet</code>. */
+  public BalanceSheet readBalanceSheet() {
+    return readBalanceSheet(new ReadBalanceSheetQuery(), new RequestOptions());
+  }
+
+  /** Get the balance sheet. Calls <code>GET /v1/ledgers/{ledger}/reports/balance-sheet</code>. */
+  public BalanceSheet readBalanceSheet(ReadBalanceSheetQuery query) {
+    return readBalanceSheet(query, new RequestOptions());
+  }
+
+  /** Get the balance sheet. Calls <code>GET /v1/ledgers/{ledger}/reports/balance-sheet</code>. */
+  public BalanceSheet readBalanceSheet(ReadBalanceSheetQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_BALANCE_SHEET, options, ledger).query(query.toJson()), Json.type(BalanceSheet.class));
+  }
+
+  /** Get the income statement. Calls <code>GET /v1/ledgers/{ledger}/reports/income-statement</code>. */
+  public IncomeStatement readIncomeStatement() {
+    return readIncomeStatement(new ReadIncomeStatementQuery(), new RequestOptions());
+  }
+
+  /** Get the income statement. Calls <code>GET /v1/ledgers/{ledger}/reports/income-statement</code>. */
+  public IncomeStatement readIncomeStatement(ReadIncomeStatementQuery query) {
+    return readIncomeStatement(query, new RequestOptions());
+  }
+
+  /** Get the income statement. Calls <code>GET /v1/ledgers/{ledger}/reports/income-statement</code>. */
+  public IncomeStatement readIncomeStatement(ReadIncomeStatementQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_INCOME_STATEMENT, options, ledger).query(query.toJson()), Json.type(IncomeStatement.class));
+  }
+
+  /** List closed periods, newest first. Calls <code>GET /v1/ledgers/{ledger}/periods</code>. */
+  public PeriodPage listPeriods() {
+    return listPeriods(new ListPeriodsQuery(), new RequestOptions());
+  }
+
+  /** List closed periods, newest first. Calls <code>GET /v1/ledgers/{ledger}/periods</code>. */
+  public PeriodPage listPeriods(ListPeriodsQuery query) {
+    return listPeriods(query, new RequestOptions());
+  }
+
+  /** List closed periods, newest first. Calls <code>GET /v1/ledgers/{ledger}/periods</code>. */
+  public PeriodPage listPeriods(ListPeriodsQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.LIST_PERIODS, options, ledger).query(query.toJson()), Json.type(PeriodPage.class));
+  }
+
+  /** Like <code>listPeriods</code>, but reads all pages as the stream is consumed. */
+  public Stream<Period> streamPeriods() {
+    return streamPeriods(new ListPeriodsQuery(), new RequestOptions());
+  }
+
+  /** Like <code>listPeriods</code>, but reads all pages as the stream is consumed. */
+  public Stream<Period> streamPeriods(ListPeriodsQuery query) {
+    return streamPeriods(query, new RequestOptions());
+  }
+
+  /** Like <code>listPeriods</code>, but reads all pages as the stream is consumed. */
+  public Stream<Period> streamPeriods(ListPeriodsQuery query, RequestOptions options) {
+    return Pages.items(transport, new Request(Routes.LIST_PERIODS, options, ledger).query(query.toJson()), Period.class);
+  }
+
+  /** Close a period. Calls <code>POST /v1/ledgers/{ledger}/periods</code>. */
+  public Period closePeriod(ClosePeriodRequest body) {
+    return closePeriod(body, new RequestOptions());
+  }
+
+  /** Close a period. Calls <code>POST /v1/ledgers/{ledger}/periods</code>. */
+  public Period closePeriod(ClosePeriodRequest body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.CLOSE_PERIOD, options, ledger).body(body.toJson()), Json.type(Period.class));
+  }
+
+  /** Get a period and its signature. Calls <code>GET /v1/ledgers/{ledger}/periods/{period_id}</code>. */
+  public Period readPeriod(LocalDate periodId) {
+    return readPeriod(periodId, new RequestOptions());
+  }
+
+  /** Get a period and its signature. Calls <code>GET /v1/ledgers/{ledger}/periods/{period_id}</code>. */
+  public Period readPeriod(LocalDate periodId, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_PERIOD, options, ledger, periodId), Json.type(Period.class));
+  }
+
+  /** Get the report of a closed period. Calls <code>GET /v1/ledgers/{ledger}/periods/{period_id}/report</code>. */
+  public PeriodReport readPeriodReport(LocalDate periodId) {
+    return readPeriodReport(periodId, new RequestOptions());
+  }
+
+  /** Get the report of a closed period. Calls <code>GET /v1/ledgers/{ledger}/periods/{period_id}/report</code>. */
+  public PeriodReport readPeriodReport(LocalDate periodId, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_PERIOD_REPORT, options, ledger, periodId), Json.type(PeriodReport.class));
+  }
+
+  /** Get an account's personal data. Calls <code>GET /v1/ledgers/{ledger}/accounts/{account_id}/personal</code>. */
+  public PersonalData readAccountPersonal(String accountId) {
+    return readAccountPersonal(accountId, new RequestOptions());
+  }
+
+  /** Get an account's personal data. Calls <code>GET /v1/ledgers/{ledger}/accounts/{account_id}/personal</code>. */
+  public PersonalData readAccountPersonal(String accountId, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_ACCOUNT_PERSONAL, options, ledger, accountId), Json.type(PersonalData.class));
+  }
+
+  /** Get a transfer's personal data. Calls <code>GET /v1/ledgers/{ledger}/transfers/{transfer_id}/personal</code>. */
+  public PersonalData readTransferPersonal(String transferId) {
+    return readTransferPersonal(transferId, new RequestOptions());
+  }
+
+  /** Get a transfer's personal data. Calls <code>GET /v1/ledgers/{ledger}/transfers/{transfer_id}/personal</code>. */
+  public PersonalData readTransferPersonal(String transferId, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_TRANSFER_PERSONAL, options, ledger, transferId), Json.type(PersonalData.class));
+  }
+
+  /** Get the status of a data subject's key. Calls <code>GET /v1/ledgers/{ledger}/subjects/{subject_id}/key</code>. */
+  public SubjectKey readSubjectKey(String subjectId) {
+    return readSubjectKey(subjectId, new RequestOptions());
+  }
+
+  /** Get the status of a data subject's key. Calls <code>GET /v1/ledgers/{ledger}/subjects/{subject_id}/key</code>. */
+  public SubjectKey readSubjectKey(String subjectId, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_SUBJECT_KEY, options, ledger, subjectId), Json.type(SubjectKey.class));
+  }
+
+  /** Erase a subject's personal data. Calls <code>DELETE /v1/ledgers/{ledger}/subjects/{subject_id}/key</code>. */
+  public SubjectKey eraseSubject(String subjectId) {
+    return eraseSubject(subjectId, new RequestOptions());
+  }
+
+  /** Erase a subject's personal data. Calls <code>DELETE /v1/ledgers/{ledger}/subjects/{subject_id}/key</code>. */
+  public SubjectKey eraseSubject(String subjectId, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.ERASE_SUBJECT, options, ledger, subjectId), Json.type(SubjectKey.class));
+  }
+
+  /** Export a ledger or an account. Calls <code>GET /v1/ledgers/{ledger}/export</code>. */
+  public void export(OutputStream destination, ExportQuery query) {
+    export(destination, query, new RequestOptions());
+  }
+
+  /** Export a ledger or an account. Calls <code>GET /v1/ledgers/{ledger}/export</code>. */
+  public void export(OutputStream destination, ExportQuery query, RequestOptions options) {
+    Call.run(transport, new Request(Routes.EXPORT, options, ledger).sink(destination).query(query.toJson()), Json.type(Void.class));
+  }
+
+  /** List or search transfers. Calls <code>GET /v1/ledgers/{ledger}/transfers</code>. */
+  public TransferPage listTransfers() {
+    return listTransfers(new ListTransfersQuery(), new RequestOptions());
+  }
+
+  /** List or search transfers. Calls <code>GET /v1/ledgers/{ledger}/transfers</code>. */
+  public TransferPage listTransfers(ListTransfersQuery query) {
+    return listTransfers(query, new RequestOptions());
+  }
+
+  /** List or search transfers. Calls <code>GET /v1/ledgers/{ledger}/transfers</code>. */
+  public TransferPage listTransfers(ListTransfersQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.LIST_TRANSFERS, options, ledger).query(query.toJson()), Json.type(TransferPage.class));
+  }
+
+  /** Like <code>listTransfers</code>, but reads all pages as the stream is consumed. */
+  public Stream<Transfer> streamTransfers() {
+    return streamTransfers(new ListTransfersQuery(), new RequestOptions());
+  }
+
+  /** Like <code>listTransfers</code>, but reads all pages as the stream is consumed. */
+  public Stream<Transfer> streamTransfers(ListTransfersQuery query) {
+    return streamTransfers(query, new RequestOptions());
+  }
+
+  /** Like <code>listTransfers</code>, but reads all pages as the stream is consumed. */
+  public Stream<Transfer> streamTransfers(ListTransfersQuery query, RequestOptions options) {
+    return Pages.items(transport, new Request(Routes.LIST_TRANSFERS, options, ledger).query(query.toJson()), Transfer.class);
+  }
+
+  /** Create a transfer, hold or scheduled transfer. Calls <code>POST /v1/ledgers/{ledger}/transfers</code>. */
+  public Transfer postTransfer(NewTransfer body) {
+    return postTransfer(body, new RequestOptions());
+  }
+
+  /** Create a transfer, hold or scheduled transfer. Calls <code>POST /v1/ledgers/{ledger}/transfers</code>. */
+  public Transfer postTransfer(NewTransfer body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.POST_TRANSFER, options, ledger).body(body.toJson()), Json.type(Transfer.class));
+  }
+
+  /**
+   * Create independent transfers in a batch. Calls <code>POST /v1/ledgers/{ledger}/transfers/batch</code>. Returns a result for
+   * each item. An <code>in_doubt</code> item may have taken effect: send it again with its id.
+   */
+  public List<PostedItem> postTransfers(List<NewTransfer> transfers) {
+    return postTransfers(transfers, new RequestOptions());
+  }
+
+  /**
+   * Create independent transfers in a batch. Calls <code>POST /v1/ledgers/{ledger}/transfers/batch</code>. Returns a result for
+   * each item. An <code>in_doubt</code> item may have taken effect: send it again with its id.
+   */
+  public List<PostedItem> postTransfers(List<NewTransfer> transfers, RequestOptions options) {
+    return Batch.run(transport, new Request(Routes.POST_TRANSFERS, options, ledger), "transfers", transfers, PostedItem.class);
+  }
+
+  /** Get a transfer. Calls <code>GET /v1/ledgers/{ledger}/transfers/{transfer_id}</code>. */
+  public Transfer readTransfer(String transferId) {
+    return readTransfer(transferId, new ReadTransferQuery(), new RequestOptions());
+  }
+
+  /** Get a transfer. Calls <code>GET /v1/ledgers/{ledger}/transfers/{transfer_id}</code>. */
+  public Transfer readTransfer(String transferId, ReadTransferQuery query) {
+    return readTransfer(transferId, query, new RequestOptions());
+  }
+
+  /** Get a transfer. Calls <code>GET /v1/ledgers/{ledger}/transfers/{transfer_id}</code>. */
+  public Transfer readTransfer(String transferId, ReadTransferQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_TRANSFER, options, ledger, transferId).query(query.toJson()), Json.type(Transfer.class));
+  }
+
+  /** Cancel a transfer whose outcome is unknown. Calls <code>POST /v1/ledgers/{ledger}/transfers/{transfer_id}/cancel</code>. */
+  public Transfer cancelTransfer(String transferId) {
+    return cancelTransfer(transferId, new RequestOptions());
+  }
+
+  /** Cancel a transfer whose outcome is unknown. Calls <code>POST /v1/ledgers/{ledger}/transfers/{transfer_id}/cancel</code>. */
+  public Transfer cancelTransfer(String transferId, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.CANCEL_TRANSFER, options, ledger, transferId).body(Map.of()), Json.type(Transfer.class));
+  }
+
+  /** Capture a hold. Calls <code>POST /v1/ledgers/{ledger}/transfers/{transfer_id}/capture</code>. */
+  public Transfer captureHold(String transferId) {
+    return captureHold(transferId, new HoldCapture(), new RequestOptions());
+  }
+
+  /** Capture a hold. Calls <code>POST /v1/ledgers/{ledger}/transfers/{transfer_id}/capture</code>. */
+  public Transfer captureHold(String transferId, HoldCapture body) {
+    return captureHold(transferId, body, new RequestOptions());
+  }
+
+  /** Capture a hold. Calls <code>POST /v1/ledgers/{ledger}/transfers/{transfer_id}/capture</code>. */
+  public Transfer captureHold(String transferId, HoldCapture body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.CAPTURE_HOLD, options, ledger, transferId).body(body.toJson()), Json.type(Transfer.class));
+  }
+
+  /** Void a hold or scheduled transfer. Calls <code>POST /v1/ledgers/{ledger}/transfers/{transfer_id}/void</code>. */
+  public Transfer voidHold(String transferId) {
+    return voidHold(transferId, new VoidRequest(), new RequestOptions());
+  }
+
+  /** Void a hold or scheduled transfer. Calls <code>POST /v1/ledgers/{ledger}/transfers/{transfer_id}/void</code>. */
+  public Transfer voidHold(String transferId, VoidRequest body) {
+    return voidHold(transferId, body, new RequestOptions());
+  }
+
+  /** Void a hold or scheduled transfer. Calls <code>POST /v1/ledgers/{ledger}/transfers/{transfer_id}/void</code>. */
+  public Transfer voidHold(String transferId, VoidRequest body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.VOID_HOLD, options, ledger, transferId).body(body.toJson()), Json.type(Transfer.class));
+  }
+
+  /** Change the amount or timeout of a hold. Calls <code>POST /v1/ledgers/{ledger}/transfers/{transfer_id}/adjust</code>. */
+  public Transfer adjustHold(String transferId) {
+    return adjustHold(transferId, new HoldAdjustment(), new RequestOptions());
+  }
+
+  /** Change the amount or timeout of a hold. Calls <code>POST /v1/ledgers/{ledger}/transfers/{transfer_id}/adjust</code>. */
+  public Transfer adjustHold(String transferId, HoldAdjustment body) {
+    return adjustHold(transferId, body, new RequestOptions());
+  }
+
+  /** Change the amount or timeout of a hold. Calls <code>POST /v1/ledgers/{ledger}/transfers/{transfer_id}/adjust</code>. */
+  public Transfer adjustHold(String transferId, HoldAdjustment body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.ADJUST_HOLD, options, ledger, transferId).body(body.toJson()), Json.type(Transfer.class));
+  }
+
+  /**
+   * Capture or void many holds. Calls <code>POST /v1/ledgers/{ledger}/holds/batch</code>. Returns a result for each item. An
+   * <code>in_doubt</code> item may have taken effect: send it again with its id.
+   */
+  public List<PostedItem> resolveHolds(List<HoldItem> holds) {
+    return resolveHolds(holds, new RequestOptions());
+  }
+
+  /**
+   * Capture or void many holds. Calls <code>POST /v1/ledgers/{ledger}/holds/batch</code>. Returns a result for each item. An
+   * <code>in_doubt</code> item may have taken effect: send it again with its id.
+   */
+  public List<PostedItem> resolveHolds(List<HoldItem> holds, RequestOptions options) {
+    return Batch.run(transport, new Request(Routes.RESOLVE_HOLDS, options, ledger), "holds", holds, PostedItem.class);
+  }
+
+  /** Refund a transfer. Calls <code>POST /v1/ledgers/{ledger}/transfers/{transfer_id}/refund</code>. */
+  public Transfer refundTransfer(String transferId) {
+    return refundTransfer(transferId, new Refund(), new RequestOptions());
+  }
+
+  /** Refund a transfer. Calls <code>POST /v1/ledgers/{ledger}/transfers/{transfer_id}/refund</code>. */
+  public Transfer refundTransfer(String transferId, Refund body) {
+    return refundTransfer(transferId, body, new RequestOptions());
+  }
+
+  /** Refund a transfer. Calls <code>POST /v1/ledgers/{ledger}/transfers/{transfer_id}/refund</code>. */
+  public Transfer refundTransfer(String transferId, Refund body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.REFUND_TRANSFER, options, ledger, transferId).body(body.toJson()), Json.type(Transfer.class));
+  }
+
+  /** List or search transactions. Calls <code>GET /v1/ledgers/{ledger}/transactions</code>. */
+  public TransactionPage listTransactions() {
+    return listTransactions(new ListTransactionsQuery(), new RequestOptions());
+  }
+
+  /** List or search transactions. Calls <code>GET /v1/ledgers/{ledger}/transactions</code>. */
+  public TransactionPage listTransactions(ListTransactionsQuery query) {
+    return listTransactions(query, new RequestOptions());
+  }
+
+  /** List or search transactions. Calls <code>GET /v1/ledgers/{ledger}/transactions</code>. */
+  public TransactionPage listTransactions(ListTransactionsQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.LIST_TRANSACTIONS, options, ledger).query(query.toJson()), Json.type(TransactionPage.class));
+  }
+
+  /** Like <code>listTransactions</code>, but reads all pages as the stream is consumed. */
+  public Stream<Transaction> streamTransactions() {
+    return streamTransactions(new ListTransactionsQuery(), new RequestOptions());
+  }
+
+  /** Like <code>listTransactions</code>, but reads all pages as the stream is consumed. */
+  public Stream<Transaction> streamTransactions(ListTransactionsQuery query) {
+    return streamTransactions(query, new RequestOptions());
+  }
+
+  /** Like <code>listTransactions</code>, but reads all pages as the stream is consumed. */
+  public Stream<Transaction> streamTransactions(ListTransactionsQuery query, RequestOptions options) {
+    return Pages.items(transport, new Request(Routes.LIST_TRANSACTIONS, options, ledger).query(query.toJson()), Transaction.class);
+  }
+
+  /** Create an atomic transaction. Calls <code>POST /v1/ledgers/{ledger}/transactions</code>. */
+  public Transaction postTransaction(NewTransaction body) {
+    return postTransaction(body, new RequestOptions());
+  }
+
+  /** Create an atomic transaction. Calls <code>POST /v1/ledgers/{ledger}/transactions</code>. */
+  public Transaction postTransaction(NewTransaction body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.POST_TRANSACTION, options, ledger).body(body.toJson()), Json.type(Transaction.class));
+  }
+
+  /** Get a transaction. Calls <code>GET /v1/ledgers/{ledger}/transactions/{transaction_id}</code>. */
+  public Transaction readTransaction(String transactionId) {
+    return readTransaction(transactionId, new ReadTransactionQuery(), new RequestOptions());
+  }
+
+  /** Get a transaction. Calls <code>GET /v1/ledgers/{ledger}/transactions/{transaction_id}</code>. */
+  public Transaction readTransaction(String transactionId, ReadTransactionQuery query) {
+    return readTransaction(transactionId, query, new RequestOptions());
+  }
+
+  /** Get a transaction. Calls <code>GET /v1/ledgers/{ledger}/transactions/{transaction_id}</code>. */
+  public Transaction readTransaction(String transactionId, ReadTransactionQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_TRANSACTION, options, ledger, transactionId).query(query.toJson()), Json.type(Transaction.class));
+  }
+
+  /**
+   * Cancel a transaction whose outcome is unknown. Calls <code>POST
+   * /v1/ledgers/{ledger}/transactions/{transaction_id}/cancel</code>.
+   */
+  public Transaction cancelTransaction(String transactionId) {
+    return cancelTransaction(transactionId, new RequestOptions());
+  }
+
+  /**
+   * Cancel a transaction whose outcome is unknown. Calls <code>POST
+   * /v1/ledgers/{ledger}/transactions/{transaction_id}/cancel</code>.
+   */
+  public Transaction cancelTransaction(String transactionId, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.CANCEL_TRANSACTION, options, ledger, transactionId).body(Map.of()), Json.type(Transaction.class));
+  }
+
+  /** Capture a transaction. Calls <code>POST /v1/ledgers/{ledger}/transactions/{transaction_id}/capture</code>. */
+  public Transaction captureTransaction(String transactionId) {
+    return captureTransaction(transactionId, new TransactionCapture(), new RequestOptions());
+  }
+
+  /** Capture a transaction. Calls <code>POST /v1/ledgers/{ledger}/transactions/{transaction_id}/capture</code>. */
+  public Transaction captureTransaction(String transactionId, TransactionCapture body) {
+    return captureTransaction(transactionId, body, new RequestOptions());
+  }
+
+  /** Capture a transaction. Calls <code>POST /v1/ledgers/{ledger}/transactions/{transaction_id}/capture</code>. */
+  public Transaction captureTransaction(String transactionId, TransactionCapture body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.CAPTURE_TRANSACTION, options, ledger, transactionId).body(body.toJson()), Json.type(Transaction.class));
+  }
+
+  /** Void a transaction. Calls <code>POST /v1/ledgers/{ledger}/transactions/{transaction_id}/void</code>. */
+  public Transaction voidTransaction(String transactionId) {
+    return voidTransaction(transactionId, new VoidRequest(), new RequestOptions());
+  }
+
+  /** Void a transaction. Calls <code>POST /v1/ledgers/{ledger}/transactions/{transaction_id}/void</code>. */
+  public Transaction voidTransaction(String transactionId, VoidRequest body) {
+    return voidTransaction(transactionId, body, new RequestOptions());
+  }
+
+  /** Void a transaction. Calls <code>POST /v1/ledgers/{ledger}/transactions/{transaction_id}/void</code>. */
+  public Transaction voidTransaction(String transactionId, VoidRequest body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.VOID_TRANSACTION, options, ledger, transactionId).body(body.toJson()), Json.type(Transaction.class));
+  }
+
+  /**
+   * Change the amount or timeout of a held transaction. Calls <code>POST
+   * /v1/ledgers/{ledger}/transactions/{transaction_id}/adjust</code>.
+   */
+  public Transaction adjustTransaction(String transactionId) {
+    return adjustTransaction(transactionId, new HoldAdjustment(), new RequestOptions());
+  }
+
+  /**
+   * Change the amount or timeout of a held transaction. Calls <code>POST
+   * /v1/ledgers/{ledger}/transactions/{transaction_id}/adjust</code>.
+   */
+  public Transaction adjustTransaction(String transactionId, HoldAdjustment body) {
+    return adjustTransaction(transactionId, body, new RequestOptions());
+  }
+
+  /**
+   * Change the amount or timeout of a held transaction. Calls <code>POST
+   * /v1/ledgers/{ledger}/transactions/{transaction_id}/adjust</code>.
+   */
+  public Transaction adjustTransaction(String transactionId, HoldAdjustment body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.ADJUST_TRANSACTION, options, ledger, transactionId).body(body.toJson()), Json.type(Transaction.class));
+  }
+
+  /** Refund a transaction. Calls <code>POST /v1/ledgers/{ledger}/transactions/{transaction_id}/refund</code>. */
+  public Transaction refundTransaction(String transactionId) {
+    return refundTransaction(transactionId, new TransactionRefund(), new RequestOptions());
+  }
+
+  /** Refund a transaction. Calls <code>POST /v1/ledgers/{ledger}/transactions/{transaction_id}/refund</code>. */
+  public Transaction refundTransaction(String transactionId, TransactionRefund body) {
+    return refundTransaction(transactionId, body, new RequestOptions());
+  }
+
+  /** Refund a transaction. Calls <code>POST /v1/ledgers/{ledger}/transactions/{transaction_id}/refund</code>. */
+  public Transaction refundTransaction(String transactionId, TransactionRefund body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.REFUND_TRANSACTION, options, ledger, transactionId).body(body.toJson()), Json.type(Transaction.class));
+  }
+
+  /** Dry-run a batch of transfers. Calls <code>POST /v1/ledgers/{ledger}/trials/batch</code>. */
+  public TryTransfersResult tryTransfers(TryTransfersRequest body) {
+    return tryTransfers(body, new RequestOptions());
+  }
+
+  /** Dry-run a batch of transfers. Calls <code>POST /v1/ledgers/{ledger}/trials/batch</code>. */
+  public TryTransfersResult tryTransfers(TryTransfersRequest body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.TRY_TRANSFERS, options, ledger).body(body.toJson()), Json.type(TryTransfersResult.class));
+  }
+
+  /** List import reports, newest first. Calls <code>GET /v1/ledgers/{ledger}/imports</code>. */
+  public RecordPage listImports() {
+    return listImports(new ListImportsQuery(), new RequestOptions());
+  }
+
+  /** List import reports, newest first. Calls <code>GET /v1/ledgers/{ledger}/imports</code>. */
+  public RecordPage listImports(ListImportsQuery query) {
+    return listImports(query, new RequestOptions());
+  }
+
+  /** List import reports, newest first. Calls <code>GET /v1/ledgers/{ledger}/imports</code>. */
+  public RecordPage listImports(ListImportsQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.LIST_IMPORTS, options, ledger).query(query.toJson()), Json.type(RecordPage.class));
+  }
+
+  /** Like <code>listImports</code>, but reads all pages as the stream is consumed. */
+  public Stream<RecordPageItem> streamImports() {
+    return streamImports(new ListImportsQuery(), new RequestOptions());
+  }
+
+  /** Like <code>listImports</code>, but reads all pages as the stream is consumed. */
+  public Stream<RecordPageItem> streamImports(ListImportsQuery query) {
+    return streamImports(query, new RequestOptions());
+  }
+
+  /** Like <code>listImports</code>, but reads all pages as the stream is consumed. */
+  public Stream<RecordPageItem> streamImports(ListImportsQuery query, RequestOptions options) {
+    return Pages.items(transport, new Request(Routes.LIST_IMPORTS, options, ledger).query(query.toJson()), RecordPageItem.class);
+  }
+
+  /** Store an import report. Calls <code>POST /v1/ledgers/{ledger}/imports</code>. */
+  public StoredRecord recordImport(ImportRecord body) {
+    return recordImport(body, new RequestOptions());
+  }
+
+  /** Store an import report. Calls <code>POST /v1/ledgers/{ledger}/imports</code>. */
+  public StoredRecord recordImport(ImportRecord body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.RECORD_IMPORT, options, ledger).body(body.toJson()), Json.type(StoredRecord.class));
+  }
+
+  /** Preview a file import. Calls <code>POST /v1/ledgers/{ledger}/imports/preview</code>. */
+  public ImportPreview previewImport(byte[] file) {
+    return previewImport(file, new PreviewImportQuery(), new RequestOptions());
+  }
+
+  /** Preview a file import. Calls <code>POST /v1/ledgers/{ledger}/imports/preview</code>. */
+  public ImportPreview previewImport(byte[] file, PreviewImportQuery query) {
+    return previewImport(file, query, new RequestOptions());
+  }
+
+  /** Preview a file import. Calls <code>POST /v1/ledgers/{ledger}/imports/preview</code>. */
+  public ImportPreview previewImport(byte[] file, PreviewImportQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.PREVIEW_IMPORT, options, ledger).upload(file).query(query.toJson()), Json.type(ImportPreview.class));
+  }
+
+  /** List the import marks of a source. Calls <code>GET /v1/ledgers/{ledger}/import-marks/{import_mark_id}</code>. */
+  public RecordPage listImportMarks(String importMarkId) {
+    return listImportMarks(importMarkId, new ListImportMarksQuery(), new RequestOptions());
+  }
+
+  /** List the import marks of a source. Calls <code>GET /v1/ledgers/{ledger}/import-marks/{import_mark_id}</code>. */
+  public RecordPage listImportMarks(String importMarkId, ListImportMarksQuery query) {
+    return listImportMarks(importMarkId, query, new RequestOptions());
+  }
+
+  /** List the import marks of a source. Calls <code>GET /v1/ledgers/{ledger}/import-marks/{import_mark_id}</code>. */
+  public RecordPage listImportMarks(String importMarkId, ListImportMarksQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.LIST_IMPORT_MARKS, options, ledger, importMarkId).query(query.toJson()), Json.type(RecordPage.class));
+  }
+
+  /** Like <code>listImportMarks</code>, but reads all pages as the stream is consumed. */
+  public Stream<RecordPageItem> streamImportMarks(String importMarkId) {
+    return streamImportMarks(importMarkId, new ListImportMarksQuery(), new RequestOptions());
+  }
+
+  /** Like <code>listImportMarks</code>, but reads all pages as the stream is consumed. */
+  public Stream<RecordPageItem> streamImportMarks(String importMarkId, ListImportMarksQuery query) {
+    return streamImportMarks(importMarkId, query, new RequestOptions());
+  }
+
+  /** Like <code>listImportMarks</code>, but reads all pages as the stream is consumed. */
+  public Stream<RecordPageItem> streamImportMarks(String importMarkId, ListImportMarksQuery query, RequestOptions options) {
+    return Pages.items(transport, new Request(Routes.LIST_IMPORT_MARKS, options, ledger, importMarkId).query(query.toJson()), RecordPageItem.class);
+  }
+
+  /** Store import marks for a source. Calls <code>POST /v1/ledgers/{ledger}/import-marks/{import_mark_id}</code>. */
+  public StoredRecord recordImportMarks(String importMarkId, MarksRecordParams body) {
+    return recordImportMarks(importMarkId, body, new RequestOptions());
+  }
+
+  /** Store import marks for a source. Calls <code>POST /v1/ledgers/{ledger}/import-marks/{import_mark_id}</code>. */
+  public StoredRecord recordImportMarks(String importMarkId, MarksRecordParams body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.RECORD_IMPORT_MARKS, options, ledger, importMarkId).body(body.toJson()), Json.type(StoredRecord.class));
+  }
+
+  /** List a ledger's audit reports. Calls <code>GET /v1/ledgers/{ledger}/audit/reports</code>. */
+  public ListLedgerAuditReportsResult listLedgerAuditReports() {
+    return listLedgerAuditReports(new RequestOptions());
+  }
+
+  /** List a ledger's audit reports. Calls <code>GET /v1/ledgers/{ledger}/audit/reports</code>. */
+  public ListLedgerAuditReportsResult listLedgerAuditReports(RequestOptions options) {
+    return Call.run(transport, new Request(Routes.LIST_LEDGER_AUDIT_REPORTS, options, ledger), Json.type(ListLedgerAuditReportsResult.class));
+  }
+
+  /** Start an audit of one ledger. Calls <code>POST /v1/ledgers/{ledger}/audit/reports</code>. */
+  public Job runLedgerAudit() {
+    return runLedgerAudit(new RequestOptions());
+  }
+
+  /** Start an audit of one ledger. Calls <code>POST /v1/ledgers/{ledger}/audit/reports</code>. */
+  public Job runLedgerAudit(RequestOptions options) {
+    return Call.run(transport, new Request(Routes.RUN_LEDGER_AUDIT, options, ledger).body(Map.of()), Json.type(Job.class));
+  }
+
+  /** Get a ledger's audit report or job. Calls <code>GET /v1/ledgers/{ledger}/audit/reports/{report_id}</code>. */
+  public AuditReport readLedgerAuditReport(String reportId) {
+    return readLedgerAuditReport(reportId, new RequestOptions());
+  }
+
+  /** Get a ledger's audit report or job. Calls <code>GET /v1/ledgers/{ledger}/audit/reports/{report_id}</code>. */
+  public AuditReport readLedgerAuditReport(String reportId, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_LEDGER_AUDIT_REPORT, options, ledger, reportId), Json.type(AuditReport.class));
+  }
+
+  /** List webhooks. Calls <code>GET /v1/ledgers/{ledger}/webhooks</code>. */
+  public WebhookPage listWebhooks() {
+    return listWebhooks(new ListWebhooksQuery(), new RequestOptions());
+  }
+
+  /** List webhooks. Calls <code>GET /v1/ledgers/{ledger}/webhooks</code>. */
+  public WebhookPage listWebhooks(ListWebhooksQuery query) {
+    return listWebhooks(query, new RequestOptions());
+  }
+
+  /** List webhooks. Calls <code>GET /v1/ledgers/{ledger}/webhooks</code>. */
+  public WebhookPage listWebhooks(ListWebhooksQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.LIST_WEBHOOKS, options, ledger).query(query.toJson()), Json.type(WebhookPage.class));
+  }
+
+  /** Like <code>listWebhooks</code>, but reads all pages as the stream is consumed. */
+  public Stream<Webhook> streamWebhooks() {
+    return streamWebhooks(new ListWebhooksQuery(), new RequestOptions());
+  }
+
+  /** Like <code>listWebhooks</code>, but reads all pages as the stream is consumed. */
+  public Stream<Webhook> streamWebhooks(ListWebhooksQuery query) {
+    return streamWebhooks(query, new RequestOptions());
+  }
+
+  /** Like <code>listWebhooks</code>, but reads all pages as the stream is consumed. */
+  public Stream<Webhook> streamWebhooks(ListWebhooksQuery query, RequestOptions options) {
+    return Pages.items(transport, new Request(Routes.LIST_WEBHOOKS, options, ledger).query(query.toJson()), Webhook.class);
+  }
+
+  /** Create a webhook. Calls <code>POST /v1/ledgers/{ledger}/webhooks</code>. */
+  public Webhook createWebhook(NewWebhook body) {
+    return createWebhook(body, new RequestOptions());
+  }
+
+  /** Create a webhook. Calls <code>POST /v1/ledgers/{ledger}/webhooks</code>. */
+  public Webhook createWebhook(NewWebhook body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.CREATE_WEBHOOK, options, ledger).body(body.toJson()), Json.type(Webhook.class));
+  }
+
+  /** Get a webhook and its delivery status. Calls <code>GET /v1/ledgers/{ledger}/webhooks/{webhook_id}</code>. */
+  public Webhook readWebhook(String webhookId) {
+    return readWebhook(webhookId, new RequestOptions());
+  }
+
+  /** Get a webhook and its delivery status. Calls <code>GET /v1/ledgers/{ledger}/webhooks/{webhook_id}</code>. */
+  public Webhook readWebhook(String webhookId, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_WEBHOOK, options, ledger, webhookId), Json.type(Webhook.class));
+  }
+
+  /** Update, pause or resume a webhook. Calls <code>PATCH /v1/ledgers/{ledger}/webhooks/{webhook_id}</code>. */
+  public Webhook changeWebhook(String webhookId) {
+    return changeWebhook(webhookId, new WebhookChange(), new RequestOptions());
+  }
+
+  /** Update, pause or resume a webhook. Calls <code>PATCH /v1/ledgers/{ledger}/webhooks/{webhook_id}</code>. */
+  public Webhook changeWebhook(String webhookId, WebhookChange body) {
+    return changeWebhook(webhookId, body, new RequestOptions());
+  }
+
+  /** Update, pause or resume a webhook. Calls <code>PATCH /v1/ledgers/{ledger}/webhooks/{webhook_id}</code>. */
+  public Webhook changeWebhook(String webhookId, WebhookChange body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.CHANGE_WEBHOOK, options, ledger, webhookId).body(body.toJson()), Json.type(Webhook.class));
+  }
+
+  /** Delete a webhook. Calls <code>DELETE /v1/ledgers/{ledger}/webhooks/{webhook_id}</code>. */
+  public Webhook deleteWebhook(String webhookId) {
+    return deleteWebhook(webhookId, new RequestOptions());
+  }
+
+  /** Delete a webhook. Calls <code>DELETE /v1/ledgers/{ledger}/webhooks/{webhook_id}</code>. */
+  public Webhook deleteWebhook(String webhookId, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.DELETE_WEBHOOK, options, ledger, webhookId), Json.type(Webhook.class));
+  }
+
+  /** Rotate a webhook's secret. Calls <code>POST /v1/ledgers/{ledger}/webhooks/{webhook_id}/rotate</code>. */
+  public Webhook rotateWebhookSecret(String webhookId) {
+    return rotateWebhookSecret(webhookId, new RotateWebhookSecretRequest(), new RequestOptions());
+  }
+
+  /** Rotate a webhook's secret. Calls <code>POST /v1/ledgers/{ledger}/webhooks/{webhook_id}/rotate</code>. */
+  public Webhook rotateWebhookSecret(String webhookId, RotateWebhookSecretRequest body) {
+    return rotateWebhookSecret(webhookId, body, new RequestOptions());
+  }
+
+  /** Rotate a webhook's secret. Calls <code>POST /v1/ledgers/{ledger}/webhooks/{webhook_id}/rotate</code>. */
+  public Webhook rotateWebhookSecret(String webhookId, RotateWebhookSecretRequest body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.ROTATE_WEBHOOK_SECRET, options, ledger, webhookId).body(body.toJson()), Json.type(Webhook.class));
+  }
+
+  /** Replay webhook events. Calls <code>POST /v1/ledgers/{ledger}/webhooks/{webhook_id}/replay</code>. */
+  public Webhook replayWebhook(String webhookId) {
+    return replayWebhook(webhookId, new ReplayWebhookRequest(), new RequestOptions());
+  }
+
+  /** Replay webhook events. Calls <code>POST /v1/ledgers/{ledger}/webhooks/{webhook_id}/replay</code>. */
+  public Webhook replayWebhook(String webhookId, ReplayWebhookRequest body) {
+    return replayWebhook(webhookId, body, new RequestOptions());
+  }
+
+  /** Replay webhook events. Calls <code>POST /v1/ledgers/{ledger}/webhooks/{webhook_id}/replay</code>. */
+  public Webhook replayWebhook(String webhookId, ReplayWebhookRequest body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.REPLAY_WEBHOOK, options, ledger, webhookId).body(body.toJson()), Json.type(Webhook.class));
+  }
+
+  /** List a webhook's dead letters. Calls <code>GET /v1/ledgers/{ledger}/webhooks/{webhook_id}/dead-letters</code>. */
+  public DeadLetterPage listDeadLetters(String webhookId) {
+    return listDeadLetters(webhookId, new ListDeadLettersQuery(), new RequestOptions());
+  }
+
+  /** List a webhook's dead letters. Calls <code>GET /v1/ledgers/{ledger}/webhooks/{webhook_id}/dead-letters</code>. */
+  public DeadLetterPage listDeadLetters(String webhookId, ListDeadLettersQuery query) {
+    return listDeadLetters(webhookId, query, new RequestOptions());
+  }
+
+  /** List a webhook's dead letters. Calls <code>GET /v1/ledgers/{ledger}/webhooks/{webhook_id}/dead-letters</code>. */
+  public DeadLetterPage listDeadLetters(String webhookId, ListDeadLettersQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.LIST_DEAD_LETTERS, options, ledger, webhookId).query(query.toJson()), Json.type(DeadLetterPage.class));
+  }
+
+  /** Like <code>listDeadLetters</code>, but reads all pages as the stream is consumed. */
+  public Stream<DeadLetter> streamDeadLetters(String webhookId) {
+    return streamDeadLetters(webhookId, new ListDeadLettersQuery(), new RequestOptions());
+  }
+
+  /** Like <code>listDeadLetters</code>, but reads all pages as the stream is consumed. */
+  public Stream<DeadLetter> streamDeadLetters(String webhookId, ListDeadLettersQuery query) {
+    return streamDeadLetters(webhookId, query, new RequestOptions());
+  }
+
+  /** Like <code>listDeadLetters</code>, but reads all pages as the stream is consumed. */
+  public Stream<DeadLetter> streamDeadLetters(String webhookId, ListDeadLettersQuery query, RequestOptions options) {
+    return Pages.items(transport, new Request(Routes.LIST_DEAD_LETTERS, options, ledger, webhookId).query(query.toJson()), DeadLetter.class);
+  }
+
+  /** Get the approval rules. Calls <code>GET /v1/ledgers/{ledger}/approval-rules</code>. */
+  public ApprovalRules readApprovalRules() {
+    return readApprovalRules(new RequestOptions());
+  }
+
+  /** Get the approval rules. Calls <code>GET /v1/ledgers/{ledger}/approval-rules</code>. */
+  public ApprovalRules readApprovalRules(RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_APPROVAL_RULES, options, ledger), Json.type(ApprovalRules.class));
+  }
+
+  /** Set the approval rules. Calls <code>PUT /v1/ledgers/{ledger}/approval-rules</code>. */
+  public ApprovalRules setApprovalRules() {
+    return setApprovalRules(new ApprovalRulesRequest(), new RequestOptions());
+  }
+
+  /** Set the approval rules. Calls <code>PUT /v1/ledgers/{ledger}/approval-rules</code>. */
+  public ApprovalRules setApprovalRules(ApprovalRulesRequest body) {
+    return setApprovalRules(body, new RequestOptions());
+  }
+
+  /** Set the approval rules. Calls <code>PUT /v1/ledgers/{ledger}/approval-rules</code>. */
+  public ApprovalRules setApprovalRules(ApprovalRulesRequest body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.SET_APPROVAL_RULES, options, ledger).body(body.toJson()), Json.type(ApprovalRules.class));
+  }
+
+  /** List approvals, newest first. Calls <code>GET /v1/ledgers/{ledger}/approvals</code>. */
+  public ApprovalPage listApprovals() {
+    return listApprovals(new ListApprovalsQuery(), new RequestOptions());
+  }
+
+  /** List approvals, newest first. Calls <code>GET /v1/ledgers/{ledger}/approvals</code>. */
+  public ApprovalPage listApprovals(ListApprovalsQuery query) {
+    return listApprovals(query, new RequestOptions());
+  }
+
+  /** List approvals, newest first. Calls <code>GET /v1/ledgers/{ledger}/approvals</code>. */
+  public ApprovalPage listApprovals(ListApprovalsQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.LIST_APPROVALS, options, ledger).query(query.toJson()), Json.type(ApprovalPage.class));
+  }
+
+  /** Like <code>listApprovals</code>, but reads all pages as the stream is consumed. */
+  public Stream<Approval> streamApprovals() {
+    return streamApprovals(new ListApprovalsQuery(), new RequestOptions());
+  }
+
+  /** Like <code>listApprovals</code>, but reads all pages as the stream is consumed. */
+  public Stream<Approval> streamApprovals(ListApprovalsQuery query) {
+    return streamApprovals(query, new RequestOptions());
+  }
+
+  /** Like <code>listApprovals</code>, but reads all pages as the stream is consumed. */
+  public Stream<Approval> streamApprovals(ListApprovalsQuery query, RequestOptions options) {
+    return Pages.items(transport, new Request(Routes.LIST_APPROVALS, options, ledger).query(query.toJson()), Approval.class);
+  }
+
+  /** Get an approval and its request. Calls <code>GET /v1/ledgers/{ledger}/approvals/{approval_id}</code>. */
+  public Approval readApproval(String approvalId) {
+    return readApproval(approvalId, new RequestOptions());
+  }
+
+  /** Get an approval and its request. Calls <code>GET /v1/ledgers/{ledger}/approvals/{approval_id}</code>. */
+  public Approval readApproval(String approvalId, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_APPROVAL, options, ledger, approvalId), Json.type(Approval.class));
+  }
+
+  /** Approve a request. Calls <code>POST /v1/ledgers/{ledger}/approvals/{approval_id}/approve</code>. */
+  public Approval approve(String approvalId, ApproveRequest body) {
+    return approve(approvalId, body, new RequestOptions());
+  }
+
+  /** Approve a request. Calls <code>POST /v1/ledgers/{ledger}/approvals/{approval_id}/approve</code>. */
+  public Approval approve(String approvalId, ApproveRequest body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.APPROVE, options, ledger, approvalId).body(body.toJson()), Json.type(Approval.class));
+  }
+
+  /** Decline a request that awaits approval. Calls <code>POST /v1/ledgers/{ledger}/approvals/{approval_id}/decline</code>. */
+  public Approval decline(String approvalId) {
+    return decline(approvalId, new DeclineRequest(), new RequestOptions());
+  }
+
+  /** Decline a request that awaits approval. Calls <code>POST /v1/ledgers/{ledger}/approvals/{approval_id}/decline</code>. */
+  public Approval decline(String approvalId, DeclineRequest body) {
+    return decline(approvalId, body, new RequestOptions());
+  }
+
+  /** Decline a request that awaits approval. Calls <code>POST /v1/ledgers/{ledger}/approvals/{approval_id}/decline</code>. */
+  public Approval decline(String approvalId, DeclineRequest body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.DECLINE, options, ledger, approvalId).body(body.toJson()), Json.type(Approval.class));
+  }
+
+  /** Empty a sandbox. Calls <code>POST /v1/ledgers/{ledger}/empty</code>. */
+  public LedgerInfo emptySandbox() {
+    return emptySandbox(new EmptySandboxRequest(), new RequestOptions());
+  }
+
+  /** Empty a sandbox. Calls <code>POST /v1/ledgers/{ledger}/empty</code>. */
+  public LedgerInfo emptySandbox(EmptySandboxRequest body) {
+    return emptySandbox(body, new RequestOptions());
+  }
+
+  /** Empty a sandbox. Calls <code>POST /v1/ledgers/{ledger}/empty</code>. */
+  public LedgerInfo emptySandbox(EmptySandboxRequest body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.EMPTY_SANDBOX, options, ledger).body(body.toJson()), Json.type(LedgerInfo.class));
+  }
+}

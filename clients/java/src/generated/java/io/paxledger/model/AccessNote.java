@@ -1,0 +1,41 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+
+/**
+ * Part of a response.
+ * @param notedAt When the entry was committed.
+ * @param kind One of: request, refusals.
+ * @param at When the request arrived.
+ * @param caller Absent for denied requests if the caller is unknown, or if the entry combines several callers. May be null.
+ * @param person May be null.
+ * @param method May be null.
+ * @param route The path template, as written in this document. May be null.
+ * @param ledger May be null.
+ * @param target The id in the path. May be null.
+ * @param query May be null.
+ * @param requestId May be null.
+ * @param bodySha256 Absent if there was no body, or if the body contained personal data. May be null.
+ * @param status The HTTP status of the denied requests. May be null.
+ * @param count The number of denied requests. May be null.
+ */
+public record AccessNote(
+    @JsonProperty("id") String id,
+    @JsonProperty("noted_at") Instant notedAt,
+    @JsonProperty("kind") String kind,
+    @JsonProperty("at") Instant at,
+    @JsonProperty("node") String node,
+    @JsonProperty("caller") String caller,
+    @JsonProperty("person") String person,
+    @JsonProperty("method") String method,
+    @JsonProperty("route") String route,
+    @JsonProperty("ledger") String ledger,
+    @JsonProperty("target") String target,
+    @JsonProperty("query") String query,
+    @JsonProperty("request_id") String requestId,
+    @JsonProperty("body_sha256") String bodySha256,
+    @JsonProperty("status") Long status,
+    @JsonProperty("count") Long count) {
+}

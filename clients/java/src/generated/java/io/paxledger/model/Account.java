@@ -1,0 +1,46 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.Map;
+
+/**
+ * Part of a response.
+ * @param id The id of an account or a transaction.
+ * @param asset A currency or other asset as <code>CODE/scale</code>.
+ * @param normalSide One of: debit, credit.
+ * @param limit One of: none, debits_must_not_exceed_credits, credits_must_not_exceed_debits.
+ * @param overdraft A whole number of minor units from 0 to 2^128-1.
+ * @param metadata Your own JSON object of up to 4 KiB. It is stored as you sent it.
+ * @param frozen One of: none, debits, credits, both.
+ * @param status One of: open, closed.
+ * @param balances <code>balance</code> is the posted balance on the account's normal side.
+ * @param createdAt May be null.
+ * @param spending Limits how much payments and new holds can reduce the balance. May be null.
+ * @param lowBalance The ledger emits a <code>balance_low</code> event when the balance falls below this amount. May be null.
+ * @param spent The amounts that currently count against the spending limits. May be null.
+ * @param subject The id of the person that <code>personal</code> belongs to. May be null.
+ * @param personalSealed The encrypted form of <code>personal</code>, in base64url. May be null.
+ * @param dryRun Marks the result of a dry run. May be null.
+ */
+public record Account(
+    @JsonProperty("id") String id,
+    @JsonProperty("asset") String asset,
+    @JsonProperty("normal_side") String normalSide,
+    @JsonProperty("limit") String limit,
+    @JsonProperty("overdraft") BigInteger overdraft,
+    @JsonProperty("metadata") Map<String, Object> metadata,
+    @JsonProperty("frozen") String frozen,
+    @JsonProperty("status") String status,
+    @JsonProperty("balances") Balances balances,
+    @JsonProperty("version") long version,
+    @JsonProperty("created_at") Instant createdAt,
+    @JsonProperty("spending") Spending spending,
+    @JsonProperty("low_balance") BigInteger lowBalance,
+    @JsonProperty("spent") AccountSpent spent,
+    @JsonProperty("subject") String subject,
+    @JsonProperty("personal_sealed") String personalSealed,
+    @JsonProperty("dry_run") Boolean dryRun) {
+}

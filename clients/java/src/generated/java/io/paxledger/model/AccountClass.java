@@ -1,0 +1,20 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * The accounts whose ids match a pattern.
+ * @param match Segments that are separated by <code>:</code>.
+ * @param type One of: asset, liability, equity, revenue, expense.
+ * @param name The label in reports. May be null.
+ * @param openOnFirstCredit A booked credit to an account that does not exist opens it with these settings. May be null.
+ * @param clearsWithinHours The time within which each account should return to zero. May be null.
+ */
+public record AccountClass(
+    @JsonProperty("match") String match,
+    @JsonProperty("type") String type,
+    @JsonProperty("name") String name,
+    @JsonProperty("open_on_first_credit") AccountClassOpenOnFirstCredit openOnFirstCredit,
+    @JsonProperty("clears_within_hours") Long clearsWithinHours) {
+}

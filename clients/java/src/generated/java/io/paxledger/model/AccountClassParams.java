@@ -1,0 +1,35 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+/** The accounts whose ids match a pattern. */
+public final class AccountClassParams extends RequestObject {
+  /** Segments that are separated by <code>:</code>. Required. */
+  public AccountClassParams match(String value) {
+    set("match", value);
+    return this;
+  }
+
+  /** One of: asset, liability, equity, revenue, expense. Required. */
+  public AccountClassParams type(String value) {
+    set("type", value);
+    return this;
+  }
+
+  /** The label in reports. */
+  public AccountClassParams name(String value) {
+    set("name", value);
+    return this;
+  }
+
+  /** A booked credit to an account that does not exist opens it with these settings. */
+  public AccountClassParams openOnFirstCredit(AccountClassOpenOnFirstCreditParams value) {
+    set("open_on_first_credit", value);
+    return this;
+  }
+
+  /** The time within which each account should return to zero. */
+  public AccountClassParams clearsWithinHours(Long value) {
+    set("clears_within_hours", value);
+    return this;
+  }
+}

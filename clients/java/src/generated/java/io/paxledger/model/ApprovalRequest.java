@@ -1,0 +1,17 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The original request.
+ * @param idempotencyKey May be null.
+ * @param ifMatch The versions that the request's <code>If-Match</code> accepts. May be null.
+ */
+public record ApprovalRequest(
+    @JsonProperty("body") Map<String, Object> body,
+    @JsonProperty("idempotency_key") String idempotencyKey,
+    @JsonProperty("if_match") List<Long> ifMatch) {
+}

@@ -1,0 +1,19 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.math.BigInteger;
+import java.util.Map;
+
+/**
+ * Part of a response.
+ * @param dryRun Marks the result of a dry run. May be null.
+ * @param chart Present if true. May be null.
+ */
+public record ApprovalRules(
+    @JsonProperty("dry_run") Boolean dryRun,
+    @JsonProperty("ledger") String ledger,
+    @JsonProperty("amounts") Map<String, BigInteger> amounts,
+    @JsonProperty("periods") boolean periods,
+    @JsonProperty("chart") Boolean chart) {
+}

@@ -1,0 +1,26 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import java.math.BigInteger;
+import java.util.Map;
+
+/** Part of a request. */
+public final class ApprovalRulesRequest extends RequestObject {
+  /** A threshold for each asset. */
+  public ApprovalRulesRequest amounts(Map<String, BigInteger> value) {
+    set("amounts", value);
+    return this;
+  }
+
+  /** Whether closing a period needs approval. */
+  public ApprovalRulesRequest periods(boolean value) {
+    set("periods", value);
+    return this;
+  }
+
+  /** Whether changing the chart of accounts needs approval. */
+  public ApprovalRulesRequest chart(boolean value) {
+    set("chart", value);
+    return this;
+  }
+}

@@ -1,0 +1,33 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+
+/**
+ * Part of a response.
+ * @param id The id of the job. May be null.
+ * @param status One of: waiting, running, done, failed. May be null.
+ * @param progress May be null.
+ * @param createdAt May be null.
+ * @param endedAt May be null.
+ * @param failure The reason why the job failed. May be null.
+ * @param asks True if you can fix the failure by setting the option that <code>failure</code> names. May be null.
+ * @param expiresAt When the text of the statement is erased. May be null.
+ * @param result Present when the job is done. May be null.
+ * @param format The name and version of the report format. May be null.
+ * @param verdict One of: pass, fail, incomplete. May be null.
+ */
+public record AuditReport(
+    @JsonProperty("id") String id,
+    @JsonProperty("status") String status,
+    @JsonProperty("progress") JobProgress progress,
+    @JsonProperty("created_at") Instant createdAt,
+    @JsonProperty("ended_at") Instant endedAt,
+    @JsonProperty("failure") String failure,
+    @JsonProperty("asks") Boolean asks,
+    @JsonProperty("expires_at") Instant expiresAt,
+    @JsonProperty("result") AuditJobResult result,
+    @JsonProperty("format") Object format,
+    @JsonProperty("verdict") String verdict) {
+}

@@ -1,0 +1,31 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * Part of a response.
+ * @param clockOffsetUs How far the clock of the machine is ahead of the time of most nodes.
+ * @param clockWithheldUs Only in the audit status. May be null.
+ * @param books Identifies the cluster's data. May be null.
+ * @param diskStanding Whether the disk has every write that the node ever acknowledged. One of: good, in_doubt, set_back.
+ * @param diskWaitsFor Nodes that must respond before this node can vote, or before all open entries can be decided.
+ * @param trustedDisks Each use of <code>trust-disk</code>, in which an operator declared a disk current. May be null.
+ * @param diskBytes The disk space that this node's data used a few seconds ago.
+ */
+public record AuditStatus(
+    @JsonProperty("cluster_id") String clusterId,
+    @JsonProperty("data_centre") String dataCentre,
+    @JsonProperty("replica") long replica,
+    @JsonProperty("has_quorum") boolean hasQuorum,
+    @JsonProperty("clock_offset_us") long clockOffsetUs,
+    @JsonProperty("clock_withheld_us") Long clockWithheldUs,
+    @JsonProperty("peers_up") List<Long> peersUp,
+    @JsonProperty("books") AuditStatusBooks books,
+    @JsonProperty("disk_standing") String diskStanding,
+    @JsonProperty("disk_waits_for") List<String> diskWaitsFor,
+    @JsonProperty("trusted_disks") List<TrustedDisksItem> trustedDisks,
+    @JsonProperty("disk_bytes") DiskBytes diskBytes,
+    @JsonProperty("shards") List<ShardStatus> shards) {
+}

@@ -1,0 +1,25 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Part of a response.
+ * @param dryRun Marks the result of a dry run. May be null.
+ * @param version Counts from 1.
+ * @param createdAt May be null.
+ * @param accountsWithoutClass In a dry run, up to 1,000 accounts that would have no class. May be null.
+ * @param moreAccountsWithoutClass In a dry run, whether that list is incomplete. May be null.
+ */
+public record Chart(
+    @JsonProperty("dry_run") Boolean dryRun,
+    @JsonProperty("ledger") String ledger,
+    @JsonProperty("version") long version,
+    @JsonProperty("created_at") Instant createdAt,
+    @JsonProperty("strict") boolean strict,
+    @JsonProperty("classes") List<AccountClass> classes,
+    @JsonProperty("accounts_without_class") List<String> accountsWithoutClass,
+    @JsonProperty("more_accounts_without_class") Boolean moreAccountsWithoutClass) {
+}

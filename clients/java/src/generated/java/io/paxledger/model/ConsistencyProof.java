@@ -1,0 +1,19 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * Part of a response.
+ * @param path The hashes of a Merkle path, from the leaf to the root.
+ * @param publicKey The responding data centre's Ed25519 public key in PEM, or null if it has none. May be null.
+ */
+public record ConsistencyProof(
+    @JsonProperty("shard") long shard,
+    @JsonProperty("from") long from,
+    @JsonProperty("to") long to,
+    @JsonProperty("path") List<String> path,
+    @JsonProperty("head") TreeHead head,
+    @JsonProperty("public_key") String publicKey) {
+}

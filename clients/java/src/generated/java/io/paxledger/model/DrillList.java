@@ -1,0 +1,14 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * Part of a response.
+ * @param node The responding node.
+ */
+public record DrillList(
+    @JsonProperty("node") String node,
+    @JsonProperty("data") List<Drill> data) {
+}

@@ -1,0 +1,97 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Map;
+
+/** Part of a request. */
+public final class HoldItem extends RequestObject {
+  /** The id of an account or a transaction. Required. */
+  public HoldItem id(String value) {
+    set("id", value);
+    return this;
+  }
+
+  public HoldItem code(String value) {
+    set("code", value);
+    return this;
+  }
+
+  public HoldItem reference(String value) {
+    set("reference", value);
+    return this;
+  }
+
+  /** Your own JSON object of up to 4 KiB. It is stored as you sent it. */
+  public HoldItem metadata(Map<String, ?> value) {
+    setJson("metadata", value);
+    return this;
+  }
+
+  public HoldItem effectiveAt(Instant value) {
+    set("effective_at", value);
+    return this;
+  }
+
+  /** The business day for accounting purposes. */
+  public HoldItem effectiveDate(LocalDate value) {
+    set("effective_date", value);
+    return this;
+  }
+
+  /** For a correction, the day that it corrects. */
+  public HoldItem concerns(LocalDate value) {
+    set("concerns", value);
+    return this;
+  }
+
+  /** The amount to capture. */
+  public HoldItem amount(BigInteger value) {
+    set("amount", value);
+    return this;
+  }
+
+  /** The amount to capture. */
+  public HoldItem amount(long value) {
+    set("amount", BigInteger.valueOf(value));
+    return this;
+  }
+
+  /** True (the default) releases the rest of the hold. */
+  public HoldItem isFinal(boolean value) {
+    set("final", value);
+    return this;
+  }
+
+  /** Lets the amount exceed the hold. */
+  public HoldItem overCapture(boolean value) {
+    set("over_capture", value);
+    return this;
+  }
+
+  /** Skips balance and spending limits, but not frozen or closed accounts or a closed period. */
+  public HoldItem force(boolean value) {
+    set("force", value);
+    return this;
+  }
+
+  /** The id of the hold to capture. */
+  public HoldItem capture(String value) {
+    set("capture", value);
+    return this;
+  }
+
+  /** Another name for <code>capture</code>. */
+  public HoldItem post(String value) {
+    set("post", value);
+    return this;
+  }
+
+  /** The id of the hold to void. */
+  public HoldItem voidHold(String value) {
+    set("void", value);
+    return this;
+  }
+}

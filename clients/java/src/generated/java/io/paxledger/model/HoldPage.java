@@ -1,0 +1,24 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Part of a response.
+ * @param account The id of an account or a transaction.
+ * @param asset A currency or other asset as <code>CODE/scale</code>.
+ * @param at May be null.
+ * @param balances <code>balance</code> is the posted balance on the account's normal side.
+ * @param nextCursor May be null.
+ */
+public record HoldPage(
+    @JsonProperty("account") String account,
+    @JsonProperty("asset") String asset,
+    @JsonProperty("at") Instant at,
+    @JsonProperty("balances") Balances balances,
+    @JsonProperty("data") List<HoldPageItem> data,
+    @JsonProperty("has_more") boolean hasMore,
+    @JsonProperty("next_cursor") String nextCursor) {
+}

@@ -1,0 +1,27 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * Part of a response.
+ * @param status <code>ready</code>: <code>plan</code> lists the transfers. One of: ready, asks, unreadable.
+ * @param why Why the import is not ready. May be null.
+ * @param reading What was detected about the file's format. May be null.
+ * @param mapping Your mapping, completed with what was detected from the file's content or suggested by its header. May be null.
+ * @param columns May be null.
+ * @param lacking Options that you still have to set. May be null.
+ * @param findings Inconsistencies in the file's balances. May be null.
+ * @param plan May be null.
+ */
+public record ImportPreview(
+    @JsonProperty("status") String status,
+    @JsonProperty("why") String why,
+    @JsonProperty("reading") List<String> reading,
+    @JsonProperty("mapping") String mapping,
+    @JsonProperty("columns") List<String> columns,
+    @JsonProperty("lacking") List<String> lacking,
+    @JsonProperty("findings") List<String> findings,
+    @JsonProperty("plan") ImportPlan plan) {
+}

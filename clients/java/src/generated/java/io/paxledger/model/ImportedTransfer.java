@@ -1,0 +1,13 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * Part of a response.
+ * @param againId The id for a retry.
+ */
+public record ImportedTransfer(
+    @JsonProperty("transfer") ProposedTransfer transfer,
+    @JsonProperty("again_id") String againId) {
+}

@@ -1,0 +1,24 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+
+/**
+ * Part of a response.
+ * @param fromDate May be null.
+ * @param untilDate A business day.
+ * @param at The report includes what was committed by this time. May be null.
+ * @param isFinal True if the days are closed.
+ */
+public record IncomeStatement(
+    @JsonProperty("ledger") String ledger,
+    @JsonProperty("from_date") LocalDate fromDate,
+    @JsonProperty("until_date") LocalDate untilDate,
+    @JsonProperty("at") Instant at,
+    @JsonProperty("final") boolean isFinal,
+    @JsonProperty("chart_version") long chartVersion,
+    @JsonProperty("data") List<IncomeStatementItem> data) {
+}

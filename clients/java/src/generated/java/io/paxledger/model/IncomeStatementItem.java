@@ -1,0 +1,24 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.math.BigInteger;
+import java.util.List;
+
+/**
+ * Part of a response.
+ * @param asset A currency or other asset as <code>CODE/scale</code>.
+ * @param revenue The exact sum over many accounts, in integer minor units.
+ * @param expenses The exact sum over many accounts, in integer minor units.
+ * @param netIncome The exact sum over many accounts, in integer minor units.
+ * @param unclassified Credits minus debits of the accounts without a class.
+ * @param classes The classes that have transfers on the report's days, by type and then in the order of the chart.
+ */
+public record IncomeStatementItem(
+    @JsonProperty("asset") String asset,
+    @JsonProperty("revenue") BigInteger revenue,
+    @JsonProperty("expenses") BigInteger expenses,
+    @JsonProperty("net_income") BigInteger netIncome,
+    @JsonProperty("unclassified") BigInteger unclassified,
+    @JsonProperty("classes") List<ReportClassesItem> classes) {
+}

@@ -1,0 +1,53 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.math.BigInteger;
+import java.time.Instant;
+
+/**
+ * Part of a response.
+ * @param id The event's id, made of its shard, journal index and position in that entry.
+ * @param shard The shard that emitted the event.
+ * @param committedAt May be null.
+ * @param transaction May be null.
+ * @param at May be null.
+ * @param account The id of an account or a transaction. May be null.
+ * @param accountLedger Present if that account is in another ledger. May be null.
+ * @param asset May be null.
+ * @param threshold A whole number of minor units from 0 to 2^128-1. May be null.
+ * @param balance May be null.
+ * @param transactionId May be null.
+ * @param transferId May be null.
+ * @param debitAccount The id of an account or a transaction. May be null.
+ * @param creditAccount The id of an account or a transaction. May be null.
+ * @param debitLedger Present if that account is in another ledger. May be null.
+ * @param creditLedger Present if that account is in another ledger. May be null.
+ * @param amount A whole number of minor units from 0 to 2^128-1. May be null.
+ * @param expiresAt May be null.
+ * @param refusal May be null.
+ * @param period An accounting period. May be null.
+ */
+public record LedgerEvent(
+    @JsonProperty("id") String id,
+    @JsonProperty("type") String type,
+    @JsonProperty("shard") long shard,
+    @JsonProperty("committed_at") Instant committedAt,
+    @JsonProperty("transaction") Transaction transaction,
+    @JsonProperty("at") Instant at,
+    @JsonProperty("account") String account,
+    @JsonProperty("account_ledger") String accountLedger,
+    @JsonProperty("asset") String asset,
+    @JsonProperty("threshold") BigInteger threshold,
+    @JsonProperty("balance") BigInteger balance,
+    @JsonProperty("transaction_id") String transactionId,
+    @JsonProperty("transfer_id") String transferId,
+    @JsonProperty("debit_account") String debitAccount,
+    @JsonProperty("credit_account") String creditAccount,
+    @JsonProperty("debit_ledger") String debitLedger,
+    @JsonProperty("credit_ledger") String creditLedger,
+    @JsonProperty("amount") BigInteger amount,
+    @JsonProperty("expires_at") Instant expiresAt,
+    @JsonProperty("refusal") String refusal,
+    @JsonProperty("period") Period period) {
+}

@@ -1,0 +1,62 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import java.time.Instant;
+import java.time.LocalDate;
+
+/** The query parameters of <code>listPostings</code>. */
+public final class ListPostingsQuery extends RequestObject {
+  public ListPostingsQuery from(Instant value) {
+    set("from", value);
+    return this;
+  }
+
+  public ListPostingsQuery until(Instant value) {
+    set("until", value);
+    return this;
+  }
+
+  /** A business day. */
+  public ListPostingsQuery on(LocalDate value) {
+    set("on", value);
+    return this;
+  }
+
+  /** The first business day to include. */
+  public ListPostingsQuery fromDate(LocalDate value) {
+    set("from_date", value);
+    return this;
+  }
+
+  /** The last business day to include. */
+  public ListPostingsQuery untilDate(LocalDate value) {
+    set("until_date", value);
+    return this;
+  }
+
+  /** One of: oldest_first, newest_first. */
+  public ListPostingsQuery order(String value) {
+    set("order", value);
+    return this;
+  }
+
+  public ListPostingsQuery limit(long value) {
+    set("limit", value);
+    return this;
+  }
+
+  /** For pagination, the <code>next_cursor</code> of the previous page. */
+  public ListPostingsQuery cursor(String value) {
+    set("cursor", value);
+    return this;
+  }
+
+  /**
+   * <code>strong</code> reads an account as it was at one instant of the request, and may briefly delay payments on a busy one.
+   * One of: strong, snapshot, local.
+   */
+  public ListPostingsQuery consistency(String value) {
+    set("consistency", value);
+    return this;
+  }
+}

@@ -1,0 +1,133 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import java.math.BigInteger;
+import java.time.LocalDate;
+import java.util.Map;
+
+/** The query parameters of <code>listTransfers</code>. */
+public final class ListTransfersQuery extends RequestObject {
+  /**
+   * Adds the captures, voids, adjustments and refunds of each result at the end of its page, so a page can be longer than
+   * <code>limit</code>.
+   */
+  public ListTransfersQuery related(boolean value) {
+    set("related", value);
+    return this;
+  }
+
+  /** Matches the debit or the credit account. */
+  public ListTransfersQuery account(String value) {
+    set("account", value);
+    return this;
+  }
+
+  /** One of: pending, posted, voided, expired, refused, planned, executed, lapsed. */
+  public ListTransfersQuery status(String value) {
+    set("status", value);
+    return this;
+  }
+
+  /** Lists scheduled transfers instead of booked ones. */
+  public ListTransfersQuery scheduled(boolean value) {
+    set("scheduled", value);
+    return this;
+  }
+
+  public ListTransfersQuery code(String value) {
+    set("code", value);
+    return this;
+  }
+
+  public ListTransfersQuery reference(String value) {
+    set("reference", value);
+    return this;
+  }
+
+  /** Filters by a metadata field, as in <code>metadata.order=77</code>. */
+  public ListTransfersQuery metadata(Map<String, String> value) {
+    set("metadata", value);
+    return this;
+  }
+
+  /** Each word must match the start of a word in the reference. */
+  public ListTransfersQuery referencePrefix(String value) {
+    set("reference_prefix", value);
+    return this;
+  }
+
+  public ListTransfersQuery amount(BigInteger value) {
+    set("amount", value);
+    return this;
+  }
+
+  public ListTransfersQuery amount(long value) {
+    set("amount", BigInteger.valueOf(value));
+    return this;
+  }
+
+  /** An inclusive bound, in minor units. */
+  public ListTransfersQuery amountMin(BigInteger value) {
+    set("amount_min", value);
+    return this;
+  }
+
+  /** An inclusive bound, in minor units. */
+  public ListTransfersQuery amountMin(long value) {
+    set("amount_min", BigInteger.valueOf(value));
+    return this;
+  }
+
+  /** An inclusive bound, in minor units. */
+  public ListTransfersQuery amountMax(BigInteger value) {
+    set("amount_max", value);
+    return this;
+  }
+
+  /** An inclusive bound, in minor units. */
+  public ListTransfersQuery amountMax(long value) {
+    set("amount_max", BigInteger.valueOf(value));
+    return this;
+  }
+
+  /** A business day. */
+  public ListTransfersQuery on(LocalDate value) {
+    set("on", value);
+    return this;
+  }
+
+  /** The first business day to include. */
+  public ListTransfersQuery fromDate(LocalDate value) {
+    set("from_date", value);
+    return this;
+  }
+
+  /** The last business day to include. */
+  public ListTransfersQuery untilDate(LocalDate value) {
+    set("until_date", value);
+    return this;
+  }
+
+  /** The id of a transfer that this ledger owns. */
+  public ListTransfersQuery follows(String value) {
+    set("follows", value);
+    return this;
+  }
+
+  /** Returns only items that belong to this data subject. */
+  public ListTransfersQuery subject(String value) {
+    set("subject", value);
+    return this;
+  }
+
+  public ListTransfersQuery limit(long value) {
+    set("limit", value);
+    return this;
+  }
+
+  /** For pagination, the <code>next_cursor</code> of the previous page. */
+  public ListTransfersQuery cursor(String value) {
+    set("cursor", value);
+    return this;
+  }
+}

@@ -1,0 +1,36 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import java.util.List;
+
+/** You can send back a chart that you have read. */
+public final class NewChart extends RequestObject {
+  /** Whether to reject new accounts that have no class. */
+  public NewChart strict(boolean value) {
+    set("strict", value);
+    return this;
+  }
+
+  /** No two classes may match the same id. Required. */
+  public NewChart classes(List<AccountClassParams> value) {
+    set("classes", value);
+    return this;
+  }
+
+  public NewChart ledger(String value) {
+    set("ledger", value);
+    return this;
+  }
+
+  /** Ignored. */
+  public NewChart version(Object value) {
+    setJson("version", value);
+    return this;
+  }
+
+  /** Ignored. */
+  public NewChart createdAt(Object value) {
+    setJson("created_at", value);
+    return this;
+  }
+}

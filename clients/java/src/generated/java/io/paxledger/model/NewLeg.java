@@ -1,0 +1,142 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+
+/** Part of a request. */
+public final class NewLeg extends RequestObject {
+  /** The id of an account or a transaction. Required. */
+  public NewLeg creditAccount(String value) {
+    set("credit_account", value);
+    return this;
+  }
+
+  /** A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero. Required. */
+  public NewLeg amount(BigInteger value) {
+    set("amount", value);
+    return this;
+  }
+
+  /** A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero. Required. */
+  public NewLeg amount(long value) {
+    set("amount", BigInteger.valueOf(value));
+    return this;
+  }
+
+  /** Skips balance and spending limits, but not frozen or closed accounts or a closed period. */
+  public NewLeg force(boolean value) {
+    set("force", value);
+    return this;
+  }
+
+  /** Must match the asset of both accounts. */
+  public NewLeg asset(String value) {
+    set("asset", value);
+    return this;
+  }
+
+  /** The time for accounting purposes. */
+  public NewLeg effectiveAt(Instant value) {
+    set("effective_at", value);
+    return this;
+  }
+
+  /** The business day for accounting purposes. */
+  public NewLeg effectiveDate(LocalDate value) {
+    set("effective_date", value);
+    return this;
+  }
+
+  /** For a correction, the day that it corrects. */
+  public NewLeg concerns(LocalDate value) {
+    set("concerns", value);
+    return this;
+  }
+
+  public NewLeg code(String value) {
+    set("code", value);
+    return this;
+  }
+
+  /** Your own reference. */
+  public NewLeg reference(String value) {
+    set("reference", value);
+    return this;
+  }
+
+  /** Your own JSON object of up to 4 KiB. It is stored as you sent it. */
+  public NewLeg metadata(Map<String, ?> value) {
+    setJson("metadata", value);
+    return this;
+  }
+
+  /** The id of the person that <code>personal</code> belongs to. */
+  public NewLeg subject(String value) {
+    set("subject", value);
+    return this;
+  }
+
+  /** Personal data of up to 2,048 bytes. */
+  public NewLeg personal(Map<String, ?> value) {
+    setJson("personal", value);
+    return this;
+  }
+
+  /** If true, holds the amount until it is captured, is voided or expires. */
+  public NewLeg pending(boolean value) {
+    set("pending", value);
+    return this;
+  }
+
+  /** Seconds until the hold expires. */
+  public NewLeg timeoutSeconds(long value) {
+    set("timeout_seconds", value);
+    return this;
+  }
+
+  /** Emits a <code>hold_expiring</code> event this many seconds before the hold expires. */
+  public NewLeg noticeSeconds(long value) {
+    set("notice_seconds", value);
+    return this;
+  }
+
+  /** Up to 16 bounds on balances, checked just before the transfer. */
+  public NewLeg conditions(List<ConditionParams> value) {
+    set("conditions", value);
+    return this;
+  }
+
+  /** The debit account's ledger, if it is not the ledger in the path. */
+  public NewLeg debitLedger(String value) {
+    set("debit_ledger", value);
+    return this;
+  }
+
+  /** The credit account's ledger, if it is not the ledger in the path. */
+  public NewLeg creditLedger(String value) {
+    set("credit_ledger", value);
+    return this;
+  }
+
+  /** Required unless the leg has <code>sources</code>. */
+  public NewLeg debitAccount(String value) {
+    set("debit_account", value);
+    return this;
+  }
+
+  /** Accounts to draw from in order, each up to what it has available. */
+  public NewLeg sources(List<Source> value) {
+    set("sources", value);
+    return this;
+  }
+
+  /** Only single transfers support <code>up_to</code>. */
+  public NewLeg amountMode(String value) {
+    set("amount_mode", value);
+    return this;
+  }
+}

@@ -1,0 +1,166 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+
+/** Part of a request. */
+public final class NewTransfer extends RequestObject {
+  /** The id of an account or a transaction. Required. */
+  public NewTransfer creditAccount(String value) {
+    set("credit_account", value);
+    return this;
+  }
+
+  /** A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero. Required. */
+  public NewTransfer amount(BigInteger value) {
+    set("amount", value);
+    return this;
+  }
+
+  /** A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero. Required. */
+  public NewTransfer amount(long value) {
+    set("amount", BigInteger.valueOf(value));
+    return this;
+  }
+
+  /** Skips balance and spending limits, but not frozen or closed accounts or a closed period. */
+  public NewTransfer force(boolean value) {
+    set("force", value);
+    return this;
+  }
+
+  /** Must match the asset of both accounts. */
+  public NewTransfer asset(String value) {
+    set("asset", value);
+    return this;
+  }
+
+  /** The time for accounting purposes. */
+  public NewTransfer effectiveAt(Instant value) {
+    set("effective_at", value);
+    return this;
+  }
+
+  /** The business day for accounting purposes. */
+  public NewTransfer effectiveDate(LocalDate value) {
+    set("effective_date", value);
+    return this;
+  }
+
+  /** For a correction, the day that it corrects. */
+  public NewTransfer concerns(LocalDate value) {
+    set("concerns", value);
+    return this;
+  }
+
+  public NewTransfer code(String value) {
+    set("code", value);
+    return this;
+  }
+
+  /** Your own reference. */
+  public NewTransfer reference(String value) {
+    set("reference", value);
+    return this;
+  }
+
+  /** Your own JSON object of up to 4 KiB. It is stored as you sent it. */
+  public NewTransfer metadata(Map<String, ?> value) {
+    setJson("metadata", value);
+    return this;
+  }
+
+  /** The id of the person that <code>personal</code> belongs to. */
+  public NewTransfer subject(String value) {
+    set("subject", value);
+    return this;
+  }
+
+  /** Personal data of up to 2,048 bytes. */
+  public NewTransfer personal(Map<String, ?> value) {
+    setJson("personal", value);
+    return this;
+  }
+
+  /** If true, holds the amount until it is captured, is voided or expires. */
+  public NewTransfer pending(boolean value) {
+    set("pending", value);
+    return this;
+  }
+
+  /** Seconds until the hold expires. */
+  public NewTransfer timeoutSeconds(long value) {
+    set("timeout_seconds", value);
+    return this;
+  }
+
+  /** Emits a <code>hold_expiring</code> event this many seconds before the hold expires. */
+  public NewTransfer noticeSeconds(long value) {
+    set("notice_seconds", value);
+    return this;
+  }
+
+  /** Up to 16 bounds on balances, checked just before the transfer. */
+  public NewTransfer conditions(List<ConditionParams> value) {
+    set("conditions", value);
+    return this;
+  }
+
+  /** The debit account's ledger, if it is not the ledger in the path. */
+  public NewTransfer debitLedger(String value) {
+    set("debit_ledger", value);
+    return this;
+  }
+
+  /** The credit account's ledger, if it is not the ledger in the path. */
+  public NewTransfer creditLedger(String value) {
+    set("credit_ledger", value);
+    return this;
+  }
+
+  /** The idempotency key, permanently unique within the ledger. */
+  public NewTransfer id(String value) {
+    set("id", value);
+    return this;
+  }
+
+  /** The id of an account or a transaction. Required. */
+  public NewTransfer debitAccount(String value) {
+    set("debit_account", value);
+    return this;
+  }
+
+  /** <code>up_to</code> moves or holds as much of <code>amount</code> as both accounts allow. One of: exact, up_to. */
+  public NewTransfer amountMode(String value) {
+    set("amount_mode", value);
+    return this;
+  }
+
+  /** With <code>up_to</code>, the debit account keeps at least this much available, whatever its limit. */
+  public NewTransfer minBalance(BigInteger value) {
+    set("min_balance", value);
+    return this;
+  }
+
+  /** With <code>up_to</code>, the debit account keeps at least this much available, whatever its limit. */
+  public NewTransfer minBalance(long value) {
+    set("min_balance", BigInteger.valueOf(value));
+    return this;
+  }
+
+  /** Schedules the transfer for this business day. */
+  public NewTransfer executeOn(LocalDate value) {
+    set("execute_on", value);
+    return this;
+  }
+
+  /** The last day on which a scheduled transfer is tried, up to 366 days after <code>execute_on</code>. */
+  public NewTransfer retryUntil(LocalDate value) {
+    set("retry_until", value);
+    return this;
+  }
+}

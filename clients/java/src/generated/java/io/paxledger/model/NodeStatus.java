@@ -1,0 +1,32 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * Part of a response.
+ * @param clockOffsetUs How far the clock of the machine is ahead of the time of most nodes.
+ * @param clockWithheldUs Only in the audit status. May be null.
+ * @param diskStanding Whether the disk has every write that the node ever acknowledged. One of: good, in_doubt, set_back.
+ * @param diskWaitsFor Nodes that must respond before this node can vote.
+ * @param node The name of this node. May be null.
+ * @param formatLevel The cluster's format level. May be null.
+ * @param archive May be null.
+ */
+public record NodeStatus(
+    @JsonProperty("cluster_id") String clusterId,
+    @JsonProperty("data_centre") String dataCentre,
+    @JsonProperty("replica") long replica,
+    @JsonProperty("has_quorum") boolean hasQuorum,
+    @JsonProperty("clock_offset_us") long clockOffsetUs,
+    @JsonProperty("clock_withheld_us") Long clockWithheldUs,
+    @JsonProperty("peers_up") List<Long> peersUp,
+    @JsonProperty("disk_standing") String diskStanding,
+    @JsonProperty("disk_waits_for") List<String> diskWaitsFor,
+    @JsonProperty("disk_bytes") NodeStatusDiskBytes diskBytes,
+    @JsonProperty("node") String node,
+    @JsonProperty("format_level") Long formatLevel,
+    @JsonProperty("archive") NodeStatusArchive archive,
+    @JsonProperty("shards") List<NodeStatusShardsItem> shards) {
+}

@@ -1,0 +1,66 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Part of a response.
+ * @param creditAccount The id of an account or a transaction.
+ * @param amount A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero.
+ * @param force Skips balance and spending limits, but not frozen or closed accounts or a closed period. May be null.
+ * @param asset Must match the asset of both accounts. May be null.
+ * @param effectiveAt The time for accounting purposes. May be null.
+ * @param effectiveDate The business day for accounting purposes. May be null.
+ * @param concerns For a correction, the day that it corrects. May be null.
+ * @param code May be null.
+ * @param reference Your own reference. May be null.
+ * @param metadata Your own JSON object of up to 4 KiB. It is stored as you sent it. May be null.
+ * @param subject The id of the person that <code>personal</code> belongs to. May be null.
+ * @param personal Personal data of up to 2,048 bytes. May be null.
+ * @param pending If true, holds the amount until it is captured, is voided or expires. May be null.
+ * @param timeoutSeconds Seconds until the hold expires. May be null.
+ * @param noticeSeconds Emits a <code>hold_expiring</code> event this many seconds before the hold expires. May be null.
+ * @param conditions Up to 16 bounds on balances, checked just before the transfer. May be null.
+ * @param debitLedger The debit account's ledger, if it is not the ledger in the path. May be null.
+ * @param creditLedger The credit account's ledger, if it is not the ledger in the path. May be null.
+ * @param id The idempotency key, permanently unique within the ledger. May be null.
+ * @param debitAccount The id of an account or a transaction.
+ * @param amountMode <code>up_to</code> moves or holds as much of <code>amount</code> as both accounts allow. One of: exact,
+ * up_to. May be null.
+ * @param minBalance With <code>up_to</code>, the debit account keeps at least this much available, whatever its limit. May be
+ * null.
+ * @param executeOn Schedules the transfer for this business day. May be null.
+ * @param retryUntil The last day on which a scheduled transfer is tried, up to 366 days after <code>execute_on</code>. May be
+ * null.
+ */
+public record ProposedTransfer(
+    @JsonProperty("credit_account") String creditAccount,
+    @JsonProperty("amount") BigInteger amount,
+    @JsonProperty("force") Boolean force,
+    @JsonProperty("asset") String asset,
+    @JsonProperty("effective_at") Instant effectiveAt,
+    @JsonProperty("effective_date") LocalDate effectiveDate,
+    @JsonProperty("concerns") LocalDate concerns,
+    @JsonProperty("code") String code,
+    @JsonProperty("reference") String reference,
+    @JsonProperty("metadata") Map<String, Object> metadata,
+    @JsonProperty("subject") String subject,
+    @JsonProperty("personal") Map<String, Object> personal,
+    @JsonProperty("pending") Boolean pending,
+    @JsonProperty("timeout_seconds") Long timeoutSeconds,
+    @JsonProperty("notice_seconds") Long noticeSeconds,
+    @JsonProperty("conditions") List<Condition> conditions,
+    @JsonProperty("debit_ledger") String debitLedger,
+    @JsonProperty("credit_ledger") String creditLedger,
+    @JsonProperty("id") String id,
+    @JsonProperty("debit_account") String debitAccount,
+    @JsonProperty("amount_mode") String amountMode,
+    @JsonProperty("min_balance") BigInteger minBalance,
+    @JsonProperty("execute_on") LocalDate executeOn,
+    @JsonProperty("retry_until") LocalDate retryUntil) {
+}

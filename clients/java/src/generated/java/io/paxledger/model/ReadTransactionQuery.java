@@ -1,0 +1,11 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+/** The query parameters of <code>readTransaction</code>. */
+public final class ReadTransactionQuery extends RequestObject {
+  /** The token from the <code>Location</code> of a 202. */
+  public ReadTransactionQuery recovery(String value) {
+    set("recovery", value);
+    return this;
+  }
+}

@@ -1,0 +1,78 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import java.time.Instant;
+
+/** Part of a request. */
+public final class ReconciliationInput extends RequestObject {
+  public ReconciliationInput id(String value) {
+    set("id", value);
+    return this;
+  }
+
+  /** Defaults to <code>main</code>. */
+  public ReconciliationInput ledger(String value) {
+    set("ledger", value);
+    return this;
+  }
+
+  /** The id of an account or a transaction. Required. */
+  public ReconciliationInput account(String value) {
+    set("account", value);
+    return this;
+  }
+
+  /** The start of the period. */
+  public ReconciliationInput from(Instant value) {
+    set("from", value);
+    return this;
+  }
+
+  /** The end of the period. */
+  public ReconciliationInput until(Instant value) {
+    set("until", value);
+    return this;
+  }
+
+  /** The date tolerance for matching, in days. */
+  public ReconciliationInput daysApartMax(long value) {
+    set("days_apart_max", value);
+    return this;
+  }
+
+  /** Use <code>opposite</code> if a credit on the statement is a debit on your account. One of: same, opposite. */
+  public ReconciliationInput perspective(String value) {
+    set("perspective", value);
+    return this;
+  }
+
+  /** Defaults to a comma. */
+  public ReconciliationInput delimiter(String value) {
+    set("delimiter", value);
+    return this;
+  }
+
+  /** A strftime format. */
+  public ReconciliationInput dateFormat(String value) {
+    set("date_format", value);
+    return this;
+  }
+
+  /** Templates with column names in braces, such as <code>{booking}-{number}</code>. Required. */
+  public ReconciliationInput columns(ReconciliationInputColumns value) {
+    set("columns", value);
+    return this;
+  }
+
+  /** Erases the text of the statement this long after the reconciliation finishes. */
+  public ReconciliationInput retentionSeconds(long value) {
+    set("retention_seconds", value);
+    return this;
+  }
+
+  /** The content of the file. Required. */
+  public ReconciliationInput csv(String value) {
+    set("csv", value);
+    return this;
+  }
+}

@@ -1,0 +1,25 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.math.BigInteger;
+import java.time.Instant;
+
+/**
+ * Part of a response.
+ * @param kind <code>post</code> is a capture, <code>reverse</code> is a refund, and <code>move</code> is the payment of a
+ * scheduled transfer. One of: post, void, adjust, reverse, move.
+ * @param follows The id of the transaction that this one captures, voids, adjusts or refunds. May be null.
+ * @param status One of: posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed, cancelled.
+ * @param amount Its total in the first asset, or the new total of an adjustment. May be null.
+ * @param asset May be null.
+ */
+public record RelatedTransaction(
+    @JsonProperty("id") String id,
+    @JsonProperty("kind") String kind,
+    @JsonProperty("follows") String follows,
+    @JsonProperty("status") String status,
+    @JsonProperty("committed_at") Instant committedAt,
+    @JsonProperty("amount") BigInteger amount,
+    @JsonProperty("asset") String asset) {
+}

@@ -1,0 +1,20 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Part of a response.
+ * @param scopes Scopes and roles.
+ * @param ledgers Ledger ids, prefixes such as <code>shop-*</code>, or <code>*</code> for all ledgers.
+ */
+public record ShortToken(
+    @JsonProperty("access_token") String accessToken,
+    @JsonProperty("token_type") String tokenType,
+    @JsonProperty("expires_in") long expiresIn,
+    @JsonProperty("expires_at") Instant expiresAt,
+    @JsonProperty("scopes") List<String> scopes,
+    @JsonProperty("ledgers") List<String> ledgers) {
+}

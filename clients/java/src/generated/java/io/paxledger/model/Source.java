@@ -1,0 +1,25 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import java.math.BigInteger;
+
+/** Part of a request. */
+public final class Source extends RequestObject {
+  /** The id of an account or a transaction. Required. */
+  public Source account(String value) {
+    set("account", value);
+    return this;
+  }
+
+  /** The most to take from this account. */
+  public Source max(BigInteger value) {
+    set("max", value);
+    return this;
+  }
+
+  /** The most to take from this account. */
+  public Source max(long value) {
+    set("max", BigInteger.valueOf(value));
+    return this;
+  }
+}

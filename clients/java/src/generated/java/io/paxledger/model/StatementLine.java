@@ -1,0 +1,46 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDate;
+
+/**
+ * One transfer on the account.
+ * @param transactionId The id of an account or a transaction.
+ * @param ledger The ledger that owns these ids. May be null.
+ * @param side One of: debit, credit.
+ * @param amount A whole number of minor units from 0 to 2^128-1.
+ * @param counterpart The transfer's other account.
+ * @param counterpartLedger Present if that account is in another ledger. May be null.
+ * @param effectiveAt May be null.
+ * @param effectiveDate A business day. May be null.
+ * @param date The line's business day, in a statement by business day. May be null.
+ * @param concerns For a correction, the day that it corrects. May be null.
+ * @param code May be null.
+ * @param reference May be null.
+ * @param original The payment or hold that began a chain of captures, voids, adjustments and refunds. May be null.
+ * @param debitsPosted A whole number of minor units from 0 to 2^128-1.
+ * @param creditsPosted A whole number of minor units from 0 to 2^128-1.
+ */
+public record StatementLine(
+    @JsonProperty("transfer_id") String transferId,
+    @JsonProperty("transaction_id") String transactionId,
+    @JsonProperty("ledger") String ledger,
+    @JsonProperty("side") String side,
+    @JsonProperty("amount") BigInteger amount,
+    @JsonProperty("counterpart") String counterpart,
+    @JsonProperty("counterpart_ledger") String counterpartLedger,
+    @JsonProperty("committed_at") Instant committedAt,
+    @JsonProperty("effective_at") Instant effectiveAt,
+    @JsonProperty("effective_date") LocalDate effectiveDate,
+    @JsonProperty("date") LocalDate date,
+    @JsonProperty("concerns") LocalDate concerns,
+    @JsonProperty("code") String code,
+    @JsonProperty("reference") String reference,
+    @JsonProperty("original") Original original,
+    @JsonProperty("debits_posted") BigInteger debitsPosted,
+    @JsonProperty("credits_posted") BigInteger creditsPosted,
+    @JsonProperty("balance") BigInteger balance) {
+}

@@ -1,0 +1,97 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Map;
+
+/** Part of a request. */
+public final class TransactionRefund extends RequestObject {
+  /** The id of the new transfer. */
+  public TransactionRefund id(String value) {
+    set("id", value);
+    return this;
+  }
+
+  public TransactionRefund code(String value) {
+    set("code", value);
+    return this;
+  }
+
+  public TransactionRefund reference(String value) {
+    set("reference", value);
+    return this;
+  }
+
+  /** Your own JSON object of up to 4 KiB. It is stored as you sent it. */
+  public TransactionRefund metadata(Map<String, ?> value) {
+    setJson("metadata", value);
+    return this;
+  }
+
+  public TransactionRefund effectiveAt(Instant value) {
+    set("effective_at", value);
+    return this;
+  }
+
+  /** The business day for accounting purposes. */
+  public TransactionRefund effectiveDate(LocalDate value) {
+    set("effective_date", value);
+    return this;
+  }
+
+  /** For a correction, the day that it corrects. */
+  public TransactionRefund concerns(LocalDate value) {
+    set("concerns", value);
+    return this;
+  }
+
+  /** The amount of a partial refund. */
+  public TransactionRefund amount(BigInteger value) {
+    set("amount", value);
+    return this;
+  }
+
+  /** The amount of a partial refund. */
+  public TransactionRefund amount(long value) {
+    set("amount", BigInteger.valueOf(value));
+    return this;
+  }
+
+  /** If true, refunds everything that is not yet refunded. */
+  public TransactionRefund rest(boolean value) {
+    set("rest", value);
+    return this;
+  }
+
+  /** Makes the refund a hold. */
+  public TransactionRefund pending(boolean value) {
+    set("pending", value);
+    return this;
+  }
+
+  /** Seconds until a pending refund expires. */
+  public TransactionRefund timeoutSeconds(long value) {
+    set("timeout_seconds", value);
+    return this;
+  }
+
+  /** Skips balance and spending limits, but not frozen or closed accounts or a closed period. */
+  public TransactionRefund force(boolean value) {
+    set("force", value);
+    return this;
+  }
+
+  /** The amount for each transfer id. */
+  public TransactionRefund transfers(Map<String, BigInteger> value) {
+    set("transfers", value);
+    return this;
+  }
+
+  /** What the legs that <code>transfers</code> does not list get. One of: all, none. */
+  public TransactionRefund others(String value) {
+    set("others", value);
+    return this;
+  }
+}

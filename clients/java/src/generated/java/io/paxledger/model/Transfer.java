@@ -1,0 +1,111 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * If the request never reached a shard, or the id was cancelled, only the outcome is known.
+ * @param debitAccount The id of an account or a transaction. May be null.
+ * @param creditAccount The id of an account or a transaction. May be null.
+ * @param amount The amount. May be null.
+ * @param asset The asset in the request, or else that of the accounts. May be null.
+ * @param pending May be null.
+ * @param timeoutSeconds May be null.
+ * @param effectiveAt May be null.
+ * @param code May be null.
+ * @param reference May be null.
+ * @param metadata Your own JSON object of up to 4 KiB. It is stored as you sent it. May be null.
+ * @param amountMode One of: exact, up_to. May be null.
+ * @param conditions One entry for each bound. May be null.
+ * @param debitLedger May be null.
+ * @param creditLedger May be null.
+ * @param status One of: posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed, cancelled.
+ * @param refusal The reason, if the transfer was declined. May be null.
+ * @param ledger The ledger that owns the id. May be null.
+ * @param committedAt May be null.
+ * @param kind Absent for an ordinary payment. One of: hold, post, void, expire, reverse, plan, adjust. May be null.
+ * @param follows The transfer that this one captured, voided, adjusted or refunded. May be null.
+ * @param original The payment or hold that began a chain of captures, voids, adjustments and refunds. May be null.
+ * @param heldAsOne True for a leg of a transaction that is held as one, and for what captures, voids or adjusts such a leg. May
+ * be null.
+ * @param force May be null.
+ * @param overCapture May be null.
+ * @param minBalance A whole number of minor units from 0 to 2^128-1. May be null.
+ * @param expectedAmount A whole number of minor units from 0 to 2^128-1. May be null.
+ * @param expiresAt When the hold expires. May be null.
+ * @param postedAmount The amount captured so far. May be null.
+ * @param remainingAmount The amount still held. May be null.
+ * @param resolvedBy The latest transfer that captured, paid or voided this one, in full or in part. May be null.
+ * @param reversedBy The transfer that completed the refund. May be null.
+ * @param refundedAmount The total refunded so far. May be null.
+ * @param refundableAmount The amount of the payment that can still be refunded. May be null.
+ * @param effectiveDate A business day. May be null.
+ * @param concerns A business day. May be null.
+ * @param noticeSeconds May be null.
+ * @param executeOn A business day. May be null.
+ * @param retryUntil A business day. May be null.
+ * @param dueAt The time of the first attempt. May be null.
+ * @param tries The number of a scheduled transfer's latest attempt. May be null.
+ * @param lastRefusal Why the last attempt was declined. May be null.
+ * @param plan The id of the scheduled transfer that created this payment. May be null.
+ * @param subject The id of the person that <code>personal</code> belongs to. May be null.
+ * @param personalSealed The encrypted form of <code>personal</code>, in base64url. May be null.
+ * @param refusalFigures The details of a decline. May be null.
+ * @param dryRun Marks the result of a dry run. May be null.
+ */
+public record Transfer(
+    @JsonProperty("id") String id,
+    @JsonProperty("debit_account") String debitAccount,
+    @JsonProperty("credit_account") String creditAccount,
+    @JsonProperty("amount") BigInteger amount,
+    @JsonProperty("asset") String asset,
+    @JsonProperty("pending") Boolean pending,
+    @JsonProperty("timeout_seconds") Long timeoutSeconds,
+    @JsonProperty("effective_at") Instant effectiveAt,
+    @JsonProperty("code") String code,
+    @JsonProperty("reference") String reference,
+    @JsonProperty("metadata") Map<String, Object> metadata,
+    @JsonProperty("amount_mode") String amountMode,
+    @JsonProperty("conditions") List<Condition> conditions,
+    @JsonProperty("debit_ledger") String debitLedger,
+    @JsonProperty("credit_ledger") String creditLedger,
+    @JsonProperty("status") String status,
+    @JsonProperty("refusal") String refusal,
+    @JsonProperty("transaction_id") String transactionId,
+    @JsonProperty("ledger") String ledger,
+    @JsonProperty("committed_at") Instant committedAt,
+    @JsonProperty("shards") List<Long> shards,
+    @JsonProperty("kind") String kind,
+    @JsonProperty("follows") String follows,
+    @JsonProperty("original") Original original,
+    @JsonProperty("held_as_one") Boolean heldAsOne,
+    @JsonProperty("force") Boolean force,
+    @JsonProperty("over_capture") Boolean overCapture,
+    @JsonProperty("min_balance") BigInteger minBalance,
+    @JsonProperty("expected_amount") BigInteger expectedAmount,
+    @JsonProperty("expires_at") Instant expiresAt,
+    @JsonProperty("posted_amount") BigInteger postedAmount,
+    @JsonProperty("remaining_amount") BigInteger remainingAmount,
+    @JsonProperty("resolved_by") String resolvedBy,
+    @JsonProperty("reversed_by") String reversedBy,
+    @JsonProperty("refunded_amount") BigInteger refundedAmount,
+    @JsonProperty("refundable_amount") BigInteger refundableAmount,
+    @JsonProperty("effective_date") LocalDate effectiveDate,
+    @JsonProperty("concerns") LocalDate concerns,
+    @JsonProperty("notice_seconds") Long noticeSeconds,
+    @JsonProperty("execute_on") LocalDate executeOn,
+    @JsonProperty("retry_until") LocalDate retryUntil,
+    @JsonProperty("due_at") Instant dueAt,
+    @JsonProperty("tries") Long tries,
+    @JsonProperty("last_refusal") String lastRefusal,
+    @JsonProperty("plan") String plan,
+    @JsonProperty("subject") String subject,
+    @JsonProperty("personal_sealed") String personalSealed,
+    @JsonProperty("refusal_figures") DeclineDetails refusalFigures,
+    @JsonProperty("dry_run") Boolean dryRun) {
+}

@@ -1,0 +1,14 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * Part of a response.
+ * @param publicKey The responding data centre's Ed25519 public key in PEM, or null if it has none. May be null.
+ */
+public record TreeHeads(
+    @JsonProperty("data") List<TreeHead> data,
+    @JsonProperty("public_key") String publicKey) {
+}

@@ -1,0 +1,112 @@
+package io.paxledger;
+
+import java.io.OutputStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A request, from the arguments of a generated method to its bytes. */
+final class Request {
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
+
+  final Route route;
+  final RequestOptions options;
+  final Map<String, Object> query = new LinkedHashMap<>();
+  /** What errors name, and what the priority under overload is computed from. */
+  String id;
+  /** Sent as Idempotency-Key. */
+  String key;
+  byte[] content;
+  String contentType;
+  /** Takes the body of a 200. */
+  OutputStream sink;
+  /** How long the server may hold the response back on purpose. */
+  Duration waits = Duration.ZERO;
+  private final String path;
+
+  Request(Route route, RequestOptions options, Object... pathValues) {
+    this.route = route;
+    this.options = options;
+    StringBuilder filled = new StringBuilder();
+    Matcher placeholder = PLACEHOLDER.matcher(route.path());
+    for (int i = 0; placeholder.find(); i++) {
+      String value = Objects.toString(pathValues[i], "");
+      if (value.isEmpty() || ".".equals(value) || "..".equals(value)) {
+        throw new IllegalArgumentException("the id '" + pathValues[i] + "' cannot be used in a URL");
+      }
+      if (id == null && !"ledger".equals(placeholder.group(1))) {
+        id = value;
+      }
+      placeholder.appendReplacement(filled, encode(value));
+    }
+    path = placeholder.appendTail(filled).toString();
+    key = options.idempotencyKey;
+    if (route.identity() == Route.Identity.HEADER) {
+      key = key == null ? Ids.newId() : key;
+      id = key;
+    }
+    if (options.isDryRun) {
+      query.put("dry_run", true);
+    }
+  }
+
+  /** Generates the id that all attempts share, unless the caller gave one. */
+  Request body(Map<String, ?> given) {
+    Map<String, Object> fields = new LinkedHashMap<>(given);
+    boolean hasId = route.identity() == Route.Identity.ID;
+    if (hasId || route.identity() == Route.Identity.REQUEST) {
+      id = fields.computeIfAbsent(hasId ? "id" : "request", name -> key == null ? Ids.newId() : key).toString();
+      key = hasId && id.matches("[!-~]+") ? id : null;
+    }
+    content = Json.write(fields);
+    contentType = "application/json";
+    return this;
+  }
+
+  Request upload(byte[] file) {
+    content = file;
+    contentType = "application/octet-stream";
+    return this;
+  }
+
+  Request sink(OutputStream destination) {
+    sink = destination;
+    return this;
+  }
+
+  Request query(Map<String, ?> parameters) {
+    query.putAll(parameters);
+    return this;
+  }
+
+  boolean writes() {
+    return route.writes() && !options.isDryRun;
+  }
+
+  String target() {
+    StringJoiner pairs = new StringJoiner("&", "?", "").setEmptyValue("");
+    query.forEach((name, value) -> addPairs(pairs, name, value));
+    return path + pairs;
+  }
+
+  private static void addPairs(StringJoiner pairs, String name, Object value) {
+    if (value instanceof Map<?, ?> map) {
+      map.forEach((member, one) -> addPairs(pairs, name + "." + member, one));
+    } else if (value instanceof List<?> list) {
+      list.forEach(one -> addPairs(pairs, name, one));
+    } else if (value != null) {
+      pairs.add(encode(name) + "=" + encode(value.toString()));
+    }
+  }
+
+  private static String encode(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+  }
+}

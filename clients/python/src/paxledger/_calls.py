@@ -1,0 +1,257 @@
+"""Takes a request through its attempts, by the rules of docs/guides/clients.md."""
+import contextlib
+import dataclasses
+import json
+import math
+import random
+import re
+import time
+from typing import Any
+
+from ._codec import Model, ResponseInfo, decoder
+from ._effects import Reply, Send, Silence, Sleep, Spawn, Steps
+from ._endpoints import Endpoint, Endpoints, RetryBudget, rank_of
+from ._errors import ApiError, DeclinedError, NotDoneError, OutcomeUnknownError, PaxLedgerError, RejectedError
+from ._request import Request
+from .models import EndpointList, Problem
+
+_PAUSE_MIN, _PAUSE_MAX = 0.01, 1.0
+_ATTEMPT_MIN = 0.05
+_GRACE = 1.0  # after the server's own deadline
+_PIECE_TIMEOUT = 60.0  # of an export
+_FAULTS_MAX = 3  # after so many, it is not a node that stops, but a fault that lasts
+_REJECTIONS_MAX = 3  # at least 2: an older server shows that a decline is stored only by replaying it
+_SHED_PAUSE = 0.1
+_PROBE_SHARE = 0.01  # of the requests above a cutoff are sent anyway
+
+
+@dataclasses.dataclass
+class Session:
+    """What all calls of one client share."""
+
+    endpoints: Endpoints
+    discover: bool
+    timeout: float
+    attempt_timeout: float
+    budget: RetryBudget = dataclasses.field(default_factory=RetryBudget)
+    is_closed: bool = False
+
+    def pause(self, attempts: int, least: float, deadline: float) -> Steps[bool]:
+        """Waits before a retry, longer after each attempt. False: there is no time for one."""
+        pause = least + min(_PAUSE_MIN * 2 ** min(attempts - 1, 10), _PAUSE_MAX) * random.uniform(0.5, 1)
+        left = deadline - time.monotonic()
+        wait = self.budget.take(left) if pause < left and not self.is_closed else None
+        if wait is not None:
+            yield Sleep(max(pause, wait))
+        return wait is not None
+
+    def exchange(self, endpoint: Endpoint, send: Send) -> Steps[Reply | Silence]:
+        """Sends one request, and notes what the response says about the endpoint."""
+        books = {"Books-Id": self.endpoints.books_id} if self.endpoints.books_id else {}
+        outcome: Reply | Silence = yield dataclasses.replace(send, url=endpoint.origin + send.url, headers={**books, **send.headers})
+        endpoint.has_bad_certificate = isinstance(outcome, Silence) and outcome.is_bad_certificate
+        if isinstance(outcome, Silence) or outcome.headers.get("door-closing") == "true":
+            endpoint.failed()
+        elif outcome.status < 300:
+            endpoint.failures = 0
+        if isinstance(outcome, Reply):
+            if send.url not in ("/readyz", "/v1/endpoints"):  # these are never shed, so they do not show the cutoff
+                endpoint.note_cutoff(outcome.headers.get("admission-level"))
+            if self.discover and self.endpoints.take_discovery(outcome.headers.get("doors-version")):
+                yield Spawn(self._read_endpoints(endpoint))
+        return outcome
+
+    def probe(self, endpoint: Endpoint) -> Steps[None]:
+        try:
+            yield from self.exchange(endpoint, Send("GET", "/readyz", {}, None, _GRACE))
+        finally:
+            if endpoint.failures > 0 and endpoint.probe_at == math.inf:
+                endpoint.failed()
+
+    def _read_endpoints(self, endpoint: Endpoint) -> Steps[None]:
+        listed, again_after = None, 0.5
+        try:
+            outcome = yield from self.exchange(endpoint, Send("GET", "/v1/endpoints", {}, None, 5))
+            if isinstance(outcome, Reply) and outcome.status < 500:
+                with contextlib.suppress(ValueError):
+                    listed = decoder(EndpointList)(json.loads(outcome.content)) if outcome.status == 200 else None
+                again_after = 0.5 if listed else 30
+        finally:
+            self.endpoints.end_discovery(listed, again_after)
+
+
+def _json_of(reply: Reply) -> Any:
+    try:
+        return json.loads(reply.content)
+    except (ValueError, RecursionError):
+        return None
+
+
+def _has_shape(document: Any, shape: str) -> bool:
+    """False for what the API would not send, such as a proxy's login page."""
+    member = {"resource": ("id", str), "list": ("data", list)}.get(shape)
+    return isinstance(document, dict) and (member is None or isinstance(document.get(member[0]), member[1]))
+
+
+def _error_of(reply: Reply, request_id: str | None) -> ApiError:
+    document, problem = _json_of(reply), None
+    if isinstance(document, dict) and isinstance(document.get("code"), str):
+        with contextlib.suppress(ValueError):
+            problem = decoder(Problem)(document)
+    # Older servers do not send `recorded`, but they mark a stored decline as a replay when it is sent again.
+    recorded = problem is not None and reply.status < 500 and (
+        problem.code in ("idempotency_conflict", "account_exists_with_other_fields") or problem.recorded is True
+        or reply.headers.get("idempotent-replayed") == "true")
+    kind = DeclinedError if reply.status == 422 and problem else RejectedError
+    return kind(reply.status, problem, request_id, reply.headers.get("request-id"), recorded)
+
+
+@dataclasses.dataclass(frozen=True)
+class _Retry:
+    least_pause: float = 0
+
+
+class Call:
+    def __init__(self, session: Session, request: Request, deadline: float | None = None) -> None:
+        self._session, self._request = session, request
+        self._content = request.content()
+        self._target = request.target
+        for name, value in {**request.options.headers, "Consistency-Token": request.options.after or ""}.items():
+            if not re.fullmatch(r"[!-9;-~]+", name) or not re.fullmatch(r"([!-~]([ -~]*[!-~])?)?", value):
+                raise ValueError(f"the header {name!r} is not valid")
+        timeout = session.timeout if request.options.timeout is None else request.options.timeout
+        self.deadline = time.monotonic() + timeout + request.waits if deadline is None else deadline
+        self.unsure = request.options.unsure
+        """An attempt may have had an effect. From then on, only a recorded outcome ends a write."""
+        self._rank = rank_of(request.route.priority, request.id)
+        self._tried: set[Endpoint] = set()
+        self._stay_at: Endpoint | None = None
+        self._faults = self._rejections = 0
+        self._reason = "the client is closed"
+        self._cause: ApiError | None = None
+
+    def run(self) -> Steps[Any]:
+        attempts = 0
+        while True:
+            endpoint = yield from self._admitting_endpoint()
+            outcome = yield from self._attempt(endpoint, self._request.route.method, self._target)
+            if isinstance(outcome, Silence):
+                result = self._after_silence(outcome)
+            elif 200 <= outcome.status < 300:
+                result = yield from self._after_success(endpoint, outcome)
+            else:
+                result = self._after_error(endpoint, outcome)
+            if not isinstance(result, _Retry):
+                return result
+            attempts += 1
+            if not (yield from self._session.pause(attempts, result.least_pause, self.deadline)):
+                raise self._given_up()
+
+    @property
+    def _can_repeat(self) -> bool:
+        return self._request.route.identity != "none" or not self._request.writes
+
+    def _given_up(self) -> PaxLedgerError:
+        error = (OutcomeUnknownError if self._request.writes and self.unsure else NotDoneError)(self._request.id, self._reason)
+        error.__cause__ = self._cause
+        return error
+
+    def _admitting_endpoint(self) -> Steps[Endpoint]:
+        """Waits while the endpoint's Admission-Level says that it would reject the request."""
+        probes = random.random() < _PROBE_SHARE
+        while not self._session.is_closed:
+            for failed in self._session.endpoints.take_probes():
+                yield Spawn(self._session.probe(failed))
+            endpoint = self._stay_at or self._session.endpoints.choose(self._tried, self._rank)
+            if probes or not endpoint.sheds(self._rank):
+                self._stay_at = None
+                self._tried.add(endpoint)
+                return endpoint
+            self._reason = f"{endpoint.origin} is overloaded and is shedding load"
+            if time.monotonic() + _SHED_PAUSE >= self.deadline:
+                break
+            yield Sleep(_SHED_PAUSE * random.uniform(0.5, 1))
+        raise self._given_up()
+
+    def _attempt(self, endpoint: Endpoint, method: str, target: str) -> Steps[Reply | Silence]:
+        request = self._request
+        within = max(min(self._session.attempt_timeout, self.deadline - request.waits - time.monotonic()), _ATTEMPT_MIN)
+        content = None if method == "GET" else self._content
+        headers = {"Request-Timeout-Ms": str(math.ceil(within * 1000))}
+        if content is not None:
+            headers["Content-Type"] = "application/json" if request.upload is None else "application/octet-stream"
+        if request.key is not None and method != "GET":
+            headers["Idempotency-Key"] = request.key
+        if request.options.after:
+            headers["Consistency-Token"] = request.options.after
+        own = {name.lower() for name in request.options.headers}
+        headers = {name: value for name, value in headers.items() if name.lower() not in own} | dict(request.options.headers)
+        timeout = _PIECE_TIMEOUT if request.sink else within + request.waits + _GRACE
+        outcome = yield from self._session.exchange(endpoint, Send(method, target, headers, content, timeout, request.sink))
+        if isinstance(outcome, Reply):
+            self._session.budget.on_response()
+        return outcome
+
+    def _after_silence(self, silence: Silence) -> _Retry:
+        self._reason = f"the export is incomplete: {silence.reason}" if silence.has_written else silence.reason
+        self.unsure |= silence.sent
+        if silence.has_written or (silence.sent and not self._can_repeat) or all(one.has_bad_certificate for one in self._session.endpoints.all):
+            raise self._given_up()
+        return _Retry()
+
+    def _after_success(self, endpoint: Endpoint, reply: Reply) -> Steps[Any]:
+        route = self._request.route
+        if route.shape == "any":
+            return reply.content.decode() if route.result is str else reply.content if route.result is bytes else None
+        document = _json_of(reply)
+        says_in_doubt = isinstance(document, dict) and document.get("status") == "in_doubt"
+        in_doubt = self._request.writes and (says_in_doubt or (reply.status == 202 and not route.accepts_202))
+        if not in_doubt and _has_shape(document, route.shape):
+            with contextlib.suppress(ValueError):
+                result = decoder(route.result)(document)
+                if isinstance(result, Model):
+                    header = reply.headers.get
+                    info = ResponseInfo(reply.status, header("idempotent-replayed") == "true", header("consistency-token"), header("etag"),
+                                        header("request-id"))
+                    object.__setattr__(result, "response", info)
+                return result
+        self.unsure = True
+        self._faults += not in_doubt
+        self._reason = (f"the outcome is not known yet ({reply.status})" if in_doubt
+                        else f"{endpoint.origin} responded with {reply.status}, but not with the API's JSON")
+        if not self._can_repeat or self._faults >= _FAULTS_MAX:
+            raise self._given_up()
+        # This read makes the server resolve the transaction. Its result is not used, because a 404 only means "not yet".
+        if in_doubt and re.fullmatch(r"/[!-~]*", location := reply.headers.get("location", "")):
+            yield from self._attempt(endpoint, "GET", location)
+        return _Retry()
+
+    def _after_error(self, endpoint: Endpoint, reply: Reply) -> _Retry:
+        error = self._cause = _error_of(reply, self._request.id)
+        self._reason = str(error)
+        if reply.status == 429 or (error.problem is not None and error.problem.retryable):
+            return self._after_no_effect(endpoint, reply, error)
+        if reply.status >= 500:
+            self.unsure = True
+            self._faults += 1
+            if self._faults < _FAULTS_MAX and self._can_repeat:
+                return _Retry()
+            raise self._given_up() if self._request.writes else error
+        if not self._request.writes or not self.unsure or error.recorded:
+            raise error
+        # This rejection says nothing about the earlier attempt. Another endpoint may still have the recorded outcome.
+        self._rejections += 1
+        if self._rejections >= _REJECTIONS_MAX:
+            raise self._given_up()
+        return _Retry()
+
+    def _after_no_effect(self, endpoint: Endpoint, reply: Reply, error: ApiError) -> _Retry:
+        retry_after = reply.headers.get("retry-after", "")
+        pause = float(retry_after) if re.fullmatch(r"\d{1,6}", retry_after) else 0
+        # Every data centre applies every write, so another endpoint does not help against overload of the cluster.
+        if error.code == "overloaded" and "admission-level" in reply.headers:
+            self._stay_at = endpoint
+            return _Retry(pause)
+        if error.code in ("unavailable", "access_not_confirmed"):
+            endpoint.failed()
+        return _Retry(pause if self._tried.issuperset(self._session.endpoints.all) else 0)

@@ -1,0 +1,170 @@
+"""The clients, and their handles for one ledger."""
+import dataclasses
+import os
+import pathlib
+import ssl
+from collections.abc import AsyncIterator, Callable, Iterator, Sequence
+from typing import Any, Literal, TypeVar
+
+from . import _routes
+from ._async import AsyncToken, AsyncTransport
+from ._async_operations import AsyncClientOperations, AsyncLedgerOperations
+from ._calls import Session
+from ._endpoints import Endpoints
+from ._operations import ClientOperations, LedgerOperations
+from ._request import Request, RequestOptions, make_request
+from ._sync import SyncTransport
+from .models import EventPage
+
+_Client = TypeVar("_Client", bound="Client")
+_AsyncClient = TypeVar("_AsyncClient", bound="AsyncClient")
+_Path = str | os.PathLike[str]
+
+_EVENTS_WAIT = 20
+
+
+def _tls_context(ca_file: _Path | None, certificate_file: _Path | None, private_key_file: _Path | None) -> ssl.SSLContext:
+    try:
+        context = ssl.create_default_context(cafile=ca_file)
+        if certificate_file is not None:
+            context.load_cert_chain(certificate_file, private_key_file)
+    except OSError as error:
+        named = [os.fspath(path) for path in (ca_file, certificate_file, private_key_file) if path is not None]
+        raise ValueError(f"cannot read {' or '.join(named)} as PEM: {error}") from error
+    return context
+
+
+def _settings_from_env() -> dict[str, Any]:
+    if not (endpoints := os.environ.get("PAXLEDGER_ENDPOINTS")):
+        raise ValueError("PAXLEDGER_ENDPOINTS is not set. Set it to the cluster's URLs, separated by commas")
+    token, key_file = os.environ.get("PAXLEDGER_API_KEY"), os.environ.get("PAXLEDGER_API_KEY_FILE")
+    if not token and key_file:
+        token = pathlib.Path(key_file).read_text(encoding="utf-8")
+    return {"endpoints": endpoints.split(","), "ca_file": os.environ.get("PAXLEDGER_CA") or None, "token": (token or "").strip() or None}
+
+
+def _ledger_name(name: str | None) -> str:
+    return (os.environ.get("PAXLEDGER_LEDGER") or "main") if name is None else name
+
+
+def _events_request(ledger: str, options: RequestOptions | None, cursor: str | None, start: str | None, **filters: Any) -> Request:
+    query = {**filters, "wait": _EVENTS_WAIT, "cursor": cursor, "start": None if cursor else start}
+    return dataclasses.replace(make_request(_routes.LIST_EVENTS, options, {"ledger": ledger}, query), waits=_EVENTS_WAIT)
+
+
+class Ledger(LedgerOperations):
+    """One ledger. A write without an `id` gets one, which all its attempts share.
+
+    If a payment must not double when your program crashes, choose the id yourself and store it before the call.
+    """
+
+    @property
+    def name(self) -> str:
+        return self._scope["ledger"]
+
+    def follow_events(self, *, cursor: str | None = None, start: Literal["oldest", "newest"] | None = None, types: str = "all",
+                      account: str | None = None, options: RequestOptions | None = None) -> Iterator[EventPage]:
+        """Yields pages of events for ever, and waits for new ones.
+
+        Store each page's `next_cursor` together with its effects, and pass it as `cursor` next time. Then you miss and repeat no event.
+        """
+        while True:
+            page: EventPage = self._run(_events_request(self.name, options, cursor, start, types=types, account=account))
+            cursor = page.next_cursor
+            if page.data:
+                yield page
+
+
+class AsyncLedger(AsyncLedgerOperations):
+    """`Ledger` for asyncio. If you cancel a task during a write, the write's outcome is unknown."""
+
+    @property
+    def name(self) -> str:
+        return self._scope["ledger"]
+
+    async def follow_events(self, *, cursor: str | None = None, start: Literal["oldest", "newest"] | None = None, types: str = "all",
+                            account: str | None = None, options: RequestOptions | None = None) -> AsyncIterator[EventPage]:
+        """See `Ledger.follow_events`."""
+        while True:
+            page: EventPage = await self._run(_events_request(self.name, options, cursor, start, types=types, account=account))
+            cursor = page.next_cursor
+            if page.data:
+                yield page
+
+
+class Client(ClientOperations):
+    """A client of all data centres of one cluster. Keep one for the life of your process. Threads can share it.
+
+    Args:
+        endpoints: URLs such as `https://db1.example:7101`, the nearest first.
+        token: An API key or a JWT, or a function that returns one. The function is called before each attempt.
+        ca_file: The CA certificate to trust. By default, those of the system.
+        certificate_file, private_key_file: A client certificate, for mTLS.
+        data_centre: Its nodes are used while they work.
+        discover: Also use the endpoints that the cluster lists. Turn it off behind a load balancer.
+        timeout: Seconds for a call with all its attempts. The last attempt may end a second later.
+        attempt_timeout: Seconds for one attempt.
+        connect_timeout: Seconds for opening a connection.
+    """
+
+    def __init__(self, endpoints: Sequence[str], *, token: str | Callable[[], str] | None = None, ca_file: _Path | None = None,
+                 certificate_file: _Path | None = None, private_key_file: _Path | None = None, data_centre: str | None = None,
+                 discover: bool = True, timeout: float = 30, attempt_timeout: float = 5, connect_timeout: float = 2) -> None:
+        session = Session(Endpoints(endpoints, data_centre), discover, timeout, attempt_timeout)
+        super().__init__(SyncTransport(session, token, _tls_context(ca_file, certificate_file, private_key_file), connect_timeout), {})
+
+    @classmethod
+    def from_env(cls: type[_Client], **overrides: Any) -> _Client:
+        """Reads PAXLEDGER_ENDPOINTS, PAXLEDGER_CA, and PAXLEDGER_API_KEY or PAXLEDGER_API_KEY_FILE. `overrides` go to the constructor."""
+        return cls(**(_settings_from_env() | overrides))
+
+    def ledger(self, name: str | None = None) -> Ledger:
+        """The default is PAXLEDGER_LEDGER, or else `main`."""
+        return Ledger(self._transport, {"ledger": _ledger_name(name)})
+
+    @property
+    def endpoints(self) -> list[str]:
+        """Those that you gave, and those that were discovered."""
+        return [one.origin for one in self._transport.session.endpoints.all]
+
+    def close(self) -> None:
+        self._transport.close()
+
+    def __enter__(self: _Client) -> _Client:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+
+class AsyncClient(AsyncClientOperations):
+    """`Client` for asyncio. `token` may also be a coroutine function."""
+
+    def __init__(self, endpoints: Sequence[str], *, token: AsyncToken = None, ca_file: _Path | None = None,
+                 certificate_file: _Path | None = None, private_key_file: _Path | None = None, data_centre: str | None = None,
+                 discover: bool = True, timeout: float = 30, attempt_timeout: float = 5, connect_timeout: float = 2) -> None:
+        session = Session(Endpoints(endpoints, data_centre), discover, timeout, attempt_timeout)
+        super().__init__(AsyncTransport(session, token, _tls_context(ca_file, certificate_file, private_key_file), connect_timeout), {})
+
+    @classmethod
+    def from_env(cls: type[_AsyncClient], **overrides: Any) -> _AsyncClient:
+        """See `Client.from_env`."""
+        return cls(**(_settings_from_env() | overrides))
+
+    def ledger(self, name: str | None = None) -> AsyncLedger:
+        """The default is PAXLEDGER_LEDGER, or else `main`."""
+        return AsyncLedger(self._transport, {"ledger": _ledger_name(name)})
+
+    @property
+    def endpoints(self) -> list[str]:
+        """Those that you gave, and those that were discovered."""
+        return [one.origin for one in self._transport.session.endpoints.all]
+
+    async def close(self) -> None:
+        await self._transport.close()
+
+    async def __aenter__(self: _AsyncClient) -> _AsyncClient:
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        await self.close()

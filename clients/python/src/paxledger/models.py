@@ -1,0 +1,2336 @@
+# Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+"""What the API returns. Amounts are integers in minor units."""
+import datetime as dt
+from dataclasses import dataclass
+from typing import Any
+
+from ._codec import Amount, Model
+
+
+@dataclass(frozen=True, kw_only=True)
+class AcceptedClock(Model):
+    node: str
+    moved_us: int
+    """How far the node's time moved."""
+    time: dt.datetime
+    """The time that the node uses now."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class AccessNote(Model):
+    id: str
+    noted_at: dt.datetime
+    """When the entry was committed."""
+    kind: str
+    """One of: request, refusals."""
+    at: dt.datetime
+    """When the request arrived."""
+    node: str
+    caller: str | None = None
+    """Absent for denied requests if the caller is unknown, or if the entry combines several callers."""
+    person: str | None = None
+    method: str | None = None
+    route: str | None = None
+    """The path template, as written in this document."""
+    ledger: str | None = None
+    target: str | None = None
+    """The id in the path."""
+    query: str | None = None
+    request_id: str | None = None
+    body_sha256: str | None = None
+    """Absent if there was no body, or if the body contained personal data."""
+    status: int | None = None
+    """The HTTP status of the denied requests."""
+    count: int | None = None
+    """The number of denied requests."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class AccessNotePage(Model):
+    data: list[AccessNote]
+    has_more: bool
+    next_cursor: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Balances(Model):
+    """`balance` is the posted balance on the account's normal side."""
+    debits_posted: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    credits_posted: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    debits_pending: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    credits_pending: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    balance: Amount
+    available: Amount
+    overdraft_used: Amount | None = None
+    """If the account has an overdraft, the amount by which its posted totals exceed the limit."""
+    overdraft_left: Amount | None = None
+    """The part of the overdraft that is not used, on hold, or reserved by a transfer whose outcome is unknown."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Spending(Model):
+    """Limits how much payments and new holds can reduce the balance."""
+    payment: Amount | None = None
+    """The limit on the sum of the account's transfers in one transaction."""
+    day: Amount | None = None
+    month: Amount | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AccountSpent(Model):
+    """The amounts that currently count against the spending limits."""
+    day: Amount | None = None
+    month: Amount | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Account(Model):
+    id: str
+    """The id of an account or a transaction."""
+    asset: str
+    """A currency or other asset as `CODE/scale`."""
+    normal_side: str
+    """One of: debit, credit."""
+    limit: str
+    """One of: none, debits_must_not_exceed_credits, credits_must_not_exceed_debits."""
+    overdraft: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    metadata: dict[str, Any]
+    """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
+    frozen: str
+    """One of: none, debits, credits, both."""
+    status: str
+    """One of: open, closed."""
+    balances: Balances
+    """`balance` is the posted balance on the account's normal side."""
+    version: int
+    created_at: dt.datetime | None = None
+    spending: Spending | None = None
+    """Limits how much payments and new holds can reduce the balance."""
+    low_balance: Amount | None = None
+    """The ledger emits a `balance_low` event when the balance falls below this amount."""
+    spent: AccountSpent | None = None
+    """The amounts that currently count against the spending limits."""
+    subject: str | None = None
+    """The id of the person that `personal` belongs to."""
+    personal_sealed: str | None = None
+    """The encrypted form of `personal`, in base64url."""
+    dry_run: bool | None = None
+    """Marks the result of a dry run."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class AccountPage(Model):
+    data: list[Account]
+    has_more: bool
+    next_cursor: str | None = None
+    searched_to: dt.datetime | None = None
+    """If a search has more pages, it has examined everything newer than this time."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class AccountResult(Model):
+    id: str
+    """The id of an account or a transaction."""
+    asset: str | None = None
+    """A currency or other asset as `CODE/scale`."""
+    normal_side: str | None = None
+    """One of: debit, credit."""
+    limit: str | None = None
+    """One of: none, debits_must_not_exceed_credits, credits_must_not_exceed_debits."""
+    overdraft: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    metadata: dict[str, Any] | None = None
+    """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
+    frozen: str | None = None
+    """One of: none, debits, credits, both."""
+    status: str | None = None
+    """One of: open, closed."""
+    balances: Balances | None = None
+    """`balance` is the posted balance on the account's normal side."""
+    version: int
+    created_at: dt.datetime | None = None
+    spending: Spending | None = None
+    """Limits how much payments and new holds can reduce the balance."""
+    low_balance: Amount | None = None
+    """The ledger emits a `balance_low` event when the balance falls below this amount."""
+    spent: AccountSpent | None = None
+    """The amounts that currently count against the spending limits."""
+    subject: str | None = None
+    """The id of the person that `personal` belongs to."""
+    personal_sealed: str | None = None
+    """The encrypted form of `personal`, in base64url."""
+    dry_run: bool | None = None
+    """Marks the result of a dry run."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Alert(Model):
+    name: str
+    severity: str
+    """One of: page, ticket."""
+    summary: str
+    state: str
+    """One of: pending, firing."""
+    metric: str
+    value: int
+    since: dt.datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class AlertList(Model):
+    node: str
+    """The responding node."""
+    data: list[Alert]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApprovalAct(Model):
+    caller: str
+    person: str
+    at: dt.datetime
+    remark: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApprovalOutcome(Model):
+    """The response to the request, once the approval is `done` or `failed`."""
+    status: int
+    code: str | None = None
+    """A stable error code for programs."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApprovalRequest(Model):
+    """The original request."""
+    body: dict[str, Any]
+    idempotency_key: str | None = None
+    if_match: list[int] | None = None
+    """The versions that the request's `If-Match` accepts."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Approval(Model):
+    dry_run: bool | None = None
+    """Marks the result of a dry run."""
+    id: str
+    ledger: str
+    status: str
+    """`approved` means that the request is being carried out. One of: pending, approved, done, failed, declined, expired."""
+    digest: str
+    """A hash of the request and the requester."""
+    reason: str
+    """A human-readable reason why approval is needed."""
+    method: str
+    path: str
+    asked: ApprovalAct
+    expires_at: dt.datetime
+    decided: ApprovalAct | None = None
+    outcome: ApprovalOutcome | None = None
+    """The response to the request, once the approval is `done` or `failed`."""
+    request: ApprovalRequest | None = None
+    """The original request."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApprovalPage(Model):
+    data: list[Approval]
+    has_more: bool
+    next_cursor: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApprovalRules(Model):
+    dry_run: bool | None = None
+    """Marks the result of a dry run."""
+    ledger: str
+    amounts: dict[str, Amount]
+    periods: bool
+    chart: bool | None = None
+    """Present if true."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class JobProgress(Model):
+    done: int
+    total: int
+    """0 until the total is known."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class AuditJobResult(Model):
+    """Present when the job is done."""
+    report: str
+    """The id of the report."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class AuditReport(Model):
+    id: str | None = None
+    """The id of the job."""
+    status: str | None = None
+    """One of: waiting, running, done, failed."""
+    progress: JobProgress | None = None
+    created_at: dt.datetime | None = None
+    ended_at: dt.datetime | None = None
+    failure: str | None = None
+    """The reason why the job failed."""
+    asks: bool | None = None
+    """True if you can fix the failure by setting the option that `failure` names."""
+    expires_at: dt.datetime | None = None
+    """When the text of the statement is erased."""
+    result: AuditJobResult | None = None
+    """Present when the job is done."""
+    format: Any | None = None
+    """The name and version of the report format."""
+    verdict: str | None = None
+    """One of: pass, fail, incomplete."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class AuditStatusBooksRestoresItem(Model):
+    generation: int
+    log_indexes: list[int]
+    """The index of the last restored entry of each shard."""
+    complete_until: dt.datetime
+    """The restore includes everything that was confirmed up to this time."""
+    tag: int | None = None
+    """A random number that makes the ids of later events unique."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class AuditStatusBooks(Model):
+    """Identifies the cluster's data."""
+    id: str
+    """The id of the cluster in which the data originated."""
+    generation: int
+    """0 if the data was never restored."""
+    drill: bool | None = None
+    """True for a read-only test restore."""
+    restores: list[AuditStatusBooksRestoresItem] | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class TrustedDisksItem(Model):
+    node: str
+    number: int
+    write: int
+    """The number of the disk's last write at that time."""
+    at: dt.datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class TableBytes(Model):
+    rows: int
+    """Bytes in sorted files."""
+    blobs: int
+    """Bytes in files of large values."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class DiskBytes(Model):
+    """The disk space that this node's data used a few seconds ago."""
+    total: int
+    write_ahead: int
+    log: TableBytes
+    meta: TableBytes
+    state: TableBytes
+    queues: TableBytes
+    tables: TableBytes
+    history: TableBytes | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReplicaComparison(Model):
+    replica: int
+    data_centre: str | None = None
+    applied: int
+    """The index of the last applied entry."""
+    clock: dt.datetime | None = None
+    compared_at: int
+    """The newest index at which the replica was compared."""
+    agrees: bool
+    """True if the states were equal at `compared_at`."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class DivergenceKeysItem(Model):
+    key: str
+    """`{ledger}/{id}`."""
+    here: str | None = None
+    elsewhere: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Divergence(Model):
+    index: int
+    """The first entry after which the states are known to differ."""
+    noticed_at: dt.datetime | None = None
+    over: bool
+    """True if all replicas agree again."""
+    times: int
+    """How often the responding node has found its own state wrong since it started."""
+    replicas: list[int]
+    """The replicas that differ from the majority or, if there is no majority, from this node."""
+    keys: list[DivergenceKeysItem]
+    """The records that differ."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class DigestsAt(Model):
+    index: int
+    journal_hash: str
+    state_digest: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class Totals(Model):
+    """Checksums for comparing shards and replicas, computed modulo 2^128."""
+    counterpart: int | None = None
+    """The other shard of a clearing account."""
+    asset: str
+    """A currency or other asset as `CODE/scale`."""
+    debits_posted: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    credits_posted: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    debits_pending: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    credits_pending: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ShardStatus(Model):
+    """The status of one shard."""
+    shard: int
+    hosted: bool
+    """True if the responding node has a replica that has caught up."""
+    members: list[int]
+    """The replicas that vote."""
+    agreement: str
+    """Whether the replicas have the same state at the same index. One of: unknown, agree, others_differ, here_differs, split,
+    journals_differ.
+    """
+    agreed_at: int
+    """The newest index at which all responding replicas had the same state."""
+    replicas: list[ReplicaComparison]
+    """The other replicas."""
+    divergence: Divergence | None = None
+    """The latest divergence since the node started."""
+    applied: int | None = None
+    highest_seen: int | None = None
+    owner: int
+    """The replica that can write the next entry without a prepare round."""
+    voting: bool | None = None
+    clock: dt.datetime | None = None
+    journal_hash: str | None = None
+    state_digest: str | None = None
+    digests_at: DigestsAt | None = None
+    totals: list[Totals] | None = None
+    clearing: list[Totals] | None = None
+    in_doubt: int | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AuditStatus(Model):
+    cluster_id: str
+    data_centre: str
+    replica: int
+    has_quorum: bool
+    clock_offset_us: int
+    """How far the clock of the machine is ahead of the time of most nodes."""
+    clock_withheld_us: int | None = None
+    """Only in the audit status."""
+    peers_up: list[int]
+    books: AuditStatusBooks | None = None
+    """Identifies the cluster's data."""
+    disk_standing: str
+    """Whether the disk has every write that the node ever acknowledged. One of: good, in_doubt, set_back."""
+    disk_waits_for: list[str]
+    """Nodes that must respond before this node can vote, or before all open entries can be decided."""
+    trusted_disks: list[TrustedDisksItem] | None = None
+    """Each use of `trust-disk`, in which an operator declared a disk current."""
+    disk_bytes: DiskBytes
+    """The disk space that this node's data used a few seconds ago."""
+    shards: list[ShardStatus]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Backup(Model):
+    writer: str
+    trouble: str
+    complete_at: dt.datetime
+    """The backup includes everything that was confirmed before this time."""
+    told_at: dt.datetime
+    history_changed: bool | None = None
+    """True if the cluster no longer has entries that the writer has copied."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class BackupList(Model):
+    node: str
+    """The responding node."""
+    data: list[Backup]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReportClassesItem(Model):
+    type: str
+    """One of: asset, liability, equity, revenue, expense."""
+    match: str
+    """Segments that are separated by `:`."""
+    name: str | None = None
+    amount: Amount
+    """On the normal side of the type."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class BalanceSheetItem(Model):
+    asset: str
+    """A currency or other asset as `CODE/scale`."""
+    assets: Amount
+    """The exact sum over many accounts, in integer minor units."""
+    liabilities: Amount
+    """The exact sum over many accounts, in integer minor units."""
+    equity: Amount
+    """Includes `retained_earnings`."""
+    retained_earnings: Amount
+    """All revenue minus all expenses."""
+    unclassified: Amount
+    """Credits minus debits of the accounts without a class."""
+    other_ledgers: Amount
+    """What this ledger's accounts paid to other ledgers, net."""
+    classes: list[ReportClassesItem]
+    """The classes that have transfers on the report's days, by type and then in the order of the chart."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class BalanceSheet(Model):
+    ledger: str
+    on: dt.date
+    """A business day."""
+    at: dt.datetime | None = None
+    """The report includes what was committed by this time."""
+    final: bool
+    """True if the days are closed."""
+    chart_version: int
+    data: list[BalanceSheetItem]
+
+
+@dataclass(frozen=True, kw_only=True)
+class BlockedTokens(Model):
+    issuer: str
+    """The `iss` value of an issuer in the node's configuration file."""
+    claim: str
+    """One of: sub, client_id, jti."""
+    value: str
+    until: dt.datetime | None = None
+    """When the block ends."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class BlockedTokensPage(Model):
+    data: list[BlockedTokens]
+    has_more: bool
+    next_cursor: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Caller(Model):
+    name: str
+    """The key's name, or `{issuer}/{sub}` for a JWT."""
+    person: str
+    source: str
+    """One of: file, key, issuer."""
+    proof: str
+    """One of: secret, certificate, jwt, short_token."""
+    scopes: list[str]
+    """Scopes and roles."""
+    ledgers: list[str]
+    """Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers."""
+    expires_at: dt.datetime | None = None
+    rate: int | None = None
+    burst: int | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AccountClassOpenOnFirstCredit(Model):
+    """A booked credit to an account that does not exist opens it with these settings."""
+    asset: str
+    """A currency or other asset as `CODE/scale`."""
+    normal_side: str | None = None
+    """The default is debit for assets and expenses, and otherwise credit. One of: debit, credit."""
+    limit: str | None = None
+    """One of: none, debits_must_not_exceed_credits, credits_must_not_exceed_debits."""
+    overdraft: Amount | None = None
+    """An `Amount`, or 0."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class AccountClass(Model):
+    """The accounts whose ids match a pattern."""
+    match: str
+    """Segments that are separated by `:`."""
+    type: str
+    """One of: asset, liability, equity, revenue, expense."""
+    name: str | None = None
+    """The label in reports."""
+    open_on_first_credit: AccountClassOpenOnFirstCredit | None = None
+    """A booked credit to an account that does not exist opens it with these settings."""
+    clears_within_hours: int | None = None
+    """The time within which each account should return to zero."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Chart(Model):
+    dry_run: bool | None = None
+    """Marks the result of a dry run."""
+    ledger: str
+    version: int
+    """Counts from 1."""
+    created_at: dt.datetime | None = None
+    strict: bool
+    classes: list[AccountClass]
+    accounts_without_class: list[str] | None = None
+    """In a dry run, up to 1,000 accounts that would have no class."""
+    more_accounts_without_class: bool | None = None
+    """In a dry run, whether that list is incomplete."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class CheckLiveResult(Model):
+    status: str
+    """One of: alive, ready."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class CheckReadyResult(Model):
+    status: str
+    """One of: alive, ready."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ClusterNode(Model):
+    name: str
+    number: int
+    """The node's number, which also identifies its replicas."""
+    data_centre: str
+    state: str
+    """One of: active, draining."""
+    peer_address: str
+    """Empty if the address is only in the genesis file."""
+    https_address: str
+    """Empty if unknown."""
+    up: bool
+    """True if the responding node can reach this node."""
+    replicas: int
+    """The number of shards for which the node is a member."""
+    level_max: int | None = None
+    """The highest format level that the node's release supports."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ClusterPinsItem(Model):
+    shard: int
+    node: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class ShardPlaceReplicasItem(Model):
+    number: int
+    durable: int
+    """The last reported index up to which this replica has every entry."""
+    member: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class ShardPlace(Model):
+    """The current and desired placement of a shard."""
+    shard: int
+    owner: int
+    """The number of the node that can write the next entry without a prepare round."""
+    applied: int
+    """The last index that the responding node has applied."""
+    voting: bool
+    members: list[int]
+    """Numbers of the nodes that vote."""
+    members_since: int
+    """The index of the journal entry that set the current members."""
+    wanted: list[int]
+    replicas: list[ShardPlaceReplicasItem]
+    newest: int
+    """The highest index that any replica is known to have."""
+    state: str
+    """One of: in_place, moving, waiting."""
+    step: str
+    """A human-readable description of the next step."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Cluster(Model):
+    cluster_id: str
+    data_centre: str
+    replica: int
+    has_quorum: bool
+    clock_offset_us: int
+    """How far the clock of the machine is ahead of the time of most nodes."""
+    clock_withheld_us: int | None = None
+    """Only in the audit status."""
+    peers_up: list[int]
+    node: str
+    """The name of the responding node."""
+    version: int
+    """The version of the cluster's list of nodes and settings."""
+    level: int
+    """The format level."""
+    nodes: list[ClusterNode]
+    pins: list[ClusterPinsItem]
+    shards: list[ShardPlace]
+    trusted_disks: list[TrustedDisksItem] | None = None
+    """Each use of `trust-disk`, in which an operator declared a disk current."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ClusterChange(Model):
+    number: int
+    """The node's number, or 0 if the change is not about a node."""
+    version: int
+    """The cluster's `version` after the change."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ClusterNodes(Model):
+    data: list[ClusterNode]
+    version: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class TreeHeadRestoresItem(Model):
+    generation: int
+    log_index: int
+    """The index of the shard's last restored entry."""
+    complete_until: dt.datetime
+    """The restore includes everything that was confirmed up to this time."""
+    signature: str | None = None
+    """A signature in the same format as that of the head."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class TreeHead(Model):
+    cluster_id: str
+    data_centre: str
+    """The data centre whose key signed the head."""
+    shard: int
+    tree_size: int
+    """The number of transfers in the tree."""
+    root: str
+    """SHA-256 in hexadecimal."""
+    log_index: int
+    """The index of the newest journal entry in the tree."""
+    time: dt.datetime
+    """The shard's time at that entry."""
+    signature: str | None = None
+    """The Ed25519 signature in hexadecimal, or null if the data centre has no signing key."""
+    restores: list[TreeHeadRestoresItem] | None = None
+    """Every restore from a backup, oldest first."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConsistencyProof(Model):
+    shard: int
+    from_: int
+    to: int
+    path: list[str]
+    """The hashes of a Merkle path, from the leaf to the root."""
+    head: TreeHead
+    public_key: str | None = None
+    """The responding data centre's Ed25519 public key in PEM, or null if it has none."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class DeadLetter(Model):
+    id: str
+    """The dead letter's id."""
+    event_id: str
+    type: str
+    """`payment` is an immediate transfer or a capture. One of: payment, hold, hold_released, refund, plan, plan_voided, refused,
+    balance_low, hold_expiring, plan_lapsed, period_closed, hold_adjusted.
+    """
+    at: dt.datetime
+    transaction_id: str | None = None
+    status: str
+    """One of: dead, replaying, received."""
+    trouble: str | None = None
+    """The receiver's last response."""
+    given_up_at: dt.datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class DeadLetterPage(Model):
+    data: list[DeadLetter]
+    has_more: bool
+    next_cursor: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class DiskTrust(Model):
+    node: str
+    disk_standing: str
+    """Whether the disk has every write that the node ever acknowledged. One of: good, in_doubt, set_back."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Drill(Model):
+    passed: bool
+    summary: str
+    by: str
+    at: dt.datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class DrillList(Model):
+    node: str
+    """The responding node."""
+    data: list[Drill]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Endpoint(Model):
+    node: str
+    number: int
+    data_centre: str
+    state: str
+    """One of: active, draining, resting."""
+    url: str | None = None
+    """Absent if the node has not advertised an address."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class EndpointList(Model):
+    node: str
+    """The responding node."""
+    books: str
+    """The value to send in the `Books-Id` header."""
+    version: int
+    """The same value as the `Doors-Version` header."""
+    data: list[Endpoint]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Bounds(Model):
+    gte: Amount | None = None
+    """The inclusive minimum."""
+    lte: Amount | None = None
+    """The inclusive maximum."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Condition(Model):
+    """Bounds on an account's `available`, `balance` or both."""
+    account: str
+    """The id of an account or a transaction."""
+    available: Bounds | None = None
+    balance: Bounds | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Original(Model):
+    """The payment or hold that began a chain of captures, voids, adjustments and refunds."""
+    id: str
+    reference: str | None = None
+    code: str | None = None
+    metadata: dict[str, Any]
+    """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class DeclineDetails(Model):
+    """The details of a decline."""
+    refused_at: dt.datetime | None = None
+    account: str | None = None
+    """The account that caused the decline."""
+    account_ledger: str | None = None
+    """Present if that account is in another ledger."""
+    rule: str | None = None
+    """One of: payment, day, month, overdraft."""
+    limit: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    left: Amount | None = None
+    """The largest amount that could have been accepted."""
+    resets_at: dt.datetime | None = None
+    """When the daily or monthly limit resets."""
+    paid: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    refunded: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    refundable: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    posted_by: str | None = None
+    """Only in the problem document of `not_posted`: the latest capture of the hold, which can be refunded."""
+    held: Amount | None = None
+    """Only in a problem document: the amount on hold, if a capture or adjustment did not fit it."""
+    closed_through: dt.date | None = None
+    """A business day."""
+    first_open: dt.date | None = None
+    """A business day."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Transfer(Model):
+    """If the request never reached a shard, or the id was cancelled, only the outcome is known."""
+    id: str
+    debit_account: str | None = None
+    """The id of an account or a transaction."""
+    credit_account: str | None = None
+    """The id of an account or a transaction."""
+    amount: Amount | None = None
+    """The amount."""
+    asset: str | None = None
+    """The asset in the request, or else that of the accounts."""
+    pending: bool | None = None
+    timeout_seconds: int | None = None
+    effective_at: dt.datetime | None = None
+    code: str | None = None
+    reference: str | None = None
+    metadata: dict[str, Any] | None = None
+    """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
+    amount_mode: str | None = None
+    """One of: exact, up_to."""
+    conditions: list[Condition] | None = None
+    """One entry for each bound."""
+    debit_ledger: str | None = None
+    credit_ledger: str | None = None
+    status: str
+    """One of: posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed, cancelled."""
+    refusal: str | None = None
+    """The reason, if the transfer was declined."""
+    transaction_id: str
+    ledger: str | None = None
+    """The ledger that owns the id."""
+    committed_at: dt.datetime | None = None
+    shards: list[int]
+    kind: str | None = None
+    """Absent for an ordinary payment. One of: hold, post, void, expire, reverse, plan, adjust."""
+    follows: str | None = None
+    """The transfer that this one captured, voided, adjusted or refunded."""
+    original: Original | None = None
+    """The payment or hold that began a chain of captures, voids, adjustments and refunds."""
+    held_as_one: bool | None = None
+    """True for a leg of a transaction that is held as one, and for what captures, voids or adjusts such a leg."""
+    force: bool | None = None
+    over_capture: bool | None = None
+    min_balance: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    expected_amount: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    expires_at: dt.datetime | None = None
+    """When the hold expires."""
+    posted_amount: Amount | None = None
+    """The amount captured so far."""
+    remaining_amount: Amount | None = None
+    """The amount still held."""
+    resolved_by: str | None = None
+    """The latest transfer that captured, paid or voided this one, in full or in part."""
+    reversed_by: str | None = None
+    """The transfer that completed the refund."""
+    refunded_amount: Amount | None = None
+    """The total refunded so far."""
+    refundable_amount: Amount | None = None
+    """The amount of the payment that can still be refunded."""
+    effective_date: dt.date | None = None
+    """A business day."""
+    concerns: dt.date | None = None
+    """A business day."""
+    notice_seconds: int | None = None
+    execute_on: dt.date | None = None
+    """A business day."""
+    retry_until: dt.date | None = None
+    """A business day."""
+    due_at: dt.datetime | None = None
+    """The time of the first attempt."""
+    tries: int | None = None
+    """The number of a scheduled transfer's latest attempt."""
+    last_refusal: str | None = None
+    """Why the last attempt was declined."""
+    plan: str | None = None
+    """The id of the scheduled transfer that created this payment."""
+    subject: str | None = None
+    """The id of the person that `personal` belongs to."""
+    personal_sealed: str | None = None
+    """The encrypted form of `personal`, in base64url."""
+    refusal_figures: DeclineDetails | None = None
+    """The details of a decline."""
+    dry_run: bool | None = None
+    """Marks the result of a dry run."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class TransactionTotals(Model):
+    """Each figure is the sum of what the net payers pay."""
+    asset: str
+    """A currency or other asset as `CODE/scale`."""
+    total: Amount
+    """As it was created."""
+    held: Amount
+    """The exact sum over many accounts, in integer minor units."""
+    captured: Amount
+    """Includes legs that were never held."""
+    refunded: Amount
+    """What the net payers have got back."""
+    refundable: Amount
+    """What the net payers can still get back."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class RelatedTransaction(Model):
+    id: str
+    kind: str
+    """`post` is a capture, `reverse` is a refund, and `move` is the payment of a scheduled transfer. One of: post, void, adjust,
+    reverse, move.
+    """
+    follows: str | None = None
+    """The id of the transaction that this one captures, voids, adjusts or refunds."""
+    status: str
+    """One of: posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed, cancelled."""
+    committed_at: dt.datetime
+    amount: Amount | None = None
+    """Its total in the first asset, or the new total of an adjustment."""
+    asset: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Transaction(Model):
+    id: str
+    """The transaction's id."""
+    status: str
+    """One of: posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed, cancelled."""
+    refusal: str | None = None
+    transaction_id: str
+    ledger: str | None = None
+    """The ledger that owns the id."""
+    committed_at: dt.datetime | None = None
+    shards: list[int]
+    refused_transfer: str | None = None
+    """The id of the transfer that broke the rule."""
+    transfers: list[Transfer]
+    reference: str | None = None
+    """Present if all legs have the same."""
+    code: str | None = None
+    """Present if all legs have the same."""
+    metadata: dict[str, Any] | None = None
+    """Present if all legs have the same."""
+    follows: str | None = None
+    """The transaction that this one captures, voids, adjusts or refunds."""
+    totals: list[TransactionTotals] | None = None
+    """One entry for each asset."""
+    related: list[RelatedTransaction] | None = None
+    """Its captures, voids, adjustments and refunds, oldest first."""
+    refusal_figures: DeclineDetails | None = None
+    """The details of a decline."""
+    dry_run: bool | None = None
+    """Marks the result of a dry run."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class PeriodSignature(Model):
+    """Present when you read a single period from a data centre that has a signing key."""
+    data_centre: str
+    text: str
+    """The signed text, with the lines `paxledger period 1`, `cluster ID`, `ledger L`, `through D` and `report SHA`."""
+    value: str
+    """The Ed25519 signature in hexadecimal."""
+    public_key: str | None = None
+    """The responding data centre's Ed25519 public key in PEM, or null if it has none."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Period(Model):
+    """An accounting period."""
+    dry_run: bool | None = None
+    """Marks the result of a dry run."""
+    ledger: str | None = None
+    from_: dt.date | None = None
+    """The first day."""
+    through: dt.date
+    """A business day."""
+    status: str
+    """One of: closing, closed."""
+    ends_at: dt.datetime | None = None
+    """The first instant after the period."""
+    cut: dt.datetime | None = None
+    """Every transfer dated in the period was committed by this time."""
+    report_sha256: str | None = None
+    """SHA-256 in hexadecimal."""
+    signature: PeriodSignature | None = None
+    """Present when you read a single period from a data centre that has a signing key."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class LedgerEvent(Model):
+    id: str
+    """The event's id, made of its shard, journal index and position in that entry."""
+    type: str
+    shard: int
+    """The shard that emitted the event."""
+    committed_at: dt.datetime | None = None
+    transaction: Transaction | None = None
+    at: dt.datetime | None = None
+    account: str | None = None
+    """The id of an account or a transaction."""
+    account_ledger: str | None = None
+    """Present if that account is in another ledger."""
+    asset: str | None = None
+    threshold: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    balance: Amount | None = None
+    transaction_id: str | None = None
+    transfer_id: str | None = None
+    debit_account: str | None = None
+    """The id of an account or a transaction."""
+    credit_account: str | None = None
+    """The id of an account or a transaction."""
+    debit_ledger: str | None = None
+    """Present if that account is in another ledger."""
+    credit_ledger: str | None = None
+    """Present if that account is in another ledger."""
+    amount: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    expires_at: dt.datetime | None = None
+    refusal: str | None = None
+    period: Period | None = None
+    """An accounting period."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class EventPage(Model):
+    data: list[LedgerEvent]
+    has_more: bool
+    next_cursor: str
+    """The cursor for the events after this page."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class AccountBalances(Model):
+    debits_posted: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    credits_posted: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    debits_pending: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    credits_pending: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    balance: Amount
+    available: Amount | None = None
+    overdraft_used: Amount | None = None
+    """If the account has an overdraft, the amount by which its posted totals exceed the limit."""
+    overdraft_left: Amount | None = None
+    """The part of the overdraft that is not used, on hold, or reserved by a transfer whose outcome is unknown."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class BalanceRow(Model):
+    group: str | None = None
+    """With `group_by`, the first segments or the class's pattern."""
+    type: str | None = None
+    """One of: asset, liability, equity, revenue, expense."""
+    name: str | None = None
+    """The name of the class."""
+    asset: str
+    """A currency or other asset as `CODE/scale`."""
+    accounts: int | None = None
+    """The number of accounts."""
+    debits_posted: Amount | None = None
+    """The exact sum over many accounts, in integer minor units."""
+    credits_posted: Amount | None = None
+    """The exact sum over many accounts, in integer minor units."""
+    debits_pending: Amount | None = None
+    """The exact sum over many accounts, in integer minor units."""
+    credits_pending: Amount | None = None
+    """The exact sum over many accounts, in integer minor units."""
+    debit_balances: Amount | None = None
+    """Posted debits minus credits, over the accounts that have more debits."""
+    credit_balances: Amount | None = None
+    """Posted credits minus debits, over the accounts that have more credits."""
+    account: str | None = None
+    """The id of an account or a transaction."""
+    normal_side: str | None = None
+    """One of: debit, credit."""
+    balances: AccountBalances | None = None
+    """With `at` or `on`, only the posted totals and the balance."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class GroupBalances(Model):
+    ledger: str
+    at: dt.datetime | None = None
+    """The time of the snapshot."""
+    on: dt.date | None = None
+    """A business day."""
+    final: bool | None = None
+    """In a read by business day, true if the days are closed, so that the result can never change."""
+    data: list[BalanceRow]
+    not_found: list[str] | None = None
+    """With `account`, the ids of the accounts that did not exist."""
+    has_more: bool
+    next_cursor: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class HoldPageItem(Model):
+    id: str
+    ledger: str | None = None
+    """Present if another ledger owns the hold."""
+    side: str
+    """One of: debit, credit."""
+    counterpart: str
+    """The id of an account or a transaction."""
+    counterpart_ledger: str | None = None
+    """Present if that account is in another ledger."""
+    amount: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    remaining_amount: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    expires_at: dt.datetime | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class HoldPage(Model):
+    account: str
+    """The id of an account or a transaction."""
+    asset: str
+    """A currency or other asset as `CODE/scale`."""
+    at: dt.datetime | None = None
+    balances: Balances
+    """`balance` is the posted balance on the account's normal side."""
+    data: list[HoldPageItem]
+    has_more: bool
+    next_cursor: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class MarksRecord(Model):
+    """Fingerprints of imported rows."""
+    digest: str
+    first_day: dt.date
+    last_day: dt.date
+    marks: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProposedTransfer(Model):
+    credit_account: str
+    """The id of an account or a transaction."""
+    amount: Amount
+    """A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero."""
+    force: bool | None = None
+    """Skips balance and spending limits, but not frozen or closed accounts or a closed period."""
+    asset: str | None = None
+    """Must match the asset of both accounts."""
+    effective_at: dt.datetime | None = None
+    """The time for accounting purposes."""
+    effective_date: dt.date | None = None
+    """The business day for accounting purposes."""
+    concerns: dt.date | None = None
+    """For a correction, the day that it corrects."""
+    code: str | None = None
+    reference: str | None = None
+    """Your own reference."""
+    metadata: dict[str, Any] | None = None
+    """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
+    subject: str | None = None
+    """The id of the person that `personal` belongs to."""
+    personal: dict[str, Any] | None = None
+    """Personal data of up to 2,048 bytes."""
+    pending: bool | None = None
+    """If true, holds the amount until it is captured, is voided or expires."""
+    timeout_seconds: int | None = None
+    """Seconds until the hold expires."""
+    notice_seconds: int | None = None
+    """Emits a `hold_expiring` event this many seconds before the hold expires."""
+    conditions: list[Condition] | None = None
+    """Up to 16 bounds on balances, checked just before the transfer."""
+    debit_ledger: str | None = None
+    """The debit account's ledger, if it is not the ledger in the path."""
+    credit_ledger: str | None = None
+    """The credit account's ledger, if it is not the ledger in the path."""
+    id: str | None = None
+    """The idempotency key, permanently unique within the ledger."""
+    debit_account: str
+    """The id of an account or a transaction."""
+    amount_mode: str | None = None
+    """`up_to` moves or holds as much of `amount` as both accounts allow. One of: exact, up_to."""
+    min_balance: Amount | None = None
+    """With `up_to`, the debit account keeps at least this much available, whatever its limit."""
+    execute_on: dt.date | None = None
+    """Schedules the transfer for this business day."""
+    retry_until: dt.date | None = None
+    """The last day on which a scheduled transfer is tried, up to 366 days after `execute_on`."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportedTransfer(Model):
+    transfer: ProposedTransfer
+    again_id: str
+    """The id for a retry."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportRow(Model):
+    row: int
+    """The value of `{row}` for this row."""
+    line: int
+    standing: str
+    """Create transfers only for rows marked `payment`. One of: payment, skipped, refused, in_doubt."""
+    code: str | None = None
+    """The reason code, if the row is not a payment."""
+    why: str | None = None
+    day: dt.date | None = None
+    payment: ImportedTransfer | None = None
+    fee: ImportedTransfer | None = None
+    """Create this transfer after the payment has succeeded."""
+    reject: list[str] | None = None
+    """The row's line for the rejects file, as CSV fields that are quoted and safe for spreadsheets."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportPlan(Model):
+    asset: str
+    """A currency or other asset as `CODE/scale`."""
+    series: str
+    """The `id` to use with the `import-marks` route."""
+    marks: list[MarksRecord]
+    """Store these under `import-marks` before you create the first transfer."""
+    ids_count_rows: bool
+    """True if the ids use `{row}`, which can shift between downloads."""
+    given_back: bool
+    """True if the file is the rejects file of an earlier import."""
+    reject_columns: list[str]
+    """The header of the rejects file, as CSV fields."""
+    rows: list[ImportRow]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportPreview(Model):
+    status: str
+    """`ready`: `plan` lists the transfers. One of: ready, asks, unreadable."""
+    why: str | None = None
+    """Why the import is not ready."""
+    reading: list[str] | None = None
+    """What was detected about the file's format."""
+    mapping: str | None = None
+    """Your mapping, completed with what was detected from the file's content or suggested by its header."""
+    columns: list[str] | None = None
+    lacking: list[str] | None = None
+    """Options that you still have to set."""
+    findings: list[str] | None = None
+    """Inconsistencies in the file's balances."""
+    plan: ImportPlan | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class InDoubtTransaction(Model):
+    ledger: str
+    id: str
+    shards: list[int]
+    due_at: dt.datetime | None = None
+    """When the request timed out."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class InDoubtList(Model):
+    node: str
+    """The responding node."""
+    data: list[InDoubtTransaction]
+
+
+@dataclass(frozen=True, kw_only=True)
+class IncomeStatementItem(Model):
+    asset: str
+    """A currency or other asset as `CODE/scale`."""
+    revenue: Amount
+    """The exact sum over many accounts, in integer minor units."""
+    expenses: Amount
+    """The exact sum over many accounts, in integer minor units."""
+    net_income: Amount
+    """The exact sum over many accounts, in integer minor units."""
+    unclassified: Amount
+    """Credits minus debits of the accounts without a class."""
+    classes: list[ReportClassesItem]
+    """The classes that have transfers on the report's days, by type and then in the order of the chart."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class IncomeStatement(Model):
+    ledger: str
+    from_date: dt.date | None = None
+    until_date: dt.date
+    """A business day."""
+    at: dt.datetime | None = None
+    """The report includes what was committed by this time."""
+    final: bool
+    """True if the days are closed."""
+    chart_version: int
+    data: list[IncomeStatementItem]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Job(Model):
+    """A background job."""
+    id: str
+    """The id of the job."""
+    status: str
+    """One of: waiting, running, done, failed."""
+    progress: JobProgress
+    created_at: dt.datetime
+    ended_at: dt.datetime | None = None
+    failure: str | None = None
+    """The reason why the job failed."""
+    asks: bool | None = None
+    """True if you can fix the failure by setting the option that `failure` names."""
+    expires_at: dt.datetime | None = None
+    """When the text of the statement is erased."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class KeyProof(Model):
+    number: int
+    """Increases with each rotation."""
+    kind: str
+    """One of: sha256, certificate_sha256, certificate_name."""
+    hint: str
+    """The first 8 digits of the digest, or the certificate's name."""
+    made_at: dt.datetime
+    ends_at: dt.datetime | None = None
+    """The end of the overlap after a rotation."""
+    last_used_hour: dt.datetime | None = None
+    """The hour of the last use."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Key(Model):
+    name: str
+    person: str
+    status: str
+    """One of: active, expired, revoked."""
+    scopes: list[str]
+    """Scopes and roles."""
+    ledgers: list[str]
+    """Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers."""
+    test: bool
+    expires_at: dt.datetime | None = None
+    rate: int | None = None
+    burst: int | None = None
+    made_at: dt.datetime
+    made_by: str
+    revoked_at: dt.datetime | None = None
+    proofs: list[KeyProof]
+    """The key's credentials, newest first."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class KeyPage(Model):
+    data: list[Key]
+    has_more: bool
+    next_cursor: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class SearchRules(Model):
+    """The fields by which you can search transfers and accounts."""
+    metadata: list[str] | None = None
+    """The names of the searchable metadata fields."""
+    reference: bool | None = None
+    """Enables search by word prefixes of the reference."""
+    amount: bool | None = None
+    refused: bool | None = None
+    """Makes declined transfers searchable, stores their details, and emits events for them."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class LedgerInfo(Model):
+    id: str
+    metadata: dict[str, Any]
+    """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
+    placement: str | None = None
+    """One of: together, spread."""
+    shard: int | None = None
+    """The shard that stores the ledger, counted from 0."""
+    shards: int | None = None
+    """The number of shards in the cluster."""
+    sandbox: bool | None = None
+    """Present only for a sandbox, which holds no real money."""
+    generation: int | None = None
+    """Increases by one each time that a sandbox is emptied."""
+    created_at: dt.datetime | None = None
+    """Null for `main`."""
+    time_zone: str | None = None
+    """An IANA time zone name."""
+    day_ends: str | None = None
+    """The cut-off: the local time at which a business day ends."""
+    search: SearchRules | None = None
+    """The fields by which you can search transfers and accounts."""
+    closed_through: dt.date | None = None
+    """The last closed day."""
+    dry_run: bool | None = None
+    """Marks the result of a dry run."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class LedgerPage(Model):
+    data: list[LedgerInfo]
+    has_more: bool
+    next_cursor: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AuditReportName(Model):
+    id: str
+    made_at: dt.datetime
+    verdict: str
+    """One of: pass, fail, incomplete."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ListAuditReportsResult(Model):
+    data: list[AuditReportName]
+    silent: list[str] | None = None
+    """Data centres that did not respond."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ListLedgerAuditReportsResult(Model):
+    data: list[AuditReportName]
+    silent: list[str] | None = None
+    """Data centres that did not respond."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ListReconciliationsResult(Model):
+    data: list[Job]
+    silent: list[str] | None = None
+    """Data centres that did not respond."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Minute(Model):
+    from_: dt.datetime
+    payments: int
+    """Requests that move money, excluding batches."""
+    over_100_ms: int
+    over_1_s: int
+    failed: int
+    """Payments that returned 5xx, 429 or 202."""
+    unknown: int | None = None
+    """The failed payments whose outcome the client did not learn (202 or 500)."""
+    seconds: int | None = None
+    """How many of the minute's seconds were measured."""
+    p50_us: int | None = None
+    """The median payment latency, rounded up to a step of 1, 2.5 or 5 times a power of ten."""
+    p99_us: int | None = None
+    """The p99 payment latency, rounded in the same way."""
+    transactions: int
+    """The number of transactions, including those in batches."""
+    seconds_without_quorum: int
+    lag_entries: int
+    disk_free_bytes: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class MinuteList(Model):
+    node: str
+    """The responding node."""
+    data: list[Minute]
+
+
+@dataclass(frozen=True, kw_only=True)
+class NodeStatusDiskBytes(Model):
+    total: int
+    """The disk space that this node's data uses."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class NodeStatusArchive(Model):
+    configured: bool
+    """True if this node's configuration names an archive."""
+    last_error: str | None = None
+    """Why the work that is due failed last."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ShardArchive(Model):
+    """How much of a shard's history is in the archive, as one node sees it."""
+    archived_through: int
+    """The index of the last journal entry in the archive, or 0."""
+    archived_until: dt.datetime | None = None
+    """The time of that entry."""
+    pruned_through: int
+    """This node has removed its local copy of the history up to this index."""
+    segments: int
+    """The number of segments in the archive."""
+    bytes: int
+    """The total size of those segments."""
+    due: bool
+    """True if history is waiting to be archived, or to be removed from this node."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class NodeStatusShardsItem(Model):
+    shard: int
+    hosted: bool
+    """True if this node has a replica that has caught up."""
+    applied: int | None = None
+    """The index of the last applied journal entry."""
+    in_doubt: int | None = None
+    """The number of transactions that have no outcome yet."""
+    archive: ShardArchive | None = None
+    """How much of a shard's history is in the archive, as one node sees it."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class NodeStatus(Model):
+    cluster_id: str
+    data_centre: str
+    replica: int
+    has_quorum: bool
+    clock_offset_us: int
+    """How far the clock of the machine is ahead of the time of most nodes."""
+    clock_withheld_us: int | None = None
+    """Only in the audit status."""
+    peers_up: list[int]
+    disk_standing: str
+    """Whether the disk has every write that the node ever acknowledged. One of: good, in_doubt, set_back."""
+    disk_waits_for: list[str]
+    """Nodes that must respond before this node can vote."""
+    disk_bytes: NodeStatusDiskBytes
+    node: str | None = None
+    """The name of this node."""
+    format_level: int | None = None
+    """The cluster's format level."""
+    archive: NodeStatusArchive | None = None
+    shards: list[NodeStatusShardsItem]
+
+
+@dataclass(frozen=True, kw_only=True)
+class FieldError(Model):
+    """An error in one field."""
+    pointer: str | None = None
+    """JSON Pointer into the request's body."""
+    parameter: str | None = None
+    header: str | None = None
+    code: str
+    """`invalid_field`, `unknown_field`, or the reason why a transfer was declined."""
+    reason: str
+    transfer_id: str | None = None
+    """The id of the declined transfer."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class OpenedItem(Model):
+    id: str | None = None
+    status: str
+    """One of: opened, exists, refused, invalid, in_doubt, aborted."""
+    code: str | None = None
+    """A stable error code for programs."""
+    retryable: bool | None = None
+    errors: list[FieldError] | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class OpenAccountsResult(Model):
+    data: list[OpenedItem]
+
+
+@dataclass(frozen=True, kw_only=True)
+class PeriodPage(Model):
+    data: list[Period]
+    has_more: bool
+    next_cursor: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class PeriodReportAccountsItem(Model):
+    account: str
+    """The id of an account or a transaction."""
+    asset: str
+    """A currency or other asset as `CODE/scale`."""
+    normal_side: str
+    """One of: debit, credit."""
+    opening: Amount
+    debits: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    credits: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    closing: Amount
+
+
+@dataclass(frozen=True, kw_only=True)
+class PeriodReport(Model):
+    ledger: str
+    from_: dt.date | None = None
+    through: dt.date
+    """A business day."""
+    ends_at: dt.datetime
+    cut: dt.datetime
+    accounts: list[PeriodReportAccountsItem]
+    """The accounts with a posting in or before the period, sorted by id."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class PersonalData(Model):
+    id: str
+    subject: str | None = None
+    personal: dict[str, Any] | None = None
+    """Null if there is no personal data, or if it was erased."""
+    forgotten: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class PostedItem(Model):
+    id: str | None = None
+    status: str
+    """The item's outcome. One of: posted, pending, planned, refused, invalid, in_doubt, aborted."""
+    amount: Amount | None = None
+    """The amount moved or held, if the request did not fix it."""
+    code: str | None = None
+    """A stable error code for programs."""
+    replayed: bool | None = None
+    """True if this is the recorded outcome of an earlier request."""
+    retryable: bool | None = None
+    """True if this attempt had no effect and you can send the item again."""
+    detail: str | None = None
+    """The cause, if the code is `archive_unavailable`."""
+    refusal_figures: DeclineDetails | None = None
+    """The details of a decline."""
+    recovery: str | None = None
+    """If the status is `in_doubt`, pass this token as `recovery` when you read the transfer."""
+    errors: list[FieldError] | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class PostTransfersResult(Model):
+    data: list[PostedItem]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApprovalLink(Model):
+    id: str
+    ledger: str
+    status: str
+    """`approved` means that the request is being carried out. One of: pending, approved, done, failed, declined, expired."""
+    digest: str
+    """SHA-256 in hexadecimal."""
+    expires_at: dt.datetime
+    url: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class Problem(Model):
+    refused_at: dt.datetime | None = None
+    account: str | None = None
+    """The account that caused the decline."""
+    account_ledger: str | None = None
+    """Present if that account is in another ledger."""
+    rule: str | None = None
+    """One of: payment, day, month, overdraft."""
+    limit: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    left: Amount | None = None
+    """The largest amount that could have been accepted."""
+    resets_at: dt.datetime | None = None
+    """When the daily or monthly limit resets."""
+    paid: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    refunded: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    refundable: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    posted_by: str | None = None
+    """Only in the problem document of `not_posted`: the latest capture of the hold, which can be refunded."""
+    held: Amount | None = None
+    """Only in a problem document: the amount on hold, if a capture or adjustment did not fit it."""
+    closed_through: dt.date | None = None
+    """A business day."""
+    first_open: dt.date | None = None
+    """A business day."""
+    type: str
+    title: str
+    status: int
+    detail: str
+    instance: str
+    code: str
+    """A stable error code for programs."""
+    doc_url: str | None = None
+    """A link to the explanation of `code`, relative to the endpoint."""
+    retryable: bool
+    """This attempt had no effect, and the same request may be sent again."""
+    recorded: bool | None = None
+    """Present, and true, if the ledger stores this decline under the id: no request with that id was or will be booked."""
+    errors: list[FieldError]
+    next_cursor: str | None = None
+    """With `books_restored`, the cursor from which to continue."""
+    approval: ApprovalLink | None = None
+    """Present with `approval_needed` and `approval_decided`."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReadBalanceResult(Model):
+    account: str
+    """The id of an account or a transaction."""
+    asset: str
+    """A currency or other asset as `CODE/scale`."""
+    on: dt.date | None = None
+    """A business day."""
+    final: bool | None = None
+    """In a read by business day, true if the days are closed, so that the result can never change."""
+    at: dt.datetime | None = None
+    """The time to which the balances refer."""
+    balances: AccountBalances
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReconciliationResultCounts(Model):
+    matched: int
+    differing: int
+    missing_here: int
+    missing_there: int
+    proposed: int | None = None
+    decided: int | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class TheirLine(Model):
+    line: int
+    """The line number in the file."""
+    name: str | None = None
+    """The name to use in a decision, if it differs from the line number."""
+    text: str | None = None
+    carried: bool | None = None
+    """True if the line was carried over from an earlier statement."""
+    text_erased: bool | None = None
+    """True if that statement has expired, so that the line has no reference and no text."""
+    reference: str | None = None
+    date: dt.date
+    side: str
+    """The side of the account in this ledger. One of: debit, credit."""
+    amount: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class OurLine(Model):
+    carried: bool | None = None
+    transfer_id: str
+    reference: str | None = None
+    date: dt.date
+    side: str
+    """One of: debit, credit."""
+    amount: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReconciledGroup(Model):
+    rule: str
+    """The matching rule or, for a decision, its action."""
+    there: list[TheirLine]
+    here: list[OurLine]
+    who: str | None = None
+    """The name of the API key that made the decision."""
+    why: str | None = None
+    decided_at: dt.datetime | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReconciledPair(Model):
+    by: str
+    """One of: reference, amount."""
+    rule: str | None = None
+    there: TheirLine
+    here: OurLine
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReconciliationResult(Model):
+    """Present when the job is done."""
+    ledger: str
+    account: str
+    """The id of an account or a transaction."""
+    asset: str
+    """A currency or other asset as `CODE/scale`."""
+    first_day: dt.date
+    last_day: dt.date
+    counts: ReconciliationResultCounts
+    id: str | None = None
+    follows: str | None = None
+    """The reconciliation from which open lines were carried over."""
+    explained: bool | None = None
+    """True if there are no findings, and no differing, missing or merely proposed lines."""
+    opening_balance: str | None = None
+    """The statement's opening balance in major units, such as dollars."""
+    closing_balance: str | None = None
+    findings: list[str] | None = None
+    """Inconsistencies in the statement's balances."""
+    reading: list[str] | None = None
+    """What was detected about the file's format."""
+    mapping: str | None = None
+    skipped: list[str] | None = None
+    """The first rows that were skipped because they are not payments."""
+    proposed: list[ReconciledGroup] | None = None
+    decided: list[ReconciledGroup] | None = None
+    groups: list[ReconciledGroup] | None = None
+    """One-to-many matches."""
+    differing: list[ReconciledPair]
+    missing_here: list[TheirLine]
+    missing_there: list[OurLine]
+    matched: list[ReconciledPair]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Reconciliation(Model):
+    id: str
+    """The id of the job."""
+    status: str
+    """One of: waiting, running, done, failed."""
+    progress: JobProgress
+    created_at: dt.datetime
+    ended_at: dt.datetime | None = None
+    failure: str | None = None
+    """The reason why the job failed."""
+    asks: bool | None = None
+    """True if you can fix the failure by setting the option that `failure` names."""
+    expires_at: dt.datetime | None = None
+    """When the text of the statement is erased."""
+    result: ReconciliationResult | None = None
+    """Present when the job is done."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class RecordPageItem(Model):
+    number: int
+    who: str
+    """The name of the API key that stored the record."""
+    kept_at: dt.datetime
+    record: dict[str, Any]
+    """The record as it was sent."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class RecordPage(Model):
+    data: list[RecordPageItem]
+    has_more: bool
+    next_cursor: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ResolveHoldsResult(Model):
+    data: list[PostedItem]
+
+
+@dataclass(frozen=True, kw_only=True)
+class SettingChange(Model):
+    version: int
+    name: str
+    ledger: str | None = None
+    """Restricts the value to this ledger."""
+    data_centre: str | None = None
+    """Restricts the value to this data centre."""
+    node: str | None = None
+    """Restricts the value to this node."""
+    old_value: str
+    value: str
+    by: str
+    """The name of the API key."""
+    why: str
+    at: dt.datetime
+    state: str
+    """One of: under_way, done, taken_back."""
+    verdict: str
+    """Why the change was rolled back, or what the rollout is waiting for."""
+    steps: list[str]
+    step: int
+    """The number of steps in effect."""
+    step_seconds: int
+    decided_at: dt.datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class SettingChangeList(Model):
+    node: str
+    """The responding node."""
+    version: int
+    data: list[SettingChange]
+
+
+@dataclass(frozen=True, kw_only=True)
+class SettingValue(Model):
+    name: str
+    ledger: str | None = None
+    """Restricts the value to this ledger."""
+    data_centre: str | None = None
+    """Restricts the value to this data centre."""
+    node: str | None = None
+    """Restricts the value to this node."""
+    value: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class Setting(Model):
+    name: str
+    help: str
+    unit: str
+    default: int
+    least: int
+    most: int
+    acts_on: str
+    """One of: requests, nodes."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class SettingList(Model):
+    node: str
+    """The responding node."""
+    version: int
+    ignored: list[str]
+    """Settings that this node ignores because they are unknown to it or out of range."""
+    values: list[SettingValue]
+    data: list[Setting]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ShortToken(Model):
+    access_token: str
+    token_type: str
+    expires_in: int
+    expires_at: dt.datetime
+    scopes: list[str]
+    """Scopes and roles."""
+    ledgers: list[str]
+    """Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class StatementLine(Model):
+    """One transfer on the account."""
+    transfer_id: str
+    transaction_id: str
+    """The id of an account or a transaction."""
+    ledger: str | None = None
+    """The ledger that owns these ids."""
+    side: str
+    """One of: debit, credit."""
+    amount: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    counterpart: str
+    """The transfer's other account."""
+    counterpart_ledger: str | None = None
+    """Present if that account is in another ledger."""
+    committed_at: dt.datetime
+    effective_at: dt.datetime | None = None
+    effective_date: dt.date | None = None
+    """A business day."""
+    date: dt.date | None = None
+    """The line's business day, in a statement by business day."""
+    concerns: dt.date | None = None
+    """For a correction, the day that it corrects."""
+    code: str | None = None
+    reference: str | None = None
+    original: Original | None = None
+    """The payment or hold that began a chain of captures, voids, adjustments and refunds."""
+    debits_posted: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    credits_posted: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    balance: Amount
+
+
+@dataclass(frozen=True, kw_only=True)
+class StatementPage(Model):
+    account: str
+    """The id of an account or a transaction."""
+    asset: str
+    """A currency or other asset as `CODE/scale`."""
+    closed_until: dt.datetime | None = None
+    """No line will ever be added at or before this time."""
+    final: bool | None = None
+    """In a read by business day, true if the days are closed, so that the result can never change."""
+    data: list[StatementLine]
+    has_more: bool
+    next_cursor: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class StoredRecord(Model):
+    dry_run: bool | None = None
+    """Marks the result of a dry run."""
+    status: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class SubjectKey(Model):
+    dry_run: bool | None = None
+    """Marks the result of a dry run."""
+    subject: str
+    status: str
+    """One of: active, forgetting, forgotten."""
+    waiting_for: list[str] | None = None
+    """Nodes that may still have the key."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class TransactionPage(Model):
+    data: list[Transaction]
+    has_more: bool
+    next_cursor: str | None = None
+    searched_to: dt.datetime | None = None
+    """If a search has more pages, it has examined everything newer than this time."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class TransferPage(Model):
+    data: list[Transfer]
+    has_more: bool
+    next_cursor: str | None = None
+    searched_to: dt.datetime | None = None
+    """If a search has more pages, it has examined everything newer than this time."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class TransferProofTransfer(Model):
+    """The content of the leaf."""
+    ledger: str
+    transaction_id: str
+    """The id of an account or a transaction."""
+    number: int
+    """The transfer's position in its transaction."""
+    debit_ledger: str
+    debit_account: str
+    """The id of an account or a transaction."""
+    credit_ledger: str
+    credit_account: str
+    """The id of an account or a transaction."""
+    asset: str
+    """A currency or other asset as `CODE/scale`."""
+    amount: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    committed_at: dt.datetime
+    transaction_digest: str
+    """SHA-256 in hexadecimal."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class TransferProof(Model):
+    transfer: TransferProofTransfer
+    """The content of the leaf."""
+    leaf_index: int
+    path: list[str]
+    """The hashes of a Merkle path, from the leaf to the root."""
+    head: TreeHead
+    public_key: str | None = None
+    """The responding data centre's Ed25519 public key in PEM, or null if it has none."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class TreeHeads(Model):
+    data: list[TreeHead]
+    public_key: str | None = None
+    """The responding data centre's Ed25519 public key in PEM, or null if it has none."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class TrialBalanceItem(Model):
+    asset: str
+    """A currency or other asset as `CODE/scale`."""
+    accounts: int
+    debits_posted: Amount
+    """The exact sum over many accounts, in integer minor units."""
+    credits_posted: Amount
+    """The exact sum over many accounts, in integer minor units."""
+    debit_balances: Amount
+    """The sum of debits minus credits, over the accounts that have more debits than credits."""
+    credit_balances: Amount
+    """The exact sum over many accounts, in integer minor units."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class TrialBalance(Model):
+    ledger: str
+    at: dt.datetime
+    on: dt.date | None = None
+    """A business day."""
+    final: bool | None = None
+    """In a read by business day, true if the days are closed, so that the result can never change."""
+    data: list[TrialBalanceItem]
+
+
+@dataclass(frozen=True, kw_only=True)
+class TrialBalanceAccountsItem(Model):
+    account: str
+    """The id of an account or a transaction."""
+    asset: str
+    """A currency or other asset as `CODE/scale`."""
+    normal_side: str
+    """One of: debit, credit."""
+    debits_posted: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    credits_posted: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    balance: Amount
+
+
+@dataclass(frozen=True, kw_only=True)
+class TrialBalanceAccounts(Model):
+    ledger: str
+    at: dt.datetime | None = None
+    on: dt.date | None = None
+    """A business day."""
+    final: bool | None = None
+    """In a read by business day, true if the days are closed, so that the result can never change."""
+    data: list[TrialBalanceAccountsItem]
+    has_more: bool
+    next_cursor: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class TryTransfersResult(Model):
+    data: list[PostedItem]
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnclearedAccountsItem(Model):
+    account: str
+    """The id of an account or a transaction."""
+    match: str
+    """Segments that are separated by `:`."""
+    asset: str
+    """A currency or other asset as `CODE/scale`."""
+    balance: Amount
+    """On the normal side of the class's type."""
+    since: dt.datetime
+    """The commit time at which the balance last left zero."""
+    age_seconds: int
+    overdue: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnclearedAccounts(Model):
+    data: list[UnclearedAccountsItem]
+    has_more: bool
+    next_cursor: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class WebhookDelivery(Model):
+    sender: str | None = None
+    """The node that delivers the webhook."""
+    delivered_until: dt.datetime | None = None
+    """Every event up to this time was delivered or is a dead letter."""
+    dead_letters: int
+    trouble: str | None = None
+    """The last delivery error: an HTTP status such as `503`, or `not_allowed`, `no_address`, `connection`, `tls`, `timeout`, `busy`
+    or `other_door_key` (the node has a different signing secret).
+    """
+    trouble_since: dt.datetime | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Webhook(Model):
+    dry_run: bool | None = None
+    """Marks the result of a dry run."""
+    id: str
+    ledger: str
+    url: str
+    """An HTTPS URL with a host name."""
+    types: list[str]
+    account: str | None = None
+    cross_ledger: bool | None = None
+    """Whether the webhook includes transactions that other ledgers own."""
+    unordered: list[str]
+    """Accounts whose events can be delivered out of order, such as a fee account."""
+    max_events: int
+    """The maximum number of events in one message."""
+    hold_for_seconds: int
+    """Seconds for which a rejected event delays later events of the same accounts."""
+    status: str
+    """`gone` means that the receiver returned 410. One of: active, paused, ended, gone, expired."""
+    created_at: dt.datetime
+    secret: str | None = None
+    """The signing secret, `whsec_…`."""
+    old_secret_until: dt.datetime | None = None
+    """Messages are also signed with the previous secret until this time."""
+    events_gone_until: dt.datetime | None = None
+    """If the webhook has expired, events between `delivered_until` and this time may be missing."""
+    delivery: WebhookDelivery
+
+
+@dataclass(frozen=True, kw_only=True)
+class TypedEvent(Model):
+    """The fields depend on `type`."""
+    id: str
+    """The event's id, made of its shard, journal index and position in that entry."""
+    type: str
+    """`payment` is an immediate transfer or a capture. One of: payment, hold, hold_released, refund, plan, plan_voided, refused,
+    balance_low, hold_expiring, plan_lapsed, period_closed, hold_adjusted.
+    """
+    shard: int
+    """The shard that emitted the event."""
+    at: dt.datetime
+    transaction: Transaction | None = None
+    account: str | None = None
+    """The id of an account or a transaction."""
+    account_ledger: str | None = None
+    """Present if that account is in another ledger."""
+    asset: str | None = None
+    threshold: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    balance: Amount | None = None
+    transaction_id: str | None = None
+    transfer_id: str | None = None
+    debit_account: str | None = None
+    """The id of an account or a transaction."""
+    credit_account: str | None = None
+    """The id of an account or a transaction."""
+    debit_ledger: str | None = None
+    """Present if that account is in another ledger."""
+    credit_ledger: str | None = None
+    """Present if that account is in another ledger."""
+    amount: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    expires_at: dt.datetime | None = None
+    refusal: str | None = None
+    period: Period | None = None
+    """An accounting period."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class RestoreEvent(Model):
+    """The cluster was restored from a backup."""
+    id: str
+    type: str
+    last_entries: list[int]
+    """The last restored journal entry of each shard."""
+    complete_until: dt.datetime
+    """Every transaction that was confirmed up to this time was restored."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class WebhookMessage(Model):
+    ledger: str
+    webhook: str
+    data: list[TypedEvent]
+    """The events, in order."""
+    skipped: list[str]
+    """The ids of earlier events of these accounts that were not delivered."""
+    restore: RestoreEvent | None = None
+    """The cluster was restored from a backup."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class WebhookPage(Model):
+    data: list[Webhook]
+    has_more: bool
+    next_cursor: str | None = None

@@ -1,0 +1,45 @@
+// What the generated methods of operations.ts call.
+import type { Priority } from "./admission.js";
+import type { CallOptions, Calls, Plan } from "./calls.js";
+import { makeId } from "./wire.js";
+
+export interface Operation extends Pick<Plan, "method" | "path" | "query" | "shape" | "reads" | "accepts202" | "upload" | "sink" | "binary"> {
+  /** What makes it safe to send again: a field of the body, the `Idempotency-Key` header, the request itself, or nothing. */
+  identity: "id" | "request" | "header" | "itself" | "none";
+  body?: object;
+  work?: Priority["work"];
+}
+
+/** An id as part of a path. */
+export function segment(id: string | number): string {
+  if (id === "" || id === "." || id === "..") throw new TypeError(`the id '${id}' cannot be used in a URL`);
+  return encodeURIComponent(id);
+}
+
+/** Generates the id that all attempts share, unless the caller gave one. */
+function planOf({ identity, work, ...operation }: Operation, options: CallOptions | undefined): Plan {
+  const plan: Plan = { ...options, accepts202: false, ...operation, repeats: identity === "itself" || identity === "request" };
+  if (identity === "id" || identity === "request") {
+    plan.id = (operation.body as Record<string, string | undefined>)[identity] ?? options?.idempotencyKey ?? makeId();
+    plan.body = { ...operation.body, [identity]: plan.id };
+  }
+  if (identity === "header") plan.id = options?.idempotencyKey ?? makeId();
+  if (work !== undefined && plan.id !== undefined) plan.priority = { work, mark: plan.id };
+  return plan;
+}
+
+export async function perform<T>(calls: Calls, operation: Operation, options: CallOptions | undefined): Promise<T> {
+  const { body, headers } = await calls.run<T>(planOf(operation, options));
+  if (operation.sink !== undefined) return undefined as T;
+  if (operation.method === "GET" || operation.reads === true) return body;
+  return { ...body, replayed: headers["idempotent-replayed"] === "true", consistencyToken: headers["consistency-token"] };
+}
+
+export async function* iterate<T>(calls: Calls, first: Operation, options: CallOptions | undefined): AsyncGenerator<T> {
+  for (let operation = first; ; ) {
+    const page = await perform<{ data: T[]; has_more: boolean; next_cursor: string | null }>(calls, operation, options);
+    yield* page.data;
+    if (!page.has_more || page.next_cursor === null) return;
+    operation = { ...first, query: { ...first.query, cursor: page.next_cursor } };
+  }
+}

@@ -1,0 +1,108 @@
+import io.paxledger.ApiException;
+import io.paxledger.Client;
+import io.paxledger.Ledger;
+import io.paxledger.RequestOptions;
+import io.paxledger.ResponseInfo;
+import io.paxledger.WebhookException;
+import io.paxledger.Webhooks;
+import io.paxledger.model.AccountChange;
+import io.paxledger.model.EventPage;
+import io.paxledger.model.ExportQuery;
+import io.paxledger.model.ListAccountsQuery;
+import io.paxledger.model.ListEventsQuery;
+import io.paxledger.model.NewTransfer;
+import io.paxledger.model.ReadAccountQuery;
+import io.paxledger.model.Transfer;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+
+/** See README.md. */
+public final class Driver {
+  public static void main(String[] words) throws Exception {
+    Client client = Client.fromEnv();
+    Ledger ledger = client.ledger();
+    switch (words[0]) {
+      case "batch" -> ledger.postTransfers(IntStream.range(0, Integer.parseInt(words[2]))
+          .mapToObj(n -> new NewTransfer().id(words[1] + "-" + n).debitAccount("bank").creditAccount(words[1]).amount(1)).toList(),
+          new RequestOptions().timeout(Duration.ofSeconds(Long.parseLong(words[3])))).forEach(item -> System.out.println(item.status()));
+      case "accounts" -> ledger.streamAccounts(new ListAccountsQuery().prefix(words[1]).limit(2)).forEach(one -> System.out.println(one.id()));
+      case "events" -> events(ledger, Integer.parseInt(words[1]), words.length > 2 ? words[2] : null);
+      case "webhook" -> webhook(words);
+      case "values" -> values(ledger, words[1], new BigInteger(words[2]));
+      case "export" -> ledger.export(System.out, new ExportQuery().format("csv"));
+      default -> {
+        for (String line : new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines().toList()) {
+          read(line.startsWith("client") ? client : ledger, line.split(" "));
+        }
+      }
+    }
+    System.out.flush();
+    Runtime.getRuntime().halt(0); // an ordinary exit waits 300 ms for the HTTP client's thread
+  }
+
+  private static void events(Ledger ledger, int count, String cursor) {
+    Iterator<EventPage> pages = ledger.followEvents(new ListEventsQuery().cursor(cursor).start("oldest")).iterator();
+    EventPage page = null;
+    for (int left = count; left > 0; left -= page.data().size()) {
+      page = pages.next();
+      page.data().forEach(event -> System.out.println(event.transaction().id()));
+    }
+    System.out.println(page.nextCursor());
+  }
+
+  private static void webhook(String[] words) {
+    Map<String, String> headers = Map.of("webhook-id", words[2], "webhook-timestamp", words[3], "webhook-signature", words[4]);
+    try {
+      System.out.println(
+          Webhooks.verify(words[1], headers::get, words[5].getBytes(StandardCharsets.UTF_8)).data().get(0).transaction().transfers().get(0).amount());
+    } catch (WebhookException e) {
+      System.out.println("invalid");
+    }
+  }
+
+  private static void values(Ledger ledger, String account, BigInteger amount) {
+    NewTransfer payment =
+        new NewTransfer().id(account + "-1").debitAccount(account + "-source").creditAccount(account).amount(amount).metadata(Map.of("n", 7));
+    System.out.println(ledger.postTransfer(payment, new RequestOptions().dryRun()).dryRun());
+    AtomicReference<ResponseInfo> info = new AtomicReference<>();
+    for (int i = 0; i < 2; i++) {
+      Transfer transfer = ledger.postTransfer(payment, new RequestOptions().onResponse(info::set));
+      System.out.println(transfer.amount().add(BigInteger.ONE) + " " + info.get().replayed() + " " + transfer.metadata().get("n") + " "
+          + transfer.committedAt().isAfter(Instant.parse("2001-01-01T00:00:00Z")));
+    }
+    RequestOptions after = new RequestOptions().after(info.get().consistencyToken());
+    System.out.println(ledger.readAccount(account, new ReadAccountQuery().consistency("local"), after).balances().balance().subtract(BigInteger.ONE));
+    System.out.println(ledger.changeAccount(account, new AccountChange().lowBalance(5)).lowBalance());
+    System.out.println(ledger.changeAccount(account, new AccountChange().frozen("debits")).lowBalance());
+    System.out.println(ledger.changeAccount(account, new AccountChange().lowBalance(null)).lowBalance() == null);
+  }
+
+  private static Object parsed(String word, Class<?> type) {
+    return type == long.class ? Long.valueOf(word) : type == LocalDate.class ? LocalDate.parse(word) : word;
+  }
+
+  private static void read(Object owner, String[] words) throws ReflectiveOperationException {
+    Method method = Arrays.stream(owner.getClass().getMethods())
+        .filter(one -> one.getName().equals(words[1]) && one.getParameterCount() == words.length - 2).findAny().orElseThrow();
+    Object[] path = IntStream.range(0, words.length - 2)
+        .mapToObj(i -> parsed(words[i + 2], method.getParameterTypes()[i])).toArray();
+    try {
+      method.invoke(owner, path);
+      System.out.println("ok");
+    } catch (InvocationTargetException e) {
+      System.out.println(e.getCause() instanceof ApiException error ? error.code() : e.getCause());
+    }
+  }
+}

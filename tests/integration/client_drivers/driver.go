@@ -1,0 +1,110 @@
+// See README.md.
+package main
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"log"
+	"math/big"
+	"net/http"
+	"os"
+	"reflect"
+	"strconv"
+	"strings"
+	"time"
+
+	"paxledger"
+)
+
+var ctx = context.Background()
+
+func must[T any](result T, err error) T {
+	if err != nil {
+		log.Fatal(err)
+	}
+	return result
+}
+
+func values(ledger *paxledger.Ledger, account string, amount *paxledger.Amount) {
+	payment := paxledger.NewTransfer{ID: account + "-1", DebitAccount: account + "-source", CreditAccount: account, Amount: amount,
+		Metadata: map[string]any{"n": 7}}
+	fmt.Println(must(ledger.PostTransfer(ctx, payment, paxledger.DryRun())).DryRun)
+	var info paxledger.ResponseInfo
+	for i := 0; i < 2; i++ {
+		transfer := must(ledger.PostTransfer(ctx, payment, paxledger.WithResponseInfo(&info)))
+		fmt.Println(new(big.Int).Add(&transfer.Amount.Int, big.NewInt(1)), info.Replayed, transfer.Metadata["n"], transfer.CommittedAt.Year() > 2000)
+	}
+	read := must(ledger.ReadAccount(ctx, account, &paxledger.ReadAccountParams{Consistency: "local"}, paxledger.After(info.ConsistencyToken)))
+	fmt.Println(new(big.Int).Sub(&read.Balances.Balance.Int, big.NewInt(1)))
+	fmt.Println(must(ledger.ChangeAccount(ctx, account, paxledger.AccountChange{LowBalance: paxledger.NewAmount(5)})).LowBalance)
+	fmt.Println(must(ledger.ChangeAccount(ctx, account, paxledger.AccountChange{Frozen: "debits"})).LowBalance)
+	fmt.Println(must(ledger.ChangeAccount(ctx, account, paxledger.AccountChange{NullFields: []string{"low_balance"}})).LowBalance == nil)
+}
+
+func read(owner any, name string, path []string) {
+	method := reflect.ValueOf(owner).MethodByName(name)
+	arguments := []reflect.Value{reflect.ValueOf(ctx)}
+	for i := 1; i < method.Type().NumIn()-1; i++ {
+		argument := reflect.New(method.Type().In(i)).Elem()
+		if argument.Kind() == reflect.String {
+			argument.SetString(path[i-1])
+		} else if argument.Kind() == reflect.Int64 {
+			argument.SetInt(must(strconv.ParseInt(path[i-1], 10, 64)))
+		}
+		arguments = append(arguments, argument)
+	}
+	var described *paxledger.APIError
+	if err, _ := method.Call(arguments)[1].Interface().(error); errors.As(err, &described) {
+		fmt.Println(described.Code)
+	} else {
+		fmt.Println(must("ok", err))
+	}
+}
+
+func main() {
+	client, arguments := must(paxledger.NewClientFromEnv()), append(os.Args[2:], "")
+	ledger := client.Ledger("")
+	switch os.Args[1] {
+	case "batch":
+		transfers := make([]paxledger.NewTransfer, must(strconv.Atoi(arguments[1])))
+		for n := range transfers {
+			transfers[n] = paxledger.NewTransfer{ID: fmt.Sprint(arguments[0], "-", n), DebitAccount: "bank", CreditAccount: arguments[0],
+				Amount: paxledger.NewAmount(1)}
+		}
+		for _, item := range must(ledger.PostTransfers(ctx, transfers, paxledger.WithTimeout(must(time.ParseDuration(arguments[2]+"s"))))) {
+			fmt.Println(item.Status)
+		}
+	case "accounts":
+		accounts := ledger.IterAccounts(ctx, &paxledger.ListAccountsParams{Prefix: arguments[0], Limit: 2})
+		for accounts.Next() {
+			fmt.Println(accounts.Value().ID)
+		}
+		must(0, accounts.Err())
+	case "events":
+		pages := ledger.FollowEvents(ctx, &paxledger.ListEventsParams{Cursor: arguments[1], Start: "oldest"})
+		for left := must(strconv.Atoi(arguments[0])); left > 0 && pages.Next(); left -= len(pages.Value().Data) {
+			for _, event := range pages.Value().Data {
+				fmt.Println(event.Transaction.ID)
+			}
+		}
+		fmt.Println(must(pages, pages.Err()).Value().NextCursor)
+	case "webhook":
+		header := http.Header{"Webhook-Id": {arguments[1]}, "Webhook-Timestamp": {arguments[2]}, "Webhook-Signature": {arguments[3]}}
+		if message, err := paxledger.VerifyWebhook(arguments[0], header, []byte(arguments[4])); errors.Is(err, paxledger.ErrInvalidWebhook) {
+			fmt.Println("invalid")
+		} else {
+			fmt.Println(must(message, err).Data[0].Transaction.Transfers[0].Amount)
+		}
+	case "values":
+		values(ledger, arguments[0], must(paxledger.ParseAmount(arguments[1])))
+	case "export":
+		must(0, ledger.Export(ctx, os.Stdout, &paxledger.ExportParams{Format: "csv"}))
+	case "read":
+		for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
+			words := strings.Fields(lines.Text())
+			read(map[string]any{"client": client, "ledger": ledger}[words[0]], words[1], words[2:])
+		}
+	}
+}

@@ -1,0 +1,75 @@
+"""See README.md. With --async as the first argument, it uses the asyncio client."""
+import asyncio
+import inspect
+import sys
+
+import paxledger
+
+
+async def result(value):
+    return await value if inspect.isawaitable(value) else value
+
+
+async def items(iterator):
+    if hasattr(iterator, "__aiter__"):
+        async for item in iterator:
+            yield item
+    else:
+        for item in iterator:
+            yield item
+
+
+async def values(ledger, account, amount):
+    payment = {"id": f"{account}-1", "debit_account": f"{account}-source", "credit_account": account, "amount": int(amount), "metadata": {"n": 7}}
+    print((await result(ledger.post_transfer(**payment, dry_run=True))).dry_run)
+    for _ in range(2):
+        transfer = await result(ledger.post_transfer(**payment))
+        print(transfer.amount + 1, transfer.response.replayed, transfer.metadata["n"], transfer.committed_at.year > 2000)
+    after = paxledger.RequestOptions(after=transfer.response.consistency_token)
+    print((await result(ledger.read_account(account, consistency="local", options=after))).balances.balance - 1)
+    print((await result(ledger.change_account(account, low_balance=5))).low_balance)
+    print((await result(ledger.change_account(account, frozen="debits"))).low_balance)
+    print((await result(ledger.change_account(account, low_balance=None))).low_balance is None)
+
+
+async def run(client, command, *arguments):
+    ledger = client.ledger()
+    if command == "batch":
+        account, count, seconds = arguments
+        transfers = [{"id": f"{account}-{n}", "debit_account": "bank", "credit_account": account, "amount": 1} for n in range(int(count))]
+        for item in await result(ledger.post_transfers(transfers, options=paxledger.RequestOptions(timeout=float(seconds)))):
+            print(item.status)
+    elif command == "accounts":
+        async for account in items(ledger.iter_accounts(prefix=arguments[0], limit=2)):
+            print(account.id)
+    elif command == "events":
+        left = int(arguments[0])
+        async for page in items(ledger.follow_events(cursor=arguments[1] if arguments[1:] else None, start="oldest")):
+            print(*(event.transaction.id for event in page.data), sep="\n")
+            if (left := left - len(page.data)) <= 0:
+                return print(page.next_cursor)
+    elif command == "webhook":
+        headers = dict(zip(("Webhook-Id", "Webhook-Timestamp", "Webhook-Signature"), arguments[1:4]))
+        try:
+            print(paxledger.verify_webhook(arguments[0], headers, arguments[4].encode()).data[0].transaction.transfers[0].amount)
+        except paxledger.WebhookError:
+            print("invalid")
+    elif command == "values":
+        await values(ledger, *arguments)
+    elif command == "export":
+        await result(ledger.export(sys.stdout.buffer, format="csv"))
+    for scope, method, *path in map(str.split, sys.stdin if command == "read" else []):
+        try:
+            await result(getattr(client if scope == "client" else ledger, method)(*path))
+            print("ok")
+        except paxledger.ApiError as error:
+            print(error.code)
+
+
+async def main(arguments):
+    client = (paxledger.AsyncClient if arguments[0] == "--async" else paxledger.Client).from_env()
+    await run(client, *arguments[arguments[0] == "--async":])
+    await result(client.close())
+
+
+asyncio.run(main(sys.argv[1:]))

@@ -1,0 +1,54 @@
+// See README.md.
+import { createInterface } from "node:readline";
+
+import { Client, ProblemError, verifyWebhook, WebhookError } from "paxledger";
+
+const [command, first = "", second, third, ...rest] = process.argv.slice(2);
+const client = Client.fromEnv();
+const ledger = client.ledger();
+
+if (command === "batch") {
+  const transfers = Array.from({ length: Number(second) }, (_, n) => ({ id: `${first}-${n}`, debit_account: "bank", credit_account: first, amount: 1n }));
+  for (const { status } of await ledger.postTransfers(transfers, { timeoutMs: 1000 * Number(third) })) console.log(status);
+} else if (command === "accounts") {
+  for await (const account of ledger.iterAccounts({ prefix: first, limit: 2 })) console.log(account.id);
+} else if (command === "events") {
+  let left = Number(first);
+  for await (const { events, cursor } of ledger.events({ cursor: second, start: "oldest" })) {
+    for (const event of events) console.log(event.transaction?.id);
+    if ((left -= events.length) > 0) continue;
+    console.log(cursor);
+    break;
+  }
+} else if (command === "webhook") {
+  try {
+    const headers = { "Webhook-Id": second, "Webhook-Timestamp": third, "Webhook-Signature": rest[0] };
+    console.log(verifyWebhook(first, headers, rest[1] ?? "").data[0]?.transaction?.transfers[0]?.amount);
+  } catch (error) {
+    if (!(error instanceof WebhookError)) throw error;
+    console.log("invalid");
+  }
+} else if (command === "values") {
+  const payment = { id: `${first}-1`, debit_account: `${first}-source`, credit_account: first, amount: BigInt(second ?? ""), metadata: { n: 7 } };
+  const dryRun = { method: "POST", path: "/v1/ledgers/main/transfers", query: { dry_run: true }, body: payment } as const;
+  console.log((await client.request<{ dry_run: boolean }>(dryRun)).body.dry_run);
+  let after: string | undefined;
+  for (let i = 0; i < 2; ++i) {
+    const { amount, replayed, metadata, committed_at, consistencyToken } = await ledger.postTransfer(payment);
+    console.log(String(BigInt(amount ?? "") + 1n), replayed, metadata?.n, new Date(committed_at ?? "").getFullYear() > 2000);
+    after = consistencyToken;
+  }
+  console.log(String(BigInt((await ledger.readAccount(first, { consistency: "local" }, { after })).balances.balance) - 1n));
+  console.log((await ledger.changeAccount(first, { low_balance: 5n })).low_balance);
+  console.log((await ledger.changeAccount(first, { frozen: "debits" })).low_balance);
+  console.log((await ledger.changeAccount(first, { low_balance: null })).low_balance === undefined);
+} else if (command === "export") {
+  await ledger.export((piece) => process.stdout.write(piece), { format: "csv" });
+} else if (command === "read") {
+  for await (const line of createInterface({ input: process.stdin })) {
+    const [scope, method = "", ...path] = line.split(" ");
+    const owner = (scope === "client" ? client : ledger) as unknown as Record<string, (...path: string[]) => Promise<unknown>>;
+    console.log(await owner[method]?.(...path).then(() => "ok", (error: unknown) => (error instanceof ProblemError ? error.code : error)));
+  }
+}
+client.close();

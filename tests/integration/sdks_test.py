@@ -1,0 +1,191 @@
+#!/usr/bin/env python3
+"""What the SDKs for TypeScript, Python, Go and Java have beyond retries, which clients_test.py checks, and how they are installed."""
+import base64
+import hashlib
+import hmac
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import tempfile
+import textwrap
+import time
+import unittest
+
+from client_programs import CLIENTS, FOLDER, GO_SETTINGS, JAVA, PYTHON, TSC, copy_sdk, drivers, install, new_venv, run
+from cluster import KEY, ROOT, Cluster, until
+
+HUGE = 2**126 + 1
+SECRET = "whsec_" + base64.b64encode(bytes(range(32))).decode()
+GUIDES = pathlib.Path(ROOT, "docs/guides")
+
+
+def settings(cluster):
+    return {"PAXLEDGER_ENDPOINTS": ",".join(f"https://127.0.0.1:{port}" for port in cluster.https.values()), "PAXLEDGER_CA": cluster.ca,
+            "PAXLEDGER_API_KEY": KEY}
+
+
+def started(test, **options):
+    cluster = test.enterContext(Cluster(shards=2, **options))
+    cluster.start()
+    cluster.wait_ready()
+    return cluster
+
+
+class Features(unittest.TestCase):
+    def setUp(self):
+        self.drivers = {language: driver for language, driver in drivers().items() if language != "C++"}
+        self.cluster = started(self, extra_config={"webhooks": {"loopback_for_tests": True}})
+
+    def drive(self, language, *words, given=""):
+        done = subprocess.run([*self.drivers[language], *words], input=given, env=os.environ | settings(self.cluster), capture_output=True,
+                              encoding="utf-8", timeout=120, check=False)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return done.stdout.splitlines()
+
+    def post(self, path, body, method="POST"):
+        status, answer = self.cluster.call("dc1", method, path if path.startswith("/v1") else "/v1/ledgers/main" + path, body)
+        self.assertIn(status, (200, 201, 202), answer)
+        return answer
+
+    def pay(self, transfer, **fields):
+        return self.post("/transfers", {"id": transfer, "debit_account": "shop:0", "credit_account": "shop:1", "amount": "1", **fields})
+
+    def test_amounts_nulls_pages_events_and_exports(self):
+        shops = [f"shop:{n}" for n in range(5)]
+        for account in (*shops, "other"):
+            self.cluster.open_account(account)
+        self.pay("one", reference="Zoë")
+        self.pay("two")
+        cursors, exported = {}, self.cluster.call("dc1", "GET", "/v1/ledgers/main/export?format=csv")[1]
+        for language in self.drivers:
+            with self.subTest(language):
+                self.assertEqual(self.drive(language, "accounts", "shop:"), shops)
+                *seen, cursors[language] = self.drive(language, "events", "2")
+                self.assertEqual(seen, ["one", "two"])
+                self.assertEqual(self.drive(language, "export"), exported.splitlines())
+        self.pay("three")
+        for language in self.drivers:
+            with self.subTest(language):
+                self.assertEqual(self.drive(language, "events", "1", cursors[language])[:-1], ["three"])
+        for language in self.drivers:
+            with self.subTest(language):
+                self.cluster.open_account(language)
+                self.cluster.open_account(f"{language}-source")
+                self.assertEqual([line.lower() for line in self.drive(language, "values", language, str(HUGE))],
+                                 ["true", f"{HUGE + 1} false 7 true", f"{HUGE + 1} true 7 true", str(HUGE - 1), "5", "5", "true"])
+
+    def test_only_a_fresh_and_signed_webhook_is_accepted(self):
+        body = '{"ledger":"main","webhook":"w","skipped":[],"data":[{"id":"e","transaction":{"id":"t","transfers":[{"amount":"%d"}]}}]}' % HUGE
+
+        def signed(timestamp, text=body, secret=SECRET):
+            mac = hmac.digest(base64.b64decode(secret.removeprefix("whsec_")), f"m1.{timestamp}.{text}".encode(), hashlib.sha256)
+            return "v1," + base64.b64encode(mac).decode()
+
+        now, other = int(time.time()), "whsec_" + base64.b64encode(bytes(32)).decode()
+        cases = [(now, f"{signed(now, secret=other)} {signed(now)}", str(HUGE)), (now, signed(now, body + " "), "invalid"),
+                 (now - 900, signed(now - 900), "invalid"), (now + 900, signed(now + 900), "invalid"), (now, "", "invalid")]
+        for language in self.drivers:
+            for timestamp, signature, expected in cases:
+                with self.subTest(language, age=now - timestamp, signature=signature):
+                    self.assertEqual(self.drive(language, "webhook", SECRET, "m1", str(timestamp), signature, body), [expected])
+
+    def test_every_read_returns_its_generated_type(self):
+        self.cluster.open_account("shop:0", subject="s1", personal={"name": "Ann"})
+        self.cluster.open_account("shop:1", spending={"day": "100"})
+        self.post("/chart", {"classes": [{"match": "shop:*", "type": "liability", "clears_within_hours": 0}]}, "PUT")
+        self.pay("one", effective_date="2020-01-05", subject="s1", personal={"name": "Ann"})
+        self.pay("hold", pending=True, timeout_seconds=600)
+        self.post("/periods", {"through": "2020-01-31"})
+        self.post("/webhooks", {"id": "w1", "url": f"https://127.0.0.1:{self.cluster.https['dc1']}/", "types": ["plan"]})  # none is ever sent
+        self.post("/v1/access/keys", {"name": "k1", "scopes": ["reader"], "sha256": "ab" * 32})
+        report = self.post("/v1/audit/reports", {})["id"]
+        for path in ("periods/2020-01-31/report", "reports/balance-sheet", "uncleared-accounts"):
+            until(lambda path=path: self.cluster.call("dc1", "GET", f"/v1/ledgers/main/{path}")[0] == 200, 60, path)
+        ids = {"account_id": "shop:0", "transfer_id": "one", "transaction_id": "one", "period_id": "2020-01-31", "subject_id": "s1", "shard": "0",
+               "webhook_id": "w1", "key_id": "k1", "report_id": report, "ledger": "main"}
+        page = pathlib.Path(ROOT, "docs/reference/sdk-methods.md").read_text(encoding="utf-8")
+        reads = []
+        for scope, section in zip(("ledger", "client"), page.split("\n## ")[1:]):
+            for path, *names in re.findall(r"^\| `GET ?(\S*)`[ *]*\| `(\w+)` \| `(\w+)` \| `(\w+)` \|$", section, re.M):
+                if names[0] not in ("export", "read_audit_class_sums", "read_tree_consistency"):  # these need a query
+                    arguments = [ids.get(name, "none") for name in re.findall(r"\{(\w+)\}", path)]
+                    target = "/v1/ledgers/main" * (scope == "ledger") + re.sub(r"\{\w+\}", "{}", path).format(*arguments)
+                    is_binary = names[0] in ("read_audit_journal", "read_audit_accounts")
+                    status, answer = (200, None) if is_binary else self.cluster.call("dc1", "GET", target)
+                    reads.append((scope, names, arguments, "ok" if status == 200 else answer["code"]))
+        self.assertGreater([read[-1] for read in reads].count("ok"), 50)
+        for language in self.drivers:
+            column = {"Python": 0, "asyncio": 0, "Go": 2}.get(language, 1)
+            lines = [" ".join([scope, names[column], *arguments]) for scope, names, arguments, _ in reads]
+            with self.subTest(language):
+                self.assertEqual(list(zip(lines, self.drive(language, "read", given="\n".join(lines) + "\n"), strict=True)),
+                                 [(line, read[-1]) for line, read in zip(lines, reads)])
+
+
+def blocks(page, language):
+    """The page's code in one language, and the lines that it must print."""
+    found = re.findall(rf"^( *)```{language}\n(.*?)^\1```$", page.read_text(encoding="utf-8"), re.S | re.M)
+    code = "".join(textwrap.dedent(block) for _, block in found)
+    return code, re.findall(r"^\s*(?:#|//)> (.*)$", code, re.M)
+
+
+class Guides(unittest.TestCase):
+    def output_of(self, *words):
+        """On a new cluster with the accounts of `ops/up`."""
+        with Cluster(names=("dc1",), shards=2) as cluster:
+            cluster.start()
+            cluster.wait_ready()
+            for account in ("hello-bank", "hello-alice", "shop"):
+                cluster.open_account(account)
+            return run(cluster.folder, *words, **settings(cluster)).splitlines()
+
+    def test_the_python_and_typescript_of_the_manual_run(self):
+        install()
+        pages = [page for page in (pathlib.Path(ROOT, "README.md"), *sorted(GUIDES.glob("*.md"))) if blocks(page, "python")[0]]
+        self.assertLessEqual({"README.md", "wallet.md", "marketplace.md", "card-payments.md"}, {page.name for page in pages})
+        # Below the project that has the package installed.
+        folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(dir=f"{FOLDER}/typescript")))
+        for page in pages:
+            (folder / f"{page.stem}.ts").write_text(blocks(page, "ts")[0], encoding="utf-8")
+            (folder / f"{page.stem.replace('-', '_')}_page.py").write_text(blocks(page, "python")[0], encoding="utf-8")
+        run(folder, *TSC, *map(str, folder.glob("*.ts")))
+        for page in pages:
+            with self.subTest(page.name):
+                self.assertEqual(self.output_of(PYTHON, folder / f"{page.stem.replace('-', '_')}_page.py"), blocks(page, "python")[1])
+                self.assertEqual(self.output_of("node", folder / f"{page.stem}.js"), blocks(page, "ts")[1])
+                self.assertTrue(blocks(page, "ts")[1])
+
+    def test_go_and_java_run_the_marketplace_tutorial(self):
+        install()
+        expected = blocks(GUIDES / "marketplace.md", "python")[1]
+        self.assertEqual(expected[-1], "seller:7 credit 2700")
+        self.assertEqual(self.output_of(f"{FOLDER}/go/marketplace"), expected)
+        self.assertEqual(self.output_of(*JAVA, "Marketplace"), expected)
+
+    def test_python_and_go_install_from_a_git_url(self):
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        repository, project = os.path.join(folder, "paxledger.git"), os.path.join(folder, "project")
+        os.mkdir(project)
+        for language in ("python", "go"):
+            copy_sdk(language, repository)
+        for words in (["init", "--initial-branch=main"], ["add", "."], ["commit", "--message=SDKs"]):
+            run(repository, "git", "-c", "user.name=test", "-c", "user.email=test@example.com", *words)
+        code, expected = blocks(GUIDES / "marketplace.md", "python")
+
+        run(project, *new_venv(project), f"git+file://{repository}#subdirectory=clients/python")
+        self.assertEqual(self.output_of(f"{project}/venv/bin/python", "-c", code), expected)
+
+        go = GO_SETTINGS | {"GOPROXY": "direct", "GOPRIVATE": "git.example", "GOMODCACHE": f"{folder}/modules", "GIT_ALLOW_PROTOCOL": "file:https",
+                            "GOFLAGS": "-buildvcs=false -modcacherw", "GIT_CONFIG_COUNT": "1", "GIT_CONFIG_VALUE_0": "https://git.example/paxledger",
+                            "GIT_CONFIG_KEY_0": f"url.file://{repository}.insteadOf"}
+        shutil.copy(f"{CLIENTS}/go/examples/marketplace/main.go", project)
+        for words in (["mod", "init", "project"], ["mod", "edit", "-replace=paxledger=git.example/paxledger.git/clients/go@main"], ["mod", "tidy"],
+                      ["build", "-o", "marketplace", "."]):
+            run(project, "go", *words, **go)
+        self.assertEqual(self.output_of(f"{project}/marketplace"), expected)
+
+
+if __name__ == "__main__":
+    unittest.main()
