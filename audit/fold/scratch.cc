@@ -29,6 +29,7 @@ constexpr double kFilterBitsPerId = 10;
 // Whatever the number of ids.
 constexpr size_t kCacheBytes = 32 << 20;
 constexpr int kOpenFilesMax = 64;
+constexpr int kFileGrowthPerLevel = 8;
 constexpr char kRunKey[] = "\x01run";  // no id begins so
 
 rocksdb::Slice SliceOf(std::string_view bytes) { return {bytes.data(), bytes.size()}; }
@@ -41,6 +42,10 @@ rocksdb::Options OptionsOf() {
   options.memtable_prefix_bloom_size_ratio = 0.05;
   options.compression = rocksdb::kNoCompression;
   options.max_open_files = kOpenFilesMax;
+  // By default the open files are divided among 64 caches. Two files that shared one would evict each other at every lookup.
+  options.table_cache_numshardbits = 0;
+  // Files grow with their level, so that each level has only a few and all of them can stay open.
+  options.target_file_size_multiplier = kFileGrowthPerLevel;
   rocksdb::BlockBasedTableOptions table;
   // Nearly every id that is looked up is new.
   table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(kFilterBitsPerId));

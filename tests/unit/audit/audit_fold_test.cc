@@ -1,5 +1,7 @@
 // The auditor's fold over journals of real machines: sound ones pass, and each planted fault is found and named.
 #include <gtest/gtest.h>
+#include <rocksdb/perf_context.h>
+#include <rocksdb/perf_level.h>
 #include <unistd.h>
 
 #include <filesystem>
@@ -276,6 +278,25 @@ TEST_F(ScratchTest, BelievesOnlyAuditsThatSavedAndSigned) {
     EXPECT_EQ(audit::Scratch::Open(folder, *key).status().code(), absl::StatusCode::kDataLoss) << at;
     file.seekp(at).put(byte);
   }
+}
+
+TEST_F(ScratchTest, LookupsDoNotReopenFiles) {
+  constexpr int kFiles = 40;
+  const auto id = [](int file) { return "id-" + std::to_string(100 + file); };
+  std::unique_ptr<audit::Scratch> scratch = Open();
+  // Each save writes a file. Their keys do not overlap, so no compaction merges them.
+  for (int file = 0; file < kFiles; ++file) {
+    scratch->Put(id(file), {});
+    ASSERT_TRUE(scratch->Save("state").ok());
+  }
+  const auto blocks_read = [&] {
+    rocksdb::get_perf_context()->Reset();
+    for (int file = 0; file < kFiles; ++file) EXPECT_TRUE(scratch->Find(id(file)).has_value());
+    return rocksdb::get_perf_context()->block_read_count;
+  };
+  rocksdb::SetPerfLevel(rocksdb::PerfLevel::kEnableCount);
+  EXPECT_GT(blocks_read(), 0U);
+  EXPECT_EQ(blocks_read(), 0U);
 }
 
 TEST_F(ScratchTest, AnAuditThatIsNotSavedChangesNothingForTheNext) {
