@@ -44,6 +44,11 @@ class Field:
     doc: str
 
     @property
+    def is_secret(self) -> bool:
+        """It should not get into a log when its object is printed."""
+        return self.name in ("secret", "access_token")
+
+    @property
     def optional(self) -> bool:
         """A response may have no value for it."""
         return not self.required or self.type.nullable
@@ -87,9 +92,10 @@ class Operation:
         return pascal(re.sub("^(list|read)", "", self.name))
 
 
-def first_sentence(text: str) -> str:
-    sentence = re.split(r"(?<=[a-z`)\d])\. ", " ".join(text.split()))[0].rstrip(".")
-    return sentence + "." if sentence else ""
+def paragraph(text: str) -> str:
+    """The first paragraph of a description, on one line and with a full stop."""
+    words = " ".join(text.split("\n\n")[0].replace("**", "").split()).rstrip(".:")
+    return words + "." if words else ""
 
 
 class Api:
@@ -133,12 +139,16 @@ class Api:
             target = target[part]
         return self._resolve(target) | {name: value for name, value in node.items() if name != "$ref"}
 
+    def _doc(self, member: Node) -> str:
+        is_id = member.get("$ref", "").endswith("Id")  # whose description says nothing about this field
+        return paragraph((member if is_id else self._resolve(member)).get("description", ""))
+
     def _type(self, schema: Node, hint: str) -> Type:
         """`hint` names a struct that the document does not name."""
         if "$ref" in schema:
             name = schema["$ref"].rpartition("/")[2]
             return Type("amount") if name in _AMOUNTS else self._type(self._document["components"]["schemas"][name], name)
-        if choices := [one for one in schema.get("oneOf", schema.get("anyOf", [])) if "$ref" in one or "type" in one]:
+        if choices := [one for one in schema.get("oneOf") or schema.get("anyOf") or [] if "$ref" in one or "type" in one]:
             return self._union(choices, hint)
         kinds = schema.get("type", [])
         kinds = [kinds] if isinstance(kinds, str) else kinds
@@ -146,7 +156,7 @@ class Api:
 
     def _plain_type(self, schema: Node, kinds: list[str], hint: str) -> Type:
         if "properties" in schema or "allOf" in schema:
-            return self._struct(hint, first_sentence(schema.get("description", "")), self._fields(schema, TYPE_NAMES.get(hint, hint)))
+            return self._struct(hint, paragraph(schema.get("description", "")), self._fields(schema, TYPE_NAMES.get(hint, hint)))
         if kinds == ["array"]:
             return Type("list", item=self._type(schema["items"], TYPE_NAMES.get(hint, hint) + "Item"))
         if kinds == ["object"]:
@@ -165,7 +175,7 @@ class Api:
             fields |= {field.name: field for field in self._fields(self._resolve(part), TYPE_NAMES.get(name, name))}
         for name, member in schema.get("properties", {}).items():
             hint = owner if name == "data" else owner + pascal(name)
-            fields[name] = Field(name, self._type(member, hint), False, first_sentence(self._resolve(member).get("description", "")))
+            fields[name] = Field(name, self._type(member, hint), False, self._doc(member))
         if owner == "ImportedTransfer":  # the only response with a NewTransfer, which should keep its name in requests
             copy = self._struct("ProposedTransfer", "", list(self.structs["NewTransfer"].fields))
             fields["transfer"] = dataclasses.replace(fields["transfer"], type=copy)
@@ -198,7 +208,7 @@ class Api:
         return self._struct("Or".join(struct.name for struct in structs), "", list(fields.values()))
 
     def _parameter(self, parameter: Node) -> Field:
-        doc = first_sentence(parameter.get("description", ""))
+        doc = paragraph(parameter.get("description", ""))
         if parameter["name"].endswith(".*"):
             return Field(parameter["name"][:-2], Type("map", item=Type("string")), False, doc)
         return Field(parameter["name"], self._type(parameter["schema"], ""), parameter.get("required", False), doc)
@@ -249,7 +259,8 @@ class Api:
             identity = "request" if body and body.field("request") else "none"
         is_paged = data and returned.field("has_more") and operation_id != "listEvents"
         return Operation(
-            operation_id, name, method, path, first_sentence(operation["summary"]), in_ledger, tuple(path_parameters), tuple(query),
+            operation_id, name, method, path, f'{paragraph(operation["summary"])} {paragraph(operation.get("description", ""))}'.strip(),
+            in_ledger, tuple(path_parameters), tuple(query),
             any(one["name"] == "dry_run" for one in parameters) and not batch, body, "application/octet-stream" in content, result, writes, identity,
             "resource" if returned_id and returned_id.required else "list" if data and data.required else
             "object" if result.kind in ("struct", "json") else "any",

@@ -50,7 +50,9 @@ def _record(struct: Struct) -> list[str]:
     components = [f'    @JsonProperty("{field.name}") {_type(field.type) if field.optional else _unboxed(_type(field.type))} {_name(field.name)}'
                   for field in struct.fields]
     return [*_javadoc([struct.doc or "Part of a response.", *(f"@param {_name(field.name)} {note}" for field, note in notes if note)], ""),
-            f"public record {struct.name}(", ",\n".join(components) + ") {", "}"]
+            f"public record {struct.name}(", ",\n".join(components) + ") {",
+            *(["  /** Leaves out the fields, because one is a secret. */", "  @Override", "  public String toString() {",
+               f'    return "{struct.name}[...]";', "  }"] if any(field.is_secret for field in struct.fields) else []), "}"]
 
 
 def _request_class(api: Api, name: str, doc: str, fields: tuple[Field, ...]) -> list[str]:

@@ -29,7 +29,11 @@ def _request_type(api: Api, one: Type, module: str = "") -> str:
         return ("Sequence[{}]" if one.kind == "list" else "Mapping[str, {}]").format(_request_type(api, one.inner, module))
     if one.values and len(literal) <= _LITERAL_CHARACTERS_MAX:
         return literal
-    return module + api.request_name(one.name) if one.kind == "struct" else "Mapping[str, Any]" if one.kind == "json" else _PLAIN[one.kind]
+    if one.kind == "struct":
+        # A method also takes what a response had.
+        is_shared = module and api.request_name(one.name) != one.name
+        return module + api.request_name(one.name) + f" | models.{one.name}" * bool(is_shared)
+    return "Mapping[str, Any]" if one.kind == "json" else _PLAIN[one.kind]
 
 
 def _docstring(paragraphs: list[list[str]], indent: str) -> list[str]:
@@ -47,7 +51,8 @@ def _field_doc(field: Field) -> str:
 def _model(struct: Struct) -> list[str]:
     lines = ["", "", "@dataclass(frozen=True, kw_only=True)", f"class {struct.name}(Model):", *_docstring([wrapped(struct.doc, "    ")], "    ")]
     for field in struct.fields:
-        lines.append(f"    {_name(field.name)}: {_response_type(field.type)}" + " | None = None" * field.optional)
+        default = f" = field({'default=None, ' * field.optional}repr=False)" if field.is_secret else " = None" * field.optional
+        lines.append(f"    {_name(field.name)}: {_response_type(field.type)}{' | None' * field.optional}{default}")
         lines += _docstring([wrapped(_field_doc(field).strip(), "    ")], "    ")
     return lines
 
@@ -61,11 +66,16 @@ def _typed_dict(api: Api, struct: Struct) -> list[str]:
     return lines
 
 
-def _keyword_parameter(api: Api, field: Field) -> str:
-    annotation = _request_type(api, field.type, "params.")
+def _sends_none(operation: Operation, field: Field) -> bool:
+    """In a PATCH, None must never be dropped: the caller means to remove a setting, and has to hear if that is not possible."""
+    return field.type.nullable or (operation.method == "PATCH" and operation.body is not None and field in operation.body.fields)
+
+
+def _keyword_parameter(api: Api, operation: Operation, field: Field) -> str:
+    declared = f"{_name(field.name)}: {_request_type(api, field.type, 'params.')}"
     if field.required:
-        return f"{_name(field.name)}: {annotation}"
-    return f"{_name(field.name)}: {annotation} | None" + (" | NotGiven = NOT_GIVEN" if field.type.nullable else " = None")
+        return declared
+    return declared + (" | None" * field.type.nullable + " | NotGiven = NOT_GIVEN" if _sends_none(operation, field) else " | None = None")
 
 
 def _route(api: Api, operation: Operation) -> list[str]:
@@ -77,9 +87,11 @@ def _route(api: Api, operation: Operation) -> list[str]:
             f"priority={operation.priority})"]
 
 
-def _dictionary(label: str, fields: tuple[Field, ...]) -> list[str]:
-    values = [f'                "{field.name}": {_name(field.name) if field.required or field.type.nullable else f"given({_name(field.name)})"},'
-              for field in fields]
+def _dictionary(operation: Operation, label: str, fields: tuple[Field, ...]) -> list[str]:
+    def value(field: Field) -> str:
+        return _name(field.name) if field.required or _sends_none(operation, field) else f"given({_name(field.name)})"
+
+    values = [f'                "{field.name}": {value(field)},' for field in fields]
     return [f"            {label}={{", *values, "            },"] if values else []
 
 
@@ -91,9 +103,10 @@ def _method(api: Api, operation: Operation, is_async: bool, iterates: bool) -> l
     positional += ["file: bytes"] * operation.uploads + ["destination: BinaryIO"] * (operation.result.kind == "stream")
     keywords = [*body, *query]
     if operation.batch:
-        positional, keywords = [_keyword_parameter(api, operation.batch)], []
+        positional, keywords = [_keyword_parameter(api, operation, operation.batch)], []
     assert len({field.name for field in (*keywords, *operation.path_parameters)}) == len(keywords) + len(operation.path_parameters), operation.name
-    parameters = ["self", *positional, "*", *(_keyword_parameter(api, field) for field in keywords), "options: RequestOptions | None = None"]
+    parameters = ["self", *positional, "*", *(_keyword_parameter(api, operation, field) for field in keywords),
+                  "options: RequestOptions | None = None"]
 
     name, returns, call, summary = snake(operation.name), _response_type(operation.result, "models."), "_call", operation.summary
     if iterates and operation.page_item:
@@ -104,8 +117,9 @@ def _method(api: Api, operation: Operation, is_async: bool, iterates: bool) -> l
         returns, call = _response_type(results, "models."), "_batch"
         summary += " Returns a result for each item. An `in_doubt` item may have taken effect: send it again with its id."
     awaits = is_async and not iterates
-    arguments = [f"            _routes.{snake(operation.name).upper()},", "            options,", *_dictionary("path", operation.path_parameters),
-                 *_dictionary("query", query), *(_dictionary("body", body) or ["            body={},"] * bool(operation.body)),
+    arguments = [f"            _routes.{snake(operation.name).upper()},", "            options,",
+                 *_dictionary(operation, "path", operation.path_parameters), *_dictionary(operation, "query", query),
+                 *(_dictionary(operation, "body", body) or ["            body={},"] * bool(operation.body)),
                  *["            upload=file,"] * operation.uploads, *["            sink=destination,"] * (operation.result.kind == "stream")]
     documented = [line for field in keywords if field.doc and not iterates for line in wrapped(f"{_name(field.name)}: {field.doc}", " " * 12)]
     doc = _docstring([wrapped(summary, " " * 8), [f"        {operation.method} {operation.path}"],
@@ -144,7 +158,7 @@ def files(api: Api) -> dict[str, str]:
     routes = ["", *(line for operation in api.operations for line in _route(api, operation))]
     return {
         f"{FOLDER}/models.py": _module("What the API returns. Amounts are integers in minor units.", models,
-                                       {"dataclasses": ["dataclass"], "typing": ["Any"], "._codec": ["Amount", "Model"]}),
+                                       {"dataclasses": ["dataclass", "field"], "typing": ["Any"], "._codec": ["Amount", "Model"]}),
         f"{FOLDER}/params.py": _module("The objects in requests. Amounts are integers in minor units.", params, {
             "collections.abc": ["Mapping", "Sequence"], "typing": ["Any", "Literal", "Required", "TypedDict"], "._codec": ["Amount"]}),
         f"{FOLDER}/_routes.py": _module("How each route is called and retried.", routes, {".": ["models", "params"], "._request": ["Route"]}),

@@ -3,7 +3,7 @@ import pathlib
 import re
 
 from api_model import Api, Operation
-from names import NOTICE, camel
+from names import NOTICE, camel, wrapped
 
 FOLDER = "clients/typescript/src"
 
@@ -21,7 +21,7 @@ def _methods(operation: Operation, by_hand: set[str]) -> list[str]:
     parameters += ["file: Uint8Array"] * operation.uploads + ["write: Sink"] * (operation.result.kind == "stream")
     members += ["upload: file"] * operation.uploads + ["sink: write"] * (operation.result.kind == "stream")
     members += ["body" if operation.body.fields else "body: {}"] if operation.body else []
-    if operation.query or operation.has_dry_run:
+    if operation.query:
         query = f"Query<{key}>" + " & Record<`metadata.${string}`, string>" * any(field.type.kind == "map" for field in operation.query)
         query = f'Omit<{query}, "format">' if "/reports/" in operation.path else query  # the result is JSON
         parameters.append(f"query: {query}" + " = {}" * (not any(field.required for field in operation.query)))
@@ -31,7 +31,7 @@ def _methods(operation: Operation, by_hand: set[str]) -> list[str]:
     result = f"Written<{result}>" if operation.writes else result
     lines = []
     if operation.name not in by_hand:
-        lines += ["", f"  /** {operation.summary} `{operation.method} {operation.path}` */",
+        lines += ["", "  /**", *wrapped(operation.summary.replace("*/", "* /"), "   * "), f"   * `{operation.method} {operation.path}`", "   */",
                   f"  async {operation.name}({signature}): Promise<{result}> {{",
                   f"    return await perform(this.calls, {request}, options);", "  }"]
     if operation.page_item:

@@ -3,6 +3,7 @@ package paxledger
 import (
 	"context"
 	"errors"
+	"reflect"
 	"time"
 )
 
@@ -30,6 +31,9 @@ func (before itemResult) next(latest itemResult, isUnsure bool) itemResult {
 func runBatch[Result, Item any](ctx context.Context, c *Client, r request, name string, given []Item) ([]Result, error) {
 	items, results, waiting := make([]any, len(given)), make([]itemResult, len(given)), make([]int, len(given))
 	for i, item := range given {
+		if optionsOf(r.options).unsure && reflect.ValueOf(item).FieldByName("ID").IsZero() {
+			return nil, &OutcomeUnknownError{Last: errUnsureWithoutID}
+		}
 		var id string
 		items[i], id = withField(item, "ID", "")
 		results[i], waiting[i] = itemResult{"id": id, "status": "aborted"}, i

@@ -19,6 +19,9 @@ func (e *APIError) Error() string {
 	if e.Problem == nil {
 		return fmt.Sprintf("paxledger: HTTP %d", e.Status)
 	}
+	if e.Code == "approval_needed" && e.ID != "" { // without its id, a repeated call would ask for a second approval
+		return fmt.Sprintf("paxledger: %d %s: %s (repeat it with the id %s)", e.Status, e.Code, e.Problem.Detail, e.ID)
+	}
 	return fmt.Sprintf("paxledger: %d %s: %s", e.Status, e.Code, e.Problem.Detail)
 }
 

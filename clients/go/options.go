@@ -17,6 +17,14 @@ type callOptions struct {
 	info    *ResponseInfo
 }
 
+func optionsOf(options []Option) callOptions {
+	all := callOptions{header: http.Header{}}
+	for _, option := range options {
+		option(&all)
+	}
+	return all
+}
+
 // ResponseInfo is what the status and the headers of a response say.
 type ResponseInfo struct {
 	Status int
@@ -31,7 +39,7 @@ type ResponseInfo struct {
 // Unsure marks a write that you send again after an unknown outcome. The call then ends with a recorded outcome, or is unknown again.
 func Unsure() Option { return func(o *callOptions) { o.unsure = true } }
 
-// DryRun shows what a write would do, and changes nothing.
+// DryRun shows what a write would do, and changes nothing. The server rejects it for a batch, and outside a ledger.
 func DryRun() Option { return func(o *callOptions) { o.dryRun = true } }
 
 // After orders the call after the one that returned this consistency token.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/rand"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -74,13 +75,12 @@ func NewID() string {
 	return fmt.Sprintf("%x-%x", time.Now().UnixMilli(), random)
 }
 
+var errUnsureWithoutID = errors.New("nothing was sent: Unsure needs the id of the earlier call, because a new id could pay twice")
+
 var placeholder = regexp.MustCompile(`\{\w+\}`)
 
 func (r *request) encode() (*encoded, error) {
-	e := &encoded{callOptions: callOptions{header: http.Header{}}, content: r.upload}
-	for _, option := range r.options {
-		option(&e.callOptions)
-	}
+	e := &encoded{callOptions: optionsOf(r.options), content: r.upload}
 	next := 0
 	var invalid error
 	e.target = placeholder.ReplaceAllStringFunc(r.route.path, func(name string) string {
@@ -114,6 +114,12 @@ func (r *request) encode() (*encoded, error) {
 // encodeBody generates the id that all attempts share, unless the caller gave one.
 func (r *request) encodeBody(e *encoded) (err error) {
 	body := r.body
+	if field := map[identity]string{identityID: "ID", identityRequest: "Request"}[r.route.identity]; e.unsure && e.key == "" {
+		if r.route.identity == identityHeader || (field != "" && reflect.ValueOf(body).FieldByName(field).IsZero()) {
+			e.id = ""
+			return errUnsureWithoutID
+		}
+	}
 	switch r.route.identity {
 	case identityID:
 		body, e.id = withField(body, "ID", e.key)

@@ -10,7 +10,7 @@ import (
 type AcceptedClock struct {
 	Node string `json:"node"`
 
-	// How far the node's time moved.
+	// How far the node's time moved. 0 if it already followed its clock.
 	MovedUs int64 `json:"moved_us"`
 
 	// The time that the node uses now.
@@ -27,7 +27,7 @@ type AccessNote struct {
 	// One of: request, refusals.
 	Kind string `json:"kind"`
 
-	// When the request arrived.
+	// When the request arrived. An entry of the kind `refusals` counts denied requests, and this is the start of their minute.
 	At time.Time `json:"at"`
 
 	Node string `json:"node"`
@@ -54,7 +54,7 @@ type AccessNote struct {
 	// Absent if there was no body, or if the body contained personal data.
 	BodySHA256 string `json:"body_sha256,omitempty"`
 
-	// The HTTP status of the denied requests.
+	// The HTTP status of the denied requests. Absent if the entry combines several statuses.
 	Status int64 `json:"status,omitempty"`
 
 	// The number of denied requests.
@@ -72,10 +72,9 @@ type AccessNotePage struct {
 
 // Account is part of a response.
 type Account struct {
-	// The id of an account or a transaction.
 	ID string `json:"id"`
 
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
 	// One of: debit, credit.
@@ -96,29 +95,33 @@ type Account struct {
 	// One of: open, closed.
 	Status string `json:"status"`
 
-	// `balance` is the posted balance on the account's normal side.
+	// `balance` is the posted balance on the account's normal side. `available` subtracts outgoing amounts that are on hold or whose
+	// outcome is unknown. It does not add incoming amounts whose outcome is unknown.
 	Balances Balances `json:"balances"`
 
 	Version int64 `json:"version"`
 
 	CreatedAt *time.Time `json:"created_at"`
 
-	// Limits how much payments and new holds can reduce the balance.
+	// Limits how much payments and new holds can reduce the balance. Null means no limit. Days and months follow the ledger's
+	// calendar. A payment counts when it is made, whatever its effective date. Refunds neither use up nor restore the allowance. A
+	// limit that you set during a day counts from the start of that day. In an update, omitted limits keep their values, and null in
+	// place of the object removes all three.
 	Spending *Spending `json:"spending,omitempty"`
 
 	// The ledger emits a `balance_low` event when the balance falls below this amount.
 	LowBalance *Amount `json:"low_balance,omitempty"`
 
-	// The amounts that currently count against the spending limits.
+	// The amounts that currently count against the spending limits. Present when you read a single account that has such limits.
 	Spent *AccountSpent `json:"spent,omitempty"`
 
-	// The id of the person that `personal` belongs to.
+	// The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name.
 	Subject string `json:"subject,omitempty"`
 
 	// The encrypted form of `personal`, in base64url.
 	PersonalSealed string `json:"personal_sealed,omitempty"`
 
-	// Marks the result of a dry run.
+	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
 }
 
@@ -153,28 +156,34 @@ type AccountChange struct {
 	// One of: none, debits_must_not_exceed_credits, credits_must_not_exceed_debits.
 	Limit string `json:"limit,omitempty"`
 
-	// The amount by which the account can exceed its `limit`.
+	// The amount by which the account can exceed its `limit`. It is 0 if you set the limit to `none`.
 	Overdraft *Amount `json:"overdraft,omitempty"`
 
-	// Blocks transfers, holds and captures that debit the account, credit it, or both. One of: none, debits, credits, both.
+	// Blocks transfers, holds and captures that debit the account, credit it, or both. Voids and expiries still work. One of: none,
+	// debits, credits, both.
 	Frozen string `json:"frozen,omitempty"`
 
 	// To be closed, the account must have no balance, no hold and no open scheduled transfer. One of: open, closed.
 	Status string `json:"status,omitempty"`
 
-	// Merged into the existing metadata (RFC 7396).
+	// Merged into the existing metadata (RFC 7396). Null removes all metadata.
 	Metadata map[string]any `json:"metadata"`
 
-	// Limits how much payments and new holds can reduce the balance.
+	// Limits how much payments and new holds can reduce the balance. Null means no limit. Days and months follow the ledger's
+	// calendar. A payment counts when it is made, whatever its effective date. Refunds neither use up nor restore the allowance. A
+	// limit that you set during a day counts from the start of that day. In an update, omitted limits keep their values, and null in
+	// place of the object removes all three.
 	Spending *Spending `json:"spending,omitempty"`
 
 	// The ledger emits a `balance_low` event when the balance falls below this amount.
 	LowBalance *Amount `json:"low_balance,omitempty"`
 
-	// Personal data is encrypted for its subject.
+	// Personal data is encrypted for its subject. To change the subject of an account that has some, send `personal` too. A null
+	// subject removes both.
 	Subject string `json:"subject,omitempty"`
 
-	// Personal data of up to 2,048 bytes.
+	// Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is stored. A node
+	// without a key store returns 409 `no_key_store`.
 	Personal map[string]any `json:"personal"`
 
 	// NullFields names the JSON fields to send as null, which removes their values.
@@ -190,7 +199,8 @@ func (v AccountChange) MarshalJSON() ([]byte, error) {
 // AccountClass is part of a request.
 // The accounts whose ids match a pattern.
 type AccountClass struct {
-	// Segments that are separated by `:`.
+	// Segments that are separated by `:`. `*` matches one whole segment, and a final `` any number of them, also none. `user:1`
+	// never matches `user:10`.
 	Match string `json:"match"`
 
 	// One of: asset, liability, equity, revenue, expense.
@@ -199,17 +209,17 @@ type AccountClass struct {
 	// The label in reports.
 	Name string `json:"name,omitempty"`
 
-	// A booked credit to an account that does not exist opens it with these settings.
+	// A booked credit to an account that does not exist opens it with these settings. A declined transfer opens nothing.
 	OpenOnFirstCredit *AccountClassOpenOnFirstCredit `json:"open_on_first_credit,omitempty"`
 
-	// The time within which each account should return to zero.
+	// The time within which each account should return to zero. See `GET .../uncleared-accounts`.
 	ClearsWithinHours *int64 `json:"clears_within_hours,omitempty"`
 }
 
 // AccountClassOpenOnFirstCredit is part of a request.
-// A booked credit to an account that does not exist opens it with these settings.
+// A booked credit to an account that does not exist opens it with these settings. A declined transfer opens nothing.
 type AccountClassOpenOnFirstCredit struct {
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
 	// The default is debit for assets and expenses, and otherwise credit. One of: debit, credit.
@@ -236,10 +246,9 @@ type AccountPage struct {
 
 // AccountResult is part of a response.
 type AccountResult struct {
-	// The id of an account or a transaction.
 	ID string `json:"id"`
 
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset,omitempty"`
 
 	// One of: debit, credit.
@@ -260,34 +269,38 @@ type AccountResult struct {
 	// One of: open, closed.
 	Status string `json:"status,omitempty"`
 
-	// `balance` is the posted balance on the account's normal side.
+	// `balance` is the posted balance on the account's normal side. `available` subtracts outgoing amounts that are on hold or whose
+	// outcome is unknown. It does not add incoming amounts whose outcome is unknown.
 	Balances *Balances `json:"balances,omitempty"`
 
 	Version int64 `json:"version"`
 
 	CreatedAt *time.Time `json:"created_at,omitempty"`
 
-	// Limits how much payments and new holds can reduce the balance.
+	// Limits how much payments and new holds can reduce the balance. Null means no limit. Days and months follow the ledger's
+	// calendar. A payment counts when it is made, whatever its effective date. Refunds neither use up nor restore the allowance. A
+	// limit that you set during a day counts from the start of that day. In an update, omitted limits keep their values, and null in
+	// place of the object removes all three.
 	Spending *Spending `json:"spending,omitempty"`
 
 	// The ledger emits a `balance_low` event when the balance falls below this amount.
 	LowBalance *Amount `json:"low_balance,omitempty"`
 
-	// The amounts that currently count against the spending limits.
+	// The amounts that currently count against the spending limits. Present when you read a single account that has such limits.
 	Spent *AccountSpent `json:"spent,omitempty"`
 
-	// The id of the person that `personal` belongs to.
+	// The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name.
 	Subject string `json:"subject,omitempty"`
 
 	// The encrypted form of `personal`, in base64url.
 	PersonalSealed string `json:"personal_sealed,omitempty"`
 
-	// Marks the result of a dry run.
+	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
 }
 
 // AccountSpent is part of a response.
-// The amounts that currently count against the spending limits.
+// The amounts that currently count against the spending limits. Present when you read a single account that has such limits.
 type AccountSpent struct {
 	Day *Amount `json:"day,omitempty"`
 
@@ -323,20 +336,21 @@ type AlertList struct {
 
 // Approval is part of a response.
 type Approval struct {
-	// Marks the result of a dry run.
+	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
 
 	ID string `json:"id"`
 
 	Ledger string `json:"ledger"`
 
-	// `approved` means that the request is being carried out. One of: pending, approved, done, failed, declined, expired.
+	// `approved` means that the request is being carried out. `failed` means that it was approved, but was then declined or
+	// rejected. One of: pending, approved, done, failed, declined, expired.
 	Status string `json:"status"`
 
 	// A hash of the request and the requester.
 	Digest string `json:"digest"`
 
-	// A human-readable reason why approval is needed.
+	// A human-readable reason why approval is needed. Amounts are in minor units.
 	Reason string `json:"reason"`
 
 	Method string `json:"method"`
@@ -352,7 +366,7 @@ type Approval struct {
 	// The response to the request, once the approval is `done` or `failed`.
 	Outcome *ApprovalOutcome `json:"outcome,omitempty"`
 
-	// The original request.
+	// The original request. Present only when you read a single approval.
 	Request *ApprovalRequest `json:"request,omitempty"`
 }
 
@@ -373,7 +387,8 @@ type ApprovalLink struct {
 
 	Ledger string `json:"ledger"`
 
-	// `approved` means that the request is being carried out. One of: pending, approved, done, failed, declined, expired.
+	// `approved` means that the request is being carried out. `failed` means that it was approved, but was then declined or
+	// rejected. One of: pending, approved, done, failed, declined, expired.
 	Status string `json:"status"`
 
 	// SHA-256 in hexadecimal.
@@ -389,7 +404,9 @@ type ApprovalLink struct {
 type ApprovalOutcome struct {
 	Status int64 `json:"status"`
 
-	// A stable error code for programs.
+	// A stable error code for programs. The HTTP status gives its category: 400 is an invalid request, 401 and 403 concern the
+	// credential, 404 is a missing resource, 409 is a conflict, and 422 is a decline. 429 and 503 are temporary: if `retryable` is
+	// true, the attempt had no effect. See `docs/reference/errors.md`.
 	Code string `json:"code,omitempty"`
 }
 
@@ -403,7 +420,7 @@ type ApprovalPage struct {
 }
 
 // ApprovalRequest is part of a response.
-// The original request.
+// The original request. Present only when you read a single approval.
 type ApprovalRequest struct {
 	Body map[string]any `json:"body"`
 
@@ -415,7 +432,7 @@ type ApprovalRequest struct {
 
 // ApprovalRules is part of a response.
 type ApprovalRules struct {
-	// Marks the result of a dry run.
+	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
 
 	Ledger string `json:"ledger"`
@@ -430,7 +447,8 @@ type ApprovalRules struct {
 
 // ApprovalRulesRequest is part of a request.
 type ApprovalRulesRequest struct {
-	// A threshold for each asset.
+	// A threshold for each asset. A refund or a new limit of at least this amount needs approval. Assets that are not listed need
+	// none.
 	Amounts map[string]*Amount `json:"amounts,omitempty"`
 
 	// Whether closing a period needs approval.
@@ -458,7 +476,7 @@ type AuditJobResult struct {
 
 // AuditReport is part of a response.
 type AuditReport struct {
-	// The id of the job.
+	// The id of the job. For an audit of one ledger, `~` and the ledger's id are appended.
 	ID string `json:"id,omitempty"`
 
 	// One of: waiting, running, done, failed.
@@ -476,7 +494,7 @@ type AuditReport struct {
 	// True if you can fix the failure by setting the option that `failure` names.
 	Asks bool `json:"asks,omitempty"`
 
-	// When the text of the statement is erased.
+	// When the text of the statement is erased. Present for a finished reconciliation with `retention_seconds`.
 	ExpiresAt *time.Time `json:"expires_at,omitempty"`
 
 	// Present when the job is done.
@@ -512,21 +530,23 @@ type AuditStatus struct {
 	// How far the clock of the machine is ahead of the time of most nodes.
 	ClockOffsetUs int64 `json:"clock_offset_us"`
 
-	// Only in the audit status.
+	// Only in the audit status. A forward step of the machine's clock that this node does not follow.
 	ClockWithheldUs int64 `json:"clock_withheld_us,omitempty"`
 
 	PeersUp []int64 `json:"peers_up"`
 
-	// Identifies the cluster's data.
+	// Identifies the cluster's data. A restored cluster inherits the id from the backup.
 	Books *AuditStatusBooks `json:"books,omitempty"`
 
-	// Whether the disk has every write that the node ever acknowledged. One of: good, in_doubt, set_back.
+	// Whether the disk has every write that the node ever acknowledged. The node votes on payments only when this is `good`.
+	// `set_back` means that the disk is an older copy. One of: good, in_doubt, set_back.
 	DiskStanding string `json:"disk_standing"`
 
 	// Nodes that must respond before this node can vote, or before all open entries can be decided.
 	DiskWaitsFor []string `json:"disk_waits_for"`
 
-	// Each use of `trust-disk`, in which an operator declared a disk current.
+	// Each use of `trust-disk`, in which an operator declared a disk current. If that was wrong, payments confirmed earlier were
+	// lost. Absent if it was never used.
 	TrustedDisks []TrustedDisksItem `json:"trusted_disks,omitempty"`
 
 	// The disk space that this node's data used a few seconds ago.
@@ -536,12 +556,12 @@ type AuditStatus struct {
 }
 
 // AuditStatusBooks is part of a response.
-// Identifies the cluster's data.
+// Identifies the cluster's data. A restored cluster inherits the id from the backup.
 type AuditStatusBooks struct {
 	// The id of the cluster in which the data originated.
 	ID string `json:"id"`
 
-	// 0 if the data was never restored.
+	// 0 if the data was never restored. Each restore increases it.
 	Generation int64 `json:"generation"`
 
 	// True for a read-only test restore.
@@ -599,7 +619,7 @@ type BackupReport struct {
 
 // BalanceRow is part of a response.
 type BalanceRow struct {
-	// With `group_by`, the first segments or the class's pattern.
+	// With `group_by`, the first segments or the class's pattern. Null stands for no class.
 	Group string `json:"group,omitempty"`
 
 	// One of: asset, liability, equity, revenue, expense.
@@ -608,22 +628,22 @@ type BalanceRow struct {
 	// The name of the class.
 	Name string `json:"name,omitempty"`
 
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
 	// The number of accounts.
 	Accounts int64 `json:"accounts,omitempty"`
 
-	// The exact sum over many accounts, in integer minor units.
+	// The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1.
 	DebitsPosted *Amount `json:"debits_posted,omitempty"`
 
-	// The exact sum over many accounts, in integer minor units.
+	// The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1.
 	CreditsPosted *Amount `json:"credits_posted,omitempty"`
 
-	// The exact sum over many accounts, in integer minor units.
+	// The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1.
 	DebitsPending *Amount `json:"debits_pending,omitempty"`
 
-	// The exact sum over many accounts, in integer minor units.
+	// The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1.
 	CreditsPending *Amount `json:"credits_pending,omitempty"`
 
 	// Posted debits minus credits, over the accounts that have more debits.
@@ -632,7 +652,6 @@ type BalanceRow struct {
 	// Posted credits minus debits, over the accounts that have more credits.
 	CreditBalances *Amount `json:"credit_balances,omitempty"`
 
-	// The id of an account or a transaction.
 	Account string `json:"account,omitempty"`
 
 	// One of: debit, credit.
@@ -652,7 +671,7 @@ type BalanceSheet struct {
 	// The report includes what was committed by this time.
 	At *time.Time `json:"at"`
 
-	// True if the days are closed.
+	// True if the days are closed. Only a change of chart can then change the report.
 	Final bool `json:"final"`
 
 	ChartVersion int64 `json:"chart_version"`
@@ -662,13 +681,13 @@ type BalanceSheet struct {
 
 // BalanceSheetItem is part of a response.
 type BalanceSheetItem struct {
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
-	// The exact sum over many accounts, in integer minor units.
+	// The exact sum over many accounts, in integer minor units. It can be negative.
 	Assets *Amount `json:"assets"`
 
-	// The exact sum over many accounts, in integer minor units.
+	// The exact sum over many accounts, in integer minor units. It can be negative.
 	Liabilities *Amount `json:"liabilities"`
 
 	// Includes `retained_earnings`.
@@ -688,7 +707,8 @@ type BalanceSheetItem struct {
 }
 
 // Balances is part of a response.
-// `balance` is the posted balance on the account's normal side.
+// `balance` is the posted balance on the account's normal side. `available` subtracts outgoing amounts that are on hold or whose
+// outcome is unknown. It does not add incoming amounts whose outcome is unknown.
 type Balances struct {
 	// A whole number of minor units from 0 to 2^128-1.
 	DebitsPosted *Amount `json:"debits_posted"`
@@ -723,7 +743,7 @@ type BlockedTokens struct {
 
 	Value string `json:"value"`
 
-	// When the block ends.
+	// When the block ends. Null means never.
 	Until *time.Time `json:"until,omitempty"`
 }
 
@@ -758,7 +778,7 @@ type Caller struct {
 	// One of: secret, certificate, jwt, short_token.
 	Proof string `json:"proof"`
 
-	// Scopes and roles.
+	// Scopes and roles. `*` grants all.
 	Scopes []string `json:"scopes"`
 
 	// Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers.
@@ -773,7 +793,7 @@ type Caller struct {
 
 // Chart is part of a response.
 type Chart struct {
-	// Marks the result of a dry run.
+	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
 
 	Ledger string `json:"ledger"`
@@ -825,7 +845,7 @@ type Cluster struct {
 	// How far the clock of the machine is ahead of the time of most nodes.
 	ClockOffsetUs int64 `json:"clock_offset_us"`
 
-	// Only in the audit status.
+	// Only in the audit status. A forward step of the machine's clock that this node does not follow.
 	ClockWithheldUs int64 `json:"clock_withheld_us,omitempty"`
 
 	PeersUp []int64 `json:"peers_up"`
@@ -836,7 +856,7 @@ type Cluster struct {
 	// The version of the cluster's list of nodes and settings.
 	Version int64 `json:"version"`
 
-	// The format level.
+	// The format level. `PUT /v1/cluster/format-level` raises it.
 	Level int64 `json:"level"`
 
 	Nodes []ClusterNode `json:"nodes"`
@@ -845,7 +865,8 @@ type Cluster struct {
 
 	Shards []ShardPlace `json:"shards"`
 
-	// Each use of `trust-disk`, in which an operator declared a disk current.
+	// Each use of `trust-disk`, in which an operator declared a disk current. If that was wrong, payments confirmed earlier were
+	// lost. Absent if it was never used.
 	TrustedDisks []TrustedDisksItem `json:"trusted_disks,omitempty"`
 }
 
@@ -862,7 +883,7 @@ type ClusterChange struct {
 type ClusterNode struct {
 	Name string `json:"name"`
 
-	// The node's number, which also identifies its replicas.
+	// The node's number, which also identifies its replicas. It is never reused.
 	Number int64 `json:"number"`
 
 	DataCentre string `json:"data_centre"`
@@ -882,7 +903,7 @@ type ClusterNode struct {
 	// The number of shards for which the node is a member.
 	Replicas int64 `json:"replicas"`
 
-	// The highest format level that the node's release supports.
+	// The highest format level that the node's release supports. Absent if the node has been silent for a minute.
 	LevelMax int64 `json:"level_max,omitempty"`
 }
 
@@ -901,9 +922,8 @@ type ClusterPinsItem struct {
 }
 
 // Condition is part of a request.
-// Bounds on an account's `available`, `balance` or both.
+// Bounds on an account's `available`, `balance` or both. The account must be in the ledger in the path.
 type Condition struct {
-	// The id of an account or a transaction.
 	Account string `json:"account"`
 
 	Available *Bounds `json:"available,omitempty"`
@@ -924,7 +944,8 @@ type ConsistencyProof struct {
 
 	Head TreeHead `json:"head"`
 
-	// The responding data centre's Ed25519 public key in PEM, or null if it has none.
+	// The responding data centre's Ed25519 public key in PEM, or null if it has none. To verify signatures, get the key from the
+	// operator and not from this response.
 	PublicKey string `json:"public_key"`
 }
 
@@ -936,22 +957,27 @@ type CreateLedgerRequest struct {
 	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
 	Metadata map[string]any `json:"metadata,omitempty"`
 
-	// Cannot be changed later. One of: together, spread.
+	// Cannot be changed later. `together` (the default) keeps the ledger on one shard, so a transfer within it needs one journal
+	// entry. `spread` uses all shards, so several nodes of a data centre share the work, but each transfer costs about twice as
+	// much. One of: together, spread.
 	Placement string `json:"placement,omitempty"`
 
-	// The shard of a `together` ledger or a sandbox, counted from 0.
+	// The shard of a `together` ledger or a sandbox, counted from 0. Cannot be changed later. Defaults to the least loaded shard.
+	// Needs format level 12. If you omit it in a retry, the ledger's existing shard matches.
 	Shard *int64 `json:"shard,omitempty"`
 
-	// Creates a test ledger without real money.
+	// Creates a test ledger without real money. Its id must start with `sandbox-` and have at most 56 characters. It cannot be
+	// `spread`.
 	Sandbox *bool `json:"sandbox,omitempty"`
 
 	// An IANA time zone name.
 	TimeZone string `json:"time_zone,omitempty"`
 
-	// The cut-off: the local time at which a business day ends.
+	// The cut-off: the local time at which a business day ends. A time of 12:00 or later falls on the day's own date, and an earlier
+	// time on the next date. 00:00 is midnight.
 	DayEnds string `json:"day_ends,omitempty"`
 
-	// The fields by which you can search transfers and accounts.
+	// The fields by which you can search transfers and accounts. An update replaces the whole object. Null disables these searches.
 	Search *SearchRules `json:"search,omitempty"`
 }
 
@@ -962,8 +988,11 @@ type DeadLetter struct {
 
 	EventID string `json:"event_id"`
 
-	// `payment` is an immediate transfer or a capture. One of: payment, hold, hold_released, refund, plan, plan_voided, refused,
-	// balance_low, hold_expiring, plan_lapsed, period_closed, hold_adjusted.
+	// `payment` is an immediate transfer or a capture. `refund` includes the capture of a pending refund. `hold_released` is a void
+	// or an expiry. The `plan` types concern scheduled transfers. `refused` is a decline, and is emitted only if its details are
+	// stored (see `RefusalFigures`). A transaction has the type of its first transfer that matches your filter. One of: payment,
+	// hold, hold_released, refund, plan, plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed,
+	// hold_adjusted.
 	Type string `json:"type"`
 
 	At time.Time `json:"at"`
@@ -990,7 +1019,8 @@ type DeadLetterPage struct {
 
 // Decision is part of a request.
 type Decision struct {
-	// `match` requires equal sums. One of: match, explain, reject, reopen.
+	// `match` requires equal sums. `explain` requires `why`. `reject` discards a proposed match. `reopen` undoes a decision. One of:
+	// match, explain, reject, reopen.
 	Action string `json:"action"`
 
 	// Statement lines, identified by `name`, or by `line` if they have no name.
@@ -1008,7 +1038,9 @@ type Decisions struct {
 }
 
 // DeclineDetails is part of a response.
-// The details of a decline.
+// The details of a decline. Every retry returns the same details. They are stored for `refund_exceeds_payment`, `period_closed`,
+// `spending_limit_exceeded`, `day_is_over` and `dated_before_payment`, and for `already_reversed` after a partial refund. A
+// ledger with `search.refused` stores them for all declines. You see `limit` and `left` only with the scope `accounts:read`.
 type DeclineDetails struct {
 	RefusedAt *time.Time `json:"refused_at,omitempty"`
 
@@ -1094,7 +1126,8 @@ type DiskBytes struct {
 type DiskTrust struct {
 	Node string `json:"node"`
 
-	// Whether the disk has every write that the node ever acknowledged. One of: good, in_doubt, set_back.
+	// Whether the disk has every write that the node ever acknowledged. The node votes on payments only when this is `good`.
+	// `set_back` means that the disk is an older copy. One of: good, in_doubt, set_back.
 	DiskStanding string `json:"disk_standing"`
 }
 
@@ -1108,7 +1141,8 @@ type Divergence struct {
 	// True if all replicas agree again.
 	Over bool `json:"over"`
 
-	// How often the responding node has found its own state wrong since it started.
+	// How often the responding node has found its own state wrong since it started. From the second time, it stops serving the shard
+	// for one minute, then two, then four, and so on.
 	Times int64 `json:"times"`
 
 	// The replicas that differ from the majority or, if there is no majority, from this node.
@@ -1154,7 +1188,7 @@ type DrillReport struct {
 	// Free text of up to 255 bytes.
 	Summary string `json:"summary,omitempty"`
 
-	// An idempotency key.
+	// An idempotency key. Repeating the request has no further effect.
 	Request string `json:"request,omitempty"`
 
 	// Returns 412 unless the cluster's `version` has this value.
@@ -1202,12 +1236,12 @@ type EventPage struct {
 
 	HasMore bool `json:"has_more"`
 
-	// The cursor for the events after this page.
+	// The cursor for the events after this page. Present even if there are none yet.
 	NextCursor string `json:"next_cursor"`
 }
 
 // FieldError is part of a response.
-// An error in one field.
+// An error in one field. `pointer`, `parameter` or `header` identifies the field.
 type FieldError struct {
 	// JSON Pointer into the request's body.
 	Pointer string `json:"pointer,omitempty"`
@@ -1229,7 +1263,7 @@ type FieldError struct {
 type FormatLevelRequest struct {
 	Level int64 `json:"level"`
 
-	// Nodes to skip because they are down.
+	// Nodes to skip because they are down. They will need the newer release to rejoin.
 	Without []string `json:"without,omitempty"`
 
 	IfVersion *int64 `json:"if_version,omitempty"`
@@ -1262,7 +1296,7 @@ type GroupBalances struct {
 
 // HoldAdjustment is part of a request.
 type HoldAdjustment struct {
-	// The id of the new transfer.
+	// The id of the new transfer. If you supply no id, the server generates one.
 	ID string `json:"id,omitempty"`
 
 	Code string `json:"code,omitempty"`
@@ -1272,7 +1306,7 @@ type HoldAdjustment struct {
 	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
 	Metadata map[string]any `json:"metadata,omitempty"`
 
-	// The amount to hold from now on.
+	// The amount to hold from now on. It does not include what was already captured.
 	Amount *Amount `json:"amount,omitempty"`
 
 	// Seconds from now until the hold expires, or 0 for never.
@@ -1284,7 +1318,7 @@ type HoldAdjustment struct {
 
 // HoldCapture is part of a request.
 type HoldCapture struct {
-	// The id of the new transfer.
+	// The id of the new transfer. If you supply no id, the server generates one.
 	ID string `json:"id,omitempty"`
 
 	Code string `json:"code,omitempty"`
@@ -1296,28 +1330,28 @@ type HoldCapture struct {
 
 	EffectiveAt *time.Time `json:"effective_at,omitempty"`
 
-	// The business day for accounting purposes. Such as 2026-03-31.
+	// The business day for accounting purposes. Cannot be combined with `effective_at`. Such as 2026-03-31.
 	EffectiveDate string `json:"effective_date,omitempty"`
 
-	// For a correction, the day that it corrects. Such as 2026-03-31.
+	// For a correction, the day that it corrects. That day can be closed. Such as 2026-03-31.
 	Concerns string `json:"concerns,omitempty"`
 
-	// The amount to capture.
+	// The amount to capture. Defaults to everything that is held.
 	Amount *Amount `json:"amount,omitempty"`
 
-	// True (the default) releases the rest of the hold.
+	// True (the default) releases the rest of the hold. False keeps it on hold, and requires `amount` and an id.
 	Final *bool `json:"final,omitempty"`
 
-	// Lets the amount exceed the hold.
+	// Lets the amount exceed the hold. The excess is checked like a new payment.
 	OverCapture *bool `json:"over_capture,omitempty"`
 
-	// Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+	// Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
+	// and may need approval. Not supported in a batch.
 	Force *bool `json:"force,omitempty"`
 }
 
 // HoldItem is part of a request.
 type HoldItem struct {
-	// The id of an account or a transaction.
 	ID string `json:"id"`
 
 	Code string `json:"code,omitempty"`
@@ -1329,22 +1363,23 @@ type HoldItem struct {
 
 	EffectiveAt *time.Time `json:"effective_at,omitempty"`
 
-	// The business day for accounting purposes. Such as 2026-03-31.
+	// The business day for accounting purposes. Cannot be combined with `effective_at`. Such as 2026-03-31.
 	EffectiveDate string `json:"effective_date,omitempty"`
 
-	// For a correction, the day that it corrects. Such as 2026-03-31.
+	// For a correction, the day that it corrects. That day can be closed. Such as 2026-03-31.
 	Concerns string `json:"concerns,omitempty"`
 
-	// The amount to capture.
+	// The amount to capture. Defaults to everything that is held.
 	Amount *Amount `json:"amount,omitempty"`
 
-	// True (the default) releases the rest of the hold.
+	// True (the default) releases the rest of the hold. False keeps it on hold, and requires `amount` and an id.
 	Final *bool `json:"final,omitempty"`
 
-	// Lets the amount exceed the hold.
+	// Lets the amount exceed the hold. The excess is checked like a new payment.
 	OverCapture *bool `json:"over_capture,omitempty"`
 
-	// Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+	// Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
+	// and may need approval. Not supported in a batch.
 	Force *bool `json:"force,omitempty"`
 
 	// The id of the hold to capture.
@@ -1353,21 +1388,21 @@ type HoldItem struct {
 	// Another name for `capture`.
 	Post string `json:"post,omitempty"`
 
-	// The id of the hold to void.
+	// The id of the hold to void. The item then takes no amount or date.
 	Void string `json:"void,omitempty"`
 }
 
 // HoldPage is part of a response.
 type HoldPage struct {
-	// The id of an account or a transaction.
 	Account string `json:"account"`
 
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
 	At *time.Time `json:"at"`
 
-	// `balance` is the posted balance on the account's normal side.
+	// `balance` is the posted balance on the account's normal side. `available` subtracts outgoing amounts that are on hold or whose
+	// outcome is unknown. It does not add incoming amounts whose outcome is unknown.
 	Balances Balances `json:"balances"`
 
 	Data []HoldPageItem `json:"data"`
@@ -1387,7 +1422,6 @@ type HoldPageItem struct {
 	// One of: debit, credit.
 	Side string `json:"side"`
 
-	// The id of an account or a transaction.
 	Counterpart string `json:"counterpart"`
 
 	// Present if that account is in another ledger.
@@ -1404,7 +1438,7 @@ type HoldPageItem struct {
 
 // ImportPlan is part of a response.
 type ImportPlan struct {
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
 	// The `id` to use with the `import-marks` route.
@@ -1413,7 +1447,7 @@ type ImportPlan struct {
 	// Store these under `import-marks` before you create the first transfer.
 	Marks []MarksRecord `json:"marks"`
 
-	// True if the ids use `{row}`, which can shift between downloads.
+	// True if the ids use `{row}`, which can shift between downloads. If any id belongs to a different payment, import nothing.
 	IDsCountRows bool `json:"ids_count_rows"`
 
 	// True if the file is the rejects file of an earlier import.
@@ -1427,10 +1461,11 @@ type ImportPlan struct {
 
 // ImportPreview is part of a response.
 type ImportPreview struct {
-	// `ready`: `plan` lists the transfers. One of: ready, asks, unreadable.
+	// `ready`: `plan` lists the transfers. `asks`: you must set an option. `unreadable`: the file cannot be used. One of: ready,
+	// asks, unreadable.
 	Status string `json:"status"`
 
-	// Why the import is not ready.
+	// Why the import is not ready. Options are named by their command-line flags, such as `--decimal`.
 	Why string `json:"why,omitempty"`
 
 	// What was detected about the file's format.
@@ -1451,7 +1486,8 @@ type ImportPreview struct {
 }
 
 // ImportRecord is part of a request.
-// The importing program's report, such as the output of `ledgerctl import --json`.
+// The importing program's report, such as the output of `ledgerctl import --json`. The cluster does not verify it against the
+// ledger.
 type ImportRecord struct {
 	File string `json:"file"`
 
@@ -1481,7 +1517,7 @@ type ImportRow struct {
 	// Create this transfer after the payment has succeeded.
 	Fee *ImportedTransfer `json:"fee,omitempty"`
 
-	// The row's line for the rejects file, as CSV fields that are quoted and safe for spreadsheets.
+	// The row's line for the rejects file, as CSV fields that are quoted and safe for spreadsheets. Absent for skipped rows.
 	Reject []string `json:"reject,omitempty"`
 }
 
@@ -1489,7 +1525,8 @@ type ImportRow struct {
 type ImportedTransfer struct {
 	Transfer ProposedTransfer `json:"transfer"`
 
-	// The id for a retry.
+	// The id for a retry. If the ledger records a decline under the transfer's id, put this in `_id` or `_fee_id` of the rejects
+	// file.
 	AgainID string `json:"again_id"`
 }
 
@@ -1526,7 +1563,7 @@ type IncomeStatement struct {
 	// The report includes what was committed by this time.
 	At *time.Time `json:"at"`
 
-	// True if the days are closed.
+	// True if the days are closed. Only a change of chart can then change the report.
 	Final bool `json:"final"`
 
 	ChartVersion int64 `json:"chart_version"`
@@ -1536,19 +1573,19 @@ type IncomeStatement struct {
 
 // IncomeStatementItem is part of a response.
 type IncomeStatementItem struct {
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
-	// The exact sum over many accounts, in integer minor units.
+	// The exact sum over many accounts, in integer minor units. It can be negative.
 	Revenue *Amount `json:"revenue"`
 
-	// The exact sum over many accounts, in integer minor units.
+	// The exact sum over many accounts, in integer minor units. It can be negative.
 	Expenses *Amount `json:"expenses"`
 
-	// The exact sum over many accounts, in integer minor units.
+	// The exact sum over many accounts, in integer minor units. It can be negative.
 	NetIncome *Amount `json:"net_income"`
 
-	// Credits minus debits of the accounts without a class.
+	// Credits minus debits of the accounts without a class. Not part of `net_income`.
 	Unclassified *Amount `json:"unclassified"`
 
 	// The classes that have transfers on the report's days, by type and then in the order of the chart.
@@ -1556,9 +1593,9 @@ type IncomeStatementItem struct {
 }
 
 // Job is part of a response.
-// A background job.
+// A background job. Jobs run one at a time. The unit of `progress` depends on the job.
 type Job struct {
-	// The id of the job.
+	// The id of the job. For an audit of one ledger, `~` and the ledger's id are appended.
 	ID string `json:"id"`
 
 	// One of: waiting, running, done, failed.
@@ -1576,7 +1613,7 @@ type Job struct {
 	// True if you can fix the failure by setting the option that `failure` names.
 	Asks bool `json:"asks,omitempty"`
 
-	// When the text of the statement is erased.
+	// When the text of the statement is erased. Present for a finished reconciliation with `retention_seconds`.
 	ExpiresAt *time.Time `json:"expires_at,omitempty"`
 }
 
@@ -1597,7 +1634,7 @@ type Key struct {
 	// One of: active, expired, revoked.
 	Status string `json:"status"`
 
-	// Scopes and roles.
+	// Scopes and roles. `*` grants all.
 	Scopes []string `json:"scopes"`
 
 	// Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers.
@@ -1646,12 +1683,13 @@ type KeyProof struct {
 	// The end of the overlap after a rotation.
 	EndsAt *time.Time `json:"ends_at"`
 
-	// The hour of the last use.
+	// The hour of the last use. Always null in the response to a write.
 	LastUsedHour *time.Time `json:"last_used_hour"`
 }
 
 // KeyRotation is part of a request.
-// Send exactly one of `sha256`, `certificate_sha256` and `certificate_name`.
+// Send exactly one of `sha256`, `certificate_sha256` and `certificate_name`. If you omit `expires_at`, the key's expiry is
+// unchanged.
 type KeyRotation struct {
 	SHA256 string `json:"sha256,omitempty"`
 
@@ -1659,7 +1697,7 @@ type KeyRotation struct {
 
 	CertificateName string `json:"certificate_name,omitempty"`
 
-	// How long the previous credential stays valid.
+	// How long the previous credential stays valid. Defaults to 86400.
 	OverlapSeconds *int64 `json:"overlap_seconds,omitempty"`
 
 	ExpiresAt *time.Time `json:"expires_at,omitempty"`
@@ -1679,10 +1717,11 @@ type LedgerChange struct {
 	// An IANA time zone name.
 	TimeZone string `json:"time_zone,omitempty"`
 
-	// The cut-off: the local time at which a business day ends.
+	// The cut-off: the local time at which a business day ends. A time of 12:00 or later falls on the day's own date, and an earlier
+	// time on the next date. 00:00 is midnight.
 	DayEnds string `json:"day_ends,omitempty"`
 
-	// The fields by which you can search transfers and accounts.
+	// The fields by which you can search transfers and accounts. An update replaces the whole object. Null disables these searches.
 	Search *SearchRules `json:"search,omitempty"`
 
 	// NullFields names the JSON fields to send as null, which removes their values.
@@ -1697,7 +1736,7 @@ func (v LedgerChange) MarshalJSON() ([]byte, error) {
 
 // LedgerEvent is part of a response.
 type LedgerEvent struct {
-	// The event's id, made of its shard, journal index and position in that entry.
+	// The event's id, made of its shard, journal index and position in that entry. After a restore, new events also have a suffix.
 	ID string `json:"id"`
 
 	Type string `json:"type"`
@@ -1711,7 +1750,6 @@ type LedgerEvent struct {
 
 	At *time.Time `json:"at,omitempty"`
 
-	// The id of an account or a transaction.
 	Account string `json:"account,omitempty"`
 
 	// Present if that account is in another ledger.
@@ -1728,10 +1766,8 @@ type LedgerEvent struct {
 
 	TransferID string `json:"transfer_id,omitempty"`
 
-	// The id of an account or a transaction.
 	DebitAccount string `json:"debit_account,omitempty"`
 
-	// The id of an account or a transaction.
 	CreditAccount string `json:"credit_account,omitempty"`
 
 	// Present if that account is in another ledger.
@@ -1747,7 +1783,7 @@ type LedgerEvent struct {
 
 	Refusal string `json:"refusal,omitempty"`
 
-	// An accounting period.
+	// An accounting period. While it is `closing`, only its ledger and last day are known.
 	Period *Period `json:"period,omitempty"`
 }
 
@@ -1761,7 +1797,7 @@ type LedgerInfo struct {
 	// One of: together, spread.
 	Placement string `json:"placement,omitempty"`
 
-	// The shard that stores the ledger, counted from 0.
+	// The shard that stores the ledger, counted from 0. Absent if the ledger is `spread`.
 	Shard int64 `json:"shard,omitempty"`
 
 	// The number of shards in the cluster.
@@ -1779,16 +1815,17 @@ type LedgerInfo struct {
 	// An IANA time zone name.
 	TimeZone string `json:"time_zone,omitempty"`
 
-	// The cut-off: the local time at which a business day ends.
+	// The cut-off: the local time at which a business day ends. A time of 12:00 or later falls on the day's own date, and an earlier
+	// time on the next date. 00:00 is midnight.
 	DayEnds string `json:"day_ends,omitempty"`
 
-	// The fields by which you can search transfers and accounts.
+	// The fields by which you can search transfers and accounts. An update replaces the whole object. Null disables these searches.
 	Search *SearchRules `json:"search,omitempty"`
 
 	// The last closed day. Such as 2026-03-31.
 	ClosedThrough string `json:"closed_through,omitempty"`
 
-	// Marks the result of a dry run.
+	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
 }
 
@@ -1805,7 +1842,7 @@ type LedgerPage struct {
 type ListAuditReportsResult struct {
 	Data []AuditReportName `json:"data"`
 
-	// Data centres that did not respond.
+	// Data centres that did not respond. Their items are missing from the list.
 	Silent []string `json:"silent,omitempty"`
 }
 
@@ -1813,7 +1850,7 @@ type ListAuditReportsResult struct {
 type ListLedgerAuditReportsResult struct {
 	Data []AuditReportName `json:"data"`
 
-	// Data centres that did not respond.
+	// Data centres that did not respond. Their items are missing from the list.
 	Silent []string `json:"silent,omitempty"`
 }
 
@@ -1821,7 +1858,7 @@ type ListLedgerAuditReportsResult struct {
 type ListReconciliationsResult struct {
 	Data []Job `json:"data"`
 
-	// Data centres that did not respond.
+	// Data centres that did not respond. Their items are missing from the list.
 	Silent []string `json:"silent,omitempty"`
 }
 
@@ -1834,7 +1871,7 @@ type MappingRecord struct {
 }
 
 // MarksRecord is part of a request.
-// Fingerprints of imported rows.
+// Fingerprints of imported rows. See `docs/internals/formats.md#imported-ids`.
 type MarksRecord struct {
 	Digest string `json:"digest"`
 
@@ -1867,7 +1904,7 @@ type Minute struct {
 	// How many of the minute's seconds were measured.
 	Seconds int64 `json:"seconds,omitempty"`
 
-	// The median payment latency, rounded up to a step of 1, 2.5 or 5 times a power of ten.
+	// The median payment latency, rounded up to a step of 1, 2.5 or 5 times a power of ten. Absent if there were no payments.
 	P50Us int64 `json:"p50_us,omitempty"`
 
 	// The p99 payment latency, rounded in the same way.
@@ -1893,16 +1930,15 @@ type MinuteList struct {
 
 // NewAccount is part of a request.
 type NewAccount struct {
-	// The id of an account or a transaction.
 	ID string `json:"id,omitempty"`
 
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
-	// The side that increases the balance. One of: debit, credit.
+	// The side that increases the balance. Defaults to `credit`. One of: debit, credit.
 	NormalSide string `json:"normal_side,omitempty"`
 
-	// The balance limit. One of: none, debits_must_not_exceed_credits, credits_must_not_exceed_debits.
+	// The balance limit. Defaults to `none`. One of: none, debits_must_not_exceed_credits, credits_must_not_exceed_debits.
 	Limit string `json:"limit,omitempty"`
 
 	// The amount by which the account can exceed its `limit`.
@@ -1914,23 +1950,27 @@ type NewAccount struct {
 	// A new account cannot be frozen.
 	Frozen string `json:"frozen,omitempty"`
 
-	// Limits how much payments and new holds can reduce the balance.
+	// Limits how much payments and new holds can reduce the balance. Null means no limit. Days and months follow the ledger's
+	// calendar. A payment counts when it is made, whatever its effective date. Refunds neither use up nor restore the allowance. A
+	// limit that you set during a day counts from the start of that day. In an update, omitted limits keep their values, and null in
+	// place of the object removes all three.
 	Spending *Spending `json:"spending,omitempty"`
 
 	// The ledger emits a `balance_low` event when the balance falls below this amount.
 	LowBalance *Amount `json:"low_balance,omitempty"`
 
-	// The id of the person that `personal` belongs to.
+	// The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name.
 	Subject string `json:"subject,omitempty"`
 
-	// Personal data of up to 2,048 bytes.
+	// Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is stored. A node
+	// without a key store returns 409 `no_key_store`.
 	Personal map[string]any `json:"personal,omitempty"`
 }
 
 // NewChart is part of a request.
-// You can send back a chart that you have read.
+// You can send back a chart that you have read. Its `version` and `created_at` are ignored.
 type NewChart struct {
-	// Whether to reject new accounts that have no class.
+	// Whether to reject new accounts that have no class. The default is false.
 	Strict *bool `json:"strict,omitempty"`
 
 	// No two classes may match the same id.
@@ -1946,20 +1986,21 @@ type NewChart struct {
 }
 
 // NewKey is part of a request.
-// Send exactly one of `sha256`, `certificate_sha256` and `certificate_name`.
+// Send exactly one of `sha256`, `certificate_sha256` and `certificate_name`. `ledgers` defaults to all ledgers, or to `sandbox-*`
+// for a test key.
 type NewKey struct {
 	Name string `json:"name"`
 
-	// The key's owner, which approvals use to tell people apart.
+	// The key's owner, which approvals use to tell people apart. Defaults to the key's name.
 	Person string `json:"person,omitempty"`
 
-	// Scopes and roles.
+	// Scopes and roles. `*` grants all.
 	Scopes []string `json:"scopes"`
 
 	// Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers.
 	Ledgers []string `json:"ledgers,omitempty"`
 
-	// Restricts the key to sandboxes.
+	// Restricts the key to sandboxes. A secret that starts with `pxl_test_` works only for a test key. Defaults to false.
 	Test *bool `json:"test,omitempty"`
 
 	ExpiresAt *time.Time `json:"expires_at,omitempty"`
@@ -1967,7 +2008,7 @@ type NewKey struct {
 	// The rate limit, in requests or batch items per second.
 	Rate *int64 `json:"rate,omitempty"`
 
-	// The number of items allowed at once.
+	// The number of items allowed at once. Requires `rate`.
 	Burst *int64 `json:"burst,omitempty"`
 
 	// The SHA-256 of the secret.
@@ -1982,25 +2023,25 @@ type NewKey struct {
 
 // NewLeg is part of a request.
 type NewLeg struct {
-	// The id of an account or a transaction.
 	CreditAccount string `json:"credit_account"`
 
 	// A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero.
 	Amount *Amount `json:"amount"`
 
-	// Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+	// Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
+	// and may need approval. Not supported in a batch.
 	Force *bool `json:"force,omitempty"`
 
-	// Must match the asset of both accounts.
+	// Must match the asset of both accounts. Defaults to their asset.
 	Asset string `json:"asset,omitempty"`
 
-	// The time for accounting purposes.
+	// The time for accounting purposes. The money still moves immediately.
 	EffectiveAt *time.Time `json:"effective_at,omitempty"`
 
-	// The business day for accounting purposes. Such as 2026-03-31.
+	// The business day for accounting purposes. Cannot be combined with `effective_at`. Such as 2026-03-31.
 	EffectiveDate string `json:"effective_date,omitempty"`
 
-	// For a correction, the day that it corrects. Such as 2026-03-31.
+	// For a correction, the day that it corrects. That day can be closed. Such as 2026-03-31.
 	Concerns string `json:"concerns,omitempty"`
 
 	Code string `json:"code,omitempty"`
@@ -2011,22 +2052,24 @@ type NewLeg struct {
 	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
 	Metadata map[string]any `json:"metadata,omitempty"`
 
-	// The id of the person that `personal` belongs to.
+	// The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name.
 	Subject string `json:"subject,omitempty"`
 
-	// Personal data of up to 2,048 bytes.
+	// Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is stored. A node
+	// without a key store returns 409 `no_key_store`.
 	Personal map[string]any `json:"personal,omitempty"`
 
-	// If true, holds the amount until it is captured, is voided or expires.
+	// If true, holds the amount until it is captured, is voided or expires. Defaults to false.
 	Pending *bool `json:"pending,omitempty"`
 
-	// Seconds until the hold expires.
+	// Seconds until the hold expires. If 0 or omitted, it never expires.
 	TimeoutSeconds *int64 `json:"timeout_seconds,omitempty"`
 
-	// Emits a `hold_expiring` event this many seconds before the hold expires.
+	// Emits a `hold_expiring` event this many seconds before the hold expires. Must be less than `timeout_seconds`.
 	NoticeSeconds *int64 `json:"notice_seconds,omitempty"`
 
-	// Up to 16 bounds on balances, checked just before the transfer.
+	// Up to 16 bounds on balances, checked just before the transfer. If one is not met, the transfer is declined with
+	// `condition_failed`.
 	Conditions []Condition `json:"conditions,omitempty"`
 
 	// The debit account's ledger, if it is not the ledger in the path.
@@ -2038,7 +2081,8 @@ type NewLeg struct {
 	// Required unless the leg has `sources`.
 	DebitAccount string `json:"debit_account,omitempty"`
 
-	// Accounts to draw from in order, each up to what it has available.
+	// Accounts to draw from in order, each up to what it has available. The response has one leg for each source that pays. All
+	// accounts of the transaction must be on one shard.
 	Sources []Source `json:"sources,omitempty"`
 
 	// Only single transfers support `up_to`.
@@ -2047,7 +2091,7 @@ type NewLeg struct {
 
 // NewTransaction is part of a request.
 type NewTransaction struct {
-	// The idempotency key, permanently unique within the ledger.
+	// The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one.
 	ID string `json:"id,omitempty"`
 
 	Reference string `json:"reference,omitempty"`
@@ -2073,25 +2117,25 @@ type NewTransaction struct {
 
 // NewTransfer is part of a request.
 type NewTransfer struct {
-	// The id of an account or a transaction.
 	CreditAccount string `json:"credit_account"`
 
 	// A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero.
 	Amount *Amount `json:"amount"`
 
-	// Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+	// Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
+	// and may need approval. Not supported in a batch.
 	Force *bool `json:"force,omitempty"`
 
-	// Must match the asset of both accounts.
+	// Must match the asset of both accounts. Defaults to their asset.
 	Asset string `json:"asset,omitempty"`
 
-	// The time for accounting purposes.
+	// The time for accounting purposes. The money still moves immediately.
 	EffectiveAt *time.Time `json:"effective_at,omitempty"`
 
-	// The business day for accounting purposes. Such as 2026-03-31.
+	// The business day for accounting purposes. Cannot be combined with `effective_at`. Such as 2026-03-31.
 	EffectiveDate string `json:"effective_date,omitempty"`
 
-	// For a correction, the day that it corrects. Such as 2026-03-31.
+	// For a correction, the day that it corrects. That day can be closed. Such as 2026-03-31.
 	Concerns string `json:"concerns,omitempty"`
 
 	Code string `json:"code,omitempty"`
@@ -2102,22 +2146,24 @@ type NewTransfer struct {
 	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
 	Metadata map[string]any `json:"metadata,omitempty"`
 
-	// The id of the person that `personal` belongs to.
+	// The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name.
 	Subject string `json:"subject,omitempty"`
 
-	// Personal data of up to 2,048 bytes.
+	// Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is stored. A node
+	// without a key store returns 409 `no_key_store`.
 	Personal map[string]any `json:"personal,omitempty"`
 
-	// If true, holds the amount until it is captured, is voided or expires.
+	// If true, holds the amount until it is captured, is voided or expires. Defaults to false.
 	Pending *bool `json:"pending,omitempty"`
 
-	// Seconds until the hold expires.
+	// Seconds until the hold expires. If 0 or omitted, it never expires.
 	TimeoutSeconds *int64 `json:"timeout_seconds,omitempty"`
 
-	// Emits a `hold_expiring` event this many seconds before the hold expires.
+	// Emits a `hold_expiring` event this many seconds before the hold expires. Must be less than `timeout_seconds`.
 	NoticeSeconds *int64 `json:"notice_seconds,omitempty"`
 
-	// Up to 16 bounds on balances, checked just before the transfer.
+	// Up to 16 bounds on balances, checked just before the transfer. If one is not met, the transfer is declined with
+	// `condition_failed`.
 	Conditions []Condition `json:"conditions,omitempty"`
 
 	// The debit account's ledger, if it is not the ledger in the path.
@@ -2126,19 +2172,19 @@ type NewTransfer struct {
 	// The credit account's ledger, if it is not the ledger in the path.
 	CreditLedger string `json:"credit_ledger,omitempty"`
 
-	// The idempotency key, permanently unique within the ledger.
+	// The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one.
 	ID string `json:"id,omitempty"`
 
-	// The id of an account or a transaction.
 	DebitAccount string `json:"debit_account"`
 
-	// `up_to` moves or holds as much of `amount` as both accounts allow. One of: exact, up_to.
+	// `up_to` moves or holds as much of `amount` as both accounts allow. Defaults to `exact`. One of: exact, up_to.
 	AmountMode string `json:"amount_mode,omitempty"`
 
 	// With `up_to`, the debit account keeps at least this much available, whatever its limit.
 	MinBalance *Amount `json:"min_balance,omitempty"`
 
-	// Schedules the transfer for this business day. Such as 2026-03-31.
+	// Schedules the transfer for this business day. Cannot be combined with `pending`, `up_to`, conditions or an effective date.
+	// Such as 2026-03-31.
 	ExecuteOn string `json:"execute_on,omitempty"`
 
 	// The last day on which a scheduled transfer is tried, up to 366 days after `execute_on`. Such as 2026-03-31.
@@ -2149,34 +2195,35 @@ type NewTransfer struct {
 type NewWebhook struct {
 	ID string `json:"id"`
 
-	// An HTTPS URL with a host name.
+	// An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the journal, so
+	// do not put a secret in it.
 	URL string `json:"url"`
 
-	// The event types to deliver.
+	// The event types to deliver. Defaults to all.
 	Types []string `json:"types,omitempty"`
 
 	// Includes only events that involve this account.
 	Account string `json:"account,omitempty"`
 
-	// `false` leaves out transactions that other ledgers own.
+	// `false` leaves out transactions that other ledgers own. True by default.
 	CrossLedger *bool `json:"cross_ledger,omitempty"`
 
 	// Accounts whose events can be delivered out of order, such as a fee account.
 	Unordered []string `json:"unordered,omitempty"`
 
-	// The maximum number of events in one message.
+	// The maximum number of events in one message. Defaults to 1.
 	MaxEvents *int64 `json:"max_events,omitempty"`
 
-	// Seconds for which a rejected event delays later events of the same accounts.
+	// Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600.
 	HoldForSeconds *int64 `json:"hold_for_seconds,omitempty"`
 }
 
 // NodeReplacement is part of a request.
 type NodeReplacement struct {
-	// An address as `host:port`.
+	// An address as `host:port`. Unchanged if omitted.
 	PeerAddress string `json:"peer_address,omitempty"`
 
-	// An address as `host:port`.
+	// An address as `host:port`. Unchanged if omitted.
 	HTTPSAddress string `json:"https_address,omitempty"`
 
 	IfVersion *int64 `json:"if_version,omitempty"`
@@ -2219,12 +2266,13 @@ type NodeStatus struct {
 	// How far the clock of the machine is ahead of the time of most nodes.
 	ClockOffsetUs int64 `json:"clock_offset_us"`
 
-	// Only in the audit status.
+	// Only in the audit status. A forward step of the machine's clock that this node does not follow.
 	ClockWithheldUs int64 `json:"clock_withheld_us,omitempty"`
 
 	PeersUp []int64 `json:"peers_up"`
 
-	// Whether the disk has every write that the node ever acknowledged. One of: good, in_doubt, set_back.
+	// Whether the disk has every write that the node ever acknowledged. The node votes on payments only when this is `good`.
+	// `set_back` means that the disk is an older copy. One of: good, in_doubt, set_back.
 	DiskStanding string `json:"disk_standing"`
 
 	// Nodes that must respond before this node can vote.
@@ -2235,7 +2283,7 @@ type NodeStatus struct {
 	// The name of this node.
 	Node string `json:"node,omitempty"`
 
-	// The cluster's format level.
+	// The cluster's format level. History is archived from level 12.
 	FormatLevel int64 `json:"format_level,omitempty"`
 
 	Archive *NodeStatusArchive `json:"archive,omitempty"`
@@ -2248,7 +2296,7 @@ type NodeStatusArchive struct {
 	// True if this node's configuration names an archive.
 	Configured bool `json:"configured"`
 
-	// Why the work that is due failed last.
+	// Why the work that is due failed last. Otherwise, why a read failed in the last 10 minutes, or null.
 	LastError string `json:"last_error"`
 }
 
@@ -2292,7 +2340,9 @@ type OpenedItem struct {
 	// One of: opened, exists, refused, invalid, in_doubt, aborted.
 	Status string `json:"status"`
 
-	// A stable error code for programs.
+	// A stable error code for programs. The HTTP status gives its category: 400 is an invalid request, 401 and 403 concern the
+	// credential, 404 is a missing resource, 409 is a conflict, and 422 is a decline. 429 and 503 are temporary: if `retryable` is
+	// true, the attempt had no effect. See `docs/reference/errors.md`.
 	Code string `json:"code,omitempty"`
 
 	Retryable bool `json:"retryable,omitempty"`
@@ -2332,14 +2382,14 @@ type OurLine struct {
 }
 
 // Period is part of a response.
-// An accounting period.
+// An accounting period. While it is `closing`, only its ledger and last day are known.
 type Period struct {
-	// Marks the result of a dry run.
+	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
 
 	Ledger string `json:"ledger,omitempty"`
 
-	// The first day. Such as 2026-03-31.
+	// The first day. Null for the first period. Such as 2026-03-31.
 	From string `json:"from,omitempty"`
 
 	// A business day. Such as 2026-03-31.
@@ -2384,16 +2434,15 @@ type PeriodReport struct {
 
 	Cut time.Time `json:"cut"`
 
-	// The accounts with a posting in or before the period, sorted by id.
+	// The accounts with a posting in or before the period, sorted by id. `opening` and `closing` are balances on the normal side.
 	Accounts []PeriodReportAccountsItem `json:"accounts"`
 }
 
 // PeriodReportAccountsItem is part of a response.
 type PeriodReportAccountsItem struct {
-	// The id of an account or a transaction.
 	Account string `json:"account"`
 
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
 	// One of: debit, credit.
@@ -2421,7 +2470,8 @@ type PeriodSignature struct {
 	// The Ed25519 signature in hexadecimal.
 	Value string `json:"value"`
 
-	// The responding data centre's Ed25519 public key in PEM, or null if it has none.
+	// The responding data centre's Ed25519 public key in PEM, or null if it has none. To verify signatures, get the key from the
+	// operator and not from this response.
 	PublicKey string `json:"public_key"`
 }
 
@@ -2451,13 +2501,16 @@ type PostTransfersResult struct {
 type PostedItem struct {
 	ID string `json:"id"`
 
-	// The item's outcome. One of: posted, pending, planned, refused, invalid, in_doubt, aborted.
+	// The item's outcome. `refused` means declined. If the code is `idempotency_conflict`, a different request has the id, and that
+	// request may have been booked. One of: posted, pending, planned, refused, invalid, in_doubt, aborted.
 	Status string `json:"status"`
 
 	// The amount moved or held, if the request did not fix it.
 	Amount *Amount `json:"amount,omitempty"`
 
-	// A stable error code for programs.
+	// A stable error code for programs. The HTTP status gives its category: 400 is an invalid request, 401 and 403 concern the
+	// credential, 404 is a missing resource, 409 is a conflict, and 422 is a decline. 429 and 503 are temporary: if `retryable` is
+	// true, the attempt had no effect. See `docs/reference/errors.md`.
 	Code string `json:"code,omitempty"`
 
 	// True if this is the recorded outcome of an earlier request.
@@ -2469,7 +2522,9 @@ type PostedItem struct {
 	// The cause, if the code is `archive_unavailable`.
 	Detail string `json:"detail,omitempty"`
 
-	// The details of a decline.
+	// The details of a decline. Every retry returns the same details. They are stored for `refund_exceeds_payment`, `period_closed`,
+	// `spending_limit_exceeded`, `day_is_over` and `dated_before_payment`, and for `already_reversed` after a partial refund. A
+	// ledger with `search.refused` stores them for all declines. You see `limit` and `left` only with the scope `accounts:read`.
 	RefusalFigures *DeclineDetails `json:"refusal_figures,omitempty"`
 
 	// If the status is `in_doubt`, pass this token as `recovery` when you read the transfer.
@@ -2531,16 +2586,19 @@ type Problem struct {
 
 	Instance string `json:"instance"`
 
-	// A stable error code for programs.
+	// A stable error code for programs. The HTTP status gives its category: 400 is an invalid request, 401 and 403 concern the
+	// credential, 404 is a missing resource, 409 is a conflict, and 422 is a decline. 429 and 503 are temporary: if `retryable` is
+	// true, the attempt had no effect. See `docs/reference/errors.md`.
 	Code string `json:"code"`
 
-	// A link to the explanation of `code`, relative to the endpoint.
+	// A link to the explanation of `code`, relative to the endpoint. Nodes of older releases omit it.
 	DocURL string `json:"doc_url,omitempty"`
 
-	// This attempt had no effect, and the same request may be sent again.
+	// This attempt had no effect, and the same request may be sent again. It says nothing about an earlier attempt.
 	Retryable bool `json:"retryable"`
 
-	// Present, and true, if the ledger stores this decline under the id: no request with that id was or will be booked.
+	// Present, and true, if the ledger stores this decline under the id: no request with that id was or will be booked. A capture,
+	// void or refund without an id has it only if no attempt can ever be booked.
 	Recorded bool `json:"recorded,omitempty"`
 
 	Errors []FieldError `json:"errors"`
@@ -2554,25 +2612,25 @@ type Problem struct {
 
 // ProposedTransfer is part of a response.
 type ProposedTransfer struct {
-	// The id of an account or a transaction.
 	CreditAccount string `json:"credit_account"`
 
 	// A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero.
 	Amount *Amount `json:"amount"`
 
-	// Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+	// Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
+	// and may need approval. Not supported in a batch.
 	Force bool `json:"force,omitempty"`
 
-	// Must match the asset of both accounts.
+	// Must match the asset of both accounts. Defaults to their asset.
 	Asset string `json:"asset,omitempty"`
 
-	// The time for accounting purposes.
+	// The time for accounting purposes. The money still moves immediately.
 	EffectiveAt *time.Time `json:"effective_at,omitempty"`
 
-	// The business day for accounting purposes. Such as 2026-03-31.
+	// The business day for accounting purposes. Cannot be combined with `effective_at`. Such as 2026-03-31.
 	EffectiveDate string `json:"effective_date,omitempty"`
 
-	// For a correction, the day that it corrects. Such as 2026-03-31.
+	// For a correction, the day that it corrects. That day can be closed. Such as 2026-03-31.
 	Concerns string `json:"concerns,omitempty"`
 
 	Code string `json:"code,omitempty"`
@@ -2583,22 +2641,24 @@ type ProposedTransfer struct {
 	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
 	Metadata map[string]any `json:"metadata,omitempty"`
 
-	// The id of the person that `personal` belongs to.
+	// The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name.
 	Subject string `json:"subject,omitempty"`
 
-	// Personal data of up to 2,048 bytes.
+	// Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is stored. A node
+	// without a key store returns 409 `no_key_store`.
 	Personal map[string]any `json:"personal,omitempty"`
 
-	// If true, holds the amount until it is captured, is voided or expires.
+	// If true, holds the amount until it is captured, is voided or expires. Defaults to false.
 	Pending bool `json:"pending,omitempty"`
 
-	// Seconds until the hold expires.
+	// Seconds until the hold expires. If 0 or omitted, it never expires.
 	TimeoutSeconds int64 `json:"timeout_seconds,omitempty"`
 
-	// Emits a `hold_expiring` event this many seconds before the hold expires.
+	// Emits a `hold_expiring` event this many seconds before the hold expires. Must be less than `timeout_seconds`.
 	NoticeSeconds int64 `json:"notice_seconds,omitempty"`
 
-	// Up to 16 bounds on balances, checked just before the transfer.
+	// Up to 16 bounds on balances, checked just before the transfer. If one is not met, the transfer is declined with
+	// `condition_failed`.
 	Conditions []Condition `json:"conditions,omitempty"`
 
 	// The debit account's ledger, if it is not the ledger in the path.
@@ -2607,19 +2667,19 @@ type ProposedTransfer struct {
 	// The credit account's ledger, if it is not the ledger in the path.
 	CreditLedger string `json:"credit_ledger,omitempty"`
 
-	// The idempotency key, permanently unique within the ledger.
+	// The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one.
 	ID string `json:"id,omitempty"`
 
-	// The id of an account or a transaction.
 	DebitAccount string `json:"debit_account"`
 
-	// `up_to` moves or holds as much of `amount` as both accounts allow. One of: exact, up_to.
+	// `up_to` moves or holds as much of `amount` as both accounts allow. Defaults to `exact`. One of: exact, up_to.
 	AmountMode string `json:"amount_mode,omitempty"`
 
 	// With `up_to`, the debit account keeps at least this much available, whatever its limit.
 	MinBalance *Amount `json:"min_balance,omitempty"`
 
-	// Schedules the transfer for this business day. Such as 2026-03-31.
+	// Schedules the transfer for this business day. Cannot be combined with `pending`, `up_to`, conditions or an effective date.
+	// Such as 2026-03-31.
 	ExecuteOn string `json:"execute_on,omitempty"`
 
 	// The last day on which a scheduled transfer is tried, up to 366 days after `execute_on`. Such as 2026-03-31.
@@ -2628,10 +2688,9 @@ type ProposedTransfer struct {
 
 // ReadBalanceResult is part of a response.
 type ReadBalanceResult struct {
-	// The id of an account or a transaction.
 	Account string `json:"account"`
 
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
 	// A business day. Such as 2026-03-31.
@@ -2677,7 +2736,7 @@ type ReconciledPair struct {
 
 // Reconciliation is part of a response.
 type Reconciliation struct {
-	// The id of the job.
+	// The id of the job. For an audit of one ledger, `~` and the ledger's id are appended.
 	ID string `json:"id"`
 
 	// One of: waiting, running, done, failed.
@@ -2695,7 +2754,7 @@ type Reconciliation struct {
 	// True if you can fix the failure by setting the option that `failure` names.
 	Asks bool `json:"asks,omitempty"`
 
-	// When the text of the statement is erased.
+	// When the text of the statement is erased. Present for a finished reconciliation with `retention_seconds`.
 	ExpiresAt *time.Time `json:"expires_at,omitempty"`
 
 	// Present when the job is done.
@@ -2709,34 +2768,34 @@ type ReconciliationInput struct {
 	// Defaults to `main`.
 	Ledger string `json:"ledger,omitempty"`
 
-	// The id of an account or a transaction.
 	Account string `json:"account"`
 
-	// The start of the period.
+	// The start of the period. Defaults to the day of the earliest line.
 	From *time.Time `json:"from,omitempty"`
 
-	// The end of the period.
+	// The end of the period. Defaults to the day of the latest line.
 	Until *time.Time `json:"until,omitempty"`
 
-	// The date tolerance for matching, in days.
+	// The date tolerance for matching, in days. Defaults to 3.
 	DaysApartMax *int64 `json:"days_apart_max,omitempty"`
 
-	// Use `opposite` if a credit on the statement is a debit on your account. One of: same, opposite.
+	// Use `opposite` if a credit on the statement is a debit on your account. Defaults to `same`. One of: same, opposite.
 	Perspective string `json:"perspective,omitempty"`
 
 	// Defaults to a comma.
 	Delimiter string `json:"delimiter,omitempty"`
 
-	// A strftime format.
+	// A strftime format. Defaults to `%Y-%m-%d`.
 	DateFormat string `json:"date_format,omitempty"`
 
 	// Templates with column names in braces, such as `{booking}-{number}`.
 	Columns ReconciliationInputColumns `json:"columns"`
 
-	// Erases the text of the statement this long after the reconciliation finishes.
+	// Erases the text of the statement this long after the reconciliation finishes. It cannot be changed later. Without it, the text
+	// is kept permanently. Needs a key store and format level 12. See `docs/guides/reconciliation.md`.
 	RetentionSeconds *int64 `json:"retention_seconds,omitempty"`
 
-	// The content of the file.
+	// The content of the file. Its first line names the columns.
 	CSV string `json:"csv"`
 }
 
@@ -2745,7 +2804,7 @@ type ReconciliationInput struct {
 type ReconciliationInputColumns struct {
 	Reference string `json:"reference,omitempty"`
 
-	// The amount in major units, such as dollars.
+	// The amount in major units, such as dollars. Positive is a credit, and negative is a debit.
 	Amount string `json:"amount"`
 
 	// Use this if debits have their own column.
@@ -2759,10 +2818,9 @@ type ReconciliationInputColumns struct {
 type ReconciliationResult struct {
 	Ledger string `json:"ledger"`
 
-	// The id of an account or a transaction.
 	Account string `json:"account"`
 
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
 	// Such as 2026-03-31.
@@ -2852,7 +2910,7 @@ type RecordPageItem struct {
 
 // Refund is part of a request.
 type Refund struct {
-	// The id of the new transfer.
+	// The id of the new transfer. If you supply no id, the server generates one.
 	ID string `json:"id,omitempty"`
 
 	Code string `json:"code,omitempty"`
@@ -2864,25 +2922,26 @@ type Refund struct {
 
 	EffectiveAt *time.Time `json:"effective_at,omitempty"`
 
-	// The business day for accounting purposes. Such as 2026-03-31.
+	// The business day for accounting purposes. Cannot be combined with `effective_at`. Such as 2026-03-31.
 	EffectiveDate string `json:"effective_date,omitempty"`
 
-	// For a correction, the day that it corrects. Such as 2026-03-31.
+	// For a correction, the day that it corrects. That day can be closed. Such as 2026-03-31.
 	Concerns string `json:"concerns,omitempty"`
 
-	// The amount of a partial refund.
+	// The amount of a partial refund. Requires an id.
 	Amount *Amount `json:"amount,omitempty"`
 
-	// If true, refunds everything that is not yet refunded.
+	// If true, refunds everything that is not yet refunded. Requires an id, and cannot be combined with `amount`. Defaults to false.
 	Rest *bool `json:"rest,omitempty"`
 
-	// Makes the refund a hold.
+	// Makes the refund a hold. Requires an id.
 	Pending *bool `json:"pending,omitempty"`
 
 	// Seconds until a pending refund expires.
 	TimeoutSeconds *int64 `json:"timeout_seconds,omitempty"`
 
-	// Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+	// Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
+	// and may need approval. Not supported in a batch.
 	Force *bool `json:"force,omitempty"`
 }
 
@@ -2922,7 +2981,7 @@ type ReplicaComparison struct {
 
 	DataCentre string `json:"data_centre"`
 
-	// The index of the last applied entry.
+	// The index of the last applied entry. 0 while the replica has no state.
 	Applied int64 `json:"applied"`
 
 	Clock *time.Time `json:"clock"`
@@ -2939,7 +2998,8 @@ type ReportClassesItem struct {
 	// One of: asset, liability, equity, revenue, expense.
 	Type string `json:"type"`
 
-	// Segments that are separated by `:`.
+	// Segments that are separated by `:`. `*` matches one whole segment, and a final `` any number of them, also none. `user:1`
+	// never matches `user:10`.
 	Match string `json:"match"`
 
 	Name string `json:"name,omitempty"`
@@ -2959,7 +3019,8 @@ type ResolveHoldsResult struct {
 }
 
 // RestoreEvent is part of a response.
-// The cluster was restored from a backup.
+// The cluster was restored from a backup. An event that you received earlier was undone if its id starts with `SHARD-ENTRY-`, and
+// `ENTRY` is greater than `last_entries[SHARD]`. This message precedes all events of the restored cluster.
 type RestoreEvent struct {
 	ID string `json:"id"`
 
@@ -2976,7 +3037,7 @@ type RestoreEvent struct {
 type RollbackRequest struct {
 	Why string `json:"why,omitempty"`
 
-	// An idempotency key.
+	// An idempotency key. Repeating the request has no further effect.
 	Request string `json:"request,omitempty"`
 
 	// Returns 412 unless the cluster's `version` has this value.
@@ -2985,12 +3046,12 @@ type RollbackRequest struct {
 
 // RotateWebhookSecretRequest is part of a request.
 type RotateWebhookSecretRequest struct {
-	// How long the previous credential stays valid.
+	// How long the previous credential stays valid. Defaults to 86400.
 	OverlapSeconds *int64 `json:"overlap_seconds,omitempty"`
 }
 
 // SearchRules is part of a request.
-// The fields by which you can search transfers and accounts.
+// The fields by which you can search transfers and accounts. An update replaces the whole object. Null disables these searches.
 type SearchRules struct {
 	// The names of the searchable metadata fields.
 	Metadata []string `json:"metadata"`
@@ -3065,7 +3126,7 @@ type SettingChange struct {
 
 	Steps []string `json:"steps"`
 
-	// The number of steps in effect.
+	// The number of steps in effect. 0 while the baseline is being measured.
 	Step int64 `json:"step"`
 
 	StepSeconds int64 `json:"step_seconds"`
@@ -3100,7 +3161,7 @@ type SettingList struct {
 
 // SettingRequest is part of a request.
 type SettingRequest struct {
-	// The new value.
+	// The new value. An empty string removes the value.
 	Value string `json:"value"`
 
 	Why string `json:"why,omitempty"`
@@ -3117,13 +3178,13 @@ type SettingRequest struct {
 	// Applies the value immediately, without a staged rollout or automatic rollback.
 	AtOnce *bool `json:"at_once,omitempty"`
 
-	// The minimum duration of each step, from 1 to 86400.
+	// The minimum duration of each step, from 1 to 86400. Defaults to 240.
 	StepSeconds *int64 `json:"step_seconds,omitempty"`
 
-	// The percentage of accounts in each step, increasing and at most 50.
+	// The percentage of accounts in each step, increasing and at most 50. Defaults to 1, 10, 50.
 	Shares []int64 `json:"shares,omitempty"`
 
-	// An idempotency key.
+	// An idempotency key. Repeating the request has no further effect.
 	Request string `json:"request,omitempty"`
 
 	// Returns 412 unless the cluster's `version` has this value.
@@ -3164,7 +3225,7 @@ type ShardArchive struct {
 	// The total size of those segments.
 	Bytes int64 `json:"bytes"`
 
-	// True if history is waiting to be archived, or to be removed from this node.
+	// True if history is waiting to be archived, or to be removed from this node. Updated about once a second.
 	Due bool `json:"due"`
 }
 
@@ -3176,7 +3237,7 @@ type ShardPlace struct {
 	// The number of the node that can write the next entry without a prepare round.
 	Owner int64 `json:"owner"`
 
-	// The last index that the responding node has applied.
+	// The last index that the responding node has applied. 0 if it does not host the shard.
 	Applied int64 `json:"applied"`
 
 	Voting bool `json:"voting"`
@@ -3216,7 +3277,7 @@ type ShardRequest struct {
 	// The node that should hold the shard in its data centre.
 	Pin string `json:"pin,omitempty"`
 
-	// The node whose pin to remove.
+	// The node whose pin to remove. An empty string removes all pins of the shard.
 	Unpin string `json:"unpin,omitempty"`
 
 	IfVersion *int64 `json:"if_version,omitempty"`
@@ -3225,7 +3286,8 @@ type ShardRequest struct {
 }
 
 // ShardStatus is part of a response.
-// The status of one shard.
+// The status of one shard. If the responding node does not host the shard or is replacing its state, you get only `shard`,
+// `hosted`, the last known `owner` and `members`, and the comparison of its replicas.
 type ShardStatus struct {
 	Shard int64 `json:"shard"`
 
@@ -3235,8 +3297,9 @@ type ShardStatus struct {
 	// The replicas that vote.
 	Members []int64 `json:"members"`
 
-	// Whether the replicas have the same state at the same index. One of: unknown, agree, others_differ, here_differs, split,
-	// journals_differ.
+	// Whether the replicas have the same state at the same index. `split` means that no majority agrees. `journals_differ` means
+	// that even the journal entries differ, which copying another replica's state cannot fix. One of: unknown, agree, others_differ,
+	// here_differs, split, journals_differ.
 	Agreement string `json:"agreement"`
 
 	// The newest index at which all responding replicas had the same state.
@@ -3282,7 +3345,7 @@ type ShortToken struct {
 
 	ExpiresAt time.Time `json:"expires_at"`
 
-	// Scopes and roles.
+	// Scopes and roles. `*` grants all.
 	Scopes []string `json:"scopes"`
 
 	// Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers.
@@ -3291,7 +3354,6 @@ type ShortToken struct {
 
 // Source is part of a request.
 type Source struct {
-	// The id of an account or a transaction.
 	Account string `json:"account"`
 
 	// The most to take from this account.
@@ -3299,7 +3361,10 @@ type Source struct {
 }
 
 // Spending is part of a request.
-// Limits how much payments and new holds can reduce the balance.
+// Limits how much payments and new holds can reduce the balance. Null means no limit. Days and months follow the ledger's
+// calendar. A payment counts when it is made, whatever its effective date. Refunds neither use up nor restore the allowance. A
+// limit that you set during a day counts from the start of that day. In an update, omitted limits keep their values, and null in
+// place of the object removes all three.
 type Spending struct {
 	// The limit on the sum of the account's transfers in one transaction.
 	Payment *Amount `json:"payment,omitempty"`
@@ -3319,11 +3384,11 @@ func (v Spending) MarshalJSON() ([]byte, error) {
 }
 
 // StatementLine is part of a response.
-// One transfer on the account.
+// One transfer on the account. `debits_posted`, `credits_posted` and `balance` are running totals that include this line.
+// `balance` is on the account's normal side.
 type StatementLine struct {
 	TransferID string `json:"transfer_id"`
 
-	// The id of an account or a transaction.
 	TransactionID string `json:"transaction_id"`
 
 	// The ledger that owns these ids.
@@ -3372,10 +3437,9 @@ type StatementLine struct {
 
 // StatementPage is part of a response.
 type StatementPage struct {
-	// The id of an account or a transaction.
 	Account string `json:"account"`
 
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
 	// No line will ever be added at or before this time.
@@ -3393,7 +3457,7 @@ type StatementPage struct {
 
 // StoredRecord is part of a response.
 type StoredRecord struct {
-	// Marks the result of a dry run.
+	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
 
 	Status string `json:"status"`
@@ -3401,7 +3465,7 @@ type StoredRecord struct {
 
 // SubjectKey is part of a response.
 type SubjectKey struct {
-	// Marks the result of a dry run.
+	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
 
 	Subject string `json:"subject"`
@@ -3453,10 +3517,10 @@ type TheirLine struct {
 // TokenRequest is part of a request.
 // `scopes` and `ledgers` default to those of the caller.
 type TokenRequest struct {
-	// The token's lifetime.
+	// The token's lifetime. Defaults to 300.
 	Seconds *int64 `json:"seconds,omitempty"`
 
-	// Scopes and roles.
+	// Scopes and roles. `*` grants all.
 	Scopes []string `json:"scopes,omitempty"`
 
 	// Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers.
@@ -3464,12 +3528,12 @@ type TokenRequest struct {
 }
 
 // Totals is part of a response.
-// Checksums for comparing shards and replicas, computed modulo 2^128.
+// Checksums for comparing shards and replicas, computed modulo 2^128. For exact sums, use the trial balance.
 type Totals struct {
 	// The other shard of a clearing account.
 	Counterpart int64 `json:"counterpart,omitempty"`
 
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
 	// A whole number of minor units from 0 to 2^128-1.
@@ -3487,7 +3551,7 @@ type Totals struct {
 
 // Transaction is part of a response.
 type Transaction struct {
-	// The transaction's id.
+	// The transaction's id. An expiry appears only in events, and has an id that clients cannot choose.
 	ID string `json:"id"`
 
 	// One of: posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed, cancelled.
@@ -3509,7 +3573,7 @@ type Transaction struct {
 
 	Transfers []Transfer `json:"transfers"`
 
-	// Present if all legs have the same.
+	// Present if all legs have the same. Events omit this and the next five fields.
 	Reference string `json:"reference,omitempty"`
 
 	// Present if all legs have the same.
@@ -3521,22 +3585,25 @@ type Transaction struct {
 	// The transaction that this one captures, voids, adjusts or refunds.
 	Follows string `json:"follows,omitempty"`
 
-	// One entry for each asset.
+	// One entry for each asset. Present when you read or list a transaction that moves or holds money.
 	Totals []TransactionTotals `json:"totals,omitempty"`
 
-	// Its captures, voids, adjustments and refunds, oldest first.
+	// Its captures, voids, adjustments and refunds, oldest first. Present when you read one transaction, unless it has more than
+	// 10,000 or the ledger's index is being built.
 	Related []RelatedTransaction `json:"related,omitempty"`
 
-	// The details of a decline.
+	// The details of a decline. Every retry returns the same details. They are stored for `refund_exceeds_payment`, `period_closed`,
+	// `spending_limit_exceeded`, `day_is_over` and `dated_before_payment`, and for `already_reversed` after a partial refund. A
+	// ledger with `search.refused` stores them for all declines. You see `limit` and `left` only with the scope `accounts:read`.
 	RefusalFigures *DeclineDetails `json:"refusal_figures,omitempty"`
 
-	// Marks the result of a dry run.
+	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
 }
 
 // TransactionCapture is part of a request.
 type TransactionCapture struct {
-	// The id of the new transfer.
+	// The id of the new transfer. If you supply no id, the server generates one.
 	ID string `json:"id,omitempty"`
 
 	Code string `json:"code,omitempty"`
@@ -3548,28 +3615,29 @@ type TransactionCapture struct {
 
 	EffectiveAt *time.Time `json:"effective_at,omitempty"`
 
-	// The business day for accounting purposes. Such as 2026-03-31.
+	// The business day for accounting purposes. Cannot be combined with `effective_at`. Such as 2026-03-31.
 	EffectiveDate string `json:"effective_date,omitempty"`
 
-	// For a correction, the day that it corrects. Such as 2026-03-31.
+	// For a correction, the day that it corrects. That day can be closed. Such as 2026-03-31.
 	Concerns string `json:"concerns,omitempty"`
 
-	// The amount to capture.
+	// The amount to capture. Defaults to everything that is held.
 	Amount *Amount `json:"amount,omitempty"`
 
-	// True (the default) releases the rest of the hold.
+	// True (the default) releases the rest of the hold. False keeps it on hold, and requires `amount` and an id.
 	Final *bool `json:"final,omitempty"`
 
-	// Lets the amount exceed the hold.
+	// Lets the amount exceed the hold. The excess is checked like a new payment.
 	OverCapture *bool `json:"over_capture,omitempty"`
 
-	// Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+	// Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
+	// and may need approval. Not supported in a batch.
 	Force *bool `json:"force,omitempty"`
 
-	// The amount for each transfer id.
+	// The amount for each transfer id. 0 skips that leg. Cannot be combined with `amount`.
 	Transfers map[string]*Amount `json:"transfers,omitempty"`
 
-	// What the legs that `transfers` does not list get. One of: all, none.
+	// What the legs that `transfers` does not list get. Defaults to `all`. One of: all, none.
 	Others string `json:"others,omitempty"`
 }
 
@@ -3587,7 +3655,7 @@ type TransactionPage struct {
 
 // TransactionRefund is part of a request.
 type TransactionRefund struct {
-	// The id of the new transfer.
+	// The id of the new transfer. If you supply no id, the server generates one.
 	ID string `json:"id,omitempty"`
 
 	Code string `json:"code,omitempty"`
@@ -3599,50 +3667,51 @@ type TransactionRefund struct {
 
 	EffectiveAt *time.Time `json:"effective_at,omitempty"`
 
-	// The business day for accounting purposes. Such as 2026-03-31.
+	// The business day for accounting purposes. Cannot be combined with `effective_at`. Such as 2026-03-31.
 	EffectiveDate string `json:"effective_date,omitempty"`
 
-	// For a correction, the day that it corrects. Such as 2026-03-31.
+	// For a correction, the day that it corrects. That day can be closed. Such as 2026-03-31.
 	Concerns string `json:"concerns,omitempty"`
 
-	// The amount of a partial refund.
+	// The amount of a partial refund. Requires an id.
 	Amount *Amount `json:"amount,omitempty"`
 
-	// If true, refunds everything that is not yet refunded.
+	// If true, refunds everything that is not yet refunded. Requires an id, and cannot be combined with `amount`. Defaults to false.
 	Rest *bool `json:"rest,omitempty"`
 
-	// Makes the refund a hold.
+	// Makes the refund a hold. Requires an id.
 	Pending *bool `json:"pending,omitempty"`
 
 	// Seconds until a pending refund expires.
 	TimeoutSeconds *int64 `json:"timeout_seconds,omitempty"`
 
-	// Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+	// Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
+	// and may need approval. Not supported in a batch.
 	Force *bool `json:"force,omitempty"`
 
-	// The amount for each transfer id.
+	// The amount for each transfer id. 0 skips that leg. Cannot be combined with `amount`.
 	Transfers map[string]*Amount `json:"transfers,omitempty"`
 
-	// What the legs that `transfers` does not list get. One of: all, none.
+	// What the legs that `transfers` does not list get. Defaults to `all`. One of: all, none.
 	Others string `json:"others,omitempty"`
 }
 
 // TransactionTotals is part of a response.
-// Each figure is the sum of what the net payers pay.
+// Each figure is the sum of what the net payers pay. Money that only passes through an account counts once.
 type TransactionTotals struct {
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
 	// As it was created.
 	Total *Amount `json:"total"`
 
-	// The exact sum over many accounts, in integer minor units.
+	// The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1.
 	Held *Amount `json:"held"`
 
 	// Includes legs that were never held.
 	Captured *Amount `json:"captured"`
 
-	// What the net payers have got back.
+	// What the net payers have got back. Includes pending refunds.
 	Refunded *Amount `json:"refunded"`
 
 	// What the net payers can still get back.
@@ -3650,20 +3719,20 @@ type TransactionTotals struct {
 }
 
 // Transfer is part of a response.
-// If the request never reached a shard, or the id was cancelled, only the outcome is known.
+// If the request never reached a shard, or the id was cancelled, only the outcome is known. The transfer then has only `id`,
+// `status`, `refusal`, `transaction_id`, `ledger`, `committed_at` and `shards`.
 type Transfer struct {
 	ID string `json:"id"`
 
-	// The id of an account or a transaction.
 	DebitAccount string `json:"debit_account,omitempty"`
 
-	// The id of an account or a transaction.
 	CreditAccount string `json:"credit_account,omitempty"`
 
-	// The amount.
+	// The amount. If the request did not fix it (`up_to`, or a full capture), this is the amount moved. 0 for a transfer that moves
+	// nothing.
 	Amount *Amount `json:"amount,omitempty"`
 
-	// The asset in the request, or else that of the accounts.
+	// The asset in the request, or else that of the accounts. Null if the node could not read them in time.
 	Asset string `json:"asset,omitempty"`
 
 	Pending bool `json:"pending,omitempty"`
@@ -3704,10 +3773,11 @@ type Transfer struct {
 
 	Shards []int64 `json:"shards"`
 
-	// Absent for an ordinary payment. One of: hold, post, void, expire, reverse, plan, adjust.
+	// Absent for an ordinary payment. `post` is a capture, `reverse` is a refund, and `plan` is a scheduled transfer. One of: hold,
+	// post, void, expire, reverse, plan, adjust.
 	Kind string `json:"kind,omitempty"`
 
-	// The transfer that this one captured, voided, adjusted or refunded.
+	// The transfer that this one captured, voided, adjusted or refunded. A hold that has it is a pending refund.
 	Follows string `json:"follows,omitempty"`
 
 	// The payment or hold that began a chain of captures, voids, adjustments and refunds.
@@ -3726,22 +3796,23 @@ type Transfer struct {
 	// A whole number of minor units from 0 to 2^128-1.
 	ExpectedAmount *Amount `json:"expected_amount,omitempty"`
 
-	// When the hold expires.
+	// When the hold expires. Present when you read a hold.
 	ExpiresAt *time.Time `json:"expires_at,omitempty"`
 
-	// The amount captured so far.
+	// The amount captured so far. Present when you read a hold.
 	PostedAmount *Amount `json:"posted_amount,omitempty"`
 
-	// The amount still held.
+	// The amount still held. Present when you read a hold.
 	RemainingAmount *Amount `json:"remaining_amount,omitempty"`
 
-	// The latest transfer that captured, paid or voided this one, in full or in part.
+	// The latest transfer that captured, paid or voided this one, in full or in part. Present when you read a hold or scheduled
+	// transfer.
 	ResolvedBy string `json:"resolved_by,omitempty"`
 
-	// The transfer that completed the refund.
+	// The transfer that completed the refund. Present when you read a fully refunded transfer.
 	ReversedBy string `json:"reversed_by,omitempty"`
 
-	// The total refunded so far.
+	// The total refunded so far. Present on a payment with partial refunds, and in the response to a partial refund.
 	RefundedAmount *Amount `json:"refunded_amount,omitempty"`
 
 	// The amount of the payment that can still be refunded.
@@ -3761,28 +3832,30 @@ type Transfer struct {
 	// A business day. Such as 2026-03-31.
 	RetryUntil string `json:"retry_until,omitempty"`
 
-	// The time of the first attempt.
+	// The time of the first attempt. Present when you read a scheduled transfer.
 	DueAt *time.Time `json:"due_at,omitempty"`
 
-	// The number of a scheduled transfer's latest attempt.
+	// The number of a scheduled transfer's latest attempt. Attempt n is made in the nth hour from `due_at`.
 	Tries int64 `json:"tries,omitempty"`
 
-	// Why the last attempt was declined.
+	// Why the last attempt was declined. Present when you read a scheduled transfer.
 	LastRefusal string `json:"last_refusal,omitempty"`
 
 	// The id of the scheduled transfer that created this payment.
 	Plan string `json:"plan,omitempty"`
 
-	// The id of the person that `personal` belongs to.
+	// The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name.
 	Subject string `json:"subject,omitempty"`
 
 	// The encrypted form of `personal`, in base64url.
 	PersonalSealed string `json:"personal_sealed,omitempty"`
 
-	// The details of a decline.
+	// The details of a decline. Every retry returns the same details. They are stored for `refund_exceeds_payment`, `period_closed`,
+	// `spending_limit_exceeded`, `day_is_over` and `dated_before_payment`, and for `already_reversed` after a partial refund. A
+	// ledger with `search.refused` stores them for all declines. You see `limit` and `left` only with the scope `accounts:read`.
 	RefusalFigures *DeclineDetails `json:"refusal_figures,omitempty"`
 
-	// Marks the result of a dry run.
+	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
 }
 
@@ -3810,7 +3883,8 @@ type TransferProof struct {
 
 	Head TreeHead `json:"head"`
 
-	// The responding data centre's Ed25519 public key in PEM, or null if it has none.
+	// The responding data centre's Ed25519 public key in PEM, or null if it has none. To verify signatures, get the key from the
+	// operator and not from this response.
 	PublicKey string `json:"public_key"`
 }
 
@@ -3819,7 +3893,6 @@ type TransferProof struct {
 type TransferProofTransfer struct {
 	Ledger string `json:"ledger"`
 
-	// The id of an account or a transaction.
 	TransactionID string `json:"transaction_id"`
 
 	// The transfer's position in its transaction.
@@ -3827,15 +3900,13 @@ type TransferProofTransfer struct {
 
 	DebitLedger string `json:"debit_ledger"`
 
-	// The id of an account or a transaction.
 	DebitAccount string `json:"debit_account"`
 
 	CreditLedger string `json:"credit_ledger"`
 
-	// The id of an account or a transaction.
 	CreditAccount string `json:"credit_account"`
 
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
 	// A whole number of minor units from 0 to 2^128-1.
@@ -3871,7 +3942,7 @@ type TreeHead struct {
 	// The Ed25519 signature in hexadecimal, or null if the data centre has no signing key.
 	Signature string `json:"signature"`
 
-	// Every restore from a backup, oldest first.
+	// Every restore from a backup, oldest first. Absent if there was none. See `docs/guides/proofs.md`.
 	Restores []TreeHeadRestoresItem `json:"restores,omitempty"`
 }
 
@@ -3893,7 +3964,8 @@ type TreeHeadRestoresItem struct {
 type TreeHeads struct {
 	Data []TreeHead `json:"data"`
 
-	// The responding data centre's Ed25519 public key in PEM, or null if it has none.
+	// The responding data centre's Ed25519 public key in PEM, or null if it has none. To verify signatures, get the key from the
+	// operator and not from this response.
 	PublicKey string `json:"public_key"`
 }
 
@@ -3933,10 +4005,9 @@ type TrialBalanceAccounts struct {
 
 // TrialBalanceAccountsItem is part of a response.
 type TrialBalanceAccountsItem struct {
-	// The id of an account or a transaction.
 	Account string `json:"account"`
 
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
 	// One of: debit, credit.
@@ -3953,21 +4024,21 @@ type TrialBalanceAccountsItem struct {
 
 // TrialBalanceItem is part of a response.
 type TrialBalanceItem struct {
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
 	Accounts int64 `json:"accounts"`
 
-	// The exact sum over many accounts, in integer minor units.
+	// The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1.
 	DebitsPosted *Amount `json:"debits_posted"`
 
-	// The exact sum over many accounts, in integer minor units.
+	// The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1.
 	CreditsPosted *Amount `json:"credits_posted"`
 
 	// The sum of debits minus credits, over the accounts that have more debits than credits.
 	DebitBalances *Amount `json:"debit_balances"`
 
-	// The exact sum over many accounts, in integer minor units.
+	// The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1.
 	CreditBalances *Amount `json:"credit_balances"`
 }
 
@@ -3999,8 +4070,11 @@ type TypedEvent struct {
 	// The event's id, made of its shard, journal index and position in that entry.
 	ID string `json:"id"`
 
-	// `payment` is an immediate transfer or a capture. One of: payment, hold, hold_released, refund, plan, plan_voided, refused,
-	// balance_low, hold_expiring, plan_lapsed, period_closed, hold_adjusted.
+	// `payment` is an immediate transfer or a capture. `refund` includes the capture of a pending refund. `hold_released` is a void
+	// or an expiry. The `plan` types concern scheduled transfers. `refused` is a decline, and is emitted only if its details are
+	// stored (see `RefusalFigures`). A transaction has the type of its first transfer that matches your filter. One of: payment,
+	// hold, hold_released, refund, plan, plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed,
+	// hold_adjusted.
 	Type string `json:"type"`
 
 	// The shard that emitted the event.
@@ -4010,7 +4084,6 @@ type TypedEvent struct {
 
 	Transaction *Transaction `json:"transaction,omitempty"`
 
-	// The id of an account or a transaction.
 	Account string `json:"account,omitempty"`
 
 	// Present if that account is in another ledger.
@@ -4027,10 +4100,8 @@ type TypedEvent struct {
 
 	TransferID string `json:"transfer_id,omitempty"`
 
-	// The id of an account or a transaction.
 	DebitAccount string `json:"debit_account,omitempty"`
 
-	// The id of an account or a transaction.
 	CreditAccount string `json:"credit_account,omitempty"`
 
 	// Present if that account is in another ledger.
@@ -4046,7 +4117,7 @@ type TypedEvent struct {
 
 	Refusal string `json:"refusal,omitempty"`
 
-	// An accounting period.
+	// An accounting period. While it is `closing`, only its ledger and last day are known.
 	Period *Period `json:"period,omitempty"`
 }
 
@@ -4061,13 +4132,13 @@ type UnclearedAccounts struct {
 
 // UnclearedAccountsItem is part of a response.
 type UnclearedAccountsItem struct {
-	// The id of an account or a transaction.
 	Account string `json:"account"`
 
-	// Segments that are separated by `:`.
+	// Segments that are separated by `:`. `*` matches one whole segment, and a final `` any number of them, also none. `user:1`
+	// never matches `user:10`.
 	Match string `json:"match"`
 
-	// A currency or other asset as `CODE/scale`.
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
 
 	// On the normal side of the class's type.
@@ -4083,7 +4154,7 @@ type UnclearedAccountsItem struct {
 
 // VoidRequest is part of a request.
 type VoidRequest struct {
-	// The id of the new transfer.
+	// The id of the new transfer. If you supply no id, the server generates one.
 	ID string `json:"id,omitempty"`
 
 	Code string `json:"code,omitempty"`
@@ -4096,14 +4167,15 @@ type VoidRequest struct {
 
 // Webhook is part of a response.
 type Webhook struct {
-	// Marks the result of a dry run.
+	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
 
 	ID string `json:"id"`
 
 	Ledger string `json:"ledger"`
 
-	// An HTTPS URL with a host name.
+	// An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the journal, so
+	// do not put a secret in it.
 	URL string `json:"url"`
 
 	Types []string `json:"types"`
@@ -4116,18 +4188,19 @@ type Webhook struct {
 	// Accounts whose events can be delivered out of order, such as a fee account.
 	Unordered []string `json:"unordered"`
 
-	// The maximum number of events in one message.
+	// The maximum number of events in one message. Defaults to 1.
 	MaxEvents int64 `json:"max_events"`
 
-	// Seconds for which a rejected event delays later events of the same accounts.
+	// Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600.
 	HoldForSeconds int64 `json:"hold_for_seconds"`
 
-	// `gone` means that the receiver returned 410. One of: active, paused, ended, gone, expired.
+	// `gone` means that the receiver returned 410. `expired` means that events were removed before they were delivered. In both
+	// cases, the webhook has ended. One of: active, paused, ended, gone, expired.
 	Status string `json:"status"`
 
 	CreatedAt time.Time `json:"created_at"`
 
-	// The signing secret, `whsec_…`.
+	// The signing secret, `whsec_…`. Returned only on creation and rotation.
 	Secret string `json:"secret,omitempty"`
 
 	// Messages are also signed with the previous secret until this time.
@@ -4141,7 +4214,8 @@ type Webhook struct {
 
 // WebhookChange is part of a request.
 type WebhookChange struct {
-	// An HTTPS URL with a host name.
+	// An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the journal, so
+	// do not put a secret in it.
 	URL string `json:"url,omitempty"`
 
 	// One of: active, paused.
@@ -4150,10 +4224,10 @@ type WebhookChange struct {
 	// Accounts whose events can be delivered out of order, such as a fee account.
 	Unordered []string `json:"unordered"`
 
-	// The maximum number of events in one message.
+	// The maximum number of events in one message. Defaults to 1.
 	MaxEvents *int64 `json:"max_events,omitempty"`
 
-	// Seconds for which a rejected event delays later events of the same accounts.
+	// Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600.
 	HoldForSeconds *int64 `json:"hold_for_seconds,omitempty"`
 
 	// NullFields names the JSON fields to send as null, which removes their values.
@@ -4189,13 +4263,14 @@ type WebhookMessage struct {
 
 	Webhook string `json:"webhook"`
 
-	// The events, in order.
+	// The events, in order. Empty only in a message with `restore`.
 	Data []TypedEvent `json:"data"`
 
 	// The ids of earlier events of these accounts that were not delivered.
 	Skipped []string `json:"skipped"`
 
-	// The cluster was restored from a backup.
+	// The cluster was restored from a backup. An event that you received earlier was undone if its id starts with `SHARD-ENTRY-`,
+	// and `ENTRY` is greater than `last_entries[SHARD]`. This message precedes all events of the restored cluster.
 	Restore *RestoreEvent `json:"restore,omitempty"`
 }
 
@@ -4221,7 +4296,7 @@ type ListAccountsParams struct {
 	// Returns only accounts whose id starts with this prefix.
 	Prefix string `query:"prefix"`
 
-	// Filters by a metadata field, as in `metadata.order=77`.
+	// Filters by a metadata field, as in `metadata.order=77`. The field must be listed in the ledger's `search`.
 	Metadata map[string]string `query:"metadata"`
 
 	// Returns only items that belong to this data subject.
@@ -4232,28 +4307,34 @@ type ListAccountsParams struct {
 	// For pagination, the `next_cursor` of the previous page.
 	Cursor string `query:"cursor"`
 
-	// `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. One of:
-	// strong, snapshot, local.
+	// `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. `snapshot`
+	// also shows every transfer that was acknowledged before the read began, and never delays a payment: use it for polling. `local`
+	// reads the replica in this data centre, which may be behind. A read by business day (`on`, `from_date`, `until_date`) is always
+	// a snapshot, and needs a majority. One of: strong, snapshot, local.
 	Consistency string `query:"consistency"`
 }
 
 // ReadAccountParams has the query parameters of ReadAccount.
 type ReadAccountParams struct {
-	// `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. One of:
-	// strong, snapshot, local.
+	// `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. `snapshot`
+	// also shows every transfer that was acknowledged before the read began, and never delays a payment: use it for polling. `local`
+	// reads the replica in this data centre, which may be behind. A read by business day (`on`, `from_date`, `until_date`) is always
+	// a snapshot, and needs a majority. One of: strong, snapshot, local.
 	Consistency string `query:"consistency"`
 }
 
 // ReadBalanceParams has the query parameters of ReadBalance.
 type ReadBalanceParams struct {
-	// A time that is not in the future.
+	// A time that is not in the future. Defaults to now.
 	At *time.Time `query:"at"`
 
-	// A business day. Such as 2026-03-31.
+	// A business day. Cannot be combined with `at`. Such as 2026-03-31.
 	On string `query:"on"`
 
-	// `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. One of:
-	// strong, snapshot, local.
+	// `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. `snapshot`
+	// also shows every transfer that was acknowledged before the read began, and never delays a payment: use it for polling. `local`
+	// reads the replica in this data centre, which may be behind. A read by business day (`on`, `from_date`, `until_date`) is always
+	// a snapshot, and needs a majority. One of: strong, snapshot, local.
 	Consistency string `query:"consistency"`
 }
 
@@ -4263,7 +4344,7 @@ type ListPostingsParams struct {
 
 	Until *time.Time `query:"until"`
 
-	// A business day. Such as 2026-03-31.
+	// A business day. Cannot be combined with `at`. Such as 2026-03-31.
 	On string `query:"on"`
 
 	// The first business day to include. Such as 2026-03-31.
@@ -4280,8 +4361,10 @@ type ListPostingsParams struct {
 	// For pagination, the `next_cursor` of the previous page.
 	Cursor string `query:"cursor"`
 
-	// `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. One of:
-	// strong, snapshot, local.
+	// `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. `snapshot`
+	// also shows every transfer that was acknowledged before the read began, and never delays a payment: use it for polling. `local`
+	// reads the replica in this data centre, which may be behind. A read by business day (`on`, `from_date`, `until_date`) is always
+	// a snapshot, and needs a majority. One of: strong, snapshot, local.
 	Consistency string `query:"consistency"`
 }
 
@@ -4292,8 +4375,10 @@ type ListHoldsParams struct {
 	// For pagination, the `next_cursor` of the previous page.
 	Cursor string `query:"cursor"`
 
-	// `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. One of:
-	// strong, snapshot, local.
+	// `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. `snapshot`
+	// also shows every transfer that was acknowledged before the read began, and never delays a payment: use it for polling. `local`
+	// reads the replica in this data centre, which may be behind. A read by business day (`on`, `from_date`, `until_date`) is always
+	// a snapshot, and needs a majority. One of: strong, snapshot, local.
 	Consistency string `query:"consistency"`
 }
 
@@ -4302,13 +4387,15 @@ type ListEventsParams struct {
 	// For pagination, the `next_cursor` of the previous page.
 	Cursor string `query:"cursor"`
 
-	// `all`, or a comma-separated list of `EventType` values.
+	// `all`, or a comma-separated list of `EventType` values. By default, you get every committed transaction except the creation
+	// and voiding of scheduled transfers.
 	Types string `query:"types"`
 
 	// Includes only events that involve this account.
 	Account string `query:"account"`
 
-	// `false` excludes transactions that other ledgers own.
+	// `false` excludes transactions that other ledgers own. If you omit it, a new feed includes them and a cursor keeps its original
+	// choice. Cursors from before format level 7 exclude them.
 	CrossLedger *bool `query:"cross_ledger"`
 
 	// Where to start if you send no cursor. One of: oldest, newest.
@@ -4322,22 +4409,22 @@ type ListEventsParams struct {
 
 // ReadTrialBalanceParams has the query parameters of ReadTrialBalance.
 type ReadTrialBalanceParams struct {
-	// The time of the snapshot.
+	// The time of the snapshot. It must not be in the future.
 	At *time.Time `query:"at"`
 
-	// A business day. Such as 2026-03-31.
+	// A business day. Cannot be combined with `at`. Such as 2026-03-31.
 	On string `query:"on"`
 
-	// Sums only the accounts whose id starts with this prefix.
+	// Sums only the accounts whose id starts with this prefix. Debits and credits can then differ.
 	Prefix string `query:"prefix"`
 }
 
 // ListTrialBalanceAccountsParams has the query parameters of ListTrialBalanceAccounts.
 type ListTrialBalanceAccountsParams struct {
-	// A time that is not in the future.
+	// A time that is not in the future. The default includes everything that was acknowledged before the first page.
 	At *time.Time `query:"at"`
 
-	// A business day. Such as 2026-03-31.
+	// A business day. Cannot be combined with `at`. Such as 2026-03-31.
 	On string `query:"on"`
 
 	// Returns only accounts whose id starts with this prefix.
@@ -4351,7 +4438,7 @@ type ListTrialBalanceAccountsParams struct {
 
 // ReadChartParams has the query parameters of ReadChart.
 type ReadChartParams struct {
-	// An earlier version.
+	// An earlier version. The default is the current one.
 	Version *int64 `query:"version"`
 }
 
@@ -4360,19 +4447,19 @@ type ReadBalancesParams struct {
 	// Sums only the accounts that match this pattern.
 	Match string `query:"match"`
 
-	// A number N returns a row for each distinct first N segments of the id.
+	// A number N returns a row for each distinct first N segments of the id. `class` returns a row for each class.
 	GroupBy string `query:"group_by"`
 
 	// Sums only the accounts that have no class.
 	Unclassified *bool `query:"unclassified"`
 
-	// Returns each of these accounts instead of sums.
+	// Returns each of these accounts instead of sums. Repeat the parameter for up to 1,000 accounts.
 	Account []string `query:"account"`
 
-	// The time of the snapshot.
+	// The time of the snapshot. It must not be in the future.
 	At *time.Time `query:"at"`
 
-	// A business day. Such as 2026-03-31.
+	// A business day. Cannot be combined with `at`. Such as 2026-03-31.
 	On string `query:"on"`
 
 	Limit int64 `query:"limit"`
@@ -4439,25 +4526,27 @@ type ExportParams struct {
 // ListTransfersParams has the query parameters of ListTransfers.
 type ListTransfersParams struct {
 	// Adds the captures, voids, adjustments and refunds of each result at the end of its page, so a page can be longer than `limit`.
+	// Each is listed once.
 	Related *bool `query:"related"`
 
-	// Matches the debit or the credit account.
+	// Matches the debit or the credit account. An unknown account returns 404.
 	Account string `query:"account"`
 
 	// One of: pending, posted, voided, expired, refused, planned, executed, lapsed.
 	Status string `query:"status"`
 
-	// Lists scheduled transfers instead of booked ones.
+	// Lists scheduled transfers instead of booked ones. The status `planned`, `executed` or `lapsed` implies it.
 	Scheduled *bool `query:"scheduled"`
 
 	Code string `query:"code"`
 
 	Reference string `query:"reference"`
 
-	// Filters by a metadata field, as in `metadata.order=77`.
+	// Filters by a metadata field, as in `metadata.order=77`. The field must be listed in the ledger's `search`.
 	Metadata map[string]string `query:"metadata"`
 
-	// Each word must match the start of a word in the reference.
+	// Each word must match the start of a word in the reference. Case is ignored. Any character other than a letter or digit
+	// separates words.
 	ReferencePrefix string `query:"reference_prefix"`
 
 	Amount *Amount `query:"amount"`
@@ -4468,7 +4557,7 @@ type ListTransfersParams struct {
 	// An inclusive bound, in minor units.
 	AmountMax *Amount `query:"amount_max"`
 
-	// A business day. Such as 2026-03-31.
+	// A business day. Cannot be combined with `at`. Such as 2026-03-31.
 	On string `query:"on"`
 
 	// The first business day to include. Such as 2026-03-31.
@@ -4477,7 +4566,8 @@ type ListTransfersParams struct {
 	// The last business day to include. Such as 2026-03-31.
 	UntilDate string `query:"until_date"`
 
-	// The id of a transfer that this ledger owns.
+	// The id of a transfer that this ledger owns. Finds its captures, voids and refunds, and the payment of a scheduled transfer.
+	// For a transfer that another ledger owns, ask that ledger.
 	Follows string `query:"follows"`
 
 	// Returns only items that belong to this data subject.
@@ -4491,32 +4581,34 @@ type ListTransfersParams struct {
 
 // ReadTransferParams has the query parameters of ReadTransfer.
 type ReadTransferParams struct {
-	// The token from the `Location` of a 202.
+	// The token from the `Location` of a 202. With it, the read also drives the transaction to a final outcome.
 	Recovery string `query:"recovery"`
 }
 
 // ListTransactionsParams has the query parameters of ListTransactions.
 type ListTransactionsParams struct {
 	// Adds the captures, voids, adjustments and refunds of each result at the end of its page, so a page can be longer than `limit`.
+	// Each is listed once.
 	Related *bool `query:"related"`
 
-	// Matches the debit or the credit account.
+	// Matches the debit or the credit account. An unknown account returns 404.
 	Account string `query:"account"`
 
 	// One of: pending, posted, voided, expired, refused, planned, executed, lapsed.
 	Status string `query:"status"`
 
-	// Lists scheduled transfers instead of booked ones.
+	// Lists scheduled transfers instead of booked ones. The status `planned`, `executed` or `lapsed` implies it.
 	Scheduled *bool `query:"scheduled"`
 
 	Code string `query:"code"`
 
 	Reference string `query:"reference"`
 
-	// Filters by a metadata field, as in `metadata.order=77`.
+	// Filters by a metadata field, as in `metadata.order=77`. The field must be listed in the ledger's `search`.
 	Metadata map[string]string `query:"metadata"`
 
-	// Each word must match the start of a word in the reference.
+	// Each word must match the start of a word in the reference. Case is ignored. Any character other than a letter or digit
+	// separates words.
 	ReferencePrefix string `query:"reference_prefix"`
 
 	Amount *Amount `query:"amount"`
@@ -4527,7 +4619,7 @@ type ListTransactionsParams struct {
 	// An inclusive bound, in minor units.
 	AmountMax *Amount `query:"amount_max"`
 
-	// A business day. Such as 2026-03-31.
+	// A business day. Cannot be combined with `at`. Such as 2026-03-31.
 	On string `query:"on"`
 
 	// The first business day to include. Such as 2026-03-31.
@@ -4536,7 +4628,8 @@ type ListTransactionsParams struct {
 	// The last business day to include. Such as 2026-03-31.
 	UntilDate string `query:"until_date"`
 
-	// The id of a transfer that this ledger owns.
+	// The id of a transfer that this ledger owns. Finds its captures, voids and refunds, and the payment of a scheduled transfer.
+	// For a transfer that another ledger owns, ask that ledger.
 	Follows string `query:"follows"`
 
 	// Returns only items that belong to this data subject.
@@ -4550,7 +4643,7 @@ type ListTransactionsParams struct {
 
 // ReadTransactionParams has the query parameters of ReadTransaction.
 type ReadTransactionParams struct {
-	// The token from the `Location` of a 202.
+	// The token from the `Location` of a 202. With it, the read also drives the transaction to a final outcome.
 	Recovery string `query:"recovery"`
 }
 
@@ -4573,7 +4666,7 @@ type ReconcileFileParams struct {
 	// If true, open lines are not carried over from earlier statements or to later ones.
 	Alone *bool `query:"alone"`
 
-	// Mapping lines such as `amount = {Betrag}`.
+	// Mapping lines such as `amount = {Betrag}`. Anything that you omit is detected from the file.
 	Mapping string `query:"mapping"`
 
 	RetentionSeconds *int64 `query:"retention_seconds"`
@@ -4592,11 +4685,11 @@ type PreviewImportParams struct {
 	// The file name, for use in messages and in the rejects file.
 	Name string `query:"name"`
 
-	// Mapping lines such as `amount = {Betrag}`.
+	// Mapping lines such as `amount = {Betrag}`. Anything that you omit is detected from the file.
 	Mapping string `query:"mapping"`
 
-	// A built-in provider profile. One of: adyen, alipay, braintree, checkout, paypal, revolut, sparkasse, square, stripe, wechat,
-	// wise.
+	// A built-in provider profile. Lines in `mapping` override it. Without it, a profile is recognised by the file's header. One of:
+	// adyen, alipay, braintree, checkout, paypal, revolut, sparkasse, square, stripe, wechat, wise.
 	Ready string `query:"ready"`
 
 	// Accepts doubtful rows, and a file whose balances do not add up.
@@ -4627,7 +4720,7 @@ type ListMappingsParams struct {
 
 // ReadAuditStatusParams has the query parameters of ReadAuditStatus.
 type ReadAuditStatusParams struct {
-	// One journal index for each shard, separated by commas.
+	// One journal index for each shard, separated by commas. `digests_at` has the digests at that index if the node still has them.
 	Indexes string `query:"indexes"`
 }
 
@@ -4669,7 +4762,7 @@ type ReadTreeConsistencyParams struct {
 	// The `tree_size` of the older head.
 	From int64 `query:"from,required"`
 
-	// The size of the newer tree.
+	// The size of the newer tree. Defaults to that of the head in the response.
 	To *int64 `query:"to"`
 }
 

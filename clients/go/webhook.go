@@ -23,6 +23,7 @@ var webhookSecret = regexp.MustCompile(`^whsec_([A-Za-z0-9+/]{32,})={0,2}$`)
 // VerifyWebhook checks a message's signature and that it is at most five minutes old (Standard Webhooks 1.0), and only then parses it.
 // body is the bytes as they arrived. A message may arrive twice, and an event in two messages, so remember the ids of events.
 func VerifyWebhook(secret string, header http.Header, body []byte) (*WebhookMessage, error) {
+	secret = strings.TrimSpace(secret)
 	// With an empty key, as from a variable that is not set, anybody could sign.
 	key, err := base64.RawStdEncoding.DecodeString(webhookSecret.ReplaceAllString(secret, "$1"))
 	if err != nil || !webhookSecret.MatchString(secret) {

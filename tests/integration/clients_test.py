@@ -89,6 +89,7 @@ CASES = [
     Case("500 once", [[problem(500, "internal"), REPLAYED]], "posted", attempts=2),
     Case("a proxy's 502 for ever", [[proxy(502)]], "unknown"),
     Case("a conflict", [[problem(409, "idempotency_conflict")]], "refused idempotency_conflict", attempts=1),
+    Case("an approval is needed", [[problem(409, "approval_needed")]], "refused approval_needed", attempts=1),
     Case("a refusal", [[NO_FUNDS]], "refused insufficient_funds", attempts=1),
     Case("a wrong key", [[NO_KEY]], "refused unauthenticated", attempts=1),
     Case("a lost answer, then the key is revoked", [[LOST, NO_KEY]], "unknown"),
@@ -189,6 +190,8 @@ class ClientsTest(unittest.TestCase):
         self.assertEqual((done.returncode, outcome), (0, case.outcome), done.stderr)
         if outcome.startswith("refused"):  # the two have different types
             self.assertIn("declined:" if outcome == "refused insufficient_funds" else "rejected:", done.stderr)
+        if outcome == "refused approval_needed" and example != examples()["C++"]:  # which never generates an id
+            self.assertIn(f"repeat it with the id {made}", done.stderr)
         for _, body, authorization, path in attempts:
             self.assertEqual(path, "/v1/ledgers/shop/transfers")
             given = {name: value for name, value in body.items() if value is not None}

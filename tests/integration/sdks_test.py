@@ -74,7 +74,28 @@ class Features(unittest.TestCase):
                 self.cluster.open_account(language)
                 self.cluster.open_account(f"{language}-source")
                 self.assertEqual([line.lower() for line in self.drive(language, "values", language, str(HUGE))],
-                                 ["true", f"{HUGE + 1} false 7 true", f"{HUGE + 1} true 7 true", str(HUGE - 1), "5", "5", "true"])
+                                 ["true", "true", f"{HUGE + 1} false 7 true", f"{HUGE + 1} true 7 true", str(HUGE - 1), "5", "5", "true"])
+
+    def test_python_is_strict_about_values_and_takes_back_what_it_read(self):
+        self.cluster.open_account("a", limit="debits_must_not_exceed_credits", overdraft="50", spending={"day": "9"})
+        script = """
+            import datetime, paxledger
+            ledger = paxledger.Client.from_env().ledger()
+            payment = {"debit_account": "a", "credit_account": "b", "amount": 1}
+            for call in (lambda: ledger.change_account("a", overdraft=None), lambda: ledger.post_transfer(**payment | {"amount": 10.5}),
+                         lambda: ledger.post_transfer(**payment, effective_at=datetime.datetime.now()),
+                         lambda: ledger.post_transfer(**payment, effective_date=datetime.datetime.now())):
+                try:
+                    call()
+                except Exception as error:
+                    print(type(error).__name__)
+            print(ledger.change_account("a", spending=ledger.read_account("a").spending).spending.day)
+            ledger.set_chart(classes=[{"match": "a", "type": "asset", "open_on_first_credit": {"asset": "USD/2"}}])
+            print(len(ledger.set_chart(classes=[*ledger.read_chart().classes, {"match": "b", "type": "equity"}]).classes))
+            token = paxledger.Client.from_env().create_token()
+            print(token.access_token in repr(token))"""
+        self.assertEqual(run(ROOT, PYTHON, "-c", textwrap.dedent(script), **settings(self.cluster)).split(),
+                         ["RejectedError", "TypeError", "ValueError", "TypeError", "9", "2", "False"])
 
     def test_only_a_fresh_and_signed_webhook_is_accepted(self):
         body = '{"ledger":"main","webhook":"w","skipped":[],"data":[{"id":"e","transaction":{"id":"t","transfers":[{"amount":"%d"}]}}]}' % HUGE

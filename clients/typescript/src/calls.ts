@@ -22,6 +22,8 @@ export interface CallOptions {
   signal?: AbortSignal | undefined;
   /** Such as `traceparent`, `If-Match` or `Sandbox-Outcome`. */
   headers?: Record<string, string> | undefined;
+  /** Shows what a write would do, and changes nothing. The server rejects it for a batch, and outside a ledger. */
+  dryRun?: boolean | undefined;
   /** For a write without an `id`. By default, each call gets a new key. */
   idempotencyKey?: string | undefined;
 }
@@ -95,7 +97,11 @@ const DOORS_REFUSED_MS = 30_000;
 const SHED_MS = 100;
 const PROBE_SHARE = 0.01; // of what a level refuses is sent all the same
 
-function targetOf({ path, query = {} }: Request): string {
+function targetOf(request: Request): string {
+  const { path, dryRun } = request;
+  // JavaScript would ignore the misspelt option, and book the payment.
+  if ("dry_run" in request) throw new TypeError("the option is called dryRun; nothing was sent");
+  const query = { ...request.query, ...(dryRun === true ? { dry_run: true } : {}) };
   if (!path.startsWith("/")) throw new TypeError(`the path '${path}' does not begin with /`);
   const given = Object.entries(query).filter(([, value]) => value !== undefined);
   const pairs = given.flatMap(([name, value]) => [value].flat().map((one) => `${encodeURIComponent(name)}=${encodeURIComponent(String(one))}`));

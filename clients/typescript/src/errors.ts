@@ -14,7 +14,9 @@ export class ProblemError extends Error {
     /** The response shows that the ledger stores this outcome under the id. Only then does it also settle an earlier call with that id. */
     readonly recorded = false,
   ) {
-    super(problem === undefined ? `HTTP ${status}` : `${status} ${problem.code}: ${problem.detail}`);
+    // Without its id, a repeated call would ask for a second approval.
+    const hint = problem?.code === "approval_needed" && id !== undefined ? ` (repeat it with the id ${id})` : "";
+    super(problem === undefined ? `HTTP ${status}` : `${status} ${problem.code}: ${problem.detail}${hint}`);
     this.code = problem?.code;
   }
 }

@@ -3,9 +3,8 @@ import type { CallOptions, Calls, Request } from "./calls.js";
 import { NotDoneError, OutcomeUnknownError, ProblemError } from "./errors.js";
 import { LedgerOperations } from "./operations.js";
 import { afterUnsureAttempt } from "./outcomes.js";
-import { segment } from "./perform.js";
+import { generatedId, segment } from "./perform.js";
 import type { Account, Cancelled, LedgerEvent, NewAccount, NewTransaction, NewTransfer, Query, Received, Sent, Transaction, Transfer, Written } from "./types.js";
-import { makeId } from "./wire.js";
 
 type Item = Received<"PostedItem"> & { id: string };
 type Balances = Omit<Received<"GroupBalances">, "data"> & { data: Received<"NamedBalance">[] };
@@ -207,7 +206,7 @@ export class Ledger extends LedgerOperations {
   }
 
   async #write<T>(path: string, fields: { id?: string }, work: Priority["work"], options: CallOptions | undefined): Promise<Written<T>> {
-    const id = fields.id ?? options?.idempotencyKey ?? makeId();
+    const id = fields.id ?? options?.idempotencyKey ?? generatedId(options);
     const { body, headers } = await this.calls.run<T>({
       ...options,
       method: "POST",
@@ -222,7 +221,7 @@ export class Ledger extends LedgerOperations {
   async #batch(kind: "accounts" | "transfers" | "holds", items: readonly { id?: string }[], options: CallOptions): Promise<Item[]> {
     const deadline = performance.now() + (options.timeoutMs ?? this.calls.timeoutMs);
     const all = items.map((fields) => {
-      const id = fields.id ?? makeId();
+      const id = fields.id ?? generatedId(options);
       const result: Item = { id, status: "aborted" };
       return { sent: { ...fields, id }, result };
     });

@@ -16,14 +16,19 @@ export function segment(id: string | number): string {
   return encodeURIComponent(id);
 }
 
+export function generatedId(options: CallOptions | undefined): string {
+  if (options?.unsure === true) throw new TypeError("unsure needs the id of the earlier call, which its error has. A new id could pay twice");
+  return makeId();
+}
+
 /** Generates the id that all attempts share, unless the caller gave one. */
 function planOf({ identity, work, ...operation }: Operation, options: CallOptions | undefined): Plan {
   const plan: Plan = { ...options, accepts202: false, ...operation, repeats: identity === "itself" || identity === "request" };
   if (identity === "id" || identity === "request") {
-    plan.id = (operation.body as Record<string, string | undefined>)[identity] ?? options?.idempotencyKey ?? makeId();
+    plan.id = (operation.body as Record<string, string | undefined>)[identity] ?? options?.idempotencyKey ?? generatedId(options);
     plan.body = { ...operation.body, [identity]: plan.id };
   }
-  if (identity === "header") plan.id = options?.idempotencyKey ?? makeId();
+  if (identity === "header") plan.id = options?.idempotencyKey ?? generatedId(options);
   if (work !== undefined && plan.id !== undefined) plan.priority = { work, mark: plan.id };
   return plan;
 }

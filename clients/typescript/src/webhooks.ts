@@ -28,6 +28,7 @@ function headerOf(headers: Headers, name: string): string {
  */
 export function verifyWebhook(secret: string, headers: Headers, body: string | Uint8Array, options: WebhookOptions = {}): WebhookMessage {
   const { toleranceSeconds = 300, now = new Date() } = options;
+  secret = secret.trim();
   // With an empty key, as of a variable that is not set, anybody could sign.
   if (!/^whsec_[A-Za-z0-9+/]{32,}={0,2}$/.test(secret)) throw new TypeError("the webhook secret must be whsec_ followed by base64");
   const id = headerOf(headers, "webhook-id");

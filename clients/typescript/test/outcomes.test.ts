@@ -57,7 +57,8 @@ test("a call that repeats an unknown one starts as unsure", async (t) => {
   const ledger = (await scripted(t, [problem(403, "forbidden")])).client.ledger();
   await assert.rejects(ledger.postTransfer({ ...PAYMENT, id: "pay" }, { unsure: true }), OutcomeUnknownError);
   const batches = (await scripted(t, [items("invalid", "posted")])).client.ledger();
-  assert.deepEqual((await batches.postTransfers([PAYMENT, PAYMENT], { unsure: true })).map(({ status }) => status), ["in_doubt", "posted"]);
+  const repeated = ["a", "b"].map((id) => ({ ...PAYMENT, id }));
+  assert.deepEqual((await batches.postTransfers(repeated, { unsure: true })).map(({ status }) => status), ["in_doubt", "posted"]);
 });
 
 test("a cancellation is repeated until it has an outcome", async (t) => {

@@ -73,8 +73,13 @@ public final class Driver {
   }
 
   private static void values(Ledger ledger, String account, BigInteger amount) {
-    NewTransfer payment =
-        new NewTransfer().id(account + "-1").debitAccount(account + "-source").creditAccount(account).amount(amount).metadata(Map.of("n", 7));
+    NewTransfer payment = new NewTransfer().debitAccount(account + "-source").creditAccount(account).amount(amount).metadata(Map.of("n", 7));
+    try {
+      ledger.postTransfer(payment, new RequestOptions().unsure());
+    } catch (IllegalArgumentException e) {
+      System.out.println(e.getMessage().contains("needs the id"));
+    }
+    payment.id(account + "-1");
     System.out.println(ledger.postTransfer(payment, new RequestOptions().dryRun()).dryRun());
     AtomicReference<ResponseInfo> info = new AtomicReference<>();
     for (int i = 0; i < 2; i++) {

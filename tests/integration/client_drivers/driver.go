@@ -30,6 +30,10 @@ func must[T any](result T, err error) T {
 func values(ledger *paxledger.Ledger, account string, amount *paxledger.Amount) {
 	payment := paxledger.NewTransfer{ID: account + "-1", DebitAccount: account + "-source", CreditAccount: account, Amount: amount,
 		Metadata: map[string]any{"n": 7}}
+	withoutID := payment
+	withoutID.ID = ""
+	_, err := ledger.PostTransfer(ctx, withoutID, paxledger.Unsure())
+	fmt.Println(strings.Contains(fmt.Sprint(err), "needs the id"))
 	fmt.Println(must(ledger.PostTransfer(ctx, payment, paxledger.DryRun())).DryRun)
 	var info paxledger.ResponseInfo
 	for i := 0; i < 2; i++ {

@@ -21,6 +21,10 @@ async def items(iterator):
 
 async def values(ledger, account, amount):
     payment = {"id": f"{account}-1", "debit_account": f"{account}-source", "credit_account": account, "amount": int(amount), "metadata": {"n": 7}}
+    try:
+        await result(ledger.post_transfer(**payment | {"id": None}, options=paxledger.RequestOptions(unsure=True)))
+    except ValueError as error:
+        print("needs the id" in str(error))
     print((await result(ledger.post_transfer(**payment, dry_run=True))).dry_run)
     for _ in range(2):
         transfer = await result(ledger.post_transfer(**payment))

@@ -30,8 +30,8 @@ if (command === "batch") {
   }
 } else if (command === "values") {
   const payment = { id: `${first}-1`, debit_account: `${first}-source`, credit_account: first, amount: BigInt(second ?? ""), metadata: { n: 7 } };
-  const dryRun = { method: "POST", path: "/v1/ledgers/main/transfers", query: { dry_run: true }, body: payment } as const;
-  console.log((await client.request<{ dry_run: boolean }>(dryRun)).body.dry_run);
+  console.log(await ledger.postTransfer({ ...payment, id: undefined }, { unsure: true }).catch((error) => String(error).includes("needs the id")));
+  console.log((await ledger.postTransfer(payment, { dryRun: true })).dry_run);
   let after: string | undefined;
   for (let i = 0; i < 2; ++i) {
     const { amount, replayed, metadata, committed_at, consistencyToken } = await ledger.postTransfer(payment);

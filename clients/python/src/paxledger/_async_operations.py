@@ -18,7 +18,8 @@ class AsyncClientOperations(AsyncCaller):
         cursor: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.LedgerPage:
-        """List ledgers.
+        """List ledgers. Requires the scope `ledgers:read`. Returns the ledgers that you have access to. `main` comes first, and the
+        others are sorted by id.
 
         GET /v1/ledgers
 
@@ -64,23 +65,31 @@ class AsyncClientOperations(AsyncCaller):
         sandbox: bool | None = None,
         time_zone: str | None = None,
         day_ends: str | None = None,
-        search: params.SearchRulesParams | None | NotGiven = NOT_GIVEN,
+        search: params.SearchRulesParams | models.SearchRules | None | NotGiven = NOT_GIVEN,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.LedgerInfo:
-        """Create a ledger.
+        """Create a ledger. Requires the scope `ledgers:write`. A ledger is a permanent namespace for accounts and transactions. If
+        the id exists, nothing changes: you get 200 if every field matches the original request, and 409 otherwise. An id that
+        your credential does not cover returns 403.
 
         POST /v1/ledgers
 
         Args:
             id: Required unless the `Idempotency-Key` header gives it.
             metadata: Your own JSON object of up to 4 KiB. It is stored as you sent it.
-            placement: Cannot be changed later.
-            shard: The shard of a `together` ledger or a sandbox, counted from 0.
-            sandbox: Creates a test ledger without real money.
+            placement: Cannot be changed later. `together` (the default) keeps the ledger on one shard, so a transfer within it
+            needs one journal entry. `spread` uses all shards, so several nodes of a data centre share the work, but each transfer
+            costs about twice as much.
+            shard: The shard of a `together` ledger or a sandbox, counted from 0. Cannot be changed later. Defaults to the least
+            loaded shard. Needs format level 12. If you omit it in a retry, the ledger's existing shard matches.
+            sandbox: Creates a test ledger without real money. Its id must start with `sandbox-` and have at most 56 characters.
+            It cannot be `spread`.
             time_zone: An IANA time zone name.
-            day_ends: The cut-off: the local time at which a business day ends.
-            search: The fields by which you can search transfers and accounts.
+            day_ends: The cut-off: the local time at which a business day ends. A time of 12:00 or later falls on the day's own
+            date, and an earlier time on the next date. 00:00 is midnight.
+            search: The fields by which you can search transfers and accounts. An update replaces the whole object. Null disables
+            these searches.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.LedgerInfo = await self._call(
@@ -107,7 +116,8 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.ListReconciliationsResult:
-        """List reconciliations.
+        """List reconciliations. Requires the scope `audit:read`. Returns the newest 100 finished reconciliations and the jobs that
+        the nodes have in memory. The list covers all data centres, newest first.
 
         GET /v1/audit/reconciliations
         """
@@ -134,22 +144,24 @@ class AsyncClientOperations(AsyncCaller):
         csv: str,
         options: RequestOptions | None = None,
     ) -> models.Job:
-        """Reconcile an account against a CSV statement.
+        """Reconcile an account against a CSV statement. Requires the scope `audit:run`. Starts a job on the node that receives the
+        request. Poll the `Location` in any data centre until the status is `done` or `failed`. The cluster stores the result.
 
         POST /v1/audit/reconciliations
 
         Args:
             ledger: Defaults to `main`.
-            account: The id of an account or a transaction.
-            from_: The start of the period.
-            until: The end of the period.
-            days_apart_max: The date tolerance for matching, in days.
-            perspective: Use `opposite` if a credit on the statement is a debit on your account.
+            from_: The start of the period. Defaults to the day of the earliest line.
+            until: The end of the period. Defaults to the day of the latest line.
+            days_apart_max: The date tolerance for matching, in days. Defaults to 3.
+            perspective: Use `opposite` if a credit on the statement is a debit on your account. Defaults to `same`.
             delimiter: Defaults to a comma.
-            date_format: A strftime format.
+            date_format: A strftime format. Defaults to `%Y-%m-%d`.
             columns: Templates with column names in braces, such as `{booking}-{number}`.
-            retention_seconds: Erases the text of the statement this long after the reconciliation finishes.
-            csv: The content of the file.
+            retention_seconds: Erases the text of the statement this long after the reconciliation finishes. It cannot be changed
+            later. Without it, the text is kept permanently. Needs a key store and format level 12. See
+            `docs/guides/reconciliation.md`.
+            csv: The content of the file. Its first line names the columns.
         """
         result: models.Job = await self._call(
             _routes.RECONCILE,
@@ -177,7 +189,9 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.Reconciliation:
-        """Get a reconciliation.
+        """Get a reconciliation. Requires the scope `audit:read`. Returns the job, with its result once it is done. With `Accept:
+        text/csv` or `text/html`, returns the result in that format, or 503 if there is none yet. You also get 503 if no reachable
+        node has the job but an unreachable node might. After its `expires_at`, you get 410 `reconciliation_expired`.
 
         GET /v1/audit/reconciliations/{reconciliation_id}
         """
@@ -197,7 +211,9 @@ class AsyncClientOperations(AsyncCaller):
         decisions: Sequence[params.Decision],
         options: RequestOptions | None = None,
     ) -> models.StoredRecord:
-        """Resolve open lines of a reconciliation.
+        """Resolve open lines of a reconciliation. Requires the scope `audit:run`. The decisions are stored atomically. If one does
+        not apply, for example because it was already made, you get 400 and none is stored. Decisions apply to every
+        reconciliation of the account that contains these lines.
 
         POST /v1/audit/reconciliations/{reconciliation_id}/decisions
         """
@@ -228,14 +244,16 @@ class AsyncClientOperations(AsyncCaller):
         retention_seconds: int | None = None,
         options: RequestOptions | None = None,
     ) -> models.Job:
-        """Reconcile a bank statement file.
+        """Reconcile a bank statement file. Requires the scope `audit:run`. Works like `POST /v1/audit/reconciliations`, but the body
+        is the file: CSV, TSV, XLSX, camt.052, camt.053, camt.054, MT940, OFX or BAI2. It can be up to 64 MiB, with any
+        `Content-Type`. Lines that the previous statement left open are carried over.
 
         POST /v1/audit/statements
 
         Args:
             ledger: Defaults to `main`.
             alone: If true, open lines are not carried over from earlier statements or to later ones.
-            mapping: Mapping lines such as `amount = {Betrag}`.
+            mapping: Mapping lines such as `amount = {Betrag}`. Anything that you omit is detected from the file.
         """
         result: models.Job = await self._call(
             _routes.RECONCILE_FILE,
@@ -262,7 +280,8 @@ class AsyncClientOperations(AsyncCaller):
         cursor: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.RecordPage:
-        """List shared mappings, newest first.
+        """List shared mappings, newest first. Requires the scope `ledgers:read`. If several mappings have the same name, the newest
+        one applies.
 
         GET /v1/mappings
 
@@ -305,7 +324,8 @@ class AsyncClientOperations(AsyncCaller):
         text: str,
         options: RequestOptions | None = None,
     ) -> models.StoredRecord:
-        """Store a shared mapping.
+        """Store a shared mapping. Requires the scope `ledgers:write`. The record can be up to 2 MiB. If it equals the newest record,
+        it is not stored again.
 
         POST /v1/mappings
 
@@ -328,12 +348,14 @@ class AsyncClientOperations(AsyncCaller):
         indexes: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.AuditStatus:
-        """Get the audit status of each shard.
+        """Get the audit status of each shard. Requires the scope `audit:read`. Shows this data centre's replicas. At the same index,
+        all replicas of a shard must have equal hashes and digests. Posted debits equal posted credits for each shard and asset.
 
         GET /v1/audit/status
 
         Args:
-            indexes: One journal index for each shard, separated by commas.
+            indexes: One journal index for each shard, separated by commas. `digests_at` has the digests at that index if the node
+            still has them.
         """
         result: models.AuditStatus = await self._call(
             _routes.READ_AUDIT_STATUS,
@@ -349,7 +371,8 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.ListAuditReportsResult:
-        """List audit reports.
+        """List audit reports. Requires the scope `audit:read`. The list covers all data centres, newest first. Each node keeps its
+        newest 100 reports.
 
         GET /v1/audit/reports
         """
@@ -364,7 +387,9 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.Job:
-        """Start an audit.
+        """Start an audit. Requires the scope `audit:run`. Starts a job that reads all journals and writes a report. Poll the
+        `Location` for progress. Returns 503 if the node has too little disk space. The `Idempotency-Key` becomes the job's id.
+        Repeating the key in any data centre returns the same job, as long as the job's node is reachable and still has it.
 
         POST /v1/audit/reports
         """
@@ -381,7 +406,10 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.AuditReport:
-        """Get an audit report or job.
+        """Get an audit report or job. Requires the scope `audit:read`. `Accept` selects the format of the report: JSON
+        (`docs/audit-report.schema.json`), CSV or HTML. A report's id is the SHA-256 of its JSON. If the data centre that created
+        it has a signing key, `Report-Signature` contains the signature of the id in hexadecimal. `docs/guides/proofs.md` defines
+        the signed bytes. You get 503 if no reachable node has the report but an unreachable node might.
 
         GET /v1/audit/reports/{report_id}
         """
@@ -402,7 +430,10 @@ class AsyncClientOperations(AsyncCaller):
         limit: int | None = None,
         options: RequestOptions | None = None,
     ) -> bytes:
-        """Read a shard's raw journal.
+        """Read a shard's raw journal. Requires the scope `audit:read`. Returns a binary page
+        (`docs/internals/formats.md#audit-pages`). It contains journal entries as they are hashed, the effect of each according to
+        this data centre, and the digests at the last applied index. `ledgerctl audit run` uses these pages to recompute the
+        totals.
 
         GET /v1/audit/journal/{shard}
 
@@ -430,7 +461,9 @@ class AsyncClientOperations(AsyncCaller):
         limit: int | None = None,
         options: RequestOptions | None = None,
     ) -> bytes:
-        """Read a shard's raw accounts.
+        """Read a shard's raw accounts. Requires the scope `audit:read`. Returns a binary page
+        (`docs/internals/formats.md#audit-pages`). It contains the shard's accounts of all ledgers, including clearing accounts,
+        sorted by ledger key. All accounts are as of the journal index given in the page.
 
         GET /v1/audit/accounts/{shard}
 
@@ -458,7 +491,9 @@ class AsyncClientOperations(AsyncCaller):
         by_day: bool | None = None,
         options: RequestOptions | None = None,
     ) -> bytes:
-        """Read a shard's raw class sums.
+        """Read a shard's raw class sums. Requires the scope `audit:read`. Returns a binary page
+        (`docs/internals/formats.md#audit-pages`). It contains this data centre's sums for each class of a ledger's chart, as of
+        the journal index given in the page. The auditor compares them with its own.
 
         GET /v1/audit/class-sums/{shard}
 
@@ -485,7 +520,9 @@ class AsyncClientOperations(AsyncCaller):
         shard: int | None = None,
         options: RequestOptions | None = None,
     ) -> models.TreeHeads:
-        """Get the signed tree heads.
+        """Get the signed tree heads. Requires the scope `audit:read`. Each shard has a Merkle tree (RFC 9162) of the transfers that
+        debit its accounts. If you save a tree head, you can later get a proof that nothing before it has changed.
+        `docs/guides/proofs.md` defines the exact bytes.
 
         GET /v1/audit/tree-heads
 
@@ -509,13 +546,14 @@ class AsyncClientOperations(AsyncCaller):
         to: int | None = None,
         options: RequestOptions | None = None,
     ) -> models.ConsistencyProof:
-        """Get a consistency proof.
+        """Get a consistency proof. Requires the scope `audit:read`. Proves that the tree has only grown: the tree of size `to`
+        starts with the same transfers as the tree of size `from`.
 
         GET /v1/audit/tree-heads/consistency
 
         Args:
             from_: The `tree_size` of the older head.
-            to: The size of the newer tree.
+            to: The size of the newer tree. Defaults to that of the head in the response.
         """
         result: models.ConsistencyProof = await self._call(
             _routes.READ_TREE_CONSISTENCY,
@@ -535,7 +573,8 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.TransferProof:
-        """Get an inclusion proof for a transfer.
+        """Get an inclusion proof for a transfer. Requires the scope `audit:read`. A proof is available as soon as the transfer is
+        acknowledged. `ledgerctl proof verify` checks it offline. A hold posts nothing, so request the proof for its capture.
 
         GET /v1/audit/proofs/transfers/{ledger}/{transfer_id}
         """
@@ -554,7 +593,7 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.Cluster:
-        """Get the cluster status.
+        """Get the cluster status. Requires the scope `cluster:read`. Returns the cluster as the responding node sees it.
 
         GET /v1/cluster
         """
@@ -569,7 +608,7 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.ClusterNodes:
-        """List nodes.
+        """List nodes. Requires the scope `cluster:read`. Removed nodes are not listed.
 
         GET /v1/cluster/nodes
         """
@@ -592,7 +631,7 @@ class AsyncClientOperations(AsyncCaller):
         request: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.ClusterChange:
-        """Add or update a node.
+        """Add or update a node. Requires the scope `cluster:write`.
 
         PUT /v1/cluster/nodes/{node_id}
 
@@ -630,13 +669,15 @@ class AsyncClientOperations(AsyncCaller):
         request: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.ClusterChange:
-        """Replace a node that lost its disk.
+        """Replace a node that lost its disk. Requires the scope `cluster:write`. Gives the node a new number, under which it copies
+        its data from the other nodes. The old number is never reused. A retry with the same `request` or `Idempotency-Key` does
+        not assign another number.
 
         POST /v1/cluster/nodes/{node_id}/replace
 
         Args:
-            peer_address: An address as `host:port`.
-            https_address: An address as `host:port`.
+            peer_address: An address as `host:port`. Unchanged if omitted.
+            https_address: An address as `host:port`. Unchanged if omitted.
         """
         result: models.ClusterChange = await self._call(
             _routes.REPLACE_NODE,
@@ -659,7 +700,10 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.DiskTrust:
-        """Declare that a node's disk is current.
+        """Declare that a node's disk is current. Requires the scope `cluster:write`. Use this if a node's machine has restarted
+        while another node is permanently lost. The cluster then cannot tell whether the disk was restored from an older copy. If
+        it was, confirmed payments can be lost. Send the request to the node itself. It returns 409 if the disk is known to be an
+        older copy.
 
         POST /v1/cluster/nodes/{node_id}/trust-disk
         """
@@ -679,7 +723,10 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.AcceptedClock:
-        """Accept a step of a node's clock.
+        """Accept a step of a node's clock. Requires the scope `cluster:write`. A node does not follow a forward clock step of more
+        than 500 ms unless another node confirms the new time. Use this request if the new time is right and no node can confirm
+        it. The ledger's time cannot be set back afterwards: holds expire and scheduled transfers are paid up to the new time.
+        Send the request to the node itself. Any other node returns 409. Nodes whose clocks show the same time then follow too.
 
         POST /v1/cluster/nodes/{node_id}/accept-clock
         """
@@ -702,12 +749,14 @@ class AsyncClientOperations(AsyncCaller):
         request: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.ClusterChange:
-        """Finish an upgrade.
+        """Finish an upgrade. Requires the scope `cluster:write`. Raises the format level, which determines what nodes store and
+        send. Afterwards, no node can be rolled back to a release that lacks this level. Returns 409 if a node runs such a
+        release, or has been silent for a minute and is not listed in `without`. Repeating the request changes nothing.
 
         PUT /v1/cluster/format-level
 
         Args:
-            without: Nodes to skip because they are down.
+            without: Nodes to skip because they are down. They will need the newer release to rejoin.
         """
         result: models.ClusterChange = await self._call(
             _routes.SET_FORMAT_LEVEL,
@@ -731,13 +780,14 @@ class AsyncClientOperations(AsyncCaller):
         request: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.ClusterChange:
-        """Pin or unpin a shard.
+        """Pin or unpin a shard. Requires the scope `cluster:write`. A pin selects the node that holds the shard within its data
+        centre. It applies while that node is active. Without a pin, the cluster chooses the node.
 
         PUT /v1/cluster/shards/{shard}
 
         Args:
             pin: The node that should hold the shard in its data centre.
-            unpin: The node whose pin to remove.
+            unpin: The node whose pin to remove. An empty string removes all pins of the shard.
         """
         result: models.ClusterChange = await self._call(
             _routes.PUT_SHARD,
@@ -759,7 +809,8 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.EndpointList:
-        """List API endpoints.
+        """List API endpoints. Requires the scope `doors:read`, which every caller has. Every response has a `Doors-Version` header.
+        Fetch this list again when that number increases. A node that is about to stop also sends `Door-Closing: true`.
 
         GET /v1/endpoints
         """
@@ -774,7 +825,8 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.SettingList:
-        """List cluster settings.
+        """List cluster settings. Requires the scope `cluster:read`. `values` contains the values that were set explicitly. It
+        excludes a rollout in progress.
 
         GET /v1/cluster/settings
         """
@@ -800,19 +852,21 @@ class AsyncClientOperations(AsyncCaller):
         if_version: int | None = None,
         options: RequestOptions | None = None,
     ) -> models.ClusterChange:
-        """Change a setting.
+        """Change a setting. Requires the scope `cluster:write`. The value is rolled out in steps, and is rolled back if payments get
+        slower or fail more often. Only one rollout can run at a time (409). The special name `node.program` starts the canary
+        check of the next node in an upgrade. Its value names the new program.
 
         PUT /v1/cluster/settings/{setting_id}
 
         Args:
-            value: The new value.
+            value: The new value. An empty string removes the value.
             ledger: Restricts the value to this ledger.
             data_centre: Restricts the value to this data centre.
             node: Restricts the value to this node.
             at_once: Applies the value immediately, without a staged rollout or automatic rollback.
-            step_seconds: The minimum duration of each step, from 1 to 86400.
-            shares: The percentage of accounts in each step, increasing and at most 50.
-            request: An idempotency key.
+            step_seconds: The minimum duration of each step, from 1 to 86400. Defaults to 240.
+            shares: The percentage of accounts in each step, increasing and at most 50. Defaults to 1, 10, 50.
+            request: An idempotency key. Repeating the request has no further effect.
             if_version: Returns 412 unless the cluster's `version` has this value.
         """
         result: models.ClusterChange = await self._call(
@@ -841,7 +895,8 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.SettingChangeList:
-        """List setting changes.
+        """List setting changes. Requires the scope `cluster:read`. Returns the last 100 changes, newest first, each with its author
+        and outcome.
 
         GET /v1/cluster/changes
         """
@@ -860,12 +915,13 @@ class AsyncClientOperations(AsyncCaller):
         if_version: int | None = None,
         options: RequestOptions | None = None,
     ) -> models.ClusterChange:
-        """Roll back a setting change.
+        """Roll back a setting change. Requires the scope `cluster:write`. Restores the previous value immediately, and records that
+        as a new change. Returns 409 if the setting has changed again since.
 
         POST /v1/cluster/changes/{change_id}/rollback
 
         Args:
-            request: An idempotency key.
+            request: An idempotency key. Repeating the request has no further effect.
             if_version: Returns 412 unless the cluster's `version` has this value.
         """
         result: models.ClusterChange = await self._call(
@@ -887,7 +943,8 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.NodeStatus:
-        """Get the health of this node.
+        """Get the health of this node. Requires the scope `cluster:read`. Unlike the audit status, the response contains no amounts
+        and no accounts.
 
         GET /v1/cluster/status
         """
@@ -902,7 +959,8 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.AlertList:
-        """List this node's active alerts.
+        """List this node's active alerts. Requires the scope `metrics:read`. `docs/operating/runbook.md` says what to do about each
+        alert.
 
         GET /v1/alerts
         """
@@ -917,7 +975,8 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.MinuteList:
-        """Get this node's metrics history.
+        """Get this node's metrics history. Requires the scope `metrics:read`. Returns one entry per minute for up to a day, oldest
+        first. The history is lost when the node restarts.
 
         GET /v1/metrics/history
         """
@@ -932,7 +991,9 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.InDoubtList:
-        """List overdue transactions.
+        """List overdue transactions. Requires the scope `audit:read`. Returns transactions that have reserved money on this node's
+        shards and still have no outcome after their timeout. The list has at most 1,000, oldest first. A single-shard transaction
+        reserves nothing and is not listed. Its client can read it by id.
 
         GET /v1/audit/in-doubt
         """
@@ -947,7 +1008,7 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.DrillList:
-        """List chaos drills.
+        """List chaos drills. Requires the scope `cluster:read`. Returns the last 32 drills, newest first.
 
         GET /v1/drills
         """
@@ -966,13 +1027,13 @@ class AsyncClientOperations(AsyncCaller):
         if_version: int | None = None,
         options: RequestOptions | None = None,
     ) -> models.ClusterChange:
-        """Record the result of a chaos drill.
+        """Record the result of a chaos drill. Requires the scope `cluster:write`.
 
         POST /v1/drills
 
         Args:
             summary: Free text of up to 255 bytes.
-            request: An idempotency key.
+            request: An idempotency key. Repeating the request has no further effect.
             if_version: Returns 412 unless the cluster's `version` has this value.
         """
         result: models.ClusterChange = await self._call(
@@ -992,7 +1053,8 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.BackupList:
-        """List the status of backup writers.
+        """List the status of backup writers. Requires the scope `cluster:read`. Returns what backup writers have reported to this
+        node since it started, for at most 16 writers.
 
         GET /v1/backups
         """
@@ -1011,7 +1073,7 @@ class AsyncClientOperations(AsyncCaller):
         history_changed: bool | None = None,
         options: RequestOptions | None = None,
     ) -> dict[str, Any]:
-        """Report the age of a backup to this node.
+        """Report the age of a backup to this node. Requires the scope `audit:run`.
 
         PUT /v1/backups/{backup_id}
 
@@ -1037,7 +1099,7 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.Caller:
-        """Get your identity and permissions.
+        """Get your identity and permissions. Requires the scope `doors:read`, which every caller has.
 
         GET /v1/access/self
         """
@@ -1055,13 +1117,15 @@ class AsyncClientOperations(AsyncCaller):
         ledgers: Sequence[str] | None = None,
         options: RequestOptions | None = None,
     ) -> models.ShortToken:
-        """Create a short-lived token.
+        """Create a short-lived token. Requires the scope `doors:read`, which every caller has. Exchanges an API key or JWT for a
+        token that lasts some minutes and works in every data centre. The token stops working if the original credential does. It
+        cannot create tokens or keys (403). A node without a signing secret returns 409 `no_door_key`.
 
         POST /v1/access/tokens
 
         Args:
-            seconds: The token's lifetime.
-            scopes: Scopes and roles.
+            seconds: The token's lifetime. Defaults to 300.
+            scopes: Scopes and roles. `*` grants all.
             ledgers: Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers.
         """
         result: models.ShortToken = await self._call(
@@ -1082,7 +1146,8 @@ class AsyncClientOperations(AsyncCaller):
         cursor: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.KeyPage:
-        """List API keys.
+        """List API keys. Requires the scope `access:write`. Returns keys sorted by name, including revoked ones. You see a key only
+        if you have access to all of its ledgers. Keys in a node's configuration file are not listed.
 
         GET /v1/access/keys
 
@@ -1134,17 +1199,20 @@ class AsyncClientOperations(AsyncCaller):
         certificate_name: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.Key:
-        """Create an API key.
+        """Create an API key. Requires the scope `access:write` and every permission that you give the key. To name a certificate,
+        you need access to all ledgers (403). You generate the secret yourself and send only its SHA-256. Every node accepts the
+        key within 2 s.
 
         POST /v1/access/keys
 
         Args:
-            person: The key's owner, which approvals use to tell people apart.
-            scopes: Scopes and roles.
+            person: The key's owner, which approvals use to tell people apart. Defaults to the key's name.
+            scopes: Scopes and roles. `*` grants all.
             ledgers: Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers.
-            test: Restricts the key to sandboxes.
+            test: Restricts the key to sandboxes. A secret that starts with `pxl_test_` works only for a test key. Defaults to
+            false.
             rate: The rate limit, in requests or batch items per second.
-            burst: The number of items allowed at once.
+            burst: The number of items allowed at once. Requires `rate`.
             sha256: The SHA-256 of the secret.
             certificate_sha256: The SHA-256 of a client certificate in DER format.
             certificate_name: A subject alternative name of a certificate from the client CA, without a prefix such as `DNS:`.
@@ -1174,7 +1242,8 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.Key:
-        """Get an API key.
+        """Get an API key. Requires the scope `access:write`. A key that covers ledgers you have no access to returns 404
+        `key_not_found`.
 
         GET /v1/access/keys/{key_id}
         """
@@ -1193,7 +1262,8 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.Key:
-        """Revoke an API key.
+        """Revoke an API key. Requires the scope `access:write`. Revocation is permanent. Nodes reject the key and its tokens within
+        2 s, or within 10 s if they are cut off from the cluster. It is safe to repeat the request.
 
         DELETE /v1/access/keys/{key_id}
         """
@@ -1217,12 +1287,15 @@ class AsyncClientOperations(AsyncCaller):
         expires_at: dt.datetime | None | NotGiven = NOT_GIVEN,
         options: RequestOptions | None = None,
     ) -> models.Key:
-        """Rotate an API key.
+        """Rotate an API key. Requires the scope `access:write` and every permission that the key has (403). Gives the key a new
+        secret or certificate. The previous one stays valid for `overlap_seconds`, and any older one stops working immediately. If
+        you send the current secret or certificate, only the expiry times that you specify change. A revoked key returns 404
+        `key_not_found`. If one of the key's ledgers has approval rules, you may get 409 `approval_needed`.
 
         POST /v1/access/keys/{key_id}/rotate
 
         Args:
-            overlap_seconds: How long the previous credential stays valid.
+            overlap_seconds: How long the previous credential stays valid. Defaults to 86400.
         """
         result: models.Key = await self._call(
             _routes.ROTATE_KEY,
@@ -1247,7 +1320,7 @@ class AsyncClientOperations(AsyncCaller):
         cursor: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.BlockedTokensPage:
-        """List JWT blocks.
+        """List JWT blocks. Requires the scope `access:write` on all ledgers.
 
         GET /v1/access/blocked-tokens
 
@@ -1292,13 +1365,15 @@ class AsyncClientOperations(AsyncCaller):
         until: dt.datetime | None | NotGiven = NOT_GIVEN,
         options: RequestOptions | None = None,
     ) -> models.BlockedTokens:
-        """Block JWTs by subject, client or token id.
+        """Block JWTs by subject, client or token id. Requires the scope `access:write` on all ledgers. A block takes effect as
+        quickly as a key revocation. To change `until`, send the same claim again. A time in the past lifts the block. You get 409
+        `limit_reached` beyond 4,096 active blocks.
 
         POST /v1/access/blocked-tokens
 
         Args:
             issuer: The `iss` value of an issuer in the node's configuration file.
-            until: When the block ends.
+            until: When the block ends. Null means never.
         """
         result: models.BlockedTokens = await self._call(
             _routes.BLOCK_TOKENS,
@@ -1322,7 +1397,8 @@ class AsyncClientOperations(AsyncCaller):
         cursor: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.AccessNotePage:
-        """Read the access journal.
+        """Read the access journal. Requires the scope `audit:read` on all ledgers. Shows who requested what and who was denied
+        access, newest first. An entry records that a request was accepted for processing, not its outcome.
 
         GET /v1/access/journal
 
@@ -1375,7 +1451,7 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.CheckLiveResult:
-        """Check liveness.
+        """Check liveness. Succeeds if the process responds. A supervisor can use it to decide on a restart.
 
         GET /livez
         """
@@ -1390,7 +1466,8 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.CheckReadyResult:
-        """Check readiness.
+        """Check readiness. Tells a load balancer whether to send requests to this node. If the node is not ready, a 503 gives the
+        reason.
 
         GET /readyz
         """
@@ -1405,7 +1482,7 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> str:
-        """Get Prometheus metrics.
+        """Get Prometheus metrics. Requires the scope `metrics:read`. `docs/reference/metrics.md` describes each metric.
 
         GET /metrics
         """
@@ -1420,7 +1497,7 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> dict[str, Any]:
-        """Get the OpenAPI document.
+        """Get the OpenAPI document. Returns this document as JSON, for code generators and proxies.
 
         GET /openapi.json
         """
@@ -1435,7 +1512,7 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> str:
-        """Get the API reference.
+        """Get the API reference. Returns this document as one self-contained HTML page without scripts.
 
         GET /docs
         """
@@ -1450,7 +1527,8 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> str:
-        """Get the console or a welcome page.
+        """Get the console or a welcome page. Returns the web console if `Accept` includes `text/html`. Otherwise returns plain text
+        with the data centre's name and links to more information.
 
         GET /
         """
@@ -1466,7 +1544,8 @@ class AsyncClientOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> str:
-        """Get a console file.
+        """Get a console file. The name changes whenever the content does, so you can cache the file indefinitely. It is compressed
+        if `Accept-Encoding` includes `gzip`.
 
         GET /assets/{asset_id}
         """
@@ -1486,7 +1565,7 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.LedgerInfo:
-        """Get a ledger.
+        """Get a ledger. Requires the scope `ledgers:read`, `access:write`, or any scope that writes to a ledger.
 
         GET /v1/ledgers/{ledger}
         """
@@ -1499,20 +1578,23 @@ class AsyncLedgerOperations(AsyncCaller):
     async def change_ledger(
         self,
         *,
-        time_zone: str | None = None,
-        day_ends: str | None = None,
-        search: params.SearchRulesParams | None | NotGiven = NOT_GIVEN,
+        time_zone: str | NotGiven = NOT_GIVEN,
+        day_ends: str | NotGiven = NOT_GIVEN,
+        search: params.SearchRulesParams | models.SearchRules | None | NotGiven = NOT_GIVEN,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.LedgerInfo:
-        """Update a ledger's calendar and search rules.
+        """Update a ledger's calendar and search rules. Requires the scope `ledgers:write`. Omitted fields keep their values. The
+        request returns when every shard has the change. After a 202, repeat it.
 
         PATCH /v1/ledgers/{ledger}
 
         Args:
             time_zone: An IANA time zone name.
-            day_ends: The cut-off: the local time at which a business day ends.
-            search: The fields by which you can search transfers and accounts.
+            day_ends: The cut-off: the local time at which a business day ends. A time of 12:00 or later falls on the day's own
+            date, and an earlier time on the next date. 00:00 is midnight.
+            search: The fields by which you can search transfers and accounts. An update replaces the whole object. Null disables
+            these searches.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.LedgerInfo = await self._call(
@@ -1522,8 +1604,8 @@ class AsyncLedgerOperations(AsyncCaller):
                 "dry_run": given(dry_run),
             },
             body={
-                "time_zone": given(time_zone),
-                "day_ends": given(day_ends),
+                "time_zone": time_zone,
+                "day_ends": day_ends,
                 "search": search,
             },
         )
@@ -1539,29 +1621,34 @@ class AsyncLedgerOperations(AsyncCaller):
         overdraft: Amount | None = None,
         metadata: Mapping[str, Any] | None = None,
         frozen: Literal["none"] | None = None,
-        spending: params.SpendingParams | None | NotGiven = NOT_GIVEN,
+        spending: params.SpendingParams | models.Spending | None | NotGiven = NOT_GIVEN,
         low_balance: Amount | None | NotGiven = NOT_GIVEN,
         subject: str | None = None,
         personal: Mapping[str, Any] | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.AccountResult:
-        """Create an account.
+        """Create an account. Requires the scope `accounts:open`. Repeating the request returns 200. The same id with different
+        fields returns 409.
 
         POST /v1/ledgers/{ledger}/accounts
 
         Args:
-            id: The id of an account or a transaction.
-            asset: A currency or other asset as `CODE/scale`.
-            normal_side: The side that increases the balance.
-            limit: The balance limit.
+            asset: A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
+            normal_side: The side that increases the balance. Defaults to `credit`.
+            limit: The balance limit. Defaults to `none`.
             overdraft: The amount by which the account can exceed its `limit`.
             metadata: Your own JSON object of up to 4 KiB. It is stored as you sent it.
             frozen: A new account cannot be frozen.
-            spending: Limits how much payments and new holds can reduce the balance.
+            spending: Limits how much payments and new holds can reduce the balance. Null means no limit. Days and months follow
+            the ledger's calendar. A payment counts when it is made, whatever its effective date. Refunds neither use up nor
+            restore the allowance. A limit that you set during a day counts from the start of that day. In an update, omitted
+            limits keep their values, and null in place of the object removes all three.
             low_balance: The ledger emits a `balance_low` event when the balance falls below this amount.
-            subject: The id of the person that `personal` belongs to.
-            personal: Personal data of up to 2,048 bytes.
+            subject: The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a
+            name.
+            personal: Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is
+            stored. A node without a key store returns 409 `no_key_store`.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.AccountResult = await self._call(
@@ -1597,17 +1684,21 @@ class AsyncLedgerOperations(AsyncCaller):
         consistency: Literal["strong", "snapshot", "local"] | None = None,
         options: RequestOptions | None = None,
     ) -> models.AccountPage:
-        """List accounts.
+        """List accounts. Requires the scope `accounts:read`. Accounts are sorted by id. The cursor remembers the filter. With
+        `metadata.NAME` or `subject`, the request is a search: results come newest first, and a page can be empty even if
+        `has_more` is true.
 
         GET /v1/ledgers/{ledger}/accounts
 
         Args:
             prefix: Returns only accounts whose id starts with this prefix.
-            metadata: Filters by a metadata field, as in `metadata.order=77`.
+            metadata: Filters by a metadata field, as in `metadata.order=77`. The field must be listed in the ledger's `search`.
             subject: Returns only items that belong to this data subject.
             cursor: For pagination, the `next_cursor` of the previous page.
             consistency: `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a
-            busy one.
+            busy one. `snapshot` also shows every transfer that was acknowledged before the read began, and never delays a
+            payment: use it for polling. `local` reads the replica in this data centre, which may be behind. A read by business
+            day (`on`, `from_date`, `until_date`) is always a snapshot, and needs a majority.
         """
         result: models.AccountPage = await self._call(
             _routes.LIST_ACCOUNTS,
@@ -1656,8 +1747,9 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> list[models.OpenedItem]:
-        """Create accounts in a batch. Returns a result for each item. An `in_doubt` item may have taken effect: send it again with
-        its id.
+        """Create accounts in a batch. Requires the scope `accounts:open`. Accepts up to 8,192 accounts and returns one result for
+        each, in request order. A rejected or malformed item does not affect the others. Returns a result for each item. An
+        `in_doubt` item may have taken effect: send it again with its id.
 
         POST /v1/ledgers/{ledger}/accounts/batch
         """
@@ -1677,13 +1769,15 @@ class AsyncLedgerOperations(AsyncCaller):
         consistency: Literal["strong", "snapshot", "local"] | None = None,
         options: RequestOptions | None = None,
     ) -> models.Account:
-        """Get an account and its balances.
+        """Get an account and its balances. Requires the scope `accounts:read`.
 
         GET /v1/ledgers/{ledger}/accounts/{account_id}
 
         Args:
             consistency: `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a
-            busy one.
+            busy one. `snapshot` also shows every transfer that was acknowledged before the read began, and never delays a
+            payment: use it for polling. `local` reads the replica in this data centre, which may be behind. A read by business
+            day (`on`, `from_date`, `until_date`) is always a snapshot, and needs a majority.
         """
         result: models.Account = await self._call(
             _routes.READ_ACCOUNT,
@@ -1701,31 +1795,39 @@ class AsyncLedgerOperations(AsyncCaller):
         self,
         account_id: str,
         *,
-        limit: Literal["none", "debits_must_not_exceed_credits", "credits_must_not_exceed_debits"] | None = None,
-        overdraft: Amount | None = None,
-        frozen: Literal["none", "debits", "credits", "both"] | None = None,
-        status: Literal["open", "closed"] | None = None,
+        limit: Literal["none", "debits_must_not_exceed_credits", "credits_must_not_exceed_debits"] | NotGiven = NOT_GIVEN,
+        overdraft: Amount | NotGiven = NOT_GIVEN,
+        frozen: Literal["none", "debits", "credits", "both"] | NotGiven = NOT_GIVEN,
+        status: Literal["open", "closed"] | NotGiven = NOT_GIVEN,
         metadata: Mapping[str, Any] | None | NotGiven = NOT_GIVEN,
-        spending: params.SpendingParams | None | NotGiven = NOT_GIVEN,
+        spending: params.SpendingParams | models.Spending | None | NotGiven = NOT_GIVEN,
         low_balance: Amount | None | NotGiven = NOT_GIVEN,
         subject: str | None | NotGiven = NOT_GIVEN,
-        personal: Mapping[str, Any] | None = None,
+        personal: Mapping[str, Any] | NotGiven = NOT_GIVEN,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.AccountResult:
-        """Update, freeze or close an account.
+        """Update, freeze or close an account. Requires the scope `accounts:correct`. The body is a merge patch (RFC 7396): omitted
+        fields keep their values, `metadata` is merged field by field, and null removes a field. The request returns when the
+        change is in effect.
 
         PATCH /v1/ledgers/{ledger}/accounts/{account_id}
 
         Args:
-            overdraft: The amount by which the account can exceed its `limit`.
-            frozen: Blocks transfers, holds and captures that debit the account, credit it, or both.
+            overdraft: The amount by which the account can exceed its `limit`. It is 0 if you set the limit to `none`.
+            frozen: Blocks transfers, holds and captures that debit the account, credit it, or both. Voids and expiries still
+            work.
             status: To be closed, the account must have no balance, no hold and no open scheduled transfer.
-            metadata: Merged into the existing metadata (RFC 7396).
-            spending: Limits how much payments and new holds can reduce the balance.
+            metadata: Merged into the existing metadata (RFC 7396). Null removes all metadata.
+            spending: Limits how much payments and new holds can reduce the balance. Null means no limit. Days and months follow
+            the ledger's calendar. A payment counts when it is made, whatever its effective date. Refunds neither use up nor
+            restore the allowance. A limit that you set during a day counts from the start of that day. In an update, omitted
+            limits keep their values, and null in place of the object removes all three.
             low_balance: The ledger emits a `balance_low` event when the balance falls below this amount.
-            subject: Personal data is encrypted for its subject.
-            personal: Personal data of up to 2,048 bytes.
+            subject: Personal data is encrypted for its subject. To change the subject of an account that has some, send
+            `personal` too. A null subject removes both.
+            personal: Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is
+            stored. A node without a key store returns 409 `no_key_store`.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.AccountResult = await self._call(
@@ -1738,15 +1840,15 @@ class AsyncLedgerOperations(AsyncCaller):
                 "dry_run": given(dry_run),
             },
             body={
-                "limit": given(limit),
-                "overdraft": given(overdraft),
-                "frozen": given(frozen),
-                "status": given(status),
+                "limit": limit,
+                "overdraft": overdraft,
+                "frozen": frozen,
+                "status": status,
                 "metadata": metadata,
                 "spending": spending,
                 "low_balance": low_balance,
                 "subject": subject,
-                "personal": given(personal),
+                "personal": personal,
             },
         )
         return result
@@ -1760,15 +1862,19 @@ class AsyncLedgerOperations(AsyncCaller):
         consistency: Literal["strong", "snapshot", "local"] | None = None,
         options: RequestOptions | None = None,
     ) -> models.ReadBalanceResult:
-        """Get a current or historical balance.
+        """Get a current or historical balance. Requires the scope `accounts:read`. With `at`, returns the posted totals at that
+        time. No later transfer can change them. Historical pending amounts are not stored. A `local` read can return the balances
+        of an earlier time, which it gives in `at`.
 
         GET /v1/ledgers/{ledger}/accounts/{account_id}/balance
 
         Args:
-            at: A time that is not in the future.
-            on: A business day.
+            at: A time that is not in the future. Defaults to now.
+            on: A business day. Cannot be combined with `at`.
             consistency: `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a
-            busy one.
+            busy one. `snapshot` also shows every transfer that was acknowledged before the read began, and never delays a
+            payment: use it for polling. `local` reads the replica in this data centre, which may be behind. A read by business
+            day (`on`, `from_date`, `until_date`) is always a snapshot, and needs a majority.
         """
         result: models.ReadBalanceResult = await self._call(
             _routes.READ_BALANCE,
@@ -1799,17 +1905,21 @@ class AsyncLedgerOperations(AsyncCaller):
         consistency: Literal["strong", "snapshot", "local"] | None = None,
         options: RequestOptions | None = None,
     ) -> models.StatementPage:
-        """Get an account statement.
+        """Get an account statement. Requires the scope `accounts:read`. Lines are sorted by `committed_at`, then by order of
+        execution. `order` sets the direction. `from` and `until` filter by commit time and are inclusive. A strong read includes
+        every transfer that was acknowledged before it.
 
         GET /v1/ledgers/{ledger}/accounts/{account_id}/postings
 
         Args:
-            on: A business day.
+            on: A business day. Cannot be combined with `at`.
             from_date: The first business day to include.
             until_date: The last business day to include.
             cursor: For pagination, the `next_cursor` of the previous page.
             consistency: `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a
-            busy one.
+            busy one. `snapshot` also shows every transfer that was acknowledged before the read began, and never delays a
+            payment: use it for polling. `local` reads the replica in this data centre, which may be behind. A read by business
+            day (`on`, `from_date`, `until_date`) is always a snapshot, and needs a majority.
         """
         result: models.StatementPage = await self._call(
             _routes.LIST_POSTINGS,
@@ -1877,14 +1987,17 @@ class AsyncLedgerOperations(AsyncCaller):
         consistency: Literal["strong", "snapshot", "local"] | None = None,
         options: RequestOptions | None = None,
     ) -> models.HoldPage:
-        """List an account's open holds.
+        """List an account's open holds. Requires the scopes `accounts:read` and `transfers:read`. Each page shows the holds and the
+        balances at one instant. Different pages show different instants. `consistency=local` is treated as `snapshot`.
 
         GET /v1/ledgers/{ledger}/accounts/{account_id}/holds
 
         Args:
             cursor: For pagination, the `next_cursor` of the previous page.
             consistency: `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a
-            busy one.
+            busy one. `snapshot` also shows every transfer that was acknowledged before the read began, and never delays a
+            payment: use it for polling. `local` reads the replica in this data centre, which may be behind. A read by business
+            day (`on`, `from_date`, `until_date`) is always a snapshot, and needs a majority.
         """
         result: models.HoldPage = await self._call(
             _routes.LIST_HOLDS,
@@ -1937,15 +2050,19 @@ class AsyncLedgerOperations(AsyncCaller):
         wait: int | None = None,
         options: RequestOptions | None = None,
     ) -> models.EventPage:
-        """List or stream events.
+        """List or stream events. Requires the scope `events:read`. The feed contains every committed transaction once. Events of one
+        shard are in journal order. Events of different shards are roughly in commit order. An event appears when its shard has
+        finished the transaction, a few milliseconds after the client got its response.
 
         GET /v1/ledgers/{ledger}/events
 
         Args:
             cursor: For pagination, the `next_cursor` of the previous page.
-            types: `all`, or a comma-separated list of `EventType` values.
+            types: `all`, or a comma-separated list of `EventType` values. By default, you get every committed transaction except
+            the creation and voiding of scheduled transfers.
             account: Includes only events that involve this account.
-            cross_ledger: `false` excludes transactions that other ledgers own.
+            cross_ledger: `false` excludes transactions that other ledgers own. If you omit it, a new feed includes them and a
+            cursor keeps its original choice. Cursors from before format level 7 exclude them.
             start: Where to start if you send no cursor.
             wait: The maximum number of seconds to wait for an event.
         """
@@ -1972,14 +2089,16 @@ class AsyncLedgerOperations(AsyncCaller):
         prefix: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.TrialBalance:
-        """Get the trial balance.
+        """Get the trial balance. Requires the scope `accounts:read`. Sums all accounts of the ledger in one snapshot across all
+        shards. The snapshot is taken at `at`. By default, it includes everything that was acknowledged before the request. Debits
+        equal credits, except for transfers to and from other ledgers.
 
         GET /v1/ledgers/{ledger}/trial-balance
 
         Args:
-            at: The time of the snapshot.
-            on: A business day.
-            prefix: Sums only the accounts whose id starts with this prefix.
+            at: The time of the snapshot. It must not be in the future.
+            on: A business day. Cannot be combined with `at`.
+            prefix: Sums only the accounts whose id starts with this prefix. Debits and credits can then differ.
         """
         result: models.TrialBalance = await self._call(
             _routes.READ_TRIAL_BALANCE,
@@ -2002,13 +2121,15 @@ class AsyncLedgerOperations(AsyncCaller):
         cursor: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.TrialBalanceAccounts:
-        """List the accounts of a trial balance.
+        """List the accounts of a trial balance. Requires the scope `accounts:read`. Returns the rows that make up the trial balance
+        at the same `at`, sorted by id. The cursor remembers the time and the filter. Accounts created after that time are
+        skipped, so a page can be short or empty even if `has_more` is true.
 
         GET /v1/ledgers/{ledger}/trial-balance/accounts
 
         Args:
-            at: A time that is not in the future.
-            on: A business day.
+            at: A time that is not in the future. The default includes everything that was acknowledged before the first page.
+            on: A business day. Cannot be combined with `at`.
             prefix: Returns only accounts whose id starts with this prefix.
             cursor: For pagination, the `next_cursor` of the previous page.
         """
@@ -2056,12 +2177,13 @@ class AsyncLedgerOperations(AsyncCaller):
         version: int | None = None,
         options: RequestOptions | None = None,
     ) -> models.Chart:
-        """Get the chart of accounts.
+        """Get the chart of accounts. Requires the scope `ledgers:read`. Returns 404 `chart_not_found` if the ledger has no chart, or
+        not that version.
 
         GET /v1/ledgers/{ledger}/chart
 
         Args:
-            version: An earlier version.
+            version: An earlier version. The default is the current one.
         """
         result: models.Chart = await self._call(
             _routes.READ_CHART,
@@ -2076,19 +2198,21 @@ class AsyncLedgerOperations(AsyncCaller):
         self,
         *,
         strict: bool | None = None,
-        classes: Sequence[params.AccountClassParams],
+        classes: Sequence[params.AccountClassParams | models.AccountClass],
         ledger: str | None = None,
         version: Any | None = None,
         created_at: Any | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Chart:
-        """Set the chart of accounts.
+        """Set the chart of accounts. Requires the scope `ledgers:write`. Stores a new version, which classifies all accounts, past
+        and future. If the chart is the same as the current one, you get 200 and no new version. `If-Match: "0"` requires that the
+        ledger has no chart yet. A 202 means that the outcome is unknown: repeat the request.
 
         PUT /v1/ledgers/{ledger}/chart
 
         Args:
-            strict: Whether to reject new accounts that have no class.
+            strict: Whether to reject new accounts that have no class. The default is false.
             classes: No two classes may match the same id.
             version: Ignored.
             created_at: Ignored.
@@ -2123,17 +2247,19 @@ class AsyncLedgerOperations(AsyncCaller):
         cursor: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.GroupBalances:
-        """Sum a group of accounts.
+        """Sum a group of accounts. Requires the scope `accounts:read`. Returns totals for each asset, from one snapshot across all
+        shards. The response's `at` is the time of that snapshot. By default, it includes everything that was acknowledged before
+        the request.
 
         GET /v1/ledgers/{ledger}/balances
 
         Args:
             match: Sums only the accounts that match this pattern.
-            group_by: A number N returns a row for each distinct first N segments of the id.
+            group_by: A number N returns a row for each distinct first N segments of the id. `class` returns a row for each class.
             unclassified: Sums only the accounts that have no class.
-            account: Returns each of these accounts instead of sums.
-            at: The time of the snapshot.
-            on: A business day.
+            account: Returns each of these accounts instead of sums. Repeat the parameter for up to 1,000 accounts.
+            at: The time of the snapshot. It must not be in the future.
+            on: A business day. Cannot be combined with `at`.
             cursor: For pagination, the `next_cursor` of the previous page.
         """
         result: models.GroupBalances = await self._call(
@@ -2191,7 +2317,9 @@ class AsyncLedgerOperations(AsyncCaller):
         cursor: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.UnclearedAccounts:
-        """List the accounts that have not cleared.
+        """List the accounts that have not cleared. Requires the scope `accounts:read`. Lists the accounts of classes with
+        `clears_within_hours` whose posted balance is not zero, sorted by id. A page can be short or empty even if `has_more` is
+        true.
 
         GET /v1/ledgers/{ledger}/uncleared-accounts
 
@@ -2237,7 +2365,9 @@ class AsyncLedgerOperations(AsyncCaller):
         on: dt.date | None = None,
         options: RequestOptions | None = None,
     ) -> models.BalanceSheet:
-        """Get the balance sheet.
+        """Get the balance sheet. Requires the scope `accounts:read`. Shows the posted balances at the end of a business day, by the
+        classes of the current chart. The default is today. `assets` equals `liabilities` + `equity` + `unclassified` +
+        `other_ledgers`. Returns 404 `chart_not_found` if the ledger has no classes.
 
         GET /v1/ledgers/{ledger}/reports/balance-sheet
 
@@ -2260,7 +2390,9 @@ class AsyncLedgerOperations(AsyncCaller):
         until_date: dt.date | None = None,
         options: RequestOptions | None = None,
     ) -> models.IncomeStatement:
-        """Get the income statement.
+        """Get the income statement. Requires the scope `accounts:read`. Shows the revenue and the expenses that were posted on a
+        range of business days, by the classes of the current chart. The default range is from the beginning through today.
+        Returns 404 `chart_not_found` if the ledger has no classes.
 
         GET /v1/ledgers/{ledger}/reports/income-statement
 
@@ -2285,7 +2417,7 @@ class AsyncLedgerOperations(AsyncCaller):
         cursor: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.PeriodPage:
-        """List closed periods, newest first.
+        """List closed periods, newest first. Requires the scope `ledgers:read`.
 
         GET /v1/ledgers/{ledger}/periods
 
@@ -2328,7 +2460,8 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Period:
-        """Close a period.
+        """Close a period. Requires the scope `periods:close`. Permanently closes all days up to and including `through`. Transfers
+        dated on those days are then declined with 422 `period_closed`. Transfers without a date are not affected.
 
         POST /v1/ledgers/{ledger}/periods
 
@@ -2354,7 +2487,8 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.Period:
-        """Get a period and its signature.
+        """Get a period and its signature. Requires the scope `ledgers:read`. Returns 404 `period_not_found` if no period ends on
+        that day.
 
         GET /v1/ledgers/{ledger}/periods/{period_id}
         """
@@ -2373,7 +2507,8 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.PeriodReport:
-        """Get the report of a closed period.
+        """Get the report of a closed period. Requires the scope `accounts:read`. Every data centre always returns the same bytes.
+        Their SHA-256 is the period's `report_sha256`.
 
         GET /v1/ledgers/{ledger}/periods/{period_id}/report
         """
@@ -2392,7 +2527,8 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.PersonalData:
-        """Get an account's personal data.
+        """Get an account's personal data. Requires the scope `personal:read`. Returns the data decrypted. All other responses,
+        events and exports contain it only in encrypted form.
 
         GET /v1/ledgers/{ledger}/accounts/{account_id}/personal
         """
@@ -2411,7 +2547,8 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.PersonalData:
-        """Get a transfer's personal data.
+        """Get a transfer's personal data. Requires the scope `personal:read`. Returns the data decrypted. All other responses,
+        events and exports contain it only in encrypted form.
 
         GET /v1/ledgers/{ledger}/transfers/{transfer_id}/personal
         """
@@ -2430,7 +2567,8 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.SubjectKey:
-        """Get the status of a data subject's key.
+        """Get the status of a data subject's key. Requires the scope `personal:read`. Returns 404 `subject_not_found` if the subject
+        has never had a key.
 
         GET /v1/ledgers/{ledger}/subjects/{subject_id}/key
         """
@@ -2450,7 +2588,10 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.SubjectKey:
-        """Erase a subject's personal data.
+        """Erase a subject's personal data. Requires the scope `personal:forget`. Permanently destroys the subject's encryption key,
+        so that nobody can decrypt the data. Amounts, digests and proofs are unchanged. Returns 202 until every node has confirmed
+        that its copy of the key is gone, and then 200. New personal data for the subject is rejected with 410
+        `subject_forgotten`.
 
         DELETE /v1/ledgers/{ledger}/subjects/{subject_id}/key
 
@@ -2481,7 +2622,10 @@ class AsyncLedgerOperations(AsyncCaller):
         until_date: dt.date | None = None,
         options: RequestOptions | None = None,
     ) -> None:
-        """Export a ledger or an account.
+        """Export a ledger or an account. Requires the scope `audit:read`. The export is streamed and can have any size. It is a
+        snapshot at `until`, or by default at a time that includes everything acknowledged before the request. The
+        `Consistency-Token` identifies that time. If the export fails partway, the server closes the connection before the end of
+        the body.
 
         GET /v1/ledgers/{ledger}/export
 
@@ -2529,23 +2673,26 @@ class AsyncLedgerOperations(AsyncCaller):
         cursor: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.TransferPage:
-        """List or search transfers.
+        """List or search transfers. Requires the scope `transfers:read`. Results must match all filters. To read everything that is
+        committed, use `/events`.
 
         GET /v1/ledgers/{ledger}/transfers
 
         Args:
             related: Adds the captures, voids, adjustments and refunds of each result at the end of its page, so a page can be
-            longer than `limit`.
-            account: Matches the debit or the credit account.
-            scheduled: Lists scheduled transfers instead of booked ones.
-            metadata: Filters by a metadata field, as in `metadata.order=77`.
-            reference_prefix: Each word must match the start of a word in the reference.
+            longer than `limit`. Each is listed once.
+            account: Matches the debit or the credit account. An unknown account returns 404.
+            scheduled: Lists scheduled transfers instead of booked ones. The status `planned`, `executed` or `lapsed` implies it.
+            metadata: Filters by a metadata field, as in `metadata.order=77`. The field must be listed in the ledger's `search`.
+            reference_prefix: Each word must match the start of a word in the reference. Case is ignored. Any character other than
+            a letter or digit separates words.
             amount_min: An inclusive bound, in minor units.
             amount_max: An inclusive bound, in minor units.
-            on: A business day.
+            on: A business day. Cannot be combined with `at`.
             from_date: The first business day to include.
             until_date: The last business day to include.
-            follows: The id of a transfer that this ledger owns.
+            follows: The id of a transfer that this ledger owns. Finds its captures, voids and refunds, and the payment of a
+            scheduled transfer. For a transfer that another ledger owns, ask that ledger.
             subject: Returns only items that belong to this data subject.
             cursor: For pagination, the `next_cursor` of the previous page.
         """
@@ -2644,7 +2791,7 @@ class AsyncLedgerOperations(AsyncCaller):
         pending: bool | None = None,
         timeout_seconds: int | None = None,
         notice_seconds: int | None = None,
-        conditions: Sequence[params.ConditionParams] | None = None,
+        conditions: Sequence[params.ConditionParams | models.Condition] | None = None,
         debit_ledger: str | None | NotGiven = NOT_GIVEN,
         credit_ledger: str | None | NotGiven = NOT_GIVEN,
         id: str | None = None,
@@ -2656,33 +2803,37 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transfer:
-        """Create a transfer, hold or scheduled transfer.
+        """Create a transfer, hold or scheduled transfer. Requires the scope `transfers:post`.
 
         POST /v1/ledgers/{ledger}/transfers
 
         Args:
-            credit_account: The id of an account or a transaction.
             amount: A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero.
-            force: Skips balance and spending limits, but not frozen or closed accounts or a closed period.
-            asset: Must match the asset of both accounts.
-            effective_at: The time for accounting purposes.
-            effective_date: The business day for accounting purposes.
-            concerns: For a correction, the day that it corrects.
+            force: Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
+            `transfers:force`, and may need approval. Not supported in a batch.
+            asset: Must match the asset of both accounts. Defaults to their asset.
+            effective_at: The time for accounting purposes. The money still moves immediately.
+            effective_date: The business day for accounting purposes. Cannot be combined with `effective_at`.
+            concerns: For a correction, the day that it corrects. That day can be closed.
             reference: Your own reference.
             metadata: Your own JSON object of up to 4 KiB. It is stored as you sent it.
-            subject: The id of the person that `personal` belongs to.
-            personal: Personal data of up to 2,048 bytes.
-            pending: If true, holds the amount until it is captured, is voided or expires.
-            timeout_seconds: Seconds until the hold expires.
-            notice_seconds: Emits a `hold_expiring` event this many seconds before the hold expires.
-            conditions: Up to 16 bounds on balances, checked just before the transfer.
+            subject: The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a
+            name.
+            personal: Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is
+            stored. A node without a key store returns 409 `no_key_store`.
+            pending: If true, holds the amount until it is captured, is voided or expires. Defaults to false.
+            timeout_seconds: Seconds until the hold expires. If 0 or omitted, it never expires.
+            notice_seconds: Emits a `hold_expiring` event this many seconds before the hold expires. Must be less than
+            `timeout_seconds`.
+            conditions: Up to 16 bounds on balances, checked just before the transfer. If one is not met, the transfer is declined
+            with `condition_failed`.
             debit_ledger: The debit account's ledger, if it is not the ledger in the path.
             credit_ledger: The credit account's ledger, if it is not the ledger in the path.
-            id: The idempotency key, permanently unique within the ledger.
-            debit_account: The id of an account or a transaction.
-            amount_mode: `up_to` moves or holds as much of `amount` as both accounts allow.
+            id: The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one.
+            amount_mode: `up_to` moves or holds as much of `amount` as both accounts allow. Defaults to `exact`.
             min_balance: With `up_to`, the debit account keeps at least this much available, whatever its limit.
-            execute_on: Schedules the transfer for this business day.
+            execute_on: Schedules the transfer for this business day. Cannot be combined with `pending`, `up_to`, conditions or an
+            effective date.
             retry_until: The last day on which a scheduled transfer is tried, up to 366 days after `execute_on`.
             dry_run: Shows what would happen, and changes nothing.
         """
@@ -2727,8 +2878,9 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> list[models.PostedItem]:
-        """Create independent transfers in a batch. Returns a result for each item. An `in_doubt` item may have taken effect: send it
-        again with its id.
+        """Create independent transfers in a batch. Requires the scope `transfers:post`. Accepts up to 8,192 transfers and returns
+        one result for each, in request order. The transfers take effect in any order. If one depends on another, send it in a
+        later request. Returns a result for each item. An `in_doubt` item may have taken effect: send it again with its id.
 
         POST /v1/ledgers/{ledger}/transfers/batch
         """
@@ -2748,12 +2900,15 @@ class AsyncLedgerOperations(AsyncCaller):
         recovery: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transfer:
-        """Get a transfer.
+        """Get a transfer. Requires the scope `transfers:read`. A hold is `pending` until it becomes `posted`, `voided` or `expired`.
+        `resolved_by` names the transfer that resolved it. A partly captured hold ends as `posted`. A fully refunded transfer
+        stays `posted` and has `reversed_by`. A scheduled transfer is `planned` until it becomes `executed`, `voided` or `lapsed`
+        (expired without payment).
 
         GET /v1/ledgers/{ledger}/transfers/{transfer_id}
 
         Args:
-            recovery: The token from the `Location` of a 202.
+            recovery: The token from the `Location` of a 202. With it, the read also drives the transaction to a final outcome.
         """
         result: models.Transfer = await self._call(
             _routes.READ_TRANSFER,
@@ -2774,7 +2929,11 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transfer:
-        """Cancel a transfer whose outcome is unknown.
+        """Cancel a transfer whose outcome is unknown. Requires the scope `transfers:post` or `transfers:correct`. Check the `status`
+        of the response. `cancelled` means that nothing was booked under this id and nothing ever will be. Any later request with
+        the id returns 409 `idempotency_conflict`. Any other status means that the original request came first, and the
+        cancellation changed nothing. To undo a booked transfer, void or refund it. Without `transfers:read`, the response has
+        only the outcome.
 
         POST /v1/ledgers/{ledger}/transfers/{transfer_id}/cancel
 
@@ -2812,19 +2971,23 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transfer:
-        """Capture a hold.
+        """Capture a hold. Requires the scope `transfers:post`. Moves the held money and returns the capture, which is a new
+        transfer. Without a body, it captures everything that is held. With `amount`, it captures that amount and releases the
+        rest. To keep the rest on hold, set `final` to false. You must then send an `id` or `Idempotency-Key`, so that a retry
+        cannot capture twice.
 
         POST /v1/ledgers/{ledger}/transfers/{transfer_id}/capture
 
         Args:
-            id: The id of the new transfer.
+            id: The id of the new transfer. If you supply no id, the server generates one.
             metadata: Your own JSON object of up to 4 KiB. It is stored as you sent it.
-            effective_date: The business day for accounting purposes.
-            concerns: For a correction, the day that it corrects.
-            amount: The amount to capture.
-            final: True (the default) releases the rest of the hold.
-            over_capture: Lets the amount exceed the hold.
-            force: Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+            effective_date: The business day for accounting purposes. Cannot be combined with `effective_at`.
+            concerns: For a correction, the day that it corrects. That day can be closed.
+            amount: The amount to capture. Defaults to everything that is held.
+            final: True (the default) releases the rest of the hold. False keeps it on hold, and requires `amount` and an id.
+            over_capture: Lets the amount exceed the hold. The excess is checked like a new payment.
+            force: Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
+            `transfers:force`, and may need approval. Not supported in a batch.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Transfer = await self._call(
@@ -2863,12 +3026,13 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transfer:
-        """Void a hold or scheduled transfer.
+        """Void a hold or scheduled transfer. Requires the scope `transfers:post`. Makes the held money available again, even if an
+        account is frozen. Repeating the void returns 200. If the hold was captured, you get 409 `already_resolved`.
 
         POST /v1/ledgers/{ledger}/transfers/{transfer_id}/void
 
         Args:
-            id: The id of the new transfer.
+            id: The id of the new transfer. If you supply no id, the server generates one.
             metadata: Your own JSON object of up to 4 KiB. It is stored as you sent it.
             dry_run: Shows what would happen, and changes nothing.
         """
@@ -2904,14 +3068,16 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transfer:
-        """Change the amount or timeout of a hold.
+        """Change the amount or timeout of a hold. Requires the scope `transfers:post`. You must send an `id` or `Idempotency-Key`.
+        An increase is checked like a new hold of the difference. If it is declined, the hold stays as it was. The response is the
+        adjustment, which is a new transfer that moves no money.
 
         POST /v1/ledgers/{ledger}/transfers/{transfer_id}/adjust
 
         Args:
-            id: The id of the new transfer.
+            id: The id of the new transfer. If you supply no id, the server generates one.
             metadata: Your own JSON object of up to 4 KiB. It is stored as you sent it.
-            amount: The amount to hold from now on.
+            amount: The amount to hold from now on. It does not include what was already captured.
             timeout_seconds: Seconds from now until the hold expires, or 0 for never.
             expected_amount: Declines the request with `unexpected_amount` unless this much is held.
             dry_run: Shows what would happen, and changes nothing.
@@ -2943,8 +3109,10 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> list[models.PostedItem]:
-        """Capture or void many holds. Returns a result for each item. An `in_doubt` item may have taken effect: send it again with
-        its id.
+        """Capture or void many holds. Requires the scope `transfers:post`. Accepts up to 8,192 items and returns one result for
+        each, in request order. Each item has the effect of its own request to `capture` or `void`. The items take effect in any
+        order. An item that is malformed, or whose hold does not exist, gets the status `invalid` and does not affect the others.
+        Returns a result for each item. An `in_doubt` item may have taken effect: send it again with its id.
 
         POST /v1/ledgers/{ledger}/holds/batch
         """
@@ -2976,20 +3144,25 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transfer:
-        """Refund a transfer.
+        """Refund a transfer. Requires the scope `transfers:correct`. By default, moves the whole amount from the credit account back
+        to the debit account. The usual rules for transfers apply. Repeating the request returns 200. A different request for a
+        full refund returns 409 `already_reversed`. You can refund only posted transfers (422 `not_posted`). To undo a hold, void
+        it, or refund its capture.
 
         POST /v1/ledgers/{ledger}/transfers/{transfer_id}/refund
 
         Args:
-            id: The id of the new transfer.
+            id: The id of the new transfer. If you supply no id, the server generates one.
             metadata: Your own JSON object of up to 4 KiB. It is stored as you sent it.
-            effective_date: The business day for accounting purposes.
-            concerns: For a correction, the day that it corrects.
-            amount: The amount of a partial refund.
-            rest: If true, refunds everything that is not yet refunded.
-            pending: Makes the refund a hold.
+            effective_date: The business day for accounting purposes. Cannot be combined with `effective_at`.
+            concerns: For a correction, the day that it corrects. That day can be closed.
+            amount: The amount of a partial refund. Requires an id.
+            rest: If true, refunds everything that is not yet refunded. Requires an id, and cannot be combined with `amount`.
+            Defaults to false.
+            pending: Makes the refund a hold. Requires an id.
             timeout_seconds: Seconds until a pending refund expires.
-            force: Skips balance and spending limits, but not frozen or closed accounts or a closed period.
+            force: Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
+            `transfers:force`, and may need approval. Not supported in a batch.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Transfer = await self._call(
@@ -3041,23 +3214,27 @@ class AsyncLedgerOperations(AsyncCaller):
         cursor: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.TransactionPage:
-        """List or search transactions.
+        """List or search transactions. Requires the scope `transfers:read`. Takes the filters of `GET /transfers`, and returns each
+        transaction that has a matching transfer once, with its totals. `limit` counts the matching transfers, so a page can be
+        shorter. A transaction that another ledger owns has no totals, and shows only the legs that touch this ledger.
 
         GET /v1/ledgers/{ledger}/transactions
 
         Args:
             related: Adds the captures, voids, adjustments and refunds of each result at the end of its page, so a page can be
-            longer than `limit`.
-            account: Matches the debit or the credit account.
-            scheduled: Lists scheduled transfers instead of booked ones.
-            metadata: Filters by a metadata field, as in `metadata.order=77`.
-            reference_prefix: Each word must match the start of a word in the reference.
+            longer than `limit`. Each is listed once.
+            account: Matches the debit or the credit account. An unknown account returns 404.
+            scheduled: Lists scheduled transfers instead of booked ones. The status `planned`, `executed` or `lapsed` implies it.
+            metadata: Filters by a metadata field, as in `metadata.order=77`. The field must be listed in the ledger's `search`.
+            reference_prefix: Each word must match the start of a word in the reference. Case is ignored. Any character other than
+            a letter or digit separates words.
             amount_min: An inclusive bound, in minor units.
             amount_max: An inclusive bound, in minor units.
-            on: A business day.
+            on: A business day. Cannot be combined with `at`.
             from_date: The first business day to include.
             until_date: The last business day to include.
-            follows: The id of a transfer that this ledger owns.
+            follows: The id of a transfer that this ledger owns. Finds its captures, voids and refunds, and the payment of a
+            scheduled transfer. For a transfer that another ledger owns, ask that ledger.
             subject: Returns only items that belong to this data subject.
             cursor: For pagination, the `next_cursor` of the previous page.
         """
@@ -3153,12 +3330,14 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transaction:
-        """Create an atomic transaction.
+        """Create an atomic transaction. Requires the scope `transfers:post`. Books up to 1,000 transfers, either all or none. They
+        are applied in order, and account limits are checked after each one. Their ids are `{transaction}~{n}`, counting from 0.
+        If there is only one transfer, it has the transaction's id. The body can be up to 256 KiB.
 
         POST /v1/ledgers/{ledger}/transactions
 
         Args:
-            id: The idempotency key, permanently unique within the ledger.
+            id: The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one.
             metadata: Your own JSON object of up to 4 KiB. It is stored as you sent it.
             pending: Holds all legs as one.
             timeout_seconds: Seconds until its holds expire.
@@ -3191,12 +3370,14 @@ class AsyncLedgerOperations(AsyncCaller):
         recovery: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transaction:
-        """Get a transaction.
+        """Get a transaction. Requires the scope `transfers:read`. The `status` is `pending` while any of its transfers is pending.
+        If the transaction ends without posting anything, it is `expired` if all its holds expired, and `voided` otherwise. A 404
+        means "not yet". Use `cancel` to make sure that it is not booked later.
 
         GET /v1/ledgers/{ledger}/transactions/{transaction_id}
 
         Args:
-            recovery: The token from the `Location` of a 202.
+            recovery: The token from the `Location` of a 202. With it, the read also drives the transaction to a final outcome.
         """
         result: models.Transaction = await self._call(
             _routes.READ_TRANSACTION,
@@ -3217,7 +3398,11 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transaction:
-        """Cancel a transaction whose outcome is unknown.
+        """Cancel a transaction whose outcome is unknown. Requires the scope `transfers:post` or `transfers:correct`. Check the
+        `status` of the response. `cancelled` means that nothing was booked under this id and nothing ever will be. Any later
+        request with the id returns 409 `idempotency_conflict`. Any other status means that the original request came first, and
+        the cancellation changed nothing. To undo a booked transaction, refund it. Without `transfers:read`, the response has only
+        the outcome.
 
         POST /v1/ledgers/{ledger}/transactions/{transaction_id}/cancel
 
@@ -3257,21 +3442,25 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transaction:
-        """Capture a transaction.
+        """Capture a transaction. Requires the scope `transfers:post`. Captures the holds of a transaction, all or none, and returns
+        the capture, which is a new transaction. Without a body, it captures everything that is held. `amount` is a part of the
+        transaction's total, and scales every leg so that accounts that money only passes through stay at zero. `transfers` gives
+        amounts by leg instead. The rest is released unless `final` is false.
 
         POST /v1/ledgers/{ledger}/transactions/{transaction_id}/capture
 
         Args:
-            id: The id of the new transfer.
+            id: The id of the new transfer. If you supply no id, the server generates one.
             metadata: Your own JSON object of up to 4 KiB. It is stored as you sent it.
-            effective_date: The business day for accounting purposes.
-            concerns: For a correction, the day that it corrects.
-            amount: The amount to capture.
-            final: True (the default) releases the rest of the hold.
-            over_capture: Lets the amount exceed the hold.
-            force: Skips balance and spending limits, but not frozen or closed accounts or a closed period.
-            transfers: The amount for each transfer id.
-            others: What the legs that `transfers` does not list get.
+            effective_date: The business day for accounting purposes. Cannot be combined with `effective_at`.
+            concerns: For a correction, the day that it corrects. That day can be closed.
+            amount: The amount to capture. Defaults to everything that is held.
+            final: True (the default) releases the rest of the hold. False keeps it on hold, and requires `amount` and an id.
+            over_capture: Lets the amount exceed the hold. The excess is checked like a new payment.
+            force: Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
+            `transfers:force`, and may need approval. Not supported in a batch.
+            transfers: The amount for each transfer id. 0 skips that leg. Cannot be combined with `amount`.
+            others: What the legs that `transfers` does not list get. Defaults to `all`.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Transaction = await self._call(
@@ -3312,12 +3501,13 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transaction:
-        """Void a transaction.
+        """Void a transaction. Requires the scope `transfers:post`. Releases everything that the transaction still holds. Repeating
+        the void returns 200.
 
         POST /v1/ledgers/{ledger}/transactions/{transaction_id}/void
 
         Args:
-            id: The id of the new transfer.
+            id: The id of the new transfer. If you supply no id, the server generates one.
             metadata: Your own JSON object of up to 4 KiB. It is stored as you sent it.
             dry_run: Shows what would happen, and changes nothing.
         """
@@ -3353,14 +3543,16 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transaction:
-        """Change the amount or timeout of a held transaction.
+        """Change the amount or timeout of a held transaction. Requires the scope `transfers:post`. You must send an `id` or
+        `Idempotency-Key`. `amount` is the new held total, and scales every leg. A leg that is scaled to 0 is released. An
+        increase is checked like a new hold of the difference. If it is declined, the transaction stays as it was.
 
         POST /v1/ledgers/{ledger}/transactions/{transaction_id}/adjust
 
         Args:
-            id: The id of the new transfer.
+            id: The id of the new transfer. If you supply no id, the server generates one.
             metadata: Your own JSON object of up to 4 KiB. It is stored as you sent it.
-            amount: The amount to hold from now on.
+            amount: The amount to hold from now on. It does not include what was already captured.
             timeout_seconds: Seconds from now until the hold expires, or 0 for never.
             expected_amount: Declines the request with `unexpected_amount` unless this much is held.
             dry_run: Shows what would happen, and changes nothing.
@@ -3407,22 +3599,26 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transaction:
-        """Refund a transaction.
+        """Refund a transaction. Requires the scope `transfers:correct`. You must send an `id` or `Idempotency-Key`. All legs are
+        refunded atomically, in reverse order. A leg that you leave out of `transfers` is refunded in full, unless `others` is
+        `none`. If such a leg was already partly refunded, the whole request is declined, unless you send `rest`.
 
         POST /v1/ledgers/{ledger}/transactions/{transaction_id}/refund
 
         Args:
-            id: The id of the new transfer.
+            id: The id of the new transfer. If you supply no id, the server generates one.
             metadata: Your own JSON object of up to 4 KiB. It is stored as you sent it.
-            effective_date: The business day for accounting purposes.
-            concerns: For a correction, the day that it corrects.
-            amount: The amount of a partial refund.
-            rest: If true, refunds everything that is not yet refunded.
-            pending: Makes the refund a hold.
+            effective_date: The business day for accounting purposes. Cannot be combined with `effective_at`.
+            concerns: For a correction, the day that it corrects. That day can be closed.
+            amount: The amount of a partial refund. Requires an id.
+            rest: If true, refunds everything that is not yet refunded. Requires an id, and cannot be combined with `amount`.
+            Defaults to false.
+            pending: Makes the refund a hold. Requires an id.
             timeout_seconds: Seconds until a pending refund expires.
-            force: Skips balance and spending limits, but not frozen or closed accounts or a closed period.
-            transfers: The amount for each transfer id.
-            others: What the legs that `transfers` does not list get.
+            force: Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
+            `transfers:force`, and may need approval. Not supported in a batch.
+            transfers: The amount for each transfer id. 0 skips that leg. Cannot be combined with `amount`.
+            others: What the legs that `transfers` does not list get. Defaults to `all`.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Transaction = await self._call(
@@ -3459,7 +3655,8 @@ class AsyncLedgerOperations(AsyncCaller):
         transfers: Sequence[params.NewTransfer],
         options: RequestOptions | None = None,
     ) -> models.TryTransfersResult:
-        """Dry-run a batch of transfers.
+        """Dry-run a batch of transfers. Requires the scope `transfers:write`, or both `transfers:post` and `accounts:read`.
+        Evaluates each of up to 8,192 transfers on its own, as `dry_run` does. Nothing is written.
 
         POST /v1/ledgers/{ledger}/trials/batch
         """
@@ -3479,7 +3676,7 @@ class AsyncLedgerOperations(AsyncCaller):
         cursor: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.RecordPage:
-        """List import reports, newest first.
+        """List import reports, newest first. Requires the scope `transfers:read`.
 
         GET /v1/ledgers/{ledger}/imports
 
@@ -3523,7 +3720,8 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.StoredRecord:
-        """Store an import report.
+        """Store an import report. Requires the scope `transfers:post`. The record can be up to 2 MiB. If it equals the newest
+        record, it is not stored again.
 
         POST /v1/ledgers/{ledger}/imports
 
@@ -3553,14 +3751,18 @@ class AsyncLedgerOperations(AsyncCaller):
         take_doubtful: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.ImportPreview:
-        """Preview a file import.
+        """Preview a file import. Requires the scope `transfers:read`. The body is the file: CSV, TSV, XLSX, camt, MT940, OFX or
+        BAI2. It can have up to 8 MiB and 20,000 rows, and any `Content-Type`. The server parses it as `ledgerctl import` does,
+        and derives the same transfer ids. It writes nothing and does not check the transfers against the ledger. An unreadable
+        file also returns 200, so check `status`. See `docs/guides/files.md` for the next steps.
 
         POST /v1/ledgers/{ledger}/imports/preview
 
         Args:
             name: The file name, for use in messages and in the rejects file.
-            mapping: Mapping lines such as `amount = {Betrag}`.
-            ready: A built-in provider profile.
+            mapping: Mapping lines such as `amount = {Betrag}`. Anything that you omit is detected from the file.
+            ready: A built-in provider profile. Lines in `mapping` override it. Without it, a profile is recognised by the file's
+            header.
             take_doubtful: Accepts doubtful rows, and a file whose balances do not add up.
         """
         result: models.ImportPreview = await self._call(
@@ -3586,7 +3788,8 @@ class AsyncLedgerOperations(AsyncCaller):
         last_day: dt.date | None = None,
         options: RequestOptions | None = None,
     ) -> models.RecordPage:
-        """List the import marks of a source.
+        """List the import marks of a source. Requires the scope `transfers:read`. Marks are fingerprints of imported rows. Returns
+        the records that overlap the given days, newest first.
 
         GET /v1/ledgers/{ledger}/import-marks/{import_mark_id}
 
@@ -3646,7 +3849,8 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.StoredRecord:
-        """Store import marks for a source.
+        """Store import marks for a source. Requires the scope `transfers:post`. The record can be up to 2 MiB. If it equals the
+        newest record, it is not stored again.
 
         POST /v1/ledgers/{ledger}/import-marks/{import_mark_id}
 
@@ -3676,7 +3880,8 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.ListLedgerAuditReportsResult:
-        """List a ledger's audit reports.
+        """List a ledger's audit reports. Requires the scope `audit:read`. Works like `GET /v1/audit/reports`, for the reports that
+        were requested for this ledger.
 
         GET /v1/ledgers/{ledger}/audit/reports
         """
@@ -3691,7 +3896,9 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.Job:
-        """Start an audit of one ledger.
+        """Start an audit of one ledger. Requires the scope `audit:run`. Works like `POST /v1/audit/reports`, but the report shows no
+        account, amount or finding of another ledger. A key that is limited to this ledger can use it. Sandboxes have no audit
+        reports (404).
 
         POST /v1/ledgers/{ledger}/audit/reports
         """
@@ -3708,7 +3915,7 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.AuditReport:
-        """Get a ledger's audit report or job.
+        """Get a ledger's audit report or job. Requires the scope `audit:read`. Works like `GET /v1/audit/reports/{id}`.
 
         GET /v1/ledgers/{ledger}/audit/reports/{report_id}
         """
@@ -3728,7 +3935,7 @@ class AsyncLedgerOperations(AsyncCaller):
         cursor: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.WebhookPage:
-        """List webhooks.
+        """List webhooks. Requires the scope `webhooks:write`. Includes webhooks that have ended. The order is unspecified.
 
         GET /v1/ledgers/{ledger}/webhooks
 
@@ -3778,18 +3985,20 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Webhook:
-        """Create a webhook.
+        """Create a webhook. Requires the scopes `webhooks:write` and `events:read`. Every event committed after the response is
+        delivered at least once, in order for each account. Save the `secret` from the response. The cluster does not store it.
 
         POST /v1/ledgers/{ledger}/webhooks
 
         Args:
-            url: An HTTPS URL with a host name.
-            types: The event types to deliver.
+            url: An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the
+            journal, so do not put a secret in it.
+            types: The event types to deliver. Defaults to all.
             account: Includes only events that involve this account.
-            cross_ledger: `false` leaves out transactions that other ledgers own.
+            cross_ledger: `false` leaves out transactions that other ledgers own. True by default.
             unordered: Accounts whose events can be delivered out of order, such as a fee account.
-            max_events: The maximum number of events in one message.
-            hold_for_seconds: Seconds for which a rejected event delays later events of the same accounts.
+            max_events: The maximum number of events in one message. Defaults to 1.
+            hold_for_seconds: Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Webhook = await self._call(
@@ -3817,7 +4026,7 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.Webhook:
-        """Get a webhook and its delivery status.
+        """Get a webhook and its delivery status. Requires the scope `webhooks:write`. `delivery` can be a few seconds out of date.
 
         GET /v1/ledgers/{ledger}/webhooks/{webhook_id}
         """
@@ -3834,23 +4043,26 @@ class AsyncLedgerOperations(AsyncCaller):
         self,
         webhook_id: str,
         *,
-        url: str | None = None,
-        status: Literal["active", "paused"] | None = None,
-        unordered: Sequence[str] | None = None,
-        max_events: int | None = None,
-        hold_for_seconds: int | None = None,
+        url: str | NotGiven = NOT_GIVEN,
+        status: Literal["active", "paused"] | NotGiven = NOT_GIVEN,
+        unordered: Sequence[str] | NotGiven = NOT_GIVEN,
+        max_events: int | NotGiven = NOT_GIVEN,
+        hold_for_seconds: int | NotGiven = NOT_GIVEN,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Webhook:
-        """Update, pause or resume a webhook.
+        """Update, pause or resume a webhook. Requires the scopes `webhooks:write` and `events:read`. Events that are waiting for a
+        retry are retried immediately. Pausing does not discard events. If the webhook has ended, you get 412
+        `precondition_failed`.
 
         PATCH /v1/ledgers/{ledger}/webhooks/{webhook_id}
 
         Args:
-            url: An HTTPS URL with a host name.
+            url: An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the
+            journal, so do not put a secret in it.
             unordered: Accounts whose events can be delivered out of order, such as a fee account.
-            max_events: The maximum number of events in one message.
-            hold_for_seconds: Seconds for which a rejected event delays later events of the same accounts.
+            max_events: The maximum number of events in one message. Defaults to 1.
+            hold_for_seconds: Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Webhook = await self._call(
@@ -3863,11 +4075,11 @@ class AsyncLedgerOperations(AsyncCaller):
                 "dry_run": given(dry_run),
             },
             body={
-                "url": given(url),
-                "status": given(status),
-                "unordered": given(unordered),
-                "max_events": given(max_events),
-                "hold_for_seconds": given(hold_for_seconds),
+                "url": url,
+                "status": status,
+                "unordered": unordered,
+                "max_events": max_events,
+                "hold_for_seconds": hold_for_seconds,
             },
         )
         return result
@@ -3879,7 +4091,8 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Webhook:
-        """Delete a webhook.
+        """Delete a webhook. Requires the scope `webhooks:write`. The webhook ends, and its undelivered events are not sent. You can
+        reuse its id.
 
         DELETE /v1/ledgers/{ledger}/webhooks/{webhook_id}
 
@@ -3906,12 +4119,14 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Webhook:
-        """Rotate a webhook's secret.
+        """Rotate a webhook's secret. Requires the scopes `webhooks:write` and `events:read`. The response contains the new `secret`.
+        For `overlap_seconds`, messages are signed with both the old and the new secret. Repeating the `Idempotency-Key` of the
+        last rotation changes nothing, and returns its secret for the first ten minutes.
 
         POST /v1/ledgers/{ledger}/webhooks/{webhook_id}/rotate
 
         Args:
-            overlap_seconds: How long the previous credential stays valid.
+            overlap_seconds: How long the previous credential stays valid. Defaults to 86400.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Webhook = await self._call(
@@ -3938,7 +4153,10 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Webhook:
-        """Replay webhook events.
+        """Replay webhook events. Requires the scopes `webhooks:write` and `events:read`. Send either `from` or `dead_letters`. With
+        `from`, all events at or after that time are sent again in order, ahead of new events. With `dead_letters`, each one is
+        tried once more. If the events are no longer retained, you get 410 `cursor_expired`, and `detail` gives the earliest
+        available time.
 
         POST /v1/ledgers/{ledger}/webhooks/{webhook_id}/replay
 
@@ -3970,7 +4188,8 @@ class AsyncLedgerOperations(AsyncCaller):
         cursor: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.DeadLetterPage:
-        """List a webhook's dead letters.
+        """List a webhook's dead letters. Requires the scopes `webhooks:write` and `events:read`. A dead letter is an event that the
+        webhook has stopped retrying. The list is oldest first, and includes dead letters that were delivered later.
 
         GET /v1/ledgers/{ledger}/webhooks/{webhook_id}/dead-letters
 
@@ -4018,7 +4237,7 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.ApprovalRules:
-        """Get the approval rules.
+        """Get the approval rules. Requires the scope `ledgers:read`.
 
         GET /v1/ledgers/{ledger}/approval-rules
         """
@@ -4037,12 +4256,15 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.ApprovalRules:
-        """Set the approval rules.
+        """Set the approval rules. Requires the scope `ledgers:write`. Replaces the rules that say which requests need a second
+        person's approval. `{}` removes them. Once rules exist, changing them also needs approval (409 `approval_needed`). A 202
+        means that the outcome is unknown: repeat the request.
 
         PUT /v1/ledgers/{ledger}/approval-rules
 
         Args:
-            amounts: A threshold for each asset.
+            amounts: A threshold for each asset. A refund or a new limit of at least this amount needs approval. Assets that are
+            not listed need none.
             periods: Whether closing a period needs approval.
             chart: Whether changing the chart of accounts needs approval.
             dry_run: Shows what would happen, and changes nothing.
@@ -4069,7 +4291,8 @@ class AsyncLedgerOperations(AsyncCaller):
         cursor: str | None = None,
         options: RequestOptions | None = None,
     ) -> models.ApprovalPage:
-        """List approvals, newest first.
+        """List approvals, newest first. Requires the scope `approvals:write`. With `status`, a page can be short even if more
+        results follow. The items omit `request`.
 
         GET /v1/ledgers/{ledger}/approvals
 
@@ -4115,7 +4338,7 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.Approval:
-        """Get an approval and its request.
+        """Get an approval and its request. Requires the scope `approvals:write`.
 
         GET /v1/ledgers/{ledger}/approvals/{approval_id}
         """
@@ -4137,7 +4360,8 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Approval:
-        """Approve a request.
+        """Approve a request. Requires the scope `approvals:write` on every ledger whose rules demand the approval. The cluster then
+        carries out the request once.
 
         POST /v1/ledgers/{ledger}/approvals/{approval_id}/approve
 
@@ -4171,7 +4395,8 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Approval:
-        """Decline a request that awaits approval.
+        """Decline a request that awaits approval. Requires the scope `approvals:write`. Requesters can decline their own requests.
+        202 and 409 mean the same as for `approve`.
 
         POST /v1/ledgers/{ledger}/approvals/{approval_id}/decline
 
@@ -4203,7 +4428,8 @@ class AsyncLedgerOperations(AsyncCaller):
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.LedgerInfo:
-        """Empty a sandbox.
+        """Empty a sandbox. Requires the scope `ledgers:write`. After the response, the sandbox has no accounts or transfers in any
+        data centre. You can reuse ids, and old cursors return 410.
 
         POST /v1/ledgers/{ledger}/empty
 

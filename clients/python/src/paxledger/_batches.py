@@ -7,7 +7,7 @@ from ._calls import Call, Session
 from ._codec import decoder
 from ._effects import Steps
 from ._errors import ApiError, NotDoneError, OutcomeUnknownError
-from ._request import Request, new_id
+from ._request import Request, generated_id
 
 
 def _next_result(before: dict[str, Any], latest: Any, is_unsure: bool) -> dict[str, Any]:
@@ -22,7 +22,7 @@ def _next_result(before: dict[str, Any], latest: Any, is_unsure: bool) -> dict[s
 def run_batch(session: Session, request: Request) -> Steps[list[Any]]:
     """Raises only if the call changed nothing."""
     ((name, given),) = (request.body or {}).items()
-    items = [{**item, "id": new_id() if item.get("id") is None else item["id"]} for item in given]
+    items = [{**item, "id": generated_id(request.options) if item.get("id") is None else item["id"]} for item in given]
     results = [{"id": str(item["id"]), "status": "aborted"} for item in items]
     route = dataclasses.replace(request.route, result=dict)
     waiting, attempts, deadline = list(range(len(items))), 0, None

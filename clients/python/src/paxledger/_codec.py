@@ -116,8 +116,12 @@ def encode(value: Any, hint: Any, name: str) -> Any:
         return None
     if hint == Amount:
         return _amount_text(value, name)
+    if isinstance(value, dt.datetime) and hint is dt.date:
+        raise TypeError(f"{name} is a business day, so it must be a date and not a datetime")
     if isinstance(value, dt.date):
         return time_text(value, name)
+    if isinstance(value, Model):
+        value = {key: one for key, one in vars(value).items() if one is not None and key != "response"}
     if typing.is_typeddict(hint) and isinstance(value, Mapping):
         fields = _fields(hint)
         return {key.removesuffix("_"): encode(one, fields.get(key, Any), key) for key, one in value.items() if one is not NOT_GIVEN}

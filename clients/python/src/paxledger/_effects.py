@@ -69,6 +69,7 @@ def silence_of(url: str, error: BaseException, has_written: bool) -> Silence:
 def with_token(headers: Mapping[str, str], token: str | None) -> dict[str, str]:
     if token is None:
         return dict(headers)
-    if not token.isascii() or not token.isprintable() or token != token.strip() or not token:
+    token = token.strip()  # such as the line break at the end of a file
+    if not token or not token.isascii() or not token.isprintable():
         raise ValueError("the token is empty, or has a character that a header cannot have")
     return {**headers, "Authorization": f"Bearer {token}"}

@@ -22,7 +22,9 @@ class ApiError(PaxLedgerError):
         """The ledger stores this outcome under the id. Only then does it also settle an earlier call with that id."""
 
     def __str__(self) -> str:
-        return f"{self.status} {self.problem.code}: {self.problem.detail}" if self.problem else f"HTTP {self.status}"
+        # Without its id, a repeated call would ask for a second approval.
+        hint = f" (repeat it with the id {self.id})" if self.code == "approval_needed" and self.id else ""
+        return f"{self.status} {self.problem.code}: {self.problem.detail}{hint}" if self.problem else f"HTTP {self.status}"
 
 
 class DeclinedError(ApiError):

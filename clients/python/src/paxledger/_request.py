@@ -18,6 +18,8 @@ def new_id() -> str:
 
 @dataclasses.dataclass(frozen=True, kw_only=True)
 class RequestOptions:
+    """Changes one call. The fields are `timeout`, `unsure`, `after`, `idempotency_key` and `headers`."""
+
     timeout: float | None = None
     """Seconds for all attempts together. The default is the client's."""
     unsure: bool = False
@@ -93,16 +95,26 @@ def _segment(value: object) -> str:
     return urllib.parse.quote(str(value), safe="")
 
 
+def generated_id(options: RequestOptions) -> str:
+    if options.unsure:
+        raise ValueError("unsure needs the id of the earlier call, which its error has. A new id could pay twice. Nothing was sent")
+    return new_id()
+
+
 def make_request(route: Route, options: RequestOptions | None, path: Mapping[str, Any], query: Mapping[str, Any] | None = None,
                  body: Mapping[str, Any] | None = None, upload: bytes | None = None, sink: BinaryIO | None = None) -> Request:
     """Generates the id that all attempts share, unless the caller gave one."""
-    options = options or RequestOptions()
+    options = RequestOptions() if options is None else options
+    if not isinstance(options, RequestOptions):
+        raise TypeError("options must be a paxledger.RequestOptions")
+    if sink is not None and not hasattr(sink, "write"):
+        raise TypeError("destination must be a file that is open for writing bytes")
     fields = None if body is None else encode({name: value for name, value in body.items() if value is not NOT_GIVEN}, route.body, "body")
     key, named = options.idempotency_key, next((str(value) for name, value in path.items() if name != "ledger"), None)
     if fields is not None and route.identity in ("id", "request"):
-        named = fields.setdefault(route.identity, key or new_id())
+        named = fields[route.identity] = fields[route.identity] if route.identity in fields else key or generated_id(options)
         key = named if route.identity == "id" and isinstance(named, str) and named.isascii() and named.isprintable() else None
     elif route.identity == "header":
-        named = key = key or new_id()
+        named = key = key or generated_id(options)
     target = route.path.format_map({name: _segment(value) for name, value in path.items()}) if path else route.path
     return Request(route, options, target, query or {}, fields, upload, sink, key, named)

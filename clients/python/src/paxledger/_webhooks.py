@@ -23,6 +23,9 @@ def verify_webhook(secret: str, headers: Mapping[str, str], body: bytes, *, tole
 
     A message may arrive twice, and an event in two messages, so remember the ids of events.
     """
+    if isinstance(body, str):
+        raise TypeError("body must be the bytes as they arrived, not decoded text")
+    secret = secret.strip()
     # With an empty key, as from a variable that is not set, anybody could sign.
     if not re.fullmatch(r"whsec_[A-Za-z0-9+/]{32,}={0,2}", secret):
         raise ValueError("the webhook secret must be whsec_ followed by base64")

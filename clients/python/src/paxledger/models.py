@@ -1,7 +1,7 @@
 # Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
 """What the API returns. Amounts are integers in minor units."""
 import datetime as dt
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from ._codec import Amount, Model
@@ -11,7 +11,7 @@ from ._codec import Amount, Model
 class AcceptedClock(Model):
     node: str
     moved_us: int
-    """How far the node's time moved."""
+    """How far the node's time moved. 0 if it already followed its clock."""
     time: dt.datetime
     """The time that the node uses now."""
 
@@ -24,7 +24,7 @@ class AccessNote(Model):
     kind: str
     """One of: request, refusals."""
     at: dt.datetime
-    """When the request arrived."""
+    """When the request arrived. An entry of the kind `refusals` counts denied requests, and this is the start of their minute."""
     node: str
     caller: str | None = None
     """Absent for denied requests if the caller is unknown, or if the entry combines several callers."""
@@ -40,7 +40,7 @@ class AccessNote(Model):
     body_sha256: str | None = None
     """Absent if there was no body, or if the body contained personal data."""
     status: int | None = None
-    """The HTTP status of the denied requests."""
+    """The HTTP status of the denied requests. Absent if the entry combines several statuses."""
     count: int | None = None
     """The number of denied requests."""
 
@@ -54,7 +54,9 @@ class AccessNotePage(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class Balances(Model):
-    """`balance` is the posted balance on the account's normal side."""
+    """`balance` is the posted balance on the account's normal side. `available` subtracts outgoing amounts that are on hold or whose
+    outcome is unknown. It does not add incoming amounts whose outcome is unknown.
+    """
     debits_posted: Amount
     """A whole number of minor units from 0 to 2^128-1."""
     credits_posted: Amount
@@ -73,7 +75,11 @@ class Balances(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class Spending(Model):
-    """Limits how much payments and new holds can reduce the balance."""
+    """Limits how much payments and new holds can reduce the balance. Null means no limit. Days and months follow the ledger's
+    calendar. A payment counts when it is made, whatever its effective date. Refunds neither use up nor restore the allowance. A
+    limit that you set during a day counts from the start of that day. In an update, omitted limits keep their values, and null in
+    place of the object removes all three.
+    """
     payment: Amount | None = None
     """The limit on the sum of the account's transfers in one transaction."""
     day: Amount | None = None
@@ -82,7 +88,7 @@ class Spending(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class AccountSpent(Model):
-    """The amounts that currently count against the spending limits."""
+    """The amounts that currently count against the spending limits. Present when you read a single account that has such limits."""
     day: Amount | None = None
     month: Amount | None = None
 
@@ -90,9 +96,8 @@ class AccountSpent(Model):
 @dataclass(frozen=True, kw_only=True)
 class Account(Model):
     id: str
-    """The id of an account or a transaction."""
     asset: str
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     normal_side: str
     """One of: debit, credit."""
     limit: str
@@ -106,21 +111,27 @@ class Account(Model):
     status: str
     """One of: open, closed."""
     balances: Balances
-    """`balance` is the posted balance on the account's normal side."""
+    """`balance` is the posted balance on the account's normal side. `available` subtracts outgoing amounts that are on hold or whose
+    outcome is unknown. It does not add incoming amounts whose outcome is unknown.
+    """
     version: int
     created_at: dt.datetime | None = None
     spending: Spending | None = None
-    """Limits how much payments and new holds can reduce the balance."""
+    """Limits how much payments and new holds can reduce the balance. Null means no limit. Days and months follow the ledger's
+    calendar. A payment counts when it is made, whatever its effective date. Refunds neither use up nor restore the allowance. A
+    limit that you set during a day counts from the start of that day. In an update, omitted limits keep their values, and null in
+    place of the object removes all three.
+    """
     low_balance: Amount | None = None
     """The ledger emits a `balance_low` event when the balance falls below this amount."""
     spent: AccountSpent | None = None
-    """The amounts that currently count against the spending limits."""
+    """The amounts that currently count against the spending limits. Present when you read a single account that has such limits."""
     subject: str | None = None
-    """The id of the person that `personal` belongs to."""
+    """The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name."""
     personal_sealed: str | None = None
     """The encrypted form of `personal`, in base64url."""
     dry_run: bool | None = None
-    """Marks the result of a dry run."""
+    """Marks the result of a dry run. Nothing was changed."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -135,9 +146,8 @@ class AccountPage(Model):
 @dataclass(frozen=True, kw_only=True)
 class AccountResult(Model):
     id: str
-    """The id of an account or a transaction."""
     asset: str | None = None
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     normal_side: str | None = None
     """One of: debit, credit."""
     limit: str | None = None
@@ -151,21 +161,27 @@ class AccountResult(Model):
     status: str | None = None
     """One of: open, closed."""
     balances: Balances | None = None
-    """`balance` is the posted balance on the account's normal side."""
+    """`balance` is the posted balance on the account's normal side. `available` subtracts outgoing amounts that are on hold or whose
+    outcome is unknown. It does not add incoming amounts whose outcome is unknown.
+    """
     version: int
     created_at: dt.datetime | None = None
     spending: Spending | None = None
-    """Limits how much payments and new holds can reduce the balance."""
+    """Limits how much payments and new holds can reduce the balance. Null means no limit. Days and months follow the ledger's
+    calendar. A payment counts when it is made, whatever its effective date. Refunds neither use up nor restore the allowance. A
+    limit that you set during a day counts from the start of that day. In an update, omitted limits keep their values, and null in
+    place of the object removes all three.
+    """
     low_balance: Amount | None = None
     """The ledger emits a `balance_low` event when the balance falls below this amount."""
     spent: AccountSpent | None = None
-    """The amounts that currently count against the spending limits."""
+    """The amounts that currently count against the spending limits. Present when you read a single account that has such limits."""
     subject: str | None = None
-    """The id of the person that `personal` belongs to."""
+    """The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name."""
     personal_sealed: str | None = None
     """The encrypted form of `personal`, in base64url."""
     dry_run: bool | None = None
-    """Marks the result of a dry run."""
+    """Marks the result of a dry run. Nothing was changed."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -201,12 +217,15 @@ class ApprovalOutcome(Model):
     """The response to the request, once the approval is `done` or `failed`."""
     status: int
     code: str | None = None
-    """A stable error code for programs."""
+    """A stable error code for programs. The HTTP status gives its category: 400 is an invalid request, 401 and 403 concern the
+    credential, 404 is a missing resource, 409 is a conflict, and 422 is a decline. 429 and 503 are temporary: if `retryable` is
+    true, the attempt had no effect. See `docs/reference/errors.md`.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)
 class ApprovalRequest(Model):
-    """The original request."""
+    """The original request. Present only when you read a single approval."""
     body: dict[str, Any]
     idempotency_key: str | None = None
     if_match: list[int] | None = None
@@ -216,15 +235,17 @@ class ApprovalRequest(Model):
 @dataclass(frozen=True, kw_only=True)
 class Approval(Model):
     dry_run: bool | None = None
-    """Marks the result of a dry run."""
+    """Marks the result of a dry run. Nothing was changed."""
     id: str
     ledger: str
     status: str
-    """`approved` means that the request is being carried out. One of: pending, approved, done, failed, declined, expired."""
+    """`approved` means that the request is being carried out. `failed` means that it was approved, but was then declined or
+    rejected. One of: pending, approved, done, failed, declined, expired.
+    """
     digest: str
     """A hash of the request and the requester."""
     reason: str
-    """A human-readable reason why approval is needed."""
+    """A human-readable reason why approval is needed. Amounts are in minor units."""
     method: str
     path: str
     asked: ApprovalAct
@@ -233,7 +254,7 @@ class Approval(Model):
     outcome: ApprovalOutcome | None = None
     """The response to the request, once the approval is `done` or `failed`."""
     request: ApprovalRequest | None = None
-    """The original request."""
+    """The original request. Present only when you read a single approval."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -246,7 +267,7 @@ class ApprovalPage(Model):
 @dataclass(frozen=True, kw_only=True)
 class ApprovalRules(Model):
     dry_run: bool | None = None
-    """Marks the result of a dry run."""
+    """Marks the result of a dry run. Nothing was changed."""
     ledger: str
     amounts: dict[str, Amount]
     periods: bool
@@ -271,7 +292,7 @@ class AuditJobResult(Model):
 @dataclass(frozen=True, kw_only=True)
 class AuditReport(Model):
     id: str | None = None
-    """The id of the job."""
+    """The id of the job. For an audit of one ledger, `~` and the ledger's id are appended."""
     status: str | None = None
     """One of: waiting, running, done, failed."""
     progress: JobProgress | None = None
@@ -282,7 +303,7 @@ class AuditReport(Model):
     asks: bool | None = None
     """True if you can fix the failure by setting the option that `failure` names."""
     expires_at: dt.datetime | None = None
-    """When the text of the statement is erased."""
+    """When the text of the statement is erased. Present for a finished reconciliation with `retention_seconds`."""
     result: AuditJobResult | None = None
     """Present when the job is done."""
     format: Any | None = None
@@ -304,11 +325,11 @@ class AuditStatusBooksRestoresItem(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class AuditStatusBooks(Model):
-    """Identifies the cluster's data."""
+    """Identifies the cluster's data. A restored cluster inherits the id from the backup."""
     id: str
     """The id of the cluster in which the data originated."""
     generation: int
-    """0 if the data was never restored."""
+    """0 if the data was never restored. Each restore increases it."""
     drill: bool | None = None
     """True for a read-only test restore."""
     restores: list[AuditStatusBooksRestoresItem] | None = None
@@ -349,7 +370,7 @@ class ReplicaComparison(Model):
     replica: int
     data_centre: str | None = None
     applied: int
-    """The index of the last applied entry."""
+    """The index of the last applied entry. 0 while the replica has no state."""
     clock: dt.datetime | None = None
     compared_at: int
     """The newest index at which the replica was compared."""
@@ -373,7 +394,9 @@ class Divergence(Model):
     over: bool
     """True if all replicas agree again."""
     times: int
-    """How often the responding node has found its own state wrong since it started."""
+    """How often the responding node has found its own state wrong since it started. From the second time, it stops serving the shard
+    for one minute, then two, then four, and so on.
+    """
     replicas: list[int]
     """The replicas that differ from the majority or, if there is no majority, from this node."""
     keys: list[DivergenceKeysItem]
@@ -389,11 +412,11 @@ class DigestsAt(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class Totals(Model):
-    """Checksums for comparing shards and replicas, computed modulo 2^128."""
+    """Checksums for comparing shards and replicas, computed modulo 2^128. For exact sums, use the trial balance."""
     counterpart: int | None = None
     """The other shard of a clearing account."""
     asset: str
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     debits_posted: Amount
     """A whole number of minor units from 0 to 2^128-1."""
     credits_posted: Amount
@@ -406,15 +429,18 @@ class Totals(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class ShardStatus(Model):
-    """The status of one shard."""
+    """The status of one shard. If the responding node does not host the shard or is replacing its state, you get only `shard`,
+    `hosted`, the last known `owner` and `members`, and the comparison of its replicas.
+    """
     shard: int
     hosted: bool
     """True if the responding node has a replica that has caught up."""
     members: list[int]
     """The replicas that vote."""
     agreement: str
-    """Whether the replicas have the same state at the same index. One of: unknown, agree, others_differ, here_differs, split,
-    journals_differ.
+    """Whether the replicas have the same state at the same index. `split` means that no majority agrees. `journals_differ` means
+    that even the journal entries differ, which copying another replica's state cannot fix. One of: unknown, agree, others_differ,
+    here_differs, split, journals_differ.
     """
     agreed_at: int
     """The newest index at which all responding replicas had the same state."""
@@ -445,16 +471,20 @@ class AuditStatus(Model):
     clock_offset_us: int
     """How far the clock of the machine is ahead of the time of most nodes."""
     clock_withheld_us: int | None = None
-    """Only in the audit status."""
+    """Only in the audit status. A forward step of the machine's clock that this node does not follow."""
     peers_up: list[int]
     books: AuditStatusBooks | None = None
-    """Identifies the cluster's data."""
+    """Identifies the cluster's data. A restored cluster inherits the id from the backup."""
     disk_standing: str
-    """Whether the disk has every write that the node ever acknowledged. One of: good, in_doubt, set_back."""
+    """Whether the disk has every write that the node ever acknowledged. The node votes on payments only when this is `good`.
+    `set_back` means that the disk is an older copy. One of: good, in_doubt, set_back.
+    """
     disk_waits_for: list[str]
     """Nodes that must respond before this node can vote, or before all open entries can be decided."""
     trusted_disks: list[TrustedDisksItem] | None = None
-    """Each use of `trust-disk`, in which an operator declared a disk current."""
+    """Each use of `trust-disk`, in which an operator declared a disk current. If that was wrong, payments confirmed earlier were
+    lost. Absent if it was never used.
+    """
     disk_bytes: DiskBytes
     """The disk space that this node's data used a few seconds ago."""
     shards: list[ShardStatus]
@@ -483,7 +513,9 @@ class ReportClassesItem(Model):
     type: str
     """One of: asset, liability, equity, revenue, expense."""
     match: str
-    """Segments that are separated by `:`."""
+    """Segments that are separated by `:`. `*` matches one whole segment, and a final `` any number of them, also none. `user:1`
+    never matches `user:10`.
+    """
     name: str | None = None
     amount: Amount
     """On the normal side of the type."""
@@ -492,11 +524,11 @@ class ReportClassesItem(Model):
 @dataclass(frozen=True, kw_only=True)
 class BalanceSheetItem(Model):
     asset: str
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     assets: Amount
-    """The exact sum over many accounts, in integer minor units."""
+    """The exact sum over many accounts, in integer minor units. It can be negative."""
     liabilities: Amount
-    """The exact sum over many accounts, in integer minor units."""
+    """The exact sum over many accounts, in integer minor units. It can be negative."""
     equity: Amount
     """Includes `retained_earnings`."""
     retained_earnings: Amount
@@ -517,7 +549,7 @@ class BalanceSheet(Model):
     at: dt.datetime | None = None
     """The report includes what was committed by this time."""
     final: bool
-    """True if the days are closed."""
+    """True if the days are closed. Only a change of chart can then change the report."""
     chart_version: int
     data: list[BalanceSheetItem]
 
@@ -530,7 +562,7 @@ class BlockedTokens(Model):
     """One of: sub, client_id, jti."""
     value: str
     until: dt.datetime | None = None
-    """When the block ends."""
+    """When the block ends. Null means never."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -550,7 +582,7 @@ class Caller(Model):
     proof: str
     """One of: secret, certificate, jwt, short_token."""
     scopes: list[str]
-    """Scopes and roles."""
+    """Scopes and roles. `*` grants all."""
     ledgers: list[str]
     """Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers."""
     expires_at: dt.datetime | None = None
@@ -560,9 +592,9 @@ class Caller(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class AccountClassOpenOnFirstCredit(Model):
-    """A booked credit to an account that does not exist opens it with these settings."""
+    """A booked credit to an account that does not exist opens it with these settings. A declined transfer opens nothing."""
     asset: str
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     normal_side: str | None = None
     """The default is debit for assets and expenses, and otherwise credit. One of: debit, credit."""
     limit: str | None = None
@@ -575,21 +607,23 @@ class AccountClassOpenOnFirstCredit(Model):
 class AccountClass(Model):
     """The accounts whose ids match a pattern."""
     match: str
-    """Segments that are separated by `:`."""
+    """Segments that are separated by `:`. `*` matches one whole segment, and a final `` any number of them, also none. `user:1`
+    never matches `user:10`.
+    """
     type: str
     """One of: asset, liability, equity, revenue, expense."""
     name: str | None = None
     """The label in reports."""
     open_on_first_credit: AccountClassOpenOnFirstCredit | None = None
-    """A booked credit to an account that does not exist opens it with these settings."""
+    """A booked credit to an account that does not exist opens it with these settings. A declined transfer opens nothing."""
     clears_within_hours: int | None = None
-    """The time within which each account should return to zero."""
+    """The time within which each account should return to zero. See `GET .../uncleared-accounts`."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Chart(Model):
     dry_run: bool | None = None
-    """Marks the result of a dry run."""
+    """Marks the result of a dry run. Nothing was changed."""
     ledger: str
     version: int
     """Counts from 1."""
@@ -618,7 +652,7 @@ class CheckReadyResult(Model):
 class ClusterNode(Model):
     name: str
     number: int
-    """The node's number, which also identifies its replicas."""
+    """The node's number, which also identifies its replicas. It is never reused."""
     data_centre: str
     state: str
     """One of: active, draining."""
@@ -631,7 +665,7 @@ class ClusterNode(Model):
     replicas: int
     """The number of shards for which the node is a member."""
     level_max: int | None = None
-    """The highest format level that the node's release supports."""
+    """The highest format level that the node's release supports. Absent if the node has been silent for a minute."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -655,7 +689,7 @@ class ShardPlace(Model):
     owner: int
     """The number of the node that can write the next entry without a prepare round."""
     applied: int
-    """The last index that the responding node has applied."""
+    """The last index that the responding node has applied. 0 if it does not host the shard."""
     voting: bool
     members: list[int]
     """Numbers of the nodes that vote."""
@@ -680,19 +714,21 @@ class Cluster(Model):
     clock_offset_us: int
     """How far the clock of the machine is ahead of the time of most nodes."""
     clock_withheld_us: int | None = None
-    """Only in the audit status."""
+    """Only in the audit status. A forward step of the machine's clock that this node does not follow."""
     peers_up: list[int]
     node: str
     """The name of the responding node."""
     version: int
     """The version of the cluster's list of nodes and settings."""
     level: int
-    """The format level."""
+    """The format level. `PUT /v1/cluster/format-level` raises it."""
     nodes: list[ClusterNode]
     pins: list[ClusterPinsItem]
     shards: list[ShardPlace]
     trusted_disks: list[TrustedDisksItem] | None = None
-    """Each use of `trust-disk`, in which an operator declared a disk current."""
+    """Each use of `trust-disk`, in which an operator declared a disk current. If that was wrong, payments confirmed earlier were
+    lost. Absent if it was never used.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -737,7 +773,7 @@ class TreeHead(Model):
     signature: str | None = None
     """The Ed25519 signature in hexadecimal, or null if the data centre has no signing key."""
     restores: list[TreeHeadRestoresItem] | None = None
-    """Every restore from a backup, oldest first."""
+    """Every restore from a backup, oldest first. Absent if there was none. See `docs/guides/proofs.md`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -749,7 +785,9 @@ class ConsistencyProof(Model):
     """The hashes of a Merkle path, from the leaf to the root."""
     head: TreeHead
     public_key: str | None = None
-    """The responding data centre's Ed25519 public key in PEM, or null if it has none."""
+    """The responding data centre's Ed25519 public key in PEM, or null if it has none. To verify signatures, get the key from the
+    operator and not from this response.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -758,8 +796,11 @@ class DeadLetter(Model):
     """The dead letter's id."""
     event_id: str
     type: str
-    """`payment` is an immediate transfer or a capture. One of: payment, hold, hold_released, refund, plan, plan_voided, refused,
-    balance_low, hold_expiring, plan_lapsed, period_closed, hold_adjusted.
+    """`payment` is an immediate transfer or a capture. `refund` includes the capture of a pending refund. `hold_released` is a void
+    or an expiry. The `plan` types concern scheduled transfers. `refused` is a decline, and is emitted only if its details are
+    stored (see `RefusalFigures`). A transaction has the type of its first transfer that matches your filter. One of: payment,
+    hold, hold_released, refund, plan, plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed,
+    hold_adjusted.
     """
     at: dt.datetime
     transaction_id: str | None = None
@@ -781,7 +822,9 @@ class DeadLetterPage(Model):
 class DiskTrust(Model):
     node: str
     disk_standing: str
-    """Whether the disk has every write that the node ever acknowledged. One of: good, in_doubt, set_back."""
+    """Whether the disk has every write that the node ever acknowledged. The node votes on payments only when this is `good`.
+    `set_back` means that the disk is an older copy. One of: good, in_doubt, set_back.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -831,9 +874,8 @@ class Bounds(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class Condition(Model):
-    """Bounds on an account's `available`, `balance` or both."""
+    """Bounds on an account's `available`, `balance` or both. The account must be in the ledger in the path."""
     account: str
-    """The id of an account or a transaction."""
     available: Bounds | None = None
     balance: Bounds | None = None
 
@@ -850,7 +892,10 @@ class Original(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class DeclineDetails(Model):
-    """The details of a decline."""
+    """The details of a decline. Every retry returns the same details. They are stored for `refund_exceeds_payment`, `period_closed`,
+    `spending_limit_exceeded`, `day_is_over` and `dated_before_payment`, and for `already_reversed` after a partial refund. A
+    ledger with `search.refused` stores them for all declines. You see `limit` and `left` only with the scope `accounts:read`.
+    """
     refused_at: dt.datetime | None = None
     account: str | None = None
     """The account that caused the decline."""
@@ -882,16 +927,18 @@ class DeclineDetails(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class Transfer(Model):
-    """If the request never reached a shard, or the id was cancelled, only the outcome is known."""
+    """If the request never reached a shard, or the id was cancelled, only the outcome is known. The transfer then has only `id`,
+    `status`, `refusal`, `transaction_id`, `ledger`, `committed_at` and `shards`.
+    """
     id: str
     debit_account: str | None = None
-    """The id of an account or a transaction."""
     credit_account: str | None = None
-    """The id of an account or a transaction."""
     amount: Amount | None = None
-    """The amount."""
+    """The amount. If the request did not fix it (`up_to`, or a full capture), this is the amount moved. 0 for a transfer that moves
+    nothing.
+    """
     asset: str | None = None
-    """The asset in the request, or else that of the accounts."""
+    """The asset in the request, or else that of the accounts. Null if the node could not read them in time."""
     pending: bool | None = None
     timeout_seconds: int | None = None
     effective_at: dt.datetime | None = None
@@ -915,9 +962,11 @@ class Transfer(Model):
     committed_at: dt.datetime | None = None
     shards: list[int]
     kind: str | None = None
-    """Absent for an ordinary payment. One of: hold, post, void, expire, reverse, plan, adjust."""
+    """Absent for an ordinary payment. `post` is a capture, `reverse` is a refund, and `plan` is a scheduled transfer. One of: hold,
+    post, void, expire, reverse, plan, adjust.
+    """
     follows: str | None = None
-    """The transfer that this one captured, voided, adjusted or refunded."""
+    """The transfer that this one captured, voided, adjusted or refunded. A hold that has it is a pending refund."""
     original: Original | None = None
     """The payment or hold that began a chain of captures, voids, adjustments and refunds."""
     held_as_one: bool | None = None
@@ -929,17 +978,19 @@ class Transfer(Model):
     expected_amount: Amount | None = None
     """A whole number of minor units from 0 to 2^128-1."""
     expires_at: dt.datetime | None = None
-    """When the hold expires."""
+    """When the hold expires. Present when you read a hold."""
     posted_amount: Amount | None = None
-    """The amount captured so far."""
+    """The amount captured so far. Present when you read a hold."""
     remaining_amount: Amount | None = None
-    """The amount still held."""
+    """The amount still held. Present when you read a hold."""
     resolved_by: str | None = None
-    """The latest transfer that captured, paid or voided this one, in full or in part."""
+    """The latest transfer that captured, paid or voided this one, in full or in part. Present when you read a hold or scheduled
+    transfer.
+    """
     reversed_by: str | None = None
-    """The transfer that completed the refund."""
+    """The transfer that completed the refund. Present when you read a fully refunded transfer."""
     refunded_amount: Amount | None = None
-    """The total refunded so far."""
+    """The total refunded so far. Present on a payment with partial refunds, and in the response to a partial refund."""
     refundable_amount: Amount | None = None
     """The amount of the payment that can still be refunded."""
     effective_date: dt.date | None = None
@@ -952,36 +1003,39 @@ class Transfer(Model):
     retry_until: dt.date | None = None
     """A business day."""
     due_at: dt.datetime | None = None
-    """The time of the first attempt."""
+    """The time of the first attempt. Present when you read a scheduled transfer."""
     tries: int | None = None
-    """The number of a scheduled transfer's latest attempt."""
+    """The number of a scheduled transfer's latest attempt. Attempt n is made in the nth hour from `due_at`."""
     last_refusal: str | None = None
-    """Why the last attempt was declined."""
+    """Why the last attempt was declined. Present when you read a scheduled transfer."""
     plan: str | None = None
     """The id of the scheduled transfer that created this payment."""
     subject: str | None = None
-    """The id of the person that `personal` belongs to."""
+    """The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name."""
     personal_sealed: str | None = None
     """The encrypted form of `personal`, in base64url."""
     refusal_figures: DeclineDetails | None = None
-    """The details of a decline."""
+    """The details of a decline. Every retry returns the same details. They are stored for `refund_exceeds_payment`, `period_closed`,
+    `spending_limit_exceeded`, `day_is_over` and `dated_before_payment`, and for `already_reversed` after a partial refund. A
+    ledger with `search.refused` stores them for all declines. You see `limit` and `left` only with the scope `accounts:read`.
+    """
     dry_run: bool | None = None
-    """Marks the result of a dry run."""
+    """Marks the result of a dry run. Nothing was changed."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class TransactionTotals(Model):
-    """Each figure is the sum of what the net payers pay."""
+    """Each figure is the sum of what the net payers pay. Money that only passes through an account counts once."""
     asset: str
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     total: Amount
     """As it was created."""
     held: Amount
-    """The exact sum over many accounts, in integer minor units."""
+    """The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1."""
     captured: Amount
     """Includes legs that were never held."""
     refunded: Amount
-    """What the net payers have got back."""
+    """What the net payers have got back. Includes pending refunds."""
     refundable: Amount
     """What the net payers can still get back."""
 
@@ -1006,7 +1060,7 @@ class RelatedTransaction(Model):
 @dataclass(frozen=True, kw_only=True)
 class Transaction(Model):
     id: str
-    """The transaction's id."""
+    """The transaction's id. An expiry appears only in events, and has an id that clients cannot choose."""
     status: str
     """One of: posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed, cancelled."""
     refusal: str | None = None
@@ -1019,7 +1073,7 @@ class Transaction(Model):
     """The id of the transfer that broke the rule."""
     transfers: list[Transfer]
     reference: str | None = None
-    """Present if all legs have the same."""
+    """Present if all legs have the same. Events omit this and the next five fields."""
     code: str | None = None
     """Present if all legs have the same."""
     metadata: dict[str, Any] | None = None
@@ -1027,13 +1081,18 @@ class Transaction(Model):
     follows: str | None = None
     """The transaction that this one captures, voids, adjusts or refunds."""
     totals: list[TransactionTotals] | None = None
-    """One entry for each asset."""
+    """One entry for each asset. Present when you read or list a transaction that moves or holds money."""
     related: list[RelatedTransaction] | None = None
-    """Its captures, voids, adjustments and refunds, oldest first."""
+    """Its captures, voids, adjustments and refunds, oldest first. Present when you read one transaction, unless it has more than
+    10,000 or the ledger's index is being built.
+    """
     refusal_figures: DeclineDetails | None = None
-    """The details of a decline."""
+    """The details of a decline. Every retry returns the same details. They are stored for `refund_exceeds_payment`, `period_closed`,
+    `spending_limit_exceeded`, `day_is_over` and `dated_before_payment`, and for `already_reversed` after a partial refund. A
+    ledger with `search.refused` stores them for all declines. You see `limit` and `left` only with the scope `accounts:read`.
+    """
     dry_run: bool | None = None
-    """Marks the result of a dry run."""
+    """Marks the result of a dry run. Nothing was changed."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1045,17 +1104,19 @@ class PeriodSignature(Model):
     value: str
     """The Ed25519 signature in hexadecimal."""
     public_key: str | None = None
-    """The responding data centre's Ed25519 public key in PEM, or null if it has none."""
+    """The responding data centre's Ed25519 public key in PEM, or null if it has none. To verify signatures, get the key from the
+    operator and not from this response.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)
 class Period(Model):
-    """An accounting period."""
+    """An accounting period. While it is `closing`, only its ledger and last day are known."""
     dry_run: bool | None = None
-    """Marks the result of a dry run."""
+    """Marks the result of a dry run. Nothing was changed."""
     ledger: str | None = None
     from_: dt.date | None = None
-    """The first day."""
+    """The first day. Null for the first period."""
     through: dt.date
     """A business day."""
     status: str
@@ -1073,7 +1134,7 @@ class Period(Model):
 @dataclass(frozen=True, kw_only=True)
 class LedgerEvent(Model):
     id: str
-    """The event's id, made of its shard, journal index and position in that entry."""
+    """The event's id, made of its shard, journal index and position in that entry. After a restore, new events also have a suffix."""
     type: str
     shard: int
     """The shard that emitted the event."""
@@ -1081,7 +1142,6 @@ class LedgerEvent(Model):
     transaction: Transaction | None = None
     at: dt.datetime | None = None
     account: str | None = None
-    """The id of an account or a transaction."""
     account_ledger: str | None = None
     """Present if that account is in another ledger."""
     asset: str | None = None
@@ -1091,9 +1151,7 @@ class LedgerEvent(Model):
     transaction_id: str | None = None
     transfer_id: str | None = None
     debit_account: str | None = None
-    """The id of an account or a transaction."""
     credit_account: str | None = None
-    """The id of an account or a transaction."""
     debit_ledger: str | None = None
     """Present if that account is in another ledger."""
     credit_ledger: str | None = None
@@ -1103,7 +1161,7 @@ class LedgerEvent(Model):
     expires_at: dt.datetime | None = None
     refusal: str | None = None
     period: Period | None = None
-    """An accounting period."""
+    """An accounting period. While it is `closing`, only its ledger and last day are known."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1111,7 +1169,7 @@ class EventPage(Model):
     data: list[LedgerEvent]
     has_more: bool
     next_cursor: str
-    """The cursor for the events after this page."""
+    """The cursor for the events after this page. Present even if there are none yet."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1135,29 +1193,28 @@ class AccountBalances(Model):
 @dataclass(frozen=True, kw_only=True)
 class BalanceRow(Model):
     group: str | None = None
-    """With `group_by`, the first segments or the class's pattern."""
+    """With `group_by`, the first segments or the class's pattern. Null stands for no class."""
     type: str | None = None
     """One of: asset, liability, equity, revenue, expense."""
     name: str | None = None
     """The name of the class."""
     asset: str
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     accounts: int | None = None
     """The number of accounts."""
     debits_posted: Amount | None = None
-    """The exact sum over many accounts, in integer minor units."""
+    """The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1."""
     credits_posted: Amount | None = None
-    """The exact sum over many accounts, in integer minor units."""
+    """The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1."""
     debits_pending: Amount | None = None
-    """The exact sum over many accounts, in integer minor units."""
+    """The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1."""
     credits_pending: Amount | None = None
-    """The exact sum over many accounts, in integer minor units."""
+    """The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1."""
     debit_balances: Amount | None = None
     """Posted debits minus credits, over the accounts that have more debits."""
     credit_balances: Amount | None = None
     """Posted credits minus debits, over the accounts that have more credits."""
     account: str | None = None
-    """The id of an account or a transaction."""
     normal_side: str | None = None
     """One of: debit, credit."""
     balances: AccountBalances | None = None
@@ -1188,7 +1245,6 @@ class HoldPageItem(Model):
     side: str
     """One of: debit, credit."""
     counterpart: str
-    """The id of an account or a transaction."""
     counterpart_ledger: str | None = None
     """Present if that account is in another ledger."""
     amount: Amount
@@ -1201,12 +1257,13 @@ class HoldPageItem(Model):
 @dataclass(frozen=True, kw_only=True)
 class HoldPage(Model):
     account: str
-    """The id of an account or a transaction."""
     asset: str
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     at: dt.datetime | None = None
     balances: Balances
-    """`balance` is the posted balance on the account's normal side."""
+    """`balance` is the posted balance on the account's normal side. `available` subtracts outgoing amounts that are on hold or whose
+    outcome is unknown. It does not add incoming amounts whose outcome is unknown.
+    """
     data: list[HoldPageItem]
     has_more: bool
     next_cursor: str | None = None
@@ -1214,7 +1271,7 @@ class HoldPage(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class MarksRecord(Model):
-    """Fingerprints of imported rows."""
+    """Fingerprints of imported rows. See `docs/internals/formats.md#imported-ids`."""
     digest: str
     first_day: dt.date
     last_day: dt.date
@@ -1224,50 +1281,54 @@ class MarksRecord(Model):
 @dataclass(frozen=True, kw_only=True)
 class ProposedTransfer(Model):
     credit_account: str
-    """The id of an account or a transaction."""
     amount: Amount
     """A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero."""
     force: bool | None = None
-    """Skips balance and spending limits, but not frozen or closed accounts or a closed period."""
+    """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
+    and may need approval. Not supported in a batch.
+    """
     asset: str | None = None
-    """Must match the asset of both accounts."""
+    """Must match the asset of both accounts. Defaults to their asset."""
     effective_at: dt.datetime | None = None
-    """The time for accounting purposes."""
+    """The time for accounting purposes. The money still moves immediately."""
     effective_date: dt.date | None = None
-    """The business day for accounting purposes."""
+    """The business day for accounting purposes. Cannot be combined with `effective_at`."""
     concerns: dt.date | None = None
-    """For a correction, the day that it corrects."""
+    """For a correction, the day that it corrects. That day can be closed."""
     code: str | None = None
     reference: str | None = None
     """Your own reference."""
     metadata: dict[str, Any] | None = None
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     subject: str | None = None
-    """The id of the person that `personal` belongs to."""
+    """The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name."""
     personal: dict[str, Any] | None = None
-    """Personal data of up to 2,048 bytes."""
+    """Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is stored. A node
+    without a key store returns 409 `no_key_store`.
+    """
     pending: bool | None = None
-    """If true, holds the amount until it is captured, is voided or expires."""
+    """If true, holds the amount until it is captured, is voided or expires. Defaults to false."""
     timeout_seconds: int | None = None
-    """Seconds until the hold expires."""
+    """Seconds until the hold expires. If 0 or omitted, it never expires."""
     notice_seconds: int | None = None
-    """Emits a `hold_expiring` event this many seconds before the hold expires."""
+    """Emits a `hold_expiring` event this many seconds before the hold expires. Must be less than `timeout_seconds`."""
     conditions: list[Condition] | None = None
-    """Up to 16 bounds on balances, checked just before the transfer."""
+    """Up to 16 bounds on balances, checked just before the transfer. If one is not met, the transfer is declined with
+    `condition_failed`.
+    """
     debit_ledger: str | None = None
     """The debit account's ledger, if it is not the ledger in the path."""
     credit_ledger: str | None = None
     """The credit account's ledger, if it is not the ledger in the path."""
     id: str | None = None
-    """The idempotency key, permanently unique within the ledger."""
+    """The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one."""
     debit_account: str
-    """The id of an account or a transaction."""
     amount_mode: str | None = None
-    """`up_to` moves or holds as much of `amount` as both accounts allow. One of: exact, up_to."""
+    """`up_to` moves or holds as much of `amount` as both accounts allow. Defaults to `exact`. One of: exact, up_to."""
     min_balance: Amount | None = None
     """With `up_to`, the debit account keeps at least this much available, whatever its limit."""
     execute_on: dt.date | None = None
-    """Schedules the transfer for this business day."""
+    """Schedules the transfer for this business day. Cannot be combined with `pending`, `up_to`, conditions or an effective date."""
     retry_until: dt.date | None = None
     """The last day on which a scheduled transfer is tried, up to 366 days after `execute_on`."""
 
@@ -1276,7 +1337,9 @@ class ProposedTransfer(Model):
 class ImportedTransfer(Model):
     transfer: ProposedTransfer
     again_id: str
-    """The id for a retry."""
+    """The id for a retry. If the ledger records a decline under the transfer's id, put this in `_id` or `_fee_id` of the rejects
+    file.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1294,19 +1357,19 @@ class ImportRow(Model):
     fee: ImportedTransfer | None = None
     """Create this transfer after the payment has succeeded."""
     reject: list[str] | None = None
-    """The row's line for the rejects file, as CSV fields that are quoted and safe for spreadsheets."""
+    """The row's line for the rejects file, as CSV fields that are quoted and safe for spreadsheets. Absent for skipped rows."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ImportPlan(Model):
     asset: str
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     series: str
     """The `id` to use with the `import-marks` route."""
     marks: list[MarksRecord]
     """Store these under `import-marks` before you create the first transfer."""
     ids_count_rows: bool
-    """True if the ids use `{row}`, which can shift between downloads."""
+    """True if the ids use `{row}`, which can shift between downloads. If any id belongs to a different payment, import nothing."""
     given_back: bool
     """True if the file is the rejects file of an earlier import."""
     reject_columns: list[str]
@@ -1317,9 +1380,11 @@ class ImportPlan(Model):
 @dataclass(frozen=True, kw_only=True)
 class ImportPreview(Model):
     status: str
-    """`ready`: `plan` lists the transfers. One of: ready, asks, unreadable."""
+    """`ready`: `plan` lists the transfers. `asks`: you must set an option. `unreadable`: the file cannot be used. One of: ready,
+    asks, unreadable.
+    """
     why: str | None = None
-    """Why the import is not ready."""
+    """Why the import is not ready. Options are named by their command-line flags, such as `--decimal`."""
     reading: list[str] | None = None
     """What was detected about the file's format."""
     mapping: str | None = None
@@ -1351,15 +1416,15 @@ class InDoubtList(Model):
 @dataclass(frozen=True, kw_only=True)
 class IncomeStatementItem(Model):
     asset: str
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     revenue: Amount
-    """The exact sum over many accounts, in integer minor units."""
+    """The exact sum over many accounts, in integer minor units. It can be negative."""
     expenses: Amount
-    """The exact sum over many accounts, in integer minor units."""
+    """The exact sum over many accounts, in integer minor units. It can be negative."""
     net_income: Amount
-    """The exact sum over many accounts, in integer minor units."""
+    """The exact sum over many accounts, in integer minor units. It can be negative."""
     unclassified: Amount
-    """Credits minus debits of the accounts without a class."""
+    """Credits minus debits of the accounts without a class. Not part of `net_income`."""
     classes: list[ReportClassesItem]
     """The classes that have transfers on the report's days, by type and then in the order of the chart."""
 
@@ -1373,16 +1438,16 @@ class IncomeStatement(Model):
     at: dt.datetime | None = None
     """The report includes what was committed by this time."""
     final: bool
-    """True if the days are closed."""
+    """True if the days are closed. Only a change of chart can then change the report."""
     chart_version: int
     data: list[IncomeStatementItem]
 
 
 @dataclass(frozen=True, kw_only=True)
 class Job(Model):
-    """A background job."""
+    """A background job. Jobs run one at a time. The unit of `progress` depends on the job."""
     id: str
-    """The id of the job."""
+    """The id of the job. For an audit of one ledger, `~` and the ledger's id are appended."""
     status: str
     """One of: waiting, running, done, failed."""
     progress: JobProgress
@@ -1393,7 +1458,7 @@ class Job(Model):
     asks: bool | None = None
     """True if you can fix the failure by setting the option that `failure` names."""
     expires_at: dt.datetime | None = None
-    """When the text of the statement is erased."""
+    """When the text of the statement is erased. Present for a finished reconciliation with `retention_seconds`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1408,7 +1473,7 @@ class KeyProof(Model):
     ends_at: dt.datetime | None = None
     """The end of the overlap after a rotation."""
     last_used_hour: dt.datetime | None = None
-    """The hour of the last use."""
+    """The hour of the last use. Always null in the response to a write."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1418,7 +1483,7 @@ class Key(Model):
     status: str
     """One of: active, expired, revoked."""
     scopes: list[str]
-    """Scopes and roles."""
+    """Scopes and roles. `*` grants all."""
     ledgers: list[str]
     """Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers."""
     test: bool
@@ -1441,7 +1506,7 @@ class KeyPage(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class SearchRules(Model):
-    """The fields by which you can search transfers and accounts."""
+    """The fields by which you can search transfers and accounts. An update replaces the whole object. Null disables these searches."""
     metadata: list[str] | None = None
     """The names of the searchable metadata fields."""
     reference: bool | None = None
@@ -1459,7 +1524,7 @@ class LedgerInfo(Model):
     placement: str | None = None
     """One of: together, spread."""
     shard: int | None = None
-    """The shard that stores the ledger, counted from 0."""
+    """The shard that stores the ledger, counted from 0. Absent if the ledger is `spread`."""
     shards: int | None = None
     """The number of shards in the cluster."""
     sandbox: bool | None = None
@@ -1471,13 +1536,15 @@ class LedgerInfo(Model):
     time_zone: str | None = None
     """An IANA time zone name."""
     day_ends: str | None = None
-    """The cut-off: the local time at which a business day ends."""
+    """The cut-off: the local time at which a business day ends. A time of 12:00 or later falls on the day's own date, and an earlier
+    time on the next date. 00:00 is midnight.
+    """
     search: SearchRules | None = None
-    """The fields by which you can search transfers and accounts."""
+    """The fields by which you can search transfers and accounts. An update replaces the whole object. Null disables these searches."""
     closed_through: dt.date | None = None
     """The last closed day."""
     dry_run: bool | None = None
-    """Marks the result of a dry run."""
+    """Marks the result of a dry run. Nothing was changed."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1499,21 +1566,21 @@ class AuditReportName(Model):
 class ListAuditReportsResult(Model):
     data: list[AuditReportName]
     silent: list[str] | None = None
-    """Data centres that did not respond."""
+    """Data centres that did not respond. Their items are missing from the list."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ListLedgerAuditReportsResult(Model):
     data: list[AuditReportName]
     silent: list[str] | None = None
-    """Data centres that did not respond."""
+    """Data centres that did not respond. Their items are missing from the list."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ListReconciliationsResult(Model):
     data: list[Job]
     silent: list[str] | None = None
-    """Data centres that did not respond."""
+    """Data centres that did not respond. Their items are missing from the list."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1530,7 +1597,7 @@ class Minute(Model):
     seconds: int | None = None
     """How many of the minute's seconds were measured."""
     p50_us: int | None = None
-    """The median payment latency, rounded up to a step of 1, 2.5 or 5 times a power of ten."""
+    """The median payment latency, rounded up to a step of 1, 2.5 or 5 times a power of ten. Absent if there were no payments."""
     p99_us: int | None = None
     """The p99 payment latency, rounded in the same way."""
     transactions: int
@@ -1558,7 +1625,7 @@ class NodeStatusArchive(Model):
     configured: bool
     """True if this node's configuration names an archive."""
     last_error: str | None = None
-    """Why the work that is due failed last."""
+    """Why the work that is due failed last. Otherwise, why a read failed in the last 10 minutes, or null."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1575,7 +1642,7 @@ class ShardArchive(Model):
     bytes: int
     """The total size of those segments."""
     due: bool
-    """True if history is waiting to be archived, or to be removed from this node."""
+    """True if history is waiting to be archived, or to be removed from this node. Updated about once a second."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1600,24 +1667,26 @@ class NodeStatus(Model):
     clock_offset_us: int
     """How far the clock of the machine is ahead of the time of most nodes."""
     clock_withheld_us: int | None = None
-    """Only in the audit status."""
+    """Only in the audit status. A forward step of the machine's clock that this node does not follow."""
     peers_up: list[int]
     disk_standing: str
-    """Whether the disk has every write that the node ever acknowledged. One of: good, in_doubt, set_back."""
+    """Whether the disk has every write that the node ever acknowledged. The node votes on payments only when this is `good`.
+    `set_back` means that the disk is an older copy. One of: good, in_doubt, set_back.
+    """
     disk_waits_for: list[str]
     """Nodes that must respond before this node can vote."""
     disk_bytes: NodeStatusDiskBytes
     node: str | None = None
     """The name of this node."""
     format_level: int | None = None
-    """The cluster's format level."""
+    """The cluster's format level. History is archived from level 12."""
     archive: NodeStatusArchive | None = None
     shards: list[NodeStatusShardsItem]
 
 
 @dataclass(frozen=True, kw_only=True)
 class FieldError(Model):
-    """An error in one field."""
+    """An error in one field. `pointer`, `parameter` or `header` identifies the field."""
     pointer: str | None = None
     """JSON Pointer into the request's body."""
     parameter: str | None = None
@@ -1635,7 +1704,10 @@ class OpenedItem(Model):
     status: str
     """One of: opened, exists, refused, invalid, in_doubt, aborted."""
     code: str | None = None
-    """A stable error code for programs."""
+    """A stable error code for programs. The HTTP status gives its category: 400 is an invalid request, 401 and 403 concern the
+    credential, 404 is a missing resource, 409 is a conflict, and 422 is a decline. 429 and 503 are temporary: if `retryable` is
+    true, the attempt had no effect. See `docs/reference/errors.md`.
+    """
     retryable: bool | None = None
     errors: list[FieldError] | None = None
 
@@ -1655,9 +1727,8 @@ class PeriodPage(Model):
 @dataclass(frozen=True, kw_only=True)
 class PeriodReportAccountsItem(Model):
     account: str
-    """The id of an account or a transaction."""
     asset: str
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     normal_side: str
     """One of: debit, credit."""
     opening: Amount
@@ -1677,7 +1748,7 @@ class PeriodReport(Model):
     ends_at: dt.datetime
     cut: dt.datetime
     accounts: list[PeriodReportAccountsItem]
-    """The accounts with a posting in or before the period, sorted by id."""
+    """The accounts with a posting in or before the period, sorted by id. `opening` and `closing` are balances on the normal side."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1693,11 +1764,16 @@ class PersonalData(Model):
 class PostedItem(Model):
     id: str | None = None
     status: str
-    """The item's outcome. One of: posted, pending, planned, refused, invalid, in_doubt, aborted."""
+    """The item's outcome. `refused` means declined. If the code is `idempotency_conflict`, a different request has the id, and that
+    request may have been booked. One of: posted, pending, planned, refused, invalid, in_doubt, aborted.
+    """
     amount: Amount | None = None
     """The amount moved or held, if the request did not fix it."""
     code: str | None = None
-    """A stable error code for programs."""
+    """A stable error code for programs. The HTTP status gives its category: 400 is an invalid request, 401 and 403 concern the
+    credential, 404 is a missing resource, 409 is a conflict, and 422 is a decline. 429 and 503 are temporary: if `retryable` is
+    true, the attempt had no effect. See `docs/reference/errors.md`.
+    """
     replayed: bool | None = None
     """True if this is the recorded outcome of an earlier request."""
     retryable: bool | None = None
@@ -1705,7 +1781,10 @@ class PostedItem(Model):
     detail: str | None = None
     """The cause, if the code is `archive_unavailable`."""
     refusal_figures: DeclineDetails | None = None
-    """The details of a decline."""
+    """The details of a decline. Every retry returns the same details. They are stored for `refund_exceeds_payment`, `period_closed`,
+    `spending_limit_exceeded`, `day_is_over` and `dated_before_payment`, and for `already_reversed` after a partial refund. A
+    ledger with `search.refused` stores them for all declines. You see `limit` and `left` only with the scope `accounts:read`.
+    """
     recovery: str | None = None
     """If the status is `in_doubt`, pass this token as `recovery` when you read the transfer."""
     errors: list[FieldError] | None = None
@@ -1721,7 +1800,9 @@ class ApprovalLink(Model):
     id: str
     ledger: str
     status: str
-    """`approved` means that the request is being carried out. One of: pending, approved, done, failed, declined, expired."""
+    """`approved` means that the request is being carried out. `failed` means that it was approved, but was then declined or
+    rejected. One of: pending, approved, done, failed, declined, expired.
+    """
     digest: str
     """SHA-256 in hexadecimal."""
     expires_at: dt.datetime
@@ -1763,13 +1844,18 @@ class Problem(Model):
     detail: str
     instance: str
     code: str
-    """A stable error code for programs."""
+    """A stable error code for programs. The HTTP status gives its category: 400 is an invalid request, 401 and 403 concern the
+    credential, 404 is a missing resource, 409 is a conflict, and 422 is a decline. 429 and 503 are temporary: if `retryable` is
+    true, the attempt had no effect. See `docs/reference/errors.md`.
+    """
     doc_url: str | None = None
-    """A link to the explanation of `code`, relative to the endpoint."""
+    """A link to the explanation of `code`, relative to the endpoint. Nodes of older releases omit it."""
     retryable: bool
-    """This attempt had no effect, and the same request may be sent again."""
+    """This attempt had no effect, and the same request may be sent again. It says nothing about an earlier attempt."""
     recorded: bool | None = None
-    """Present, and true, if the ledger stores this decline under the id: no request with that id was or will be booked."""
+    """Present, and true, if the ledger stores this decline under the id: no request with that id was or will be booked. A capture,
+    void or refund without an id has it only if no attempt can ever be booked.
+    """
     errors: list[FieldError]
     next_cursor: str | None = None
     """With `books_restored`, the cursor from which to continue."""
@@ -1780,9 +1866,8 @@ class Problem(Model):
 @dataclass(frozen=True, kw_only=True)
 class ReadBalanceResult(Model):
     account: str
-    """The id of an account or a transaction."""
     asset: str
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     on: dt.date | None = None
     """A business day."""
     final: bool | None = None
@@ -1859,9 +1944,8 @@ class ReconciliationResult(Model):
     """Present when the job is done."""
     ledger: str
     account: str
-    """The id of an account or a transaction."""
     asset: str
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     first_day: dt.date
     last_day: dt.date
     counts: ReconciliationResultCounts
@@ -1893,7 +1977,7 @@ class ReconciliationResult(Model):
 @dataclass(frozen=True, kw_only=True)
 class Reconciliation(Model):
     id: str
-    """The id of the job."""
+    """The id of the job. For an audit of one ledger, `~` and the ledger's id are appended."""
     status: str
     """One of: waiting, running, done, failed."""
     progress: JobProgress
@@ -1904,7 +1988,7 @@ class Reconciliation(Model):
     asks: bool | None = None
     """True if you can fix the failure by setting the option that `failure` names."""
     expires_at: dt.datetime | None = None
-    """When the text of the statement is erased."""
+    """When the text of the statement is erased. Present for a finished reconciliation with `retention_seconds`."""
     result: ReconciliationResult | None = None
     """Present when the job is done."""
 
@@ -1953,7 +2037,7 @@ class SettingChange(Model):
     """Why the change was rolled back, or what the rollout is waiting for."""
     steps: list[str]
     step: int
-    """The number of steps in effect."""
+    """The number of steps in effect. 0 while the baseline is being measured."""
     step_seconds: int
     decided_at: dt.datetime
 
@@ -2003,22 +2087,23 @@ class SettingList(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class ShortToken(Model):
-    access_token: str
+    access_token: str = field(repr=False)
     token_type: str
     expires_in: int
     expires_at: dt.datetime
     scopes: list[str]
-    """Scopes and roles."""
+    """Scopes and roles. `*` grants all."""
     ledgers: list[str]
     """Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class StatementLine(Model):
-    """One transfer on the account."""
+    """One transfer on the account. `debits_posted`, `credits_posted` and `balance` are running totals that include this line.
+    `balance` is on the account's normal side.
+    """
     transfer_id: str
     transaction_id: str
-    """The id of an account or a transaction."""
     ledger: str | None = None
     """The ledger that owns these ids."""
     side: str
@@ -2051,9 +2136,8 @@ class StatementLine(Model):
 @dataclass(frozen=True, kw_only=True)
 class StatementPage(Model):
     account: str
-    """The id of an account or a transaction."""
     asset: str
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     closed_until: dt.datetime | None = None
     """No line will ever be added at or before this time."""
     final: bool | None = None
@@ -2066,14 +2150,14 @@ class StatementPage(Model):
 @dataclass(frozen=True, kw_only=True)
 class StoredRecord(Model):
     dry_run: bool | None = None
-    """Marks the result of a dry run."""
+    """Marks the result of a dry run. Nothing was changed."""
     status: str
 
 
 @dataclass(frozen=True, kw_only=True)
 class SubjectKey(Model):
     dry_run: bool | None = None
-    """Marks the result of a dry run."""
+    """Marks the result of a dry run. Nothing was changed."""
     subject: str
     status: str
     """One of: active, forgetting, forgotten."""
@@ -2104,17 +2188,14 @@ class TransferProofTransfer(Model):
     """The content of the leaf."""
     ledger: str
     transaction_id: str
-    """The id of an account or a transaction."""
     number: int
     """The transfer's position in its transaction."""
     debit_ledger: str
     debit_account: str
-    """The id of an account or a transaction."""
     credit_ledger: str
     credit_account: str
-    """The id of an account or a transaction."""
     asset: str
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     amount: Amount
     """A whole number of minor units from 0 to 2^128-1."""
     committed_at: dt.datetime
@@ -2131,29 +2212,33 @@ class TransferProof(Model):
     """The hashes of a Merkle path, from the leaf to the root."""
     head: TreeHead
     public_key: str | None = None
-    """The responding data centre's Ed25519 public key in PEM, or null if it has none."""
+    """The responding data centre's Ed25519 public key in PEM, or null if it has none. To verify signatures, get the key from the
+    operator and not from this response.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)
 class TreeHeads(Model):
     data: list[TreeHead]
     public_key: str | None = None
-    """The responding data centre's Ed25519 public key in PEM, or null if it has none."""
+    """The responding data centre's Ed25519 public key in PEM, or null if it has none. To verify signatures, get the key from the
+    operator and not from this response.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)
 class TrialBalanceItem(Model):
     asset: str
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     accounts: int
     debits_posted: Amount
-    """The exact sum over many accounts, in integer minor units."""
+    """The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1."""
     credits_posted: Amount
-    """The exact sum over many accounts, in integer minor units."""
+    """The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1."""
     debit_balances: Amount
     """The sum of debits minus credits, over the accounts that have more debits than credits."""
     credit_balances: Amount
-    """The exact sum over many accounts, in integer minor units."""
+    """The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -2170,9 +2255,8 @@ class TrialBalance(Model):
 @dataclass(frozen=True, kw_only=True)
 class TrialBalanceAccountsItem(Model):
     account: str
-    """The id of an account or a transaction."""
     asset: str
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     normal_side: str
     """One of: debit, credit."""
     debits_posted: Amount
@@ -2203,11 +2287,12 @@ class TryTransfersResult(Model):
 @dataclass(frozen=True, kw_only=True)
 class UnclearedAccountsItem(Model):
     account: str
-    """The id of an account or a transaction."""
     match: str
-    """Segments that are separated by `:`."""
+    """Segments that are separated by `:`. `*` matches one whole segment, and a final `` any number of them, also none. `user:1`
+    never matches `user:10`.
+    """
     asset: str
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     balance: Amount
     """On the normal side of the class's type."""
     since: dt.datetime
@@ -2240,11 +2325,13 @@ class WebhookDelivery(Model):
 @dataclass(frozen=True, kw_only=True)
 class Webhook(Model):
     dry_run: bool | None = None
-    """Marks the result of a dry run."""
+    """Marks the result of a dry run. Nothing was changed."""
     id: str
     ledger: str
     url: str
-    """An HTTPS URL with a host name."""
+    """An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the journal, so
+    do not put a secret in it.
+    """
     types: list[str]
     account: str | None = None
     cross_ledger: bool | None = None
@@ -2252,14 +2339,16 @@ class Webhook(Model):
     unordered: list[str]
     """Accounts whose events can be delivered out of order, such as a fee account."""
     max_events: int
-    """The maximum number of events in one message."""
+    """The maximum number of events in one message. Defaults to 1."""
     hold_for_seconds: int
-    """Seconds for which a rejected event delays later events of the same accounts."""
+    """Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600."""
     status: str
-    """`gone` means that the receiver returned 410. One of: active, paused, ended, gone, expired."""
+    """`gone` means that the receiver returned 410. `expired` means that events were removed before they were delivered. In both
+    cases, the webhook has ended. One of: active, paused, ended, gone, expired.
+    """
     created_at: dt.datetime
-    secret: str | None = None
-    """The signing secret, `whsec_…`."""
+    secret: str | None = field(default=None, repr=False)
+    """The signing secret, `whsec_…`. Returned only on creation and rotation."""
     old_secret_until: dt.datetime | None = None
     """Messages are also signed with the previous secret until this time."""
     events_gone_until: dt.datetime | None = None
@@ -2273,15 +2362,17 @@ class TypedEvent(Model):
     id: str
     """The event's id, made of its shard, journal index and position in that entry."""
     type: str
-    """`payment` is an immediate transfer or a capture. One of: payment, hold, hold_released, refund, plan, plan_voided, refused,
-    balance_low, hold_expiring, plan_lapsed, period_closed, hold_adjusted.
+    """`payment` is an immediate transfer or a capture. `refund` includes the capture of a pending refund. `hold_released` is a void
+    or an expiry. The `plan` types concern scheduled transfers. `refused` is a decline, and is emitted only if its details are
+    stored (see `RefusalFigures`). A transaction has the type of its first transfer that matches your filter. One of: payment,
+    hold, hold_released, refund, plan, plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed,
+    hold_adjusted.
     """
     shard: int
     """The shard that emitted the event."""
     at: dt.datetime
     transaction: Transaction | None = None
     account: str | None = None
-    """The id of an account or a transaction."""
     account_ledger: str | None = None
     """Present if that account is in another ledger."""
     asset: str | None = None
@@ -2291,9 +2382,7 @@ class TypedEvent(Model):
     transaction_id: str | None = None
     transfer_id: str | None = None
     debit_account: str | None = None
-    """The id of an account or a transaction."""
     credit_account: str | None = None
-    """The id of an account or a transaction."""
     debit_ledger: str | None = None
     """Present if that account is in another ledger."""
     credit_ledger: str | None = None
@@ -2303,12 +2392,14 @@ class TypedEvent(Model):
     expires_at: dt.datetime | None = None
     refusal: str | None = None
     period: Period | None = None
-    """An accounting period."""
+    """An accounting period. While it is `closing`, only its ledger and last day are known."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class RestoreEvent(Model):
-    """The cluster was restored from a backup."""
+    """The cluster was restored from a backup. An event that you received earlier was undone if its id starts with `SHARD-ENTRY-`,
+    and `ENTRY` is greater than `last_entries[SHARD]`. This message precedes all events of the restored cluster.
+    """
     id: str
     type: str
     last_entries: list[int]
@@ -2322,11 +2413,13 @@ class WebhookMessage(Model):
     ledger: str
     webhook: str
     data: list[TypedEvent]
-    """The events, in order."""
+    """The events, in order. Empty only in a message with `restore`."""
     skipped: list[str]
     """The ids of earlier events of these accounts that were not delivered."""
     restore: RestoreEvent | None = None
-    """The cluster was restored from a backup."""
+    """The cluster was restored from a backup. An event that you received earlier was undone if its id starts with `SHARD-ENTRY-`,
+    and `ENTRY` is greater than `last_entries[SHARD]`. This message precedes all events of the restored cluster.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -8,7 +8,11 @@ from ._codec import Amount
 
 
 class SpendingParams(TypedDict, total=False):
-    """Limits how much payments and new holds can reduce the balance."""
+    """Limits how much payments and new holds can reduce the balance. Null means no limit. Days and months follow the ledger's
+    calendar. A payment counts when it is made, whatever its effective date. Refunds neither use up nor restore the allowance. A
+    limit that you set during a day counts from the start of that day. In an update, omitted limits keep their values, and null in
+    place of the object removes all three.
+    """
     payment: Amount | None
     """The limit on the sum of the account's transfers in one transaction."""
     day: Amount | None
@@ -19,26 +23,36 @@ class AccountChange(TypedDict, total=False):
     """Omitted fields keep their values."""
     limit: Literal["none", "debits_must_not_exceed_credits", "credits_must_not_exceed_debits"]
     overdraft: Amount
-    """The amount by which the account can exceed its `limit`."""
+    """The amount by which the account can exceed its `limit`. It is 0 if you set the limit to `none`."""
     frozen: Literal["none", "debits", "credits", "both"]
-    """Blocks transfers, holds and captures that debit the account, credit it, or both."""
+    """Blocks transfers, holds and captures that debit the account, credit it, or both. Voids and expiries still work."""
     status: Literal["open", "closed"]
     """To be closed, the account must have no balance, no hold and no open scheduled transfer."""
     metadata: Mapping[str, Any] | None
-    """Merged into the existing metadata (RFC 7396)."""
+    """Merged into the existing metadata (RFC 7396). Null removes all metadata."""
     spending: SpendingParams | None
-    """Limits how much payments and new holds can reduce the balance."""
+    """Limits how much payments and new holds can reduce the balance. Null means no limit. Days and months follow the ledger's
+    calendar. A payment counts when it is made, whatever its effective date. Refunds neither use up nor restore the allowance. A
+    limit that you set during a day counts from the start of that day. In an update, omitted limits keep their values, and null in
+    place of the object removes all three.
+    """
     low_balance: Amount | None
     """The ledger emits a `balance_low` event when the balance falls below this amount."""
     subject: str | None
-    """Personal data is encrypted for its subject."""
+    """Personal data is encrypted for its subject. To change the subject of an account that has some, send `personal` too. A null
+    subject removes both.
+    """
     personal: Mapping[str, Any]
-    """Personal data of up to 2,048 bytes."""
+    """Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is stored. A node
+    without a key store returns 409 `no_key_store`.
+    """
 
 
 class ApprovalRulesRequest(TypedDict, total=False):
     amounts: Mapping[str, Amount]
-    """A threshold for each asset."""
+    """A threshold for each asset. A refund or a new limit of at least this amount needs approval. Assets that are not listed need
+    none.
+    """
     periods: bool
     """Whether closing a period needs approval."""
     chart: bool
@@ -65,7 +79,7 @@ class BlockedTokensParams(TypedDict, total=False):
     claim: Required[Literal["sub", "client_id", "jti"]]
     value: Required[str]
     until: dt.datetime | None
-    """When the block ends."""
+    """When the block ends. Null means never."""
 
 
 class ClosePeriodRequest(TypedDict, total=False):
@@ -74,7 +88,7 @@ class ClosePeriodRequest(TypedDict, total=False):
 
 
 class SearchRulesParams(TypedDict, total=False):
-    """The fields by which you can search transfers and accounts."""
+    """The fields by which you can search transfers and accounts. An update replaces the whole object. Null disables these searches."""
     metadata: Sequence[str]
     """The names of the searchable metadata fields."""
     reference: bool
@@ -90,22 +104,31 @@ class CreateLedgerRequest(TypedDict, total=False):
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     placement: Literal["together", "spread"] | None
-    """Cannot be changed later."""
+    """Cannot be changed later. `together` (the default) keeps the ledger on one shard, so a transfer within it needs one journal
+    entry. `spread` uses all shards, so several nodes of a data centre share the work, but each transfer costs about twice as
+    much.
+    """
     shard: int | None
-    """The shard of a `together` ledger or a sandbox, counted from 0."""
+    """The shard of a `together` ledger or a sandbox, counted from 0. Cannot be changed later. Defaults to the least loaded shard.
+    Needs format level 12. If you omit it in a retry, the ledger's existing shard matches.
+    """
     sandbox: bool
-    """Creates a test ledger without real money."""
+    """Creates a test ledger without real money. Its id must start with `sandbox-` and have at most 56 characters. It cannot be
+    `spread`.
+    """
     time_zone: str
     """An IANA time zone name."""
     day_ends: str
-    """The cut-off: the local time at which a business day ends."""
+    """The cut-off: the local time at which a business day ends. A time of 12:00 or later falls on the day's own date, and an earlier
+    time on the next date. 00:00 is midnight.
+    """
     search: SearchRulesParams | None
-    """The fields by which you can search transfers and accounts."""
+    """The fields by which you can search transfers and accounts. An update replaces the whole object. Null disables these searches."""
 
 
 class Decision(TypedDict, total=False):
     action: Required[Literal["match", "explain", "reject", "reopen"]]
-    """`match` requires equal sums."""
+    """`match` requires equal sums. `explain` requires `why`. `reject` discards a proposed match. `reopen` undoes a decision."""
     there: Sequence[str]
     """Statement lines, identified by `name`, or by `line` if they have no name."""
     here: Sequence[str]
@@ -129,7 +152,7 @@ class DrillReport(TypedDict, total=False):
     summary: str
     """Free text of up to 255 bytes."""
     request: str
-    """An idempotency key."""
+    """An idempotency key. Repeating the request has no further effect."""
     if_version: int
     """Returns 412 unless the cluster's `version` has this value."""
 
@@ -142,20 +165,20 @@ class EmptySandboxRequest(TypedDict, total=False):
 class FormatLevelRequest(TypedDict, total=False):
     level: Required[int]
     without: Sequence[str]
-    """Nodes to skip because they are down."""
+    """Nodes to skip because they are down. They will need the newer release to rejoin."""
     if_version: int
     request: str
 
 
 class HoldAdjustment(TypedDict, total=False):
     id: str
-    """The id of the new transfer."""
+    """The id of the new transfer. If you supply no id, the server generates one."""
     code: str | None
     reference: str | None
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     amount: Amount
-    """The amount to hold from now on."""
+    """The amount to hold from now on. It does not include what was already captured."""
     timeout_seconds: int
     """Seconds from now until the hold expires, or 0 for never."""
     expected_amount: Amount
@@ -164,39 +187,45 @@ class HoldAdjustment(TypedDict, total=False):
 
 class HoldCapture(TypedDict, total=False):
     id: str
-    """The id of the new transfer."""
+    """The id of the new transfer. If you supply no id, the server generates one."""
     code: str | None
     reference: str | None
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     effective_at: dt.datetime | None
     effective_date: dt.date | None
-    """The business day for accounting purposes."""
+    """The business day for accounting purposes. Cannot be combined with `effective_at`."""
     concerns: dt.date | None
-    """For a correction, the day that it corrects."""
+    """For a correction, the day that it corrects. That day can be closed."""
     amount: Amount
-    """The amount to capture."""
+    """The amount to capture. Defaults to everything that is held."""
     final: bool
-    """True (the default) releases the rest of the hold."""
+    """True (the default) releases the rest of the hold. False keeps it on hold, and requires `amount` and an id."""
     over_capture: bool
-    """Lets the amount exceed the hold."""
+    """Lets the amount exceed the hold. The excess is checked like a new payment."""
     force: bool
-    """Skips balance and spending limits, but not frozen or closed accounts or a closed period."""
+    """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
+    and may need approval. Not supported in a batch.
+    """
 
 
 class ImportRecord(TypedDict, total=False):
-    """The importing program's report, such as the output of `ledgerctl import --json`."""
+    """The importing program's report, such as the output of `ledgerctl import --json`. The cluster does not verify it against the
+    ledger.
+    """
     file: Required[str]
     mapping: Required[str]
 
 
 class KeyRotation(TypedDict, total=False):
-    """Send exactly one of `sha256`, `certificate_sha256` and `certificate_name`."""
+    """Send exactly one of `sha256`, `certificate_sha256` and `certificate_name`. If you omit `expires_at`, the key's expiry is
+    unchanged.
+    """
     sha256: str
     certificate_sha256: str
     certificate_name: str
     overlap_seconds: int
-    """How long the previous credential stays valid."""
+    """How long the previous credential stays valid. Defaults to 86400."""
     expires_at: dt.datetime | None
 
 
@@ -204,9 +233,11 @@ class LedgerChange(TypedDict, total=False):
     time_zone: str
     """An IANA time zone name."""
     day_ends: str
-    """The cut-off: the local time at which a business day ends."""
+    """The cut-off: the local time at which a business day ends. A time of 12:00 or later falls on the day's own date, and an earlier
+    time on the next date. 00:00 is midnight.
+    """
     search: SearchRulesParams | None
-    """The fields by which you can search transfers and accounts."""
+    """The fields by which you can search transfers and accounts. An update replaces the whole object. Null disables these searches."""
 
 
 class MappingRecord(TypedDict, total=False):
@@ -216,7 +247,7 @@ class MappingRecord(TypedDict, total=False):
 
 
 class MarksRecordParams(TypedDict, total=False):
-    """Fingerprints of imported rows."""
+    """Fingerprints of imported rows. See `docs/internals/formats.md#imported-ids`."""
     digest: Required[str]
     first_day: Required[dt.date]
     last_day: Required[dt.date]
@@ -225,13 +256,12 @@ class MarksRecordParams(TypedDict, total=False):
 
 class NewAccount(TypedDict, total=False):
     id: str
-    """The id of an account or a transaction."""
     asset: Required[str]
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     normal_side: Literal["debit", "credit"]
-    """The side that increases the balance."""
+    """The side that increases the balance. Defaults to `credit`."""
     limit: Literal["none", "debits_must_not_exceed_credits", "credits_must_not_exceed_debits"]
-    """The balance limit."""
+    """The balance limit. Defaults to `none`."""
     overdraft: Amount
     """The amount by which the account can exceed its `limit`."""
     metadata: Mapping[str, Any]
@@ -239,19 +269,25 @@ class NewAccount(TypedDict, total=False):
     frozen: Literal["none"]
     """A new account cannot be frozen."""
     spending: SpendingParams | None
-    """Limits how much payments and new holds can reduce the balance."""
+    """Limits how much payments and new holds can reduce the balance. Null means no limit. Days and months follow the ledger's
+    calendar. A payment counts when it is made, whatever its effective date. Refunds neither use up nor restore the allowance. A
+    limit that you set during a day counts from the start of that day. In an update, omitted limits keep their values, and null in
+    place of the object removes all three.
+    """
     low_balance: Amount | None
     """The ledger emits a `balance_low` event when the balance falls below this amount."""
     subject: str
-    """The id of the person that `personal` belongs to."""
+    """The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name."""
     personal: Mapping[str, Any]
-    """Personal data of up to 2,048 bytes."""
+    """Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is stored. A node
+    without a key store returns 409 `no_key_store`.
+    """
 
 
 class AccountClassOpenOnFirstCreditParams(TypedDict, total=False):
-    """A booked credit to an account that does not exist opens it with these settings."""
+    """A booked credit to an account that does not exist opens it with these settings. A declined transfer opens nothing."""
     asset: Required[str]
-    """A currency or other asset as `CODE/scale`."""
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     normal_side: Literal["debit", "credit"]
     """The default is debit for assets and expenses, and otherwise credit."""
     limit: Literal["none", "debits_must_not_exceed_credits", "credits_must_not_exceed_debits"]
@@ -262,20 +298,22 @@ class AccountClassOpenOnFirstCreditParams(TypedDict, total=False):
 class AccountClassParams(TypedDict, total=False):
     """The accounts whose ids match a pattern."""
     match: Required[str]
-    """Segments that are separated by `:`."""
+    """Segments that are separated by `:`. `*` matches one whole segment, and a final `` any number of them, also none. `user:1`
+    never matches `user:10`.
+    """
     type: Required[Literal["asset", "liability", "equity", "revenue", "expense"]]
     name: str
     """The label in reports."""
     open_on_first_credit: AccountClassOpenOnFirstCreditParams | None
-    """A booked credit to an account that does not exist opens it with these settings."""
+    """A booked credit to an account that does not exist opens it with these settings. A declined transfer opens nothing."""
     clears_within_hours: int | None
-    """The time within which each account should return to zero."""
+    """The time within which each account should return to zero. See `GET .../uncleared-accounts`."""
 
 
 class NewChart(TypedDict, total=False):
-    """You can send back a chart that you have read."""
+    """You can send back a chart that you have read. Its `version` and `created_at` are ignored."""
     strict: bool
-    """Whether to reject new accounts that have no class."""
+    """Whether to reject new accounts that have no class. The default is false."""
     classes: Required[Sequence[AccountClassParams]]
     """No two classes may match the same id."""
     ledger: str
@@ -286,21 +324,23 @@ class NewChart(TypedDict, total=False):
 
 
 class NewKey(TypedDict, total=False):
-    """Send exactly one of `sha256`, `certificate_sha256` and `certificate_name`."""
+    """Send exactly one of `sha256`, `certificate_sha256` and `certificate_name`. `ledgers` defaults to all ledgers, or to
+    `sandbox-*` for a test key.
+    """
     name: Required[str]
     person: str
-    """The key's owner, which approvals use to tell people apart."""
+    """The key's owner, which approvals use to tell people apart. Defaults to the key's name."""
     scopes: Required[Sequence[str]]
-    """Scopes and roles."""
+    """Scopes and roles. `*` grants all."""
     ledgers: Sequence[str]
     """Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers."""
     test: bool
-    """Restricts the key to sandboxes."""
+    """Restricts the key to sandboxes. A secret that starts with `pxl_test_` works only for a test key. Defaults to false."""
     expires_at: dt.datetime | None
     rate: int
     """The rate limit, in requests or batch items per second."""
     burst: int
-    """The number of items allowed at once."""
+    """The number of items allowed at once. Requires `rate`."""
     sha256: str
     """The SHA-256 of the secret."""
     certificate_sha256: str
@@ -317,52 +357,55 @@ class BoundsParams(TypedDict, total=False):
 
 
 class ConditionParams(TypedDict, total=False):
-    """Bounds on an account's `available`, `balance` or both."""
+    """Bounds on an account's `available`, `balance` or both. The account must be in the ledger in the path."""
     account: Required[str]
-    """The id of an account or a transaction."""
     available: BoundsParams
     balance: BoundsParams
 
 
 class Source(TypedDict, total=False):
     account: Required[str]
-    """The id of an account or a transaction."""
     max: Amount
     """The most to take from this account."""
 
 
 class NewLeg(TypedDict, total=False):
     credit_account: Required[str]
-    """The id of an account or a transaction."""
     amount: Required[Amount]
     """A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero."""
     force: bool
-    """Skips balance and spending limits, but not frozen or closed accounts or a closed period."""
+    """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
+    and may need approval. Not supported in a batch.
+    """
     asset: str | None
-    """Must match the asset of both accounts."""
+    """Must match the asset of both accounts. Defaults to their asset."""
     effective_at: dt.datetime | None
-    """The time for accounting purposes."""
+    """The time for accounting purposes. The money still moves immediately."""
     effective_date: dt.date | None
-    """The business day for accounting purposes."""
+    """The business day for accounting purposes. Cannot be combined with `effective_at`."""
     concerns: dt.date | None
-    """For a correction, the day that it corrects."""
+    """For a correction, the day that it corrects. That day can be closed."""
     code: str | None
     reference: str | None
     """Your own reference."""
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     subject: str
-    """The id of the person that `personal` belongs to."""
+    """The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name."""
     personal: Mapping[str, Any]
-    """Personal data of up to 2,048 bytes."""
+    """Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is stored. A node
+    without a key store returns 409 `no_key_store`.
+    """
     pending: bool
-    """If true, holds the amount until it is captured, is voided or expires."""
+    """If true, holds the amount until it is captured, is voided or expires. Defaults to false."""
     timeout_seconds: int
-    """Seconds until the hold expires."""
+    """Seconds until the hold expires. If 0 or omitted, it never expires."""
     notice_seconds: int
-    """Emits a `hold_expiring` event this many seconds before the hold expires."""
+    """Emits a `hold_expiring` event this many seconds before the hold expires. Must be less than `timeout_seconds`."""
     conditions: Sequence[ConditionParams]
-    """Up to 16 bounds on balances, checked just before the transfer."""
+    """Up to 16 bounds on balances, checked just before the transfer. If one is not met, the transfer is declined with
+    `condition_failed`.
+    """
     debit_ledger: str | None
     """The debit account's ledger, if it is not the ledger in the path."""
     credit_ledger: str | None
@@ -370,14 +413,16 @@ class NewLeg(TypedDict, total=False):
     debit_account: str
     """Required unless the leg has `sources`."""
     sources: Sequence[Source]
-    """Accounts to draw from in order, each up to what it has available."""
+    """Accounts to draw from in order, each up to what it has available. The response has one leg for each source that pays. All
+    accounts of the transaction must be on one shard.
+    """
     amount_mode: Literal["exact"]
     """Only single transfers support `up_to`."""
 
 
 class NewTransaction(TypedDict, total=False):
     id: str
-    """The idempotency key, permanently unique within the ledger."""
+    """The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one."""
     reference: str | None
     code: str | None
     metadata: Mapping[str, Any]
@@ -393,50 +438,54 @@ class NewTransaction(TypedDict, total=False):
 
 class NewTransfer(TypedDict, total=False):
     credit_account: Required[str]
-    """The id of an account or a transaction."""
     amount: Required[Amount]
     """A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero."""
     force: bool
-    """Skips balance and spending limits, but not frozen or closed accounts or a closed period."""
+    """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
+    and may need approval. Not supported in a batch.
+    """
     asset: str | None
-    """Must match the asset of both accounts."""
+    """Must match the asset of both accounts. Defaults to their asset."""
     effective_at: dt.datetime | None
-    """The time for accounting purposes."""
+    """The time for accounting purposes. The money still moves immediately."""
     effective_date: dt.date | None
-    """The business day for accounting purposes."""
+    """The business day for accounting purposes. Cannot be combined with `effective_at`."""
     concerns: dt.date | None
-    """For a correction, the day that it corrects."""
+    """For a correction, the day that it corrects. That day can be closed."""
     code: str | None
     reference: str | None
     """Your own reference."""
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     subject: str
-    """The id of the person that `personal` belongs to."""
+    """The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name."""
     personal: Mapping[str, Any]
-    """Personal data of up to 2,048 bytes."""
+    """Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is stored. A node
+    without a key store returns 409 `no_key_store`.
+    """
     pending: bool
-    """If true, holds the amount until it is captured, is voided or expires."""
+    """If true, holds the amount until it is captured, is voided or expires. Defaults to false."""
     timeout_seconds: int
-    """Seconds until the hold expires."""
+    """Seconds until the hold expires. If 0 or omitted, it never expires."""
     notice_seconds: int
-    """Emits a `hold_expiring` event this many seconds before the hold expires."""
+    """Emits a `hold_expiring` event this many seconds before the hold expires. Must be less than `timeout_seconds`."""
     conditions: Sequence[ConditionParams]
-    """Up to 16 bounds on balances, checked just before the transfer."""
+    """Up to 16 bounds on balances, checked just before the transfer. If one is not met, the transfer is declined with
+    `condition_failed`.
+    """
     debit_ledger: str | None
     """The debit account's ledger, if it is not the ledger in the path."""
     credit_ledger: str | None
     """The credit account's ledger, if it is not the ledger in the path."""
     id: str
-    """The idempotency key, permanently unique within the ledger."""
+    """The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one."""
     debit_account: Required[str]
-    """The id of an account or a transaction."""
     amount_mode: Literal["exact", "up_to"]
-    """`up_to` moves or holds as much of `amount` as both accounts allow."""
+    """`up_to` moves or holds as much of `amount` as both accounts allow. Defaults to `exact`."""
     min_balance: Amount
     """With `up_to`, the debit account keeps at least this much available, whatever its limit."""
     execute_on: dt.date | None
-    """Schedules the transfer for this business day."""
+    """Schedules the transfer for this business day. Cannot be combined with `pending`, `up_to`, conditions or an effective date."""
     retry_until: dt.date | None
     """The last day on which a scheduled transfer is tried, up to 366 days after `execute_on`."""
 
@@ -444,26 +493,28 @@ class NewTransfer(TypedDict, total=False):
 class NewWebhook(TypedDict, total=False):
     id: Required[str]
     url: Required[str]
-    """An HTTPS URL with a host name."""
+    """An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the journal, so
+    do not put a secret in it.
+    """
     types: Sequence[str]
-    """The event types to deliver."""
+    """The event types to deliver. Defaults to all."""
     account: str
     """Includes only events that involve this account."""
     cross_ledger: bool | None
-    """`false` leaves out transactions that other ledgers own."""
+    """`false` leaves out transactions that other ledgers own. True by default."""
     unordered: Sequence[str]
     """Accounts whose events can be delivered out of order, such as a fee account."""
     max_events: int
-    """The maximum number of events in one message."""
+    """The maximum number of events in one message. Defaults to 1."""
     hold_for_seconds: int
-    """Seconds for which a rejected event delays later events of the same accounts."""
+    """Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600."""
 
 
 class NodeReplacement(TypedDict, total=False):
     peer_address: str
-    """An address as `host:port`."""
+    """An address as `host:port`. Unchanged if omitted."""
     https_address: str
-    """An address as `host:port`."""
+    """An address as `host:port`. Unchanged if omitted."""
     if_version: int
     request: str
 
@@ -494,7 +545,7 @@ class ReconciliationInputColumns(TypedDict, total=False):
     """Templates with column names in braces, such as `{booking}-{number}`."""
     reference: str
     amount: Required[str]
-    """The amount in major units, such as dollars."""
+    """The amount in major units, such as dollars. Positive is a credit, and negative is a debit."""
     debit: str
     """Use this if debits have their own column."""
     date: Required[str]
@@ -505,49 +556,52 @@ class ReconciliationInput(TypedDict, total=False):
     ledger: str
     """Defaults to `main`."""
     account: Required[str]
-    """The id of an account or a transaction."""
     from_: dt.datetime
-    """The start of the period."""
+    """The start of the period. Defaults to the day of the earliest line."""
     until: dt.datetime
-    """The end of the period."""
+    """The end of the period. Defaults to the day of the latest line."""
     days_apart_max: int
-    """The date tolerance for matching, in days."""
+    """The date tolerance for matching, in days. Defaults to 3."""
     perspective: Literal["same", "opposite"]
-    """Use `opposite` if a credit on the statement is a debit on your account."""
+    """Use `opposite` if a credit on the statement is a debit on your account. Defaults to `same`."""
     delimiter: str
     """Defaults to a comma."""
     date_format: str
-    """A strftime format."""
+    """A strftime format. Defaults to `%Y-%m-%d`."""
     columns: Required[ReconciliationInputColumns]
     """Templates with column names in braces, such as `{booking}-{number}`."""
     retention_seconds: int
-    """Erases the text of the statement this long after the reconciliation finishes."""
+    """Erases the text of the statement this long after the reconciliation finishes. It cannot be changed later. Without it, the text
+    is kept permanently. Needs a key store and format level 12. See `docs/guides/reconciliation.md`.
+    """
     csv: Required[str]
-    """The content of the file."""
+    """The content of the file. Its first line names the columns."""
 
 
 class Refund(TypedDict, total=False):
     id: str
-    """The id of the new transfer."""
+    """The id of the new transfer. If you supply no id, the server generates one."""
     code: str | None
     reference: str | None
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     effective_at: dt.datetime | None
     effective_date: dt.date | None
-    """The business day for accounting purposes."""
+    """The business day for accounting purposes. Cannot be combined with `effective_at`."""
     concerns: dt.date | None
-    """For a correction, the day that it corrects."""
+    """For a correction, the day that it corrects. That day can be closed."""
     amount: Amount
-    """The amount of a partial refund."""
+    """The amount of a partial refund. Requires an id."""
     rest: bool
-    """If true, refunds everything that is not yet refunded."""
+    """If true, refunds everything that is not yet refunded. Requires an id, and cannot be combined with `amount`. Defaults to false."""
     pending: bool
-    """Makes the refund a hold."""
+    """Makes the refund a hold. Requires an id."""
     timeout_seconds: int
     """Seconds until a pending refund expires."""
     force: bool
-    """Skips balance and spending limits, but not frozen or closed accounts or a closed period."""
+    """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
+    and may need approval. Not supported in a batch.
+    """
 
 
 class ReplayWebhookRequest(TypedDict, total=False):
@@ -558,30 +612,31 @@ class ReplayWebhookRequest(TypedDict, total=False):
 
 class HoldItem(TypedDict, total=False):
     id: Required[str]
-    """The id of an account or a transaction."""
     code: str | None
     reference: str | None
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     effective_at: dt.datetime | None
     effective_date: dt.date | None
-    """The business day for accounting purposes."""
+    """The business day for accounting purposes. Cannot be combined with `effective_at`."""
     concerns: dt.date | None
-    """For a correction, the day that it corrects."""
+    """For a correction, the day that it corrects. That day can be closed."""
     amount: Amount
-    """The amount to capture."""
+    """The amount to capture. Defaults to everything that is held."""
     final: bool
-    """True (the default) releases the rest of the hold."""
+    """True (the default) releases the rest of the hold. False keeps it on hold, and requires `amount` and an id."""
     over_capture: bool
-    """Lets the amount exceed the hold."""
+    """Lets the amount exceed the hold. The excess is checked like a new payment."""
     force: bool
-    """Skips balance and spending limits, but not frozen or closed accounts or a closed period."""
+    """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
+    and may need approval. Not supported in a batch.
+    """
     capture: str
     """The id of the hold to capture."""
     post: str
     """Another name for `capture`."""
     void: str
-    """The id of the hold to void."""
+    """The id of the hold to void. The item then takes no amount or date."""
 
 
 class ResolveHoldsRequest(TypedDict, total=False):
@@ -591,19 +646,19 @@ class ResolveHoldsRequest(TypedDict, total=False):
 class RollbackRequest(TypedDict, total=False):
     why: str
     request: str
-    """An idempotency key."""
+    """An idempotency key. Repeating the request has no further effect."""
     if_version: int
     """Returns 412 unless the cluster's `version` has this value."""
 
 
 class RotateWebhookSecretRequest(TypedDict, total=False):
     overlap_seconds: int
-    """How long the previous credential stays valid."""
+    """How long the previous credential stays valid. Defaults to 86400."""
 
 
 class SettingRequest(TypedDict, total=False):
     value: Required[str]
-    """The new value."""
+    """The new value. An empty string removes the value."""
     why: str
     ledger: str
     """Restricts the value to this ledger."""
@@ -614,11 +669,11 @@ class SettingRequest(TypedDict, total=False):
     at_once: bool
     """Applies the value immediately, without a staged rollout or automatic rollback."""
     step_seconds: int
-    """The minimum duration of each step, from 1 to 86400."""
+    """The minimum duration of each step, from 1 to 86400. Defaults to 240."""
     shares: Sequence[int]
-    """The percentage of accounts in each step, increasing and at most 50."""
+    """The percentage of accounts in each step, increasing and at most 50. Defaults to 1, 10, 50."""
     request: str
-    """An idempotency key."""
+    """An idempotency key. Repeating the request has no further effect."""
     if_version: int
     """Returns 412 unless the cluster's `version` has this value."""
 
@@ -627,7 +682,7 @@ class ShardRequest(TypedDict, total=False):
     pin: str
     """The node that should hold the shard in its data centre."""
     unpin: str
-    """The node whose pin to remove."""
+    """The node whose pin to remove. An empty string removes all pins of the shard."""
     if_version: int
     request: str
 
@@ -635,65 +690,69 @@ class ShardRequest(TypedDict, total=False):
 class TokenRequest(TypedDict, total=False):
     """`scopes` and `ledgers` default to those of the caller."""
     seconds: int
-    """The token's lifetime."""
+    """The token's lifetime. Defaults to 300."""
     scopes: Sequence[str]
-    """Scopes and roles."""
+    """Scopes and roles. `*` grants all."""
     ledgers: Sequence[str]
     """Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers."""
 
 
 class TransactionCapture(TypedDict, total=False):
     id: str
-    """The id of the new transfer."""
+    """The id of the new transfer. If you supply no id, the server generates one."""
     code: str | None
     reference: str | None
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     effective_at: dt.datetime | None
     effective_date: dt.date | None
-    """The business day for accounting purposes."""
+    """The business day for accounting purposes. Cannot be combined with `effective_at`."""
     concerns: dt.date | None
-    """For a correction, the day that it corrects."""
+    """For a correction, the day that it corrects. That day can be closed."""
     amount: Amount
-    """The amount to capture."""
+    """The amount to capture. Defaults to everything that is held."""
     final: bool
-    """True (the default) releases the rest of the hold."""
+    """True (the default) releases the rest of the hold. False keeps it on hold, and requires `amount` and an id."""
     over_capture: bool
-    """Lets the amount exceed the hold."""
+    """Lets the amount exceed the hold. The excess is checked like a new payment."""
     force: bool
-    """Skips balance and spending limits, but not frozen or closed accounts or a closed period."""
+    """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
+    and may need approval. Not supported in a batch.
+    """
     transfers: Mapping[str, Amount]
-    """The amount for each transfer id."""
+    """The amount for each transfer id. 0 skips that leg. Cannot be combined with `amount`."""
     others: Literal["all", "none"]
-    """What the legs that `transfers` does not list get."""
+    """What the legs that `transfers` does not list get. Defaults to `all`."""
 
 
 class TransactionRefund(TypedDict, total=False):
     id: str
-    """The id of the new transfer."""
+    """The id of the new transfer. If you supply no id, the server generates one."""
     code: str | None
     reference: str | None
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     effective_at: dt.datetime | None
     effective_date: dt.date | None
-    """The business day for accounting purposes."""
+    """The business day for accounting purposes. Cannot be combined with `effective_at`."""
     concerns: dt.date | None
-    """For a correction, the day that it corrects."""
+    """For a correction, the day that it corrects. That day can be closed."""
     amount: Amount
-    """The amount of a partial refund."""
+    """The amount of a partial refund. Requires an id."""
     rest: bool
-    """If true, refunds everything that is not yet refunded."""
+    """If true, refunds everything that is not yet refunded. Requires an id, and cannot be combined with `amount`. Defaults to false."""
     pending: bool
-    """Makes the refund a hold."""
+    """Makes the refund a hold. Requires an id."""
     timeout_seconds: int
     """Seconds until a pending refund expires."""
     force: bool
-    """Skips balance and spending limits, but not frozen or closed accounts or a closed period."""
+    """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
+    and may need approval. Not supported in a batch.
+    """
     transfers: Mapping[str, Amount]
-    """The amount for each transfer id."""
+    """The amount for each transfer id. 0 skips that leg. Cannot be combined with `amount`."""
     others: Literal["all", "none"]
-    """What the legs that `transfers` does not list get."""
+    """What the legs that `transfers` does not list get. Defaults to `all`."""
 
 
 class TryTransfersRequest(TypedDict, total=False):
@@ -702,7 +761,7 @@ class TryTransfersRequest(TypedDict, total=False):
 
 class VoidRequest(TypedDict, total=False):
     id: str
-    """The id of the new transfer."""
+    """The id of the new transfer. If you supply no id, the server generates one."""
     code: str | None
     reference: str | None
     metadata: Mapping[str, Any]
@@ -711,11 +770,13 @@ class VoidRequest(TypedDict, total=False):
 
 class WebhookChange(TypedDict, total=False):
     url: str
-    """An HTTPS URL with a host name."""
+    """An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the journal, so
+    do not put a secret in it.
+    """
     status: Literal["active", "paused"]
     unordered: Sequence[str]
     """Accounts whose events can be delivered out of order, such as a fee account."""
     max_events: int
-    """The maximum number of events in one message."""
+    """The maximum number of events in one message. Defaults to 1."""
     hold_for_seconds: int
-    """Seconds for which a rejected event delays later events of the same accounts."""
+    """Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600."""

@@ -12,7 +12,7 @@ public abstract class ApiException extends PaxLedgerException {
   private final boolean recorded;
 
   ApiException(Reply reply, Problem problem, String id) {
-    super(problem == null ? "HTTP " + reply.status() : reply.status() + " " + problem.code() + ": " + problem.detail(), id, null);
+    super(problem == null ? "HTTP " + reply.status() : describe(reply.status(), problem, id), id, null);
     this.status = reply.status();
     this.problem = problem;
     this.requestId = reply.header("Request-Id");
@@ -20,6 +20,12 @@ public abstract class ApiException extends PaxLedgerException {
     this.recorded = problem != null && status < 500
         && ("idempotency_conflict".equals(problem.code()) || "account_exists_with_other_fields".equals(problem.code())
             || Boolean.TRUE.equals(problem.recorded()) || "true".equals(reply.header("Idempotent-Replayed")));
+  }
+
+  private static String describe(int status, Problem problem, String id) {
+    // Without its id, a repeated call would ask for a second approval.
+    String hint = "approval_needed".equals(problem.code()) && id != null ? " (repeat it with the id " + id + ")" : "";
+    return status + " " + problem.code() + ": " + problem.detail() + hint;
   }
 
   static ApiException of(Reply reply, String id) {

@@ -15,7 +15,7 @@ final class Batch {
 
   /** Throws only if the call changed nothing. */
   static <T> List<T> run(Transport transport, Request request, String name, List<? extends RequestObject> given, Class<T> type) {
-    List<Item> items = given.stream().map(Item::new).toList();
+    List<Item> items = given.stream().map(one -> new Item(one, request)).toList();
     List<Item> waiting = new ArrayList<>(items);
     long deadlineMs = new Call(transport, request).deadlineMs;
     for (int attempts = 1; !waiting.isEmpty(); attempts++) {
@@ -49,9 +49,10 @@ final class Batch {
     final Map<String, Object> sent;
     ObjectNode result;
 
-    Item(RequestObject given) {
+    Item(RequestObject given, Request request) {
       sent = given.toJson();
-      result = Json.MAPPER.createObjectNode().put("id", sent.computeIfAbsent("id", name -> Ids.newId()).toString()).put("status", "aborted");
+      String id = sent.computeIfAbsent("id", name -> request.generatedId()).toString();
+      result = Json.MAPPER.createObjectNode().put("id", id).put("status", "aborted");
     }
 
     boolean is(String status) {

@@ -49,7 +49,7 @@ final class Request {
     path = placeholder.appendTail(filled).toString();
     key = options.idempotencyKey;
     if (route.identity() == Route.Identity.HEADER) {
-      key = key == null ? Ids.newId() : key;
+      key = key == null ? generatedId() : key;
       id = key;
     }
     if (options.isDryRun) {
@@ -62,12 +62,19 @@ final class Request {
     Map<String, Object> fields = new LinkedHashMap<>(given);
     boolean hasId = route.identity() == Route.Identity.ID;
     if (hasId || route.identity() == Route.Identity.REQUEST) {
-      id = fields.computeIfAbsent(hasId ? "id" : "request", name -> key == null ? Ids.newId() : key).toString();
+      id = fields.computeIfAbsent(hasId ? "id" : "request", name -> key == null ? generatedId() : key).toString();
       key = hasId && id.matches("[!-~]+") ? id : null;
     }
     content = Json.write(fields);
     contentType = "application/json";
     return this;
+  }
+
+  String generatedId() {
+    if (options.isUnsure) {
+      throw new IllegalArgumentException("unsure needs the id of the earlier call, which its exception has. A new id could pay twice");
+    }
+    return Ids.newId();
   }
 
   Request upload(byte[] file) {

@@ -26,7 +26,7 @@ public final class RequestOptions {
     return this;
   }
 
-  /** Shows what a write would do, and changes nothing. */
+  /** Shows what a write would do, and changes nothing. The server rejects it for a batch, and outside a ledger. */
   public RequestOptions dryRun() {
     isDryRun = true;
     return this;

@@ -26,7 +26,7 @@ public final class Webhooks {
    */
   public static WebhookMessage verify(String secret, UnaryOperator<String> headers, byte[] body) throws WebhookException {
     // With an empty key, as from a variable that is not set, anybody could sign.
-    if (secret == null || !secret.matches("whsec_[A-Za-z0-9+/]{32,}={0,2}")) {
+    if (secret == null || !secret.strip().matches("whsec_[A-Za-z0-9+/]{32,}={0,2}")) {
       throw new IllegalArgumentException("the webhook secret must be whsec_ followed by base64");
     }
     String id = header(headers, "webhook-id");
@@ -34,7 +34,7 @@ public final class Webhooks {
     if (!timestamp.matches("[0-9]{1,12}") || Math.abs(Instant.now().getEpochSecond() - Long.parseLong(timestamp)) > TOLERANCE_SECONDS) {
       throw new WebhookException("the webhook timestamp is invalid, too old or in the future");
     }
-    byte[] wanted = bytes("v1," + sign(secret, id + "." + timestamp + ".", body));
+    byte[] wanted = bytes("v1," + sign(secret.strip(), id + "." + timestamp + ".", body));
     for (String signature : header(headers, "webhook-signature").split(" ")) {
       if (MessageDigest.isEqual(wanted, bytes(signature))) {
         WebhookMessage message = Json.readOrNull(body, Json.type(WebhookMessage.class));

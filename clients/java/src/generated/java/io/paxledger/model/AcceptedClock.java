@@ -6,7 +6,7 @@ import java.time.Instant;
 
 /**
  * Part of a response.
- * @param movedUs How far the node's time moved.
+ * @param movedUs How far the node's time moved. 0 if it already followed its clock.
  * @param time The time that the node uses now.
  */
 public record AcceptedClock(

@@ -8,7 +8,8 @@ import java.time.Instant;
  * Part of a response.
  * @param notedAt When the entry was committed.
  * @param kind One of: request, refusals.
- * @param at When the request arrived.
+ * @param at When the request arrived. An entry of the kind <code>refusals</code> counts denied requests, and this is the start of
+ * their minute.
  * @param caller Absent for denied requests if the caller is unknown, or if the entry combines several callers. May be null.
  * @param person May be null.
  * @param method May be null.
@@ -18,7 +19,7 @@ import java.time.Instant;
  * @param query May be null.
  * @param requestId May be null.
  * @param bodySha256 Absent if there was no body, or if the body contained personal data. May be null.
- * @param status The HTTP status of the denied requests. May be null.
+ * @param status The HTTP status of the denied requests. Absent if the entry combines several statuses. May be null.
  * @param count The number of denied requests. May be null.
  */
 public record AccessNote(

@@ -5,11 +5,14 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
  * The accounts whose ids match a pattern.
- * @param match Segments that are separated by <code>:</code>.
+ * @param match Segments that are separated by <code>:</code>. <code>*</code> matches one whole segment, and a final <code></code>
+ * any number of them, also none. <code>user:1</code> never matches <code>user:10</code>.
  * @param type One of: asset, liability, equity, revenue, expense.
  * @param name The label in reports. May be null.
- * @param openOnFirstCredit A booked credit to an account that does not exist opens it with these settings. May be null.
- * @param clearsWithinHours The time within which each account should return to zero. May be null.
+ * @param openOnFirstCredit A booked credit to an account that does not exist opens it with these settings. A declined transfer
+ * opens nothing. May be null.
+ * @param clearsWithinHours The time within which each account should return to zero. See <code>GET .../uncleared-accounts</code>.
+ * May be null.
  */
 public record AccountClass(
     @JsonProperty("match") String match,

@@ -3,9 +3,12 @@ package io.paxledger.model;
 
 import java.math.BigInteger;
 
-/** A booked credit to an account that does not exist opens it with these settings. */
+/** A booked credit to an account that does not exist opens it with these settings. A declined transfer opens nothing. */
 public final class AccountClassOpenOnFirstCreditParams extends RequestObject {
-  /** A currency or other asset as <code>CODE/scale</code>. Required. */
+  /**
+   * A currency or other asset as <code>CODE/scale</code>. The scale is the number of decimal places. Letter case matters.
+   * Required.
+   */
   public AccountClassOpenOnFirstCreditParams asset(String value) {
     set("asset", value);
     return this;

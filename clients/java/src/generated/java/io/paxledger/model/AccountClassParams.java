@@ -3,7 +3,10 @@ package io.paxledger.model;
 
 /** The accounts whose ids match a pattern. */
 public final class AccountClassParams extends RequestObject {
-  /** Segments that are separated by <code>:</code>. Required. */
+  /**
+   * Segments that are separated by <code>:</code>. <code>*</code> matches one whole segment, and a final <code></code> any number
+   * of them, also none. <code>user:1</code> never matches <code>user:10</code>. Required.
+   */
   public AccountClassParams match(String value) {
     set("match", value);
     return this;
@@ -21,13 +24,13 @@ public final class AccountClassParams extends RequestObject {
     return this;
   }
 
-  /** A booked credit to an account that does not exist opens it with these settings. */
+  /** A booked credit to an account that does not exist opens it with these settings. A declined transfer opens nothing. */
   public AccountClassParams openOnFirstCredit(AccountClassOpenOnFirstCreditParams value) {
     set("open_on_first_credit", value);
     return this;
   }
 
-  /** The time within which each account should return to zero. */
+  /** The time within which each account should return to zero. See <code>GET .../uncleared-accounts</code>. */
   public AccountClassParams clearsWithinHours(Long value) {
     set("clears_within_hours", value);
     return this;

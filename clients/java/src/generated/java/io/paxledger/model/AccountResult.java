@@ -8,22 +8,29 @@ import java.util.Map;
 
 /**
  * Part of a response.
- * @param id The id of an account or a transaction.
- * @param asset A currency or other asset as <code>CODE/scale</code>. May be null.
+ * @param asset A currency or other asset as <code>CODE/scale</code>. The scale is the number of decimal places. Letter case
+ * matters. May be null.
  * @param normalSide One of: debit, credit. May be null.
  * @param limit One of: none, debits_must_not_exceed_credits, credits_must_not_exceed_debits. May be null.
  * @param overdraft A whole number of minor units from 0 to 2^128-1. May be null.
  * @param metadata Your own JSON object of up to 4 KiB. It is stored as you sent it. May be null.
  * @param frozen One of: none, debits, credits, both. May be null.
  * @param status One of: open, closed. May be null.
- * @param balances <code>balance</code> is the posted balance on the account's normal side. May be null.
+ * @param balances <code>balance</code> is the posted balance on the account's normal side. <code>available</code> subtracts
+ * outgoing amounts that are on hold or whose outcome is unknown. It does not add incoming amounts whose outcome is unknown. May
+ * be null.
  * @param createdAt May be null.
- * @param spending Limits how much payments and new holds can reduce the balance. May be null.
+ * @param spending Limits how much payments and new holds can reduce the balance. Null means no limit. Days and months follow the
+ * ledger's calendar. A payment counts when it is made, whatever its effective date. Refunds neither use up nor restore the
+ * allowance. A limit that you set during a day counts from the start of that day. In an update, omitted limits keep their values,
+ * and null in place of the object removes all three. May be null.
  * @param lowBalance The ledger emits a <code>balance_low</code> event when the balance falls below this amount. May be null.
- * @param spent The amounts that currently count against the spending limits. May be null.
- * @param subject The id of the person that <code>personal</code> belongs to. May be null.
+ * @param spent The amounts that currently count against the spending limits. Present when you read a single account that has such
+ * limits. May be null.
+ * @param subject The id of the person that <code>personal</code> belongs to. The id itself can never be erased, so use a number
+ * and not a name. May be null.
  * @param personalSealed The encrypted form of <code>personal</code>, in base64url. May be null.
- * @param dryRun Marks the result of a dry run. May be null.
+ * @param dryRun Marks the result of a dry run. Nothing was changed. May be null.
  */
 public record AccountResult(
     @JsonProperty("id") String id,

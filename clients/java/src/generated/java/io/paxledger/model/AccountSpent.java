@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.math.BigInteger;
 
 /**
- * The amounts that currently count against the spending limits.
+ * The amounts that currently count against the spending limits. Present when you read a single account that has such limits.
  * @param day May be null.
  * @param month May be null.
  */

@@ -6,14 +6,14 @@ import java.time.Instant;
 
 /**
  * Part of a response.
- * @param dryRun Marks the result of a dry run. May be null.
- * @param status <code>approved</code> means that the request is being carried out. One of: pending, approved, done, failed,
- * declined, expired.
+ * @param dryRun Marks the result of a dry run. Nothing was changed. May be null.
+ * @param status <code>approved</code> means that the request is being carried out. <code>failed</code> means that it was
+ * approved, but was then declined or rejected. One of: pending, approved, done, failed, declined, expired.
  * @param digest A hash of the request and the requester.
- * @param reason A human-readable reason why approval is needed.
+ * @param reason A human-readable reason why approval is needed. Amounts are in minor units.
  * @param decided May be null.
  * @param outcome The response to the request, once the approval is <code>done</code> or <code>failed</code>. May be null.
- * @param request The original request. May be null.
+ * @param request The original request. Present only when you read a single approval. May be null.
  */
 public record Approval(
     @JsonProperty("dry_run") Boolean dryRun,

@@ -6,8 +6,8 @@ import java.time.Instant;
 
 /**
  * Part of a response.
- * @param status <code>approved</code> means that the request is being carried out. One of: pending, approved, done, failed,
- * declined, expired.
+ * @param status <code>approved</code> means that the request is being carried out. <code>failed</code> means that it was
+ * approved, but was then declined or rejected. One of: pending, approved, done, failed, declined, expired.
  * @param digest SHA-256 in hexadecimal.
  */
 public record ApprovalLink(

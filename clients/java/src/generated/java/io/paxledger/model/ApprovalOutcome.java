@@ -5,7 +5,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
  * The response to the request, once the approval is <code>done</code> or <code>failed</code>.
- * @param code A stable error code for programs. May be null.
+ * @param code A stable error code for programs. The HTTP status gives its category: 400 is an invalid request, 401 and 403
+ * concern the credential, 404 is a missing resource, 409 is a conflict, and 422 is a decline. 429 and 503 are temporary: if
+ * <code>retryable</code> is true, the attempt had no effect. See <code>docs/reference/errors.md</code>. May be null.
  */
 public record ApprovalOutcome(
     @JsonProperty("status") long status,

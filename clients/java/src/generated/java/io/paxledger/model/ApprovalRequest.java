@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The original request.
+ * The original request. Present only when you read a single approval.
  * @param idempotencyKey May be null.
  * @param ifMatch The versions that the request's <code>If-Match</code> accepts. May be null.
  */

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /**
  * Part of a response.
- * @param dryRun Marks the result of a dry run. May be null.
+ * @param dryRun Marks the result of a dry run. Nothing was changed. May be null.
  * @param chart Present if true. May be null.
  */
 public record ApprovalRules(

@@ -6,7 +6,10 @@ import java.util.Map;
 
 /** Part of a request. */
 public final class ApprovalRulesRequest extends RequestObject {
-  /** A threshold for each asset. */
+  /**
+   * A threshold for each asset. A refund or a new limit of at least this amount needs approval. Assets that are not listed need
+   * none.
+   */
   public ApprovalRulesRequest amounts(Map<String, BigInteger> value) {
     set("amounts", value);
     return this;

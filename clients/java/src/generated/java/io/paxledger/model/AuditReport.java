@@ -6,14 +6,15 @@ import java.time.Instant;
 
 /**
  * Part of a response.
- * @param id The id of the job. May be null.
+ * @param id The id of the job. For an audit of one ledger, <code>~</code> and the ledger's id are appended. May be null.
  * @param status One of: waiting, running, done, failed. May be null.
  * @param progress May be null.
  * @param createdAt May be null.
  * @param endedAt May be null.
  * @param failure The reason why the job failed. May be null.
  * @param asks True if you can fix the failure by setting the option that <code>failure</code> names. May be null.
- * @param expiresAt When the text of the statement is erased. May be null.
+ * @param expiresAt When the text of the statement is erased. Present for a finished reconciliation with
+ * <code>retention_seconds</code>. May be null.
  * @param result Present when the job is done. May be null.
  * @param format The name and version of the report format. May be null.
  * @param verdict One of: pass, fail, incomplete. May be null.

@@ -7,11 +7,14 @@ import java.util.List;
 /**
  * Part of a response.
  * @param clockOffsetUs How far the clock of the machine is ahead of the time of most nodes.
- * @param clockWithheldUs Only in the audit status. May be null.
- * @param books Identifies the cluster's data. May be null.
- * @param diskStanding Whether the disk has every write that the node ever acknowledged. One of: good, in_doubt, set_back.
+ * @param clockWithheldUs Only in the audit status. A forward step of the machine's clock that this node does not follow. May be
+ * null.
+ * @param books Identifies the cluster's data. A restored cluster inherits the id from the backup. May be null.
+ * @param diskStanding Whether the disk has every write that the node ever acknowledged. The node votes on payments only when this
+ * is <code>good</code>. <code>set_back</code> means that the disk is an older copy. One of: good, in_doubt, set_back.
  * @param diskWaitsFor Nodes that must respond before this node can vote, or before all open entries can be decided.
- * @param trustedDisks Each use of <code>trust-disk</code>, in which an operator declared a disk current. May be null.
+ * @param trustedDisks Each use of <code>trust-disk</code>, in which an operator declared a disk current. If that was wrong,
+ * payments confirmed earlier were lost. Absent if it was never used. May be null.
  * @param diskBytes The disk space that this node's data used a few seconds ago.
  */
 public record AuditStatus(

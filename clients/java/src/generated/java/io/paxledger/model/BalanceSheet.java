@@ -10,7 +10,7 @@ import java.util.List;
  * Part of a response.
  * @param on A business day.
  * @param at The report includes what was committed by this time. May be null.
- * @param isFinal True if the days are closed.
+ * @param isFinal True if the days are closed. Only a change of chart can then change the report.
  */
 public record BalanceSheet(
     @JsonProperty("ledger") String ledger,

@@ -7,9 +7,10 @@ import java.util.List;
 
 /**
  * Part of a response.
- * @param asset A currency or other asset as <code>CODE/scale</code>.
- * @param assets The exact sum over many accounts, in integer minor units.
- * @param liabilities The exact sum over many accounts, in integer minor units.
+ * @param asset A currency or other asset as <code>CODE/scale</code>. The scale is the number of decimal places. Letter case
+ * matters.
+ * @param assets The exact sum over many accounts, in integer minor units. It can be negative.
+ * @param liabilities The exact sum over many accounts, in integer minor units. It can be negative.
  * @param equity Includes <code>retained_earnings</code>.
  * @param retainedEarnings All revenue minus all expenses.
  * @param unclassified Credits minus debits of the accounts without a class.

@@ -5,7 +5,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.math.BigInteger;
 
 /**
- * <code>balance</code> is the posted balance on the account's normal side.
+ * <code>balance</code> is the posted balance on the account's normal side. <code>available</code> subtracts outgoing amounts that
+ * are on hold or whose outcome is unknown. It does not add incoming amounts whose outcome is unknown.
  * @param debitsPosted A whole number of minor units from 0 to 2^128-1.
  * @param creditsPosted A whole number of minor units from 0 to 2^128-1.
  * @param debitsPending A whole number of minor units from 0 to 2^128-1.

@@ -8,7 +8,7 @@ import java.time.Instant;
  * Part of a response.
  * @param issuer The <code>iss</code> value of an issuer in the node's configuration file.
  * @param claim One of: sub, client_id, jti.
- * @param until When the block ends. May be null.
+ * @param until When the block ends. Null means never. May be null.
  */
 public record BlockedTokens(
     @JsonProperty("issuer") String issuer,

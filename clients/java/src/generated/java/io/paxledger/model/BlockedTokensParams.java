@@ -23,7 +23,7 @@ public final class BlockedTokensParams extends RequestObject {
     return this;
   }
 
-  /** When the block ends. */
+  /** When the block ends. Null means never. */
   public BlockedTokensParams until(Instant value) {
     set("until", value);
     return this;

@@ -10,7 +10,7 @@ import java.util.List;
  * @param name The key's name, or <code>{issuer}/{sub}</code> for a JWT.
  * @param source One of: file, key, issuer.
  * @param proof One of: secret, certificate, jwt, short_token.
- * @param scopes Scopes and roles.
+ * @param scopes Scopes and roles. <code>*</code> grants all.
  * @param ledgers Ledger ids, prefixes such as <code>shop-*</code>, or <code>*</code> for all ledgers.
  * @param expiresAt May be null.
  * @param rate May be null.

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Part of a response.
- * @param dryRun Marks the result of a dry run. May be null.
+ * @param dryRun Marks the result of a dry run. Nothing was changed. May be null.
  * @param version Counts from 1.
  * @param createdAt May be null.
  * @param accountsWithoutClass In a dry run, up to 1,000 accounts that would have no class. May be null.

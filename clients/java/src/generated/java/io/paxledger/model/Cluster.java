@@ -7,11 +7,13 @@ import java.util.List;
 /**
  * Part of a response.
  * @param clockOffsetUs How far the clock of the machine is ahead of the time of most nodes.
- * @param clockWithheldUs Only in the audit status. May be null.
+ * @param clockWithheldUs Only in the audit status. A forward step of the machine's clock that this node does not follow. May be
+ * null.
  * @param node The name of the responding node.
  * @param version The version of the cluster's list of nodes and settings.
- * @param level The format level.
- * @param trustedDisks Each use of <code>trust-disk</code>, in which an operator declared a disk current. May be null.
+ * @param level The format level. <code>PUT /v1/cluster/format-level</code> raises it.
+ * @param trustedDisks Each use of <code>trust-disk</code>, in which an operator declared a disk current. If that was wrong,
+ * payments confirmed earlier were lost. Absent if it was never used. May be null.
  */
 public record Cluster(
     @JsonProperty("cluster_id") String clusterId,

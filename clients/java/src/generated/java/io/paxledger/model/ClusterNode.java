@@ -5,13 +5,14 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
  * Part of a response.
- * @param number The node's number, which also identifies its replicas.
+ * @param number The node's number, which also identifies its replicas. It is never reused.
  * @param state One of: active, draining.
  * @param peerAddress Empty if the address is only in the genesis file.
  * @param httpsAddress Empty if unknown.
  * @param up True if the responding node can reach this node.
  * @param replicas The number of shards for which the node is a member.
- * @param levelMax The highest format level that the node's release supports. May be null.
+ * @param levelMax The highest format level that the node's release supports. Absent if the node has been silent for a minute. May
+ * be null.
  */
 public record ClusterNode(
     @JsonProperty("name") String name,

@@ -4,8 +4,7 @@ package io.paxledger.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * Bounds on an account's <code>available</code>, <code>balance</code> or both.
- * @param account The id of an account or a transaction.
+ * Bounds on an account's <code>available</code>, <code>balance</code> or both. The account must be in the ledger in the path.
  * @param available May be null.
  * @param balance May be null.
  */

@@ -1,9 +1,9 @@
 // Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
 package io.paxledger.model;
 
-/** Bounds on an account's <code>available</code>, <code>balance</code> or both. */
+/** Bounds on an account's <code>available</code>, <code>balance</code> or both. The account must be in the ledger in the path. */
 public final class ConditionParams extends RequestObject {
-  /** The id of an account or a transaction. Required. */
+  /** Required. */
   public ConditionParams account(String value) {
     set("account", value);
     return this;

@@ -5,7 +5,10 @@ import java.util.List;
 
 /** Part of a request. */
 public final class Decision extends RequestObject {
-  /** <code>match</code> requires equal sums. One of: match, explain, reject, reopen. Required. */
+  /**
+   * <code>match</code> requires equal sums. <code>explain</code> requires <code>why</code>. <code>reject</code> discards a
+   * proposed match. <code>reopen</code> undoes a decision. One of: match, explain, reject, reopen. Required.
+   */
   public Decision action(String value) {
     set("action", value);
     return this;

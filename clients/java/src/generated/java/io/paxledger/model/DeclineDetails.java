@@ -7,7 +7,11 @@ import java.time.Instant;
 import java.time.LocalDate;
 
 /**
- * The details of a decline.
+ * The details of a decline. Every retry returns the same details. They are stored for <code>refund_exceeds_payment</code>,
+ * <code>period_closed</code>, <code>spending_limit_exceeded</code>, <code>day_is_over</code> and
+ * <code>dated_before_payment</code>, and for <code>already_reversed</code> after a partial refund. A ledger with
+ * <code>search.refused</code> stores them for all declines. You see <code>limit</code> and <code>left</code> only with the scope
+ * <code>accounts:read</code>.
  * @param refusedAt May be null.
  * @param account The account that caused the decline. May be null.
  * @param accountLedger Present if that account is in another ledger. May be null.

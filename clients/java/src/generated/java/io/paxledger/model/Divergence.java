@@ -10,7 +10,8 @@ import java.util.List;
  * @param index The first entry after which the states are known to differ.
  * @param noticedAt May be null.
  * @param over True if all replicas agree again.
- * @param times How often the responding node has found its own state wrong since it started.
+ * @param times How often the responding node has found its own state wrong since it started. From the second time, it stops
+ * serving the shard for one minute, then two, then four, and so on.
  * @param replicas The replicas that differ from the majority or, if there is no majority, from this node.
  * @param keys The records that differ.
  */

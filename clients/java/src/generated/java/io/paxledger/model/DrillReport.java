@@ -15,7 +15,7 @@ public final class DrillReport extends RequestObject {
     return this;
   }
 
-  /** An idempotency key. */
+  /** An idempotency key. Repeating the request has no further effect. */
   public DrillReport request(String value) {
     set("request", value);
     return this;

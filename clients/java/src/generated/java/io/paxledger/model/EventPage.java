@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Part of a response.
- * @param nextCursor The cursor for the events after this page.
+ * @param nextCursor The cursor for the events after this page. Present even if there are none yet.
  */
 public record EventPage(
     @JsonProperty("data") List<LedgerEvent> data,

@@ -4,7 +4,7 @@ package io.paxledger.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * An error in one field.
+ * An error in one field. <code>pointer</code>, <code>parameter</code> or <code>header</code> identifies the field.
  * @param pointer JSON Pointer into the request's body. May be null.
  * @param parameter May be null.
  * @param header May be null.

@@ -11,7 +11,7 @@ public final class FormatLevelRequest extends RequestObject {
     return this;
   }
 
-  /** Nodes to skip because they are down. */
+  /** Nodes to skip because they are down. They will need the newer release to rejoin. */
   public FormatLevelRequest without(List<String> value) {
     set("without", value);
     return this;

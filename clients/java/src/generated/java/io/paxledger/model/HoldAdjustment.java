@@ -6,7 +6,7 @@ import java.util.Map;
 
 /** Part of a request. */
 public final class HoldAdjustment extends RequestObject {
-  /** The id of the new transfer. */
+  /** The id of the new transfer. If you supply no id, the server generates one. */
   public HoldAdjustment id(String value) {
     set("id", value);
     return this;
@@ -28,13 +28,13 @@ public final class HoldAdjustment extends RequestObject {
     return this;
   }
 
-  /** The amount to hold from now on. */
+  /** The amount to hold from now on. It does not include what was already captured. */
   public HoldAdjustment amount(BigInteger value) {
     set("amount", value);
     return this;
   }
 
-  /** The amount to hold from now on. */
+  /** The amount to hold from now on. It does not include what was already captured. */
   public HoldAdjustment amount(long value) {
     set("amount", BigInteger.valueOf(value));
     return this;

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /** Part of a request. */
 public final class HoldCapture extends RequestObject {
-  /** The id of the new transfer. */
+  /** The id of the new transfer. If you supply no id, the server generates one. */
   public HoldCapture id(String value) {
     set("id", value);
     return this;
@@ -35,43 +35,46 @@ public final class HoldCapture extends RequestObject {
     return this;
   }
 
-  /** The business day for accounting purposes. */
+  /** The business day for accounting purposes. Cannot be combined with <code>effective_at</code>. */
   public HoldCapture effectiveDate(LocalDate value) {
     set("effective_date", value);
     return this;
   }
 
-  /** For a correction, the day that it corrects. */
+  /** For a correction, the day that it corrects. That day can be closed. */
   public HoldCapture concerns(LocalDate value) {
     set("concerns", value);
     return this;
   }
 
-  /** The amount to capture. */
+  /** The amount to capture. Defaults to everything that is held. */
   public HoldCapture amount(BigInteger value) {
     set("amount", value);
     return this;
   }
 
-  /** The amount to capture. */
+  /** The amount to capture. Defaults to everything that is held. */
   public HoldCapture amount(long value) {
     set("amount", BigInteger.valueOf(value));
     return this;
   }
 
-  /** True (the default) releases the rest of the hold. */
+  /** True (the default) releases the rest of the hold. False keeps it on hold, and requires <code>amount</code> and an id. */
   public HoldCapture isFinal(boolean value) {
     set("final", value);
     return this;
   }
 
-  /** Lets the amount exceed the hold. */
+  /** Lets the amount exceed the hold. The excess is checked like a new payment. */
   public HoldCapture overCapture(boolean value) {
     set("over_capture", value);
     return this;
   }
 
-  /** Skips balance and spending limits, but not frozen or closed accounts or a closed period. */
+  /**
+   * Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
+   * <code>transfers:force</code>, and may need approval. Not supported in a batch.
+   */
   public HoldCapture force(boolean value) {
     set("force", value);
     return this;

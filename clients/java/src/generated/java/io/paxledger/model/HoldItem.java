@@ -8,7 +8,7 @@ import java.util.Map;
 
 /** Part of a request. */
 public final class HoldItem extends RequestObject {
-  /** The id of an account or a transaction. Required. */
+  /** Required. */
   public HoldItem id(String value) {
     set("id", value);
     return this;
@@ -35,43 +35,46 @@ public final class HoldItem extends RequestObject {
     return this;
   }
 
-  /** The business day for accounting purposes. */
+  /** The business day for accounting purposes. Cannot be combined with <code>effective_at</code>. */
   public HoldItem effectiveDate(LocalDate value) {
     set("effective_date", value);
     return this;
   }
 
-  /** For a correction, the day that it corrects. */
+  /** For a correction, the day that it corrects. That day can be closed. */
   public HoldItem concerns(LocalDate value) {
     set("concerns", value);
     return this;
   }
 
-  /** The amount to capture. */
+  /** The amount to capture. Defaults to everything that is held. */
   public HoldItem amount(BigInteger value) {
     set("amount", value);
     return this;
   }
 
-  /** The amount to capture. */
+  /** The amount to capture. Defaults to everything that is held. */
   public HoldItem amount(long value) {
     set("amount", BigInteger.valueOf(value));
     return this;
   }
 
-  /** True (the default) releases the rest of the hold. */
+  /** True (the default) releases the rest of the hold. False keeps it on hold, and requires <code>amount</code> and an id. */
   public HoldItem isFinal(boolean value) {
     set("final", value);
     return this;
   }
 
-  /** Lets the amount exceed the hold. */
+  /** Lets the amount exceed the hold. The excess is checked like a new payment. */
   public HoldItem overCapture(boolean value) {
     set("over_capture", value);
     return this;
   }
 
-  /** Skips balance and spending limits, but not frozen or closed accounts or a closed period. */
+  /**
+   * Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
+   * <code>transfers:force</code>, and may need approval. Not supported in a batch.
+   */
   public HoldItem force(boolean value) {
     set("force", value);
     return this;
@@ -89,7 +92,7 @@ public final class HoldItem extends RequestObject {
     return this;
   }
 
-  /** The id of the hold to void. */
+  /** The id of the hold to void. The item then takes no amount or date. */
   public HoldItem voidHold(String value) {
     set("void", value);
     return this;

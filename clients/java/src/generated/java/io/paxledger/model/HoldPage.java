@@ -7,10 +7,11 @@ import java.util.List;
 
 /**
  * Part of a response.
- * @param account The id of an account or a transaction.
- * @param asset A currency or other asset as <code>CODE/scale</code>.
+ * @param asset A currency or other asset as <code>CODE/scale</code>. The scale is the number of decimal places. Letter case
+ * matters.
  * @param at May be null.
- * @param balances <code>balance</code> is the posted balance on the account's normal side.
+ * @param balances <code>balance</code> is the posted balance on the account's normal side. <code>available</code> subtracts
+ * outgoing amounts that are on hold or whose outcome is unknown. It does not add incoming amounts whose outcome is unknown.
  * @param nextCursor May be null.
  */
 public record HoldPage(

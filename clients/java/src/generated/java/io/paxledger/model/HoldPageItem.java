@@ -9,7 +9,6 @@ import java.time.Instant;
  * Part of a response.
  * @param ledger Present if another ledger owns the hold. May be null.
  * @param side One of: debit, credit.
- * @param counterpart The id of an account or a transaction.
  * @param counterpartLedger Present if that account is in another ledger. May be null.
  * @param amount A whole number of minor units from 0 to 2^128-1.
  * @param remainingAmount A whole number of minor units from 0 to 2^128-1.

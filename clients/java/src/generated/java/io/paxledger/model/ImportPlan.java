@@ -6,10 +6,12 @@ import java.util.List;
 
 /**
  * Part of a response.
- * @param asset A currency or other asset as <code>CODE/scale</code>.
+ * @param asset A currency or other asset as <code>CODE/scale</code>. The scale is the number of decimal places. Letter case
+ * matters.
  * @param series The <code>id</code> to use with the <code>import-marks</code> route.
  * @param marks Store these under <code>import-marks</code> before you create the first transfer.
- * @param idsCountRows True if the ids use <code>{row}</code>, which can shift between downloads.
+ * @param idsCountRows True if the ids use <code>{row}</code>, which can shift between downloads. If any id belongs to a different
+ * payment, import nothing.
  * @param givenBack True if the file is the rejects file of an earlier import.
  * @param rejectColumns The header of the rejects file, as CSV fields.
  */

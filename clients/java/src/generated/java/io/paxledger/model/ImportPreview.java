@@ -6,8 +6,10 @@ import java.util.List;
 
 /**
  * Part of a response.
- * @param status <code>ready</code>: <code>plan</code> lists the transfers. One of: ready, asks, unreadable.
- * @param why Why the import is not ready. May be null.
+ * @param status <code>ready</code>: <code>plan</code> lists the transfers. <code>asks</code>: you must set an option.
+ * <code>unreadable</code>: the file cannot be used. One of: ready, asks, unreadable.
+ * @param why Why the import is not ready. Options are named by their command-line flags, such as <code>--decimal</code>. May be
+ * null.
  * @param reading What was detected about the file's format. May be null.
  * @param mapping Your mapping, completed with what was detected from the file's content or suggested by its header. May be null.
  * @param columns May be null.

@@ -14,7 +14,8 @@ import java.util.List;
  * @param day May be null.
  * @param payment May be null.
  * @param fee Create this transfer after the payment has succeeded. May be null.
- * @param reject The row's line for the rejects file, as CSV fields that are quoted and safe for spreadsheets. May be null.
+ * @param reject The row's line for the rejects file, as CSV fields that are quoted and safe for spreadsheets. Absent for skipped
+ * rows. May be null.
  */
 public record ImportRow(
     @JsonProperty("row") long row,

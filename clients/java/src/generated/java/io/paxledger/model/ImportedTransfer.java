@@ -5,7 +5,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
  * Part of a response.
- * @param againId The id for a retry.
+ * @param againId The id for a retry. If the ledger records a decline under the transfer's id, put this in <code>_id</code> or
+ * <code>_fee_id</code> of the rejects file.
  */
 public record ImportedTransfer(
     @JsonProperty("transfer") ProposedTransfer transfer,

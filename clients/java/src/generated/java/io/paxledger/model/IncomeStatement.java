@@ -11,7 +11,7 @@ import java.util.List;
  * @param fromDate May be null.
  * @param untilDate A business day.
  * @param at The report includes what was committed by this time. May be null.
- * @param isFinal True if the days are closed.
+ * @param isFinal True if the days are closed. Only a change of chart can then change the report.
  */
 public record IncomeStatement(
     @JsonProperty("ledger") String ledger,

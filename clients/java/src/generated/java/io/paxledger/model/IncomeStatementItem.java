@@ -7,11 +7,12 @@ import java.util.List;
 
 /**
  * Part of a response.
- * @param asset A currency or other asset as <code>CODE/scale</code>.
- * @param revenue The exact sum over many accounts, in integer minor units.
- * @param expenses The exact sum over many accounts, in integer minor units.
- * @param netIncome The exact sum over many accounts, in integer minor units.
- * @param unclassified Credits minus debits of the accounts without a class.
+ * @param asset A currency or other asset as <code>CODE/scale</code>. The scale is the number of decimal places. Letter case
+ * matters.
+ * @param revenue The exact sum over many accounts, in integer minor units. It can be negative.
+ * @param expenses The exact sum over many accounts, in integer minor units. It can be negative.
+ * @param netIncome The exact sum over many accounts, in integer minor units. It can be negative.
+ * @param unclassified Credits minus debits of the accounts without a class. Not part of <code>net_income</code>.
  * @param classes The classes that have transfers on the report's days, by type and then in the order of the chart.
  */
 public record IncomeStatementItem(

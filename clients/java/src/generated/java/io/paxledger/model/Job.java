@@ -5,13 +5,14 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 
 /**
- * A background job.
- * @param id The id of the job.
+ * A background job. Jobs run one at a time. The unit of <code>progress</code> depends on the job.
+ * @param id The id of the job. For an audit of one ledger, <code>~</code> and the ledger's id are appended.
  * @param status One of: waiting, running, done, failed.
  * @param endedAt May be null.
  * @param failure The reason why the job failed. May be null.
  * @param asks True if you can fix the failure by setting the option that <code>failure</code> names. May be null.
- * @param expiresAt When the text of the statement is erased. May be null.
+ * @param expiresAt When the text of the statement is erased. Present for a finished reconciliation with
+ * <code>retention_seconds</code>. May be null.
  */
 public record Job(
     @JsonProperty("id") String id,

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * Part of a response.
  * @param status One of: active, expired, revoked.
- * @param scopes Scopes and roles.
+ * @param scopes Scopes and roles. <code>*</code> grants all.
  * @param ledgers Ledger ids, prefixes such as <code>shop-*</code>, or <code>*</code> for all ledgers.
  * @param expiresAt May be null.
  * @param rate May be null.

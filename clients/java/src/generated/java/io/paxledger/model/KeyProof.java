@@ -10,7 +10,7 @@ import java.time.Instant;
  * @param kind One of: sha256, certificate_sha256, certificate_name.
  * @param hint The first 8 digits of the digest, or the certificate's name.
  * @param endsAt The end of the overlap after a rotation. May be null.
- * @param lastUsedHour The hour of the last use. May be null.
+ * @param lastUsedHour The hour of the last use. Always null in the response to a write. May be null.
  */
 public record KeyProof(
     @JsonProperty("number") long number,

@@ -3,7 +3,10 @@ package io.paxledger.model;
 
 import java.time.Instant;
 
-/** Send exactly one of <code>sha256</code>, <code>certificate_sha256</code> and <code>certificate_name</code>. */
+/**
+ * Send exactly one of <code>sha256</code>, <code>certificate_sha256</code> and <code>certificate_name</code>. If you omit
+ * <code>expires_at</code>, the key's expiry is unchanged.
+ */
 public final class KeyRotation extends RequestObject {
   public KeyRotation sha256(String value) {
     set("sha256", value);
@@ -20,7 +23,7 @@ public final class KeyRotation extends RequestObject {
     return this;
   }
 
-  /** How long the previous credential stays valid. */
+  /** How long the previous credential stays valid. Defaults to 86400. */
   public KeyRotation overlapSeconds(long value) {
     set("overlap_seconds", value);
     return this;

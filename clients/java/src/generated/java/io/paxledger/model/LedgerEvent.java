@@ -7,26 +7,27 @@ import java.time.Instant;
 
 /**
  * Part of a response.
- * @param id The event's id, made of its shard, journal index and position in that entry.
+ * @param id The event's id, made of its shard, journal index and position in that entry. After a restore, new events also have a
+ * suffix.
  * @param shard The shard that emitted the event.
  * @param committedAt May be null.
  * @param transaction May be null.
  * @param at May be null.
- * @param account The id of an account or a transaction. May be null.
+ * @param account May be null.
  * @param accountLedger Present if that account is in another ledger. May be null.
  * @param asset May be null.
  * @param threshold A whole number of minor units from 0 to 2^128-1. May be null.
  * @param balance May be null.
  * @param transactionId May be null.
  * @param transferId May be null.
- * @param debitAccount The id of an account or a transaction. May be null.
- * @param creditAccount The id of an account or a transaction. May be null.
+ * @param debitAccount May be null.
+ * @param creditAccount May be null.
  * @param debitLedger Present if that account is in another ledger. May be null.
  * @param creditLedger Present if that account is in another ledger. May be null.
  * @param amount A whole number of minor units from 0 to 2^128-1. May be null.
  * @param expiresAt May be null.
  * @param refusal May be null.
- * @param period An accounting period. May be null.
+ * @param period An accounting period. While it is <code>closing</code>, only its ledger and last day are known. May be null.
  */
 public record LedgerEvent(
     @JsonProperty("id") String id,

@@ -11,7 +11,10 @@ public final class ListAccountsQuery extends RequestObject {
     return this;
   }
 
-  /** Filters by a metadata field, as in <code>metadata.order=77</code>. */
+  /**
+   * Filters by a metadata field, as in <code>metadata.order=77</code>. The field must be listed in the ledger's
+   * <code>search</code>.
+   */
   public ListAccountsQuery metadata(Map<String, String> value) {
     set("metadata", value);
     return this;
@@ -36,7 +39,10 @@ public final class ListAccountsQuery extends RequestObject {
 
   /**
    * <code>strong</code> reads an account as it was at one instant of the request, and may briefly delay payments on a busy one.
-   * One of: strong, snapshot, local.
+   * <code>snapshot</code> also shows every transfer that was acknowledged before the read began, and never delays a payment: use
+   * it for polling. <code>local</code> reads the replica in this data centre, which may be behind. A read by business day
+   * (<code>on</code>, <code>from_date</code>, <code>until_date</code>) is always a snapshot, and needs a majority. One of:
+   * strong, snapshot, local.
    */
   public ListAccountsQuery consistency(String value) {
     set("consistency", value);

@@ -9,7 +9,10 @@ public final class ListEventsQuery extends RequestObject {
     return this;
   }
 
-  /** <code>all</code>, or a comma-separated list of <code>EventType</code> values. */
+  /**
+   * <code>all</code>, or a comma-separated list of <code>EventType</code> values. By default, you get every committed transaction
+   * except the creation and voiding of scheduled transfers.
+   */
   public ListEventsQuery types(String value) {
     set("types", value);
     return this;
@@ -21,7 +24,10 @@ public final class ListEventsQuery extends RequestObject {
     return this;
   }
 
-  /** <code>false</code> excludes transactions that other ledgers own. */
+  /**
+   * <code>false</code> excludes transactions that other ledgers own. If you omit it, a new feed includes them and a cursor keeps
+   * its original choice. Cursors from before format level 7 exclude them.
+   */
   public ListEventsQuery crossLedger(boolean value) {
     set("cross_ledger", value);
     return this;

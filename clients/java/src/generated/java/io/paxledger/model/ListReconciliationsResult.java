@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Part of a response.
- * @param silent Data centres that did not respond. May be null.
+ * @param silent Data centres that did not respond. Their items are missing from the list. May be null.
  */
 public record ListReconciliationsResult(
     @JsonProperty("data") List<Job> data,

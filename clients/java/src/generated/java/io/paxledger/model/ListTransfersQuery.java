@@ -9,14 +9,14 @@ import java.util.Map;
 public final class ListTransfersQuery extends RequestObject {
   /**
    * Adds the captures, voids, adjustments and refunds of each result at the end of its page, so a page can be longer than
-   * <code>limit</code>.
+   * <code>limit</code>. Each is listed once.
    */
   public ListTransfersQuery related(boolean value) {
     set("related", value);
     return this;
   }
 
-  /** Matches the debit or the credit account. */
+  /** Matches the debit or the credit account. An unknown account returns 404. */
   public ListTransfersQuery account(String value) {
     set("account", value);
     return this;
@@ -28,7 +28,10 @@ public final class ListTransfersQuery extends RequestObject {
     return this;
   }
 
-  /** Lists scheduled transfers instead of booked ones. */
+  /**
+   * Lists scheduled transfers instead of booked ones. The status <code>planned</code>, <code>executed</code> or
+   * <code>lapsed</code> implies it.
+   */
   public ListTransfersQuery scheduled(boolean value) {
     set("scheduled", value);
     return this;
@@ -44,13 +47,19 @@ public final class ListTransfersQuery extends RequestObject {
     return this;
   }
 
-  /** Filters by a metadata field, as in <code>metadata.order=77</code>. */
+  /**
+   * Filters by a metadata field, as in <code>metadata.order=77</code>. The field must be listed in the ledger's
+   * <code>search</code>.
+   */
   public ListTransfersQuery metadata(Map<String, String> value) {
     set("metadata", value);
     return this;
   }
 
-  /** Each word must match the start of a word in the reference. */
+  /**
+   * Each word must match the start of a word in the reference. Case is ignored. Any character other than a letter or digit
+   * separates words.
+   */
   public ListTransfersQuery referencePrefix(String value) {
     set("reference_prefix", value);
     return this;
@@ -90,7 +99,7 @@ public final class ListTransfersQuery extends RequestObject {
     return this;
   }
 
-  /** A business day. */
+  /** A business day. Cannot be combined with <code>at</code>. */
   public ListTransfersQuery on(LocalDate value) {
     set("on", value);
     return this;
@@ -108,7 +117,10 @@ public final class ListTransfersQuery extends RequestObject {
     return this;
   }
 
-  /** The id of a transfer that this ledger owns. */
+  /**
+   * The id of a transfer that this ledger owns. Finds its captures, voids and refunds, and the payment of a scheduled transfer.
+   * For a transfer that another ledger owns, ask that ledger.
+   */
   public ListTransfersQuery follows(String value) {
     set("follows", value);
     return this;

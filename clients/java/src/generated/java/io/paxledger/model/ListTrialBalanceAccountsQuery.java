@@ -6,13 +6,13 @@ import java.time.LocalDate;
 
 /** The query parameters of <code>listTrialBalanceAccounts</code>. */
 public final class ListTrialBalanceAccountsQuery extends RequestObject {
-  /** A time that is not in the future. */
+  /** A time that is not in the future. The default includes everything that was acknowledged before the first page. */
   public ListTrialBalanceAccountsQuery at(Instant value) {
     set("at", value);
     return this;
   }
 
-  /** A business day. */
+  /** A business day. Cannot be combined with <code>at</code>. */
   public ListTrialBalanceAccountsQuery on(LocalDate value) {
     set("on", value);
     return this;

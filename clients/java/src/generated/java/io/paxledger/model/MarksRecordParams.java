@@ -3,7 +3,7 @@ package io.paxledger.model;
 
 import java.time.LocalDate;
 
-/** Fingerprints of imported rows. */
+/** Fingerprints of imported rows. See <code>docs/internals/formats.md#imported-ids</code>. */
 public final class MarksRecordParams extends RequestObject {
   /** Required. */
   public MarksRecordParams digest(String value) {

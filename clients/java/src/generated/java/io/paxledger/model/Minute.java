@@ -10,7 +10,8 @@ import java.time.Instant;
  * @param failed Payments that returned 5xx, 429 or 202.
  * @param unknown The failed payments whose outcome the client did not learn (202 or 500). May be null.
  * @param seconds How many of the minute's seconds were measured. May be null.
- * @param p50Us The median payment latency, rounded up to a step of 1, 2.5 or 5 times a power of ten. May be null.
+ * @param p50Us The median payment latency, rounded up to a step of 1, 2.5 or 5 times a power of ten. Absent if there were no
+ * payments. May be null.
  * @param p99Us The p99 payment latency, rounded in the same way. May be null.
  * @param transactions The number of transactions, including those in batches.
  */

@@ -3,9 +3,9 @@ package io.paxledger.model;
 
 import java.util.List;
 
-/** You can send back a chart that you have read. */
+/** You can send back a chart that you have read. Its <code>version</code> and <code>created_at</code> are ignored. */
 public final class NewChart extends RequestObject {
-  /** Whether to reject new accounts that have no class. */
+  /** Whether to reject new accounts that have no class. The default is false. */
   public NewChart strict(boolean value) {
     set("strict", value);
     return this;

@@ -4,7 +4,10 @@ package io.paxledger.model;
 import java.time.Instant;
 import java.util.List;
 
-/** Send exactly one of <code>sha256</code>, <code>certificate_sha256</code> and <code>certificate_name</code>. */
+/**
+ * Send exactly one of <code>sha256</code>, <code>certificate_sha256</code> and <code>certificate_name</code>.
+ * <code>ledgers</code> defaults to all ledgers, or to <code>sandbox-*</code> for a test key.
+ */
 public final class NewKey extends RequestObject {
   /** Required. */
   public NewKey name(String value) {
@@ -12,13 +15,13 @@ public final class NewKey extends RequestObject {
     return this;
   }
 
-  /** The key's owner, which approvals use to tell people apart. */
+  /** The key's owner, which approvals use to tell people apart. Defaults to the key's name. */
   public NewKey person(String value) {
     set("person", value);
     return this;
   }
 
-  /** Scopes and roles. Required. */
+  /** Scopes and roles. <code>*</code> grants all. Required. */
   public NewKey scopes(List<String> value) {
     set("scopes", value);
     return this;
@@ -30,7 +33,10 @@ public final class NewKey extends RequestObject {
     return this;
   }
 
-  /** Restricts the key to sandboxes. */
+  /**
+   * Restricts the key to sandboxes. A secret that starts with <code>pxl_test_</code> works only for a test key. Defaults to
+   * false.
+   */
   public NewKey test(boolean value) {
     set("test", value);
     return this;
@@ -47,7 +53,7 @@ public final class NewKey extends RequestObject {
     return this;
   }
 
-  /** The number of items allowed at once. */
+  /** The number of items allowed at once. Requires <code>rate</code>. */
   public NewKey burst(long value) {
     set("burst", value);
     return this;

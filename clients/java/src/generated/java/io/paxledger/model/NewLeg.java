@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** Part of a request. */
 public final class NewLeg extends RequestObject {
-  /** The id of an account or a transaction. Required. */
+  /** Required. */
   public NewLeg creditAccount(String value) {
     set("credit_account", value);
     return this;
@@ -27,31 +27,34 @@ public final class NewLeg extends RequestObject {
     return this;
   }
 
-  /** Skips balance and spending limits, but not frozen or closed accounts or a closed period. */
+  /**
+   * Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
+   * <code>transfers:force</code>, and may need approval. Not supported in a batch.
+   */
   public NewLeg force(boolean value) {
     set("force", value);
     return this;
   }
 
-  /** Must match the asset of both accounts. */
+  /** Must match the asset of both accounts. Defaults to their asset. */
   public NewLeg asset(String value) {
     set("asset", value);
     return this;
   }
 
-  /** The time for accounting purposes. */
+  /** The time for accounting purposes. The money still moves immediately. */
   public NewLeg effectiveAt(Instant value) {
     set("effective_at", value);
     return this;
   }
 
-  /** The business day for accounting purposes. */
+  /** The business day for accounting purposes. Cannot be combined with <code>effective_at</code>. */
   public NewLeg effectiveDate(LocalDate value) {
     set("effective_date", value);
     return this;
   }
 
-  /** For a correction, the day that it corrects. */
+  /** For a correction, the day that it corrects. That day can be closed. */
   public NewLeg concerns(LocalDate value) {
     set("concerns", value);
     return this;
@@ -74,37 +77,49 @@ public final class NewLeg extends RequestObject {
     return this;
   }
 
-  /** The id of the person that <code>personal</code> belongs to. */
+  /**
+   * The id of the person that <code>personal</code> belongs to. The id itself can never be erased, so use a number and not a
+   * name.
+   */
   public NewLeg subject(String value) {
     set("subject", value);
     return this;
   }
 
-  /** Personal data of up to 2,048 bytes. */
+  /**
+   * Personal data of up to 2,048 bytes. Requires <code>subject</code>. It is encrypted with the subject's key before it is
+   * stored. A node without a key store returns 409 <code>no_key_store</code>.
+   */
   public NewLeg personal(Map<String, ?> value) {
     setJson("personal", value);
     return this;
   }
 
-  /** If true, holds the amount until it is captured, is voided or expires. */
+  /** If true, holds the amount until it is captured, is voided or expires. Defaults to false. */
   public NewLeg pending(boolean value) {
     set("pending", value);
     return this;
   }
 
-  /** Seconds until the hold expires. */
+  /** Seconds until the hold expires. If 0 or omitted, it never expires. */
   public NewLeg timeoutSeconds(long value) {
     set("timeout_seconds", value);
     return this;
   }
 
-  /** Emits a <code>hold_expiring</code> event this many seconds before the hold expires. */
+  /**
+   * Emits a <code>hold_expiring</code> event this many seconds before the hold expires. Must be less than
+   * <code>timeout_seconds</code>.
+   */
   public NewLeg noticeSeconds(long value) {
     set("notice_seconds", value);
     return this;
   }
 
-  /** Up to 16 bounds on balances, checked just before the transfer. */
+  /**
+   * Up to 16 bounds on balances, checked just before the transfer. If one is not met, the transfer is declined with
+   * <code>condition_failed</code>.
+   */
   public NewLeg conditions(List<ConditionParams> value) {
     set("conditions", value);
     return this;
@@ -128,7 +143,10 @@ public final class NewLeg extends RequestObject {
     return this;
   }
 
-  /** Accounts to draw from in order, each up to what it has available. */
+  /**
+   * Accounts to draw from in order, each up to what it has available. The response has one leg for each source that pays. All
+   * accounts of the transaction must be on one shard.
+   */
   public NewLeg sources(List<Source> value) {
     set("sources", value);
     return this;

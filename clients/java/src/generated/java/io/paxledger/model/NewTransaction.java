@@ -8,7 +8,7 @@ import java.util.Map;
 
 /** Part of a request. */
 public final class NewTransaction extends RequestObject {
-  /** The idempotency key, permanently unique within the ledger. */
+  /** The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one. */
   public NewTransaction id(String value) {
     set("id", value);
     return this;

@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** Part of a request. */
 public final class NewTransfer extends RequestObject {
-  /** The id of an account or a transaction. Required. */
+  /** Required. */
   public NewTransfer creditAccount(String value) {
     set("credit_account", value);
     return this;
@@ -27,31 +27,34 @@ public final class NewTransfer extends RequestObject {
     return this;
   }
 
-  /** Skips balance and spending limits, but not frozen or closed accounts or a closed period. */
+  /**
+   * Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
+   * <code>transfers:force</code>, and may need approval. Not supported in a batch.
+   */
   public NewTransfer force(boolean value) {
     set("force", value);
     return this;
   }
 
-  /** Must match the asset of both accounts. */
+  /** Must match the asset of both accounts. Defaults to their asset. */
   public NewTransfer asset(String value) {
     set("asset", value);
     return this;
   }
 
-  /** The time for accounting purposes. */
+  /** The time for accounting purposes. The money still moves immediately. */
   public NewTransfer effectiveAt(Instant value) {
     set("effective_at", value);
     return this;
   }
 
-  /** The business day for accounting purposes. */
+  /** The business day for accounting purposes. Cannot be combined with <code>effective_at</code>. */
   public NewTransfer effectiveDate(LocalDate value) {
     set("effective_date", value);
     return this;
   }
 
-  /** For a correction, the day that it corrects. */
+  /** For a correction, the day that it corrects. That day can be closed. */
   public NewTransfer concerns(LocalDate value) {
     set("concerns", value);
     return this;
@@ -74,37 +77,49 @@ public final class NewTransfer extends RequestObject {
     return this;
   }
 
-  /** The id of the person that <code>personal</code> belongs to. */
+  /**
+   * The id of the person that <code>personal</code> belongs to. The id itself can never be erased, so use a number and not a
+   * name.
+   */
   public NewTransfer subject(String value) {
     set("subject", value);
     return this;
   }
 
-  /** Personal data of up to 2,048 bytes. */
+  /**
+   * Personal data of up to 2,048 bytes. Requires <code>subject</code>. It is encrypted with the subject's key before it is
+   * stored. A node without a key store returns 409 <code>no_key_store</code>.
+   */
   public NewTransfer personal(Map<String, ?> value) {
     setJson("personal", value);
     return this;
   }
 
-  /** If true, holds the amount until it is captured, is voided or expires. */
+  /** If true, holds the amount until it is captured, is voided or expires. Defaults to false. */
   public NewTransfer pending(boolean value) {
     set("pending", value);
     return this;
   }
 
-  /** Seconds until the hold expires. */
+  /** Seconds until the hold expires. If 0 or omitted, it never expires. */
   public NewTransfer timeoutSeconds(long value) {
     set("timeout_seconds", value);
     return this;
   }
 
-  /** Emits a <code>hold_expiring</code> event this many seconds before the hold expires. */
+  /**
+   * Emits a <code>hold_expiring</code> event this many seconds before the hold expires. Must be less than
+   * <code>timeout_seconds</code>.
+   */
   public NewTransfer noticeSeconds(long value) {
     set("notice_seconds", value);
     return this;
   }
 
-  /** Up to 16 bounds on balances, checked just before the transfer. */
+  /**
+   * Up to 16 bounds on balances, checked just before the transfer. If one is not met, the transfer is declined with
+   * <code>condition_failed</code>.
+   */
   public NewTransfer conditions(List<ConditionParams> value) {
     set("conditions", value);
     return this;
@@ -122,19 +137,22 @@ public final class NewTransfer extends RequestObject {
     return this;
   }
 
-  /** The idempotency key, permanently unique within the ledger. */
+  /** The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one. */
   public NewTransfer id(String value) {
     set("id", value);
     return this;
   }
 
-  /** The id of an account or a transaction. Required. */
+  /** Required. */
   public NewTransfer debitAccount(String value) {
     set("debit_account", value);
     return this;
   }
 
-  /** <code>up_to</code> moves or holds as much of <code>amount</code> as both accounts allow. One of: exact, up_to. */
+  /**
+   * <code>up_to</code> moves or holds as much of <code>amount</code> as both accounts allow. Defaults to <code>exact</code>. One
+   * of: exact, up_to.
+   */
   public NewTransfer amountMode(String value) {
     set("amount_mode", value);
     return this;
@@ -152,7 +170,10 @@ public final class NewTransfer extends RequestObject {
     return this;
   }
 
-  /** Schedules the transfer for this business day. */
+  /**
+   * Schedules the transfer for this business day. Cannot be combined with <code>pending</code>, <code>up_to</code>, conditions or
+   * an effective date.
+   */
   public NewTransfer executeOn(LocalDate value) {
     set("execute_on", value);
     return this;

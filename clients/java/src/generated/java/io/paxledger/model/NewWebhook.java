@@ -11,13 +11,16 @@ public final class NewWebhook extends RequestObject {
     return this;
   }
 
-  /** An HTTPS URL with a host name. Required. */
+  /**
+   * An HTTPS URL with a host name. <code>docs/guides/webhooks.md</code> lists the allowed destinations. The URL is stored in the
+   * journal, so do not put a secret in it. Required.
+   */
   public NewWebhook url(String value) {
     set("url", value);
     return this;
   }
 
-  /** The event types to deliver. */
+  /** The event types to deliver. Defaults to all. */
   public NewWebhook types(List<String> value) {
     set("types", value);
     return this;
@@ -29,7 +32,7 @@ public final class NewWebhook extends RequestObject {
     return this;
   }
 
-  /** <code>false</code> leaves out transactions that other ledgers own. */
+  /** <code>false</code> leaves out transactions that other ledgers own. True by default. */
   public NewWebhook crossLedger(Boolean value) {
     set("cross_ledger", value);
     return this;
@@ -41,13 +44,13 @@ public final class NewWebhook extends RequestObject {
     return this;
   }
 
-  /** The maximum number of events in one message. */
+  /** The maximum number of events in one message. Defaults to 1. */
   public NewWebhook maxEvents(long value) {
     set("max_events", value);
     return this;
   }
 
-  /** Seconds for which a rejected event delays later events of the same accounts. */
+  /** Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600. */
   public NewWebhook holdForSeconds(long value) {
     set("hold_for_seconds", value);
     return this;

@@ -3,13 +3,13 @@ package io.paxledger.model;
 
 /** Part of a request. */
 public final class NodeReplacement extends RequestObject {
-  /** An address as <code>host:port</code>. */
+  /** An address as <code>host:port</code>. Unchanged if omitted. */
   public NodeReplacement peerAddress(String value) {
     set("peer_address", value);
     return this;
   }
 
-  /** An address as <code>host:port</code>. */
+  /** An address as <code>host:port</code>. Unchanged if omitted. */
   public NodeReplacement httpsAddress(String value) {
     set("https_address", value);
     return this;

@@ -7,11 +7,13 @@ import java.util.List;
 /**
  * Part of a response.
  * @param clockOffsetUs How far the clock of the machine is ahead of the time of most nodes.
- * @param clockWithheldUs Only in the audit status. May be null.
- * @param diskStanding Whether the disk has every write that the node ever acknowledged. One of: good, in_doubt, set_back.
+ * @param clockWithheldUs Only in the audit status. A forward step of the machine's clock that this node does not follow. May be
+ * null.
+ * @param diskStanding Whether the disk has every write that the node ever acknowledged. The node votes on payments only when this
+ * is <code>good</code>. <code>set_back</code> means that the disk is an older copy. One of: good, in_doubt, set_back.
  * @param diskWaitsFor Nodes that must respond before this node can vote.
  * @param node The name of this node. May be null.
- * @param formatLevel The cluster's format level. May be null.
+ * @param formatLevel The cluster's format level. History is archived from level 12. May be null.
  * @param archive May be null.
  */
 public record NodeStatus(

@@ -6,7 +6,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 /**
  * Part of a response.
  * @param configured True if this node's configuration names an archive.
- * @param lastError Why the work that is due failed last. May be null.
+ * @param lastError Why the work that is due failed last. Otherwise, why a read failed in the last 10 minutes, or null. May be
+ * null.
  */
 public record NodeStatusArchive(
     @JsonProperty("configured") boolean configured,

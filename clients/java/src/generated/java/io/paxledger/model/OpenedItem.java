@@ -8,7 +8,9 @@ import java.util.List;
  * Part of a response.
  * @param id May be null.
  * @param status One of: opened, exists, refused, invalid, in_doubt, aborted.
- * @param code A stable error code for programs. May be null.
+ * @param code A stable error code for programs. The HTTP status gives its category: 400 is an invalid request, 401 and 403
+ * concern the credential, 404 is a missing resource, 409 is a conflict, and 422 is a decline. 429 and 503 are temporary: if
+ * <code>retryable</code> is true, the attempt had no effect. See <code>docs/reference/errors.md</code>. May be null.
  * @param retryable May be null.
  * @param errors May be null.
  */

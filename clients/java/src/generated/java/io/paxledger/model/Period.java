@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 
 /**
- * An accounting period.
- * @param dryRun Marks the result of a dry run. May be null.
+ * An accounting period. While it is <code>closing</code>, only its ledger and last day are known.
+ * @param dryRun Marks the result of a dry run. Nothing was changed. May be null.
  * @param ledger May be null.
- * @param from The first day. May be null.
+ * @param from The first day. Null for the first period. May be null.
  * @param through A business day.
  * @param status One of: closing, closed.
  * @param endsAt The first instant after the period. May be null.

@@ -10,7 +10,8 @@ import java.util.List;
  * Part of a response.
  * @param from May be null.
  * @param through A business day.
- * @param accounts The accounts with a posting in or before the period, sorted by id.
+ * @param accounts The accounts with a posting in or before the period, sorted by id. <code>opening</code> and
+ * <code>closing</code> are balances on the normal side.
  */
 public record PeriodReport(
     @JsonProperty("ledger") String ledger,

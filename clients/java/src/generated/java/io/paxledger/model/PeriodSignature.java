@@ -8,7 +8,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param text The signed text, with the lines <code>paxledger period 1</code>, <code>cluster ID</code>, <code>ledger L</code>,
  * <code>through D</code> and <code>report SHA</code>.
  * @param value The Ed25519 signature in hexadecimal.
- * @param publicKey The responding data centre's Ed25519 public key in PEM, or null if it has none. May be null.
+ * @param publicKey The responding data centre's Ed25519 public key in PEM, or null if it has none. To verify signatures, get the
+ * key from the operator and not from this response. May be null.
  */
 public record PeriodSignature(
     @JsonProperty("data_centre") String dataCentre,

@@ -9,15 +9,15 @@ public final class PreviewImportQuery extends RequestObject {
     return this;
   }
 
-  /** Mapping lines such as <code>amount = {Betrag}</code>. */
+  /** Mapping lines such as <code>amount = {Betrag}</code>. Anything that you omit is detected from the file. */
   public PreviewImportQuery mapping(String value) {
     set("mapping", value);
     return this;
   }
 
   /**
-   * A built-in provider profile. One of: adyen, alipay, braintree, checkout, paypal, revolut, sparkasse, square, stripe, wechat,
-   * wise.
+   * A built-in provider profile. Lines in <code>mapping</code> override it. Without it, a profile is recognised by the file's
+   * header. One of: adyen, alipay, braintree, checkout, paypal, revolut, sparkasse, square, stripe, wechat, wise.
    */
   public PreviewImportQuery ready(String value) {
     set("ready", value);

@@ -24,11 +24,14 @@ import java.util.List;
  * @param held Only in a problem document: the amount on hold, if a capture or adjustment did not fit it. May be null.
  * @param closedThrough A business day. May be null.
  * @param firstOpen A business day. May be null.
- * @param code A stable error code for programs.
- * @param docUrl A link to the explanation of <code>code</code>, relative to the endpoint. May be null.
- * @param retryable This attempt had no effect, and the same request may be sent again.
+ * @param code A stable error code for programs. The HTTP status gives its category: 400 is an invalid request, 401 and 403
+ * concern the credential, 404 is a missing resource, 409 is a conflict, and 422 is a decline. 429 and 503 are temporary: if
+ * <code>retryable</code> is true, the attempt had no effect. See <code>docs/reference/errors.md</code>.
+ * @param docUrl A link to the explanation of <code>code</code>, relative to the endpoint. Nodes of older releases omit it. May be
+ * null.
+ * @param retryable This attempt had no effect, and the same request may be sent again. It says nothing about an earlier attempt.
  * @param recorded Present, and true, if the ledger stores this decline under the id: no request with that id was or will be
- * booked. May be null.
+ * booked. A capture, void or refund without an id has it only if no attempt can ever be booked. May be null.
  * @param nextCursor With <code>books_restored</code>, the cursor from which to continue. May be null.
  * @param approval Present with <code>approval_needed</code> and <code>approval_decided</code>. May be null.
  */

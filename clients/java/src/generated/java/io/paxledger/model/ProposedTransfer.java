@@ -10,31 +10,36 @@ import java.util.Map;
 
 /**
  * Part of a response.
- * @param creditAccount The id of an account or a transaction.
  * @param amount A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero.
- * @param force Skips balance and spending limits, but not frozen or closed accounts or a closed period. May be null.
- * @param asset Must match the asset of both accounts. May be null.
- * @param effectiveAt The time for accounting purposes. May be null.
- * @param effectiveDate The business day for accounting purposes. May be null.
- * @param concerns For a correction, the day that it corrects. May be null.
+ * @param force Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
+ * <code>transfers:force</code>, and may need approval. Not supported in a batch. May be null.
+ * @param asset Must match the asset of both accounts. Defaults to their asset. May be null.
+ * @param effectiveAt The time for accounting purposes. The money still moves immediately. May be null.
+ * @param effectiveDate The business day for accounting purposes. Cannot be combined with <code>effective_at</code>. May be null.
+ * @param concerns For a correction, the day that it corrects. That day can be closed. May be null.
  * @param code May be null.
  * @param reference Your own reference. May be null.
  * @param metadata Your own JSON object of up to 4 KiB. It is stored as you sent it. May be null.
- * @param subject The id of the person that <code>personal</code> belongs to. May be null.
- * @param personal Personal data of up to 2,048 bytes. May be null.
- * @param pending If true, holds the amount until it is captured, is voided or expires. May be null.
- * @param timeoutSeconds Seconds until the hold expires. May be null.
- * @param noticeSeconds Emits a <code>hold_expiring</code> event this many seconds before the hold expires. May be null.
- * @param conditions Up to 16 bounds on balances, checked just before the transfer. May be null.
+ * @param subject The id of the person that <code>personal</code> belongs to. The id itself can never be erased, so use a number
+ * and not a name. May be null.
+ * @param personal Personal data of up to 2,048 bytes. Requires <code>subject</code>. It is encrypted with the subject's key
+ * before it is stored. A node without a key store returns 409 <code>no_key_store</code>. May be null.
+ * @param pending If true, holds the amount until it is captured, is voided or expires. Defaults to false. May be null.
+ * @param timeoutSeconds Seconds until the hold expires. If 0 or omitted, it never expires. May be null.
+ * @param noticeSeconds Emits a <code>hold_expiring</code> event this many seconds before the hold expires. Must be less than
+ * <code>timeout_seconds</code>. May be null.
+ * @param conditions Up to 16 bounds on balances, checked just before the transfer. If one is not met, the transfer is declined
+ * with <code>condition_failed</code>. May be null.
  * @param debitLedger The debit account's ledger, if it is not the ledger in the path. May be null.
  * @param creditLedger The credit account's ledger, if it is not the ledger in the path. May be null.
- * @param id The idempotency key, permanently unique within the ledger. May be null.
- * @param debitAccount The id of an account or a transaction.
- * @param amountMode <code>up_to</code> moves or holds as much of <code>amount</code> as both accounts allow. One of: exact,
- * up_to. May be null.
+ * @param id The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one. May be
+ * null.
+ * @param amountMode <code>up_to</code> moves or holds as much of <code>amount</code> as both accounts allow. Defaults to
+ * <code>exact</code>. One of: exact, up_to. May be null.
  * @param minBalance With <code>up_to</code>, the debit account keeps at least this much available, whatever its limit. May be
  * null.
- * @param executeOn Schedules the transfer for this business day. May be null.
+ * @param executeOn Schedules the transfer for this business day. Cannot be combined with <code>pending</code>,
+ * <code>up_to</code>, conditions or an effective date. May be null.
  * @param retryUntil The last day on which a scheduled transfer is tried, up to 366 days after <code>execute_on</code>. May be
  * null.
  */

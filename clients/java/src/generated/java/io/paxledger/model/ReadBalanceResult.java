@@ -7,8 +7,8 @@ import java.time.LocalDate;
 
 /**
  * Part of a response.
- * @param account The id of an account or a transaction.
- * @param asset A currency or other asset as <code>CODE/scale</code>.
+ * @param asset A currency or other asset as <code>CODE/scale</code>. The scale is the number of decimal places. Letter case
+ * matters.
  * @param on A business day. May be null.
  * @param isFinal In a read by business day, true if the days are closed, so that the result can never change. May be null.
  * @param at The time to which the balances refer. May be null.

@@ -13,7 +13,7 @@ public final class ReadBalancesQuery extends RequestObject {
     return this;
   }
 
-  /** A number N returns a row for each distinct first N segments of the id. */
+  /** A number N returns a row for each distinct first N segments of the id. <code>class</code> returns a row for each class. */
   public ReadBalancesQuery groupBy(String value) {
     set("group_by", value);
     return this;
@@ -25,19 +25,19 @@ public final class ReadBalancesQuery extends RequestObject {
     return this;
   }
 
-  /** Returns each of these accounts instead of sums. */
+  /** Returns each of these accounts instead of sums. Repeat the parameter for up to 1,000 accounts. */
   public ReadBalancesQuery account(List<String> value) {
     set("account", value);
     return this;
   }
 
-  /** The time of the snapshot. */
+  /** The time of the snapshot. It must not be in the future. */
   public ReadBalancesQuery at(Instant value) {
     set("at", value);
     return this;
   }
 
-  /** A business day. */
+  /** A business day. Cannot be combined with <code>at</code>. */
   public ReadBalancesQuery on(LocalDate value) {
     set("on", value);
     return this;

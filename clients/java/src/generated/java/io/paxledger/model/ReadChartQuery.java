@@ -3,7 +3,7 @@ package io.paxledger.model;
 
 /** The query parameters of <code>readChart</code>. */
 public final class ReadChartQuery extends RequestObject {
-  /** An earlier version. */
+  /** An earlier version. The default is the current one. */
   public ReadChartQuery version(long value) {
     set("version", value);
     return this;

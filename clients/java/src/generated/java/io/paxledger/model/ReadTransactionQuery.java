@@ -3,7 +3,7 @@ package io.paxledger.model;
 
 /** The query parameters of <code>readTransaction</code>. */
 public final class ReadTransactionQuery extends RequestObject {
-  /** The token from the <code>Location</code> of a 202. */
+  /** The token from the <code>Location</code> of a 202. With it, the read also drives the transaction to a final outcome. */
   public ReadTransactionQuery recovery(String value) {
     set("recovery", value);
     return this;

@@ -15,7 +15,7 @@ public final class ReadTreeConsistencyQuery extends RequestObject {
     return this;
   }
 
-  /** The size of the newer tree. */
+  /** The size of the newer tree. Defaults to that of the head in the response. */
   public ReadTreeConsistencyQuery to(long value) {
     set("to", value);
     return this;

@@ -44,7 +44,7 @@ public final class ReconcileFileQuery extends RequestObject {
     return this;
   }
 
-  /** Mapping lines such as <code>amount = {Betrag}</code>. */
+  /** Mapping lines such as <code>amount = {Betrag}</code>. Anything that you omit is detected from the file. */
   public ReconcileFileQuery mapping(String value) {
     set("mapping", value);
     return this;

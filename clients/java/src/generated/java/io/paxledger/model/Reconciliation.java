@@ -6,12 +6,13 @@ import java.time.Instant;
 
 /**
  * Part of a response.
- * @param id The id of the job.
+ * @param id The id of the job. For an audit of one ledger, <code>~</code> and the ledger's id are appended.
  * @param status One of: waiting, running, done, failed.
  * @param endedAt May be null.
  * @param failure The reason why the job failed. May be null.
  * @param asks True if you can fix the failure by setting the option that <code>failure</code> names. May be null.
- * @param expiresAt When the text of the statement is erased. May be null.
+ * @param expiresAt When the text of the statement is erased. Present for a finished reconciliation with
+ * <code>retention_seconds</code>. May be null.
  * @param result Present when the job is done. May be null.
  */
 public record Reconciliation(

@@ -16,31 +16,34 @@ public final class ReconciliationInput extends RequestObject {
     return this;
   }
 
-  /** The id of an account or a transaction. Required. */
+  /** Required. */
   public ReconciliationInput account(String value) {
     set("account", value);
     return this;
   }
 
-  /** The start of the period. */
+  /** The start of the period. Defaults to the day of the earliest line. */
   public ReconciliationInput from(Instant value) {
     set("from", value);
     return this;
   }
 
-  /** The end of the period. */
+  /** The end of the period. Defaults to the day of the latest line. */
   public ReconciliationInput until(Instant value) {
     set("until", value);
     return this;
   }
 
-  /** The date tolerance for matching, in days. */
+  /** The date tolerance for matching, in days. Defaults to 3. */
   public ReconciliationInput daysApartMax(long value) {
     set("days_apart_max", value);
     return this;
   }
 
-  /** Use <code>opposite</code> if a credit on the statement is a debit on your account. One of: same, opposite. */
+  /**
+   * Use <code>opposite</code> if a credit on the statement is a debit on your account. Defaults to <code>same</code>. One of:
+   * same, opposite.
+   */
   public ReconciliationInput perspective(String value) {
     set("perspective", value);
     return this;
@@ -52,7 +55,7 @@ public final class ReconciliationInput extends RequestObject {
     return this;
   }
 
-  /** A strftime format. */
+  /** A strftime format. Defaults to <code>%Y-%m-%d</code>. */
   public ReconciliationInput dateFormat(String value) {
     set("date_format", value);
     return this;
@@ -64,13 +67,16 @@ public final class ReconciliationInput extends RequestObject {
     return this;
   }
 
-  /** Erases the text of the statement this long after the reconciliation finishes. */
+  /**
+   * Erases the text of the statement this long after the reconciliation finishes. It cannot be changed later. Without it, the
+   * text is kept permanently. Needs a key store and format level 12. See <code>docs/guides/reconciliation.md</code>.
+   */
   public ReconciliationInput retentionSeconds(long value) {
     set("retention_seconds", value);
     return this;
   }
 
-  /** The content of the file. Required. */
+  /** The content of the file. Its first line names the columns. Required. */
   public ReconciliationInput csv(String value) {
     set("csv", value);
     return this;

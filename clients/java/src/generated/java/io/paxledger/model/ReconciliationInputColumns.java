@@ -8,7 +8,7 @@ public final class ReconciliationInputColumns extends RequestObject {
     return this;
   }
 
-  /** The amount in major units, such as dollars. Required. */
+  /** The amount in major units, such as dollars. Positive is a credit, and negative is a debit. Required. */
   public ReconciliationInputColumns amount(String value) {
     set("amount", value);
     return this;

@@ -7,8 +7,8 @@ import java.util.List;
 
 /**
  * Present when the job is done.
- * @param account The id of an account or a transaction.
- * @param asset A currency or other asset as <code>CODE/scale</code>.
+ * @param asset A currency or other asset as <code>CODE/scale</code>. The scale is the number of decimal places. Letter case
+ * matters.
  * @param id May be null.
  * @param follows The reconciliation from which open lines were carried over. May be null.
  * @param explained True if there are no findings, and no differing, missing or merely proposed lines. May be null.

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /** Part of a request. */
 public final class Refund extends RequestObject {
-  /** The id of the new transfer. */
+  /** The id of the new transfer. If you supply no id, the server generates one. */
   public Refund id(String value) {
     set("id", value);
     return this;
@@ -35,37 +35,40 @@ public final class Refund extends RequestObject {
     return this;
   }
 
-  /** The business day for accounting purposes. */
+  /** The business day for accounting purposes. Cannot be combined with <code>effective_at</code>. */
   public Refund effectiveDate(LocalDate value) {
     set("effective_date", value);
     return this;
   }
 
-  /** For a correction, the day that it corrects. */
+  /** For a correction, the day that it corrects. That day can be closed. */
   public Refund concerns(LocalDate value) {
     set("concerns", value);
     return this;
   }
 
-  /** The amount of a partial refund. */
+  /** The amount of a partial refund. Requires an id. */
   public Refund amount(BigInteger value) {
     set("amount", value);
     return this;
   }
 
-  /** The amount of a partial refund. */
+  /** The amount of a partial refund. Requires an id. */
   public Refund amount(long value) {
     set("amount", BigInteger.valueOf(value));
     return this;
   }
 
-  /** If true, refunds everything that is not yet refunded. */
+  /**
+   * If true, refunds everything that is not yet refunded. Requires an id, and cannot be combined with <code>amount</code>.
+   * Defaults to false.
+   */
   public Refund rest(boolean value) {
     set("rest", value);
     return this;
   }
 
-  /** Makes the refund a hold. */
+  /** Makes the refund a hold. Requires an id. */
   public Refund pending(boolean value) {
     set("pending", value);
     return this;
@@ -77,7 +80,10 @@ public final class Refund extends RequestObject {
     return this;
   }
 
-  /** Skips balance and spending limits, but not frozen or closed accounts or a closed period. */
+  /**
+   * Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
+   * <code>transfers:force</code>, and may need approval. Not supported in a batch.
+   */
   public Refund force(boolean value) {
     set("force", value);
     return this;

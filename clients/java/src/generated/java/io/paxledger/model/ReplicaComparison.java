@@ -7,7 +7,7 @@ import java.time.Instant;
 /**
  * Part of a response.
  * @param dataCentre May be null.
- * @param applied The index of the last applied entry.
+ * @param applied The index of the last applied entry. 0 while the replica has no state.
  * @param clock May be null.
  * @param comparedAt The newest index at which the replica was compared.
  * @param agrees True if the states were equal at <code>compared_at</code>.

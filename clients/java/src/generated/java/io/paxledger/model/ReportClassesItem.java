@@ -7,7 +7,8 @@ import java.math.BigInteger;
 /**
  * Part of a response.
  * @param type One of: asset, liability, equity, revenue, expense.
- * @param match Segments that are separated by <code>:</code>.
+ * @param match Segments that are separated by <code>:</code>. <code>*</code> matches one whole segment, and a final <code></code>
+ * any number of them, also none. <code>user:1</code> never matches <code>user:10</code>.
  * @param name May be null.
  * @param amount On the normal side of the type.
  */

@@ -6,7 +6,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The cluster was restored from a backup.
+ * The cluster was restored from a backup. An event that you received earlier was undone if its id starts with
+ * <code>SHARD-ENTRY-</code>, and <code>ENTRY</code> is greater than <code>last_entries[SHARD]</code>. This message precedes all
+ * events of the restored cluster.
  * @param lastEntries The last restored journal entry of each shard.
  * @param completeUntil Every transaction that was confirmed up to this time was restored.
  */

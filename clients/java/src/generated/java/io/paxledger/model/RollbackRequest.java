@@ -8,7 +8,7 @@ public final class RollbackRequest extends RequestObject {
     return this;
   }
 
-  /** An idempotency key. */
+  /** An idempotency key. Repeating the request has no further effect. */
   public RollbackRequest request(String value) {
     set("request", value);
     return this;

@@ -3,7 +3,7 @@ package io.paxledger.model;
 
 /** Part of a request. */
 public final class RotateWebhookSecretRequest extends RequestObject {
-  /** How long the previous credential stays valid. */
+  /** How long the previous credential stays valid. Defaults to 86400. */
   public RotateWebhookSecretRequest overlapSeconds(long value) {
     set("overlap_seconds", value);
     return this;

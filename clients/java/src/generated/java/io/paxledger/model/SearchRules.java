@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * The fields by which you can search transfers and accounts.
+ * The fields by which you can search transfers and accounts. An update replaces the whole object. Null disables these searches.
  * @param metadata The names of the searchable metadata fields. May be null.
  * @param reference Enables search by word prefixes of the reference. May be null.
  * @param amount May be null.

@@ -3,7 +3,7 @@ package io.paxledger.model;
 
 import java.util.List;
 
-/** The fields by which you can search transfers and accounts. */
+/** The fields by which you can search transfers and accounts. An update replaces the whole object. Null disables these searches. */
 public final class SearchRulesParams extends RequestObject {
   /** The names of the searchable metadata fields. */
   public SearchRulesParams metadata(List<String> value) {

@@ -13,7 +13,7 @@ import java.util.List;
  * @param by The name of the API key.
  * @param state One of: under_way, done, taken_back.
  * @param verdict Why the change was rolled back, or what the rollout is waiting for.
- * @param step The number of steps in effect.
+ * @param step The number of steps in effect. 0 while the baseline is being measured.
  */
 public record SettingChange(
     @JsonProperty("version") long version,

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Part of a request. */
 public final class SettingRequest extends RequestObject {
-  /** The new value. Required. */
+  /** The new value. An empty string removes the value. Required. */
   public SettingRequest value(String value) {
     set("value", value);
     return this;
@@ -40,19 +40,19 @@ public final class SettingRequest extends RequestObject {
     return this;
   }
 
-  /** The minimum duration of each step, from 1 to 86400. */
+  /** The minimum duration of each step, from 1 to 86400. Defaults to 240. */
   public SettingRequest stepSeconds(long value) {
     set("step_seconds", value);
     return this;
   }
 
-  /** The percentage of accounts in each step, increasing and at most 50. */
+  /** The percentage of accounts in each step, increasing and at most 50. Defaults to 1, 10, 50. */
   public SettingRequest shares(List<Long> value) {
     set("shares", value);
     return this;
   }
 
-  /** An idempotency key. */
+  /** An idempotency key. Repeating the request has no further effect. */
   public SettingRequest request(String value) {
     set("request", value);
     return this;

@@ -11,7 +11,7 @@ import java.time.Instant;
  * @param prunedThrough This node has removed its local copy of the history up to this index.
  * @param segments The number of segments in the archive.
  * @param bytes The total size of those segments.
- * @param due True if history is waiting to be archived, or to be removed from this node.
+ * @param due True if history is waiting to be archived, or to be removed from this node. Updated about once a second.
  */
 public record ShardArchive(
     @JsonProperty("archived_through") long archivedThrough,

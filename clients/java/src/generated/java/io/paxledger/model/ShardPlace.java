@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * The current and desired placement of a shard.
  * @param owner The number of the node that can write the next entry without a prepare round.
- * @param applied The last index that the responding node has applied.
+ * @param applied The last index that the responding node has applied. 0 if it does not host the shard.
  * @param members Numbers of the nodes that vote.
  * @param membersSince The index of the journal entry that set the current members.
  * @param newest The highest index that any replica is known to have.

@@ -9,7 +9,7 @@ public final class ShardRequest extends RequestObject {
     return this;
   }
 
-  /** The node whose pin to remove. */
+  /** The node whose pin to remove. An empty string removes all pins of the shard. */
   public ShardRequest unpin(String value) {
     set("unpin", value);
     return this;

@@ -6,11 +6,14 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The status of one shard.
+ * The status of one shard. If the responding node does not host the shard or is replacing its state, you get only
+ * <code>shard</code>, <code>hosted</code>, the last known <code>owner</code> and <code>members</code>, and the comparison of its
+ * replicas.
  * @param hosted True if the responding node has a replica that has caught up.
  * @param members The replicas that vote.
- * @param agreement Whether the replicas have the same state at the same index. One of: unknown, agree, others_differ,
- * here_differs, split, journals_differ.
+ * @param agreement Whether the replicas have the same state at the same index. <code>split</code> means that no majority agrees.
+ * <code>journals_differ</code> means that even the journal entries differ, which copying another replica's state cannot fix. One
+ * of: unknown, agree, others_differ, here_differs, split, journals_differ.
  * @param agreedAt The newest index at which all responding replicas had the same state.
  * @param replicas The other replicas.
  * @param divergence The latest divergence since the node started. May be null.

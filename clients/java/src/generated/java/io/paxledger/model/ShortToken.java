@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Part of a response.
- * @param scopes Scopes and roles.
+ * @param scopes Scopes and roles. <code>*</code> grants all.
  * @param ledgers Ledger ids, prefixes such as <code>shop-*</code>, or <code>*</code> for all ledgers.
  */
 public record ShortToken(
@@ -17,4 +17,9 @@ public record ShortToken(
     @JsonProperty("expires_at") Instant expiresAt,
     @JsonProperty("scopes") List<String> scopes,
     @JsonProperty("ledgers") List<String> ledgers) {
+  /** Leaves out the fields, because one is a secret. */
+  @Override
+  public String toString() {
+    return "ShortToken[...]";
+  }
 }

@@ -5,7 +5,7 @@ import java.math.BigInteger;
 
 /** Part of a request. */
 public final class Source extends RequestObject {
-  /** The id of an account or a transaction. Required. */
+  /** Required. */
   public Source account(String value) {
     set("account", value);
     return this;

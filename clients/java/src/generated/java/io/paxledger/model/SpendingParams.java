@@ -3,7 +3,12 @@ package io.paxledger.model;
 
 import java.math.BigInteger;
 
-/** Limits how much payments and new holds can reduce the balance. */
+/**
+ * Limits how much payments and new holds can reduce the balance. Null means no limit. Days and months follow the ledger's
+ * calendar. A payment counts when it is made, whatever its effective date. Refunds neither use up nor restore the allowance. A
+ * limit that you set during a day counts from the start of that day. In an update, omitted limits keep their values, and null in
+ * place of the object removes all three.
+ */
 public final class SpendingParams extends RequestObject {
   /** The limit on the sum of the account's transfers in one transaction. */
   public SpendingParams payment(BigInteger value) {

@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 
 /**
- * One transfer on the account.
- * @param transactionId The id of an account or a transaction.
+ * One transfer on the account. <code>debits_posted</code>, <code>credits_posted</code> and <code>balance</code> are running
+ * totals that include this line. <code>balance</code> is on the account's normal side.
  * @param ledger The ledger that owns these ids. May be null.
  * @param side One of: debit, credit.
  * @param amount A whole number of minor units from 0 to 2^128-1.

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
  * Part of a response.
- * @param dryRun Marks the result of a dry run. May be null.
+ * @param dryRun Marks the result of a dry run. Nothing was changed. May be null.
  */
 public record StoredRecord(
     @JsonProperty("dry_run") Boolean dryRun,

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Part of a response.
- * @param dryRun Marks the result of a dry run. May be null.
+ * @param dryRun Marks the result of a dry run. Nothing was changed. May be null.
  * @param status One of: active, forgetting, forgotten.
  * @param waitingFor Nodes that may still have the key. May be null.
  */

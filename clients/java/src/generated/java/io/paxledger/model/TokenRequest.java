@@ -5,13 +5,13 @@ import java.util.List;
 
 /** <code>scopes</code> and <code>ledgers</code> default to those of the caller. */
 public final class TokenRequest extends RequestObject {
-  /** The token's lifetime. */
+  /** The token's lifetime. Defaults to 300. */
   public TokenRequest seconds(long value) {
     set("seconds", value);
     return this;
   }
 
-  /** Scopes and roles. */
+  /** Scopes and roles. <code>*</code> grants all. */
   public TokenRequest scopes(List<String> value) {
     set("scopes", value);
     return this;

@@ -8,20 +8,25 @@ import java.util.Map;
 
 /**
  * Part of a response.
- * @param id The transaction's id.
+ * @param id The transaction's id. An expiry appears only in events, and has an id that clients cannot choose.
  * @param status One of: posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed, cancelled.
  * @param refusal May be null.
  * @param ledger The ledger that owns the id. May be null.
  * @param committedAt May be null.
  * @param refusedTransfer The id of the transfer that broke the rule. May be null.
- * @param reference Present if all legs have the same. May be null.
+ * @param reference Present if all legs have the same. Events omit this and the next five fields. May be null.
  * @param code Present if all legs have the same. May be null.
  * @param metadata Present if all legs have the same. May be null.
  * @param follows The transaction that this one captures, voids, adjusts or refunds. May be null.
- * @param totals One entry for each asset. May be null.
- * @param related Its captures, voids, adjustments and refunds, oldest first. May be null.
- * @param refusalFigures The details of a decline. May be null.
- * @param dryRun Marks the result of a dry run. May be null.
+ * @param totals One entry for each asset. Present when you read or list a transaction that moves or holds money. May be null.
+ * @param related Its captures, voids, adjustments and refunds, oldest first. Present when you read one transaction, unless it has
+ * more than 10,000 or the ledger's index is being built. May be null.
+ * @param refusalFigures The details of a decline. Every retry returns the same details. They are stored for
+ * <code>refund_exceeds_payment</code>, <code>period_closed</code>, <code>spending_limit_exceeded</code>, <code>day_is_over</code>
+ * and <code>dated_before_payment</code>, and for <code>already_reversed</code> after a partial refund. A ledger with
+ * <code>search.refused</code> stores them for all declines. You see <code>limit</code> and <code>left</code> only with the scope
+ * <code>accounts:read</code>. May be null.
+ * @param dryRun Marks the result of a dry run. Nothing was changed. May be null.
  */
 public record Transaction(
     @JsonProperty("id") String id,

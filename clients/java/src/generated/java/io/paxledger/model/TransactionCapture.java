@@ -8,7 +8,7 @@ import java.util.Map;
 
 /** Part of a request. */
 public final class TransactionCapture extends RequestObject {
-  /** The id of the new transfer. */
+  /** The id of the new transfer. If you supply no id, the server generates one. */
   public TransactionCapture id(String value) {
     set("id", value);
     return this;
@@ -35,55 +35,58 @@ public final class TransactionCapture extends RequestObject {
     return this;
   }
 
-  /** The business day for accounting purposes. */
+  /** The business day for accounting purposes. Cannot be combined with <code>effective_at</code>. */
   public TransactionCapture effectiveDate(LocalDate value) {
     set("effective_date", value);
     return this;
   }
 
-  /** For a correction, the day that it corrects. */
+  /** For a correction, the day that it corrects. That day can be closed. */
   public TransactionCapture concerns(LocalDate value) {
     set("concerns", value);
     return this;
   }
 
-  /** The amount to capture. */
+  /** The amount to capture. Defaults to everything that is held. */
   public TransactionCapture amount(BigInteger value) {
     set("amount", value);
     return this;
   }
 
-  /** The amount to capture. */
+  /** The amount to capture. Defaults to everything that is held. */
   public TransactionCapture amount(long value) {
     set("amount", BigInteger.valueOf(value));
     return this;
   }
 
-  /** True (the default) releases the rest of the hold. */
+  /** True (the default) releases the rest of the hold. False keeps it on hold, and requires <code>amount</code> and an id. */
   public TransactionCapture isFinal(boolean value) {
     set("final", value);
     return this;
   }
 
-  /** Lets the amount exceed the hold. */
+  /** Lets the amount exceed the hold. The excess is checked like a new payment. */
   public TransactionCapture overCapture(boolean value) {
     set("over_capture", value);
     return this;
   }
 
-  /** Skips balance and spending limits, but not frozen or closed accounts or a closed period. */
+  /**
+   * Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
+   * <code>transfers:force</code>, and may need approval. Not supported in a batch.
+   */
   public TransactionCapture force(boolean value) {
     set("force", value);
     return this;
   }
 
-  /** The amount for each transfer id. */
+  /** The amount for each transfer id. 0 skips that leg. Cannot be combined with <code>amount</code>. */
   public TransactionCapture transfers(Map<String, BigInteger> value) {
     set("transfers", value);
     return this;
   }
 
-  /** What the legs that <code>transfers</code> does not list get. One of: all, none. */
+  /** What the legs that <code>transfers</code> does not list get. Defaults to <code>all</code>. One of: all, none. */
   public TransactionCapture others(String value) {
     set("others", value);
     return this;

@@ -5,12 +5,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.math.BigInteger;
 
 /**
- * Each figure is the sum of what the net payers pay.
- * @param asset A currency or other asset as <code>CODE/scale</code>.
+ * Each figure is the sum of what the net payers pay. Money that only passes through an account counts once.
+ * @param asset A currency or other asset as <code>CODE/scale</code>. The scale is the number of decimal places. Letter case
+ * matters.
  * @param total As it was created.
- * @param held The exact sum over many accounts, in integer minor units.
+ * @param held The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1.
  * @param captured Includes legs that were never held.
- * @param refunded What the net payers have got back.
+ * @param refunded What the net payers have got back. Includes pending refunds.
  * @param refundable What the net payers can still get back.
  */
 public record TransactionTotals(

@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * If the request never reached a shard, or the id was cancelled, only the outcome is known.
- * @param debitAccount The id of an account or a transaction. May be null.
- * @param creditAccount The id of an account or a transaction. May be null.
- * @param amount The amount. May be null.
- * @param asset The asset in the request, or else that of the accounts. May be null.
+ * If the request never reached a shard, or the id was cancelled, only the outcome is known. The transfer then has only
+ * <code>id</code>, <code>status</code>, <code>refusal</code>, <code>transaction_id</code>, <code>ledger</code>,
+ * <code>committed_at</code> and <code>shards</code>.
+ * @param debitAccount May be null.
+ * @param creditAccount May be null.
+ * @param amount The amount. If the request did not fix it (<code>up_to</code>, or a full capture), this is the amount moved. 0
+ * for a transfer that moves nothing. May be null.
+ * @param asset The asset in the request, or else that of the accounts. Null if the node could not read them in time. May be null.
  * @param pending May be null.
  * @param timeoutSeconds May be null.
  * @param effectiveAt May be null.
@@ -28,8 +31,10 @@ import java.util.Map;
  * @param refusal The reason, if the transfer was declined. May be null.
  * @param ledger The ledger that owns the id. May be null.
  * @param committedAt May be null.
- * @param kind Absent for an ordinary payment. One of: hold, post, void, expire, reverse, plan, adjust. May be null.
- * @param follows The transfer that this one captured, voided, adjusted or refunded. May be null.
+ * @param kind Absent for an ordinary payment. <code>post</code> is a capture, <code>reverse</code> is a refund, and
+ * <code>plan</code> is a scheduled transfer. One of: hold, post, void, expire, reverse, plan, adjust. May be null.
+ * @param follows The transfer that this one captured, voided, adjusted or refunded. A hold that has it is a pending refund. May
+ * be null.
  * @param original The payment or hold that began a chain of captures, voids, adjustments and refunds. May be null.
  * @param heldAsOne True for a leg of a transaction that is held as one, and for what captures, voids or adjusts such a leg. May
  * be null.
@@ -37,26 +42,34 @@ import java.util.Map;
  * @param overCapture May be null.
  * @param minBalance A whole number of minor units from 0 to 2^128-1. May be null.
  * @param expectedAmount A whole number of minor units from 0 to 2^128-1. May be null.
- * @param expiresAt When the hold expires. May be null.
- * @param postedAmount The amount captured so far. May be null.
- * @param remainingAmount The amount still held. May be null.
- * @param resolvedBy The latest transfer that captured, paid or voided this one, in full or in part. May be null.
- * @param reversedBy The transfer that completed the refund. May be null.
- * @param refundedAmount The total refunded so far. May be null.
+ * @param expiresAt When the hold expires. Present when you read a hold. May be null.
+ * @param postedAmount The amount captured so far. Present when you read a hold. May be null.
+ * @param remainingAmount The amount still held. Present when you read a hold. May be null.
+ * @param resolvedBy The latest transfer that captured, paid or voided this one, in full or in part. Present when you read a hold
+ * or scheduled transfer. May be null.
+ * @param reversedBy The transfer that completed the refund. Present when you read a fully refunded transfer. May be null.
+ * @param refundedAmount The total refunded so far. Present on a payment with partial refunds, and in the response to a partial
+ * refund. May be null.
  * @param refundableAmount The amount of the payment that can still be refunded. May be null.
  * @param effectiveDate A business day. May be null.
  * @param concerns A business day. May be null.
  * @param noticeSeconds May be null.
  * @param executeOn A business day. May be null.
  * @param retryUntil A business day. May be null.
- * @param dueAt The time of the first attempt. May be null.
- * @param tries The number of a scheduled transfer's latest attempt. May be null.
- * @param lastRefusal Why the last attempt was declined. May be null.
+ * @param dueAt The time of the first attempt. Present when you read a scheduled transfer. May be null.
+ * @param tries The number of a scheduled transfer's latest attempt. Attempt n is made in the nth hour from <code>due_at</code>.
+ * May be null.
+ * @param lastRefusal Why the last attempt was declined. Present when you read a scheduled transfer. May be null.
  * @param plan The id of the scheduled transfer that created this payment. May be null.
- * @param subject The id of the person that <code>personal</code> belongs to. May be null.
+ * @param subject The id of the person that <code>personal</code> belongs to. The id itself can never be erased, so use a number
+ * and not a name. May be null.
  * @param personalSealed The encrypted form of <code>personal</code>, in base64url. May be null.
- * @param refusalFigures The details of a decline. May be null.
- * @param dryRun Marks the result of a dry run. May be null.
+ * @param refusalFigures The details of a decline. Every retry returns the same details. They are stored for
+ * <code>refund_exceeds_payment</code>, <code>period_closed</code>, <code>spending_limit_exceeded</code>, <code>day_is_over</code>
+ * and <code>dated_before_payment</code>, and for <code>already_reversed</code> after a partial refund. A ledger with
+ * <code>search.refused</code> stores them for all declines. You see <code>limit</code> and <code>left</code> only with the scope
+ * <code>accounts:read</code>. May be null.
+ * @param dryRun Marks the result of a dry run. Nothing was changed. May be null.
  */
 public record Transfer(
     @JsonProperty("id") String id,

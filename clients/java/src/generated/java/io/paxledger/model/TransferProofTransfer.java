@@ -7,11 +7,9 @@ import java.time.Instant;
 
 /**
  * The content of the leaf.
- * @param transactionId The id of an account or a transaction.
  * @param number The transfer's position in its transaction.
- * @param debitAccount The id of an account or a transaction.
- * @param creditAccount The id of an account or a transaction.
- * @param asset A currency or other asset as <code>CODE/scale</code>.
+ * @param asset A currency or other asset as <code>CODE/scale</code>. The scale is the number of decimal places. Letter case
+ * matters.
  * @param amount A whole number of minor units from 0 to 2^128-1.
  * @param transactionDigest SHA-256 in hexadecimal.
  */

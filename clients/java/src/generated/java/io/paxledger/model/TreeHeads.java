@@ -6,7 +6,8 @@ import java.util.List;
 
 /**
  * Part of a response.
- * @param publicKey The responding data centre's Ed25519 public key in PEM, or null if it has none. May be null.
+ * @param publicKey The responding data centre's Ed25519 public key in PEM, or null if it has none. To verify signatures, get the
+ * key from the operator and not from this response. May be null.
  */
 public record TreeHeads(
     @JsonProperty("data") List<TreeHead> data,

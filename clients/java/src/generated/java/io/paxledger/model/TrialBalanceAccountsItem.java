@@ -6,8 +6,8 @@ import java.math.BigInteger;
 
 /**
  * Part of a response.
- * @param account The id of an account or a transaction.
- * @param asset A currency or other asset as <code>CODE/scale</code>.
+ * @param asset A currency or other asset as <code>CODE/scale</code>. The scale is the number of decimal places. Letter case
+ * matters.
  * @param normalSide One of: debit, credit.
  * @param debitsPosted A whole number of minor units from 0 to 2^128-1.
  * @param creditsPosted A whole number of minor units from 0 to 2^128-1.

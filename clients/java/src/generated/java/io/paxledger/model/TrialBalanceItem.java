@@ -6,11 +6,12 @@ import java.math.BigInteger;
 
 /**
  * Part of a response.
- * @param asset A currency or other asset as <code>CODE/scale</code>.
- * @param debitsPosted The exact sum over many accounts, in integer minor units.
- * @param creditsPosted The exact sum over many accounts, in integer minor units.
+ * @param asset A currency or other asset as <code>CODE/scale</code>. The scale is the number of decimal places. Letter case
+ * matters.
+ * @param debitsPosted The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1.
+ * @param creditsPosted The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1.
  * @param debitBalances The sum of debits minus credits, over the accounts that have more debits than credits.
- * @param creditBalances The exact sum over many accounts, in integer minor units.
+ * @param creditBalances The exact sum over many accounts, in integer minor units. It can be larger than 2^128-1.
  */
 public record TrialBalanceItem(
     @JsonProperty("asset") String asset,

@@ -8,25 +8,28 @@ import java.time.Instant;
 /**
  * The fields depend on <code>type</code>.
  * @param id The event's id, made of its shard, journal index and position in that entry.
- * @param type <code>payment</code> is an immediate transfer or a capture. One of: payment, hold, hold_released, refund, plan,
+ * @param type <code>payment</code> is an immediate transfer or a capture. <code>refund</code> includes the capture of a pending
+ * refund. <code>hold_released</code> is a void or an expiry. The <code>plan</code> types concern scheduled transfers.
+ * <code>refused</code> is a decline, and is emitted only if its details are stored (see <code>RefusalFigures</code>). A
+ * transaction has the type of its first transfer that matches your filter. One of: payment, hold, hold_released, refund, plan,
  * plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed, hold_adjusted.
  * @param shard The shard that emitted the event.
  * @param transaction May be null.
- * @param account The id of an account or a transaction. May be null.
+ * @param account May be null.
  * @param accountLedger Present if that account is in another ledger. May be null.
  * @param asset May be null.
  * @param threshold A whole number of minor units from 0 to 2^128-1. May be null.
  * @param balance May be null.
  * @param transactionId May be null.
  * @param transferId May be null.
- * @param debitAccount The id of an account or a transaction. May be null.
- * @param creditAccount The id of an account or a transaction. May be null.
+ * @param debitAccount May be null.
+ * @param creditAccount May be null.
  * @param debitLedger Present if that account is in another ledger. May be null.
  * @param creditLedger Present if that account is in another ledger. May be null.
  * @param amount A whole number of minor units from 0 to 2^128-1. May be null.
  * @param expiresAt May be null.
  * @param refusal May be null.
- * @param period An accounting period. May be null.
+ * @param period An accounting period. While it is <code>closing</code>, only its ledger and last day are known. May be null.
  */
 public record TypedEvent(
     @JsonProperty("id") String id,

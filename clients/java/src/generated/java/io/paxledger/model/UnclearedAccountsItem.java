@@ -7,9 +7,10 @@ import java.time.Instant;
 
 /**
  * Part of a response.
- * @param account The id of an account or a transaction.
- * @param match Segments that are separated by <code>:</code>.
- * @param asset A currency or other asset as <code>CODE/scale</code>.
+ * @param match Segments that are separated by <code>:</code>. <code>*</code> matches one whole segment, and a final <code></code>
+ * any number of them, also none. <code>user:1</code> never matches <code>user:10</code>.
+ * @param asset A currency or other asset as <code>CODE/scale</code>. The scale is the number of decimal places. Letter case
+ * matters.
  * @param balance On the normal side of the class's type.
  * @param since The commit time at which the balance last left zero.
  */

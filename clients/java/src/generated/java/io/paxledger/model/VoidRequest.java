@@ -5,7 +5,7 @@ import java.util.Map;
 
 /** Part of a request. */
 public final class VoidRequest extends RequestObject {
-  /** The id of the new transfer. */
+  /** The id of the new transfer. If you supply no id, the server generates one. */
   public VoidRequest id(String value) {
     set("id", value);
     return this;

@@ -7,15 +7,17 @@ import java.util.List;
 
 /**
  * Part of a response.
- * @param dryRun Marks the result of a dry run. May be null.
- * @param url An HTTPS URL with a host name.
+ * @param dryRun Marks the result of a dry run. Nothing was changed. May be null.
+ * @param url An HTTPS URL with a host name. <code>docs/guides/webhooks.md</code> lists the allowed destinations. The URL is
+ * stored in the journal, so do not put a secret in it.
  * @param account May be null.
  * @param crossLedger Whether the webhook includes transactions that other ledgers own. May be null.
  * @param unordered Accounts whose events can be delivered out of order, such as a fee account.
- * @param maxEvents The maximum number of events in one message.
- * @param holdForSeconds Seconds for which a rejected event delays later events of the same accounts.
- * @param status <code>gone</code> means that the receiver returned 410. One of: active, paused, ended, gone, expired.
- * @param secret The signing secret, <code>whsec_…</code>. May be null.
+ * @param maxEvents The maximum number of events in one message. Defaults to 1.
+ * @param holdForSeconds Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600.
+ * @param status <code>gone</code> means that the receiver returned 410. <code>expired</code> means that events were removed
+ * before they were delivered. In both cases, the webhook has ended. One of: active, paused, ended, gone, expired.
+ * @param secret The signing secret, <code>whsec_…</code>. Returned only on creation and rotation. May be null.
  * @param oldSecretUntil Messages are also signed with the previous secret until this time. May be null.
  * @param eventsGoneUntil If the webhook has expired, events between <code>delivered_until</code> and this time may be missing.
  * May be null.
@@ -37,4 +39,9 @@ public record Webhook(
     @JsonProperty("old_secret_until") Instant oldSecretUntil,
     @JsonProperty("events_gone_until") Instant eventsGoneUntil,
     @JsonProperty("delivery") WebhookDelivery delivery) {
+  /** Leaves out the fields, because one is a secret. */
+  @Override
+  public String toString() {
+    return "Webhook[...]";
+  }
 }

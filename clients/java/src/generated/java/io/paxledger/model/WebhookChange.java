@@ -5,7 +5,10 @@ import java.util.List;
 
 /** Part of a request. */
 public final class WebhookChange extends RequestObject {
-  /** An HTTPS URL with a host name. */
+  /**
+   * An HTTPS URL with a host name. <code>docs/guides/webhooks.md</code> lists the allowed destinations. The URL is stored in the
+   * journal, so do not put a secret in it.
+   */
   public WebhookChange url(String value) {
     set("url", value);
     return this;
@@ -23,13 +26,13 @@ public final class WebhookChange extends RequestObject {
     return this;
   }
 
-  /** The maximum number of events in one message. */
+  /** The maximum number of events in one message. Defaults to 1. */
   public WebhookChange maxEvents(long value) {
     set("max_events", value);
     return this;
   }
 
-  /** Seconds for which a rejected event delays later events of the same accounts. */
+  /** Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600. */
   public WebhookChange holdForSeconds(long value) {
     set("hold_for_seconds", value);
     return this;
