@@ -7,7 +7,7 @@
 CREATE OR REPLACE TEMP TABLE export_files AS
 WITH manifests AS (
   SELECT *, min(keeps_through) OVER (ORDER BY window_number DESC) AS last_kept
-  FROM read_json('manifests/*.json',
+  FROM read_json('manifests/' || repeat('[0-9]', 12) || '.json',
                  columns = {window_number: 'BIGINT', keeps_through: 'BIGINT', files: 'STRUCT("table" VARCHAR, name VARCHAR)[]'})
 )
 SELECT unnest(files, recursive := true) FROM manifests WHERE last_kept IS NULL OR window_number <= last_kept;
@@ -41,6 +41,16 @@ FROM read_json(getvariable('account_files'), format = 'newline_delimited', hive_
   status: 'VARCHAR', frozen: 'VARCHAR', balance_limit: 'VARCHAR', overdraft: 'VARCHAR', spending_payment: 'VARCHAR', spending_day: 'VARCHAR',
   spending_month: 'VARCHAR', low_balance: 'VARCHAR', subject: 'VARCHAR', metadata: 'JSON'})
 WHERE account IS NOT NULL;
+
+CREATE OR REPLACE TEMP VIEW originals AS
+WITH RECURSIVE chain AS (
+  SELECT ledger, id, follows AS original_id FROM transfers WHERE follows IS NOT NULL
+  UNION ALL
+  SELECT c.ledger, c.id, t.follows FROM chain c JOIN transfers t ON t.ledger = c.ledger AND t.id = c.original_id WHERE t.follows IS NOT NULL
+)
+SELECT c.ledger, c.id, c.original_id, o.reference AS original_reference, o.code AS original_code, o.metadata AS original_metadata
+FROM chain c JOIN transfers o ON o.ledger = c.ledger AND o.id = c.original_id
+WHERE o.follows IS NULL;
 
 CREATE OR REPLACE TEMP VIEW open_holds AS
 WITH adjusted AS (

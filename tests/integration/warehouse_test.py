@@ -20,12 +20,13 @@ import export_files
 from backups import Backup
 from clock_shim import ShimmedClocks
 from minio_server import ADMIN, PASSWORD, Minio, needs_minio
-from postgres_server import Postgres
+from postgres_server import Postgres, postgres_program
 from releases import needs_release, unpack
 
 HUGE = 2**127 - 1  # 39 digits
 TEXT = "=1+1;\t\"Zoë\" \\N\n\r\\. 🙂"
 BALANCES = ("debits_posted", "credits_posted", "debits_pending", "credits_pending", "balance", "available")
+ORIGINALS = "SELECT id, original_id, original_reference FROM originals ORDER BY id"
 needs_duckdb = unittest.skipUnless(export_files.DUCKDB, "DuckDB is not installed: run ops/install-packages test")
 
 
@@ -104,11 +105,13 @@ class Values(Case):
         self.book()
         self.pay("huge", HUGE, "source", "whale")
         self.pay("huge-2", 5, "source", "whale")  # a total can be larger than any amount
-        self.pay("text", 7, reference=TEXT, code="@x", metadata={"note": TEXT + "\0", "big": 2**100}, subject="7", personal={"name": "Ann Example"})
-        self.pay("hold", 90, "alice", "shop", pending=True)
+        self.pay("text", 7, reference=TEXT, code="@x", metadata={"note": TEXT + "\0\\u0000", "big": 2**100}, subject="7", personal={"name": "Ann Example"})
+        self.pay("hold", 90, "alice", "shop", pending=True, reference="cart")
         self.post("/transfers/hold/capture", {"id": "part-1", "amount": "20", "final": False})
         self.post("/transfers/hold/adjust", {"id": "more", "amount": "200"})
         self.post("/transfers/hold/capture", {"id": "part-2", "amount": "30", "final": False})
+        self.post("/transfers/part-2/refund", {"id": "refund", "amount": "3"})
+        self.originals = [{"id": one, "original_id": "hold", "original_reference": "cart"} for one in ("more", "part-1", "part-2", "refund")]
         self.post("/transactions", {"id": "order", "pending": True, "transfers": [
             {"debit_account": "bank", "credit_account": "shop", "amount": "50"},
             {"debit_account": "shop", "credit_account": "alice", "amount": "5"}]})
@@ -119,7 +122,9 @@ class Values(Case):
             self.export(postgres.url)
             self.assert_balances(postgres.rows("SELECT * FROM balances"))
             (row,) = postgres.rows("SELECT reference, metadata, subject FROM transfers WHERE id = 'text'")
-            self.assertEqual(row, {"reference": TEXT, "metadata": {"note": TEXT + "\0", "big": 2**100}, "subject": "7"})
+            self.assertEqual(row, {"reference": TEXT, "metadata": {"note": TEXT + "\ufffd\\u0000", "big": 2**100}, "subject": "7"})
+            self.assertEqual(postgres.rows("SELECT id FROM transfers WHERE metadata::jsonb ? 'note'"), [{"id": "text"}])
+            self.assertEqual(postgres.rows(ORIGINALS), self.originals)
             self.assertEqual(postgres.rows("SELECT frozen, version FROM accounts WHERE account = 'alice'"), [{"frozen": "credits", "version": 2}])
             self.assertEqual(postgres.rows("SELECT transfers, type FROM transactions WHERE id = 'order'"), [{"transfers": 2, "type": "hold"}])
             self.assertEqual(postgres.rows("SELECT balance FROM daily_balances WHERE account = 'whale'"), [{"balance": HUGE + 5}])
@@ -131,13 +136,15 @@ class Values(Case):
     @needs_duckdb
     def test_the_duckdb_recipe_writes_exact_parquet(self):
         self.export(self.folder)
+        shutil.copy(f"{self.folder}/manifests/000000000001.json", f"{self.folder}/manifests/000000000001 (1).json")
         guide = pathlib.Path(ROOT, "docs/guides/warehouse.md").read_text(encoding="utf-8")
         export_files.duckdb(self.folder, "\n".join(re.findall(r"COPY \w+ TO '\w+\.parquet'[^;]*;", guide)))
         self.assert_balances(export_files.duckdb(self.folder, "FROM 'balances.parquet'"))
         self.assert_statement("whale", export_files.duckdb(self.folder, "FROM 'statement_lines.parquet' WHERE account = 'whale'"))
         rows = export_files.duckdb(self.folder, "FROM 'transfers.parquet' WHERE id IN ('huge', 'text') ORDER BY id")
         self.assertEqual((rows[0]["amount"], rows[1]["reference"]), (str(HUGE), TEXT))
-        self.assertEqual(rows[1]["metadata"], {"note": TEXT + "\0", "big": 2**100})
+        self.assertEqual(rows[1]["metadata"], {"note": TEXT + "\0\\u0000", "big": 2**100})
+        self.assertEqual(export_files.duckdb(self.folder, ORIGINALS), self.originals)
         for table in ("transfers", "statement_lines", "account_changes"):
             self.assertEqual(list(export_files.duckdb(self.folder, f"FROM '{table}.parquet'")[0]), list(export_files.rows(self.folder, table)[0]))
         self.assertEqual(self.verify(self.folder)["verdict"], "pass")
@@ -147,7 +154,7 @@ class Values(Case):
         self.post("/transfers/pay-5/refund", {"id": "back", "amount": "1", "force": True})
         lines = self.cluster.ledgerctl("audit", "export", "--format", "ndjson").stdout.split("\n")[:-1]
         rows = {row["id"]: row for row in map(json.loads, lines)}
-        self.assertEqual(sorted(rows), ["back", "huge", "huge-2", "part-1", "part-2", *(f"pay-{n}" for n in range(1, 6)), "text"])
+        self.assertEqual(sorted(rows), ["back", "huge", "huge-2", "part-1", "part-2", *(f"pay-{n}" for n in range(1, 6)), "refund", "text"])
         status, text = self.cluster.call("dc2", "GET", "/v1/ledgers/main/export?format=csv")
         self.assertEqual(status, 200)
         cells = {row["id"]: row for row in csv.DictReader(io.StringIO(text, newline=""))}
@@ -219,6 +226,29 @@ class Verification(Case):
         mixed = self.export(self.folder, "--ledger", "other", check=False)
         self.assertEqual(mixed.returncode, 1)
         self.assertIn("has an export of the ledger main", mixed.stderr)
+
+    def test_verify_counts_the_credits_that_it_cannot_prove(self):
+        self.start(shards=2)
+        self.book()
+        self.post("", {"id": "other", "shard": 1 - self.cluster.call("dc1", "GET", "/v1/ledgers/main")[1]["shard"]}, ledger="")
+        self.post("/accounts", {"id": "a", "asset": "USD/2"}, ledger="other")
+        self.post("/transfers", {"id": "in", "debit_account": "a", "credit_ledger": "main", "credit_account": "shop", "amount": "1"}, ledger="other")
+        self.pay("hold", 90, "alice", "shop", pending=True)
+        self.export(self.folder)
+        report = self.verify(self.folder)
+        self.assertEqual((report["transfers"], report["proven_transfers"], report["unproven_transfers"]), (7, 5, 1))
+
+    def test_an_empty_ledger_has_an_export(self):
+        self.start(names=("dc1",), shards=1)
+        for _ in range(2):
+            self.export(self.folder)
+        report = self.verify(self.folder)
+        self.assertEqual((report["ledger"], report["windows"], report["transfers"]), ("main", 1, 0))
+        if export_files.DUCKDB:
+            self.assertEqual(export_files.duckdb(self.folder, "SELECT count(*) AS n FROM balances"), [{"n": 0}])
+        self.book()
+        self.export(self.folder)
+        self.assertEqual(self.verify(self.folder).get("transfers"), 5)
 
     def test_a_window_ends_at_midnight(self):
         today = datetime.datetime.now(datetime.timezone.utc)
@@ -295,6 +325,46 @@ class Failures(Case):
     @needs_duckdb
     def test_exporters_a_data_centre_and_the_database_are_killed(self):
         self.check_while_everything_is_killed(int(os.environ.get("PAXLEDGER_EXPORT_TRANSFERS", by_size(60_000, 1_000_000))), spread=True)
+
+    def test_mistakes_are_named(self):
+        self.start(names=("dc1",), shards=1)
+        postgres = self.enterContext(Postgres())
+        self.export(self.folder)
+        postgres.run("CREATE DATABASE latin ENCODING LATIN1 TEMPLATE template0")
+        postgres.run("CREATE SCHEMA taken; CREATE TABLE taken.transfers (); CREATE ROLE stranger LOGIN")
+        for cause, flags in [
+            ("encoding LATIN1", ["run", "--once", "--to", postgres.url.rsplit("/", 1)[0] + "/latin"]),
+            ("another with --schema", ["run", "--once", "--to", postgres.url, "--schema", "taken"]),
+            ("USAGE privilege", ["run", "--once", "--to", postgres.url + "?user=stranger", "--schema", "taken"]),
+            ("must be a folder", ["run", "--once", "--to", "host=127.0.0.1 password=hunter2"]),
+            ("must be a folder", ["run", "--once", "--to", "postgresql:/me:hunter2@127.0.0.1/db"]),
+            ("parent does not exist", ["run", "--once", "--to", f"{self.folder}/a/b"]),
+            ("no ledger named nope", ["run", "--once", "--to", self.folder, "--ledger", "nope"]),
+            ("does not exist", ["verify", "--from", f"{self.folder}-typo"]),
+            ("ledger main, not of shop", ["verify", "--from", self.folder, "--ledger", "shop"]),
+        ]:
+            with self.subTest(cause):
+                done = self.cluster.ledgerctl("export", *flags, check=False)
+                self.assertIn(done.returncode, (1, 2))
+                self.assertIn(cause, done.stderr)
+                self.assertNotIn("hunter2", done.stderr)
+
+    def test_a_locked_table_is_reported_and_does_not_prevent_a_stop(self):
+        self.start(names=("dc1",), shards=1)
+        postgres = self.enterContext(Postgres())
+        self.export(postgres.url)
+        session = self.enterContext(subprocess.Popen([postgres_program("psql"), "-q", postgres.url], stdin=subprocess.PIPE, text=True))
+        print("BEGIN; LOCK TABLE paxledger.transfers IN SHARE MODE;", file=session.stdin, flush=True)
+        until(lambda: postgres.rows("SELECT pid FROM pg_locks WHERE mode = 'ShareLock'"), 60, "the table is locked")
+        self.book()
+        exporter = self.follow(postgres.url)
+        until(lambda: "has locked a table" in pathlib.Path(self.cluster.folder, "exporters.log").read_text(), 60, "the lock is reported")
+        until(lambda: postgres.rows("SELECT pid FROM pg_locks WHERE NOT granted"), 60, "it waits again")
+        exporter.terminate()
+        self.assertEqual(exporter.wait(60), 0)
+        session.communicate("COMMIT;")
+        self.export(postgres.url)
+        self.assert_balances(postgres.rows("SELECT * FROM balances"))
 
     def test_repeated_requests_do_not_hold_up_the_export(self):
         self.start(shards=4, spread=True)

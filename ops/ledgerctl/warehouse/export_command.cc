@@ -1,8 +1,11 @@
 #include <signal.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <memory>
 #include <string>
+#include <system_error>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
@@ -69,11 +72,20 @@ Examples:
 };
 
 volatile sig_atomic_t is_stopped = 0;
+volatile sig_atomic_t code_when_stopped = 0;
 
-/// A second signal ends the process at once.
-void StopOnSignal() {
+/// A call to the cluster or the destination can block for long, so the process ends after a short time in any case. That is as safe as
+/// a kill. A second signal ends it at once.
+void StopOnSignal(ExitCode code) {
+  constexpr unsigned kGraceSeconds = 2;
+  code_when_stopped = static_cast<sig_atomic_t>(code);
   struct sigaction action{};
-  action.sa_handler = [](int) { is_stopped = 1; };
+  action.sa_handler = [](int) { _exit(code_when_stopped); };
+  sigaction(SIGALRM, &action, nullptr);
+  action.sa_handler = [](int) {
+    is_stopped = 1;
+    alarm(kGraceSeconds);
+  };
   action.sa_flags = static_cast<int>(SA_RESETHAND | SA_RESTART);
   sigaction(SIGINT, &action, nullptr);
   sigaction(SIGTERM, &action, nullptr);
@@ -137,8 +149,9 @@ ExitCode RunExport(const Arguments& arguments) {
   if (!every.ok()) return ReportUsage(kRunName, every.status());
   const absl::StatusOr<uint64_t> window_size = arguments.GetNumber("window-size", 1, 1'000'000);
   if (!window_size.ok()) return ReportUsage(kRunName, window_size.status());
-  StopOnSignal();
   const bool once = arguments.Given("once");
+  const ExitCode when_stopped = once ? ExitCode::kUnfinished : ExitCode::kOk;
+  StopOnSignal(when_stopped);
   absl::Time failing_since = absl::InfiniteFuture();
   std::string last_message;
   const auto on_written = [&](const warehouse::Window& window) {
@@ -163,9 +176,8 @@ ExitCode RunExport(const Arguments& arguments) {
     const std::string message =
         lost_race ? "another process has changed the export" : std::string(done.message());
     if (!absl::IsCancelled(done) && std::exchange(last_message, message) != message)
-      Complain("%s: %s. Continuing from the position in the destination\n", kRunName, message);
-    if (!pause(lost_race && !once ? *every : kRetryPause))
-      return once ? ExitCode::kUnfinished : ExitCode::kOk;
+      Complain("%s: trying again after this: %s\n", kRunName, message);
+    if (!pause(lost_race && !once ? *every : kRetryPause)) return when_stopped;
   }
 }
 
@@ -183,6 +195,7 @@ void ReportVerified(const Arguments& arguments, const warehouse::VerifiedExport&
                             {"account_changes", result.rows[warehouse::kAccountChanges]},
                             {"sums", warehouse::SumsJson(result.sums)},
                             {"proven_transfers", result.proven_transfers},
+                            {"unproven_transfers", result.unproven_transfers},
                             {"other_transfers", result.other_transfers},
                             {"signed_by_trusted_key", is_trusted},
                             {"last_manifest_sha256", result.last_manifest_sha256}}));
@@ -195,8 +208,11 @@ void ReportVerified(const Arguments& arguments, const warehouse::VerifiedExport&
   if (result.undone_windows > 0) Say("%d more windows were undone after a restore\n", result.undone_windows);
   for (const auto& [asset, sum] : result.sums)
     Say("%s: debits %s, credits %s (in minor units)\n", asset, sum.debits.Text(), sum.credits.Text());
-  Say("the tree heads cover %d of these transfers, and %d transfers of other ledgers\n",
+  Say("the tree heads cover %d posted transfers, and %d transfers of other ledgers\n",
       result.proven_transfers, result.other_transfers);
+  if (result.unproven_transfers > 0)
+    Say("%d posted transfers are not covered: they are credits from another ledger's shard\n",
+        result.unproven_transfers);
   Say("last manifest: %s\n", result.last_manifest_sha256);
   if (!result.is_signed)
     Say("Some tree heads are not signed, because their data centre has no signing key.\n");
@@ -217,10 +233,20 @@ ExitCode RunVerify(const Arguments& arguments) {
     keys = pem.ok() ? ReadKeys(*pem) : pem.status();
     if (!keys.ok()) return ReportFailure(kVerifyName, keys.status());
   }
+  std::error_code error;  // the store reports these
+  if (const std::string folder = warehouse::FolderOfUrl(arguments.Get("from"));
+      !folder.empty() && !std::filesystem::exists(folder, error) && !error)
+    return ReportFailure(kVerifyName,
+                         absl::NotFoundError(absl::StrCat("the folder ", folder, " does not exist")));
   const absl::StatusOr<std::unique_ptr<backup::Store>> store =
       warehouse::OpenExportStore(arguments.Get("from"));
   if (!store.ok()) return ReportUsage(kVerifyName, store.status());
   const absl::StatusOr<warehouse::VerifiedExport> result = warehouse::VerifyExport(**store, *keys);
+  if (result.ok() && arguments.Given("ledger") && result->ledger != arguments.Get("ledger")) {
+    return ReportFailure(kVerifyName, absl::FailedPreconditionError(
+                                          absl::StrCat("this is an export of the ledger ", result->ledger,
+                                                       ", not of ", arguments.Get("ledger"))));
+  }
   if (result.ok()) {
     ReportVerified(arguments, *result);
     return ExitCode::kOk;
@@ -249,7 +275,8 @@ CliCommand ExportCommand() {
                {"schema", "NAME", "paxledger", "the PostgreSQL schema; each ledger needs its own"},
                {"once", "", "", "exit after exporting the existing data"},
                {"every", "DURATION", "10s", "how often to write new rows"},
-               {"window-size", "N", "50000", "end a window early after about this many transfers"},
+               {"window-size", "N", "50000",
+                "end a window early, after the journal page that brings it to this many transfers"},
                {"from", "URL", "", "a folder or s3://BUCKET/PREFIX (required)", kPath},
                {"key", "FILE", "", "the public signing keys of the data centres, in PEM format"}}),
           kExitCodes,

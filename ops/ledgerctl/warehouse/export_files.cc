@@ -3,10 +3,12 @@
 #include <zstd.h>
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <system_error>
 #include <vector>
 
+#include "absl/strings/match.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_format.h"
@@ -19,12 +21,21 @@ namespace {
 constexpr char kManifestFolder[] = "manifests/";
 constexpr size_t kLineBytesMax = 1 << 20;  // far above the limits of a transfer
 
+/// A mistyped PostgreSQL URL, or libpq's `keyword=value` form. Either may have a password.
+bool IsMeantForPostgres(absl::string_view url) {
+  constexpr std::array<absl::string_view, 9> kStarts = {
+      "postgres:", "postgresql:", "host=", "hostaddr=", "port=", "dbname=", "user=", "password=", "service="};
+  return std::ranges::any_of(kStarts,
+                             [&](absl::string_view start) { return absl::StartsWithIgnoreCase(url, start); });
+}
+
 }  // namespace
 
 std::string FolderOfUrl(std::string_view url) {
   absl::string_view path = ToAbsl(url);
   if (absl::ConsumePrefix(&path, "file:")) absl::ConsumePrefix(&path, "//");
-  if (path.empty() || path.find("://") != absl::string_view::npos) return "";
+  if (path.empty() || IsMeantForPostgres(ToAbsl(url)) || path.find("://") != absl::string_view::npos)
+    return "";
   std::error_code ignored;  // the empty result says it
   return std::filesystem::absolute(std::string(path), ignored).string();
 }

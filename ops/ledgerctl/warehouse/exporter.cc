@@ -182,15 +182,16 @@ absl::Status Exporter::CatchUp(Look look) {
 }
 
 absl::Status Exporter::WriteWindows(LogTime until) {
-  while (until > window_.head.position.until) {
+  while (until > window_.head.position.until || window_.head.number == 0) {
     std::optional<LogTime> first;
     for (const std::unique_ptr<ShardFollower>& shard : shards_) {
       if (const std::optional<LogTime> time = shard->FirstRowTime())
         first = std::min(first.value_or(*time), *time);
     }
-    // Without rows, a window still frees the hashes of other ledgers and moves the position.
+    // Without rows, a window still frees the hashes of other ledgers and moves the position. The first one shows that the
+    // ledger is empty.
     const bool has_rows = first.has_value() && *first <= until;
-    if (!has_rows && added_ < options_.window_size) break;
+    if (!has_rows && added_ < options_.window_size && window_.head.number != 0) break;
     const Date day = Calendar().DateOf(
         has_rows ? std::max(*first, LogTime{window_.head.position.until.value + 1}) : until);
     if (absl::Status written = WriteWindow(std::min(until, LogTime{Calendar().EndOf(day).value - 1}), day);

@@ -43,7 +43,12 @@ class FileDestination : public Destination {
   absl::Status Commit(const Window& window) override {
     boost::json::array files;
     for (size_t table = 0; table < kTableCount; ++table) {
-      if (absl::Status put = PutRows(window, table, &files); !put.ok()) return put;
+      absl::Status put = PutRows(window, table, &files);
+      if (put.ok()) continue;
+      // The winner of a race removes the loser's files, even while they are written.
+      if (!store_->Get(ManifestName(window.head.number)).ok()) return put;
+      Tidy({window.head.number, {}, std::nullopt}, window.day);
+      return absl::AlreadyExistsError("another process has written the window");
     }
     boost::json::object manifest = ManifestOf(window);
     manifest["previous_sha256"] =
@@ -130,6 +135,9 @@ absl::StatusOr<std::unique_ptr<Destination>> OpenFileDestination(std::string_vie
   if (const std::string folder = FolderOfUrl(url); !folder.empty()) {
     std::error_code error;
     std::filesystem::create_directory(folder, error);
+    if (error == std::errc::no_such_file_or_directory)
+      return absl::FailedPreconditionError(
+          absl::StrCat("cannot create the folder ", folder, ", because its parent does not exist"));
     if (error)
       return absl::FailedPreconditionError(
           absl::StrCat("cannot create the folder ", folder, ": ", error.message()));

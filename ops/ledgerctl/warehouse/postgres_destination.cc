@@ -24,6 +24,7 @@ using Result = std::unique_ptr<PGresult, decltype(&PQclear)>;
 
 constexpr size_t kCopyPieceBytes = 1 << 20;
 constexpr size_t kIdentifierBytesMax = 63;
+constexpr std::string_view kLockTimeout = "55P03";  // an SQLSTATE
 
 std::string OneLine(absl::string_view message) {
   return "PostgreSQL: " +
@@ -32,8 +33,7 @@ std::string OneLine(absl::string_view message) {
 
 /// Whether an SQLSTATE stands for a lost connection, a rollback, a lack of resources, a shutdown, or a server that is a standby now.
 bool IsTransient(absl::string_view state) {
-  constexpr std::array<absl::string_view, 8> kPrefixes = {"08", "40",    "53",    "57",
-                                                          "58", "25006", "25P03", "55P03"};
+  constexpr std::array<absl::string_view, 7> kPrefixes = {"08", "40", "53", "57", "58", "25006", "25P03"};
   return state.empty() ||
          std::ranges::any_of(kPrefixes, [&](absl::string_view one) { return absl::StartsWith(state, one); });
 }
@@ -49,20 +49,35 @@ class PostgresDestination : public Destination {
     const std::unique_ptr<char, decltype(&PQfreemem)> name(
         PQescapeIdentifier(connection_.get(), schema.data(), schema.size()), PQfreemem);
     if (name == nullptr) return absl::InvalidArgumentError(OneLine(PQerrorMessage(connection_.get())));
-    // The timeout keeps a frozen exporter from blocking another one for ever.
+    const char* encoding = PQparameterStatus(connection_.get(), "server_encoding");
+    if (encoding != nullptr && std::string_view(encoding) != "UTF8") {
+      return absl::FailedPreconditionError(
+          absl::StrCat("the database has the encoding ", encoding,
+                       ", which cannot store all text. Use a database with the encoding UTF8"));
+    }
+    // The idle timeout keeps a frozen exporter from blocking another one for ever. The lock timeout turns a wait into a message.
     absl::Status done = Run(absl::StrCat(
         "SET search_path = ", name.get(),
-        "; SET client_min_messages = warning; SET idle_in_transaction_session_timeout = '60s'; "
+        "; SET client_min_messages = warning; SET idle_in_transaction_session_timeout = '60s'; SET "
+        "lock_timeout = '10s'; "
         "BEGIN ISOLATION LEVEL READ COMMITTED; SELECT pg_advisory_xact_lock(hashtext('paxledger export'))"));
     if (!done.ok()) return done;
     const absl::StatusOr<Result> found = Query(
         "SELECT EXISTS (SELECT FROM pg_tables WHERE schemaname = $1 AND tablename = 'export_windows'), "
-        "EXISTS (SELECT FROM pg_namespace WHERE nspname = $1)",
+        "(SELECT has_schema_privilege(oid, 'USAGE') FROM pg_namespace WHERE nspname = $1)",
         {schema});
     if (!found.ok()) return found.status();
+    if (*PQgetvalue(found->get(), 0, 1) == 'f')
+      return absl::FailedPreconditionError(
+          absl::StrCat("the database user lacks the USAGE privilege on the schema ", name.get()));
     // CREATE SCHEMA IF NOT EXISTS needs a privilege even if the schema exists.
     if (*PQgetvalue(found->get(), 0, 1) != 't') done = Run(absl::StrCat("CREATE SCHEMA ", name.get()));
     if (done.ok() && *PQgetvalue(found->get(), 0, 0) != 't') done = Run(PostgresSchemaSql());
+    if (absl::IsFailedPrecondition(done)) {
+      return absl::FailedPreconditionError(absl::StrCat("cannot set up the schema ", name.get(),
+                                                        "; you can choose another with --schema. ",
+                                                        done.message()));
+    }
     return done.ok() ? Run("COMMIT") : done;
   }
 
@@ -119,6 +134,10 @@ class PostgresDestination : public Destination {
     if (status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK || status == PGRES_COPY_IN) return result;
     const char* state = PQresultErrorField(raw, PG_DIAG_SQLSTATE);
     const std::string message = OneLine(PQerrorMessage(connection_.get()));
+    if (state != nullptr && std::string_view(state) == kLockTimeout)
+      return absl::UnavailableError(
+          "PostgreSQL: another session, such as one that runs CREATE INDEX, has locked a table of the "
+          "export");
     return IsTransient(state == nullptr ? "" : state) ? absl::UnavailableError(message)
                                                       : absl::FailedPreconditionError(message);
   }

@@ -42,6 +42,16 @@ SELECT ledger, transaction_id AS id, min(committed_at) AS committed_at, count(*)
 FROM transfers
 GROUP BY ledger, transaction_id;
 
+CREATE VIEW originals AS
+WITH RECURSIVE chain AS (
+  SELECT ledger, id, follows AS original_id FROM transfers WHERE follows IS NOT NULL
+  UNION ALL
+  SELECT c.ledger, c.id, t.follows FROM chain c JOIN transfers t ON t.ledger = c.ledger AND t.id = c.original_id WHERE t.follows IS NOT NULL
+)
+SELECT c.ledger, c.id, c.original_id, o.reference AS original_reference, o.code AS original_code, o.metadata AS original_metadata
+FROM chain c JOIN transfers o ON o.ledger = c.ledger AND o.id = c.original_id
+WHERE o.follows IS NULL;
+
 CREATE VIEW open_holds AS
 SELECT * FROM (
   SELECT h.ledger, h.id, h.transaction_id, h.committed_at, h.debit_ledger, h.debit_account, h.credit_ledger, h.credit_account,

@@ -65,6 +65,7 @@ absl::Status RowChecker::AddTransfer() {
   if (ParseUint64(Value("sequence")) != ++transfers_)
     return Wrong("the transfer with sequence number ", transfers_, " is missing");
   if (Value("posted") != "true") return absl::OkStatus();
+  ++posted_;
   const std::string_view id = Value("id");
   const bool is_debited_here = Value("debit_ledger") == ledger_;
   if (is_debited_here)

@@ -35,6 +35,7 @@ class RowChecker {
   /// Whether each posted transfer so far has its statement lines, and each line its transfer.
   bool LinesMatchTransfers() const { return unmatched_.value().none(); }
 
+  uint64_t posted() const { return posted_; }
   uint64_t own_leaves() const { return own_leaves_; }
   uint64_t other_leaves() const { return other_leaves_; }
 
@@ -68,6 +69,7 @@ class RowChecker {
   MultisetDigest unmatched_;
   Sums sums_;
   uint64_t transfers_ = 0;
+  uint64_t posted_ = 0;
   uint64_t lines_ = 0;
   uint64_t own_leaves_ = 0;
   uint64_t other_leaves_ = 0;

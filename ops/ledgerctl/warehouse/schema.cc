@@ -100,6 +100,15 @@ void AppendCopyText(std::string* out, std::string_view text) {
   }
 }
 
+/// PostgreSQL stores the escape of a zero byte in JSON, but then fails every query that looks into the column.
+std::string WithoutZeroEscapes(std::string_view json) {
+  std::string text(json);
+  for (size_t at = text.find('\\'); at != std::string::npos; at = text.find('\\', at + 2)) {
+    if (text.compare(at + 1, 5, "u0000") == 0) text.replace(at + 2, 4, "fffd");
+  }
+  return text;
+}
+
 }  // namespace
 
 const std::array<TableSchema, kTableCount>& Tables() {
@@ -178,7 +187,7 @@ RowWriter& RowWriter::Json(std::string_view json) {
   if (json.empty()) return Null();
   BeginValue();
   if (format_ == RowFormat::kCopyText) {
-    AppendCopyText(&text_, json);
+    AppendCopyText(&text_, WithoutZeroEscapes(json));
     return EndValue();
   }
   // Metadata is kept as the client wrote it. A line break in valid JSON is only white space.

@@ -56,6 +56,8 @@ absl::StatusOr<Origin> Source::ReadOrigin() {
   if (!status.ok()) return status.status();
   if (status->shards.empty()) return absl::UnavailableError("the node has no shards yet");
   const absl::StatusOr<boost::json::object> ledger = GetObject("/v1/ledgers/" + UrlEncode(ledger_));
+  if (absl::IsNotFound(ledger.status()))
+    return absl::NotFoundError(absl::StrCat("there is no ledger named ", ledger_));
   if (!ledger.ok()) return ledger.status();
   Origin origin;
   origin.books = status->books.id.empty() ? BooksId{status->cluster_id} : status->books;

@@ -38,6 +38,7 @@ class Verifier {
       return absl::DataLossError("the statement lines do not match the posted transfers");
     result_.undone_windows = *last - links->size();
     result_.proven_transfers = checker_.own_leaves();
+    result_.unproven_transfers = checker_.posted() - checker_.own_leaves();
     result_.other_transfers = checker_.other_leaves();
     return result_;
   }

@@ -21,9 +21,10 @@ struct VerifiedExport {
   std::string last_manifest_sha256;
   std::array<uint64_t, kTableCount> rows{};
   Sums sums;
-  uint64_t proven_transfers = 0;  // whose rows are in a tree of the cluster
-  uint64_t other_transfers = 0;   // of other ledgers, known only by their hashes
-  bool is_signed = true;          // every head has a signature
+  uint64_t proven_transfers = 0;    // whose rows are in a tree of the cluster
+  uint64_t unproven_transfers = 0;  // posted, but in the tree of a shard that is not exported
+  uint64_t other_transfers = 0;     // of other ledgers, known only by their hashes
+  bool is_signed = true;            // every head has a signature
 };
 
 /// Checks a whole export in files, without the cluster. `trusted`: one of them must have signed each tree head. If it is empty, a head may be

@@ -45,15 +45,14 @@ class Warehouse:
     def _to_files(self, ledger: str, place: str) -> dict[str, list[Json]]:
         folder = os.path.join(self._nodes.folder, f"export-{place}")
         self._check(self._nodes.ledgerctl("export", "run", "--once", "--ledger", ledger, "--to", folder, check=False))
-        if export_files.manifests(folder):
-            self._check(self._nodes.run("ledgerctl", "export", "verify", "--from", folder, check=False))
+        self._check(self._nodes.run("ledgerctl", "export", "verify", "--from", folder, check=False))
         return {table: export_files.rows(folder, table) for table in _TABLES}
 
     def _to_postgres(self, ledger: str, schema: str) -> dict[str, list[Json]]:
         with self._lock:
             self._postgres = self._postgres or self._cleanup.enter_context(Postgres())
         self._check(self._nodes.ledgerctl("export", "run", "--once", "--ledger", ledger, "--to", self._postgres.url, "--schema", schema, check=False))
-        tables = ", ".join(f"(SELECT coalesce(json_agg(t), '[]') FROM {table} t) AS {table}" for table in (*_TABLES, "balances"))
+        tables = ", ".join(f"(SELECT coalesce(json_agg(t), '[]') FROM {table} t) AS {table}" for table in (*_TABLES, "balances", "originals"))
         return dict(self._postgres.rows(f"SELECT {tables}", schema)[0])
 
     @staticmethod

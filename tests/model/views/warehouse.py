@@ -37,6 +37,17 @@ def check_warehouse(session: Session, ledger: Ledger) -> None:
             fields = ("debits_posted", "credits_posted", "debits_pending", "credits_pending", "balance", "available")
             expected = {one.key[1]: {field: documents.balances(one)[field] for field in fields} for one in ledger.accounts.values()}
             session.compare("balances", context, expected, {row["account"]: row for row in tables["balances"]})
+            _check_originals(session, ledger, context, tables["originals"])
+
+
+def _check_originals(session: Session, ledger: Ledger, context: str, rows: list[Json]) -> None:
+    found = {(row["ledger"], row["id"]): row for row in rows}
+    for transfer in session.world.transfers():
+        if transfer.transaction.decline or transfer.kind == "expire" or ledger.id not in (transfer.debit[0], transfer.credit[0]):
+            continue
+        first = transfer.original
+        expected = first and {"original_id": first.id, "original_reference": first.fields.get("reference"), "original_code": first.fields.get("code")}
+        session.compare("original", f"{context}: {transfer.id}", expected, found.get((transfer.ledger, transfer.id)))
 
 
 def _account_row(account: Account) -> Json:
