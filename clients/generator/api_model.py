@@ -162,10 +162,10 @@ class Api:
         if kinds == ["object"]:
             values = schema.get("additionalProperties")
             return Type("map", item=self._type(values, hint + "Value")) if isinstance(values, dict) and values else Type("json")
-        values = schema.get("enum", [schema["const"]] if "const" in schema else [])
-        if kinds == ["string"] or (values and isinstance(values[0], str)):
+        allowed = schema.get("enum") or ([schema["const"]] if "const" in schema else [])
+        if kinds == ["string"] or (allowed and isinstance(allowed[0], str)):
             kind = {"date-time": "time", "date": "date"}.get(schema.get("format", ""), "string")
-            return Type(kind, values=tuple(value for value in values if value is not None))
+            return Type(kind, values=tuple(value for value in allowed if value is not None))
         return Type(kinds[0] if kinds in (["integer"], ["boolean"]) else "any")
 
     def _fields(self, schema: Node, owner: str) -> list[Field]:

@@ -105,7 +105,8 @@ class Values(Case):
         self.book()
         self.pay("huge", HUGE, "source", "whale")
         self.pay("huge-2", 5, "source", "whale")  # a total can be larger than any amount
-        self.pay("text", 7, reference=TEXT, code="@x", metadata={"note": TEXT + "\0\\u0000", "big": 2**100}, subject="7", personal={"name": "Ann Example"})
+        self.pay("text", 7, reference=TEXT, code="@x", metadata={"note": TEXT + "\0\\u0000", "big": 2**100}, subject="7",
+                 personal={"name": "Ann Example"})
         self.pay("hold", 90, "alice", "shop", pending=True, reference="cart")
         self.post("/transfers/hold/capture", {"id": "part-1", "amount": "20", "final": False})
         self.post("/transfers/hold/adjust", {"id": "more", "amount": "200"})

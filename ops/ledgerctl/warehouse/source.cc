@@ -33,7 +33,7 @@ ClientAnswer Source::Get(std::string target) {
 
 absl::StatusOr<std::string> Source::GetBody(std::string target) {
   ClientAnswer answer = Get(std::move(target));
-  const absl::Status status = AnswerStatus(answer);
+  absl::Status status = AnswerStatus(answer);
   if (answer.http_status == 429 || answer.http_status >= 500) return absl::UnavailableError(status.message());
   if (answer.http_status == 403) {
     return absl::PermissionDeniedError(absl::StrCat(

@@ -115,7 +115,7 @@ class Verifier {
     if (!bytes.ok()) return bytes.status();
     // The rows come first, because they say more exactly what is wrong.
     uint64_t rows = 0;
-    const absl::Status read = ForEachLine(*bytes, [&](std::string_view row) {
+    absl::Status read = ForEachLine(*bytes, [&](std::string_view row) {
       ++rows;
       return checker_.Add(table, row);
     });
