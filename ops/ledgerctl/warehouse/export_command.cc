@@ -121,12 +121,15 @@ void ReportWindow(const Arguments& arguments, const warehouse::Window& window) {
 /// Exports until it fails, or with --once until it has caught up.
 absl::Status Follow(const Arguments& arguments, Client& client, const warehouse::ExportOptions& options,
                     absl::Duration every) {
+  warehouse::Source source(client, arguments.Get("ledger"));
+  // First, so that a wrong ledger or key leaves no empty folder or schema behind.
+  if (const absl::StatusOr<warehouse::Origin> origin = source.ReadOrigin(); !origin.ok())
+    return origin.status();
   const std::string& url = arguments.Get("to");
   const absl::StatusOr<std::unique_ptr<warehouse::Destination>> destination =
       warehouse::IsPostgresUrl(url) ? warehouse::OpenPostgresDestination(url, arguments.Get("schema"))
                                     : warehouse::OpenFileDestination(url);
   if (!destination.ok()) return destination.status();
-  warehouse::Source source(client, arguments.Get("ledger"));
   warehouse::Exporter exporter(source, **destination, options);
   absl::Status done = exporter.Start();
   for (auto look = warehouse::Exporter::Look::kNo; done.ok(); look = warehouse::Exporter::Look::kFirst) {
