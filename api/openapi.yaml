@@ -3549,6 +3549,7 @@ paths:
       summary: Get the console or a welcome page
       description: |
         Returns the web console if `Accept` includes `text/html`. Otherwise returns plain text with the data centre's name and links to more information.
+        This is also the redirect URI of single sign-on, so a query that has `state` can have any other parameters.
       tags: [operations]
       security: []
       responses:

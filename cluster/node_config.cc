@@ -3,8 +3,11 @@
 #include <filesystem>
 
 #include "absl/strings/ascii.h"
+#include "absl/strings/match.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
+#include "absl/strings/strip.h"
 #include "absl/time/time.h"
 #include "base/bytes.h"
 #include "base/host_port.h"
@@ -106,6 +109,39 @@ TokenProfileConfig ReadTokenProfile(const cluster::Issuer& document) {
   return profile;
 }
 
+/// Such text goes into a content security policy, where any other character could begin a directive.
+bool IsHttpsOrigin(absl::string_view text) {
+  return absl::ConsumePrefix(&text, "https://") && !text.empty() && std::ranges::all_of(text, [](char c) {
+           return absl::ascii_isalnum(static_cast<unsigned char>(c)) || c == '.' || c == '-' || c == ':';
+         });
+}
+
+void ReadConsoleSignIn(const cluster::Issuer& document, const std::string& at, IssuerConfig& issuer,
+                       Findings& findings) {
+  issuer.console_client_id = document.console_client_id();
+  issuer.console_scope = document.console_scope();
+  issuer.console_parameters = document.console_parameters();
+  issuer.console_origins.assign(document.console_origins().begin(), document.console_origins().end());
+  if (issuer.console_client_id.empty()) {
+    if (!issuer.console_scope.empty() || !issuer.console_parameters.empty() ||
+        !issuer.console_origins.empty())
+      findings.Wrong(at + ".console_client_id", "is required if another console_ setting is present");
+    return;
+  }
+  if (!std::ranges::all_of(issuer.console_origins, IsHttpsOrigin))
+    findings.Wrong(at + ".console_origins", "each must be https://HOST or https://HOST:PORT, without a path");
+  const std::string own =
+      issuer.issuer.substr(0, issuer.issuer.find('/', std::string_view("https://").size()));
+  if (!IsHttpsOrigin(own))
+    findings.Wrong(at + ".issuer",
+                   "must be an https:// URL with a host name or IPv4 address, for single sign-on");
+  issuer.console_origins.push_back(own);
+  if (issuer.console_scope.empty())
+    issuer.console_scope = absl::StrCat("openid ", absl::StrJoin(issuer.rights, " "));
+  if (!absl::StrContains(absl::StrCat(" ", issuer.console_scope, " "), " openid "))
+    findings.Wrong(at + ".console_scope", "must include openid");
+}
+
 IssuerConfig ReadIssuer(const cluster::Issuer& document, const std::string& at, Findings& findings) {
   IssuerConfig issuer;
   issuer.name = document.name();
@@ -127,6 +163,7 @@ IssuerConfig ReadIssuer(const cluster::Issuer& document, const std::string& at, 
   if (document.reread_s() != 0) issuer.reread_s = document.reread_s();
   if (document.reread_s_min() != 0) issuer.reread_s_min = document.reread_s_min();
   issuer.profile = ReadTokenProfile(document);
+  ReadConsoleSignIn(document, at, issuer, findings);
   return issuer;
 }
 

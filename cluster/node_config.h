@@ -67,6 +67,10 @@ struct IssuerConfig {
   uint32_t reread_s = 300;
   uint32_t reread_s_min = 30;
   TokenProfileConfig profile{};
+  std::string console_client_id{};
+  std::string console_scope{};
+  std::string console_parameters{};
+  std::vector<std::string> console_origins{};
   friend bool operator==(const IssuerConfig&, const IssuerConfig&) = default;
 };
 struct WebhookReachConfig {

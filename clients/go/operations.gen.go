@@ -1200,7 +1200,8 @@ func (c *Client) ReadAPIReference(ctx context.Context, options ...Option) (strin
 var routeReadFrontPage = &route{method: "GET", path: "/", writes: false, identity: identityItself, shape: shapeAny, accepts202: false, priority: -1}
 
 // ReadFrontPage calls GET /. Get the console or a welcome page. Returns the web console if `Accept` includes `text/html`.
-// Otherwise returns plain text with the data centre's name and links to more information.
+// Otherwise returns plain text with the data centre's name and links to more information. This is also the redirect URI of single
+// sign-on, so a query that has `state` can have any other parameters.
 func (c *Client) ReadFrontPage(ctx context.Context, options ...Option) (string, error) {
 	return callForValue[string](ctx, c, request{route: routeReadFrontPage, options: options})
 }

@@ -2,13 +2,16 @@ import { render } from "preact";
 import "./styles/base.css";
 import "./styles/frame.css";
 import "./styles/parts.css";
+import "./styles/ledger.css";
 import { resumeDeeds } from "./door/deeds";
 import { resumeSession } from "./door/session";
 import { Console } from "./frame/console";
 import { listenToKeys } from "./frame/keyboard";
 import { loadAllPages } from "./frame/pages";
+import { resumeSingleSignOn } from "./frame/sign-in";
 import { copyAmountsPlainly } from "./parts/amount";
 
+resumeSingleSignOn();
 resumeSession();
 resumeDeeds();
 listenToKeys();

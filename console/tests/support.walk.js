@@ -118,8 +118,8 @@ walk("a token is renewed in time, and who is signed out keeps what was typed", a
   await page.clock.install();
   await page.reload();
   await signIn(page, "temporary");
-  await headline(page, "Find a payment");
-  assert.match(page.url(), /#\/side\/search$/);
+  await headline(page, "Overview of side");
+  assert.match(page.url(), /#\/side\/overview$/);
   const [renewal] = await Promise.all([page.waitForResponse("**/v1/access/tokens"), page.clock.fastForward("11:00")]);
   assert.equal(renewal.status(), 201);
 
@@ -134,7 +134,7 @@ walk("a token is renewed in time, and who is signed out keeps what was typed", a
 });
 
 walk("one box finds by id, reference, its beginning, amount and day, and account", async ({ open }) => {
-  const page = await open("sam");
+  const page = await open("sam", "#/main/search");
   await headline(page, "Find a payment");
   await sees(page, "Today's latest payments");
   await check(page, "search-start");
@@ -247,7 +247,7 @@ walk("refusals, holds and plans are told in plain words", async ({ cluster, open
   await page.getByRole("link", { name: "View payment to refund" }).click();
   await button(page, /^Refund up to 25.00/).waitFor();
   await search(page, "pair");
-  await headline(page, "2 payments");
+  await headline(page, "Transaction pair 0.03 EUR Paid");
   for (const [id, before, after] of [["bike", "Uncaptured No money moved. 7.00 EUR is on hold in alice", "Hold voided No money moved. 7.00 EUR was released to alice."], ["rent", "Scheduled No money moved", "Scheduled transfer voided"]]) {
     await search(page, id);
     await headline(page, before);

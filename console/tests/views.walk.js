@@ -1,10 +1,8 @@
 // Responses that pages must show correctly: other ledgers' transfers, cancelled ids, snapshot reads, huge sums and expired cursors.
 import assert from "node:assert/strict";
-import { check, downloaded, sees, walks } from "./walk.js";
+import { button, check, downloaded, sees, visit, walks } from "./walk.js";
 
 const MAIN = "/v1/ledgers/main";
-const button = (page, name) => page.getByRole("button", { name });
-const visit = (page, address) => page.evaluate((hash) => (location.hash = hash), address);
 const problem = (route, status, code) => route.fulfill({ status, json: { code, retryable: false } });
 
 /** Passes the requests that match on, and lets `change` edit the JSON of each response. */

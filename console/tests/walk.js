@@ -130,3 +130,16 @@ export function walks({ prepare, ...options } = {}) {
       }
     });
 }
+
+export const button = (where, name) => where.getByRole("button", { name });
+export const visit = (page, address) => page.evaluate((hash) => (location.hash = hash), address);
+
+/** Sends the open form as soon as its preview allows it. */
+export const submit = (page) => page.locator("form.panel button.primary").click();
+
+/** The cells of the table whose caption starts with this text, with plain spaces. */
+export async function cellsOf(page, caption) {
+  const rows = page.locator("table", { has: page.locator("caption", { hasText: caption }) }).locator("tbody tr");
+  await rows.first().waitFor();
+  return rows.evaluateAll((all) => all.map((row) => [...row.cells].map((cell) => cell.innerText.replace(/\s+/g, " ").trim())));
+}

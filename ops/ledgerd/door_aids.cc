@@ -131,6 +131,11 @@ absl::Status DoorAids::Lend(const NodeSetup& setup, const LedgerService& service
   options->outbound = outbound_.get();
   options->tokens = tokens_.get();
   options->tracer = tracer_.get();
+  for (const IssuerConfig& one : config.issuers) {
+    if (one.console_client_id.empty()) continue;
+    options->console_sign_ins.push_back({one.name, one.issuer, one.console_client_id, one.console_scope,
+                                         one.console_parameters, one.console_origins});
+  }
   options->webhooks.faster_for_tests = config.webhooks.faster_for_tests;
   return absl::OkStatus();
 }

@@ -44,6 +44,8 @@ foreach(part preact uplot)
   install(FILES ${PROJECT_SOURCE_DIR}/console/node_modules/${part}/LICENSE
     DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME LICENSE.${part} COMPONENT server OPTIONAL)
 endforeach()
+install(FILES ${PROJECT_SOURCE_DIR}/console/node_modules/oauth4webapi/LICENSE.md
+  DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME LICENSE.oauth4webapi COMPONENT server OPTIONAL)
 install(CODE "
   if(\"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}\" MATCHES /_CPack_Packages/ AND NOT EXISTS \"${PROJECT_BINARY_DIR}/api/console/index.html\")
     message(FATAL_ERROR \"ledgerd was built without the console: run ops/install-packages build, and build again\")

@@ -9,6 +9,7 @@
 #include "absl/status/status.h"
 #include "absl/time/time.h"
 #include "api/http/wire/limits.h"
+#include "api/v1/site/console_sign_in.h"
 #include "audit/proof/signing.h"
 #include "base/clock.h"
 #include "base/metrics/metrics.h"
@@ -60,6 +61,7 @@ struct ApiServerOptions {
   Outbound* outbound = nullptr;       // null: it calls nobody
   Tracer* tracer = nullptr;           // null: it makes no spans
   WebhookOptions webhooks = {};
+  std::vector<ConsoleSignIn> console_sign_ins = {};
 };
 
 /// The HTTPS door (openapi.yaml): TLS, HTTP/1.1, JSON and the keys of clients on threads of its own;

@@ -123,6 +123,9 @@ void ReadDryRun(const std::string& text, Call* call, std::vector<FieldError>* er
 }
 
 void ReadQuery(const RouteSpec& route, Call* call, std::vector<FieldError>* errors) {
+  // An identity provider sends the browser back to the console with parameters of its own choice. Only the page reads them.
+  const auto is_state = [](const auto& parameter) { return parameter.name == "state"; };
+  if (route.id == RouteId::kFrontPage && std::ranges::any_of(call->query, is_state)) return;
   for (size_t i = 0; i < call->query.size() && errors->size() < limits::kFieldErrorsMax; ++i) {
     const std::string& name = call->query[i].name;
     if (!route.Knows(name)) {

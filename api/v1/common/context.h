@@ -5,11 +5,13 @@
 #include <memory>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "api/http/routing/tokens.h"
 #include "api/http/wire/limits.h"
 #include "api/middleware/overload/intake.h"
 #include "api/middleware/rate_limits/slots.h"
+#include "api/v1/site/console_sign_in.h"
 #include "audit/jobs/jobs.h"
 #include "audit/jobs/limits.h"
 #include "audit/proof/signing.h"
@@ -55,6 +57,8 @@ struct ApiDependencies {
   Vault* vault = nullptr;             // the keys of personal data
   const DoorKey* door_key = nullptr;  // signs webhooks and short-lived tokens
   Outbound* outbound = nullptr;
+
+  std::vector<ConsoleSignIn> console_sign_ins = {};
 };
 
 /// What the handlers of one thread work with: the shared dependencies, and this thread's instance of each service.

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "api/http/wire/message.h"
+#include "api/v1/site/console_sign_in.h"
 #include "base/async/task.h"
 
 namespace paxledger {
@@ -25,7 +26,7 @@ struct ConsoleAsset {
 std::string_view ConsoleIndex();
 std::span<const ConsoleAsset> ConsoleAssets();
 
-/// The console's page, which may call the doors of `fleet` and nobody else; nullopt: this program has none.
-std::optional<HttpResponse> ConsolePage(const FleetView& fleet);
+/// The console's page, which may call the nodes of `fleet`, the providers of `sign_ins` and nobody else; nullopt: this program has none.
+std::optional<HttpResponse> ConsolePage(const FleetView& fleet, std::span<const ConsoleSignIn> sign_ins);
 
 }  // namespace paxledger

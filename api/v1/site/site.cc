@@ -18,7 +18,8 @@ Task<HttpResponse> GetMetrics(ApiContext& context, Call) {
 Task<HttpResponse> GetFrontPage(ApiContext& context, Call call) {
   const bool wants_page = Accepts(call.accept, "text/html");
   if (wants_page) {
-    if (std::optional<HttpResponse> page = ConsolePage(*context.node.fleet())) co_return *std::move(page);
+    if (std::optional<HttpResponse> page = ConsolePage(*context.node.fleet(), context.console_sign_ins))
+      co_return *std::move(page);
   }
   HttpResponse response;
   response.AddHeader("Vary", "Accept");

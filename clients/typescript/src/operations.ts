@@ -541,7 +541,8 @@ export abstract class ClientOperations {
 
   /**
    * Get the console or a welcome page. Returns the web console if `Accept` includes `text/html`. Otherwise returns plain text
-   * with the data centre's name and links to more information.
+   * with the data centre's name and links to more information. This is also the redirect URI of single sign-on, so a query that
+   * has `state` can have any other parameters.
    * `GET /`
    */
   async readFrontPage(options?: CallOptions): Promise<string> {

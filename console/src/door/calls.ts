@@ -6,7 +6,7 @@ import type { Answer, Args, Body, Method, Route } from "./types";
 type Value = string | number | boolean | null | undefined;
 
 function targetOf(route: string, args: object): string {
-  const left = new Map(Object.entries(args as Record<string, Value>));
+  const left = new Map(Object.entries(args as Record<string, Value | string[]>));
   const path = route.replace(/\{(\w+)\}/g, (_, name: string) => {
     const value = String(left.get(name) ?? "");
     left.delete(name);
@@ -14,8 +14,8 @@ function targetOf(route: string, args: object): string {
     if (/^\.{0,2}$/.test(value)) throw new Problem({ code: "not_found", status: 404 });
     return encodeURIComponent(value);
   });
-  const query = [...left].flatMap(([name, value]) =>
-    value === undefined || value === null ? [] : [`${encodeURIComponent(name)}=${encodeURIComponent(value)}`],
+  const query = [...left].flatMap(([name, values]) =>
+    [values].flat().flatMap((value) => (value === undefined || value === null ? [] : [`${encodeURIComponent(name)}=${encodeURIComponent(value)}`])),
   );
   return query.length > 0 ? `${path}?${query.join("&")}` : path;
 }

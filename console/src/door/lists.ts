@@ -1,5 +1,5 @@
 import { allRows, get } from "./calls";
-import { asProblem } from "./problem";
+import { absent, asProblem } from "./problem";
 import { may } from "./session";
 import type { Schemas } from "./types";
 
@@ -17,6 +17,11 @@ export async function readFourEyes(ledger: string, signal: AbortSignal): Promise
     if (asProblem(thrown).passes && asProblem(thrown).code !== "upgrade_unfinished") throw thrown;
     return undefined;
   });
+}
+
+/** The classes of the chart of accounts. There are none if the ledger has no chart, or if the role cannot read it. */
+export async function readClasses(ledger: string, signal: AbortSignal): Promise<Schemas["AccountClass"][]> {
+  return (may("ledgers:read") ? await get("/v1/ledgers/{ledger}/chart", { ledger }, { signal }).catch(absent) : undefined)?.classes ?? [];
 }
 
 /** All requests that wait for a second person. */

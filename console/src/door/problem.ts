@@ -15,6 +15,8 @@ export class Problem extends Error {
   readonly recorded: boolean;
   readonly errors: Schemas["FieldError"][];
   readonly approval?: Schemas["ApprovalLink"];
+  /** The account that caused a decline. */
+  readonly account?: string;
 
   constructor(said: Partial<Omit<Schemas["Problem"], "code">> & { code: Problem["code"]; recorded?: boolean }) {
     super(said.detail ?? said.code);
@@ -25,6 +27,7 @@ export class Problem extends Error {
     this.recorded = said.recorded === true || said.code === "idempotency_conflict";
     this.errors = said.errors ?? [];
     this.approval = said.approval;
+    this.account = said.account;
   }
 
   /** Whether waiting may mend it. */

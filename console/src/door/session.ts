@@ -1,6 +1,7 @@
 import { Cell, keep, recall } from "./cell";
 import { askDoors, doors, jsonOf, learnDoors, type Options, type Reply, type Request } from "./doors";
 import { absent, asProblem, Problem } from "./problem";
+import { noteSignOut } from "./single-sign-on";
 import type { Schemas, Scope } from "./types";
 
 export interface Session {
@@ -91,6 +92,7 @@ function forget(): void {
 
 /** In all tabs. */
 export function signOut(): void {
+  noteSignOut();
   forget();
   session.set(undefined);
   tell({ kind: "out" });
@@ -140,6 +142,12 @@ export async function send(request: Request, options: Options = {}): Promise<Rep
     readDoors(pass?.token ?? secret).catch(() => (doorsVersionAsked = -1));
   }
   return reply;
+}
+
+/** The name to show for whoever is signed in. The `person` of a token is its issuer's URL and its subject, which is too long for that. */
+export function userName(): string | undefined {
+  const caller = session.value?.caller;
+  return caller?.source === "issuer" ? caller.name : caller?.person;
 }
 
 /** Whether who is signed in has all of these scopes. */

@@ -35,5 +35,5 @@ export type Scope =
   | `metrics:read`
   | `periods:close`
   | `personal:${"read" | "forget"}`
-  | `transfers:${"read" | "post" | "correct"}`
+  | `transfers:${"read" | "post" | "correct" | "force"}`
   | `webhooks:write`;

@@ -12,6 +12,7 @@ import { Badge } from "../parts/notice";
 import { Text } from "../parts/text";
 import { amountText, counted } from "../words/amounts";
 import { dayText, timeText } from "../words/days";
+import { useBooking } from "./book-line";
 import { differenceOf, type Group, type Kind, type Line, namesOf, type Side, sumOf } from "./difference";
 import { LongTable, once } from "./parts";
 
@@ -92,7 +93,9 @@ function Chosen({ chosen, asset, side, decide }: { chosen: Group[]; asset: strin
 }
 
 /** The lines of one kind, and what can be decided about them. */
-export function Lines({ id, kind, groups, result: { ledger, asset }, side, zone }: Props) {
+export function Lines({ id, kind, groups, result, side, zone }: Props) {
+  const { ledger, asset } = result;
+  const booking = useBooking(result, side);
   const deed = useDeed<unknown>("decide", id);
   const [keys, setKeys] = useState<string[]>([]);
   // A line that is reopened later does not come back chosen.
@@ -128,6 +131,7 @@ export function Lines({ id, kind, groups, result: { ledger, asset }, side, zone 
         done={() => "The decision was saved under your name. No money moved."}
         refused={(problem) => (problem.status === 400 && problem.errors.length === 0 ? "A decision was already saved for these lines, possibly by another user. The page shows their current status." : undefined)}
       />
+      {booking.form}
       <LongTable
         key={kind}
         caption={<span class="lesser">{kind === "open" && !decides ? "These lines have no exact match." : CAPTIONS[kind]}</span>}
@@ -146,6 +150,7 @@ export function Lines({ id, kind, groups, result: { ledger, asset }, side, zone 
               </>
             ),
           },
+          kind === "open" && may("transfers:post", "transfers:read") && { head: "Actions", cell: ({ there: [line], here }) => line && here.length === 0 && booking.button(line) },
           decides && kind === "proposed" && { head: "Actions", cell: (group) => <div class="actions close">{action("Accept", "match", [group])}{action("Reject", "reject", [group])}</div> },
           decides && kind === "decided" && { head: "Actions", cell: (group) => action("Reopen", "reopen", [group]) },
         ]}

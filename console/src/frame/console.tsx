@@ -3,7 +3,7 @@ import { get } from "../door/calls";
 import { useCell } from "../door/cell";
 import { listLedgers } from "../door/lists";
 import { useRead } from "../door/read";
-import { reaches, session, signOut } from "../door/session";
+import { reaches, session, signOut, userName } from "../door/session";
 import type { Schemas } from "../door/types";
 import { Dialog } from "../parts/dialog";
 import { Headline } from "../parts/headline";
@@ -64,7 +64,7 @@ function Content({ at, page }: { at: Place; page?: Page }) {
       {rules.data?.sandbox && !page.cluster && <Notice tone="wait">{ledger} is a sandbox. No real money moves.</Notice>}
       <View key={JSON.stringify([ledger, page.name, id])} page={page} ledger={ledger} id={id} query={query} zone={zone} rules={rules.data} />
       <p class="print-only lesser">
-        PaxLedger, ledger {ledger}. Opened {timeText(Date.now(), zone)} by {session.value?.caller.person}. Times in {zoneText(zone)}.
+        PaxLedger, ledger {ledger}. Opened {timeText(Date.now(), zone)} by {userName()}. Times in {zoneText(zone)}.
       </p>
     </>
   );
@@ -86,8 +86,8 @@ function Start({ at, caller }: { at: Place; caller: Schemas["Caller"] }) {
     <main class="alone">
       <Shown read={ledger} doing="Loading your ledgers" whole>
         {() => (
-          <Headline title={page ? "Your key does not have access to any existing ledger." : "Your role does not have access to the console."}>
-            The console supports the reader, corrector, auditor and operator roles.{" "}
+          <Headline title={page ? "You do not have access to any existing ledger." : "Your role does not have access to the console."}>
+            The console supports the reader, corrector, auditor, operator and admin roles.{" "}
             <button type="button" class="link" onClick={signOut}>
               Sign out
             </button>
@@ -119,7 +119,7 @@ export function Console() {
           <button type="button" class="skip" onClick={() => document.querySelector<HTMLElement>("main h1")?.focus()}>
             Skip to content
           </button>
-          <Head at={at} stays={current ?? ""} caller={caller} />
+          <Head at={at} stays={current ?? ""} />
           <Menu ledger={at.ledger} current={current} />
           <main>
             <News />

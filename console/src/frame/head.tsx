@@ -1,8 +1,7 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { listLedgers, readWaiting } from "../door/lists";
 import { useRead } from "../door/read";
-import { may, signOut } from "../door/session";
-import type { Schemas } from "../door/types";
+import { may, signOut, userName } from "../door/session";
 import { Text } from "../parts/text";
 import { helpShown } from "./keyboard";
 import { arrival, go, href, type Place } from "./router";
@@ -54,7 +53,7 @@ function WaitingLink({ ledger }: { ledger: string }) {
 }
 
 /** `stays`: the page that is opened in another ledger. */
-export function Head({ at, stays, caller }: { at: Place; stays: string; caller: Schemas["Caller"] }) {
+export function Head({ at, stays }: { at: Place; stays: string }) {
   return (
     <header class="head">
       <a class="brand" href={href(at.ledger, "")}>
@@ -65,7 +64,7 @@ export function Head({ at, stays, caller }: { at: Place; stays: string; caller: 
       <div class="who">
         {may("approvals:write") && <WaitingLink ledger={at.ledger} />}
         <span class="lesser">
-          <Text>{caller.person}</Text>
+          <Text>{userName()}</Text>
         </span>
         <button type="button" class="link" aria-label="Shortcuts and theme" title="Shortcuts and theme" onClick={() => helpShown.set(true)}>
           ?

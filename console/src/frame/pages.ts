@@ -1,4 +1,5 @@
 import type { ComponentType } from "preact";
+import { pages as developers } from "../developers/pages";
 import { may, reaches } from "../door/session";
 import { pages as finance } from "../finance/pages";
 import { pages as operations } from "../operations/pages";
@@ -6,9 +7,10 @@ import { pages as support } from "../support/pages";
 import type { Page, PageProps } from "./page";
 
 export const GROUPS = [
-  { title: "Support", pages: support },
+  { title: "Payments", pages: support },
   { title: "Finance", pages: finance },
   { title: "Operations", pages: operations },
+  { title: "Developers", pages: developers },
 ];
 
 export const PAGES: Page[] = GROUPS.flatMap((group) => group.pages);

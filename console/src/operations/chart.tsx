@@ -1,6 +1,6 @@
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import uPlot from "uplot";
-import "uplot/dist/uPlot.min.css";
+import { axisOf, colourOf, PLOT_HEIGHT, usePlot } from "../parts/plot";
 import { Table } from "../parts/table";
 import { timeText, wallClock } from "../words/days";
 import { figureText } from "./words";
@@ -28,22 +28,21 @@ const PENS = [
   { colour: "--third-line", dash: [2, 3] },
   { colour: "--lesser", dash: [8, 3, 2, 3] },
 ];
-const HEIGHT = 160;
 
 function penOf(index: number): { colour: string; dash: number[] } {
   return PENS[index % PENS.length] as (typeof PENS)[number];
 }
 
 function optionsOf(element: HTMLElement, latest: { current: Props }, point: (index: number | undefined) => void): uPlot.Options {
-  const colour = (name: string) => () => getComputedStyle(element).getPropertyValue(name);
-  const axis = { stroke: colour("--lesser"), font: "13px system-ui, sans-serif", ticks: { show: false }, grid: { stroke: colour("--line"), width: 1 } };
+  const colour = (name: string) => colourOf(element, name);
+  const axis = axisOf(element);
   const drawMarks = (plot: uPlot) => {
     plot.ctx.fillStyle = colour("--wait")();
     for (const time of latest.current.marks.keys()) plot.ctx.fillRect(plot.valToPos(time / 1000, "x", true), plot.bbox.top, uPlot.pxRatio, plot.bbox.height);
   };
   return {
     width: element.clientWidth,
-    height: HEIGHT,
+    height: PLOT_HEIGHT,
     padding: [8, 24, 0, 0],
     legend: { show: false },
     cursor: { y: false, drag: { x: false, y: false } },
@@ -101,30 +100,12 @@ function Numbers({ title, times, lines, marks, zone }: Props) {
 
 export function Chart(props: Props) {
   const { title, times, lines, marks, zone } = props;
-  const canvas = useRef<HTMLDivElement>(null);
-  const plot = useRef<uPlot>();
   const latest = useRef(props);
   latest.current = props;
   const [pointed, point] = useState<number>();
   const [isOpen, setOpen] = useState(false);
-  const data = (): uPlot.AlignedData => [times.map((time) => time / 1000), ...lines.map(({ values }) => values)];
-
-  useLayoutEffect(() => {
-    const element = canvas.current as HTMLDivElement;
-    const made = (plot.current = new uPlot(optionsOf(element, latest, point), data(), element));
-    const fit = () => made.setSize({ width: element.clientWidth, height: HEIGHT });
-    const [sizes, themes, dark] = [new ResizeObserver(fit), new MutationObserver(fit), matchMedia("(prefers-color-scheme: dark)")];
-    sizes.observe(element);
-    themes.observe(document.documentElement, { attributeFilter: ["data-theme"] });
-    dark.addEventListener("change", fit);
-    return () => {
-      sizes.disconnect();
-      themes.disconnect();
-      dark.removeEventListener("change", fit);
-      made.destroy();
-    };
-  }, [lines.length]);
-  useLayoutEffect(() => plot.current?.setData(data()), [times, lines, zone]);
+  const data: uPlot.AlignedData = [times.map((time) => time / 1000), ...lines.map(({ values }) => values)];
+  const canvas = usePlot((element) => optionsOf(element, latest, point), data, [times, lines, zone]);
 
   const time = pointed === undefined ? undefined : times[pointed];
   return (

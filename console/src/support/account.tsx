@@ -1,4 +1,6 @@
 import type { VNode } from "preact";
+import { AccountActions } from "../accounts/actions";
+import { BalanceChart } from "../accounts/balance-chart";
 import { get } from "../door/calls";
 import { absent } from "../door/problem";
 import { useRead } from "../door/read";
@@ -13,7 +15,7 @@ import { Shown } from "../parts/shown";
 import { Facts, Pager, Table } from "../parts/table";
 import { Text } from "../parts/text";
 import type { Minor } from "../words/amounts";
-import { dayText, timeText, zoneText } from "../words/days";
+import { businessDay, dayText, timeText, zoneText } from "../words/days";
 import { AccountLink, PaymentLink } from "./links";
 import { hindranceOf } from "./lists";
 import { isId } from "./question";
@@ -110,7 +112,9 @@ function Told({ at, again, ...props }: Props & { at: number; again: () => void }
         {hindrance && <strong class="wait"> {hindrance}.</strong>}
       </Headline>
       <Movement ledger={ledger} account={account} since={at} onShow={again} />
+      <AccountActions ledger={ledger} account={account} today={businessDay(props.rules)} />
       <Limits {...props} />
+      <BalanceChart ledger={ledger} account={account} until={days?.until ?? businessDay(props.rules)} version={versionOf(account)} />
       {hasHolds && !days && may("transfers:read") && <Holds {...props} />}
       <Statement {...props} ends={ends} />
     </>

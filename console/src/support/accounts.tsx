@@ -1,7 +1,10 @@
+import { OpenAccount } from "../accounts/open-form";
+import { ChartTree } from "../accounts/tree";
 import { allRows, get } from "../door/calls";
 import { useRead } from "../door/read";
+import type { Schemas } from "../door/types";
 import type { PageProps } from "../frame/page";
-import { setQuery } from "../frame/router";
+import { href, setQuery } from "../frame/router";
 import { Download } from "../parts/buttons";
 import { Field } from "../parts/fields";
 import { Headline } from "../parts/headline";
@@ -11,17 +14,22 @@ import { Text } from "../parts/text";
 import { codeOf, plainAmount } from "../words/amounts";
 import { csvFile } from "../words/csv";
 import { timeText, zoneText } from "../words/days";
+import { matchesPattern, prefixOfPattern } from "../words/patterns";
 import { AccountTable, hindranceOf } from "./lists";
 import { isId } from "./question";
 
 const NONE = { data: [], has_more: false, next_cursor: null };
 
+function matching(accounts: Schemas["Account"][], pattern: string | undefined): Schemas["Account"][] {
+  return accounts.filter(({ id }) => !pattern || matchesPattern(pattern, id));
+}
+
 /** Each thousand rows are of a moment of their own, so each row says when it was read; the trial balance has all of one moment. */
-async function accountsFile(ledger: string, prefix: string | undefined): Promise<Blob> {
+async function accountsFile(ledger: string, prefix: string | undefined, match: string | undefined): Promise<Blob> {
   const rows = await allRows(async (cursor) => {
     const page = await get("/v1/ledgers/{ledger}/accounts", { ledger, prefix, cursor, limit: 1000 }, { timeoutMs: 25_000 });
     const at = new Date().toISOString();
-    const data = page.data.map((account) => {
+    const data = matching(page.data, match).map((account) => {
       const figures = [account.balances.available, account.balances.balance].map((minor) => ({ figure: plainAmount(minor, account.asset) }));
       return [ledger, account.id, at, hindranceOf(account) ?? "Open", account.normal_side, codeOf(account.asset), ...figures];
     });
@@ -30,39 +38,53 @@ async function accountsFile(ledger: string, prefix: string | undefined): Promise
   return csvFile([["ledger", "account", "read (UTC)", "state", "side", "currency", "available", "balance"], ...rows]);
 }
 
-export default function Accounts({ ledger, query: { prefix, cursor }, zone }: PageProps) {
-  const begins = prefix?.trim() || undefined;
+export default function Accounts({ ledger, query: { prefix, match, cursor }, zone }: PageProps) {
+  const begins = (match ? prefixOfPattern(match) : prefix?.trim()) || undefined;
   const read = useRead(
     async (signal) => (begins && !isId(begins) ? NONE : get("/v1/ledgers/{ledger}/accounts", { ledger, prefix: begins, cursor }, { signal })),
     [ledger, begins, cursor],
   );
-  if (read.data?.data.length === 0 && !begins && !cursor)
-    return (
-      <Headline title={`No accounts yet in ${ledger}.`}>
-        Create an account with <a href="/docs">the API</a> or with <code>ledgerctl account create</code>.
-      </Headline>
-    );
+  const isWhole = !begins && !match && !cursor;
+  const isEmpty = isWhole && read.data?.data.length === 0;
   return (
     <>
-      <Headline title={`Accounts in ${ledger}`}>Sorted by name, 100 per page.</Headline>
-      <div class="filters">
-        <Field label="Name starts with" type="search" value={prefix ?? ""} maxLength={64} onInput={(text) => setQuery({ prefix: text })} />
-        {Boolean(read.data?.data.length) && (
-          <Download name={`${["accounts", ledger, begins].filter(Boolean).join("-")}.csv`} file={() => accountsFile(ledger, begins)}>
-            {begins ? "Download all matches" : "Download all"}
-          </Download>
-        )}
-      </div>
-      <Shown read={read} doing="Loading accounts">
-        {(page) => (
-          <>
-            {page.data.length === 0 && <p class="empty" role="status">No account names start with “<Text>{begins}</Text>”. Names are case-sensitive.</p>}
-            <AccountTable rows={page.data.map((account) => ({ ledger, account }))} />
-            <Pager page={page} />
-            <p class="lesser">As of {timeText(read.at ?? 0, zone, "seconds")} in {zoneText(zone)}.</p>
-          </>
-        )}
-      </Shown>
+      {isEmpty ? (
+        <Headline title={`No accounts yet in ${ledger}.`}>
+          Create an account with <a href="/docs">the API</a> or with <code>ledgerctl account create</code>.
+        </Headline>
+      ) : match ? (
+        <Headline about={<a href={href(ledger, "accounts")}>All accounts</a>} title={<>Accounts that match <Text>{match}</Text></>} />
+      ) : (
+        <Headline title={`Accounts in ${ledger}`} />
+      )}
+      <OpenAccount ledger={ledger} />
+      {!isEmpty && (
+        <>
+          <div class="filters">
+            {!match && <Field label="Name starts with" type="search" value={prefix ?? ""} maxLength={64} onInput={(text) => setQuery({ prefix: text })} />}
+            {Boolean(read.data?.data.length) && (
+              <Download name={`${["accounts", ledger, begins].filter(Boolean).join("-")}.csv`} file={() => accountsFile(ledger, begins, match)}>
+                {begins ?? match ? "Download all matches" : "Download all"}
+              </Download>
+            )}
+          </div>
+          {isWhole && <ChartTree ledger={ledger} />}
+          <Shown read={read} doing="Loading accounts">
+            {(page) => {
+              const rows = matching(page.data, match).map((account) => ({ ledger, account }));
+              const none = page.has_more ? "None on this page. Choose Next to search further." : "No accounts match.";
+              return (
+                <>
+                  {rows.length === 0 && <p class="empty" role="status">{match ? none : <>No account names start with “<Text>{begins}</Text>”. Names are case-sensitive.</>}</p>}
+                  <AccountTable rows={rows} />
+                  <Pager page={page} />
+                  <p class="lesser">Sorted by name. As of {timeText(read.at ?? 0, zone, "seconds")} in {zoneText(zone)}.</p>
+                </>
+              );
+            }}
+          </Shown>
+        </>
+      )}
     </>
   );
 }

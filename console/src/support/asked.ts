@@ -6,7 +6,7 @@ type Approval = Schemas["Approval"];
 
 /** The payment that a request would refund, and its ledger, which need not be the one whose rules make it wait. */
 export function refundedBy({ path }: Approval): { ledger: string; id: string; whole: boolean } | undefined {
-  const [, ledger, kind, id] = /^\/v1\/ledgers\/([^/]+)\/(transfers|transactions)\/([^/]+)\/reverse$/.exec(path) ?? [];
+  const [, ledger, kind, id] = /^\/v1\/ledgers\/([^/]+)\/(transfers|transactions)\/([^/]+)\/(?:reverse|refund)$/.exec(path) ?? [];
   return ledger && id ? { ledger: decodeURIComponent(ledger), id: decodeURIComponent(id), whole: kind === "transactions" } : undefined;
 }
 
@@ -30,6 +30,7 @@ export function askedText(approval: Approval): string {
   const name = decodeURIComponent(/\/(?:accounts|keys)\/([^/]+)/.exec(path)?.[1] ?? "");
   const body: Record<string, unknown> = request?.body ?? {};
   if (/^\/v1\/ledgers\/[^/]+\/accounts\//.test(path)) return `Change the limits of ${name}`;
+  if (path.endsWith("/transfers") && body.force) return "Post a transfer that skips limits";
   if (path.startsWith("/v1/access/keys")) return name ? `Rotate API key ${name}` : "Create an API key";
   if (path.endsWith("/periods")) return typeof body.through === "string" && isDay(body.through) ? `Close the period ending ${dayText(body.through)}` : "Close a period";
   return path.endsWith("/four-eyes") ? "Change the approval policy" : `${method} ${path}`;

@@ -1,13 +1,18 @@
 import { get, type PageOf } from "../door/calls";
 import { ledgerOf } from "../door/lists";
 import { absent, asProblem, type Problem } from "../door/problem";
+import { reaches } from "../door/session";
 import type { Args, Schemas } from "../door/types";
+import { isLeg, originOf } from "../transactions/status";
+import { findBySegment } from "./find-accounts";
 import { isId, isPaymentId, type Question, readingsOf } from "./question";
 
 type Transfer = Schemas["Transfer"];
 type Filters = Omit<Args<"get", "/v1/ledgers/{ledger}/transfers">, "ledger">;
 
 export interface Found {
+  /** Those with several legs. Each has its `ledger`. */
+  transactions: Schemas["Transaction"][];
   /** Exact hits first, then the newest. `ledger` owns the payment's id, and may not be the ledger that was searched. */
   payments: { ledger: string; payment: Transfer }[];
   accounts: { ledger: string; account: Schemas["Account"] }[];
@@ -22,7 +27,7 @@ const PAGES_MAX = 5;
 
 /** Asks one ledger for one text, in all the ways at once. */
 class Finder {
-  readonly found: Found = { payments: [], accounts: [], more: false, problems: [] };
+  readonly found: Found = { transactions: [], payments: [], accounts: [], more: false, problems: [] };
   private readonly ledger: string;
 
   constructor(
@@ -43,10 +48,30 @@ class Finder {
       this.noted(this.accounts(prefix)),
     ]);
     const newest = (rows: Transfer[]) => rows.sort((one, other) => timeOf(other).localeCompare(timeOf(one)));
-    const hits = [...byId, ...newest(byReference), ...newest([...byParts, ...byWords])];
-    this.found.payments = hits.map((payment) => ({ ledger: ledgerOf(payment, this.ledger), payment }));
+    await this.group([...byId, ...newest(byReference), ...newest([...byParts, ...byWords])], text);
     // An account that was named to narrow the search down is no hit of its own.
     if (prefix === text || byParts.length === 0) this.found.accounts = accounts.map((account) => ({ ledger: this.ledger, account }));
+  }
+
+  /** Replaces legs, captures and refunds by the order or payment that they belong to, unless the search is for their own id. */
+  private async group(hits: Transfer[], text: string): Promise<void> {
+    const { signal } = this;
+    const groups = new Map<string, () => Promise<Schemas["Transaction"] | Transfer>>();
+    for (const hit of hits) {
+      const ledger = ledgerOf(hit, this.ledger);
+      const standsAlone = hit.id === text || !reaches(ledger) || (!isLeg(hit) && (!hit.original || hit.status === "refused"));
+      const id = standsAlone ? hit.id : hit.status === "refused" ? hit.transaction_id : originOf(hit);
+      const hasLegs = (hit.original?.id ?? hit.id) !== id;
+      const read = async () => {
+        if (standsAlone) return { ...hit, ledger };
+        return { ...(await (hasLegs ? get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id }, { signal }) : get("/v1/ledgers/{ledger}/transfers/{id}", { ledger, id }, { signal }))), ledger };
+      };
+      if (!groups.has(`${ledger} ${id}`)) groups.set(`${ledger} ${id}`, read);
+    }
+    for (const one of (await Promise.all([...groups.values()].map((read) => this.noted(read().then((row) => [row]))))).flat()) {
+      if ("transfers" in one) this.found.transactions.push(one);
+      else this.found.payments.push({ ledger: ledgerOf(one, this.ledger), payment: one });
+    }
   }
 
   private noted<Row>(rows: Promise<Row[]>): Promise<Row[]> {
@@ -78,9 +103,14 @@ class Finder {
     return (await Promise.all([this.list(filters), refused])).flat();
   }
 
-  private accounts(prefix: string): Promise<Schemas["Account"][]> {
+  private async accounts(text: string): Promise<Schemas["Account"][]> {
     const { ledger, limit, signal } = this;
-    return isId(prefix) ? this.rows((cursor) => get("/v1/ledgers/{ledger}/accounts", { ledger, prefix, limit, cursor }, { signal })) : Promise.resolve([]);
+    if (!isId(text)) return [];
+    const starting = (prefix: string) => this.rows((cursor) => get("/v1/ledgers/{ledger}/accounts", { ledger, prefix, limit, cursor }, { signal }));
+    const found = (await Promise.all([starting(text), findBySegment(ledger, text, starting, signal)])).flat();
+    const accounts = [...new Map(found.map((account) => [account.id, account])).values()];
+    this.found.more ||= accounts.length > 2 * limit;
+    return accounts.slice(0, 2 * limit);
   }
 
   private async byId(id: string): Promise<Transfer[]> {
@@ -128,10 +158,11 @@ export function timeOf(payment: Transfer): string {
 
 /** `limit`: of the hits of each way of asking. */
 export async function find(ledgers: Schemas["Ledger"][], text: string, question: Question, limit: number, signal: AbortSignal): Promise<Found> {
-  const all: Found = { payments: [], accounts: [], more: false, problems: [] };
+  const all: Found = { transactions: [], payments: [], accounts: [], more: false, problems: [] };
   for (const rules of ledgers) {
     const finder = new Finder(rules, limit, signal);
     await finder.find(text, question);
+    all.transactions.push(...finder.found.transactions);
     all.payments.push(...finder.found.payments);
     all.accounts.push(...finder.found.accounts);
     all.problems.push(...finder.found.problems);
@@ -139,7 +170,8 @@ export async function find(ledgers: Schemas["Ledger"][], text: string, question:
   }
   // A payment can be found in several ways, and in both of its ledgers.
   all.payments = [...new Map(all.payments.map((hit) => [`${hit.ledger} ${hit.payment.id}`, hit])).values()];
+  all.transactions = [...new Map(all.transactions.map((hit) => [`${hit.ledger} ${hit.id}`, hit])).values()];
   // "Nothing fits" would not be true.
-  if (all.problems[0] && all.payments.length + all.accounts.length === 0) throw all.problems[0];
+  if (all.problems[0] && all.transactions.length + all.payments.length + all.accounts.length === 0) throw all.problems[0];
   return all;
 }

@@ -1,18 +1,20 @@
-import type { ComponentChildren } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { call, get, request } from "../door/calls";
-import { type Deed, deedId } from "../door/deeds";
+import type { Deed } from "../door/deeds";
 import { readFourEyes } from "../door/lists";
-import { absent, asProblem, Problem } from "../door/problem";
+import { Problem } from "../door/problem";
 import { useRead } from "../door/read";
+import { requestId } from "../door/request-id";
 import type { Schemas } from "../door/types";
 import { Amount } from "../parts/amount";
-import { AmountField, Field, typedAmount } from "../parts/fields";
+import { AmountField, typedAmount } from "../parts/fields";
+import { Checkbox, dryRun, Form, ReasonField, useSettled } from "../parts/form";
 import { Shown } from "../parts/shown";
+import { isLeg } from "../transactions/status";
 import { amountText } from "../words/amounts";
 import { problemText } from "../words/problems";
 import { Moved } from "./sentences";
-import { isCancelled, refundableOf, refundedOf } from "./standing";
+import { refundableOf, refundedOf } from "./standing";
 import { changeOf, payerOf, type Story } from "./story";
 
 type Transfer = Schemas["Transfer"];
@@ -25,31 +27,13 @@ interface Props {
   onClose: () => void;
 }
 
-// Ids that this tab was told it cannot use: a second person declined, or another request has them.
-const spent = new Set<string>();
-
-/**
- * The id of the next follow-up of a payment in this state, the same for all who see it so. The amount is no part of it: of two colleagues
- * with two amounts only one gets through. A refusal stays with its id for ever, so the try after it has the next number.
- */
+/** The amount is not part of the id, so of two colleagues with different amounts only one succeeds. */
 async function nextId(kind: string, { ledger, payment }: Story): Promise<string> {
-  for (let tries = 0; ; tries++) {
-    const id = await deedId(kind, ledger, payment.id, String(refundedOf(payment)), tries);
-    const earlier = await get("/v1/ledgers/{ledger}/transfers/{id}", { ledger, id }).catch(absent);
-    const pays = earlier?.status === "posted" || earlier?.status === "in_doubt";
-    if (pays) return id;
-    if (earlier?.status === "refused" || (earlier && isCancelled(earlier)) || spent.has(id)) continue;
-    // A program's refund has another id, so only the payment itself tells of it.
-    const now = await get("/v1/ledgers/{ledger}/transfers/{id}", { ledger, id: payment.id });
-    if (refundedOf(now) !== refundedOf(payment)) throw new Problem({ code: "precondition_failed" });
-    return id;
-  }
-}
-
-/** After this the next try is a new request, unless this one's id has paid. */
-export function askAnew(deed: Deed<Transfer>): void {
-  const body = deed.wish?.request.body;
-  if (typeof body === "string") spent.add((JSON.parse(body) as { id: string }).id);
+  const { id, isNew } = await requestId(ledger, kind, payment.id, String(refundedOf(payment)));
+  // A program's refund has another id, so only the payment itself shows it.
+  if (isNew && refundedOf(await get("/v1/ledgers/{ledger}/transfers/{id}", { ledger, id: payment.id })) !== refundedOf(payment))
+    throw new Problem({ code: "precondition_failed" });
+  return id;
 }
 
 export function refundRefusalText(problem: Problem, story: Story): string {
@@ -59,59 +43,9 @@ export function refundRefusalText(problem: Problem, story: Story): string {
   return lessens ? `${short.id} has insufficient funds for this refund.` : problemText(problem);
 }
 
-// Nothing is sent before its trial is on the screen, and that comes later than the second Enter of a hasty hand.
-const SETTLE_MS = 300;
-
-/** The value once it has stayed for a while; at first undefined. */
-function useSettled<T>(value: T): T | undefined {
-  const [settled, settle] = useState<T>();
-  useEffect(() => {
-    const timer = setTimeout(() => settle(value), SETTLE_MS);
-    return () => clearTimeout(timer);
-  }, [value]);
-  return settled;
-}
-
-/** Undefined where the books would take it. */
-async function refusalOf(dryRun: Promise<unknown>): Promise<Problem | undefined> {
-  try {
-    await dryRun;
-    return undefined;
-  } catch (thrown) {
-    if (![409, 422].includes(asProblem(thrown).status) || asProblem(thrown).code === "proxy_response") throw thrown;
-    return asProblem(thrown);
-  }
-}
-
-interface FormProps extends Pick<Props, "deed" | "onClose"> {
-  title: string;
-  button: string;
-  /** Undefined while it cannot be sent. */
-  onSubmit?: () => void;
-  children: ComponentChildren;
-}
-
-function Form({ title, button, deed, onSubmit, onClose, children }: FormProps) {
-  const submit = (event: Event) => {
-    event.preventDefault();
-    onSubmit?.();
-  };
-  const onKey = (event: KeyboardEvent) => {
-    if (event.key === "Enter" && event.repeat) event.preventDefault();
-    if (event.key !== "Escape" || deed.busy) return;
-    event.preventDefault();
-    onClose();
-  };
-  return (
-    <form class="panel stack no-print" aria-label={title} onSubmit={submit} onKeyDown={onKey}>
-      <h2>{title}</h2>
-      {children}
-      <div class="actions">
-        <button class="primary" aria-disabled={deed.busy || !onSubmit}>{button}</button>
-        {!deed.busy && <button type="button" class="link" onClick={onClose}>Cancel</button>}
-      </div>
-    </form>
-  );
+/** Undefined if the ledger would accept the request. */
+async function refusalOf(sent: Promise<unknown>): Promise<Problem | undefined> {
+  return (await dryRun(sent)).declined;
 }
 
 function RefundPreview({ story, asset, amount }: { story: Story; asset: string; amount: bigint }) {
@@ -133,6 +67,7 @@ export function RefundForm({ story, asset, deed, onClose }: Props) {
   const most = refundableOf(payment);
   const [text, setText] = useState(amountText(most, asset, { bare: true }));
   const [reason, setReason] = useState("");
+  const [isMeant, setMeant] = useState(!isLeg(payment));
   const typed = typedAmount(text, asset);
   const wrong = typed === 0n ? "Enter an amount greater than zero." : typed !== undefined && typed > most && `You can refund at most ${amountText(most, asset)}.`;
   const amount = wrong ? undefined : typed;
@@ -163,9 +98,10 @@ export function RefundForm({ story, asset, deed, onClose }: Props) {
   const wouldWork = tried === amount && trial.data && !trial.data.refusal;
   const waits = wouldWork && trial.data?.waits;
   return (
-    <Form title="Refund" button={waits ? `Request approval: ${what}` : what} deed={deed} onClose={onClose} onSubmit={amount === undefined || !wouldWork ? undefined : () => refund(amount)}>
+    <Form title="Refund" button={waits ? `Request approval: ${what}` : what} deed={deed} onClose={onClose} onSubmit={amount === undefined || !wouldWork || !isMeant ? undefined : () => refund(amount)}>
       <AmountField label="Amount" asset={asset} value={text} onInput={setText} wrong={wrong} hint={`Up to ${amountText(most, asset)}.`} readOnly={deed.busy} focused />
-      <Field label="Reason (optional)" value={reason} onInput={setReason} maxLength={256} hint="Stored permanently. Do not include names or addresses." readOnly={deed.busy} />
+      <ReasonField value={reason} onInput={setReason} readOnly={deed.busy} />
+      {isLeg(payment) && <Checkbox checked={isMeant} onChange={setMeant}>I want to refund only this leg. The other legs of the transaction stay as they are.</Checkbox>}
       <div class="preview" aria-live="polite">
         {amount !== undefined && tried === amount && (
           <Shown read={trial} doing="Checking the request">
@@ -198,7 +134,7 @@ export function GiveUpForm({ story, asset, deed, onClose }: Props) {
     });
   return (
     <Form title={isPlan ? "Void scheduled transfer" : "Void hold"} button={what} deed={deed} onClose={onClose} onSubmit={settled && trial.at && !trial.data ? giveUp : undefined}>
-      <Field label="Reason (optional)" value={reason} onInput={setReason} maxLength={256} hint="Stored permanently. Do not include names or addresses." readOnly={deed.busy} focused />
+      <ReasonField value={reason} onInput={setReason} readOnly={deed.busy} focused />
       <div class="preview" aria-live="polite">
         <Shown read={trial} doing="Checking the request">
           {(refusal) => (refusal ? <span class="bad">This request would be declined. {problemText(refusal)}</span> : `No money moves. ${amount} will not be paid${isPlan ? "" : ", and will no longer be reserved"}.`)}

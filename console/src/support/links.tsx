@@ -5,17 +5,31 @@ import { Amount } from "../parts/amount";
 import { Text } from "../parts/text";
 import { countText, type Minor } from "../words/amounts";
 
+export function AccountName({ ledger, id }: { ledger: string; id: string }) {
+  return <Text>{ledger === place.value.ledger ? id : `${id} in ${ledger}`}</Text>;
+}
+
 /** A link where the role may follow it, else the name alone. */
 export function AccountLink({ ledger, id, query }: { ledger: string; id: string; query?: Query }) {
-  const name = <Text>{ledger === place.value.ledger ? id : `${id} in ${ledger}`}</Text>;
+  const name = <AccountName ledger={ledger} id={id} />;
   return may("accounts:read") && reaches(ledger) ? <a href={href(ledger, "account", id, query)}>{name}</a> : name;
 }
 
-export function PaymentLink({ ledger, id, children }: { ledger: string; id: string; children?: ComponentChildren }) {
+interface LinkProps {
+  ledger: string;
+  id: string;
+  children?: ComponentChildren;
+}
+
+export function TransactionLink(props: LinkProps) {
+  return <PaymentLink {...props} page="transaction" />;
+}
+
+export function PaymentLink({ ledger, id, children, page = "payment" }: LinkProps & { page?: string }) {
   const name = children ?? <Text>{ledger === place.value.ledger ? id : `${id} in ${ledger}`}</Text>;
   // Ids that begin so are the cluster's own, and cannot be read.
   if (!may("transfers:read") || !reaches(ledger) || id.startsWith("!")) return <>{name}</>;
-  return <a class="clipped" href={href(ledger, "payment", id)} title={id}>{name}</a>;
+  return <a class="clipped" href={href(ledger, page, id)} title={id}>{name}</a>;
 }
 
 /** Of a payment that was refused before its currency was known, no decimal mark is guessed. */

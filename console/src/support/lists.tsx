@@ -5,10 +5,12 @@ import { Amount } from "../parts/amount";
 import { Badge } from "../parts/notice";
 import { Table } from "../parts/table";
 import { Text } from "../parts/text";
+import { statusOfTransfer } from "../transactions/status";
+import { StatusBadge } from "../transactions/table";
 import { dayText, timeText, zoneText } from "../words/days";
 import { type Found, timeOf } from "./find";
 import { AccountLink, Money, PaymentLink } from "./links";
-import { isCancelled, standingOf } from "./standing";
+import { isCancelled } from "./standing";
 
 export function PaymentTable({ caption, rows, zone, empty }: { caption: string; rows: Found["payments"]; zone: string; empty?: ComponentChildren }) {
   const otherLedgers = rows.some(({ ledger }) => ledger !== place.value.ledger);
@@ -21,7 +23,7 @@ export function PaymentTable({ caption, rows, zone, empty }: { caption: string; 
       columns={[
         { head: "Payment", cell: ({ ledger, payment }) => <PaymentLink ledger={ledger} id={payment.id}><Text>{payment.id}</Text></PaymentLink> },
         otherLedgers && { head: "Ledger", cell: ({ ledger }) => ledger },
-        { head: "Status", cell: ({ payment }) => <Badge tone={standingOf(payment).tone}>{standingOf(payment).words}</Badge> },
+        { head: "Status", cell: ({ payment }) => <StatusBadge status={statusOfTransfer(payment)} /> },
         { head: "Date", cell: ({ payment }) => timeOf(payment) && <span class="nowrap">{timeText(timeOf(payment), zone)}</span> },
         rows.some(({ payment }) => payment.effective_date) && { head: "Effective date", cell: ({ payment }) => payment.effective_date && dayText(payment.effective_date) },
         { head: "Debit account", cell: ({ payment }) => payment.debit_account && <span class="name"><Text>{payment.debit_account}</Text></span> },

@@ -2,29 +2,29 @@ import type { VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useDeed } from "../door/deeds";
 import { useRead } from "../door/read";
+import { retireUnusableId } from "../door/request-id";
 import { may, reaches } from "../door/session";
 import type { Schemas } from "../door/types";
-import { readWaiting } from "../door/lists";
 import type { PageProps } from "../frame/page";
 import { href } from "../frame/router";
 import { Copy } from "../parts/buttons";
 import { DeedNews } from "../parts/deed";
 import { Headline } from "../parts/headline";
-import { Notice } from "../parts/notice";
 import { Shown } from "../parts/shown";
 import { Facts } from "../parts/table";
 import { Text } from "../parts/text";
+import { isLeg, originOf } from "../transactions/status";
 import { amountText } from "../words/amounts";
 import { dayText, timeText, zoneText } from "../words/days";
-import { askedText, refundedBy } from "./asked";
 import { timeOf } from "./find";
-import { askAnew, GiveUpForm, RefundForm, refundRefusalText } from "./follow-up";
-import { AccountLink, Money } from "./links";
+import { GiveUpForm, RefundForm, refundRefusalText } from "./follow-up";
+import { AccountLink, Money, TransactionLink } from "./links";
 import { isPaymentId } from "./question";
 import { Sentence } from "./sentences";
-import { isCancelled, refundableOf, standingOf } from "./standing";
+import { refundableOf, standingOf } from "./standing";
 import { pays, readSequels, readStory, SEQUELS_MAX, type Story } from "./story";
 import { Timeline } from "./timeline";
+import { WaitingRefunds } from "./waiting-refunds";
 
 type Transfer = Schemas["Transfer"];
 
@@ -67,21 +67,6 @@ function Data({ story: { ledger, payment, debit, credit } }: { story: Story }) {
   );
 }
 
-/** The refunds of this payment that wait for a second person. */
-function Asked({ story: { ledger, payment } }: { story: Story }) {
-  const read = useRead((signal) => readWaiting(ledger, signal), [ledger, payment.refunded_amount], 15_000);
-  const asked = read.data?.filter((approval) => [payment.id, payment.transaction_id].includes(refundedBy(approval)?.id ?? "") && refundedBy(approval)?.ledger === ledger);
-  return (
-    <>
-      {asked?.map((approval) => (
-        <Notice key={approval.id} tone="wait">
-          <Text>{approval.asked.person}</Text> requested a refund that is waiting for approval: <a href={href(ledger, "waiting", approval.id)}>{askedText(approval)}</a>
-        </Notice>
-      ))}
-    </>
-  );
-}
-
 function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; summary: () => string }) {
   const { ledger, payment, asset } = story;
   const deed = useDeed<Transfer>("follow up", ledger, payment.id);
@@ -90,7 +75,7 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
   const wasOpen = useRef(false);
   useLayoutEffect(() => {
     if (deed.outcome && !deed.busy) setForm(undefined);
-    if (deed.outcome?.kind === "failed" && !deed.outcome.doubt && ["approval_decided", "idempotency_conflict"].includes(deed.outcome.problem.code)) askAnew(deed);
+    retireUnusableId(deed);
   }, [deed.outcome]);
   // Below the form it may be out of sight, under a headline that still says "Paid".
   const news = useRef<HTMLDivElement>(null);
@@ -103,11 +88,12 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
   }, [form]);
 
   const refundable = refundableOf(payment);
-  const isOpen = payment.status === "pending" || payment.status === "planned";
+  const leg = isLeg(payment);
+  const isOpen = (payment.status === "pending" && !payment.held_as_one) || payment.status === "planned";
   const allowed = asset && may(isOpen ? "transfers:post" : "transfers:correct");
   const [post] = posts;
   const next: [string, string] | undefined =
-    payment.status === "refused" ? stepAfterRefusal(story) : post && posts.length === 1 && !isOpen ? [allowed ? "View payment to refund" : "View payment", href(ledger, "payment", post.id)] : undefined;
+    payment.status === "refused" ? stepAfterRefusal(story.culprit ?? story) : post && posts.length === 1 && !isOpen && !leg ? [allowed ? "View payment to refund" : "View payment", href(ledger, "payment", post.id)] : undefined;
   const Form = form && refundableOf(form.payment) > 0n ? RefundForm : GiveUpForm;
   const open = () => {
     deed.dismiss();
@@ -116,7 +102,7 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
   const done = (answer: Transfer) => (answer.kind === "reverse" ? <>The refund of <Money of={answer.amount} asset={asset} /> succeeded.</> : "Voided. This request moved no money.");
   return (
     <>
-      {refundable > 0n && may("approvals:write") && deed.outcome?.kind !== "waits" && <Asked story={story} />}
+      {refundable > 0n && deed.outcome?.kind !== "waits" && <WaitingRefunds ledger={ledger} ids={[payment.id, payment.transaction_id]} version={payment.refunded_amount} />}
       {/* News stands below the form, so that the button stays under the second click of a double one. */}
       {form && asset && <Form story={form} asset={asset} deed={deed} onClose={() => setForm(undefined)} />}
       <div ref={news}>
@@ -125,12 +111,17 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
       {!form && (
         <div class="actions no-print" ref={steps}>
           {(refundable > 0n || isOpen) && !allowed && <span class="lesser">You do not have permission to {isOpen ? "void" : "refund"} payments.</span>}
-          {(refundable > 0n || isOpen) && allowed && !deed.busy && (
+          {leg && <a class={next ? "button" : "button primary next"} href={href(ledger, "transaction", originOf(payment))}>View the whole transaction</a>}
+          {(refundable > 0n || isOpen) && allowed && !deed.busy && leg && <button type="button" class="link" onClick={open}>{isOpen ? "Void" : "Refund"} only this leg</button>}
+          {(refundable > 0n || isOpen) && allowed && !deed.busy && !leg && (
             <button type="button" class="primary next" onClick={open}>
               {isOpen ? `Void ${payment.kind === "plan" ? "scheduled transfer" : "hold"}` : `Refund up to ${amountText(refundable, asset)}`}
             </button>
           )}
           {next && <a class="button primary next" href={next[1]}>{next[0]}</a>}
+          {!leg && payment.committed_at && (
+            <a href={href(ledger, "transaction", originOf(payment))}>{payment.status === "pending" && allowed ? "Capture or adjust" : "View transaction"}</a>
+          )}
           <Copy text={summary}>Copy summary</Copy>
           <Copy text={() => location.href}>Copy link</Copy>
         </div>
@@ -160,12 +151,7 @@ function Told({ story, zone }: { story: Story; zone: string }) {
           {backOfPosts > 0n && later.length < SEQUELS_MAX && <> <Money of={backOfPosts} asset={asset} /> of the amount paid was refunded.</>}
         </span>
       </Headline>
-      {!isCancelled(payment) && payment.transaction_id !== payment.id && (
-        <p>
-          This payment is part of <a href={href(ledger, "search", "", { q: payment.transaction_id })}>a transaction whose transfers succeed or fail together</a>
-          {payment.status === "refused" && ". Another transfer may have caused the decline"}.
-        </p>
-      )}
+      {isLeg(payment) && <p>This is one leg of the transaction <TransactionLink ledger={ledger} id={originOf(payment)} />, whose legs succeed or fail together.</p>}
       <Steps story={story} posts={later.filter(pays)} summary={summary} />
       <Shown read={sequels} doing="Loading the timeline">
         {(all) => <Timeline story={story} sequels={all} zone={zone} />}

@@ -1,63 +1,34 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { get, request } from "../door/calls";
-import { useDeed } from "../door/deeds";
+import { get } from "../door/calls";
 import { ledgerOf, listLedgers } from "../door/lists";
 import { useRead } from "../door/read";
 import { may, reaches } from "../door/session";
-import type { Schemas } from "../door/types";
 import type { PageProps } from "../frame/page";
 import { go, href, hrefWith, setQuery } from "../frame/router";
-import { DeedNews } from "../parts/deed";
 import { Headline } from "../parts/headline";
 import { Notice } from "../parts/notice";
 import { Shown } from "../parts/shown";
 import { Facts } from "../parts/table";
 import { Text } from "../parts/text";
+import { readTransactions } from "../transactions/read-list";
+import { TransactionTable } from "../transactions/table";
 import { counted } from "../words/amounts";
 import { businessDay, dayText, isDay } from "../words/days";
 import { problemText } from "../words/problems";
 import { find, type Found } from "./find";
 import { AccountTable, PaymentTable } from "./lists";
 import { parseQuestion, type Question } from "./question";
+import { SearchRules } from "./search-rules";
 
 const HITS = 25;
 const HITS_MAX = 500;
 const LEDGERS_MAX = 20;
 
-/** Says what this ledger cannot be searched by, and mends that for who may. */
-function SearchRules({ rules }: { rules?: Schemas["Ledger"] }) {
-  const ledger = rules?.id ?? "";
-  const deed = useDeed("search rules", ledger);
-  const search = rules?.search;
-  const lacks = [!search && "date", !search?.amount && "amount", !search?.reference && "partial reference"].filter(Boolean);
-  const turnOn = () =>
-    deed.run({
-      what: `Turn on full search in ${ledger}`,
-      whether: "full search was turned on",
-      request: request("patch", "/v1/ledgers/{ledger}", { ledger }, { search: { ...search, reference: true, amount: true, refused: true } }),
-    });
-  return (
-    <>
-      {lacks.length > 0 && (
-        <Notice>
-          Search by {lacks.join(" or ")} is not enabled in {ledger}. You can search by ID, account or full reference.{" "}
-          {may("ledgers:write") ? (
-            <button type="button" class="link" onClick={turnOn}>Turn on full search</button>
-          ) : (
-            "Ask an operator to turn on full search."
-          )}
-        </Notice>
-      )}
-      <DeedNews deed={deed} done={() => "Full search is on. Indexing a large ledger can take a while."} />
-    </>
-  );
-}
-
 function Beginning({ ledger, rules, zone }: PageProps) {
   const today = businessDay(rules);
   const searched = Boolean(rules?.search);
   const accounts = useRead((signal) => get("/v1/ledgers/{ledger}/accounts", { ledger, limit: 1 }, { signal }), [ledger]);
-  const latest = useRead(async (signal) => (searched ? get("/v1/ledgers/{ledger}/transfers", { ledger, on: today, limit: 10 }, { signal }) : undefined), [ledger, today, searched]);
+  const latest = useRead(async (signal) => (searched ? readTransactions(ledger, { on: today }, 10, signal) : undefined), [ledger, today, searched]);
   if (accounts.data?.data.length === 0)
     return (
       <Headline title={`No payments yet in ${ledger}.`}>
@@ -69,7 +40,7 @@ function Beginning({ ledger, rules, zone }: PageProps) {
       <Headline title="Find a payment">Type any of these details in the search box, and press Enter.</Headline>
       <Facts
         rows={[
-          ["Payment or account", "The ID, or the start of an account name"],
+          ["Payment or account", "The ID, or a part of an account name, such as ann for user:ann:cash"],
           ["Reference", rules?.search?.reference ? "The full reference, or the start of its words" : "The full reference"],
           ["Amount and date", rules?.search?.amount && <><code>12.50 yesterday</code> or <code>alice 12,50 3 Dec</code></>],
         ]}
@@ -77,7 +48,7 @@ function Beginning({ ledger, rules, zone }: PageProps) {
       <SearchRules rules={rules} />
       {searched && (
         <Shown read={latest} doing="Loading today's payments">
-          {(page) => <PaymentTable caption="Today's latest payments" rows={page?.data.map((payment) => ({ ledger: ledgerOf(payment, ledger), payment })) ?? []} zone={zone} />}
+          {(page) => <TransactionTable caption="Today's latest payments" rows={page?.data.slice(0, 10) ?? []} zone={zone} />}
         </Shown>
       )}
     </>
@@ -108,14 +79,16 @@ function TakenFor({ question: { amount, day, words } }: { question: Question }) 
   );
 }
 
-function titleOf({ payments, accounts, more }: Found, where: string): string {
-  const counts = [payments.length > 0 && counted(payments.length, "payment"), accounts.length > 0 && counted(accounts.length, "account")].filter(Boolean);
+function titleOf({ transactions, payments, accounts, more }: Found, where: string): string {
+  const counts = [transactions.length > 0 && counted(transactions.length, "transaction"), payments.length > 0 && counted(payments.length, "payment"), accounts.length > 0 && counted(accounts.length, "account")].filter(Boolean);
   if (counts.length === 0) return more ? `No results among the latest payments in ${where} for` : `No results in ${where} for`;
-  return `${more ? "At least " : ""}${counts.join(" and ")} in ${where} ${payments.length + accounts.length === 1 ? "matches" : "match"}`;
+  return `${more ? "At least " : ""}${counts.join(" and ")} in ${where} ${transactions.length + payments.length + accounts.length === 1 ? "matches" : "match"}`;
 }
 
-function onlyHit({ payments: [payment, ...otherPayments], accounts: [account, ...otherAccounts], more, problems }: Found, question: Question): string | undefined {
-  if (more || problems.length + otherPayments.length + otherAccounts.length > 0 || (payment && account)) return undefined;
+function onlyHit({ transactions, payments, accounts, more, problems }: Found, question: Question): string | undefined {
+  if (more || problems.length > 0 || transactions.length + payments.length + accounts.length !== 1) return undefined;
+  const [[transaction], [payment], [account]] = [transactions, payments, accounts];
+  if (transaction) return href(ledgerOf(transaction, ""), "transaction", transaction.id);
   if (payment) return reaches(payment.ledger) ? href(payment.ledger, "payment", payment.payment.id) : undefined;
   // Who gives an amount or a day wants a payment, and must see that none fits.
   return account && (!question.words || !(question.amount || question.day)) ? href(account.ledger, "account", account.account.id) : undefined;
@@ -159,12 +132,13 @@ function Results({ ledger, rules, zone, query, text }: PageProps & { text: strin
               <button type="button" class="link" onClick={read.again}>Search again</button>
             </Notice>
           )}
-          {found.payments.length === 0 && <SearchRules rules={rules} />}
+          {found.payments.length + found.transactions.length === 0 && <SearchRules rules={rules} />}
+          <TransactionTable caption="Transactions" rows={found.transactions} zone={zone} />
           <PaymentTable caption="Payments" rows={found.payments} zone={zone} />
           <AccountTable rows={found.accounts} query={{ from: question.day?.day, until: question.day?.day }} />
           <div class="actions">
             {found.more && (query.many ? <span>There may be more results. Add an account, amount or date to narrow the search.</span> : <a class="button" href={hrefWith({ many: "1" })}>Show more</a>)}
-            {found.payments.length === 0 && !query.all && may("ledgers:read") && <a class="button" href={hrefWith({ all: "1" })}>Search all ledgers</a>}
+            {found.payments.length + found.transactions.length === 0 && !query.all && may("ledgers:read") && <a class="button" href={hrefWith({ all: "1" })}>Search all ledgers</a>}
           </div>
         </>
       )}

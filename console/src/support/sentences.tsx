@@ -115,6 +115,7 @@ export function Sentence({ story, zone }: { story: Story; zone: string }) {
   if (payment.status === "in_doubt") return <>Checking whether money moved. The payment cannot be booked twice. This page updates automatically.</>;
   if (isCancelled(payment)) return <>No money moved. This ID was cancelled before anything was booked under it, and it cannot be used again.</>;
   if (payment.status === "aborted") return <>No money moved. The payment was not declined, and you can send it again.</>;
+  if (story.culprit) return <>No money moved, because another leg was declined: <Refusal story={story.culprit} code={payment.refusal ?? ""} zone={zone} /></>;
   if (payment.status === "refused")
     return <>No money moved. {payment.debit_account ? <Refusal story={story} code={payment.refusal ?? ""} zone={zone} /> : codeText(payment.refusal ?? "")}</>;
   if (payment.kind === "hold") return <HoldSentence story={story} zone={zone} />;

@@ -53,7 +53,7 @@ async function statementFile(ledger: string, account: Account, days: Days | unde
   ]);
 }
 
-function columnsOf(ledger: string, { asset, normal_side }: Account, book: boolean, zone: string, byDay: boolean): (Column<Line> | false)[] {
+function columnsOf(ledger: string, { asset, normal_side }: Account, book: boolean, zone: string, hasDates: boolean): (Column<Line> | false)[] {
   const other = normal_side === "debit" ? "credit" : "debit";
   const side = (head: string, wanted: string): Column<Line> => ({ head, figures: true, cell: (line) => line.side === wanted && <Amount of={line.amount} asset={asset} bare /> });
   const bookBalance = ({ debits_posted, credits_posted }: Line) => {
@@ -61,12 +61,12 @@ function columnsOf(ledger: string, { asset, normal_side }: Account, book: boolea
     return <><Amount of={debit < 0n ? -debit : debit} asset={asset} bare />{debit !== 0n && (debit > 0n ? "\u00a0Dr" : "\u00a0Cr")}</>;
   };
   return [
-    byDay && { head: "Date", cell: (line) => line.date && dayText(line.date) },
+    hasDates && { head: "Effective date", cell: ({ date, effective_date }) => (date ?? effective_date) && dayText(date ?? effective_date ?? "") },
     { head: "Booked", cell: (line) => <span class="nowrap">{timeText(line.committed_at, zone)}</span> },
     { head: "Payment", cell: (line) => <PaymentLink ledger={ledgerOf(line, ledger)} id={line.transfer_id} /> },
     { head: "Counterparty", cell: (line) => <AccountLink ledger={line.counterpart_ledger ?? ledger} id={line.counterpart} /> },
     book && { head: "Code", cell: (line) => line.code && <Text>{line.code}</Text> },
-    { head: "Reference", cell: (line) => line.reference && <Text>{line.reference}</Text> },
+    { head: "Reference", cell: ({ reference, original }) => (reference ?? original?.reference) && <Text>{reference ?? original?.reference}</Text> },
     book ? side("Debit", "debit") : side("In", normal_side),
     book ? side("Credit", "credit") : side("Out", other),
     { head: "Balance", figures: true, cell: book ? bookBalance : (line) => <Amount of={line.balance} asset={asset} bare /> },
@@ -143,7 +143,7 @@ export function Statement({ ledger, query, zone, rules, account, ends }: PagePro
             <Table
               caption={<>{days ? daysText(days) : "Newest first"} <span class="lesser">(in {codeOf(asset)}, times in {zoneText(zone)})</span></>}
               rows={page.data}
-              columns={columnsOf(ledger, account, book, zone, Boolean(days))}
+              columns={columnsOf(ledger, account, book, zone, Boolean(days) || page.data.some(({ effective_date }) => effective_date))}
               empty={page.has_more ? undefined : days ? `No activity ${days.from === days.until ? "on this day" : "in this period"}. The balance did not change.` : "This account has no payments yet."}
             />
             <Pager page={page} />

@@ -20,6 +20,8 @@ export interface Story {
   asset?: string;
   debit: Party;
   credit: Party;
+  /** If the payment was declined because of another leg of its transaction, that leg. */
+  culprit?: Story;
 }
 
 export const SEQUELS_MAX = 200;
@@ -40,7 +42,10 @@ export async function readStory(ledger: string, id: string, signal: AbortSignal)
     partyOf(payment.debit_ledger ?? ledger, payment.debit_account, signal),
     partyOf(payment.credit_ledger ?? ledger, payment.credit_account, signal),
   ]);
-  return { ledger, payment, debit, credit, asset: payment.asset ?? debit.account?.asset ?? credit.account?.asset };
+  const isDeclinedLeg = payment.status === "refused" && payment.transaction_id !== id;
+  const cause = isDeclinedLeg && (await get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id: payment.transaction_id }, { signal })).refused_transfer;
+  const culprit = cause && cause !== id ? await readStory(ledger, cause, signal) : undefined;
+  return { ledger, payment, debit, credit, culprit, asset: payment.asset ?? debit.account?.asset ?? credit.account?.asset };
 }
 
 /** The posts, voids and refunds of a payment, and the refunds of those posts, oldest first. */

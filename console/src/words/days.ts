@@ -46,6 +46,11 @@ export function addDays(day: string, days: number): string {
   return new Date(Date.parse(`${day}T00:00:00Z`) + days * DAY_MS).toISOString().slice(0, 10);
 }
 
+/** `count` days, oldest first, of which `last` is the last. */
+export function lastDays(last: string, count: number): string[] {
+  return Array.from({ length: count }, (_, index) => addDays(last, index + 1 - count));
+}
+
 /** The ledger's business day of a moment; of now, unless said. */
 export function businessDay(rules: Pick<Schemas["Ledger"], "time_zone" | "day_ends"> | undefined, at: Moment = Date.now()): string {
   const { day, time } = wallClock(at, knownZone(rules?.time_zone));

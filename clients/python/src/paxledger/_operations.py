@@ -1528,7 +1528,8 @@ class ClientOperations(SyncCaller):
         options: RequestOptions | None = None,
     ) -> str:
         """Get the console or a welcome page. Returns the web console if `Accept` includes `text/html`. Otherwise returns plain text
-        with the data centre's name and links to more information.
+        with the data centre's name and links to more information. This is also the redirect URI of single sign-on, so a query
+        that has `state` can have any other parameters.
 
         GET /
         """

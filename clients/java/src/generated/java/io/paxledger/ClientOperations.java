@@ -1255,7 +1255,8 @@ public abstract class ClientOperations {
 
   /**
    * Get the console or a welcome page. Returns the web console if <code>Accept</code> includes <code>text/html</code>. Otherwise
-   * returns plain text with the data centre's name and links to more information. Calls <code>GET /</code>.
+   * returns plain text with the data centre's name and links to more information. This is also the redirect URI of single
+   * sign-on, so a query that has <code>state</code> can have any other parameters. Calls <code>GET /</code>.
    */
   public String readFrontPage() {
     return readFrontPage(new RequestOptions());
@@ -1263,7 +1264,8 @@ public abstract class ClientOperations {
 
   /**
    * Get the console or a welcome page. Returns the web console if <code>Accept</code> includes <code>text/html</code>. Otherwise
-   * returns plain text with the data centre's name and links to more information. Calls <code>GET /</code>.
+   * returns plain text with the data centre's name and links to more information. This is also the redirect URI of single
+   * sign-on, so a query that has <code>state</code> can have any other parameters. Calls <code>GET /</code>.
    */
   public String readFrontPage(RequestOptions options) {
     return Call.run(transport, new Request(Routes.READ_FRONT_PAGE, options), Json.type(String.class));

@@ -1,0 +1,57 @@
+import { useState } from "preact/hooks";
+import { request } from "../door/calls";
+import { type Deed, useDeed } from "../door/deeds";
+import { readClasses } from "../door/lists";
+import { useRead } from "../door/read";
+import { may } from "../door/session";
+import { DeedNews } from "../parts/deed";
+import { Choice, Field } from "../parts/fields";
+import { Checkbox, Form, useOpenForm } from "../parts/form";
+import { AccountLink } from "../support/links";
+import { isId } from "../support/question";
+import { matchesPattern } from "../words/patterns";
+import { floorOf } from "./limits";
+import { sideOf } from "./sums";
+
+const SIDES = { credit: "Credit: customer funds, payables, revenue", debit: "Debit: bank accounts, receivables, expenses" };
+
+function OpenForm({ ledger, deed, onClose }: { ledger: string; deed: Deed<unknown>; onClose: () => void }) {
+  const classes = useRead((signal) => readClasses(ledger, signal), [ledger]).data ?? [];
+  const [name, setName] = useState("");
+  const [typedCode, setCode] = useState("");
+  const [typedScale, setScale] = useState("2");
+  const [chosenSide, setSide] = useState<keyof typeof SIDES>();
+  const [hasFloor, setFloor] = useState(true);
+  const [id, code] = [name.trim(), typedCode.trim().toUpperCase()];
+  const ofClass = classes.find(({ match }) => matchesPattern(match, id));
+  const normal_side = chosenSide ?? sideOf(ofClass?.type);
+  const [isCode, isScale] = [/^[A-Z0-9]{1,16}$/.test(code), /^\d\d?$/.test(typedScale)];
+  const body = { id, asset: `${code}/${Number(typedScale)}`, normal_side, limit: hasFloor ? floorOf(normal_side) : ("none" as const) };
+  const open = () => deed.run({ what: `Open ${id}`, whether: "the account was opened", request: request("post", "/v1/ledgers/{ledger}/accounts", { ledger }, body) });
+  const hint = ofClass ? `Class: ${ofClass.name ?? ofClass.match} (${ofClass.type}).` : id && classes.length > 0 ? "No class of the chart matches this name." : "Such as user:ann:cash.";
+  return (
+    <Form title="Open an account" button="Open account" deed={deed} onClose={onClose} onSubmit={isId(id) && isCode && isScale ? open : undefined}>
+      <Field label="Account name" value={name} onInput={setName} maxLength={128} hint={hint} wrong={id !== "" && !isId(id) && "Use only letters, digits and . : @ _ -"} />
+      <Field label="Currency" value={typedCode} onInput={setCode} maxLength={16} hint="Such as EUR." wrong={code !== "" && !isCode && "Use only letters and digits."} />
+      <Field label="Decimal places" value={typedScale} onInput={setScale} inputMode="numeric" hint="2 for EUR and USD, 0 for JPY." wrong={!isScale && "Enter a whole number."} />
+      <Choice label="Normal side" value={normal_side} options={SIDES} onChange={setSide} />
+      <Checkbox checked={hasFloor} onChange={setFloor}>The balance cannot go below zero</Checkbox>
+      <p class="lesser">You cannot change the name, currency or normal side later.</p>
+    </Form>
+  );
+}
+
+export function OpenAccount({ ledger }: { ledger: string }) {
+  const deed = useDeed<{ id: string }>("open account", ledger);
+  const [form, show] = useOpenForm<true>(deed);
+  if (!may("accounts:open")) return null;
+  return (
+    <>
+      <div class="actions no-print">
+        <button type="button" aria-expanded={form ?? false} aria-disabled={deed.busy} onClick={() => show(true)}>Open an account …</button>
+      </div>
+      {form && <OpenForm ledger={ledger} deed={deed} onClose={() => show()} />}
+      <DeedNews deed={deed} done={({ id }) => <>The account <AccountLink ledger={ledger} id={id} /> is open.</>} />
+    </>
+  );
+}

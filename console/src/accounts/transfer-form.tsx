@@ -1,0 +1,96 @@
+import { useState } from "preact/hooks";
+import { call, request } from "../door/calls";
+import type { Deed } from "../door/deeds";
+import { useRead } from "../door/read";
+import { requestId } from "../door/request-id";
+import { may, userName } from "../door/session";
+import type { Schemas } from "../door/types";
+import { AmountField, Choice, DayField, Field, typedAmount } from "../parts/fields";
+import { Checkbox, dryRun, Form, ReasonField, useSettled } from "../parts/form";
+import { Shown } from "../parts/shown";
+import { Text } from "../parts/text";
+import { isId } from "../support/question";
+import { BalancePreview, readPreview } from "../transactions/balance-preview";
+import { declineText } from "../transactions/decline";
+import { amountText } from "../words/amounts";
+
+type Side = "debit" | "credit";
+
+/** A bank line that has no transfer. Its `key` identifies it in every comparison of its statement. */
+export interface BankLine {
+  key: string;
+  side: Side;
+  amount: bigint;
+  day: string;
+  reference: string;
+}
+
+interface Props {
+  ledger: string;
+  account: { id: string; asset: string; normal_side: Side };
+  today: string;
+  /** Without it, the form posts a manual adjustment. */
+  line?: BankLine;
+  deed: Deed<Schemas["Transfer"]>;
+  onClose: () => void;
+}
+
+/** Posts one transfer between this account and another one, after a preview. */
+export function TransferForm({ ledger, account: { id, asset, normal_side }, today, line, deed, onClose }: Props) {
+  const [side, setSide] = useState(line?.side ?? normal_side);
+  const [text, setText] = useState("");
+  const [typedOther, setOther] = useState("");
+  const [day, setDay] = useState(line?.day ?? today);
+  const [reason, setReason] = useState(line?.reference ?? "");
+  const [force, setForce] = useState(false);
+  const other = typedOther.trim();
+  const amount = line?.amount ?? typedAmount(text, asset);
+  const [debit_account, credit_account] = side === "debit" ? [id, other] : [other, id];
+  const fields = amount && isId(other) && other !== id
+    ? { debit_account, credit_account, amount: String(amount), effective_date: day, code: line ? "bank_line" : "adjustment", ...(force && { force }) }
+    : undefined;
+
+  const asked = JSON.stringify(fields);
+  const isSettled = useSettled(asked) === asked && fields !== undefined;
+  const trial = useRead(async (signal) => {
+    if (!isSettled) return undefined;
+    const run = await dryRun(call("post", "/v1/ledgers/{ledger}/transfers", { ledger, dry_run: true }, { id: `trial-${crypto.randomUUID()}`, ...fields }, { signal }));
+    return run.declined ? { declined: run.declined } : { preview: await readPreview(signal, ledger, [run.result]) };
+  }, [asked, isSettled]);
+
+  const what = `${line ? "Book" : "Post"} ${amount ? amountText(amount, asset) : "adjustment"}`;
+  const reference = reason.trim() || undefined;
+  const send = (sent: NonNullable<typeof fields>) =>
+    deed.run(async () => {
+      // A bank line is booked once, whatever is entered. The same adjustment on the same day is posted once.
+      const parts = line ? [id, line.key] : [debit_account, credit_account, sent.amount, day, reference ?? ""];
+      const body = { id: (await requestId(ledger, line ? "bank" : "adjustment", ...parts)).id, ...sent, reference, metadata: { console_user: userName() } };
+      return { what, whether: "money moved", request: request("post", "/v1/ledgers/{ledger}/transfers", { ledger }, body) };
+    });
+  const directions = normal_side === "credit" ? { credit: "Increase the balance (credit)", debit: "Decrease the balance (debit)" } : { debit: "Increase the balance (debit)", credit: "Decrease the balance (credit)" };
+  const wrong = other === id ? "Enter a different account." : other !== "" && !isId(other) && "An account name has only letters, digits and . : @ _ -";
+  const isReady = fields && trial.data?.preview && (line ?? reference);
+  return (
+    <Form title={line ? "Book this bank line" : "Manual adjustment"} button={what} deed={deed} onClose={onClose} onSubmit={isReady ? () => send(fields) : undefined}>
+      {line ? (
+        <p>This {side}s <Text>{id}</Text> with {amountText(line.amount, asset)}.</p>
+      ) : (
+        <>
+          <Choice label="Direction" value={side} options={directions} onChange={setSide} />
+          <AmountField label="Amount" asset={asset} value={text} onInput={setText} wrong={amount === 0n && "Enter an amount greater than zero."} readOnly={deed.busy} />
+        </>
+      )}
+      <Field label={side === "debit" ? "Account to credit" : "Account to debit"} value={typedOther} onInput={setOther} maxLength={128} wrong={wrong} hint="The full name of the other account." readOnly={deed.busy} />
+      <DayField label="Effective date" value={day} onChange={setDay} />
+      <ReasonField label={line ? "Reference" : "Reason (required)"} value={reason} onInput={setReason} readOnly={deed.busy} />
+      {may("transfers:force") && <Checkbox checked={force} onChange={setForce}>Skip balance and spending limits</Checkbox>}
+      <div class="preview" aria-live="polite">
+        {isSettled && (
+          <Shown read={trial} doing="Checking the request">
+            {(said) => (said?.preview ? <BalancePreview preview={said.preview} /> : said && <span class="bad">This request would be declined. {declineText(said.declined)}</span>)}
+          </Shown>
+        )}
+      </div>
+    </Form>
+  );
+}

@@ -1,0 +1,145 @@
+import { useState } from "preact/hooks";
+import { get, request } from "../door/calls";
+import { type Deed, useDeed, type Wish } from "../door/deeds";
+import { useRead } from "../door/read";
+import { may, reaches } from "../door/session";
+import type { Schemas, Scope } from "../door/types";
+import type { PageProps } from "../frame/page";
+import { DeedNews } from "../parts/deed";
+import { Field } from "../parts/fields";
+import { Checkbox, Form, useOpenForm } from "../parts/form";
+import { Headline } from "../parts/headline";
+import { Badge, Notice } from "../parts/notice";
+import { Shown } from "../parts/shown";
+import { Pager, Table } from "../parts/table";
+import { Text } from "../parts/text";
+import { isId } from "../support/question";
+import { timeText, zoneText } from "../words/days";
+import { Secret } from "./secret";
+
+type Key = Schemas["Key"];
+
+const READER: Scope[] = ["ledgers:read", "accounts:read", "transfers:read", "events:read"];
+// You can give a key only the permissions that you have.
+const ROLES: [string, string, Scope[]][] = [
+  ["reader", "read accounts, transfers and events", READER],
+  ["payer", "post transfers, and capture or void holds", ["transfers:post"]],
+  ["opener", "open accounts", ["accounts:open"]],
+  ["corrector", "refund, change accounts and approve requests", ["transfers:correct", "accounts:correct", "approvals:write"]],
+  ["auditor", "read, audit, export and reconcile", [...READER, "audit:read", "audit:run"]],
+  ["operator", "operate the cluster and create ledgers", ["cluster:read", "cluster:write", "metrics:read", "ledgers:read", "ledgers:write"]],
+  ["admin", "manage API keys and webhooks", ["access:write", "webhooks:write"]],
+];
+const STATUSES = { active: "Active", expired: "Expired", revoked: "Revoked" };
+
+// The server gets only the hash of a secret. By hash, the secrets stay in this tab's memory, so that they outlive a change of page.
+const secrets = new Map<string, string>();
+
+const hex = (bytes: Uint8Array) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
+
+async function hashOfNewSecret(isTest: boolean): Promise<string> {
+  const secret = `pxl_${isTest ? "test" : "live"}_${hex(crypto.getRandomValues(new Uint8Array(32)))}`;
+  const hash = hex(new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(secret))));
+  secrets.set(hash, secret);
+  return hash;
+}
+
+function hashIn(wish: Wish | undefined): string | undefined {
+  return typeof wish?.request.body === "string" ? (JSON.parse(wish.request.body) as { sha256?: string }).sha256 : undefined;
+}
+
+interface FormProps {
+  deed: Deed<unknown>;
+  onClose: () => void;
+}
+
+function CreateForm({ ledger, isTest, deed, onClose }: FormProps & { ledger: string; isTest: boolean }) {
+  const [typed, setName] = useState("");
+  const [person, setPerson] = useState("");
+  const [scopes, setScopes] = useState<string[]>([]);
+  const [hasAll, setAll] = useState(false);
+  const name = typed.trim();
+  const create = () =>
+    deed.run(async () => {
+      const body = { name, person: person.trim() || undefined, scopes, ledgers: [hasAll ? "*" : ledger], test: isTest, sha256: await hashOfNewSecret(isTest) };
+      return { what: `Create the key ${name}`, whether: "the key was created", request: request("post", "/v1/access/keys", {}, body) };
+    });
+  return (
+    <Form title="Create an API key" button="Create key" deed={deed} onClose={onClose} onSubmit={isId(name) && scopes.length > 0 ? create : undefined}>
+      <Field label="Key name" value={typed} onInput={setName} maxLength={64} hint="Such as checkout-service." wrong={name !== "" && !isId(name) && "Use only letters, digits and . : @ _ -"} />
+      <Field label="Owner (optional)" value={person} onInput={setPerson} maxLength={64} hint="Approvals treat keys with the same owner as one person." />
+      <fieldset>
+        <legend>Roles</legend>
+        {ROLES.filter(([, , needs]) => may(...needs)).map(([role, allows]) => (
+          <Checkbox key={role} checked={scopes.includes(role)} onChange={(isOn) => setScopes(isOn ? [...scopes, role] : scopes.filter((one) => one !== role))}>{role}: {allows}</Checkbox>
+        ))}
+      </fieldset>
+      {reaches("*") && !isTest ? <Checkbox checked={hasAll} onChange={setAll}>Allow all ledgers, not only {ledger}</Checkbox> : <p class="lesser">The key works only in {ledger}.</p>}
+    </Form>
+  );
+}
+
+function ChangeForm({ of: { name: id, test }, action, deed, onClose }: FormProps & { of: Key; action: "Rotate" | "Revoke" }) {
+  const what = `${action} ${id}`;
+  const send = () =>
+    deed.run(async () => ({
+      what,
+      whether: "the key was changed",
+      request: action === "Revoke" ? request("delete", "/v1/access/keys/{id}", { id }) : request("post", "/v1/access/keys/{id}/rotate", { id }, { sha256: await hashOfNewSecret(test) }),
+    }));
+  return (
+    <Form title={`${action} an API key`} button={what} deed={deed} onClose={onClose} onSubmit={send}>
+      <p>{action === "Revoke" ? "Programs that use this key lose access within seconds. This cannot be undone." : "The key gets a new secret. The current one keeps working for 24 hours."}</p>
+    </Form>
+  );
+}
+
+function NewSecret({ deed: { wish, outcome } }: { deed: Deed<unknown> }) {
+  const hash = hashIn(wish);
+  const mayExist = outcome?.kind === "done" || outcome?.kind === "waits" || (outcome?.kind === "failed" && outcome.doubt);
+  if (!hash || !mayExist) return null;
+  const secret = secrets.get(hash);
+  return <Notice tone="wait">{secret ? <Secret secret={secret} /> : "The secret was lost when the page was reloaded. Rotate the key to get a new one."}</Notice>;
+}
+
+export default function Keys({ ledger, rules, zone, query: { cursor } }: PageProps) {
+  const read = useRead((signal) => get("/v1/access/keys", { cursor }, { signal }), [cursor]);
+  const deed = useDeed<unknown>("api keys");
+  const [form, show] = useOpenForm<"create" | { of: Key; action: "Rotate" | "Revoke" }>(deed);
+  const button = (of: Key, action: "Rotate" | "Revoke") => (
+    <button type="button" aria-disabled={deed.busy} aria-label={`${action} ${of.name} …`} onClick={() => show({ of, action })}>{action}</button>
+  );
+  return (
+    <>
+      <Headline title="API keys">Programs use these keys to call the API. Keys in a node's configuration file are not listed.</Headline>
+      <div class="actions">
+        <button type="button" class={form ? undefined : "primary"} aria-expanded={form === "create"} aria-disabled={deed.busy} onClick={() => show("create")}>Create a key …</button>
+      </div>
+      {form === "create" && <CreateForm ledger={ledger} isTest={Boolean(rules?.sandbox)} deed={deed} onClose={() => show()} />}
+      {form && form !== "create" && <ChangeForm key={form.action + form.of.name} {...form} deed={deed} onClose={() => show()} />}
+      <DeedNews deed={deed} done={() => `${deed.wish?.what}: done.`} refused={({ code }) => (code === "idempotency_conflict" ? "Another key has this name, or had it before it was revoked." : undefined)} />
+      <NewSecret deed={deed} />
+      <Shown read={read} doing="Loading keys">
+        {(page) => (
+          <>
+            <Table
+              caption={<>Keys <span class="lesser">(times in {zoneText(zone)})</span></>}
+              rows={page.data}
+              rowKey={({ name }) => name}
+              empty="No API keys yet."
+              columns={[
+                { head: "Name", cell: ({ name, person }) => <><Text>{name}</Text>{person !== name && <span class="lesser"> of <Text>{person}</Text></span>}</> },
+                { head: "Status", cell: ({ status }) => <Badge tone={status === "active" ? "good" : undefined}>{STATUSES[status]}</Badge> },
+                { head: "Permissions", cell: ({ scopes }) => scopes.join(", ") },
+                { head: "Ledgers", cell: ({ ledgers }) => (ledgers.includes("*") ? "All" : ledgers.join(", ")) },
+                { head: "Created", cell: ({ made_at, made_by }) => <>{timeText(made_at, zone)} <span class="lesser">by <Text>{made_by}</Text></span></> },
+                { head: "Actions", cell: (key) => key.status !== "revoked" && <div class="actions close">{button(key, "Rotate")}{button(key, "Revoke")}</div> },
+              ]}
+            />
+            <Pager page={page} />
+          </>
+        )}
+      </Shown>
+    </>
+  );
+}

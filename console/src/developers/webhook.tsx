@@ -1,0 +1,154 @@
+import { useState } from "preact/hooks";
+import { get, request } from "../door/calls";
+import { type Deed, deedId, useDeed } from "../door/deeds";
+import type { Request } from "../door/doors";
+import { absent } from "../door/problem";
+import { useRead } from "../door/read";
+import { may } from "../door/session";
+import type { Schemas } from "../door/types";
+import type { PageProps } from "../frame/page";
+import { DeedNews } from "../parts/deed";
+import { DayField } from "../parts/fields";
+import { Form, useOpenForm } from "../parts/form";
+import { Headline } from "../parts/headline";
+import { Shown } from "../parts/shown";
+import { Facts, Pager, Table } from "../parts/table";
+import { Text } from "../parts/text";
+import { TransactionLink } from "../support/links";
+import { isId } from "../support/question";
+import { countText } from "../words/amounts";
+import { dayText, timeText, wallClock, zoneText } from "../words/days";
+import { Secret } from "./secret";
+import { deliveryErrorText, EVENT_TYPES, webhookStatus } from "./words";
+
+type Webhook = Schemas["Webhook"];
+
+const ROUTE = "/v1/ledgers/{ledger}/webhooks/{id}";
+const EVERY_MS = 3000;
+const LETTER_STATUSES = { dead: "Failed", replaying: "Retrying", received: "Delivered" };
+
+interface Props extends PageProps {
+  webhook: Webhook;
+  deed: Deed<Webhook>;
+}
+
+function send(deed: Deed<Webhook>, what: string, sent: Request): void {
+  deed.run({ what, whether: "the webhook was changed", request: sent });
+}
+
+function ReplayForm({ ledger, id, deed, onClose }: Props & { onClose: () => void }) {
+  const today = wallClock(Date.now(), "UTC").day;
+  const [day, setDay] = useState(today);
+  const what = `Send events since ${dayText(day)} again`;
+  return (
+    <Form title="Replay events" button={what} deed={deed} onClose={onClose} onSubmit={() => send(deed, what, request("post", `${ROUTE}/replay`, { ledger, id }, { from: `${day}T00:00:00Z` }))}>
+      <DayField label="Start date (UTC)" value={day} max={today} onChange={setDay} />
+      <p class="lesser">Your server gets these events a second time, with the same ids. New events wait until they are sent.</p>
+    </Form>
+  );
+}
+
+function Actions(props: Props) {
+  const { ledger, id, webhook, deed } = props;
+  const [form, show] = useOpenForm<"replay" | "rotate" | "delete">(deed);
+  const onClose = () => show();
+  const isPaused = webhook.status === "paused";
+  const pause = () => send(deed, `${isPaused ? "Resume" : "Pause"} ${id}`, request("patch", ROUTE, { ledger, id }, { status: isPaused ? "active" : "paused" }));
+  const rotate = () =>
+    deed.run(async () => {
+      const headers = { "Idempotency-Key": await deedId("rotate", ledger, id, webhook.created_at, webhook.old_secret_until ?? "") };
+      return { what: `Rotate the secret of ${id}`, whether: "the secret was rotated", request: request("post", `${ROUTE}/rotate`, { ledger, id }, {}, headers) };
+    });
+  const button = (which: NonNullable<typeof form>, words: string) => <button type="button" aria-expanded={form === which} aria-disabled={deed.busy} onClick={() => show(which)}>{words} …</button>;
+  return (
+    <>
+      {(isPaused || webhook.status === "active") && (
+        <div class="actions">
+          {may("events:read") && <button type="button" aria-disabled={deed.busy} onClick={(event) => event.detail < 2 && pause()}>{isPaused ? "Resume" : "Pause"}</button>}
+          {may("events:read") && button("replay", "Replay events")}
+          {may("events:read") && button("rotate", "Rotate secret")}
+          {button("delete", "Delete")}
+        </div>
+      )}
+      {form === "replay" && <ReplayForm {...props} onClose={onClose} />}
+      {form === "rotate" && (
+        <Form title="Rotate the signing secret" button="Create a new secret" deed={deed} onClose={onClose} onSubmit={rotate}>
+          <p>For 24 hours, messages are signed with both the old and the new secret.</p>
+        </Form>
+      )}
+      {form === "delete" && (
+        <Form title="Delete the webhook" button={`Delete ${id}`} deed={deed} onClose={onClose} onSubmit={() => send(deed, `Delete ${id}`, request("delete", ROUTE, { ledger, id }))}>
+          <p>Events that were not delivered yet are never sent. This cannot be undone.</p>
+        </Form>
+      )}
+      <DeedNews deed={deed} done={({ secret }) => <>{deed.wish?.what}: accepted. {secret && <Secret secret={secret} />}</>} />
+    </>
+  );
+}
+
+function FailedEvents({ ledger, id, zone, webhook, deed, query: { cursor } }: Props) {
+  const read = useRead((signal) => get(`${ROUTE}/dead-letters`, { ledger, id, cursor }, { signal }), [ledger, id, cursor], EVERY_MS);
+  const retry = (letter: Schemas["DeadLetter"]) => send(deed, `Retry event ${letter.event_id}`, request("post", `${ROUTE}/replay`, { ledger, id }, { dead_letters: [letter.id] }));
+  return (
+    <Shown read={read} doing="Loading failed events">
+      {(page) => (
+        <>
+          <Table
+            caption={<>Failed events <span class="lesser">(dead letters, oldest first)</span></>}
+            rows={page.data}
+            rowKey={(letter) => letter.id}
+            empty="The webhook has not given up on any event."
+            columns={[
+              { head: "Event", cell: ({ type }) => EVENT_TYPES[type] },
+              { head: "Transaction", cell: ({ transaction_id }) => transaction_id && <TransactionLink ledger={ledger} id={transaction_id} /> },
+              { head: "Time", cell: ({ at }) => timeText(at, zone) },
+              { head: "Last error", cell: ({ trouble }) => trouble && deliveryErrorText(trouble) },
+              { head: "Status", cell: ({ status }) => LETTER_STATUSES[status] },
+              webhook.status === "active" && { head: "Actions", cell: (letter) => letter.status === "dead" && <button type="button" aria-disabled={deed.busy} onClick={() => retry(letter)}>Retry</button> },
+            ]}
+          />
+          <Pager page={page} />
+        </>
+      )}
+    </Shown>
+  );
+}
+
+function Details(props: Props) {
+  const { id, zone, webhook } = props;
+  const { delivery } = webhook;
+  const { words, tone } = webhookStatus(webhook);
+  const time = (at: string | null) => at && `${timeText(at, zone, "seconds")} (${zoneText(zone)})`;
+  return (
+    <>
+      <Headline about={<>Webhook <Text>{id}</Text></>} title={words} tone={tone}>
+        {delivery.trouble && `The last delivery failed: ${deliveryErrorText(delivery.trouble)}.`}
+      </Headline>
+      <Actions {...props} />
+      <Facts
+        rows={[
+          ["URL", <Text>{webhook.url}</Text>],
+          ["Events", webhook.types.length === Object.keys(EVENT_TYPES).length ? "All" : webhook.types.map((type) => EVENT_TYPES[type]).join(", ")],
+          ["Account", webhook.account && <Text>{webhook.account}</Text>],
+          ["Sent up to", time(delivery.delivered_until) ?? "Nothing yet"],
+          ["Failing since", time(delivery.trouble_since)],
+          ["Failed events", countText(delivery.dead_letters)],
+          ["Old secret valid until", time(webhook.old_secret_until)],
+          ["Created", time(webhook.created_at)],
+        ]}
+      />
+      {may("events:read") && <FailedEvents {...props} />}
+    </>
+  );
+}
+
+export default function WebhookPage(props: PageProps) {
+  const { ledger, id } = props;
+  const read = useRead(async (signal) => (isId(id) ? get(ROUTE, { ledger, id }, { signal }).catch(absent) : undefined), [ledger, id], EVERY_MS);
+  const deed = useDeed<Webhook>("webhook", ledger, id);
+  return (
+    <Shown read={read} doing="Loading the webhook" whole>
+      {(webhook) => (webhook ? <Details {...props} webhook={webhook} deed={deed} /> : <Headline title={<>Webhook “<Text>{id}</Text>” was not found in {ledger}.</>} />)}
+    </Shown>
+  );
+}

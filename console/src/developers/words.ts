@@ -1,0 +1,35 @@
+import type { Schemas } from "../door/types";
+import type { Tone } from "../parts/notice";
+
+export const EVENT_TYPES: Record<Schemas["EventType"], string> = {
+  payment: "Payment or capture",
+  hold: "Hold placed",
+  hold_adjusted: "Hold adjusted",
+  hold_released: "Hold released",
+  hold_expiring: "Hold expiring",
+  refund: "Refund",
+  refused: "Decline",
+  plan: "Transfer scheduled",
+  plan_voided: "Scheduled transfer voided",
+  plan_lapsed: "Scheduled transfer expired",
+  balance_low: "Low balance",
+  period_closed: "Period closed",
+};
+
+const ERRORS: Record<string, string | undefined> = {
+  not_allowed: "The node's configuration does not allow this address",
+  no_address: "The host name was not found",
+  connection: "Unable to connect",
+  tls: "The TLS handshake failed",
+  timeout: "No response in time",
+};
+
+export function deliveryErrorText(error: string): string {
+  return /^\d+$/.test(error) ? `HTTP ${error}` : (ERRORS[error] ?? error);
+}
+
+export function webhookStatus({ status, delivery }: Schemas["Webhook"]): { words: string; tone?: Tone } {
+  if (status === "active") return delivery.trouble ? { words: "Failing", tone: "bad" } : { words: "Active", tone: "good" };
+  if (status === "paused") return { words: "Paused", tone: "wait" };
+  return status === "ended" ? { words: "Deleted" } : { words: status === "gone" ? "Ended by the receiver" : "Expired", tone: "bad" };
+}

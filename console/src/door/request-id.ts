@@ -1,0 +1,28 @@
+import { get } from "./calls";
+import { type Deed, deedId } from "./deeds";
+import { absent } from "./problem";
+
+// Ids that this tab cannot use: their approval was declined, or another request has them.
+const unusable = new Set<string>();
+
+/**
+ * The id for a write that `parts` identify. Everyone who means the same write gets the same id, so it is booked once. A decline stays with its
+ * id, so the attempt after it gets the next one. `isNew` is false if the id was already booked.
+ */
+export async function requestId(ledger: string, kind: string, ...parts: string[]): Promise<{ id: string; isNew: boolean }> {
+  for (let attempt = 0; ; attempt++) {
+    const id = await deedId(kind, ledger, ...parts, attempt);
+    const status = (await get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id }).catch(absent))?.status;
+    if (status === "refused" || status === "cancelled") continue;
+    if (status !== undefined && status !== "aborted") return { id, isNew: false };
+    if (!unusable.has(id)) return { id, isNew: true };
+  }
+}
+
+/** Call it when a mutation has ended. If its id can never be booked, the next attempt gets a new one. */
+export function retireUnusableId({ outcome, wish }: Pick<Deed<unknown>, "outcome" | "wish">): void {
+  if (outcome?.kind !== "failed" || outcome.doubt || !["approval_decided", "idempotency_conflict"].includes(outcome.problem.code)) return;
+  const body = wish?.request.body;
+  const id = typeof body === "string" ? (JSON.parse(body) as { id?: string }).id : undefined;
+  if (id) unusable.add(id);
+}

@@ -1,0 +1,125 @@
+// Captures, adjusts, voids or refunds all legs of a transaction.
+import { useState } from "preact/hooks";
+import { call, get, request } from "../door/calls";
+import type { Deed } from "../door/deeds";
+import { readFourEyes } from "../door/lists";
+import { Problem } from "../door/problem";
+import { useRead } from "../door/read";
+import { requestId } from "../door/request-id";
+import { userName } from "../door/session";
+import type { Schemas } from "../door/types";
+import { AmountField, typedAmount } from "../parts/fields";
+import { Checkbox, dryRun, Form, ReasonField, useSettled } from "../parts/form";
+import { Shown } from "../parts/shown";
+import { amountText } from "../words/amounts";
+import { BalancePreview, readPreview } from "./balance-preview";
+import { declineText } from "./decline";
+import { netTotals } from "./movements";
+
+type Transaction = Schemas["Transaction"];
+export type Action = "capture" | "adjust" | "void" | "refund";
+
+export const ACTIONS: Record<Action, { title: string; whether: string; done: string; note: string }> = {
+  capture: { title: "Capture", whether: "money moved", done: "The capture succeeded.", note: "Every leg is captured in the same proportion." },
+  adjust: { title: "Adjust hold", whether: "the hold was changed", done: "The hold was adjusted. No money moved.", note: "No money moves. Every leg is scaled in the same proportion." },
+  void: { title: "Void hold", whether: "it was voided", done: "The hold was voided. No money moved.", note: "No money moves. Everything that is still on hold is released." },
+  refund: { title: "Refund", whether: "money moved", done: "The refund succeeded.", note: "Every leg is refunded in the same proportion. A refund cannot be undone." },
+};
+
+interface Props {
+  ledger: string;
+  action: Action;
+  /** As it was when the form was opened. If a colleague acts meanwhile, this form must not act a second time. */
+  transaction: Transaction;
+  deed: Deed<Transaction>;
+  onClose: () => void;
+}
+
+function stateOf({ totals, related }: Transaction): string {
+  return JSON.stringify([totals?.map(({ held, captured, refunded }) => [held, captured, refunded]), related?.length]);
+}
+
+/** The amount is not part of the id, so of two colleagues with different amounts only one succeeds. */
+async function idFor({ ledger, action, transaction }: Props): Promise<string> {
+  const { id, isNew } = await requestId(ledger, action, "transaction", transaction.id, stateOf(transaction));
+  // A program's request has another id, so only the transaction itself shows it.
+  if (isNew && stateOf(await get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id: transaction.id })) !== stateOf(transaction))
+    throw new Problem({ code: "precondition_failed" });
+  return id;
+}
+
+function fieldsOf(action: Action, amount: bigint, most: bigint, keepsRest: boolean): object {
+  if (action === "adjust") return { amount: String(amount), expected_amount: String(most) };
+  if (action === "void") return {};
+  if (amount === most) return action === "refund" ? { rest: true } : {};
+  return { amount: String(amount), ...(action === "capture" && { final: !keepsRest }) };
+}
+
+export function ActionForm(props: Props) {
+  const { ledger, action, transaction, deed, onClose } = props;
+  const { id, transfers: legs } = transaction;
+  // The API takes `amount` in the asset of the first leg.
+  const totals = transaction.totals?.find((one) => one.asset === legs[0]?.asset) ?? transaction.totals?.[0];
+  const asset = totals?.asset ?? "";
+  const most = BigInt((action === "refund" ? totals?.refundable : totals?.held) ?? 0);
+  const [text, setText] = useState(amountText(most, asset, { bare: true }));
+  const [reason, setReason] = useState("");
+  const [keepsRest, setKeepsRest] = useState(false);
+  const typed = typedAmount(text, asset);
+  const isTooMuch = action !== "adjust" && typed !== undefined && typed > most;
+  const wrong = typed === 0n && most > 0n ? "Enter an amount greater than zero." : isTooMuch && `You can ${action} at most ${amountText(most, asset)}.`;
+  const amount = wrong || (action === "adjust" && typed === most) ? undefined : typed;
+  const fields = amount === undefined ? undefined : fieldsOf(action, amount, most, keepsRest);
+  const endsHolds = action === "void" || (action === "capture" && (amount === most || !keepsRest));
+  const route = `/v1/ledgers/{ledger}/transactions/{id}/${action}` as const;
+
+  const asked = JSON.stringify(fields);
+  const isSettled = useSettled(asked) === asked && fields !== undefined;
+  const trial = useRead(async (signal) => {
+    if (!isSettled) return undefined;
+    const [run, rules] = await Promise.all([
+      dryRun(call("post", route, { ledger, id, dry_run: true }, { id: `trial-${crypto.randomUUID()}`, ...fields }, { signal })),
+      action === "refund" ? readFourEyes(ledger, signal) : undefined,
+    ]);
+    if (run.declined) return { declined: run.declined };
+    const sums = netTotals(ledger, run.result.transfers);
+    // A smaller refund can need approval too, because of earlier ones. The button promises it only where it is certain.
+    const waits = sums.some((sum) => rules?.amounts[sum.asset ?? ""] !== undefined && sum.total >= BigInt(rules.amounts[sum.asset ?? ""] ?? 0));
+    return { waits, preview: await readPreview(signal, ledger, run.result.transfers, action === "refund" ? [] : legs, endsHolds) };
+  }, [asked, isSettled]);
+
+  const { title, whether, note } = ACTIONS[action];
+  const money = amount === undefined ? "" : amountText(amount, asset);
+  const what = !money ? title : { capture: `Capture ${money}`, adjust: `Hold ${money}`, void: `Void hold of ${money}`, refund: `Refund ${money}` }[action];
+  const send = () =>
+    deed.run(async () => {
+      const body = { id: await idFor(props), ...fields, reference: reason.trim() || undefined, metadata: { console_user: userName() } };
+      return { what, whether, request: request("post", route, { ledger, id }, body) };
+    });
+  const hint = `${action === "adjust" ? "Currently" : "Up to"} ${amountText(most, asset)}.`;
+  return (
+    <Form title={title} button={trial.data?.waits ? `Request approval: ${what}` : what} deed={deed} onClose={onClose} onSubmit={trial.data?.preview && send}>
+      {action !== "void" && <AmountField label={action === "adjust" ? "New amount on hold" : "Amount"} asset={asset} value={text} onInput={setText} wrong={wrong} hint={hint} readOnly={deed.busy} focused />}
+      {action === "capture" && amount !== undefined && amount < most && (
+        <Checkbox checked={keepsRest} onChange={setKeepsRest}>Keep the other {amountText(most - amount, asset)} on hold, instead of releasing it</Checkbox>
+      )}
+      <ReasonField value={reason} onInput={setReason} readOnly={deed.busy} />
+      <div class="preview" aria-live="polite">
+        {isSettled && (
+          <Shown read={trial} doing="Checking the request">
+            {(said) =>
+              said?.preview ? (
+                <>
+                  <BalancePreview preview={said.preview} />
+                  <p>{said.waits && "A second person must approve this. "}{legs.length > 1 ? note : note.replace(/Every leg[^.]*\. ?/, "")}</p>
+                </>
+              ) : (
+                said && <span class="bad">This request would be declined. {declineText(said.declined)}</span>
+              )
+            }
+          </Shown>
+        )}
+      </div>
+    </Form>
+  );
+}

@@ -1,0 +1,61 @@
+import { useState } from "preact/hooks";
+import { get, getFile } from "../door/calls";
+import { useRead } from "../door/read";
+import type { Schemas } from "../door/types";
+import { Download } from "../parts/buttons";
+import { Shown } from "../parts/shown";
+import { Table } from "../parts/table";
+import { Money, PaymentLink } from "../support/links";
+import { countText } from "../words/amounts";
+import { FOLLOW_UPS } from "./status";
+
+type Transaction = Schemas["Transaction"];
+
+const ROUTE = "/v1/audit/proofs/transfers/{ledger}/{id}";
+const PROOFS_MAX = 20;
+
+/** A hold posts nothing, so its captures stand for it. */
+async function postedLegs(ledger: string, transaction: Transaction, signal: AbortSignal): Promise<Schemas["Transfer"][]> {
+  const moved = (transaction.related ?? []).filter(({ kind, status }) => status === "posted" && kind !== "void" && kind !== "adjust").slice(0, PROOFS_MAX);
+  const later = await Promise.all(moved.map(({ id }) => get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id }, { signal })));
+  const posts = ({ status, kind, amount }: Schemas["Transfer"]) => status === "posted" && amount !== "0" && (kind === undefined || kind === "post" || kind === "reverse");
+  return [transaction, ...later].flatMap(({ transfers }) => transfers.filter(posts));
+}
+
+function Proofs({ ledger, transaction }: { ledger: string; transaction: Transaction }) {
+  const read = useRead(async (signal) => {
+    const legs = await postedLegs(ledger, transaction, signal);
+    return { hasMore: legs.length > PROOFS_MAX, rows: await Promise.all(legs.slice(0, PROOFS_MAX).map(async ({ id, kind }) => ({ id, kind, ...(await get(ROUTE, { ledger, id }, { signal })) }))) };
+  }, [ledger, transaction.id, transaction.related]);
+  return (
+    <Shown read={read} doing="Loading proofs">
+      {({ rows, hasMore }) => (
+        <>
+          <Table
+            caption={<span class="lesser">A proof shows that a transfer is in the ledger's signed history. Check a downloaded one with <code>ledgerctl proof verify</code>.</span>}
+            rows={rows}
+            empty="No money has moved, so there is nothing to prove."
+            columns={[
+              { head: "Transfer", cell: ({ id, kind, transfer }) => <PaymentLink ledger={ledger} id={id}>{FOLLOW_UPS[kind ?? ""] ?? "Payment"}, leg {transfer.number + 1}</PaymentLink> },
+              { head: "Amount", figures: true, cell: ({ transfer }) => <Money of={transfer.amount} asset={transfer.asset} /> },
+              { head: "Position", cell: ({ leaf_index, head }) => `${countText(leaf_index + 1)} of ${countText(head.tree_size)} in shard ${head.shard}` },
+              { head: "Signed by", cell: ({ head }) => (head.signature ? head.data_centre : "Not signed") },
+              { head: "Proof", cell: ({ id }) => <Download name={`proof-${id}.json`} file={() => getFile(ROUTE, { ledger, id })}>Download<span class="spoken"> proof of {id}</span></Download> },
+            ]}
+          />
+          {hasMore && <p class="lesser">Only the first {PROOFS_MAX} transfers are shown.</p>}
+        </>
+      )}
+    </Shown>
+  );
+}
+
+export function Proof(props: { ledger: string; transaction: Transaction }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>Proofs</summary>
+      {isOpen && <Proofs {...props} />}
+    </details>
+  );
+}

@@ -1,0 +1,25 @@
+import { get, type PageOf } from "../door/calls";
+import { ledgerOf } from "../door/lists";
+import type { Args, Schemas } from "../door/types";
+import { isFollowUp } from "./status";
+
+type Transaction = Schemas["Transaction"];
+export type Filters = Omit<Args<"get", "/v1/ledgers/{ledger}/transactions">, "ledger" | "limit">;
+
+/** The API lists nothing without a filter. With search enabled, this one matches every transaction. */
+export const ANY_DAY: Filters = { from_date: "1970-01-01" };
+
+// The server limits the work for one page, and `keep` can discard most of it.
+const PAGES_MAX = 5;
+
+/** About `count` transactions, without captures, voids and refunds: those show in the status of their transaction. */
+export async function readTransactions(ledger: string, filters: Filters, count: number, signal: AbortSignal, keep?: (row: Transaction) => boolean): Promise<PageOf<Transaction>> {
+  const rows = new Map<string, Transaction>();
+  let page: PageOf<Transaction> = { data: [], has_more: true, next_cursor: filters.cursor ?? null };
+  for (let pages = 0; page.has_more && rows.size < count && pages < PAGES_MAX; pages++) {
+    // `limit` counts legs, not transactions.
+    page = await get("/v1/ledgers/{ledger}/transactions", { ledger, ...filters, limit: count * 2 * (pages + 1), cursor: page.next_cursor ?? undefined }, { signal });
+    for (const row of page.data) if (!isFollowUp(row) && (keep?.(row) ?? true)) rows.set(`${ledgerOf(row, ledger)} ${row.id}`, row);
+  }
+  return { ...page, data: [...rows.values()] };
+}

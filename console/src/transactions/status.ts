@@ -1,0 +1,66 @@
+import type { Schemas } from "../door/types";
+import type { Tone } from "../parts/notice";
+import { standingOf } from "../support/standing";
+
+type Transaction = Schemas["Transaction"];
+type Transfer = Schemas["Transfer"];
+
+export type StatusKind = "paid" | "uncaptured" | "refunded" | "released" | "declined" | "scheduled" | "unknown";
+
+export interface Status {
+  kind: StatusKind;
+  words: string;
+}
+
+/** styles/ledger.css also gives each kind its own sign and border, so that colour is not the only difference. */
+export const TONES: Partial<Record<StatusKind, Tone>> = { paid: "good", uncaptured: "wait", declined: "bad", scheduled: "wait", unknown: "wait" };
+
+export const FOLLOW_UPS: Record<string, string | undefined> = { post: "Capture", void: "Void", adjust: "Adjustment", reverse: "Refund", expire: "Expiry", hold: "Refund" };
+
+/** Whether any asset has some of this total. */
+export function has({ totals = [] }: Transaction, total: "held" | "captured" | "refunded" | "refundable"): boolean {
+  return totals.some((one) => BigInt(one[total]) > 0n);
+}
+
+/** Whether it captures, voids, adjusts or refunds another transaction. */
+export function isFollowUp({ transfers }: Transaction): boolean {
+  return Boolean(transfers[0]?.follows);
+}
+
+/** The id of the transaction that began this transfer's chain of captures and refunds. */
+export function originOf(transfer: Transfer): string {
+  return transfer.original ? transfer.original.id.replace(/~\d+$/, "") : transfer.transaction_id;
+}
+
+/** Whether it is, or captures, one of several legs that belong together. */
+export function isLeg(transfer: Transfer): boolean {
+  return (transfer.transaction_id ?? transfer.id) !== transfer.id || (transfer.kind === "post" && /~\d+$/.test(transfer.original?.id ?? ""));
+}
+
+const KINDS: Record<Transaction["status"], StatusKind> = {
+  posted: "paid", executed: "paid", pending: "uncaptured", voided: "released", expired: "released", cancelled: "released", aborted: "released",
+  lapsed: "declined", refused: "declined", planned: "scheduled", in_doubt: "unknown",
+};
+
+export function statusOfTransfer(transfer: Transfer): Status {
+  const isRefunded = Boolean(transfer.reversed_by ?? transfer.refunded_amount) || transfer.kind === "reverse";
+  return { kind: transfer.status === "posted" && isRefunded ? "refunded" : KINDS[transfer.status], words: standingOf(transfer).words };
+}
+
+export function statusOf(transaction: Transaction): Status {
+  const { status, transfers: [first] } = transaction;
+  if (status === "refused") return { kind: "declined", words: "Declined" };
+  if (!first || !transaction.totals || isFollowUp(transaction) || first.kind === "plan") return statusOfTransfer({ ...(first ?? transaction), status });
+  if (has(transaction, "held")) return { kind: "uncaptured", words: has(transaction, "captured") ? "Partially captured" : "Uncaptured" };
+  if (has(transaction, "refunded")) return { kind: "refunded", words: has(transaction, "refundable") ? "Partially refunded" : "Refunded" };
+  if (status === "posted" || has(transaction, "captured")) {
+    const isShort = transaction.totals.some(({ total, captured }) => BigInt(captured) < BigInt(total));
+    return { kind: "paid", words: isShort ? "Paid in part" : "Paid" };
+  }
+  return { kind: KINDS[status], words: status === "expired" ? "Hold expired" : "Hold voided" };
+}
+
+/** When it was booked or declined, or "" if that was not recorded. */
+export function timeOfTransaction(transaction: Transaction): string {
+  return transaction.committed_at ?? transaction.refusal_figures?.refused_at ?? transaction.transfers.find((leg) => leg.refusal_figures)?.refusal_figures?.refused_at ?? "";
+}

@@ -1,0 +1,173 @@
+import type { VNode } from "preact";
+import { useLayoutEffect, useState } from "preact/hooks";
+import { get } from "../door/calls";
+import { useDeed } from "../door/deeds";
+import { absent } from "../door/problem";
+import { useRead } from "../door/read";
+import { may } from "../door/session";
+import type { Schemas } from "../door/types";
+import type { PageProps } from "../frame/page";
+import { href } from "../frame/router";
+import { Amount } from "../parts/amount";
+import { Copy } from "../parts/buttons";
+import { DeedNews } from "../parts/deed";
+import { useOpenForm } from "../parts/form";
+import { Headline } from "../parts/headline";
+import { Shown } from "../parts/shown";
+import { Facts, Table } from "../parts/table";
+import { Text } from "../parts/text";
+import { AccountLink, Money, PaymentLink, TransactionLink } from "../support/links";
+import { isPaymentId } from "../support/question";
+import { Sentence } from "../support/sentences";
+import { readStory, type Story } from "../support/story";
+import { WaitingRefunds } from "../support/waiting-refunds";
+import { timeText } from "../words/days";
+import { type Action, ActionForm, ACTIONS } from "./action-form";
+import { declineText } from "./decline";
+import { Flow } from "./flow";
+import { History } from "./history";
+import { Proof } from "./proof";
+import { FOLLOW_UPS, has, isFollowUp, originOf, statusOf } from "./status";
+import { StatusBadge, Total } from "./table";
+
+type Transaction = Schemas["Transaction"];
+
+interface Props {
+  ledger: string;
+  zone: string;
+  transaction: Transaction;
+  /** The leg that explains a transaction without totals, such as the one that caused a decline. */
+  story?: Story;
+}
+
+function Summary({ ledger, zone, transaction, story }: Props) {
+  const [first] = transaction.transfers;
+  if (first && isFollowUp(transaction) && transaction.status !== "refused")
+    return <>{FOLLOW_UPS[first.kind ?? ""]} of <TransactionLink ledger={ledger} id={originOf(first)} />.</>;
+  if (story) return <Sentence story={story} zone={zone} />;
+  if (transaction.status === "in_doubt") return <>Checking whether money moved. The transaction cannot be booked twice. This page updates automatically.</>;
+  const expiry = transaction.transfers.find(({ status }) => status === "pending")?.expires_at;
+  const moved = has(transaction, "captured") || transaction.status === "posted";
+  return <>{!moved && "No money moved. "}{has(transaction, "held") && (expiry ? `The hold expires on ${timeText(expiry, zone)}.` : "The hold does not expire.")}</>;
+}
+
+function Totals({ transaction }: Props) {
+  const names = [["held", "On hold"], ["captured", "Paid"], ["refunded", "Refunded"], ["refundable", "Left to refund"]] as const;
+  const shown = names.filter(([total]) => has(transaction, total === "refundable" ? "refunded" : total));
+  if (isFollowUp(transaction) || shown.length === 0) return null;
+  return (
+    <dl class="tiles">
+      {shown.map(([total, name]) => (
+        <div key={total}>
+          <dt>{name}</dt>
+          {transaction.totals?.map((one) => <dd><Amount of={one[total]} asset={one.asset} /></dd>)}
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function Actions({ ledger, transaction }: Props) {
+  const deed = useDeed<Transaction>("transaction", ledger, transaction.id);
+  const [form, show] = useOpenForm<{ action: Action; transaction: Transaction }>(deed);
+  const holds: Action[] = !has(transaction, "held") ? [] : isFollowUp(transaction) ? ["capture", "void"] : ["capture", "adjust", "void"];
+  const possible: Action[] = [...holds, ...(has(transaction, "refundable") && !isFollowUp(transaction) ? (["refund"] as const) : [])];
+  const allowed = possible.filter((action) => may(action === "refund" ? "transfers:correct" : "transfers:post"));
+  const done = () => ACTIONS[deed.wish?.request.target.split("/").at(-1) as Action].done;
+  return (
+    <>
+      {possible.includes("refund") && deed.outcome?.kind !== "waits" && <WaitingRefunds ledger={ledger} ids={[transaction.id]} version={JSON.stringify(transaction.totals)} />}
+      <div class="actions no-print">
+        {allowed.map((action, index) => (
+          <button key={action} type="button" class={index === 0 && !form ? "primary" : undefined} aria-expanded={form?.action === action} aria-disabled={deed.busy} onClick={() => show({ action, transaction })}>
+            {ACTIONS[action].title} …
+          </button>
+        ))}
+        {allowed.length === 0 && possible.length > 0 && <span class="lesser">You do not have permission to change this transaction.</span>}
+        <Copy text={() => location.href}>Copy link</Copy>
+      </div>
+      {form && <ActionForm key={form.action} ledger={ledger} {...form} deed={deed} onClose={() => show()} />}
+      <DeedNews deed={deed} done={done} refused={(problem) => `This request moved no money. ${declineText(problem)}`} />
+    </>
+  );
+}
+
+function Legs({ ledger, transaction: { transfers, refused_transfer } }: Props) {
+  const account = (id?: string, other?: string | null) => id && <AccountLink ledger={other ?? ledger} id={id} />;
+  return (
+    <Table
+      caption="Legs"
+      rows={transfers}
+      rowKey={({ id }) => id}
+      columns={[
+        { head: "Leg", cell: ({ id }) => <><PaymentLink ledger={ledger} id={id}>{`Leg ${Number(/~(\d+)$/.exec(id)?.[1] ?? 0) + 1}`}</PaymentLink>{id === refused_transfer && <span class="bad"> caused the decline</span>}</> },
+        { head: "Debit account", cell: (leg) => account(leg.debit_account, leg.debit_ledger) },
+        { head: "Credit account", cell: (leg) => account(leg.credit_account, leg.credit_ledger) },
+        transfers.some(({ code }) => code) && { head: "Code", cell: ({ code }) => code && <Text>{code}</Text> },
+        { head: "Amount", figures: true, cell: ({ amount, asset }) => <Money of={amount} asset={asset} /> },
+      ]}
+    />
+  );
+}
+
+function Details(props: Props) {
+  const { ledger, transaction, zone } = props;
+  const { id, reference, transfers } = transaction;
+  const metadata = Object.entries(transaction.metadata ?? {});
+  const hasAmounts = transfers.some(({ amount, debit_account }) => debit_account && amount !== "0");
+  return (
+    <>
+      <Headline
+        about={<>Transaction <Text>{id}</Text>{reference && <> · reference <Text>{reference}</Text></>}</>}
+        title={<>{hasAmounts && <><Total ledger={ledger} transaction={transaction} /> </>}<StatusBadge status={statusOf(transaction)} /></>}
+      >
+        <Summary {...props} />
+      </Headline>
+      <Totals {...props} />
+      <Actions {...props} />
+      {hasAmounts && (
+        <>
+          <h2>Flow of funds <span class="lesser">{transaction.status === "refused" ? "(as requested)" : transaction.related?.length ? "(as created)" : ""}</span></h2>
+          <Flow ledger={ledger} legs={transfers} />
+        </>
+      )}
+      {transaction.status !== "cancelled" && transfers.length > 0 && <History ledger={ledger} transaction={transaction} zone={zone} />}
+      {hasAmounts && <Legs {...props} />}
+      {metadata.length > 0 && (
+        <details>
+          <summary>Metadata</summary>
+          <Facts rows={metadata.map(([name, value]): [VNode, VNode] => [<Text>{name}</Text>, <Text>{typeof value === "string" ? value : JSON.stringify(value)}</Text>])} />
+        </details>
+      )}
+      {may("audit:read") && transaction.committed_at && <Proof ledger={ledger} transaction={transaction} />}
+    </>
+  );
+}
+
+async function readTransaction(ledger: string, id: string, signal: AbortSignal): Promise<Pick<Props, "transaction" | "story"> | undefined> {
+  const read = isPaymentId(id) ? await get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id }, { signal }).catch(absent) : undefined;
+  if (!read) return undefined;
+  // A cancelled id, or one whose outcome is unknown, has no legs.
+  const transaction = { ...read, transfers: read.transfers ?? [] };
+  const isOrdinary = transaction.totals && transaction.status !== "refused" && transaction.transfers[0]?.kind !== "plan";
+  return { transaction, story: isOrdinary ? undefined : await readStory(ledger, transaction.refused_transfer ?? transaction.transfers[0]?.id ?? id, signal) };
+}
+
+export default function TransactionPage({ ledger, id, zone }: PageProps) {
+  const [isUnknown, setUnknown] = useState(false);
+  const read = useRead((signal) => readTransaction(ledger, id, signal), [ledger, id], isUnknown ? 1000 : 15_000);
+  useLayoutEffect(() => setUnknown(read.data?.transaction.status === "in_doubt"), [read.data]);
+  return (
+    <Shown read={read} doing="Loading the transaction" whole>
+      {(found) =>
+        found ? (
+          <Details ledger={ledger} zone={zone} {...found} />
+        ) : (
+          <Headline title={<>Transaction “<Text>{id}</Text>” was not found in {ledger}.</>}>
+            A transaction that was sent and got no response can still appear here later. <a href={href(ledger, "search", "", { q: id })}>Search for it</a>
+          </Headline>
+        )
+      }
+    </Shown>
+  );
+}

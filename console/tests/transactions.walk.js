@@ -1,0 +1,180 @@
+// Orders with several legs: how they are listed and found, and that each action changes all legs as its preview says.
+import assert from "node:assert/strict";
+import { button, cellsOf, check, downloaded, sees, submit, visit, walks } from "./walk.js";
+
+const MAIN = "/v1/ledgers/main";
+const HOSTILE = "<img src=x onerror=alert(1)> \u202egnp";
+const leg = (debit_account, credit_account, amount) => ({ debit_account, credit_account, amount: String(amount) });
+const checkout = (total) => [leg("user:ann:cash", "clearing", total), leg("clearing", "seller", total * 0.9), leg("clearing", "fees", total * 0.1)];
+const post = (cluster, id, transfers, more) => cluster.must("POST", `${MAIN}/transactions`, { id, transfers, ...more });
+const balancesOf = async (cluster, id) => (await cluster.must("GET", `${MAIN}/accounts/${id}`)).balances;
+const totalsOf = async (cluster, id) => (await cluster.must("GET", `${MAIN}/transactions/${id}`)).totals[0];
+const minor = (text) => String(BigInt(text.replace("\u2212", "-").replace(/[^\d-]/g, "")));
+
+/** Sends the open form, and compares every account with what the preview promised. */
+async function submitAsPreviewed(cluster, page, done) {
+  const promised = await cellsOf(page, "Balances after this request");
+  const heads = await page.locator(".preview th").allInnerTexts();
+  await submit(page);
+  await sees(page, done);
+  for (const row of promised) {
+    const { balance, available } = await balancesOf(cluster, row[0]);
+    const column = (head) => minor(row[heads.indexOf(heads.includes(head) ? head : "Balance")]);
+    assert.deepEqual([row[0], column("Balance"), column("Available")], [row[0], balance, available]);
+  }
+}
+
+const walk = walks({
+  async prepare(cluster) {
+    await cluster.must("PATCH", MAIN, { search: { reference: true, amount: true, refused: true } });
+    const open = (id, asset, more) => cluster.must("POST", `${MAIN}/accounts`, { id, asset, ...more });
+    const limit = "debits_must_not_exceed_credits";
+    for (const id of ["user:ann:cash", "seller", "poor"]) await open(id, "USD/2", { limit });
+    for (const id of ["clearing", "fees", "fx:usd"]) await open(id, "USD/2");
+    for (const id of ["user:ann:euros", "fx:eur"]) await open(id, "EUR/2");
+    await open("bank", "USD/2", { normal_side: "debit" });
+    await post(cluster, "deposit", [leg("bank", "user:ann:cash", 1_000_000)]);
+  },
+});
+
+walk("a refund of an exchange returns both currencies, and one leg alone takes an extra step", async ({ cluster, open }) => {
+  await post(cluster, "exchange", [leg("user:ann:cash", "fx:usd", 9950), leg("fx:eur", "user:ann:euros", 9154)]);
+  const page = await open("sam", "#/main/payment/exchange~0");
+  await sees(page, "This is one leg of the transaction exchange");
+  assert.equal(await button(page, /^Refund up to/).count(), 0);
+  await button(page, "Refund only this leg").click();
+  await sees(page.locator(".preview"), "99.50 USD will move");
+  assert.equal(await page.locator("form.panel button.primary").getAttribute("aria-disabled"), "true");
+  await check(page, "leg-refund");
+  await page.keyboard.press("Escape");
+
+  await page.getByRole("link", { name: "View the whole transaction" }).click();
+  await sees(page.locator("h1"), "99.50 USD and 91.54 EUR Paid");
+  await button(page, "Refund …").click();
+  await submitAsPreviewed(cluster, page, "The refund succeeded.");
+  await sees(page.locator("h1"), "Refunded");
+  assert.deepEqual([(await balancesOf(cluster, "user:ann:euros")).balance, (await balancesOf(cluster, "user:ann:cash")).balance], ["0", "1000000"]);
+  await check(page, "exchange");
+});
+
+walk("an order is adjusted, captured, voided and refunded by keyboard, and stays one row", async ({ cluster, open }) => {
+  await post(cluster, "order", checkout(10_000), { pending: true, reference: `cart ${HOSTILE}`, timeout_seconds: 86_400 });
+  const page = await open("sam", "#/main/transaction/order");
+  const begin = async (name, amount) => {
+    await button(page, name).press("Enter");
+    if (amount) await page.keyboard.type(amount);
+  };
+  await sees(page, /100.00 USD Uncaptured No money moved. The hold expires on.*From \(debited\) user:ann:cash 100.00 USD Through clearing 100.00 USD To/);
+  await check(page, "transaction-held");
+
+  await begin("Adjust hold …", "99999");
+  await sees(page.locator(".preview"), /would be declined.*user:ann:cash/);
+  await page.keyboard.press("Control+a");
+  await page.keyboard.type("120");
+  await submitAsPreviewed(cluster, page, "On hold 120.00 USD");
+  await begin("Capture …", "70");
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Space");
+  await sees(page.locator(".preview"), "\u221270.00 USD");
+  await check(page, "capture");
+  await submitAsPreviewed(cluster, page, "On hold 50.00 USD Paid 70.00 USD");
+  await begin("Void hold …");
+  await submitAsPreviewed(cluster, page, "Paid in part");
+  await begin("Refund …", "27.06");
+  await page.keyboard.press("Tab");
+  await page.keyboard.type("torn");
+  await sees(page.locator(".preview"), "+27.06 USD");
+  await check(page, "transaction-refund");
+  await submitAsPreviewed(cluster, page, "Refunded 27.06 USD Left to refund 42.94 USD");
+  assert.equal((await balancesOf(cluster, "clearing")).balance, "0");
+  await sees(page, "Refunded: torn sam (console) 27.06 USD");
+  assert.deepEqual((await cellsOf(page, "Timeline")).map((row) => row[1]), ["Placed on hold", "Hold adjusted", "Captured", "Hold voided", "Refunded: torn"]);
+
+  await visit(page, "#/main/search?q=cart");
+  await sees(page, "1 transaction in main matches");
+  await visit(page, "#/main/transactions?account=clearing");
+  assert.deepEqual((await cellsOf(page, "Latest bookings")).map((row) => [row[0].split(" ")[0], row[1], row.at(-1)]), [["order", "Partially refunded", "100.00 USD"]]);
+  assert.equal(await page.locator("main img").count(), 0);
+
+  const auditor = await open("fiona", "#/main/transaction/order");
+  await sees(auditor, "sam (audit log)");
+  await auditor.getByText("Proofs").click();
+  assert.equal((await cellsOf(auditor, "A proof shows")).length, 6);
+  await check(auditor, "transaction");
+  assert.equal(JSON.parse((await downloaded(auditor, /^Download proof of capture-.*~0/)).text).transfer.amount, "7000");
+  const reader = await open("rita", "#/main/transaction/order");
+  assert.doesNotMatch(await sees(reader, "You do not have permission to change this transaction."), /Proofs|Refund …/);
+});
+
+walk("a declined transaction names the account that caused it, on the page of every leg", async ({ cluster, open }) => {
+  await cluster.call("POST", `${MAIN}/transactions`, { id: "split", transfers: [leg("user:ann:cash", "seller", 500), leg("poor", "seller", 700)] });
+  const page = await open("sam", "#/main/transaction/split");
+  await sees(page.locator(".headline"), "12.00 USD Declined No money moved. poor had insufficient funds for 7.00 USD");
+  await check(page, "transaction-declined");
+  await visit(page, "#/main/payment/split~0");
+  await sees(page.locator(".headline"), "another leg was declined: poor had insufficient funds for 7.00 USD");
+  await visit(page, "#/main/transaction/nothing");
+  await sees(page, "Transaction “nothing” was not found in main.");
+});
+
+walk("the list is filtered by status, date, amount and account", async ({ cluster, open }) => {
+  await post(cluster, "held", checkout(4000), { pending: true, effective_date: "2025-03-04" });
+  const page = await open("rita", "#/main/transactions");
+  const lists = (ids) => sees(page.locator("tbody .id"), new RegExp(`^${ids}$`));
+  await lists("held order exchange deposit");
+  await check(page, "transactions");
+  for (const [status, ids] of [["Declined", "split"], ["Uncaptured", "held"], ["Refunded", "order exchange"], ["Paid", "deposit"]]) {
+    await page.getByLabel("Status").selectOption({ label: status });
+    await lists(ids);
+  }
+  await button(page, "Clear filters").click();
+  await page.getByLabel("End date").fill("2025-03-04");
+  await lists("held");
+  await visit(page, "#/main/transactions");
+  await page.getByLabel("Minimum in USD").fill("5000");
+  await lists("deposit");
+  await page.getByLabel("Account").fill("nobody");
+  await sees(page, "There is no account “nobody”.");
+  await visit(page, "#/main/search?q=ann");
+  await sees(page, /2 accounts in main match.*user:ann:cash.*user:ann:euros/);
+});
+
+walk("a refund is not sent if the order has changed, and one that needs approval waits", async ({ cluster, open }) => {
+  await post(cluster, "shared", checkout(50_000));
+  const page = await open("sam", "#/main/transaction/shared");
+  await button(page, "Refund …").click();
+  await page.getByLabel("Amount in USD").fill("10");
+  await sees(page.locator(".preview"), "+10.00 USD");
+  await cluster.must("POST", `${MAIN}/transactions/shared/refund`, { id: "by-program", amount: "1000" });
+  await submit(page);
+  await sees(page, "Another request made a conflicting change first.");
+  assert.equal((await totalsOf(cluster, "shared")).refunded, "1000");
+
+  await cluster.must("PUT", `${MAIN}/approval-rules`, { amounts: { "USD/2": "30000" } });
+  await sees(page, "Left to refund 490.00 USD");
+  await button(page, "Refund …").click();
+  await button(page, /^Request approval: Refund 490.00/).click();
+  await sees(page, "Waiting for approval.");
+  const colleague = await open("sue", "#/main/transaction/shared");
+  await colleague.getByRole("link", { name: "Refund transaction shared" }).click();
+  await button(colleague, /^Approve/).click();
+  await sees(page, "Refunded 500.00 USD");
+});
+
+walk("a refund pays once when its data centre is killed before the response arrives", async ({ cluster, open }) => {
+  await post(cluster, "storm", checkout(3000));
+  const owner = await cluster.ownerOf((await cluster.must("GET", MAIN)).shard);
+  const page = await open("sam", "#/main/transaction/storm", { at: owner });
+  await page.locator("html[data-loaded]").waitFor();
+  await page.route(`${cluster.urls[owner]}${MAIN}/transactions/storm/refund`, async (route) => {
+    assert.equal((await route.fetch()).status(), 201);
+    await cluster.kill(owner);
+    await route.abort();
+  });
+  await button(page, "Refund …").click();
+  await page.getByLabel("Amount in USD").fill("5");
+  await sees(page.locator(".preview"), "+5.00 USD");
+  await page.locator("form.panel button.primary").dblclick();
+  await sees(page, /did not respond.*Refunded 5.00 USD.*The refund succeeded/);
+  assert.equal((await totalsOf(cluster, "storm")).refunded, "500");
+});
