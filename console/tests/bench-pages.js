@@ -43,7 +43,7 @@ async function fill(cluster) {
   await promisify(execFile)(`${BIN}/ledger-bench`, words, { env: { ...process.env, PAXLEDGER_API_KEY: keyOf("root") } });
   const today = new Date().toISOString().slice(0, 10);
   for (const at of Object.keys(cluster.urls)) {
-    for (const path of ["transfers?amount=1", `balances?on=${today}`])
+    for (const path of ["transfers?amount=1", `balances?on=${today}`, `accounts/bank:operating/balance?on=${today}`])
       await until(async () => (await cluster.call("GET", `${DEMO}/${path}`, undefined, { at })).status === 200, "the indexes are complete", 3600);
   }
 }

@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import http from "node:http";
+import { keyOf } from "./cluster.js";
 import { fillDemo } from "./demo.js";
-import { button, cellsOf, check, downloaded, sees, submit, until, visit, walks } from "./walk.js";
+import { button, cellsOf, check, downloaded, sees, signIn, submit, until, visit, walks } from "./walk.js";
 
 const DEMO = "/v1/ledgers/demo";
 const accountOf = (cluster, id) => cluster.must("GET", `${DEMO}/accounts/${id}`);
@@ -53,6 +54,8 @@ walk("an account is opened, adjusted, limited and frozen", async ({ cluster, ope
   const page = await open("carl", "#/demo/accounts");
   await button(page, "Open an account …").click();
   await page.keyboard.type("user:zoe:cash");
+  await page.getByLabel("Currency").fill("jpy");
+  assert.equal(await page.getByLabel("Decimal places").inputValue(), "0");
   await page.getByLabel("Currency").fill("eur");
   await sees(page, "Class: Customer wallets");
   await check(page, "open-account");
@@ -69,13 +72,14 @@ walk("an account is opened, adjusted, limited and frozen", async ({ cluster, ope
   await adjust("debit", "5");
   await sees(page.locator(".preview"), /would be declined.*user:zoe:cash/);
   await page.keyboard.press("Escape");
-  for (const news of ["The adjustment was posted.", "Already completed"]) {
-    await adjust("credit", "25");
-    await sees(page.locator(".preview"), "+25.00 EUR");
-    await check(page, "adjustment");
-    await submit(page);
-    await sees(page, news);
-  }
+  await adjust("credit", "25");
+  await sees(page.locator(".preview"), "+25.00 EUR");
+  await check(page, "adjustment");
+  await submit(page);
+  await sees(page, "The adjustment was posted.");
+  await adjust("credit", "25");
+  await sees(page.locator(".preview"), "This was already booked.");
+  await page.keyboard.press("Escape");
   await sees(page, "user:zoe:cash has a balance of 25.00 EUR");
   await page.getByText("View data").click();
   await sees(page.locator(".chart tbody"), /^\S+ \S+ \d+ 25.00 EUR \S+ \S+ \d+ 0.00 EUR/);
@@ -134,24 +138,28 @@ walk("two equal bank lines are each booked once from their rows", async ({ clust
   await cluster.must("POST", `${DEMO}/accounts`, { id: "bank:savings", asset: "EUR/2", normal_side: "debit" });
   const page = await open("fiona", "#/demo/reconcile");
   const line = `${dayOf(2)},fee-1,Account fee,-4.50`;
-  await page.locator("input[type=file]").setInputFiles({ name: "bank.csv", mimeType: "text/plain", buffer: Buffer.from(`date,reference,text,amount\n${line}\n${line}\n`) });
-  await page.getByLabel("Account in demo").fill("bank:savings");
-  await button(page, /^Compare$/).click();
-  const book = async (other, news) => {
-    await button(page, /^Book 4.50\sEUR of/).first().click();
-    await page.getByLabel("Account to debit").fill(other);
+  const compare = async (open) => {
+    await visit(page, "#/demo/reconcile");
+    await page.locator("input[type=file]").setInputFiles({ name: "bank.csv", mimeType: "text/plain", buffer: Buffer.from(`date,reference,text,amount\n${line}\n${line}\n`) });
+    await page.getByLabel("Account in demo").fill("bank:savings");
+    await button(page, /^Compare$/).click();
+    await sees(page.locator("h1"), open);
+  };
+  const bookLast = async () => {
+    await button(page, /^Book 4.50\sEUR of/).last().click();
+    await page.getByLabel("Account to debit").fill("expense:card-fees");
     await sees(page.locator(".preview"), "\u22124.50 EUR");
     await check(page, "book-line");
     await submit(page);
-    await sees(page, news);
+    await sees(page, "The line was booked");
   };
-  await book("expense:card-fees", "The line was booked");
+  await compare("2 lines are open");
+  await bookLast();
   await page.reload();
-  await book("revenue:commission", "This line was already booked.");
   await button(page, /^Book 4.50\sEUR of/).last().click();
-  await page.getByLabel("Account to debit").fill("expense:card-fees");
-  await submit(page);
-  await sees(page, "The line was booked");
+  await sees(page.locator(".preview"), "This was already booked.");
+  await compare("1 line is open");
+  await bookLast();
   assert.equal((await accountOf(cluster, "bank:savings")).balances.balance, "-900");
 });
 
@@ -169,7 +177,10 @@ walk("an API key is created, rotated and revoked", async ({ cluster, open }) => 
   await sees(page, "reports Active");
   await check(page, "keys");
   assert.ok(!(await page.evaluate(() => JSON.stringify([sessionStorage, localStorage]))).includes(first));
+  await page.reload();
   await button(page, "Rotate reports …").click();
+  await sees(page, "Sign in again to create or rotate a key");
+  await signIn(page, keyOf("root"));
   await submit(page);
   const second = await page.locator(".secret").innerText();
   assert.notEqual(second, first);

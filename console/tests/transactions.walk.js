@@ -1,6 +1,6 @@
 // Orders with several legs: how they are listed and found, and that each action changes all legs as its preview says.
 import assert from "node:assert/strict";
-import { button, cellsOf, check, downloaded, sees, submit, visit, walks } from "./walk.js";
+import { button, cellsOf, check, downloaded, sees, submit, until, visit, walks } from "./walk.js";
 
 const MAIN = "/v1/ledgers/main";
 const HOSTILE = "<img src=x onerror=alert(1)> \u202egnp";
@@ -79,7 +79,7 @@ walk("an order is adjusted, captured, voided and refunded by keyboard, and stays
   await check(page, "capture");
   await submitAsPreviewed(cluster, page, "On hold 50.00 USD Paid 70.00 USD");
   await begin("Void hold …");
-  await submitAsPreviewed(cluster, page, "Paid in part");
+  await submitAsPreviewed(cluster, page, "Partially captured, remainder released");
   await begin("Refund …", "27.06");
   await page.keyboard.press("Tab");
   await page.keyboard.type("torn");
@@ -139,6 +139,33 @@ walk("the list is filtered by status, date, amount and account", async ({ cluste
   await sees(page, /2 accounts in main match.*user:ann:cash.*user:ann:euros/);
 });
 
+walk("pending and reversed refunds, and legs with holds of their own, are told apart", async ({ cluster, open }) => {
+  const act = (id, action, body) => cluster.must("POST", `${MAIN}/transactions/${id}/${action}`, body);
+  await post(cluster, "disputed", checkout(10_000));
+  await act("disputed", "refund", { id: "chargeback", amount: "4000" });
+  await act("chargeback", "refund", { id: "won" });
+  await act("disputed", "refund", { id: "by-bank", amount: "3000", pending: true });
+  const page = await open("sam", "#/main/transactions");
+  const events = async () => (await cellsOf(page, "Timeline")).map((row) => `${row[1]} ${row.at(-1)}`);
+  await sees(page, "disputed Refund pending");
+  await act("by-bank", "capture", { id: "arrived", amount: "1000" });
+  await visit(page, "#/main/transaction/disputed");
+  assert.deepEqual(await events(), ["Paid 100.00 USD", "Refunded 40.00 USD", "Refund reversed 40.00 USD", "Refund requested 30.00 USD", "Refund completed 10.00 USD"]);
+  await visit(page, "#/main/transaction/won");
+  await sees(page.locator(".headline"), "Refund reversed This is part of disputed. It takes a refund back");
+
+  const held = (amount, more) => ({ ...leg("user:ann:cash", "fees", amount), pending: true, ...more });
+  await post(cluster, "mixed", [leg("user:ann:cash", "seller", 5000), held(1000), held(2000, { timeout_seconds: 1 })]);
+  await until(async () => (await totalsOf(cluster, "mixed")).held === "1000", "a leg has expired");
+  await visit(page, "#/main/transaction/mixed");
+  await sees(page, "On hold 10.00 USD");
+  assert.deepEqual(await events(), ["Paid 50.00 USD", "Placed on hold 30.00 USD", "Hold expired "]);
+  await button(page, "Capture …").click();
+  await submitAsPreviewed(cluster, page, "Paid 60.00 USD");
+  await visit(page, "#/main/overview");
+  await sees(page, "To watch clearing accounts, set a chart of accounts.");
+});
+
 walk("a refund is not sent if the order has changed, and one that needs approval waits", async ({ cluster, open }) => {
   await post(cluster, "shared", checkout(50_000));
   const page = await open("sam", "#/main/transaction/shared");
@@ -156,7 +183,7 @@ walk("a refund is not sent if the order has changed, and one that needs approval
   await button(page, /^Request approval: Refund 490.00/).click();
   await sees(page, "Waiting for approval.");
   const colleague = await open("sue", "#/main/transaction/shared");
-  await colleague.getByRole("link", { name: "Refund transaction shared" }).click();
+  await colleague.getByRole("link", { name: /^Refund transaction shared \(490.00/ }).click();
   await button(colleague, /^Approve/).click();
   await sees(page, "Refunded 500.00 USD");
 });

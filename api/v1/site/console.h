@@ -5,8 +5,8 @@
 #include <string_view>
 
 #include "api/http/wire/message.h"
-#include "api/v1/site/console_sign_in.h"
 #include "base/async/task.h"
+#include "services/auth/console_sign_in.h"
 
 namespace paxledger {
 

@@ -80,11 +80,8 @@ export function AccountActions({ ledger, account, today }: { ledger: string; acc
   );
   const [changes, posts] = [may("accounts:correct"), may("transfers:post", "transfers:read")];
   if (account.status === "closed" || !(changes || posts)) return null;
-  const done = ({ id }: Schemas["Transfer"]) => {
-    if (deed.wish?.request.method === "patch") return "The account was changed.";
-    const link = <PaymentLink ledger={ledger} id={id}>adjustment</PaymentLink>;
-    return deed.outcome?.kind === "done" && deed.outcome.already ? <>The same {link} was posted earlier. To post a second one, change the reason.</> : <>The {link} was posted.</>;
-  };
+  const done = ({ id }: Schemas["Transfer"]) =>
+    deed.wish?.request.method === "patch" ? "The account was changed." : <>The <PaymentLink ledger={ledger} id={id}>adjustment</PaymentLink> was posted.</>;
   return (
     <>
       <div class="actions no-print">

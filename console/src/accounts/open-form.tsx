@@ -9,20 +9,29 @@ import { Choice, Field } from "../parts/fields";
 import { Checkbox, Form, useOpenForm } from "../parts/form";
 import { AccountLink } from "../support/links";
 import { isId } from "../support/question";
+import { codeOf, scaleOf } from "../words/amounts";
 import { matchesPattern } from "../words/patterns";
 import { floorOf } from "./limits";
-import { sideOf } from "./sums";
+import { assetsOf, readSums, sideOf } from "./sums";
 
 const SIDES = { credit: "Credit: customer funds, payables, revenue", debit: "Debit: bank accounts, receivables, expenses" };
+
+function usualScale(code: string): string {
+  return String(/^[A-Z]{3}$/.test(code) ? new Intl.NumberFormat("en", { style: "currency", currency: code }).resolvedOptions().maximumFractionDigits : 2);
+}
 
 function OpenForm({ ledger, deed, onClose }: { ledger: string; deed: Deed<unknown>; onClose: () => void }) {
   const classes = useRead((signal) => readClasses(ledger, signal), [ledger]).data ?? [];
   const [name, setName] = useState("");
   const [typedCode, setCode] = useState("");
-  const [typedScale, setScale] = useState("2");
+  const [chosenScale, setScale] = useState<string>();
   const [chosenSide, setSide] = useState<keyof typeof SIDES>();
   const [hasFloor, setFloor] = useState(true);
   const [id, code] = [name.trim(), typedCode.trim().toUpperCase()];
+  const sums = useRead(async (signal) => (may("accounts:read") ? readSums({ ledger }, signal) : []), [ledger]);
+  const used = assetsOf(sums.data ?? []).filter((asset) => codeOf(asset) === code).map((asset) => String(scaleOf(asset)));
+  const typedScale = chosenScale ?? used[0] ?? usualScale(code);
+  const isOther = used.length > 0 && !used.includes(typedScale);
   const ofClass = classes.find(({ match }) => matchesPattern(match, id));
   const normal_side = chosenSide ?? sideOf(ofClass?.type);
   const [isCode, isScale] = [/^[A-Z0-9]{1,16}$/.test(code), /^\d\d?$/.test(typedScale)];
@@ -33,7 +42,7 @@ function OpenForm({ ledger, deed, onClose }: { ledger: string; deed: Deed<unknow
     <Form title="Open an account" button="Open account" deed={deed} onClose={onClose} onSubmit={isId(id) && isCode && isScale ? open : undefined}>
       <Field label="Account name" value={name} onInput={setName} maxLength={128} hint={hint} wrong={id !== "" && !isId(id) && "Use only letters, digits and . : @ _ -"} />
       <Field label="Currency" value={typedCode} onInput={setCode} maxLength={16} hint="Such as EUR." wrong={code !== "" && !isCode && "Use only letters and digits."} />
-      <Field label="Decimal places" value={typedScale} onInput={setScale} inputMode="numeric" hint="2 for EUR and USD, 0 for JPY." wrong={!isScale && "Enter a whole number."} />
+      <Field label="Decimal places" value={typedScale} onInput={setScale} inputMode="numeric" hint={isOther ? `The other ${code} accounts have ${used[0]}. This account could not pay them.` : "2 for EUR and USD, 0 for JPY."} wrong={!isScale && "Enter a whole number."} />
       <Choice label="Normal side" value={normal_side} options={SIDES} onChange={setSide} />
       <Checkbox checked={hasFloor} onChange={setFloor}>The balance cannot go below zero</Checkbox>
       <p class="lesser">You cannot change the name, currency or normal side later.</p>

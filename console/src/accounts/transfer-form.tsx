@@ -9,6 +9,7 @@ import { AmountField, Choice, DayField, Field, typedAmount } from "../parts/fiel
 import { Checkbox, dryRun, Form, ReasonField, useSettled } from "../parts/form";
 import { Shown } from "../parts/shown";
 import { Text } from "../parts/text";
+import { PaymentLink } from "../support/links";
 import { isId } from "../support/question";
 import { BalancePreview, readPreview } from "../transactions/balance-preview";
 import { declineText } from "../transactions/decline";
@@ -50,21 +51,25 @@ export function TransferForm({ ledger, account: { id, asset, normal_side }, toda
     ? { debit_account, credit_account, amount: String(amount), effective_date: day, code: line ? "bank_line" : "adjustment", ...(force && { force }) }
     : undefined;
 
-  const asked = JSON.stringify(fields);
-  const isSettled = useSettled(asked) === asked && fields !== undefined;
+  const reference = reason.trim() || undefined;
+  // A bank line is booked once, whatever is entered. The same adjustment on the same day is posted once.
+  const parts = line ? [id, line.key] : [debit_account, credit_account, String(amount), day, reference ?? ""];
+  const findId = () => requestId(ledger, line ? "bank" : "adjustment", ...parts);
+  const asked = JSON.stringify([fields, parts]);
+  const isSettled = useSettled(asked) === asked && (fields ?? line) !== undefined;
   const trial = useRead(async (signal) => {
     if (!isSettled) return undefined;
+    const found = await findId();
+    if (!found.isNew) return { earlier: found.id };
+    if (!fields) return undefined;
     const run = await dryRun(call("post", "/v1/ledgers/{ledger}/transfers", { ledger, dry_run: true }, { id: `trial-${crypto.randomUUID()}`, ...fields }, { signal }));
     return run.declined ? { declined: run.declined } : { preview: await readPreview(signal, ledger, [run.result]) };
   }, [asked, isSettled]);
 
   const what = `${line ? "Book" : "Post"} ${amount ? amountText(amount, asset) : "adjustment"}`;
-  const reference = reason.trim() || undefined;
   const send = (sent: NonNullable<typeof fields>) =>
     deed.run(async () => {
-      // A bank line is booked once, whatever is entered. The same adjustment on the same day is posted once.
-      const parts = line ? [id, line.key] : [debit_account, credit_account, sent.amount, day, reference ?? ""];
-      const body = { id: (await requestId(ledger, line ? "bank" : "adjustment", ...parts)).id, ...sent, reference, metadata: { console_user: userName() } };
+      const body = { id: (await findId()).id, ...sent, reference, metadata: { console_user: userName() } };
       return { what, whether: "money moved", request: request("post", "/v1/ledgers/{ledger}/transfers", { ledger }, body) };
     });
   const directions = normal_side === "credit" ? { credit: "Increase the balance (credit)", debit: "Decrease the balance (debit)" } : { debit: "Increase the balance (debit)", credit: "Decrease the balance (credit)" };
@@ -87,7 +92,12 @@ export function TransferForm({ ledger, account: { id, asset, normal_side }, toda
       <div class="preview" aria-live="polite">
         {isSettled && (
           <Shown read={trial} doing="Checking the request">
-            {(said) => (said?.preview ? <BalancePreview preview={said.preview} /> : said && <span class="bad">This request would be declined. {declineText(said.declined)}</span>)}
+            {(said) => {
+              if (said?.preview) return <BalancePreview preview={said.preview} />;
+              if (said?.declined) return <span class="bad">This request would be declined. {declineText(said.declined)}</span>;
+              const next = line ? "It is matched when you compare a statement that includes the transfer's date." : "To post a second one, change the reason.";
+              return said?.earlier && <span class="wait">This was <PaymentLink ledger={ledger} id={said.earlier}>already booked</PaymentLink>. {next}</span>;
+            }}
           </Shown>
         )}
       </div>

@@ -1,10 +1,12 @@
 import { useState } from "preact/hooks";
 import { get, request } from "../door/calls";
 import { type Deed, useDeed, type Wish } from "../door/deeds";
+import type { Request } from "../door/doors";
 import { useRead } from "../door/read";
-import { may, reaches } from "../door/session";
+import { hasCredential, may, reaches } from "../door/session";
 import type { Schemas, Scope } from "../door/types";
 import type { PageProps } from "../frame/page";
+import { SignIn } from "../frame/sign-in";
 import { DeedNews } from "../parts/deed";
 import { Field } from "../parts/fields";
 import { Checkbox, Form, useOpenForm } from "../parts/form";
@@ -44,6 +46,10 @@ async function hashOfNewSecret(isTest: boolean): Promise<string> {
   return hash;
 }
 
+async function rotation(id: string, isTest: boolean): Promise<Request> {
+  return { ...request("post", "/v1/access/keys/{id}/rotate", { id }, { sha256: await hashOfNewSecret(isTest) }), needsCredential: true };
+}
+
 function hashIn(wish: Wish | undefined): string | undefined {
   return typeof wish?.request.body === "string" ? (JSON.parse(wish.request.body) as { sha256?: string }).sha256 : undefined;
 }
@@ -62,7 +68,7 @@ function CreateForm({ ledger, isTest, deed, onClose }: FormProps & { ledger: str
   const create = () =>
     deed.run(async () => {
       const body = { name, person: person.trim() || undefined, scopes, ledgers: [hasAll ? "*" : ledger], test: isTest, sha256: await hashOfNewSecret(isTest) };
-      return { what: `Create the key ${name}`, whether: "the key was created", request: request("post", "/v1/access/keys", {}, body) };
+      return { what: `Create the key ${name}`, whether: "the key was created", request: { ...request("post", "/v1/access/keys", {}, body), needsCredential: true } };
     });
   return (
     <Form title="Create an API key" button="Create key" deed={deed} onClose={onClose} onSubmit={isId(name) && scopes.length > 0 ? create : undefined}>
@@ -85,7 +91,7 @@ function ChangeForm({ of: { name: id, test }, action, deed, onClose }: FormProps
     deed.run(async () => ({
       what,
       whether: "the key was changed",
-      request: action === "Revoke" ? request("delete", "/v1/access/keys/{id}", { id }) : request("post", "/v1/access/keys/{id}/rotate", { id }, { sha256: await hashOfNewSecret(test) }),
+      request: action === "Revoke" ? request("delete", "/v1/access/keys/{id}", { id }) : await rotation(id, test),
     }));
   return (
     <Form title={`${action} an API key`} button={what} deed={deed} onClose={onClose} onSubmit={send}>
@@ -106,6 +112,8 @@ export default function Keys({ ledger, rules, zone, query: { cursor } }: PagePro
   const read = useRead((signal) => get("/v1/access/keys", { cursor }, { signal }), [cursor]);
   const deed = useDeed<unknown>("api keys");
   const [form, show] = useOpenForm<"create" | { of: Key; action: "Rotate" | "Revoke" }>(deed);
+  const isRevoking = form !== "create" && form?.action === "Revoke";
+  const mustSignIn = !hasCredential() && ((form !== undefined && !isRevoking) || (deed.busy && deed.wish?.request.needsCredential));
   const button = (of: Key, action: "Rotate" | "Revoke") => (
     <button type="button" aria-disabled={deed.busy} aria-label={`${action} ${of.name} …`} onClick={() => show({ of, action })}>{action}</button>
   );
@@ -115,9 +123,15 @@ export default function Keys({ ledger, rules, zone, query: { cursor } }: PagePro
       <div class="actions">
         <button type="button" class={form ? undefined : "primary"} aria-expanded={form === "create"} aria-disabled={deed.busy} onClick={() => show("create")}>Create a key …</button>
       </div>
-      {form === "create" && <CreateForm ledger={ledger} isTest={Boolean(rules?.sandbox)} deed={deed} onClose={() => show()} />}
-      {form && form !== "create" && <ChangeForm key={form.action + form.of.name} {...form} deed={deed} onClose={() => show()} />}
-      <DeedNews deed={deed} done={() => `${deed.wish?.what}: done.`} refused={({ code }) => (code === "idempotency_conflict" ? "Another key has this name, or had it before it was revoked." : undefined)} />
+      {mustSignIn && (
+        <div class="panel">
+          <h2>Sign in again to create or rotate a key</h2>
+          <SignIn />
+        </div>
+      )}
+      {!mustSignIn && form === "create" && <CreateForm ledger={ledger} isTest={Boolean(rules?.sandbox)} deed={deed} onClose={() => show()} />}
+      {!mustSignIn && form && form !== "create" && <ChangeForm key={form.action + form.of.name} {...form} deed={deed} onClose={() => show()} />}
+      <DeedNews deed={deed} done={() => `The key was ${deed.wish?.request.method === "delete" ? "revoked" : deed.wish?.request.target.endsWith("/rotate") ? "rotated" : "created"}.`} refused={({ code }) => (code === "idempotency_conflict" ? "Another key has this name, or had it before it was revoked." : undefined)} />
       <NewSecret deed={deed} />
       <Shown read={read} doing="Loading keys">
         {(page) => (

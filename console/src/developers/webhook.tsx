@@ -81,7 +81,7 @@ function Actions(props: Props) {
           <p>Events that were not delivered yet are never sent. This cannot be undone.</p>
         </Form>
       )}
-      <DeedNews deed={deed} done={({ secret }) => <>{deed.wish?.what}: accepted. {secret && <Secret secret={secret} />}</>} />
+      <DeedNews deed={deed} done={({ secret }) => <>{deed.wish?.request.target.endsWith("/replay") ? "The events will be sent again." : "The webhook was changed."} {secret && <Secret secret={secret} />}</>} />
     </>
   );
 }

@@ -9,6 +9,8 @@ export interface Request {
   /** JSON, or a file. */
   body?: string | Blob;
   headers?: Record<string, string>;
+  /** The API does not accept a short-lived token for it. See `hasCredential`. */
+  needsCredential?: boolean;
 }
 
 export interface Options {

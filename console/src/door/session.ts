@@ -121,10 +121,11 @@ let doorsVersionAsked = -1;
 
 /** Sends a request as who is signed in, to whichever door answers. */
 export async function send(request: Request, options: Options = {}): Promise<Reply> {
-  const secret = pass?.token ?? key;
+  const secret = request.needsCredential ? key : (pass?.token ?? key);
   if (!secret) return { status: 401, headers: new Headers(), body: new Blob(), problem: new Problem({ code: "unauthenticated", status: 401 }), doubt: false };
   let reply = await askDoors(request, secret, options);
-  if (reply.status === 401 && !options.door) {
+  if (reply.status === 401 && request.needsCredential && pass) key = undefined;
+  else if (reply.status === 401 && !options.door) {
     await renew();
     const renewed = pass?.token ?? key;
     if (renewed && renewed !== secret) {
@@ -142,6 +143,11 @@ export async function send(request: Request, options: Options = {}): Promise<Rep
     readDoors(pass?.token ?? secret).catch(() => (doorsVersionAsked = -1));
   }
   return reply;
+}
+
+/** Whether this tab still has the key or JWT with which the user signed in. A reload loses it. */
+export function hasCredential(): boolean {
+  return key !== undefined;
 }
 
 /** The name to show for whoever is signed in. The `person` of a token is its issuer's URL and its subject, which is too long for that. */

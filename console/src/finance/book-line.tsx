@@ -17,10 +17,10 @@ type Result = Schemas["ReconciliationResult"];
 
 const contentOf = ({ date, side, amount, reference, text }: Line) => JSON.stringify([date, side, amount, reference, text]);
 
-/** Equal lines are told apart by their order in the statement, which stays the same when the earlier ones are matched. */
-function bankLineOf(result: Result, line: Line): BankLine {
-  const all = Object.values(groupsOf(result)).flat().flatMap(({ there }) => there);
-  const earlier = all.filter((other) => other.line < line.line && contentOf(other) === contentOf(line)).length;
+/** Equal lines are interchangeable, so each booking is numbered by how many of them have a transfer already. */
+function bankLineOf(result: Result, line: Line, booked: Line[]): BankLine {
+  const paired = Object.values(groupsOf(result)).flat().flatMap(({ there, here }) => (here.length > 0 ? there : []));
+  const earlier = [...paired, ...booked].filter((other) => contentOf(other) === contentOf(line)).length;
   return { key: `${contentOf(line)} ${earlier}`, side: line.side, amount: BigInt(line.amount), day: line.date, reference: line.reference ?? "" };
 }
 
@@ -44,7 +44,7 @@ export function useBooking(result: Result, side: Side): { button: (line: Line) =
     );
   const form = (
     <>
-      {line && <TransferForm key={nameOf(line)} ledger={ledger} account={{ id, asset, normal_side: side }} today={line.date} line={bankLineOf(result, line)} deed={deed} onClose={() => show()} />}
+      {line && <TransferForm key={nameOf(line)} ledger={ledger} account={{ id, asset, normal_side: side }} today={line.date} line={bankLineOf(result, line, result.missing_here.filter((one) => booked.includes(nameOf(one))))} deed={deed} onClose={() => show()} />}
       <DeedNews
         deed={deed}
         done={(transfer) => <>The line was booked as <PaymentLink ledger={ledger} id={transfer.id}>a transfer</PaymentLink>. Compare the statement again to match it.</>}

@@ -4,6 +4,7 @@ export const pages: Page[] = [
   { name: "balance-sheet", title: "Balance sheet", needs: ["accounts:read", "ledgers:read"], load: () => import("../reports/balance-sheet") },
   { name: "income-statement", title: "Income statement", needs: ["accounts:read", "ledgers:read"], load: () => import("../reports/income-statement") },
   { name: "report-accounts", title: "Accounts of a class", needs: ["accounts:read", "ledgers:read"], under: "balance-sheet", load: () => import("../reports/report-accounts") },
+  { name: "income-accounts", title: "Accounts of a class", needs: ["accounts:read", "ledgers:read"], under: "income-statement", load: () => import("../reports/report-accounts") },
   { name: "month", title: "Trial balance", needs: ["accounts:read", "ledgers:read"], load: () => import("./month") },
   { name: "period", title: "Period", needs: ["accounts:read", "ledgers:read"], under: "month", load: () => import("./period") },
   { name: "import", title: "Import", needs: ["transfers:post", "transfers:read", "accounts:read"], load: () => import("./import") },

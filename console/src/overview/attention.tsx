@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { get } from "../door/calls";
 import { readWaiting } from "../door/lists";
+import { absent } from "../door/problem";
 import { useRead } from "../door/read";
 import { may, reaches } from "../door/session";
 import type { Schemas } from "../door/types";
@@ -43,7 +44,8 @@ const holds: Check = async (ledger, _zone, signal) => {
 };
 
 const clearing: Check = async (ledger, _zone, signal) => {
-  const page = await get("/v1/ledgers/{ledger}/uncleared-accounts", { ledger, overdue: true, limit: PAGE }, { signal });
+  const page = await get("/v1/ledgers/{ledger}/uncleared-accounts", { ledger, overdue: true, limit: PAGE }, { signal }).catch(absent);
+  if (!page) return { text: "To watch clearing accounts, set a chart of accounts." };
   const { length } = page.data;
   if (length === 0) return { text: page.has_more ? "None of the first clearing accounts is overdue. The others were not checked." : "None is overdue." };
   return {

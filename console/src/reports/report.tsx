@@ -20,7 +20,7 @@ export interface Line {
 /** A heading, a line for each class of the type, `more` lines and a total. `days` is the query of the links to the accounts. */
 export function section(ledger: string, classes: Schemas["ReportClasses"], type: AccountType, total: string, days: Query, more: Line[] = []): Line[] {
   const lines = classes.filter((one) => one.type === type).map(({ match, name, amount }): Line => (
-    { kind: "class", amount, name: <a href={href(ledger, "report-accounts", match, days)}><Text>{name ?? match}</Text></a> }
+    { kind: "class", amount, name: <a href={href(ledger, days.from ? "income-accounts" : "report-accounts", match, days)}><Text>{name ?? match}</Text></a> }
   ));
   return [{ kind: "heading", name: TYPES[type] }, ...lines, ...more, { kind: "total", name: `Total ${TYPES[type].toLowerCase()}`, amount: total }];
 }

@@ -23,8 +23,8 @@ export function askedText(approval: Approval): string {
   const refund = refundedBy(approval);
   if (refund) {
     const [, minor, asset] = /refunds (\d+) of (\S+\/\d+)/.exec(reason) ?? [];
-    // Of several payments the reason names one asset only.
-    if (refund.whole) return `Refund transaction ${refund.id}`;
+    // If the legs have several assets, the reason names only one.
+    if (refund.whole) return `Refund transaction ${refund.id}${minor && asset ? ` (${amountText(minor, asset)})` : ""}`;
     return `Refund ${minor && asset ? `${amountText(minor, asset)} of ` : ""}payment ${refund.id}`;
   }
   const name = decodeURIComponent(/\/(?:accounts|keys)\/([^/]+)/.exec(path)?.[1] ?? "");

@@ -137,7 +137,8 @@ function Told({ story, zone }: { story: Story; zone: string }) {
   const sequels = useRead(async (signal) => (marks.some(Boolean) ? readSequels(ledger, payment.id, signal) : []), marks);
   const later = sequels.data ?? [];
   const backOfPosts = later.filter(({ kind, follows }) => kind === "reverse" && follows !== payment.id).reduce((sum, { amount }) => sum + BigInt(amount ?? 0), 0n);
-  const { words, tone } = standingOf(payment);
+  const pendingRefund = later.filter(({ kind, status }) => kind === "hold" && status === "pending").reduce((sum, hold) => sum + BigInt(hold.remaining_amount ?? hold.amount ?? 0), 0n);
+  const { words, tone } = pendingRefund > 0n ? ({ words: "Refund pending", tone: "wait" } as const) : standingOf(payment);
   const sentence = useRef<HTMLSpanElement>(null);
   const summary = () => {
     const when = timeOf(payment) && `, ${timeText(timeOf(payment), zone)} (${zoneText(zone)})`;
@@ -149,6 +150,7 @@ function Told({ story, zone }: { story: Story; zone: string }) {
         <span ref={sentence}>
           <Sentence story={story} zone={zone} />
           {backOfPosts > 0n && later.length < SEQUELS_MAX && <> <Money of={backOfPosts} asset={asset} /> of the amount paid was refunded.</>}
+          {pendingRefund > 0n && <> Of that, <Money of={pendingRefund} asset={asset} /> is still pending, and has not reached the payer.</>}
         </span>
       </Headline>
       {isLeg(payment) && <p>This is one leg of the transaction <TransactionLink ledger={ledger} id={originOf(payment)} />, whose legs succeed or fail together.</p>}

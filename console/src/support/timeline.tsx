@@ -30,6 +30,11 @@ function firstStep({ payment, asset }: Story): Step {
 
 function laterStep(ledger: string, sequel: Transfer): Step {
   const amount = BigInt(sequel.amount ?? 0);
+  if (sequel.kind === "hold") {
+    const ending = { pending: "pending", posted: "completed", expired: "expired" }[sequel.status as string] ?? "cancelled";
+    const paid = BigInt(sequel.posted_amount ?? 0);
+    return { at: timeOf(sequel), what: <PaymentLink ledger={ledger} id={sequel.id}>Refund {ending}</PaymentLink>, moved: paid > 0n ? -paid : undefined, note: sequel.reference };
+  }
   const [words, moved] = sequel.kind === "reverse" ? ["Refunded", -amount] : pays(sequel) ? [sequel.kind === "post" ? "Captured" : "Paid", amount] : [standingOf(sequel).words];
   return { at: timeOf(sequel), what: <PaymentLink ledger={ledger} id={sequel.id}>{words}</PaymentLink>, moved, note: sequel.reference };
 }

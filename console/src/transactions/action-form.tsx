@@ -48,10 +48,13 @@ async function idFor({ ledger, action, transaction }: Props): Promise<string> {
   return id;
 }
 
-function fieldsOf(action: Action, amount: bigint, most: bigint, keepsRest: boolean): object {
+function fieldsOf(action: Action, amount: bigint, most: bigint, keepsRest: boolean, legs: Schemas["Transfer"][]): object {
   if (action === "adjust") return { amount: String(amount), expected_amount: String(most) };
   if (action === "void") return {};
-  if (amount === most) return action === "refund" ? { rest: true } : {};
+  if (amount === most && action === "refund") return { rest: true };
+  // A leg with a timeout of its own may have expired. The capture is declined unless it skips that leg.
+  const expired = legs.filter(({ status }) => status === "expired").map(({ id }): [string, string] => [id, "0"]);
+  if (amount === most) return expired.length > 0 ? { transfers: Object.fromEntries(expired) } : {};
   return { amount: String(amount), ...(action === "capture" && { final: !keepsRest }) };
 }
 
@@ -69,7 +72,7 @@ export function ActionForm(props: Props) {
   const isTooMuch = action !== "adjust" && typed !== undefined && typed > most;
   const wrong = typed === 0n && most > 0n ? "Enter an amount greater than zero." : isTooMuch && `You can ${action} at most ${amountText(most, asset)}.`;
   const amount = wrong || (action === "adjust" && typed === most) ? undefined : typed;
-  const fields = amount === undefined ? undefined : fieldsOf(action, amount, most, keepsRest);
+  const fields = amount === undefined ? undefined : fieldsOf(action, amount, most, keepsRest, legs);
   const endsHolds = action === "void" || (action === "capture" && (amount === most || !keepsRest));
   const route = `/v1/ledgers/{ledger}/transactions/{id}/${action}` as const;
 

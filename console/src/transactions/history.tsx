@@ -9,7 +9,8 @@ import { Text } from "../parts/text";
 import { Money, TransactionLink } from "../support/links";
 import { counted } from "../words/amounts";
 import { dayText, timeText, zoneText } from "../words/days";
-import { FOLLOW_UPS, isFollowUp, timeOfTransaction } from "./status";
+import { eventName, eventNames, kindOf } from "./events";
+import { timeOfTransaction } from "./status";
 import { Total } from "./table";
 
 type Transaction = Schemas["Transaction"];
@@ -25,8 +26,6 @@ interface Step {
   amount?: ComponentChildren;
   by?: ComponentChildren;
 }
-
-const EVENTS: Record<Related["kind"], string> = { post: "Captured", void: "Hold voided", adjust: "Hold adjusted", reverse: "Refunded", move: "Paid" };
 
 /** The audit log records requests, not their outcomes. It names the author only if one person asked for this refund at that time. */
 async function loggedAuthor(ledger: string, transaction: Transaction, refund: Related, signal: AbortSignal): Promise<string | undefined> {
@@ -46,14 +45,29 @@ function statedAuthor(transaction?: Transaction): ComponentChildren {
   return typeof user === "string" && <><Text>{user}</Text> <span class="lesser">(console)</span></>;
 }
 
-function firstStep(ledger: string, transaction: Transaction): Step {
-  const [first] = transaction.transfers;
-  const booked = isFollowUp(transaction) ? FOLLOW_UPS[first?.kind ?? ""] : first?.kind === "hold" ? "Placed on hold" : first?.kind === "plan" ? "Scheduled" : "Paid";
-  const what = transaction.status === "refused" ? "Declined" : booked;
-  return { at: timeOfTransaction(transaction), day: first?.effective_date, what, amount: <Total ledger={ledger} transaction={transaction} />, by: statedAuthor(transaction) };
+interface Props {
+  ledger: string;
+  zone: string;
+  transaction: Transaction;
+  /** What it acts on returns money to the payer. */
+  followsRefund: boolean;
 }
 
-export function History({ ledger, transaction, zone }: { ledger: string; transaction: Transaction; zone: string }) {
+/** Legs can have `pending` of their own, so a transaction can both pay and hold. */
+function firstSteps({ ledger, transaction, followsRefund }: Props): Step[] {
+  const [first] = transaction.transfers;
+  const step = (what: string, part: Transaction) => ({ at: timeOfTransaction(transaction), day: first?.effective_date, what, amount: <Total ledger={ledger} transaction={part} />, by: statedAuthor(transaction) });
+  const kind = kindOf(first);
+  if (transaction.status === "refused") return [step("Declined", transaction)];
+  if (kind) return [step(eventName(kind, followsRefund, first?.kind === "hold"), transaction)];
+  return ([[undefined, "Paid"], ["hold", "Placed on hold"], ["plan", "Scheduled"]] as const).flatMap(([wanted, what]) => {
+    const transfers = transaction.transfers.filter((leg) => leg.kind === wanted);
+    return transfers.length === 0 ? [] : [step(what, transfers.length === transaction.transfers.length ? transaction : { ...transaction, transfers, totals: undefined })];
+  });
+}
+
+export function History(props: Props) {
+  const { ledger, transaction, zone, followsRefund } = props;
   const related = transaction.related ?? [];
   const latest = related.slice(-DETAILS_MAX);
   const details = useRead(async (signal) => {
@@ -64,9 +78,11 @@ export function History({ ledger, transaction, zone }: { ledger: string; transac
     return new Map(await Promise.all(latest.filter(({ id }) => !id.startsWith("!")).map(read)));
   }, [ledger, latest]);
 
+  const names = eventNames(related, followsRefund !== (kindOf(transaction.transfers[0]) === "reverse"));
   const later = related.map((one): Step => {
     const { whole, author } = details.data?.get(one.id) ?? {};
-    const event = one.status === "posted" ? EVENTS[one.kind] : `${FOLLOW_UPS[one.kind] ?? "Payment"} (${one.status})`;
+    const leg = whole?.transfers.length === 1 && /~(\d+)$/.exec(whole.transfers[0]?.original?.id ?? "")?.[1];
+    const event = `${names.get(one.id)}${leg ? `, only leg ${Number(leg) + 1}` : ""}`;
     return {
       at: one.committed_at,
       day: whole?.transfers[0]?.effective_date,
@@ -75,8 +91,8 @@ export function History({ ledger, transaction, zone }: { ledger: string; transac
       by: author ? <><Text>{author}</Text> <span class="lesser">(audit log)</span></> : statedAuthor(whole),
     };
   });
-  const expiry = transaction.transfers.find(({ status, expires_at }) => status === "expired" && expires_at)?.expires_at;
-  const steps: Step[] = [firstStep(ledger, transaction), ...later, ...(expiry ? [{ at: expiry, what: "Hold expired" }] : [])].sort((one, other) => one.at.localeCompare(other.at));
+  const expiry = transaction.transfers.find(({ status, resolved_by }) => status === "expired" || resolved_by?.startsWith("!"))?.expires_at;
+  const steps: Step[] = [...firstSteps(props), ...later, ...(expiry ? [{ at: expiry, what: "Hold expired" }] : [])].sort((one, other) => one.at.localeCompare(other.at));
   return (
     <>
       <Table

@@ -50,7 +50,7 @@ function Results({ ledger, zone, query: { status, cursor }, filters, asset }: Pa
         page ? (
           <>
             <TransactionTable
-              caption={filters.from_date ? "Latest bookings first" : "Matching transactions"}
+              caption={filters.from_date ? "Latest bookings first" : filters.status ? "Matching transactions" : "Oldest first"}
               rows={page.data}
               zone={zone}
               empty={page.has_more ? "Nothing matches among the transactions searched so far. Choose Next to search older ones." : "No transactions match."}

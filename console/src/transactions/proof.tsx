@@ -7,7 +7,6 @@ import { Shown } from "../parts/shown";
 import { Table } from "../parts/table";
 import { Money, PaymentLink } from "../support/links";
 import { countText } from "../words/amounts";
-import { FOLLOW_UPS } from "./status";
 
 type Transaction = Schemas["Transaction"];
 
@@ -36,7 +35,7 @@ function Proofs({ ledger, transaction }: { ledger: string; transaction: Transact
             rows={rows}
             empty="No money has moved, so there is nothing to prove."
             columns={[
-              { head: "Transfer", cell: ({ id, kind, transfer }) => <PaymentLink ledger={ledger} id={id}>{FOLLOW_UPS[kind ?? ""] ?? "Payment"}, leg {transfer.number + 1}</PaymentLink> },
+              { head: "Transfer", cell: ({ id, kind, transfer }) => <PaymentLink ledger={ledger} id={id}>{kind === "post" ? "Capture" : kind === "reverse" ? "Refund" : "Payment"}, leg {transfer.number + 1}</PaymentLink> },
               { head: "Amount", figures: true, cell: ({ transfer }) => <Money of={transfer.amount} asset={transfer.asset} /> },
               { head: "Position", cell: ({ leaf_index, head }) => `${countText(leaf_index + 1)} of ${countText(head.tree_size)} in shard ${head.shard}` },
               { head: "Signed by", cell: ({ head }) => (head.signature ? head.data_centre : "Not signed") },

@@ -1,7 +1,7 @@
 import { get, type PageOf } from "../door/calls";
 import { ledgerOf } from "../door/lists";
 import type { Args, Schemas } from "../door/types";
-import { isFollowUp } from "./status";
+import { has, isFollowUp } from "./status";
 
 type Transaction = Schemas["Transaction"];
 export type Filters = Omit<Args<"get", "/v1/ledgers/{ledger}/transactions">, "ledger" | "limit">;
@@ -19,7 +19,10 @@ export async function readTransactions(ledger: string, filters: Filters, count: 
   for (let pages = 0; page.has_more && rows.size < count && pages < PAGES_MAX; pages++) {
     // `limit` counts legs, not transactions.
     page = await get("/v1/ledgers/{ledger}/transactions", { ledger, ...filters, limit: count * 2 * (pages + 1), cursor: page.next_cursor ?? undefined }, { signal });
-    for (const row of page.data) if (!isFollowUp(row) && (keep?.(row) ?? true)) rows.set(`${ledgerOf(row, ledger)} ${row.id}`, row);
+    const kept = page.data.filter((row) => !isFollowUp(row) && (keep?.(row) ?? true));
+    // Only a read of one transaction says whether its refund is still pending.
+    const complete = async (row: Transaction) => (has(row, "refunded") ? get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id: row.id }, { signal }) : row);
+    for (const row of await Promise.all(kept.map(complete))) rows.set(`${ledgerOf(row, ledger)} ${row.id}`, row);
   }
   return { ...page, data: [...rows.values()] };
 }

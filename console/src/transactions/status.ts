@@ -15,11 +15,14 @@ export interface Status {
 /** styles/ledger.css also gives each kind its own sign and border, so that colour is not the only difference. */
 export const TONES: Partial<Record<StatusKind, Tone>> = { paid: "good", uncaptured: "wait", declined: "bad", scheduled: "wait", unknown: "wait" };
 
-export const FOLLOW_UPS: Record<string, string | undefined> = { post: "Capture", void: "Void", adjust: "Adjustment", reverse: "Refund", expire: "Expiry", hold: "Refund" };
-
 /** Whether any asset has some of this total. */
 export function has({ totals = [] }: Transaction, total: "held" | "captured" | "refunded" | "refundable"): boolean {
   return totals.some((one) => BigInt(one[total]) > 0n);
+}
+
+/** `totals.refunded` includes such a refund, although the payer does not have the money yet. It is known only if `related` was read. */
+export function hasPendingRefund({ related }: Transaction): boolean {
+  return related?.some(({ kind, status }) => kind === "reverse" && status === "pending") ?? false;
 }
 
 /** Whether it captures, voids, adjusts or refunds another transaction. */
@@ -52,10 +55,11 @@ export function statusOf(transaction: Transaction): Status {
   if (status === "refused") return { kind: "declined", words: "Declined" };
   if (!first || !transaction.totals || isFollowUp(transaction) || first.kind === "plan") return statusOfTransfer({ ...(first ?? transaction), status });
   if (has(transaction, "held")) return { kind: "uncaptured", words: has(transaction, "captured") ? "Partially captured" : "Uncaptured" };
+  if (hasPendingRefund(transaction)) return { kind: "refunded", words: "Refund pending" };
   if (has(transaction, "refunded")) return { kind: "refunded", words: has(transaction, "refundable") ? "Partially refunded" : "Refunded" };
   if (status === "posted" || has(transaction, "captured")) {
     const isShort = transaction.totals.some(({ total, captured }) => BigInt(captured) < BigInt(total));
-    return { kind: "paid", words: isShort ? "Paid in part" : "Paid" };
+    return { kind: "paid", words: isShort ? "Partially captured, remainder released" : "Paid" };
   }
   return { kind: KINDS[status], words: status === "expired" ? "Hold expired" : "Hold voided" };
 }

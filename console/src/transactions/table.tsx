@@ -5,7 +5,7 @@ import { place } from "../frame/router";
 import { Badge } from "../parts/notice";
 import { Table } from "../parts/table";
 import { Text } from "../parts/text";
-import { Money, TransactionLink } from "../support/links";
+import { AccountName, Money, TransactionLink } from "../support/links";
 import { dayText, timeText, zoneText } from "../words/days";
 import { type Movement, movementsOf, netTotals, rolesOf } from "./movements";
 import { type Status, statusOf, timeOfTransaction, TONES } from "./status";
@@ -25,7 +25,7 @@ export function Total({ ledger, transaction }: { ledger: string; transaction: Tr
 function Parties({ accounts }: { accounts: Movement[] }) {
   const size = ({ debits, credits }: Movement) => (debits > credits ? debits - credits : credits - debits);
   const main = accounts.reduce<Movement | undefined>((most, one) => (!most || (one.asset === most.asset && size(one) > size(most)) ? one : most), undefined);
-  return <><span class="party"><Text>{main?.id}</Text></span>{accounts.length > 1 && <div class="lesser">and {accounts.length - 1} more</div>}</>;
+  return <><span class="party">{main && <AccountName {...main} />}</span>{accounts.length > 1 && <div class="lesser">and {accounts.length - 1} more</div>}</>;
 }
 
 export function TransactionTable({ caption, rows, zone, empty }: { caption: string; rows: Transaction[]; zone: string; empty?: ComponentChildren }) {

@@ -4,7 +4,7 @@ import { get } from "../door/calls";
 import { useDeed } from "../door/deeds";
 import { absent } from "../door/problem";
 import { useRead } from "../door/read";
-import { may } from "../door/session";
+import { may, reaches } from "../door/session";
 import type { Schemas } from "../door/types";
 import type { PageProps } from "../frame/page";
 import { href } from "../frame/router";
@@ -24,10 +24,11 @@ import { WaitingRefunds } from "../support/waiting-refunds";
 import { timeText } from "../words/days";
 import { type Action, ActionForm, ACTIONS } from "./action-form";
 import { declineText } from "./decline";
+import { eventName, kindOf } from "./events";
 import { Flow } from "./flow";
 import { History } from "./history";
 import { Proof } from "./proof";
-import { FOLLOW_UPS, has, isFollowUp, originOf, statusOf } from "./status";
+import { has, hasPendingRefund, isFollowUp, originOf, type Status, statusOf, statusOfTransfer } from "./status";
 import { StatusBadge, Total } from "./table";
 
 type Transaction = Schemas["Transaction"];
@@ -38,12 +39,17 @@ interface Props {
   transaction: Transaction;
   /** The leg that explains a transaction without totals, such as the one that caused a decline. */
   story?: Story;
+  /** What it acts on returns money to the payer. */
+  followsRefund: boolean;
 }
 
-function Summary({ ledger, zone, transaction, story }: Props) {
+function Summary({ ledger, zone, transaction, story, followsRefund }: Props) {
   const [first] = transaction.transfers;
-  if (first && isFollowUp(transaction) && transaction.status !== "refused")
-    return <>{FOLLOW_UPS[first.kind ?? ""]} of <TransactionLink ledger={ledger} id={originOf(first)} />.</>;
+  if (first && isFollowUp(transaction) && transaction.status !== "refused") {
+    const takesBack = followsRefund && kindOf(first) === "reverse";
+    return <>This is part of <TransactionLink ledger={ledger} id={originOf(first)} />.{takesBack && " It takes a refund back from the payer."}</>;
+  }
+  if (first?.plan && !story) return <>This is the payment of the scheduled transfer <TransactionLink ledger={ledger} id={first.plan} />.</>;
   if (story) return <Sentence story={story} zone={zone} />;
   if (transaction.status === "in_doubt") return <>Checking whether money moved. The transaction cannot be booked twice. This page updates automatically.</>;
   const expiry = transaction.transfers.find(({ status }) => status === "pending")?.expires_at;
@@ -51,8 +57,17 @@ function Summary({ ledger, zone, transaction, story }: Props) {
   return <>{!moved && "No money moved. "}{has(transaction, "held") && (expiry ? `The hold expires on ${timeText(expiry, zone)}.` : "The hold does not expire.")}</>;
 }
 
+function headlineStatus({ transaction, followsRefund }: Props): Status {
+  const [first] = transaction.transfers;
+  const kind = kindOf(first);
+  if (!kind || transaction.status === "refused") return statusOf(transaction);
+  if (first?.kind !== "hold") return { kind: statusOf(transaction).kind, words: eventName(kind, followsRefund, false) };
+  const ending = { pending: "pending", posted: "completed", expired: "expired" }[transaction.status as string] ?? "cancelled";
+  return { kind: statusOf(transaction).kind, words: `${followsRefund ? "Reversal of refund" : "Refund"} ${ending}` };
+}
+
 function Totals({ transaction }: Props) {
-  const names = [["held", "On hold"], ["captured", "Paid"], ["refunded", "Refunded"], ["refundable", "Left to refund"]] as const;
+  const names = [["held", "On hold"], ["captured", "Paid"], ["refunded", hasPendingRefund(transaction) ? "Refunded or pending" : "Refunded"], ["refundable", "Left to refund"]] as const;
   const shown = names.filter(([total]) => has(transaction, total === "refundable" ? "refunded" : total));
   if (isFollowUp(transaction) || shown.length === 0) return null;
   return (
@@ -72,7 +87,8 @@ function Actions({ ledger, transaction }: Props) {
   const [form, show] = useOpenForm<{ action: Action; transaction: Transaction }>(deed);
   const holds: Action[] = !has(transaction, "held") ? [] : isFollowUp(transaction) ? ["capture", "void"] : ["capture", "adjust", "void"];
   const possible: Action[] = [...holds, ...(has(transaction, "refundable") && !isFollowUp(transaction) ? (["refund"] as const) : [])];
-  const allowed = possible.filter((action) => may(action === "refund" ? "transfers:correct" : "transfers:post"));
+  const isReached = transaction.transfers.every((leg) => reaches(leg.debit_ledger ?? ledger) && reaches(leg.credit_ledger ?? ledger));
+  const allowed = possible.filter((action) => isReached && may(action === "refund" ? "transfers:correct" : "transfers:post"));
   const done = () => ACTIONS[deed.wish?.request.target.split("/").at(-1) as Action].done;
   return (
     <>
@@ -84,6 +100,7 @@ function Actions({ ledger, transaction }: Props) {
           </button>
         ))}
         {allowed.length === 0 && possible.length > 0 && <span class="lesser">You do not have permission to change this transaction.</span>}
+        {transaction.status === "planned" && may("transfers:post") && <a class="button" href={href(ledger, "payment", transaction.transfers[0]?.id)}>View or void the scheduled transfer</a>}
         <Copy text={() => location.href}>Copy link</Copy>
       </div>
       {form && <ActionForm key={form.action} ledger={ledger} {...form} deed={deed} onClose={() => show()} />}
@@ -103,6 +120,7 @@ function Legs({ ledger, transaction: { transfers, refused_transfer } }: Props) {
         { head: "Leg", cell: ({ id }) => <><PaymentLink ledger={ledger} id={id}>{`Leg ${Number(/~(\d+)$/.exec(id)?.[1] ?? 0) + 1}`}</PaymentLink>{id === refused_transfer && <span class="bad"> caused the decline</span>}</> },
         { head: "Debit account", cell: (leg) => account(leg.debit_account, leg.debit_ledger) },
         { head: "Credit account", cell: (leg) => account(leg.credit_account, leg.credit_ledger) },
+        new Set(transfers.map(({ status }) => status)).size > 1 && { head: "Status", cell: (leg) => <StatusBadge status={statusOfTransfer(leg)} /> },
         transfers.some(({ code }) => code) && { head: "Code", cell: ({ code }) => code && <Text>{code}</Text> },
         { head: "Amount", figures: true, cell: ({ amount, asset }) => <Money of={amount} asset={asset} /> },
       ]}
@@ -111,7 +129,7 @@ function Legs({ ledger, transaction: { transfers, refused_transfer } }: Props) {
 }
 
 function Details(props: Props) {
-  const { ledger, transaction, zone } = props;
+  const { ledger, transaction } = props;
   const { id, reference, transfers } = transaction;
   const metadata = Object.entries(transaction.metadata ?? {});
   const hasAmounts = transfers.some(({ amount, debit_account }) => debit_account && amount !== "0");
@@ -119,7 +137,7 @@ function Details(props: Props) {
     <>
       <Headline
         about={<>Transaction <Text>{id}</Text>{reference && <> · reference <Text>{reference}</Text></>}</>}
-        title={<>{hasAmounts && <><Total ledger={ledger} transaction={transaction} /> </>}<StatusBadge status={statusOf(transaction)} /></>}
+        title={<>{hasAmounts && <><Total ledger={ledger} transaction={transaction} /> </>}<StatusBadge status={headlineStatus(props)} /></>}
       >
         <Summary {...props} />
       </Headline>
@@ -131,7 +149,7 @@ function Details(props: Props) {
           <Flow ledger={ledger} legs={transfers} />
         </>
       )}
-      {transaction.status !== "cancelled" && transfers.length > 0 && <History ledger={ledger} transaction={transaction} zone={zone} />}
+      {transaction.status !== "cancelled" && transfers.length > 0 && <History {...props} />}
       {hasAmounts && <Legs {...props} />}
       {metadata.length > 0 && (
         <details>
@@ -144,13 +162,20 @@ function Details(props: Props) {
   );
 }
 
-async function readTransaction(ledger: string, id: string, signal: AbortSignal): Promise<Pick<Props, "transaction" | "story"> | undefined> {
+async function returnsMoney(ledger: string, id: string | undefined, signal: AbortSignal): Promise<boolean> {
+  const transaction = id ? await get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id }, { signal }).catch(absent) : undefined;
+  if (!transaction?.follows) return false;
+  return (await returnsMoney(ledger, transaction.follows, signal)) !== (kindOf(transaction.transfers[0]) === "reverse");
+}
+
+async function readTransaction(ledger: string, id: string, signal: AbortSignal): Promise<Omit<Props, "ledger" | "zone"> | undefined> {
   const read = isPaymentId(id) ? await get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id }, { signal }).catch(absent) : undefined;
   if (!read) return undefined;
   // A cancelled id, or one whose outcome is unknown, has no legs.
   const transaction = { ...read, transfers: read.transfers ?? [] };
   const isOrdinary = transaction.totals && transaction.status !== "refused" && transaction.transfers[0]?.kind !== "plan";
-  return { transaction, story: isOrdinary ? undefined : await readStory(ledger, transaction.refused_transfer ?? transaction.transfers[0]?.id ?? id, signal) };
+  const followsRefund = await returnsMoney(ledger, transaction.follows, signal);
+  return { transaction, followsRefund, story: isOrdinary ? undefined : await readStory(ledger, transaction.refused_transfer ?? transaction.transfers[0]?.id ?? id, signal) };
 }
 
 export default function TransactionPage({ ledger, id, zone }: PageProps) {
