@@ -40,7 +40,10 @@ async function fill(cluster) {
   await cluster.must("PUT", `${DEMO}/chart`, { classes: [...classes, { match: "wallet:**", type: "liability", name: "Other wallets" }] });
   const flags = { endpoints: Object.values(cluster.urls).join(), ca: cluster.ca, ledger: "demo", prefix: "wallet:", asset: "EUR/2", accounts, transfers };
   const words = Object.entries({ ...flags, batch: 1000, connections: 4, warmup: "1ms", duration: "7200s" }).flatMap(([name, value]) => [`--${name}`, String(value)]);
-  await promisify(execFile)(`${BIN}/ledger-bench`, words, { env: { ...process.env, PAXLEDGER_API_KEY: keyOf("root") } });
+  await promisify(execFile)(`${BIN}/ledger-bench`, words, { env: { ...process.env, PAXLEDGER_API_KEY: keyOf("root") } }).catch((error) => {
+    // Exit code 3: some batches timed out on a busy machine. The report counts the transfers that were booked.
+    if (error.code !== 3) throw error;
+  });
   const today = new Date().toISOString().slice(0, 10);
   for (const at of Object.keys(cluster.urls)) {
     for (const path of ["transfers?amount=1", `balances?on=${today}`, `accounts/bank:operating/balance?on=${today}`])
@@ -79,8 +82,9 @@ try {
   const { data: [capture] } = await cluster.must("GET", `${DEMO}/transfers?code=purchase&status=posted&limit=1`);
   const { data: wallets } = await cluster.must("GET", `${DEMO}/accounts?prefix=wallet:&limit=1`);
   const { data: [sum] } = await cluster.must("GET", `${DEMO}/balances`);
+  const booked = (await cluster.must("GET", "/v1/audit/tree-heads")).data.reduce((count, { tree_size }) => count + tree_size, 0);
   browser = await startBrowser();
-  console.log(`${sum.accounts} accounts, over ${transfers} transfers, ${rounds} rounds\npage | ms: median (least to most)`);
+  console.log(`${sum.accounts} accounts, ${booked} transfers, ${rounds} rounds\npage | ms: median (least to most)`);
   for (const [address, wanted] of Object.entries(pagesOf(capture.transaction_id, wallets[0].id))) {
     const runs = [];
     for (let round = 0; round < rounds; round++) runs.push(await timed(browser, cluster, address, wanted));

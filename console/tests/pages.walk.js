@@ -45,7 +45,8 @@ walk("the overview agrees with the API, and shows what needs attention", async (
   const first = (await cellsOf(page, "Latest bookings")).map(([id]) => id);
   await check(page, "demo-transactions");
   await button(page, "Next").click();
-  await until(async () => (await cellsOf(page, "Latest bookings"))[0][0] !== first[0], "the next page is shown");
+  await button(page, "Previous").waitFor();
+  await page.getByRole("link", { name: first[0].split(" ")[0], exact: true }).waitFor({ state: "detached" });
   assert.deepEqual((await cellsOf(page, "Latest bookings")).filter(([id]) => first.includes(id)), []);
   assert.doesNotMatch(await sees(await open("rita", "#/demo"), "Expiring holds"), /Approvals|Last audit|API keys|Webhooks/);
 });

@@ -40,6 +40,17 @@ class ConsoleDoorTest(unittest.TestCase):
             self.check_assets()
             self.check_unknown_assets()
 
+    def test_wrong_settings_for_single_sign_on_are_named(self):
+        issuer = {"name": "staff", "issuer": "https://127.0.0.1:1/realm", "audience": "ledger", "key_set_file": "missing.json", "rights": ["reader"],
+                  "console_client_id": "console"}
+        with Cluster(names=("dc1",)) as cluster:
+            for field, value in [("console_origins", ["https://127.0.0.1; script-src *"]), ("console_scope", "reader"),
+                                 ("issuer", "http://127.0.0.1:1"), ("console_client_id", "")]:
+                cluster.write_config("dc1", issuers=[issuer | {"console_parameters": "a=b", field: value}])
+                done = cluster.run("ledgerd", "run", "--config", cluster.config_path("dc1"), check=False)
+                self.assertNotEqual(done.returncode, 0)
+                self.assertIn(f"issuers[0].{field}", done.stderr)
+
     def check_page(self, name, doors):
         def policy():
             return self.get(name, "/", Accept=BROWSER)[1]["Content-Security-Policy"] or ""
