@@ -51,6 +51,17 @@ walk("the overview agrees with the API, and shows what needs attention", async (
   assert.doesNotMatch(await sees(await open("rita", "#/demo"), "Expiring holds"), /Approvals|Last audit|API keys|Webhooks/);
 });
 
+walk("a partly refunded order of the demo offers the rest", async ({ open }) => {
+  const page = await open("sam", "#/demo/transactions?status=refunded");
+  await page.getByRole("row", { name: /Partially refunded/ }).first().getByRole("link").click();
+  await sees(page, /Left to refund.*Refunded: damaged in transit/);
+  await check(page, "demo-transaction");
+  await button(page, "Refund …").click();
+  await page.keyboard.type("5");
+  await sees(page.locator(".preview"), /clearing:orders 0.00 EUR 0.00 EUR.*\+5.00 EUR/);
+  await check(page, "demo-refund");
+});
+
 walk("an account is opened, adjusted, limited and frozen", async ({ cluster, open }) => {
   const page = await open("carl", "#/demo/accounts");
   await button(page, "Open an account …").click();

@@ -73,6 +73,7 @@ const walk = walks({
 async function signOn(page, login) {
   await button(page, "Sign in with single sign-on").click();
   await page.getByRole("link", { name: login }).click();
+  await page.locator("#console main").waitFor();
 }
 
 walk("staff sign in at the provider, return to their page, and get the rights of their token", async ({ cluster, open }) => {

@@ -109,8 +109,8 @@ class Finder {
     const starting = (prefix: string) => this.rows((cursor) => get("/v1/ledgers/{ledger}/accounts", { ledger, prefix, limit, cursor }, { signal }));
     const found = (await Promise.all([starting(text), findBySegment(ledger, text, starting, signal)])).flat();
     const accounts = [...new Map(found.map((account) => [account.id, account])).values()];
-    this.found.more ||= accounts.length > 2 * limit;
-    return accounts.slice(0, 2 * limit);
+    this.found.more ||= accounts.length > limit;
+    return accounts.slice(0, limit);
   }
 
   private async byId(id: string): Promise<Transfer[]> {
