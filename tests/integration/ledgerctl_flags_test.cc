@@ -183,7 +183,8 @@ TEST(LedgerctlFlags, OnlyPathsMayBeOtherThanUtf8) {
       for (const Flag& flag : command.flags) {
         if (flag.value.empty() || !TakesFlag(subcommand, flag.name)) continue;
         const bool is_store =
-            command.name.starts_with("ledgerctl backup") && (flag.value == "URL" || flag.name == "recipient");
+            (command.name.starts_with("ledgerctl backup") || command.name == "ledgerctl export") &&
+            (flag.value == "URL" || flag.name == "recipient");
         const bool is_path = placeholders.contains(flag.value) || is_store || flag.name.ends_with("mapping");
         const std::string error = ErrorOf(command, With(Typed(subcommand), flag, kLatin1));
         EXPECT_NE(absl::StrContains(error, absl::StrCat("--", ToAbsl(flag.name), " is not valid UTF-8")),
