@@ -154,6 +154,11 @@ walk("pending and reversed refunds, and legs with holds of their own, are told a
   await visit(page, "#/main/transaction/won");
   await sees(page.locator(".headline"), "Refund reversed This is part of disputed. It takes a refund back");
 
+  await post(cluster, "single", [leg("user:ann:cash", "fees", 300)], { reference: "umbrella" });
+  await act("single", "refund", { id: "on-its-way", rest: true, pending: true });
+  await visit(page, "#/main/search?q=umbrella");
+  await sees(page.locator("tbody .status"), /^Refund pending$/);
+
   const held = (amount, more) => ({ ...leg("user:ann:cash", "fees", amount), pending: true, ...more });
   await post(cluster, "mixed", [leg("user:ann:cash", "seller", 5000), held(1000), held(2000, { timeout_seconds: 1 })]);
   await until(async () => (await totalsOf(cluster, "mixed")).held === "1000", "a leg has expired");

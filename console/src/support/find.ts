@@ -3,15 +3,16 @@ import { ledgerOf } from "../door/lists";
 import { absent, asProblem, type Problem } from "../door/problem";
 import { reaches } from "../door/session";
 import type { Args, Schemas } from "../door/types";
-import { isLeg, originOf } from "../transactions/status";
+import { hasPendingRefund, isLeg, originOf } from "../transactions/status";
 import { findBySegment } from "./find-accounts";
 import { isId, isPaymentId, type Question, readingsOf } from "./question";
+import { refundedOf } from "./standing";
 
 type Transfer = Schemas["Transfer"];
 type Filters = Omit<Args<"get", "/v1/ledgers/{ledger}/transfers">, "ledger">;
 
 export interface Found {
-  /** Those with several legs. Each has its `ledger`. */
+  /** Those with several legs or a pending refund. Each has its `ledger`. */
   transactions: Schemas["Transaction"][];
   /** Exact hits first, then the newest. `ledger` owns the payment's id, and may not be the ledger that was searched. */
   payments: { ledger: string; payment: Transfer }[];
@@ -68,10 +69,18 @@ class Finder {
       };
       if (!groups.has(`${ledger} ${id}`)) groups.set(`${ledger} ${id}`, read);
     }
-    for (const one of (await Promise.all([...groups.values()].map((read) => this.noted(read().then((row) => [row]))))).flat()) {
+    for (const one of (await Promise.all([...groups.values()].map((read) => this.noted(read().then(async (row) => [await this.withPendingRefund(row)]))))).flat()) {
       if ("transfers" in one) this.found.transactions.push(one);
       else this.found.payments.push({ ledger: ledgerOf(one, this.ledger), payment: one });
     }
+  }
+
+  /** A transfer counts a pending refund as refunded. Only its transaction tells them apart, so that is shown instead. */
+  private async withPendingRefund(row: Schemas["Transaction"] | Transfer): Promise<Schemas["Transaction"] | Transfer> {
+    const ledger = ledgerOf(row, this.ledger);
+    if ("transfers" in row || isLeg(row) || !reaches(ledger) || refundedOf(row) === 0n) return row;
+    const transaction = await get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id: row.transaction_id }, { signal: this.signal });
+    return hasPendingRefund(transaction) ? { ...transaction, ledger } : row;
   }
 
   private noted<Row>(rows: Promise<Row[]>): Promise<Row[]> {
