@@ -69,7 +69,8 @@ ShardPosition ShardFollower::TakeRows(Window* window) {
   return position_;
 }
 
-// A verifier needs every leaf below `tree_size`. It gets hashes for those without a row: other ledgers' for good, and later windows' for now.
+// A verifier needs every leaf below `tree_size`, so it gets a hash for each leaf without a row. The hash of another ledger's transfer is
+// permanent. That of a transfer in a later window is pending: it counts only for this window.
 void ShardFollower::TakeLeaves(Window* window) {
   std::vector<Subtree> others;
   for (const OtherLeaf& other : other_leaves_) {
