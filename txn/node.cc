@@ -384,7 +384,7 @@ void Node::ListPeriods(PeriodsRequest request, Deadline deadline, DoneOr<Periods
 }
 
 void Node::ReadDays(DaysRequest request, Deadline deadline, DoneOr<DaysPage> done) {
-  Run(days_.ReadDays(std::move(request), deadline), std::move(done));
+  Run(balances_.ReadDays(std::move(request), deadline), std::move(done));
 }
 
 void Node::ReadDayLines(DayLinesRequest request, Deadline deadline, DoneOr<DayLinesPage> done) {

@@ -169,11 +169,13 @@ class ForgetfulRows {
 
 class SimSnapshot : public EngineSnapshot {
  public:
-  SimSnapshot(SimEngine& engine, SimDisk& disk) : engine_(engine), view_(std::make_shared<SimView>(disk)) {}
+  SimSnapshot(SimEngine& engine, SimDisk& disk)
+      : engine_(engine), disk_(disk), view_(std::make_shared<SimView>(disk)) {}
   absl::StatusOr<std::optional<std::string>> Get(Table table, std::string_view key) override {
     return view_->Get(table, key);
   }
   std::unique_ptr<EngineCursor> Scan(Table table, std::string_view begin, std::string_view end) override {
+    ++disk_.scans();
     std::vector<EngineRow> rows;
     view_->ForEach(table, std::string(begin), std::string(end), [&rows](const auto& key, const auto& value) {
       rows.push_back({key, value});
@@ -189,6 +191,7 @@ class SimSnapshot : public EngineSnapshot {
 
  private:
   SimEngine& engine_;
+  SimDisk& disk_;
   std::shared_ptr<SimView> view_;
 };
 

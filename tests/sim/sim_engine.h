@@ -79,6 +79,8 @@ class SimDisk {
   uint32_t level() const { return level_; }
   size_t unsynced() const { return unsynced_.size(); }
   uint64_t syncs() const { return syncs_; }
+  /// Counts the scans of snapshots, which is how indexes are read.
+  uint64_t& scans() { return scans_; }
   uint64_t batches_lost() const { return batches_lost_; }
 
  private:
@@ -107,6 +109,7 @@ class SimDisk {
   DiskTrouble trouble_;
   uint32_t level_ = 1;
   uint64_t syncs_ = 0;
+  uint64_t scans_ = 0;
   uint64_t batches_lost_ = 0;
 };
 

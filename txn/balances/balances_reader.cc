@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "base/async/join.h"
+#include "base/level.h"
 #include "txn/read/moments.h"
 #include "txn/shard/placement.h"
 
@@ -31,6 +32,18 @@ void MergeAnswers(const BalancesRequest& request, std::vector<BalancesAnswer> an
   for (auto& [order, row] : groups) page->groups.push_back(std::move(row));
   page->has_more = request.grouping == Grouping::kSegments && page->groups.size() > request.limit;
   if (page->has_more) page->groups.resize(request.limit);
+}
+
+DaysPage TrialBalanceOf(const BalancesPage& sums) {
+  DaysPage page;
+  page.cut = sums.at;
+  page.is_final = sums.is_final;
+  page.edition = sums.edition;
+  for (const auto& [key, totals] : sums.groups) {
+    page.assets.push_back({key.asset, totals.accounts, totals.debits_posted, totals.credits_posted,
+                           totals.debit_balances, totals.credit_balances()});
+  }
+  return page;
 }
 
 }  // namespace
@@ -93,6 +106,21 @@ Task<absl::StatusOr<BalancesPage>> BalancesReader::Read(BalancesRequest request,
     if (!spread.ok()) co_return spread.status();
   }
   co_return absl::UnavailableError("the shards of the ledger could not be read at one moment");
+}
+
+Task<absl::StatusOr<DaysPage>> BalancesReader::ReadDays(DaysRequest request, Deadline deadline) {
+  if (request.of == DaysRequest::Of::kAssets && request.cut == LogTime{} && node_.level() >= kLevelOfCharts) {
+    BalancesRequest by_asset{request.ledger};
+    by_asset.time = BalancesTime::kDay;
+    by_asset.through = request.through;
+    by_asset.edition = request.edition;
+    // Most of the time is left for reading each account, in case the sums are still being built.
+    const Deadline soon{node_.now_us() + (deadline.monotonic_us - node_.now_us()) / 4};
+    const absl::StatusOr<BalancesPage> sums = co_await Read(std::move(by_asset), soon);
+    if (sums.ok()) co_return TrialBalanceOf(*sums);
+  }
+  absl::StatusOr<DaysPage> page = co_await days_.ReadDays(std::move(request), deadline);
+  co_return page;
 }
 
 Task<absl::StatusOr<UnclearedPage>> BalancesReader::ListUncleared(UnclearedRequest request,

@@ -20,6 +20,8 @@ class BalancesReader {
   // See LedgerService.
   Task<absl::StatusOr<BalancesPage>> Read(BalancesRequest request, Deadline deadline);
   Task<absl::StatusOr<UnclearedPage>> ListUncleared(UnclearedRequest request, Deadline deadline);
+  /// As DayBooks::ReadDays, but a trial balance comes from the sums by class if they are ready (accounting.md rule 10).
+  Task<absl::StatusOr<DaysPage>> ReadDays(DaysRequest request, Deadline deadline);
 
  private:
   /// Chooses the moment, unless the request has one.

@@ -3,15 +3,30 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "base/mark.h"
 
 namespace paxledger {
 namespace {
 
 constexpr size_t kTotalledPerTurn = 512;
+// Fewer accounts are quick to read one by one, and do not justify an index.
+constexpr size_t kAccountsWorthTotals = 100;
 
 absl::Status ServedElsewhere() { return absl::UnavailableError("the shard is served by other nodes now"); }
 
 }  // namespace
+
+bool ClassTotalsBuilder::KeepIfWorthwhile(ShardId shard, const std::string& ledger) {
+  ShardMachine& machine = node_.machine(shard);
+  std::set<std::string>& kept = work_[shard].without_chart;
+  if (machine.rules().Of(ledger).rules.chart_version != 0 || kept.contains(ledger)) return true;
+  const absl::StatusOr<std::vector<AccountRow>> first =
+      machine.SnapshotAccounts({ledger}).Next(kAccountsWorthTotals);
+  const bool is_large = first.ok() && first->size() == kAccountsWorthTotals;
+  if (!is_large && !Fault("sums.kept_for_few_accounts")) return false;
+  kept.insert(ledger);
+  return true;
+}
 
 const ClassTotals::OfLedger* ClassTotalsBuilder::Current(ShardId shard, const std::string& ledger) {
   ShardMachine& machine = node_.machine(shard);
@@ -25,6 +40,9 @@ const std::string* ClassTotalsBuilder::NextLedger(ShardId shard) {
   if (stopped_ || !node_.Hosts(shard)) return nullptr;
   for (const auto& [ledger, kept] : node_.machine(shard).rules().all()) {
     if (kept.rules.chart_version != 0 && Current(shard, ledger) == nullptr) return &ledger;
+  }
+  for (const std::string& ledger : work_[shard].without_chart) {
+    if (Current(shard, ledger) == nullptr) return &ledger;
   }
   return nullptr;
 }

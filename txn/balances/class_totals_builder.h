@@ -2,6 +2,7 @@
 
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,9 @@ class ClassTotalsBuilder {
  public:
   explicit ClassTotalsBuilder(NodeContext& node) : node_(node) {}
 
+  /// Whether the shard keeps the ledger's totals. For a ledger without a chart, this call starts that if the shard has many of its accounts
+  /// (accounting.md rule 9).
+  bool KeepIfWorthwhile(ShardId shard, const std::string& ledger);
   /// The totals by the chart that the shard has now; nullptr: they are not complete. Good for this turn of the strand.
   const ClassTotals::OfLedger* Current(ShardId shard, const std::string& ledger);
   /// Waits until `Current` has them.
@@ -29,11 +33,12 @@ class ClassTotalsBuilder {
 
  private:
   struct Work {
+    std::set<std::string> without_chart;  // ledgers whose totals are kept all the same
     bool running = false;
     absl::Status failure;  // of the last run
     std::vector<std::weak_ptr<Wakeup>> waiting;
   };
-  /// A ledger of the shard that has a chart and lacks its totals; nullptr: there is none.
+  /// A ledger of the shard whose totals should be kept and are missing; nullptr: there is none.
   const std::string* NextLedger(ShardId shard);
   Task<void> Run(ShardId shard);
   Task<absl::Status> Build(ShardId shard, std::string ledger);

@@ -20,11 +20,10 @@ constexpr size_t kClassRowsPerTurn = 256;
 absl::Status ShardMoved() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
 absl::Status RulesChanged() { return absl::UnavailableError("the ledger's settings are being changed"); }
 
-/// Whether the sums that the shard keeps by class are enough for the request.
+/// Whether sums by class are enough for the request.
 bool IsOfClasses(const BalancesRequest& request, const LedgerRules& rules) {
-  return rules.chart_version != 0 && request.time != BalancesTime::kMoment &&
-         request.grouping <= Grouping::kClass && request.prefix.empty() &&
-         (request.match.empty() || rules.chart.Find(request.match) != nullptr) &&
+  return request.time != BalancesTime::kMoment && request.grouping <= Grouping::kClass &&
+         request.prefix.empty() && (request.match.empty() || rules.chart.Find(request.match) != nullptr) &&
          request.without_class_in.value_or(rules.chart) == rules.chart;
 }
 
@@ -41,8 +40,9 @@ Task<absl::StatusOr<BalancesAnswer>> ShardBalances::SumHere(BalancesQuestion que
     machine.recent_changes().Watch(request.ledger, machine.clock(), LogTime{node_.wall_us()});
   };
   watch();
-  if (IsOfClasses(request, node_.machine(shard).rules().Of(request.ledger).rules))
-    status = co_await parts_.totals.Reach(shard, request.ledger, deadline);
+  const bool has_totals = IsOfClasses(request, node_.machine(shard).rules().Of(request.ledger).rules) &&
+                          parts_.totals.KeepIfWorthwhile(shard, request.ledger);
+  if (has_totals) status = co_await parts_.totals.Reach(shard, request.ledger, deadline);
   if (!status.ok()) co_return status;
   watch();
   const absl::StatusOr<LogTime> closed = co_await parts_.reader.CloseShard(shard, request.at, deadline);
@@ -51,7 +51,7 @@ Task<absl::StatusOr<BalancesAnswer>> ShardBalances::SumHere(BalancesQuestion que
   if (request.at == LogTime{}) request.at = *closed;
   ShardMachine& machine = node_.machine(shard);
   const LedgerRules& rules = machine.rules().Of(request.ledger).rules;
-  const bool of_classes = IsOfClasses(request, rules);
+  const bool of_classes = (has_totals || rules.chart_version != 0) && IsOfClasses(request, rules);
   std::optional<LaterChanges> later = LaterChanges{};
   if (of_classes || request.time == BalancesTime::kNow)
     later = machine.recent_changes().After(request.ledger, request.at);
