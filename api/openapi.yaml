@@ -6867,6 +6867,7 @@ components:
         target: {description: The id in the path, type: string}
         query: {type: string}
         request_id: {type: string}
+        transaction_id: {description: "The id that the request gave to its refund or forced transfer. Absent if it gave none, and in entries of earlier releases", type: string}
         body_sha256: {description: "Absent if there was no body, or if the body contained personal data", $ref: "#/components/schemas/Hash"}
         status: {description: The HTTP status of the denied requests. Absent if the entry combines several statuses, type: integer}
         count: {description: The number of denied requests, type: integer}

@@ -51,6 +51,9 @@ type AccessNote struct {
 
 	RequestID string `json:"request_id,omitempty"`
 
+	// The id that the request gave to its refund or forced transfer. Absent if it gave none, and in entries of earlier releases.
+	TransactionID string `json:"transaction_id,omitempty"`
+
 	// Absent if there was no body, or if the body contained personal data.
 	BodySHA256 string `json:"body_sha256,omitempty"`
 

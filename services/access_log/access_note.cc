@@ -41,6 +41,7 @@ AccessNote NoteOf(const LoggedRequest& request, const Noting& noting) {
         .TextIfAny("target", Clipped(request.target, TargetBytesMax(request.target)))
         .TextIfAny("query", Clipped(request.query, kQueryBytesMax))
         .TextIfAny("request_id", Clipped(request.request_id, limits::kIdBytesMax))
+        .TextIfAny("transaction_id", request.transaction_id)
         .TextIfAny("body_sha256", request.body.none() ? "" : request.body.hex());
   }
   return note;

@@ -43,7 +43,8 @@ struct LoggedRequest {
   std::string_view target;
   std::string query;
   std::string_view request_id;
-  Digest body;  // none is left out
+  Digest body;                   // none is left out
+  std::string transaction_id{};  // that the request would book; a valid id, or empty
 };
 
 AccessNote NoteOf(const LoggedRequest& request, const Noting& noting);

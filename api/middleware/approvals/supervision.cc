@@ -12,6 +12,7 @@
 #include "api/middleware/sandbox/sandbox.h"
 #include "api/v1/common/handlers.h"
 #include "base/json/json_member.h"
+#include "base/text/fields.h"
 #include "ledger/limits.h"
 
 namespace paxledger {
@@ -52,6 +53,14 @@ bool AnyLegHas(ApiContext& context, const Call& call, std::string_view name, boo
 bool HasPersonalData(ApiContext& context, const Call& call) {
   return (call.route == RouteId::kChangeAccount || MayForce(call.route)) &&
          AnyLegHas(context, call, "personal", [](JsonValue) { return true; });
+}
+
+/// Empty if the request books no transaction, or does not give it a valid id.
+std::string RequestedTransactionId(ApiContext& context, const Call& call) {
+  if (!MayForce(call.route) && !FollowUpRouteOf(call.route).has_value()) return "";
+  std::string_view id = call.idempotency_key;
+  if (id.empty() && context.json.Parse(call.body).ok()) id = JsonMemberText(context.json.root(), "id");
+  return IsLongId(id) ? std::string(id) : "";
 }
 
 /// Nothing is noted and nothing waits for a payment without `force`, or for a change of only the metadata of an account.
@@ -221,7 +230,8 @@ Task<HttpResponse> Supervise(ApiContext& context, Call call) {
   if (context.access_log.is_enabled() && !IsHarmless(context, call)) {
     // A short personal text could be guessed from its digest, also after its subject is forgotten.
     const Digest body = call.body.empty() || HasPersonalData(context, call) ? Digest() : Sha256(call.body);
-    const LoggedRequest logged = LoggedRequestOf(call, body);
+    LoggedRequest logged = LoggedRequestOf(call, body);
+    logged.transaction_id = RequestedTransactionId(context, call);
     Task<absl::Status> recording = call.spec->scope == Scope::kClusterWrite
                                        ? context.access_log.RecordClusterCommand(logged, call.deadline)
                                        : context.access_log.Record(logged, call.deadline);

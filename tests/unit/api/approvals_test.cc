@@ -477,6 +477,17 @@ TEST(AccessJournal, ListsByCallerAndSumsWhatWasRefused) {
   EXPECT_THAT(world.Ask("ada", "GET", "/v1/access/journal?caller=nobody").body, HasSubstr(R"("data":[])"));
 }
 
+TEST(AccessJournal, NamesTheTransactionThatARequestWouldBook) {
+  World world;
+  const auto newest = [&] { return world.Ask("ada", "GET", "/v1/access/journal?limit=1").body; };
+  EXPECT_EQ(world.Ask("bob", "POST", "/transfers/pay/reverse", R"({"id":"r-1","amount":"1"})").status, 201);
+  EXPECT_THAT(newest(), HasSubstr(R"("transaction_id":"r-1")"));
+  EXPECT_EQ(world.Ask("bob", "POST", "/transfers/pay/reverse", R"({"id":"not an id"})").status, 400);
+  EXPECT_THAT(newest(), Not(HasSubstr("transaction_id")));
+  world.Ask("bob", "PATCH", "/accounts/shop", R"({"id":"shop","frozen":"both"})");
+  EXPECT_THAT(newest(), testing::AllOf(HasSubstr("PATCH"), Not(HasSubstr("transaction_id"))));
+}
+
 TEST(AccessJournal, WithoutAMajorityOnlyCommandsToTheClusterGoOnAndAreNotedLater) {
   World world;
   world.Kill(2);

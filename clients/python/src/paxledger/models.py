@@ -37,6 +37,8 @@ class AccessNote(Model):
     """The id in the path."""
     query: str | None = None
     request_id: str | None = None
+    transaction_id: str | None = None
+    """The id that the request gave to its refund or forced transfer. Absent if it gave none, and in entries of earlier releases."""
     body_sha256: str | None = None
     """Absent if there was no body, or if the body contained personal data."""
     status: int | None = None
