@@ -6,6 +6,7 @@ import path from "node:path";
 import { after, before, test } from "node:test";
 import { chromium } from "playwright-core";
 import { keyOf, startCluster } from "./cluster.js";
+import { unreachableControls } from "./keyboard.js";
 
 export { until } from "./cluster.js";
 
@@ -62,7 +63,7 @@ export async function shot(page, name) {
   await page.screenshot({ path: path.join(SHOTS, `${name}.png`), fullPage: true, clip });
 }
 
-/** The page as it stands has no fault that axe finds and does not scroll sideways: light, dark and narrow. Takes a shot of each. */
+/** The page as it stands has no fault that axe finds and does not scroll sideways: light, dark and narrow. Tab reaches every control. Takes a shot of each. */
 export async function check(page, name) {
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(AXE);
   const faults = [];
@@ -77,6 +78,7 @@ export async function check(page, name) {
     await shot(page, name + look);
   }
   await page.setViewportSize(WIDE);
+  faults.push(...(await unreachableControls(page)).map((control) => `${name}: needs a mouse: ${control}`));
   assert.deepEqual(faults, []);
 }
 
