@@ -38,11 +38,11 @@ walk("the month is read for any day, closed by its name, and downloaded", async 
   const page = await open("fiona", "#/main/month");
   await sees(page, "No accounts yet.");
   await page.evaluate(() => (location.hash = "#/books/month"));
-  await sees(page, "122 in EUR 15 912.90 EUR 15 912.90 EUR");
+  await sees(page, "122 accounts in EUR 15 912.90 EUR 15 912.90 EUR");
   await press(page, "Next");
   await sees(page, "customer:119");
   await page.getByLabel("Date", { exact: true }).fill("2025-11-30");
-  await sees(page, "122 in EUR 12 402.50 EUR 12 402.50 EUR");
+  await sees(page, "122 accounts in EUR 12 402.50 EUR 12 402.50 EUR");
   await page.getByLabel("Account name starts with").fill("customer:00");
   await sees(page, /Credit balance customer:000 2\.50 EUR 12 400\.00 EUR 12 397\.50 EUR.*customer:009 0\.00 EUR 0\.00 EUR\s*$/);
   assert.match(await page.getByRole("link", { name: "customer:000" }).getAttribute("href"), /^#\/books\/account\/customer%3A000\?.*until=2025-11-30/);

@@ -140,6 +140,6 @@ walk("Health follows the loss of the data centre that served it, of a second, an
   await soon(/Payments are stopped at dc3\. dc1 and dc2 are unreachable\./);
   await shot(page, "now-two-lost");
   await cluster.kill("dc3");
-  await soon(/Payment status is unknown\..*This data is .* old/);
+  await soon(/Unable to tell whether payments are working\..*This data is .* old/);
   await shot(page, "now-all-lost");
 });

@@ -111,7 +111,7 @@ walk("an import does not count booked rows as refused after a lost response", as
 
   await page.route("**/accounts?*", proxyPage(404));
   await page.evaluate(() => (location.hash = "#/main/accounts?prefix=b"));
-  assert.doesNotMatch(await sees(page, "Unable to load the data."), CLAIMS_NOTHING_HAPPENED);
+  assert.doesNotMatch(await sees(page, "Unable to load accounts."), CLAIMS_NOTHING_HAPPENED);
   await page.goBack();
   script.responses = [forwarded];
   assert.doesNotMatch(await sees(page, "2 payments were posted."), /declined|rejected/);

@@ -4,12 +4,12 @@ import { once } from "node:events";
 import http from "node:http";
 import { keyOf } from "./cluster.js";
 import { fillDemo } from "./demo.js";
+import { dayOf } from "./samples.js";
 import { button, cellsOf, check, downloaded, sees, signIn, submit, until, visit, walks } from "./walk.js";
 
 const DEMO = "/v1/ledgers/demo";
 const accountOf = (cluster, id) => cluster.must("GET", `${DEMO}/accounts/${id}`);
 const minor = (text) => BigInt(text.replace("\u2212", "-").replace(/[^\d-]/g, ""));
-const dayOf = (daysAgo) => new Date(Date.now() - daysAgo * 86_400_000).toISOString().slice(0, 10);
 
 const walk = walks({
   config: { webhooks: { loopback_for_tests: true, faster_for_tests: 100_000 } },
@@ -254,28 +254,4 @@ walk("a webhook's failed event is retried, events are replayed, and the log show
   await live.getByText("JSON").first().click();
   await sees(live, '"type": "payment"');
   await check(live, "events");
-});
-
-walk("each page says what is missing in an empty ledger, and why it cannot load", async ({ open }) => {
-  const page = await open("root", "#/main/accounts");
-  const empty = {
-    overview: "No payments yet in main.",
-    transactions: "Enter an account to list its transactions.",
-    accounts: "No accounts yet in main.",
-    "balance-sheet": "main has no chart of accounts.",
-    "income-statement": "main has no chart of accounts.",
-    webhooks: "No webhooks yet.",
-    events: "No events.",
-  };
-  for (const [name, text] of Object.entries(empty)) {
-    await visit(page, `#/main/${name}`);
-    await sees(page, text);
-    await check(page, `empty-${name}`);
-  }
-  await page.route(/\/v1\/(ledgers\/demo\/|access\/keys)/, (route) => route.fulfill({ status: 503, json: { code: "unavailable", retryable: true } }));
-  for (const name of [...Object.keys(empty), "transaction/share-capital", "report-accounts/bank:*", "webhook/shop", "keys"]) {
-    await visit(page, `#/demo/${name}`);
-    await sees(page, /Unable to load the data.*Retrying in/);
-    await check(page, `error-${name.split("/")[0]}`);
-  }
 });

@@ -445,7 +445,7 @@ walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid
   assert.equal(await button(page, /^Refund/).count(), 0);
   await page.route("**/accounts?*", busy);
   await visit(page, "#/main/accounts?prefix=a");
-  assert.doesNotMatch(await sees(page, "Unable to load the data."), /Nothing was changed/);
+  assert.doesNotMatch(await sees(page, "Unable to load accounts."), /Nothing was changed/);
   await sees(page.locator(".news"), /Refund 2.00 EUR to alice: .* whether money moved/);
   answers = [(route) => route.fallback()];
   await sees(page.locator(".news"), "Done.");

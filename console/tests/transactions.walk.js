@@ -166,9 +166,53 @@ walk("pending and reversed refunds, and legs with holds of their own, are told a
   await sees(page, "On hold 10.00 USD");
   assert.deepEqual(await events(), ["Paid 50.00 USD", "Placed on hold 30.00 USD", "Hold expired "]);
   await button(page, "Capture …").click();
+  assert.doesNotMatch(await sees(page, "You can capture the others only in full."), /Adjust hold/);
   await submitAsPreviewed(cluster, page, "Paid 60.00 USD");
   await visit(page, "#/main/overview");
   await sees(page, "To watch clearing accounts, set a chart of accounts.");
+});
+
+walk("the page of a single transfer names adjustments, pending refunds and reversals as its transaction does", async ({ cluster, open }) => {
+  const act = (id, action, body) => cluster.must("POST", `${MAIN}/transactions/${id}/${action}`, body);
+  const page = await open("sam");
+  const shows = async (id, text) => {
+    await visit(page, `#/main/payment/${id}`);
+    await sees(page.locator(".headline"), `Payment ${id} ${text}`);
+  };
+  await post(cluster, "hotel", [leg("user:ann:cash", "fees", 10_000)], { pending: true });
+  await act("hotel", "adjust", { id: "minibar", amount: "15000" });
+  await act("hotel", "adjust", { id: "longer", timeout_seconds: 9000 });
+  await shows("hotel", "Uncaptured No money moved. 150.00 USD is on hold");
+  await shows("minibar", "Hold adjusted No money moved. This changed hold hotel to 150.00 USD.");
+  await shows("longer", "Hold adjusted No money moved.");
+  await act("hotel", "capture", { id: "bill", amount: "12000" });
+  await act("hotel", "refund", { id: "claim", amount: "4000" });
+  await act("claim", "refund", { id: "appeal", amount: "1000" });
+  await act("hotel", "refund", { id: "wire", amount: "500", pending: true });
+  await shows("wire", "Refund pending No money moved.");
+  await act("wire", "capture", { id: "wired" });
+  await shows("wired", "Refund completed 5.00 USD moved from fees to user:ann:cash, to complete refund wire.");
+  assert.equal(await button(page, /^Refund/).count(), 0);
+  await shows("claim", "Refund succeeded 40.00 USD moved from fees to user:ann:cash, as a refund of bill. 10.00 USD was later reversed.");
+  await shows("appeal", "Refund reversed 10.00 USD moved from user:ann:cash to fees, to reverse refund claim.");
+  await shows("hotel", "Captured 120.00 USD moved from user:ann:cash to fees. The remaining 30.00 USD was released to user:ann:cash. 35.00 USD of the amount paid was refunded.");
+  const refunds = ["Refunded", "Refund reversed", "Refund requested", "Refund completed"];
+  const rows = await cellsOf(page, "Timeline");
+  assert.deepEqual(rows.slice(1).map((row) => row[1]), ["Hold adjusted", "Hold adjusted", "Captured", ...refunds]);
+  assert.equal(rows.reduce((sum, row) => sum + Number(minor(row.at(-1))), 0), 8500);
+  await visit(page, "#/main/search?q=appeal");
+  await sees(page.locator("tbody .status"), /^Refund reversed$/);
+  await visit(page, "#/main/transaction/hotel");
+  assert.deepEqual((await cellsOf(page, "Timeline")).slice(3).map((row) => row[1]), ["Captured", "Remainder released", ...refunds]);
+});
+
+walk("an open hold is listed behind a thousand newer payments", async ({ cluster, open }) => {
+  await cluster.must("POST", `${MAIN}/transfers/batch`, { transfers: Array.from({ length: 1000 }, (_, n) => ({ id: `small-${n}`, ...leg("bank", "fees", 1) })) });
+  const page = await open("rita", "#/main/transactions?status=uncaptured");
+  for (const [filter, ids] of [["", "held"], ["from=2025-03-05", ""], ["until=2025-03-04&min=40", "held"], ["min=40.01", ""], ["account=seller", "held"]]) {
+    await visit(page, `#/main/transactions?status=uncaptured&${filter}`);
+    await (ids ? sees(page.locator("tbody .id"), new RegExp(`^${ids}$`)) : sees(page, "No transactions match."));
+  }
 });
 
 walk("a refund is not sent if the order has changed, and one that needs approval waits", async ({ cluster, open }) => {
@@ -190,7 +234,16 @@ walk("a refund is not sent if the order has changed, and one that needs approval
   const colleague = await open("sue", "#/main/transaction/shared");
   await colleague.getByRole("link", { name: /^Refund transaction shared \(490.00/ }).click();
   await button(colleague, /^Approve/).click();
-  await sees(page, "Refunded 500.00 USD");
+  await sees(page, /Refunded 500.00 USD.*Refunded sam, approved by sue 490.00 USD/);
+});
+
+walk("each refund has its own author, although others asked at the same time", async ({ cluster, open }) => {
+  await post(cluster, "busy", checkout(1000));
+  const refund = (as, body, headers) => cluster.call("POST", `${MAIN}/transactions/busy/refund`, body, { as, headers });
+  await refund("sam", { id: "by-sam", amount: "100" });
+  assert.equal((await refund("fiona", { id: "too-much", amount: "5000" })).body.code, "refund_exceeds_payment");
+  await refund("sue", { amount: "200" }, { "Idempotency-Key": "by-sue" });
+  await sees(await open("fiona", "#/main/transaction/busy"), /sam \(audit log\) 1.00 USD.*sue \(audit log\) 2.00 USD/);
 });
 
 walk("a refund pays once when its data centre is killed before the response arrives", async ({ cluster, open }) => {

@@ -130,7 +130,7 @@ function Details(props: Props) {
           ["URL", <Text>{webhook.url}</Text>],
           ["Events", webhook.types.length === Object.keys(EVENT_TYPES).length ? "All" : webhook.types.map((type) => EVENT_TYPES[type]).join(", ")],
           ["Account", webhook.account && <Text>{webhook.account}</Text>],
-          ["Sent up to", time(delivery.delivered_until) ?? "Nothing yet"],
+          ["Caught up to", time(delivery.delivered_until) ?? "Nothing yet"],
           ["Failing since", time(delivery.trouble_since)],
           ["Failed events", countText(delivery.dead_letters)],
           ["Old secret valid until", time(webhook.old_secret_until)],

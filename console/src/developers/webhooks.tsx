@@ -74,7 +74,7 @@ export default function Webhooks({ ledger, zone, query: { cursor } }: PageProps)
                 { head: "Name", cell: ({ id }) => <a href={href(ledger, "webhook", id)}><Text>{id}</Text></a> },
                 { head: "Status", cell: (webhook) => <Badge tone={webhookStatus(webhook).tone}>{webhookStatus(webhook).words}</Badge> },
                 { head: "URL", cell: ({ url }) => <Text>{url}</Text> },
-                { head: "Sent up to", cell: ({ delivery }) => delivery.delivered_until && timeText(delivery.delivered_until, zone) },
+                { head: "Caught up to", cell: ({ delivery }) => delivery.delivered_until && timeText(delivery.delivered_until, zone) },
                 { head: "Failed events", figures: true, cell: ({ delivery }) => countText(delivery.dead_letters) },
               ]}
             />

@@ -12,7 +12,7 @@ import { Headline } from "../parts/headline";
 import { Shown } from "../parts/shown";
 import { Pager, Table } from "../parts/table";
 import { Text } from "../parts/text";
-import { amountText, codeOf, countText, plainAmount } from "../words/amounts";
+import { amountText, codeOf, counted, plainAmount } from "../words/amounts";
 import { csvFile } from "../words/csv";
 import { businessDay, dayText, isDay, timeText, zoneText } from "../words/days";
 import { Closing } from "./closing";
@@ -149,7 +149,7 @@ export default function Month({ ledger, query, zone, rules }: PageProps) {
         caption="Totals"
         rows={sums.data?.data ?? []}
         columns={[
-          { head: "Accounts", cell: (sum) => `${countText(sum.accounts)} in ${codeOf(sum.asset)}` },
+          { head: "Accounts", cell: (sum) => `${counted(sum.accounts, "account")} in ${codeOf(sum.asset)}` },
           { head: "Debits", figures: true, cell: (sum) => <Amount of={sum.debits_posted} asset={sum.asset} /> },
           { head: "Credits", figures: true, cell: (sum) => <Amount of={sum.credits_posted} asset={sum.asset} /> },
           { head: "Debit balances", figures: true, cell: (sum) => <Amount of={sum.debit_balances} asset={sum.asset} /> },

@@ -1,3 +1,4 @@
+import { type AccountMovement, readMovements } from "../accounts/movements";
 import { get, getFile } from "../door/calls";
 import { absent } from "../door/problem";
 import { useRead } from "../door/read";
@@ -8,22 +9,20 @@ import { Amount } from "../parts/amount";
 import { Download } from "../parts/buttons";
 import { Headline } from "../parts/headline";
 import { Shown } from "../parts/shown";
-import { Facts } from "../parts/table";
+import { Facts, Pager, Table } from "../parts/table";
 import { Text } from "../parts/text";
-import { codeOf, counted, plainAmount } from "../words/amounts";
+import { codeOf, plainAmount } from "../words/amounts";
 import { csvFile } from "../words/csv";
 import { isDay, timeText, zoneText } from "../words/days";
-import { LongTable } from "./parts";
-import { daysText, periodName } from "./periods";
+import "./finance.css";
+import { daysText, periodTitle } from "./periods";
 
 type Report = Schemas["PeriodReport"];
 type Row = Report["accounts"][number];
+type Props = PageProps & { period: Schemas["Period"] };
 
-async function readPeriod(ledger: string, id: string, signal: AbortSignal) {
-  const period = isDay(id) ? await get("/v1/ledgers/{ledger}/periods/{id}", { ledger, id }, { signal }).catch(absent) : undefined;
-  if (period?.status !== "closed") return { period };
-  return { period, report: await get("/v1/ledgers/{ledger}/periods/{id}/report", { ledger, id }, { signal, timeoutMs: 25_000 }) };
-}
+const REPORT = "/v1/ledgers/{ledger}/periods/{id}/report";
+const PATIENT = { timeoutMs: 25_000 };
 
 function reportFile({ ledger, from, through, accounts }: Report): Blob {
   const figures = (row: Row) => [row.opening, row.debits, row.credits, row.closing].map((minor) => ({ figure: plainAmount(minor, row.asset) }));
@@ -34,43 +33,58 @@ function reportFile({ ledger, from, through, accounts }: Report): Blob {
 }
 
 /** A balance on the account's normal side, as a bookkeeper writes it. */
-function Balance({ of, row }: { of: string; row: Row }) {
+function Balance({ of, row }: { of: string; row: AccountMovement }) {
   const value = BigInt(of);
   const side = value > 0n === (row.normal_side === "debit") ? "Dr" : "Cr";
   return <><Amount of={value < 0n ? -value : value} asset={row.asset} /> <span class={value === 0n ? "side none" : "side"}>{side}</span></>;
 }
 
-function Closed({ period, report, zone }: { period: Schemas["Period"]; report: Report; zone: string }) {
-  const { ledger, from, through, accounts } = report;
+/** The report is one document with every account. The days are closed, so a page of their balances has the same amounts. */
+function Accounts({ ledger, query: { cursor }, period: { from, through: until } }: Props) {
+  const read = useRead((signal) => readMovements({ ledger, from, until, cursor }, (end) => end.debits_posted !== "0" || end.credits_posted !== "0", signal), [ledger, until, cursor]);
+  const statement = (row: AccountMovement) => href(ledger, "account", row.account, { from: from ?? "1970-01-01", until, view: "book" });
+  const change = (total: "debits_posted" | "credits_posted") => (row: AccountMovement) => <Amount of={BigInt(row[total]) - BigInt(row.before[total])} asset={row.asset} />;
+  return (
+    <Shown read={read} doing="Loading accounts">
+      {(page) => (
+        <>
+          <Table
+            caption="By account"
+            rows={page.data}
+            empty={page.has_more ? "The accounts on this page had no activity. Choose Next to see more." : cursor ? "No other account had any activity." : "No activity up to the end of this period."}
+            columns={[
+              { head: "Account", cell: (row) => <a href={statement(row)}><Text>{row.account}</Text></a> },
+              { head: "Opening", figures: true, cell: (row) => <Balance of={row.before.balance} row={row} /> },
+              { head: "Debits", figures: true, cell: change("debits_posted") },
+              { head: "Credits", figures: true, cell: change("credits_posted") },
+              { head: "Closing", figures: true, cell: (row) => <Balance of={row.balance} row={row} /> },
+            ]}
+          />
+          <Pager page={page} />
+        </>
+      )}
+    </Shown>
+  );
+}
+
+function Closed(props: Props) {
+  const { ledger, period, zone } = props;
+  const { from = null, through } = period;
   const name = `${ledger}-${through}`;
-  const statement = (row: Row) => href(ledger, "account", row.account, { from: from ?? undefined, until: through, view: "book" });
   return (
     <>
-      <Headline about={`Period report for ${ledger}, ${daysText(from, through)}`} title={`${periodName(through)} is closed.`}>
+      <Headline about={`Period report for ${ledger}, ${daysText(from, through)}`} title={`${periodTitle(through)} is closed.`}>
         This report is final and includes every transfer dated in the period. Book corrections in the open period.
       </Headline>
       <div class="actions close">
-        <Download primary name={`${name}.csv`} file={() => reportFile(report)}>Download CSV</Download>
-        <Download name={`${name}.json`} file={() => getFile("/v1/ledgers/{ledger}/periods/{id}/report", { ledger, id: through }, { timeoutMs: 25_000 })}>
-          Download JSON
-        </Download>
+        <Download primary name={`${name}.csv`} file={() => get(REPORT, { ledger, id: through }, PATIENT).then(reportFile)}>Download CSV</Download>
+        <Download name={`${name}.json`} file={() => getFile(REPORT, { ledger, id: through }, PATIENT)}>Download JSON</Download>
       </div>
-      <LongTable
-        caption={counted(accounts.length, "account")}
-        rows={accounts}
-        empty="No activity up to the end of this period."
-        columns={[
-          { head: "Account", cell: (row) => <a href={statement(row)}><Text>{row.account}</Text></a> },
-          { head: "Opening", figures: true, cell: (row) => <Balance of={row.opening} row={row} /> },
-          { head: "Debits", figures: true, cell: (row) => <Amount of={row.debits} asset={row.asset} /> },
-          { head: "Credits", figures: true, cell: (row) => <Amount of={row.credits} asset={row.asset} /> },
-          { head: "Closing", figures: true, cell: (row) => <Balance of={row.closing} row={row} /> },
-        ]}
-      />
+      <Accounts {...props} />
       <h2>Verification</h2>
       <Facts
         rows={[
-          ["Closed", `${timeText(report.cut, zone)} (${zoneText(zone)})`],
+          ["Closed", period.cut && `${timeText(period.cut, zone)} (${zoneText(zone)})`],
           ["SHA-256 of the JSON", <code>{period.report_sha256}</code>],
           ["Verify with", <code>sha256sum {name.replaceAll(":", "_")}.json</code>],
           ["Signed by", period.signature?.data_centre ?? "Not signed. The data centre that responded has no signing key."],
@@ -83,15 +97,16 @@ function Closed({ period, report, zone }: { period: Schemas["Period"]; report: R
   );
 }
 
-export default function Period({ ledger, id, zone }: PageProps) {
-  const read = useRead((signal) => readPeriod(ledger, id, signal), [ledger, id]);
+export default function Period(props: PageProps) {
+  const { ledger, id } = props;
+  const read = useRead(async (signal) => (isDay(id) ? get("/v1/ledgers/{ledger}/periods/{id}", { ledger, id }, { signal }).catch(absent) : undefined), [ledger, id]);
   return (
     <Shown read={read} doing="Loading the report" whole>
-      {({ period, report }) =>
-        period && report ? (
-          <Closed period={period} report={report} zone={zone} />
+      {(period) =>
+        period?.status === "closed" ? (
+          <Closed {...props} period={period} />
         ) : period ? (
-          <Headline tone="wait" title={`${periodName(id)} is being closed.`}>
+          <Headline tone="wait" title={`${periodTitle(id)} is being closed.`}>
             The report is not ready yet. <button type="button" class="link" onClick={read.again}>Refresh</button>
           </Headline>
         ) : (

@@ -1,4 +1,4 @@
-import { useErrorBoundary, useLayoutEffect, useState } from "preact/hooks";
+import { useErrorBoundary, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { get } from "../door/calls";
 import { useCell } from "../door/cell";
 import { listLedgers } from "../door/lists";
@@ -20,8 +20,14 @@ import { SignIn } from "./sign-in";
 
 function Menu({ ledger, current }: { ledger: string; current?: string }) {
   const groups = GROUPS.map(({ title, pages }) => ({ title, pages: pages.filter((page) => !page.under && isAllowed(page)) }));
+  const menu = useRef<HTMLElement>(null);
+  // On a narrow screen the menu is one row that scrolls sideways.
+  useLayoutEffect(() => {
+    const link = menu.current?.querySelector<HTMLElement>("[aria-current]");
+    if (link) menu.current?.scrollTo(link.offsetLeft - (menu.current.clientWidth - link.offsetWidth) / 2, 0);
+  }, [current]);
   return (
-    <nav class="menu" aria-label="Main">
+    <nav ref={menu} class="menu" aria-label="Main">
       {groups.filter(({ pages }) => pages.length > 0).map(({ title, pages }) => (
         <div key={title}>
           <p>{title}</p>

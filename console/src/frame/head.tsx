@@ -26,8 +26,9 @@ function SearchBox({ at }: { at: Place }) {
   const box = useRef<HTMLInputElement>(null);
   const asked = at.page === "search" ? (at.query.q ?? "") : undefined;
   useLayoutEffect(() => {
-    if (!box.current || asked === undefined) return;
-    box.current.value = asked;
+    if (!box.current) return;
+    // On another page, the old text would look like a filter.
+    box.current.value = asked ?? "";
     if (asked === "") box.current.focus();
   }, [asked]);
   const submit = (event: Event) => {

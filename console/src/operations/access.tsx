@@ -12,11 +12,12 @@ import { Pager, Table } from "../parts/table";
 import { Text } from "../parts/text";
 import { counted } from "../words/amounts";
 import { timeText, zoneText } from "../words/days";
+import { standardPath } from "../words/routes";
 
 type Note = Schemas["AccessNote"];
 
 function pathOf({ route, ledger, target }: Note): string {
-  return (route ?? "multiple routes").replace(/\{(ledger|id)\}/g, (name) => (name === "{id}" ? target : ledger) ?? name);
+  return standardPath(route ?? "multiple routes").replace(/\{(ledger|id)\}/g, (name) => (name === "{id}" ? target : ledger) ?? name);
 }
 
 function What({ note }: { note: Note }) {

@@ -29,7 +29,7 @@ export function Charts({ history, nodes, changes, minutes, zone }: Props) {
   const marks = new Map<number, string>();
   times.forEach((time, index) => {
     const changed = changes.filter(({ at }) => Date.parse(at) >= time && Date.parse(at) < time + MINUTE_MS).map(({ name }) => `${name} was changed`);
-    const events = [...(sums[index]?.withoutQuorum ? ["a node lost quorum"] : []), ...new Set(changed)];
+    const events = [...(sums[index]?.withoutQuorum ? ["a node was starting or had no quorum"] : []), ...new Set(changed)];
     if (events.length > 0) marks.set(time, events.join("; "));
   });
   const shared = { times, marks, zone };
@@ -41,7 +41,7 @@ export function Charts({ history, nodes, changes, minutes, zone }: Props) {
         <Chart {...shared} title="Failures per minute" lines={[line("All failures", ({ failed }) => failed), line("Outcome unknown", ({ unknown }) => unknown)]} />
       </div>
       <p class="lesser small">
-        A gap means that there is no data. A vertical line marks a setting change or a node that lost quorum. Latency is that of the slowest node.
+        A gap means that there is no data. A vertical line marks a setting change, or a node that was starting or had no quorum. Latency is that of the slowest node.
         Latency and failures exclude batches.
       </p>
     </>

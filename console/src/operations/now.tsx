@@ -153,7 +153,7 @@ export default function Now({ ledger, query, zone }: PageProps) {
   const sums = figures.problem ? undefined : figures.data?.sums;
   const health = read.data && healthOf(read.data);
   const verdict = read.problem
-    ? { tone: "wait" as const, title: "Payment status is unknown.", more: "This browser cannot load the cluster status." }
+    ? { tone: "wait" as const, title: "Unable to tell whether payments are working.", more: "This browser cannot load the cluster status." }
     : health && verdictOf(health, sums && { payments: sums.payments ?? 0, failed: sums.failed ?? 0 });
   const span = query.span === "day" ? "day" : "hour";
   return (

@@ -1,5 +1,5 @@
 import { get, getFile } from "../door/calls";
-import { Problem } from "../door/problem";
+import { absent } from "../door/problem";
 import { useRead } from "../door/read";
 import type { Schemas } from "../door/types";
 import type { PageProps } from "../frame/page";
@@ -41,10 +41,9 @@ interface Report {
   totals?: Sums[];
 }
 
-async function readReport(id: string, signal: AbortSignal): Promise<Report> {
-  const answer = await get("/v1/audit/reports/{id}", { id }, { signal });
-  if (!("verdict" in answer)) throw new Problem({ code: "not_found", status: 404 });
-  return answer as unknown as Report;
+async function readReport(id: string, signal: AbortSignal): Promise<Report | undefined> {
+  const answer = await get("/v1/audit/reports/{id}", { id }, { signal }).catch(absent);
+  return answer && "verdict" in answer ? (answer as unknown as Report) : undefined;
 }
 
 function Totals({ report }: { report: Report }) {
@@ -74,9 +73,10 @@ export default function AuditReport({ ledger, id, zone }: PageProps) {
   const read = useRead((signal) => readReport(id, signal), [id]);
   const file = (type: string) => () => getFile("/v1/audit/reports/{id}", { id }, { headers: { Accept: type } });
   const name = `audit-${id.slice(0, 12)}`;
+  if (read.at && !read.data) return <Headline title="Audit report not found."><a href={href(ledger, "safety")}>View all audits</a></Headline>;
   return (
     <Shown read={read} doing="Loading the report" whole>
-      {(report) => (
+      {(report) => report && (
         <>
           <Headline about={<a href={href(ledger, "safety")}>Audits</a>} tone={VERDICTS[report.verdict].tone} title={VERDICTS[report.verdict].sentence}>
             {counted(report.shards.reduce((sum, { transfers }) => sum + transfers, 0), "transfer")} and{" "}

@@ -30,14 +30,15 @@ export default function Runbook({ ledger, id }: PageProps) {
     return (
       <>
         <Headline about="Runbook" title="Alerts and how to resolve them">
-          {id && <>This runbook has no entry for <Text>{id}</Text>. The runbook on a newer node may have one.</>}
+          {id && <>This runbook has no entry for “<Text>{id}</Text>”. The runbook on a newer node may have one. </>}
+          This page lists every possible alert, active or not. <a href={href(ledger, "now")}>View the active alerts</a>
         </Headline>
         <Table
-          caption="Alerts"
+          caption="Possible alerts"
           rows={ENTRIES}
           columns={[
             { head: "Alert", cell: ({ alerts }) => <a href={href(ledger, "runbook", alerts[0])}>{alerts.join(", ")}</a> },
-            { head: "Impact on payments", cell: ({ blocks }) => <Words text={blocks[0]?.text.split(/(?<=\.) /)[0] ?? ""} /> },
+            { head: "Impact if active", cell: ({ blocks }) => <Words text={blocks[0]?.text.replaceAll("**", "").split(/(?<=\.) /)[0] ?? ""} /> },
           ]}
         />
       </>

@@ -30,13 +30,14 @@ export function Span({ since, until }: { since?: number; until?: number }) {
   return <span aria-live="off">{spanText((until ?? now) - (since ?? now))}</span>;
 }
 
-function Failure({ read, problem, afterChange }: { read: Read<unknown>; problem: Problem; afterChange?: boolean }) {
+function Failure({ read, problem, doing, afterChange }: { read: Read<unknown>; problem: Problem; doing: string; afterChange?: boolean }) {
+  const what = /^(?:Loading|Calculating) (.+)/.exec(doing)?.[1] ?? "the data";
   // Beside the news of a deed, "nothing was changed" would be taken for its outcome.
   const importing = useCell(importUnsettled);
   const changed = Object.keys(useCell(deeds)).length > 0 || importing || afterChange;
   return (
     <Notice tone={problem.passes ? "wait" : "bad"}>
-      {read.at ? <>This data is <Span since={read.at} /> old.</> : `Unable to load the data.${changed ? "" : " Nothing was changed."}`} {problemText(problem)}{" "}
+      {read.at ? <>This data is <Span since={read.at} /> old.</> : `Unable to load ${what}.${changed ? "" : " Nothing was changed."}`} {problemText(problem)}{" "}
       {read.nextTry ? (
         <>Retrying in <Span until={read.nextTry} />.</>
       ) : place.value.query.cursor ? (
@@ -64,7 +65,7 @@ export function Shown<T>({ read, doing, whole, afterChange, children }: Props<T>
   return (
     <>
       {read.problem && whole && !read.at && <Headline title="Unable to load this page." />}
-      {read.problem && <Failure read={read} problem={read.problem} afterChange={afterChange} />}
+      {read.problem && <Failure read={read} problem={read.problem} doing={doing} afterChange={afterChange} />}
       {read.at ? children(read.data as T) : !read.problem && <Loading doing={doing} />}
     </>
   );

@@ -1,9 +1,8 @@
 // The accounts behind one line of a report. The page's id is the pattern of their class.
+import { readMovements } from "../accounts/movements";
 import { netOf } from "../accounts/sums";
-import { get } from "../door/calls";
 import { readClasses } from "../door/lists";
 import { useRead } from "../door/read";
-import type { Schemas } from "../door/types";
 import type { PageProps } from "../frame/page";
 import { href } from "../frame/router";
 import { Amount } from "../parts/amount";
@@ -12,7 +11,7 @@ import { Shown } from "../parts/shown";
 import { Pager, Table } from "../parts/table";
 import { Text } from "../parts/text";
 import { AccountLink } from "../support/links";
-import { addDays, businessDay, dayText, isDay } from "../words/days";
+import { businessDay, dayText, isDay } from "../words/days";
 import { matchesPattern, prefixOfPattern } from "../words/patterns";
 
 export default function ReportAccounts({ ledger, id: match, query, rules }: PageProps) {
@@ -21,11 +20,9 @@ export default function ReportAccounts({ ledger, id: match, query, rules }: Page
   const read = useRead(async (signal) => {
     const ofClass = (await readClasses(ledger, signal)).find((one) => one.match === match);
     if (!ofClass) return undefined;
-    const page = await get("/v1/ledgers/{ledger}/trial-balance/accounts", { ledger, on: until, prefix: prefixOfPattern(match) || undefined, cursor: query.cursor }, { signal });
-    const ends = page.data.filter(({ account }) => matchesPattern(match, account));
-    const starts = from && ends.length > 0 ? await get("/v1/ledgers/{ledger}/balances", { ledger, on: addDays(from, -1), account: ends.map(({ account }) => account) }, { signal }) : undefined;
-    const before = new Map((starts?.data as Schemas["NamedBalance"][] | undefined)?.map(({ account, balances }) => [account, netOf(balances, ofClass.type)]));
-    return { ofClass, page, rows: ends.map((end) => ({ ...end, amount: netOf(end, ofClass.type) - (before.get(end.account) ?? 0n) })) };
+    const range = { ledger, from, until, prefix: prefixOfPattern(match) || undefined, cursor: query.cursor };
+    const page = await readMovements(range, ({ account }) => matchesPattern(match, account), signal);
+    return { ofClass, page, rows: page.data.map((end) => ({ ...end, amount: netOf(end, ofClass.type) - netOf(end.before, ofClass.type) })) };
   }, [ledger, match, from, until, query.cursor]);
   const back = from ? <a href={href(ledger, "income-statement", "", { from, until })}>Income statement</a> : <a href={href(ledger, "balance-sheet", "", { on: until })}>Balance sheet</a>;
   const days = { from: from ?? `${until.slice(0, 8)}01`, until, view: "book" };

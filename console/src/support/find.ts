@@ -3,6 +3,7 @@ import { ledgerOf } from "../door/lists";
 import { absent, asProblem, type Problem } from "../door/problem";
 import { reaches } from "../door/session";
 import type { Args, Schemas } from "../door/types";
+import { readFollowsRefund } from "../transactions/chain";
 import { hasPendingRefund, isLeg, originOf } from "../transactions/status";
 import { findBySegment } from "./find-accounts";
 import { isId, isPaymentId, type Question, readingsOf } from "./question";
@@ -15,7 +16,7 @@ export interface Found {
   /** Those with several legs or a pending refund. Each has its `ledger`. */
   transactions: Schemas["Transaction"][];
   /** Exact hits first, then the newest. `ledger` owns the payment's id, and may not be the ledger that was searched. */
-  payments: { ledger: string; payment: Transfer }[];
+  payments: { ledger: string; payment: Transfer; followsRefund?: boolean }[];
   accounts: { ledger: string; account: Schemas["Account"] }[];
   /** Not all was looked through. */
   more: boolean;
@@ -73,6 +74,8 @@ class Finder {
       if ("transfers" in one) this.found.transactions.push(one);
       else this.found.payments.push({ ledger: ledgerOf(one, this.ledger), payment: one });
     }
+    const readable = this.found.payments.filter(({ ledger }) => reaches(ledger));
+    await this.noted(Promise.all(readable.map(async (hit) => (hit.followsRefund = await readFollowsRefund(hit.ledger, hit.payment, signal)))));
   }
 
   /** A transfer counts a pending refund as refunded. Only its transaction tells them apart, so that is shown instead. */

@@ -13,6 +13,7 @@ import { Headline } from "../parts/headline";
 import { Shown } from "../parts/shown";
 import { Facts } from "../parts/table";
 import { Text } from "../parts/text";
+import { heldRefundName, returnsMoney } from "../transactions/events";
 import { isLeg, originOf } from "../transactions/status";
 import { amountText } from "../words/amounts";
 import { dayText, timeText, zoneText } from "../words/days";
@@ -21,8 +22,8 @@ import { GiveUpForm, RefundForm, refundRefusalText } from "./follow-up";
 import { AccountLink, Money, TransactionLink } from "./links";
 import { isPaymentId } from "./question";
 import { Sentence } from "./sentences";
-import { refundableOf, standingOf } from "./standing";
-import { pays, readSequels, readStory, SEQUELS_MAX, type Story } from "./story";
+import { refundableOf, refundedOf, standingOf } from "./standing";
+import { goesBack, pays, readSequels, readStory, SEQUELS_MAX, type Story } from "./story";
 import { Timeline } from "./timeline";
 import { WaitingRefunds } from "./waiting-refunds";
 
@@ -87,13 +88,13 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
     wasOpen.current = Boolean(form);
   }, [form]);
 
-  const refundable = refundableOf(payment);
+  const refundable = story.followsRefund ? 0n : refundableOf(payment);
   const leg = isLeg(payment);
   const isOpen = (payment.status === "pending" && !payment.held_as_one) || payment.status === "planned";
   const allowed = asset && may(isOpen ? "transfers:post" : "transfers:correct");
   const [post] = posts;
   const next: [string, string] | undefined =
-    payment.status === "refused" ? stepAfterRefusal(story.culprit ?? story) : post && posts.length === 1 && !isOpen && !leg ? [allowed ? "View payment to refund" : "View payment", href(ledger, "payment", post.id)] : undefined;
+    payment.status === "refused" ? stepAfterRefusal(story.culprit ?? story) : post && posts.length === 1 && !isOpen && !leg && !payment.follows ? [allowed ? "View payment to refund" : "View payment", href(ledger, "payment", post.id)] : undefined;
   const Form = form && refundableOf(form.payment) > 0n ? RefundForm : GiveUpForm;
   const open = () => {
     deed.dismiss();
@@ -118,9 +119,12 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
               {isOpen ? `Void ${payment.kind === "plan" ? "scheduled transfer" : "hold"}` : `Refund up to ${amountText(refundable, asset)}`}
             </button>
           )}
+          {leg && post && posts.length === 1 && !payment.follows && refundableOf(post) > 0n && may("transfers:correct") && <a href={href(ledger, "payment", post.id)}>View its capture to refund only this leg</a>}
           {next && <a class="button primary next" href={next[1]}>{next[0]}</a>}
           {!leg && payment.committed_at && (
-            <a href={href(ledger, "transaction", originOf(payment))}>{payment.status === "pending" && allowed ? "Capture or adjust" : "View transaction"}</a>
+            <a href={href(ledger, "transaction", payment.status === "pending" ? payment.transaction_id : originOf(payment))}>
+              {payment.status === "pending" && allowed ? (payment.follows ? "Capture" : "Capture or adjust") : "View transaction"}
+            </a>
           )}
           <Copy text={summary}>Copy summary</Copy>
           <Copy text={() => location.href}>Copy link</Copy>
@@ -133,12 +137,14 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
 function Told({ story, zone }: { story: Story; zone: string }) {
   const { ledger, payment, asset } = story;
   // Most payments have no sequel, and say so themselves: then no index is asked.
-  const marks = [payment.refunded_amount, payment.reversed_by, payment.resolved_by, BigInt(payment.posted_amount ?? 0) > 0n && payment.posted_amount];
+  const marks = [payment.refunded_amount, payment.reversed_by, payment.resolved_by, payment.kind === "hold" && payment.remaining_amount !== payment.amount && payment.remaining_amount];
   const sequels = useRead(async (signal) => (marks.some(Boolean) ? readSequels(ledger, payment.id, signal) : []), marks);
   const later = sequels.data ?? [];
-  const backOfPosts = later.filter(({ kind, follows }) => kind === "reverse" && follows !== payment.id).reduce((sum, { amount }) => sum + BigInt(amount ?? 0), 0n);
-  const pendingRefund = later.filter(({ kind, status }) => kind === "hold" && status === "pending").reduce((sum, hold) => sum + BigInt(hold.remaining_amount ?? hold.amount ?? 0), 0n);
-  const { words, tone } = pendingRefund > 0n ? ({ words: "Refund pending", tone: "wait" } as const) : standingOf(payment);
+  const posts = later.filter((one) => pays(one) && (one.follows ?? one.plan) === payment.id);
+  const backOfPosts = posts.reduce((sum, post) => sum + refundedOf(post), 0n);
+  const isRefund = returnsMoney(payment, story.followsRefund);
+  const pendingRefund = later.filter((one) => one.status === "pending" && goesBack(story, one)).reduce((sum, hold) => sum + BigInt(hold.remaining_amount ?? hold.amount ?? 0), 0n);
+  const { words, tone } = pendingRefund > 0n ? ({ words: heldRefundName("pending", isRefund), tone: "wait" } as const) : standingOf(payment, story.followsRefund);
   const sentence = useRef<HTMLSpanElement>(null);
   const summary = () => {
     const when = timeOf(payment) && `, ${timeText(timeOf(payment), zone)} (${zoneText(zone)})`;
@@ -148,13 +154,13 @@ function Told({ story, zone }: { story: Story; zone: string }) {
     <>
       <Headline about={<>Payment <Text>{payment.id}</Text>{payment.reference && <> · reference <Text>{payment.reference}</Text></>}</>} title={words} tone={tone}>
         <span ref={sentence}>
-          <Sentence story={story} zone={zone} />
-          {backOfPosts > 0n && later.length < SEQUELS_MAX && <> <Money of={backOfPosts} asset={asset} /> of the amount paid was refunded.</>}
-          {pendingRefund > 0n && <> Of that, <Money of={pendingRefund} asset={asset} /> is still pending, and has not reached the payer.</>}
+          <Sentence story={story} zone={zone} sequels={later.length < SEQUELS_MAX ? sequels.data : undefined} />
+          {backOfPosts > 0n && later.length < SEQUELS_MAX && <> <Money of={backOfPosts} asset={asset} /> of the amount paid was {isRefund ? "later reversed" : "refunded"}.</>}
+          {pendingRefund > 0n && <> Of that, <Money of={pendingRefund} asset={asset} /> is still pending{!isRefund && ", and has not reached the payer"}.</>}
         </span>
       </Headline>
       {isLeg(payment) && <p>This is one leg of the transaction <TransactionLink ledger={ledger} id={originOf(payment)} />, whose legs succeed or fail together.</p>}
-      <Steps story={story} posts={later.filter(pays)} summary={summary} />
+      <Steps story={story} posts={posts} summary={summary} />
       <Shown read={sequels} doing="Loading the timeline">
         {(all) => <Timeline story={story} sequels={all} zone={zone} />}
       </Shown>

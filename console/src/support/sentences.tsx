@@ -1,11 +1,12 @@
 import type { ComponentChildren } from "preact";
 import type { Schemas } from "../door/types";
 import { Text } from "../parts/text";
+import { returnsMoney, uncapturedOf } from "../transactions/events";
 import type { Minor } from "../words/amounts";
 import { dayText, timeText } from "../words/days";
 import { codeText } from "../words/problems";
 import { AccountLink, Money, PaymentLink } from "./links";
-import { isCancelled, refundableOf, refundedOf } from "./standing";
+import { isCancelled, refundedOf } from "./standing";
 import { type Party, payerOf, type Story } from "./story";
 
 function named({ ledger, id }: Party) {
@@ -82,10 +83,18 @@ export function Refusal({ story, code, zone }: { story: Story; code: string; zon
   }
 }
 
-function HoldSentence({ story, zone }: { story: Story; zone: string }) {
+interface SentenceProps {
+  story: Story;
+  zone: string;
+  /** All that followed the payment. Without it, the amount that a hold released is not known, because the hold may have been adjusted. */
+  sequels?: Schemas["Transfer"][];
+}
+
+function HoldSentence({ story, zone, sequels }: SentenceProps) {
   const { payment, asset } = story;
   const posted = BigInt(payment.posted_amount ?? 0);
-  const rest = BigInt(payment.amount ?? 0) - posted;
+  const released = sequels ? uncapturedOf(BigInt(payment.amount ?? 0), sequels.filter(({ follows }) => follows === payment.id)) : 0n;
+  const rest = payment.status === "pending" ? BigInt(payment.remaining_amount ?? payment.amount ?? 0) : released;
   const { payer } = payerOf(story);
   const inflow = story.debit.account?.normal_side === "debit" && story.credit.account?.normal_side === "credit";
   const until = payment.expires_at ? ` until ${timeText(payment.expires_at, zone)}` : ", with no expiry";
@@ -109,8 +118,8 @@ function PlanSentence({ story, zone }: { story: Story; zone: string }) {
 }
 
 /** Whether money moved, and the one thing more that explains it. */
-export function Sentence({ story, zone }: { story: Story; zone: string }) {
-  const { ledger, payment, asset } = story;
+export function Sentence({ story, zone, sequels }: SentenceProps) {
+  const { ledger, payment, asset, followsRefund } = story;
   const original = payment.follows && <PaymentLink ledger={ledger} id={payment.follows} />;
   if (payment.status === "in_doubt") return <>Checking whether money moved. The payment cannot be booked twice. This page updates automatically.</>;
   if (isCancelled(payment)) return <>No money moved. This ID was cancelled before anything was booked under it, and it cannot be used again.</>;
@@ -118,14 +127,19 @@ export function Sentence({ story, zone }: { story: Story; zone: string }) {
   if (story.culprit) return <>No money moved, because another leg was declined: <Refusal story={story.culprit} code={payment.refusal ?? ""} zone={zone} /></>;
   if (payment.status === "refused")
     return <>No money moved. {payment.debit_account ? <Refusal story={story} code={payment.refusal ?? ""} zone={zone} /> : codeText(payment.refusal ?? "")}</>;
-  if (payment.kind === "hold") return <HoldSentence story={story} zone={zone} />;
+  if (payment.kind === "hold") return <HoldSentence story={story} zone={zone} sequels={sequels} />;
   if (payment.kind === "plan") return <PlanSentence story={story} zone={zone} />;
   if (payment.kind === "void" || payment.kind === "expire") return <>No money moved. This ended {original}.</>;
-  const back = refundedOf(payment) > 0n && (refundableOf(payment) > 0n ? <> <Money of={refundedOf(payment)} asset={asset} /> was refunded.</> : " The full amount was refunded.");
+  if (payment.kind === "adjust")
+    return <>No money moved. This changed {payment.amount === "0" ? <>the expiry of hold {original}</> : <>hold {original} to <Money of={payment.amount} asset={asset} /></>}.</>;
+  const undone = refundedOf(payment);
+  const part = String(undone) === payment.amount ? "The full amount" : <Money of={undone} asset={asset} />;
+  const back = undone > 0n && <> {part} was {returnsMoney(payment, followsRefund) ? "later reversed" : "refunded"}.</>;
+  const [reverses, captures] = followsRefund ? ["to reverse refund", "to complete refund"] : ["as a refund of", "as a capture of hold"];
   return (
     <>
       <Moved story={story} amount={payment.amount} />
-      {original && <>, {payment.kind === "reverse" ? "as a refund of" : "as a capture of hold"} {original}</>}.{back}
+      {original && <>, {payment.kind === "reverse" ? reverses : captures} {original}</>}.{back}
     </>
   );
 }

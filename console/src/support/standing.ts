@@ -1,5 +1,6 @@
 import type { Schemas } from "../door/types";
 import type { Tone } from "../parts/notice";
+import { eventName, heldRefundName, kindOf } from "../transactions/events";
 
 type Transfer = Schemas["Transfer"];
 
@@ -22,22 +23,25 @@ export function refundableOf(payment: Transfer): bigint {
   return pays ? BigInt(payment.amount ?? 0) - refundedOf(payment) : 0n;
 }
 
-function postedWords(payment: Transfer): string {
+function postedWords(payment: Transfer, followsRefund: boolean): string {
+  const kind = kindOf(payment);
+  if (kind && (followsRefund || kind === "adjust")) return eventName(kind, followsRefund, false);
   if (payment.kind === "reverse") return "Refund succeeded";
   if (payment.kind === "void") return "Voided";
   if (payment.kind === "expire") return "Hold expired";
-  if (payment.kind === "hold") return payment.posted_amount && payment.posted_amount !== payment.amount ? "Partially captured, remainder released" : "Captured";
+  if (payment.kind === "hold") return payment.posted_amount && BigInt(payment.posted_amount) < BigInt(payment.amount ?? 0) ? "Partially captured, remainder released" : "Captured";
   if (refundedOf(payment) === 0n) return "Paid";
   return refundableOf(payment) > 0n ? "Partially refunded" : "Refunded";
 }
 
-/** How a payment stands, in a few words. */
-export function standingOf(payment: Transfer): { words: string; tone?: Tone } {
+/** How a payment stands, in a few words. `followsRefund` is the result of `readFollowsRefund`. */
+export function standingOf(payment: Transfer, followsRefund = false): { words: string; tone?: Tone } {
   const partly = BigInt(payment.posted_amount ?? 0) > 0n;
   const status = statusOf(payment);
+  if (payment.kind === "hold" && payment.follows && payment.committed_at) return { words: heldRefundName(status, followsRefund), tone: status === "pending" ? "wait" : undefined };
   switch (status) {
     case "posted":
-      return { words: postedWords(payment) };
+      return { words: postedWords(payment, followsRefund) };
     case "pending":
       return { words: partly ? "Partially captured" : "Uncaptured", tone: "wait" };
     case "voided":
@@ -45,7 +49,7 @@ export function standingOf(payment: Transfer): { words: string; tone?: Tone } {
     case "expired":
       return { words: partly ? "Partially captured, remainder expired" : "Hold expired" };
     case "refused":
-      return { words: payment.kind === "reverse" ? "Refund declined" : "Declined", tone: "bad" };
+      return { words: kindOf(payment) === "reverse" ? `${followsRefund ? "Reversal of refund" : "Refund"} declined` : "Declined", tone: "bad" };
     case "aborted":
       return { words: "Not processed" };
     case "in_doubt":

@@ -3,6 +3,8 @@ import { ledgerOf } from "../door/lists";
 import { absent, asProblem } from "../door/problem";
 import { may, reaches } from "../door/session";
 import type { Schemas } from "../door/types";
+import { readFollowsRefund } from "../transactions/chain";
+import { refundedOf } from "./standing";
 
 type Transfer = Schemas["Transfer"];
 
@@ -20,6 +22,8 @@ export interface Story {
   asset?: string;
   debit: Party;
   credit: Party;
+  /** What it acts on returns money to the payer. */
+  followsRefund: boolean;
   /** If the payment was declined because of another leg of its transaction, that leg. */
   culprit?: Story;
 }
@@ -38,26 +42,27 @@ async function partyOf(ledger: string, id: string | undefined, signal: AbortSign
 export async function readStory(ledger: string, id: string, signal: AbortSignal): Promise<Story | undefined> {
   const payment = await get("/v1/ledgers/{ledger}/transfers/{id}", { ledger, id }, { signal }).catch(absent);
   if (!payment) return undefined;
-  const [debit, credit] = await Promise.all([
+  const [debit, credit, followsRefund] = await Promise.all([
     partyOf(payment.debit_ledger ?? ledger, payment.debit_account, signal),
     partyOf(payment.credit_ledger ?? ledger, payment.credit_account, signal),
+    readFollowsRefund(ledger, payment, signal),
   ]);
   const isDeclinedLeg = payment.status === "refused" && payment.transaction_id !== id;
   const cause = isDeclinedLeg && (await get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id: payment.transaction_id }, { signal })).refused_transfer;
   const culprit = cause && cause !== id ? await readStory(ledger, cause, signal) : undefined;
-  return { ledger, payment, debit, credit, culprit, asset: payment.asset ?? debit.account?.asset ?? credit.account?.asset };
+  return { ledger, payment, debit, credit, followsRefund, culprit, asset: payment.asset ?? debit.account?.asset ?? credit.account?.asset };
 }
 
-/** The posts, voids and refunds of a payment, and the refunds of those posts, oldest first. */
+/** The captures, voids and refunds of a payment, and whatever followed those, oldest first. */
 export async function readSequels(ledger: string, id: string, signal: AbortSignal): Promise<Transfer[]> {
-  const following = async (follows: string) => {
+  const following = async (follows: string): Promise<Transfer[]> => {
     const rows = await allRows((cursor) => get("/v1/ledgers/{ledger}/transfers", { ledger, follows, cursor }, { signal }), SEQUELS_MAX);
     // A transfer of another ledger follows that ledger's payment with the same id.
-    return rows.filter((row) => ledgerOf(row, ledger) === ledger);
+    const own = rows.filter((row) => ledgerOf(row, ledger) === ledger);
+    const later = await Promise.all(own.filter((row) => pays(row) || row.kind === "hold" || refundedOf(row) > 0n).map((row) => following(row.id)));
+    return [...own, ...later.flat()];
   };
-  const first = await following(id);
-  const second = await Promise.all(first.filter(pays).map((post) => following(post.id)));
-  return [...first, ...second.flat()]
+  return (await following(id))
     .filter((sequel) => sequel.committed_at)
     .sort((one, other) => (one.committed_at ?? "").localeCompare(other.committed_at ?? ""));
 }
@@ -65,6 +70,11 @@ export async function readSequels(ledger: string, id: string, signal: AbortSigna
 /** Whether it is the payment that a hold or a plan led to. */
 export function pays(sequel: Transfer): boolean {
   return sequel.status === "posted" && (sequel.kind === "post" || sequel.kind === undefined);
+}
+
+/** Whether a later transfer runs against the direction of the story's payment. */
+export function goesBack({ ledger, credit }: Story, sequel: Transfer): boolean {
+  return sequel.debit_account === credit.id && (sequel.debit_ledger ?? ledger) === credit.ledger;
 }
 
 /** Who has less by it, and who more. Between two accounts whose side is debit, money goes from the credited to the debited one. */

@@ -19,8 +19,9 @@ import { Text } from "../parts/text";
 import { counted } from "../words/amounts";
 import { timeText, zoneText } from "../words/days";
 import { codeText } from "../words/problems";
+import { standardPath } from "../words/routes";
 import { askedText, reasonText, refundedBy } from "./asked";
-import { PaymentLink } from "./links";
+import { PaymentLink, TransactionLink } from "./links";
 
 type Approval = Schemas["Approval"];
 type Status = Schemas["ApprovalStatus"];
@@ -148,7 +149,7 @@ function One({ approval, zone }: { approval: Approval; zone: string }) {
         rows={[
           ["Requested by", act(approval.asked)],
           ["Why approval is needed", <Text>{reasonText(approval)}</Text>],
-          ["Payment", refund && (refund.whole ? <a href={href(refund.ledger, "search", "", { q: refund.id })}>{refund.id}</a> : <PaymentLink {...refund} />)],
+          ["Payment", refund && (refund.whole ? <TransactionLink {...refund} /> : <PaymentLink {...refund} />)],
           ["Reason given", typeof body.reference === "string" && <Text>{body.reference}</Text>],
           ["Reviewed by", approval.decided && act(approval.decided)],
           ["Comment", approval.decided?.remark && <Text>{approval.decided.remark}</Text>],
@@ -156,7 +157,7 @@ function One({ approval, zone }: { approval: Approval; zone: string }) {
       />
       <details open={!refund || refund.whole}>
         <summary>Original API request</summary>
-        <Facts rows={[["Request", <code>{approval.method} {approval.path}</code>], ...Object.entries(body).map(([name, value]): [ComponentChildren, ComponentChildren] => [<Text>{name}</Text>, <code><Text>{JSON.stringify(value)}</Text></code>])]} />
+        <Facts rows={[["Request", <code>{approval.method} {standardPath(approval.path)}</code>], ...Object.entries(body).map(([name, value]): [ComponentChildren, ComponentChildren] => [<Text>{name}</Text>, <code><Text>{JSON.stringify(value)}</Text></code>])]} />
         <p class="hint">Amounts here are in minor units, such as cents.</p>
       </details>
       <Decision approval={approval} />

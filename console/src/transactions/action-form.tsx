@@ -15,6 +15,7 @@ import { amountText } from "../words/amounts";
 import { BalancePreview, readPreview } from "./balance-preview";
 import { declineText } from "./decline";
 import { netTotals } from "./movements";
+import { hasExpiredLeg } from "./status";
 
 type Transaction = Schemas["Transaction"];
 export type Action = "capture" | "adjust" | "void" | "refund";
@@ -99,10 +100,11 @@ export function ActionForm(props: Props) {
       const body = { id: await idFor(props), ...fields, reference: reason.trim() || undefined, metadata: { console_user: userName() } };
       return { what, whether, request: request("post", route, { ledger, id }, body) };
     });
-  const hint = `${action === "adjust" ? "Currently" : "Up to"} ${amountText(most, asset)}.`;
+  const isFixed = action === "capture" && hasExpiredLeg(transaction);
+  const hint = isFixed ? "A leg has expired and will not be paid. You can capture the others only in full." : `${action === "adjust" ? "Currently" : "Up to"} ${amountText(most, asset)}.`;
   return (
     <Form title={title} button={trial.data?.waits ? `Request approval: ${what}` : what} deed={deed} onClose={onClose} onSubmit={trial.data?.preview && send}>
-      {action !== "void" && <AmountField label={action === "adjust" ? "New amount on hold" : "Amount"} asset={asset} value={text} onInput={setText} wrong={wrong} hint={hint} readOnly={deed.busy} focused />}
+      {action !== "void" && <AmountField label={action === "adjust" ? "New amount on hold" : "Amount"} asset={asset} value={text} onInput={setText} wrong={wrong} hint={hint} readOnly={deed.busy || isFixed} focused />}
       {action === "capture" && amount !== undefined && amount < most && (
         <Checkbox checked={keepsRest} onChange={setKeepsRest}>Keep the other {amountText(most - amount, asset)} on hold, instead of releasing it</Checkbox>
       )}
@@ -114,7 +116,7 @@ export function ActionForm(props: Props) {
               said?.preview ? (
                 <>
                   <BalancePreview preview={said.preview} />
-                  <p>{said.waits && "A second person must approve this. "}{legs.length > 1 ? note : note.replace(/Every leg[^.]*\. ?/, "")}</p>
+                  <p>{said.waits && "A second person must approve this. "}{legs.length > 1 && !isFixed ? note : note.replace(/Every leg[^.]*\. ?/, "")}</p>
                 </>
               ) : (
                 said && <span class="bad">This request would be declined. {declineText(said.declined)}</span>

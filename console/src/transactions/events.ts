@@ -10,6 +10,22 @@ export function kindOf(leg: Transfer | undefined): Related["kind"] | undefined {
   return leg.kind === "hold" ? "reverse" : leg.kind === "expire" ? "void" : leg.kind;
 }
 
+/** Whether the leg is, or completes, a refund to the original payer. */
+export function returnsMoney(leg: Transfer | undefined, followsRefund: boolean): boolean {
+  return followsRefund !== (kindOf(leg) === "reverse");
+}
+
+/** How a refund stands that was made as a hold. */
+export function heldRefundName(status: Transfer["status"], followsRefund: boolean): string {
+  const ending = { pending: "pending", posted: "completed", expired: "expired" }[status as string] ?? "cancelled";
+  return `${followsRefund ? "Reversal of refund" : "Refund"} ${ending}`;
+}
+
+/** What is left of a hold of `first` after its adjustments and captures, which are oldest first. An adjustment of only the timeout has no amount. */
+export function uncapturedOf(first: bigint, events: { kind?: string; amount?: string }[]): bigint {
+  return events.reduce((held, { kind, amount = "0" }) => (kind === "post" ? held - BigInt(amount) : kind === "adjust" && amount !== "0" ? BigInt(amount) : held), first);
+}
+
 /** `followsRefund`: what it acts on returns money to the payer. `isHeld`: it is a refund that was made as a hold. */
 export function eventName(kind: Related["kind"], followsRefund: boolean, isHeld: boolean): string {
   if (kind === "reverse") return followsRefund ? (isHeld ? "Reversal of refund requested" : "Refund reversed") : isHeld ? "Refund requested" : "Refunded";
@@ -20,11 +36,11 @@ export function eventName(kind: Related["kind"], followsRefund: boolean, isHeld:
 /** By id. `related` is oldest first. `isRefund` says whether the transaction that they belong to returns money to the payer. */
 export function eventNames(related: Related[], isRefund: boolean): Map<string, string> {
   const resolved = new Set(related.filter(({ kind }) => kind !== "reverse").map(({ follows }) => follows));
-  const returnsMoney = new Map<string | undefined, boolean>();
+  const refunds = new Map<string | undefined, boolean>();
   return new Map(
     related.map(({ id, kind, follows, status }) => {
-      const followsRefund = returnsMoney.get(follows) ?? isRefund;
-      returnsMoney.set(id, followsRefund !== (kind === "reverse"));
+      const followsRefund = refunds.get(follows) ?? isRefund;
+      refunds.set(id, followsRefund !== (kind === "reverse"));
       const name = eventName(kind, followsRefund, status !== "posted" || resolved.has(id));
       return [id, status === "expired" ? `${name}, and expired` : name];
     }),

@@ -1,7 +1,6 @@
 import type { ComponentChildren } from "preact";
-import { allRows, get } from "../door/calls";
+import { get } from "../door/calls";
 import { useRead } from "../door/read";
-import { may, reaches } from "../door/session";
 import type { Schemas } from "../door/types";
 import { Shown } from "../parts/shown";
 import { Table } from "../parts/table";
@@ -9,15 +8,15 @@ import { Text } from "../parts/text";
 import { Money, TransactionLink } from "../support/links";
 import { counted } from "../words/amounts";
 import { dayText, timeText, zoneText } from "../words/days";
-import { eventName, eventNames, kindOf } from "./events";
-import { timeOfTransaction } from "./status";
+import { readAuthors, statedAuthor } from "./authors";
+import { eventName, eventNames, kindOf, returnsMoney, uncapturedOf } from "./events";
+import { has, timeOfTransaction } from "./status";
 import { Total } from "./table";
 
 type Transaction = Schemas["Transaction"];
 type Related = Schemas["RelatedTransaction"];
 
 const DETAILS_MAX = 20;
-const LOGGED_WITHIN_MS = 30_000;
 
 interface Step {
   at: string;
@@ -25,24 +24,6 @@ interface Step {
   what: ComponentChildren;
   amount?: ComponentChildren;
   by?: ComponentChildren;
-}
-
-/** The audit log records requests, not their outcomes. It names the author only if one person asked for this refund at that time. */
-async function loggedAuthor(ledger: string, transaction: Transaction, refund: Related, signal: AbortSignal): Promise<string | undefined> {
-  if (refund.kind !== "reverse" || !may("audit:read") || !reaches("*")) return undefined;
-  const from = new Date(Date.parse(refund.committed_at) - LOGGED_WITHIN_MS).toISOString();
-  const entries = await allRows((cursor) => get("/v1/access/journal", { from, until: refund.committed_at, limit: 1000, cursor }, { signal }), 1000);
-  const isIt = ({ kind, route, target, query, ledger: where }: Schemas["AccessNote"]) =>
-    kind === "request" && where === ledger && /\/(refund|reverse)$/.test(route ?? "") && !query?.includes("dry_run=true") &&
-    [transaction.id, refund.follows].includes(target?.replace(/~\d+$/, ""));
-  const people = new Set(entries.filter(isIt).map(({ person, caller }) => person ?? caller));
-  return people.size === 1 ? [...people][0] : undefined;
-}
-
-/** Any client can write metadata, so the name is shown with its source. */
-function statedAuthor(transaction?: Transaction): ComponentChildren {
-  const user: unknown = transaction?.metadata?.console_user;
-  return typeof user === "string" && <><Text>{user}</Text> <span class="lesser">(console)</span></>;
 }
 
 interface Props {
@@ -66,21 +47,30 @@ function firstSteps({ ledger, transaction, followsRefund }: Props): Step[] {
   });
 }
 
+/** A final capture of a part releases the rest, and the API has no event for that. */
+function releaseSteps(transaction: Transaction): Step[] {
+  const { id, transfers, totals = [], related = [] } = transaction;
+  const events = related.filter(({ kind, follows }) => follows === id && kind !== "reverse");
+  const last = events.at(-1);
+  const isOneHold = transfers.every((leg) => leg.kind === "hold" && (transfers.length === 1 || leg.held_as_one));
+  if (!isOneHold || last?.kind !== "post" || has(transaction, "held") || events.some(({ asset = last.asset }) => asset !== last.asset)) return [];
+  const rest = uncapturedOf(BigInt(totals.find(({ asset }) => asset === last.asset)?.total ?? 0), events);
+  return rest > 0n ? [{ at: last.committed_at, what: "Remainder released" }] : [];
+}
+
 export function History(props: Props) {
   const { ledger, transaction, zone, followsRefund } = props;
   const related = transaction.related ?? [];
   const latest = related.slice(-DETAILS_MAX);
   const details = useRead(async (signal) => {
-    const read = async (one: Related) => {
-      const [whole, author] = await Promise.all([get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id: one.id }, { signal }), loggedAuthor(ledger, transaction, one, signal)]);
-      return [one.id, { whole, author }] as const;
-    };
-    return new Map(await Promise.all(latest.filter(({ id }) => !id.startsWith("!")).map(read)));
+    const read = async ({ id }: Related) => [id, await get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id }, { signal })] as const;
+    const [wholes, authors] = await Promise.all([Promise.all(latest.filter(({ id }) => !id.startsWith("!")).map(read)), readAuthors(ledger, transaction, latest, signal)]);
+    return { wholes: new Map(wholes), authors };
   }, [ledger, latest]);
 
-  const names = eventNames(related, followsRefund !== (kindOf(transaction.transfers[0]) === "reverse"));
+  const names = eventNames(related, returnsMoney(transaction.transfers[0], followsRefund));
   const later = related.map((one): Step => {
-    const { whole, author } = details.data?.get(one.id) ?? {};
+    const whole = details.data?.wholes.get(one.id);
     const leg = whole?.transfers.length === 1 && /~(\d+)$/.exec(whole.transfers[0]?.original?.id ?? "")?.[1];
     const event = `${names.get(one.id)}${leg ? `, only leg ${Number(leg) + 1}` : ""}`;
     return {
@@ -88,11 +78,11 @@ export function History(props: Props) {
       day: whole?.transfers[0]?.effective_date,
       what: <><TransactionLink ledger={ledger} id={one.id}>{event}</TransactionLink>{whole?.reference && <>: <Text>{whole.reference}</Text></>}</>,
       amount: one.kind !== "void" && one.amount && <Money of={one.amount} asset={one.asset} />,
-      by: author ? <><Text>{author}</Text> <span class="lesser">(audit log)</span></> : statedAuthor(whole),
+      by: details.data?.authors.get(one.id) ?? statedAuthor(whole),
     };
   });
   const expiry = transaction.transfers.find(({ status, resolved_by }) => status === "expired" || resolved_by?.startsWith("!"))?.expires_at;
-  const steps: Step[] = [...firstSteps(props), ...later, ...(expiry ? [{ at: expiry, what: "Hold expired" }] : [])].sort((one, other) => one.at.localeCompare(other.at));
+  const steps: Step[] = [...firstSteps(props), ...later, ...(expiry ? [{ at: expiry, what: "Hold expired" }] : releaseSteps(transaction))].sort((one, other) => one.at.localeCompare(other.at));
   return (
     <>
       <Table
@@ -107,6 +97,7 @@ export function History(props: Props) {
         ]}
       />
       {details.problem && <Shown read={details} doing="Loading the timeline">{() => null}</Shown>}
+      {transaction.totals && !transaction.related && <p class="wait">Captures and refunds are missing from this timeline: the ledger's index is being built, or there are more than 10,000.</p>}
       {related.length > DETAILS_MAX && <p class="lesser">Reasons and authors are shown for the last {counted(DETAILS_MAX, "event")}. Open an earlier event to see its own.</p>}
     </>
   );

@@ -15,7 +15,7 @@ import { isId } from "../support/question";
 import { SearchRules } from "../support/search-rules";
 import { codeOf } from "../words/amounts";
 import { isDay } from "../words/days";
-import { ANY_DAY, type Filters, readTransactions } from "./read-list";
+import { ANY_DAY, type Filters, readTransactions, readUncaptured } from "./read-list";
 import { statusOf } from "./status";
 import { TransactionTable } from "./table";
 
@@ -32,7 +32,7 @@ function filtersOf({ query, rules }: PageProps, asset: string | undefined): Filt
   return { status, account: query.account?.trim() || undefined, from_date, until_date: day(query.until), amount_min: minor(query.min), amount_max: minor(query.max) };
 }
 
-function Results({ ledger, zone, query: { status, cursor }, filters, asset }: PageProps & { filters: Filters; asset?: string }) {
+function Results({ ledger, rules, zone, query: { status, cursor }, filters, asset }: PageProps & { filters: Filters; asset?: string }) {
   // Each key press in a filter would otherwise start a search.
   const asked = JSON.stringify({ ...filters, cursor });
   const settled = useSettled(asked) ?? asked;
@@ -42,7 +42,7 @@ function Results({ ledger, zone, query: { status, cursor }, filters, asset }: Pa
     const hasAmount = wanted.amount_min !== undefined || wanted.amount_max !== undefined;
     const keep = (row: Schemas["Transaction"]) => (!status || statusOf(row).kind === status) && (!hasAmount || row.transfers.some((leg) => (leg.asset ?? asset) === asset));
     if (wanted.account && !(await get("/v1/ledgers/{ledger}/accounts/{id}", { ledger, id: wanted.account }, { signal }).catch(absent))) return undefined;
-    return readTransactions(ledger, wanted, ROWS, signal, keep);
+    return rules && wanted.status === "pending" ? readUncaptured(rules, wanted, ROWS, signal, keep) : readTransactions(ledger, wanted, ROWS, signal, keep);
   }, [ledger, settled, status, asset]);
   return (
     <Shown read={read} doing="Loading transactions">
@@ -50,10 +50,10 @@ function Results({ ledger, zone, query: { status, cursor }, filters, asset }: Pa
         page ? (
           <>
             <TransactionTable
-              caption={filters.from_date ? "Latest bookings first" : filters.status ? "Matching transactions" : "Oldest first"}
+              caption={filters.status === "pending" ? "Open holds" : filters.from_date ? "Latest bookings first" : filters.status ? "Matching transactions" : "Oldest first"}
               rows={page.data}
               zone={zone}
-              empty={page.has_more ? "Nothing matches among the transactions searched so far. Choose Next to search older ones." : "No transactions match."}
+              empty={page.has_more ? "Nothing matches among the transactions searched so far. Choose Next to search further." : "No transactions match."}
             />
             <Pager page={page} />
           </>

@@ -7,6 +7,7 @@ import { Shown } from "../parts/shown";
 import { Table } from "../parts/table";
 import { Money, PaymentLink } from "../support/links";
 import { countText } from "../words/amounts";
+import { eventName, eventNames, kindOf, returnsMoney } from "./events";
 
 type Transaction = Schemas["Transaction"];
 
@@ -21,10 +22,18 @@ async function postedLegs(ledger: string, transaction: Transaction, signal: Abor
   return [transaction, ...later].flatMap(({ transfers }) => transfers.filter(posts));
 }
 
-function Proofs({ ledger, transaction }: { ledger: string; transaction: Transaction }) {
+interface Props {
+  ledger: string;
+  transaction: Transaction;
+  followsRefund: boolean;
+}
+
+function Proofs({ ledger, transaction, followsRefund }: Props) {
+  const [first] = transaction.transfers;
+  const names = eventNames(transaction.related ?? [], returnsMoney(first, followsRefund)).set(transaction.id, eventName(kindOf(first) ?? "move", followsRefund, false));
   const read = useRead(async (signal) => {
     const legs = await postedLegs(ledger, transaction, signal);
-    return { hasMore: legs.length > PROOFS_MAX, rows: await Promise.all(legs.slice(0, PROOFS_MAX).map(async ({ id, kind }) => ({ id, kind, ...(await get(ROUTE, { ledger, id }, { signal })) }))) };
+    return { hasMore: legs.length > PROOFS_MAX, rows: await Promise.all(legs.slice(0, PROOFS_MAX).map(async ({ id, transaction_id }) => ({ id, event: names.get(transaction_id), ...(await get(ROUTE, { ledger, id }, { signal })) }))) };
   }, [ledger, transaction.id, transaction.related]);
   return (
     <Shown read={read} doing="Loading proofs">
@@ -35,7 +44,7 @@ function Proofs({ ledger, transaction }: { ledger: string; transaction: Transact
             rows={rows}
             empty="No money has moved, so there is nothing to prove."
             columns={[
-              { head: "Transfer", cell: ({ id, kind, transfer }) => <PaymentLink ledger={ledger} id={id}>{kind === "post" ? "Capture" : kind === "reverse" ? "Refund" : "Payment"}, leg {transfer.number + 1}</PaymentLink> },
+              { head: "Transfer", cell: ({ id, event, transfer }) => <PaymentLink ledger={ledger} id={id}>{event}, leg {transfer.number + 1}</PaymentLink> },
               { head: "Amount", figures: true, cell: ({ transfer }) => <Money of={transfer.amount} asset={transfer.asset} /> },
               { head: "Position", cell: ({ leaf_index, head }) => `${countText(leaf_index + 1)} of ${countText(head.tree_size)} in shard ${head.shard}` },
               { head: "Signed by", cell: ({ head }) => (head.signature ? head.data_centre : "Not signed") },
@@ -49,7 +58,7 @@ function Proofs({ ledger, transaction }: { ledger: string; transaction: Transact
   );
 }
 
-export function Proof(props: { ledger: string; transaction: Transaction }) {
+export function Proof(props: Props) {
   const [isOpen, setOpen] = useState(false);
   return (
     <details onToggle={(event) => setOpen(event.currentTarget.open)}>

@@ -1,6 +1,7 @@
 import { get, type PageOf } from "../door/calls";
 import { ledgerOf } from "../door/lists";
 import type { Args, Schemas } from "../door/types";
+import { businessDay } from "../words/days";
 import { has, isFollowUp } from "./status";
 
 type Transaction = Schemas["Transaction"];
@@ -25,4 +26,18 @@ export async function readTransactions(ledger: string, filters: Filters, count: 
     for (const row of await Promise.all(kept.map(complete))) rows.set(`${ledgerOf(row, ledger)} ${row.id}`, row);
   }
   return { ...page, data: [...rows.values()] };
+}
+
+/**
+ * As `readTransactions` with the status `pending`. With a date or an amount, the API would search all transfers instead of its list of open
+ * holds, and pass every newer payment first. So those filters are applied here.
+ */
+export function readUncaptured(rules: Schemas["Ledger"], filters: Filters, count: number, signal: AbortSignal, keep: (row: Transaction) => boolean): Promise<PageOf<Transaction>> {
+  const { from_date, until_date, amount_min, amount_max, ...listed } = filters;
+  const matches = (leg: Schemas["Transfer"]) => {
+    const day = leg.effective_date ?? businessDay(rules, leg.effective_at ?? leg.committed_at ?? undefined);
+    const amount = BigInt(leg.amount ?? 0);
+    return day >= (from_date ?? day) && day <= (until_date ?? day) && amount >= BigInt(amount_min ?? amount) && amount <= BigInt(amount_max ?? amount);
+  };
+  return readTransactions(rules.id, listed, count, signal, (row) => keep(row) && row.transfers.some(matches));
 }

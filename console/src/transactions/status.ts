@@ -1,6 +1,7 @@
 import type { Schemas } from "../door/types";
 import type { Tone } from "../parts/notice";
-import { standingOf } from "../support/standing";
+import { refundedOf, standingOf } from "../support/standing";
+import { kindOf, returnsMoney } from "./events";
 
 type Transaction = Schemas["Transaction"];
 type Transfer = Schemas["Transfer"];
@@ -25,6 +26,11 @@ export function hasPendingRefund({ related }: Transaction): boolean {
   return related?.some(({ kind, status }) => kind === "reverse" && status === "pending") ?? false;
 }
 
+/** The API cannot scale the other legs of such a transaction, so they can only be captured in full or voided. */
+export function hasExpiredLeg({ transfers }: Transaction): boolean {
+  return transfers.some(({ status }) => status === "expired");
+}
+
 /** Whether it captures, voids, adjusts or refunds another transaction. */
 export function isFollowUp({ transfers }: Transaction): boolean {
   return Boolean(transfers[0]?.follows);
@@ -45,9 +51,12 @@ const KINDS: Record<Transaction["status"], StatusKind> = {
   lapsed: "declined", refused: "declined", planned: "scheduled", in_doubt: "unknown",
 };
 
-export function statusOfTransfer(transfer: Transfer): Status {
-  const isRefunded = Boolean(transfer.reversed_by ?? transfer.refunded_amount) || transfer.kind === "reverse";
-  return { kind: transfer.status === "posted" && isRefunded ? "refunded" : KINDS[transfer.status], words: standingOf(transfer).words };
+export function statusOfTransfer(transfer: Transfer, followsRefund = false): Status {
+  const { words } = standingOf(transfer, followsRefund);
+  if (transfer.status !== "posted") return { kind: KINDS[transfer.status], words };
+  if (transfer.kind === "adjust") return { kind: "uncaptured", words };
+  if (kindOf(transfer) === "void") return { kind: "released", words };
+  return { kind: refundedOf(transfer) > 0n || returnsMoney(transfer, followsRefund) ? "refunded" : "paid", words };
 }
 
 export function statusOf(transaction: Transaction): Status {

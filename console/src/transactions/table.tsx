@@ -45,8 +45,8 @@ export function TransactionTable({ caption, rows, zone, empty }: { caption: stri
         { head: "Transaction", cell: (row) => <><div class="id"><TransactionLink ledger={ledgerOf(row, ledger)} id={row.id} /></div>{row.reference && <div class="lesser"><Text>{row.reference}</Text></div>}</> },
         { head: "Status", cell: (row) => <StatusBadge status={statusOf(row)} /> },
         { head: "Date", cell: (row) => <span class="nowrap">{when(row)}</span> },
-        { head: "From", cell: (row) => <Parties accounts={roles(row).payers} /> },
-        { head: "To", cell: (row) => <Parties accounts={roles(row).payees} /> },
+        { head: "Debited", cell: (row) => <Parties accounts={roles(row).payers} /> },
+        { head: "Credited", cell: (row) => <Parties accounts={roles(row).payees} /> },
         { head: "Total", figures: true, cell: (row) => <Total ledger={ledger} transaction={row} /> },
       ]}
     />

@@ -23,12 +23,13 @@ import { readStory, type Story } from "../support/story";
 import { WaitingRefunds } from "../support/waiting-refunds";
 import { timeText } from "../words/days";
 import { type Action, ActionForm, ACTIONS } from "./action-form";
+import { readFollowsRefund } from "./chain";
 import { declineText } from "./decline";
-import { eventName, kindOf } from "./events";
+import { eventName, heldRefundName, kindOf } from "./events";
 import { Flow } from "./flow";
 import { History } from "./history";
 import { Proof } from "./proof";
-import { has, hasPendingRefund, isFollowUp, originOf, type Status, statusOf, statusOfTransfer } from "./status";
+import { has, hasExpiredLeg, hasPendingRefund, isFollowUp, originOf, type Status, statusOf, statusOfTransfer } from "./status";
 import { StatusBadge, Total } from "./table";
 
 type Transaction = Schemas["Transaction"];
@@ -61,9 +62,8 @@ function headlineStatus({ transaction, followsRefund }: Props): Status {
   const [first] = transaction.transfers;
   const kind = kindOf(first);
   if (!kind || transaction.status === "refused") return statusOf(transaction);
-  if (first?.kind !== "hold") return { kind: statusOf(transaction).kind, words: eventName(kind, followsRefund, false) };
-  const ending = { pending: "pending", posted: "completed", expired: "expired" }[transaction.status as string] ?? "cancelled";
-  return { kind: statusOf(transaction).kind, words: `${followsRefund ? "Reversal of refund" : "Refund"} ${ending}` };
+  const words = first?.kind === "hold" ? heldRefundName(transaction.status, followsRefund) : eventName(kind, followsRefund, false);
+  return { kind: statusOfTransfer({ ...(first ?? transaction), status: transaction.status }, followsRefund).kind, words };
 }
 
 function Totals({ transaction }: Props) {
@@ -85,7 +85,7 @@ function Totals({ transaction }: Props) {
 function Actions({ ledger, transaction }: Props) {
   const deed = useDeed<Transaction>("transaction", ledger, transaction.id);
   const [form, show] = useOpenForm<{ action: Action; transaction: Transaction }>(deed);
-  const holds: Action[] = !has(transaction, "held") ? [] : isFollowUp(transaction) ? ["capture", "void"] : ["capture", "adjust", "void"];
+  const holds: Action[] = !has(transaction, "held") ? [] : isFollowUp(transaction) || hasExpiredLeg(transaction) ? ["capture", "void"] : ["capture", "adjust", "void"];
   const possible: Action[] = [...holds, ...(has(transaction, "refundable") && !isFollowUp(transaction) ? (["refund"] as const) : [])];
   const isReached = transaction.transfers.every((leg) => reaches(leg.debit_ledger ?? ledger) && reaches(leg.credit_ledger ?? ledger));
   const allowed = possible.filter((action) => isReached && may(action === "refund" ? "transfers:correct" : "transfers:post"));
@@ -109,7 +109,7 @@ function Actions({ ledger, transaction }: Props) {
   );
 }
 
-function Legs({ ledger, transaction: { transfers, refused_transfer } }: Props) {
+function Legs({ ledger, transaction: { transfers, refused_transfer }, followsRefund }: Props) {
   const account = (id?: string, other?: string | null) => id && <AccountLink ledger={other ?? ledger} id={id} />;
   return (
     <Table
@@ -120,7 +120,7 @@ function Legs({ ledger, transaction: { transfers, refused_transfer } }: Props) {
         { head: "Leg", cell: ({ id }) => <><PaymentLink ledger={ledger} id={id}>{`Leg ${Number(/~(\d+)$/.exec(id)?.[1] ?? 0) + 1}`}</PaymentLink>{id === refused_transfer && <span class="bad"> caused the decline</span>}</> },
         { head: "Debit account", cell: (leg) => account(leg.debit_account, leg.debit_ledger) },
         { head: "Credit account", cell: (leg) => account(leg.credit_account, leg.credit_ledger) },
-        new Set(transfers.map(({ status }) => status)).size > 1 && { head: "Status", cell: (leg) => <StatusBadge status={statusOfTransfer(leg)} /> },
+        new Set(transfers.map(({ status }) => status)).size > 1 && { head: "Status", cell: (leg) => <StatusBadge status={statusOfTransfer(leg, followsRefund)} /> },
         transfers.some(({ code }) => code) && { head: "Code", cell: ({ code }) => code && <Text>{code}</Text> },
         { head: "Amount", figures: true, cell: ({ amount, asset }) => <Money of={amount} asset={asset} /> },
       ]}
@@ -157,15 +157,9 @@ function Details(props: Props) {
           <Facts rows={metadata.map(([name, value]): [VNode, VNode] => [<Text>{name}</Text>, <Text>{typeof value === "string" ? value : JSON.stringify(value)}</Text>])} />
         </details>
       )}
-      {may("audit:read") && transaction.committed_at && <Proof ledger={ledger} transaction={transaction} />}
+      {may("audit:read") && transaction.committed_at && <Proof {...props} />}
     </>
   );
-}
-
-async function returnsMoney(ledger: string, id: string | undefined, signal: AbortSignal): Promise<boolean> {
-  const transaction = id ? await get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id }, { signal }).catch(absent) : undefined;
-  if (!transaction?.follows) return false;
-  return (await returnsMoney(ledger, transaction.follows, signal)) !== (kindOf(transaction.transfers[0]) === "reverse");
 }
 
 async function readTransaction(ledger: string, id: string, signal: AbortSignal): Promise<Omit<Props, "ledger" | "zone"> | undefined> {
@@ -174,7 +168,7 @@ async function readTransaction(ledger: string, id: string, signal: AbortSignal):
   // A cancelled id, or one whose outcome is unknown, has no legs.
   const transaction = { ...read, transfers: read.transfers ?? [] };
   const isOrdinary = transaction.totals && transaction.status !== "refused" && transaction.transfers[0]?.kind !== "plan";
-  const followsRefund = await returnsMoney(ledger, transaction.follows, signal);
+  const followsRefund = await readFollowsRefund(ledger, transaction.transfers[0], signal);
   return { transaction, followsRefund, story: isOrdinary ? undefined : await readStory(ledger, transaction.refused_transfer ?? transaction.transfers[0]?.id ?? id, signal) };
 }
 

@@ -28,9 +28,9 @@ const SENTENCES: Record<Problem["code"], string> = {
   overloaded: "The ledger is temporarily overloaded.",
   internal: "The server encountered an internal error. Contact your operations team.",
   contended: "The accounts are temporarily busy with other requests.",
-  unavailable: "Too few data centres are reachable right now.",
+  unavailable: "The ledger is temporarily unavailable.",
   upgrade_unfinished: "This feature is unavailable until the cluster upgrade is finished.",
-  index_building: "The index for this query is still being built.",
+  index_building: "The index for this query is still being built. That can take a long time in a large ledger. Payments continue meanwhile.",
   archive_unavailable: "This data is in the archive, which cannot be read right now.",
   chart_not_found: "This ledger has no such chart of accounts.",
   account_without_class: "The ledger's chart of accounts has no class for this account ID.",
@@ -79,7 +79,7 @@ const SENTENCES: Record<Problem["code"], string> = {
 };
 
 // Only the door's own words say what is wrong with these.
-const WITH_DETAIL: string[] = ["proxy_response", "page_fault", "malformed_request", "invalid_field", "unknown_field", "cluster_change_refused", "limit_reached", "forbidden", "body_too_large"];
+const WITH_DETAIL: string[] = ["proxy_response", "page_fault", "malformed_request", "invalid_field", "unknown_field", "cluster_change_refused", "limit_reached", "forbidden", "body_too_large", "unavailable"];
 
 /** A code that only a newer node knows is shown as it is. */
 export function codeText(code: string): string {
