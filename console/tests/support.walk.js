@@ -397,8 +397,6 @@ walk("a large refund waits for a second person, who declines or approves", async
 
   await visit(page, "#/main/payment/sofa");
   await ask();
-  await sees(page, "The approval request for this refund was declined");
-  await ask();
   await sees(page, "Waiting for approval.");
   assert.equal(await refunded(cluster, "sofa"), "0");
   await visit(second, "#/main/waiting");

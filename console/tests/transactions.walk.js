@@ -1,5 +1,6 @@
 // Orders with several legs: how they are listed and found, and that each action changes all legs as its preview says.
 import assert from "node:assert/strict";
+import { dayOf } from "./samples.js";
 import { button, cellsOf, check, downloaded, sees, submit, until, visit, walks } from "./walk.js";
 
 const MAIN = "/v1/ledgers/main";
@@ -54,6 +55,8 @@ walk("a refund of an exchange returns both currencies, and one leg alone takes a
   await submitAsPreviewed(cluster, page, "The refund succeeded.");
   await sees(page.locator("h1"), "Refunded");
   assert.deepEqual([(await balancesOf(cluster, "user:ann:euros")).balance, (await balancesOf(cluster, "user:ann:cash")).balance], ["0", "1000000"]);
+  await sees(page, "Refunded sam (console) 91.54 EUR and 99.50 USD");
+  assert.equal(await page.evaluate(() => document.activeElement.tagName), "H1");
   await check(page, "exchange");
 });
 
@@ -79,7 +82,7 @@ walk("an order is adjusted, captured, voided and refunded by keyboard, and stays
   await check(page, "capture");
   await submitAsPreviewed(cluster, page, "On hold 50.00 USD Paid 70.00 USD");
   await begin("Void hold …");
-  await submitAsPreviewed(cluster, page, "Partially captured, remainder released");
+  await submitAsPreviewed(cluster, page, "70.00 USD (originally 100.00 USD) Paid");
   await begin("Refund …", "27.06");
   await page.keyboard.press("Tab");
   await page.keyboard.type("torn");
@@ -93,7 +96,7 @@ walk("an order is adjusted, captured, voided and refunded by keyboard, and stays
   await visit(page, "#/main/search?q=cart");
   await sees(page, "1 transaction in main matches");
   await visit(page, "#/main/transactions?account=clearing");
-  assert.deepEqual((await cellsOf(page, "Latest bookings")).map((row) => [row[0].split(" ")[0], row[1], row.at(-1)]), [["order", "Partially refunded", "100.00 USD"]]);
+  assert.deepEqual((await cellsOf(page, "Latest bookings")).map((row) => [row[0].split(" ")[0], row[1], row.at(-1)]), [["order", "Partially refunded", "70.00 USD (originally 100.00 USD)"]]);
   assert.equal(await page.locator("main img").count(), 0);
 
   const auditor = await open("fiona", "#/main/transaction/order");
@@ -148,8 +151,20 @@ walk("pending and reversed refunds, and legs with holds of their own, are told a
   const page = await open("sam", "#/main/transactions");
   const events = async () => (await cellsOf(page, "Timeline")).map((row) => `${row[1]} ${row.at(-1)}`);
   await sees(page, "disputed Refund pending");
-  await act("by-bank", "capture", { id: "arrived", amount: "1000" });
+  await visit(page, "#/main/payment/disputed~0");
+  await sees(page.locator(".headline"), "to clearing. A refund of 30.00 USD is still pending");
+  await visit(page, "#/main/account/clearing");
+  await sees(page, /Uncaptured holds.*by-bank/);
   await visit(page, "#/main/transaction/disputed");
+  await page.getByRole("link", { name: "View pending refund by-bank" }).click();
+  await button(page, "Complete refund …").click();
+  await page.keyboard.type("10");
+  await sees(page.locator(".preview"), "+10.00 USD");
+  await submitAsPreviewed(cluster, page, "10.00 USD (originally 30.00 USD) Refund completed");
+  await visit(page, "#/main/transaction/chargeback");
+  await sees(page.locator("h1"), "40.00 USD Refunded, later reversed");
+  await visit(page, "#/main/transaction/disputed");
+  await sees(page, "Left to refund");
   assert.deepEqual(await events(), ["Paid 100.00 USD", "Refunded 40.00 USD", "Refund reversed 40.00 USD", "Refund requested 30.00 USD", "Refund completed 10.00 USD"]);
   await visit(page, "#/main/transaction/won");
   await sees(page.locator(".headline"), "Refund reversed This is part of disputed. It takes a refund back");
@@ -193,7 +208,7 @@ walk("the page of a single transfer names adjustments, pending refunds and rever
   await act("wire", "capture", { id: "wired" });
   await shows("wired", "Refund completed 5.00 USD moved from fees to user:ann:cash, to complete refund wire.");
   assert.equal(await button(page, /^Refund/).count(), 0);
-  await shows("claim", "Refund succeeded 40.00 USD moved from fees to user:ann:cash, as a refund of bill. 10.00 USD was later reversed.");
+  await shows("claim", "Refunded, later partly reversed 40.00 USD moved from fees to user:ann:cash, as a refund of bill. 10.00 USD was later reversed.");
   await shows("appeal", "Refund reversed 10.00 USD moved from user:ann:cash to fees, to reverse refund claim.");
   await shows("hotel", "Captured 120.00 USD moved from user:ann:cash to fees. The remaining 30.00 USD was released to user:ann:cash. 35.00 USD of the amount paid was refunded.");
   const refunds = ["Refunded", "Refund reversed", "Refund requested", "Refund completed"];
@@ -204,6 +219,33 @@ walk("the page of a single transfer names adjustments, pending refunds and rever
   await sees(page.locator("tbody .status"), /^Refund reversed$/);
   await visit(page, "#/main/transaction/hotel");
   assert.deepEqual((await cellsOf(page, "Timeline")).slice(3).map((row) => row[1]), ["Captured", "Remainder released", ...refunds]);
+});
+
+walk("a refund shows while the rest is on hold, and on the scheduled transfer that it refunds", async ({ cluster, open }) => {
+  await post(cluster, "parts", checkout(2000), { pending: true });
+  await cluster.must("POST", `${MAIN}/transactions/parts/capture`, { id: "part-1", amount: "1000", final: false });
+  await cluster.must("POST", `${MAIN}/transactions/parts/refund`, { id: "part-back", amount: "100" });
+  const page = await open("sam", "#/main/transactions?status=refunded");
+  await sees(page, "parts Partially captured, with a refund");
+  await cluster.must("POST", `${MAIN}/transactions/parts/void`, { id: "no-more" });
+
+  await cluster.must("POST", `${MAIN}/transfers`, { id: "rent", ...leg("user:ann:cash", "fees", 700), execute_on: dayOf(0), retry_until: dayOf(-1) });
+  const paid = await until(async () => (await cluster.must("GET", `${MAIN}/transfers/rent`)).resolved_by, "the rent is paid");
+  await cluster.must("POST", `${MAIN}/transfers/${paid}/refund`, { id: "rent-back" });
+  await visit(page, "#/main/transaction/rent");
+  await sees(page.locator(".headline"), /Paid as scheduled.*7.00 USD of the amount paid was refunded/);
+  await visit(page, "#/main/transactions");
+  await sees(page, "Scheduled as rent Refunded");
+});
+
+walk("a ledger with a cut-off time and without search lists an account's transactions with their business days", async ({ cluster, open }) => {
+  await cluster.must("POST", "/v1/ledgers", { id: "west", time_zone: "America/Los_Angeles", day_ends: "17:00" });
+  for (const id of ["a", "b"]) await cluster.must("POST", "/v1/ledgers/west/accounts", { id, asset: "USD/2" });
+  await cluster.must("POST", "/v1/ledgers/west/transfers", { id: "late", ...leg("a", "b", 900), effective_at: "2025-03-04T20:00:00-08:00" });
+  const page = await open("rita", "#/west/transactions?account=a");
+  await sees(page, /late Paid .* Business day 5 Mar 2025/);
+  await visit(page, "#/west/overview");
+  assert.doesNotMatch(await sees(page, "Volume per day"), /Unable to load/);
 });
 
 walk("an open hold is listed behind a thousand newer payments", async ({ cluster, open }) => {
@@ -228,6 +270,15 @@ walk("a refund is not sent if the order has changed, and one that needs approval
 
   await cluster.must("PUT", `${MAIN}/approval-rules`, { amounts: { "USD/2": "30000" } });
   await sees(page, "Left to refund 490.00 USD");
+  await button(page, "Refund …").click();
+  await page.getByLabel("Amount in USD").fill("295");
+  await sees(page.locator(".preview"), "Together with earlier refunds, this may need approval.");
+  await page.getByLabel("Amount in USD").fill("300");
+  await button(page, /^Request approval: Refund 300.00/).click();
+  await page.getByRole("link", { name: "View request" }).click();
+  await button(page, "Withdraw request").click();
+  await sees(page.locator("h1"), "Declined");
+  await visit(page, "#/main/transaction/shared");
   await button(page, "Refund …").click();
   await button(page, /^Request approval: Refund 490.00/).click();
   await sees(page, "Waiting for approval.");

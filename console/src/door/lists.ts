@@ -24,6 +24,12 @@ export async function readClasses(ledger: string, signal: AbortSignal): Promise<
   return (may("ledgers:read") ? await get("/v1/ledgers/{ledger}/chart", { ledger }, { signal }).catch(absent) : undefined)?.classes ?? [];
 }
 
+/** Undefined if search is off. A ledger with a calendar, a chart or a closed period has the setting even then, with nothing enabled. */
+export function searchOf(rules: Schemas["Ledger"] | undefined): Schemas["Ledger"]["search"] {
+  const search = rules?.search;
+  return [search?.amount, search?.reference, search?.refused, search?.metadata?.length].some(Boolean) ? search : undefined;
+}
+
 /** All requests that wait for a second person. */
 export function readWaiting(ledger: string, signal: AbortSignal): Promise<Schemas["Approval"][]> {
   return allRows((cursor) => get("/v1/ledgers/{ledger}/approvals", { ledger, status: "pending", limit: PAGE, cursor }, { signal }));

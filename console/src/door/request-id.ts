@@ -23,6 +23,10 @@ export async function requestId(ledger: string, kind: string, ...parts: string[]
 export function retireUnusableId({ outcome, wish }: Pick<Deed<unknown>, "outcome" | "wish">): void {
   if (outcome?.kind !== "failed" || outcome.doubt || !["approval_decided", "idempotency_conflict"].includes(outcome.problem.code)) return;
   const body = wish?.request.body;
-  const id = typeof body === "string" ? (JSON.parse(body) as { id?: string }).id : undefined;
+  if (typeof body === "string") retireId((JSON.parse(body) as { id?: string }).id);
+}
+
+/** `requestId` will skip this id, unless it was booked. */
+export function retireId(id: string | undefined): void {
   if (id) unusable.add(id);
 }

@@ -1,6 +1,7 @@
 import { OpenAccount } from "../accounts/open-form";
 import { ChartTree } from "../accounts/tree";
 import { get } from "../door/calls";
+import { searchOf } from "../door/lists";
 import { useRead } from "../door/read";
 import type { PageProps } from "../frame/page";
 import { href } from "../frame/router";
@@ -14,13 +15,13 @@ import { Attention } from "./attention";
 
 const RECENT = 8;
 
-function Recent({ ledger, zone }: PageProps) {
+function Recent({ ledger, rules, zone }: PageProps) {
   const read = useRead((signal) => readTransactions(ledger, ANY_DAY, RECENT, signal), [ledger]);
   return (
     <Shown read={read} doing="Loading recent transactions">
       {(page) => (
         <>
-          <TransactionTable caption="Recent transactions" rows={page.data.slice(0, RECENT)} zone={zone} empty={page.has_more ? undefined : "No transactions yet."} />
+          <TransactionTable caption="Recent transactions" rows={page.data.slice(0, RECENT)} rules={rules} zone={zone} empty={page.has_more ? undefined : "No transactions yet."} />
           <p><a href={href(ledger, "transactions")}>View all transactions</a></p>
         </>
       )}
@@ -47,7 +48,7 @@ export default function Overview(props: PageProps) {
             <SearchRules rules={rules} />
             <Attention ledger={ledger} zone={zone} rules={rules} />
             <Activity {...props} />
-            {rules?.search && <Recent {...props} />}
+            {searchOf(rules) && <Recent {...props} />}
             <ChartTree ledger={ledger} none={<p class="empty">Balances by class need a chart of accounts. Set one with <code>ledgerctl chart set</code>.</p>} />
           </>
         )

@@ -39,7 +39,8 @@ export function useOpenForm<Which>(deed: Deed<unknown>): [Which | undefined, (wh
   }, [deed.outcome]);
   useLayoutEffect(() => {
     if (open !== undefined || !opener.current) return;
-    (opener.current instanceof HTMLElement && opener.current.isConnected ? opener.current : document.querySelector<HTMLElement>("main h1"))?.focus();
+    // After a change, the button that opened the form may be about to disappear.
+    (deed.outcome?.kind !== "done" && opener.current instanceof HTMLElement && opener.current.isConnected ? opener.current : document.querySelector<HTMLElement>("main h1"))?.focus();
     opener.current = null;
   }, [open]);
   const show = (which?: Which) => {

@@ -94,7 +94,6 @@ function Told({ at, again, ...props }: Props & { at: number; again: () => void }
   const balance = BigInt(balances.balance);
   const aside = balance - BigInt(balances.available);
   const hindrance = hindranceOf(account);
-  const hasHolds = BigInt(balances.debits_pending) + BigInt(balances.credits_pending) > 0n;
   const days = daysOf(props.query);
   const ends = useEnds(ledger, account, days);
   const then = ends.data?.[1].balances.balance;
@@ -115,7 +114,7 @@ function Told({ at, again, ...props }: Props & { at: number; again: () => void }
       <AccountActions ledger={ledger} account={account} today={businessDay(props.rules)} />
       <Limits {...props} />
       <BalanceChart ledger={ledger} account={account} until={days?.until ?? businessDay(props.rules)} version={versionOf(account)} />
-      {hasHolds && !days && may("transfers:read") && <Holds {...props} />}
+      {!days && may("transfers:read") && <Holds {...props} />}
       <Statement {...props} ends={ends} />
     </>
   );

@@ -1,5 +1,5 @@
 import { get, type PageOf } from "../door/calls";
-import { ledgerOf } from "../door/lists";
+import { ledgerOf, searchOf } from "../door/lists";
 import { absent, asProblem, type Problem } from "../door/problem";
 import { reaches } from "../door/session";
 import type { Args, Schemas } from "../door/types";
@@ -153,7 +153,7 @@ class Finder {
   }
 
   private async byParts({ amount, day, words }: Question): Promise<Transfer[]> {
-    if (!(amount || day) || !this.rules.search || (amount && !this.rules.search.amount)) return [];
+    if (!(amount || day) || !searchOf(this.rules) || (amount && !this.rules.search?.amount)) return [];
     const asked = (amount ? await this.minors(amount) : [undefined]).flatMap((minor) => {
       const filters = { amount: minor, on: day?.day };
       if (!words) return [this.search(filters)];

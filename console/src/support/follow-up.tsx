@@ -13,8 +13,9 @@ import { Shown } from "../parts/shown";
 import { isLeg } from "../transactions/status";
 import { amountText } from "../words/amounts";
 import { problemText } from "../words/problems";
+import { retireUnapprovedIds } from "./refund-approvals";
 import { Moved } from "./sentences";
-import { refundableOf, refundedOf } from "./standing";
+import { openNoun, refundableOf, refundedOf } from "./standing";
 import { changeOf, payerOf, type Story } from "./story";
 
 type Transfer = Schemas["Transfer"];
@@ -57,7 +58,7 @@ function RefundPreview({ story, asset, amount }: { story: Story; asset: string; 
   return (
     <>
       <Moved story={back} amount={amount} tense="future" />.{" "}
-      {after.map(({ id, balance }) => <>{id} will have a balance of <Amount of={balance} asset={asset} />. </>)}A refund cannot be undone.
+      {after.map(({ id, balance }) => <>{id} will have a balance of <Amount of={balance} asset={asset} />. </>)}You cannot undo a refund in the console.
     </>
   );
 }
@@ -84,7 +85,7 @@ export function RefundForm({ story, asset, deed, onClose }: Props) {
     ]);
     // A smaller one may wait too, beside earlier ones; the button promises a second person only where that is sure.
     const from = rules?.amounts[asset];
-    return { refusal, waits: from !== undefined && tried >= BigInt(from) };
+    return { refusal, waits: from !== undefined && tried >= BigInt(from), mayWait: from !== undefined && tried + refundedOf(payment) >= BigInt(from) };
   }, [String(tried)]);
 
   const sides = [story.debit.account?.normal_side, story.credit.account?.normal_side];
@@ -92,6 +93,7 @@ export function RefundForm({ story, asset, deed, onClose }: Props) {
   const what = amount === undefined ? "Refund" : `Refund ${amountText(amount, asset)}${whither}`;
   const refund = (minor: bigint) =>
     deed.run(async () => {
+      await retireUnapprovedIds(ledger, payment.transaction_id);
       const body = { id: await nextId("refund", story), amount: part(minor), reference: reason.trim() || undefined };
       return { what, whether: "money moved", request: request("post", "/v1/ledgers/{ledger}/transfers/{id}/reverse", { ledger, id: payment.id }, body) };
     });
@@ -109,7 +111,7 @@ export function RefundForm({ story, asset, deed, onClose }: Props) {
               said?.refusal ? (
                 <span class="bad">This request would be declined. {refundRefusalText(said.refusal, story)}</span>
               ) : (
-                <>{waits && "After a second person approves, "}<RefundPreview story={story} asset={asset} amount={amount} /></>
+                <>{waits ? "After a second person approves, " : said?.mayWait && "Together with earlier refunds, this may need approval. "}<RefundPreview story={story} asset={asset} amount={amount} /></>
               )
             }
           </Shown>
@@ -126,14 +128,14 @@ export function GiveUpForm({ story, asset, deed, onClose }: Props) {
   const isPlan = payment.kind === "plan";
   const amount = amountText(payment.remaining_amount ?? payment.amount ?? 0n, asset);
   const trial = useRead((signal) => refusalOf(call("post", "/v1/ledgers/{ledger}/transfers/{id}/void", { ledger, id: payment.id, dry_run: true }, {}, { signal })), []);
-  const what = `Void ${isPlan ? "scheduled transfer" : "hold"} of ${amount}`;
+  const what = `Void ${openNoun(payment)} of ${amount}`;
   const giveUp = () =>
     deed.run(async () => {
       const body = { id: await nextId("void", story), reference: reason.trim() || undefined };
       return { what, whether: "it was voided", request: request("post", "/v1/ledgers/{ledger}/transfers/{id}/void", { ledger, id: payment.id }, body) };
     });
   return (
-    <Form title={isPlan ? "Void scheduled transfer" : "Void hold"} button={what} deed={deed} onClose={onClose} onSubmit={settled && trial.at && !trial.data ? giveUp : undefined}>
+    <Form title={`Void ${openNoun(payment)}`} button={what} deed={deed} onClose={onClose} onSubmit={settled && trial.at && !trial.data ? giveUp : undefined}>
       <ReasonField value={reason} onInput={setReason} readOnly={deed.busy} focused />
       <div class="preview" aria-live="polite">
         <Shown read={trial} doing="Checking the request">

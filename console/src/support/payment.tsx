@@ -22,7 +22,7 @@ import { GiveUpForm, RefundForm, refundRefusalText } from "./follow-up";
 import { AccountLink, Money, TransactionLink } from "./links";
 import { isPaymentId } from "./question";
 import { Sentence } from "./sentences";
-import { refundableOf, refundedOf, standingOf } from "./standing";
+import { openNoun, refundableOf, refundedOf, standingOf } from "./standing";
 import { goesBack, pays, readSequels, readStory, SEQUELS_MAX, type Story } from "./story";
 import { Timeline } from "./timeline";
 import { WaitingRefunds } from "./waiting-refunds";
@@ -116,14 +116,14 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
           {(refundable > 0n || isOpen) && allowed && !deed.busy && leg && <button type="button" class="link" onClick={open}>{isOpen ? "Void" : "Refund"} only this leg</button>}
           {(refundable > 0n || isOpen) && allowed && !deed.busy && !leg && (
             <button type="button" class="primary next" onClick={open}>
-              {isOpen ? `Void ${payment.kind === "plan" ? "scheduled transfer" : "hold"}` : `Refund up to ${amountText(refundable, asset)}`}
+              {isOpen ? `Void ${openNoun(payment)}` : `Refund up to ${amountText(refundable, asset)}`}
             </button>
           )}
           {leg && post && posts.length === 1 && !payment.follows && refundableOf(post) > 0n && may("transfers:correct") && <a href={href(ledger, "payment", post.id)}>View its capture to refund only this leg</a>}
           {next && <a class="button primary next" href={next[1]}>{next[0]}</a>}
-          {!leg && payment.committed_at && (
+          {!leg && payment.committed_at && payment.kind !== "plan" && (
             <a href={href(ledger, "transaction", payment.status === "pending" ? payment.transaction_id : originOf(payment))}>
-              {payment.status === "pending" && allowed ? (payment.follows ? "Capture" : "Capture or adjust") : "View transaction"}
+              {payment.status === "pending" && allowed ? (payment.follows ? "Complete refund" : "Capture or adjust") : "View transaction"}
             </a>
           )}
           <Copy text={summary}>Copy summary</Copy>
@@ -154,12 +154,12 @@ function Told({ story, zone }: { story: Story; zone: string }) {
     <>
       <Headline about={<>Payment <Text>{payment.id}</Text>{payment.reference && <> · reference <Text>{payment.reference}</Text></>}</>} title={words} tone={tone}>
         <span ref={sentence}>
-          <Sentence story={story} zone={zone} sequels={later.length < SEQUELS_MAX ? sequels.data : undefined} />
-          {backOfPosts > 0n && later.length < SEQUELS_MAX && <> <Money of={backOfPosts} asset={asset} /> of the amount paid was {isRefund ? "later reversed" : "refunded"}.</>}
-          {pendingRefund > 0n && <> Of that, <Money of={pendingRefund} asset={asset} /> is still pending{!isRefund && ", and has not reached the payer"}.</>}
+          <Sentence story={story} zone={zone} sequels={later.length < SEQUELS_MAX ? sequels.data : undefined} pendingRefund={pendingRefund} />
+          {backOfPosts > pendingRefund && later.length < SEQUELS_MAX && <> <Money of={backOfPosts - pendingRefund} asset={asset} /> of the amount paid was {isRefund ? "later reversed" : "refunded"}.</>}
+          {pendingRefund > 0n && <> A {isRefund ? "reversal" : "refund"} of <Money of={pendingRefund} asset={asset} /> is still pending{!isRefund && ", and has not reached the payer"}.</>}
         </span>
       </Headline>
-      {isLeg(payment) && <p>This is one leg of the transaction <TransactionLink ledger={ledger} id={originOf(payment)} />, whose legs succeed or fail together.</p>}
+      {isLeg(payment) && <p>This is one leg of the transaction <TransactionLink ledger={ledger} id={payment.id === payment.transaction_id ? originOf(payment) : payment.transaction_id} />, whose legs succeed or fail together.</p>}
       <Steps story={story} posts={posts} summary={summary} />
       <Shown read={sequels} doing="Loading the timeline">
         {(all) => <Timeline story={story} sequels={all} zone={zone} />}

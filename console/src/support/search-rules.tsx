@@ -1,5 +1,6 @@
 import { request } from "../door/calls";
 import { useDeed } from "../door/deeds";
+import { searchOf } from "../door/lists";
 import { may } from "../door/session";
 import type { Schemas } from "../door/types";
 import { DeedNews } from "../parts/deed";
@@ -9,7 +10,7 @@ import { Notice } from "../parts/notice";
 export function SearchRules({ rules }: { rules?: Schemas["Ledger"] }) {
   const ledger = rules?.id ?? "";
   const deed = useDeed("search rules", ledger);
-  const search = rules?.search;
+  const search = searchOf(rules);
   const lacks = [!search && "date", !search?.amount && "amount", !search?.reference && "partial reference", search && !search.refused && "declined status"].filter(Boolean);
   const turnOn = () =>
     deed.run({

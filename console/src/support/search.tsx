@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { get } from "../door/calls";
-import { ledgerOf, listLedgers } from "../door/lists";
+import { ledgerOf, listLedgers, searchOf } from "../door/lists";
 import { useRead } from "../door/read";
 import { may, reaches } from "../door/session";
 import type { PageProps } from "../frame/page";
@@ -26,7 +26,7 @@ const LEDGERS_MAX = 20;
 
 function Beginning({ ledger, rules, zone }: PageProps) {
   const today = businessDay(rules);
-  const searched = Boolean(rules?.search);
+  const searched = Boolean(searchOf(rules));
   const accounts = useRead((signal) => get("/v1/ledgers/{ledger}/accounts", { ledger, limit: 1 }, { signal }), [ledger]);
   const latest = useRead(async (signal) => (searched ? readTransactions(ledger, { on: today }, 10, signal) : undefined), [ledger, today, searched]);
   if (accounts.data?.data.length === 0)
@@ -48,7 +48,7 @@ function Beginning({ ledger, rules, zone }: PageProps) {
       <SearchRules rules={rules} />
       {searched && (
         <Shown read={latest} doing="Loading today's payments">
-          {(page) => <TransactionTable caption="Today's latest payments" rows={page?.data.slice(0, 10) ?? []} zone={zone} />}
+          {(page) => <TransactionTable caption="Today's latest payments" rows={page?.data.slice(0, 10) ?? []} rules={rules} zone={zone} />}
         </Shown>
       )}
     </>
@@ -133,7 +133,7 @@ function Results({ ledger, rules, zone, query, text }: PageProps & { text: strin
             </Notice>
           )}
           {found.payments.length + found.transactions.length === 0 && <SearchRules rules={rules} />}
-          <TransactionTable caption="Transactions" rows={found.transactions} zone={zone} />
+          <TransactionTable caption="Transactions" rows={found.transactions} rules={rules} zone={zone} />
           <PaymentTable caption="Payments" rows={found.payments} zone={zone} />
           <AccountTable rows={found.accounts} query={{ from: question.day?.day, until: question.day?.day }} />
           <div class="actions">

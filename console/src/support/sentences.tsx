@@ -88,6 +88,8 @@ interface SentenceProps {
   zone: string;
   /** All that followed the payment. Without it, the amount that a hold released is not known, because the hold may have been adjusted. */
   sequels?: Schemas["Transfer"][];
+  /** The API counts it as refunded already. */
+  pendingRefund?: bigint;
 }
 
 function HoldSentence({ story, zone, sequels }: SentenceProps) {
@@ -118,7 +120,7 @@ function PlanSentence({ story, zone }: { story: Story; zone: string }) {
 }
 
 /** Whether money moved, and the one thing more that explains it. */
-export function Sentence({ story, zone, sequels }: SentenceProps) {
+export function Sentence({ story, zone, sequels, pendingRefund = 0n }: SentenceProps) {
   const { ledger, payment, asset, followsRefund } = story;
   const original = payment.follows && <PaymentLink ledger={ledger} id={payment.follows} />;
   if (payment.status === "in_doubt") return <>Checking whether money moved. The payment cannot be booked twice. This page updates automatically.</>;
@@ -132,7 +134,7 @@ export function Sentence({ story, zone, sequels }: SentenceProps) {
   if (payment.kind === "void" || payment.kind === "expire") return <>No money moved. This ended {original}.</>;
   if (payment.kind === "adjust")
     return <>No money moved. This changed {payment.amount === "0" ? <>the expiry of hold {original}</> : <>hold {original} to <Money of={payment.amount} asset={asset} /></>}.</>;
-  const undone = refundedOf(payment);
+  const undone = refundedOf(payment) - pendingRefund;
   const part = String(undone) === payment.amount ? "The full amount" : <Money of={undone} asset={asset} />;
   const back = undone > 0n && <> {part} was {returnsMoney(payment, followsRefund) ? "later reversed" : "refunded"}.</>;
   const [reverses, captures] = followsRefund ? ["to reverse refund", "to complete refund"] : ["as a refund of", "as a capture of hold"];

@@ -1,6 +1,6 @@
 import type { Schemas } from "../door/types";
 import type { Tone } from "../parts/notice";
-import { eventName, heldRefundName, kindOf } from "../transactions/events";
+import { eventName, heldRefundName, kindOf, returnsMoney } from "../transactions/events";
 
 type Transfer = Schemas["Transfer"];
 
@@ -23,8 +23,19 @@ export function refundableOf(payment: Transfer): bigint {
   return pays ? BigInt(payment.amount ?? 0) - refundedOf(payment) : 0n;
 }
 
+/** What to call a transfer that can be voided. */
+export function openNoun({ kind, follows }: Transfer): string {
+  return kind === "plan" ? "scheduled transfer" : follows ? "pending refund" : "hold";
+}
+
+/** For a refund of which `undone` was taken back from the payer. */
+export function undoneRefundWords(undone: "all" | "part"): string {
+  return undone === "all" ? "Refunded, later reversed" : "Refunded, later partly reversed";
+}
+
 function postedWords(payment: Transfer, followsRefund: boolean): string {
   const kind = kindOf(payment);
+  if (returnsMoney(payment, followsRefund) && refundedOf(payment) > 0n) return undoneRefundWords(String(refundedOf(payment)) === payment.amount ? "all" : "part");
   if (kind && (followsRefund || kind === "adjust")) return eventName(kind, followsRefund, false);
   if (payment.kind === "reverse") return "Refund succeeded";
   if (payment.kind === "void") return "Voided";

@@ -20,8 +20,8 @@ interface Step {
   note?: string | null;
 }
 
-function firstStep({ payment, asset, followsRefund }: Story): Step {
-  const at = timeOf(payment);
+function firstStep({ payment, asset, followsRefund, culprit }: Story): Step {
+  const at = timeOf(culprit?.payment ?? payment);
   const money = <Money of={payment.amount} asset={asset} />;
   const { words } = standingOf(payment, followsRefund);
   if (!payment.committed_at || payment.kind === "void" || payment.kind === "expire" || payment.kind === "adjust") return { at, what: words };
@@ -44,7 +44,7 @@ function laterStep(story: Story, sequel: Transfer): Step {
 export function Timeline({ story, sequels, zone }: { story: Story; sequels: Transfer[]; zone: string }) {
   const { payment, asset, debit, credit } = story;
   const steps = [firstStep(story), ...sequels.filter(({ kind }) => kind !== "expire").map((sequel) => laterStep(story, sequel))];
-  if (payment.status === "expired") steps.push({ at: payment.expires_at ?? "", what: "Hold expired" });
+  if (payment.kind === "hold" && (payment.status === "expired" || payment.resolved_by?.startsWith("!"))) steps.push({ at: payment.expires_at ?? "", what: "Hold expired" });
   steps.sort((one, other) => one.at.localeCompare(other.at));
   const moves = steps.some(({ moved }) => moved !== undefined);
   const column = (party: Party, side: "debit" | "credit"): Column<Step> => ({

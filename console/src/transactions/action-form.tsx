@@ -11,21 +11,38 @@ import type { Schemas } from "../door/types";
 import { AmountField, typedAmount } from "../parts/fields";
 import { Checkbox, dryRun, Form, ReasonField, useSettled } from "../parts/form";
 import { Shown } from "../parts/shown";
+import { retireUnapprovedIds } from "../support/refund-approvals";
 import { amountText } from "../words/amounts";
 import { BalancePreview, readPreview } from "./balance-preview";
 import { declineText } from "./decline";
 import { netTotals } from "./movements";
-import { hasExpiredLeg } from "./status";
+import { hasExpiredLeg, isFollowUp } from "./status";
 
 type Transaction = Schemas["Transaction"];
 export type Action = "capture" | "adjust" | "void" | "refund";
 
-export const ACTIONS: Record<Action, { title: string; whether: string; done: string; note: string }> = {
-  capture: { title: "Capture", whether: "money moved", done: "The capture succeeded.", note: "Every leg is captured in the same proportion." },
-  adjust: { title: "Adjust hold", whether: "the hold was changed", done: "The hold was adjusted. No money moved.", note: "No money moves. Every leg is scaled in the same proportion." },
+interface Labels {
+  title: string;
+  whether: string;
+  done: string;
+  note: string;
+}
+
+const ACTIONS: Record<Action, Labels> = {
+  capture: { title: "Capture", whether: "money moved", done: "The capture succeeded.", note: "Every leg on hold is captured in the same proportion." },
+  adjust: { title: "Adjust hold", whether: "the hold was changed", done: "The hold was adjusted. No money moved.", note: "No money moves. Every leg on hold is scaled in the same proportion." },
   void: { title: "Void hold", whether: "it was voided", done: "The hold was voided. No money moved.", note: "No money moves. Everything that is still on hold is released." },
-  refund: { title: "Refund", whether: "money moved", done: "The refund succeeded.", note: "Every leg is refunded in the same proportion. A refund cannot be undone." },
+  refund: { title: "Refund", whether: "money moved", done: "The refund succeeded.", note: "Every leg is refunded in the same proportion. You cannot undo a refund in the console." },
 };
+
+const OF_PENDING_REFUND: Partial<Record<Action, Partial<Labels>>> = {
+  capture: { title: "Complete refund", done: "The refund was paid." },
+  void: { title: "Cancel refund", done: "The pending refund was cancelled. No money moved.", note: "No money moves. The pending amount will not be paid back." },
+};
+
+export function labelsOf(action: Action, transaction: Transaction): Labels {
+  return { ...ACTIONS[action], ...(isFollowUp(transaction) && OF_PENDING_REFUND[action]) };
+}
 
 interface Props {
   ledger: string;
@@ -42,6 +59,7 @@ function stateOf({ totals, related }: Transaction): string {
 
 /** The amount is not part of the id, so of two colleagues with different amounts only one succeeds. */
 async function idFor({ ledger, action, transaction }: Props): Promise<string> {
+  if (action === "refund") await retireUnapprovedIds(ledger, transaction.id);
   const { id, isNew } = await requestId(ledger, action, "transaction", transaction.id, stateOf(transaction));
   // A program's request has another id, so only the transaction itself shows it.
   if (isNew && stateOf(await get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id: transaction.id })) !== stateOf(transaction))
@@ -88,13 +106,15 @@ export function ActionForm(props: Props) {
     if (run.declined) return { declined: run.declined };
     const sums = netTotals(ledger, run.result.transfers);
     // A smaller refund can need approval too, because of earlier ones. The button promises it only where it is certain.
-    const waits = sums.some((sum) => rules?.amounts[sum.asset ?? ""] !== undefined && sum.total >= BigInt(rules.amounts[sum.asset ?? ""] ?? 0));
-    return { waits, preview: await readPreview(signal, ledger, run.result.transfers, action === "refund" ? [] : legs, endsHolds) };
+    const isLarge = (sum: bigint, of = "") => rules?.amounts[of] !== undefined && sum >= BigInt(rules.amounts[of]);
+    const waits = sums.some((sum) => isLarge(sum.total, sum.asset));
+    const mayWait = sums.some((sum) => isLarge(sum.total + BigInt(transaction.totals?.find((one) => one.asset === sum.asset)?.refunded ?? 0), sum.asset));
+    return { waits, mayWait, preview: await readPreview(signal, ledger, run.result.transfers, action === "refund" ? [] : legs, endsHolds) };
   }, [asked, isSettled]);
 
-  const { title, whether, note } = ACTIONS[action];
+  const { title, whether, note } = labelsOf(action, transaction);
   const money = amount === undefined ? "" : amountText(amount, asset);
-  const what = !money ? title : { capture: `Capture ${money}`, adjust: `Hold ${money}`, void: `Void hold of ${money}`, refund: `Refund ${money}` }[action];
+  const what = !money ? title : isFollowUp(transaction) ? `${title} of ${money}` : { capture: `Capture ${money}`, adjust: `Hold ${money}`, void: `Void hold of ${money}`, refund: `Refund ${money}` }[action];
   const send = () =>
     deed.run(async () => {
       const body = { id: await idFor(props), ...fields, reference: reason.trim() || undefined, metadata: { console_user: userName() } };
@@ -116,7 +136,10 @@ export function ActionForm(props: Props) {
               said?.preview ? (
                 <>
                   <BalancePreview preview={said.preview} />
-                  <p>{said.waits && "A second person must approve this. "}{legs.length > 1 && !isFixed ? note : note.replace(/Every leg[^.]*\. ?/, "")}</p>
+                  <p>
+                    {said.waits ? "A second person must approve this. " : said.mayWait && "Together with earlier refunds, this may need approval. "}
+                    {legs.length > 1 && !isFixed ? note : note.replace(/Every leg[^.]*\. ?/, "")}
+                  </p>
                 </>
               ) : (
                 said && <span class="bad">This request would be declined. {declineText(said.declined)}</span>

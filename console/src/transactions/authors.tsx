@@ -5,23 +5,13 @@ import { may, reaches } from "../door/session";
 import type { Schemas } from "../door/types";
 import { href } from "../frame/router";
 import { Text } from "../parts/text";
-import { refundedBy } from "../support/asked";
+import { readRefundApprovals, refundIdOf } from "../support/refund-approvals";
+import { transactionOf } from "./status";
 
 type Related = Schemas["RelatedTransaction"];
-type Approval = Schemas["Approval"];
 
 const LOGGED_WITHIN_MS = 30_000;
 const ROWS_MAX = 1000;
-
-const transactionOf = (id = "") => id.replace(/~\d+$/, "");
-
-/** The latest completed approvals that refund one of the transactions `targets`, with their requests. */
-async function readApprovals(ledger: string, targets: string[], signal: AbortSignal): Promise<Approval[]> {
-  if (!may("approvals:write")) return [];
-  const { data } = await get("/v1/ledgers/{ledger}/approvals", { ledger, status: "done", limit: ROWS_MAX }, { signal });
-  const own = data.filter((one) => refundedBy(one)?.ledger === ledger && targets.includes(transactionOf(refundedBy(one)?.id)));
-  return Promise.all(own.map(({ id }) => get("/v1/ledgers/{ledger}/approvals/{id}", { ledger, id }, { signal })));
-}
 
 /** The audit log records requests, not their outcomes. It names the author only if one person sent this id, and no approval may have booked it. */
 async function readLogged(ledger: string, targets: string[], refund: Related, signal: AbortSignal): Promise<string | undefined> {
@@ -39,9 +29,9 @@ async function readLogged(ledger: string, targets: string[], refund: Related, si
 export async function readAuthors(ledger: string, transaction: Schemas["Transaction"], events: Related[], signal: AbortSignal): Promise<Map<string, ComponentChildren>> {
   const refunds = events.filter(({ kind }) => kind === "reverse");
   const targets = [transaction, ...(transaction.related ?? [])].map(({ id }) => id);
-  const approvals = refunds.length > 0 ? await readApprovals(ledger, targets, signal) : [];
+  const approvals = refunds.length > 0 ? await readRefundApprovals(ledger, "done", targets, signal) : [];
   const authorOf = async (refund: Related) => {
-    const approval = approvals.find(({ request, decided }) => (request?.body.id ?? request?.idempotency_key) === refund.id && decided && decided.at <= refund.committed_at);
+    const approval = approvals.find((one) => refundIdOf(one) === refund.id && one.decided && one.decided.at <= refund.committed_at);
     if (approval) return <><Text>{approval.asked.person}</Text>, <a href={href(ledger, "waiting", approval.id)}>approved</a> by <Text>{approval.decided?.person}</Text></>;
     const person = await readLogged(ledger, targets, refund, signal);
     return person && <><Text>{person}</Text> <span class="lesser">(audit log)</span></>;

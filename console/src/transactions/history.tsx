@@ -69,6 +69,7 @@ export function History(props: Props) {
   }, [ledger, latest]);
 
   const names = eventNames(related, returnsMoney(transaction.transfers[0], followsRefund));
+  const hasSeveralAssets = (transaction.totals?.length ?? 0) > 1;
   const later = related.map((one): Step => {
     const whole = details.data?.wholes.get(one.id);
     const leg = whole?.transfers.length === 1 && /~(\d+)$/.exec(whole.transfers[0]?.original?.id ?? "")?.[1];
@@ -77,7 +78,7 @@ export function History(props: Props) {
       at: one.committed_at,
       day: whole?.transfers[0]?.effective_date,
       what: <><TransactionLink ledger={ledger} id={one.id}>{event}</TransactionLink>{whole?.reference && <>: <Text>{whole.reference}</Text></>}</>,
-      amount: one.kind !== "void" && one.amount && <Money of={one.amount} asset={one.asset} />,
+      amount: one.kind !== "void" && one.amount && (whole && hasSeveralAssets ? <Total ledger={ledger} transaction={whole} /> : <Money of={one.amount} asset={one.asset} />),
       by: details.data?.authors.get(one.id) ?? statedAuthor(whole),
     };
   });

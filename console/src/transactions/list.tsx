@@ -1,5 +1,6 @@
 import { assetsOf, readSums } from "../accounts/sums";
 import { get } from "../door/calls";
+import { searchOf } from "../door/lists";
 import { absent } from "../door/problem";
 import { useRead } from "../door/read";
 import type { Schemas } from "../door/types";
@@ -16,7 +17,7 @@ import { SearchRules } from "../support/search-rules";
 import { codeOf } from "../words/amounts";
 import { isDay } from "../words/days";
 import { ANY_DAY, type Filters, readTransactions, readUncaptured } from "./read-list";
-import { statusOf } from "./status";
+import { has, statusOf } from "./status";
 import { TransactionTable } from "./table";
 
 const ROWS = 25;
@@ -26,9 +27,9 @@ const API_STATUS: Record<string, Filters["status"]> = { uncaptured: "pending", s
 
 function filtersOf({ query, rules }: PageProps, asset: string | undefined): Filters {
   const minor = (text?: string) => (text && asset && rules?.search?.amount ? typedAmount(text, asset)?.toString() : undefined);
-  const day = (text?: string) => (rules?.search && isDay(text) ? text : undefined);
+  const day = (text?: string) => (searchOf(rules) && isDay(text) ? text : undefined);
   const status = API_STATUS[query.status ?? ""];
-  const from_date = day(query.from) ?? (rules?.search && status !== "planned" ? ANY_DAY.from_date : undefined);
+  const from_date = day(query.from) ?? (searchOf(rules) && status !== "planned" ? ANY_DAY.from_date : undefined);
   return { status, account: query.account?.trim() || undefined, from_date, until_date: day(query.until), amount_min: minor(query.min), amount_max: minor(query.max) };
 }
 
@@ -40,7 +41,7 @@ function Results({ ledger, rules, zone, query: { status, cursor }, filters, asse
     const wanted = JSON.parse(settled) as Filters;
     if (wanted.account && !isId(wanted.account)) return undefined;
     const hasAmount = wanted.amount_min !== undefined || wanted.amount_max !== undefined;
-    const keep = (row: Schemas["Transaction"]) => (!status || statusOf(row).kind === status) && (!hasAmount || row.transfers.some((leg) => (leg.asset ?? asset) === asset));
+    const keep = (row: Schemas["Transaction"]) => (!status || statusOf(row).kind === status || (status === "refunded" && has(row, "refunded"))) && (!hasAmount || row.transfers.some((leg) => (leg.asset ?? asset) === asset));
     if (wanted.account && !(await get("/v1/ledgers/{ledger}/accounts/{id}", { ledger, id: wanted.account }, { signal }).catch(absent))) return undefined;
     return rules && wanted.status === "pending" ? readUncaptured(rules, wanted, ROWS, signal, keep) : readTransactions(ledger, wanted, ROWS, signal, keep);
   }, [ledger, settled, status, asset]);
@@ -52,6 +53,7 @@ function Results({ ledger, rules, zone, query: { status, cursor }, filters, asse
             <TransactionTable
               caption={filters.status === "pending" ? "Open holds" : filters.from_date ? "Latest bookings first" : filters.status ? "Matching transactions" : "Oldest first"}
               rows={page.data}
+              rules={rules}
               zone={zone}
               empty={page.has_more ? "Nothing matches among the transactions searched so far. Choose Next to search further." : "No transactions match."}
             />
@@ -67,7 +69,7 @@ function Results({ ledger, rules, zone, query: { status, cursor }, filters, asse
 
 export default function Transactions(props: PageProps) {
   const { ledger, query, rules } = props;
-  const search = rules?.search;
+  const search = searchOf(rules);
   const sums = useRead(async (signal) => (search?.amount ? readSums({ ledger }, signal) : []), [ledger, search?.amount]);
   const assets = assetsOf(sums.data ?? []);
   const asset = assets.find((one) => one === query.asset) ?? assets[0];
@@ -88,7 +90,7 @@ export default function Transactions(props: PageProps) {
         {asset && <AmountField label="Maximum" asset={asset} value={query.max ?? ""} onInput={(max) => setQuery({ max })} />}
         {isFiltered && <button type="button" onClick={() => go(href(ledger, "transactions"), "replace")}>Clear filters</button>}
       </div>
-      {(filters.amount_min ?? filters.amount_max) && <p class="lesser">A transaction matches if one of its legs has such an amount.</p>}
+      {(filters.amount_min ?? filters.amount_max) && <p class="lesser">A transaction matches if one of its legs was created with such an amount.</p>}
       <SearchRules rules={rules} />
       {lacksIndex ? (
         <p class="empty">{query.status === "declined" ? "Declined transactions are listed only with full search." : "Enter an account to list its transactions. A list of all transactions needs full search."}</p>

@@ -36,9 +36,14 @@ export function isFollowUp({ transfers }: Transaction): boolean {
   return Boolean(transfers[0]?.follows);
 }
 
+/** The id of a leg's transaction. */
+export function transactionOf(leg = ""): string {
+  return leg.replace(/~\d+$/, "");
+}
+
 /** The id of the transaction that began this transfer's chain of captures and refunds. */
 export function originOf(transfer: Transfer): string {
-  return transfer.original ? transfer.original.id.replace(/~\d+$/, "") : transfer.transaction_id;
+  return transfer.original ? transactionOf(transfer.original.id) : transfer.transaction_id;
 }
 
 /** Whether it is, or captures, one of several legs that belong together. */
@@ -63,13 +68,13 @@ export function statusOf(transaction: Transaction): Status {
   const { status, transfers: [first] } = transaction;
   if (status === "refused") return { kind: "declined", words: "Declined" };
   if (!first || !transaction.totals || isFollowUp(transaction) || first.kind === "plan") return statusOfTransfer({ ...(first ?? transaction), status });
-  if (has(transaction, "held")) return { kind: "uncaptured", words: has(transaction, "captured") ? "Partially captured" : "Uncaptured" };
+  if (has(transaction, "held")) {
+    const paid = transaction.transfers.every(({ kind }) => kind === "hold") ? "Partially captured" : "Partially paid";
+    return { kind: "uncaptured", words: has(transaction, "refunded") ? `${paid}, with a refund` : has(transaction, "captured") ? paid : "Uncaptured" };
+  }
   if (hasPendingRefund(transaction)) return { kind: "refunded", words: "Refund pending" };
   if (has(transaction, "refunded")) return { kind: "refunded", words: has(transaction, "refundable") ? "Partially refunded" : "Refunded" };
-  if (status === "posted" || has(transaction, "captured")) {
-    const isShort = transaction.totals.some(({ total, captured }) => BigInt(captured) < BigInt(total));
-    return { kind: "paid", words: isShort ? "Partially captured, remainder released" : "Paid" };
-  }
+  if (status === "posted" || has(transaction, "captured")) return { kind: "paid", words: "Paid" };
   return { kind: KINDS[status], words: status === "expired" ? "Hold expired" : "Hold voided" };
 }
 

@@ -17,20 +17,22 @@ import { Shown } from "../parts/shown";
 import { Facts, Table } from "../parts/table";
 import { Text } from "../parts/text";
 import { AccountLink, Money, PaymentLink, TransactionLink } from "../support/links";
+import Payment from "../support/payment";
 import { isPaymentId } from "../support/question";
 import { Sentence } from "../support/sentences";
+import { undoneRefundWords } from "../support/standing";
 import { readStory, type Story } from "../support/story";
 import { WaitingRefunds } from "../support/waiting-refunds";
 import { timeText } from "../words/days";
-import { type Action, ActionForm, ACTIONS } from "./action-form";
+import { type Action, ActionForm, labelsOf } from "./action-form";
 import { readFollowsRefund } from "./chain";
 import { declineText } from "./decline";
-import { eventName, heldRefundName, kindOf } from "./events";
+import { eventName, heldRefundName, kindOf, returnsMoney } from "./events";
 import { Flow } from "./flow";
 import { History } from "./history";
 import { Proof } from "./proof";
 import { has, hasExpiredLeg, hasPendingRefund, isFollowUp, originOf, type Status, statusOf, statusOfTransfer } from "./status";
-import { StatusBadge, Total } from "./table";
+import { CurrentTotal, StatusBadge } from "./table";
 
 type Transaction = Schemas["Transaction"];
 
@@ -62,6 +64,8 @@ function headlineStatus({ transaction, followsRefund }: Props): Status {
   const [first] = transaction.transfers;
   const kind = kindOf(first);
   if (!kind || transaction.status === "refused") return statusOf(transaction);
+  if (returnsMoney(first, followsRefund) && has(transaction, "refunded") && !has(transaction, "held"))
+    return { kind: "refunded", words: hasPendingRefund(transaction) ? heldRefundName("pending", true) : undoneRefundWords(has(transaction, "refundable") ? "part" : "all") };
   const words = first?.kind === "hold" ? heldRefundName(transaction.status, followsRefund) : eventName(kind, followsRefund, false);
   return { kind: statusOfTransfer({ ...(first ?? transaction), status: transaction.status }, followsRefund).kind, words };
 }
@@ -89,18 +93,20 @@ function Actions({ ledger, transaction }: Props) {
   const possible: Action[] = [...holds, ...(has(transaction, "refundable") && !isFollowUp(transaction) ? (["refund"] as const) : [])];
   const isReached = transaction.transfers.every((leg) => reaches(leg.debit_ledger ?? ledger) && reaches(leg.credit_ledger ?? ledger));
   const allowed = possible.filter((action) => isReached && may(action === "refund" ? "transfers:correct" : "transfers:post"));
-  const done = () => ACTIONS[deed.wish?.request.target.split("/").at(-1) as Action].done;
+  const done = () => labelsOf(deed.wish?.request.target.split("/").at(-1) as Action, transaction).done;
   return (
     <>
       {possible.includes("refund") && deed.outcome?.kind !== "waits" && <WaitingRefunds ledger={ledger} ids={[transaction.id]} version={JSON.stringify(transaction.totals)} />}
       <div class="actions no-print">
         {allowed.map((action, index) => (
           <button key={action} type="button" class={index === 0 && !form ? "primary" : undefined} aria-expanded={form?.action === action} aria-disabled={deed.busy} onClick={() => show({ action, transaction })}>
-            {ACTIONS[action].title} …
+            {labelsOf(action, transaction).title} …
           </button>
         ))}
         {allowed.length === 0 && possible.length > 0 && <span class="lesser">You do not have permission to change this transaction.</span>}
-        {transaction.status === "planned" && may("transfers:post") && <a class="button" href={href(ledger, "payment", transaction.transfers[0]?.id)}>View or void the scheduled transfer</a>}
+        {transaction.related?.filter(({ kind, status }) => kind === "reverse" && status === "pending").map(({ id }) => (
+          <TransactionLink key={id} ledger={ledger} id={id}>View pending refund <Text>{id}</Text></TransactionLink>
+        ))}
         <Copy text={() => location.href}>Copy link</Copy>
       </div>
       {form && <ActionForm key={form.action} ledger={ledger} {...form} deed={deed} onClose={() => show()} />}
@@ -109,11 +115,11 @@ function Actions({ ledger, transaction }: Props) {
   );
 }
 
-function Legs({ ledger, transaction: { transfers, refused_transfer }, followsRefund }: Props) {
+function Legs({ ledger, transaction: { transfers, refused_transfer, related }, followsRefund }: Props) {
   const account = (id?: string, other?: string | null) => id && <AccountLink ledger={other ?? ledger} id={id} />;
   return (
     <Table
-      caption="Legs"
+      caption={<>Legs <span class="lesser">{related?.length ? "(as created)" : ""}</span></>}
       rows={transfers}
       rowKey={({ id }) => id}
       columns={[
@@ -137,7 +143,7 @@ function Details(props: Props) {
     <>
       <Headline
         about={<>Transaction <Text>{id}</Text>{reference && <> · reference <Text>{reference}</Text></>}</>}
-        title={<>{hasAmounts && <><Total ledger={ledger} transaction={transaction} /> </>}<StatusBadge status={headlineStatus(props)} /></>}
+        title={<>{hasAmounts && <><CurrentTotal ledger={ledger} transaction={transaction} /> </>}<StatusBadge status={headlineStatus(props)} /></>}
       >
         <Summary {...props} />
       </Headline>
@@ -172,10 +178,13 @@ async function readTransaction(ledger: string, id: string, signal: AbortSignal):
   return { transaction, followsRefund, story: isOrdinary ? undefined : await readStory(ledger, transaction.refused_transfer ?? transaction.transfers[0]?.id ?? id, signal) };
 }
 
-export default function TransactionPage({ ledger, id, zone }: PageProps) {
+export default function TransactionPage(props: PageProps) {
+  const { ledger, id, zone } = props;
   const [isUnknown, setUnknown] = useState(false);
   const read = useRead((signal) => readTransaction(ledger, id, signal), [ledger, id], isUnknown ? 1000 : 15_000);
   useLayoutEffect(() => setUnknown(read.data?.transaction.status === "in_doubt"), [read.data]);
+  // A scheduled transfer has no totals or related transactions. Its own page has its payment, refunds and void.
+  if (read.data?.transaction.transfers[0]?.kind === "plan") return <Payment {...props} />;
   return (
     <Shown read={read} doing="Loading the transaction" whole>
       {(found) =>
