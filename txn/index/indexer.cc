@@ -121,8 +121,8 @@ Task<absl::StatusOr<bool>> Indexer::Pass(ShardId shard) {
       co_return absl::UnavailableError("the shard is served by other nodes now");
     IndexStep step(node_, shard, group);
     absl::Status stepped = co_await step.Run(target);
-    if (!stepped.ok() && !IsArchiveUnavailable(stepped)) co_return stepped;
-    // An index that waits for the archive must not hold up those that are current.
+    if (!stepped.ok() && !IsArchiveUnavailable(stepped) && !absl::IsDataLoss(stepped)) co_return stepped;
+    // An index that waits for the archive, or has a damaged row, must not hold up the others.
     for (const IndexLane* lane : group) {
       if (!stepped.ok()) stalled.emplace(lane->name, stepped);
     }

@@ -48,7 +48,7 @@ class Indexer {
     LogIndex done;  // all were there when the last pass ended
     int64_t ended_us = 0;
     absl::Status failure;                       // of the last pass
-    std::map<IndexName, absl::Status> stalled;  // in that pass, for want of the archive
+    std::map<IndexName, absl::Status> stalled;  // in that pass, by the archive or by damage
     std::vector<std::weak_ptr<Wakeup>> waiting;
   };
 

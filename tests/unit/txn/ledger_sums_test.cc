@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <string>
+#include <vector>
 
 #include "absl/strings/str_cat.h"
 #include "tests/unit/txn/txn_shell_cluster.h"
@@ -61,6 +62,23 @@ TEST_F(LedgerSums, AreKeptOnlyOnceALargeLedgerIsSummed) {
   EXPECT_FALSE(HasIndexOfSums());
   CheckTrialBalance();
   EXPECT_TRUE(HasIndexOfSums());
+}
+
+TEST_F(LedgerSums, ATrialBalanceReadsEachAccountIfTheSumsAreUnusable) {
+  OpenWallets(10);
+  Marks::installed()->set_faults_per_thousand(300);
+  // Each read may make another shard keep sums, and every mix must give the same totals.
+  for (int read = 0; read < 30; ++read) CheckTrialBalance();
+  Marks::installed()->set_faults_per_thousand(0);
+  ASSERT_GT(cluster_.Hits("sums.kept_for_few_accounts"), 0U);
+  const std::string prefix = IndexName{IndexKind::kClasses, "main"}.Prefix(kWalletShard);
+  std::vector<EngineRow> damaged;
+  for (const auto& [key, value] : cluster_.disk(1).rows(Table::kState)) {
+    if (key.starts_with(prefix)) damaged.push_back({key, "\xFF"});
+  }
+  ASSERT_FALSE(damaged.empty());
+  cluster_.disk(1).AddRows(Table::kState, damaged);
+  CheckTrialBalance();
 }
 
 TEST_F(LedgerSums, IncludeWhatWasBookedAfterARestartAndBeforeTheNextRead) {
